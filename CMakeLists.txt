@@ -38,7 +38,7 @@ netsplit_sources(core_sources IN core/*.cpp EXCEPT core/cli)
 netsplit_sources(seldom_run IN core/scenario/*.cpp core/formats/*.cpp core/checkers/*.cpp core/search/*.cpp
   core/protocols/*.cpp core/contracts/*.cpp core/timeline/description.cpp core/timeline/comparison.cpp
   core/timeline/trace.cpp core/timeline/causal_chain.cpp core/timeline/bill.cpp
-  core/timeline/parting.cpp core/timeline/standing.cpp core/timeline/wire.cpp core/sim/world_commands.cpp
+  core/timeline/first_difference.cpp core/timeline/standing.cpp core/timeline/wire.cpp core/sim/world_commands.cpp
   core/sim/tls_handshakes.cpp core/sim/world_taps.cpp core/sim/world_posts.cpp core/sim/post.cpp
   core/sim/command.cpp)
 netsplit_sources(searches IN core/checkers/linear_search.cpp core/checkers/visited.cpp core/checkers/*_model*.cpp

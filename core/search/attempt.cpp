@@ -89,7 +89,7 @@ bool Attempt::advance() {
   return decided && (!broken_ || leave_alone());
 }
 
-/// Plays the scenario without its script and without choices, if the run is in an impasse, until the aim has come to be or
+/// Plays the scenario without its script and without choices, if the run is in a deadlock, until the aim has come to be or
 /// its deadline has passed. True when there is nothing more to know.
 bool Attempt::leave_alone() {
   const auto aims = [&](const World& world, auto visit) {

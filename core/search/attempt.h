@@ -24,7 +24,7 @@ class Attempt final : public RecordSink {
   bool advance();
   std::uint64_t spent() const { return spent_; }  ///< events
   const std::optional<Broken>& broken() const { return broken_; }
-  /// The run is in an impasse (impasse.h), and comes to its aim when nothing is done to it: what was done is to blame.
+  /// The run is in a deadlock (deadlock.h), and comes to its aim when nothing is done to it: what was done is to blame.
   /// Without this the smallest run that never comes to it would have nobody in it who could. REQUIRES: broken().
   bool blames_deeds() const {
     assert(broken_);

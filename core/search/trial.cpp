@@ -4,7 +4,7 @@
 #include <cassert>
 #include <utility>
 
-#include "core/search/impasse.h"
+#include "core/search/deadlock.h"
 
 namespace netsplit::search {
 namespace {
@@ -30,7 +30,7 @@ bool Trial::advance(std::uint64_t events) {
     levels_ = judge_levels(scenario_, store_, world());
     const auto put_off = [](const Monitor& m) { return m.is_aim() && m.waits(); };
     if (world().taken_over() && std::any_of(world().monitors().begin(), world().monitors().end(), put_off))
-      impasses_ = search::impasses(scenario_, run_.commands(), run_.until());
+      deadlocks_ = search::deadlocks(scenario_, run_.commands(), run_.until());
     judged_ = true;
   }
   return true;
@@ -39,7 +39,7 @@ bool Trial::advance(std::uint64_t events) {
 std::vector<Verdict> Trial::verdicts() const {
   assert(judged_);
   std::vector<Verdict> all = run_.verdicts();
-  for (const Broken& b : impasses_)
+  for (const Broken& b : deadlocks_)
     for (Verdict& v : all)
       if (v.open && v.claim->name == b.claim) v = {v.claim, 1, Violation{v.claim, b.why, b.at, b.node, b.record}};
   return all;
@@ -52,7 +52,7 @@ std::vector<Broken> Trial::broken() const {
     if (std::none_of(all.begin(), all.end(), same))
       all.push_back({std::string(v.claim->name), v.at, v.node, v.record, with_names(v.why, world())});
   }
-  all.insert(all.end(), impasses_.begin(), impasses_.end());
+  all.insert(all.end(), deadlocks_.begin(), deadlocks_.end());
   if (const checkers::Witness* witness = store_.broken())
     all.push_back(at_answer(std::string(checkers::kLinearizability.name),
                             static_cast<RecordId>(witness->stuck.answered), store_.why(world())));

@@ -48,7 +48,7 @@ class Trial final : public RecordSink {
   /// Claims that the budget did not suffice to judge.
   std::vector<std::string> undecided() const;
   /// Of the claims that monitors watch. One is broken, too, when the run can't come to it any more, though its deadline is put
-  /// off: see impasse.h. REQUIRES: advance has returned true.
+  /// off: see deadlock.h. REQUIRES: advance has returned true.
   std::vector<Verdict> verdicts() const;
   /// Every claim that was broken, once: first what the monitors saw, in order of time.
   std::vector<Broken> broken() const;
@@ -73,7 +73,7 @@ class Trial final : public RecordSink {
   std::vector<Completion> completions_;  ///< in order of records
   std::vector<NodeId> clients_;          ///< of each operation
   std::vector<LevelVerdict> levels_;
-  std::vector<Broken> impasses_;
+  std::vector<Broken> deadlocks_;
   bool over_ = false;
   bool judged_ = false;
   ScenarioRun run_;  ///< last: it records into what stands above

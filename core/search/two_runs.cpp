@@ -30,16 +30,16 @@ const char* inner_difference(const Record& left, const Record& right) {
   return left.cause != right.cause ? "for another reason" : "with another content";
 }
 
-std::string parted_sentence(const TwoRuns& both, const Parting& parting) {
+std::string parted_sentence(const TwoRuns& both, const FirstDifference& difference) {
   const auto& [left, right] = both.first;
-  const Time at = parting.at();
-  const std::string lead = fmt::format("They part at {}, record {}: ", duration_text(at), parting.common());
+  const Time at = difference.at();
+  const std::string lead = fmt::format("They part at {}, record {}: ", duration_text(at), difference.common());
   if (!left || !right)
     return fmt::format("{}in {} {}; in {} nothing more happens by then.", lead, kNames[left ? 0 : 1],
                        left ? left->what : right->what, kNames[left ? 1 : 0]);
-  if (parting.differ_inside())
+  if (difference.differ_inside())
     return fmt::format("{}in both {}, but in {} {}.", lead, left->what, kNames[1],
-                       inner_difference(*parting.left(), *parting.right()));
+                       inner_difference(*difference.left(), *difference.right()));
   const auto later = [&](const Step& step) { return step.at == at ? std::string() : ", at " + duration_text(step.at); };
   return fmt::format("{}in {} {}{}; in {} {}{}.", lead, kNames[0], left->what, later(*left), kNames[1],
                      left->what == right->what ? "the same" : right->what, later(*right));
@@ -58,7 +58,8 @@ std::string nodes_set_up_differently(const SideRun& left, const SideRun& right) 
   return names;
 }
 
-std::string sentence_of(const TwoRuns& both, const Parting& parting, const SideRun& left, const SideRun& right) {
+std::string sentence_of(const TwoRuns& both, const FirstDifference& difference, const SideRun& left,
+                        const SideRun& right) {
   const auto& [a, b] = both.sides;
   switch (both.how) {
     case How::same: return fmt::format("They are the same run: {} records, hash {:016x}.", a.records, a.hash);
@@ -74,7 +75,7 @@ std::string sentence_of(const TwoRuns& both, const Parting& parting, const SideR
                          duration_text(both.sides[shorter].reached), kNames[shorter], kNames[1 - shorter],
                          duration_text(both.sides[1 - shorter].reached));
     }
-    case How::parted: return parted_sentence(both, parting);
+    case How::parted: return parted_sentence(both, difference);
   }
   return {};
 }
@@ -198,7 +199,7 @@ RunComparison::RunComparison(Scenario left, std::vector<PlacedCommand> left_comm
                              std::vector<PlacedCommand> right_commands, Time right_until)
     : left_(std::move(left), std::move(left_commands), left_until),
       right_(std::move(right), std::move(right_commands), right_until),
-      parting_(left_.world().hosts(), right_.world().hosts()) {}
+      difference_(left_.world().hosts(), right_.world().hosts()) {}
 
 bool RunComparison::advance(std::uint64_t events) {
   constexpr std::uint64_t kStride = 10'000;  // far fewer than a recorder keeps in detail
@@ -206,11 +207,11 @@ bool RunComparison::advance(std::uint64_t events) {
   for (std::uint64_t done = 0; !over && done < events; done += kStride) {
     const bool left_over = left_.advance_to(kForever, kStride);
     const bool right_over = right_.advance_to(kForever, kStride);
-    parting_.follow(left_.recorder(), right_.recorder());
+    difference_.follow(left_.recorder(), right_.recorder());
     over = left_over && right_over;
   }
   if (!over) return false;
-  parting_.end(left_.recorder(), left_.reached(), right_.recorder(), right_.reached());
+  difference_.end(left_.recorder(), left_.reached(), right_.recorder(), right_.reached());
   const bool left_judged = left_.judge();
   return right_.judge() && left_judged;
 }
@@ -218,14 +219,14 @@ bool RunComparison::advance(std::uint64_t events) {
 TwoRuns RunComparison::result() const {
   TwoRuns both;
   both.sides = {side_of(left_), side_of(right_)};
-  both.whole = parting_.whole();
-  if (const auto& last = parting_.last()) both.last = step_of(left_, parting_.common() - 1, last);
+  both.whole = difference_.whole();
+  if (const auto& last = difference_.last()) both.last = step_of(left_, difference_.common() - 1, last);
   const auto& [a, b] = both.sides;
-  if (parting_.found()) {
+  if (difference_.found()) {
     both.how = How::parted;
-    both.first = {step_of(left_, parting_.common(), parting_.left()),
-                  step_of(right_, parting_.common(), parting_.right())};
-    both.rows = rows_of(left_, right_, parting_.common(), words_at, kAll);
+    both.first = {step_of(left_, difference_.common(), difference_.left()),
+                  step_of(right_, difference_.common(), difference_.right())};
+    both.rows = rows_of(left_, right_, difference_.common(), words_at, kAll);
   } else if (a.records != b.records || a.reached != b.reached) {
     both.how = How::one_is_longer;
   } else {
@@ -233,7 +234,7 @@ TwoRuns RunComparison::result() const {
   }
   both.claims = claims_of(left_.trial(), right_.trial());
   both.nodes = nodes_of(left_.world(), right_.world());
-  both.sentence = sentence_of(both, parting_, left_, right_);
+  both.sentence = sentence_of(both, difference_, left_, right_);
   return both;
 }
 

@@ -7,7 +7,7 @@
 
 #include "core/checkers/linearizability.h"
 #include "core/search/side_run.h"
-#include "core/timeline/parting.h"
+#include "core/timeline/first_difference.h"
 
 namespace netsplit::search {
 
@@ -86,7 +86,7 @@ class RunComparison {
  private:
   SideRun left_;
   SideRun right_;
-  Parting parting_;
+  FirstDifference difference_;
 };
 
 /// Lines in two columns.

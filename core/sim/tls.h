@@ -14,7 +14,7 @@ class Tls {
   /// Identity is checked at the receiver: true when the role is to see the message.
   bool admit(NodeId id, Node& node, Event& event, Outbox& out);
   /// No answer to a handshake so far: what was said is said once more, or all is given up.
-  bool say_again(const Event& event);
+  bool retransmit(const Event& event);
   /// A life ends, and with it what was to be said over its channels.
   void close(NodeId id, Node& node, RecordId cause);
   /// Whoever takes over finds no handshake half done: what waited for one is on its way.

@@ -61,7 +61,7 @@ void Tls::await_answer(NodeId id, const Node& n, const ChannelEnd& end) {
   world_.queue_.push(std::move(due));
 }
 
-bool Tls::say_again(const Event& event) {
+bool Tls::retransmit(const Event& event) {
   const NodeId id = event.node;
   if (world_.node(id).incarnation != event.incarnation) return false;
   const ChannelEnd* seen = world_.node(id).channels.find(event.peer);

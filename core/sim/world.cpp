@@ -119,7 +119,7 @@ bool World::handle(Event& event) {
       return true;
     }
     case Event::Kind::script: return follow_script(event);
-    case Event::Kind::answer_due: return Tls(*this).say_again(event);
+    case Event::Kind::answer_due: return Tls(*this).retransmit(event);
     case Event::Kind::deadline:
       monitors_[event.key].expire(*this, scratch_.findings);
       report_findings(kNobody);

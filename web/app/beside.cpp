@@ -20,11 +20,11 @@ bool Beside::keep_pace(const Timeline& with, const RunIndex& index, std::chrono:
     there = grown && arrived;
   } while (!there && std::chrono::steady_clock::now() - began < budget);
   run.index.follow(run.timeline->recorder());
-  if (!parting_ || compared_ != index.edition()) {
-    parting_.emplace(with.world().hosts(), run.timeline->world().hosts());
+  if (!difference_ || compared_ != index.edition()) {
+    difference_.emplace(with.world().hosts(), run.timeline->world().hosts());
     compared_ = index.edition();
   }
-  parting_->follow(with.recorder(), run.timeline->recorder());
+  difference_->follow(with.recorder(), run.timeline->recorder());
   return !there;
 }
 

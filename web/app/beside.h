@@ -3,7 +3,7 @@
 #include <optional>
 #include <string>
 
-#include "core/timeline/parting.h"
+#include "core/timeline/first_difference.h"
 #include "web/app/made_run.h"
 
 namespace netsplit {
@@ -32,11 +32,11 @@ class Beside {
   bool keep_pace(const Timeline& with, const RunIndex& index, std::chrono::microseconds budget);
   /// When the two part; nothing as long as they are the same, event by event.
   std::optional<Time> parted_at() const {
-    return parting_ && parting_->found() ? std::optional(parting_->at()) : std::nullopt;
+    return difference_ && difference_->found() ? std::optional(difference_->at()) : std::nullopt;
   }
 
  private:
-  std::optional<Parting> parting_;
+  std::optional<FirstDifference> difference_;
   RunIndex::Edition compared_;  ///< this run then
 };
 

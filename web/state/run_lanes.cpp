@@ -79,7 +79,7 @@ std::string tell_of(const SideRun& run, const Record& record) {
 /// The same nodes in both lanes: those of which something is told in either run, and among many those of which it is told
 /// after the two have parted.
 void RunLanes::choose_nodes(const Runs& runs) {
-  const std::size_t known = runs.left.told().size() + runs.right.told().size() + (runs.parting.found() ? 1 : 0);
+  const std::size_t known = runs.left.told().size() + runs.right.told().size() + (runs.difference.found() ? 1 : 0);
   if (known == known_ && !nodes_.empty()) return;
   known_ = known;
   struct Candidate {
@@ -101,7 +101,7 @@ void RunLanes::choose_nodes(const Runs& runs) {
       if (!r || index_of(r->node) >= places.size()) continue;
       Candidate& c = all[places[index_of(r->node)]];
       c.told = true;
-      c.told_later = c.told_later || (runs.parting.found() && id >= runs.parting.common());
+      c.told_later = c.told_later || (runs.difference.found() && id >= runs.difference.common());
     }
   }
   const auto count = [&](bool Candidate::*what) {
@@ -242,8 +242,8 @@ void RunLanes::draw_lines(const PanelContext& context, const TimeTrack& track, c
   const auto in_sight = [&](float x) { return x >= track.left - 1 && x <= track.right + 1; };
   const float now = context.ui.theme.snap(track.x(context.world().now()));
   if (in_sight(now)) out.AddRectFilled({now - 0.5f, top + kFlag}, {now + 1, bottom}, context.colours().text);
-  if (!runs.parting.found()) return;
-  const float x = context.ui.theme.snap(track.x(runs.parting.at()));
+  if (!runs.difference.found()) return;
+  const float x = context.ui.theme.snap(track.x(runs.difference.at()));
   if (!in_sight(x)) return;
   const ImU32 ink = context.colours().accent;
   out.AddRectFilled({x - 1, top + 2}, {x + 1, bottom}, ink);
@@ -284,9 +284,9 @@ void RunLanes::take_pointer(const PanelContext& context, const TimeTrack& track,
     context.selection.record(under_mouse_->id);
     return context.ask(request::SeekRecord{under_mouse_->id});
   }
-  const bool near_line = runs.parting.found() && std::abs(io.MousePos.x - track.x(runs.parting.at())) < kReach;
+  const bool near_line = runs.difference.found() && std::abs(io.MousePos.x - track.x(runs.difference.at())) < kReach;
   context.ask(request::Seek{under_mouse_ ? under_mouse_->at
-                            : near_line  ? runs.parting.at()
+                            : near_line  ? runs.difference.at()
                                          : track.moment(io.MousePos.x)});
 }
 
@@ -302,7 +302,7 @@ void RunLanes::draw(const PanelContext& context, const Runs& runs) {
   draw_zoom_tools(context, window_, "runs", track.right + kAroundLanes - 4, origin.y - 32);
   under_mouse_.reset();
   const float top = origin.y + kRuler;
-  const Time parted = runs.parting.found() ? runs.parting.at() : kForever;
+  const Time parted = runs.difference.found() ? runs.difference.at() : kForever;
   float y = draw_lane(context, track, {runs.left, true, Time{}}, tr("This run"), origin.x, top + kFlag);
   y = draw_lane(context, track, {runs.right, false, parted}, runs.right_title, origin.x, y);
   draw_lines(context, track, runs, top, y);

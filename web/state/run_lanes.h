@@ -4,7 +4,7 @@
 #include <vector>
 
 #include "core/search/side_run.h"
-#include "core/timeline/parting.h"
+#include "core/timeline/first_difference.h"
 #include "web/app/time_window.h"
 #include "web/panels/panel.h"
 #include "web/panels/time_track.h"
@@ -18,7 +18,7 @@ class RunLanes {
   struct Runs {
     const search::SideRun& left;
     const search::SideRun& right;
-    const Parting& parting;
+    const FirstDifference& difference;
     std::string_view right_title;
   };
   void draw(const PanelContext& context, const Runs& runs);

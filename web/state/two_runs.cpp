@@ -26,20 +26,20 @@ constexpr float kTimes = 92;
 constexpr float kGap = 12;
 
 /// "They part at 5.000 000 s, event 1 234. Here: s1 crashes. There: s3 receives append entries from s1."
-std::string sentence_of(const search::SideRun& left, const search::SideRun& right, const Parting& parting) {
+std::string sentence_of(const search::SideRun& left, const search::SideRun& right, const FirstDifference& difference) {
   const Time until = std::min(left.reached(), right.reached());
-  if (!parting.found())
+  if (!difference.found())
     return trf("Up to {}, both runs are the same, event by event: {} of them.", format_moment(until),
-               format_count(parting.common()));
-  const Time at = parting.at();
+               format_count(difference.common()));
+  const Time at = difference.at();
   const auto side = [&](const search::SideRun& run, const std::optional<Record>& record) {
     if (!record) return std::string(tr("nothing more happens"));
     return tell_of(run, *record) + (record->time == at ? "" : trf(", at {}", format_moment(record->time)));
   };
-  const std::string there = parting.differ_inside() ? std::string(tr("the same, but with another cause or content"))
-                                                    : side(right, parting.right());
+  const std::string there = difference.differ_inside() ? std::string(tr("the same, but with another cause or content"))
+                                                       : side(right, difference.right());
   return trf("The first difference is at {}, event {}. Here: {}. There: {}.", format_moment(at),
-             format_count(parting.common()), side(left, parting.left()), there);
+             format_count(difference.common()), side(left, difference.left()), there);
 }
 
 /// Another number when there are other futures, or another run was open before.
@@ -67,7 +67,7 @@ void TwoRunsPane::follow(const PanelContext& context) {
   if (chosen == neighbours_.end()) {
     left_.reset();
     right_.reset();
-    parting_.reset();
+    difference_.reset();
     return;
   }
   title_ = chosen->words;
@@ -90,7 +90,7 @@ void TwoRunsPane::begin(const PanelContext& context, NeighbourRun other) {
                                             kRecordBytes);
   const Time until = other.scenario.until;
   right_ = std::make_unique<search::SideRun>(std::move(other.scenario), std::move(other.commands), until, kRecordBytes);
-  parting_.emplace(left_->world().hosts(), right_->world().hosts());
+  difference_.emplace(left_->world().hosts(), right_->world().hosts());
   arrived_ = false;
   sentence_.clear();
   rows_.clear();
@@ -110,20 +110,20 @@ void TwoRunsPane::play(const PanelContext& context) {
   do {
     if (!left_there) left_there = left_->advance_to(left_to, kEventsAtOnce);
     if (!right_there) right_there = right_->advance_to(right_to, kEventsAtOnce);
-    parting_->follow(left_->recorder(), right_->recorder());
+    difference_->follow(left_->recorder(), right_->recorder());
   } while (!(left_there && right_there) && std::chrono::steady_clock::now() - began < kTimeAtOnce);
   arrived_ = left_there && right_there;
   if (!arrived_) return context.ask(request::Work{});
-  parting_->end(left_->recorder(), left_->reached(), right_->recorder(), right_->reached());
+  difference_->end(left_->recorder(), left_->reached(), right_->recorder(), right_->reached());
   gather();
 }
 
 void TwoRunsPane::gather() {
-  sentence_ = sentence_of(*left_, *right_, *parting_);
+  sentence_ = sentence_of(*left_, *right_, *difference_);
   rows_.clear();
-  if (!parting_->found()) return;
+  if (!difference_->found()) return;
   rows_ = search::rows_of(
-      *left_, *right_, parting_->common(),
+      *left_, *right_, difference_->common(),
       [](const search::SideRun& run, RecordId, const Record& r) { return tell_of(run, r); }, kMostRows + 1);
 }
 
@@ -139,8 +139,9 @@ void TwoRunsPane::draw_choices(const PanelContext& context) {
 }
 
 void TwoRunsPane::go_there(const PanelContext& context) const {
-  const RecordId id = parting_->common();
-  if (!parting_->left() || id >= context.timeline.recorder().end()) return context.ask(request::Seek{parting_->at()});
+  const RecordId id = difference_->common();
+  if (!difference_->left() || id >= context.timeline.recorder().end())
+    return context.ask(request::Seek{difference_->at()});
   context.selection.record(id);
   context.ask(request::SeekRecord{id});
 }
@@ -156,11 +157,12 @@ void TwoRunsPane::draw_finding(const PanelContext& context) {
                      trf("Both runs are being simulated: {:.0f} %", std::min(100.0, done / all * 100)));
   }
   const ImVec2 at = ImGui::GetCursorScreenPos();
-  const Tone tone = parting_->found() ? Tone::active : Tone::good;
+  const Tone tone = difference_->found() ? Tone::active : Tone::good;
   draw_icon(*ImGui::GetWindowDrawList(), context.fonts().icon16, {at.x + kAroundRuns + 8, at.y + 9},
-            context.ui.theme.tone(tone), parting_->found() ? ICON_GIT_BRANCH : Theme::tone_icon(tone));
+            context.ui.theme.tone(tone), difference_->found() ? ICON_GIT_BRANCH : Theme::tone_icon(tone));
   std::string words = sentence_;
-  if (!parting_->whole()) words += tr(" The oldest events were no longer kept, so there may be an earlier difference.");
+  if (!difference_->whole())
+    words += tr(" The oldest events were no longer kept, so there may be an earlier difference.");
   const float room = ImGui::GetContentRegionAvail().x - 2 * kAroundRuns - 22;
   const float height = draw_wrapped(ImGui::GetWindowDrawList(), context.fonts().regular14,
                                     {at.x + kAroundRuns + 22, at.y}, room, context.colours().text, words);
@@ -170,7 +172,7 @@ void TwoRunsPane::draw_finding(const PanelContext& context) {
   const ButtonLook go{.icon = ICON_CROSSHAIR,
                       .label = tr("Go there"),
                       .tip = tr("Go to the first event that only this run has"),
-                      .enabled = parting_->found(),
+                      .enabled = difference_->found(),
                       .height = 28};
   if (button(context.ui, "runs.go", go)) go_there(context);
   ImGui::Dummy({0, 4});
@@ -243,7 +245,7 @@ void TwoRunsPane::draw(const PanelContext& context) {
   }
   draw_choices(context);
   draw_finding(context);
-  lanes_.draw(context, {*left_, *right_, *parting_, title_});
+  lanes_.draw(context, {*left_, *right_, *difference_, title_});
   draw_rows(context);
 }
 
@@ -258,14 +260,14 @@ std::vector<std::string> TwoRunsPane::lines() const {
 }
 
 std::optional<Time> TwoRunsPane::parted_at() const {
-  return arrived_ && parting_ && parting_->found() ? std::optional(parting_->at()) : std::nullopt;
+  return arrived_ && difference_ && difference_->found() ? std::optional(difference_->at()) : std::nullopt;
 }
 
 std::string TwoRunsPane::probe() const {
   return fmt::format(R"({{"with":{},"arrived":{},"parted":{},"at_ns":{},"common":{},"rows":{},"sentence":{}}})",
-                     json_string(chosen_), arrived_, parting_ && parting_->found(),
-                     parting_ && parting_->found() ? parting_->at().count() : -1, parting_ ? parting_->common() : 0,
-                     rows_.size(), json_string(sentence_));
+                     json_string(chosen_), arrived_, difference_ && difference_->found(),
+                     difference_ && difference_->found() ? difference_->at().count() : -1,
+                     difference_ ? difference_->common() : 0, rows_.size(), json_string(sentence_));
 }
 
 }  // namespace netsplit

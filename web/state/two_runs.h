@@ -55,7 +55,7 @@ class TwoRunsPane {
 
   std::unique_ptr<search::SideRun> left_;
   std::unique_ptr<search::SideRun> right_;
-  std::optional<Parting> parting_;
+  std::optional<FirstDifference> difference_;
   Time left_to_{};  ///< they have been played, or are on their way, to there
   Time right_to_{};
   bool arrived_ = false;

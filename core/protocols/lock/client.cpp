@@ -84,7 +84,7 @@ bool Client::receive(NodeId, const Value& message, Outbox& out) {
 }
 
 void Client::timeout(Timer timer, Outbox& out) {
-  if (timer.is(kRetry)) return say_again(out);
+  if (timer.is(kRetry)) return retransmit(out);
   // Of several timers that are over when it has stood still, an earlier one may have ended its work.
   if (timer.is(kReady)) return stage == Stage::saving ? work(Stage::writing, out) : void();
   if (timer.is(kThought)) return stage == Stage::thinking ? look_at_lease(out) : void();
@@ -146,7 +146,7 @@ void Client::give_up(Outbox& out) {
   leave(out);
 }
 
-void Client::say_again(Outbox& out) {
+void Client::retransmit(Outbox& out) {
   // What became of a write is not known before it is told.
   if (stage == Stage::reading || stage == Stage::writing) return work(stage, out);
   if (stage != Stage::asking) return;  // the answer came while it stood still

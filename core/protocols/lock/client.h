@@ -68,7 +68,7 @@ struct Client {
  private:
   void try_for_lock(Outbox& out);
   void ask(Outbox& out);
-  void say_again(Outbox& out);
+  void retransmit(Outbox& out);
   void work(Stage next, Outbox& out);
   void begin_work(Duration lease, Outbox& out);
   void renew(Outbox& out);

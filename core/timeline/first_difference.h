@@ -14,9 +14,9 @@ struct HostSpec;
 ///
 /// Two records are the same when everything in them is, down to their causes; of what a client asks and is answered the
 /// content counts, too. Nodes are known by their names, so two scenarios can be compared.
-class Parting {
+class FirstDifference {
  public:
-  Parting(const std::vector<HostSpec>& left, const std::vector<HostSpec>& right);
+  FirstDifference(const std::vector<HostSpec>& left, const std::vector<HostSpec>& right);
 
   /// Compares what both have by now, from where it stopped the last time. Both may only have grown since.
   void follow(const Recorder& left, const Recorder& right);

@@ -1,4 +1,4 @@
-#include "core/search/impasse.h"
+#include "core/search/deadlock.h"
 
 #include <fmt/format.h>
 
@@ -121,7 +121,7 @@ std::string missing(Monitor aim, const World& world) {
 
 }  // namespace
 
-std::vector<Broken> impasses(const Scenario& scenario, const std::vector<PlacedCommand>& commands, Time until) {
+std::vector<Broken> deadlocks(const Scenario& scenario, const std::vector<PlacedCommand>& commands, Time until) {
   Run run{World(scenario.spec)};
   const World& world = run.world;
   const RunLimits limits = scenario.limits(until);

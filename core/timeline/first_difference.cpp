@@ -1,4 +1,4 @@
-#include "core/timeline/parting.h"
+#include "core/timeline/first_difference.h"
 
 #include <algorithm>
 #include <cassert>
@@ -26,7 +26,8 @@ bool same_operation(const Recorder& left, const Recorder& right, const Record& r
 
 }  // namespace
 
-Parting::Parting(const std::vector<HostSpec>& left, const std::vector<HostSpec>& right) : left_nodes_(left.size()) {
+FirstDifference::FirstDifference(const std::vector<HostSpec>& left, const std::vector<HostSpec>& right)
+    : left_nodes_(left.size()) {
   for (std::size_t i = 0; i < right.size(); ++i) {
     const auto named = [&](const HostSpec& host) { return host.name == right[i].name; };
     const bool in_place = i < left.size() && named(left[i]);
@@ -37,18 +38,18 @@ Parting::Parting(const std::vector<HostSpec>& left, const std::vector<HostSpec>&
 }
 
 /// What is no node in either run (the operator, an address that nobody has) is the same by its number.
-bool Parting::same_node(NodeId left, NodeId right) const {
+bool FirstDifference::same_node(NodeId left, NodeId right) const {
   if (index_of(right) < twins_.size()) return twins_[index_of(right)] == left && left != kNobody;
   return left == right && index_of(left) >= left_nodes_;
 }
 
-bool Parting::look_alike(const Record& left, const Record& right) const {
+bool FirstDifference::look_alike(const Record& left, const Record& right) const {
   return left.time == right.time && left.kind == right.kind && left.reason == right.reason &&
          left.value == right.value && (left.label == right.label || left.label->name == right.label->name) &&
          same_node(left.node, right.node) && same_node(left.peer, right.peer);
 }
 
-void Parting::follow(const Recorder& left, const Recorder& right) {
+void FirstDifference::follow(const Recorder& left, const Recorder& right) {
   for (const RecordId end = std::min(left.end(), right.end()); !found_ && common_ < end;) {
     const Record* a = left.find(common_);
     const Record* b = right.find(common_);
@@ -63,7 +64,7 @@ void Parting::follow(const Recorder& left, const Recorder& right) {
   }
 }
 
-void Parting::end(const Recorder& left, Time left_end, const Recorder& right, Time right_end) {
+void FirstDifference::end(const Recorder& left, Time left_end, const Recorder& right, Time right_end) {
   follow(left, right);
   if (found_) return;
   const Record* more_left = left.end() > common_ ? left.find(common_) : nullptr;
@@ -72,18 +73,18 @@ void Parting::end(const Recorder& left, Time left_end, const Recorder& right, Ti
   if (more_right && more_right->time <= left_end) part(nullptr, more_right);
 }
 
-void Parting::part(const Record* left, const Record* right) {
+void FirstDifference::part(const Record* left, const Record* right) {
   found_ = true;
   if (left) left_ = *left;
   if (right) right_ = *right;
 }
 
-Time Parting::at() const {
+Time FirstDifference::at() const {
   assert(found());
   if (!left_ || !right_) return left_ ? left_->time : right_->time;
   return std::min(left_->time, right_->time);
 }
 
-bool Parting::differ_inside() const { return left_ && right_ && look_alike(*left_, *right_); }
+bool FirstDifference::differ_inside() const { return left_ && right_ && look_alike(*left_, *right_); }
 
 }  // namespace netsplit

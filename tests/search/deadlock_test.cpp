@@ -1,5 +1,5 @@
 // Runs by hand that never come to what their scenario expects, and what is left of them when they are made small.
-#include "core/search/impasse.h"
+#include "core/search/deadlock.h"
 
 #include <catch2/catch_test_macros.hpp>
 
@@ -7,7 +7,7 @@
 #include "tests/search/explore/systems.h"
 #include "tests/search/shrunk.h"
 
-namespace netsplit::search::impasse_test {
+namespace netsplit::search::deadlock_test {
 namespace {
 
 constexpr const char* kAim = "Everybody Decided";
@@ -42,14 +42,14 @@ Found blocked(int participants, std::string_view resend) {
   return found(two_phase_to_decide(participants, resend), options);
 }
 
-std::vector<Broken> impasses_of(const Found& f) { return impasses(f.scenario, f.commands, f.scenario.until); }
+std::vector<Broken> deadlocks_of(const Found& f) { return deadlocks(f.scenario, f.commands, f.scenario.until); }
 
 }  // namespace
 
-TEST_CASE("a run by hand ends in an impasse where nothing but repairs is left, and not before") {
+TEST_CASE("a run by hand ends in a deadlock where nothing but repairs is left, and not before") {
   Found f = blocked(2, "0s");
   REQUIRE(f.answer == Liveness::Answer::dead_end);
-  const auto all = impasses_of(f);
+  const auto all = deadlocks_of(f);
   REQUIRE(all.size() == 1);
   CHECK(all.front().claim == kAim);
   CHECK(all.front().at == f.end);
@@ -58,28 +58,28 @@ TEST_CASE("a run by hand ends in an impasse where nothing but repairs is left, a
   CHECK(first_broken(f.scenario, f.commands) == kAim);
   while (f.commands.size() > 1) {
     f.commands.pop_back();
-    CHECK(impasses_of(f).empty());
+    CHECK(deadlocks_of(f).empty());
   }
 }
 
-TEST_CASE("a round that may go on for ever is an impasse, and a part of it is none") {
+TEST_CASE("a round that may go on for ever is a deadlock, and a part of it is none") {
   Found f = blocked(2, "500ms");
   REQUIRE(f.answer == Liveness::Answer::lasso);
-  const auto all = impasses_of(f);
+  const auto all = deadlocks_of(f);
   REQUIRE(all.size() == 1);
   CHECK(all.front().why.find("it may go round like that for ever") != std::string::npos);
   f.commands.pop_back();
-  CHECK(impasses_of(f).empty());
+  CHECK(deadlocks_of(f).empty());
 }
 
-TEST_CASE("what has come to be, or still can when it is handed back, is no impasse") {
+TEST_CASE("what has come to be, or still can when it is handed back, is no deadlock") {
   Found f = blocked(2, "0s");
   f.commands.push_back({f.end + ms(10), f.commands.back().steps, command::HandBack{}});
-  CHECK(impasses_of(f).empty());
+  CHECK(deadlocks_of(f).empty());
   f.commands = {{Time{}, 0, command::TakeOver{}}};
-  CHECK(impasses_of(f).empty());
+  CHECK(deadlocks_of(f).empty());
   f.commands.clear();
-  CHECK(impasses_of(f).empty());
+  CHECK(deadlocks_of(f).empty());
 }
 
 TEST_CASE("a way on which something never comes to be is made as small as one that breaks a claim") {
@@ -101,4 +101,4 @@ TEST_CASE("a way on which something never comes to be is made as small as one th
   }
 }
 
-}  // namespace netsplit::search::impasse_test
+}  // namespace netsplit::search::deadlock_test

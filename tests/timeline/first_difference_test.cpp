@@ -1,4 +1,4 @@
-#include "core/timeline/parting.h"
+#include "core/timeline/first_difference.h"
 
 #include <catch2/catch_test_macros.hpp>
 #include <string_view>
@@ -6,7 +6,7 @@
 #include "core/contracts/kv.h"
 #include "core/sim/host.h"
 
-namespace netsplit::parting_test {
+namespace netsplit::first_difference_test {
 
 namespace {
 
@@ -40,7 +40,7 @@ const std::vector<HostSpec> kPair = hosts({"s1", "s2"});
 /// Two runs of which the second has another record at this place.
 struct Changed {
   Recorder left, right;
-  Parting parting{kPair, kPair};
+  FirstDifference difference{kPair, kPair};
   template <class Change>
   Changed(RecordId place, RecordId length, Change change) {
     fill(left, 0, length);
@@ -49,7 +49,7 @@ struct Changed {
     change(r);
     right.record(place, r);
     fill(right, place + 1, length);
-    parting.follow(left, right);
+    difference.follow(left, right);
   }
 };
 
@@ -57,30 +57,30 @@ struct Changed {
 
 TEST_CASE("two recordings of one run do not part, however long they grow") {
   Recorder left, right;
-  Parting parting(kPair, kPair);
-  parting.follow(left, right);
-  CHECK_FALSE(parting.found());
-  CHECK_FALSE(parting.last().has_value());
+  FirstDifference difference(kPair, kPair);
+  difference.follow(left, right);
+  CHECK_FALSE(difference.found());
+  CHECK_FALSE(difference.last().has_value());
   fill(left, 0, 10'000);
   fill(right, 0, 4'000);
-  parting.follow(left, right);
-  CHECK(parting.common() == 4'000);
+  difference.follow(left, right);
+  CHECK(difference.common() == 4'000);
   fill(right, 4'000, 10'000);
-  parting.end(left, us(10'000), right, us(10'000));
-  CHECK(parting.common() == 10'000);
-  CHECK_FALSE(parting.found());
-  CHECK(parting.whole());
-  CHECK(parting.last()->time == us(9'999));
+  difference.end(left, us(10'000), right, us(10'000));
+  CHECK(difference.common() == 10'000);
+  CHECK_FALSE(difference.found());
+  CHECK(difference.whole());
+  CHECK(difference.last()->time == us(9'999));
 }
 
 TEST_CASE("runs part at the first record in which anything differs, and what comes later changes nothing") {
   const auto parts_at_7 = [](auto change) {
     Changed runs(7, 20, change);
-    REQUIRE(runs.parting.found());
-    CHECK(runs.parting.common() == 7);
-    CHECK(runs.parting.last()->time == us(6));
-    CHECK(*runs.parting.left() == ping(7));
-    return runs.parting.differ_inside();
+    REQUIRE(runs.difference.found());
+    CHECK(runs.difference.common() == 7);
+    CHECK(runs.difference.last()->time == us(6));
+    CHECK(*runs.difference.left() == ping(7));
+    return runs.difference.differ_inside();
   };
   CHECK_FALSE(parts_at_7([](Record& r) { r.time += us(1); }));
   CHECK_FALSE(parts_at_7([](Record& r) { r.kind = RecordKind::dropped; }));
@@ -94,28 +94,28 @@ TEST_CASE("runs part at the first record in which anything differs, and what com
 
 TEST_CASE("runs that differ from the first record on have nothing in common") {
   const Changed runs(0, 5, [](Record& r) { r.time = us(50); });
-  REQUIRE(runs.parting.found());
-  CHECK(runs.parting.common() == 0);
-  CHECK_FALSE(runs.parting.last().has_value());
-  CHECK(runs.parting.at() == us(0));
-  CHECK(runs.parting.right()->time == us(50));
+  REQUIRE(runs.difference.found());
+  CHECK(runs.difference.common() == 0);
+  CHECK_FALSE(runs.difference.last().has_value());
+  CHECK(runs.difference.at() == us(0));
+  CHECK(runs.difference.right()->time == us(50));
 }
 
 TEST_CASE("a run that goes on is no other run, but one that does more in the same time is") {
   Recorder shorter, longer;
   fill(shorter, 0, 10);
   fill(longer, 0, 20);
-  Parting before(kPair, kPair);
+  FirstDifference before(kPair, kPair);
   before.end(shorter, us(9), longer, us(30));
   CHECK_FALSE(before.found());
   CHECK(before.common() == 10);
-  Parting by_then(kPair, kPair);
+  FirstDifference by_then(kPair, kPair);
   by_then.end(shorter, us(10), longer, us(30));
   REQUIRE(by_then.found());
   CHECK(by_then.at() == us(10));
   CHECK_FALSE(by_then.left().has_value());
   CHECK(by_then.right()->time == us(10));
-  Parting other_way_round(kPair, kPair);
+  FirstDifference other_way_round(kPair, kPair);
   other_way_round.end(longer, us(30), shorter, us(10));
   REQUIRE(other_way_round.found());
   CHECK_FALSE(other_way_round.right().has_value());
@@ -127,10 +127,10 @@ TEST_CASE("nodes are the same by their names, in whatever order they stand") {
   Record r = ping(0);
   std::swap(r.node, r.peer);
   right.record(0, r);
-  Parting turned(kPair, hosts({"s2", "s1"}));
+  FirstDifference turned(kPair, hosts({"s2", "s1"}));
   turned.follow(left, right);
   CHECK_FALSE(turned.found());
-  Parting strangers(kPair, hosts({"a", "b"}));
+  FirstDifference strangers(kPair, hosts({"a", "b"}));
   strangers.follow(left, right);
   CHECK(strangers.found());
   // Who is nobody in one of them is nobody in the other.
@@ -139,10 +139,10 @@ TEST_CASE("nodes are the same by their names, in whatever order they stand") {
   from_nobody.node = kNobody;
   here.record(0, from_nobody);
   there.record(0, from_nobody);
-  Parting nobody(kPair, hosts({"s1", "s2", "s3"}));
+  FirstDifference nobody(kPair, hosts({"s1", "s2", "s3"}));
   nobody.follow(here, there);
   CHECK_FALSE(nobody.found());
-  Parting no_nodes({}, {});
+  FirstDifference no_nodes({}, {});
   no_nodes.follow(here, there);
   CHECK(no_nodes.found() == false);
 }
@@ -164,10 +164,10 @@ TEST_CASE("the same call about another key, or with another answer, parts two ru
   run(y1, "y", "1");
   run(again, "x", "1");
   const auto place = [&](const Recorder& other) {
-    Parting parting(kPair, kPair);
-    parting.follow(x1, other);
-    CHECK(parting.differ_inside() == parting.found());
-    return parting.common();
+    FirstDifference difference(kPair, kPair);
+    difference.follow(x1, other);
+    CHECK(difference.differ_inside() == difference.found());
+    return difference.common();
   };
   CHECK(place(again) == 2);
   CHECK(place(x2) == 1);
@@ -178,11 +178,11 @@ TEST_CASE("records that were thinned out are passed over, and it is said") {
   Recorder small(8 * 4096 * 32), large;
   fill(small, 0, 100'000);
   fill(large, 0, 100'000);
-  Parting parting(kPair, kPair);
-  parting.follow(small, large);
-  CHECK_FALSE(parting.found());
-  CHECK(parting.common() == 100'000);
-  CHECK_FALSE(parting.whole());
+  FirstDifference difference(kPair, kPair);
+  difference.follow(small, large);
+  CHECK_FALSE(difference.found());
+  CHECK(difference.common() == 100'000);
+  CHECK_FALSE(difference.whole());
 }
 
-}  // namespace netsplit::parting_test
+}  // namespace netsplit::first_difference_test
