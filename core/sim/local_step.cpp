@@ -76,13 +76,11 @@ Cow<Node> LocalStep::settled(const Cow<Node>& node) {
   n.meter = Meter{};
   n.next_held = 0;
   n.cached_hash = 0;
-  for (ArmedTimer& t : n.timers) {
-    t.due = t.queued = Time{};
-    t.record = kNoRecord;
-  }
-  std::sort(n.timers.begin(), n.timers.end(), [](const ArmedTimer& a, const ArmedTimer& b) {
+  std::vector<ArmedTimer> timers = std::exchange(n.timers, {}).in_order();
+  std::sort(timers.begin(), timers.end(), [](const ArmedTimer& a, const ArmedTimer& b) {
     return std::tie(a.timer.label->hash, a.timer.key) < std::tie(b.timer.label->hash, b.timer.key);
   });
+  for (const ArmedTimer& t : timers) n.timers.arm(t.timer) = {.timer = t.timer};
   netsplit::settle(n.deferred);
   n.disk.cause = n.disk.next_cause = kNoRecord;
   return copy;

@@ -58,14 +58,9 @@ void Node::hash_into(Hasher& h) const {
 }
 
 std::size_t Node::footprint() const {
-  return sizeof(Node) + role.footprint() + timers.size() * sizeof(ArmedTimer) + held.size() * sizeof(HeldEffects) +
+  return sizeof(Node) + role.footprint() + timers.footprint() + held.size() * sizeof(HeldEffects) +
          backlog.footprint() + deferred.size() * sizeof(Event) + channels.all().size() * sizeof(ChannelEnd) +
          (contacts.called.size() + contacts.callers.size()) * sizeof(NodeId);
-}
-
-void ArmedTimer::hash_into(Hasher& h) const {
-  timer.hash_into(h);
-  netsplit::hash_into(h, due);
 }
 
 void HeldEffects::hash_into(Hasher& h) const {

@@ -4,6 +4,7 @@
 
 #include "core/base/added.h"
 #include "core/base/append_log.h"
+#include "core/sim/armed_timers.h"
 #include "core/sim/channel.h"
 #include "core/sim/core_time.h"
 #include "core/sim/domains.h"
@@ -13,15 +14,6 @@
 #include "core/sim/outbox.h"
 
 namespace netsplit {
-
-struct ArmedTimer {
-  Timer timer;
-  Time due{};     ///< true time
-  Time queued{};  ///< when its event in the queue comes up; no later than `due`
-  RecordId record = kNoRecord;
-  bool operator==(const ArmedTimer&) const = default;
-  void hash_into(Hasher& h) const;
-};
 
 struct DiskDevice {
   Value durable;
@@ -62,7 +54,7 @@ struct Node {
   mutable std::uint64_t cached_hash = 0;  ///< 0: not known
   AppendLog<Event> backlog;               ///< tasks that wait for a core, or for the end of a pause
   Rng machine;                            ///< service and sync times
-  std::vector<ArmedTimer> timers;
+  ArmedTimers timers;
   std::vector<Event> deferred;  ///< what the CPU was at when it was paused
   std::uint32_t next_held = 0;
   std::vector<HeldEffects> held;

@@ -152,26 +152,32 @@ void World::arrive(Event& event) {
 bool World::fire(Event& event) {
   const NodeId id = event.node;
   if (node(id).incarnation != event.incarnation) return false;
-  const auto is_it = [&](const ArmedTimer& t) { return t.timer.label == event.label && t.timer.key == event.key; };
-  const auto& armed = node(id).timers;
-  const auto found = std::find_if(armed.begin(), armed.end(), is_it);
-  if (found == armed.end() || found->queued != event.time) return false;
-  Node& n = touch(id);
-  ArmedTimer& timer = n.timers[static_cast<std::size_t>(found - armed.begin())];
-  if (timer.due > now_) {  // moved to later since: go to sleep again
-    timer.queued = event.time = timer.due;
+  const Timer timer{*event.label, event.key};
+  const ArmedTimer* armed = node(id).timers.find(timer);
+  if (!armed || armed->queued != event.time) return false;
+  if (armed->due > now_) {  // moved to later since: go to sleep again
+    event.time = armed->due;
+    touch(id).timers.arm(timer).queued = event.time;
     queue_.push(std::move(event));
     return false;
   }
-  fired(n, timer, std::move(event));
+  fired(std::move(event));
   return true;
 }
 
-void World::fired(Node& n, ArmedTimer& timer, Event&& event) {
-  event.cause = record(RecordKind::fired, *event.label, timer.record, event.node, kNobody, event.key);
-  timer = n.timers.back();
-  n.timers.pop_back();
+void World::fired(Event&& event) {
+  const RecordId armed = touch(event.node).timers.fire({*event.label, event.key});
+  event.cause = record(RecordKind::fired, *event.label, armed, event.node, kNobody, event.key);
   accept(event.node, std::move(event));
+}
+
+Event World::timer_event(NodeId id, Timer timer, Time at) const {
+  return {.time = at,
+          .label = timer.label,
+          .key = timer.key,
+          .node = id,
+          .kind = Event::Kind::timer,
+          .incarnation = node(id).incarnation};
 }
 
 /// The host takes on a task: at once, or when a core is free and the host is not paused. Only messages can be too many: what its own
@@ -315,9 +321,7 @@ void World::take_effects(NodeId id, Node& n, std::vector<Effect>& effects, Recor
     switch (e.kind) {
       case Effect::Kind::send: send(id, n, e.to, std::move(e.value), cause); break;
       case Effect::Kind::arm: arm(id, n, e, cause); break;
-      case Effect::Kind::cancel:
-        std::erase_if(n.timers, [&](const ArmedTimer& t) { return t.timer == e.timer; });
-        break;
+      case Effect::Kind::cancel: n.timers.cancel(e.timer); break;
       case Effect::Kind::sync: sync(id, n, e, cause); break;
       case Effect::Kind::invoke: {
         const RecordId at = record(RecordKind::invoked, e.value.label(), cause, id, kNobody, e.number);
@@ -403,22 +407,13 @@ void World::arm(NodeId id, Node& n, const Effect& effect, RecordId cause) {
   const Duration local = n.chance.between(effect.lo, effect.hi);
   const Time due = clock_time() + n.clock.true_duration(std::max(Duration::zero(), local));
   const RecordId at = record(RecordKind::armed, *effect.timer.label, cause, id, kNobody, effect.timer.key);
-  auto found =
-      std::find_if(n.timers.begin(), n.timers.end(), [&](const ArmedTimer& t) { return t.timer == effect.timer; });
-  if (found == n.timers.end()) found = n.timers.insert(n.timers.end(), {effect.timer, due, kForever, at});
-  found->due = due;
-  found->record = at;
+  ArmedTimer& armed = n.timers.arm(effect.timer);
+  armed.due = due;
+  armed.record = at;
   // A timer that moves to later keeps its place in the queue: most timers are moved many times and never fire.
-  if (found->queued <= due || adversary_.seated) return;
-  found->queued = due;
-  Event event;
-  event.kind = Event::Kind::timer;
-  event.time = due;
-  event.label = effect.timer.label;
-  event.key = effect.timer.key;
-  event.node = id;
-  event.incarnation = n.incarnation;
-  queue_.push(std::move(event));
+  if (armed.queued <= due || adversary_.seated) return;
+  armed.queued = due;
+  queue_.push(timer_event(id, effect.timer, due));
 }
 
 NodeId World::find(std::string_view name) const {

@@ -105,7 +105,7 @@ class World {
   std::uint64_t hash() const;
   /// True while commands alone decide what happens next (command::TakeOver).
   bool taken_over() const { return adversary_.seated; }
-  const std::vector<ArmedTimer>& timers(NodeId id) const { return node(id).timers; }
+  std::vector<ArmedTimer> timers(NodeId id) const { return node(id).timers.in_order(); }
 
  private:
   friend class LocalStep;
@@ -141,7 +141,8 @@ class World {
   bool is_refused(NodeId by, Node& node, const Command& change, RecordId cause);
   bool follow_script(Event& event);
   bool fire(Event& event);
-  void fired(Node& node, ArmedTimer& timer, Event&& event);
+  void fired(Event&& event);
+  Event timer_event(NodeId id, Timer timer, Time at) const;
   void accept(NodeId id, Event&& event);
   void begin(NodeId id, Node& node, Event& event);
   bool serve(Event& event);

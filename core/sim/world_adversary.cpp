@@ -55,21 +55,11 @@ void World::apply_one(const command::Deliver& c) {
 void World::apply_one(const command::Fire& c) {
   if (!exists(c.node)) return;
   const auto is_it = [&](const ArmedTimer& t) { return t.timer.key == c.key && t.timer.label->name == c.timer; };
-  const auto& armed = node(c.node).timers;
+  const std::vector<ArmedTimer> armed = timers(c.node);
   const auto found = std::find_if(armed.begin(), armed.end(), is_it);
   if (found == armed.end()) return;
-  const auto place = static_cast<std::size_t>(found - armed.begin());
   record_command(label_of(c), c.node);
-  Node& n = touch(c.node);
-  ArmedTimer& timer = n.timers[place];
-  Event event;
-  event.kind = Event::Kind::timer;
-  event.time = now_;
-  event.label = timer.timer.label;
-  event.key = timer.timer.key;
-  event.node = c.node;
-  event.incarnation = n.incarnation;
-  fired(n, timer, std::move(event));
+  fired(timer_event(c.node, found->timer, now_));
 }
 
 void World::apply_one(const command::FinishWrite& c) {
@@ -110,16 +100,10 @@ void World::apply_one(const command::HandBack& c) {
     const NodeId id = node_id(i);
     Node& n = touch(id);
     n.clock.true_base += stood;
-    for (ArmedTimer& timer : n.timers) {
+    for (const ArmedTimer& armed : n.timers.in_order()) {
+      ArmedTimer& timer = n.timers.arm(armed.timer);
       timer.due = timer.queued = std::max(now_, timer.due + stood);
-      Event event;
-      event.kind = Event::Kind::timer;
-      event.time = timer.due;
-      event.label = timer.timer.label;
-      event.key = timer.timer.key;
-      event.node = id;
-      event.incarnation = n.incarnation;
-      queue_.push(std::move(event));
+      queue_.push(timer_event(id, timer.timer, timer.due));
     }
     if (n.disk.writing) begin_write(id, n);
   }

@@ -36,7 +36,7 @@ void World::halt(NodeId id, Node& n, RecordId cause, DropReason waited) {
   if (!addresses_.empty()) addresses_.lets_go(id);
   ++n.incarnation;  // events planned in this life are void
   n.keep_busy(0, now_);
-  n.timers.clear();
+  n.timers = {};
   n.backlog.clear();
   n.deferred.clear();
   n.held.clear();
@@ -93,19 +93,12 @@ void World::apply_one(const command::DriftClock& c) {
   const Time shown = clock_time();
   n.clock.set_drift(shown, c.ppm);
   const RecordId at = record_command(label_of(c), c.node);
-  for (ArmedTimer& timer : n.timers) {
+  for (const ArmedTimer& armed : n.timers.in_order()) {
+    ArmedTimer& timer = n.timers.arm(armed.timer);
     timer.due = shown + n.clock.true_duration(old.elapsed(timer.due) - old.elapsed(shown));
     timer.queued = timer.due;
     timer.record = timer.record == kNoRecord ? at : timer.record;
-    if (adversary_.seated) continue;
-    Event event;
-    event.kind = Event::Kind::timer;
-    event.time = timer.due;
-    event.label = timer.timer.label;
-    event.key = timer.timer.key;
-    event.node = c.node;
-    event.incarnation = n.incarnation;
-    queue_.push(std::move(event));
+    if (!adversary_.seated) queue_.push(timer_event(c.node, timer.timer, timer.due));
   }
 }
 
