@@ -26,7 +26,7 @@ class Cow {
   const T* operator->() const { return &box_->value; }
   /// The value to change; copied first when anybody else still sees it.
   T& write() {
-    if (box_->refs > 1) *this = Cow(box_->value);
+    if (box_->refs > 1) unshare();
     return box_->value;
   }
   bool empty() const { return box_ == nullptr; }  ///< default-made: there is no value
@@ -38,6 +38,7 @@ class Cow {
     std::uint32_t refs;
     T value;
   };
+  [[gnu::noinline]] void unshare() { *this = Cow(box_->value); }
   Box* box_ = nullptr;
 };
 

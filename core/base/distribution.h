@@ -42,7 +42,7 @@ struct Distribution {
   static Distribution table(std::vector<Duration> samples);
 
   bool is_zero() const { return kind == Kind::constant && a == Duration::zero(); }
-  Duration draw(Rng& rng) const {
+  [[gnu::always_inline]] Duration draw(Rng& rng) const {
     if (kind == Kind::constant) return a;
     if (kind == Kind::uniform) return rng.between(a, b);
     return draw_other(rng);

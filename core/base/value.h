@@ -16,8 +16,8 @@ class Value;
 /// Everything the engine needs to know of a type that travels: its name and the operations of a value.
 struct ValueType {
   Label label;
-  std::uint32_t size;  ///< of the block in memory; decides nothing in the simulation
-  void (*destroy)(void* body);
+  std::uint32_t size;           ///< of the block in memory; decides nothing in the simulation
+  void (*destroy)(void* body);  ///< null where there is nothing to do
   bool (*equal)(const void* a, const void* b);
   void (*hash)(const void* body, Hasher& h);
   void (*describe)(const void* body, Describer& d);
@@ -66,7 +66,7 @@ const ValueType& value_type() {
   static constexpr ValueType type{
       Label{T::kName},
       static_cast<std::uint32_t>(sizeof(T)),
-      [](void* body) { static_cast<T*>(body)->~T(); },
+      std::is_trivially_destructible_v<T> ? nullptr : +[](void* body) { static_cast<T*>(body)->~T(); },
       [](const void* a, const void* b) { return *static_cast<const T*>(a) == *static_cast<const T*>(b); },
       [](const void* body, Hasher& h) { netsplit::hash_into(h, *static_cast<const T*>(body)); },
       [](const void* body, Describer& d) { static_cast<const T*>(body)->describe(d); },
@@ -90,7 +90,7 @@ class Value {
     return *this;
   }
   ~Value() {
-    if (head_ && --head_->refs == 0) release();
+    if (head_ && --head_->refs == 0) release(head_);
   }
 
   template <Describable T>
@@ -150,10 +150,11 @@ class Value {
   static_assert(sizeof(Head) <= kHeadSize);
 
   void* body() const { return reinterpret_cast<char*>(head_) + kHeadSize; }
-  void release() {
-    const ValueType& type = *head_->type;
-    type.destroy(body());
-    pool_free(head_, kHeadSize + type.size);
+  /// Not inline, and without `this`: so the destructor is inlined, and vanishes where a value was moved away.
+  [[gnu::noinline]] static void release(Head* head) noexcept {
+    const ValueType& type = *head->type;
+    if (type.destroy) type.destroy(reinterpret_cast<char*>(head) + kHeadSize);
+    pool_free(head, kHeadSize + type.size);
   }
   Head* head_ = nullptr;
 };

@@ -30,57 +30,43 @@ void Event::hash_into(Hasher& h) const {
   h.add(static_cast<std::uint64_t>(kind) << 24 | static_cast<std::uint64_t>(task) << 16 | incarnation);
 }
 
-void EventQueue::push(Event&& event) {
-  ++size_;
-  const std::uint64_t tick = tick_of(event.time);
-  if (tick <= tick_) return push_ready(std::move(event));
-  push_later(std::move(event), tick);
-}
-
-void EventQueue::push_later(Event&& event, std::uint64_t tick) {
+[[gnu::always_inline]] inline EventQueue::Bucket& EventQueue::bucket_for(std::uint64_t tick) {
   const auto digit = static_cast<std::size_t>(std::bit_width(tick ^ tick_) - 1) / kDigitBits;
   const std::size_t at = tick >> (digit * kDigitBits) & (kBuckets - 1);
   if (levels_.size() <= digit) levels_.resize(digit + 1);
   Level& level = levels_[digit];
   Bucket& bucket = level.buckets[at];
-  if (bucket.empty()) {
-    level.set(at);
-    if (bucket.capacity() == 0 && !level.spare.empty()) {
-      bucket.swap(level.spare.back());
-      level.spare.pop_back();
-    }
+  level.set(at);
+  if (!level.spare.empty() && bucket.capacity() == 0) {
+    bucket.swap(level.spare.back());
+    level.spare.pop_back();
   }
-  bucket.push_back(std::move(event));
+  return bucket;
 }
 
-void EventQueue::push_ready(Event&& event) {
+Event& EventQueue::emplace(Time at) {
+  ++size_;
+  const std::uint64_t tick = tick_of(at);
+  Event& event = tick <= tick_ ? emplace_ready(at) : bucket_for(tick).emplace_back();
+  event.time = at;
+  return event;
+}
+
+Event& EventQueue::emplace_ready(Time at) {
   if (cursor_ == ready_.size()) {
     ready_.clear();
     cursor_ = 0;
   }
-  if (ready_.empty() || ready_.back().time <= event.time) {
-    ready_.push_back(std::move(event));
-    return;
-  }
+  if (ready_.empty() || ready_.back().time <= at) return ready_.emplace_back();
   const auto later = [](Time t, const Event& e) { return t < e.time; };
   const auto from = ready_.begin() + static_cast<std::ptrdiff_t>(cursor_);
-  ready_.insert(std::upper_bound(from, ready_.end(), event.time, later), std::move(event));
+  return *ready_.insert(std::upper_bound(from, ready_.end(), at, later), Event{});
 }
 
 Time EventQueue::earliest_in(const Bucket& bucket) {
   Time earliest = kForever;
   for (const Event& e : bucket) earliest = std::min(earliest, e.time);
   return earliest;
-}
-
-bool EventQueue::pop(Event& out, Time limit) {
-  if (cursor_ == ready_.size()) return pop_bucket(out, limit);
-  Event& first = ready_[cursor_];
-  if (first.time > limit) return false;
-  out = std::move(first);
-  ++cursor_;
-  --size_;
-  return true;
 }
 
 /// Nothing is ready: takes the earliest event out of the first bucket, and deals out the others that are in it.
@@ -116,10 +102,7 @@ void EventQueue::deal_out(std::size_t level, std::size_t bucket) {
   if (level == 0) ready_.swap(events);
   for (Event& e : events) {
     const std::uint64_t tick = tick_of(e.time);
-    if (tick == tick_)
-      ready_.push_back(std::move(e));
-    else
-      push_later(std::move(e), tick);
+    (tick == tick_ ? ready_ : bucket_for(tick)).push_back(std::move(e));
   }
   events.clear();
   if (events.capacity() > kSmall)

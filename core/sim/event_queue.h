@@ -40,10 +40,18 @@ struct Event {
 class EventQueue {
  public:
   /// REQUIRES: event.time is not before the last one popped.
-  void push(Event&& event);
+  void push(Event&& event) { emplace(event.time) = std::move(event); }
   void push(const Event& event) { push(Event(event)); }
+  /// As push, for an event that is filled in where it lies. Valid until the next change; its time must stay.
+  Event& emplace(Time at);
   /// Takes the earliest event into `out`, if it is due at or before `limit`.
-  bool pop(Event& out, Time limit);
+  bool pop(Event& out, Time limit) {
+    if (cursor_ == ready_.size()) return pop_bucket(out, limit);
+    if (ready_[cursor_].time > limit) return false;
+    out = std::move(ready_[cursor_++]);
+    --size_;
+    return true;
+  }
   Time next_time() const;
   std::size_t size() const { return size_; }
   bool empty() const { return size_ == 0; }
@@ -103,8 +111,8 @@ class EventQueue {
   };
   static std::uint64_t tick_of(Time t) { return static_cast<std::uint64_t>(t.count()) >> kTickBits; }
 
-  void push_ready(Event&& event);
-  void push_later(Event&& event, std::uint64_t tick);
+  Event& emplace_ready(Time at);
+  Bucket& bucket_for(std::uint64_t tick);
   bool pop_bucket(Event& out, Time limit);
   void deal_out(std::size_t level, std::size_t bucket);
   static Time earliest_in(const Bucket& bucket);

@@ -17,6 +17,7 @@ struct Network::Routes {
   std::vector<LinkClass> link_class;   ///< places x places
   std::vector<std::uint16_t> channel;  ///< places x places; empty where all are plain
   std::size_t places = 0;
+  std::vector<const Distribution*> bare;  ///< of each profile: its latency, if it does nothing else to a message
 
   const LinkProfile& profile_of(std::uint16_t number) const {
     return number == 0 ? spec.fallback : spec.rules[number - 1u].profile;
@@ -49,6 +50,10 @@ Duration latency_of(const LinkProfile& p, Rng& rng) {
   Duration latency = p.latency.draw(rng);
   for (const Distribution& hop : p.further) latency += hop.draw(rng);
   return latency;
+}
+
+const Distribution* latency_if_bare(const LinkProfile& p) {
+  return p == LinkProfile{.latency = p.latency, .reorder_by = p.reorder_by} ? &p.latency : nullptr;
 }
 
 bool fits(const std::string& pattern, const HostSpec& host) {
@@ -102,7 +107,9 @@ void Network::place(const std::vector<HostSpec>& hosts) {
   auto routes = std::make_shared<Routes>(Routes{routes_->spec, {}, {}, {}, {}, 0});
   const NetworkSpec& spec = routes->spec;
   std::set<std::string> named;
+  routes->bare.push_back(latency_if_bare(spec.fallback));
   for (const LinkRule& rule : spec.rules) {
+    routes->bare.push_back(latency_if_bare(rule.profile));
     named.insert(rule.from);
     named.insert(rule.to);
   }
@@ -141,6 +148,12 @@ void Network::place(const std::vector<HostSpec>& hosts) {
 const LinkProfile& Network::profile(NodeId from, NodeId to) const {
   const Routes& r = *routes_;
   return r.profile_of(r.profile[r.place[index_of(from)] * r.places + r.place[index_of(to)]]);
+}
+
+const Distribution* Network::bare_latency(NodeId from, NodeId to) const {
+  if (!cuts_.empty() || !links_.empty()) return nullptr;
+  const Routes& r = *routes_;
+  return r.bare[r.spec.rules.empty() ? 0 : r.profile[r.place[index_of(from)] * r.places + r.place[index_of(to)]]];
 }
 
 const ChannelSpec& Network::channel(NodeId from, NodeId to) const {

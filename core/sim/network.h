@@ -84,6 +84,8 @@ class Network {
   /// One message on its way. REQUIRES: both ends exist. Chance comes from the sender's own stream. `in_order`: it does not
   /// overtake others, whatever the link does.
   Passage send(NodeId from, NodeId to, std::uint32_t bytes, Time now, Rng& rng, bool in_order = false);
+  /// What `send` draws the delay from, where that is all it would do; may be null even then. REQUIRES: both ends exist.
+  const Distribution* bare_latency(NodeId from, NodeId to) const;
   bool is_cut(NodeId from, NodeId to) const;
 
   void cut(const command::Cut& c, std::size_t nodes);

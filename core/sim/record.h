@@ -1,4 +1,5 @@
 #pragma once
+#include <array>
 #include <cstdint>
 
 #include "core/base/hash.h"
@@ -93,6 +94,25 @@ class RecordSink {
   virtual void record(RecordId id, const Record& r) = 0;
   virtual void invoked(OpId op, RecordId id, NodeId client, Time at, const Value& operation) = 0;
   virtual void completed(OpId op, RecordId id, Time at, Outcome outcome, const Value& result) = 0;
+
+  /// Where this record is to be written in place of a call of `record`, if the sink has laid out room for it; else null.
+  Record* room_for(RecordId id, RecordKind kind) {
+    if (tape_.free == 0 || id != tape_.end) return nullptr;
+    ++tape_.counts[static_cast<std::size_t>(kind)];
+    ++tape_.end;
+    --tape_.free;
+    return tape_.next++;
+  }
+
+ protected:
+  /// For a sink that only keeps what comes: a call for each record takes longer than writing it.
+  struct Tape {
+    Record* next = nullptr;
+    std::size_t free = 0;  ///< places from there on
+    RecordId end = 0;      ///< the record that belongs there
+    std::array<std::uint64_t, kRecordKinds> counts{};
+  };
+  Tape tape_;
 };
 
 }  // namespace netsplit

@@ -69,7 +69,10 @@ RecordId World::record(RecordKind kind, const Label& label, RecordId cause, Node
   story_.add(static_cast<std::uint64_t>(now_.count()) * 0x9e3779b97f4a7c15u + label.hash * 0xc2b2ae3d27d4eb4fu +
              links * 0x165667b19e3779f9u + (places ^ places << 31) * 0x27d4eb2f165667c5u);
   const RecordId id = next_record_++;
-  if (sink_.pointer) sink_.pointer->record(id, Record{now_, &label, cause, value, node, peer, kind, reason});
+  if (Record* room = sink_.pointer ? sink_.pointer->room_for(id, kind) : nullptr)
+    ::new (room) Record{now_, &label, cause, value, node, peer, kind, reason};
+  else if (sink_.pointer)
+    sink_.pointer->record(id, Record{now_, &label, cause, value, node, peer, kind, reason});
   if (heard_ && kind != RecordKind::completed)
     tell_monitors(Record{now_, &label, cause, value, node, peer, kind, reason}, Outcome::pending);
   return id;
@@ -104,7 +107,7 @@ void World::advance_to(Time at) {
   now_ = std::max(now_, at);
 }
 
-bool World::handle(Event& event) {
+[[gnu::always_inline]] inline bool World::handle(Event& event) {
   switch (event.kind) {
     case Event::Kind::packet: arrive(event); return true;
     case Event::Kind::timer: return fire(event);
@@ -211,7 +214,7 @@ std::uint64_t bytes_sent(const std::vector<Effect>& effects, NodeId by) {
 
 }  // namespace
 
-void World::begin(NodeId id, Node& n, Event& event) {
+[[gnu::always_inline]] inline void World::begin(NodeId id, Node& n, Event& event) {
   if (n.instant || adversary_.seated) return run_role(id, n, event, false);
   Duration service = host(id).service_time.draw(n.machine);
   if (n.reads_bytes && event.kind == Event::Kind::packet) service += time_for(host(id), event.message.bytes());
@@ -366,7 +369,17 @@ void World::send(NodeId from, Node& n, NodeId to, Value&& message, RecordId caus
     return Tls(*this).send(from, n, to, asked_for, std::move(message), cause);
   const std::uint32_t bytes = message.bytes();
   const RecordId sent = record(RecordKind::sent, message.label(), cause, from, to, bytes);
-  launch(from, n, to, std::move(message), bytes, sent, 0);
+  const bool ordinary = !metered_ && !domains_.any() && !adversary_.seated && taps_.empty() && from != to && exists(to);
+  const Distribution* latency = ordinary ? network_.bare_latency(from, to) : nullptr;
+  if (!latency) return launch(from, n, to, std::move(message), bytes, sent, 0);
+  // Most messages only take their time.
+  Event& packet = queue_.emplace(now_ + latency->draw(n.wire));
+  packet.message = std::move(message);
+  packet.sent = now_;
+  packet.cause = sent;
+  packet.node = to;
+  packet.peer = from;
+  ++in_flight_;
 }
 
 /// A message goes out on the wire. `key`: its passport.

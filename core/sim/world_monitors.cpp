@@ -18,7 +18,7 @@ void World::tell_monitors(const Record& r, Outcome ended) {
 
 void World::observe(NodeId id, const Role& role) {
   for (Monitor& monitor : monitors_) monitor.observe(id, role, now_, scratch_.findings);
-  report_findings(id);
+  if (!scratch_.findings.empty()) report_findings(id);
 }
 
 void World::report_findings(NodeId id) {

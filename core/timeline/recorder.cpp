@@ -1,5 +1,6 @@
 #include "core/timeline/recorder.h"
 
+#include <new>
 #include <type_traits>
 
 namespace netsplit {
@@ -27,17 +28,24 @@ Recorder::Recorder(std::size_t budget_bytes, std::size_t history_bytes)
   static_assert(std::is_trivially_copyable_v<Record> && sizeof(Record) <= kRecordBytes);
 }
 
+void Recorder::record(RecordId id, const Record& r) {
+  if (id != tape_.end) return compare(id, r);
+  if (tape_.free == 0) open_chunk();
+  ::new (room_for(id, r.kind)) Record(r);
+}
+
 void Recorder::compare(RecordId id, const Record& r) {
+  ++tape_.counts[static_cast<std::size_t>(r.kind)];
   const Record* stored = find(id);
-  if (id > end_ || (stored && !(*stored == r))) note_divergence(id);
+  if (id > tape_.end || (stored && !(*stored == r))) note_divergence(id);
 }
 
 void Recorder::open_chunk() {
   Record* chunk = chunks_.size() >= chunk_limit_ ? thin_oldest() : take_chunk();
-  const std::size_t used = end_ % kChunkRecords;
-  if (chunks_.empty()) first_chunk_ = end_ / kChunkRecords;
-  next_ = chunk + used;
-  free_ = kChunkRecords - used;
+  const std::size_t used = tape_.end % kChunkRecords;
+  if (chunks_.empty()) first_chunk_ = tape_.end / kChunkRecords;
+  tape_.next = chunk + used;
+  tape_.free = kChunkRecords - used;
   chunks_.push_back(chunk);
 }
 
@@ -74,7 +82,7 @@ Recorder::Landmarks::const_iterator Recorder::first_landmark(RecordId from) cons
 }
 
 const Record* Recorder::find(RecordId id) const {
-  if (id >= end_) return nullptr;
+  if (id >= tape_.end) return nullptr;
   if (id >= detailed_from_) return &detailed(id);
   const auto it = first_landmark(id);
   return it != landmarks_.end() && it->id == id ? &it->record : nullptr;
@@ -85,7 +93,7 @@ RecordId Recorder::first_at(Time at) const {
       std::partition_point(landmarks_.begin(), landmarks_.end(), [&](const Landmark& l) { return l.record.time < at; });
   if (mark != landmarks_.end()) return mark->id;
   RecordId lo = detailed_from_;
-  for (RecordId count = end_ - lo; count > 0;) {
+  for (RecordId count = tape_.end - lo; count > 0;) {
     const RecordId half = count / 2;
     if (detailed(lo + half).time < at) {
       lo += half + 1;
@@ -161,10 +169,10 @@ void Recorder::cut_off(RecordId records, OpId operations) {
     op.result = Value();
   }
   if (divergence_ && *divergence_ >= records) divergence_.reset();
-  if (records >= end_) return;
-  end_ = records;
+  if (records >= tape_.end) return;
+  tape_.end = records;
   while (!landmarks_.empty() && landmarks_.back().id >= records) landmarks_.pop_back();
-  free_ = 0;
+  tape_.free = 0;
   if (records <= detailed_from_) {
     detailed_from_ = records;
     free_chunks_.insert(free_chunks_.end(), chunks_.begin(), chunks_.end());
@@ -176,8 +184,8 @@ void Recorder::cut_off(RecordId records, OpId operations) {
     chunks_.pop_back();
   }
   if (const std::size_t used = records % kChunkRecords; used != 0) {
-    free_ = kChunkRecords - used;
-    next_ = chunks_.back() + used;
+    tape_.free = kChunkRecords - used;
+    tape_.next = chunks_.back() + used;
   }
 }
 

@@ -3,7 +3,6 @@
 #include <array>
 #include <cstddef>
 #include <cstdint>
-#include <new>
 #include <optional>
 #include <utility>
 #include <vector>
@@ -39,25 +38,18 @@ class Recorder final : public RecordSink {
   Recorder(const Recorder&) = delete;
   Recorder& operator=(const Recorder&) = delete;
 
-  void record(RecordId id, const Record& r) override {
-    ++counts_[static_cast<std::size_t>(r.kind)];
-    if (id != end_) return compare(id, r);
-    if (free_ == 0) open_chunk();
-    ::new (next_++) Record(r);
-    --free_;
-    ++end_;
-  }
+  void record(RecordId id, const Record& r) override;
   void invoked(OpId op, RecordId id, NodeId client, Time at, const Value& operation) override;
   void completed(OpId op, RecordId id, Time at, Outcome outcome, const Value& result) override;
 
   /// Forgets everything from this record and this operation on: another future begins here.
   void cut_off(RecordId records, OpId operations);
   /// The run has gone back to where so many records of each kind had been made.
-  void rewind(const Counts& counts) { counts_ = counts; }
+  void rewind(const Counts& counts) { tape_.counts = counts; }
   /// The replay is known to differ from here on.
   void note_divergence(RecordId id) { divergence_ = std::min(divergence_.value_or(id), id); }
 
-  RecordId end() const { return end_; }  ///< one past the last record
+  RecordId end() const { return tape_.end; }  ///< one past the last record
   /// Before this only landmarks are kept.
   RecordId detailed_from() const { return detailed_from_; }
   /// Null when it was thinned out.
@@ -67,15 +59,15 @@ class Recorder final : public RecordSink {
   /// Visits the kept records with ids in [from, to) in order: visit(id, record); stops when that returns false.
   template <class Visit>
   void for_each(RecordId from, RecordId to, Visit visit) const {
-    to = std::min(to, end_);
+    to = std::min(to, tape_.end);
     for (auto it = first_landmark(from); it != landmarks_.end() && it->id < to; ++it)
       if (!visit(it->id, it->record)) return;
     for (RecordId id = std::max(from, detailed_from_); id < to; ++id)
       if (!visit(id, detailed(id))) return;
   }
   /// How many of a kind the run has made up to where it stands now, thinned ones included.
-  std::uint64_t count(RecordKind kind) const { return counts_[static_cast<std::size_t>(kind)]; }
-  const Counts& counts() const { return counts_; }
+  std::uint64_t count(RecordKind kind) const { return tape_.counts[static_cast<std::size_t>(kind)]; }
+  const Counts& counts() const { return tape_.counts; }
 
   /// Operations in order of invocation, from `first_operation()` on; older ones were thinned out.
   const std::vector<Operation>& operations() const { return operations_; }
@@ -112,10 +104,6 @@ class Recorder final : public RecordSink {
   std::size_t first_chunk_ = 0;   ///< the number of chunks_[0]
   RecordId detailed_from_ = 0;    ///< may lie inside chunks_[0]
   Landmarks landmarks_;
-  Record* next_ = nullptr;  ///< in the last chunk
-  std::size_t free_ = 0;    ///< places left in it
-  RecordId end_ = 0;
-  Counts counts_{};
   std::vector<Operation> operations_;
   OpId first_operation_ = 0;
   std::size_t operation_bytes_ = 0;
