@@ -25,6 +25,8 @@ void Replica::describe(Describer& d) const {
       [&](const auto& object) {
         if constexpr (requires { object.value(); })
           d.number("value", object.value());
+        else if constexpr (requires { object.text(kBytesShown); })
+          d.text("value", beginning_of(object.text(kBytesShown + 1)));
         else
           d.text("value", beginning_of(object.text()));
       },

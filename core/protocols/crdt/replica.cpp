@@ -43,6 +43,11 @@ void ReplicaConfig::options(Options& o) {
   offer_mutations(o, mutation, kCrdtMutations);
 }
 
+std::uint64_t Replica::reading_of(const Disk& image) {
+  const auto* text = std::get_if<Text>(&image.object);
+  return text ? text->fingerprint() : fnv1a(text_of(image.object));
+}
+
 void Replica::begin_event() {
   renewed = false;
   published.clear();

@@ -93,7 +93,7 @@ struct Replica {
   bool operator==(const Replica&) const = default;
 
   /// What a reader of this image sees, as a number.
-  static std::uint64_t reading_of(const Disk& image) { return fnv1a(text_of(image.object)); }
+  static std::uint64_t reading_of(const Disk& image);
   /// Nothing is on its way, as far as this one knows.
   bool settled(NodeId self) const;
 

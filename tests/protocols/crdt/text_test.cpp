@@ -116,5 +116,39 @@ TEST_CASE("three people who type anywhere end with one text, also over many chun
   }
 }
 
+TEST_CASE("long texts that merge by state become what merging each edit makes of them", "[property]") {
+  Rng rng = Rng::stream(2, "typing");
+  std::vector<Typist> typists{{node_id(0), {}}, {node_id(1), {}}, {node_id(2), {}}};
+  Text by_edits;
+  std::vector<std::pair<Text, std::string>> images;
+  for (int i = 0; i < 1500; ++i) {
+    Typist& one = typists[rng.below(3)];
+    const auto at = static_cast<std::int64_t>(rng.below(5) == 0 ? 0 : rng.below(one.text.length() + 1));
+    by_edits.merge(rng.below(3) == 0 ? one.erase(at, 3) : one.insert(i % 2 == 0 ? "caf\xc3\xa9" : "bread", at));
+    if (rng.below(4) == 0) one.text.merge(Text(typists[rng.below(3)].text));
+    REQUIRE((one.text.fingerprint() == 0) == (one.text.length() == 0));
+    if (i % 250 == 0) images.emplace_back(one.text, one.text.text());
+  }
+  Text by_states;
+  for (const Typist& one : typists) by_states.merge(one.text);
+  CHECK(by_states == by_edits);
+  CHECK(by_states.fingerprint() == by_edits.fingerprint());
+  for (const auto& [image, shown] : images) {
+    CHECK(image.text() == shown);
+    CHECK(image.size().content == shown.size());
+    Typist copyist{node_id(7), {}};
+    copyist.insert(shown);
+    CHECK(copyist.text.fingerprint() == image.fingerprint());
+  }
+}
+
+TEST_CASE("texts with the same characters in another order have other fingerprints") {
+  Typist one{node_id(0), {}};
+  Typist other{node_id(0), {}};
+  one.insert("listen");
+  other.insert("silent");
+  CHECK(one.text.fingerprint() != other.text.fingerprint());
+}
+
 }  // namespace
 }  // namespace netsplit::crdt::text_test
