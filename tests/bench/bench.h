@@ -11,6 +11,7 @@ namespace netsplit::bench {
 
 struct Options {
   bool quick = false;  ///< a tenth of the work: for continuous integration
+  std::string only;    ///< of `growth`, the lines with these words
 };
 
 class Report {
@@ -99,6 +100,7 @@ double calendar_queue(std::uint64_t in_flight, std::uint64_t deliveries, int rep
 
 void bench_engine(const Options& options, Report& report);
 void bench_scale(const Options& options, Report& report);
+void bench_growth(const Options& options, Report& report);
 void bench_raft(const Options& options, Report& report);
 void bench_timeline(const Options& options, Report& report);
 void bench_checkers(const Options& options, Report& report);

@@ -65,12 +65,13 @@ struct Group {
 constexpr Group kGroups[] = {{"engine", bench_engine},     {"scale", bench_scale},       {"raft", bench_raft},
                              {"timeline", bench_timeline}, {"checkers", bench_checkers}, {"sweep", bench_sweep},
                              {"explore", bench_explore},   {"services", bench_services}, {"rings", bench_rings},
-                             {"crdt", bench_crdt},         {"clocks", bench_clocks},     {"sharding", bench_sharding}};
+                             {"crdt", bench_crdt},         {"clocks", bench_clocks},     {"sharding", bench_sharding},
+                             {"growth", bench_growth}};
 
 int usage() {
   std::fprintf(stderr,
-               "usage: netsplit-bench [--quick] [--json] [--strict] "
-               "[engine|scale|raft|timeline|checkers|sweep|explore|services|rings|crdt|clocks|sharding ...]\n");
+               "usage: netsplit-bench [--quick] [--json] [--strict] [--only WORDS] "
+               "[engine|scale|raft|timeline|checkers|sweep|explore|services|rings|crdt|clocks|sharding|growth ...]\n");
   return 2;
 }
 
@@ -89,6 +90,8 @@ int run(int argc, char** argv) {
       json = report.quiet = true;
     } else if (argument == "--strict") {
       strict = true;
+    } else if (argument == "--only" && i + 1 < argc) {
+      options.only = argv[++i];
     } else if (std::any_of(std::begin(kGroups), std::end(kGroups), is_it)) {
       wanted.push_back(argument);
     } else {
