@@ -38,6 +38,8 @@ class AppendLog {
   const T* end() const { return block_ ? block_->items.data() + end_ : nullptr; }
 
   void push_back(T item) {
+    // What was cut off goes once nobody else sees it: a log may be used as a stack.
+    while (block_ && block_->items.size() > end_ && block_->refs == 1) block_->items.pop_back();
     // In place only at the very end, and only while the vector needn't move under other copies' iterators.
     if (!block_ || block_->items.size() != end_) regrow();
     block_->items.push_back(std::move(item));
