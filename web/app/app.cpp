@@ -45,23 +45,13 @@ void App::set_dark(bool dark) { apply_palette(theme_, dark); }
 void App::wake(double real_seconds) { frames_.wake(real_seconds); }
 
 bool App::wants_frame(double real_seconds) const {
-  return !frames_.whole() || run_.busy() || run_.judge().thinking() || workbench_.animating() ||
-         panels_move(real_seconds);
-}
-
-/// Something is to be drawn that is neither the run nor its judge's.
-bool App::panels_move(double real_seconds) const {
   // ImGui takes a press and its release in two frames: what waits in its queue needs more of them.
   if (!ImGui::GetCurrentContext()->InputEventsQueue.empty()) return true;
-  if (frames_.wanted(real_seconds) || !run_.is_open() || tutor_.working() || exporter_.working() ||
-      shrinking_.working() || futures_.working() || voice_.due(real_seconds))
+  if (frames_.wanted(real_seconds) || !run_.is_open() || run_.busy() || run_.judge().thinking() || tutor_.working() ||
+      exporter_.working() || shrinking_.working() || futures_.working())
     return true;
+  if (workbench_.animating() || voice_.due(real_seconds)) return true;
   return sweeper_.has_news(real_seconds) || cures_.has_news(real_seconds) || cures_.needs_frames() || sheets_.working();
-}
-
-std::optional<Rect> App::painted_part() const {
-  if (frames_.whole()) return std::nullopt;
-  return workbench_.panes().stage;
 }
 
 void App::pinch(const TwoFingers::Move& move) { workbench_.pinch(move); }
@@ -74,7 +64,6 @@ void App::context_lost() {
 void App::frame(double real_seconds) {
   now_ = real_seconds;
   ++drawn_;
-  frames_.begin(now_, run_.playback().playing() && !panels_move(now_));
   voice_.begin_frame(now_);
   widgets_.begin_frame();
   faults_.begin_frame(now_);

@@ -82,8 +82,6 @@ class App {
   /// begins anew.
   void provoke(const std::string& part, const std::string& how);
   bool wants_frame(double real_seconds) const;
-  /// What has to be painted of the last frame where the one before it is still to be seen; nothing when all of it has.
-  std::optional<Rect> painted_part() const;
   /// Input came: the next frames are needed.
   void wake(double real_seconds);
 
@@ -126,7 +124,6 @@ class App {
   void begin_run(Scenario scenario, const LoadOptions& options);
   void fail(const InputError& error);
 
-  bool panels_move(double real_seconds) const;
   void go_on();
   void keep_apart(const char* part, const std::function<void()>& work);
   bool mend_run(const std::string& reason);

@@ -3,7 +3,7 @@
 "use strict";
 
 (() => {
-  const source = document.getElementById("canvas");
+  const source = document.getElementById(netsplitPage.lacksGraphicsCard() ? "pixels" : "canvas");
   const bitsPerSecond = 8000000;
   const framesPerSecond = 30;
   // Best first: the content's kind, and how a file's name ends.
@@ -68,7 +68,7 @@
     tracks.forEach((track) => track.stop());
     dialog.close();
     dialog.remove();
-    source.focus({ preventScroll: true });
+    document.getElementById("canvas").focus({ preventScroll: true });
   }
 
   function begin(/** @type {string} */ name) {

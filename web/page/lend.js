@@ -6,10 +6,27 @@
   const { call, load, tr, trf } = netsplitPage;
   const { version } = document.querySelector("script[data-version]").dataset;
   const canvas = document.getElementById("canvas");
+  const pixels = document.getElementById("pixels");
+  /** @type {boolean | undefined} */
+  let emulated;
   const encoder = new TextEncoder();
 
   /** @type {Lent} */
   const lent = {
+    // Asked once, because the answer comes from another process.
+    lacksGraphicsCard() {
+      if (emulated === undefined) {
+        const gl = canvas.getContext("webgl2");
+        const about = gl?.getExtension("WEBGL_debug_renderer_info");
+        emulated = /SwiftShader/.test(about && gl?.getParameter(about.UNMASKED_RENDERER_WEBGL));
+      }
+      return emulated;
+    },
+    showPixels(frame) {
+      const { width, height } = frame;
+      if (pixels.hidden || pixels.width !== width || pixels.height !== height) Object.assign(pixels, { width, height, hidden: false });
+      pixels.getContext("2d", { alpha: false, willReadFrequently: true })?.putImageData(frame, 0, 0);
+    },
     async copyText(text) {
       let ok = false;
       try {

@@ -334,7 +334,7 @@
     if (failed) return;
     failed = true;
     byId("loading").hidden = true;
-    for (const id of /** @type {const} */ (["canvas", "skip", "gallery", "lesson", "mirror", "rest"])) byId(id).hidden = true;
+    for (const id of /** @type {const} */ (["canvas", "pixels", "skip", "gallery", "lesson", "mirror", "rest"])) byId(id).hidden = true;
     byId("fallback-reason").textContent = reason;
     byId("fallback").hidden = false;
     netsplitPage.setStatus(reason);

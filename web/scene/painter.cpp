@@ -44,15 +44,14 @@ unsigned link(unsigned vertex, unsigned fragment) {
   return 0;
 }
 
-/// Into how many straight pieces a curve is cut, so that none is further off it than this, in pixels: the furthest is an eighth
-/// of the curve's second derivative over their number squared.
+}  // namespace
+
+// A piece is off by at most an eighth of the curve's second derivative over their number squared.
 std::uint32_t pieces_of(const Curve& curve, float off) {
   const auto& [a, b, c, d] = curve;
   const float bend = 6 * std::max(length(a - b * 2 + c), length(b - c * 2 + d));
   return static_cast<std::uint32_t>(std::clamp(std::sqrt(bend / (8 * off)), 0.0f, 31.0f)) + 1;
 }
-
-}  // namespace
 
 bool Painter::build() {
   using namespace shaders;

@@ -57,6 +57,9 @@ struct alignas(kTexel) StrokeMark {
   ImU32 colour = 0;
 };
 
+/// Into how many straight pieces a curve is cut, so that none is further off it than this, in pixels.
+std::uint32_t pieces_of(const Curve& curve, float off);
+
 /// Draws strokes, lines, packets and discs with one call each, in the middle of an ImGui draw list. Shapes are signed
 /// distances in the fragment shader, so they are smooth at every size. Without a context only the rest is seen.
 class Painter {

@@ -8,7 +8,6 @@
 #include "imgui_internal.h"
 #include "tests/thorough.h"
 #include "tests/web/app/desk.h"
-#include "web/app/frames.h"
 
 namespace netsplit::app_test {
 
@@ -276,43 +275,6 @@ TEST_CASE("what was typed and clicked faster than frames are drawn is taken in b
   const std::string before = desk.state("steps");
   for (int i = 0; i < 50 && desk.app->wants_frame(desk.seconds); ++i) desk.frame();
   CHECK(std::atoi(desk.state("steps").c_str()) == std::atoi(before.c_str()) + 5);
-}
-
-TEST_CASE("where frames come slowly, what lies around the stage is painted less often, and in the end all is") {
-  Desk desk;
-  REQUIRE(desk.app->open_anything(kSmall, "small.json"));
-  desk.rest(10);
-  CHECK_FALSE(desk.app->painted_part());
-  desk.app->set_playing(true);
-  desk.rest(20);
-  int parts = 0;
-  for (int i = 0; i < 20; ++i) {
-    desk.frame();
-    if (desk.app->painted_part()) ++parts;
-  }
-  CHECK(parts >= 8);
-  CHECK(parts <= 12);
-  while (!desk.app->painted_part()) desk.frame();
-  CHECK_FALSE(desk.app->painted_part()->empty());
-
-  SECTION("input shows at once") {
-    desk.app->wake(desk.seconds);
-    desk.frame();
-    CHECK_FALSE(desk.app->painted_part());
-  }
-  SECTION("nothing old is left when the run rests") {
-    desk.app->set_playing(false);
-    for (int i = 0; i < 500 && desk.app->wants_frame(desk.seconds); ++i) desk.frame();
-    CHECK_FALSE(desk.app->painted_part());
-  }
-}
-
-TEST_CASE("a frame is painted whole where sixty come in a second") {
-  Frames frames;
-  for (int i = 0; i < 600; ++i) {
-    frames.begin(i / 60.0, true);
-    CHECK(frames.whole());
-  }
 }
 
 TEST_CASE("the page behind a sheet is as dark as it gets before the app rests") {

@@ -4,29 +4,46 @@
 #include <emscripten.h>
 #include <emscripten/html5.h>
 
-#include <algorithm>
 #include <cfloat>
 #include <cmath>
 #include <exception>
 #include <memory>
 #include <string>
+#include <vector>
 
 #include "imgui.h"
 #include "imgui_impl_opengl3.h"
 #include "imgui_impl_sdl2.h"
 #include "web/app/app.h"
 #include "web/platform/browser/page.h"
-#include "web/theme/ground.h"
+#include "web/raster/raster.h"
 #include "web/theme/text_fields.h"
 #include "web/theme/words.h"
 
 namespace netsplit {
 namespace {
 
+void paint_by_card(int width, int height, ImU32 ground) {
+  glViewport(0, 0, width, height);
+  const ImVec4 colour = ImGui::ColorConvertU32ToFloat4(ground);
+  glClearColor(colour.x, colour.y, colour.z, 1);
+  glClear(GL_COLOR_BUFFER_BIT);
+  ImGui_ImplOpenGL3_RenderDrawData(ImGui::GetDrawData());
+}
+
+void paint_by_processor(int width, int height, ImU32 ground) {
+  if (width <= 0 || height <= 0) return;
+  static std::vector<ImU32> pixels;
+  pixels.resize(static_cast<std::size_t>(width) * static_cast<std::size_t>(height));
+  raster::paint(*ImGui::GetDrawData(), ground, pixels, width);
+  page::show_pixels(pixels.data(), width, height);
+}
+
 struct Program {
   page::BrowserPlatform platform;
   std::unique_ptr<App> app;
   SDL_Window* window = nullptr;
+  void (*paint)(int width, int height, ImU32 ground) = paint_by_card;
   TwoFingers fingers;
   bool context_lost = false;
   bool announced = false;
@@ -76,22 +93,6 @@ void take_events() {
   }
 }
 
-/// The ground lies anew, and nothing is painted outside of this part.
-void paint_only(const Rect& part) {
-  ImDrawCmd ground;
-  ground.ClipRect = {part.min.x, part.min.y, part.max.x, part.max.y};
-  glEnable(GL_SCISSOR_TEST);
-  if (clip_to(ground)) glClear(GL_COLOR_BUFFER_BIT);
-  glDisable(GL_SCISSOR_TEST);
-  for (ImDrawList* list : ImGui::GetDrawData()->CmdLists) {
-    for (ImDrawCmd& command : list->CmdBuffer) {
-      ImVec4& clip = command.ClipRect;
-      clip = {std::max(clip.x, part.min.x), std::max(clip.y, part.min.y), std::min(clip.z, part.max.x),
-              std::min(clip.w, part.max.y)};
-    }
-  }
-}
-
 void draw() {
   ImGui_ImplSDL2_NewFrame();
   ImGuiIO& io = ImGui::GetIO();
@@ -106,16 +107,9 @@ void draw() {
   program->app->frame(seconds());
   ImGui::Render();
   if (program->app->take_picture([] { ImGui_ImplOpenGL3_RenderDrawData(ImGui::GetDrawData()); })) return;
-  glViewport(0, 0, static_cast<int>(std::lround(io.DisplaySize.x * io.DisplayFramebufferScale.x)),
-             static_cast<int>(std::lround(io.DisplaySize.y * io.DisplayFramebufferScale.y)));
-  const ImVec4 ground = ImGui::ColorConvertU32ToFloat4(program->app->theme().colours.background);
-  glClearColor(ground.x, ground.y, ground.z, 1);
-  if (const auto part = program->app->painted_part()) {
-    paint_only(*part);
-  } else {
-    glClear(GL_COLOR_BUFFER_BIT);
-  }
-  ImGui_ImplOpenGL3_RenderDrawData(ImGui::GetDrawData());
+  program->paint(static_cast<int>(std::lround(io.DisplaySize.x * io.DisplayFramebufferScale.x)),
+                 static_cast<int>(std::lround(io.DisplaySize.y * io.DisplayFramebufferScale.y)),
+                 program->app->theme().colours.background);
 }
 
 /// Once an animation frame; draws only when something changes.
@@ -125,6 +119,7 @@ void one_frame() {
   if (comes) program->app->show("gallery");
   take_events();
   if (program->context_lost || (!comes && !program->app->wants_frame(began))) return;
+  if (program->usable) program->paint = page::lacks_graphics_card() ? paint_by_processor : paint_by_card;
   draw();
   page::count_frame(++program->frames, (seconds() - began) * 1e3);
   if (!program->announced) page::ready();
@@ -193,7 +188,6 @@ bool make_window() {
   SDL_GL_SetAttribute(SDL_GL_ALPHA_SIZE, 8);
   program->window = SDL_CreateWindow("Netsplit", 0, 0, 1280, 800,
                                      SDL_WINDOW_OPENGL | SDL_WINDOW_RESIZABLE | SDL_WINDOW_ALLOW_HIGHDPI);
-  page::keep_what_is_painted();
   SDL_GLContext context = program->window ? SDL_GL_CreateContext(program->window) : nullptr;
   if (!context) return false;
   ImGui::CreateContext();

@@ -13,9 +13,12 @@
 
 // EM_JS bodies are JavaScript: the formatter must not touch them.
 // clang-format off
-EM_JS(void, page_keep_what_is_painted, (), { EGL.contextAttributes["preserveDrawingBuffer"] = true; });
 EM_JS(void, page_ready, (), { netsplitPage.ready(); });
 EM_JS(int, page_whole, (), { return netsplitPage.whole() ? 1 : 0; });
+EM_JS(int, page_lacks_graphics_card, (), { return netsplitPage.lacksGraphicsCard() ? 1 : 0; });
+EM_JS(void, page_show_pixels, (const void* pixels, int width, int height), {
+  netsplitPage.showPixels(new ImageData(new Uint8ClampedArray(HEAPU8.buffer, pixels, 4 * width * height), width));
+});
 EM_JS(void, page_usable, (), { netsplitPage.usable(); });
 EM_JS(void, page_need_all, (), { if (Module["needRest"]) Module["needRest"]("a text of the rest"); });
 EM_JS(void, page_count_frame, (int frames, double milliseconds), {
@@ -153,9 +156,10 @@ const char* kind_of_file(std::string_view name) {
 
 }  // namespace
 
-void keep_what_is_painted() { page_keep_what_is_painted(); }
 void ready() { page_ready(); }
 bool whole() { return page_whole() != 0; }
+bool lacks_graphics_card() { return page_lacks_graphics_card() != 0; }
+void show_pixels(const void* pixels, int width, int height) { page_show_pixels(pixels, width, height); }
 void usable() { page_usable(); }
 void count_frame(int frames, double milliseconds) { page_count_frame(frames, milliseconds); }
 void keep_run(const std::string& link) { page_keep_run(link.c_str()); }

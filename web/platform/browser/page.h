@@ -7,14 +7,16 @@
 // What the program calls of web/page/page.js.
 namespace netsplit::page {
 
-/// To be called before the canvas gets its context: what a frame doesn't paint stays as it was.
-void keep_what_is_painted();
 /// The first frame is on the canvas.
 void ready();
 /// The rest of the program is there, too; until then only what the first view runs may be called.
 bool whole();
 /// All of the program is in use from now on, and what waited for it comes.
 void usable();
+/// The browser only emulates one. REQUIRES: whole().
+bool lacks_graphics_card();
+/// Shows this frame, in device pixels of red, green, blue and alpha, in place of the canvas from now on. REQUIRES: whole().
+void show_pixels(const void* pixels, int width, int height);
 /// How many frames were drawn so far (a paused page draws none), and the milliseconds that the last one took.
 void count_frame(int frames, double milliseconds);
 /// The link, without its "#", that leads back to the run should the page have to begin anew.

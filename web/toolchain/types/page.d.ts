@@ -148,6 +148,8 @@ interface Lent {
   give(name: string, text: string): boolean;
   openFile(): void;
   download(name: string, mime: string, bytes: Uint8Array): void;
+  lacksGraphicsCard(): boolean;
+  showPixels(frame: ImageData): void;
   beginFilm(name: string): Promise<void>;
   beginSweep(shares: SweepShare[]): Promise<void>;
   endSweep(): void;
@@ -233,6 +235,7 @@ type Make = <K extends keyof HTMLElementTagNameMap>(
 /** The elements of index.html, and below them those of course.html, by their ids. */
 interface ElementsOfPage {
   canvas: HTMLCanvasElement;
+  pixels: HTMLCanvasElement;
   editor: HTMLElement;
   fallback: HTMLElement;
   "fallback-choice": HTMLSelectElement;
