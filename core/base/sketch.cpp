@@ -24,8 +24,13 @@ void Sketch::add(std::int64_t value, std::uint64_t times) {
   if (times == 0) return;
   value = std::max<std::int64_t>(0, value);
   const std::uint32_t bucket = bucket_of(static_cast<std::uint64_t>(value));
-  const auto at =
-      std::partition_point(buckets_.begin(), buckets_.end(), [&](const auto& b) { return b.first < bucket; });
+  // Where most values fall no bucket is missing, so a value's place follows from that of the middle one.
+  auto at = buckets_.begin() + std::ssize(buckets_) / 2;
+  if (!buckets_.empty())
+    at += static_cast<std::ptrdiff_t>(
+        std::clamp<std::int64_t>(std::int64_t{bucket} - at->first, buckets_.begin() - at, buckets_.end() - at - 1));
+  if (at == buckets_.end() || at->first != bucket)
+    at = std::partition_point(buckets_.begin(), buckets_.end(), [&](const auto& b) { return b.first < bucket; });
   if (at != buckets_.end() && at->first == bucket)
     at->second += times;
   else

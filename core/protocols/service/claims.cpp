@@ -4,6 +4,7 @@
 #include <array>
 #include <string>
 
+#include "core/protocols/parts/find_by_id.h"
 #include "core/protocols/service/client.h"
 #include "core/protocols/service/service.h"
 
@@ -32,11 +33,10 @@ bool ServiceMonitor::makes(const Label& claim, const Role& role) {
 }
 
 void ServiceMonitor::observe(NodeId changed, const Role& role, Time, std::vector<Finding>& findings) {
-  const auto it =
-      std::lower_bound(services.begin(), services.end(), changed, [](const Seen& s, NodeId id) { return s.id < id; });
-  const auto* service = it == services.end() || it->id != changed ? nullptr : role.as<Service>();
+  Seen* const watched = find_by_id(services, changed);
+  const auto* service = watched ? role.as<Service>() : nullptr;
   if (!service) return;
-  Seen& seen = *it;
+  Seen& seen = *watched;
   if (!seen.known || service->came < seen.came || service->left < seen.left)  // it has started anew
     seen = {.id = changed, .at = service->handled, .known = true};
   const auto nanoseconds = [](Duration d) { return static_cast<std::uint64_t>(d.count()); };

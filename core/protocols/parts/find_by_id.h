@@ -1,0 +1,20 @@
+#pragma once
+#include <algorithm>
+#include <vector>
+
+#include "core/base/ids.h"
+
+namespace netsplit {
+
+/// The item of this node, or null. Takes constant time where the nodes have numbers in a row, as those of a group mostly do.
+/// REQUIRES: the items are in the order of their member `id`.
+template <class Item>
+Item* find_by_id(std::vector<Item>& items, NodeId id) {
+  if (items.empty() || id < items.front().id || id > items.back().id) return nullptr;
+  const std::size_t in_a_row = index_of(id) - index_of(items.front().id);
+  if (in_a_row < items.size() && items[in_a_row].id == id) return &items[in_a_row];
+  const auto found = std::partition_point(items.begin(), items.end(), [&](const Item& item) { return item.id < id; });
+  return found->id == id ? &*found : nullptr;
+}
+
+}  // namespace netsplit
