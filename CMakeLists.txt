@@ -99,6 +99,7 @@ target_link_libraries(netsplit_cli PUBLIC netsplit_flags netsplit_core netsplit_
 add_executable(netsplit core/cli/main.cpp)
 target_link_libraries(netsplit PRIVATE netsplit_cli)
 target_compile_definitions(netsplit PRIVATE "NETSPLIT_VERSION=\"${PROJECT_VERSION}\"")
+target_compile_options(netsplit_cli PUBLIC ${NETSPLIT_SMALL})
 netsplit_node_program(netsplit)
 
 # The same sweep over the ranks of an MPI job, where there is MPI.

@@ -7,7 +7,8 @@ set(CMAKE_CXX_FLAGS_RELEASE "-O2")
 # Added where size matters more than speed: in the page, for what is not the engine.
 set(NETSPLIT_SMALL "")
 if(EMSCRIPTEN)
-  set(NETSPLIT_SMALL -Oz)
+  # With -Oz Emscripten 3.1.6 forbids all inlining, also where -O2 follows, and also where it makes code smaller.
+  set(NETSPLIT_SMALL -Oz -finline-functions)
 endif()
 
 add_compile_options(-ffp-contract=off)
