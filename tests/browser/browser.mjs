@@ -72,6 +72,13 @@ export const paintForNobody = () => {
     await new Promise(requestAnimationFrame);
   };
 };
+// The page then paints with its shaders, as it does for most readers.
+export const pretendGraphicsCard = () => {
+  const { getExtension } = WebGL2RenderingContext.prototype;
+  WebGL2RenderingContext.prototype.getExtension = function (name) {
+    return name === "WEBGL_debug_renderer_info" ? null : getExtension.call(this, name);
+  };
+};
 export async function watching(page, look) {
   const tell = (now) => Promise.all(page.frames().map((frame) => frame.evaluate((on) => window.watchPage?.(on), now)));
   await tell(true);
@@ -124,8 +131,8 @@ async function room(t, base, flags, options) {
 // (motion), flags (of Chromium), reader (true: the browser as a reader has it), ready (false: do not wait for the first frame), context (reuse one), init (a
 // function run in the page before it), folder (another page than build/web), workers (true: service workers may work), start
 // (true: as somebody comes who asked for nothing; otherwise a page without query and hash runs the quiet cluster), path
-// (another page of the folder, "course.html"), address (false: goes nowhere yet). Result: { page, context, errors, base,
-// violations }; errors collects what the console calls an error.
+// (another page of the folder, "course.html"), address (false: goes nowhere yet), card (false: the page sees that there is no
+// graphics card). Result: { page, context, errors, base, violations }; errors collects what the console calls an error.
 export async function open(t, options = {}) {
   const base = await address(options.folder);
   const wanted = {
@@ -145,7 +152,7 @@ export async function open(t, options = {}) {
   page.on("pageerror", (error) => errors.push(String(error)));
   page.on("requestfailed", (request) => errors.push(`${request.url()}: ${request.failure()?.errorText}`));
   if (options.reader) t.after(() => context.close());
-  if (!options.reader) await page.addInitScript(paintForNobody);
+  if (!options.reader && options.card !== false) for (const script of [pretendGraphicsCard, paintForNobody]) await page.addInitScript(script);
   if (options.init) await page.addInitScript(options.init);
   if (options.address === false) return { page, context, errors, base, violations };
   const query = options.query ?? (options.start || options.hash || options.path ? "" : "scenario=raft/steady_state");
@@ -164,7 +171,7 @@ export async function ready(page, errors = []) {
 
 // A PNG of what is to be seen, compressed quickly, in base64. clip = { x, y, width, height } in CSS pixels: of a part.
 const tools = new WeakMap();
-async function picture(page, clip) {
+export async function picture(page, clip) {
   if (!tools.has(page)) tools.set(page, await page.context().newCDPSession(page));
   const devtools = tools.get(page);
   const screen = page.viewportSize();

@@ -120,8 +120,8 @@ test("names that a stranger chose stay text in a picture and in a file's name", 
   assert.deepEqual(found.attributes.filter((attribute) => /^on|^href|style/.test(attribute)), []);
 });
 
-test("a film of a stretch plays as a video, and can be cancelled; then one is back where one was", async (t) => {
-  const { page, errors } = await open(t, { query: "scenario=raft/leader_crash", width: 900, height: 640 });
+for (const card of [true, false]) test(`a film of a stretch plays as a video, and can be cancelled; then one is back where one was: graphics card ${card}`, async (t) => {
+  const { page, errors } = await open(t, { query: "scenario=raft/leader_crash", width: 900, height: 640, card });
   await pause(page);
   await scrubTo(page, 0.6);
   const there = await scrubTo(page, 0.4);

@@ -7,7 +7,7 @@ import { createHash } from "node:crypto";
 import { setTimeout as pass } from "node:timers/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { browser, pageFolder, paintForNobody, ready, root, screenshot, watchPolicy } from "./harness.mjs";
+import { browser, pageFolder, paintForNobody, pretendGraphicsCard, ready, root, screenshot, watchPolicy } from "./harness.mjs";
 import { click, pause, probe, state, until } from "./hands.mjs";
 import { serve } from "../../web/toolchain/serve.mjs";
 
@@ -20,7 +20,7 @@ async function place(t) {
   t.after(() => server.close());
   const context = await (await browser()).newContext({ viewport: { width: 1280, height: 800 }, deviceScaleFactor: 0.5 });
   t.after(() => context.close());
-  await context.addInitScript(paintForNobody);
+  for (const script of [pretendGraphicsCard, paintForNobody]) await context.addInitScript(script);
   await watchPolicy(t, context);
   return { folder, server, context, base: `http://localhost:${server.port}/a/sub/folder/` };
 }

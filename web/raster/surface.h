@@ -1,7 +1,6 @@
 #pragma once
 #include <algorithm>
 #include <array>
-#include <bit>
 #include <cstdint>
 
 #include "imgui.h"
@@ -12,8 +11,8 @@ namespace netsplit::raster {
 /// The nearest whole number, for one within 4 million of 0. A cast takes several branches in WebAssembly.
 [[gnu::always_inline]] inline int nearest(float value) {
   constexpr float kOnesInLastPlace = 12582912.0f;
-  return static_cast<int>(std::bit_cast<std::uint32_t>(value + kOnesInLastPlace) -
-                          std::bit_cast<std::uint32_t>(kOnesInLastPlace));
+  return static_cast<int>(__builtin_bit_cast(std::uint32_t, value + kOnesInLastPlace) -
+                          __builtin_bit_cast(std::uint32_t, kOnesInLastPlace));
 }
 
 /// Lays a colour over an opaque pixel. `alpha`, from 0 to 255, counts in place of the colour's own.
