@@ -11,6 +11,7 @@ LinearizabilityCheck::LinearizabilityCheck(const Atoms& atoms, std::span<const C
                                            Budget budget)
     : atoms_(atoms), entry_(model), budget_(budget), objects_(by_object(calls)), model_(model.make()) {
   result_.objects = objects_.size();
+  if (!searching()) conclude();
 }
 
 /// What can be told without a search is; when that is that no order exists, a few calls are left to search for the reason.
@@ -36,8 +37,7 @@ void LinearizabilityCheck::take(const LinearSearch& search) {
 }
 
 void LinearizabilityCheck::conclude() {
-  concluded_ = true;
-  if (witness_) result_.witness = witness_->witness();
+  concluded_ = !witness_;
   result_.answer = witness_ ? Answer::broken : result_.undecided > 0 ? Answer::unknown : Answer::holds;
 }
 
@@ -46,8 +46,10 @@ bool LinearizabilityCheck::advance(std::uint64_t steps) {
     if (!searching()) {
       const std::uint64_t slice = std::min<std::uint64_t>(left, 10'000);
       left -= slice;
-      if (!witness_ || witness_->advance(slice)) conclude();
-      continue;
+      concluded_ = witness_->advance(slice);
+      if (!concluded_ && (result_.witness || !witness_->witness())) continue;
+      result_.witness = *witness_->witness();
+      break;
     }
     if (!search_) begin_object();
     const std::uint64_t before = search_->steps();
@@ -59,6 +61,9 @@ bool LinearizabilityCheck::advance(std::uint64_t steps) {
     take(*search_);
     search_.reset();
     objects_[next_++].calls = {};
+    if (searching()) continue;
+    conclude();
+    break;
   }
   return concluded_;
 }

@@ -35,7 +35,8 @@ class LinearizabilityCheck {
       : LinearizabilityCheck(history.atoms, history.calls, model, budget) {}
   LinearizabilityCheck(const Atoms& atoms, std::span<const Call> calls, const ModelEntry& model, Budget budget = {});
 
-  /// Goes on for about so many steps of the model; true when there is a result.
+  /// Goes on for about so many steps of the model; true when the result is final. It pauses when the answer is known, and
+  /// when there is a first witness.
   bool advance(std::uint64_t steps);
   const Linearizability& result() const { return result_; }
   /// True until it is known whether orders exist; after that, the witness is made smaller.

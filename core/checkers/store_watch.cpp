@@ -123,9 +123,10 @@ void StoreWatch::take_answer() {
 }
 
 void StoreWatch::shrink(std::uint64_t steps) {
-  if (!shrinking_->advance(steps)) return;
-  broken_ = shrinking_->witness();
-  shrinking_.reset();
+  const bool had_one = shrinking_->witness() != nullptr;
+  const bool smallest = shrinking_->advance(steps);
+  if (smallest || (!had_one && shrinking_->witness())) broken_ = *shrinking_->witness();
+  if (smallest) shrinking_.reset();
 }
 
 bool StoreWatch::advance(std::uint64_t steps, bool thorough) {

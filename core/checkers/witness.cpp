@@ -10,6 +10,7 @@ namespace {
 
 /// A smaller witness that takes longer than this to confirm is not worth it.
 constexpr std::uint64_t kWitnessStepsForATrial = 200'000;
+constexpr std::uint64_t kLeastPatience = 1'000;
 constexpr std::uint64_t kWitnessStepsForAll = 20'000'000;
 constexpr std::size_t kWitnessBytesForATrial = 64u << 20;
 
@@ -19,7 +20,10 @@ bool matters(const Call& call) { return call.known() || !only_looks(call); }
 
 WitnessSearch::WitnessSearch(std::unique_ptr<Model> model, const Atoms& atoms, std::vector<Call> calls,
                              const LinearSearch& failed)
-    : model_(std::move(model)), atoms_(atoms), calls_(std::move(calls)) {
+    : model_(std::move(model)),
+      atoms_(atoms),
+      calls_(std::move(calls)),
+      patience_(std::clamp(failed.steps(), kLeastPatience, kWitnessStepsForATrial)) {
   witness_.stuck = calls_[failed.answered(failed.explained())];
   prefix_ = as_of(calls_, witness_.stuck.answered + 1);
   begin(as_of(calls_, witness_.stuck.answered));
@@ -28,7 +32,6 @@ WitnessSearch::WitnessSearch(std::unique_ptr<Model> model, const Atoms& atoms, s
 void WitnessSearch::begin(std::vector<Call> calls) {
   tried_ = std::move(calls);
   search_ = std::make_unique<LinearSearch>(*model_, atoms_, tried_);
-  spent_ = 0;
 }
 
 void WitnessSearch::take_order() {
@@ -60,13 +63,20 @@ void WitnessSearch::try_chunk() {
     at_ = 0;
     chunk_ = std::min(chunk_, known) / 2;
   }
-  if (chunk_ == 0 || spent_in_all_ > kWitnessStepsForAll) return finish();
+  if (chunk_ == 0 || spent_in_all_ > kWitnessStepsForAll) return end_round();
   begin(without_chunk());
 }
 
-void WitnessSearch::finish() {
+void WitnessSearch::end_round() {
+  witness_.calls.clear();
   std::copy_if(calls_.begin(), calls_.end(), std::back_inserter(witness_.calls), std::mem_fn(&Call::known));
-  stage_ = Stage::done;
+  if (!broke_off_ || patience_ == kWitnessStepsForATrial) {
+    stage_ = Stage::done;
+    return;
+  }
+  patience_ = kWitnessStepsForATrial;
+  chunk_ = at_ = calls_.size();
+  try_chunk();
 }
 
 /// What was tried is broken, holds, or takes too long to tell.
@@ -83,6 +93,7 @@ void WitnessSearch::decided(Answer answer) {
       chunk_ = at_ = calls_.size();
       return try_chunk();
     case Stage::shrink:
+      broke_off_ = broke_off_ || answer == Answer::unknown;
       // Whom a broken history did not need, no smaller one needs: one pass for each size of chunk is enough.
       if (answer == Answer::broken)
         calls_ = tried_;
@@ -95,11 +106,12 @@ void WitnessSearch::decided(Answer answer) {
 
 bool WitnessSearch::advance(std::uint64_t steps) {
   if (stage_ == Stage::done) return true;
-  const bool answered = search_->advance(steps);
-  spent_ += steps;
-  spent_in_all_ += steps;
-  if (answered || spent_ >= kWitnessStepsForATrial || search_->bytes() > kWitnessBytesForATrial)
+  const std::uint64_t most = stage_ == Stage::shrink ? patience_ : kWitnessStepsForATrial;
+  const bool answered = search_->advance(std::min(steps, most - search_->steps()));
+  if (answered || search_->steps() >= most || search_->bytes() > kWitnessBytesForATrial) {
+    spent_in_all_ += search_->steps() + tried_.size();
     decided(search_->answer());
+  }
   return stage_ == Stage::done;
 }
 

@@ -3,6 +3,9 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
+#include <map>
+
+#include "core/cli/output.h"
 #include "core/scenario/plain_text.h"
 
 namespace netsplit::cli {
@@ -29,12 +32,20 @@ std::string CheckTask::about_failed_cas() const {
       failed_cas);
 }
 
+JsonText& CheckTask::begin_answer(JsonText& json) const {
+  json.object();
+  if (request.one_of_several) json.put("file", request.file);
+  return json;
+}
+
 void CheckTask::put_failed_cas(JsonText& json) const {
   if (failed_cas == 0) return;
   json.put("failed_cas", failed_cas).put("failed_cas_proves", request.failed_cas_differed ? "differed" : "nothing");
 }
 
-int check(const CheckRequest& request) {
+namespace {
+
+int check_one(const CheckRequest& request) {
   auto opened = open_history(request.file);
   if (const auto* error = std::get_if<InputError>(&opened)) return bad_input(request.file, *error);
   auto& source = std::get<HistorySource>(opened);
@@ -46,6 +57,24 @@ int check(const CheckRequest& request) {
   if (const auto* transactions = std::get_if<checkers::TransactionHistory>(&task.read.history))
     return check_transactions(task, *transactions);
   return check_operations(task, std::get<checkers::History>(task.read.history));
+}
+
+}  // namespace
+
+int check(CheckRequest request, const std::vector<std::string>& files) {
+  request.one_of_several = files.size() > 1;
+  std::map<int, std::size_t> ended;
+  for (const std::string& file : files) {
+    request.file = file;
+    ++ended[check_one(request)];
+    if (request.one_of_several && !request.json) say("\n");
+  }
+  if (request.one_of_several && !request.json)
+    say("{} histories: {} held, {} violated, {} unknown, {} refused\n", files.size(), ended[kClaimsHold],
+        ended[kClaimViolated], ended[kUndecided], ended[kBadInput]);
+  for (const int status : {kBadInput, kClaimViolated, kUndecided})
+    if (ended[status] > 0) return status;
+  return kClaimsHold;
 }
 
 }  // namespace netsplit::cli

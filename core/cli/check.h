@@ -27,6 +27,8 @@ struct CheckTask {
   ReadHistory read;
   std::size_t failed_cas = 0;  ///< how many failed without a reason; part of the history when they are believed
 
+  /// Opens the object; one of several says which file it is about.
+  JsonText& begin_answer(JsonText& json) const;
   /// What the verdict makes of them, in a line; nothing when there are none.
   std::string about_failed_cas() const;
   void put_failed_cas(JsonText& json) const;

@@ -45,7 +45,7 @@ void put_level(JsonText& json, const LevelResult& result, const History& history
 }
 
 JsonText& begin_json(JsonText& json, const CheckTask& task, const History& history, const checkers::ModelEntry& model) {
-  json.object().put("format", task.read.format).put("model", model.name);
+  task.begin_answer(json).put("format", task.read.format).put("model", model.name);
   task.put_failed_cas(json);
   return json.put("operations", history.calls.size());
 }

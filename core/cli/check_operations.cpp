@@ -30,6 +30,7 @@ struct Checked {
   bool times_meet = false;  ///< it depends on the order of what ended at the very time at which something else began
   double answer_ms = 0;     ///< until it was known
   double witness_ms = 0;    ///< and until it was known why
+  bool shortest = true;     ///< no shorter reason would be found
 };
 
 std::string verdict(const Checked& c) {
@@ -53,7 +54,8 @@ std::string witness_text(const Checked& c) {
   text += fmt::format("before it, an order of {} operations existed; after it, {} was: {}\n", w.order.size(),
                       w.stuck.object == checkers::kNothing ? "the object" : c.history.atoms.text(w.stuck.object),
                       one_line(w.state, 160));
-  text += fmt::format("the fewest operations that cannot be ordered, whatever the others did:\n");
+  text +=
+      fmt::format("{}operations that cannot be ordered, whatever the others did:\n", c.shortest ? "the fewest " : "");
   for (const Call& call : w.calls) text += line_of(call, c.history);
   return text;
 }
@@ -69,7 +71,10 @@ void print_text(const Checked& c) {
 
 void print_json(const Checked& c) {
   JsonText json;
-  json.object().put("format", c.task.read.format).put("model", c.model->name).put("operations", c.history.calls.size());
+  c.task.begin_answer(json)
+      .put("format", c.task.read.format)
+      .put("model", c.model->name)
+      .put("operations", c.history.calls.size());
   if (c.level != kLinearizable) json.put("level", c.level);
   json.put("objects", c.result.objects)
       .put("verdict", c.result.answer == Answer::holds    ? c.level
@@ -89,6 +94,16 @@ void print_json(const Checked& c) {
   print(std::move(json).take() + '\n');
 }
 
+/// While somebody reads the first one.
+void tell_of_shorter_reason(const Checked& c, checkers::LinearizabilityCheck& check) {
+  if (!to_terminal() || c.task.request.one_of_several) return say("(--shortest looks for fewer operations)\n");
+  while (!check.advance(kStepsBetweenLooks)) {}
+  const std::vector<Call>& calls = check.result().witness->calls;
+  if (calls.size() == c.result.witness->calls.size()) return;
+  say("a shorter reason, with {} of these operations:\n", calls.size());
+  for (const Call& call : calls) say_lines(line_of(call, c.history));
+}
+
 int check_linearizable(const CheckTask& task, const History& history, const checkers::ModelEntry& model,
                        std::string_view level = kLinearizable, bool timed = true) {
   const CheckRequest& request = task.request;
@@ -97,7 +112,8 @@ int check_linearizable(const CheckTask& task, const History& history, const chec
   checkers::LinearizabilityCheck check(c.history, model, {.steps = request.steps});
   while (check.searching()) check.advance(kStepsBetweenLooks);
   c.answer_ms = watch.ms();
-  while (!check.advance(kStepsBetweenLooks)) {}
+  do c.shortest = check.advance(kStepsBetweenLooks);
+  while (!c.shortest && (request.shortest || !check.result().witness));
   c.witness_ms = watch.ms() - c.answer_ms;
   c.result = check.result();
   if (c.result.answer == Answer::broken && !task.read.by_time_alone.empty()) {
@@ -110,6 +126,7 @@ int check_linearizable(const CheckTask& task, const History& history, const chec
   // Without times a history can break their order, but not keep it.
   if (!timed && level == kStrictSerializable && c.result.answer == Answer::holds) c.result.answer = Answer::unknown;
   request.json ? print_json(c) : print_text(c);
+  if (!request.json && c.result.witness && !c.shortest) tell_of_shorter_reason(c, check);
   return status_of(c.result.answer);
 }
 

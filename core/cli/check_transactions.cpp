@@ -190,7 +190,7 @@ void put_anomaly(JsonText& json, const Checked& c, const AnomalyFound& found) {
 
 void print_json(const Checked& c) {
   JsonText json;
-  json.object().put("format", c.task.read.format).put("transactions", c.history.transactions.size());
+  c.task.begin_answer(json).put("format", c.task.read.format).put("transactions", c.history.transactions.size());
   json.put("processes", c.history.processes.size()).put("dependencies", c.verdict.dependencies);
   json.put("level", c.asked ? c.asked->name : kStrongest).put("verdict", in_words(answer_of(c))).array("strongest");
   for (const std::string_view name : strongest(c)) json.put({}, name);

@@ -25,6 +25,7 @@ void add_choice(CLI::App& app, const std::string& option, Value& chosen, const s
 struct Arguments {
   RunRequest run;
   CheckRequest check;
+  std::vector<std::string> histories;
   CompareRequest compare;
   ShrinkRequest shrink;
   WhyRequest why;
@@ -66,7 +67,7 @@ void describe_check(CLI::App& app, Arguments& a) {
   auto* check =
       app.add_subcommand("check", "Read a history and say whether it is linearizable, or serializable, and why not");
   check
-      ->add_option("file", a.check.file,
+      ->add_option("file", a.histories,
                    "Operations or transactions in EDN (Jepsen, Knossos, Elle), a Jepsen log, or an exported history")
       ->required();
   check->add_option("--model", a.check.model, "What the objects are; guessed when it isn't given")
@@ -79,6 +80,8 @@ void describe_check(CLI::App& app, Arguments& a) {
       ->check(CLI::IsMember({"nothing", "differed"}));
   add_number<std::uint64_t>(*check, "--budget", a.check.steps,
                             "Steps that may be spent before the answer is \"unknown\"");
+  check->add_flag("--shortest", a.check.shortest,
+                  "Wait for the shortest reason, where a good one is found much sooner");
   check->add_option("--format", a.what, "text or json")->check(CLI::IsMember({"text", "json"}));
 }
 
@@ -273,7 +276,7 @@ int dispatch(const CLI::App& app, Arguments& a) {
   if (name == "check") {
     a.check.json = a.what == "json";
     a.check.failed_cas_differed = a.failed_cas == "differed";
-    return check(a.check);
+    return check(a.check, a.histories);
   }
   if (name == "compare") return compare_with(command, a);
   if (name == "shrink") return shrink_with(command, a);

@@ -20,7 +20,8 @@ void write(std::string_view text) {
 
 }  // namespace
 
-void print(std::string_view text) { isatty(STDOUT_FILENO) == 1 ? write(printable(text)) : write(text); }
+bool to_terminal() { return isatty(STDOUT_FILENO) == 1; }
+void print(std::string_view text) { to_terminal() ? write(printable(text)) : write(text); }
 void say_lines(std::string_view lines) { write(printable(lines)); }
 
 void complain(std::string_view text) {

@@ -17,6 +17,9 @@ struct CannotWrite {
   int error = 0;  ///< errno
 };
 
+/// Somebody reads standard output as it comes.
+bool to_terminal();
+
 /// Writes data, such as JSON, as it is; to a terminal without what would steer it.
 void print(std::string_view text);
 

@@ -56,9 +56,12 @@ struct CheckRequest {
   std::uint64_t steps = 200'000'000;
   bool failed_cas_differed = false;  ///< a failed compare-and-set proves that it saw another value
   bool json = false;
+  bool shortest = false;  ///< waits for the shortest reason
+  bool one_of_several = false;
 };
-/// Reads somebody's history and says whether it is linearizable, or serializable, and why not.
-int check(const CheckRequest& request);
+/// Reads each of these histories and says whether it is linearizable, or serializable, and why not. The exit status is the
+/// gravest: bad input, then a violation, then an unknown.
+int check(CheckRequest request, const std::vector<std::string>& files);
 std::vector<std::string> check_levels();
 struct CompareRequest {
   std::string what;

@@ -141,6 +141,27 @@ TEST_CASE("slices come to the same answer as one go") {
   }
 }
 
+TEST_CASE("the answer comes first, then a good witness, and then one that is no longer") {
+  std::size_t in_two_rounds = 0;
+  for (std::uint64_t seed = 0; seed < 12; ++seed) {
+    const History h =
+        random_history({.model = "cas_register", .processes = 8, .calls = 60, .values = 5, .wrong_in = 20}, seed);
+    const ModelEntry& model = *find_model("cas_register");
+    LinearizabilityCheck check(h, model);
+    while (check.searching()) check.advance(1'000'000);
+    REQUIRE(check.result().answer != Answer::unknown);
+    if (check.result().answer == Answer::holds) continue;
+    bool smallest = false;
+    while (!check.result().witness) smallest = check.advance(1'000'000);
+    in_two_rounds += !smallest;
+    const std::vector<Call> good = check.result().witness->calls;
+    while (!check.advance(1'000'000)) {}
+    for (const Call& call : check.result().witness->calls)
+      CHECK(std::any_of(good.begin(), good.end(), [&](const Call& c) { return c.invoked == call.invoked; }));
+  }
+  CHECK(in_two_rounds > 0);
+}
+
 TEST_CASE("on small histories every model's checker agrees with trying all orders") {
   for (const ModelEntry& model : models()) {
     if (model.name == "bank") continue;  // how it began isn't known; below

@@ -169,4 +169,13 @@ status 2 "$NETSPLIT" check "$work/good.edn" --model queue
 says err 'found the operation "write", which the model queue does not know'
 status 2 "$NETSPLIT" check "$work/good.edn" --model regsiter
 
+# Several files: each is judged, and the gravest status counts.
+status 0 "$NETSPLIT" check "$work/good.edn" "$work/good.edn"
+status 1 "$NETSPLIT" check "$work/stale.edn" --shortest "$work/good.edn"
+status 2 "$NETSPLIT" check "$work/none.edn" "$work/stale.edn" "$work/good.edn"
+says out "3 histories: 1 held, 1 violated, 0 unknown, 1 refused"
+status 1 "$NETSPLIT" check "$work/good.edn" "$work/stale.edn" --format json
+says out "\"$work/good.edn\""
+says out "\"$work/stale.edn\""
+
 exit "$failures"

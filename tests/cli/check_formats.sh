@@ -41,5 +41,12 @@ status 0 "$NETSPLIT" check "$work/table.csv"
 printf 'process,f,key,value,start,end\n0,write,x,1,0,10\n0,read,y,,10,20\n1,write,y,1,0,10\n1,read,x,,10,20\n' >"$work/met.csv"
 status 3 "$NETSPLIT" check "$work/met.csv"
 says out "unknown: operations end at the very time at which others begin"
+# What is wrong whatever came first is a violation, also where its reason takes many trials to find.
+{
+  echo process,f,key,value,start,end
+  for i in $(seq 200); do echo "0,write,x,$i,${i}0,$((i + 1))0"; done
+  printf '%s\n' 1,read,x,100,5000,5010 2,write,y,1,0,10 2,write,y,2,10,20 3,write,z,1,0,10 3,write,z,2,10,20
+} >"$work/long.csv"
+status 1 "$NETSPLIT" check "$work/long.csv"
 
 exit "$failures"
