@@ -1,6 +1,7 @@
 #include "core/search/explore/expander.h"
 
 #include <algorithm>
+#include <cassert>
 
 namespace netsplit::search {
 namespace {
@@ -53,15 +54,15 @@ Expander::Expander(StateSpace& space, const ExploreOptions& options)
       nodes_(space.first_nodes().size()),
       sleep_(options, nodes_, !space.symmetries().empty()) {}
 
-const LocalState& Expander::local(LocalId id) {
+const LocalState& Expander::learn_local(LocalId id) {
   if (id >= locals_.size()) locals_.resize(id + 1 + id / 2);
-  if (!locals_[id]) locals_[id] = space_.local(id);
+  locals_[id] = space_.local(id);
   return *locals_[id];
 }
 
-const Letter& Expander::letter(LetterId id) {
+const Letter& Expander::learn_letter(LetterId id) {
   if (id >= letters_.size()) letters_.resize(id + 1 + id / 2);
-  if (!letters_[id]) letters_[id] = space_.letter(id);
+  letters_[id] = space_.letter(id);
   return *letters_[id];
 }
 
@@ -148,7 +149,12 @@ std::uint64_t Expander::fingerprint(Words state) {
   return smallest;
 }
 
-const std::vector<Successor>& Expander::expand(Words state, Awake awake) {
+const std::vector<Successor>& Expander::expand_changes(Words state, std::uint64_t& idle) {
+  assert(!options_.partial_order);
+  return gather(state, kAllAwake, &idle);
+}
+
+const std::vector<Successor>& Expander::gather(Words state, Awake awake, std::uint64_t* idle) {
   successors_.clear();
   sums_.resize(namings());
   for (std::size_t n = 0; n < sums_.size(); ++n) sums_[n] = sum(state, n);
@@ -158,7 +164,7 @@ const std::vector<Successor>& Expander::expand(Words state, Awake awake) {
     self = smallest([&](std::size_t n) { return sums_[n]; });
     awake_ = by_own_names(awake);
   }
-  deliveries(state);
+  deliveries(state, idle);
   timeouts(state);
   faults_of_nodes(state);
   faults_of_network(state);
@@ -214,8 +220,9 @@ void Expander::put_to_sleep(Words state, std::uint64_t self) {
   }
 }
 
-Successor Expander::begin(Words state, Choice choice) const {
-  Successor s;
+/// One more successor, which is filled in where it stays.
+Successor& Expander::begin(Words state, Choice choice) {
+  Successor& s = successors_.emplace_back();
   s.choice = choice;
   s.asleep = options_.partial_order && sleep_.asleep(choice, awake_);
   s.used = state[nodes_ + Word::kUsed];
@@ -224,7 +231,7 @@ Successor Expander::begin(Words state, Choice choice) const {
   return s;
 }
 
-void Expander::deliveries(Words state) {
+void Expander::deliveries(Words state, std::uint64_t* idle) {
   const auto letters = letters_of(state);
   const std::uint32_t cut = state[nodes_ + Word::kCut];
   const bool ordered = options_.semantics == Semantics::ordered;
@@ -235,22 +242,28 @@ void Expander::deliveries(Words state) {
     if (ordered && i > 0 && letter(letters[i - 1]).from == l.from && letter(letters[i - 1]).to == l.to) continue;
     const std::uint32_t used = state[nodes_ + Word::kUsed];
     if (!crosses(cut, l.from, l.to)) {
-      Successor s = begin(state, {Choice::Kind::deliver, l.to, letters[i]});
+      const LocalId receiver = state[index_of(l.to)];
+      const Transition& o = transition(receiver, {LocalEvent::Kind::deliver, letters[i]});
+      if (idle && options_.semantics == Semantics::set && o.next == receiver && o.sent.empty()) {
+        ++*idle;
+        continue;
+      }
+      Successor& s = begin(state, {Choice::Kind::deliver, l.to, letters[i]});
       if (options_.semantics != Semantics::set) s.removed = i;
-      happen(state, std::move(s), {LocalEvent::Kind::deliver, letters[i]});
+      happen(state, s, o);
     }
     if (options_.semantics == Semantics::set) continue;
     if (used_of(used, Choice::Kind::drop) < options_.faults.drop) {
-      Successor s = begin(state, {Choice::Kind::drop, l.to, letters[i]});
+      Successor& s = begin(state, {Choice::Kind::drop, l.to, letters[i]});
       s.used += 1u << shift_of(Choice::Kind::drop);
       s.removed = i;
-      add(state, std::move(s));
+      finish(state, s);
     }
     if (used_of(used, Choice::Kind::duplicate) < options_.faults.duplicate) {
-      Successor s = begin(state, {Choice::Kind::duplicate, l.to, letters[i]});
+      Successor& s = begin(state, {Choice::Kind::duplicate, l.to, letters[i]});
       s.used += 1u << shift_of(Choice::Kind::duplicate);
       s.repeated = true;
-      add(state, std::move(s));
+      finish(state, s);
     }
   }
 }
@@ -264,9 +277,9 @@ void Expander::timeouts(Words state) {
       happen(state, begin(state, {Choice::Kind::finish_write, node.at, 0}), {LocalEvent::Kind::finish_write, 0});
     if (counted && fired >= options_.faults.timeout) continue;
     for (std::uint32_t t = 0; t < node.timers.size(); ++t) {
-      Successor s = begin(state, {Choice::Kind::fire, node.at, t});
+      Successor& s = begin(state, {Choice::Kind::fire, node.at, t});
       if (counted) ++s.timeouts;
-      happen(state, std::move(s), {LocalEvent::Kind::fire, t});
+      happen(state, s, {LocalEvent::Kind::fire, t});
     }
   }
 }
@@ -297,33 +310,32 @@ std::vector<bool> Expander::in_office(Words state, const std::string& post) {
 
 void Expander::faults_of_nodes(Words state) {
   const bool may_crash = used_of(state[nodes_ + Word::kUsed], Choice::Kind::crash) < options_.faults.crash;
-  const std::vector<bool> struck =
-      may_crash ? in_office(state, options_.faults.crash_post) : std::vector<bool>(nodes_, false);
+  const std::vector<bool> struck = may_crash ? in_office(state, options_.faults.crash_post) : std::vector<bool>();
   for (std::size_t n = 0; n < nodes_; ++n) {
     const LocalState& node = local(state[n]);
     if (!node.up) {
       happen(state, begin(state, {Choice::Kind::restart, node.at, 0}), {LocalEvent::Kind::restart, 0});
-    } else if (struck[n]) {
-      Successor s = begin(state, {Choice::Kind::crash, node.at, 0});
+    } else if (may_crash && struck[n]) {
+      Successor& s = begin(state, {Choice::Kind::crash, node.at, 0});
       s.used += 1u << shift_of(Choice::Kind::crash);
-      happen(state, std::move(s), {LocalEvent::Kind::crash, 0});
+      happen(state, s, {LocalEvent::Kind::crash, 0});
     }
   }
 }
 
 void Expander::faults_of_network(Words state) {
   if (state[nodes_ + Word::kCut] != 0) {
-    Successor s = begin(state, {Choice::Kind::heal, kNobody, 0});
+    Successor& s = begin(state, {Choice::Kind::heal, kNobody, 0});
     s.cut = 0;
-    return add(state, std::move(s));
+    return finish(state, s);
   }
   if (nodes_ > FaultBudget::kMostParted) return;
   if (used_of(state[nodes_ + Word::kUsed], Choice::Kind::cut) >= options_.faults.partition) return;
   const auto part = [&](std::uint32_t side) {
-    Successor s = begin(state, {Choice::Kind::cut, kNobody, side});
+    Successor& s = begin(state, {Choice::Kind::cut, kNobody, side});
     s.used += 1u << shift_of(Choice::Kind::cut);
     s.cut = side;
-    add(state, std::move(s));
+    finish(state, s);
   };
   if (!options_.faults.partition_post.empty()) {
     const std::vector<bool> struck = in_office(state, options_.faults.partition_post);
@@ -337,12 +349,11 @@ void Expander::faults_of_network(Words state) {
   }
 }
 
-void Expander::happen(Words state, Successor&& s, LocalEvent event) {
+void Expander::happen(Words state, Successor& s, const Transition& o) {
   const std::size_t at = index_of(s.choice.node);
-  const Transition& o = transition(state[at], event);
   s.transition = &o;
   if (space_.watched() && o.next != state[at]) s.observation = &observe(state[nodes_ + Word::kMemory], o.next);
-  add(state, std::move(s));
+  finish(state, s);
 }
 
 /// What the letters that are sent add to the sum, where letters have no order.
@@ -378,14 +389,12 @@ std::uint64_t Expander::sum_of_change(Words state, const Successor& s, std::size
   return s.transition ? sum + sum_of_sent(state, s, naming) : sum;
 }
 
-void Expander::add(Words state, Successor&& s) {
-  if (!s.asleep) {
-    if (options_.semantics == Semantics::ordered) write(state, s, scratch_);
-    s.first_naming = static_cast<std::uint32_t>(smallest_.size());
-    s.fingerprint = smallest([&](std::size_t n) { return sums_[n] + sum_of_change(state, s, n); });
-    s.last_naming = static_cast<std::uint32_t>(smallest_.size());
-  }
-  successors_.push_back(std::move(s));
+void Expander::finish(Words state, Successor& s) {
+  if (s.asleep) return;
+  if (options_.semantics == Semantics::ordered) write(state, s, scratch_);
+  s.first_naming = static_cast<std::uint32_t>(smallest_.size());
+  s.fingerprint = smallest([&](std::size_t n) { return sums_[n] + sum_of_change(state, s, n); });
+  s.last_naming = static_cast<std::uint32_t>(smallest_.size());
 }
 
 void Expander::write(Words state, const Successor& s, std::vector<std::uint32_t>& out) {

@@ -23,14 +23,17 @@ class Expander {
   /// The smallest under all namings that make no difference.
   std::uint64_t fingerprint(Words state);
   /// All successors of a state. Valid until the next call. `awake`: with partial-order reduction, what need be looked at.
-  const std::vector<Successor>& expand(Words state, Awake awake = kAllAwake);
+  const std::vector<Successor>& expand(Words state, Awake awake = kAllAwake) { return gather(state, awake, nullptr); }
+  /// As expand, but most deliveries that change nothing are only counted, in `idle`. REQUIRES: no partial-order reduction,
+  /// which has to see every choice.
+  const std::vector<Successor>& expand_changes(Words state, std::uint64_t& idle);
   /// Nothing but the bound on timeouts keeps a timer from firing: what does not happen here may happen all the same.
   bool lacks_timeouts(Words state);
   /// The successor as a state.
   void write(Words state, const Successor& successor, std::vector<std::uint32_t>& out);
 
-  const LocalState& local(LocalId id);
-  const Letter& letter(LetterId id);
+  const LocalState& local(LocalId id) { return id < locals_.size() && locals_[id] ? *locals_[id] : learn_local(id); }
+  const Letter& letter(LetterId id) { return id < letters_.size() && letters_[id] ? *letters_[id] : learn_letter(id); }
   const Transition& transition(LocalId node, LocalEvent event);
   const Observation& observe(MemoryId memory, LocalId node);
   std::size_t nodes() const { return nodes_; }
@@ -58,14 +61,20 @@ class Expander {
     std::size_t used_ = 0;
   };
 
-  void deliveries(Words state);
+  const std::vector<Successor>& gather(Words state, Awake awake, std::uint64_t* idle);
+  void deliveries(Words state, std::uint64_t* idle);
   void timeouts(Words state);
   std::vector<bool> in_office(Words state, const std::string& post);
   void faults_of_nodes(Words state);
   void faults_of_network(Words state);
-  Successor begin(Words state, Choice choice) const;
-  void happen(Words state, Successor&& s, LocalEvent event);
-  void add(Words state, Successor&& s);
+  Successor& begin(Words state, Choice choice);
+  void happen(Words state, Successor& s, LocalEvent event) {
+    happen(state, s, transition(state[index_of(s.choice.node)], event));
+  }
+  void happen(Words state, Successor& s, const Transition& o);
+  void finish(Words state, Successor& s);
+  const LocalState& learn_local(LocalId id);
+  const Letter& learn_letter(LetterId id);
   const Memory& memory(MemoryId id);
   // Sums of hashes under one naming of the nodes: 0, or one of the symmetries.
   static std::uint64_t hash(const Hashes& h, std::size_t naming) { return naming == 0 ? h.own : h.renamed[naming - 1]; }

@@ -41,10 +41,13 @@ Explorer::Explorer(const World& world, const ExploreOptions& options)
 
 /// Finds out what may follow on a state. Whether that has been seen is settled later: by then the memory that says so has come.
 void Explorer::look_at(Worker& worker, Words state, std::uint64_t fingerprint) {
-  const Awake awake = options_.partial_order ? visited_.awake(fingerprint) : kAllAwake;
-  const std::vector<Successor>& successors = worker.expander->expand(state, awake);
-  if (successors.empty() && !worker.expander->lacks_timeouts(state)) ++worker.dead_ends;
-  worker.most_successors = std::max(worker.most_successors, successors.size());
+  std::uint64_t idle = 0;
+  const std::vector<Successor>& successors = options_.partial_order
+                                                 ? worker.expander->expand(state, visited_.awake(fingerprint))
+                                                 : worker.expander->expand_changes(state, idle);
+  worker.generated += idle;
+  if (successors.empty() && idle == 0 && !worker.expander->lacks_timeouts(state)) ++worker.dead_ends;
+  worker.most_successors = std::max(worker.most_successors, successors.size() + static_cast<std::size_t>(idle));
   for (const Successor& s : successors) {
     if (s.asleep) {
       ++worker.asleep;
