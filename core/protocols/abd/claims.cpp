@@ -46,8 +46,8 @@ void PromiseMonitor::watch_tasks(NodeId changed, const Server& server, std::vect
 void PromiseMonitor::watch_disk(Copy& copy, const Server& server, std::vector<Finding>& findings) {
   if (server.syncs < copy.syncs) {
     for (const auto& [key, tag] : copy.confirmed) {
-      const auto kept = server.disk.registers.find(key);
-      if (kept == server.disk.registers.end() || kept->second.tag < tag)
+      const Register* kept = server.disk.registers.find(key);
+      if (!kept || kept->tag < tag)
         findings.push_back({&kConfirmedSurvives, "#" + std::to_string(index_of(copy.id)) + " has lost version " +
                                                      std::to_string(tag.number) + " of " + key +
                                                      ", which it had confirmed"});

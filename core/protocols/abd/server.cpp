@@ -95,8 +95,8 @@ Tag Server::written_by(const kv::RequestId& writer) const {
 }
 
 void Server::on_query(NodeId from, const Query& m, Outbox& out) {
-  const auto at = disk.registers.find(m.key);
-  const Register mine = at == disk.registers.end() ? Register{} : at->second;
+  const Register* kept = disk.registers.find(m.key);
+  const Register mine = kept ? *kept : Register{};
   const Tag before = m.writer == kv::RequestId{} ? Tag{} : written_by(m.writer);
   say(from, Value::of(Has{m.task, mine, before}), {m.task, m.key, mine.tag, false}, out);
 }

@@ -9,6 +9,7 @@
 #include "core/base/options.h"
 #include "core/contracts/kv.h"
 #include "core/protocols/abd/messages.h"
+#include "core/protocols/parts/cow_map.h"
 #include "core/sim/role.h"
 
 // Registers that several servers keep copies of, and that behave like one, without a leader and without an order of all writes: Attiya,
@@ -39,7 +40,7 @@ struct Server {
   using Config = ServerConfig;
   struct Disk {
     static constexpr std::string_view kName = "registers";
-    std::map<std::string, Register> registers;
+    CowMap<Register> registers;
     AppendLog<Tag> writes;  ///< the last ones that it has heard of
     void describe(Describer& d) const { d.number("keys", as_number(registers.size())); }
     bool operator==(const Disk&) const = default;

@@ -206,9 +206,9 @@ void TimeStore::apply(const Write& write, Outbox& out) {
 std::string TimeStore::value_of(const std::string& key, bool* found) const {
   std::string all;
   *found = false;
-  const auto at = disk.values.find(key);
-  if (at == disk.values.end()) return all;
-  for (const Write& w : at->second) {
+  const std::vector<Write>* kept = disk.values.find(key);
+  if (!kept) return all;
+  for (const Write& w : *kept) {
     if (w.erases) continue;
     all.append(*found ? " | " : "").append(w.value);
     *found = true;

@@ -1,6 +1,5 @@
 #pragma once
 #include <cstdint>
-#include <map>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -11,6 +10,7 @@
 #include "core/base/options.h"
 #include "core/protocols/clocks/stamp.h"
 #include "core/protocols/clocks/time_client.h"
+#include "core/protocols/parts/cow_map.h"
 #include "core/sim/role.h"
 
 // One replica of a key-value store in which each takes writes by itself, tells the others, and of two writes to one key all
@@ -37,10 +37,10 @@ struct TimeStoreConfig {
 
 struct TimeStoreDisk {
   static constexpr std::string_view kName = "time store's disk";
-  MatrixClock known;       ///< who has which writes, as far as this one knows
-  VectorClock past;        ///< what those knew of whom it has heard: it may not have all of that yet
-  std::vector<Write> log;  ///< those that somebody may lack
-  std::map<std::string, std::vector<Write>> values;  ///< by key; several only where none is the latest
+  MatrixClock known;                  ///< who has which writes, as far as this one knows
+  VectorClock past;                   ///< what those knew of whom it has heard: it may not have all of that yet
+  std::vector<Write> log;             ///< those that somebody may lack
+  CowMap<std::vector<Write>> values;  ///< by key; several only where none is the latest
   LamportClock lamport;
   HybridClock hybrid;
   Time last_stamp{};  ///< truetime: none is given twice
@@ -108,7 +108,7 @@ struct TimeStore {
   bool operator==(const TimeStore&) const = default;
 
   // For ReplicasAgree (core/contracts/convergence.h).
-  static std::uint64_t reading_of(const Disk& image) { return hash_of(image.values); }
+  static std::uint64_t reading_of(const Disk& image) { return image.values.digest(); }
   bool settled(NodeId) const { return disk.log.empty() && !disk.values.empty() && !waiting; }
 
  private:

@@ -54,7 +54,7 @@ void Server::end_event(Outbox& out) {
   out.arm({kRepair}, config.repair);
 }
 
-std::uint64_t Server::reading_of(const Disk& image) { return hash_of(image.values); }
+std::uint64_t Server::reading_of(const Disk& image) { return image.values.digest(); }
 
 bool Server::settled(NodeId) const {
   return !disk.values.empty() && disk.log.updates.empty() && early.empty() && !saved.writing;
@@ -91,14 +91,13 @@ void Server::ask(NodeId from, const kv::Request& request, Outbox& out) {
   const kv::Op& op = request.op;
   // What somebody is told must be on the disk.
   const auto& values = op.kind == kv::OpKind::get ? saved.disk.values : disk.values;
-  const auto at = values.find(op.key);
-  std::optional<std::string> value = at == values.end() ? std::nullopt : resolved(at->second, config.resolve);
+  const std::vector<Write>* found = values.find(op.key);
+  std::optional<std::string> value = found ? resolved(*found, config.resolve) : std::nullopt;
   kv::Result result = kv::apply_to(value, op);
   kv::Reply reply{request.id, kv::Status::ok, kNobody, std::move(result)};
   if (!kv::has_changed(op, reply.result)) {
-    const auto kept = saved.disk.values.find(op.key);
-    const bool is_kept = at == values.end() ? kept == saved.disk.values.end()
-                                            : kept != saved.disk.values.end() && kept->second == at->second;
+    const std::vector<Write>* kept = saved.disk.values.find(op.key);
+    const bool is_kept = kept == found || (kept && found && *kept == *found);
     if (!is_kept) reply = {request.id, kv::Status::unavailable, kNobody, {}};
     return out.send(from, std::move(reply));
   }

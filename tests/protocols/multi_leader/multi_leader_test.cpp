@@ -53,7 +53,7 @@ TEST_CASE("one who is down stops a ring and, as the hub, a star, but no leaders 
         topology);
     const World world = lab(nodes, R"("default": {"latency": "10ms"})", 5s,
                             fmt::format(R"({{"at": "500ms", "do": "crash", "node": "{}"}})", down));
-    return role<Server>(world, "l3").disk.values.count("k") > 0;
+    return role<Server>(world, "l3").disk.values.find("k") != nullptr;
   };
   CHECK(reaches_l3("all_to_all", "l1"));
   CHECK(reaches_l3("all_to_all", "l4"));
@@ -66,7 +66,7 @@ TEST_CASE("one who is down stops a ring and, as the hub, a star, but no leaders 
            {"name": "anna", "role": "time.user", "config": {"carries_clock": false, "steps": [{"wait": "1s", "key": "k", "value": "v", "to": "l2"}]}})",
         R"("default": {"latency": "10ms"})", 5s,
         fmt::format(R"({{"at": "500ms", "do": "crash", "node": "{}"}})", down));
-    return role<Server>(world, "l1").disk.values.count("k") > 0;
+    return role<Server>(world, "l1").disk.values.find("k") != nullptr;
   };
   CHECK_FALSE(reaches_l1("l3"));
 }
