@@ -73,6 +73,7 @@ void IntentMonitor::learn(const Taken& taken, Type type) {
   const auto by =
       std::find_if(replicas.begin(), replicas.end(), [&](const Seen& s) { return s.id == taken.dot.replica; });
   if (by == replicas.end()) return;
+  renumbered = renumbered || taken.dot.number != by->events.size() + 1;
   const Edit& edit = taken.edit;
   Event e{taken.knows, {}, {}, edit.what != Edit::Do::remove, 0, 0};
   e.key = is_set(type) ? edit.value : type == Type::map ? edit.key : "";
@@ -102,14 +103,20 @@ std::string IntentMonitor::sum(const VectorClock& has) const {
 
 /// What was done to this key last: by whoever knew of all the rest, or else by several.
 Values IntentMonitor::last(const std::string& key, const VectorClock& has) const {
-  const auto is_there = [&](const Dot& dot) { return has.of(dot.replica) >= dot.number; };
+  // An update replaces all earlier ones of its replica, and knows what they knew: only the last of each replica counts.
   const AppendLog<Dot>& all = by_key.at(key);
+  std::vector<Dot> latest;
+  for (std::size_t i = all.size(); i-- > 0 && (renumbered || latest.size() < has.counts.size());) {
+    const auto same_replica = [&](const Dot& later) { return later.replica == all[i].replica; };
+    if (has.of(all[i].replica) >= all[i].number &&
+        (renumbered || std::none_of(latest.begin(), latest.end(), same_replica)))
+      latest.push_back(all[i]);
+  }
   VectorClock replaced;
-  for (const Dot& dot : all)
-    if (is_there(dot)) replaced.merge(event(dot).knows);
+  for (const Dot& dot : latest) replaced.merge(event(dot).knows);
   std::set<std::string> values;
-  for (const Dot& dot : all)
-    if (is_there(dot) && replaced.of(dot.replica) < dot.number && event(dot).adds) values.insert(event(dot).value);
+  for (const Dot& dot : latest)
+    if (replaced.of(dot.replica) < dot.number && event(dot).adds) values.insert(event(dot).value);
   return {values.begin(), values.end()};
 }
 

@@ -39,6 +39,7 @@ struct IntentMonitor {
   };
   std::vector<Seen> replicas;
   std::map<std::string, AppendLog<Dot>> by_key;
+  bool renumbered = false;  ///< a replica has forgotten what it knew, and given the numbers of its updates again
 
   static std::vector<Monitor> monitors(std::span<const NodeId> group);
   static std::span<const Label* const> claims();

@@ -22,17 +22,20 @@ struct Agenda {
   std::vector<Entry> heap;  ///< the earliest in front
   Time armed = kForever;    ///< when the engine's timer fires; kForever: it isn't armed
 
-  static bool later(const Entry& a, const Entry& b) {
-    return std::tie(a.at, a.what, a.slot, a.serial) > std::tie(b.at, b.what, b.slot, b.serial);
-  }
+  struct Later {
+    bool operator()(const Entry& a, const Entry& b) const {
+      if (a.at != b.at) return a.at > b.at;
+      return std::tie(a.what, a.slot, a.serial) > std::tie(b.what, b.slot, b.serial);
+    }
+  };
   void add(const Entry& entry) {
     heap.push_back(entry);
-    std::push_heap(heap.begin(), heap.end(), later);
+    std::push_heap(heap.begin(), heap.end(), Later{});
   }
   /// Takes the earliest entry that is due.
   bool take(Time now, Entry& entry) {
     if (heap.empty() || heap.front().at > now) return false;
-    std::pop_heap(heap.begin(), heap.end(), later);
+    std::pop_heap(heap.begin(), heap.end(), Later{});
     entry = heap.back();
     heap.pop_back();
     return true;

@@ -2,42 +2,72 @@
 
 #include <algorithm>
 #include <array>
+#include <cassert>
 #include <string>
+#include <tuple>
+#include <utility>
 
 namespace netsplit::parts {
 namespace {
 
 constexpr std::size_t kSessionsShown = 32;
 
-auto session_at(auto& sessions, std::uint64_t id) {
-  return std::lower_bound(sessions.begin(), sessions.end(), id,
-                          [](const Session& s, std::uint64_t wanted) { return s.id < wanted; });
-}
-
 }  // namespace
 
-const Session* Store::find(std::uint64_t session) const {
-  const auto at = session_at(sessions, session);
-  return at != sessions.end() && at->id == session ? &*at : nullptr;
+const Session* SessionTable::find(std::uint64_t id) const {
+  const std::uint32_t place = places_.find(id);
+  return place == kNoPlace ? nullptr : &sessions_[place];
+}
+
+Session* SessionTable::find(std::uint64_t id) { return const_cast<Session*>(std::as_const(*this).find(id)); }
+
+Session& SessionTable::add(std::uint64_t id) {
+  assert(!find(id));
+  places_.put(id, static_cast<std::uint32_t>(sessions_.size()));
+  return sessions_.emplace_back(Session{.id = id});
+}
+
+std::uint64_t SessionTable::evict() {
+  assert(!sessions_.empty());
+  const auto least_used = std::min_element(sessions_.begin(), sessions_.end(), [](const Session& a, const Session& b) {
+    return std::tie(a.used, a.id) < std::tie(b.used, b.id);
+  });
+  const std::uint64_t id = least_used->id;
+  places_.put(sessions_.back().id, static_cast<std::uint32_t>(least_used - sessions_.begin()));
+  places_.erase(id);
+  *least_used = sessions_.back();
+  sessions_.pop_back();
+  return id;
+}
+
+std::vector<std::uint64_t> SessionTable::ids() const {
+  std::vector<std::uint64_t> ids(sessions_.size());
+  for (std::size_t i = 0; i < ids.size(); ++i) ids[i] = sessions_[i].id;
+  std::sort(ids.begin(), ids.end());
+  return ids;
+}
+
+void SessionTable::hash_into(Hasher& h) const {
+  h.add(size());
+  for (const std::uint64_t id : ids()) netsplit::hash_into(h, *find(id));
+}
+
+bool SessionTable::operator==(const SessionTable& o) const {
+  const auto is_there = [&](const Session& s) { return o.find(s.id) && *o.find(s.id) == s; };
+  return size() == o.size() && std::all_of(sessions_.begin(), sessions_.end(), is_there);
 }
 
 /// Null for one that was open before: whether its request was done then is not known any more (dissertation, 6.3).
 Session* Store::open(std::uint64_t id, std::size_t max_sessions) {
   if (ended.contains(id)) return nullptr;
   // All servers let go of the same one, since they go by the log.
-  if (sessions.size() >= max_sessions) {
-    const auto least_used = std::min_element(sessions.begin(), sessions.end(),
-                                             [](const Session& a, const Session& b) { return a.used < b.used; });
-    ended.add(least_used->id);
-    sessions.erase(least_used);
-  }
-  return &*sessions.insert(session_at(sessions, id), Session{id, 0, 0, {}});
+  if (sessions.size() >= max_sessions) ended.add(sessions.evict());
+  return &sessions.add(id);
 }
 
 kv::Reply Store::apply(const kv::Request& request, Index index, std::size_t max_sessions) {
   kv::Reply reply{request.id, kv::Status::ok, kNobody, {}};
-  const auto known = session_at(sessions, request.id.session);
-  Session* session = known != sessions.end() && known->id == request.id.session ? &*known : nullptr;
+  Session* session = sessions.find(request.id.session);
   if (!session && request.opens) session = open(request.id.session, max_sessions);
   if (!session || request.id.number < session->number) {
     reply.status = kv::Status::too_old;
@@ -63,9 +93,11 @@ void Store::describe(Describer& d) const {
   if (d.fields_only()) return;
   static constexpr std::array<std::string_view, 3> kColumns{"session", "request", "index"};
   d.table("session table", kColumns);
-  for (std::size_t i = 0; i < std::min(sessions.size(), kSessionsShown); ++i)
-    d.row(std::array{kv::session_name(sessions[i].id), std::to_string(sessions[i].number),
-                     std::to_string(sessions[i].used)});
+  const std::vector<std::uint64_t> ids = sessions.ids();
+  for (std::size_t i = 0; i < std::min(ids.size(), kSessionsShown); ++i) {
+    const Session& s = *find(ids[i]);
+    d.row(std::array{kv::session_name(s.id), std::to_string(s.number), std::to_string(s.used)});
+  }
 }
 
 }  // namespace netsplit::parts

@@ -5,7 +5,9 @@
 #include <vector>
 
 #include "core/base/describer.h"
+#include "core/base/footprint.h"
 #include "core/base/hash.h"
+#include "core/base/place_index.h"
 #include "core/contracts/kv.h"
 #include "core/protocols/parts/log.h"
 
@@ -19,6 +21,27 @@ struct Session {
   Index used = 0;  ///< index of the entry that used it last
   kv::Result result;
   bool operator==(const Session&) const = default;
+};
+
+/// Sessions by id. In which order they were opened is no part of their state.
+class SessionTable {
+ public:
+  std::size_t size() const { return sessions_.size(); }
+  /// Null when there is none. Valid until one is added or evicted.
+  const Session* find(std::uint64_t id) const;
+  Session* find(std::uint64_t id);
+  /// REQUIRES: there is none of this id.
+  Session& add(std::uint64_t id);
+  /// Takes out the one that has been unused for longest, and returns its id. REQUIRES: there is one.
+  std::uint64_t evict();
+  std::vector<std::uint64_t> ids() const;  ///< sorted
+  std::size_t footprint() const { return footprint_of(sessions_) + places_.footprint(); }
+  void hash_into(Hasher& h) const;
+  bool operator==(const SessionTable& o) const;
+
+ private:
+  std::vector<Session> sessions_;
+  PlaceIndex places_;
 };
 
 /// Sessions that were let go of. In the dissertation the cluster names each session when its client registers, so that a name
@@ -39,10 +62,10 @@ struct EndedSessions {
 struct Store {
   static constexpr std::string_view kName = "raft.store";
   kv::Map map;
-  std::vector<Session> sessions;  ///< sorted by id
+  SessionTable sessions;
   EndedSessions ended;
   kv::Reply apply(const kv::Request& request, Index index, std::size_t max_sessions);
-  const Session* find(std::uint64_t session) const;
+  const Session* find(std::uint64_t session) const { return sessions.find(session); }
   void describe(Describer& d) const;
   std::uint32_t wire_bytes() const;
   bool operator==(const Store&) const = default;

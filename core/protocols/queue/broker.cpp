@@ -234,9 +234,9 @@ void Broker::hand_out(Outbox& out) {
     delivery.in_order.value = config.fifo && delivery.items.size() > 1;
     out.send(first.consumer, std::move(delivery));
   }
-  for (std::size_t i = waiting.size(); i-- > 0;) {
+  // Those without a deadline yet came last.
+  for (std::size_t i = waiting.size(); i-- > 0 && waiting[i].serial == 0;) {
     Waiting& w = waiting[i];
-    if (w.serial != 0) continue;
     w.serial = next_serial++;
     agenda.add({out.elapsed() + w.asked.wait, kNoLongerWaits, 0, w.serial});
   }

@@ -1,5 +1,6 @@
 #pragma once
 #include <cstdint>
+#include <deque>
 #include <span>
 #include <string>
 #include <vector>
@@ -46,7 +47,7 @@ struct DeliveryMonitor {
     MessageId last = 0;  ///< of those done, the one published last
   };
   std::vector<std::uint32_t> lives;  ///< of nodes, by index
-  std::vector<Open> open;            ///< not done yet; sorted
+  std::deque<Open> open;             ///< not done yet; sorted
   std::vector<Line> lines;           ///< sorted
   KnownIds done;
 

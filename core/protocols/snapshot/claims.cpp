@@ -11,9 +11,11 @@ std::string name(NodeId id) { return "#" + std::to_string(index_of(id)); }
 
 /// Transfers that an account had sent to another one when it recorded its state.
 std::uint32_t sent_in(const std::vector<Piece>& pieces, NodeId from, NodeId to) {
-  for (const Piece& piece : pieces)
+  for (const Piece& piece : pieces) {
+    if (piece.account != from) continue;
     for (const Channel& c : piece.channels)
-      if (piece.account == from && c.peer == to) return c.sent;
+      if (c.peer == to) return c.sent;
+  }
   return 0;
 }
 
