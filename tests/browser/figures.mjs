@@ -4,7 +4,7 @@
 // test. Rendering is by software, which costs what a real graphics card would not.
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { close, loaded, open, pageFolder, root, weigh } from "./browser.mjs";
+import { close, loaded, open, pageFolder, pretendGraphicsCard, root, weigh } from "./browser.mjs";
 import { click, drop, pause, probe, scrubTo, state, textFile, until, widget } from "./hands.mjs";
 
 const wanted = process.argv.slice(2);
@@ -115,6 +115,9 @@ async function frames(page, count) {
   return { apart: steps("at"), mean, simulated: steps("now"), cpu };
 }
 
+// Painting is then no part of the page's own time, as with a graphics card.
+const withCard = { init: pretendGraphicsCard };
+
 const figures = {
   async size() {
     await withPage({ start: true }, async (page) => {
@@ -141,7 +144,7 @@ const figures = {
   },
 
   async seek() {
-    await withPage({}, async (page) => {
+    await withPage(withCard, async (page) => {
       await run(page, "busy", busy);
       await playUntil(page, (s) => s.steps >= 1_000_000, "a million events", 300000);
       const box = await widget(page, "scrubber");
@@ -183,7 +186,7 @@ const figures = {
   },
 
   async frame() {
-    await withPage({}, async (page) => {
+    await withPage(withCard, async (page) => {
       await run(page, "crowd", crowd);
       await pause(page);
       await scrubTo(page, 0.5);
@@ -261,7 +264,7 @@ const figures = {
 
   // The diagram of a million events, from the whole run down to single messages and back, and panned at every scale.
   async spacetime() {
-    await withPage({}, async (page) => {
+    await withPage(withCard, async (page) => {
       await run(page, "busy", busy);
       await playUntil(page, (s) => s.steps >= 1_000_000, "a million events", 300000);
       await click(page, "tabs.Space-time");

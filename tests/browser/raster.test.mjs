@@ -31,9 +31,9 @@ const distance = (blank, pictures) => blank.evaluate(async (pngs) => {
 
 const screens = {
   desk_dark: { width: 1280, height: 800, scale: 1, moments: [
-    ["raft/majority_partition", 2500, "events"], ["services/retry_storm", 25000, "events"],
-    ["raft/leader_crash", 2000, "spacetime"], ["raft/leader_crash", 2100, "plots"]] },
-  phone_light: { width: 390, height: 844, scale: 2, dark: false, moments: [["raft/leader_crash", 2000, "events"]] },
+    ["raft/majority_partition", 6000, "events"], ["services/retry_storm", 25000, "events"],
+    ["raft/leader_crash", 5200, "spacetime"], ["raft/leader_crash", 2100, "plots"]] },
+  phone_light: { width: 390, height: 844, scale: 2, dark: false, moments: [["raft/leader_crash", 5200, "events"]] },
 };
 
 for (const [name, screen] of Object.entries(screens)) {

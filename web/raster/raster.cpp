@@ -1,6 +1,7 @@
 #include "web/raster/raster.h"
 
 #include <cassert>
+#include <cmath>
 #include <cstring>
 
 #include "web/raster/marks.h"
@@ -33,6 +34,9 @@ struct Vertex {
   Point texel;  ///< as Atlas::sample takes it
   ImU32 colour;
 };
+
+/// To sixteenths of a pixel, as the emulated card has corners: edges stay where they were when this takes over from it.
+float snapped(float at) { return std::nearbyint(at * 16) / 16; }
 
 std::uint32_t alpha_of(ImU32 colour) { return colour >> IM_COL32_A_SHIFT; }
 
@@ -118,7 +122,9 @@ void paint_triangles(const Surface& surface, const Atlas& atlas, Point scale, co
   const Point texels = Point{static_cast<float>(atlas.width), static_cast<float>(atlas.height)} * 256;
   const auto vertex = [&](ImDrawIdx i) {
     const ImDrawVert& v = vertices[i];
-    return Vertex{{v.pos.x * scale.x, v.pos.y * scale.y}, {v.uv.x * texels.x - 128, v.uv.y * texels.y - 128}, v.col};
+    return Vertex{{snapped(v.pos.x * scale.x), snapped(v.pos.y * scale.y)},
+                  {v.uv.x * texels.x - 128, v.uv.y * texels.y - 128},
+                  v.col};
   };
   const ImDrawIdx* index = list.IdxBuffer.Data + command.IdxOffset;
   for (const ImDrawIdx* end = index + command.ElemCount; index < end; index += 3) {
