@@ -6,11 +6,11 @@
 namespace netsplit {
 namespace {
 
-constexpr std::string_view kSpaces = " \t\r\n";
+constexpr std::string_view kJsonSpaces = " \t\r\n";
 
 /// The last character before `end` that is no space; 0 when there is none.
 char last_before(std::string_view text, std::size_t end) {
-  const auto at = end == 0 ? std::string_view::npos : text.find_last_not_of(kSpaces, end - 1);
+  const auto at = end == 0 ? std::string_view::npos : text.find_last_not_of(kJsonSpaces, end - 1);
   return at == std::string_view::npos ? '\0' : text[at];
 }
 
@@ -38,7 +38,7 @@ char innermost(std::string_view text) {
 
 /// The text before this place ends in the name of a field, whose value comes next.
 bool follows_name(std::string_view text, std::size_t end) {
-  const std::size_t close = end == 0 ? std::string_view::npos : text.find_last_not_of(kSpaces, end - 1);
+  const std::size_t close = end == 0 ? std::string_view::npos : text.find_last_not_of(kJsonSpaces, end - 1);
   if (close == std::string_view::npos || close == 0 || text[close] != '"') return false;
   const std::size_t open = text.rfind('"', close - 1);
   if (open == std::string_view::npos) return false;
@@ -48,7 +48,7 @@ bool follows_name(std::string_view text, std::size_t end) {
 
 /// "true", "false" or "null" stands before.
 bool ends_in_word(std::string_view text, std::size_t end) {
-  const std::size_t last = end == 0 ? std::string_view::npos : text.find_last_not_of(kSpaces, end - 1);
+  const std::size_t last = end == 0 ? std::string_view::npos : text.find_last_not_of(kJsonSpaces, end - 1);
   if (last == std::string_view::npos) return false;
   const std::string_view before = text.substr(0, last + 1);
   return before.ends_with("true") || before.ends_with("false") || before.ends_with("null");
@@ -75,7 +75,7 @@ std::string_view unquoted(std::string_view text, std::size_t at) {
   if (word == "True" || word == "False" || word == "None" || word == "undefined" || word == "NaN")
     return "write true, false or null, in small letters";
   const std::size_t end = static_cast<std::size_t>(word.data() - text.data()) + word.size();
-  const std::size_t next = std::min(text.find_first_not_of(kSpaces, end), text.size());
+  const std::size_t next = std::min(text.find_first_not_of(kJsonSpaces, end), text.size());
   if (text.substr(next).starts_with(':')) return "write the field's name in quotation marks";
   const bool number = word[0] >= '0' && word[0] <= '9';
   if (number && is_of_word(word.back())) return "write a value with a unit in quotation marks, such as \"60s\"";
@@ -93,7 +93,7 @@ bool lacks_comma(std::string_view text, std::size_t begin) {
 }  // namespace
 
 std::string_view json_mistake(std::string_view text, std::size_t position) {
-  const std::size_t first = std::min(text.find_first_not_of(kSpaces), text.size());
+  const std::size_t first = std::min(text.find_first_not_of(kJsonSpaces), text.size());
   const std::string_view beginning = text.substr(first);
   if (beginning.empty()) return "there is nothing in it";
   if (beginning.starts_with("```")) return "leave out the lines with ```, which are Markdown's";

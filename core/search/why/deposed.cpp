@@ -63,7 +63,7 @@ std::optional<Deposed> deposed_at(const Evidence& e, NodeId node, RecordId event
   });
   if (found.successor == kNobody || !have_talked(recorder, node, found.successor, event)) return std::nullopt;
   const Causality past(recorder, e.world().nodes(), event);
-  if (!past.complete() || past.order(recorder, found.elected) == Order::before) return std::nullopt;
+  if (!past.complete() || past.order(recorder, found.elected) == netsplit::Order::before) return std::nullopt;
   return found;
 }
 

@@ -153,7 +153,7 @@ std::optional<StaleRead> stale_read(const Evidence& e, RecordId answer) {
   stale.then = source.event == kNoRecord ? delivered->cause : source.event;
   find_cache(recorder, stale);
   const Causality past(recorder, e.world().nodes(), stale.then);
-  stale.unheard = past.complete() && past.order(recorder, stale.newer->invoked_record) != Order::before;
+  stale.unheard = past.complete() && past.order(recorder, stale.newer->invoked_record) != netsplit::Order::before;
   const Record* written = recorder.find(stale.newer->invoked_record);
   // Where no message came of it, a node may still have been told later, when a timer fired. So that proves nothing.
   if (written && written->cause != kNoRecord && recorder.find(written->cause))

@@ -6,7 +6,14 @@
 
 option(NETSPLIT_UNITY "Compile sources in bundles" ON)
 
-# netsplit_unity(TARGET [SOURCE...]): bundles of at most sixteen, named after the upper two folders, so that a new file disturbs
+# Large bundles take a third less time in all, small ones less after a change. People work with the native build and the page.
+if(NETSPLIT_ASAN OR NOT PROJECT_IS_TOP_LEVEL)
+  set(NETSPLIT_BUNDLE 64)
+else()
+  set(NETSPLIT_BUNDLE 16)
+endif()
+
+# netsplit_unity(TARGET [SOURCE...]): bundles of at most so many, named after the upper two folders, so that a new file disturbs
 # few others. These sources stay alone, and so does one with options of its own.
 #
 # CMake's own bundles name their sources by the checkout's folder, so that in another checkout ccache would preprocess each
@@ -27,7 +34,7 @@ function(netsplit_unity target)
     set(name "${CMAKE_MATCH_2}_${CMAKE_MATCH_3}")
     list(APPEND in_${name} "${CMAKE_MATCH_1}")
     list(LENGTH in_${name} so_far)
-    math(EXPR bundle "(${so_far} + 15) / 16")
+    math(EXPR bundle "(${so_far} - 1) / ${NETSPLIT_BUNDLE} + 1")
     list(APPEND names "${name}_${bundle}")
     string(APPEND text_${name}_${bundle} "#include \"${CMAKE_MATCH_1}\"\n")
   endforeach()
