@@ -2,6 +2,7 @@
 #include <sys/resource.h>
 
 #include <algorithm>
+#include <filesystem>
 #include <map>
 #include <memory>
 #include <optional>
@@ -26,6 +27,19 @@ struct Place {
   std::uint32_t line = 0;
   std::uint64_t offset = 0;
 };
+
+/// The places of more runs than this may take no more memory than the parts are long.
+constexpr std::uint64_t kManyRuns = 10'000'000;
+
+std::uint64_t bytes_of(const std::vector<std::string>& files) {
+  std::uint64_t bytes = 0;
+  for (const std::string& file : files) {
+    std::error_code unknown;
+    const std::uintmax_t size = std::filesystem::file_size(file, unknown);
+    if (!unknown) bytes += size;
+  }
+  return bytes;
+}
 
 /// A part of a sweep may be one of thousands.
 void open_many_files() {
@@ -100,6 +114,13 @@ class Parts {
     count_ = std::max(count_, header.shard.count);
     header.shard = {};
     if (!header_) {
+      if (const std::uint64_t runs = header.plan.trials();
+          runs > kManyRuns && runs > bytes_of(names_) / sizeof(Place)) {
+        complain(
+            part, "line 1",
+            fmt::format("found a sweep of {} runs, but parts far too short for that, expected all of its parts", runs));
+        return false;
+      }
       header_ = std::move(header);
       places_.resize(header_->plan.trials());
       return true;

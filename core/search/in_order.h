@@ -9,6 +9,7 @@
 #ifndef __EMSCRIPTEN__
 #include <condition_variable>
 #include <deque>
+#include <exception>
 #include <mutex>
 #include <system_error>
 #include <thread>
@@ -29,7 +30,8 @@ struct JoinedThreads {
 /// Does the pieces of work from `first` up to `last` with so many threads and hands what comes of them to `take`, on the
 /// calling thread and in order. `make_worker()` is called, used and given up on the thread that it works for, so a worker
 /// may hold what belongs to one thread. Once `stop()` is true, which any thread may ask, no further piece is begun; returns the first that was not
-/// done. Workers run only so far ahead of the slowest piece that what waits fits into memory.
+/// done. Workers run only so far ahead of the slowest piece that what waits fits into memory. What a worker or `take`
+/// throws, such as std::bad_alloc, ends all work and is thrown here.
 template <class Result, class MakeWorker, class Take>
 std::uint64_t work_in_order(std::uint64_t first, std::uint64_t last, unsigned jobs, const MakeWorker& make_worker,
                             const Take& take, const std::function<bool()>& stop) {
@@ -45,12 +47,22 @@ std::uint64_t work_in_order(std::uint64_t first, std::uint64_t last, unsigned jo
   std::deque<std::optional<Result>> results;  // from the first that was not yet handed on
   std::uint64_t next = first;                 // to be begun
   unsigned working = 0;
+  std::exception_ptr failure;
+  const auto guarded = [&](const auto& part) {
+    try {
+      part();
+    } catch (...) {
+      const std::lock_guard lock(mutex);
+      failure = std::current_exception();
+      changed.notify_all();
+    }
+  };
   const auto work = [&] {
     auto worker = make_worker();
     std::unique_lock lock(mutex);
     while (true) {
-      changed.wait(lock, [&] { return stop() || next >= last || next - first < kMostAhead; });
-      if (stop() || next >= last) break;
+      changed.wait(lock, [&] { return failure || stop() || next >= last || next - first < kMostAhead; });
+      if (failure || stop() || next >= last) break;
       const std::uint64_t piece = next++;
       results.emplace_back();
       lock.unlock();
@@ -64,20 +76,21 @@ std::uint64_t work_in_order(std::uint64_t first, std::uint64_t last, unsigned jo
   JoinedThreads joined;
   std::unique_lock lock(mutex);
   try {
-    for (; working < std::max(1u, jobs); ++working) joined.threads.emplace_back(work);
+    for (; working < std::max(1u, jobs); ++working) joined.threads.emplace_back(guarded, work);
   } catch (const std::system_error&) {
     // The system allows for no more: those that there are do it.
     if (working == 0) throw;
   }
   while (true) {
-    changed.wait(lock, [&] { return working == 0 || (!results.empty() && results.front()); });
+    changed.wait(lock, [&] { return failure || working == 0 || (!results.empty() && results.front()); });
+    if (failure) std::rethrow_exception(failure);
     if (results.empty()) return first;
     Result result = std::move(*results.front());
     results.pop_front();
     ++first;
     lock.unlock();
     changed.notify_all();
-    take(result);
+    guarded([&] { take(result); });
     lock.lock();
   }
 #endif

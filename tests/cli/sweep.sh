@@ -48,6 +48,11 @@ sed 's|^raft/split_votes:.*||; s|netsplit run [^ ]*||' "$work/out" >"$work/b"
 same "$work/a" "$work/b" "the summaries"
 status 2 "$NETSPLIT" merge "$work"/part{3,1,2}.jsonl --out "$work/merged.jsonl"
 says err "found no way to make this file, expected a new name"
+# One small part of a billion runs takes no memory for the others.
+status 0 "$NETSPLIT" sweep raft/split_votes --seeds 1..1000000000 --shard 1/1000000 --out "$work/tiny.jsonl"
+status 2 "$NETSPLIT" merge "$work/tiny.jsonl"
+says err "found a sweep of 1000000000 runs, but parts far too short for that"
+one_error_line
 
 # Cut off anywhere, it goes on from there to the same bytes.
 size="$(stat -c %s "$work/whole.jsonl")"
