@@ -98,6 +98,13 @@ void compare_sizes(const std::string& group, const std::string& what, const std:
 double heap_of_functions(std::uint64_t in_flight, std::uint64_t deliveries, int repetitions);
 double calendar_queue(std::uint64_t in_flight, std::uint64_t deliveries, int repetitions);
 
+struct BareSearch {
+  std::size_t states = 0;
+  std::size_t bytes = 0;
+};
+/// All states of two-phase commit, by a breadth-first search that can do nothing else. REQUIRES: at most 15 participants.
+BareSearch bare_two_phase(int participants);
+
 void bench_engine(const Options& options, Report& report);
 void bench_scale(const Options& options, Report& report);
 void bench_growth(const Options& options, Report& report);

@@ -53,7 +53,7 @@ void compare(std::uint64_t in_flight, double target, const Options& options, Rep
   report.add("engine", "bare calendar queue" + at, calendar / 1e6, "M deliveries/s");
   report.at_least("engine", "whole engine" + at, ours / 1e6, "M deliveries/s", target);
   report.add("engine", "whole engine / bare heap" + at, ours / heap, "");
-  report.add("engine", "whole engine / calendar queue" + at, ours / calendar, "");
+  report.at_least("engine", "whole engine / calendar queue" + at, ours / calendar, "", 0.5);
 }
 
 }  // namespace

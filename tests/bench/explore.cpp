@@ -71,7 +71,13 @@ void bench_explore(const Options& options, Report& report) {
   report.at_most("explore", name, alone.seconds, "s", 8);
   report.at_most("explore", name + ", memory for states", static_cast<double>(alone.bytes) / (1 << 20), "MiB", 400);
   report.add("explore", name + ", generated", static_cast<double>(alone.counts.generated) / alone.seconds, "states/s");
-  if (threads) report.at_least("explore", name + ", 2 threads / 1", alone.seconds / together.seconds, "", 1.7);
+  if (threads) report.at_least("explore", name + ", 2 threads / 1", alone.seconds / together.seconds, "", 1.9);
+  BareSearch bare;
+  const double bare_seconds = 1 / best_rate(1, 3, [&](std::uint64_t) { bare = bare_two_phase(participants); });
+  report.exactly("explore", "bare search, distinct states", static_cast<double>(bare.states), "", states);
+  report.at_most("explore", "time / that of the bare search", alone.seconds / bare_seconds, "", 2);
+  report.at_most("explore", "memory / that of the bare search",
+                 static_cast<double>(alone.bytes) / static_cast<double>(bare.bytes), "", 2);
 
   const std::string raft = R"({"version": 1, "nodes": [{"name": "s1..s3", "role": "raft.server",
       "config": {"prevote": false, "check_quorum": false}, "disk": {"sync": "1ms"}}]})";

@@ -62,9 +62,9 @@ void measure_speed(const Options& options, Report& report) {
     });
   };
 #ifdef __EMSCRIPTEN__
-  constexpr double kTarget = 0.5;
+  constexpr double kTarget = 5;
 #else
-  constexpr double kTarget = 1;
+  constexpr double kTarget = 10;
 #endif
   report.at_least("raft", "5 servers, 1000 requests/s, records and invariants on", speed(true) / 1e6, "M events/s",
                   kTarget);

@@ -21,7 +21,8 @@ std::string read(const std::string& path) {
 std::vector<std::string> scripts() {
   std::vector<std::string> paths;
   for (const auto& file : std::filesystem::directory_iterator(kFolder))
-    if (file.path().extension() == ".txt" && file.path().stem() != "mutations") paths.push_back(file.path().string());
+    if (file.path().extension() == ".txt" && file.path().stem() != "mutations" && file.path().stem() != "growth")
+      paths.push_back(file.path().string());
   std::sort(paths.begin(), paths.end());
   return paths;
 }
