@@ -10,9 +10,11 @@ namespace {
 
 /// A smaller witness that takes longer than this to confirm is not worth it.
 constexpr std::uint64_t kWitnessStepsForATrial = 200'000;
-constexpr std::uint64_t kLeastPatience = 1'000;
 constexpr std::uint64_t kWitnessStepsForAll = 20'000'000;
 constexpr std::size_t kWitnessBytesForATrial = 64u << 20;
+constexpr std::uint64_t kLeastHastyTrial = 2'000;
+constexpr std::uint64_t kHastyTrialsBeforeHaste = 50;
+constexpr std::size_t kGoodWitness = 50;  ///< calls that somebody would read, at most
 
 bool matters(const Call& call) { return call.known() || !only_looks(call); }
 
@@ -23,7 +25,8 @@ WitnessSearch::WitnessSearch(std::unique_ptr<Model> model, const Atoms& atoms, s
     : model_(std::move(model)),
       atoms_(atoms),
       calls_(std::move(calls)),
-      patience_(std::clamp(failed.steps(), kLeastPatience, kWitnessStepsForATrial)) {
+      hasty_trial_(
+          std::clamp<std::uint64_t>(2 * (failed.steps() + calls_.size()), kLeastHastyTrial, kWitnessStepsForATrial)) {
   witness_.stuck = calls_[failed.answered(failed.explained())];
   prefix_ = as_of(calls_, witness_.stuck.answered + 1);
   begin(as_of(calls_, witness_.stuck.answered));
@@ -63,19 +66,25 @@ void WitnessSearch::try_chunk() {
     at_ = 0;
     chunk_ = std::min(chunk_, known) / 2;
   }
-  if (chunk_ == 0 || spent_in_all_ > kWitnessStepsForAll) return end_round();
+  if (chunk_ == 0 || spent_ > (put_off_ ? 4 * kHastyTrialsBeforeHaste * hasty_trial_ : kWitnessStepsForAll))
+    return end_round();
   begin(without_chunk());
 }
 
 void WitnessSearch::end_round() {
-  witness_.calls.clear();
-  std::copy_if(calls_.begin(), calls_.end(), std::back_inserter(witness_.calls), std::mem_fn(&Call::known));
-  if (!broke_off_ || patience_ == kWitnessStepsForATrial) {
+  std::vector<Call> known;
+  std::copy_if(calls_.begin(), calls_.end(), std::back_inserter(known), std::mem_fn(&Call::known));
+  const bool better = put_off_ ? known.size() <= kGoodWitness : !witness() || known.size() <= witness_.calls.size();
+  if (better) witness_.calls = std::move(known);
+  if (!put_off_) {
     stage_ = Stage::done;
     return;
   }
-  patience_ = kWitnessStepsForATrial;
-  chunk_ = at_ = calls_.size();
+  calls_ = std::move(put_off_->calls);
+  chunk_ = put_off_->chunk;
+  at_ = put_off_->at;
+  spent_ = put_off_->spent;
+  put_off_.reset();
   try_chunk();
 }
 
@@ -93,7 +102,6 @@ void WitnessSearch::decided(Answer answer) {
       chunk_ = at_ = calls_.size();
       return try_chunk();
     case Stage::shrink:
-      broke_off_ = broke_off_ || answer == Answer::unknown;
       // Whom a broken history did not need, no smaller one needs: one pass for each size of chunk is enough.
       if (answer == Answer::broken)
         calls_ = tried_;
@@ -104,12 +112,16 @@ void WitnessSearch::decided(Answer answer) {
   }
 }
 
+std::uint64_t WitnessSearch::patience() const { return put_off_ ? hasty_trial_ : kWitnessStepsForATrial; }
+
 bool WitnessSearch::advance(std::uint64_t steps) {
   if (stage_ == Stage::done) return true;
-  const std::uint64_t most = stage_ == Stage::shrink ? patience_ : kWitnessStepsForATrial;
-  const bool answered = search_->advance(std::min(steps, most - search_->steps()));
-  if (answered || search_->steps() >= most || search_->bytes() > kWitnessBytesForATrial) {
-    spent_in_all_ += search_->steps() + tried_.size();
+  const bool answered = search_->advance(std::min(steps, patience() - search_->steps()));
+  const bool is_slow = spent_ + search_->steps() >= kHastyTrialsBeforeHaste * hasty_trial_;
+  if (!answered && is_slow && stage_ == Stage::shrink && !std::exchange(hastened_, true))
+    put_off_ = Progress{calls_, chunk_, at_, spent_};
+  if (answered || search_->steps() >= patience() || search_->bytes() > kWitnessBytesForATrial) {
+    spent_ += search_->steps() + tried_.size();
     decided(search_->answer());
   }
   return stage_ == Stage::done;

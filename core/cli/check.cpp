@@ -63,6 +63,8 @@ int check_one(const CheckRequest& request) {
 
 int check(CheckRequest request, const std::vector<std::string>& files) {
   request.one_of_several = files.size() > 1;
+  // A program that asks about one history reads nothing before the end.
+  request.shortest = request.shortest || (!request.one_of_several && (request.json || !to_terminal()));
   std::map<int, std::size_t> ended;
   for (const std::string& file : files) {
     request.file = file;

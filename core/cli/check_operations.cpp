@@ -96,11 +96,11 @@ void print_json(const Checked& c) {
 
 /// While somebody reads the first one.
 void tell_of_shorter_reason(const Checked& c, checkers::LinearizabilityCheck& check) {
-  if (!to_terminal() || c.task.request.one_of_several) return say("(--shortest looks for fewer operations)\n");
+  if (c.task.request.one_of_several) return say("(--shortest looks for fewer operations)\n");
   while (!check.advance(kStepsBetweenLooks)) {}
   const std::vector<Call>& calls = check.result().witness->calls;
   if (calls.size() == c.result.witness->calls.size()) return;
-  say("a shorter reason, with {} of these operations:\n", calls.size());
+  say("a shorter reason, of {} operations:\n", calls.size());
   for (const Call& call : calls) say_lines(line_of(call, c.history));
 }
 

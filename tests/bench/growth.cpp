@@ -14,7 +14,8 @@ double cost_of_a_record(const std::string& text, double seconds) {
   const Scenario scenario = std::get<Scenario>(load_scenario(text, "growth"));
   double least = HUGE_VAL;
   const double end = cpu_seconds() + seconds;
-  for (double began = cpu_seconds(); began < end; began = cpu_seconds()) {
+  while (cpu_seconds() < end) {
+    const double began = cpu_seconds();
     World world(scenario.spec);
     world.run_until(scenario.until);
     least = std::min(least, (cpu_seconds() - began) / world.records());

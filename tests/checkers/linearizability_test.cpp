@@ -145,7 +145,7 @@ TEST_CASE("the answer comes first, then a good witness, and then one that is no 
   std::size_t in_two_rounds = 0;
   for (std::uint64_t seed = 0; seed < 12; ++seed) {
     const History h =
-        random_history({.model = "cas_register", .processes = 8, .calls = 60, .values = 5, .wrong_in = 20}, seed);
+        random_history({.model = "cas_register", .processes = 5, .calls = 60, .values = 5, .wrong_in = 40}, seed);
     const ModelEntry& model = *find_model("cas_register");
     LinearizabilityCheck check(h, model);
     while (check.searching()) check.advance(1'000'000);
@@ -154,10 +154,9 @@ TEST_CASE("the answer comes first, then a good witness, and then one that is no 
     bool smallest = false;
     while (!check.result().witness) smallest = check.advance(1'000'000);
     in_two_rounds += !smallest;
-    const std::vector<Call> good = check.result().witness->calls;
+    const std::size_t good = check.result().witness->calls.size();
     while (!check.advance(1'000'000)) {}
-    for (const Call& call : check.result().witness->calls)
-      CHECK(std::any_of(good.begin(), good.end(), [&](const Call& c) { return c.invoked == call.invoked; }));
+    CHECK(check.result().witness->calls.size() <= good);
   }
   CHECK(in_two_rounds > 0);
 }
