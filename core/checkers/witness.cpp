@@ -121,7 +121,7 @@ bool WitnessSearch::advance(std::uint64_t steps) {
   if (!answered && is_slow && stage_ == Stage::shrink && !std::exchange(hastened_, true))
     put_off_ = Progress{calls_, chunk_, at_, spent_};
   if (answered || search_->steps() >= patience() || search_->bytes() > kWitnessBytesForATrial) {
-    spent_ += search_->steps() + tried_.size();
+    spent_ += std::max<std::uint64_t>(search_->steps(), tried_.size());
     decided(search_->answer());
   }
   return stage_ == Stage::done;
