@@ -32,8 +32,8 @@ struct Surface {
 
   ImU32* row(int y) const { return pixels + static_cast<std::ptrdiff_t>(y) * width; }
   /// The first column or row from here on, within the clip: also for what is infinite, or no number.
-  int column_at(float x) const { return first_within(x, clip.min.x, clip.max.x); }
-  int row_at(float y) const { return first_within(y, clip.min.y, clip.max.y); }
+  int column_at(float x) const { return nearest(within(x, clip.min.x, clip.max.x) - kTie); }
+  int row_at(float y) const { return nearest(within(y, clip.min.y, clip.max.y) + kTie); }
 
   /// Calls span(y, first, end) for each row of a convex polygon.
   template <std::size_t N, class Span>
@@ -72,10 +72,9 @@ struct Surface {
   }
 
  private:
-  static int first_within(float at, float least, float most) {
-    // An edge through the very centre has the pixel behind it.
-    return nearest((at > least ? std::min(at, most) : least) - 1.0f / 512);
-  }
+  /// A centre that lies on an edge belongs to what is right of it, or above it: a card counts rows from the foot.
+  static constexpr float kTie = 1.0f / 512;
+  static float within(float at, float least, float most) { return at > least ? std::min(at, most) : least; }
 };
 
 }  // namespace netsplit::raster
