@@ -43,10 +43,10 @@ class Options {
   virtual void items(std::string_view name, std::size_t longest, const std::function<void(Options&)>& item,
                      std::string_view doc) = 0;
 
-  /// REQUIRES: no values before the visit.
+  /// REQUIRES: no values before a visit that reads them.
   template <class Item>
   void list(std::string_view name, std::vector<Item>& values, std::size_t longest, std::string_view doc) {
-    assert(values.empty());
+    assert(values.empty() || !reading());
     items(
         name, longest,
         [&](Options& o) {
