@@ -149,17 +149,18 @@ std::string broken_in(const Family& family, std::uint64_t seed, std::string_view
   Time next_crash{};
   while (!run.advance(1)) {
     const World& world = run.world();
+    const std::vector<NodeId> speakers = std::exchange(listener.speakers, {});
+    const bool strikes = !speakers.empty() && world.now() >= next_crash && world.now() <= 14s && rng.below(3) == 0;
+    if (const NodeId victim = strikes ? at_work(world, speakers) : kNobody; victim != kNobody) {
+      run.place(command::Crash{victim, false});
+      down[world.now() + ms(1 + static_cast<std::int64_t>(rng.below(300)))] = victim;
+      // They need time to get something done.
+      next_crash = world.now() + ms(static_cast<std::int64_t>(rng.below(1500)));
+    }
     while (!down.empty() && down.begin()->first <= world.next_event()) {
       run.place(command::Restart{down.begin()->second}, down.begin()->first);
       down.erase(down.begin());
     }
-    const std::vector<NodeId> speakers = std::exchange(listener.speakers, {});
-    if (speakers.empty() || world.now() < next_crash || world.now() > 14s || rng.below(3) > 0) continue;
-    const NodeId victim = at_work(world, speakers);
-    if (victim == kNobody) continue;
-    run.place(command::Crash{victim, false});
-    down[world.now() + ms(1 + static_cast<std::int64_t>(rng.below(300)))] = victim;
-    next_crash = world.now() + ms(static_cast<std::int64_t>(rng.below(1500)));  // they need time to get something done
   }
   CHECK(run.records(RecordKind::crashed) > 0);
   for (const Violation& v : run.world().violations())
