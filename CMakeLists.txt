@@ -34,46 +34,32 @@ endfunction()
 
 # ---- core -----------------------------------------------------------------------------------------------------------
 netsplit_sources(core_sources IN core/*.cpp EXCEPT core/cli)
-# What runs once a scenario is small in the page; the engine is fast.
-netsplit_sources(seldom_run IN core/scenario/*.cpp core/formats/*.cpp core/checkers/*.cpp core/search/*.cpp
-  core/protocols/*.cpp core/contracts/*.cpp core/timeline/description.cpp core/timeline/comparison.cpp
-  core/timeline/trace.cpp core/timeline/causal_chain.cpp core/timeline/bill.cpp
-  core/timeline/first_difference.cpp core/timeline/standing.cpp core/timeline/wire.cpp core/sim/world_commands.cpp
-  core/sim/tls_handshakes.cpp core/sim/world_taps.cpp core/sim/world_posts.cpp core/sim/post.cpp
-  core/sim/command.cpp)
-netsplit_sources(searches IN core/checkers/linear_search.cpp core/checkers/visited.cpp core/checkers/*_model*.cpp
-  core/checkers/dependency_graph.cpp core/checkers/inference.cpp core/checkers/history.cpp core/checkers/sequential.cpp
-  core/checkers/growing_order.cpp core/checkers/order_choice.cpp core/checkers/version_search.cpp
-  core/checkers/sessions.cpp core/checkers/causal.cpp core/checkers/reads_from.cpp core/checkers/staleness.cpp
-  core/checkers/levels.cpp core/checkers/linearizability.cpp core/search/explore/expander.cpp
-  core/search/explore/explorer.cpp core/search/explore/sleep_sets.cpp core/search/explore/state_space.cpp
-  core/search/explore/visited.cpp)
-# Raft, and services, of which a hundred may have ten thousand requests a second: three times as fast as when they are small.
-netsplit_sources(busy_protocols IN core/protocols/raft/*.cpp core/protocols/service/*.cpp
-  core/protocols/parts/store.cpp core/contracts/kv.cpp)
-# Who hears of each event.
-netsplit_sources(listeners IN core/scenario/run.cpp core/search/trial.cpp core/search/figures.cpp
-  core/checkers/service_log.cpp core/checkers/store_watch.cpp)
-list(REMOVE_ITEM busy_protocols "${PROJECT_SOURCE_DIR}/core/protocols/raft/describe.cpp"
-  "${PROJECT_SOURCE_DIR}/core/protocols/raft/config.cpp" "${PROJECT_SOURCE_DIR}/core/protocols/service/policy.cpp"
-  "${PROJECT_SOURCE_DIR}/core/protocols/service/problems.cpp" "${PROJECT_SOURCE_DIR}/core/protocols/service/step.cpp")
-list(REMOVE_ITEM seldom_run ${searches} ${busy_protocols} ${listeners})
-list(REMOVE_ITEM core_sources ${seldom_run})
-
 netsplit_embed_scenarios(netsplit_scenarios)
-add_library(netsplit_seldom_run OBJECT ${seldom_run})
-target_compile_options(netsplit_seldom_run PRIVATE ${NETSPLIT_SMALL})
-add_library(netsplit_engine OBJECT ${core_sources})
-add_library(netsplit_core STATIC $<TARGET_OBJECTS:netsplit_engine> $<TARGET_OBJECTS:netsplit_seldom_run>)
-foreach(target netsplit_seldom_run netsplit_engine netsplit_core)
+add_library(netsplit_core STATIC)
+target_include_directories(netsplit_core PUBLIC "${PROJECT_SOURCE_DIR}")
+target_link_libraries(netsplit_core PUBLIC dep_fmt dep_zlib netsplit_scenarios)
+
+# netsplit_core_part(TARGET SOURCE...)
+function(netsplit_core_part target)
+  add_library(${target} OBJECT ${ARGN})
   target_include_directories(${target} PUBLIC "${PROJECT_SOURCE_DIR}")
-  target_link_libraries(${target} PUBLIC dep_fmt dep_zlib netsplit_scenarios PRIVATE netsplit_flags)
-endforeach()
-netsplit_unity(netsplit_seldom_run)
-netsplit_unity(netsplit_engine)
+  target_link_libraries(${target} PRIVATE dep_fmt dep_zlib netsplit_scenarios netsplit_flags)
+  netsplit_unity(${target})
+  target_sources(netsplit_core PRIVATE $<TARGET_OBJECTS:${target}>)
+endfunction()
+
+if(EMSCRIPTEN)
+  include(seldom_run)
+  list(REMOVE_ITEM core_sources ${seldom_run})
+  netsplit_core_part(netsplit_engine ${core_sources})
+  netsplit_core_part(netsplit_seldom_run ${seldom_run})
+  target_compile_options(netsplit_seldom_run PRIVATE ${NETSPLIT_SMALL})
+else()
+  netsplit_core_part(netsplit_engine ${core_sources})
+endif()
 if(NETSPLIT_FUZZ)
   # Inputs are led by what they reach in here. The tests run on the same objects.
-  get_target_property(readers netsplit_seldom_run SOURCES)
+  get_target_property(readers netsplit_engine SOURCES)
   list(FILTER readers INCLUDE REGEX "core[/_](scenario|formats)")
   set_source_files_properties(${readers} PROPERTIES COMPILE_OPTIONS -fsanitize=fuzzer-no-link)
 endif()
@@ -136,7 +122,7 @@ function(netsplit_tests target library)
     list(TRANSFORM first REPLACE "(.+)" "$<TARGET_FILE:\\1>")
     target_link_options(${target} PRIVATE -Wl,--whole-archive ${first} -Wl,--no-whole-archive)
   else()
-    target_compile_options(${target} PRIVATE -O1)
+    target_compile_options(${target} PRIVATE -O1 -UNDEBUG)
   endif()
   netsplit_unity(${target} "${PROJECT_SOURCE_DIR}/web/toolchain/test_main.cpp")
   netsplit_node_program(${target})

@@ -151,6 +151,7 @@ const LinkProfile& Network::profile(NodeId from, NodeId to) const {
 }
 
 const Distribution* Network::bare_latency(NodeId from, NodeId to) const {
+  assert(index_of(from) < routes_->place.size() && index_of(to) < routes_->place.size());
   if (!cuts_.empty() || !links_.empty()) return nullptr;
   const Routes& r = *routes_;
   return r.bare[r.spec.rules.empty() ? 0 : r.profile[r.place[index_of(from)] * r.places + r.place[index_of(to)]]];
@@ -171,6 +172,7 @@ LinkClass Network::link_class(NodeId from, NodeId to) const {
 }
 
 Network::Passage Network::send(NodeId from, NodeId to, std::uint32_t bytes, Time now, Rng& rng, bool in_order) {
+  assert(index_of(from) < routes_->place.size() && index_of(to) < routes_->place.size());
   Passage passage;
   if (!cuts_.empty() && is_cut(from, to)) {
     passage.dropped = DropReason::cut;

@@ -3,6 +3,7 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <cassert>
 
 #include "core/checkers/audit.h"
 #include "core/search/statistics.h"
@@ -23,6 +24,7 @@ double SweepCurve::share_at(double value) const {
 }
 
 const SweepCurve::Run& SweepCurve::quantile(std::uint64_t ppm) const {
+  assert(!runs.empty());
   return runs[search::quantile_rank(runs.size(), ppm)];
 }
 

@@ -15,13 +15,13 @@ NETSPLIT_CACHE="${XDG_CACHE_HOME:-$HOME/.cache}/netsplit"
 # shellcheck source=versions.sh
 . "$NETSPLIT_ROOT/web/toolchain/versions.sh"
 
-NETSPLIT_PACKAGES_BASE="cmake ninja-build ccache g++ python3 ca-certificates
+NETSPLIT_PACKAGES_BASE="cmake ninja-build make ccache g++ python3 ca-certificates
   nlohmann-json3-dev libfmt-dev libboost1.81-dev libcli11-dev libvalijson-dev
   libsdl2-dev libgl-dev fonts-inter fonts-jetbrains-mono fonttools"
 NETSPLIT_PACKAGES_PAGE="emscripten binaryen"
-NETSPLIT_PACKAGES_TESTS="clang-14 libclang-rt-14-dev libc++-14-dev libc++abi-14-dev clang-format-14 chromium
+NETSPLIT_PACKAGES_TESTS="clang-14 lld-14 libclang-rt-14-dev libc++-14-dev libc++abi-14-dev clang-format-14 chromium
   chromium-headless-shell brotli firefox-esr xvfb libgl1-mesa-dri libopenmpi-dev openmpi-bin python3-yaml
-  shellcheck mypy clang-tidy-14"
+  shellcheck mypy clang-tidy-22"
 
 # A python3 that is a script, as pyenv's is, looks for the real one at each call, which takes longer than most of what is run
 # here by Python, and that is a lot: emcc, parts of the build, tests.

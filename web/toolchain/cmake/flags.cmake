@@ -1,6 +1,6 @@
 # Flags of every target. A run must give the same hash from every build, so nothing here may change arithmetic.
 
-# Asserts are on where sanitizers are; release builds are -O2 without them.
+# Release builds are -O2.
 set(CMAKE_C_FLAGS_RELEASE "-O2")
 set(CMAKE_CXX_FLAGS_RELEASE "-O2")
 
@@ -24,13 +24,13 @@ if(NETSPLIT_ASAN)
   if(CMAKE_CXX_COMPILER_ID STREQUAL "Clang")
     # The standard library of the page: Clang 14 cannot compile all of GCC 12's.
     add_compile_options($<$<COMPILE_LANGUAGE:CXX>:-stdlib=libc++>)
-    add_link_options(-stdlib=libc++)
+    add_link_options(-stdlib=libc++ -fuse-ld=lld)
     add_compile_definitions(_LIBCPP_DEBUG=0)
   else()
     add_compile_definitions(_GLIBCXX_ASSERTIONS)
   endif()
 else()
-  add_compile_definitions(NDEBUG)
+  add_compile_definitions($<$<NOT:$<CONFIG:Debug>>:NDEBUG>)
 endif()
 
 if(EMSCRIPTEN)
