@@ -25,6 +25,8 @@ std::string told(const Call& call, const Atoms& atoms, const World& world) {
 StoreWatch::StoreWatch(std::uint64_t steps_for_an_object)
     : most_steps_(steps_for_an_object), model_(std::make_unique<KeyModel>()) {}
 
+StoreWatch::~StoreWatch() = default;
+
 void StoreWatch::clear() {
   shrinking_.reset();
   search_.reset();

@@ -22,6 +22,7 @@ inline constexpr Label kLinearizability{"Linearizability", "Not linearizable"};
 class StoreWatch final : public RecordSink {
  public:
   explicit StoreWatch(std::uint64_t steps_for_an_object = 20'000'000);
+  ~StoreWatch() override;
   StoreWatch(const StoreWatch&) = delete;
   StoreWatch& operator=(const StoreWatch&) = delete;
 

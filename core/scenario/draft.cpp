@@ -199,9 +199,10 @@ bool is_empty_draft(std::string_view text) {
 Expected<Scenario> load_stage(std::string_view text, std::string_view name, const LoadOptions& options) {
   if (!is_empty_draft(text)) return load_scenario(text, name, options);
   constexpr std::size_t kLongestTitle = 80;
-  Scenario empty{.name = std::string(name),
-                 .title = one_line(plain_json(json_at(text, "/title")), kLongestTitle),
-                 .text = std::string(text)};
+  Scenario empty;
+  empty.name = name;
+  empty.title = one_line(plain_json(json_at(text, "/title")), kLongestTitle);
+  empty.text = text;
   empty.seed = empty.spec.seed = options.seed.value_or(empty.seed);
   return empty;
 }

@@ -354,6 +354,9 @@ std::vector<ScriptPlace> script_places(std::string_view text) {
   return places;
 }
 
+Scenario::Scenario() = default;
+NETSPLIT_DEFINE_COPIES(Scenario);
+
 bool Scenario::Expectations::breaks(std::string_view claim) const {
   return std::find(broken.begin(), broken.end(), claim) != broken.end();
 }

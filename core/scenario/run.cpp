@@ -64,6 +64,8 @@ ScenarioRun::ScenarioRun(const Scenario& scenario, std::vector<PlacedCommand> co
   run_.world.record_to(this);
 }
 
+ScenarioRun::~ScenarioRun() = default;
+
 bool ScenarioRun::advance(std::uint64_t events) {
   for (; events > 0; --events) {
     if (run_.out_of_budget(limits_)) return true;

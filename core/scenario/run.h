@@ -26,6 +26,7 @@ class ScenarioRun final : public RecordSink {
  public:
   /// `also` is told every record too; may be null.
   ScenarioRun(const Scenario& scenario, std::vector<PlacedCommand> commands, Time until, RecordSink* also = nullptr);
+  ~ScenarioRun() override;
   ScenarioRun(const ScenarioRun&) = delete;
   ScenarioRun& operator=(const ScenarioRun&) = delete;
 

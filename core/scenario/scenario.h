@@ -7,6 +7,7 @@
 #include <variant>
 #include <vector>
 
+#include "core/base/out_of_line.h"
 #include "core/scenario/measure.h"
 #include "core/scenario/objective.h"
 #include "core/sim/run.h"
@@ -27,6 +28,9 @@ using Expected = std::variant<T, InputError>;
 
 /// A validated scenario: a value from which a World can be built as often as wanted.
 struct Scenario {
+  Scenario();
+  NETSPLIT_DECLARE_COPIES(Scenario);
+
   std::string name;  ///< "raft/leader_crash" for a built-in one, or the file's stem
   std::string title;
   std::string summary;  ///< one or two sentences for the gallery

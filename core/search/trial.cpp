@@ -20,6 +20,8 @@ Trial::Trial(const Scenario& scenario, std::vector<PlacedCommand> commands, Time
       service_(checkers::client_kinds(scenario.spec.hosts), false, kWorthCounting),
       run_(scenario, std::move(commands), until, this) {}
 
+Trial::~Trial() = default;
+
 bool Trial::advance(std::uint64_t events) {
   if (!over_) {
     over_ = run_.advance(events);

@@ -26,6 +26,7 @@ class Trial final : public RecordSink {
  public:
   /// `also` is told every record too; may be null.
   Trial(const Scenario& scenario, std::vector<PlacedCommand> commands, Time until, RecordSink* also = nullptr);
+  ~Trial() override;
   Trial(const Trial&) = delete;
   Trial& operator=(const Trial&) = delete;
 

@@ -44,6 +44,10 @@ bool parts_nodes(Command& command) {
 
 }  // namespace
 
+Command::Command() = default;
+NETSPLIT_DEFINE_COPIES(Command);
+bool Command::operator==(const Command&) const = default;
+
 void Command::hash_into(Hasher& h) const {
   netsplit::hash_into(h, static_cast<const AnyCommand&>(*this));
   if (!posts.empty()) netsplit::hash_into(h, posts);

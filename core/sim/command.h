@@ -6,6 +6,7 @@
 
 #include "core/base/distribution.h"
 #include "core/base/ids.h"
+#include "core/base/out_of_line.h"
 #include "core/base/ratio.h"
 #include "core/base/time.h"
 #include "core/base/value.h"
@@ -199,8 +200,10 @@ using AnyCommand =
 class Command : public AnyCommand {
  public:
   using AnyCommand::variant;
+  Command();
+  NETSPLIT_DECLARE_COPIES(Command);
   std::vector<Post> posts;
-  bool operator==(const Command&) const = default;
+  bool operator==(const Command&) const;
   void hash_into(Hasher& h) const;
 };
 

@@ -53,6 +53,8 @@ World::World(WorldSpec spec)
   }
 }
 
+NETSPLIT_DEFINE_COPIES(World);
+
 Node& World::touch(NodeId id) {
   Node& node = nodes_[index_of(id)].write();
   node.cached_hash = 0;

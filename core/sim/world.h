@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "core/base/cow.h"
+#include "core/base/out_of_line.h"
 #include "core/sim/address_book.h"
 #include "core/sim/adversary.h"
 #include "core/sim/command.h"
@@ -36,6 +37,7 @@ struct WorldSpec {
 class World {
  public:
   explicit World(WorldSpec spec);
+  NETSPLIT_DECLARE_COPIES(World);
 
   /// Takes the next event, if it is due at or before `limit`. False when there is none. It may turn out to be void (a
   /// timer that was moved to later): that counts as a step too, so that a number of steps names one state exactly.

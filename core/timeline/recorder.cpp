@@ -28,6 +28,8 @@ Recorder::Recorder(std::size_t budget_bytes, std::size_t history_bytes)
   static_assert(std::is_trivially_copyable_v<Record> && sizeof(Record) <= kRecordBytes);
 }
 
+Recorder::~Recorder() = default;
+
 void Recorder::record(RecordId id, const Record& r) {
   if (id != tape_.end) return compare(id, r);
   if (tape_.free == 0) open_chunk();

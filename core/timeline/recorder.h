@@ -35,6 +35,7 @@ class Recorder final : public RecordSink {
   using Counts = std::array<std::uint64_t, kRecordKinds>;
 
   explicit Recorder(std::size_t budget_bytes = 128u << 20, std::size_t history_bytes = 64u << 20);
+  ~Recorder() override;
   Recorder(const Recorder&) = delete;
   Recorder& operator=(const Recorder&) = delete;
 

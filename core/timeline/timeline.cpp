@@ -36,6 +36,8 @@ Timeline::Timeline(WorldSpec spec, const Timeline& failed, std::string why)
   limits_.max_steps = std::max<std::uint64_t>(failed.here_.world.steps(), 1) - 1;
 }
 
+Timeline::~Timeline() = default;
+
 /// Something else is done from now on: it may go well.
 void Timeline::forget_fault() {
   if (!fault_) return;
@@ -120,11 +122,9 @@ bool Timeline::travel(const Target& asked, std::uint64_t budget) {
   bool arrived = false;
   half_done_ = HalfDone::event;
   while (!arrived) {
-    if (world.records() >= target.records || world.events() >= target.events) {
-      arrived = true;
-    } else if (apply_next(target.at)) {
-      continue;
-    } else if (world.steps() >= target.steps || out_of_budget()) {
+    const bool counted_out = world.records() >= target.records || world.events() >= target.events;
+    if (!counted_out && apply_next(target.at)) continue;
+    if (counted_out || world.steps() >= target.steps || out_of_budget()) {
       arrived = true;
     } else if (world.steps() >= last) {
       break;

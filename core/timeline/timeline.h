@@ -31,6 +31,7 @@ class Timeline {
   /// until something else is done in it; a command that failed is left out, and those after it. `why` ends a sentence: "a
   /// division by zero".
   Timeline(WorldSpec spec, const Timeline& failed, std::string why);
+  ~Timeline();
   Timeline(const Timeline&) = delete;
   Timeline& operator=(const Timeline&) = delete;
 

@@ -33,6 +33,8 @@ App::App(Platform& platform, const AppOptions& options) : platform_(platform), o
   embed_trouble_ = workbench_.complaint();
 }
 
+App::~App() = default;
+
 bool App::set_scale(float scale) {
   if (theme_.fonts.regular14 && scale == theme_.scale) return false;
   load_fonts(theme_, scale);

@@ -2,6 +2,7 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <utility>
 
 #include "core/formats/history_scenario.h"
 #include "core/scenario/draft.h"
@@ -70,11 +71,46 @@ void App::open_first() {
   for (const EmbeddedScenario& embedded : embedded_scenarios()) {
     if (open_named(embedded.name)) return;
   }
-  if (!run_.is_open())
-    start(Scenario{.name = "empty", .title = tr("Nothing to run"), .summary = tr("Open a scenario file.")}, {});
+  if (run_.is_open()) return;
+  Scenario empty;
+  empty.name = "empty";
+  empty.title = tr("Nothing to run");
+  empty.summary = tr("Open a scenario file.");
+  start(std::move(empty), {});
+}
+
+/// True when the scenario's lesson has to be fetched first: `open` is called then, unless something else is opened before.
+bool App::put_off(std::string_view scenario, std::function<bool()> open) {
+  if (!platform_.is_abridged(scenario)) return false;
+  awaited_ = Awaited{std::string(scenario), std::move(open), drawn_, {}};
+  platform_.fetch_lesson(std::string(scenario));
+  return true;
+}
+
+bool App::lesson_came(std::string_view scenario) {
+  frames_.need();
+  if (scenario.empty()) sheets_.search_again();
+  if (!awaited_ || awaited_->scenario != scenario) return false;
+  const Awaited awaited = *std::exchange(awaited_, std::nullopt);
+  if (!awaited.open()) return false;
+  requests_.insert(requests_.begin(), awaited.then.begin(), awaited.then.end());
+  return true;
+}
+
+void App::lesson_missing(std::string_view scenario, std::string_view why) {
+  if (awaited_ && awaited_->scenario == scenario) fail({std::string(scenario), std::string(why)});
+}
+
+/// What the reader chose in the picture. A link in the address stays until the other run is there, so that Back leads to it.
+bool App::open_chosen(const std::string& name) {
+  if (put_off(name, [this, name] { return open_chosen(name); })) return true;
+  if (!open_named(name)) return false;
+  platform_.set_address_hash({});
+  return true;
 }
 
 bool App::open_named(std::string_view name) {
+  if (put_off(name, [this, kept = std::string(name)] { return open_named(kept); })) return true;
   const EmbeddedScenario* embedded = find_embedded(name);
   if (embedded && embedded->text.front() == '\0') platform_.need_all();
   if (embedded) return open_text(embedded->text, embedded->name);
@@ -168,6 +204,7 @@ bool App::open_link(std::string_view link) {
     return false;
   }
   auto& opened = std::get<OpenedLink>(decoded);
+  if (put_off(opened.link.scenario_name, [this, kept = std::string(link)] { return open_link(kept); })) return true;
   // The way back to a scenario of one's own, which is open: it is still that one.
   if (run_.is_open() && opened.scenario.text == run_.scenario().text) opened.scenario.name = run_.scenario().name;
   start(std::move(opened.scenario), {opened.link.seed, opened.link.mutation});
@@ -187,6 +224,7 @@ void App::run_again(std::optional<std::uint64_t> seed) {
 }
 
 void App::start(Scenario scenario, const LoadOptions& options) {
+  awaited_.reset();
   begin_run(std::move(scenario), options);
   tutor_.open();
 }
@@ -217,6 +255,7 @@ void App::provoke(const std::string& part, const std::string& how) {
 }
 
 void App::fail(const InputError& error) {
+  awaited_.reset();
   sheets_.close();  // it would lie over what is said now
   const bool stays = run_.is_open();
   if (!stays) open_first();

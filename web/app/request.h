@@ -3,6 +3,7 @@
 #include <string>
 #include <variant>
 
+#include "core/base/out_of_line.h"
 #include "core/sim/command.h"
 #include "web/app/exporting.h"
 #include "web/app/sharing.h"
@@ -151,7 +152,7 @@ struct DismissFirstSteps {};
 }  // namespace request
 
 using Sheet = request::Sheet;
-using Request = std::variant<
+using AnyRequest = std::variant<
     request::PlayPause, request::Seek, request::SeekRecord, request::Step, request::ToStart, request::ToLiveEdge,
     request::Slider, request::Faster, request::Slower, request::Act, request::SelectNode, request::FollowMessage,
     request::SwitchBranch, request::Open, request::OpenFile, request::SaveFile, request::SaveText, request::Work,
@@ -160,5 +161,12 @@ using Request = std::variant<
     request::ResizeLower, request::Learn, request::Shrink, request::Sweep, request::Cure, request::OpenCured,
     request::OpenTrial, request::NewSystem, request::Draw, request::ToFirstFault, request::Undo, request::Redo,
     request::ToggleTheme, request::TextSize, request::DismissNotice, request::DismissFirstSteps>;
+
+class Request : public AnyRequest {
+ public:
+  using AnyRequest::variant;
+  Request();
+  NETSPLIT_DECLARE_COPIES(Request);
+};
 
 }  // namespace netsplit

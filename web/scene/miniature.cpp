@@ -88,6 +88,8 @@ Miniature::Miniature(std::shared_ptr<const Scenario> scenario)
   if (target_) *target_ += std::clamp(typical(scenario_->spec.network.fallback.latency), us(10), ms(10));
 }
 
+Miniature::~Miniature() = default;
+
 void Miniature::gather() {
   used_.follow(timeline_.recorder(), timeline_.world().nodes());
   index_.follow(timeline_.recorder());

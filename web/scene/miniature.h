@@ -17,6 +17,7 @@ struct PlacedMiniature;
 class Miniature {
  public:
   explicit Miniature(std::shared_ptr<const Scenario> scenario);
+  ~Miniature();
 
   /// It shows the moment that it is made for.
   bool ready() const { return ready_; }

@@ -2,7 +2,6 @@
 #include <algorithm>
 #include <cassert>
 #include <cstdint>
-#include <iterator>
 #include <tuple>
 #include <vector>
 
@@ -59,21 +58,7 @@ class KnownIds {
   using Run = std::vector<Known>;  ///< sorted; what was forgotten stays in it until it is merged
   static constexpr std::size_t kLoose = 64;
 
-  void sort_in() {
-    Run run(order_.end() - loose_, order_.end());
-    std::sort(run.begin(), run.end());
-    loose_ = 0;
-    if (runs_.empty()) runs_ = Cow<std::vector<Cow<Run>>>(std::vector<Cow<Run>>{});
-    std::vector<Cow<Run>>& runs = runs_.write();
-    for (; !runs.empty() && runs.back()->size() < 2 * run.size(); runs.pop_back()) {
-      Run both;
-      both.reserve(runs.back()->size() + run.size());
-      std::merge(runs.back()->begin(), runs.back()->end(), run.begin(), run.end(), std::back_inserter(both));
-      std::erase_if(both, [&](const Known& known) { return known.at < forgotten_; });
-      run = std::move(both);
-    }
-    runs.emplace_back(std::move(run));
-  }
+  void sort_in();
 
   AppendLog<Known> order_;  ///< as they were added; all else helps to find them
   std::size_t loose_ = 0;   ///< so many of the last are in no run

@@ -39,6 +39,8 @@ Explorer::Explorer(const World& world, const ExploreOptions& options)
   if (options_.order == Order::depth) depths_ = {0};
 }
 
+Explorer::~Explorer() = default;
+
 /// Finds out what may follow on a state. Whether that has been seen is settled later: by then the memory that says so has come.
 void Explorer::look_at(Worker& worker, Words state, std::uint64_t fingerprint) {
   std::uint64_t idle = 0;

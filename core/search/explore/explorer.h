@@ -46,6 +46,7 @@ class Explorer {
   /// REQUIRES: world.taken_over(), and nothing is due in it; with partial_order the order is breadth-first. `options` must
   /// outlive it.
   Explorer(const World& world, const ExploreOptions& options);
+  ~Explorer();
 
   /// Looks at the successors of about so many more states. False when it is over. Several threads work breadth-first only;
   /// the counts at the end of each level are the same with any number of them.

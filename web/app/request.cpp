@@ -1,0 +1,8 @@
+#include "web/app/request.h"
+
+namespace netsplit {
+
+Request::Request() = default;
+NETSPLIT_DEFINE_COPIES(Request);
+
+}  // namespace netsplit
