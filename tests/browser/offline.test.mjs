@@ -167,6 +167,7 @@ test("the zip for a class holds a page that runs when it is opened as a file", a
   await click(page, "share.copy");
   await until(page, (s) => s.notice.includes("Link copied"), "the link");
   assert.match(page.url(), /^file:.*index\.html\S*#v1\./);
+  assert.ok(await page.evaluate(() => netsplitPage.opens("netsplit_named", "raft/leader_crash")), "a lesson opens without a server");
 });
 
 test("an embed registers nothing that stays", async (t) => {

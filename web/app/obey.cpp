@@ -25,7 +25,12 @@ void App::obey() {
   stage_commands_.clear();
   requests_.clear();
   for (const Command& command : commands) do_apart([&] { run_.act(command); });
-  for (const Request& request : requests) do_apart([&] { obey(request); });
+  for (const Request& request : requests) {
+    if (awaited_ && awaited_->frame == drawn_)
+      awaited_->then.push_back(request);
+    else
+      do_apart([&] { obey(request); });
+  }
   if (!commands.empty() || !requests.empty()) frames_.need(2);
 }
 
@@ -46,10 +51,7 @@ void App::obey(const Request& asked) {
           [&](const SelectNode& r) { run_.selection().node(r.node); },
           [&](const FollowMessage& r) { follower_.follow(r.message); },
           [&](const SwitchBranch& r) { run_.switch_branch(r.branch); },
-          [&](const Open& r) {
-            if (r.scenario.starts_with('#')) return static_cast<void>(open_link(r.scenario));
-            if (open_named(r.scenario)) platform_.set_address_hash({});
-          },
+          [&](const Open& r) { r.scenario.starts_with('#') ? open_link(r.scenario) : open_chosen(r.scenario); },
           [&](const OpenFile&) { platform_.choose_file(); },
           [&](const SaveFile&) {
             const std::string& name = run_.scenario().name;

@@ -21,7 +21,7 @@
   const isMoment = (/** @type {unknown} */ value) => typeof value === "number" && value >= 0 && value <= latestMoment;
 
   // What may be asked: the fields each needs, and what it does. An answer of text is the reason why it could not be done.
-  /** @typedef {{ fields: Record<string, (value: unknown) => boolean>, one?: boolean, run: (message: any) => string | void }} Request */
+  /** @typedef {{ fields: Record<string, (value: unknown) => boolean>, one?: boolean, run: (message: any) => Promise<string | undefined> | void }} Request */
   /** @type {Record<string, Request>} */
   const requests = {
     state: { fields: {}, run: () => {} },
@@ -31,15 +31,15 @@
     load: {
       fields: { scenario: isText, link: isText, text: isText }, one: true,
       run({ scenario, link, text }) {
-        if (scenario !== undefined) return opened(netsplitPage.call("netsplit_named", scenario));
-        if (link !== undefined) return opened(netsplitPage.call("netsplit_hash", link));
+        if (scenario !== undefined) return open("netsplit_named", scenario);
+        if (link !== undefined) return open("netsplit_hash", link);
         const bytes = new TextEncoder().encode(text);
-        return opened(netsplitPage.call("netsplit_file", "from the page around", bytes, bytes.length));
+        return open("netsplit_file", "from the page around", bytes, bytes.length);
       },
     },
   };
-  /** @type {(ok: Answer) => string | undefined} */
-  const opened = (ok) => ok ? undefined : read().notice || "it could not be opened";
+  /** @type {(name: string, ...values: Value[]) => Promise<string | undefined>} */
+  const open = async (name, ...values) => await netsplitPage.opens(name, ...values) ? undefined : read().notice || "it could not be opened";
 
   function read() {
     return netsplitPage.probe("host");
@@ -108,18 +108,23 @@
     settle(read());
   }
 
+  /** @type {(message: Record<string, any>, origin: string) => Promise<void>} */
+  async function obey(message, origin) {
+    const id = Number.isSafeInteger(message.id) ? message.id : null;
+    const wrong = fault(message) ?? await requests[message.do].run(message);
+    if (wrong !== undefined) {
+      reply(origin, id, { ok: false, error: wrong });
+      return;
+    }
+    waiting.push({ origin, id, whole: message.do === "state" });
+    settle(read());
+  }
+
+  let obeyed = Promise.resolve(); // One after the other: a seek that was sent behind a load is meant for the new run.
   addEventListener("message", (event) => {
     const message = event.data;
     if (event.source !== host || typeof message !== "object" || message === null || message.netsplit !== version) return;
-    if (!("do" in message)) return;
-    const id = Number.isSafeInteger(message.id) ? message.id : null;
-    const wrong = fault(message) ?? requests[message.do].run(message);
-    if (wrong !== undefined) {
-      reply(event.origin, id, { ok: false, error: wrong });
-      return;
-    }
-    waiting.push({ origin: event.origin, id, whole: message.do === "state" });
-    settle(read());
+    if ("do" in message) obeyed = obeyed.then(() => obey(message, event.origin)).catch((error) => console.error(error));
   });
 
   netsplitPage.drawn = look;

@@ -25,10 +25,9 @@
    */
   const linkTo = (/** @type {Link} */ { name, title, words }) => make("li", {}, make("a", { href: netsplitPage.addressOf(name), textContent: title }), ` ${words}`);
 
-  /** @type {(name: string, step?: number) => void} */
-  function open(name, step) {
-    call("netsplit_named", name);
-    if (step === undefined) return;
+  /** @type {(name: string, step?: number) => Promise<void>} */
+  async function open(name, step) {
+    if (!await netsplitPage.opens("netsplit_named", name) || step === undefined) return;
     call("netsplit_learn", `go.${step}`, "");
     document.getElementById("lesson").focus();
   }

@@ -16,6 +16,8 @@
 //   netsplit_walk(direction)             the keyboard came into the picture by Tab (1) or Shift and Tab (-1)
 //   netsplit_copied(ok)                  what copyText came to
 //   netsplit_named(name)                 the address names another scenario
+//   netsplit_whole(scenario, text)       the whole text of a built-in scenario; 0 when it is not the one that the program knows
+//   netsplit_fetched(scenario, trouble)  what fetchLesson came to; 1 when the run that waited for it is open
 //   netsplit_start()                     the address names none
 //   netsplit_typed(field, text)          what stands in a text field that lies over the picture
 //   netsplit_theme(dark)                 the preferred colour scheme changed
@@ -82,7 +84,8 @@
   function call(name, ...values) {
     const exported = program && program[/** @type {`_netsplit_${string}`} */ ("_" + name)];
     if (!exported || failed) return undefined;
-    if (!usable) {
+    // The first frame may wait for a lesson.
+    if (!usable && name !== "netsplit_whole" && name !== "netsplit_fetched") {
       asked.push([name, ...values]);
       if (drawn && name !== "netsplit_theme" && name !== "netsplit_motion") tellThatItComes();
       return undefined;

@@ -4,7 +4,8 @@
 SCHEMA is `NODE;PROGRAM`, the command line program to ask for the schema of scenarios, or - for none.
 
 What a first visit loads is minified. The folder then holds the shell of web/page, netsplit.js and the two parts of its program,
-those of a sweep's workers, the editor, the scenarios with an index, the licences of what it is made of, and nothing else.
+those of a sweep's workers, the editor, the scenarios with an index, all lessons in one file, the licences of what it is made
+of, and nothing else.
 Addresses in index.html end in ?v=<hash of the content>, so that a cache never mixes two versions.
 """
 import hashlib
@@ -77,6 +78,7 @@ def main(page: str, checkout: str, program: str, esbuild: str, schema_command: s
 
     scenarios = os.path.join(checkout, "scenarios")
     index = []
+    lessons = {}
     for folder, _, names in sorted(os.walk(scenarios)):
         for name in sorted(names):
             path = os.path.relpath(os.path.join(folder, name), scenarios).replace(os.sep, "/")
@@ -86,11 +88,15 @@ def main(page: str, checkout: str, program: str, esbuild: str, schema_command: s
             if path.count("/") == 0:
                 continue
             try:
-                title = json.loads(files["scenarios/" + path]).get("title")
+                scenario = json.loads(files["scenarios/" + path])
+                title = scenario.get("title")
+                if "lesson" in scenario:
+                    lessons[path[:-len(".json")]] = files["scenarios/" + path].decode()
             except (ValueError, AttributeError):
                 title = None
             index.append({"name": path[:-len(".json")], "title": title if isinstance(title, str) else path})
     files["scenarios/index.json"] = json.dumps(index, indent=1, ensure_ascii=False).encode() + b"\n"
+    files["lessons.json"] = json.dumps(lessons).encode()  # In one piece, for who searches them.
 
     parts = [f"{part.split('=', 1)[0]}\n{'=' * 72}\n{licence(part.split('=', 1)[1])}\n" for part in licences]
     files["licenses.txt"] = ("Netsplit's page is built from these works of others.\n\n" + "\n\n".join(parts)).encode()

@@ -2,7 +2,7 @@
 """Packs the page for people without internet: page_zip.py PAGE_FOLDER OUT.zip
 
 The same page gives the same bytes. In the zip is one folder, netsplit/, with a note on how to open it, and with the program
-as a script too, because a page that was opened as a file may load nothing else.
+and the lessons as a script too, because a page that was opened as a file may load nothing else.
 """
 import base64
 import os
@@ -32,6 +32,7 @@ def main(page: str, out: str) -> None:
     for name, part in (("netsplitWasm", "netsplit.wasm"), ("netsplitRest", "netsplit-rest.wasm")):
         if part in files:
             script += f'window.{name} = "{base64.b64encode(files[part]).decode()}";\n'
+    script += f'window.netsplitLessons = {files["lessons.json"].decode()};\n'
     files["netsplit-wasm.js"] = script.encode()
     with zipfile.ZipFile(out + ".new", "w", zipfile.ZIP_DEFLATED, compresslevel=9) as packed:
         for name in sorted(files):

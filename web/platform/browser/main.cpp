@@ -15,6 +15,7 @@
 #include "imgui_impl_opengl3.h"
 #include "imgui_impl_sdl2.h"
 #include "web/app/app.h"
+#include "web/platform/browser/lessons.h"
 #include "web/platform/browser/page.h"
 #include "web/raster/raster.h"
 #include "web/theme/text_fields.h"
@@ -114,6 +115,7 @@ void draw() {
 
 /// Once an animation frame; draws only when something changes.
 void one_frame() {
+  if (program->app->waits_for_first_run()) return;
   const double began = seconds();
   const bool comes = !program->usable && program->announced && !program->context_lost && page::whole();
   if (comes) program->app->show("gallery");
@@ -226,6 +228,19 @@ EMSCRIPTEN_KEEPALIVE int netsplit_hash(const char* text) {
 EMSCRIPTEN_KEEPALIVE int netsplit_named(const char* name) {
   bool opened = false;
   obey([&] { opened = program->app->open_named(name); });
+  return opened ? 1 : 0;
+}
+EMSCRIPTEN_KEEPALIVE int netsplit_whole(const char* scenario, const char* text) {
+  return netsplit::page::make_whole(scenario, text) ? 1 : 0;
+}
+EMSCRIPTEN_KEEPALIVE int netsplit_fetched(const char* scenario, const char* trouble) {
+  bool opened = false;
+  obey([&] {
+    if (*trouble)
+      program->app->lesson_missing(scenario, trouble);
+    else
+      opened = program->app->lesson_came(scenario);
+  });
   return opened ? 1 : 0;
 }
 EMSCRIPTEN_KEEPALIVE void netsplit_start() {

@@ -10,6 +10,7 @@
 
 #include "web/app/mirror.h"
 #include "web/app/own_scenarios.h"
+#include "web/platform/browser/lessons.h"
 
 // EM_JS bodies are JavaScript: the formatter must not touch them.
 // clang-format off
@@ -21,6 +22,7 @@ EM_JS(void, page_show_pixels, (const void* pixels, int width, int height), {
 });
 EM_JS(void, page_usable, (), { netsplitPage.usable(); });
 EM_JS(void, page_need_all, (), { if (Module["needRest"]) Module["needRest"]("a text of the rest"); });
+EM_JS(void, page_fetch_lesson, (const char* scenario), { netsplitPage.fetchLesson(UTF8ToString(scenario)); });
 EM_JS(void, page_count_frame, (int frames, double milliseconds), {
   netsplitPage.frames = frames;
   netsplitPage.frameMilliseconds = milliseconds;
@@ -246,6 +248,8 @@ bool BrowserPlatform::leave(int direction) {
   return true;
 }
 void BrowserPlatform::need_all() { page_need_all(); }
+bool BrowserPlatform::is_abridged(std::string_view scenario) const { return page::is_abridged(scenario); }
+void BrowserPlatform::fetch_lesson(const std::string& scenario) { page_fetch_lesson(scenario.c_str()); }
 std::optional<std::string> BrowserPlatform::attempt(const std::function<void()>& work) {
   Attempt attempt{this, &work, {}};
   char* trapped = page_attempt(&attempt);

@@ -66,6 +66,8 @@ class BrowserPlatform final : public Platform {
   void end_sweep() override;
   bool leave(int direction) override;
   void need_all() override;
+  bool is_abridged(std::string_view scenario) const override;
+  void fetch_lesson(const std::string& scenario) override;
   std::optional<std::string> attempt(const std::function<void()>& work) override;
 };
 

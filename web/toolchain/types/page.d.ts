@@ -139,6 +139,8 @@ interface OpenEditor {
 
 /** What lend.js adds. The program asks for none of it before it is usable. */
 interface Lent {
+  opens(name: string, ...values: Value[]): Promise<boolean>;
+  fetchLesson(scenario: string): Promise<void>;
   copyText(text: string): Promise<void>;
   edit(name: string, text: string, quiet?: boolean): boolean;
   followText(name: string, text: string, open: boolean): void;
@@ -248,6 +250,7 @@ interface ElementsOfPage {
   "gallery-found": HTMLElement;
   "gallery-list": HTMLElement;
   lesson: HTMLElement;
+  "lesson-coming": HTMLElement;
   loading: HTMLElement;
   mirror: HTMLElement;
   rest: HTMLElement;
@@ -285,4 +288,6 @@ interface Window {
   /** The program's two parts in base64, where the page was opened as a file. */
   netsplitWasm?: string;
   netsplitRest?: string;
+  /** There, too: what lessons.json has. */
+  netsplitLessons?: Record<string, string>;
 }
