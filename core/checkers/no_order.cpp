@@ -132,7 +132,7 @@ class Story {
             const VersionWriter& after = first ? a : b;
             known_ = with(key, before, after);
             notes_.push_back({key.name, part_.members[before.transaction], part_.members[after.transaction],
-                              std::move(first ? *first : *second)});
+                              first ? *first : *second});
           }
     }
     return in_general();

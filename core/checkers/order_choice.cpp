@@ -240,7 +240,7 @@ bool OrderChoice::used_up() const {
   const std::size_t bytes = order_.bytes() + by_nodes_.bytes() +
                             (literals_.size() + parents_.size()) * sizeof(Literal) +
                             clauses_.size() * (sizeof(Clause) + 2 * sizeof(std::uint32_t)) +
-                            variables_.size() * (sizeof(Variable) + 2 * sizeof(watched_[0]));
+                            variables_.size() * (sizeof(Variable) + 2 * sizeof(decltype(watched_)::value_type));
   return steps() > budget_.steps || bytes > budget_.bytes;
 }
 

@@ -24,7 +24,7 @@ bool passes_on(const PartKind& kind) {
          std::any_of(kinds.begin(), kinds.end(), [&](const LineKind& k) { return k.from == kind.role; });
 }
 
-std::string joined(std::string text, std::size_t from, std::size_t to) {
+std::string joined(const std::string& text, std::size_t from, std::size_t to) {
   auto next = connected(text, from, to);
   return std::holds_alternative<InputError>(next) ? text : std::get<std::string>(std::move(next));
 }

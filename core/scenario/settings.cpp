@@ -111,7 +111,7 @@ bool has_member(Json object, std::string_view name) {
 /// is taken from the top.
 Steps resolve(Json root, std::string_view path) {
   if (path.starts_with('/')) return steps_of(path.substr(1));
-  const Steps wanted = steps_of(path);
+  Steps wanted = steps_of(path);
   for (std::size_t count = wanted.size(); count > 0; --count) {
     const bool whole = count == wanted.size();
     if (!whole && has_member(root, wanted.front())) break;

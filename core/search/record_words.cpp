@@ -18,7 +18,7 @@ class RecordWords {
       : scenario_(scenario), run_(run), recorder_(recorder) {}
 
   std::string of(RecordId id, const Record& r) const {
-    const std::string label = in_words(r.label->name);
+    std::string label = in_words(r.label->name);
     const std::string node = name(r.node);
     switch (r.kind) {
       case RecordKind::started: return node + " starts";

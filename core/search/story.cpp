@@ -255,7 +255,7 @@ class Teller {
   }
 
   std::string deed(const Record& r) const {
-    const std::string label = in_words(r.label->name);
+    std::string label = in_words(r.label->name);
     switch (r.kind) {
       case RecordKind::delivered: return fmt::format("receives {} from {}", label, play_.name(r.peer));
       case RecordKind::fired: return fmt::format("sees its {} timer run out", label);

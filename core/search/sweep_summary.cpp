@@ -68,7 +68,7 @@ std::string chance_text(double p) { return p < 0.0001 ? "< 0.0001" : fmt::format
 
 /// "5 ms (2 ms to 9 ms)"; without an interval where there are too few values for one.
 std::string quantile_text(const FigureSpec& figure, const Values& sorted, std::uint64_t ppm) {
-  const std::string middle = value_text(figure, sorted[quantile_rank(sorted.size(), ppm)]);
+  std::string middle = value_text(figure, sorted[quantile_rank(sorted.size(), ppm)]);
   const auto interval = quantile_interval(sorted.size(), ppm);
   if (!interval || sorted[interval->first] == kNever) return middle;
   return fmt::format("{} ({} to {})", middle, value_text(figure, sorted[interval->first]),

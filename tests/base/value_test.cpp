@@ -20,6 +20,7 @@ struct Counted {
   int number = 0;
   explicit Counted(int n) : number(n) { ++alive; }
   Counted(const Counted& o) : number(o.number) { ++alive; }
+  Counted(Counted&& o) noexcept : number(o.number) { ++alive; }
   Counted& operator=(const Counted&) = default;
   ~Counted() { --alive; }
   void describe(Describer&) const {}

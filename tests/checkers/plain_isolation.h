@@ -106,12 +106,10 @@ class PlainIsolation {
   static bool run(const Transaction& t, Data& data) {
     for (const TransactionStep& step : t.steps) {
       std::vector<Atom>& values = data[step.key];
-      if (writes(step))
-        values.push_back(step.value);
-      else if (step.seen && step.kind == Kind::read_list && step.list != values)
-        return false;
-      else if (step.seen && step.kind == Kind::read && step.value != (values.empty() ? kNothing : values.back()))
-        return false;
+      if (writes(step)) values.push_back(step.value);
+      if (!step.seen) continue;
+      if (step.kind == Kind::read_list && step.list != values) return false;
+      if (step.kind == Kind::read && step.value != (values.empty() ? kNothing : values.back())) return false;
     }
     return true;
   }

@@ -135,8 +135,8 @@ inline PlainAnswer apply_plainly(std::string_view model, PlainState& s, const Ca
       if (s.number == 0 || (model == "lock" && s.number != static_cast<long>(c.process) + 1)) return answer(false);
       s.number = 0;
       return answer(true);
-    case Verb::transfer: return {};  // as above
-    case Verb::request: return {};   // an etcd store has tests of its own
+    case Verb::transfer:            // as above
+    case Verb::request: return {};  // an etcd store has tests of its own
     case Verb::transact: return transact_plainly(s, value);
   }
   return {};

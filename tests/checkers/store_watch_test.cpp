@@ -22,7 +22,7 @@ class Client {
   explicit Client(StoreWatch& store) : store_(store) {}
   void does(const kv::Op& asked, Outcome outcome = Outcome::ok, kv::Result result = {true, ""}) {
     store_.invoked(next_, ++record_, NodeId{0}, Time{}, Value::of(asked));
-    store_.completed(next_, ++record_, Time{}, outcome, Value::of(result));
+    store_.completed(next_, ++record_, Time{}, outcome, Value::of(std::move(result)));
     ++next_;
   }
 

@@ -117,7 +117,7 @@ namespace detail {
 
 inline bool sessions_order(const Call& a, const Call& b) { return a.process == b.process && a.answered < b.invoked; }
 
-inline bool sequential_from(const History& h, std::vector<PlainState> objects, unsigned placed) {
+inline bool sequential_from(const History& h, const std::vector<PlainState>& objects, unsigned placed) {
   bool all = true;
   for (std::size_t i = 0; i < h.calls.size(); ++i) all &= (placed >> i & 1) || !h.calls[i].known();
   if (all) return true;

@@ -99,7 +99,7 @@ TEST_CASE("a map does what std::map does, through random operations and copies",
       case 3:
         if (map.apply({OpKind::compare_and_set, key, "new", value}).found) model[key] = "new";
         break;
-      case 4:
+      default:
         CHECK(map.apply({OpKind::erase, key, {}, {}}).found == (at != model.end()));
         model.erase(key);
         break;

@@ -21,8 +21,10 @@ ROOT = Path(__file__).resolve().parents[2]
 KEPT = Path(os.environ.get("XDG_CACHE_HOME") or Path.home() / ".cache") / "netsplit" / "tidy"
 KEPT_DAYS = 30
 
-# Checks that run only when they are named, because they take long.
-ONLY_NAMED = {"cpp"}
+# The folders of C++ that clang-tidy had nothing to say of, by their content. It is in the repository, because reading them
+# all takes as long as a build.
+CLEAN_CPP = ROOT / "tests/lint/clean_cpp.txt"
+CLANG_TIDY = "clang-tidy-22"
 
 # Rules of shellcheck that are off:
 # SC2016  a variable in single quotes: here that is a script for another shell
@@ -141,27 +143,60 @@ def check_javascript_types(all_files: list[str]) -> Iterator[str]:
             yield f"{name}:1: web/toolchain/types has no place for it"
 
 
-def check_cpp(all_files: list[str]) -> Iterator[str]:
-    """C++ as it is compiled in build/native, several files together: most of the time goes into the headers that they share.
+def cpp_folders(all_files: list[str]) -> dict[str, list[str]]:
+    """Sources and headers by family, or by their upper two folders: as they are bundled (web/toolchain/cmake/unity.cmake)."""
+    folders: dict[str, list[str]] = {}
+    for name in (n for n in all_files if n.endswith((".h", ".cpp"))):
+        folders.setdefault(re.match(r"[a-z]+(/protocols)?(/\w+(?=/))?", name)[0], []).append(name)
+    return folders
 
-    They are read again when one of them has changed, or a header in their folders; not for what changes further away, which would
-    be nearly everything after most changes.
-    """
-    build = ROOT / "build/native"
-    if not (build / "compile_commands.json").is_file():
-        yield "tests/tidy:1: there is no build/native: run cmake --preset native"
-        return
-    compiled = {os.path.relpath(one["file"], ROOT) for one in json.loads((build / "compile_commands.json").read_text())}
-    reads: dict[str, list[str]] = {}
-    for name in sorted(compiled):
-        if name.startswith(("core/", "web/", "tests/", "build/native/bundles/")):
-            sources = re.findall(r'^#include "(.*\.cpp)"$', (ROOT / name).read_text(), re.M) or [name]
-            folders = {os.path.dirname(source) for source in sources}
-            headers = [n for n in all_files if n.endswith(".h") and os.path.dirname(n) in folders]
-            reads[name] = [".clang-tidy", *sources, *headers]
-    # The compiler's warnings are g++'s. That sources are included is what a bundle is.
-    options = ["-p=build/native", "--quiet", "--extra-arg=-Wno-unknown-warning-option", "--checks=-bugprone-suspicious-include"]
-    noise = r"(?!\S+:\d+: (warning|error): )"
+
+def content_of(names: list[str]) -> str:
+    told = hashlib.sha256(CLANG_TIDY.encode())
+    for name in (".clang-tidy", *names):
+        told.update(hashlib.sha256((ROOT / name).read_bytes()).digest())
+    return told.hexdigest()[:16]
+
+
+def native_bundles() -> dict[str, str]:
+    """For each source the bundle in which build/native compiles it."""
+    for command in (["--preset", "native"], ["--build", "--preset", "native", "--target", "netsplit_fonts_headers",
+                                            "netsplit_shaders_header"]):
+        subprocess.run(["cmake", *command], cwd=ROOT, stdin=subprocess.DEVNULL, stdout=subprocess.DEVNULL, check=True)
+    compiled = [one["file"] for one in json.loads((ROOT / "build/native/compile_commands.json").read_text())]
+    return {source: os.path.relpath(bundle, ROOT) for bundle in compiled if "/bundles/" in bundle
+            for source in re.findall(r'^#include "(.*\.cpp)"$', Path(bundle).read_text(), re.M)}
+
+
+def cpp_findings(unit: str, read: list[str]) -> list[str]:
+    """Of a bundle or a source. One that is not compiled natively gets a neighbour's flags, and Emscripten's headers."""
+    # Warnings are the compilers' matter. That sources are included is what a bundle is. CHECK(text == "") shows the text.
+    off = "-bugprone-suspicious-include" + (",-readability-container-size-empty" if read[0].startswith("tests/") else "")
+    options = ["-p=build/native", "--quiet", "--extra-arg=-w", "--extra-arg=-idirafter/usr/share/emscripten/system/include",
+               f"--checks={off}"]
+    return findings(CLANG_TIDY, [*options, unit], [".clang-tidy", *read], r"(?!\S+:\d+: (warning|error): )")
+
+
+def check_cpp(all_files: list[str]) -> Iterator[str]:
+    """A folder is read again when one of its files has changed; not for what changes further away, which would be nearly
+    everything after most changes. With --fix, those without findings are recorded in CLEAN_CPP."""
+    folders = cpp_folders(all_files)
+    contents = {folder: content_of(names) for folder, names in folders.items()}
+    recorded = dict(line.split() for line in CLEAN_CPP.read_text().splitlines() if not line.startswith("#"))
+    changed = [folder for folder in folders if recorded.get(folder) != contents[folder]]
+    bundles = native_bundles() if changed else {}
+    units: dict[tuple[str, str], list[str]] = {}
+    for folder in changed:
+        for source in (name for name in folders[folder] if name.endswith(".cpp")):
+            units.setdefault((folder, bundles.get(source, source)), []).append(source)
+
+    def read(folder: str, unit: str) -> list[str]:
+        return cpp_findings(unit, units[folder, unit] + [name for name in folders[folder] if name.endswith(".h")])
+
     with ThreadPoolExecutor(os.cpu_count()) as pool:
-        found = pool.map(lambda name: findings("clang-tidy-14", [*options, name], reads[name], noise), reads)
-        yield from sorted({line for lines in found for line in lines})
+        found = dict(zip(units, pool.map(lambda key: read(*key), units), strict=True))
+    if "--fix" in sys.argv:
+        faulty = {folder for (folder, _), lines in found.items() if lines}
+        CLEAN_CPP.write_text("# Folders in which clang-tidy found nothing, by content. Recorded by tests/tidy --fix cpp\n" +
+                             "".join(f"{folder} {contents[folder]}\n" for folder in sorted(set(folders) - faulty)))
+    yield from sorted({line for lines in found.values() for line in lines})

@@ -39,7 +39,6 @@ struct Run : test::RecordedRun {
     });
     return found;
   }
-  std::size_t dropped(DropReason why) const { return all(RecordKind::dropped, why).size(); }
 };
 
 Run after(WorldSpec spec, Time until = 2s) { return Run(std::move(spec), until); }
@@ -134,7 +133,7 @@ TEST_CASE("within a domain its border's rules mean nothing") {
   spec.domains[kTheirs].nodes = {kEcho, kPinger, kOther};
   spec.domains[kTheirs].largest = 1;
   spec.domains[kTheirs].admits_all = false;
-  CHECK(after(std::move(spec)).answered() == 100);  // the first who claims the pinger owns it
+  CHECK(after(spec).answered() == 100);  // the first who claims the pinger owns it
 }
 
 TEST_CASE("a domain changes its own nodes only, and lines of which it has one end") {

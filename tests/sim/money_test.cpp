@@ -84,19 +84,19 @@ TEST_CASE("what goes to oneself or to nobody costs nothing, what is lost on the 
   spec.prices.per_gigabyte[0] = 1 * kDollar;
   SECTION("to oneself") {
     spec.roles[1] = Role::of(make_role<test::Pinger>({kPinger, 10, 1000}));
-    World world(std::move(spec));
+    World world(spec);
     world.run_until(1s);
     CHECK(world.bill().in_all() == 0);
   }
   SECTION("to nobody") {
     spec.roles[1] = Role::of(make_role<test::Pinger>({node_id(77), 10, 1000}));
-    World world(std::move(spec));
+    World world(spec);
     world.run_until(1s);
     CHECK(world.bill().in_all() == 0);
   }
   SECTION("lost") {
     spec.network.fallback.loss = Ratio::one();
-    World world(std::move(spec));
+    World world(spec);
     world.run_until(1s);
     CHECK(world.bill().in_all() == 10'000);
   }

@@ -226,7 +226,7 @@ void add_node(WorldSpec& spec, std::string name, R role = {}) {
 }
 
 template <class R>
-R make_role(typename R::Config config) {
+R make_role(const typename R::Config& config) {
   R role;
   role.config = config;
   return role;

@@ -150,7 +150,7 @@ std::string outcome_words(const LessonGuide& guide) {
   if (!amount) return tr("This run has no answer");
   const bool right = mark == LessonGuide::Mark::right;
   const bool chosen = !guide.step().question->choices.empty();
-  const std::string said = right ? tr("Right") : chosen ? tr("Not in this run") : tr("Not quite. In this run");
+  std::string said = right ? tr("Right") : chosen ? tr("Not in this run") : tr("Not quite. In this run");
   // A word, such as "broken", is what the choices say already.
   if (chosen && amount->unit == Amount::Unit::word) return said;
   return fmt::format("{}: {}", said, measured_words(guide.step().question->answer, *amount));

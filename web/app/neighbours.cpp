@@ -135,7 +135,7 @@ std::optional<OpenNeighbour> open_neighbour(std::string_view id, const Timeline&
                   scenario.spec.script[*n].at);
   if (const auto seed = number_in<std::uint64_t>(id, "seed")) {
     LoadOptions how = options_of(scenario);
-    how.seed = *seed;
+    how.seed = seed;
     return parted(scenario.text, scenario, std::move(how), commands, Time{});
   }
   return std::nullopt;

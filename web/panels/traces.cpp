@@ -38,7 +38,7 @@ const char* icon_of(Span::Kind kind) {
 
 std::string name_of_span(const PanelContext& context, const Span& s) {
   const World& world = context.world();
-  const std::string what = humanize(s.label->name);
+  std::string what = humanize(s.label->name);
   switch (s.kind) {
     case Span::Kind::operation: return node_name(world, s.node) + tr(" asks");
     case Span::Kind::network: return node_name(world, s.node) + "\u2192" + node_name(world, s.peer) + " " + what;

@@ -228,7 +228,8 @@ void place_cuts(Frame& frame, const World& world) {
     const Point second = frame.stations[index_of(cut.to.front())].centre;
     if (cut.from.size() == 1 && cut.to.size() == 1) {
       view.handle = lerp(first, second, 0.5f);
-    } else if ((view.line = line_between(frame, places(cut.from), places(cut.to)))) {
+    } else if (const auto line = line_between(frame, places(cut.from), places(cut.to))) {
+      view.line = line;
       view.handle = view.line->a;
     } else {
       view.circled = cut.from.size() <= cut.to.size() ? cut.from : cut.to;

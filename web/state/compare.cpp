@@ -38,7 +38,7 @@ void StateView::pin(const PanelContext& context) {
 }
 
 std::string StateView::other_name(const PanelContext& context) const {
-  const std::string name = node_name(context.world(), other_.kind == Other::Kind::node ? other_.node : left_);
+  std::string name = node_name(context.world(), other_.kind == Other::Kind::node ? other_.node : left_);
   if (other_.kind == Other::Kind::moment && pinned_) return name + tr(" at ") + format_moment(pinned_->now());
   if (other_.kind == Other::Kind::future) return name + tr(" in the other future");
   return name;

@@ -31,15 +31,6 @@ void section(const PanelContext& context, std::string_view name) {
   paragraph(context.ui, context.fonts().semibold14, context.colours().text, name);
 }
 
-/// The group in which a log stands.
-const Described& around(const Described& role, const Described* log) {
-  for (const Described& child : role.children)
-    if (child.kind == Described::Kind::group && &around(child, log) != &child) return around(child, log);
-  for (const Described& child : role.children)
-    if (&child == log) return role;
-  return role;
-}
-
 }  // namespace
 
 void StateView::follow(const PanelContext& context) {
@@ -95,10 +86,10 @@ void StateView::draw_logs(const PanelContext& context, const std::vector<NodeId>
       const DescribedNode& node = describe(context, id);
       for (const FlatField& log : flat_of(node.role, Described::Kind::log))
         if (log.path == wanted.path)
-          rows.push_back({node_name(context.world(), id), id, node.tone, log.field, &around(node.role, log.field), {}});
+          rows.push_back({node_name(context.world(), id), id, node.tone, log.field, &node.role, {}});
     }
     std::string legend;
-    for (const LogMark& mark : marks_of(around(first.role, wanted.field)))
+    for (const LogMark& mark : marks_of(first.role))
       legend += fmt::format("{}{} {}", legend.empty() ? "" : ", ", mark.name.substr(0, 1), mark.name);
     section(context, title_case(wanted.path));
     ImGui::SetCursorPosX(kAroundState);

@@ -140,7 +140,7 @@ bool Server::take_what_follows(Outbox& out) {
   for (bool news = false;; news = true) {
     const auto next = std::find_if(early.begin(), early.end(), follows);
     if (next == early.end()) return news;
-    const Write write = *next;
+    const Write& write = *next;
     disk.log.known.row(self).raise(write.dot.replica, write.dot.number);
     apply(write, out);
     // Where all tell all, who took a write tells it.

@@ -76,7 +76,9 @@ bool Shop::receive(NodeId from, const Value& message, Outbox& out) {
 void Shop::timeout(Timer timer, Outbox& out) {
   if (timer.is(kShopWritten)) {
     Order& order = orders[timer.key & ((1u << kPlaceBits) - 1)];
-    if (order.unwritten > 0 && --order.unwritten == 0) plan(order, out);
+    if (order.unwritten > 0) {
+      if (--order.unwritten == 0) plan(order, out);
+    }
   } else {
     agenda.fired();
     Agenda::Entry due;

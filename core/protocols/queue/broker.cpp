@@ -227,7 +227,7 @@ void Broker::on_receive(NodeId from, const Receive& asked) {
 /// Who waits is given what is there, as long as there is something; who may wait no longer is told that there is nothing.
 void Broker::hand_out(Outbox& out) {
   while (!ready.empty() && !waiting.empty()) {
-    const Waiting first = std::move(waiting.front());
+    const Waiting first = waiting.front();
     waiting.pop_front();
     Delivery delivery{first.asked.worker, first.asked.call, {}};
     fill(delivery, first, out);
@@ -235,8 +235,8 @@ void Broker::hand_out(Outbox& out) {
     out.send(first.consumer, std::move(delivery));
   }
   // Those without a deadline yet came last.
-  for (std::size_t i = waiting.size(); i-- > 0 && waiting[i].serial == 0;) {
-    Waiting& w = waiting[i];
+  for (std::size_t i = waiting.size(); i > 0 && waiting[i - 1].serial == 0; --i) {
+    Waiting& w = waiting[i - 1];
     w.serial = next_serial++;
     agenda.add({out.elapsed() + w.asked.wait, kNoLongerWaits, 0, w.serial});
   }

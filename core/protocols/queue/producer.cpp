@@ -80,7 +80,7 @@ void Producer::publish(Outbox& out) {
   const std::uint64_t choice = config.groups > 0 ? next.message.group : published;
   next.server = config.servers[choice % config.servers.size()];
   next.op = out.invoke(next.message);
-  attempt(std::move(next), out);
+  attempt(next, out);
   if (config.loop == Config::Loop::open) schedule({}, out);
 }
 
@@ -88,7 +88,7 @@ void Producer::attempt(Pending next, Outbox& out) {
   ++next.attempts;
   next.due = out.elapsed() + config.timeout;
   out.send(next.server, Publish{next.message, config.dedup ? next.message.id : 0, config.delay});
-  pending.push_back(std::move(next));
+  pending.push_back(next);
   watch(out);
 }
 
@@ -111,7 +111,7 @@ void Producer::on_published(NodeId from, MessageId id, Outbox& out) {
 void Producer::try_again(Outbox& out) {
   armed = kForever;
   while (!pending.empty() && pending.front().due <= out.elapsed()) {
-    Pending late = std::move(pending.front());
+    Pending late = pending.front();
     pending.pop_front();
     if (late.attempts > static_cast<std::uint64_t>(config.retries)) {
       ++given_up;
@@ -122,7 +122,7 @@ void Producer::try_again(Outbox& out) {
     }
     ++retried;
     out.note(kAgain, number_of(late.message.id));
-    attempt(std::move(late), out);
+    attempt(late, out);
   }
   watch(out);
 }

@@ -144,14 +144,15 @@ void Core::on_append_reply(NodeId from, const AppendReply& m, Effects& fx) {
     }
     if (news && p->match > commit) advance_commit(fx);
   }
-  if (m.round > 0 && (p = peer(from)) && m.round > p->round) {
+  p = m.round > 0 ? peer(from) : nullptr;
+  if (p && m.round > p->round) {
     p->round = m.round;
     confirm_round(fx);
   }
   if (!is_leader()) return;
   Value alone;
-  if ((p = peer(from)) && p->flow != Peer::Flow::snapshot && p->next <= disk.log.last_index())
-    send_append(*p, false, alone, fx);
+  p = peer(from);
+  if (p && p->flow != Peer::Flow::snapshot && p->next <= disk.log.last_index()) send_append(*p, false, alone, fx);
   watch_transfer(fx);
   watch_change(fx);
 }

@@ -113,7 +113,7 @@ inline World drawn_system(std::uint64_t seed, bool alike) {
     spec.hosts.push_back(std::move(host));
     Machine machine;
     machine.config = {alike ? behaviour : draw.next(), nodes, alike, collects && (alike || n == 0)};
-    spec.roles.push_back(Role::of(std::move(machine)));
+    spec.roles.push_back(Role::of(machine));
   }
   Watcher watcher;
   watcher.kind = static_cast<Watcher::Kind>(draw.below(alike ? 2 : 3));

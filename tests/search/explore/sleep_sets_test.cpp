@@ -53,7 +53,7 @@ Explorer::Counts compare(const World& world, ExploreOptions options, unsigned th
 ExploreOptions with(Semantics semantics, FaultBudget faults = {}) {
   ExploreOptions options;
   options.semantics = semantics;
-  options.faults = faults;
+  options.faults = std::move(faults);
   return options;
 }
 

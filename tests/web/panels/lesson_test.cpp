@@ -21,7 +21,7 @@ bool has(const std::string& text, std::string_view words) { return text.find(wor
 struct Learner : Desk {
   explicit Learner(const char* scenario = kCrash, Page* another = nullptr, ImVec2 size = {1280, 800},
                    AppOptions options = {})
-      : Desk(options, another, size), shown(another ? another : &page) {
+      : Desk(std::move(options), another, size), shown(another ? another : &page) {
     REQUIRE(app->open_named(scenario));
     rest();
   }

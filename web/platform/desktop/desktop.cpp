@@ -54,7 +54,7 @@ class DesktopPlatform final : public Platform {
   void set_address_hash(const std::string&) override {}
   void set_title(const std::string& title) override { SDL_SetWindowTitle(window_, title.c_str()); }
   void set_status(const std::string& text) override {
-    if (log_) std::cout << text << std::endl;
+    if (log_) std::cout << text << '\n' << std::flush;
   }
   void set_mirror(const std::string&) override {}
   void keep(const std::string& name, const std::string& text) override {
