@@ -109,7 +109,8 @@ endif()
 # ---- tests ----------------------------------------------------------------------------------------------------------
 # netsplit_tests(TARGET LIBRARY SOURCE...): a program of Catch2 tests of that library.
 function(netsplit_tests target library)
-  add_executable(${target} ${ARGN} web/toolchain/test_main.cpp)
+  set(main "${PROJECT_SOURCE_DIR}/web/toolchain/test_main.cpp")
+  add_executable(${target} ${ARGN} "${main}")
   target_compile_definitions(${target} PRIVATE "NETSPLIT_SOURCE_DIR=\".\"")
   target_link_libraries(${target} PRIVATE netsplit_flags ${library} netsplit_scenarios dep_catch2)
   # Tests ask much of the compiler and little of the machine.
@@ -124,7 +125,7 @@ function(netsplit_tests target library)
   else()
     target_compile_options(${target} PRIVATE -O1 -UNDEBUG)
   endif()
-  netsplit_unity(${target} "${PROJECT_SOURCE_DIR}/web/toolchain/test_main.cpp")
+  netsplit_unity(${target} "${main}")
   netsplit_node_program(${target})
 endfunction()
 

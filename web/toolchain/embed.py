@@ -76,9 +76,11 @@ PROSE = ("title", "text", "ask", "reply", "hint", "explain", "say", "done", "ver
 def without_prose(value: object) -> object:
     if isinstance(value, list):
         return [without_prose(item) for item in value]
-    if isinstance(value, dict):
-        return {key: "-" if key in PROSE and isinstance(item, str) else without_prose(item) for key, item in value.items()}
-    return value
+    if not isinstance(value, dict):
+        return value
+    # Names in braces stay: a measure that gives a word is allowed only where a lesson tells it.
+    return {key: "-" + "".join(re.findall(r"\{.*?\}", item)) if key in PROSE and isinstance(item, str) else without_prose(item)
+            for key, item in value.items()}
 
 
 def fnv1a(text: str) -> int:
