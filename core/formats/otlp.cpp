@@ -5,7 +5,7 @@
 #include "core/base/rng.h"
 #include "core/formats/formats.h"
 #include "core/scenario/json_text.h"
-#include "core/timeline/trace.h"
+#include "core/timeline/trace_index.h"
 
 namespace netsplit {
 namespace {
@@ -37,7 +37,7 @@ int status_number(const Span& span, const Operation& operation) {
 class Otlp {
  public:
   Otlp(const Timeline& timeline, std::uint64_t seed, Stretch stretch)
-      : timeline_(timeline), seed_(seed), stretch_(stretch) {}
+      : timeline_(timeline), traces_(timeline.recorder()), seed_(seed), stretch_(stretch) {}
 
   std::string write() {
     for (const Operation& op : timeline_.recorder().operations())
@@ -57,7 +57,7 @@ class Otlp {
 
  private:
   void add(const Operation& op) {
-    const Trace trace = trace_of(timeline_.recorder(), op);
+    const Trace trace = traces_.trace(op);
     const std::uint64_t high = Rng::stream(seed_, "otlp", "trace").next();
     const std::string trace_id = fmt::format("{:016x}{:016x}", high, std::uint64_t{op.id} + 1);
     const auto span_id = [&](std::size_t i) { return fmt::format("{:08x}{:08x}", op.id + 1, i + 1); };
@@ -84,6 +84,7 @@ class Otlp {
   }
 
   const Timeline& timeline_;
+  TraceIndex traces_;
   std::uint64_t seed_;
   Stretch stretch_;
   std::map<NodeId, JsonText> spans_;

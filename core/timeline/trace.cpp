@@ -1,7 +1,11 @@
 #include "core/timeline/trace.h"
 
 #include <algorithm>
+#include <functional>
+#include <queue>
 #include <utility>
+
+#include "core/timeline/trace_index.h"
 
 namespace netsplit {
 namespace {
@@ -9,8 +13,9 @@ namespace {
 /// Builds the tree of spans while it walks the records from the call on.
 class Tracer {
  public:
-  Tracer(const Recorder& recorder, const Operation& operation, std::size_t most)
-      : recorder_(recorder), operation_(operation), most_(most), base_(operation.invoked_record) {}
+  /// `index` may be null.
+  Tracer(const Recorder& recorder, const TraceIndex* index, const Operation& operation, std::size_t most)
+      : recorder_(recorder), index_(index), operation_(operation), most_(most), base_(operation.invoked_record) {}
 
   Trace run() {
     trace_.operation = operation_.id;
@@ -38,20 +43,31 @@ class Tracer {
   }
   /// The span to which a record belongs, or kOutside.
   std::int32_t span_at(RecordId id) const {
-    const std::size_t i = id - base_;
-    return id < base_ || id == kNoRecord || i >= span_of_.size() ? kOutside : span_of_[i];
+    const auto found =
+        std::partition_point(span_of_.begin(), span_of_.end(), [id](const auto& s) { return s.first < id; });
+    return found != span_of_.end() && found->first == id ? found->second : kOutside;
   }
   void collect(const Record& call) {
-    span_of_.reserve(last_record() - base_);
-    recorder_.for_each(base_, last_record(), [&](RecordId id, const Record& r) {
-      span_of_.resize(id - base_ + 1, kOutside);
-      const bool beside_call = id > base_ && r.cause == call.cause && r.cause != kNoRecord && r.node == call.node &&
-                               r.time == call.time && r.kind != RecordKind::invoked && !next_call_;
-      next_call_ = next_call_ || (id > base_ && r.kind == RecordKind::invoked && r.node == call.node);
+    bool next_call = false;
+    for (RecordId id = base_; id < last_record();) {
+      const Record& r = *recorder_.find(id);
+      const bool with_call = r.time == call.time && !next_call;
+      const bool beside_call = with_call && r.cause == call.cause && r.cause != kNoRecord && r.node == call.node &&
+                               r.kind != RecordKind::invoked;
+      next_call = next_call || (id > base_ && r.kind == RecordKind::invoked && r.node == call.node);
       const std::int32_t parent = id == base_ || beside_call ? 0 : span_at(r.cause);
-      if (parent != kOutside) span_of_[id - base_] = take(id, r, parent);
-      return trace_.spans.size() < most_;
-    });
+      if (const std::int32_t span = parent == kOutside ? kOutside : take(id, r, parent); span != kOutside) {
+        span_of_.emplace_back(id, span);
+        if (index_) index_->for_each_effect(id, [this](RecordId effect) { effects_.push(effect); });
+      }
+      if (trace_.spans.size() >= most_) return;
+      id = with_call || !index_ ? id + 1 : effect_after(id);
+    }
+  }
+  /// The next record that was caused by one of the trace; kNoRecord when there is none.
+  RecordId effect_after(RecordId id) {
+    while (!effects_.empty() && effects_.top() <= id) effects_.pop();
+    return effects_.empty() ? kNoRecord : effects_.top();
   }
   /// What a record adds to the trace; the span that what it causes belongs to.
   std::int32_t take(RecordId id, const Record& r, std::int32_t parent) {
@@ -114,11 +130,12 @@ class Tracer {
   }
 
   const Recorder& recorder_;
+  const TraceIndex* index_;
   const Operation& operation_;
   std::size_t most_;
   RecordId base_;
-  bool next_call_ = false;
-  std::vector<std::int32_t> span_of_;
+  std::vector<std::pair<RecordId, std::int32_t>> span_of_;  ///< the records of the trace, in order
+  std::priority_queue<RecordId, std::vector<RecordId>, std::greater<>> effects_;  ///< of those, with an index
   Trace trace_;
 };
 
@@ -136,7 +153,21 @@ std::string_view name_of(Span::Kind kind) {
 }
 
 Trace trace_of(const Recorder& recorder, const Operation& operation, std::size_t most) {
-  return Tracer(recorder, operation, most).run();
+  return Tracer(recorder, nullptr, operation, most).run();
+}
+
+TraceIndex::TraceIndex(const Recorder& recorder)
+    : recorder_(recorder), links_(recorder.end() - recorder.detailed_from()) {
+  const RecordId first = recorder.detailed_from();
+  recorder.for_each(first, recorder.end(), [&](RecordId id, const Record& r) {
+    if (r.cause >= first && r.cause < id)
+      links_[id - first].earlier_sibling = std::exchange(links_[r.cause - first].last_effect, id);
+    return true;
+  });
+}
+
+Trace TraceIndex::trace(const Operation& operation, std::size_t most) const {
+  return Tracer(recorder_, this, operation, most).run();
 }
 
 }  // namespace netsplit

@@ -3,10 +3,12 @@
 #include <algorithm>
 #include <catch2/catch_test_macros.hpp>
 #include <optional>
+#include <tuple>
 
 #include "core/contracts/kv.h"
 #include "core/scenario/scenario.h"
 #include "core/timeline/timeline.h"
+#include "core/timeline/trace_index.h"
 
 namespace netsplit::trace_test {
 
@@ -106,6 +108,35 @@ TEST_CASE("a trace stops at the number of spans that is asked for") {
   const Operation* put = played.put();
   REQUIRE(put != nullptr);
   CHECK(trace_of(played.recorder(), *put, 3).spans.size() == 3);
+}
+
+TEST_CASE("an index gives the traces that reading all records gives, also where records were thinned out") {
+  const auto same = [](const Span& a, const Span& b) {
+    const auto fields = [](const Span& s) {
+      return std::tie(s.kind, s.label, s.node, s.peer, s.begin, s.end, s.open, s.lost, s.critical, s.parent, s.record);
+    };
+    return fields(a) == fields(b);
+  };
+  bool thinned = false;
+  for (const char* name : {"raft/leader_crash", "services/retry_storm"}) {
+    TimelineLimits limits;
+    limits.record_bytes = 0;  // As little as it can keep.
+    Timeline timeline(std::get<Scenario>(load_builtin(name)).spec, limits);
+    timeline.seek(20s);
+    const Recorder& recorder = timeline.recorder();
+    thinned = thinned || recorder.detailed_from() > 0;
+    const TraceIndex index(recorder);
+    std::size_t spans = 0;
+    for (const Operation& operation : recorder.operations()) {
+      const Trace read = trace_of(recorder, operation);
+      const Trace found = index.trace(operation);
+      REQUIRE(found.unbroken == read.unbroken);
+      REQUIRE(std::equal(found.spans.begin(), found.spans.end(), read.spans.begin(), read.spans.end(), same));
+      spans += read.spans.size() - 1;
+    }
+    CHECK(spans > 100);
+  }
+  CHECK(thinned);
 }
 
 }  // namespace netsplit::trace_test
