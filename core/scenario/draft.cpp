@@ -6,6 +6,7 @@
 #include <optional>
 #include <utility>
 
+#include "core/base/leading_number.h"
 #include "core/protocols/catalog.h"
 #include "core/scenario/draft_names.h"
 #include "core/scenario/json_edit.h"
@@ -72,7 +73,7 @@ void read_patience(std::string_view text, std::string_view role, DraftLine& line
   if (kind.attempts.empty()) return;
   const std::string_view written = json_at(text, path_to(line.options, kind.attempts));
   std::int64_t number = Preset(role, kind.attempts, step).number;
-  if (!written.empty()) number = std::atoi(std::string(written).c_str());
+  if (!written.empty()) number = leading_number(written);
   line.attempts = static_cast<int>(number) + kind.first_attempt;
 }
 

@@ -49,9 +49,9 @@ std::string put_before(std::string text, const DrawnParts& parts, std::size_t se
                                    [&](const DraftLine& l) { return l.to == service && !l.place.empty(); });
     if (line == lines.end()) continue;
     auto without = disconnected(text, *line);
-    if (auto* next = std::get_if<std::string>(&without)) text = joined(std::move(*next), from, added);
+    if (auto* next = std::get_if<std::string>(&without)) text = joined(*next, from, added);
   }
-  return joined(std::move(text), added, service);
+  return joined(text, added, service);
 }
 
 }  // namespace
@@ -69,7 +69,7 @@ Expected<NewPart> with_part_beside(std::string_view text, const PartKind& kind, 
   if (service < parts.size())
     out.text = put_before(std::move(out.text), parts, service);
   else
-    out.text = joined(std::move(out.text), beside, parts.size());
+    out.text = joined(out.text, beside, parts.size());
   return out;
 }
 

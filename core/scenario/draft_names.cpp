@@ -8,6 +8,7 @@
 #include <utility>
 #include <vector>
 
+#include "core/base/leading_number.h"
 #include "core/scenario/json_edit.h"
 #include "core/scenario/parts.h"
 #include "core/scenario/plain_text.h"
@@ -86,7 +87,7 @@ std::string counted(const std::vector<DraftPart>& parts, std::size_t part, int c
   count = std::clamp(count, 1, kMostOfAPart);
   if (count == 1) return one;
   const std::string_view stem = stem_of_part(one);
-  const int first = std::max(1, std::atoi(one.substr(stem.size()).c_str()));
+  const int first = std::max(1, leading_number(one.substr(stem.size())));
   return free_range(stem, first, count, names_beside(parts, part));
 }
 

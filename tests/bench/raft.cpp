@@ -10,7 +10,7 @@
 #ifdef __linux__
 #include <unistd.h>
 
-#include <cstdio>
+#include <fstream>
 #endif
 
 // Five Raft servers that answer a thousand requests a second: events a second, memory, seeks.
@@ -145,13 +145,11 @@ double resident_mib() {
   malloc_trim(0);  // Else what was freed before counts, and what takes its place doesn't.
 #endif
 #ifdef __linux__
-  std::FILE* file = std::fopen("/proc/self/statm", "r");
-  if (!file) return 0;
+  std::ifstream file("/proc/self/statm");
   long total = 0;
   long resident = 0;
-  const int read = std::fscanf(file, "%ld %ld", &total, &resident);
-  std::fclose(file);
-  return read == 2 ? static_cast<double>(resident) * static_cast<double>(sysconf(_SC_PAGESIZE)) / (1 << 20) : 0;
+  file >> total >> resident;
+  return static_cast<double>(resident) * static_cast<double>(sysconf(_SC_PAGESIZE)) / (1 << 20);
 #else
   return 0;
 #endif

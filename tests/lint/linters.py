@@ -169,11 +169,13 @@ def native_bundles() -> dict[str, str]:
 
 
 def cpp_findings(unit: str, read: list[str]) -> list[str]:
-    """Of a bundle or a source. One that is not compiled natively gets a neighbour's flags, and Emscripten's headers."""
+    """Of a bundle or a source. One that is not compiled natively gets a neighbour's flags, and the page's headers."""
     # Warnings are the compilers' matter. That sources are included is what a bundle is. CHECK(text == "") shows the text.
     off = "-bugprone-suspicious-include" + (",-readability-container-size-empty" if read[0].startswith("tests/") else "")
-    options = ["-p=build/native", "--quiet", "--extra-arg=-w", "--extra-arg=-idirafter/usr/share/emscripten/system/include",
-               f"--checks={off}"]
+    imgui = [folder / inside for folder in sorted(KEPT.parent.glob("src/imgui-*")) for inside in ("", "backends")]
+    headers = ["/usr/include/SDL2", "/usr/share/emscripten/cache/sysroot/include", *imgui]
+    options = ["-p=build/native", "--quiet", f"--checks={off}", "--extra-arg=-w",
+               *(f"--extra-arg=-idirafter{folder}" for folder in headers)]
     return findings(CLANG_TIDY, [*options, unit], [".clang-tidy", *read], r"(?!\S+:\d+: (warning|error): )")
 
 

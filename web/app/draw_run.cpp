@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <cctype>
 
+#include "core/base/leading_number.h"
 #include "core/scenario/json_edit.h"
 #include "web/app/app.h"
 #include "web/app/built_in.h"
@@ -39,7 +40,7 @@ std::string own_text(std::string_view text, std::string_view title) {
 /// Another one than before, so that each system keeps its place among those of the reader.
 std::string App::fresh_title(std::string_view title) {
   const std::string place = std::string(kPlaceOfNames) + name_of(title);
-  const int number = std::atoi(platform_.kept(place).c_str()) + 1;
+  const int number = leading_number(platform_.kept(place)) + 1;
   platform_.keep(place, fmt::to_string(number));
   return number == 1 ? std::string(title) : fmt::format("{} {}", title, number);
 }

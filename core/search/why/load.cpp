@@ -172,13 +172,13 @@ std::optional<Repeated> handed_out_again(const Evidence& e, Window window) {
 }
 
 std::optional<Poison> poison_in(const Evidence& e, Window window) {
-  constexpr std::string_view kFailedField = "failed";
+  constexpr std::string_view kFailedNote = "failed";
   std::map<std::uint32_t, Poison> all;
   std::size_t failures = 0;
   const Recorder& recorder = e.recorder();
   recorder.for_each(recorder.first_at(window.from), recorder.end(), [&](RecordId id, const Record& r) {
     if (r.time > window.to) return false;
-    if (r.kind != RecordKind::note || r.label->name != kFailedField) return true;
+    if (r.kind != RecordKind::note || r.label->name != kFailedNote) return true;
     ++all.try_emplace(r.value, Poison{r.value, id, 0}).first->second.failures;
     ++failures;
     return true;

@@ -274,7 +274,7 @@ TEST_CASE("what was typed and clicked faster than frames are drawn is taken in b
   }
   const std::string before = desk.state("steps");
   for (int i = 0; i < 50 && desk.app->wants_frame(desk.seconds); ++i) desk.frame();
-  CHECK(std::atoi(desk.state("steps").c_str()) == std::atoi(before.c_str()) + 5);
+  CHECK(std::stoi(desk.state("steps")) == std::stoi(before) + 5);
 }
 
 TEST_CASE("the page behind a sheet is as dark as it gets before the app rests") {

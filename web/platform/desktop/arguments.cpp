@@ -1,5 +1,6 @@
 #include <cstdlib>
 
+#include "core/base/leading_number.h"
 #include "web/platform/desktop/desktop.h"
 
 namespace netsplit {
@@ -31,7 +32,7 @@ std::string read_arguments(const std::vector<std::string>& arguments, DesktopOpt
       options.screenshot = value();
       if (options.screenshot.empty()) return "--screenshot wants a file";
     } else if (a == "--frames") {
-      options.frames = std::atoi(value().c_str());
+      options.frames = leading_number(value());
       if (options.frames < 1) return "--frames wants a number";
     } else if (a == "--sheet") {
       options.sheet = value();
