@@ -83,12 +83,14 @@ TEST_CASE("a search can be given up, and then nothing has changed; or its best t
   desk.rest();
   CHECK(desk.state("hash") == hash);
   CHECK(desk.has_widget("shrink.begin"));
-  desk.app->ask("shrink");
-  desk.frame();
-  desk.frame();
-  desk.click("shrink.enough");
-  desk.arrive();
-  desk.rest();
+  // A frame's share of the search goes by the clock: a busy machine needs more frames until there is a smaller run to take.
+  for (int frames = 2; frames <= 1024 && desk.state("hash") == hash; frames *= 2) {
+    desk.app->ask("shrink");
+    desk.rest(frames);
+    desk.click("shrink.enough");
+    desk.arrive();
+    desk.rest();
+  }
   CHECK(desk.state("hash") != hash);
   CHECK_FALSE(desk.widgets("story.").empty());
 }
