@@ -29,7 +29,8 @@ class Cow {
     if (box_->refs > 1) unshare();
     return box_->value;
   }
-  bool empty() const { return box_ == nullptr; }  ///< default-made: there is no value
+  bool empty() const { return box_ == nullptr; }     ///< default-made: there is no value
+  bool is_shared() const { return box_->refs > 1; }  ///< write() would copy it
   bool shares_with(const Cow& o) const { return box_ == o.box_; }
   bool operator==(const Cow& o) const { return box_ == o.box_ || (box_ && o.box_ && box_->value == o.box_->value); }
 

@@ -1,6 +1,7 @@
 #pragma once
 #include <cstddef>
 #include <memory>
+#include <vector>
 
 namespace netsplit {
 
@@ -17,5 +18,19 @@ using LargeMemory = std::unique_ptr<void, FreeLargeMemory>;
 
 /// Not cleared.
 LargeMemory allocate_large(std::size_t bytes);
+
+template <class T>
+struct LargeAllocator {
+  using value_type = T;
+  LargeAllocator() = default;
+  template <class U>
+  explicit LargeAllocator(const LargeAllocator<U>&) {}
+  T* allocate(std::size_t n) { return static_cast<T*>(allocate_large(n * sizeof(T)).release()); }
+  void deallocate(T* memory, std::size_t n) { FreeLargeMemory{n * sizeof(T)}(memory); }
+  bool operator==(const LargeAllocator&) const = default;
+};
+/// A vector that lies in such memory once it is large.
+template <class T>
+using LargeVector = std::vector<T, LargeAllocator<T>>;
 
 }  // namespace netsplit

@@ -8,6 +8,7 @@
 #include "core/base/hash.h"
 #include "core/base/label.h"
 #include "core/base/pool.h"
+#include "core/base/prefetch.h"
 
 namespace netsplit {
 
@@ -104,14 +105,7 @@ class Value {
     return v;
   }
 
-  void prefetch() const {
-#ifdef __wasm__
-    // WebAssembly knows no prefetch; a load that nobody waits for does as well on a processor that runs ahead.
-    if (head_) static_cast<void>(*static_cast<const volatile std::uint32_t*>(&head_->refs));
-#else
-    __builtin_prefetch(head_);
-#endif
-  }
+  void prefetch() const { netsplit::prefetch(head_); }
   explicit operator bool() const { return head_ != nullptr; }
   const Label& label() const { return head_->type->label; }
   std::string_view name() const { return head_ ? head_->type->label.name : std::string_view{"nothing"}; }

@@ -1,24 +1,24 @@
 #include "core/sim/event_queue.h"
 
 #include <algorithm>
+#include <functional>
+
+#include "core/base/binary_heap.h"
 
 namespace netsplit {
+namespace {
 
-// Small batches are the rule, and std::stable_sort asks for memory even for those.
-void sort_by_time(std::vector<Event>& events) {
-  const auto earlier = [](const Event& a, const Event& b) { return a.time < b.time; };
-  if (events.size() > 24) {
-    std::stable_sort(events.begin(), events.end(), earlier);
-    return;
-  }
-  for (std::size_t i = 1; i < events.size(); ++i) {
-    if (!earlier(events[i], events[i - 1])) continue;
-    Event moving = std::move(events[i]);
-    std::size_t at = i;
-    for (; at > 0 && earlier(moving, events[at - 1]); --at) events[at] = std::move(events[at - 1]);
-    events[at] = std::move(moving);
-  }
-}
+constexpr std::size_t kLeastDays = 1024;
+constexpr std::size_t kDaysForEachEvent = 4;
+constexpr int kMostDayBits = 40;
+/// An event that would have to pass more than so many of its day goes to the heap.
+constexpr std::size_t kMostPassed = 8;
+/// What it costs to go through the heap, in steps along a day's events.
+constexpr std::size_t kStepsOfHeap = 4;
+
+std::size_t days_for(std::size_t events) { return std::max(kLeastDays, std::bit_ceil(events * kDaysForEachEvent)); }
+
+}  // namespace
 
 void Event::hash_into(Hasher& h) const {
   h.add(static_cast<std::uint64_t>(time.count()));
@@ -30,108 +30,127 @@ void Event::hash_into(Hasher& h) const {
   h.add(static_cast<std::uint64_t>(kind) << 24 | static_cast<std::uint64_t>(task) << 16 | incarnation);
 }
 
-[[gnu::always_inline]] inline EventQueue::Bucket& EventQueue::bucket_for(std::uint64_t tick) {
-  const auto digit = static_cast<std::size_t>(std::bit_width(tick ^ tick_) - 1) / kDigitBits;
-  const std::size_t at = tick >> (digit * kDigitBits) & (kBuckets - 1);
-  if (levels_.size() <= digit) levels_.resize(digit + 1);
-  Level& level = levels_[digit];
-  Bucket& bucket = level.buckets[at];
-  level.set(at);
-  if (!level.spare.empty() && bucket.capacity() == 0) {
-    bucket.swap(level.spare.back());
-    level.spare.pop_back();
+EventQueue::EventQueue(std::size_t events, int day_bits, Time now)
+    : last_of_day_(days_for(events)),
+      busy_days_(last_of_day_.size() / 64),
+      day_mask_(last_of_day_.size() - 1),
+      day_bits_(day_bits),
+      patience_(last_of_day_.size() / 2) {
+  today_ = day_of(now);
+  slots_.reserve(events);
+}
+
+EventQueue EventQueue::laid_out(int day_bits) const {
+  EventQueue fresh(size_, day_bits, Time{static_cast<std::int64_t>(today_ << day_bits_)});
+  for_each_slot([&](const Slot& slot) {
+    const auto place = static_cast<Place>(fresh.slots_.size());
+    fresh.slots_.push_back({slot.event, slot.number, place});
+    fresh.file(place, slot.event.time);
+  });
+  fresh.size_ = size_;
+  fresh.next_number_ = fresh.reviewed_at_ = next_number_;
+  fresh.waste_ = fresh.crowding_ = 0;
+  return fresh;
+}
+
+void EventQueue::make_room() {
+  // Twice the days of half the length: more events seldom mean longer delays.
+  if (days_for(size_) > last_of_day_.size()) *this = laid_out(std::max(0, day_bits_ - 1));
+  free_ = static_cast<Place>(slots_.size());
+  slots_.emplace_back();
+}
+
+/// Some waste is there at any length of days. So a little crowding gives up only the part of the year that is not in use.
+void EventQueue::review() {
+  const std::size_t sparseness = waste_ - crowding_;
+  const std::uint64_t filed = next_number_ - std::exchange(reviewed_at_, next_number_);
+  int day_bits = day_bits_;
+  if (crowding_ > 4 * sparseness) {
+    std::size_t in_use = busy_days_.size();
+    while (in_use > 1 && busy_days_[(today_ / 64 + in_use - 1) & day_mask_ / 64] == 0) --in_use;
+    const int idle_halves = static_cast<int>(std::bit_width(busy_days_.size() / in_use)) - 1;
+    day_bits = std::max(0, day_bits - std::max(idle_halves, crowding_ > filed ? 1 : 0));
+  } else if (sparseness > 2 * crowding_) {
+    day_bits = std::min(kMostDayBits, day_bits + 1);
   }
-  return bucket;
+  if (day_bits != day_bits_) *this = laid_out(day_bits);
+  waste_ = crowding_ = 0;
 }
 
-Event& EventQueue::emplace(Time at) {
-  ++size_;
-  const std::uint64_t tick = tick_of(at);
-  Event& event = tick <= tick_ ? emplace_ready(at) : bucket_for(tick).emplace_back();
-  event.time = at;
-  return event;
+void EventQueue::push(Event&& event) { emplace(std::move(event)); }
+
+void EventQueue::overflow(Place place) { add_to_heap(overflow_, {due_of(slots_[place]), place}, std::greater()); }
+
+void EventQueue::file_too_late(Place place) {
+  waste_ += kStepsOfHeap;
+  overflow(place);
 }
 
-Event& EventQueue::emplace_ready(Time at) {
-  if (cursor_ == ready_.size()) {
-    ready_.clear();
-    cursor_ = 0;
+void EventQueue::file_among_others(Place place, std::size_t day) {
+  const Due due = due_of(slots_[place]);
+  Slot* before = &slots_[last_of_day_[day]];
+  if (due_of(*before) < due) {
+    last_of_day_[day] = place;
+  } else {
+    std::size_t passed = 0;
+    for (; passed < kMostPassed && due_of(slots_[before->next]) < due; ++passed) before = &slots_[before->next];
+    const std::size_t steps = 1 + passed + (passed == kMostPassed ? kStepsOfHeap : 0);
+    waste_ += steps;
+    crowding_ += steps;
+    if (passed == kMostPassed) return overflow(place);
   }
-  if (ready_.empty() || ready_.back().time <= at) return ready_.emplace_back();
-  const auto later = [](Time t, const Event& e) { return t < e.time; };
-  const auto from = ready_.begin() + static_cast<std::ptrdiff_t>(cursor_);
-  return *ready_.insert(std::upper_bound(from, ready_.end(), at, later), Event{});
+  slots_[place].next = std::exchange(before->next, place);
 }
 
-Time EventQueue::earliest_in(const Bucket& bucket) {
-  Time earliest = kForever;
-  for (const Event& e : bucket) earliest = std::min(earliest, e.time);
-  return earliest;
+std::size_t EventQueue::first_day_after(std::size_t word, std::size_t& steps) const {
+  std::size_t empty_words = 0;
+  for (word = (word + 1) & day_mask_ / 64; busy_days_[word] == 0; word = (word + 1) & day_mask_ / 64) ++empty_words;
+  steps += empty_words / 4;
+  return word * 64 + static_cast<std::size_t>(std::countr_zero(busy_days_[word]));
 }
 
-/// Nothing is ready: takes the earliest event out of the first bucket, and deals out the others that are in it.
-bool EventQueue::pop_bucket(Event& out, Time limit) {
-  std::size_t level = 0;
-  while (level < levels_.size() && levels_[level].occupied_words == 0) ++level;
-  if (level == levels_.size()) return false;
-  const std::size_t at = levels_[level].first();
-  Bucket& bucket = levels_[level].buckets[at];
-  const Time earliest = earliest_in(bucket);
-  if (earliest > limit) return false;
-  tick_ = tick_of(earliest);
-  if (bucket.size() > 1) {
-    deal_out(level, at);
-    return pop(out, limit);
-  }
-  out = std::move(bucket.front());
-  bucket.clear();
-  levels_[level].clear(at);
-  --size_;
+bool EventQueue::pop_overflow(Event& out, Time limit) {
+  if (overflow_.empty() || overflow_.front().due.first > limit) return false;
+  take(overflow_.front().place, out);
+  drop_front_of_heap(overflow_, std::greater());
   return true;
 }
 
-/// To the ready list and the levels below, in order of insertion. The memory of a big bucket goes to whichever is filled
-/// next, so that they don't all grow as big as the fullest.
-void EventQueue::deal_out(std::size_t level, std::size_t bucket) {
-  constexpr std::size_t kSmall = 64;
-  Bucket events;
-  events.swap(levels_[level].buckets[bucket]);
-  levels_[level].clear(bucket);
-  ready_.clear();
-  cursor_ = 0;
-  if (level == 0) ready_.swap(events);
-  for (Event& e : events) {
-    const std::uint64_t tick = tick_of(e.time);
-    (tick == tick_ ? ready_ : bucket_for(tick)).push_back(std::move(e));
-  }
-  events.clear();
-  if (events.capacity() > kSmall)
-    levels_[level].spare.push_back(std::move(events));
-  else
-    events.swap(levels_[level].buckets[bucket]);
-  sort_by_time(ready_);
-  // With many messages in flight each lies far away in memory: those of the next tick are fetched while these are handled.
-  const Level& next = levels_[0];
-  if (next.occupied_words == 0) return;
-  for (const Event& e : next.buckets[next.first()]) e.message.prefetch();
+/// Asks for memory in stages, each of which reads what the one before has fetched.
+void EventQueue::prefetch_after(std::size_t word) const {
+  const auto ahead = [&](std::size_t words) { return (word + words) & day_mask_ / 64; };
+  for (std::size_t day = 0; day < 64; day += 16) prefetch(&last_of_day_[ahead(4) * 64 + day]);
+  for_each_day(ahead(3), [&](Place last) { prefetch(&slots_[last]); });
+  for_each_day(ahead(2), [&](Place last) {
+    slots_[last].event.message.prefetch();
+    prefetch(&slots_[slots_[last].next]);
+  });
+  for_each_day(ahead(1), [&](Place last) { slots_[slots_[last].next].event.message.prefetch(); });
 }
 
 Time EventQueue::next_time() const {
-  if (cursor_ < ready_.size()) return ready_[cursor_].time;
-  for (const Level& level : levels_)
-    if (level.occupied_words != 0) return earliest_in(level.buckets[level.first()]);
-  return kForever;
+  const Time late = overflow_.empty() ? kForever : overflow_.front().due.first;
+  if (size_ == overflow_.size()) return late;
+  std::size_t steps = 0;
+  return std::min(late, slots_[slots_[last_of_day_[first_day(steps)]].next].event.time);
+}
+
+std::size_t EventQueue::footprint() const { return size_ * sizeof(Slot) + days_for(size_) * sizeof(Place); }
+
+std::vector<Event> EventQueue::in_order() const {
+  std::vector<const Slot*> slots;
+  slots.reserve(size_);
+  for_each_slot([&](const Slot& slot) { slots.push_back(&slot); });
+  std::sort(slots.begin(), slots.end(), [](const Slot* a, const Slot* b) { return due_of(*a) < due_of(*b); });
+  std::vector<Event> events;
+  events.reserve(size_);
+  for (const Slot* slot : slots) events.push_back(slot->event);
+  return events;
 }
 
 std::vector<Event> EventQueue::drain() {
-  std::vector<Event> all;
-  all.reserve(size_);
-  for_each([&](const Event& e) { all.push_back(e); });
-  sort_by_time(all);
-  ready_.clear();
-  cursor_ = 0;
-  levels_.clear();
-  size_ = 0;
+  std::vector<Event> all = in_order();
+  *this = EventQueue(size_, day_bits_, Time{static_cast<std::int64_t>(today_ << day_bits_)});
   return all;
 }
 

@@ -182,10 +182,9 @@ Network::Passage Network::send(NodeId from, NodeId to, std::uint32_t bytes, Time
   LinkState* state = nullptr;
   const bool fifo = p.fifo || in_order;
   if (p.bits_per_second != 0 || fifo) {
-    state = &links_[key(from, to)];
+    state = &link(key(from, to));
   } else if (!links_.empty()) {
-    const auto at = links_.find(key(from, to));
-    if (at != links_.end()) state = &at->second;
+    if (const std::uint32_t place = link_places_.find(key(from, to)); place != kNoPlace) state = &links_[place].second;
   }
   if (p.largest != 0 && bytes > p.largest) {
     passage.dropped = DropReason::too_large;
@@ -270,24 +269,35 @@ void Network::degrade(const command::Degrade& d) {
 }
 
 void Network::degrade_one(NodeId from, NodeId to, const command::Degrade& d) {
-  LinkState& state = links_[key(from, to)];
+  LinkState& state = link(key(from, to));
   state.loss = d.loss;
   state.duplicate = d.duplicate;
   state.delay = d.delay;
-  if (state == LinkState{}) links_.erase(key(from, to));
+  if (state != LinkState{}) return;
+  const std::uint32_t place = link_places_.find(key(from, to));
+  link_places_.put(links_.back().first, place);
+  link_places_.erase(key(from, to));
+  links_[place] = links_.back();
+  links_.pop_back();
+}
+
+Network::LinkState& Network::link(LinkKey key) {
+  if (const std::uint32_t place = link_places_.find(key); place != kNoPlace) return links_[place].second;
+  link_places_.put(key, static_cast<std::uint32_t>(links_.size()));
+  return links_.emplace_back(key, LinkState{}).second;
 }
 
 command::Degrade Network::degradation(NodeId from, NodeId to) const {
-  const auto at = links_.find(key(from, to));
-  if (at == links_.end()) return {from, to, true, {}, {}, {}};
-  return {from, to, true, at->second.loss, at->second.duplicate, at->second.delay};
+  const std::uint32_t place = link_places_.find(key(from, to));
+  const LinkState state = place == kNoPlace ? LinkState{} : links_[place].second;
+  return {from, to, true, state.loss, state.duplicate, state.delay};
 }
 
 void Network::hash_into(Hasher& h) const {
-  netsplit::hash_into(h, links_);
+  netsplit::hash_into(h, links_by_key());
   netsplit::hash_into(h, cuts_);
 }
 
-bool Network::operator==(const Network& o) const { return links_ == o.links_ && cuts_ == o.cuts_; }
+bool Network::operator==(const Network& o) const { return links_by_key() == o.links_by_key() && cuts_ == o.cuts_; }
 
 }  // namespace netsplit

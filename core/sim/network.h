@@ -8,6 +8,7 @@
 
 #include "core/base/distribution.h"
 #include "core/base/ids.h"
+#include "core/base/place_index.h"
 #include "core/base/ratio.h"
 #include "core/base/rng.h"
 #include "core/base/value.h"
@@ -86,7 +87,7 @@ class Network {
   Passage send(NodeId from, NodeId to, std::uint32_t bytes, Time now, Rng& rng, bool in_order = false);
   /// What `send` draws the delay from, where that is all it would do; may be null even then. REQUIRES: both ends exist.
   const Distribution* bare_latency(NodeId from, NodeId to) const;
-  bool is_cut(NodeId from, NodeId to) const;
+  [[gnu::noinline]] bool is_cut(NodeId from, NodeId to) const;
 
   void cut(const command::Cut& c, std::size_t nodes);
   void heal(const std::string& name);
@@ -124,10 +125,13 @@ class Network {
   };
   using LinkKey = std::uint32_t;
   static LinkKey key(NodeId from, NodeId to) { return static_cast<LinkKey>(index_of(from) << 16 | index_of(to)); }
+  LinkState& link(LinkKey key);  ///< a new one where there is none; valid until the next
+  std::map<LinkKey, LinkState> links_by_key() const { return {links_.begin(), links_.end()}; }
   void degrade_one(NodeId from, NodeId to, const command::Degrade& d);
 
   std::shared_ptr<const Routes> routes_;
-  std::map<LinkKey, LinkState> links_;
+  std::vector<std::pair<LinkKey, LinkState>> links_;  ///< in no order
+  PlaceIndex link_places_;
   std::vector<ActiveCut> cuts_;
 };
 

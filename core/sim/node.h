@@ -3,7 +3,7 @@
 #include <vector>
 
 #include "core/base/added.h"
-#include "core/base/append_log.h"
+#include "core/base/cow_queue.h"
 #include "core/sim/armed_timers.h"
 #include "core/sim/channel.h"
 #include "core/sim/core_time.h"
@@ -52,7 +52,7 @@ struct Node {
   HostClock clock;
   Ratio slowness = Ratio::one();
   mutable std::uint64_t cached_hash = 0;  ///< 0: not known
-  AppendLog<Event> backlog;               ///< tasks that wait for a core, or for the end of a pause
+  CowQueue<Event> backlog;                ///< tasks that wait for a core, or for the end of a pause
   Rng machine;                            ///< service and sync times
   ArmedTimers timers;
   std::vector<Event> deferred;  ///< what the CPU was at when it was paused

@@ -71,6 +71,8 @@ class Outbox {
     e.hi = hi;
   }
   void arm(Timer timer, Duration after) { arm(timer, after, after); }
+  /// A timer that has fired while the host was paused or busy waits behind what came before it, and neither this nor `arm` takes it
+  /// back. So `timeout` must look whether the role still waits for what the timer is about.
   void cancel(Timer timer) { add(Effect::Kind::cancel).timer = timer; }
   /// Writes this disk image. When it is durable, `timeout(done)` comes. A crash before that keeps the image before it.
   /// Images handed over while a write is under way are merged: the next write takes the last of them, all are told.

@@ -12,7 +12,7 @@ class Tls {
   /// `asked_for`: whose address has led there. Whoever answers at it has to have a certificate in that name.
   void send(NodeId from, Node& node, NodeId to, NodeId asked_for, Value&& message, RecordId cause);
   /// Identity is checked at the receiver: true when the role is to see the message.
-  bool admit(NodeId id, Node& node, Event& event, Outbox& out);
+  [[gnu::noinline]] bool admit(NodeId id, Node& node, Event& event, Outbox& out);
   /// No answer to a handshake so far: what was said is said once more, or all is given up.
   bool retransmit(const Event& event);
   /// A life ends, and with it what was to be said over its channels.

@@ -94,14 +94,14 @@ void Tls::open(NodeId id, Node& n, ChannelEnd& end) {
   end.state = ChannelEnd::State::open;
   end.early = false;
   if (end.kept.empty()) return;
-  const AppendLog<Event> others = std::exchange(n.backlog, {});
+  CowQueue<Event> others = std::exchange(n.backlog, {});
   for (Event& e : std::exchange(end.kept, {})) {
     if ((e.key & passport::kConnection) == end.number)
       n.backlog.push_back(std::move(e));
     else
       turn_away(id, e, DropReason::no_session);
   }
-  for (const Event& e : others) n.backlog.push_back(e);
+  while (!others.empty()) n.backlog.push_back(others.take_front());
 }
 
 void Tls::shake_hands(NodeId id, Node& n, const Event& event, Outbox& out) {

@@ -129,15 +129,27 @@ class World {
   };
 
   const Node& node(NodeId id) const { return *nodes_[index_of(id)]; }
-  Node& touch(NodeId id);
+  [[gnu::always_inline]] Node& touch(NodeId id) {
+    Node& node = nodes_[index_of(id)].write();
+    node.cached_hash = 0;
+    return node;
+  }
 
   RecordId record(RecordKind kind, const Label& label, RecordId cause, NodeId node, NodeId peer = kNobody,
                   std::uint32_t value = 0, DropReason reason = DropReason::none);
+  RecordId record_inline(RecordKind kind, const Label& label, RecordId cause, NodeId node, NodeId peer,
+                         std::uint32_t value, DropReason reason = DropReason::none);
+  void pass_on(RecordId id, const Record& r);
   bool handle(Event& event);
+  Outbox& open_outbox(NodeId id, Node& node);
+  void close_outbox(NodeId id, Node& node, RecordId cause, bool holds_core);
+  void hold_effects(NodeId id, Node& node, RecordId cause, Duration work, bool holds_core);
+  bool take_effect(NodeId id, Node& node, Effect& effect, RecordId cause);
+  bool send_plainly(NodeId from, Node& node, Effect& effect, RecordId cause);
   void plan(Event&& packet);
   Time clock_time() const { return adversary_.seated ? adversary_.since : now_; }
   void arrive(Event& event);
-  bool turned_away(const Event& packet);
+  [[gnu::noinline]] bool turned_away(const Event& packet);
   bool exceeds_quota(const Command& change) const;
   DropReason objection(DomainId by, const Command& change) const;
   bool is_refused(NodeId by, Node& node, const Command& change, RecordId cause);
@@ -146,6 +158,7 @@ class World {
   void fired(Event&& event);
   Event timer_event(NodeId id, Timer timer, Time at) const;
   void accept(NodeId id, Event&& event);
+  void line_up(NodeId id, Node& node, Event&& event);
   void begin(NodeId id, Node& node, Event& event);
   bool serve(Event& event);
   bool free_core(Event& event);
@@ -162,7 +175,7 @@ class World {
   void finish_write(NodeId id);
   void observe(NodeId id, const Role& role);
   void tell_monitors(const Record& r, Outcome ended);
-  void report_findings(NodeId id);
+  [[gnu::noinline]] void report_findings(NodeId id);
 
   void pass_tap(Event& packet, std::uint32_t bytes);
 

@@ -30,14 +30,14 @@ void World::apply_one(const command::Crash& c) {
 
 /// The end of a life: nothing of it is left but the role, as it was, and the clock.
 void World::halt(NodeId id, Node& n, RecordId cause, DropReason waited) {
-  for (const Event& e : n.backlog)
-    if (e.kind == Event::Kind::packet) record(RecordKind::dropped, e.message.label(), cause, e.peer, id, 0, waited);
+  while (!n.backlog.empty())
+    if (const Event e = n.backlog.take_front(); e.kind == Event::Kind::packet)
+      record(RecordKind::dropped, e.message.label(), cause, e.peer, id, 0, waited);
   if (!n.channels.empty()) Tls(*this).close(id, n, cause);
   if (!addresses_.empty()) addresses_.lets_go(id);
   ++n.incarnation;  // events planned in this life are void
   n.keep_busy(0, now_);
   n.timers = {};
-  n.backlog.clear();
   n.deferred.clear();
   n.held.clear();
   n.disk = DiskDevice{};

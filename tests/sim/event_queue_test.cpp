@@ -1,5 +1,6 @@
 #include "core/sim/event_queue.h"
 
+#include <algorithm>
 #include <catch2/catch_test_macros.hpp>
 #include <map>
 
@@ -201,6 +202,34 @@ TEST_CASE("the hash of an event changes with each of its fields") {
   CHECK(changes([](Event& e) { e.task = Event::Kind::start; }));
   CHECK(changes([](Event& e) { e.incarnation = 1; }));
   CHECK_FALSE(changes([](Event&) {}));
+}
+
+TEST_CASE("the order holds while the pace of events changes, and the calendar with it") {
+  Rng rng{11};
+  EventQueue queue;
+  Model model;
+  Time now{};
+  std::uint32_t next = 0;
+  struct Phase {
+    std::size_t events;
+    Duration least, most;
+  };
+  for (const auto& [events, least, most] : {Phase{6000, 10ms, 15ms}, Phase{6000, 0ns, 40ns}, Phase{20, 1s, 1h},
+                                            Phase{3000, 5us, 5us}, Phase{300, 0ns, 2us}, Phase{5000, 1min, 2min}}) {
+    for (int round = 0; round < 15'000; ++round) {
+      while (model.size() <= events) {
+        const Time at = now + rng.between(least, most);
+        queue.push(event_at(at, next));
+        model.emplace(at, next++);
+      }
+      pop_both(queue, model, kForever, now);
+    }
+    queue = EventQueue(queue);
+    std::vector<std::uint32_t> keys;
+    for (const Event& e : queue.in_order()) keys.push_back(e.key);
+    REQUIRE(std::equal(keys.begin(), keys.end(), model.begin(), model.end(),
+                       [](std::uint32_t key, const auto& expected) { return key == expected.second; }));
+  }
 }
 
 }  // namespace
