@@ -33,7 +33,8 @@ inline constexpr Awake kAllAwake = ~Awake{0};
 struct Successor {
   Choice choice;
   bool repeated = false;  ///< choice.what is there once more
-  bool asleep = false;    ///< it leads where others do, and has no fingerprint
+  bool breaks_a_claim = false;
+  bool asleep = false;  ///< it leads where others do, and has no fingerprint
   std::uint64_t fingerprint = 0;
   const Transition* transition = nullptr;    ///< at choice.node; null when no node changes
   const Observation* observation = nullptr;  ///< null when nobody watches, or nothing changed

@@ -6,8 +6,6 @@
 namespace netsplit::search {
 namespace {
 
-constexpr std::size_t kFirstSlots = 1024;
-
 constexpr std::uint64_t mixed(std::uint64_t a, std::uint64_t b = 0) {
   Hasher h;
   h.add(a);
@@ -27,31 +25,11 @@ constexpr std::uint32_t used_of(std::uint32_t used, Choice::Kind kind) { return 
 
 }  // namespace
 
-const void*& Expander::Answers::of(std::uint64_t key) {
-  if (used_ * 2 >= slots_.size()) grow();
-  const std::size_t mask = slots_.size() - 1;
-  // From so high up that both halves of the key count.
-  std::size_t at = (key * 0x9e3779b97f4a7c15u >> 36) & mask;
-  while (slots_[at].key != kFree && slots_[at].key != key) at = (at + 1) & mask;
-  if (slots_[at].key == kFree) {
-    slots_[at].key = key;
-    ++used_;
-  }
-  return slots_[at].value;
-}
-
-void Expander::Answers::grow() {
-  std::vector<Answer> old(std::max(kFirstSlots, slots_.size() * 2));
-  old.swap(slots_);
-  used_ = 0;
-  for (const Answer& answer : old)
-    if (answer.key != kFree) of(answer.key) = answer.value;
-}
-
 Expander::Expander(StateSpace& space, const ExploreOptions& options)
     : space_(space),
       options_(options),
       nodes_(space.first_nodes().size()),
+      plain_(space.symmetries().empty() && options.semantics != Semantics::ordered),
       sleep_(options, nodes_, !space.symmetries().empty()) {}
 
 const LocalState& Expander::learn_local(LocalId id) {
@@ -73,16 +51,18 @@ const Memory& Expander::memory(MemoryId id) {
 }
 
 const Transition& Expander::transition(LocalId node, LocalEvent event) {
-  const void*& known = transitions_.of(std::uint64_t{node} << 32 | event.code());
-  if (!known) known = space_.transition(node, event);
-  return *static_cast<const Transition*>(known);
+  return *transitions_.of(std::uint64_t{node} << 32 | event.code(),
+                          [=, this] { return space_.transition(node, event); });
 }
 
-const Observation& Expander::observe(MemoryId memory, LocalId node) {
-  const void*& known = observations_.of(std::uint64_t{memory} << 32 | node);
-  if (!known) known = space_.observe(memory, node);
-  return *static_cast<const Observation*>(known);
+const Expander::Observed& Expander::observed(MemoryId memory, LocalId node) {
+  return observations_.of(std::uint64_t{memory} << 32 | node, [=, this] {
+    const Observation* o = space_.observe(memory, node);
+    return Observed{o, o->change.own, o->finding.has_value()};
+  });
 }
+
+const Observation& Expander::observe(MemoryId memory, LocalId node) { return *observed(memory, node).whole; }
 
 std::vector<std::uint32_t> Expander::first() const {
   std::vector<std::uint32_t> state(space_.first_nodes().begin(), space_.first_nodes().end());
@@ -231,7 +211,7 @@ Successor& Expander::begin(Words state, Choice choice) {
   return s;
 }
 
-void Expander::deliveries(Words state, std::uint64_t* idle) {
+[[gnu::flatten]] void Expander::deliveries(Words state, std::uint64_t* idle) {
   const auto letters = letters_of(state);
   const std::uint32_t cut = state[nodes_ + Word::kCut];
   const bool ordered = options_.semantics == Semantics::ordered;
@@ -268,7 +248,7 @@ void Expander::deliveries(Words state, std::uint64_t* idle) {
   }
 }
 
-void Expander::timeouts(Words state) {
+[[gnu::flatten]] void Expander::timeouts(Words state) {
   const std::uint32_t fired = state[nodes_ + Word::kTimeouts];
   const bool counted = options_.faults.timeout != FaultBudget::kUnlimited;
   for (std::size_t n = 0; n < nodes_; ++n) {
@@ -352,8 +332,11 @@ void Expander::faults_of_network(Words state) {
 void Expander::happen(Words state, Successor& s, const Transition& o) {
   const std::size_t at = index_of(s.choice.node);
   s.transition = &o;
-  if (space_.watched() && o.next != state[at]) s.observation = &observe(state[nodes_ + Word::kMemory], o.next);
-  finish(state, s);
+  if (!space_.watched() || o.next == state[at]) return finish(state, s);
+  const Observed& seen = observed(state[nodes_ + Word::kMemory], o.next);
+  s.observation = seen.whole;
+  s.breaks_a_claim = seen.finds_fault;
+  finish(state, s, seen.change);
 }
 
 /// What the letters that are sent add to the sum, where letters have no order.
@@ -374,30 +357,45 @@ std::uint64_t Expander::sum_of_sent(Words state, const Successor& s, std::size_t
   return sum;
 }
 
+/// What the node and the budget add to the sum.
 std::uint64_t Expander::sum_of_change(Words state, const Successor& s, std::size_t naming) {
   std::uint64_t sum = 0;
   if (s.transition) sum += hash(s.transition->change, naming);
-  if (s.observation) sum += hash(s.observation->change, naming);
   const std::uint32_t* budget = state.data() + nodes_;
   if (s.used != budget[Word::kUsed] || s.timeouts != budget[Word::kTimeouts] || s.cut != budget[Word::kCut])
     sum += sum_of_budget(s.used, s.timeouts, s.cut, naming) -
            sum_of_budget(budget[Word::kUsed], budget[Word::kTimeouts], budget[Word::kCut], naming);
-  if (options_.semantics == Semantics::ordered)
-    return sum + sum_of_letters(letters_of(scratch_), naming) - sum_of_letters(letters_of(state), naming);
+  return sum;
+}
+
+/// What the letters that go and come add to the sum, where letters have no order.
+std::uint64_t Expander::sum_of_mail(Words state, const Successor& s, std::size_t naming) {
+  std::uint64_t sum = 0;
   if (s.removed != SIZE_MAX) sum -= hash(letter(letters_of(state)[s.removed]).hash, naming);
   if (s.repeated) sum += hash(letter(s.choice.what).hash, naming);
   return s.transition ? sum + sum_of_sent(state, s, naming) : sum;
 }
 
-void Expander::finish(Words state, Successor& s) {
+/// `observed_change`: that of s.observation, under the nodes' own names.
+void Expander::finish(Words state, Successor& s, std::uint64_t observed_change) {
   if (s.asleep) return;
+  if (!plain_) return finish_slowly(state, s);
+  s.fingerprint = mixed(sums_[0] + observed_change + sum_of_change(state, s, 0) + sum_of_mail(state, s, 0));
+}
+
+void Expander::finish_slowly(Words state, Successor& s) {
   if (options_.semantics == Semantics::ordered) write(state, s, scratch_);
   s.first_naming = static_cast<std::uint32_t>(smallest_.size());
-  s.fingerprint = smallest([&](std::size_t n) { return sums_[n] + sum_of_change(state, s, n); });
+  s.fingerprint = smallest([&](std::size_t n) {
+    const std::uint64_t mail = options_.semantics == Semantics::ordered
+                                   ? sum_of_letters(letters_of(scratch_), n) - sum_of_letters(letters_of(state), n)
+                                   : sum_of_mail(state, s, n);
+    return sums_[n] + (s.observation ? hash(s.observation->change, n) : 0) + sum_of_change(state, s, n) + mail;
+  });
   s.last_naming = static_cast<std::uint32_t>(smallest_.size());
 }
 
-void Expander::write(Words state, const Successor& s, std::vector<std::uint32_t>& out) {
+[[gnu::flatten]] void Expander::write(Words state, const Successor& s, std::vector<std::uint32_t>& out) {
   out.assign(state.begin(), state.begin() + static_cast<std::ptrdiff_t>(nodes_ + Word::kCount));
   if (s.transition) out[index_of(s.choice.node)] = s.transition->next;
   if (s.observation) out[nodes_ + Word::kMemory] = s.observation->next;

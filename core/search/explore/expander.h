@@ -7,6 +7,7 @@
 #include <utility>
 #include <vector>
 
+#include "core/search/explore/answers.h"
 #include "core/search/explore/choice.h"
 #include "core/search/explore/options.h"
 #include "core/search/explore/sleep_sets.h"
@@ -27,6 +28,8 @@ class Expander {
   /// As expand, but most deliveries that change nothing are only counted, in `idle`. REQUIRES: no partial-order reduction,
   /// which has to see every choice.
   const std::vector<Successor>& expand_changes(Words state, std::uint64_t& idle);
+  /// Swaps the successors found last with these, for who needs them beyond the next call.
+  void hand_over(std::vector<Successor>& successors) { successors.swap(successors_); }
   /// Nothing but the bound on timeouts keeps a timer from firing: what does not happen here may happen all the same.
   bool lacks_timeouts(Words state);
   /// The successor as a state.
@@ -45,21 +48,13 @@ class Expander {
   std::span<const std::uint32_t> letters_of(Words state) const { return state.subspan(nodes_ + Word::kCount); }
 
  private:
-  struct Answer {
-    std::uint64_t key = kFree;
-    const void* value = nullptr;
+  /// An Observation, with what each successor needs of it: there are too many of them to stay near in memory.
+  struct Observed {
+    const Observation* whole = nullptr;
+    std::uint64_t change = 0;  ///< under the nodes' own names
+    bool finds_fault = false;
   };
-  static constexpr std::uint64_t kFree = ~std::uint64_t{0};
-  /// Answers by key, open addressing.
-  class Answers {
-   public:
-    const void*& of(std::uint64_t key);
-
-   private:
-    void grow();
-    std::vector<Answer> slots_;
-    std::size_t used_ = 0;
-  };
+  const Observed& observed(MemoryId memory, LocalId node);
 
   const std::vector<Successor>& gather(Words state, Awake awake, std::uint64_t* idle);
   void deliveries(Words state, std::uint64_t* idle);
@@ -72,9 +67,10 @@ class Expander {
     happen(state, s, transition(state[index_of(s.choice.node)], event));
   }
   void happen(Words state, Successor& s, const Transition& o);
-  void finish(Words state, Successor& s);
-  const LocalState& learn_local(LocalId id);
-  const Letter& learn_letter(LetterId id);
+  void finish(Words state, Successor& s, std::uint64_t observed_change = 0);
+  [[gnu::noinline]] void finish_slowly(Words state, Successor& s);
+  [[gnu::noinline]] const LocalState& learn_local(LocalId id);
+  [[gnu::noinline]] const Letter& learn_letter(LetterId id);
   const Memory& memory(MemoryId id);
   // Sums of hashes under one naming of the nodes: 0, or one of the symmetries.
   static std::uint64_t hash(const Hashes& h, std::size_t naming) { return naming == 0 ? h.own : h.renamed[naming - 1]; }
@@ -84,6 +80,7 @@ class Expander {
   std::uint64_t sum_of_sent(Words state, const Successor& s, std::size_t naming);
   std::uint64_t sum_of_budget(std::uint32_t used, std::uint32_t timeouts, std::uint32_t cut, std::size_t naming) const;
   std::uint64_t sum_of_change(Words state, const Successor& s, std::size_t naming);
+  std::uint64_t sum_of_mail(Words state, const Successor& s, std::size_t naming);
   void put(std::vector<std::uint32_t>& state, LetterId letter);
   template <class Sum>
   std::uint64_t smallest(Sum sum_under);
@@ -95,8 +92,9 @@ class Expander {
   StateSpace& space_;
   const ExploreOptions& options_;
   std::size_t nodes_;
-  Answers transitions_;
-  Answers observations_;
+  bool plain_;  ///< there is one naming, and letters have no order
+  Answers<const Transition*> transitions_;
+  Answers<Observed> observations_;
   std::vector<const LocalState*> locals_;
   std::vector<const Letter*> letters_;
   std::vector<const Memory*> memories_;

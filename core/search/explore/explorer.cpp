@@ -18,8 +18,6 @@ constexpr std::size_t kLeastRoom = 1024;
 /// twice.
 std::size_t room_after(std::size_t most_successors) { return std::max(kLeastRoom, 4 * most_successors); }
 
-bool breaks_a_claim(const Successor& s) { return s.observation && s.observation->finding; }
-
 }  // namespace
 
 Explorer::Explorer(const World& world, const ExploreOptions& options)
@@ -42,40 +40,35 @@ Explorer::Explorer(const World& world, const ExploreOptions& options)
 Explorer::~Explorer() = default;
 
 /// Finds out what may follow on a state. Whether that has been seen is settled later: by then the memory that says so has come.
-void Explorer::look_at(Worker& worker, Words state, std::uint64_t fingerprint) {
+void Explorer::look_at(Worker& worker, Unsure& u) {
   std::uint64_t idle = 0;
-  const std::vector<Successor>& successors = options_.partial_order
-                                                 ? worker.expander->expand(state, visited_.awake(fingerprint))
-                                                 : worker.expander->expand_changes(state, idle);
+  if (options_.partial_order)
+    worker.expander->expand(u.state, visited_.awake(u.fingerprint));
+  else
+    worker.expander->expand_changes(u.state, idle);
+  worker.expander->hand_over(u.successors);
   worker.generated += idle;
-  if (successors.empty() && idle == 0 && !worker.expander->lacks_timeouts(state)) ++worker.dead_ends;
-  worker.most_successors = std::max(worker.most_successors, successors.size() + static_cast<std::size_t>(idle));
-  for (const Successor& s : successors) {
-    if (s.asleep) {
-      ++worker.asleep;
-      continue;
-    }
-    ++worker.generated;
-    if (breaks_a_claim(s)) {
-      Broken broken{*s.observation->finding, s.fingerprint, fingerprint};
-      if (comes_first(broken, worker.broken)) worker.broken = std::move(broken);
-    }
-    if (s.fingerprint == fingerprint) continue;
-    visited_.prefetch(s.fingerprint);
-    worker.unsure.push_back({state, fingerprint, s});
-  }
+  if (u.successors.empty() && idle == 0 && !worker.expander->lacks_timeouts(u.state)) ++worker.dead_ends;
+  worker.most_successors = std::max(worker.most_successors, u.successors.size() + static_cast<std::size_t>(idle));
+  for (const Successor& s : u.successors)
+    if (!s.asleep) visited_.prefetch(s.fingerprint);
 }
 
-/// What is new of that is looked at on the next level. REQUIRES: the states that it follows on are still there.
-void Explorer::settle(Worker& worker, std::uint32_t level) {
-  for (const Unsure& u : worker.unsure) {
-    if (!visited_.insert(u.successor.fingerprint, u.fingerprint, level + 1, u.successor.awake)) continue;
+/// What is new of that is looked at on the next level.
+void Explorer::settle(Worker& worker, const Unsure& u, std::uint32_t level) {
+  for (const Successor& s : u.successors) {
+    ++(s.asleep ? worker.asleep : worker.generated);
+    if (s.asleep) continue;
+    if (s.breaks_a_claim) {
+      Broken broken{*s.observation->finding, s.fingerprint, u.fingerprint};
+      if (comes_first(broken, worker.broken)) worker.broken = std::move(broken);
+    }
+    if (s.fingerprint == u.fingerprint || !visited_.insert(s.fingerprint, u.fingerprint, level + 1, s.awake)) continue;
     ++worker.distinct;
-    if (breaks_a_claim(u.successor)) continue;
-    worker.expander->write(u.state, u.successor, worker.scratch);
-    worker.next.push(worker.scratch, u.successor.fingerprint);
+    if (s.breaks_a_claim) continue;
+    worker.expander->write(u.state, s, worker.scratch);
+    worker.next.push(worker.scratch, s.fingerprint);
   }
-  worker.unsure.clear();
 }
 
 /// Whichever thread comes first: of several broken claims the one with the smallest fingerprints counts.
@@ -140,10 +133,13 @@ bool Explorer::look_at_some(unsigned number) {
     const std::size_t first = from.place < size ? from.place.fetch_add(kChunk) : size;
     if (first >= size) continue;
     const std::size_t last = std::min(first + kChunk, size);
-    if (options_.partial_order)
-      for (std::size_t k = first; k < last; ++k) visited_.prefetch(from.level.fingerprint(k));
-    for (std::size_t k = first; k < last; ++k) look_at(worker, from.level.at(k), from.level.fingerprint(k));
-    settle(worker, depth_);
+    for (std::size_t k = first; k < last; ++k) {
+      Unsure& u = worker.unsure[k % 2];
+      u.fingerprint = from.level.read(k, u.state);
+      look_at(worker, u);
+      if (k > first) settle(worker, worker.unsure[(k - 1) % 2], depth_);
+    }
+    settle(worker, worker.unsure[(last - 1) % 2], depth_);
     visited_.count(std::exchange(worker.distinct, 0));
     return true;
   }
@@ -188,9 +184,8 @@ bool Explorer::advance_depth_first(std::uint64_t states) {
       end_ = broken_ ? End::broken : stack.size() > 0 ? End::out_of_states : cut_ ? End::sampled : End::whole;
       return false;
     }
-    const Words top = stack.at(stack.size() - 1);
-    const std::vector<std::uint32_t> state(top.begin(), top.end());
-    const std::uint64_t fingerprint = stack.fingerprint(stack.size() - 1);
+    Unsure& top = worker.unsure.front();
+    top.fingerprint = stack.read(stack.size() - 1, top.state);
     const std::uint32_t depth = depths_.back();
     stack.pop();
     depths_.pop_back();
@@ -199,12 +194,13 @@ bool Explorer::advance_depth_first(std::uint64_t states) {
       continue;
     }
     visited_.make_room(room_for_each_);
-    look_at(worker, state, fingerprint);
-    settle(worker, depth);
+    look_at(worker, top);
+    settle(worker, top, depth);
     visited_.count(std::exchange(worker.distinct, 0));
     take_counts();
     for (std::size_t i = 0; i < worker.next.size(); ++i) {
-      stack.push(worker.next.at(i), worker.next.fingerprint(i));
+      const std::uint64_t fingerprint = worker.next.read(i, worker.scratch);
+      stack.push(worker.scratch, fingerprint);
       depths_.push_back(depth + 1);
     }
     worker.next.clear();
@@ -223,8 +219,7 @@ bool Explorer::advance_random(std::uint64_t states) {
       return false;
     }
     if (walker_.empty()) {
-      const Words first = worker.level.at(0);
-      walker_.assign(first.begin(), first.end());
+      worker.level.read(0, walker_);
       walk_ = {root_};
     }
     const std::vector<Successor>& successors = worker.expander->expand(walker_);
@@ -243,7 +238,7 @@ bool Explorer::advance_random(std::uint64_t states) {
       ++counts_.distinct;
     }
     counts_.depth = std::max(counts_.depth, depth + 1);
-    if (s.observation && s.observation->finding) broken_ = {*s.observation->finding, s.fingerprint, walk_.back()};
+    if (s.breaks_a_claim) broken_ = {*s.observation->finding, s.fingerprint, walk_.back()};
     worker.expander->write(walker_, s, worker.scratch);
     walker_ = worker.scratch;
     walk_.push_back(s.fingerprint);
@@ -256,7 +251,7 @@ std::vector<std::uint64_t> Explorer::path() const {
   if (options_.order == Order::random) return walk_;
   std::vector<std::uint64_t> path;
   path.push_back(broken_->after);
-  for (std::uint64_t at = broken_->from; at != root_; at = visited_.find(at)->parent) path.push_back(at);
+  for (std::uint64_t at = broken_->from; at != root_; at = *visited_.parent_of(at)) path.push_back(at);
   path.push_back(root_);
   std::reverse(path.begin(), path.end());
   return path;

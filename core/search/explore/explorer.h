@@ -1,4 +1,5 @@
 #pragma once
+#include <array>
 #include <atomic>
 #include <cstdint>
 #include <deque>
@@ -62,11 +63,11 @@ class Explorer {
   const StateSpace& space() const { return *space_; }
 
  private:
-  /// A successor of which it isn't known yet whether it has been seen.
+  /// A state, and its successors of which it isn't known yet whether they have been seen.
   struct Unsure {
-    Words state;  ///< that it follows on, of this fingerprint
-    std::uint64_t fingerprint;
-    Successor successor;
+    std::vector<std::uint32_t> state;
+    std::uint64_t fingerprint = 0;
+    std::vector<Successor> successors;
   };
   /// One thread's share.
   struct alignas(64) Worker {
@@ -80,12 +81,12 @@ class Explorer {
     std::uint64_t dead_ends = 0;
     std::size_t most_successors = 0;  ///< that one of its states had
     std::optional<Broken> broken;
-    std::vector<Unsure> unsure;
+    std::array<Unsure, 2> unsure;  ///< one is settled when the other has been looked at
     std::vector<std::uint32_t> scratch;
   };
 
-  void look_at(Worker& worker, Words state, std::uint64_t fingerprint);
-  void settle(Worker& worker, std::uint32_t level);
+  void look_at(Worker& worker, Unsure& u);
+  void settle(Worker& worker, const Unsure& u, std::uint32_t level);
   bool look_at_some(unsigned number);
   bool end_level();
   bool advance_breadth_first(std::uint64_t states, unsigned threads);

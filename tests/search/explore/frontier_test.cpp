@@ -9,15 +9,17 @@ namespace {
 
 using State = std::vector<std::uint32_t>;
 
-/// States of up to so many words, some of them empty.
+/// States of up to so many words of any size, some of them empty.
 State state_of(std::uint32_t number, std::size_t most) {
   Rng rng{number + 1};
-  return State(rng.below(most + 1), number);
+  State state(rng.below(most + 1));
+  for (std::uint32_t& word : state) word = static_cast<std::uint32_t>(rng.next()) >> number % 32;
+  return state;
 }
 
 bool holds(const Frontier& frontier, std::size_t i, std::uint32_t number, std::size_t most) {
-  const Words there = frontier.at(i);
-  return State(there.begin(), there.end()) == state_of(number, most) && frontier.fingerprint(i) == number * 7ull;
+  State there{1, 2, 3};
+  return frontier.read(i, there) == number * 7ull && there == state_of(number, most);
 }
 
 }  // namespace
