@@ -49,8 +49,7 @@ int export_run(const ExportRequest& request) {
   if (source.link) timeline.plan(source.link->commands);
   play(timeline, until);
   if (const auto why = timeline.stopped_because()) complain(fmt::format("{}\n", *why));
-  const std::string text = format.write(timeline, source.scenario.seed, {request.from.value_or(Time{}), until});
-  print(text);
+  format.write_to(timeline, source.scenario.seed, {request.from.value_or(Time{}), until}, print);
   return kClaimsHold;
 }
 

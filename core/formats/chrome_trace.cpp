@@ -48,17 +48,18 @@ class ChromeTrace {
   ChromeTrace(const Timeline& timeline, Stretch stretch)
       : world_(timeline.world()), recorder_(timeline.recorder()), stretch_(stretch), tracks_(world_.nodes()) {}
 
-  std::string write() {
+  void write(const TextOutput& out) {
     json_.object().array("traceEvents");
     for (std::size_t i = 0; i < world_.nodes(); ++i) name_process(i);
     find_ends();
     recorder_.for_each(0, recorder_.end(), [&](RecordId id, const Record& r) {
       if (r.time > stretch_.to) return false;
       if (r.time >= stretch_.from) add(id, r);
+      if (json_.bytes() >= kPieceBytes) out(json_.hand_over());
       return true;
     });
     json_.end().put("displayTimeUnit", "ms").end();
-    return std::move(json_).take() + '\n';
+    out(std::move(json_).take() + '\n');
   }
 
  private:
@@ -142,6 +143,8 @@ class ChromeTrace {
 
 }  // namespace
 
-std::string chrome_trace(const Timeline& timeline, Stretch stretch) { return ChromeTrace(timeline, stretch).write(); }
+void write_chrome_trace(const Timeline& timeline, Stretch stretch, const TextOutput& out) {
+  ChromeTrace(timeline, stretch).write(out);
+}
 
 }  // namespace netsplit

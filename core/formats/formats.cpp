@@ -5,18 +5,49 @@
 
 namespace netsplit {
 
+std::string FormatEntry::write(const Timeline& timeline, std::uint64_t seed, Stretch stretch) const {
+  return *write_at_most(SIZE_MAX, timeline, seed, stretch);
+}
+
+std::optional<std::string> FormatEntry::write_at_most(std::size_t bytes, const Timeline& timeline, std::uint64_t seed,
+                                                      Stretch stretch) const {
+  struct TooLong {};
+  std::string text;
+  try {
+    write_to(timeline, seed, stretch, [&](std::string_view piece) {
+      if (piece.size() > bytes - text.size()) throw TooLong{};
+      text += piece;
+    });
+  } catch (const TooLong&) {
+    return std::nullopt;
+  }
+  return text;
+}
+
+std::string chrome_trace(const Timeline& timeline, Stretch stretch) {
+  return find_export_format("perfetto")->write(timeline, 0, stretch);
+}
+std::string otlp_json(const Timeline& timeline, std::uint64_t seed, Stretch stretch) {
+  return find_export_format("otlp")->write(timeline, seed, stretch);
+}
+std::string shiviz_log(const Timeline& timeline, Stretch stretch) {
+  return find_export_format("shiviz")->write(timeline, 0, stretch);
+}
+
 std::span<const FormatEntry> export_formats() {
+  using Out = const TextOutput&;
   static constexpr std::array<FormatEntry, 6> kFormats{{
       {"perfetto", "Perfetto or Chrome trace", "json",
-       [](const Timeline& t, std::uint64_t, Stretch s) { return chrome_trace(t, s); }},
-      {"otlp", "OpenTelemetry traces (OTLP JSON)", "json",
-       [](const Timeline& t, std::uint64_t seed, Stretch s) { return otlp_json(t, seed, s); }},
-      {"shiviz", "ShiViz log", "log", [](const Timeline& t, std::uint64_t, Stretch s) { return shiviz_log(t, s); }},
+       [](const Timeline& t, std::uint64_t, Stretch s, Out out) { write_chrome_trace(t, s, out); }},
+      {"otlp", "OpenTelemetry traces (OTLP JSON)", "json", &write_otlp_json},
+      {"shiviz", "ShiViz log", "log",
+       [](const Timeline& t, std::uint64_t, Stretch s, Out out) { write_shiviz_log(t, s, out); }},
       {"mermaid", "Mermaid sequence diagram", "mmd",
-       [](const Timeline& t, std::uint64_t, Stretch s) { return mermaid_sequence(t, s); }},
-      {"csv", "Fields as CSV", "csv", [](const Timeline& t, std::uint64_t, Stretch s) { return fields_csv(t, s); }},
+       [](const Timeline& t, std::uint64_t, Stretch s, Out out) { out(mermaid_sequence(t, s)); }},
+      {"csv", "Fields as CSV", "csv",
+       [](const Timeline& t, std::uint64_t, Stretch s, Out out) { out(fields_csv(t, s)); }},
       {"history", "History of operations (JSON)", "json",
-       [](const Timeline& t, std::uint64_t, Stretch s) { return history_json(t, s); }},
+       [](const Timeline& t, std::uint64_t, Stretch s, Out out) { out(history_json(t, s)); }},
   }};
   return kFormats;
 }

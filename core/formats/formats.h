@@ -1,5 +1,7 @@
 #pragma once
 #include <cstdint>
+#include <functional>
+#include <optional>
 #include <span>
 #include <string>
 #include <string_view>
@@ -16,17 +18,25 @@ struct Stretch {
   Time to = kForever;
 };
 
+/// Takes a text piece by piece; no piece ends within a character. A trace may be a hundred times as large as the records that it
+/// is made of, so its writer holds little of it at a time. What this throws ends the writing.
+using TextOutput = std::function<void(std::string_view piece)>;
+inline constexpr std::size_t kPieceBytes = 64 * 1024;  ///< about
+
 /// Chrome's Trace Event Format (JSON), which Perfetto and chrome://tracing open: a process for each node, a slice for
 /// each handling, an arrow for each message. Times are in microseconds from the beginning of the run.
 std::string chrome_trace(const Timeline& timeline, Stretch stretch = {});
+void write_chrome_trace(const Timeline& timeline, Stretch stretch, const TextOutput& out);
 
 /// OpenTelemetry's OTLP/JSON (ExportTraceServiceRequest): a trace for each client operation, a service for each node.
 /// Virtual time zero is kOtlpEpoch, since the tools want a date. The seed makes trace ids of different runs differ.
 std::string otlp_json(const Timeline& timeline, std::uint64_t seed, Stretch stretch = {});
+void write_otlp_json(const Timeline& timeline, std::uint64_t seed, Stretch stretch, const TextOutput& out);
 inline constexpr std::int64_t kOtlpEpochSeconds = 1'704'067'200;  ///< 2024-01-01T00:00:00Z
 
 /// A log for ShiViz with its default parser: two lines for each event, the text, then host and vector clock.
 std::string shiviz_log(const Timeline& timeline, Stretch stretch = {});
+void write_shiviz_log(const Timeline& timeline, Stretch stretch, const TextOutput& out);
 
 /// A Mermaid sequence diagram of the first `most` things worth an arrow or a note.
 std::string mermaid_sequence(const Timeline& timeline, Stretch stretch = {}, std::size_t most = 200);
@@ -50,7 +60,12 @@ struct FormatEntry {
   std::string_view name;       ///< "perfetto"
   std::string_view title;      ///< "Perfetto / Chrome trace"
   std::string_view extension;  ///< of a file: "json"
-  std::string (*write)(const Timeline& timeline, std::uint64_t seed, Stretch stretch);
+  void (*write_to)(const Timeline& timeline, std::uint64_t seed, Stretch stretch, const TextOutput& out);
+
+  std::string write(const Timeline& timeline, std::uint64_t seed, Stretch stretch) const;
+  /// Nothing, as soon as it is clear that it has more than so many bytes.
+  std::optional<std::string> write_at_most(std::size_t bytes, const Timeline& timeline, std::uint64_t seed,
+                                           Stretch stretch) const;
 };
 std::span<const FormatEntry> export_formats();
 const FormatEntry* find_export_format(std::string_view name);

@@ -1,5 +1,6 @@
 #include <fmt/format.h>
 
+#include <deque>
 #include <map>
 
 #include "core/base/rng.h"
@@ -37,63 +38,67 @@ int status_number(const Span& span, const Operation& operation) {
 class Otlp {
  public:
   Otlp(const Timeline& timeline, std::uint64_t seed, Stretch stretch)
-      : timeline_(timeline), traces_(timeline.recorder()), seed_(seed), stretch_(stretch) {}
-
-  std::string write() {
-    for (const Operation& op : timeline_.recorder().operations())
-      if (op.invoked >= stretch_.from && op.invoked <= stretch_.to) add(op);
-    JsonText json;
-    json.object().array("resourceSpans");
-    for (auto& [node, spans] : spans_) {
-      json.object().object("resource").array("attributes");
-      put_attribute(json, "service.name", timeline_.world().host(node).name);
-      json.end().end();
-      json.array("scopeSpans").object().object("scope").put("name", "netsplit").end();
-      json.put("spans", spans.end()).end().end().end();
+      : world_(timeline.world()), seed_bits_(Rng::stream(seed, "otlp", "trace").next()) {
+    const TraceIndex traces(timeline.recorder());
+    for (const Operation& op : timeline.recorder().operations()) {
+      if (op.invoked < stretch.from || op.invoked > stretch.to) continue;
+      std::uint32_t number = 0;
+      for (const Span& span : traces.trace(op).spans) spans_[span.node].push_back({span, &op, number++});
     }
-    json.end().end();
-    return std::move(json).take() + '\n';
+  }
+
+  void write(const TextOutput& out) {
+    json_.object().array("resourceSpans");
+    for (const auto& [node, spans] : spans_) {
+      json_.object().object("resource").array("attributes");
+      put_attribute(json_, "service.name", world_.host(node).name);
+      json_.end().end();
+      json_.array("scopeSpans").object().object("scope").put("name", "netsplit").end().array("spans");
+      for (const TracedSpan& span : spans) {
+        put(span);
+        if (json_.bytes() >= kPieceBytes) out(json_.hand_over());
+      }
+      json_.end().end().end().end();
+    }
+    json_.end().end();
+    out(std::move(json_).take() + '\n');
   }
 
  private:
-  void add(const Operation& op) {
-    const Trace trace = traces_.trace(op);
-    const std::uint64_t high = Rng::stream(seed_, "otlp", "trace").next();
-    const std::string trace_id = fmt::format("{:016x}{:016x}", high, std::uint64_t{op.id} + 1);
+  struct TracedSpan {
+    Span span;
+    const Operation* operation;
+    std::uint32_t number;  ///< in its trace
+  };
+
+  void put(const TracedSpan& traced) {
+    const Span& s = traced.span;
+    const Operation& op = *traced.operation;
     const auto span_id = [&](std::size_t i) { return fmt::format("{:08x}{:08x}", op.id + 1, i + 1); };
-    for (std::size_t i = 0; i < trace.spans.size(); ++i) {
-      const Span& s = trace.spans[i];
-      JsonText& json = spans_of(s.node).object().put("traceId", trace_id).put("spanId", span_id(i));
-      if (s.parent >= 0) json.put("parentSpanId", span_id(static_cast<std::size_t>(s.parent)));
-      json.put("name", s.label->name).put("kind", kind_number(s.kind));
-      json.put("startTimeUnixNano", unix_nanoseconds(s.begin));
-      json.put("endTimeUnixNano", unix_nanoseconds(s.open ? timeline_.world().now() : s.end));
-      json.array("attributes");
-      put_attribute(json, "netsplit.kind", name_of(s.kind));
-      if (s.peer != kNobody && index_of(s.peer) < timeline_.world().nodes())
-        put_attribute(json, "network.peer.name", timeline_.world().host(s.peer).name);
-      if (s.critical) put_attribute(json, "netsplit.critical_path", "true");
-      json.end().object("status").put("code", status_number(s, op)).end().end();
-    }
+    json_.object().put("traceId", fmt::format("{:016x}{:016x}", seed_bits_, std::uint64_t{op.id} + 1));
+    json_.put("spanId", span_id(traced.number));
+    if (s.parent >= 0) json_.put("parentSpanId", span_id(static_cast<std::size_t>(s.parent)));
+    json_.put("name", s.label->name).put("kind", kind_number(s.kind));
+    json_.put("startTimeUnixNano", unix_nanoseconds(s.begin));
+    json_.put("endTimeUnixNano", unix_nanoseconds(s.open ? world_.now() : s.end));
+    json_.array("attributes");
+    put_attribute(json_, "netsplit.kind", name_of(s.kind));
+    if (s.peer != kNobody && index_of(s.peer) < world_.nodes())
+      put_attribute(json_, "network.peer.name", world_.host(s.peer).name);
+    if (s.critical) put_attribute(json_, "netsplit.critical_path", "true");
+    json_.end().object("status").put("code", status_number(s, op)).end().end();
   }
 
-  /// The list of a node's spans, open at its end.
-  JsonText& spans_of(NodeId node) {
-    const auto [found, is_new] = spans_.try_emplace(node);
-    return is_new ? found->second.array() : found->second;
-  }
-
-  const Timeline& timeline_;
-  TraceIndex traces_;
-  std::uint64_t seed_;
-  Stretch stretch_;
-  std::map<NodeId, JsonText> spans_;
+  const World& world_;
+  std::uint64_t seed_bits_;                         ///< the upper half of each trace id
+  std::map<NodeId, std::deque<TracedSpan>> spans_;  ///< the format wants them by service, not by trace
+  JsonText json_;
 };
 
 }  // namespace
 
-std::string otlp_json(const Timeline& timeline, std::uint64_t seed, Stretch stretch) {
-  return Otlp(timeline, seed, stretch).write();
+void write_otlp_json(const Timeline& timeline, std::uint64_t seed, Stretch stretch, const TextOutput& out) {
+  Otlp(timeline, seed, stretch).write(out);
 }
 
 }  // namespace netsplit

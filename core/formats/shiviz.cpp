@@ -1,5 +1,6 @@
 #include <map>
 #include <string>
+#include <utility>
 #include <vector>
 
 #include "core/formats/formats.h"
@@ -35,24 +36,39 @@ class ShivizLog {
     clocks_.assign(hosts_.size(), Clock(hosts_.size()));
   }
 
-  std::string write() {
-    recorder_.for_each(recorder_.first_at(stretch_.from), recorder_.end(), [&](RecordId id, const Record& r) {
-      if (r.time > stretch_.to) return false;
-      if (place_of(r) != kNobody) add(id, r);
-      return true;
+  void write(const TextOutput& out) {
+    last_arrival_.assign(recorder_.end() - recorder_.detailed_from(), kNoRecord);
+    for_each_record([&](RecordId id, const Record& r) {
+      if (r.kind == RecordKind::delivered && r.cause >= recorder_.detailed_from() && r.cause != kNoRecord)
+        last_arrival(r.cause) = id;
     });
-    return std::move(text_);
+    for_each_record([&](RecordId id, const Record& r) {
+      add(id, r);
+      if (text_.size() >= kPieceBytes) out(std::exchange(text_, {}));
+    });
+    out(text_);
   }
 
  private:
+  template <class Visit>
+  void for_each_record(Visit visit) const {
+    recorder_.for_each(recorder_.first_at(stretch_.from), recorder_.end(), [&](RecordId id, const Record& r) {
+      if (r.time > stretch_.to) return false;
+      if (place_of(r) != kNobody) visit(id, r);
+      return true;
+    });
+  }
+  RecordId& last_arrival(RecordId sent) { return last_arrival_[sent - recorder_.detailed_from()]; }
   void add(RecordId id, const Record& r) {
     const std::size_t place = index_of(r.node);
     Clock& clock = clocks_[place];
     ++clock[place];
     if (r.kind == RecordKind::delivered) {
-      if (const auto sent = on_their_way_.find(r.cause); sent != on_their_way_.end())
+      if (const auto sent = on_their_way_.find(r.cause); sent != on_their_way_.end()) {
         for (std::size_t i = 0; i < clock.size(); ++i) clock[i] = std::max(clock[i], sent->second[i]);
-    } else if (r.kind == RecordKind::sent) {
+        if (last_arrival(r.cause) == id) on_their_way_.erase(sent);
+      }
+    } else if (r.kind == RecordKind::sent && last_arrival(id) != kNoRecord) {
       on_their_way_[id] = clock;
     }
     text_ += words_for(r);
@@ -81,12 +97,15 @@ class ShivizLog {
   Stretch stretch_;
   std::vector<std::string> hosts_;
   std::vector<Clock> clocks_;
-  std::map<RecordId, Clock> on_their_way_;  ///< a message may be delivered twice, so its clock stays
+  std::map<RecordId, Clock> on_their_way_;
+  std::vector<RecordId> last_arrival_;  ///< by record, of those that send: a message may be delivered twice
   std::string text_;
 };
 
 }  // namespace
 
-std::string shiviz_log(const Timeline& timeline, Stretch stretch) { return ShivizLog(timeline, stretch).write(); }
+void write_shiviz_log(const Timeline& timeline, Stretch stretch, const TextOutput& out) {
+  ShivizLog(timeline, stretch).write(out);
+}
 
 }  // namespace netsplit

@@ -1,5 +1,6 @@
 #include "core/scenario/json_text.h"
 
+#include <algorithm>
 #include <cassert>
 #include <nlohmann/json.hpp>
 
@@ -8,8 +9,11 @@
 namespace netsplit {
 namespace {
 
-std::string quoted(std::string_view text) {
-  return nlohmann::json(text).dump(-1, ' ', false, nlohmann::json::error_handler_t::replace);
+void append_quoted(std::string& to, std::string_view text) {
+  if (std::all_of(text.begin(), text.end(), [](char c) { return c >= ' ' && c <= '~' && c != '"' && c != '\\'; }))
+    ((to += '"') += text) += '"';
+  else
+    to += nlohmann::json(text).dump(-1, ' ', false, nlohmann::json::error_handler_t::replace);
 }
 
 }  // namespace
@@ -18,7 +22,9 @@ void JsonText::lead_in(std::string_view name) {
   if (!first_) text_ += ',';
   first_ = false;
   if (std::exchange(breaks_, false)) text_ += '\n';
-  if (!open_.empty() && open_.back() == '}') (text_ += quoted(name)) += ':';
+  if (open_.empty() || open_.back() != '}') return;
+  append_quoted(text_, name);
+  text_ += ':';
 }
 
 JsonText& JsonText::open(std::string_view name, char opening, char closing) {
@@ -52,7 +58,11 @@ JsonText& JsonText::raw(std::string_view name, std::string_view value) {
   return *this;
 }
 
-JsonText& JsonText::put(std::string_view name, std::string_view value) { return raw(name, quoted(value)); }
+JsonText& JsonText::put(std::string_view name, std::string_view value) {
+  lead_in(name);
+  append_quoted(text_, value);
+  return *this;
+}
 
 JsonText& JsonText::put(std::string_view name, double value) { return raw(name, nlohmann::json(value).dump()); }
 

@@ -43,6 +43,11 @@ class JsonText {
     return *this;
   }
 
+  /// Of what was written, and not handed over.
+  std::size_t bytes() const { return text_.size(); }
+  /// Gives that away, and goes on behind it.
+  std::string hand_over() { return std::exchange(text_, {}); }
+
   /// REQUIRES: nothing is open.
   std::string take() && {
     assert(open_.empty());

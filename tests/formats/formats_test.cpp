@@ -57,6 +57,22 @@ TEST_CASE("every format has a name, and what it writes is the same every time") 
   CHECK(find_export_format("word") == nullptr);
 }
 
+TEST_CASE("a trace is written in pieces that stay small, and one that is too long is given up") {
+  const Played played("services/retry_storm", 8s);
+  for (const char* name : {"perfetto", "otlp", "shiviz"}) {
+    INFO(name);
+    const FormatEntry& format = *find_export_format(name);
+    std::size_t bytes = 0;
+    format.write_to(*played.timeline, 7, {}, [&](std::string_view piece) {
+      CHECK(piece.size() < 2 * kPieceBytes);
+      bytes += piece.size();
+    });
+    CHECK(bytes > 3 * kPieceBytes);
+    CHECK(format.write_at_most(bytes, *played.timeline, 7, {}).value().size() == bytes);
+    CHECK_FALSE(format.write_at_most(bytes - 1, *played.timeline, 7, {}));
+  }
+}
+
 TEST_CASE("a Chrome trace has a process for each node, and an arrow ends for each message that arrived") {
   const Played played("raft/leader_crash", ms(600));
   const auto trace = nlohmann::json::parse(chrome_trace(*played.timeline));

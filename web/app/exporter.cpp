@@ -18,6 +18,8 @@ namespace {
 
 constexpr int kFramesToRest = 2;   ///< after which nothing lies over the picture any more
 constexpr int kFramesToKeep = 12;  ///< of a film's last moment, so that it is seen
+/// A file is made in memory, of which a page has 2 GiB. A text that grows needs its size three times for a moment.
+constexpr std::size_t kMostTextBytes = 500'000'000;
 
 /// What a picture shows, for those who don't see it.
 std::string words_of(const World& world, const RunVerdict& verdict) {
@@ -180,14 +182,19 @@ void Exporter::film() {
 void Exporter::write_text() {
   const ExportFormat& kind = export_kind(choice_.format);
   const FormatEntry* format = find_export_format(kind.name);
-  const std::string text = format->write(run_.timeline(), run_.scenario().seed, {task_->from, task_->to});
+  const auto text =
+      format->write_at_most(kMostTextBytes, run_.timeline(), run_.scenario().seed, {task_->from, task_->to});
   const std::string name = export_file_name(run_.scenario().name, kind.extension);
   const bool cut = run_.timeline().furthest() < task_->to;
   end();
-  platform_.save_file(name, text);
+  if (!text)
+    return voice_.tell({.tone = Tone::bad,
+                        .title = trf("This export would be larger than {}", format_bytes(kMostTextBytes)),
+                        .text = tr("Choose a shorter stretch, or use netsplit export, which has no limit.")});
+  platform_.save_file(name, *text);
   voice_.tell({.tone = Tone::good,
                .title = tr("Saved ") + name,
-               .text = format_bytes(text.size()) + (cut ? tr(", up to where the run reached a limit") : "")},
+               .text = format_bytes(text->size()) + (cut ? tr(", up to where the run reached a limit") : "")},
               Voice::kShort);
 }
 
