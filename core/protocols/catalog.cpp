@@ -64,7 +64,9 @@ std::vector<std::string_view> corrections_of(std::span<const HostSpec> hosts) {
       return std::any_of(family->roles.begin(), family->roles.end(),
                          [&](const RoleEntry& role) { return role.name == host.role_name; });
     };
-    if (!family->corrected.empty() && std::any_of(hosts.begin(), hosts.end(), has)) all.push_back(family->corrected);
+    const bool is_news =
+        !family->corrected.empty() && std::find(all.begin(), all.end(), family->corrected) == all.end();
+    if (is_news && std::any_of(hosts.begin(), hosts.end(), has)) all.push_back(family->corrected);
   }
   return all;
 }

@@ -131,7 +131,8 @@ void Autoscaler::on_refusal(Machine& m, Outbox& out) {
 }
 
 void Autoscaler::timeout(Timer timer, Outbox& out) {
-  if (timer.is(kBooted)) return put_to_use(machines[timer.key], out);
+  if (timer.is(kBooted))
+    return machines[timer.key].state == State::refused ? void() : put_to_use(machines[timer.key], out);
   if (timer.is(kDrained)) {
     machines[timer.key].state = State::absent;
     return out.remove(machines[timer.key].node);

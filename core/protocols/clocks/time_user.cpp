@@ -46,6 +46,7 @@ void TimeUser::next(Outbox& out) {
 
 void TimeUser::timeout(Timer timer, Outbox& out) {
   if (timer.is(kUserPatience)) {
+    if (!asking) return;  // the answer was handled first
     asking = false;
     ++failed;
     out.complete(op, Outcome::unknown, {});

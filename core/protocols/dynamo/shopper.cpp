@@ -55,6 +55,7 @@ void Shopper::next(Outbox& out) {
 
 void Shopper::timeout(Timer timer, Outbox& out) {
   if (timer.is(kNextThing)) return ask({kv::OpKind::get, config.cart, {}, {}}, {}, out);
+  if (!asking) return;  // the answer was handled first
   asking = false;
   ++failed;
   out.complete(op, Outcome::unknown, {});

@@ -50,6 +50,7 @@ bool Client::receive(NodeId from, const Value& message, Outbox& out) {
 void Client::timeout(Timer timer, Outbox& out) {
   if (timer.is(kArrive)) return arrive(out);
   if (timer.is(kThink)) return begin(timer.key, out);
+  if (!lanes[timer.key].busy) return;  // the answer was handled first
   if (timer.is(kRetry)) return attempt(timer.key, out);
   // No answer. The request may be lost, or its answer, or it may still be on its way.
   Lane& lane = lanes[timer.key];

@@ -43,6 +43,7 @@ void Probe::start(Outbox& out) {
 void Probe::timeout(Timer timer, Outbox& out) {
   if (timer.is(kWriteNext)) return write(out);
   if (timer.is(kReadNext)) return read(out);
+  if (!asking) return;  // the answer was handled first
   asking = false;
   ++failed;
   leader.silent(leader.believed);

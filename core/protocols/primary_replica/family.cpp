@@ -96,7 +96,8 @@ const Family& family() {
       .about =
           "a log sent to replicas: stale reads, failover by an orchestrator, split brain "
           "and fencing, replication slots that fill the disk",
-      .corrected = told_as("an orchestrator makes no second decision while the first is being written"),
+      .corrected = told_as("an orchestrator makes no second decision while the first is being written, and a server "
+                           "that was promoted during a pause looks for no primary"),
       .roles = kRoles,
       .notes = kNotes,
       .terms = kTerms,

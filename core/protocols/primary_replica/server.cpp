@@ -52,8 +52,9 @@ bool Server::receive(NodeId from, const Value& message, Outbox& out) {
 void Server::timeout(Timer timer, Outbox& out) {
   if (timer.is(kSaved)) return saved(out);
   if (timer.is(kBeat)) return beat(out);
-  if (timer.is(kPatience)) return lose_patience(out);
-  if (timer.is(kLook)) return look_for_primary(out);
+  // It may have been promoted or replaced since these fired.
+  if (timer.is(kPatience)) return is_primary() ? lose_patience(out) : void();
+  if (timer.is(kLook)) return is_primary() ? void() : look_for_primary(out);
   show(out);
 }
 

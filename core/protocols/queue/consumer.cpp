@@ -141,10 +141,12 @@ void Consumer::on_timer(Timer timer, Outbox& out) {
   }
   if (timer.is(kRepaired)) return;
   Worker& worker = workers[timer.key];
-  if (timer.is(kNoAnswer)) return ask(timer.key, out);
-  if (timer.is(kWork)) return do_it(timer.key, out);
+  // What it waited for may have been handled first, or its process may have died meanwhile.
+  if (timer.is(kNoAnswer)) return worker.step == Step::asking ? ask(timer.key, out) : void();
+  if (timer.is(kWork)) return worker.step == Step::working ? do_it(timer.key, out) : void();
   if (timer.is(kConsumerWritten)) return worker.step == Step::writing ? finish(timer.key, out) : void();
   if (timer.is(kPatience)) {
+    if (worker.step != Step::mailing) return;
     ++unanswered;
     return give_up(timer.key, out);
   }

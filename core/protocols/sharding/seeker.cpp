@@ -38,6 +38,7 @@ std::string Seeker::row(std::uint64_t n) const { return "row" + std::to_string(n
 
 void Seeker::timeout(Timer timer, Outbox& out) {
   if (timer.is(kNoAnswer)) {
+    if (!asking) return;  // the answer was handled first
     ++failed;
     if (!writing.key.empty()) out.complete(op, Outcome::unknown, {});
     return rest(out);

@@ -50,8 +50,9 @@ void Coordinator::on_prepared(NodeId from, Outbox& out) {
 }
 
 void Coordinator::timeout(Timer timer, Outbox& out) {
-  if (timer.is(kDecide)) return decide(Standing::committed, out);
-  if (timer.is(kPatience)) return decide(Standing::aborted, out);
+  // Both may have fired while it stood still: the first counts.
+  if (timer.is(kDecide)) return disk.standing == Standing::aborted ? void() : decide(Standing::committed, out);
+  if (timer.is(kPatience)) return disk.standing == Standing::committed ? void() : decide(Standing::aborted, out);
   standing = disk.standing;
   tell_all(out);  // it is on disk, or it is time to say it again
 }

@@ -55,12 +55,13 @@ constexpr std::array kTerms{
 }  // namespace
 
 const Family& family() {
-  static constexpr Family kFamily{.title = "two-phase commit",
-                                  .about = "atomic commitment, and how it blocks",
-                                  .corrected = told_as("nobody is told of an outcome before it is on the disk"),
-                                  .roles = kRoles,
-                                  .notes = kNotes,
-                                  .terms = kTerms};
+  static constexpr Family kFamily{
+      .title = "two-phase commit",
+      .about = "atomic commitment, and how it blocks",
+      .corrected = told_as("nobody is told of an outcome before it is on the disk, and a pause changes no decision"),
+      .roles = kRoles,
+      .notes = kNotes,
+      .terms = kTerms};
   return kFamily;
 }
 

@@ -45,8 +45,12 @@ bool Participant::receive(NodeId, const Value& message, Outbox& out) {
 }
 
 void Participant::timeout(Timer timer, Outbox& out) {
+  // A timer that fired while it stood still takes back neither an outcome nor a vote that was told.
+  const bool has_outcome = disk.standing == Standing::committed || disk.standing == Standing::aborted;
+  const bool is_bound = standing == Standing::prepared && config.mutation != Config::Mutation::change_of_mind;
+  if (has_outcome && (timer.is(kPrepare) || timer.is(kRefuse) || timer.is(kAskAgain))) return;
   if (timer.is(kPrepare)) return become(Standing::prepared, {kPrepareLogged}, out);
-  if (timer.is(kRefuse)) return become(Standing::aborted, {kRefusalLogged}, out);
+  if (timer.is(kRefuse)) return is_bound ? void() : become(Standing::aborted, {kRefusalLogged}, out);
   if (timer.is(kPrepareLogged) && disk.standing != Standing::prepared) return;  // an outcome is being written already
   standing = disk.standing;
   if (standing == Standing::prepared) return say_prepared(out);

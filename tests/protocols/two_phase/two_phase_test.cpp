@@ -51,6 +51,28 @@ bool all_are(const World& world, Standing standing) {
   return true;
 }
 
+TEST_CASE("a coordinator that wakes up to both of its timers decides once") {
+  const World world =
+      play(text_of(R"(
+      {"name": "tm", "role": "two_phase.coordinator", "config": {"participants": ["r"], "decide": "500ms", "patience": "2s"}},
+      {"name": "r", "role": "two_phase.participant", "config": {"coordinator": "tm"}})",
+                   R"({"at": "300ms", "do": "pause", "node": "tm"}, {"at": "3s", "do": "resume", "node": "tm"})"),
+           10s);
+  CHECK(world.violations().empty());
+  CHECK(of(world, 0) == Standing::committed);
+  CHECK(of(world, 1) == Standing::committed);
+}
+
+TEST_CASE("a participant that wakes up to an abort does not prepare after it") {
+  const World world =
+      play(text_of(R"(
+      {"name": "tm", "role": "two_phase.coordinator", "config": {"participants": ["r"], "patience": "100ms", "resend": "0s"}},
+      {"name": "r", "role": "two_phase.participant", "config": {"coordinator": "tm", "prepare_min": "1s", "prepare_max": "1s"}})",
+                   R"({"at": "10ms", "do": "pause", "node": "r"}, {"at": "3s", "do": "resume", "node": "r"})"),
+           3s);
+  CHECK(of(world, 1) == Standing::aborted);
+}
+
 TEST_CASE("when all are prepared the transaction commits everywhere") {
   const World world = run("", 200ms);
   CHECK(all_are(world, Standing::committed));
