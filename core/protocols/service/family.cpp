@@ -144,18 +144,18 @@ constexpr std::array kLines{
 }  // namespace
 
 const Family& family() {
-  static constexpr Family kFamily{
-      .title = "services",
-      .about =
-          "timeouts, retries and their budgets, hedged and tied requests, circuit "
-          "breakers, bulkheads, load shedding, seven ways to balance",
-      .corrected = told_as("a cancelled attempt counts neither as a success nor as a failure"),
-      .roles = kRoles,
-      .terms = kTerms,
-      .doubts = &tell_doubts,
-      .cures = kCures,
-      .parts = kParts,
-      .lines = kLines};
+  static constexpr Family kFamily{.title = "services",
+                                  .about =
+                                      "timeouts, retries and their budgets, hedged and tied requests, circuit "
+                                      "breakers, bulkheads, load shedding, seven ways to balance",
+                                  .corrected = told_as("a cancelled attempt counts neither as a success nor as a "
+                                                       "failure, and a service calls nobody before it has started"),
+                                  .roles = kRoles,
+                                  .terms = kTerms,
+                                  .doubts = &tell_doubts,
+                                  .cures = kCures,
+                                  .parts = kParts,
+                                  .lines = kLines};
   return kFamily;
 }
 

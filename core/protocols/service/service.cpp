@@ -39,6 +39,7 @@ void ServiceConfig::options(Options& o) {
 
 void Service::start(Outbox& out) {
   handled = out.elapsed();
+  if (!flow.callers.empty()) return latest.clear();  // a message has done it
   latest.assign(1, {});
   next_serial = static_cast<std::uint32_t>(out.pick(1u << 31));
   // Numbers of an earlier life must not come again; nobody publishes more than one a microsecond.
@@ -55,6 +56,10 @@ Workflow::Owner Service::owner(Outbox& out) {
 
 bool Service::receive(NodeId from, const Value& message, Outbox& out) {
   latest.clear();
+  // With several cores a message may be done before the start is. It can't call anybody without that.
+  if (flow.callers.empty() &&
+      std::any_of(config.steps.begin(), config.steps.end(), [](const Step& s) { return s.asks(); }))
+    start(out);
   handled = out.elapsed();
   const bool known =
       match(
