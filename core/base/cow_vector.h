@@ -36,6 +36,11 @@ class CowVector {
     }
     leaf_of(size_++).items.push_back(std::move(item));
   }
+  /// In order.
+  template <class Visit>
+  void for_each(Visit visit) const {
+    if (!root_.empty()) for_each_below(*root_, visit);
+  }
 
  private:
   static constexpr int kBits = 5;
@@ -45,6 +50,11 @@ class CowVector {
     std::vector<T> items;  ///< of a leaf
   };
 
+  template <class Visit>
+  static void for_each_below(const Node& node, Visit& visit) {
+    for (const T& item : node.items) visit(item);
+    for (const Cow<Node>& below : node.below) for_each_below(*below, visit);
+  }
   Node& leaf_of(std::size_t i) {
     Node* node = &root_.write();
     for (int shift = shift_; shift > 0; shift -= kBits) {

@@ -6,6 +6,7 @@
 #include <string>
 #include <vector>
 
+#include "core/base/derived.h"
 #include "core/base/label.h"
 #include "core/contracts/update_log.h"
 #include "core/sim/monitor.h"
@@ -62,6 +63,7 @@ struct StrongConvergence {
     NodeId id = kNobody;
     VectorClock has;
     std::uint64_t reading = 0;
+    Derived<std::uint64_t> updates;  ///< how many it has: that mostly tells two clocks apart
   };
   std::vector<Seen> replicas;
 
@@ -79,8 +81,9 @@ struct StrongConvergence {
     const auto at = std::find_if(replicas.begin(), replicas.end(), [&](const Seen& s) { return s.id == changed; });
     if (!store || !store->renewed || at == replicas.end()) return;
     *at = {changed, store->saved.disk.log.had_by(changed), Store::reading_of(store->saved.disk)};
+    for (const auto& [replica, count] : at->has.counts) at->updates.value += count;
     for (const Seen& other : replicas)
-      if (other.has == at->has && other.reading != at->reading)
+      if (other.updates.value == at->updates.value && other.reading != at->reading && other.has == at->has)
         return findings.push_back({&kStrongConvergence, "#" + std::to_string(index_of(changed)) + " and #" +
                                                             std::to_string(index_of(other.id)) +
                                                             " have the same updates, but show different data"});

@@ -7,6 +7,10 @@ namespace {
 
 template <class Items>
 auto place_of_node(Items& items, NodeId node) {
+  // Mostly all have had events, and have numbers in a row.
+  if (const std::size_t in_a_row = items.empty() ? 0 : index_of(node) - index_of(items.front().first);
+      in_a_row < items.size() && items[in_a_row].first == node)
+    return items.begin() + static_cast<std::ptrdiff_t>(in_a_row);
   return std::lower_bound(items.begin(), items.end(), node,
                           [](const auto& item, NodeId wanted) { return item.first < wanted; });
 }
@@ -34,12 +38,23 @@ std::uint64_t VectorClock::tick(NodeId self) {
 }
 
 void VectorClock::merge(const VectorClock& other) {
-  for (const auto& [node, count] : other.counts) raise(node, count);
+  std::size_t at = 0;
+  for (const auto& [node, count] : other.counts) {
+    while (at < counts.size() && counts[at].first < node) ++at;
+    if (at < counts.size() && counts[at].first == node)
+      counts[at].second = std::max(counts[at].second, count);
+    else
+      raise(node, count);
+  }
 }
 
 bool VectorClock::covers(const VectorClock& other) const {
-  return std::all_of(other.counts.begin(), other.counts.end(),
-                     [&](const auto& item) { return of(item.first) >= item.second; });
+  auto mine = counts.begin();
+  for (const auto& [node, count] : other.counts) {
+    while (mine != counts.end() && mine->first < node) ++mine;
+    if (count > (mine != counts.end() && mine->first == node ? mine->second : 0)) return false;
+  }
+  return true;
 }
 
 ClockOrder VectorClock::compare(const VectorClock& other) const {
@@ -59,17 +74,17 @@ std::string VectorClock::text(const Describer& d) const {
 const VectorClock& MatrixClock::of(NodeId node) const {
   static const VectorClock kNothing{};
   const auto at = place_of_node(rows, node);
-  return at != rows.end() && at->first == node ? at->second : kNothing;
+  return at != rows.end() && at->first == node ? *at->second : kNothing;
 }
 
 VectorClock& MatrixClock::row(NodeId node) {
   const auto at = place_of_node(rows, node);
-  return at != rows.end() && at->first == node ? at->second : rows.insert(at, {node, {}})->second;
+  return (at != rows.end() && at->first == node ? at : rows.insert(at, {node, {}}))->second.write();
 }
 
 void MatrixClock::merge(const MatrixClock& other, NodeId self) {
   for (const auto& [node, known] : other.rows)
-    if (node != self) row(node).merge(known);
+    if (node != self) row(node).merge(*known);
 }
 
 bool MatrixClock::all_have(std::span<const NodeId> nodes, NodeId whose, std::uint64_t count) const {
@@ -78,7 +93,7 @@ bool MatrixClock::all_have(std::span<const NodeId> nodes, NodeId whose, std::uin
 
 std::uint32_t MatrixClock::wire_bytes() const {
   std::uint32_t bytes = 4;
-  for (const auto& [node, known] : rows) bytes += 2 + known.wire_bytes();
+  for (const auto& [node, known] : rows) bytes += 2 + known->wire_bytes();
   return bytes;
 }
 

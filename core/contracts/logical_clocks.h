@@ -7,6 +7,7 @@
 
 #include "core/base/describer.h"
 #include "core/base/ids.h"
+#include "core/base/shared.h"
 #include "core/base/time.h"
 
 // Clocks that count what has happened instead of measuring how long it took: small values that any role can hold, keep on
@@ -50,10 +51,10 @@ struct VectorClock {
 /// What each node is known to know (Wuu and Bernstein, "Efficient solutions to the replicated log and dictionary
 /// problems", PODC 1984: the time table). What everybody has need not be told or kept any longer.
 struct MatrixClock {
-  std::vector<std::pair<NodeId, VectorClock>> rows;  ///< by node
+  std::vector<std::pair<NodeId, Shared<VectorClock>>> rows;  ///< by node
 
   const VectorClock& of(NodeId node) const;
-  VectorClock& row(NodeId node);
+  VectorClock& row(NodeId node);  ///< valid until the matrix is copied or gets another row
   /// What the other one knows about others is known here, too. What a node has itself it counts itself.
   void merge(const MatrixClock& other, NodeId self);
   bool all_have(std::span<const NodeId> nodes, NodeId whose, std::uint64_t count) const;

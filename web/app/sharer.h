@@ -16,7 +16,7 @@ class Sharer {
       : platform_(platform), voice_(voice), run_(run), workbench_(workbench) {}
 
   /// What the sheet offers, made by the last share().
-  const Shared& shared() const { return shared_; }
+  const SharedRun& shared() const { return shared_; }
   /// Stops time, and makes a link to this moment.
   void share();
   void choose(const ShareChoice& choice);
@@ -39,7 +39,7 @@ class Sharer {
   Voice& voice_;
   OpenRun& run_;
   const Workbench& workbench_;
-  Shared shared_;
+  SharedRun shared_;
   Link link_;  ///< what `shared_` was made of
   std::string copying_;
 };

@@ -34,7 +34,7 @@ struct ShareChoice {
 };
 
 /// What the share sheet offers.
-struct Shared {
+struct SharedRun {
   ShareChoice choice;
   std::string link;   ///< empty when the run does not fit into one
   std::string embed;  ///< HTML for somebody's page

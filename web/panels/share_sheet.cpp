@@ -17,7 +17,7 @@ struct CopyBox {
   ButtonKind kind = ButtonKind::plain;
 };
 
-void copy_box(const PanelContext& context, const Shared& shared, const CopyBox& box, const std::string& text) {
+void copy_box(const PanelContext& context, const SharedRun& shared, const CopyBox& box, const std::string& text) {
   const bool copied = shared.copied == box.what;
   const ImVec2 min = ImGui::GetCursorScreenPos();
   const ButtonLook plain{.icon = ICON_COPY, .label = box.label, .kind = box.kind};
@@ -36,7 +36,7 @@ void copy_box(const PanelContext& context, const Shared& shared, const CopyBox& 
   if (button(context.ui, box.id, look)) context.ask(request::Copy{text, box.what});
 }
 
-std::string scope_words(const Shared& shared) {
+std::string scope_words(const SharedRun& shared) {
   const std::string done = shared.commands == 0   ? std::string()
                            : shared.commands == 1 ? tr(", with the one change that you made")
                                                   : trf(", with the {} changes that you made", shared.commands);
@@ -47,7 +47,7 @@ std::string scope_words(const Shared& shared) {
   }
 }
 
-void offer_scopes(const PanelContext& context, const Shared& shared) {
+void offer_scopes(const PanelContext& context, const SharedRun& shared) {
   Choices row(context, "share.scope", "");
   const auto offer = [&](const char* id, const char* name, ShareScope scope) {
     if (!row.offer(id, name, shared.choice.scope == scope)) return;
@@ -61,7 +61,7 @@ void offer_scopes(const PanelContext& context, const Shared& shared) {
 }
 
 /// Above some length a link gets lost on its way, and a file does not.
-void warn_of_length(const PanelContext& context, const Shared& shared) {
+void warn_of_length(const PanelContext& context, const SharedRun& shared) {
   const float left = ImGui::GetCursorScreenPos().x;
   const ImVec2 at = ImGui::GetCursorScreenPos();
   draw_icon(*ImGui::GetWindowDrawList(), context.fonts().icon16, {at.x + 8, at.y + 9},
@@ -78,13 +78,13 @@ void warn_of_length(const PanelContext& context, const Shared& shared) {
 }
 
 /// The file holds the link itself.
-void offer_file(const PanelContext& context, const Shared& shared) {
+void offer_file(const PanelContext& context, const SharedRun& shared) {
   const std::string& name = context.scenario.name;
   if (button(context.ui, "share.file", {.icon = ICON_DOWNLOAD, .label = tr("Save the run as a file")}))
     context.ask(request::SaveText{name.substr(name.rfind('/') + 1) + ".netsplit", shared.link + "\n"});
 }
 
-void offer_embed(const PanelContext& context, const Shared& shared, std::span<const ViewName> views) {
+void offer_embed(const PanelContext& context, const SharedRun& shared, std::span<const ViewName> views) {
   const ShareChoice& chosen = shared.choice;
   const auto ask = [&](auto&& change) {
     ShareChoice choice = chosen;
@@ -120,7 +120,7 @@ void offer_embed(const PanelContext& context, const Shared& shared, std::span<co
 
 }  // namespace
 
-void draw_share(const PanelContext& context, const Shared& shared, std::span<const ViewName> views, bool& open) {
+void draw_share(const PanelContext& context, const SharedRun& shared, std::span<const ViewName> views, bool& open) {
   const bool is_long = shared.link.size() > kLongLink;
   const float height = context.phone ? 800.0f : shared.link.empty() ? 180.0f : is_long ? 616.0f : 560.0f;
   if (!begin_sheet(context.ui, "share", tr("Share this run"), {600, height}, open)) return;

@@ -4,6 +4,7 @@
 #include <array>
 
 #include "core/protocols/abd/server.h"
+#include "core/protocols/parts/find_by_id.h"
 
 namespace netsplit::abd {
 
@@ -20,7 +21,7 @@ std::span<const Label* const> PromiseMonitor::claims() {
 
 void PromiseMonitor::observe(NodeId changed, const Role& role, Time, std::vector<Finding>& findings) {
   const auto* server = role.as<Server>();
-  const auto copy = std::find_if(copies.begin(), copies.end(), [&](const Copy& c) { return c.id == changed; });
+  const auto copy = find_in_group(copies, changed, &Copy::id);
   if (!server || copy == copies.end()) return;
   watch_disk(*copy, *server, findings);
   watch_tasks(changed, *server, findings);

@@ -34,6 +34,9 @@ void ServerConfig::options(Options& o) {
 }
 
 void Server::begin_event() {
+  // After a restart. Not in start: a message may be earlier.
+  if (writers.value.size() == 0)
+    for (std::size_t place = 0; place < disk.writes.size(); ++place) index_write(place);
   begun.clear();
   ended.clear();
   given_up.clear();
@@ -87,11 +90,26 @@ void Server::say_now(Unsaid& said, Outbox& out) {
   out.send(said.to, std::move(said.message));
 }
 
+void Server::index_write(std::size_t place) {
+  writers.value.put(hash_of(disk.writes[place].writer), forgotten.value + static_cast<std::uint32_t>(place));
+}
+
+void Server::remember(const Tag& write) {
+  disk.writes.push_back(write);
+  index_write(disk.writes.size() - 1);
+  if (disk.writes.size() <= kWritesRemembered) return;
+  const std::uint64_t oldest = hash_of(disk.writes[0].writer);
+  if (writers.value.find(oldest) == forgotten.value) writers.value.erase(oldest);
+  disk.writes.drop_front(1);
+  ++forgotten.value;
+}
+
 /// Nothing when it doesn't know.
 Tag Server::written_by(const kv::RequestId& writer) const {
-  for (std::size_t i = disk.writes.size(); i-- > 0;)
-    if (disk.writes[i].writer == writer) return disk.writes[i];
-  return {};
+  const std::uint32_t place = writers.value.find(hash_of(writer));
+  if (place == kNoPlace) return {};
+  const Tag& write = disk.writes[place - forgotten.value];
+  return write.writer == writer ? write : Tag{};
 }
 
 void Server::on_query(NodeId from, const Query& m, Outbox& out) {
@@ -106,8 +124,7 @@ void Server::on_store(NodeId from, const Store& m, Outbox& out) {
   const bool newer = m.content.tag > mine.tag;
   const bool unheard = written_by(m.content.tag.writer) == Tag{};
   if (newer) mine = m.content;
-  if (unheard) disk.writes.push_back(m.content.tag);
-  if (disk.writes.size() > kWritesRemembered) disk.writes.drop_front(1);
+  if (unheard) remember(m.content.tag);
   if (newer || unheard) out.sync(disk, {kSaved, ++syncs});
   say(from, Value::of(Stored{m.task}), {m.task, m.key, mine.tag, true}, out);
 }

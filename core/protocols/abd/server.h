@@ -6,7 +6,9 @@
 #include <vector>
 
 #include "core/base/append_log.h"
+#include "core/base/derived.h"
 #include "core/base/options.h"
+#include "core/base/place_index.h"
 #include "core/contracts/kv.h"
 #include "core/protocols/abd/messages.h"
 #include "core/protocols/parts/cow_map.h"
@@ -75,6 +77,8 @@ struct Server {
 
   Config config;
   Disk disk;
+  Derived<PlaceIndex> writers;  ///< of disk.writes: the place of the last one of each, with `forgotten` added
+  Derived<std::uint32_t> forgotten;
   std::uint64_t last_task = 0;  ///< begins with the time, so that no number comes again after a crash
   std::map<std::uint64_t, Task> tasks;
   std::vector<Unsaid> unsaid;
@@ -106,6 +110,8 @@ struct Server {
   void say_now(Unsaid& said, Outbox& out);
   void on_query(NodeId from, const Query& m, Outbox& out);
   void on_store(NodeId from, const Store& m, Outbox& out);
+  void remember(const Tag& write);
+  void index_write(std::size_t place);
   Tag written_by(const kv::RequestId& writer) const;
   // For a client.
   std::size_t majority() const;

@@ -5,6 +5,7 @@
 
 #include "core/protocols/chain/master.h"
 #include "core/protocols/chain/server.h"
+#include "core/protocols/parts/find_by_id.h"
 
 namespace netsplit::chain {
 namespace {
@@ -33,7 +34,7 @@ std::span<const Label* const> PromiseMonitor::claims() {
 
 void PromiseMonitor::observe(NodeId changed, const Role& role, Time, std::vector<Finding>& findings) {
   const auto* server = role.as<Server>();
-  const auto at = std::find_if(servers.begin(), servers.end(), [&](const Seen& s) { return s.id == changed; });
+  const auto at = find_in_group(servers, changed, &Seen::id);
   if (!server || at == servers.end()) return;
   if (server->life != at->life) *at = {changed, server->life, 0, {}};
   at->holds = server->holds;
@@ -118,7 +119,7 @@ std::span<const Label* const> DecisionMonitor::claims() {
 
 void DecisionMonitor::observe(NodeId changed, const Role& role, Time, std::vector<Finding>& findings) {
   const auto* master = role.as<Master>();
-  const auto at = std::find_if(masters.begin(), masters.end(), [&](const Seen& s) { return s.id == changed; });
+  const auto at = find_in_group(masters, changed, &Seen::id);
   if (!master || at == masters.end() || master->told.epoch < at->told.epoch) return;
   if (master->told.epoch == at->told.epoch && master->told != at->told)
     findings.push_back({&kOneChainAnEpoch, called(changed) + " has announced two different chains under epoch " +

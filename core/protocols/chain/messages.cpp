@@ -1,11 +1,12 @@
 #include "core/protocols/chain/messages.h"
+#include "core/protocols/parts/find_by_id.h"
 
 #include <algorithm>
 
 namespace netsplit::chain {
 
 const Member* Chain::find(NodeId node) const {
-  const auto at = std::find_if(members.begin(), members.end(), [&](const Member& m) { return m.node == node; });
+  const auto at = find_in_group(members, node, &Member::node);
   return at == members.end() ? nullptr : &*at;
 }
 

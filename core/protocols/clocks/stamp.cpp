@@ -60,7 +60,7 @@ void Gossip::describe(Describer& d) const {
 
 void Receipt::describe(Describer& d) const {
   if (d.fields_only()) return;
-  for (const auto& [node, has] : known.rows) d.text(d.node_name(node) + " has", has.text(d));
+  for (const auto& [node, has] : known.rows) d.text(d.node_name(node) + " has", has->text(d));
 }
 
 std::uint32_t Gossip::wire_bytes() const {

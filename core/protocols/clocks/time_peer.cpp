@@ -1,5 +1,6 @@
 #include "core/protocols/clocks/time_peer.h"
 #include "core/protocols/clocks/mutations.h"
+#include "core/protocols/parts/find_by_id.h"
 
 #include <algorithm>
 #include <array>
@@ -152,7 +153,7 @@ bool ClosenessMonitor::makes(const Label&, const Role& role) {
 void ClosenessMonitor::observe(NodeId changed, const Role& role, Time now, std::vector<Finding>& findings) {
   const auto* peer = role.as<TimePeer>();
   if (!peer || peer->config.method != TimePeerConfig::Method::average) return;
-  const auto seen = std::find_if(peers.begin(), peers.end(), [&](const Seen& s) { return s.id == changed; });
+  const auto seen = find_in_group(peers, changed, &Seen::id);
   if (seen == peers.end()) return;
   if (peer->round > begun) {
     begun = peer->round;

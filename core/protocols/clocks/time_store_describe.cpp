@@ -48,7 +48,7 @@ void TimeStore::describe(Describer& d) const {
   }
   static constexpr std::array<std::string_view, 2> kKnown{"replica", "is known to have"};
   d.table("who has what", kKnown);
-  for (const auto& [node, has] : disk.known.rows) d.row(std::array{d.node_name(node), has.text(d)});
+  for (const auto& [node, has] : disk.known.rows) d.row(std::array{d.node_name(node), has->text(d)});
 }
 
 }  // namespace netsplit::clocks

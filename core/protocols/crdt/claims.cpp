@@ -5,6 +5,7 @@
 #include <set>
 
 #include "core/protocols/crdt/characters.h"
+#include "core/protocols/parts/find_by_id.h"
 
 namespace netsplit::crdt {
 namespace {
@@ -29,13 +30,13 @@ std::span<const Label* const> IntentMonitor::claims() {
 }
 
 const IntentMonitor::Seen* IntentMonitor::find(NodeId id) const {
-  const auto at = std::find_if(replicas.begin(), replicas.end(), [&](const Seen& s) { return s.id == id; });
+  const auto at = find_in_group(replicas, id, &Seen::id);
   return at == replicas.end() ? nullptr : &*at;
 }
 
 void IntentMonitor::observe(NodeId changed, const Role& role, Time, std::vector<Finding>& findings) {
   const auto* replica = role.as<Replica>();
-  const auto seen = std::find_if(replicas.begin(), replicas.end(), [&](const Seen& s) { return s.id == changed; });
+  const auto seen = find_in_group(replicas, changed, &Seen::id);
   if (!replica || !replica->renewed || seen == replicas.end()) return;
   const Type type = replica->config.type;
   for (const Taken& taken : replica->published) learn(taken, type);

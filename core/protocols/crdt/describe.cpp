@@ -44,7 +44,7 @@ void Replica::describe(Describer& d) const {
   if (d.fields_only()) return;
   static constexpr std::array<std::string_view, 2> kKnown{"replica", "is known to have"};
   d.table("who has what", kKnown);
-  for (const auto& [node, has] : disk.log.known.rows) d.row(std::array{d.node_name(node), has.text(d)});
+  for (const auto& [node, has] : disk.log.known.rows) d.row(std::array{d.node_name(node), has->text(d)});
 }
 
 }  // namespace netsplit::crdt

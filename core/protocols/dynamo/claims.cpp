@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "core/protocols/dynamo/server.h"
+#include "core/protocols/parts/find_by_id.h"
 
 namespace netsplit::dynamo {
 namespace {
@@ -34,7 +35,7 @@ bool PromiseMonitor::makes(const Label& claim, const Role& role) {
 
 void PromiseMonitor::observe(NodeId changed, const Role& role, Time, std::vector<Finding>& findings) {
   const auto* server = role.as<Server>();
-  const auto member = std::find_if(members.begin(), members.end(), [&](const Member& m) { return m.id == changed; });
+  const auto member = find_in_group(members, changed, &Member::id);
   if (!server || member == members.end()) return;
   if (server->syncs < member->syncs) watch_disk(*member, *server, findings);
   member->syncs = server->syncs;

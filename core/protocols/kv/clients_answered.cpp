@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "core/protocols/kv/kv_client.h"
+#include "core/protocols/parts/find_by_id.h"
 
 namespace netsplit::kv {
 
@@ -11,7 +12,7 @@ ClientsAnswered::ClientsAnswered(std::span<const NodeId> clients) {
 }
 
 bool ClientsAnswered::observe(NodeId changed, const Role& role) {
-  const auto it = std::find_if(clients_.begin(), clients_.end(), [&](const Seen& c) { return c.id == changed; });
+  const auto it = find_in_group(clients_, changed, &Seen::id);
   const auto* client = it == clients_.end() ? nullptr : role.as<Client>();
   if (!client) return false;
   if (!it->seen) it->ok = client->ok;

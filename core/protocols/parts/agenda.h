@@ -1,7 +1,6 @@
 #pragma once
 #include <algorithm>
 #include <cstdint>
-#include <tuple>
 #include <vector>
 
 #include "core/sim/outbox.h"
@@ -19,32 +18,23 @@ struct Agenda {
     bool operator==(const Entry&) const = default;
   };
 
-  std::vector<Entry> heap;  ///< the earliest in front
+  std::vector<Entry> heap;  ///< binary, the earliest in front; where each lies is part of the hash of a run
   Time armed = kForever;    ///< when the engine's timer fires; kForever: it isn't armed
 
-  struct Later {
-    bool operator()(const Entry& a, const Entry& b) const {
-      if (a.at != b.at) return a.at > b.at;
-      return std::tie(a.what, a.slot, a.serial) > std::tie(b.what, b.slot, b.serial);
-    }
-  };
-  void add(const Entry& entry) {
-    heap.push_back(entry);
-    std::push_heap(heap.begin(), heap.end(), Later{});
-  }
+  void add(const Entry& entry);
   /// Takes the earliest entry that is due.
   bool take(Time now, Entry& entry) {
     if (heap.empty() || heap.front().at > now) return false;
-    std::pop_heap(heap.begin(), heap.end(), Later{});
-    entry = heap.back();
-    heap.pop_back();
+    entry = heap.front();
+    drop_earliest();
     return true;
   }
+  /// REQUIRES: there is one.
+  void drop_earliest();
   /// To be called at the end of each handling that added or took something. `matters` tells of an entry whether it does.
   template <class Matters>
   void settle(const Timer& timer, Outbox& out, const Matters& matters) {
-    Entry gone;
-    while (!heap.empty() && !matters(heap.front())) take(heap.front().at, gone);
+    while (!heap.empty() && !matters(heap.front())) drop_earliest();
     if (heap.empty() || heap.front().at >= armed) return;
     armed = heap.front().at;
     out.arm(timer, std::max(Duration::zero(), armed - out.elapsed()));

@@ -17,4 +17,14 @@ Item* find_by_id(std::vector<Item>& items, NodeId id) {
   return found->id == id ? &*found : nullptr;
 }
 
+/// As std::find_if for the item of this node, in any order; as fast as find_by_id where they are in a row. REQUIRES: no two items
+/// are of one node.
+template <class Items, class Item>
+auto find_in_group(Items& items, NodeId id, NodeId Item::*node) {
+  if (const std::size_t in_a_row = items.empty() ? 0 : index_of(id) - index_of(items.front().*node);
+      in_a_row < items.size() && items[in_a_row].*node == id)
+    return items.begin() + static_cast<std::ptrdiff_t>(in_a_row);
+  return std::find_if(items.begin(), items.end(), [&](const Item& item) { return item.*node == id; });
+}
+
 }  // namespace netsplit

@@ -4,7 +4,6 @@
 #include <array>
 #include <cassert>
 #include <string>
-#include <tuple>
 #include <utility>
 
 namespace netsplit::parts {
@@ -15,29 +14,31 @@ constexpr std::size_t kSessionsShown = 32;
 }  // namespace
 
 const Session* SessionTable::find(std::uint64_t id) const {
-  const std::uint32_t place = places_.find(id);
+  const std::uint32_t place = places_->find(id);
   return place == kNoPlace ? nullptr : &sessions_[place];
 }
 
-Session* SessionTable::find(std::uint64_t id) { return const_cast<Session*>(std::as_const(*this).find(id)); }
-
-Session& SessionTable::add(std::uint64_t id) {
-  assert(!find(id));
-  places_.put(id, static_cast<std::uint32_t>(sessions_.size()));
-  return sessions_.emplace_back(Session{.id = id});
+Session* SessionTable::write(std::uint64_t id) {
+  const std::uint32_t place = places_->find(id);
+  return place == kNoPlace ? nullptr : &sessions_.write(place);
 }
 
-std::uint64_t SessionTable::evict() {
-  assert(!sessions_.empty());
-  const auto least_used = std::min_element(sessions_.begin(), sessions_.end(), [](const Session& a, const Session& b) {
-    return std::tie(a.used, a.id) < std::tie(b.used, b.id);
-  });
-  const std::uint64_t id = least_used->id;
-  places_.put(sessions_.back().id, static_cast<std::uint32_t>(least_used - sessions_.begin()));
-  places_.erase(id);
-  *least_used = sessions_.back();
-  sessions_.pop_back();
-  return id;
+void SessionTable::add(std::uint64_t id) {
+  assert(!find(id));
+  places_.write().put(id, static_cast<std::uint32_t>(sessions_.size()));
+  sessions_.push_back({.id = id});
+}
+
+std::uint64_t SessionTable::add_by_evicting(std::uint64_t id) {
+  assert(!sessions_.empty() && !find(id));
+  std::pair<Index, std::uint64_t> least_used{sessions_[0].used, sessions_[0].id};
+  sessions_.for_each([&](const Session& s) { least_used = std::min(least_used, {s.used, s.id}); });
+  const std::uint64_t evicted = least_used.second;
+  const std::uint32_t place = places_->find(evicted);
+  places_.write().erase(evicted);
+  places_.write().put(id, place);
+  sessions_.write(place) = {.id = id};
+  return evicted;
 }
 
 std::vector<std::uint64_t> SessionTable::ids() const {
@@ -53,21 +54,25 @@ void SessionTable::hash_into(Hasher& h) const {
 }
 
 bool SessionTable::operator==(const SessionTable& o) const {
-  const auto is_there = [&](const Session& s) { return o.find(s.id) && *o.find(s.id) == s; };
-  return size() == o.size() && std::all_of(sessions_.begin(), sessions_.end(), is_there);
+  bool same = size() == o.size();
+  sessions_.for_each([&](const Session& s) { same = same && o.find(s.id) && *o.find(s.id) == s; });
+  return same;
 }
 
 /// Null for one that was open before: whether its request was done then is not known any more (dissertation, 6.3).
 Session* Store::open(std::uint64_t id, std::size_t max_sessions) {
-  if (ended.contains(id)) return nullptr;
+  if (ended->contains(id)) return nullptr;
   // All servers let go of the same one, since they go by the log.
-  if (sessions.size() >= max_sessions) ended.add(sessions.evict());
-  return &sessions.add(id);
+  if (sessions.size() >= max_sessions)
+    ended.write().add(sessions.add_by_evicting(id));
+  else
+    sessions.add(id);
+  return sessions.write(id);
 }
 
 kv::Reply Store::apply(const kv::Request& request, Index index, std::size_t max_sessions) {
   kv::Reply reply{request.id, kv::Status::ok, kNobody, {}};
-  Session* session = sessions.find(request.id.session);
+  Session* session = sessions.write(request.id.session);
   if (!session && request.opens) session = open(request.id.session, max_sessions);
   if (!session || request.id.number < session->number) {
     reply.status = kv::Status::too_old;
@@ -83,13 +88,13 @@ kv::Reply Store::apply(const kv::Request& request, Index index, std::size_t max_
 }
 
 std::uint32_t Store::wire_bytes() const {
-  return static_cast<std::uint32_t>(map.bytes() + 32 * sessions.size() + 8 * ended.ids.size());
+  return static_cast<std::uint32_t>(map.bytes() + 32 * sessions.size() + 8 * ended->ids.size());
 }
 
 void Store::describe(Describer& d) const {
   map.describe(d);
   d.number("sessions", as_number(sessions.size()));
-  if (!ended.ids.empty()) d.number("sessions ended", as_number(ended.ids.size()), {}, Tone::waiting);
+  if (!ended->ids.empty()) d.number("sessions ended", as_number(ended->ids.size()), {}, Tone::waiting);
   if (d.fields_only()) return;
   static constexpr std::array<std::string_view, 3> kColumns{"session", "request", "index"};
   d.table("session table", kColumns);

@@ -4,10 +4,12 @@
 #include <string_view>
 #include <vector>
 
+#include "core/base/cow_vector.h"
 #include "core/base/describer.h"
 #include "core/base/footprint.h"
 #include "core/base/hash.h"
 #include "core/base/place_index.h"
+#include "core/base/shared.h"
 #include "core/contracts/kv.h"
 #include "core/protocols/parts/log.h"
 
@@ -23,25 +25,27 @@ struct Session {
   bool operator==(const Session&) const = default;
 };
 
-/// Sessions by id. In which order they were opened is no part of their state.
+/// Sessions by id. In which order they were opened is no part of their state. A copy takes constant time, and a change after it
+/// logarithmic: the table is in each image of a disk that has a checkpoint.
 class SessionTable {
  public:
   std::size_t size() const { return sessions_.size(); }
-  /// Null when there is none. Valid until one is added or evicted.
+  /// Null when there is none. Valid until the table changes.
   const Session* find(std::uint64_t id) const;
-  Session* find(std::uint64_t id);
+  /// Likewise, to be changed. Valid until the table is copied, too.
+  Session* write(std::uint64_t id);
   /// REQUIRES: there is none of this id.
-  Session& add(std::uint64_t id);
-  /// Takes out the one that has been unused for longest, and returns its id. REQUIRES: there is one.
-  std::uint64_t evict();
+  void add(std::uint64_t id);
+  /// Adds one in place of that which has been unused for longest, and returns that one's id. REQUIRES: there is one.
+  std::uint64_t add_by_evicting(std::uint64_t id);
   std::vector<std::uint64_t> ids() const;  ///< sorted
-  std::size_t footprint() const { return footprint_of(sessions_) + places_.footprint(); }
+  std::size_t footprint() const { return size() * sizeof(Session) + places_.footprint(); }
   void hash_into(Hasher& h) const;
   bool operator==(const SessionTable& o) const;
 
  private:
-  std::vector<Session> sessions_;
-  PlaceIndex places_;
+  CowVector<Session> sessions_;
+  Shared<PlaceIndex> places_;
 };
 
 /// Sessions that were let go of. In the dissertation the cluster names each session when its client registers, so that a name
@@ -63,7 +67,7 @@ struct Store {
   static constexpr std::string_view kName = "raft.store";
   kv::Map map;
   SessionTable sessions;
-  EndedSessions ended;
+  Shared<EndedSessions> ended;
   kv::Reply apply(const kv::Request& request, Index index, std::size_t max_sessions);
   const Session* find(std::uint64_t session) const { return sessions.find(session); }
   void describe(Describer& d) const;

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <array>
 
+#include "core/protocols/parts/find_by_id.h"
 #include "core/protocols/primary_replica/orchestrator.h"
 #include "core/protocols/primary_replica/server.h"
 
@@ -50,7 +51,7 @@ std::span<const Label* const> PromiseMonitor::claims() {
 
 void PromiseMonitor::observe(NodeId changed, const Role& role, Time, std::vector<Finding>& findings) {
   const auto* server = role.as<Server>();
-  const auto seen = std::find_if(servers.begin(), servers.end(), [&](const Seen& s) { return s.id == changed; });
+  const auto seen = find_in_group(servers, changed, &Seen::id);
   if (!server || seen == servers.end()) return;
   if (server->is_primary()) {
     if (server->disk.epoch >= epoch) watch_primary(*seen, *server, findings);
@@ -121,8 +122,7 @@ std::span<const Label* const> PromotionMonitor::claims() {
 
 void PromotionMonitor::observe(NodeId changed, const Role& role, Time, std::vector<Finding>& findings) {
   const auto* orchestrator = role.as<Orchestrator>();
-  const auto seen =
-      std::find_if(orchestrators.begin(), orchestrators.end(), [&](const Seen& s) { return s.id == changed; });
+  const auto seen = find_in_group(orchestrators, changed, &Seen::id);
   if (!orchestrator || seen == orchestrators.end()) return;
   const Orchestrator::Disk& now = orchestrator->disk;
   const bool promotes = now.epoch == seen->epoch && seen->primary == kNobody && now.primary != kNobody;

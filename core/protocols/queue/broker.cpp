@@ -19,6 +19,10 @@ enum Due : std::uint32_t { kVisible, kNoLongerWaits };
 
 using Line = JournalLine::Kind;
 
+std::uint64_t worker_name(NodeId consumer, const Receive& asked) {
+  return std::uint64_t{index_of(consumer)} << 32 | asked.worker;
+}
+
 }  // namespace
 
 void BrokerConfig::options(Options& o) {
@@ -122,10 +126,10 @@ void Broker::timeout(Timer timer, Outbox& out) {
         }
         continue;
       }
-      const auto gone =
-          std::find_if(waiting.begin(), waiting.end(), [&](const Waiting& w) { return w.serial == due.serial; });
+      const auto gone = find_waiting(due.serial);
       if (gone == waiting.end()) continue;
       out.send(gone->consumer, Delivery{gone->asked.worker, gone->asked.call, {}});
+      waiters.value.erase(worker_name(gone->consumer, gone->asked));
       waiting.erase(gone);
     }
   }
@@ -216,11 +220,18 @@ void Broker::one_less_ahead(std::uint32_t number, Outbox& out) {
   admit(next.slot, out);
 }
 
+/// Serials grow along the line, and those without one yet are at its end.
+std::deque<Broker::Waiting>::iterator Broker::find_waiting(std::uint32_t serial) {
+  const auto at = std::partition_point(waiting.begin(), waiting.end(),
+                                       [&](const Waiting& w) { return w.serial != 0 && w.serial < serial; });
+  return at != waiting.end() && at->serial == serial ? at : waiting.end();
+}
+
 void Broker::on_receive(NodeId from, const Receive& asked) {
-  const auto earlier = std::find_if(waiting.begin(), waiting.end(), [&](const Waiting& w) {
-    return w.consumer == from && w.asked.worker == asked.worker;
-  });
-  if (earlier != waiting.end()) waiting.erase(earlier);
+  const std::uint64_t name = worker_name(from, asked);
+  if (waiters.value.find(name) != kNoPlace)
+    std::erase_if(waiting, [&](const Waiting& w) { return worker_name(w.consumer, w.asked) == name; });
+  waiters.value.put(name, 0);
   waiting.push_back({from, asked, 0});
 }
 
@@ -229,6 +240,7 @@ void Broker::hand_out(Outbox& out) {
   while (!ready.empty() && !waiting.empty()) {
     const Waiting first = waiting.front();
     waiting.pop_front();
+    waiters.value.erase(worker_name(first.consumer, first.asked));
     Delivery delivery{first.asked.worker, first.asked.call, {}};
     fill(delivery, first, out);
     delivery.in_order.value = config.fifo && delivery.items.size() > 1;
@@ -370,7 +382,7 @@ void Broker::settle(Outbox& out) {
   hand_out(out);
   agenda.settle({kDue}, out, [&](const Agenda::Entry& due) {
     if (due.what == kVisible) return entries[due.slot].serial == due.serial;
-    return std::any_of(waiting.begin(), waiting.end(), [&](const Waiting& w) { return w.serial == due.serial; });
+    return find_waiting(due.serial) != waiting.end();
   });
 }
 

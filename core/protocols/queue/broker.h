@@ -4,7 +4,9 @@
 #include <vector>
 
 #include "core/base/append_log.h"
+#include "core/base/derived.h"
 #include "core/base/options.h"
+#include "core/base/place_index.h"
 #include "core/contracts/happening.h"
 #include "core/protocols/parts/agenda.h"
 #include "core/protocols/parts/known_ids.h"
@@ -106,6 +108,7 @@ struct Broker {
   std::deque<Ref> ready;        ///< in order of places
   std::vector<Group> groups;    ///< FIFO
   std::deque<Waiting> waiting;  ///< consumers, who asked first in front
+  Derived<PlaceIndex> waiters;  ///< which workers are among them
   Agenda agenda;
   std::uint64_t next_place = 1;
   std::uint64_t next_ticket = 1;
@@ -134,6 +137,7 @@ struct Broker {
   std::uint32_t take_slot();
   void on_publish(NodeId from, const Publish& publish, Outbox& out);
   void on_stored(std::uint32_t slot, Outbox& out);
+  std::deque<Waiting>::iterator find_waiting(std::uint32_t serial);
   void on_receive(NodeId from, const Receive& asked);
   void on_ack(const Receipt& receipt, Outbox& out);
   void on_change(const ChangeVisibility& change, Outbox& out);

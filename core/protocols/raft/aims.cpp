@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <tuple>
 
+#include "core/protocols/parts/find_by_id.h"
 #include "core/protocols/raft/server.h"
 
 namespace netsplit::raft {
@@ -12,7 +13,7 @@ Group::Group(std::span<const NodeId> servers) {
 }
 
 bool Group::observe(NodeId changed, const Role& role) {
-  const auto member = std::find_if(members_.begin(), members_.end(), [&](const Member& m) { return m.id == changed; });
+  const auto member = find_in_group(members_, changed, &Member::id);
   const auto* server = member == members_.end() ? nullptr : role.as<Server>();
   // An operator may speak to a server before its start, when it knows no membership yet.
   if (!server || server->core.configs.empty()) return false;

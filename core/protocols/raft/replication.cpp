@@ -8,6 +8,10 @@
 namespace netsplit::raft {
 
 const Peer* Core::peer(NodeId id) const {
+  // Servers mostly have numbers in a row, in which this one's is missing.
+  const NodeId first = peers.empty() ? id : peers.front().id;
+  const std::size_t in_a_row = index_of(id) - index_of(first) - (first < self && self < id ? 1 : 0);
+  if (in_a_row < peers.size() && peers[in_a_row].id == id) return &peers[in_a_row];
   const auto at = std::lower_bound(peers.begin(), peers.end(), id, [](const Peer& p, NodeId n) { return p.id < n; });
   return at != peers.end() && at->id == id ? &*at : nullptr;
 }

@@ -62,7 +62,7 @@ ServiceRestored::ServiceRestored(std::span<const NodeId> clients) {
 }
 
 bool ServiceRestored::observe(NodeId changed, const Role& role) {
-  const auto it = std::find_if(clients_.begin(), clients_.end(), [&](const Seen& s) { return s.id == changed; });
+  const auto it = find_in_group(clients_, changed, &Seen::id);
   const auto* client = it == clients_.end() ? nullptr : role.as<Client>();
   if (!client) return false;
   it->well = client->in_a_row >= kInARow;

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <array>
 
+#include "core/protocols/parts/find_by_id.h"
 #include "core/protocols/sharding/balancer.h"
 #include "core/protocols/sharding/router.h"
 
@@ -49,7 +50,7 @@ std::span<const Label* const> OwnershipMonitor::claims() {
 
 void OwnershipMonitor::observe(NodeId changed, const Role& role, Time, std::vector<Finding>& findings) {
   const auto* shard = role.as<Shard>();
-  const auto seen = std::find_if(shards.begin(), shards.end(), [&](const Seen& s) { return s.id == changed; });
+  const auto seen = find_in_group(shards, changed, &Seen::id);
   if (!shard || seen == shards.end()) return;
   if (!shard->astray.empty() && !seen->astray) {
     seen->astray = true;
@@ -116,7 +117,7 @@ std::span<const Label* const> RouterMapMonitor::claims() {
 
 void RouterMapMonitor::observe(NodeId changed, const Role& role, Time, std::vector<Finding>& findings) {
   const auto* router = role.as<Router>();
-  const auto seen = std::find_if(routers.begin(), routers.end(), [&](const Seen& s) { return s.id == changed; });
+  const auto seen = find_in_group(routers, changed, &Seen::id);
   if (!router || seen == routers.end()) return;
   const std::uint64_t version = router->map.version;
   // A restart leaves it without any.

@@ -1,4 +1,5 @@
 #include "core/protocols/snapshot/claims.h"
+#include "core/protocols/parts/find_by_id.h"
 
 #include <algorithm>
 #include <array>
@@ -46,7 +47,7 @@ std::span<const Label* const> CutMonitor::claims() {
 
 void CutMonitor::observe(NodeId changed, const Role& role, Time, std::vector<Finding>& findings) {
   const auto* account = role.as<Account>();
-  const auto seen = std::find_if(accounts.begin(), accounts.end(), [&](const Seen& s) { return s.id == changed; });
+  const auto seen = find_in_group(accounts, changed, &Seen::id);
   if (!account || seen == accounts.end()) return;
   seen->paid_in = account->config.money;
   if (account->finished == seen->judged) return;

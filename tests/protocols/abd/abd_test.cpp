@@ -46,6 +46,19 @@ TEST_CASE("two of five may be gone, and three not", "[abd]") {
   CHECK(three.violations().empty());
 }
 
+TEST_CASE("a server finds each write that it remembers and no other, also after a restart", "[abd]") {
+  const World world =
+      run(R"("reads": 0, "clients": 50)",
+          R"({"at": "2s", "do": "crash", "node": "s2"}, {"at": "2.1s", "do": "restart", "node": "s2"})");
+  for (const char* name : {"s2", "s3"}) {
+    const Server& server = clocks::role<Server>(world, name);
+    CHECK(server.forgotten.value > 0);
+    CHECK(server.writers.value.size() == server.disk.writes.size());
+    for (std::uint32_t place = 0; place < server.disk.writes.size(); ++place)
+      REQUIRE(server.writers.value.find(hash_of(server.disk.writes[place].writer)) == server.forgotten.value + place);
+  }
+}
+
 TEST_CASE("what depends on the value that is there is denied", "[abd]") {
   for (const char* kind : {"appends", "compare_and_sets", "deletes"}) {
     INFO(kind);

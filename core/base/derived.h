@@ -1,0 +1,20 @@
+#pragma once
+#include <cstddef>
+
+#include "core/base/footprint.h"
+#include "core/base/hash.h"
+
+namespace netsplit {
+
+/// A field that follows from the others and only helps to find things in them. It is no part of the state: it has no hash, and
+/// makes no two states differ.
+template <class T>
+struct Derived {
+  T value{};
+
+  void hash_into(Hasher&) const {}
+  std::size_t footprint() const { return footprint_of(value); }
+  bool operator==(const Derived&) const { return true; }
+};
+
+}  // namespace netsplit
