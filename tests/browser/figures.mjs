@@ -1,5 +1,5 @@
 // How large, how early and how quick the page is, each figure beside its target: tests/run figures, or
-//   node tests/browser/figures.mjs [size] [first] [seek] [frame] [services] [turn] [cures] [spacetime] [idle] [memory]
+//   node tests/browser/figures.mjs [size] [first] [seek] [frame] [text] [services] [turn] [cures] [spacetime] [idle] [memory]
 // after `cmake --build --preset web-browser`. A person reads this on a machine with nothing else to do; nothing here is a
 // test. Rendering is by software, which costs what a real graphics card would not.
 import { writeFileSync } from "node:fs";
@@ -199,6 +199,31 @@ const figures = {
       }));
       report(`a frame's own CPU with 100 nodes and ${packets} packets in flight, median`, median(times), "ms", 8);
       report("  the slowest tenth takes more than", share(times, 0.9), "ms");
+    });
+  },
+
+  // While a run plays, the text view is made anew once a second, within a frame.
+  async text() {
+    await withPage(withCard, async (page) => {
+      await run(page, "crowd", crowd);
+      if (!(await state(page)).playing) await page.keyboard.press("Space");
+      await until(page, (s) => s.playing, "playing");
+      const frames = await page.evaluate(() => new Promise((done) => {
+        const frames = [];
+        const { setMirror } = netsplitPage;
+        let told = false;
+        netsplitPage.setMirror = (scene) => {
+          told = true;
+          setMirror(scene);
+        };
+        Object.defineProperty(netsplitPage, "frameMilliseconds", { set: (took) => {
+          frames.push({ took, told });
+          if (told && frames.filter((frame) => frame.told).length === 25) done(frames.slice(Math.floor(frames.length / 3)));
+          told = false;
+        } });
+      }));
+      const usual = (told) => median(frames.filter((frame) => frame.told === told).map((frame) => frame.took));
+      report("the text view of 100 nodes: what it adds to a frame each second, median", usual(true) - usual(false), "ms", 7);
     });
   },
 

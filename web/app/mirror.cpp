@@ -220,17 +220,19 @@ std::string selection_line(const Timeline& timeline, const Selection& selection)
 }
 
 std::string json_string(std::string_view text) {
-  std::string out = "\"";
-  for (const char c : text) {
-    if (c == '"' || c == '\\') {
-      out += {'\\', c};
-    } else if (static_cast<unsigned char>(c) < 0x20) {
-      out += fmt::format("\\u{:04x}", static_cast<unsigned>(c));
-    } else {
-      out += c;
-    }
+  std::string out;
+  out.reserve(text.size() + 2);
+  out += '"';
+  std::size_t plain_from = 0;
+  for (std::size_t i = 0; i < text.size(); ++i) {
+    const char c = text[i];
+    if (c != '"' && c != '\\' && static_cast<unsigned char>(c) >= 0x20) continue;
+    out += text.substr(plain_from, i - plain_from);
+    out += c == '"' || c == '\\' ? std::string{'\\', c} : fmt::format("\\u{:04x}", static_cast<unsigned>(c));
+    plain_from = i + 1;
   }
-  return out + "\"";
+  (out += text.substr(plain_from)) += '"';
+  return out;
 }
 
 }  // namespace netsplit

@@ -17,9 +17,20 @@
   }
   /** @type {(parent: HTMLElement) => HTMLElement[]} */
   const inside = (parent) => /** @type {HTMLElement[]} */ ([...parent.children]);
+  // Most of the scene is as it was a second ago, and to ask an element what it shows takes longer than to remember it.
+  /** @type {WeakMap<HTMLElement, string>} */
+  const shown = new WeakMap();
+  /** @type {(element: HTMLElement, what: unknown) => boolean} */
+  function isNews(element, what) {
+    const text = typeof what === "string" ? what : JSON.stringify(what);
+    if (shown.get(element) === text) return false;
+    shown.set(element, text);
+    return true;
+  }
   /** @type {(element: HTMLElement, text: string) => void} */
   const say = (element, text) => {
-    if (element.textContent !== text) element.textContent = text;
+    if (!isNews(element, text)) return;
+    element.textContent = text;
     element.hidden = text === "";
   };
 
@@ -57,6 +68,7 @@
   const button = () => make("button", { type: "button" });
   /** @type {(parent: HTMLElement, actions: Action[]) => void} */
   function showButtons(parent, actions) {
+    if (!isNews(parent, actions)) return;
     follow(parent, actions, (action) => action.id, button, (element, { id, words, keys }) => {
       say(element, words);
       element.dataset.ask = id;
@@ -124,13 +136,14 @@
   /** @type {(row: HTMLElement, node: SceneNode) => void} */
   function showNode(row, { id, name, role, standing, fields, chosen, actions }) {
     const [head, roleCell, standingCell, fieldsCell, actionsCell] = inside(row);
+    say(standingCell, standing);
+    say(fieldsCell, fields || "\u2013");
+    if (!isNews(row, [id, role, chosen, actions])) return;
     const [choose] = inside(head);
     say(choose, name);
     choose.dataset.ask = id;
     choose.setAttribute("aria-pressed", String(chosen));
     say(roleCell, role);
-    say(standingCell, standing);
-    say(fieldsCell, fields || "\u2013");
     const [what, list] = inside(inside(actionsCell)[0]);
     say(what, trf("Actions for {}", name));
     list.setAttribute("aria-label", trf("Actions for {}", name));
