@@ -10,8 +10,7 @@ namespace netsplit::bench {
 namespace {
 
 /// Seconds for a record, in the fastest of as many whole runs as fit into about so many seconds. All claims are watched.
-double cost_of_a_record(const std::string& text, double seconds) {
-  const Scenario scenario = std::get<Scenario>(load_scenario(text, "growth"));
+double cost_of_a_record(const Scenario& scenario, double seconds) {
   double least = HUGE_VAL;
   const double end = cpu_seconds() + seconds;
   while (cpu_seconds() < end) {
@@ -23,15 +22,25 @@ double cost_of_a_record(const std::string& text, double seconds) {
   return least;
 }
 
+/// How many times as much ten times the records cost. Both are measured in turns, so that what disturbs one disturbs the other.
+double growth_of_cost(const test::Growth& growth, int rounds) {
+  const Scenario usual = std::get<Scenario>(load_scenario(growth.usual, "growth"));
+  const Scenario tenfold = std::get<Scenario>(load_scenario(growth.tenfold, "growth"));
+  std::vector<double> times;
+  for (int round = 0; round < rounds; ++round) {
+    const double cost = cost_of_a_record(usual, 0.05);
+    times.push_back(10 * cost_of_a_record(tenfold, 0.05) / cost);
+  }
+  return median(times);
+}
+
 }  // namespace
 
 void bench_growth(const Options& options, Report& report) {
-  const double seconds = options.quick ? 0.05 : 0.5;
   for (const Family* family : families())
     for (const test::Growth& growth : test::growth_of(name_of(*family))) {
       if (growth.name.find(options.only) == std::string::npos) continue;
-      const double usual = cost_of_a_record(growth.usual, seconds);
-      report.at_most("growth", growth.name, 10 * cost_of_a_record(growth.tenfold, seconds) / usual, "times", 12);
+      report.at_most("growth", growth.name, growth_of_cost(growth, options.quick ? 1 : 7), "times", 12);
     }
 }
 
