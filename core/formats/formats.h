@@ -18,7 +18,7 @@ struct Stretch {
   Time to = kForever;
 };
 
-/// Takes a text piece by piece; no piece ends within a character. A trace may be a hundred times as large as the records that it
+/// Takes a text piece by piece; no piece ends within a character. A trace is several times as large as the records that it
 /// is made of, so its writer holds little of it at a time. What this throws ends the writing.
 using TextOutput = std::function<void(std::string_view piece)>;
 inline constexpr std::size_t kPieceBytes = 64 * 1024;  ///< about
