@@ -10,6 +10,7 @@ namespace {
 
 constexpr std::size_t kLeastDays = 1024;
 constexpr std::size_t kDaysForEachEvent = 4;
+constexpr std::size_t kLongPatience = 16'384;
 constexpr int kMostDayBits = 40;
 /// An event that would have to pass more than so many of its day goes to the heap.
 constexpr std::size_t kMostPassed = 8;
@@ -17,6 +18,11 @@ constexpr std::size_t kMostPassed = 8;
 constexpr std::size_t kStepsOfHeap = 4;
 
 std::size_t days_for(std::size_t events) { return std::max(kLeastDays, std::bit_ceil(events * kDaysForEachEvent)); }
+
+/// Events come in bursts, so a calendar that is laid out anew between two of them keeps some of its size.
+std::size_t days_to_keep(std::size_t days, std::size_t events) {
+  return std::clamp(days, days_for(events), 8 * days_for(events));
+}
 
 }  // namespace
 
@@ -37,17 +43,19 @@ EventQueue::EventQueue(std::size_t events, int day_bits, Time now)
       day_bits_(day_bits),
       patience_(last_of_day_.size() / 2) {
   today_ = day_of(now);
-  slots_.reserve(events);
 }
 
 EventQueue EventQueue::laid_out(int day_bits) const {
-  EventQueue fresh(size_, day_bits, Time{static_cast<std::int64_t>(today_ << day_bits_)});
+  const std::size_t days = days_to_keep(last_of_day_.size(), size_);
+  EventQueue fresh(days / kDaysForEachEvent, day_bits, Time{static_cast<std::int64_t>(today_ << day_bits_)});
+  fresh.slots_.reserve(size_);
   for_each_slot([&](const Slot& slot) {
     const auto place = static_cast<Place>(fresh.slots_.size());
     fresh.slots_.push_back({slot.event, slot.number, place});
     fresh.file(place, slot.event.time);
   });
   fresh.size_ = size_;
+  fresh.patience_ = std::max(fresh.patience_, std::min(patience_, kLongPatience));
   fresh.next_number_ = fresh.reviewed_at_ = next_number_;
   fresh.waste_ = fresh.crowding_ = 0;
   return fresh;
@@ -73,7 +81,10 @@ void EventQueue::review() {
   } else if (sparseness > 2 * crowding_) {
     day_bits = std::min(kMostDayBits, day_bits + 1);
   }
-  if (day_bits != day_bits_) *this = laid_out(day_bits);
+  if (day_bits != day_bits_) {
+    patience_ *= 2;  // until a review sees bursts and the pauses between them, and does not follow each
+    *this = laid_out(day_bits);
+  }
   waste_ = crowding_ = 0;
 }
 
@@ -135,7 +146,9 @@ Time EventQueue::next_time() const {
   return std::min(late, slots_[slots_[last_of_day_[first_day(steps)]].next].event.time);
 }
 
-std::size_t EventQueue::footprint() const { return size_ * sizeof(Slot) + days_for(size_) * sizeof(Place); }
+std::size_t EventQueue::footprint() const {
+  return size_ * sizeof(Slot) + days_to_keep(last_of_day_.size(), size_) * sizeof(Place);
+}
 
 std::vector<Event> EventQueue::in_order() const {
   std::vector<const Slot*> slots;
@@ -150,7 +163,8 @@ std::vector<Event> EventQueue::in_order() const {
 
 std::vector<Event> EventQueue::drain() {
   std::vector<Event> all = in_order();
-  *this = EventQueue(size_, day_bits_, Time{static_cast<std::int64_t>(today_ << day_bits_)});
+  *this = EventQueue(days_to_keep(last_of_day_.size(), size_) / kDaysForEachEvent, day_bits_,
+                     Time{static_cast<std::int64_t>(today_ << day_bits_)});
   return all;
 }
 
