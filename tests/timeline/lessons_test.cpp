@@ -68,6 +68,26 @@ void add_label(const Measure& m, std::set<std::string>& labels) {
   for (const Measure& other : m.minus) add_label(other, labels);
 }
 
+/// Those that are held to having a prediction, a goal and a computed verdict.
+std::vector<Scenario> lessons_of_agreement(std::vector<Scenario> all) {
+  std::erase_if(
+      all, [](const Scenario& s) { return !s.name.starts_with("agreement/") && !s.name.starts_with("transactions/"); });
+  return all;
+}
+
+/// What the measures that the verdict names come to in a run of the scenario.
+std::vector<std::optional<Amount>> figures_of_verdict(const Scenario& scenario) {
+  std::vector<Measure> measures;
+  for (const NamedMeasure& named : scenario.measures)
+    if (names(scenario.lesson->verdict, named.name)) measures.push_back(named.measure);
+  Measurement measurement(scenario, measures);
+  while (!measurement.advance(1'000'000)) {}
+  std::vector<std::optional<Amount>> figures;
+  figures.reserve(measures.size());
+  for (std::size_t i = 0; i < measures.size(); ++i) figures.push_back(measurement.amount(i));
+  return figures;
+}
+
 }  // namespace
 
 TEST_CASE("of a long run as much is measured in one go as in small pieces") {
@@ -144,6 +164,58 @@ TEST_CASE("each goal of a lesson can be reached by hand with time to spare, and 
     }
   }
   CHECK(goals >= thorough<std::size_t>(120, 5));
+}
+
+TEST_CASE("each lesson on agreement and transactions has a prediction, a goal, and a verdict that names measures") {
+  const std::vector<Scenario> all = lessons_of_agreement(lessons());
+  CHECK(all.size() >= 21);
+  for (const Scenario& scenario : all) {
+    INFO(scenario.name);
+    const std::vector<LessonStep>& steps = scenario.lesson->steps;
+    CHECK(std::any_of(steps.begin(), steps.end(),
+                      [](const LessonStep& s) { return s.question && s.question->choices.size() >= 2; }));
+    CHECK(std::any_of(steps.begin(), steps.end(), [](const LessonStep& s) { return s.goal && !s.goal->alone; }));
+    CHECK(std::any_of(scenario.measures.begin(), scenario.measures.end(),
+                      [&](const NamedMeasure& m) { return names(scenario.lesson->verdict, m.name); }));
+  }
+}
+
+TEST_CASE("a verdict on agreement or transactions has other figures when the way to the goal is in the script") {
+  for (const Scenario& scenario : lessons_of_agreement(played_lessons())) {
+    INFO(scenario.name);
+    const auto figures = figures_of_verdict(scenario);
+    CHECK(std::count(figures.begin(), figures.end(), std::nullopt) == 0);
+    Scenario changed = scenario;
+    for (std::size_t i = 0; i < scenario.lesson->steps.size(); ++i)
+      if (const std::optional<Way> way = way_to(scenario, i))
+        changed.spec.script.insert(changed.spec.script.end(), way->commands.begin(), way->commands.end());
+    CHECK(figures_of_verdict(changed) != figures);
+  }
+}
+
+// Any command by hand, however idle, makes a goal count. So it must not hold even for a moment in the run as it is.
+TEST_CASE("no goal on agreement or transactions is reached by waiting") {
+  for (const Scenario& scenario : lessons_of_agreement(played_lessons()))
+    for (const LessonStep& step : scenario.lesson->steps) {
+      if (!step.goal) continue;
+      INFO(scenario.name << ": " << step.goal->say);
+      Timeline timeline(scenario.spec, {scenario.limits(scenario.until)});
+      ConditionWatch watch(step.goal->when);
+      bool reached = false;
+      for (Time at = step.at.value_or(Time{}); !reached && at <= scenario.until; at += ms(5)) {
+        timeline.seek(at);
+        reached = watch.holds(timeline);
+      }
+      CHECK_FALSE(reached);
+    }
+}
+
+TEST_CASE("the lesson of the lab lets each of its protocols be taken out") {
+  const Scenario lab = std::get<Scenario>(load_builtin("agreement/side_by_side"));
+  for (const char* protocols : {R"([{"role": "raft.server"}, {"role": "chain.server"}])",
+                                R"([{"role": "two_phase.participant"}, {"role": "three_phase.participant"}])"})
+    CHECK(std::holds_alternative<Scenario>(
+        load_scenario(with_json(lab.text, "/compare/protocols", protocols), lab.name)));
 }
 
 TEST_CASE("each slider of a lesson can be moved to both of its ends") {
