@@ -5,6 +5,7 @@
 #include "core/protocols/family.h"
 #include "core/protocols/two_phase/atomicity.h"
 #include "core/protocols/two_phase/coordinator.h"
+#include "core/protocols/two_phase/model.h"
 #include "core/protocols/two_phase/mutations.h"
 #include "core/protocols/two_phase/participant.h"
 
@@ -42,6 +43,12 @@ constexpr std::array kRoles{
               .monitors = &transaction::AtomicityMonitor<Participant>::monitors,
               .aims = kParticipantAims,
               .problem = &problem_of_participant},
+    RoleEntry{.name = "two_phase.model",
+              .doc = "A whole transaction on one node, in the steps of a specification, for counting states.",
+              .glyph = "server",
+              .draft = &make_draft<Model>,
+              .mutations = kModelMutations,
+              .monitors = &ModelMonitor::monitors},
 };
 
 constexpr std::array kTerms{

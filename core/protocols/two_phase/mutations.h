@@ -21,4 +21,9 @@ inline constexpr std::array kParticipantMutations{
                   kAtomicCommitment.name},
 };
 
+inline constexpr std::array kModelMutations{
+    MutationEntry{"act_before_forward", "In ACP_NB, acts on a decision before it has forwarded it.",
+                  kAtomicCommitment.name},
+};
+
 }  // namespace netsplit::two_phase
