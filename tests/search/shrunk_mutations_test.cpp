@@ -183,8 +183,9 @@ void check_table(std::string_view family, std::string_view roles) {
   std::string table =
       fmt::format("Median sizes of {} failing runs, before and after {} events of shrinking.\n", kRuns, kBudget);
   table += fmt::format("{:26} {:20} {:36} {} | {}\n", "mutation", "claim", "runs", kColumns, kColumns);
+  // A model is one node without messages or faults, whose mistake only a whole search finds.
   for (const RoleEntry& role : catalog())
-    if (role.name.starts_with(roles))
+    if (role.name.starts_with(roles) && !role.name.ends_with(".model"))
       for (const MutationEntry& mutation : role.mutations)
         for (const Runs& runs : failing_runs(role, mutation)) table += line_of(mutation, runs);
   const std::string file = fmt::format("{}/tests/search/shrunk/{}.txt", NETSPLIT_SOURCE_DIR, family);

@@ -4,6 +4,7 @@
 #include <span>
 #include <vector>
 
+#include "core/base/options.h"
 #include "core/protocols/two_phase/messages.h"
 #include "core/sim/monitor.h"
 #include "core/sim/role.h"

@@ -1,29 +1,19 @@
-// The states of our models beside those of the published ones. The family's README has the table, and says why they differ.
+// The states of our models beside those of the published ones. tests/README.md and the family's README have the tables.
 #include <fmt/format.h>
 
 #include "tests/kept_table.h"
+#include "tests/protocols/published_counts.h"
 #include "tests/search/explore/systems.h"
 #include "tests/thorough.h"
 
 namespace netsplit::paxos::counts_test {
 namespace {
 
-search::ExploreOptions as_a_set() { return {.semantics = search::Semantics::set}; }
-
-/// "distinct / generated / depth", with depth in states as TLC has it; or the length of the shortest counterexample.
-std::string counted(const std::string& nodes, std::string_view mutation,
-                    const search::ExploreOptions& options = as_a_set()) {
-  const World world = search::taken_over(
-      fmt::format(R"({{"version": 1, "until": "1s", "nodes": [{}]{}}})", nodes, search::with_mutation(mutation)));
-  search::Explorer explorer(world, options);
-  while (explorer.advance(10'000)) {}
-  if (explorer.broken()) {
-    CHECK(explorer.broken()->finding.claim->name == "One Value Chosen");
-    return fmt::format("two values in {} steps", explorer.path().size() - 1);
-  }
-  CHECK(explorer.end() == search::Explorer::End::whole);
-  const auto& counts = explorer.counts();
-  return fmt::format("{} / {} / {}", counts.distinct, counts.generated, counts.depth + 1);
+std::string counted(const std::string& nodes, std::string_view mutation = "",
+                    const search::ExploreOptions& options = {.semantics = search::Semantics::set}) {
+  return published::explored(
+      fmt::format(R"({{"version": 1, "until": "1s", "nodes": [{}]{}}})", nodes, search::with_mutation(mutation)),
+      options);
 }
 
 struct Model {
@@ -61,27 +51,40 @@ void check_in_readme(const std::string& row) {
   CHECK(readme.find(row) != std::string::npos);
 }
 
-void check_model(const Model& m) {
+/// `row`: how it begins in the table of all published models.
+void check_model(const std::string& row, const Model& m) {
   const std::string synod = as_synod(m);
   CHECK(synod.starts_with(m.expected));
+  published::check_row(row, synod);
   check_in_readme(fmt::format("| {} | {} | {} | {} |", m.name, m.published ? m.expected : "none", synod, as_nodes(m)));
 }
 
 TEST_CASE("Paxos with one acceptor has the 25 states of its specification, as a synod and as nodes", "[paxos]") {
   const Model smallest{"1 acceptor, 1 value", "25 / 82 / 9", true, 1, 1};
-  check_model(smallest);
+  check_model("`Paxos/MCPaxos`", smallest);
   CHECK(as_nodes(smallest).starts_with("25 / "));
 }
 
 TEST_CASE("Paxos with three acceptors has the states and the counterexamples of its specification", "[paxos]") {
   natively_only("the counts are the same from every build");
-  check_model({"3 acceptors, 2 values", "3921 / 23563 / 17", true});
-  check_model({.name = "the same, quorums 3 and 1", .expected = "513 / ", .phase1 = 3, .phase2 = 1});
-  check_model({.name = "quorums 1 and 3", .expected = "12513 / ", .phase1 = 1, .phase2 = 3});
-  check_model({.name = "quorums 2 and 1", .expected = "two values in 10 steps", .phase1 = 2, .phase2 = 1});
-  check_model({.name = "majorities, `ignore_votes`", .expected = "two values in 12 steps", .mutation = "ignore_votes"});
-  check_model(
-      {.name = "majorities, `ignore_promise`", .expected = "two values in 12 steps", .mutation = "ignore_promise"});
+  constexpr std::string_view kIn10 = "One Value Chosen broken in 10 choices";
+  constexpr std::string_view kIn12 = "One Value Chosen broken in 12 choices";
+  check_model("`MCPaxosTiny`", {"3 acceptors, 2 values", "3,921 / 23,563 / 17", true});
+  check_model("Flexible Paxos, quorums 3 and 1",
+              {.name = "the same, quorums 3 and 1", .expected = "513 / ", .phase1 = 3, .phase2 = 1});
+  check_model("Flexible Paxos, quorums 1 and 3",
+              {.name = "quorums 1 and 3", .expected = "12,513 / ", .phase1 = 1, .phase2 = 3});
+  check_model("Flexible Paxos, quorums 2 and 1",
+              {.name = "quorums 2 and 1", .expected = kIn10, .phase1 = 2, .phase2 = 1});
+  check_model("Paxos whose proposer",
+              {.name = "majorities, `ignore_votes`", .expected = kIn12, .mutation = "ignore_votes"});
+  check_model("Paxos whose acceptor",
+              {.name = "majorities, `ignore_promise`", .expected = kIn12, .mutation = "ignore_promise"});
+}
+
+TEST_CASE("Paxos keeps its claims with as many acceptors and values as the model of Fast Paxos has", "[paxos]") {
+  natively_only("the counts are the same from every build");
+  published::check_row("`FastPaxos`", as_synod({.name = "", .expected = "", .acceptors = 4, .values = 3}));
 }
 
 TEST_CASE("Multi-Paxos keeps its claims in every order of a small run", "[paxos]") {
@@ -89,7 +92,7 @@ TEST_CASE("Multi-Paxos keeps its claims in every order of a small run", "[paxos]
   const std::string ours = counted(R"({"name": "s1..s3", "role": "paxos.server", "config": {"lease": "0s"}},
     {"name": "c", "role": "kv.client", "config": {"servers": "s1", "max_operations": 1, "reads": 0, "think_time": "0s"}})",
                                    "", {.faults = {.timeout = 2}});
-  check_in_readme(fmt::format("| 343796 / 736012 / 28 | {} |", ours));
+  published::check_row("`MultiPaxos_MC_small`", ours);
 }
 
 }  // namespace

@@ -1,4 +1,4 @@
-// Our protocols of commit beside the models in tlaplus/Examples. Each count that README.md of the family gives as ours is held here.
+// Our protocols of commit beside the models in tlaplus/Examples. Our counts in tests/README.md and in the family's README.md are held here.
 #include <algorithm>
 #include <catch2/matchers/catch_matchers_string.hpp>
 #include <map>
@@ -7,6 +7,7 @@
 
 #include "core/protocols/paxos_commit/model.h"
 #include "tests/kept_table.h"
+#include "tests/protocols/published_counts.h"
 #include "tests/protocols/transaction/systems.h"
 #include "tests/search/explore/systems.h"
 #include "tests/thorough.h"
@@ -14,24 +15,15 @@
 namespace netsplit::paxos_commit::published_test {
 namespace {
 
+using published::check_row;
+using published::explored;
+using published::grouped;
 using search::Expander;
 using search::LetterId;
 using search::LocalId;
 using State = std::vector<std::uint32_t>;
 
-std::string grouped(std::uint64_t number) {
-  std::string digits = std::to_string(number);
-  for (std::size_t at = digits.size(); at > 3; at -= 3) digits.insert(at - 3, ",");
-  return digits;
-}
-
-/// The table's row that begins with this has `ours` as a cell.
-void check_row(const std::string& beginning, const std::string& ours) {
-  const std::string page = kept_table(NETSPLIT_SOURCE_DIR "/core/protocols/paxos_commit/README.md");
-  const std::size_t at = page.find("\n| " + beginning + " |");
-  REQUIRE(at != std::string::npos);
-  CHECK_THAT(page.substr(at, page.find('\n', at + 1) - at), Catch::Matchers::ContainsSubstring("| " + ours + " |"));
-}
+constexpr const char* kFamilyPage = NETSPLIT_SOURCE_DIR "/core/protocols/paxos_commit/README.md";
 
 std::string file(const std::string& name) {
   return kept_table((NETSPLIT_SOURCE_DIR "/tests/protocols/paxos_commit/" + name).c_str());
@@ -44,18 +36,6 @@ search::ExploreOptions as_a_set(std::uint32_t crashes = 0, std::uint32_t timeout
   options.faults.crash = crashes;
   options.faults.timeout = timeouts;
   return options;
-}
-
-/// What `netsplit explore` finds: "288 / 1,146 / 11", with the depth in states as TLC counts it, or the way to a broken claim.
-std::string explored(const std::string& text, const search::ExploreOptions& options) {
-  const World world = search::taken_over(text);
-  search::Explorer explorer(world, options);
-  while (explorer.advance(100'000)) {}
-  if (explorer.broken())
-    return fmt::format("{} broken in {} choices", explorer.broken()->finding.claim->name, explorer.path().size() - 1);
-  CHECK(explorer.end() == search::Explorer::End::whole);
-  const auto& counts = explorer.counts();
-  return fmt::format("{} / {} / {}", grouped(counts.distinct), grouped(counts.generated), counts.depth + 1);
 }
 
 /// In how many ways the participants can stand.
@@ -187,14 +167,14 @@ TEST_CASE("the participants reach exactly the states of the specification TCommi
 TEST_CASE("the counts of two-phase and three-phase commit are those of the table", "[paxos_commit]") {
   natively_only("the counts are the same from every build");
   check_row("`TwoPhase`, 3 RMs", explored(search::two_phase(3), as_a_set()));
-  check_row("`ACP_SB`, 3 participants", explored(search::two_phase(3), as_a_set(1)));
-  check_row("`ACP_NB`, 2 participants", explored(kThreePhase, as_a_set(1, 3)));
-  check_row("`ACP_NB` with false suspicions", explored(kThreePhase, as_a_set()));
+  check_row("two-phase commit, 3 participants", explored(search::two_phase(3), as_a_set(1)), kFamilyPage);
+  check_row("three-phase commit, 2 participants", explored(kThreePhase, as_a_set(1, 3)), kFamilyPage);
+  check_row("three-phase commit with false suspicions", explored(kThreePhase, as_a_set()), kFamilyPage);
 }
 
 TEST_CASE("Paxos Commit keeps its claims in all orders of events, with its leader on an acceptor", "[paxos_commit]") {
   natively_only("it has many states");
-  check_row("`PaxosCommit`, leader on an acceptor", explored(file("on_an_acceptor.json"), as_a_set()));
+  check_row("Paxos Commit, leader on an acceptor", explored(file("on_an_acceptor.json"), as_a_set()), kFamilyPage);
 }
 
 TEST_CASE("two leaders keep the claims of Paxos Commit in all orders of events", "[paxos_commit]") {

@@ -1,6 +1,7 @@
 // What the lessons about PBFT say, held to their runs; and a case that is small enough for all orders of events.
 #include "core/timeline/measure.h"
 #include "tests/protocols/pbft/played.h"
+#include "tests/protocols/published_counts.h"
 #include "tests/search/explore/systems.h"
 #include "tests/thorough.h"
 
@@ -84,17 +85,13 @@ TEST_CASE("without the third phase a new view gives a number away again, and wit
 
 TEST_CASE("in no order of messages does one write through a lying primary split four replicas", "[pbft]") {
   natively_only("the count is the same from every build");
-  const World world = search::taken_over(R"({"version": 1, "nodes": [
+  const std::string text = R"({"version": 1, "nodes": [
     {"name": "s1", "role": "pbft.server", "config": {"lie": "equivocate"}}, {"name": "s2..s4", "role": "pbft.server"},
-    {"name": "c", "role": "kv.client", "config": {"servers": "s1", "keys": 1, "reads": 0, "max_operations": 1}}]})");
+    {"name": "c", "role": "kv.client", "config": {"servers": "s1", "keys": 1, "reads": 0, "max_operations": 1}}]})";
   search::ExploreOptions options;
   options.faults.timeout = 1;  // the client's, with which it begins
   options.states = 1'000'000;
-  search::Explorer explorer(world, options);
-  while (explorer.advance(10'000)) {}
-  CHECK_FALSE(explorer.broken());
-  CHECK(explorer.counts().waiting == 0);
-  CHECK(explorer.counts().distinct == 69'671);
+  published::check_row("`bcastByz`", published::explored(text, options));
 }
 
 }  // namespace
