@@ -76,7 +76,7 @@ class Handling final : public Effects {
   }
 
  private:
-  /// One write at a time: on several cores, a later event may hand over its image before an earlier one does.
+  /// Group commit: all events during a write share the next one, so that an image is made for each write, not for each event.
   void write() {
     Server::Disk& disk = s_.disk;
     const Log& log = s_.core.log;

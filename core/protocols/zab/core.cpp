@@ -109,7 +109,7 @@ void Core::save(Write::Of what, Effects& fx) {
   flush(fx);
 }
 
-/// One image at a time: two that are handed over on different cores could reach the disk in the wrong order.
+/// Group commit: all that is saved during a write shares the next one, so that an image is made for each write, not for each proposal.
 void Core::flush(Effects& fx) {
   if (!writes.empty() && !std::exchange(disk_busy, true)) fx.sync(disk, {kOnDisk, writes_begun});
 }
