@@ -15,6 +15,7 @@ std::optional<Id> Core::next_instance() const {
 
 void Core::submit(const Value& command, Effects& fx) {
   const Number by_all = *std::min_element(executed_by.begin(), executed_by.end());
+  uninformed.value = all() & ~bit_of(self);
   pre_accept({*next_instance(), 0, {command, seen.conflicts_of(command)}, by_all}, fx);
   settle(fx);
 }
@@ -29,6 +30,9 @@ void Core::pre_accept(const PreAccept& m, Effects& fx) {
 /// share a replica, so at least one of the two ends up depending on the other.
 void Core::on_pre_accept(NodeId from, const PreAccept& m, Effects& fx) {
   log.row(m.id.replica).forget(m.executed_by_all);
+  // Its own Commit has overtaken it. Without any answer for its last instance, the coordinator would have to send a reminder.
+  if (m.ballot == 0 && m.id.number == log.row(m.id.replica).last() && log.is_decided(m.id))
+    return tell_outcome(from, m.id, fx);
   if (!join(from, m.id, m.ballot, fx) || log.at(m.id).phase == Phase::accepted) return;
   if (log.at(m.id).phase == Phase::initial) {
     Instance& instance = log.write(m.id);
@@ -45,6 +49,7 @@ void Core::on_pre_accept(NodeId from, const PreAccept& m, Effects& fx) {
 }
 
 void Core::on_pre_accept_ok(NodeId from, const PreAcceptOk& m, Effects& fx) {
+  knows_of(from, m.id);
   Number& executed = executed_by[log.rank_of(from)];
   if (m.id.replica == self) executed = std::max(executed, m.executed);
   Attempt* attempt = attempt_at(m.id, m.ballot, Attempt::Stage::pre_accepting);
@@ -99,7 +104,8 @@ void Core::on_accept_ok(NodeId from, const AcceptOk& m, Effects& fx) {
 }
 
 /// A commit is true in whichever ballot it is heard, and can be learned again: it needs no write of its own.
-void Core::on_commit(const Commit& m, Effects& fx) {
+void Core::on_commit(NodeId from, const Commit& m, Effects& fx) {
+  knows_of(from, m.id);
   if (!hear_of(m.id) || log.is_decided(m.id)) return;
   Row& row = log.row(m.id.replica);
   // A member that is down must not make the others keep instances for ever.

@@ -24,6 +24,9 @@ void Core::start(const Config& with, NodeId id, Log durable, Effects& fx) {
       seen.add(at, instance.proposed.command ? instance.proposed.command : instance.current.command);
       if (instance.phase == Phase::committed) executor.add(at, instance.current.command);
     }
+  // An empty disk doesn't prove that nothing has happened.
+  if (fx.elapsed() != Time{} || !last_instances().highest.empty()) unheard.value = all() & ~bit_of(self);
+  if (log.row(self).last() > 0) uninformed.value = unheard.value;
   settle(fx);
 }
 
@@ -46,11 +49,12 @@ bool Core::receive(NodeId from, const Value& message, Effects& fx) {
 bool Core::handle(NodeId from, const Value& message, Effects& fx) {
   return match(
       message, [&](const PreAccept& m) { on_pre_accept(from, m, fx); },
-      [&](const PreAcceptOk& m) { on_pre_accept_ok(from, m, fx); }, [&](const Commit& m) { on_commit(m, fx); },
+      [&](const PreAcceptOk& m) { on_pre_accept_ok(from, m, fx); }, [&](const Commit& m) { on_commit(from, m, fx); },
       [&](const Accept& m) { on_accept(from, m, fx); }, [&](const AcceptOk& m) { on_accept_ok(from, m, fx); },
       [&](const Recover& m) { on_recover(from, m, fx); }, [&](const RecoverOk& m) { on_recover_ok(from, m, fx); },
       [&](const Validate& m) { on_validate(from, m, fx); }, [&](const ValidateOk& m) { on_validate_ok(from, m, fx); },
-      [&](const Waiting& m) { on_waiting(m); });
+      [&](const Waiting& m) { on_waiting(m); }, [&](const Remind& m) { on_remind(from, m, fx); },
+      [&](const RemindOk& m) { on_remind_ok(from, m); });
 }
 
 void Core::timeout(Timer timer, Effects& fx) {
@@ -79,14 +83,18 @@ bool Core::hear_of(Id id) {
 bool Core::join(NodeId from, Id id, Ballot ballot, Effects& fx) {
   if (!hear_of(id)) return false;
   if (log.is_decided(id)) {
-    // A message of ballot 0 has mostly been overtaken by its own Commit. What is forgotten, all have executed.
-    if (ballot > 0 && !log.is_forgotten(id)) send(bit_of(from), Value::of(Commit{id, log.at(id).current}), fx);
+    // A message of ballot 0 has mostly been overtaken by its own Commit.
+    if (ballot > 0) tell_outcome(from, id, fx);
     return false;
   }
   if (ballot < log.at(id).ballot) return false;
   log.write(id).ballot = ballot;
   if (const auto own = attempts.find(id); own != attempts.end() && own->second.ballot < ballot) attempts.erase(own);
   return true;
+}
+
+void Core::tell_outcome(NodeId to, Id id, Effects& fx) {
+  if (!log.is_forgotten(id)) send(bit_of(to), Value::of(Commit{id, log.at(id).current}), fx);
 }
 
 Attempt* Core::attempt_at(Id id, Ballot ballot, Attempt::Stage stage) {

@@ -5,6 +5,7 @@
 #include <set>
 #include <vector>
 
+#include "core/base/added.h"
 #include "core/protocols/epaxos/config.h"
 #include "core/protocols/epaxos/executor.h"
 #include "core/protocols/epaxos/messages.h"
@@ -44,14 +45,15 @@ struct Attempt {
   bool operator==(const Attempt&) const = default;
 };
 
-/// One timer for all instances of a replica that are not committed here.
+/// One timer for all instances of a replica that are not committed here. In a replica's own row it then runs on for reminders.
 struct Watch {
-  Number up_to = 0;      ///< those that there were when it was armed; 0: it isn't
+  Number up_to = 0;      ///< those that there were when it was armed; 0: all are committed
   Number recovered = 0;  ///< recoveries have begun up to this one; 0: it has not fired
   Number last = 0;       ///< of the row
   Time grew{};           ///< when that changed
   std::uint8_t failures = 0;
   bool gave_way = false;  ///< to another's recovery, since it fired last
+  Added<bool> reminds;    ///< the row is committed, and the timer runs although `up_to` is 0
   bool operator==(const Watch&) const = default;
 };
 
@@ -66,6 +68,8 @@ struct Core {
   std::set<Id> widely_unchanged;    ///< uncommitted, and pre-accepted as proposed by more than n - f - e replicas
   std::vector<Watch> watches;       ///< by rank
   std::vector<Number> executed_by;  ///< by rank: how far each has executed the instances of this replica
+  Added<Members> uninformed;        ///< have not shown that they know of this replica's last instance
+  Added<Members> unheard;           ///< have not told it what it has missed while it was down
   std::uint64_t fast_commits = 0;   ///< as coordinator, since the start
   std::uint64_t slow_commits = 0;
   std::uint64_t recoveries = 0;
@@ -90,6 +94,7 @@ struct Core {
   bool handle(NodeId from, const Value& message, Effects& fx);
   bool hear_of(Id id);
   bool join(NodeId from, Id id, Ballot ballot, Effects& fx);
+  void tell_outcome(NodeId to, Id id, Effects& fx);
   Attempt* attempt_at(Id id, Ballot ballot, Attempt::Stage stage);
   void settle(Effects& fx);
 
@@ -101,7 +106,7 @@ struct Core {
   void accept(Id id, Decision decision, Effects& fx);
   void on_accept(NodeId from, const Accept& m, Effects& fx);
   void on_accept_ok(NodeId from, const AcceptOk& m, Effects& fx);
-  void on_commit(const Commit& m, Effects& fx);
+  void on_commit(NodeId from, const Commit& m, Effects& fx);
 
   // recovery.cpp
   void recover(Id id, Effects& fx);
@@ -119,6 +124,10 @@ struct Core {
   void give_way(Id id, Effects& fx);
   void on_overdue(std::size_t rank, Effects& fx);
   void recover_some(std::size_t rank, Effects& fx);
+  void knows_of(NodeId replica, Id id);
+  Deps last_instances() const;
+  void on_remind(NodeId from, const Remind& m, Effects& fx);
+  void on_remind_ok(NodeId from, const RemindOk& m);
 };
 
 }  // namespace netsplit::epaxos

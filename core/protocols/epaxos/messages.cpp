@@ -68,6 +68,10 @@ void Waiting::describe(Describer& d) const {
   d.number("pre-accepted unchanged by", unchanged);
 }
 
+void Remind::describe(Describer& d) const { d.text("last instances", name_of(last, &d)); }
+
+void RemindOk::describe(Describer& d) const { d.text("last instances", name_of(last, &d)); }
+
 void StartRecovery::options(Options& o) {
   o.node("of", of, "The server that took the command.");
   o.integer("number", number, 1, 1'000'000'000, "The number of the instance, among those of that server.");

@@ -102,6 +102,20 @@ struct Waiting {
   bool operator==(const Waiting&) const = default;
 };
 
+/// Not in the papers: these instances exist, and so do the earlier ones of their replicas.
+struct Remind {
+  static constexpr std::string_view kName = "Remind";
+  Deps last;
+  void describe(Describer& d) const;
+  bool operator==(const Remind&) const = default;
+};
+struct RemindOk {
+  static constexpr std::string_view kName = "RemindOK";
+  Deps last;
+  void describe(Describer& d) const;
+  bool operator==(const RemindOk&) const = default;
+};
+
 /// An operator's request.
 struct StartRecovery {
   static constexpr std::string_view kName = "recover";

@@ -1,5 +1,7 @@
-// When to recover. No message is sent twice: whatever was lost, an instance stays uncommitted somewhere, and is recovered from
+// When to recover. No message of a ballot is sent twice: whatever was lost, an instance stays uncommitted somewhere, and is recovered from
 // there. A replica that has missed commits catches up in the same way, since Recover is answered with Commit by whoever has it.
+// For that it must know that the instance exists, and idle replicas send nothing from which it could tell. So an idle replica
+// reminds those that have not answered for its last instance, and after a restart all others, until they do answer.
 #include <algorithm>
 
 #include "core/protocols/epaxos/core.h"
@@ -22,11 +24,14 @@ void Core::watch(std::size_t rank, Effects& fx) {
     w.grew = fx.elapsed();
   }
   if (row.committed() >= w.up_to) {
-    const bool armed = w.up_to > 0;
-    w = {.up_to = row.committed() < row.last() ? row.last() : 0, .last = w.last, .grew = w.grew};
-    if (w.up_to > 0)
+    const bool open = row.committed() < row.last();
+    const bool reminds = !open && log.members[rank] == self && (uninformed.value | unheard.value) != 0;
+    if (reminds && w.reminds.value) return;
+    const bool armed = w.up_to > 0 || w.reminds.value;
+    w = {.up_to = open ? row.last() : 0, .last = w.last, .grew = w.grew, .reminds = {reminds}};
+    if (open || (reminds && !armed))
       arm_watch(rank, fx);
-    else if (armed)
+    else if (armed && !reminds)
       fx.cancel(watch_timer(rank));
   } else if (w.recovered > 0 && row.committed() >= w.recovered) {
     w.failures = 0;
@@ -50,6 +55,11 @@ void Core::give_way(Id id, Effects& fx) {
 
 void Core::on_overdue(std::size_t rank, Effects& fx) {
   Watch& w = watches[rank];
+  if (w.reminds.value) {
+    send(uninformed.value | unheard.value, Value::of(Remind{last_instances()}), fx);
+    if (w.failures + 1 < kMostPatience) ++w.failures;
+    return arm_watch(rank, fx);
+  }
   if (w.up_to == 0) return;
   // Of a replica that has fallen silent, the later instances won't be finished either.
   if (fx.elapsed() - w.grew >= config.recovery_timeout / 2) w.up_to = w.last;
@@ -76,6 +86,29 @@ void Core::recover_some(std::size_t rank, Effects& fx) {
     ++begun;
   }
   arm_watch(rank, fx);
+}
+
+/// That need not be on its disk: if it restarts, it asks.
+void Core::knows_of(NodeId replica, Id id) {
+  if (id.replica == self && id.number >= log.row(self).last()) uninformed.value &= ~bit_of(replica);
+}
+
+Deps Core::last_instances() const {
+  Deps last;
+  for (const NodeId replica : log.members)
+    if (const Number number = log.row(replica).last(); number > 0) last.add({replica, number});
+  return last;
+}
+
+void Core::on_remind(NodeId from, const Remind& m, Effects& fx) {
+  for (const Id id : m.last.highest) hear_of(id);
+  send(bit_of(from), Value::of(RemindOk{last_instances()}), fx);
+}
+
+void Core::on_remind_ok(NodeId from, const RemindOk& m) {
+  for (const Id id : m.last.highest) hear_of(id);
+  knows_of(from, {self, m.last.of(self)});
+  unheard.value &= ~bit_of(from);
 }
 
 }  // namespace netsplit::epaxos

@@ -6,21 +6,16 @@ namespace netsplit::epaxos {
 
 TEST_CASE("EPaxos is linearizable with either fast quorum, and the table says so", "[property][levels][epaxos]") {
   const auto keeps = always(checkers::Level::linearizable);
-  // Nothing is sent twice: a server that loses both PreAccept and Commit of the last command never hears of it. And one that
-  // hears from the late readers that it is behind may need more timeouts than there is time for.
-  const Claims late{"Stores Agree"};
   check_levels("epaxos", {{.role = "epaxos.server",
                            .setting = "fast quorum: 3 of 5",
                            .config = R"("recovery_timeout": "60ms")",
                            .together = "Stores Agree",
-                           .keeps = keeps,
-                           .gives_up = late},
+                           .keeps = keeps},
                           {.role = "epaxos.server",
                            .setting = "fast quorum: 4 of 5",
                            .config = R"("recovery_timeout": "60ms", "fast_quorum": 4, "fast_wait": "10ms")",
                            .together = "Stores Agree",
-                           .keeps = keeps,
-                           .gives_up = late}});
+                           .keeps = keeps}});
 }
 
 }  // namespace netsplit::epaxos

@@ -46,7 +46,7 @@ std::string random_run(Rng& rng, std::uint64_t n, bool faulty) {
       seed, n, sync, patience, faulty ? 50 : 500, faults);
 }
 
-/// No claim is broken, every server has executed all that it knows of, and nothing is left to happen.
+/// No claim is broken, every server has executed all that any knows of, they hold the same, and nothing is left to happen.
 void check_at_rest(const World& world, std::size_t n) {
   for (const Violation& v : world.violations()) FAIL(v.claim->name << ": " << v.why);
   bool finished = true;
@@ -54,6 +54,8 @@ void check_at_rest(const World& world, std::size_t n) {
     const Server& server = *world.role(node_id(i)).as<Server>();
     finished = finished && server.clients.empty() && server.held.empty() && world.timers(node_id(i)).empty();
     for (const Row& row : server.core.log.rows) finished = finished && row.executed() == row.last();
+    const Server& first = *world.role(node_id(0)).as<Server>();
+    finished = finished && server.core.last_instances() == first.core.last_instances() && server.store == first.store;
   }
   REQUIRE(finished);
 }
@@ -78,7 +80,6 @@ void check_runs(bool faulty) {
     if (!faulty) REQUIRE(run.operations(Outcome::ok) == world.operations());
     for (std::size_t i = 0; i < n; ++i) {
       const Server& server = *world.role(node_id(i)).as<Server>();
-      if (!faulty) REQUIRE(server.store == world.role(node_id(0)).as<Server>()->store);
       fast += server.core.fast_commits;
       slow += server.core.slow_commits;
       recovered += server.core.recoveries;

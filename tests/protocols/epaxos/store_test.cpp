@@ -1,4 +1,5 @@
 // The store as a whole: what a command costs, what it keeps, how it gets over faults, and which settings it refuses.
+#include <array>
 #include <catch2/matchers/catch_matchers_string.hpp>
 #include <map>
 
@@ -176,7 +177,7 @@ TEST_CASE("a server with all the sessions that it may have opens no more", "[epa
   CHECK(run.client("reader").ok == 1);
 }
 
-TEST_CASE("servers of EPaxos agree in the end, unless one has missed the last command", "[epaxos]") {
+TEST_CASE("servers of EPaxos agree in the end, unless one stays away", "[epaxos]") {
   const auto finding = [](std::string_view config, std::string_view faults, std::string_view from) {
     std::string text = store_text("s1..s3", config, writer(1, "5ms") + "," + writer(2, "5ms"), R"("10ms")", faults);
     text.insert(
@@ -189,11 +190,66 @@ TEST_CASE("servers of EPaxos agree in the end, unless one has missed the last co
   };
   CHECK(finding("", "", "20ms").empty());
   CHECK(finding("", "", "2s").empty());  // Nothing happens after that.
-  CHECK_THAT(finding("", R"({"at": "0s", "do": "crash", "node": "s3", "for": "1s"})", "2s"),
+  CHECK(finding("", R"({"at": "0s", "do": "crash", "node": "s3", "for": "1s"})", "2s").empty());
+  CHECK_THAT(finding("", R"({"at": "0s", "do": "cut", "name": "away", "from": "s3"})", "2s"),
              ContainsSubstring("up to {}"));
   CHECK_THAT(finding("", R"({"at": "30ms", "do": "crash", "node": "s3"})", "2s"),
              ContainsSubstring("had not executed"));
   CHECK_THAT(finding(R"("mutation": "execute_at_commit")", "", "2s"), ContainsSubstring("different data"));
+}
+
+TEST_CASE("a server of EPaxos that has missed the last command altogether comes to execute it", "[epaxos]") {
+  const std::string cut = R"({"at": "0s", "do": "cut", "name": "away", "from": "s3", "for": "1s"})";
+  const auto executions = [](const std::string& faults) {
+    INFO(faults);
+    const Played run(store_text("s1..s3", "", writer(1), R"("10ms")", faults));
+    CHECK(run.holds);
+    return run.server("s3").executions;
+  };
+  CHECK(executions(cut) == 1);
+  // The coordinator forgets who has answered.
+  CHECK(executions(cut + R"(, {"at": "100ms", "do": "crash", "node": "s1", "for": "100ms"})") == 1);
+  // The coordinator is gone, and s3 finds an empty disk.
+  CHECK(executions(R"({"at": "0s", "do": "crash", "node": "s3", "for": "1s"},
+                      {"at": "100ms", "do": "crash", "node": "s1"})") == 1);
+}
+
+TEST_CASE("a server of EPaxos that is gone for good is reminded seldom, and nobody else is", "[epaxos]") {
+  const Played run(
+      store_text("s1..s3", "", writer(1), R"("10ms")", R"({"at": "0s", "do": "crash", "node": "s3"})", "60s"));
+  CHECK(run.sent.at("Remind") <= 2 + 60'000 / (4 * 300));
+  CHECK_FALSE(run.sent.contains("RemindOK"));
+}
+
+TEST_CASE("without faults EPaxos reminds nobody, even where Commit overtakes PreAccept", "[epaxos]") {
+  const Played run(store_text(
+      "s1..s5", "", crowd("c1", fmt::format(R"("think_time": "1s", "max_operations": {})", thorough(200, 50))),
+      R"({"exponential": {"mean": "4ms"}})", "", "5min"));
+  const std::uint64_t asked = run.sent.at("PreAccept");
+  CHECK(run.sent.at("PreAcceptOK") < asked);
+  CHECK(run.sent.at("PreAcceptOK") + run.sent.at("Commit") == 2 * asked);
+  CHECK_FALSE(run.sent.contains("Remind"));
+}
+
+TEST_CASE("what a server of EPaxos keeps doesn't grow with the length of a run", "[epaxos]") {
+  natively_only("long runs");
+  const auto most_bytes = [](std::string_view config, std::string_view faults) {
+    World world(loaded(store_text("s1..s3", config, crowd("c1..c6", R"("keys": 5, "think_time": "5ms")"),
+                                  R"({"exponential": {"mean": "2ms"}})", faults, "30s"))
+                    .spec);
+    std::array<std::size_t, 2> most{};  // in the first 5 s, and in the 25 s after them
+    for (Time now = 50ms; now <= 30s; now += 50ms) {
+      world.run_until(now);
+      std::size_t& bytes = most[now <= 5s ? 0 : 1];
+      bytes = std::max(bytes, world.role(world.find("s1")).footprint());
+    }
+    CHECK(world.role(world.find("s1")).as<Server>()->executions > 5000);
+    return most;
+  };
+  const auto all_up = most_bytes("", "");
+  CHECK(all_up[1] < all_up[0] + all_up[0] / 4);
+  const auto one_gone = most_bytes(R"("max_kept": 100)", R"({"at": "0s", "do": "crash", "node": "s3"})");
+  CHECK(one_gone[1] < one_gone[0] + one_gone[0] / 4);
 }
 
 TEST_CASE("a server without a majority takes only so many commands", "[epaxos]") {
