@@ -7,15 +7,17 @@
 namespace netsplit::checkers {
 namespace {
 
-/// Gives each call the first session of its client that is free.
+/// Gives each call the first session of its client that is free. A write that was refused, but whose duplicate may have been
+/// accepted, gets a new one: were it to end its client's session, all that the client has seen before would be forgotten.
 class Sessions {
  public:
   Sessions(History& history, const World& world) : history_(history), world_(world) {}
 
   std::uint32_t of(std::uint32_t client, const Call& call) {
     std::vector<Session>& sessions = of_client_[client];
-    auto free =
-        std::find_if(sessions.begin(), sessions.end(), [&](const Session& s) { return s.until < call.invoked; });
+    const bool stray = !call.known() && call.said == Said::no;
+    const auto is_free = [&](const Session& s) { return !stray && s.until < call.invoked; };
+    auto free = std::find_if(sessions.begin(), sessions.end(), is_free);
     if (free == sessions.end()) {
       const std::string& name = world_.host(node_id(client)).name;
       const auto number = static_cast<std::uint32_t>(history_.processes.size());

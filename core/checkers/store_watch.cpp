@@ -8,6 +8,7 @@
 
 #include "core/checkers/key_model.h"
 #include "core/checkers/kv_calls.h"
+#include "core/sim/duplicates.h"
 
 namespace netsplit::checkers {
 namespace {
@@ -83,9 +84,12 @@ void StoreWatch::completed(OpId op, RecordId id, Time, Outcome outcome, const Va
   Entry& entry = object.entries[found->second.entry];
   open_.erase(found);
   const auto* answered = result.as<kv::Result>();
-  if (outcome == Outcome::fail) {
+  const bool in_doubt = result.as<duplicates::InDoubt>() != nullptr;
+  if (outcome == Outcome::fail || (in_doubt && entry.call.verb == Verb::read)) {
     entry.happened = false;
     --operations_;
+  } else if (in_doubt) {
+    entry.call.said = Said::no;  // for sessions_of; models ignore what was said to a call that is not known
   } else if (outcome == Outcome::ok && (answered || entry.call.verb != Verb::read)) {
     entry.call.answered = id;
     if (answered) checkers::answer(entry.call, *answered, atoms_);

@@ -1,6 +1,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "core/sim/duplicates.h"
 #include "core/sim/tls.h"
 #include "core/sim/world.h"
 
@@ -41,6 +42,7 @@ void World::apply_one(const command::DuplicateMessage& c) {
   Event copy = *original;
   const bool sealed = copy.key != 0 && !(copy.key & passport::kHandshake);
   if (sealed) copy.key |= passport::kReplayed;  // its number has been by then
+  duplicates::note(script_, copy);
   plan(std::move(copy));
 }
 

@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "core/base/fixed_math.h"
+#include "core/sim/duplicates.h"
 #include "core/sim/tls.h"
 #include "core/sim/world.h"
 
@@ -309,6 +310,10 @@ bool World::free_core(Event& event) {
       static constexpr Label kNothing{"nothing"};
       const Label& label = e.value ? e.value.label() : kNothing;
       const RecordId at = record(RecordKind::completed, label, cause, id, kNobody, e.number);
+      if (duplicates::in_doubt(script_, e.outcome, e.value)) {
+        e.outcome = Outcome::unknown;
+        e.value = Value::of(duplicates::InDoubt{});
+      }
       if (sink_.pointer) sink_.pointer->completed(e.number, at, now_, e.outcome, e.value);
       if (heard_) tell_monitors(Record{now_, &label, cause, e.number, id, kNobody, RecordKind::completed}, e.outcome);
       break;
@@ -424,6 +429,7 @@ void World::plan(Event&& packet) {
   if (passage.duplicated && key == 0) {
     Event copy = packet;
     copy.time = now_ + passage.duplicate_delay;
+    duplicates::note(script_, copy);
     plan(std::move(copy));
   }
   plan(std::move(packet));

@@ -1,5 +1,6 @@
 #include <utility>
 
+#include "core/sim/duplicates.h"
 #include "core/sim/world.h"
 
 // What somebody on a link does there.
@@ -45,6 +46,7 @@ void World::pass_tap(Event& packet, std::uint32_t bytes) {
   tell(Sighting::Deed::replayed, kRepeats);
   if (sealed) copy.key |= passport::kReplayed;
   copy.time += tap->after;
+  duplicates::note(script_, copy);
   plan(std::move(copy));
 }
 

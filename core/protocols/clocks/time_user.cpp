@@ -3,6 +3,8 @@
 #include <array>
 #include <utility>
 
+#include "core/protocols/parts/outcome.h"
+
 namespace netsplit::clocks {
 namespace {
 
@@ -106,7 +108,7 @@ void TimeUser::on_reply(const kv::Reply& reply, Outbox& out) {
     read = reply.result.found ? reply.result.value : "nothing";
   else if (ok)
     latency = out.elapsed() - began;
-  out.complete(op, ok ? Outcome::ok : Outcome::fail, ok ? Value::of(reply.result) : Value{});
+  out.complete(op, kv::outcome_of(reply.status), ok ? Value::of(reply.result) : Value{});
   next(out);
 }
 

@@ -4,6 +4,8 @@
 #include <array>
 #include <utility>
 
+#include "core/protocols/parts/outcome.h"
+
 namespace netsplit::dynamo {
 namespace {
 
@@ -82,7 +84,7 @@ void Shopper::on_reply(const InformedReply& informed, Outbox& out) {
   asking = false;
   out.cancel({kShopperPatience});
   const bool ok = informed.reply.status == kv::Status::ok;
-  out.complete(op, ok ? Outcome::ok : Outcome::fail, ok ? Value::of(informed.reply.result) : Value{});
+  out.complete(op, kv::outcome_of(informed.reply.status), ok ? Value::of(informed.reply.result) : Value{});
   if (!ok) {
     ++failed;
     return next(out);

@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <charconv>
 
+#include "core/protocols/parts/outcome.h"
+
 namespace netsplit::kv {
 namespace {
 
@@ -90,7 +92,7 @@ void Probe::on_reply(NodeId from, const Reply& reply, Outbox& out) {
   if (reply.status != Status::ok) {
     ++failed;
     leader.refused(from, reply);
-    out.complete(op, reply.status == Status::interrupted ? Outcome::unknown : Outcome::fail, {});
+    out.complete(op, outcome_of(reply.status), {});
     return rest(out);
   }
   session.done(asked);

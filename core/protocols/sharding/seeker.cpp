@@ -2,6 +2,8 @@
 
 #include <utility>
 
+#include "core/protocols/parts/outcome.h"
+
 namespace netsplit::sharding {
 namespace {
 
@@ -77,11 +79,7 @@ bool Seeker::receive(NodeId, const Value& message, Outbox& out) {
 void Seeker::on_reply(const kv::Reply& reply, Outbox& out) {
   if (!asking || writing.key.empty() || !session.is(reply.id)) return;
   const bool ok = reply.status == kv::Status::ok;
-  out.complete(op,
-               ok                                        ? Outcome::ok
-               : reply.status == kv::Status::interrupted ? Outcome::unknown
-                                                         : Outcome::fail,
-               ok ? Value::of(reply.result) : Value{});
+  out.complete(op, kv::outcome_of(reply.status), ok ? Value::of(reply.result) : Value{});
   if (ok) {
     session.done(writing);
     ++writes;
