@@ -26,3 +26,12 @@ test("the gallery leads to the lab, where a choice changes the table", async (t)
   await screenshot(page, "lab");
   assert.deepEqual(errors, []);
 });
+
+test("a scenario that compares nothing has no tab for it, and its text view offers each lie", async (t) => {
+  const { page, errors } = await open(t, { query: "scenario=agreement/one_liar_among_four", reduced: true });
+  await widget(page, "tabs.Events");
+  assert.deepEqual(Object.keys(await probe(page, "widgets")).filter((id) => /^tabs\.Side/.test(id)), []);
+  await page.locator("button", { hasText: "Tell s2: stay silent" }).dispatchEvent("click");
+  await until(page, (state) => state.commands === 1, "s2 is told");
+  assert.deepEqual(errors, []);
+});

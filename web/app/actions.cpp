@@ -6,6 +6,7 @@
 #include <array>
 #include <charconv>
 
+#include "core/protocols/parts/lies.h"
 #include "icons.h"
 #include "web/app/format.h"
 #include "web/app/future_lanes.h"
@@ -66,6 +67,19 @@ class Actions {
  private:
   std::vector<Action> list_;
 };
+
+/// Each to whom it is told when nobody is named: choosing them takes the form in the node's menu.
+void add_lies(Actions& out, const World& world, NodeId id) {
+  const RoleEntry* role = find_role(world.host(id).role_name);
+  if (!role || is_off(world.state(id))) return;
+  for (const RequestEntry& entry : role->requests) {
+    const auto is_it = [&](const RequestEntry& lie) { return lie.draft == entry.draft; };
+    if (std::none_of(parts::kLieRequests.begin(), parts::kLieRequests.end(), is_it)) continue;
+    const std::string name = node_name(world, id);
+    out.add(fmt::format("{}.{}", entry.name, name), trf("Tell {}: {}", name, humanize(entry.name)), ICON_SEND,
+            request::Act{command::Tell{id, entry.draft()->build()}});
+  }
+}
 
 void add_nodes(Actions& out, const Here& here) {
   const World& world = here.timeline.world();
@@ -215,6 +229,7 @@ std::vector<Action> actions_on(const World& world, NodeId id) {
     out.add(fmt::format("{}.{}", action.id, node_name(world, id)), std::move(words), action.icon,
             request::Act{std::move(action.command)});
   }
+  add_lies(out, world, id);
   return out.take();
 }
 

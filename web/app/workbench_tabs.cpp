@@ -6,6 +6,7 @@
 
 #include "icons.h"
 #include "web/app/workbench.h"
+#include "web/lab/lab_choices.h"
 #include "web/panels/apart.h"
 #include "web/theme/words.h"
 
@@ -30,6 +31,11 @@ void draw_handle(const PanelContext& context, Rect rect) {
   if (ImGui::IsItemActive()) context.ask(request::ResizeLower{rect.max.y - ImGui::GetIO().MousePos.y});
 }
 
+/// The lab's view has a tab where protocols may be compared, and while it is shown.
+bool has_tab(std::string_view view, std::string_view shown, const Scenario& scenario) {
+  return view != kLabView || view == shown || scenario.text.find(R"("compare")") != std::string::npos;
+}
+
 }  // namespace
 
 void Workbench::draw_lower(const PanelContext& context, Rect rect) {
@@ -50,6 +56,8 @@ void Workbench::draw_tabs(const PanelContext& context, Rect rect) {
   for (const NamedView& view : views_) names.push_back(view.name);
   // A phone has no panes beside the stage: what they hold comes first here, and after the views in `tab_`.
   const int views = static_cast<int>(names.size());
+  // Only the last one can go without another number for the others.
+  if (!has_tab(views_.back().id, tab_ == views - 1 ? views_.back().id : "", context.scenario)) names.pop_back();
   if (context.phone)
     names.insert(names.begin(), {drawing_.on()             ? tr("Draw")
                                  : context.lesson.lesson() ? tr("Lesson")
@@ -68,15 +76,18 @@ void Workbench::draw_tabs(const PanelContext& context, Rect rect) {
 /// Each in place of the other.
 void Workbench::draw_embed_tabs(const PanelContext& context, Rect rect) const {
   std::vector<std::string_view> names;
-  for (const ViewName& view : names_) names.push_back(view.name);
+  std::vector<std::string_view> ids;
+  for (const ViewName& view : names_) {
+    if (!has_tab(view.id, shown_view(), context.scenario)) continue;
+    names.push_back(view.name);
+    ids.push_back(view.id);
+  }
   const ButtonLook open{.icon = ICON_EXTERNAL_LINK, .tip = tr("Open in Netsplit"), .kind = ButtonKind::quiet};
   const float width = button_width(context.ui, open);
-  const auto shown =
-      std::find_if(names_.begin(), names_.end(), [&](const ViewName& v) { return v.id == shown_view(); });
-  int chosen = static_cast<int>(shown - names_.begin());
+  int chosen = static_cast<int>(std::find(ids.begin(), ids.end(), shown_view()) - ids.begin());
   ImGui::SetCursorScreenPos({rect.min.x + 8, rect.min.y + 5});
   if (tabs(context.ui, "tabs", names, rect.width() - width - 24, chosen))
-    context.ask(request::ShowView{std::string(names_[static_cast<std::size_t>(chosen)].id)});
+    context.ask(request::ShowView{std::string(ids[static_cast<std::size_t>(chosen)])});
   ImGui::SetCursorScreenPos({rect.max.x - width - 8, rect.min.y + 5});
   if (button(context.ui, "embed.open", open)) context.ask(request::Browse{});
 }

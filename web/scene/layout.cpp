@@ -65,6 +65,27 @@ Block in_rows(const std::vector<Block>& blocks, float aspect, float gap) {
   return all;
 }
 
+/// In cells of one size, in as many columns as let them be largest.
+Block in_table(const std::vector<Block>& blocks, float aspect, float gap) {
+  Point cell{};
+  for (const Block& b : blocks) cell = {std::max(cell.x, b.box.size().x + gap), std::max(cell.y, b.box.size().y + gap)};
+  const auto height_needed = [&](std::size_t columns) {
+    const std::size_t rows = (blocks.size() + columns - 1) / columns;
+    return std::max(cell.x * static_cast<float>(columns) / aspect, cell.y * static_cast<float>(rows));
+  };
+  std::size_t columns = 1;
+  for (std::size_t more = 2; more <= blocks.size(); ++more)
+    if (height_needed(more) < height_needed(columns)) columns = more;
+  Block all;
+  for (std::size_t i = 0; i < blocks.size(); ++i) {
+    const std::size_t row = i / columns;
+    all.add(blocks[i],
+            Point{cell.x * static_cast<float>(i % columns), cell.y * static_cast<float>(row)} - blocks[i].box.centre());
+  }
+  all.centre();
+  return all;
+}
+
 Block together(const std::vector<Block>& blocks, float aspect, float gap) {
   Block all = blocks.size() < 8 ? around(blocks, aspect, gap) : in_rows(blocks, aspect, gap);
   all.round = blocks.size() == 1 && blocks.front().round;
@@ -232,11 +253,17 @@ Block by_region(std::span<const LayoutNode> nodes, const Members& members, float
       split(nodes, members, [&](std::size_t n) { return !nodes[n].region.empty() || !nodes[n].zone.empty(); });
   std::vector<Block> regions;
   std::vector<std::string_view> names;
+  bool self_contained = true;  // each has servers, and clients for them
   for (const Members& g : groups(s.placed, [&](std::size_t n) { return nodes[n].region; })) {
+    const auto clients = std::count_if(g.begin(), g.end(), [&](std::size_t n) { return nodes[n].outside; });
+    self_contained = self_contained && clients > 0 && std::cmp_less(clients, g.size());
     names.push_back(nodes[g.front()].region);
     regions.push_back(framed(region(nodes, g, aspect), names.back(), Level::region));
   }
   auto map = on_map(regions, names, aspect);
+  // A ring is mostly its middle, which regions that keep to themselves don't need. Wide panes are wider than `aspect`.
+  if (!map && self_contained && regions.size() >= 4 && regions.size() < 8)
+    map = in_table(regions, aspect * aspect, kBetweenAreas);
   return with_clients(nodes, map ? std::move(*map) : together(regions, aspect, kBetweenAreas), s.strays, aspect);
 }
 

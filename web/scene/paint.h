@@ -49,6 +49,8 @@ NodeLook look_of(const Picture& picture, NodeId node);
 void paint_areas(const Picture& picture, ImDrawList& list);
 /// What they are called, in a corner of each; over the lines that cross it.
 void paint_area_names(const Picture& picture, ImDrawList& list);
+/// Where that stands; nothing when the area is too narrow for it.
+std::optional<Box> box_of_area_name(const Picture& picture, const LayoutArea& area);
 float area_corner(const Picture& picture, const LayoutArea& area);
 /// Lines, packets and discs, after what the painter holds already.
 void add_marks(const Picture& picture, Painter& painter);

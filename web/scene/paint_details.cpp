@@ -110,11 +110,12 @@ void paint_reasons(const Picture& p, std::span<const Box> taken, ImDrawList& lis
     DropReason reason;
     float alpha;
   };
+  const bool tiny = p.frame.disc < 9;  // Then a sentence covers several nodes: one a reason.
   std::vector<Said> said;
   std::vector<LabelWish> wishes;
   for (auto it = p.frame.falls.rbegin(); it != p.frame.falls.rend() && said.size() < 6; ++it) {
-    if (std::any_of(said.begin(), said.end(), [&](const Said& s) { return s.to == it->to && s.reason == it->reason; }))
-      continue;
+    const auto same = [&](const Said& s) { return (tiny || s.to == it->to) && s.reason == it->reason; };
+    if (std::any_of(said.begin(), said.end(), same)) continue;
     said.push_back({it->to, it->reason, 1 - it->age * it->age});
     const float width = text_width(p.fonts().regular12, explain(it->reason));
     wishes.push_back({it->curve.at(it->progress), 8, {width + 12, 20}, false, true});

@@ -137,16 +137,33 @@ void paint_cluster_names(const Picture& p, ImDrawList& list) {
   }
 }
 
+ImFont* font_of(const Picture& p, const LayoutArea& area) {
+  return area.zone ? p.fonts().regular12 : p.fonts().semibold12;
+}
+
 }  // namespace
 
+std::optional<Box> box_of_area_name(const Picture& p, const LayoutArea& area) {
+  constexpr float kHeight = 14;
+  const Point min = p.camera.to_screen(area.box.min);
+  const float inset = std::max(area_corner(p, area) * 0.45f, 5.0f);
+  const Point size{text_width(font_of(p, area), area.name), kHeight};
+  if (size.x + 2 * inset > p.camera.to_screen(area.box.max).x - min.x) return std::nullopt;
+  Point at{min.x + inset, min.y + std::min(inset, 8.0f)};
+  // The room for a name shrinks with the picture, and the name does not: then a region has it on its edge.
+  const auto touches = [&](const Station& s) {
+    return s.seen() && Box{s.centre, s.centre}.grown(s.radius + 2).overlaps({at, at + size});
+  };
+  const bool shrunk = p.camera.zoom() < 0.4f;
+  if (!area.zone && shrunk && std::any_of(p.frame.stations.begin(), p.frame.stations.end(), touches))
+    at.y = min.y - kHeight / 2;
+  return Box{at, at + size};
+}
+
 void paint_area_names(const Picture& p, ImDrawList& list) {
-  for (const LayoutArea& area : p.layout.areas) {
-    const Point min = p.camera.to_screen(area.box.min);
-    ImFont* font = area.zone ? p.fonts().regular12 : p.fonts().semibold12;
-    const float inset = std::max(area_corner(p, area) * 0.45f, 5.0f);
-    if (text_width(font, area.name) + 2 * inset > p.camera.to_screen(area.box.max).x - min.x) continue;
-    paint_text(p, list, font, {min.x + inset, min.y + std::min(inset, 8.0f)}, p.colours().muted, area.name);
-  }
+  for (const LayoutArea& area : p.layout.areas)
+    if (const auto box = box_of_area_name(p, area))
+      paint_text(p, list, font_of(p, area), box->min, p.colours().muted, area.name);
 }
 
 std::vector<Box> paint_names(const Picture& p, ImDrawList& list) {
@@ -164,6 +181,8 @@ std::vector<Box> paint_names(const Picture& p, ImDrawList& list) {
       paint_name(p, list, names[i], wishes[i], *placed[i]);
       obstacles.push_back(placed[i]->box);
     }
+  for (const LayoutArea& area : p.layout.areas)
+    if (const auto box = box_of_area_name(p, area)) obstacles.push_back(*box);
   return obstacles;
 }
 

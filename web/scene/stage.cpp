@@ -28,22 +28,29 @@ Box pane_of(ImVec2 min, ImVec2 max) { return {point(min), point(max)}; }
 std::size_t tools_of(const StageContext& context) { return context.embed ? 2 : 4; }
 float tool_size(const StageContext& context) { return context.ui.pressable(32); }
 
-ButtonLook heal_look() { return {.icon = ICON_LINK, .label = tr("Heal"), .kind = ButtonKind::danger, .height = 26}; }
+/// Many of them are no more than their icons.
+ButtonLook heal_look(std::size_t cuts) {
+  return {.icon = ICON_LINK, .label = cuts > 3 ? "" : tr("Heal"), .kind = ButtonKind::danger, .height = 26};
+}
 
-/// Where a cut's button lies over neither a node nor a tool: along its line, or near to where it would be best.
-Point free_handle(const CutView& cut, const Box& pane, Point size, std::span<const Box> taken) {
+/// Where a cut's button lies over neither a node nor a tool: along its line, or near to where it would be best. If it
+/// can, it leaves `names` alone, too.
+Point free_handle(const CutView& cut, const Box& pane, Point size, std::span<const Box> taken, std::vector<Box> names) {
   constexpr int kSteps = 24;
   const Box room{pane.min + size * 0.5f + Point{8, 8}, pane.max - size * 0.5f - Point{8, 8}};
   std::vector<Box> places;
-  for (int i = 0; i <= kSteps; ++i) {
-    const float share = static_cast<float>(i) / kSteps;
+  // Where a first round finds no room, a second one looks more closely.
+  for (int i = 0; i <= 6 * kSteps; ++i) {
+    const float share = i <= kSteps ? static_cast<float>(i) / kSteps : static_cast<float>(i - kSteps) / (5 * kSteps);
     const Point wish = cut.line ? lerp(cut.line->a, cut.line->b, share)
                                 : on_circle(cut.handle, 120 * share, 2.4f * static_cast<float>(i));
     const Point at{std::clamp(wish.x, room.min.x, std::max(room.min.x, room.max.x)),
                    std::clamp(wish.y, room.min.y, std::max(room.min.y, room.max.y))};
     places.push_back({at - size * 0.5f, at + size * 0.5f});
   }
-  const std::size_t free = first_free(places, taken);
+  names.insert(names.end(), taken.begin(), taken.end());
+  std::size_t free = first_free(places, names);
+  if (free >= places.size()) free = first_free(places, taken);
   return places[free < places.size() ? free : 0].centre();
 }
 
@@ -250,9 +257,18 @@ void Stage::Scene::place_buttons(const StageContext& context) {
   for (const Station& s : frame.stations) around.push_back(Box{s.centre, s.centre}.grown(s.radius + 2));
   for (const CutView& cut : frame.cuts)
     for (NodeId n : cut.circled) around[index_of(n) + 1] = around[index_of(n) + 1].grown(14);
-  const Point heal{button_width(context.ui, heal_look()), button_height(context.ui, heal_look())};
+  const Point heal{button_width(context.ui, heal_look(frame.cuts.size())),
+                   button_height(context.ui, heal_look(frame.cuts.size()))};
+  std::vector<Box> names;
+  if (!frame.cuts.empty()) {
+    const Picture bare{context, layout, camera, frame, standings, traffic, load, follow, hovered, pane, {}};
+    for (const LayoutArea& area : layout.areas)
+      if (const auto name = box_of_area_name(bare, area)) names.push_back(name->grown(2));
+    constexpr float kLegend = 30;
+    names.push_back({{pane.min.x, pane.max.y - kLegend}, pane.max});
+  }
   for (CutView& cut : frame.cuts) {
-    cut.handle = free_handle(cut, pane, heal, around);
+    cut.handle = free_handle(cut, pane, heal, around, names);
     around.push_back({cut.handle - heal * 0.5f, cut.handle + heal * 0.5f});
     buttons.push_back(around.back());
   }
@@ -326,8 +342,9 @@ const Station* Stage::Scene::chosen_station(const StageContext& context) const {
 
 void Stage::Scene::heal_buttons(const StageContext& context, std::vector<Command>& commands) {
   for (const CutView& cut : frame.cuts) {
-    const std::string tip = (cut.name.empty() ? tr("Heal all cuts") : cut.name) + (cut.one_way ? tr(", one way") : "");
-    ButtonLook look = heal_look();
+    ButtonLook look = heal_look(frame.cuts.size());
+    const std::string named = look.label.empty() ? tr("Heal ") + cut.name : cut.name;
+    const std::string tip = (cut.name.empty() ? tr("Heal all cuts") : named) + (cut.one_way ? tr(", one way") : "");
     look.tip = tip;
     const Point size{button_width(context.ui, look), button_height(context.ui, look)};
     const Point at = cut.handle - size * 0.5f;
