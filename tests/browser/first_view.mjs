@@ -7,6 +7,7 @@ import { address, open, pageFolder, root } from "./browser.mjs";
 
 const linked = join(root, "build/wasm/page/linked/netsplit.wasm");
 const names = join(root, "web/toolchain/first_view.txt");
+const features = ["--enable-exception-handling", "--enable-mutable-globals", "--enable-sign-ext", "--enable-nontrapping-float-to-int"];
 
 // Screens that lay the page out in different ways.
 export const screens = [
@@ -31,9 +32,36 @@ function watchedPage() {
   rmSync(folder, { recursive: true, force: true });
   mkdirSync(folder);
   cpSync(pageFolder, folder, { recursive: true });
-  execFileSync("wasm-split", ["--instrument", linked, "--enable-exception-handling", "--enable-mutable-globals",
-    "--enable-sign-ext", "--enable-nontrapping-float-to-int", "-o", join(folder, "netsplit.wasm")]);
+  execFileSync("wasm-split", ["--instrument", linked, ...features, "-o", join(folder, "netsplit.wasm")]);
   return folder;
+}
+
+// Options for openWithoutRest: a first part that tells of each of its loads. window.reads then has how many there were, and the
+// addresses of those that met data of the rest, which would be zeros.
+export function watchedReads() {
+  const folder = join(root, "build/first-reads");
+  rmSync(folder, { recursive: true, force: true });
+  cpSync(pageFolder, folder, { recursive: true });
+  execFileSync("wasm-opt", ["--instrument-memory", join(pageFolder, "netsplit.wasm"), ...features, "-o", join(folder, "netsplit.wasm")]);
+  const spans = readFileSync(join(root, "build/wasm/page/netsplit.wasm.later_data"), "utf8").trim().split("\n")
+    .map((line) => line.split(" ").map(Number));
+  const watch = (later) => {
+    const absent = new Uint8Array(later.at(-1)[1]);
+    for (const [begin, end] of later) absent.fill(1, begin, end);
+    const reads = window.reads = { count: 0, early: new Set() };
+    const told = {
+      load_ptr(_, bytes, offset, pointer) {
+        reads.count++;
+        if (pointer + offset < absent.length && absent[pointer + offset]) reads.early.add(pointer + offset);
+        return pointer;
+      },
+      store_ptr: (_, bytes, offset, pointer) => pointer,
+    };
+    const env = new Proxy(told, { get: (_, name) => told[name] ?? ((id, value) => value) });
+    const instantiate = WebAssembly.instantiate;
+    WebAssembly.instantiate = (module, imports) => instantiate(module, { ...imports, env });
+  };
+  return { folder, init: `(${watch})(${JSON.stringify(spans)})` };
 }
 
 // Writes down what runs when `see` does something with each of the screens.

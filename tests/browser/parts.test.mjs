@@ -4,9 +4,9 @@ import { test } from "node:test";
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
-import { earlyCalls, openWithoutRest, record, screens } from "./first_view.mjs";
+import { earlyCalls, openWithoutRest, record, screens, watchedReads } from "./first_view.mjs";
 import { click, drop, probe, settle, textFile, until } from "./hands.mjs";
-import { open, ready, root, screenshot } from "./harness.mjs";
+import { open, pageFolder, ready, root, screenshot } from "./harness.mjs";
 
 const recording = process.env.NETSPLIT_RECORD === "1";
 const frames = (page) => page.evaluate(() => netsplitPage.frames);
@@ -54,6 +54,24 @@ test("the first view runs without the rest of the program, and waits with a word
     await screenshot(page, `rest_coming_${screen.width}`);
     await page.close();
   }));
+});
+
+test("the first view reads no byte of the data that comes with the rest", async (t) => {
+  const { page, errors } = await openWithoutRest(t, () => {}, watchedReads());
+  await fumble(page);
+  await page.waitForFunction(() => netsplitPage.frames > 60, null, { timeout: 120000 });
+  const reads = await page.evaluate(() => ({ count: window.reads.count, early: [...window.reads.early] }));
+  assert.ok(reads.count > 1e6, `only ${reads.count} loads were seen`);
+  assert.deepEqual(reads.early, [], "build/wasm/page/linked/netsplit.map says what lies there; see web/toolchain/reach.py");
+  assert.deepEqual(errors, []);
+});
+
+// Not each of them: any number in the first part may look like the address of one.
+test("most of what is said about options is in the rest", () => {
+  const [first, rest] = ["netsplit.wasm", "netsplit-rest.wasm"].map((name) => readFileSync(join(pageFolder, name), "latin1"));
+  const docs = new Set(readFileSync(join(pageFolder, "schema.json"), "latin1").match(/(?<="description": ?")[^"\\]{40}/g));
+  const [early, late] = [first, rest].map((part) => [...docs].filter((doc) => part.includes(doc)).length);
+  assert.ok(late > early, `${early} are in the first part, ${late} in the rest`);
 });
 
 test("once the rest is there the gallery comes, and what was dropped before comes over it", async (t) => {

@@ -2,18 +2,19 @@
 """Parts a linked program in two: split.py BINARYEN LINKED.wasm NAMES FIRST.wasm REST.wasm
 Writes down what the first view ran: split.py record LINKED.wasm NAMES PROFILE...
 
-LINKED.wasm must still have the names of its functions (--profiling-funcs). FIRST.wasm holds the functions whose names are in
+LINKED.wasm must still have the names of its functions (--profiling-funcs), and the linker's map must lie beside it as LINKED.map.
+FIRST.wasm holds the functions that run before anything else and, as far as it can reach them (reach.py): those whose names are in
 NAMES, what of the standard library these call, functions smaller than SMALL bytes (Binaryen keeps one of those that are alike,
-whatever their names are), and those that run before anything else. All others, what only they call, and the data segments called
-`later` are REST.wasm. So whatever is new is in the rest, unless the first view runs it. A call from the first part into the rest
-goes through a slot of the table, where an imported function `later.SLOT` stands in until the rest is instantiated with the first
-part's exports as `first`. FIRST.wasm.later says which function each slot stands for.
+whatever their names are), and constant data. All else, and the data in sections called `later`, is REST.wasm. So whatever is new
+is in the rest, unless the first view runs it. A call from the first part into the rest goes through a slot of the table, where an
+imported function `later.SLOT` stands in until the rest is instantiated with the first part's exports as `first`. Slots that the
+first part cannot know of are empty until then. FIRST.wasm.later says which function each stand-in stands for, and
+FIRST.wasm.later_data from where to where the data of the rest lies.
 
 NAMES has a line for each name, without what would make it long: see short_name. A record keeps those in it that there still are.
 A PROFILE is what a program wrote that wasm-split instrumented: which of its functions ran.
 BINARYEN is a folder with wasm-split and wasm-opt.
 """
-import collections
 import functools
 import os
 import re
@@ -22,116 +23,33 @@ import subprocess
 import sys
 import tempfile
 from collections.abc import Iterable
+from pathlib import Path
 
-Section = tuple[int, bytes]  # its id and what is in it
+from reach import Piece, Reach, pieces_of
+from wasm_file import (
+    CODE,
+    DATA_COUNT,
+    FUNCTION,
+    Program,
+    Reader,
+    data_section,
+    element_section,
+    mentions,
+    module,
+    sections,
+    with_names,
+)
 
-CUSTOM, IMPORT, FUNCTION, CODE, DATA, DATA_COUNT = 0, 2, 3, 10, 11, 12
-NAMES_OF_FUNCTIONS, NAMES_OF_DATA = 1, 9
 FEATURES = ["--enable-exception-handling", "--enable-mutable-globals", "--enable-sign-ext",
             "--enable-nontrapping-float-to-int"]
 SMALL = 80  # bytes
 RECORDED = 64  # from this size on, because what is small today may have grown tomorrow
-DATA_OF_THE_REST = "later"
 HELPER = re.compile(r"(?:[\w:&*<> ]+ )?std::")  # what the standard library makes for whoever calls it
+# Through these the catalog leads to all code of a family, so they are in the first part only when they ran, however small they
+# are. Each has a type of its own, which makes it unlike any other; not so what Binaryen shares among them.
+WAY_IN = re.compile(r"(?!byn\$).* netsplit::make_(draft|request)<[^$]*>\(\)$")
 # They run before anything else.
 AT_ONCE = re.compile(r"^(_GLOBAL__sub_I|__cxx_global|__wasm_|__original_main|main$|emscripten_|__em)")
-
-
-class Reader:
-    def __init__(self, data: bytes, at: int = 0) -> None:
-        self.data, self.at = data, at
-
-    def byte(self) -> int:
-        self.at += 1
-        return self.data[self.at - 1]
-
-    def number(self) -> int:
-        value = shift = 0
-        while True:
-            byte = self.byte()
-            value |= (byte & 0x7F) << shift
-            shift += 7
-            if byte < 0x80:
-                return value
-
-    def bytes(self, size: int) -> bytes:
-        self.at += size
-        return self.data[self.at - size:self.at]
-
-    def text(self) -> str:
-        return self.bytes(self.number()).decode()
-
-    def limits(self) -> None:
-        if self.number() & 1:
-            self.number()
-        self.number()
-
-
-def number(value: int) -> bytes:
-    out = bytearray()
-    while True:
-        out.append(value & 0x7F | (0x80 if value > 0x7F else 0))
-        value >>= 7
-        if not value:
-            return bytes(out)
-
-
-def text(value: str) -> bytes:
-    return number(len(value.encode())) + value.encode()
-
-
-def sections(wasm: bytes) -> list[Section]:
-    if wasm[:8] != b"\0asm\1\0\0\0":
-        sys.exit("this is no WebAssembly module")
-    reader = Reader(wasm, 8)
-    found = []
-    while reader.at < len(wasm):
-        kind = reader.byte()
-        found.append((kind, reader.bytes(reader.number())))
-    return found
-
-
-def module(parts: Iterable[Section]) -> bytes:
-    return b"\0asm\1\0\0\0" + b"".join(bytes([kind]) + number(len(data)) + data for kind, data in parts)
-
-
-def is_named(part: Section, name: str) -> bool:
-    return part[0] == CUSTOM and Reader(part[1]).text() == name
-
-
-def imported_functions(payload: bytes) -> int:
-    reader, count = Reader(payload), 0
-    for _ in range(reader.number()):
-        reader.text(), reader.text()
-        kind = reader.byte()
-        if kind == 0:
-            count += 1
-            reader.number()
-        elif kind == 1:
-            reader.byte()
-            reader.limits()
-        elif kind == 2:
-            reader.limits()
-        elif kind == 3:
-            reader.bytes(2)
-        else:
-            reader.byte(), reader.number()
-    return count
-
-
-def names_of(parts: Iterable[Section], what: int) -> dict[int, str]:
-    """{index: name} out of the name section."""
-    for part in parts:
-        if not is_named(part, "name"):
-            continue
-        reader = Reader(part[1])
-        reader.text()
-        while reader.at < len(part[1]):
-            kind, size = reader.byte(), reader.number()
-            if kind == what:
-                return {reader.number(): reader.text() for _ in range(reader.number())}
-            reader.bytes(size)
-    return {}
 
 
 @functools.cache
@@ -157,110 +75,26 @@ def read_names(path: str) -> set[str]:
         return {line.rstrip("\n") for line in lines if not line.startswith("#")}
 
 
-def sizes_of(code: bytes) -> list[int]:
-    """Of each function's body, in bytes."""
-    reader = Reader(code)
-    sizes: list[int] = []
-    for _ in range(reader.number()):
-        sizes.append(reader.number())
-        reader.bytes(sizes[-1])
-    return sizes
+def linked_program(path: str) -> Program:
+    program = Program(path)
+    if len(program.names) != len(program.bodies):
+        sys.exit(f"{path} has no names of functions")
+    return program
 
 
-def calls_of(binaryen: str, path: str) -> tuple[dict[str, set[str]], set[str]]:
-    """{function: its callers}, and the functions that are called in other ways: from outside, or through the table."""
-    said = subprocess.run([os.path.join(binaryen, "wasm-opt"), path, *FEATURES, "--print-call-graph", "-o", os.devnull],
-                          check=True, text=True, stdout=subprocess.PIPE).stdout
-    callers: dict[str, set[str]] = collections.defaultdict(set)
-    otherwise = set()
-    for line in said.splitlines():
-        if match := re.match(r'  "(\w+)" -> "(\w+)"; // call', line):
-            callers[match[2]].add(match[1])
-        elif match := re.match(r'  "(\w+)" \[style="filled(?:, rounded"|", fillcolor="gray")', line):
-            otherwise.add(match[1])
-    return callers, otherwise
-
-
-def with_what_only_they_call(later: set[str], callers: dict[str, set[str]], otherwise: set[str]) -> set[str]:
-    later, grown = set(later), True
-    while grown:
-        told = later | otherwise
-        found = {name for name, by in callers.items() if name not in told and by <= later}
-        later |= found
-        grown = bool(found)
-    return later
-
-
-def with_helpers(wanted: set[str], helpers: set[str], callers: dict[str, set[str]]) -> set[str]:
-    """With those of the helpers that they call: how a sort or a table that grows goes on is a matter of how much there is."""
-    wanted, grown = set(wanted), True
-    while grown:
-        found = {name for name in helpers if name not in wanted and callers[name] & wanted}
-        wanted |= found
-        grown = bool(found)
-    return wanted
-
-
-def data_segments(payload: bytes) -> list[tuple[bytes, bytes]]:
-    """[(head, bytes)] where head is all of a segment before the number of its bytes."""
-    reader = Reader(payload)
-    found = []
-    for _ in range(reader.number()):
-        begin = reader.at
-        if reader.number() != 0 or reader.byte() != 0x41:  # i32.const
-            sys.exit("a data segment is not at a fixed address")
-        reader.number()
-        reader.byte()
-        head = payload[begin:reader.at]
-        found.append((head, reader.bytes(reader.number())))
-    return found
-
-
-def with_names(parts: list[Section], names: dict[int, str]) -> bytes:
-    """The module with these names of functions instead of its own."""
-    table = number(len(names)) + b"".join(number(index) + text(name) for index, name in sorted(names.items()))
-    section = text("name") + bytes([NAMES_OF_FUNCTIONS]) + number(len(table)) + table
-    return module([part for part in parts if not is_named(part, "name")] + [(CUSTOM, section)])
-
-
-def move_data(first: list[Section], rest: list[Section], moved: set[int]) -> tuple[list[Section], list[Section]]:
-    """Takes the data segments with these numbers out of the first module and puts them into the rest."""
-    payload = next(data for kind, data in first if kind == DATA)
-    segments = data_segments(payload)
-
-    def section(chosen: list[tuple[bytes, bytes]]) -> Section:
-        return DATA, number(len(chosen)) + b"".join(head + number(len(data)) + data for head, data in chosen)
-
-    stays = [s for i, s in enumerate(segments) if i not in moved]
-    first = [section(stays) if kind == DATA else (kind, data) for kind, data in first if kind != DATA_COUNT]
-    at = next(i for i, (kind, _) in enumerate(rest) if kind == CODE) + 1
-    return first, [*rest[:at], section([segments[i] for i in sorted(moved)]), *rest[at:]]
-
-
-class Program:
-    """A linked program: its sections, and the name and the size of each function by its index."""
-
-    def __init__(self, path: str) -> None:
-        with open(path, "rb") as source:
-            self.parts = sections(source.read())
-        names = names_of(self.parts, NAMES_OF_FUNCTIONS)
-        if not names:
-            sys.exit(f"{path} has no names of functions")
-        self.imported = next((imported_functions(data) for kind, data in self.parts if kind == IMPORT), 0)
-        sizes = sizes_of(next(data for kind, data in self.parts if kind == CODE))
-        self.sizes = {self.imported + i: size for i, size in enumerate(sizes)}
-        self.names = {index: names.get(index, "") for index in self.sizes}
+def is_small(program: Program, index: int, size: int) -> bool:
+    return len(program.bodies[index]) < size and not WAY_IN.match(program.names[index])
 
 
 def record(linked: str, names_path: str, *profiles: str) -> None:
-    program = Program(linked)
+    program = linked_program(linked)
     ran: set[int] = set()
     for path in profiles:
         with open(path, "rb") as source:
             profile = source.read()
-        times = struct.unpack(f"<{len(program.sizes)}I", profile[8:])  # After a hash of the program; 0: it never ran.
+        times = struct.unpack(f"<{len(program.bodies)}I", profile[8:])  # After a hash of the program; 0: it never ran.
         ran |= {program.imported + i for i, time in enumerate(times) if time}
-    found = {short_name(program.names[index]) for index in ran if program.sizes[index] >= RECORDED}
+    found = {short_name(program.names[index]) for index in ran if not is_small(program, index, RECORDED)}
     if os.path.exists(names_path):  # No two recordings see quite the same.
         found |= read_names(names_path) & {short_name(name) for name in program.names.values()}
     with open(names_path, "w", encoding="utf-8") as out:
@@ -269,48 +103,74 @@ def record(linked: str, names_path: str, *profiles: str) -> None:
         out.write("".join(name + "\n" for name in sorted(found)))
 
 
+def first_functions(program: Program, pieces: list[Piece], wanted: set[str]) -> set[int]:
+    ran = {index for index, name in program.names.items() if short_name(name) in wanted}
+    # With the helpers that they call: how a sort or a table that grows goes on is a matter of how much there is.
+    unread = list(ran)
+    while unread:
+        for called in mentions(program.bodies[unread.pop()]).calls - ran:
+            if called in program.names and HELPER.match(short_name(program.names[called])):
+                ran.add(called)
+                unread.append(called)
+
+    def is_there(index: int) -> bool:
+        return index in ran or is_small(program, index, SMALL)
+
+    at_once = {index for index, name in program.names.items() if AT_ONCE.search(name)}
+    return Reach(program, pieces, at_once | set(filter(is_there, program.exported)), is_there).functions
+
+
+def spans_of(pieces: Iterable[Piece]) -> list[tuple[int, int]]:
+    spans: list[tuple[int, int]] = []
+    for piece in pieces:
+        begin = spans.pop()[0] if spans and spans[-1][1] == piece.begin else piece.begin
+        spans.append((begin, piece.end))
+    return spans
+
+
+def without(memory: bytearray, spans: list[tuple[int, int]]) -> list[tuple[int, bytes]]:
+    """Segments for all else. A few zeros compress better than the head of another segment."""
+    left = bytearray(memory)
+    for begin, end in spans:
+        left[begin:end] = bytes(end - begin)
+    return [(found.start(), found[0]) for found in re.finditer(rb"[^\0]+(?:\0{1,512}[^\0]+)*", bytes(left))]
+
+
 def split(binaryen: str, linked: str, names_path: str, first_path: str, rest_path: str) -> None:
-    program, wanted = Program(linked), read_names(names_path)
-    parts, names = program.parts, program.names
-    moved = {index for index, name in names_of(parts, NAMES_OF_DATA).items() if name.split(".")[0] == DATA_OF_THE_REST}
-    # Names that no program minds, whatever it does with letters that C++ likes.
-    plain = {index: f"f{index}" for index in names}
-    ran = {plain[index] for index, name in names.items() if short_name(name) in wanted}
-    helpers = {plain[index] for index, name in names.items() if HELPER.match(short_name(name))}
-    at_once = {plain[index] for index, name in names.items() if AT_ONCE.search(name)}
+    program = linked_program(linked)
+    pieces = pieces_of(os.path.splitext(linked)[0] + ".map", program.memory)
+    later = set(program.bodies) - first_functions(program, pieces, read_names(names_path))
 
     with tempfile.TemporaryDirectory() as folder:
-        place = {name: os.path.join(folder, name) for name in ("in.wasm", "first.wasm", "rest.wasm", "later.txt")}
-        with open(place["in.wasm"], "wb") as out:
-            out.write(with_names(parts, plain))
-        callers, otherwise = calls_of(binaryen, place["in.wasm"])
-        if not callers or not otherwise:
-            sys.exit("wasm-opt tells of calls in another way than Binaryen 108 does")
-        needed = with_helpers(ran, helpers, callers) | at_once
-        later = {plain[index] for index, size in program.sizes.items() if size >= SMALL and plain[index] not in needed}
-        later = with_what_only_they_call(later, callers, otherwise | at_once)
-        with open(place["later.txt"], "w", encoding="ascii") as out:
-            out.write("".join(name + "\n" for name in sorted(later)))
-        subprocess.run([os.path.join(binaryen, "wasm-split"), place["in.wasm"], *FEATURES, f"--split-funcs=@{place['later.txt']}",
+        whole, first_code, rest_code, listed = (Path(folder, name) for name in ("in.wasm", "first.wasm", "rest.wasm", "later"))
+        # Names that no program minds, whatever it does with letters that C++ likes.
+        whole.write_bytes(with_names(program.parts, {index: f"f{index}" for index in program.bodies}))
+        listed.write_text("".join(f"f{index}\n" for index in sorted(later)), encoding="ascii")
+        subprocess.run([os.path.join(binaryen, "wasm-split"), whole, *FEATURES, f"--split-funcs=@{listed}",
                         "--import-namespace=first", "--placeholder-namespace=later", "--export-prefix=%", "--placeholdermap",
-                        "-o1", place["first.wasm"], "-o2", place["rest.wasm"]], check=True)
-        with open(place["first.wasm"], "rb") as out:
-            first = sections(out.read())
-        with open(place["rest.wasm"], "rb") as out:
-            rest = sections(out.read())
-        with open(place["first.wasm"] + ".placeholders", encoding="ascii") as slots:
-            stands_for = [line.strip().split(":") for line in slots if line.strip()]
+                        "-o1", first_code, "-o2", rest_code], check=True)
+        stands_for = [line.split(":") for line in Path(f"{first_code}.placeholders").read_text(encoding="ascii").split()]
+        rest = sections(rest_code.read_bytes())
+        if (found := Reader(dict(rest)[FUNCTION]).number()) != len(later):
+            sys.exit(f"wasm-split moved {found} functions, not {len(later)}")
 
-    found = next(Reader(data).number() for kind, data in rest if kind == FUNCTION)
-    if found != len(later):
-        sys.exit(f"wasm-split moved {found} functions, not {len(later)}")
-    if moved:
-        first, rest = move_data(first, rest, moved)
-    for path, made in ((first_path, first), (rest_path, rest)):
-        with open(path, "wb") as out:
-            out.write(module(made))
-    with open(first_path + ".later", "w", encoding="utf-8") as out:
-        out.write("".join(f"{slot} {names[int(plain_name[1:])]}\n" for slot, plain_name in stands_for))
+        # What may be left out is decided by the first part as it now is, with all of its functions.
+        first = Program(str(first_code))
+        reach = Reach(first, pieces, first.bodies, lambda _: True)
+        moved = spans_of(piece for piece in pieces if piece not in reach.data)
+        unknown = {int(slot) for slot, _ in stands_for} - reach.slots
+        anew = dict([data_section(without(program.memory, moved)),
+                     element_section({slot: index for slot, index in first.table.items() if slot not in unknown})])
+        first_code.write_bytes(module((kind, anew.get(kind, data)) for kind, data in first.parts if kind != DATA_COUNT))
+        subprocess.run([os.path.join(binaryen, "wasm-opt"), first_code, *FEATURES, "--remove-unused-module-elements",
+                        "-o", first_path], check=True)
+
+    rest.insert([kind for kind, _ in rest].index(CODE) + 1,
+                data_section([(begin, bytes(program.memory[begin:end])) for begin, end in moved]))
+    Path(rest_path).write_bytes(module(rest))
+    Path(first_path + ".later").write_text("".join(f"{slot} {program.names[int(name[1:])]}\n" for slot, name in stands_for
+                                                   if int(slot) not in unknown), encoding="utf-8")
+    Path(first_path + ".later_data").write_text("".join(f"{begin} {end}\n" for begin, end in moved), encoding="ascii")
 
 
 if __name__ == "__main__":

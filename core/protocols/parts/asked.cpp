@@ -9,16 +9,17 @@ namespace netsplit {
 std::optional<ConfigProblem> problem_of_asked(std::span<const Role> roles, std::span<const NodeId> asked,
                                               std::string_view contract, const std::string& path) {
   std::string names;
-  std::vector<std::unique_ptr<RoleDraft>> answering;
+  std::vector<const RoleEntry*> answering;
   for (const RoleEntry& entry : catalog()) {
     if (entry.contract != contract) continue;
     names.append(names.empty() ? "" : ", ").append(entry.name);
-    answering.push_back(entry.draft());
+    answering.push_back(&entry);
   }
   for (const NodeId node : asked) {
     const Role& role = roles[index_of(node)];
-    if (std::any_of(answering.begin(), answering.end(), [&](const auto& draft) { return draft->makes(role); }))
-      continue;
+    // No draft beyond the one that fits: the page's first view has the code of its own families alone.
+    const auto makes_it = [&](const RoleEntry* entry) { return entry->draft()->makes(role); };
+    if (std::any_of(answering.begin(), answering.end(), makes_it)) continue;
     return ConfigProblem{path, "found #" + std::to_string(index_of(node)) + ", a " + std::string(entry_of(role).name) +
                                    ", expected one of " + names};
   }

@@ -35,13 +35,15 @@ if(NETSPLIT_WASM_SPLIT)
   set(split "${PROJECT_SOURCE_DIR}/web/toolchain/split.py")
   set(first_view "${PROJECT_SOURCE_DIR}/web/toolchain/first_view.txt")
   set(parts_script "${PROJECT_SOURCE_DIR}/web/platform/browser/parts.js")
-  target_link_options(netsplit-page PRIVATE --profiling-funcs --pre-js "${parts_script}")
+  # link.py keeps what the map says of data as netsplit.map. (Emscripten 3.1.6 takes -Map for -M, which it leaves out.)
+  target_link_options(netsplit-page PRIVATE --profiling-funcs -Wl,--print-map --pre-js "${parts_script}")
   set_target_properties(netsplit-page PROPERTIES LINK_DEPENDS "${parts_script}")
   add_custom_command(OUTPUT "${page_parts}/netsplit.wasm" "${page_parts}/netsplit-rest.wasm" "${page_parts}/netsplit.js"
     COMMAND "${Python3_EXECUTABLE}" "${split}" "${binaryen}" "${page_parts}/linked/netsplit.wasm" "${first_view}"
       "${page_parts}/netsplit.wasm" "${page_parts}/netsplit-rest.wasm"
     COMMAND "${CMAKE_COMMAND}" -E copy "${page_parts}/linked/netsplit.js" "${page_parts}/netsplit.js"
-    DEPENDS netsplit-page "${split}" "${first_view}" VERBATIM)
+    DEPENDS netsplit-page "${split}" "${PROJECT_SOURCE_DIR}/web/toolchain/reach.py"
+      "${PROJECT_SOURCE_DIR}/web/toolchain/wasm_file.py" "${first_view}" VERBATIM)
 else()
   message(WARNING "wasm-split was not found: the page's program is one file, and its first view waits for all of it.")
   add_custom_command(OUTPUT "${page_parts}/netsplit.wasm" "${page_parts}/netsplit.js"
