@@ -56,6 +56,8 @@ int check_one(const CheckRequest& request) {
   if (request.failed_cas_differed) believe_failed_swaps(task.read);
   if (const auto* transactions = std::get_if<checkers::TransactionHistory>(&task.read.history))
     return check_transactions(task, *transactions);
+  if (const auto* sends = std::get_if<checkers::streams::StreamHistory>(&task.read.history))
+    return check_streams(task, *sends);
   return check_operations(task, std::get<checkers::History>(task.read.history));
 }
 

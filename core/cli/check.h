@@ -10,7 +10,7 @@
 #include "core/formats/read_history.h"
 #include "core/scenario/json_text.h"
 
-// What the parts of `netsplit check` share: reading is one, operations on single objects and transactions are two others.
+// What the parts of `netsplit check` share: reading is one, and each kind of history has another.
 namespace netsplit::cli {
 
 /// A history, and the name of the file that it stood in: a file that was asked for, or one out of a folder.
@@ -48,6 +48,7 @@ class Stopwatch {
 /// The exit status.
 int check_operations(const CheckTask& task, checkers::History& history);
 int check_transactions(const CheckTask& task, const checkers::TransactionHistory& history);
+int check_streams(const CheckTask& task, const checkers::streams::StreamHistory& history);
 
 /// A level other than linearizability, and all of them.
 int check_weaker(const CheckTask& task, const checkers::History& history, const checkers::ModelEntry& model,

@@ -56,6 +56,14 @@ Expected<HistorySource> open_folder(const std::string& folder) {
     }
     auto read = kind.read(files);
     if (auto* error = std::get_if<InputError>(&read)) return std::move(*error);
+    // Maelstrom leaves the results of the last polls out of history.edn, and keeps them in history.txt.
+    const auto* sends = std::get_if<checkers::streams::StreamHistory>(&std::get<ReadHistory>(read).history);
+    const std::string fuller = fs::path(chosen[0]).replace_extension(".txt").generic_string();
+    if (sends && sends->lacks_results && fuller != chosen[0] &&
+        std::binary_search(paths.begin(), paths.end(), fuller)) {
+      read = ReadHistory{};
+      return open_history((fs::path(folder) / fuller).string());
+    }
     const std::string others = files.size() == 1 ? "" : fmt::format(" and {} more", files.size() - 1);
     return HistorySource{(fs::path(folder) / files[0].name).string() + others, std::move(std::get<ReadHistory>(read))};
   }

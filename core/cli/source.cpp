@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <cstdio>
+#include <filesystem>
 #include <memory>
 
 #include "core/cli/output.h"
@@ -30,13 +31,17 @@ std::optional<std::string> read_file(const std::string& path, std::size_t most) 
   if (!file) return std::nullopt;
   constexpr std::size_t kPiece = 64 * 1024;
   std::string text;
+  // A text that grows is held twice for a moment. A pipe has no size.
+  std::error_code no_size;
+  if (const auto size = std::filesystem::file_size(path, no_size); !no_size)
+    text.reserve(static_cast<std::size_t>(std::min<std::uintmax_t>(size, most)) + kPiece);
   for (std::size_t got = kPiece; got > 0 && text.size() <= most;) {
     const std::size_t before = text.size();
     text.resize(before + std::min(kPiece, most + 1 - before));
     got = std::fread(text.data() + before, 1, text.size() - before, file.get());
     text.resize(before + got);
   }
-  return std::ferror(file.get()) ? std::nullopt : std::optional(text);
+  return std::ferror(file.get()) ? std::nullopt : std::optional(std::move(text));
 }
 
 int bad_input(std::string_view what, const InputError& error) {

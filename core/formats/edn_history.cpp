@@ -53,6 +53,7 @@ class MapEvents final : public JepsenEvents {
     event.key = said("key");
     event.value = said("value");
     event.explained = said("error") != nullptr;
+    event.whole = &*form_;
     return true;
   }
 

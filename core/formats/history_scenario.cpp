@@ -143,6 +143,8 @@ bool looks_like_history(std::string_view text) {
 Expected<std::string> scenario_of(const ReadHistory& read, std::string_view name) {
   const auto* operations = std::get_if<checkers::History>(&read.history);
   const auto* transactions = std::get_if<checkers::TransactionHistory>(&read.history);
+  if (!operations && !transactions)
+    return InputError{"", "found Kafka's sends and polls, which only the command line checks: netsplit check FILE"};
   Expected<Clients> made = operations ? clients_of(*operations) : Expected<Clients>(clients_of(*transactions));
   if (const auto* error = std::get_if<InputError>(&made)) return *error;
   const auto& [clients, last] = std::get<Clients>(made);

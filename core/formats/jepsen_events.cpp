@@ -9,6 +9,7 @@
 
 #include "core/checkers/list_text.h"
 #include "core/checkers/transaction_model.h"
+#include "core/formats/stream_events.h"
 #include "core/scenario/plain_text.h"
 
 namespace netsplit {
@@ -17,20 +18,6 @@ namespace {
 using Type = HistoryEvent::Type;
 using Step = TransactionEvent::Step;
 using MaybeError = std::optional<InputError>;
-
-/// A value on one line: "3", "[1 2]", "{a 1 b 2}".
-std::string in_text(const Edn& value) {
-  if (value.is(Edn::Kind::nil)) return {};
-  const bool is_map = value.is(Edn::Kind::map);
-  if (!value.is_sequence() && !value.is(Edn::Kind::set) && !is_map) return std::string(value.text);
-  std::vector<std::string> texts;
-  for (std::size_t i = 0; i < value.items.size(); i += is_map ? 2 : 1) {
-    texts.push_back(checkers::item_text(in_text(value.items[i])));
-    if (is_map) texts.back().append(" ").append(checkers::item_text(in_text(value.items[i + 1])));
-  }
-  if (!value.is_sequence()) std::sort(texts.begin(), texts.end());
-  return checkers::list_text(texts, is_map ? '{' : '[');
-}
 
 bool swaps(std::string_view function) { return function.starts_with("cas") || function.starts_with("compare"); }
 
@@ -207,6 +194,19 @@ class JepsenHistory {
 
 }  // namespace
 
+std::string in_text(const Edn& value) {
+  if (value.is(Edn::Kind::nil)) return {};
+  const bool is_map = value.is(Edn::Kind::map);
+  if (!value.is_sequence() && !value.is(Edn::Kind::set) && !is_map) return std::string(value.text);
+  std::vector<std::string> texts;
+  for (std::size_t i = 0; i < value.items.size(); i += is_map ? 2 : 1) {
+    texts.push_back(checkers::item_text(in_text(value.items[i])));
+    if (is_map) texts.back().append(" ").append(checkers::item_text(in_text(value.items[i + 1])));
+  }
+  if (!value.is_sequence()) std::sort(texts.begin(), texts.end());
+  return checkers::list_text(texts, is_map ? '{' : '[');
+}
+
 std::optional<Type> event_type(std::string_view word) {
   static constexpr std::array<std::pair<std::string_view, Type>, 4> kTypes{
       {{"invoke", Type::invoke}, {"ok", Type::ok}, {"fail", Type::fail}, {"info", Type::info}}};
@@ -218,7 +218,12 @@ std::optional<Type> event_type(std::string_view word) {
 Expected<ReadHistory> read_jepsen(JepsenEvents&& events, JepsenEvents&& again, std::string_view format) {
   KeysInFront keys;
   JepsenEvent event;
-  while (events.next(event) && keys.see(event)) {}
+  std::optional<bool> of_streams;
+  for (bool keys_open = true; (keys_open || !of_streams.has_value()) && events.next(event);) {
+    if (!of_streams.has_value()) of_streams = tells_of_streams(event);
+    if (of_streams.value_or(false)) return read_streams(again, format);
+    keys_open = keys_open && keys.see(event);
+  }
   JepsenHistory history(keys.settled());
   while (again.next(event))
     if (auto error = history.take(event)) return *error;

@@ -1,6 +1,7 @@
 #pragma once
 #include <cstdint>
 #include <optional>
+#include <string>
 #include <string_view>
 
 #include "core/formats/edn.h"
@@ -21,6 +22,7 @@ struct JepsenEvent {
   const Edn* key = nullptr;    ///< null when it isn't said
   const Edn* value = nullptr;  ///< null when it is nil or isn't said
   bool explained = false;      ///< says why it failed
+  const Edn* whole = nullptr;  ///< the map with all its fields; null in a format that has only those above
 };
 
 /// Reads the events of clients out of a text, one after another. What Jepsen does to the system itself is left out.
@@ -43,6 +45,9 @@ class JepsenEvents {
 
 /// Makes a history of them. They are read twice, because only all of them say what a value like [4 7] is.
 Expected<ReadHistory> read_jepsen(JepsenEvents&& events, JepsenEvents&& again, std::string_view format);
+
+/// A value on one line: "3", "[1 2]", "{a 1 b 2}".
+std::string in_text(const Edn& value);
 
 /// "invoke", "ok", "fail" and "info".
 std::optional<HistoryEvent::Type> event_type(std::string_view word);

@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "core/checkers/history.h"
+#include "core/checkers/stream_history.h"
 #include "core/checkers/transactions.h"
 #include "core/scenario/scenario.h"
 
@@ -13,8 +14,9 @@ namespace netsplit {
 
 /// Somebody's history, and what it was taken for.
 struct ReadHistory {
-  std::variant<checkers::History, checkers::TransactionHistory> history;  ///< of operations on single objects, or not
-  std::string format;                                                     ///< "operations in a Jepsen log"
+  /// Of operations on single objects, of transactions, or of sends and polls.
+  std::variant<checkers::History, checkers::TransactionHistory, checkers::streams::StreamHistory> history;
+  std::string format;   ///< "operations in a Jepsen log"
   std::string model{};  ///< what the objects are, when the file says it
   /// Compare-and-sets that failed, and nobody says why: the value differed, or something went wrong. They are no part of
   /// the history. Here they are answered as if the value had differed.

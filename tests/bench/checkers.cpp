@@ -5,14 +5,17 @@
 #include "core/checkers/linearizability.h"
 #include "core/checkers/sequential.h"
 #include "core/checkers/staleness.h"
+#include "core/checkers/streams.h"
 #include "core/checkers/transactions.h"
+#include "core/formats/read_history.h"
 #include "tests/bench/bench.h"
 #include "tests/checkers/random_history.h"
+#include "tests/checkers/random_streams.h"
 #include "tests/checkers/random_transactions.h"
 #include "tests/checkers/weak_history.h"
 
 // Linearizability of histories like those that Porcupine, the fastest public checker, was measured with on such a machine;
-// the targets are a third of its times. Then weaker levels, and transactions.
+// the targets are a third of its times. Then weaker levels, transactions, and sends and polls.
 namespace netsplit::bench {
 namespace {
 
@@ -108,6 +111,20 @@ void bench_transactions(bool lists, const Options& options, Report& report) {
   report.at_most("checkers", std::to_string(many) + of + " / ten times a tenth", all / few / 10, "", 2);
 }
 
+/// From the text to the verdict, at offsets from 2^62 on.
+void bench_streams(const Options& options, Report& report) {
+  namespace streams = checkers::streams;
+  const std::size_t many = options.quick ? 100'000 : 1'000'000;
+  const std::string text =
+      streams::random_streams({.operations = many, .processes = 10, .first_offset = streams::Offset{1} << 62}, 5);
+  const double start = cpu_seconds();
+  const auto read = read_history(text);
+  const auto verdict = check_streams(std::get<streams::StreamHistory>(std::get<ReadHistory>(read).history));
+  const double took = verdict.answer() == checkers::Answer::holds ? (cpu_seconds() - start) * 1e3 : 1e9;
+  report.at_most("checkers", std::to_string(many) + " operations of sends and polls, read and checked", took, "ms",
+                 static_cast<double>(many) / 100);
+}
+
 }  // namespace
 
 void bench_checkers(const Options& options, Report& report) {
@@ -136,6 +153,7 @@ void bench_checkers(const Options& options, Report& report) {
                  milliseconds(one(many, keys, 3)), "ms", static_cast<double>(keys));
   bench_levels(options, report);
   for (const bool lists : {true, false}) bench_transactions(lists, options, report);
+  bench_streams(options, report);
 }
 
 }  // namespace netsplit::bench

@@ -119,6 +119,12 @@ TEST_CASE("transactions are shown in words, with what they were judged to be") {
   CHECK(run.operations(Outcome::fail) == 1);
 }
 
+TEST_CASE("for sends and polls the page points to the command line", "[streams]") {
+  const auto history = read_history("{:process 0 :type :invoke :f :send :value [[:send 7 1]]}");
+  const auto made = scenario_of(std::get<ReadHistory>(history), "a file");
+  CHECK(std::get<InputError>(made).message.ends_with("only the command line checks: netsplit check FILE"));
+}
+
 TEST_CASE("a history is told from a scenario and from a link") {
   CHECK(looks_like_history("{:process 0 :type :invoke}"));
   CHECK(looks_like_history("\n[{:process 0}]"));

@@ -3,6 +3,7 @@
 #include <string>
 
 #include "core/checkers/linearizability.h"
+#include "core/checkers/streams.h"
 #include "core/formats/read_history.h"
 
 namespace netsplit {
@@ -17,6 +18,15 @@ inline void check_reading(const Expected<ReadHistory>& read) {
   const auto& found = std::get<ReadHistory>(read).history;
   if (const auto* transactions = std::get_if<checkers::TransactionHistory>(&found)) {
     static_cast<void>(checkers::check_transactions(*transactions, {.steps = 20'000, .bytes = 1 << 20}));
+    return;
+  }
+  if (const auto* sends = std::get_if<checkers::streams::StreamHistory>(&found)) {
+    const auto verdict = check_streams(*sends);
+    for (std::size_t i = 0; i < verdict.cases.size(); ++i)
+      for (const auto& witness : verdict.cases[i].witnesses) {
+        static_cast<void>(tell(static_cast<checkers::streams::Anomaly>(i), witness, *sends));
+        for (const std::uint32_t step : witness) static_cast<void>(tell(step, *sends));
+      }
     return;
   }
   const auto& history = std::get<checkers::History>(found);

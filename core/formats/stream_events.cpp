@@ -1,0 +1,294 @@
+#include "core/formats/stream_events.h"
+
+#include <fmt/format.h>
+
+#include <charconv>
+#include <utility>
+
+#include "core/checkers/flat_table.h"
+#include "core/scenario/plain_text.h"
+
+namespace netsplit {
+namespace {
+
+namespace streams = checkers::streams;
+
+bool sends_or_polls(std::string_view function) { return function == "send" || function == "poll" || function == "txn"; }
+
+/// It asks where the partitions are, for people who debug a test.
+constexpr std::string_view kDebugPartitions = "debug-topic-partitions";
+
+std::optional<streams::Operation::Kind> stream_operation(std::string_view function) {
+  if (sends_or_polls(function)) return streams::Operation::Kind::transact;
+  if (function == "assign") return streams::Operation::Kind::assign;
+  if (function == "subscribe") return streams::Operation::Kind::subscribe;
+  if (function == "crash") return streams::Operation::Kind::crash;
+  return std::nullopt;
+}
+
+bool is_step(const Edn& step, std::string_view name) {
+  return step.is_sequence() && !step.items.empty() && step.items[0].text == name;
+}
+
+/// Nothing when it is no whole number of 64 bits. Clojure writes an N behind a big one.
+std::optional<std::int64_t> whole_number(const Edn& form) {
+  std::string_view text = form.text;
+  if (text.ends_with('N')) text.remove_suffix(1);
+  std::int64_t number = 0;
+  const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), number);
+  return error == std::errc() && end == text.data() + text.size() ? std::optional(number) : std::nullopt;
+}
+
+class StreamBuilder {
+ public:
+  using MaybeError = std::optional<InputError>;
+
+  MaybeError add(const JepsenEvent& event) {
+    if (event.function == kDebugPartitions) return std::nullopt;
+    if (event.process.empty() || event.function.empty())
+      return at_line(event.line, "found an operation without :process, :type or :f, expected all three");
+    const auto kind = stream_operation(event.function);
+    if (!kind)
+      return at_line(event.line, fmt::format("found {} among sends and polls, expected send, poll, txn, assign, "
+                                             "subscribe, crash or {}",
+                                             in_quotes(event.function), kDebugPartitions));
+    history_.tells_moves = event.whole != nullptr;
+    const std::uint32_t process = history_.processes.of(event.process);
+    open_.resize(history_.processes.size());
+    ++now_;
+    return event.type == HistoryEvent::Type::invoke ? invoke(event, *kind, process) : answer(event, *kind, process);
+  }
+
+  streams::StreamHistory finish() {
+    for (Open& open : open_) {
+      if (!open.under_way) continue;
+      open.operation.first = step_count();
+      close(open, 0, 0);
+    }
+    return std::move(history_);
+  }
+
+ private:
+  using Operation = streams::Operation;
+  using StepKind = streams::Step::Kind;
+
+  /// What a process has asked for.
+  struct Open {
+    bool under_way = false;
+    Operation operation;
+    std::vector<std::uint32_t> subjects;  ///< the records that it sends, or the keys that it is assigned
+    std::size_t polls = 0;
+  };
+
+  static const Edn* field(const JepsenEvent& event, std::string_view name) {
+    return event.whole ? event.whole->find(name) : nullptr;
+  }
+
+  static void stamp(const JepsenEvent& event, Operation& operation) {
+    operation.line = event.line;
+    const Edn* time = field(event, "time");
+    operation.time_ns = time ? whole_number(*time).value_or(-1) : -1;
+    if (operation.kind != Operation::Kind::assign) return;
+    if (const Edn* seeks = field(event, "seek-to-beginning?")) operation.rewinds = seeks->text == "true";
+  }
+
+  static checkers::Atom atom(checkers::Atoms& atoms, const Edn& form) {
+    if (form.is(Edn::Kind::nil)) return checkers::kNothing;
+    return form.text.empty() ? atoms.of(in_text(form)) : atoms.of(form.text);
+  }
+
+  std::uint32_t record(checkers::Atom key, const Edn& form) {
+    const checkers::Atom value = atom(history_.values, form);
+    const std::uint64_t both = std::uint64_t{key} << 32 | value;
+    std::uint32_t nth = records_.find(both);
+    if (nth != checkers::FlatTable::kAbsent) return nth;
+    nth = static_cast<std::uint32_t>(history_.records.size());
+    records_.insert(both, nth);
+    history_.records.push_back({key, value});
+    sent_in_.push_back(0);
+    return nth;
+  }
+
+  std::uint32_t step_count() const { return static_cast<std::uint32_t>(history_.steps.size()); }
+
+  void put(StepKind kind, std::uint32_t subject, streams::Offset offset = streams::kNoOffset) {
+    if (kind == StepKind::send) history_.records[subject].send = step_count();
+    history_.steps.push_back({offset, subject, static_cast<std::uint32_t>(history_.operations.size()), kind});
+  }
+
+  static InputError no_step(const Edn& form) {
+    return at_line(form.line, "found no send or poll, expected steps such as [[:send key value] [:poll]]");
+  }
+
+  MaybeError invoke(const JepsenEvent& event, Operation::Kind kind, std::uint32_t process) {
+    Open& open = open_[process];
+    if (open.under_way)
+      return at_line(event.line, fmt::format("found a second operation of process {}, expected the end of the one in "
+                                             "line {} first",
+                                             in_quotes(event.process), open.operation.line));
+    open.under_way = true;
+    open.operation = {.kind = kind, .process = process, .invoked = now_};
+    open.subjects.clear();
+    open.polls = 0;
+    stamp(event, open.operation);
+    if (kind == Operation::Kind::crash) return std::nullopt;
+    if (kind != Operation::Kind::transact) {
+      if (event.value)
+        for (const Edn& key : event.value->items) open.subjects.push_back(atom(history_.keys, key));
+      return std::nullopt;
+    }
+    if (!event.value || !event.value->is_sequence()) return no_step(Edn{.line = event.line});
+    for (const Edn& step : event.value->items)
+      if (auto error = ask(step, event.line, open)) return error;
+    return std::nullopt;
+  }
+
+  MaybeError ask(const Edn& step, std::uint32_t line, Open& open) {
+    if (is_step(step, "poll")) {
+      ++open.polls;
+      return std::nullopt;
+    }
+    if (!is_step(step, "send") || step.items.size() != 3) return no_step(step);
+    const std::uint32_t sent = record(atom(history_.keys, step.items[1]), step.items[2]);
+    if (sent_in_[sent] != 0)
+      return at_line(line,
+                     fmt::format("found {} sent to key {} as in line {}, expected each value once in a key: a "
+                                 "poll could not tell the two apart",
+                                 in_quotes(in_text(step.items[2])), in_quotes(in_text(step.items[1])), sent_in_[sent]));
+    sent_in_[sent] = line;
+    open.subjects.push_back(sent);
+    return std::nullopt;
+  }
+
+  MaybeError answer(const JepsenEvent& event, Operation::Kind kind, std::uint32_t process) {
+    Open& open = open_[process];
+    if (!open.under_way || open.operation.kind != kind)
+      return at_line(event.line, fmt::format("found the end of a {} of process {}, expected its invocation before it",
+                                             event.function, in_quotes(event.process)));
+    Operation& operation = open.operation;
+    operation.end = event.type == HistoryEvent::Type::ok     ? Operation::End::ok
+                    : event.type == HistoryEvent::Type::fail ? Operation::End::failed
+                                                             : Operation::End::unknown;
+    operation.ended = now_;
+    operation.first = step_count();
+    stamp(event, operation);
+    std::size_t sends = 0;
+    std::size_t polls = 0;
+    if (kind == Operation::Kind::transact) put_rebalances(event);
+    // A failure may say why instead of what.
+    const bool has_steps = kind == Operation::Kind::transact && event.value && event.value->is_sequence() &&
+                           (event.type == HistoryEvent::Type::ok || tells_of_streams(event).value_or(false));
+    if (has_steps)
+      for (const Edn& step : event.value->items) {
+        const bool poll = is_step(step, "poll");
+        if (auto error = poll ? put_poll(step) : put_send(step, open, sends)) return error;
+        ++(poll ? polls : sends);
+      }
+    close(open, sends, polls);
+    return std::nullopt;
+  }
+
+  /// Adds what was asked for beyond so many subjects and polls.
+  void close(Open& open, std::size_t subjects, std::size_t polls) {
+    const StepKind kind = open.operation.kind == Operation::Kind::transact ? StepKind::send : StepKind::assigned;
+    for (std::size_t i = subjects; i < open.subjects.size(); ++i) put(kind, open.subjects[i]);
+    if (polls < open.polls) put(StepKind::untold_poll, streams::kNone);
+    open.operation.last = step_count();
+    if (open.operation.end == Operation::End::ok)
+      for (std::uint32_t s = open.operation.first; s < open.operation.last; ++s)
+        history_.lacks_results |= history_.steps[s].kind == StepKind::untold_poll;
+    open.under_way = false;
+    history_.operations.push_back(open.operation);
+  }
+
+  void put_rebalances(const JepsenEvent& event) {
+    const Edn* log = field(event, "rebalance-log");
+    if (!log) return;
+    for (const Edn& entry : log->items)
+      if (const Edn* keys = entry.find("keys"))
+        for (const Edn& key : keys->items) put(StepKind::rebalanced, atom(history_.keys, key));
+  }
+
+  /// Kafka's clients give -1 for an offset that they don't know.
+  MaybeError put_at(StepKind kind, std::uint32_t subject, const Edn& offset) {
+    const auto number = offset.is(Edn::Kind::nil) ? std::optional<std::int64_t>(-1) : whole_number(offset);
+    if (!number)
+      return at_line(offset.line, fmt::format("found the offset {}, expected nil or a whole number below 2^63",
+                                              in_quotes(in_text(offset))));
+    put(kind, subject, *number < 0 ? streams::kNoOffset : static_cast<streams::Offset>(*number));
+    return std::nullopt;
+  }
+
+  MaybeError put_send(const Edn& step, const Open& open, std::size_t nth) {
+    if (!is_step(step, "send") || step.items.size() != 3) return no_step(step);
+    if (nth < open.subjects.size()) {
+      const std::uint32_t sent = open.subjects[nth];
+      const streams::Record& asked = history_.records[sent];
+      const Edn& told = step.items[2];
+      if (atom(history_.keys, step.items[1]) == asked.key) {
+        // A value may itself be a pair: only the invocation says which is meant.
+        if (told.is_sequence() && told.items.size() == 2 && atom(history_.values, told.items[1]) == asked.value)
+          return put_at(StepKind::send, sent, told.items[0]);
+        if (atom(history_.values, told) == asked.value) {
+          put(StepKind::send, sent);
+          return std::nullopt;
+        }
+      }
+    }
+    return at_line(step.line, fmt::format("found {}, expected the sends that were invoked, in their order, as "
+                                          "[:send key [offset value]]",
+                                          in_quotes(in_text(step))));
+  }
+
+  MaybeError put_poll(const Edn& step) {
+    if (step.items.size() == 1 || step.items[1].is(Edn::Kind::nil)) {
+      put(StepKind::untold_poll, streams::kNone);
+      return std::nullopt;
+    }
+    const auto no_records = [](const Edn& form) {
+      return at_line(form.line, "found no result of a poll, expected [:poll {key [[offset value] ...]}]");
+    };
+    const Edn& result = step.items[1];
+    if (!result.is(Edn::Kind::map) || step.items.size() > 2) return no_records(result);
+    for (std::size_t i = 0; i < result.items.size(); i += 2) {
+      const checkers::Atom key = atom(history_.keys, result.items[i]);
+      const Edn& pairs = result.items[i + 1];
+      if (!pairs.is_sequence() && !pairs.is(Edn::Kind::nil)) return no_records(pairs);
+      for (const Edn& pair : pairs.items) {
+        if (!pair.is_sequence() || pair.items.size() != 2) return no_records(pair);
+        if (auto error = put_at(StepKind::polled, record(key, pair.items[1]), pair.items[0])) return error;
+        history_.steps.back().opens_poll = &pair == pairs.items.data();
+      }
+    }
+    return std::nullopt;
+  }
+
+  streams::StreamHistory history_;
+  checkers::Moment now_ = 0;
+  std::vector<Open> open_;              ///< by process
+  checkers::FlatTable records_;         ///< by key and value
+  std::vector<std::uint32_t> sent_in_;  ///< by record: the line, or 0
+};
+
+}  // namespace
+
+std::optional<bool> tells_of_streams(const JepsenEvent& event) {
+  if (!sends_or_polls(event.function)) {
+    const bool known = stream_operation(event.function) || event.function == kDebugPartitions;
+    return known ? std::nullopt : std::optional(false);
+  }
+  if (!event.value || !event.value->is_sequence()) return false;
+  if (event.value->items.empty()) return std::nullopt;
+  return is_step(event.value->items[0], "send") || is_step(event.value->items[0], "poll");
+}
+
+Expected<ReadHistory> read_streams(JepsenEvents& events, std::string_view format) {
+  StreamBuilder builder;
+  JepsenEvent event;
+  while (events.next(event))
+    if (auto error = builder.add(event)) return *error;
+  if (events.error()) return *events.error();
+  return ReadHistory{builder.finish(), fmt::format("sends and polls in {}", format)};
+}
+
+}  // namespace netsplit
