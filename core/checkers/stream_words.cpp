@@ -44,6 +44,11 @@ constexpr std::array<Told, kAnomalies> kTold{{
      "behind an open transaction, or the consumers may have stopped too early."},
 }};
 
+constexpr std::string_view kUnseenBelow =
+    "Record {1} was acknowledged at offset {2} of key {0}. No poll shows it, though one returned offset {4}. It is "
+    "lost, "
+    "unless a poll without a result took it.";
+
 const Told& told(Anomaly anomaly) { return kTold[static_cast<std::size_t>(anomaly)]; }
 
 }  // namespace
@@ -80,8 +85,9 @@ std::string tell(Anomaly anomaly, const Witness& witness, const StreamHistory& h
     values[i] = history.values.text(history.record_of(witness[i]).value);
     offsets[i] = history.steps[witness[i]].offset;
   }
-  return fmt::format(fmt::runtime(told(anomaly).why), history.keys.text(history.record_of(witness[0]).key), values[0],
-                     offsets[0], values[1], offsets[1], values[2], offsets[2]);
+  const std::string_view why = anomaly == Anomaly::unseen && witness.size() > 1 ? kUnseenBelow : told(anomaly).why;
+  return fmt::format(fmt::runtime(why), history.keys.text(history.record_of(witness[0]).key), values[0], offsets[0],
+                     values[1], offsets[1], values[2], offsets[2]);
 }
 
 }  // namespace netsplit::checkers::streams

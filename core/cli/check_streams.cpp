@@ -87,6 +87,7 @@ struct StreamReport {
         history.keys.size() - 1, verdict.acknowledged, verdict.polled);
     say("{}\n", headline());
     for (std::size_t i = 0; i < streams::kHarms; ++i) say_harm(static_cast<Harm>(i));
+    if (verdict.acknowledged == 0) say("(no send was acknowledged, so this history proves little)\n");
     if (verdict.excused > 0)
       say("(polls that skipped or went back where a group or an unknown outcome allows it: {})\n", verdict.excused);
     if (history.lacks_results)

@@ -52,8 +52,16 @@ char EdnReader::take() {
   return c;
 }
 
-/// False at the end of the text.
-bool EdnReader::skip_blank() {
+void EdnReader::recycle(Edn& value) {
+  // Backwards, so that a value of the same shape gets each vector in the same place. Long ones would pile up.
+  constexpr std::size_t kMostKept = 64;
+  for (auto item = value.items.rbegin(); item != value.items.rend(); ++item)
+    if (item->items.capacity() > 0) recycle(*item);
+  value.items.clear();
+  if (value.items.capacity() <= kMostKept) spare_.push_back(std::move(value.items));
+}
+
+bool EdnReader::skip_more_blank() {
   while (!rest_.empty()) {
     if (rest_.front() == ';') {
       while (!rest_.empty() && rest_.front() != '\n') take();
@@ -130,6 +138,10 @@ void EdnReader::skip_json_colon(const Edn& key) {
 bool EdnReader::read_items(Edn& value, char end, int depth) {
   take();
   const bool is_map = value.is(Edn::Kind::map);
+  if (!spare_.empty()) {
+    value.items = std::move(spare_.back());
+    spare_.pop_back();
+  }
   value.items.reserve(is_map ? 12 : 4);  // Most are an operation, or a step of a transaction.
   while (true) {
     if (!skip_blank()) return fail(fmt::format("found the end of the text, expected '{}'", end));
@@ -139,8 +151,11 @@ bool EdnReader::read_items(Edn& value, char end, int depth) {
       if (!read_dispatch(unwanted, depth + 1)) return false;
       continue;
     }
-    if (!read(value.items.emplace_back(), depth + 1)) return false;
-    if (is_map && value.items.size() % 2 != 0) skip_json_colon(value.items.back());
+    Edn& item = value.items.emplace_back();
+    item.line = line_;
+    const bool word = depth < kDeepest && !ends_word(rest_.front()) && rest_.front() != '#';
+    if (!(word ? read_word(item) : read(item, depth + 1))) return false;
+    if (is_map && value.items.size() % 2 != 0) skip_json_colon(item);
   }
   take();
   if (is_map && value.items.size() % 2 != 0) return fail("found a map with a key that has no value, expected pairs");

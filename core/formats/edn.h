@@ -36,12 +36,19 @@ class EdnReader {
   std::optional<Edn> next();
   /// The same, but a vector or list is no value here: its items come one after another, so that a long one isn't held.
   std::optional<Edn> next_item();
+  /// Takes back a value that is done with, so that the next ones can use its memory.
+  void recycle(Edn& value);
   /// True when nothing but blanks and comments is left.
   bool at_end() { return !skip_blank(); }
   const std::optional<InputError>& error() const { return error_; }
 
  private:
-  bool skip_blank();
+  /// False at the end of the text. Most values follow their bracket or one space at once.
+  bool skip_blank() {
+    if (rest_.starts_with(' ')) rest_.remove_prefix(1);
+    return (!rest_.empty() && rest_.front() > ',' && rest_.front() != ';') || skip_more_blank();
+  }
+  bool skip_more_blank();
   bool read(Edn& value, int depth);
   bool read_items(Edn& value, char end, int depth);
   void skip_json_colon(const Edn& key);
@@ -55,8 +62,9 @@ class EdnReader {
 
   std::string_view rest_;
   std::uint32_t line_ = 1;
-  std::string open_;                ///< ends of the sequences that next_item stands in
-  std::list<std::string> strings_;  ///< those that are not in the text as they are
+  std::string open_;                     ///< ends of the sequences that next_item stands in
+  std::list<std::string> strings_;       ///< those that are not in the text as they are
+  std::vector<std::vector<Edn>> spare_;  ///< empty, with room
   std::optional<InputError> error_;
 };
 

@@ -16,6 +16,7 @@ class MapEvents final : public JepsenEvents {
   explicit MapEvents(std::string_view text) : reader_(text) {}
 
   bool next(JepsenEvent& event) override {
+    if (form_) reader_.recycle(*form_);
     while ((form_ = reader_.next_item())) {
       if (form_->is(Edn::Kind::nil)) continue;
       if (!form_->is(Edn::Kind::map))

@@ -2,7 +2,7 @@
 
 #include <fmt/format.h>
 
-#include <charconv>
+#include <limits>
 #include <utility>
 
 #include "core/checkers/flat_table.h"
@@ -26,18 +26,53 @@ std::optional<streams::Operation::Kind> stream_operation(std::string_view functi
   return std::nullopt;
 }
 
-bool is_step(const Edn& step, std::string_view name) {
-  return step.is_sequence() && !step.items.empty() && step.items[0].text == name;
+std::string_view step_name(const Edn& step) {
+  return step.is_sequence() && !step.items.empty() ? step.items[0].text : std::string_view();
 }
+bool is_send(const Edn& step) { return step_name(step) == "send"; }
+bool is_poll(const Edn& step) { return step_name(step) == "poll"; }
 
 /// Nothing when it is no whole number of 64 bits. Clojure writes an N behind a big one.
 std::optional<std::int64_t> whole_number(const Edn& form) {
   std::string_view text = form.text;
   if (text.ends_with('N')) text.remove_suffix(1);
-  std::int64_t number = 0;
-  const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), number);
-  return error == std::errc() && end == text.data() + text.size() ? std::optional(number) : std::nullopt;
+  const bool negative = text.starts_with('-');
+  if (negative) text.remove_prefix(1);
+  // So many digits cannot overflow. from_chars would check after each, and offsets are much of the text.
+  if (text.empty() || text.size() > std::numeric_limits<std::uint64_t>::digits10) return std::nullopt;
+  std::uint64_t number = 0;
+  for (const char c : text) {
+    if (c < '0' || c > '9') return std::nullopt;
+    number = number * 10 + static_cast<std::uint64_t>(c - '0');
+  }
+  if (number >> 63 != 0) return std::nullopt;
+  return negative ? -static_cast<std::int64_t>(number) : static_cast<std::int64_t>(number);
 }
+
+/// Numbers texts. Most were seen a moment ago, and are found in a table that fits the processor's cache.
+class RecentAtoms {
+ public:
+  explicit RecentAtoms(checkers::Atoms& all) : all_(all) {}
+
+  checkers::Atom of(const Edn& form) {
+    if (form.is(Edn::Kind::nil)) return checkers::kNothing;
+    return form.text.empty() ? all_.of(in_text(form)) : of(form.text);
+  }
+
+  checkers::Atom of(std::string_view text) {
+    if (text.size() >= sizeof(std::uint64_t)) return all_.of(text);
+    std::uint64_t word = 1;
+    for (const char c : text) word = word << 8 | static_cast<unsigned char>(c);
+    auto& [known, atom] = recent_[checkers::scatter(word) % kSlots];
+    if (std::exchange(known, word) != word) atom = all_.of(text);
+    return atom;
+  }
+
+ private:
+  static constexpr std::size_t kSlots = 2048;
+  checkers::Atoms& all_;
+  std::vector<std::pair<std::uint64_t, checkers::Atom>> recent_{kSlots};
+};
 
 class StreamBuilder {
  public:
@@ -53,7 +88,7 @@ class StreamBuilder {
                                              "subscribe, crash or {}",
                                              in_quotes(event.function), kDebugPartitions));
     history_.tells_moves = event.whole != nullptr;
-    const std::uint32_t process = history_.processes.of(event.process);
+    const std::uint32_t process = processes_.of(event.process);
     open_.resize(history_.processes.size());
     ++now_;
     return event.type == HistoryEvent::Type::invoke ? invoke(event, *kind, process) : answer(event, *kind, process);
@@ -92,18 +127,19 @@ class StreamBuilder {
     if (const Edn* seeks = field(event, "seek-to-beginning?")) operation.rewinds = seeks->text == "true";
   }
 
-  static checkers::Atom atom(checkers::Atoms& atoms, const Edn& form) {
-    if (form.is(Edn::Kind::nil)) return checkers::kNothing;
-    return form.text.empty() ? atoms.of(in_text(form)) : atoms.of(form.text);
-  }
-
   std::uint32_t record(checkers::Atom key, const Edn& form) {
-    const checkers::Atom value = atom(history_.values, form);
-    const std::uint64_t both = std::uint64_t{key} << 32 | value;
-    std::uint32_t nth = records_.find(both);
-    if (nth != checkers::FlatTable::kAbsent) return nth;
-    nth = static_cast<std::uint32_t>(history_.records.size());
-    records_.insert(both, nth);
+    const checkers::Atom value = values_.of(form);
+    first_with_.resize(history_.values.size(), streams::kNone);
+    std::uint32_t& first = first_with_[value];
+    const auto nth = static_cast<std::uint32_t>(history_.records.size());
+    if (first == streams::kNone) {
+      first = nth;
+    } else {
+      if (history_.records[first].key == key) return first;
+      const std::uint64_t both = std::uint64_t{key} << 32 | value;
+      if (const std::uint32_t known = further_.find(both); known != checkers::FlatTable::kAbsent) return known;
+      further_.insert(both, nth);
+    }
     history_.records.push_back({key, value});
     sent_in_.push_back(0);
     return nth;
@@ -134,7 +170,7 @@ class StreamBuilder {
     if (kind == Operation::Kind::crash) return std::nullopt;
     if (kind != Operation::Kind::transact) {
       if (event.value)
-        for (const Edn& key : event.value->items) open.subjects.push_back(atom(history_.keys, key));
+        for (const Edn& key : event.value->items) open.subjects.push_back(keys_.of(key));
       return std::nullopt;
     }
     if (!event.value || !event.value->is_sequence()) return no_step(Edn{.line = event.line});
@@ -144,12 +180,12 @@ class StreamBuilder {
   }
 
   MaybeError ask(const Edn& step, std::uint32_t line, Open& open) {
-    if (is_step(step, "poll")) {
+    if (is_poll(step)) {
       ++open.polls;
       return std::nullopt;
     }
-    if (!is_step(step, "send") || step.items.size() != 3) return no_step(step);
-    const std::uint32_t sent = record(atom(history_.keys, step.items[1]), step.items[2]);
+    if (!is_send(step) || step.items.size() != 3) return no_step(step);
+    const std::uint32_t sent = record(keys_.of(step.items[1]), step.items[2]);
     if (sent_in_[sent] != 0)
       return at_line(line,
                      fmt::format("found {} sent to key {} as in line {}, expected each value once in a key: a "
@@ -180,7 +216,7 @@ class StreamBuilder {
                            (event.type == HistoryEvent::Type::ok || tells_of_streams(event).value_or(false));
     if (has_steps)
       for (const Edn& step : event.value->items) {
-        const bool poll = is_step(step, "poll");
+        const bool poll = is_poll(step);
         if (auto error = poll ? put_poll(step) : put_send(step, open, sends)) return error;
         ++(poll ? polls : sends);
       }
@@ -206,7 +242,7 @@ class StreamBuilder {
     if (!log) return;
     for (const Edn& entry : log->items)
       if (const Edn* keys = entry.find("keys"))
-        for (const Edn& key : keys->items) put(StepKind::rebalanced, atom(history_.keys, key));
+        for (const Edn& key : keys->items) put(StepKind::rebalanced, keys_.of(key));
   }
 
   /// Kafka's clients give -1 for an offset that they don't know.
@@ -220,16 +256,16 @@ class StreamBuilder {
   }
 
   MaybeError put_send(const Edn& step, const Open& open, std::size_t nth) {
-    if (!is_step(step, "send") || step.items.size() != 3) return no_step(step);
+    if (!is_send(step) || step.items.size() != 3) return no_step(step);
     if (nth < open.subjects.size()) {
       const std::uint32_t sent = open.subjects[nth];
       const streams::Record& asked = history_.records[sent];
       const Edn& told = step.items[2];
-      if (atom(history_.keys, step.items[1]) == asked.key) {
+      if (keys_.of(step.items[1]) == asked.key) {
         // A value may itself be a pair: only the invocation says which is meant.
-        if (told.is_sequence() && told.items.size() == 2 && atom(history_.values, told.items[1]) == asked.value)
+        if (told.is_sequence() && told.items.size() == 2 && values_.of(told.items[1]) == asked.value)
           return put_at(StepKind::send, sent, told.items[0]);
-        if (atom(history_.values, told) == asked.value) {
+        if (values_.of(told) == asked.value) {
           put(StepKind::send, sent);
           return std::nullopt;
         }
@@ -251,7 +287,7 @@ class StreamBuilder {
     const Edn& result = step.items[1];
     if (!result.is(Edn::Kind::map) || step.items.size() > 2) return no_records(result);
     for (std::size_t i = 0; i < result.items.size(); i += 2) {
-      const checkers::Atom key = atom(history_.keys, result.items[i]);
+      const checkers::Atom key = keys_.of(result.items[i]);
       const Edn& pairs = result.items[i + 1];
       if (!pairs.is_sequence() && !pairs.is(Edn::Kind::nil)) return no_records(pairs);
       for (const Edn& pair : pairs.items) {
@@ -264,10 +300,14 @@ class StreamBuilder {
   }
 
   streams::StreamHistory history_;
+  RecentAtoms keys_{history_.keys};
+  RecentAtoms values_{history_.values};
+  RecentAtoms processes_{history_.processes};
   checkers::Moment now_ = 0;
-  std::vector<Open> open_;              ///< by process
-  checkers::FlatTable records_;         ///< by key and value
-  std::vector<std::uint32_t> sent_in_;  ///< by record: the line, or 0
+  std::vector<Open> open_;                 ///< by process
+  std::vector<std::uint32_t> first_with_;  ///< by value: the first record that has it
+  checkers::FlatTable further_;            ///< the other records, by key and value
+  std::vector<std::uint32_t> sent_in_;     ///< by record: the line, or 0
 };
 
 }  // namespace
@@ -279,7 +319,7 @@ std::optional<bool> tells_of_streams(const JepsenEvent& event) {
   }
   if (!event.value || !event.value->is_sequence()) return false;
   if (event.value->items.empty()) return std::nullopt;
-  return is_step(event.value->items[0], "send") || is_step(event.value->items[0], "poll");
+  return is_send(event.value->items[0]) || is_poll(event.value->items[0]);
 }
 
 Expected<ReadHistory> read_streams(JepsenEvents& events, std::string_view format) {
