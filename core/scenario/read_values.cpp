@@ -208,7 +208,9 @@ std::string some_of(std::span<const std::string_view> words) {
 }  // namespace
 
 std::size_t read_word(Json json, const std::string& path, std::span<const std::string_view> words) {
-  const auto word = json.is(Json::Kind::string) ? std::find(words.begin(), words.end(), json.text()) : words.end();
+  // Some words are numbers, and people write those without quotes: "acks": 1.
+  const bool is_word = json.is(Json::Kind::string) || json.is(Json::Kind::integer);
+  const auto word = is_word ? std::find(words.begin(), words.end(), json.text()) : words.end();
   if (word == words.end())
     refuse_value(json, path,
                  fmt::format("one of {}{}", some_of(words),

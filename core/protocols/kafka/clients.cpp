@@ -1,0 +1,16 @@
+#include "core/protocols/kafka/clients.h"
+
+#include "core/protocols/kafka/consumer.h"
+#include "core/protocols/kafka/producer.h"
+
+namespace netsplit::kafka {
+
+std::optional<ClientView> client_in(const Role& role) {
+  if (const auto* producer = role.as<Producer>())
+    return ClientView{producer->config.client.servers, {}, producer->latest};
+  if (const auto* consumer = role.as<Consumer>())
+    return ClientView{consumer->config.client.servers, consumer->config.consumer.group, consumer->latest};
+  return std::nullopt;
+}
+
+}  // namespace netsplit::kafka

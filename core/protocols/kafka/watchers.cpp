@@ -1,0 +1,73 @@
+#include "core/protocols/kafka/watchers.h"
+
+#include <array>
+
+#include "core/protocols/kafka/broker.h"
+#include "core/protocols/kafka/consumer.h"
+#include "core/protocols/kafka/controller.h"
+
+namespace netsplit::kafka {
+
+std::vector<Monitor> QuorumMonitor::monitors(std::span<const NodeId> group) {
+  QuorumMonitor monitor;
+  for (const NodeId id : group) monitor.applied[id] = 0;
+  return {Monitor::of(std::move(monitor))};
+}
+
+std::span<const Label* const> QuorumMonitor::claims() {
+  static constexpr std::array kClaims{&kOneMetadataLog};
+  return kClaims;
+}
+
+void QuorumMonitor::observe(NodeId changed, const Role& role, Time, std::vector<Finding>& findings) {
+  const auto* controller = role.as<Controller>();
+  if (!controller || !applied.contains(changed)) return;
+  const raft::Core& core = controller->quorum.core;
+  std::uint64_t& seen = applied[changed];
+  for (seen = std::min(seen, core.applied); seen < core.applied && core.disk.log.has(seen + 1); ++seen) {
+    const Value& command = core.disk.log.at(seen + 1).command;
+    if (seen == commands.size()) commands.push_back(command);
+    if (commands[static_cast<std::size_t>(seen)] != command)
+      findings.push_back({&kOneMetadataLog, called(changed) + " applies other records at offset " +
+                                                std::to_string(seen) + " than were applied there before"});
+  }
+}
+
+bool NoLag::observe(NodeId changed, const Role& role) {
+  if (const auto* broker = role.as<Broker>()) {
+    if (broker->image().offset > image_in(metadata_).offset) metadata_ = broker->metadata;
+    for (PartitionId id = 0; id < broker->replicas.size(); ++id)
+      if (const Epoch epoch = broker->replicas[id].state.leader_epoch; broker->leads(id) && epoch >= ends_[id].first)
+        ends_[id] = {epoch, broker->disk.logs[id].high_watermark};
+    return false;
+  }
+  const auto* consumer = role.as<Consumer>();
+  if (!consumer) return false;
+  const ConsumerSettings& settings = consumer->config.consumer;
+  Reader& reader = readers_[settings.group.empty() ? called(changed) : "group " + settings.group];
+  if (std::erase(unseen_, changed) > 0)
+    for (std::string& topic : split_list(settings.topics)) reader.topics.push_back(std::move(topic));
+  for (const auto& [id, reading] : consumer->client.assigned) reader.progress[id] = consumer->progress(id);
+  return missing().empty();
+}
+
+std::string NoLag::missing() const {
+  if (readers_.empty()) return "no consumer was running";
+  const Image& image = image_in(metadata_);
+  for (const auto& [name, reader] : readers_)
+    for (const std::string& wanted : reader.topics) {
+      const Topic* topic = image.topic(wanted);
+      if (!topic) return "the topic " + wanted + " did not exist";
+      for (PartitionId id = topic->first; id < topic->first + topic->count; ++id) {
+        if (!ends_.contains(id)) return image.name_of(id) + " had no leader";
+        const Offset done = reader.progress.contains(id) ? reader.progress.at(id) : kNone;
+        if (done == kNone) return "nobody of " + name + " was reading " + image.name_of(id);
+        if (done < ends_.at(id).second)
+          return name + " was at offset " + std::to_string(done) + " of " + image.name_of(id) +
+                 ", whose high watermark was " + std::to_string(ends_.at(id).second);
+      }
+    }
+  return {};
+}
+
+}  // namespace netsplit::kafka
