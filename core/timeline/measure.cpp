@@ -171,7 +171,7 @@ bool ConditionWatch::holds(const Timeline& timeline) {
   for (Watched& w : watched_) {
     w.gauge.follow(timeline);
     const auto amount = w.gauge.read(timeline);
-    all = all && amount && contains(w.range, *amount);
+    all = all && w.gauge.settled() && amount && contains(w.range, *amount);
   }
   return all;
 }

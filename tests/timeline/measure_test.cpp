@@ -222,6 +222,25 @@ TEST_CASE("a watched condition turns true when the reader's own run makes it so,
   CHECK_FALSE(watch.holds(timeline));
 }
 
+TEST_CASE("a goal that asks for Linearizability isn't reached while a stale read is still being judged") {
+  const Scenario scenario = std::get<Scenario>(load_builtin("correctness/stale_reads"));
+  Timeline timeline(scenario.spec, {scenario.limits(scenario.until)});
+  timeline.seek(scenario.until);
+  const auto watch_for = [](const char* verdict) {
+    Condition condition;
+    condition.measure.kind = Measure::Kind::claim;
+    condition.measure.name = "Linearizability";
+    condition.range.is = word(verdict);
+    return ConditionWatch({condition});
+  };
+  ConditionWatch holds = watch_for("holds");
+  ConditionWatch broken = watch_for("broken");
+  for (int frames = 0; !broken.holds(timeline); ++frames) {
+    REQUIRE(frames < 1000);
+    REQUIRE_FALSE(holds.holds(timeline));
+  }
+}
+
 TEST_CASE("a claim holds until it is broken") {
   auto loaded = load_builtin("raft/figure_8_broken");
   const Scenario scenario = std::get<Scenario>(std::move(loaded));
