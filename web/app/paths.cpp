@@ -76,6 +76,9 @@ constexpr PathChapter kFromTheBeginning[] = {
     {later("Servers that lie, and all protocols side by side"),
      "agreement/one_liar_among_three agreement/one_liar_among_four agreement/pbft_third_phase agreement/lying_leader "
      "agreement/which_one agreement/side_by_side"},
+    {later("Kafka"),
+     "kafka/where_does_it_go kafka/faster_alone kafka/one_copy kafka/leader_came_back kafka/rebalance_storm "
+     "kafka/rebalance_storm_cured kafka/monday_morning kafka/monday_morning_cured"},
     {later("Several leaders, and data that merges"),
      "conflicts/two_leaders conflicts/two_leaders_cured conflicts/fast_clock conflicts/fast_clock_cured "
      "conflicts/star_without_hub conflicts/star_without_hub_cured conflicts/shopping_cart "
@@ -118,6 +121,9 @@ constexpr PathChapter kOnCall[] = {
      "fallacies/topology_cured fallacies/machine_quota"},
     {later("Jobs that never finish"),
      "queues/poison_message queues/dead_letters queues/slow_work queues/still_at_work"},
+    {later("Kafka lags, or records are missing"),
+     "kafka/faster_alone kafka/rebalance_storm kafka/rebalance_storm_cured kafka/one_copy kafka/monday_morning "
+     "kafka/monday_morning_cured"},
 };
 
 constexpr PathChapter kInterview[] = {

@@ -69,6 +69,8 @@ constexpr Asked kAsked[] = {
     {"replication lag", "replication/saved_and_gone", 1},
     {"read your own writes", "replication/saved_and_gone", 3},
     {"failover lost data", "replication/forty_three_seconds", 3},
+    {"kafka", "kafka/where_does_it_go", 1},
+    {"min.insync.replicas", "kafka/one_copy", 1},
     {"hot partition", "sharding/celebrity", 1},
     {"consistent hashing", "services/hash_ring", 1},
     {"cache invalidation", "cdn/old_price_in_sydney", 2},
@@ -114,7 +116,7 @@ TEST_CASE("the palette finds the same lessons for the same words, in the same or
     CHECK(listed(asked.query) == found(asked.query));
   }
   CHECK(listed("open figure 8").front() == "raft/figure_8");
-  CHECK(find_actions("kafka", actions, shelf()).missing == "Kafka");
+  CHECK(find_actions("pulsar", actions, shelf()).missing == "Pulsar");
 }
 
 TEST_CASE("in the palette, a lesson is opened by what people call it") {
@@ -135,13 +137,13 @@ TEST_CASE("what isn't there yet says so, and what is nearest") {
     REQUIRE_FALSE(found(query).empty());
     CHECK(found(query).front() == lesson);
   };
-  nearest("Kafka", "Kafka", "queues/message_groups");
+  nearest("Pulsar", "Pulsar", "kafka/where_does_it_go");
   nearest("kubernetes", "Kubernetes", "services/new_version_cured");
   nearest("how does etcd work", "etcd", "raft/steady_state");
   nearest("google spanner", "Spanner", "time/commit_wait");
-  const auto sections = find_entries(shelf(), "kafka", "");
+  const auto sections = find_entries(shelf(), "pulsar", "");
   REQUIRE(sections.size() == 1);
-  CHECK(sections[0].topic == "No lesson on Kafka yet. The closest ones:");
+  CHECK(sections[0].topic == "No lesson on Pulsar yet. The closest ones:");
   CHECK(look_up(shelf(), "split brain").missing.empty());
 }
 
