@@ -71,7 +71,7 @@ void add_label(const Measure& m, std::set<std::string>& labels) {
 /// Those that are held to having a prediction, a goal and a computed verdict.
 std::vector<Scenario> lessons_of_agreement(std::vector<Scenario> all) {
   std::erase_if(
-      all, [](const Scenario& s) { return !s.name.starts_with("agreement/") && !s.name.starts_with("transactions/"); });
+      all, [](const Scenario& s) { return s.topic != "agreement" && s.topic != "transactions" && s.topic != "kafka"; });
   return all;
 }
 
