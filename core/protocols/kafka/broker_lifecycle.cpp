@@ -33,13 +33,13 @@ void Broker::boot(Turn& turn) {
 void Broker::on_stop(const StopBroker& m, Turn& turn) {
   if (stage == Stage::off || stage == Stage::stopped) return;
   downtime = m.downtime;
-  if (m.kill || stage == Stage::starting) {
+  if (m.kill) {
     end_process(turn);
     stage = Stage::stopped;
     stage_ends = turn.now + downtime;
-  } else if (stage == Stage::serving) {
+  } else if (stage == Stage::serving || stage == Stage::starting) {
+    stage_ends = stage == Stage::serving ? turn.now + kUsualSession : turn.now;
     stage = Stage::shutting_down;
-    stage_ends = turn.now + kUsualSession;
     link.next_heartbeat = turn.now;
   }
 }
@@ -53,7 +53,7 @@ void Broker::end_process(Turn& turn) {
 
 void Broker::advance_stage(Turn& turn) {
   if (stage == Stage::shutting_down && (!image().is_active(turn.out.self()) || turn.passed(stage_ends))) {
-    disk.clean_epoch = link.epoch;
+    if (link.epoch != kNone) disk.clean_epoch = link.epoch;
     end_process(turn);
     stage = Stage::flushing;
     flush(turn);
@@ -125,6 +125,8 @@ void Broker::on_controller(const Ended& ended, Turn& turn) {
   const auto* news = ended.response.as<MetadataResponse>();
   if (news && news->image) on_image(news->image, turn);
   if (ended.request.as<AlterPartition>() && !news) link.has_proposals = true;
+  // A late request of its last process has replaced its registration.
+  if (ended.error == Error::stale_broker_epoch && stage == Stage::starting) link.epoch = kNone;
   if (ended.error != Error::not_controller && ended.error != Error::network_exception) {
     if (ended.request.as<FetchMetadata>()) link.refusals = 0;
     return;

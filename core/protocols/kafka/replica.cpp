@@ -30,6 +30,8 @@ bool Replica::on_fetch(NodeId follower, BrokerEpoch epoch, Offset offset, const 
     f->caught_up = now;
   else if (f->leader_end != kNone && offset >= f->leader_end)
     f->caught_up = std::max(f->caught_up, f->fetched);
+  // A proposal stays about the process that had caught up, however often it is sent (KIP-903).
+  if (has(proposed, follower) && f->broker_epoch != kNone) epoch = f->broker_epoch;
   *f = {follower, epoch, offset, f->caught_up, now, log.end};
   // The high watermark of a new leader may be too low. All that an earlier one had committed lies before the epoch's start.
   if (!proposed.empty() || has(state.isr, follower) || offset < std::max(log.high_watermark, epoch_start) ||
