@@ -3,39 +3,32 @@
 namespace netsplit::kafka {
 
 void Ranges::add(const Records& records) {
-  std::vector<Range>& ranges = by_source[records.source()];
-  Range fresh{records.number, records.number + records.count};
-  const auto from =
-      std::partition_point(ranges.begin(), ranges.end(), [&](const Range& r) { return r.second < fresh.first; });
-  auto to = from;
-  for (; to != ranges.end() && to->first <= fresh.second; ++to)
-    fresh = {std::min(fresh.first, to->first), std::max(fresh.second, to->second)};
-  if (from == to) return static_cast<void>(ranges.insert(from, fresh));
-  *from = fresh;
-  ranges.erase(from + 1, to);
+  const std::uint64_t source = records.source();
+  const std::uint32_t end = records.number + records.count;
+  std::uint32_t begin = records.number;
+  auto at = ranges.lower_bound({source, begin});
+  const auto touches = [&] { return at != ranges.end() && at->first.first == source && at->second <= end; };
+  for (; touches() && at->first.second < end; at = ranges.erase(at)) begin = std::min(begin, at->second);
+  if (touches())
+    at->second = std::min(begin, at->second);
+  else
+    ranges.emplace_hint(at, std::pair(source, end), begin);
 }
 
 void Ranges::remove(const Records& records) {
   add(records);
-  std::vector<Range>& ranges = by_source[records.source()];
-  auto at =
-      std::partition_point(ranges.begin(), ranges.end(), [&](const Range& r) { return r.second <= records.number; });
-  const Range whole = *at;
-  at = ranges.erase(at);
-  if (records.number + records.count < whole.second)
-    at = ranges.insert(at, {records.number + records.count, whole.second});
-  if (whole.first < records.number) ranges.insert(at, {whole.first, records.number});
+  const std::uint32_t end = records.number + records.count;
+  const auto at = ranges.lower_bound({records.source(), end});
+  const std::uint32_t begin = std::exchange(at->second, end);
+  if (at->first.second == end) ranges.erase(at);
+  if (begin < records.number) ranges.emplace(std::pair(records.source(), records.number), begin);
 }
 
 std::pair<std::uint32_t, bool> Ranges::stretch(const Records& records) const {
-  const auto known = by_source.find(records.source());
-  if (known == by_source.end()) return {records.count, false};
-  const std::vector<Range>& ranges = known->second;
-  const auto at =
-      std::partition_point(ranges.begin(), ranges.end(), [&](const Range& r) { return r.second <= records.number; });
-  if (at == ranges.end()) return {records.count, false};
-  const bool here = at->first <= records.number;
-  return {std::min(records.count, (here ? at->second : at->first) - records.number), here};
+  const auto at = ranges.lower_bound({records.source(), records.number + 1});
+  if (at == ranges.end() || at->first.first != records.source()) return {records.count, false};
+  const bool here = at->second <= records.number;
+  return {std::min(records.count, (here ? at->first.second : at->second) - records.number), here};
 }
 
 std::optional<Records> Ranges::first(const Records& records, bool here) const {

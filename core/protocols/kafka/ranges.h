@@ -3,7 +3,6 @@
 #include <map>
 #include <optional>
 #include <utility>
-#include <vector>
 
 #include "core/protocols/kafka/types.h"
 
@@ -11,8 +10,8 @@ namespace netsplit::kafka {
 
 /// A set of records by their names, kept as ranges of numbers: a hundred million without gaps take as much as one.
 struct Ranges {
-  using Range = std::pair<std::uint32_t, std::uint32_t>;  ///< the first, and one past the last
-  std::map<std::uint64_t, std::vector<Range>> by_source;  ///< sorted; no two touch
+  /// The first number of each range, by its source and the number after its last. No two touch.
+  std::map<std::pair<std::uint64_t, std::uint32_t>, std::uint32_t> ranges;
 
   void add(const Records& records);
   void remove(const Records& records);
