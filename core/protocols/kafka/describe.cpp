@@ -263,6 +263,7 @@ void Consumer::describe(Describer& d) const {
   for (std::size_t i = next; i < hand.size(); ++i) lag += hand[i].records.count;
   d.number("processed", processed, "records");
   d.number("lag", lag, "records");
+  describe_work(d);
   client.describe(d);
   if (!config.output.empty()) d.nested("output", writer);
 }

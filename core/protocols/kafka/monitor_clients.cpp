@@ -34,6 +34,10 @@ void RecordMonitor::on_producer(NodeId node, const Happening& h) {
 void RecordMonitor::on_consumer(NodeId node, Reader& reader, const Happening& h) {
   if (h.kind == Happening::Kind::let_go) return let_go(node, reader);
   if (h.kind == Happening::Kind::taken) return on_taken(node, reader, h);
+  if (h.kind == Happening::Kind::settled) return reader.processed[image().partitions[h.partition].topic].add(h.records);
+  if (h.kind == Happening::Kind::given_up)
+    return report(kNoRecordSkipped,
+                  called(node) + " skips " + name_of(h.records, h.partition, h.offset) + ", which it cannot process");
   if (h.kind == Happening::Kind::processed) {
     Ranges& processed = reader.processed[image().partitions[h.partition].topic];
     if (const auto again =

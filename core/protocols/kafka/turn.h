@@ -23,6 +23,8 @@ struct Happening {
     taken,         ///< a poll has returned `records`, from `offset` on
     processed,     ///< the application is done with `records`; in a `transaction`, if that commits
     let_go,        ///< a consumer will not process what it has taken and not processed yet
+    settled,       ///< the application knew `records` from before, or has made dead letters of them
+    given_up,      ///< the application skips `records`, which it cannot process
   };
   Kind kind = Kind::changed;
   PartitionId partition = 0;

@@ -72,11 +72,12 @@ struct Records {
   NodeId origin = kNobody;
   std::uint8_t format = 1;  ///< the version of the event's schema
   Kind kind = Kind::value;
+  std::uint32_t cents = 0;  ///< of an order, whose customer is the origin; 0 for any other record
 
   std::uint64_t source() const { return std::uint64_t{static_cast<std::uint16_t>(origin)} << 32 | life; }
   /// `n` of them, after the first `skip`.
   Records part(std::uint32_t skip, std::uint32_t n) const {
-    return {number + skip, n, key, delta + skip, life, origin, format, kind};
+    return {number + skip, n, key, delta + skip, life, origin, format, kind, cents};
   }
   bool operator==(const Records&) const = default;
 };

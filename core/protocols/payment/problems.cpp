@@ -2,6 +2,7 @@
 
 #include <string>
 
+#include "core/protocols/parts/asked.h"
 #include "core/protocols/payment/customer.h"
 #include "core/protocols/payment/provider.h"
 #include "core/protocols/payment/shop.h"
@@ -32,10 +33,7 @@ std::optional<ConfigProblem> problem_of(std::span<const Role> roles, NodeId node
   const auto* customer = role.as<Customer>();
   if (!customer) return std::nullopt;
   if (customer->config.servers.empty()) return ConfigProblem{"servers", "found nobody, expected a payment.shop"};
-  for (const NodeId server : customer->config.servers)
-    if (!roles[index_of(server)].as<Shop>())
-      return ConfigProblem{"servers", found(server) + ", expected a payment.shop"};
-  return std::nullopt;
+  return problem_of_asked(roles, customer->config.servers, "orders", "servers");
 }
 
 }  // namespace netsplit::payment
