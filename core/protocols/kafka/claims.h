@@ -30,6 +30,9 @@ inline constexpr Label kReplicasMatch{
     told_as("Once the leader accepts a follower's fetch, both have the same records up to there.")};
 inline constexpr Label kOneMetadataLog{"One Metadata Log", "Controllers applied different metadata",
                                        told_as("All controllers apply the same records in the same order.")};
+inline constexpr Label kNoDeletionMissed{
+    "No Deletion Missed", "A table still has a deleted key",
+    told_as("A consumer that keeps a table, and is past the place where a key was deleted, doesn't have that key.")};
 inline constexpr Label kNoLag{"No Lag", "The consumers did not catch up",
                               told_as("By a deadline, each group has processed all that is committed in its topics.")};
 

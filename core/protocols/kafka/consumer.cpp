@@ -3,10 +3,26 @@
 #include <array>
 
 namespace netsplit::kafka {
+namespace {
+
+constexpr Label kReleaseInstalled{"release installed"};
+constexpr Label kCannotProcess{"cannot process a record"};
+constexpr Label kSkippedRecord{"skipped a record"};
+constexpr Label kDeadLetter{"wrote a dead letter"};
+
+}  // namespace
 
 void Redeploy::options(Options& o) { o.duration("for", downtime, ms(1), kLongest, "How long it is down."); }
 
+void Upgrade::options(Options& o) {
+  redeploy.options(o);
+  o.integer("format", release.format, 1, 255, "The newest format of events that this release can read.");
+  o.flag("poison", release.digests_poison, "Whether this release can process poison.");
+  o.flag("dead_letters", release.dead_letters, "Whether it writes dead letters, whatever `on_failure` says.");
+}
+
 void ConsumerConfig::options(Options& o) {
+  static constexpr std::array<std::string_view, 3> kOnFailure{"retry", "skip", "dead_letter"};
   static constexpr std::array<std::string_view, 3> kCommits{"after", "before", "never"};
   o.distribution("processing", processing, "How long it takes to process a record.");
   o.one_of("commit", commit, kCommits,
@@ -15,6 +31,16 @@ void ConsumerConfig::options(Options& o) {
   o.text("output", output, 60,
          "A topic to which it writes a record for each that it reads, with the settings of a producer.");
   o.integer("record_bytes", record_bytes, 1, 1'000'000, "The size of such a record.");
+  handler.options(o);
+  o.flag("table", table,
+         "Whether it keeps the last value of each key in memory. It reads its topic anew at each start.");
+  o.integer("format", format, 1, 255, "The newest format of events that it can read.");
+  o.one_of("on_failure", on_failure, kOnFailure,
+           "What it does with a record that it cannot process: try for ever, or after some attempts skip it or write "
+           "it to a dead-letter topic.");
+  o.integer("attempts", attempts, 1, 1000, "How many attempts those are.");
+  o.duration("backoff", backoff, ms(1), kLongest, "How long the partition is paused between two attempts.");
+  o.text("dead_letter_topic", dead_letters, 60, "Where dead letters go, with the settings of a producer.");
   client.options(o);
   consumer.options(o);
   producer.options(o);
@@ -24,13 +50,21 @@ void Consumer::start(Outbox& out) {
   Turn turn(out, latest);
   stage = Stage::down;
   until = config.start;
+  handler.start({config.handler, disk, turn});
   finish(turn);
 }
 
-bool Consumer::receive(NodeId, const Value& message, Outbox& out) {
+bool Consumer::receive(NodeId from, const Value& message, Outbox& out) {
   Turn turn(out, latest);
   if (const auto* request = message.as<Redeploy>()) {
     if (is_up() || stage == Stage::fenced) redeploy = *request;
+  } else if (const auto* upgrade = message.as<Upgrade>()) {
+    disk.release = upgrade->release;
+    out.sync(disk, {kReleaseInstalled});
+    if (is_up() || stage == Stage::fenced) redeploy = upgrade->redeploy;
+  } else if (handler.receive(from, message, {config.handler, disk, turn})) {
+    client.receive({}, turn);
+    writer.receive({}, turn);
   } else if (!client.receive(message, turn) || !writer.receive(message, turn)) {
     return false;
   }
@@ -38,9 +72,9 @@ bool Consumer::receive(NodeId, const Value& message, Outbox& out) {
   return true;
 }
 
-void Consumer::timeout(Timer, Outbox& out) {
+void Consumer::timeout(Timer timer, Outbox& out) {
   Turn turn(out, latest);
-  alarm.rang();
+  if (!timer.is(kReleaseInstalled) && !handler.timeout(timer, {config.handler, disk, turn})) alarm.rang();
   client.receive({}, turn);
   writer.receive({}, turn);
   finish(turn);
@@ -49,7 +83,8 @@ void Consumer::timeout(Timer, Outbox& out) {
 void Consumer::finish(Turn& turn) {
   while (step(turn)) {}
   if (is_up()) client.advance(turn);
-  if (is_up() && !config.output.empty()) writer.advance(turn);
+  if (is_up() && writes()) writer.advance(turn);
+  handler.advance({config.handler, disk, turn});
   if (stage == Stage::flushing && !config.in_transactions() && writer.is_idle()) turn.wake_at(turn.now);
   alarm.settle(turn);
 }
@@ -60,6 +95,7 @@ bool Consumer::step(Turn& turn) {
     case Stage::off: return false;
     case Stage::down:
       if (!turn.passed(until)) return false;
+      release = disk.release;
       client.start(config.client, config.consumer, turn);
       writer.start(config.client, config.producer, turn);
       stage = Stage::polling;
@@ -89,6 +125,8 @@ void Consumer::go_down(Stage to, Turn& turn) {
   if (redeploy) until = turn.now + std::exchange(redeploy, {})->downtime;
   client = {};
   writer = {};
+  table = {};
+  failing.clear();
   turn.tell({.kind = Happening::Kind::let_go});
 }
 
@@ -116,7 +154,9 @@ bool Consumer::poll(Turn& turn) {
 }
 
 bool Consumer::work(Turn& turn) {
+  if (handler.is_busy()) return false;
   if (next == hand.size() || writer.doomed) {
+    handler.phase = Handler::Phase::idle;
     stage = Stage::flushing;
     writer.flushing = true;
     if (config.in_transactions()) writer.end_transaction(true, client.positions(), turn);
@@ -126,18 +166,85 @@ bool Consumer::work(Turn& turn) {
     return true;
   }
   if (until == kForever) until = turn.now + turn.out.draw(config.processing);
-  if (!turn.passed(until) || (!config.output.empty() && !writer.can_send(config.output))) return false;
+  const auto can_write = [&] { return config.output.empty() || writer.can_send(config.output); };
+  if (!turn.passed(until) || !can_write()) return false;
   const Polled& polled = hand[next];
-  const Records records = polled.records.part(done, config.processing.is_zero() ? polled.records.count - done : 1);
-  if (!config.output.empty()) writer.send(config.output, records, config.record_bytes, kNone, turn);
-  if (!config.in_transactions())
-    turn.tell({Happening::Kind::processed, polled.partition, polled.offset + done, kNone, false, records});
-  processed += records.count;
+  const bool readable = understands(polled.records);
+  const bool handled = config.handler.does_anything();
+  const bool together = config.processing.is_zero() && readable && !handled;
+  const Polled part{polled.partition, polled.offset + done,
+                    polled.records.part(done, together ? polled.records.count - done : 1)};
+  if (readable && handled && handler.phase == Handler::Phase::idle)
+    handler.begin(part.records, client.cluster.image().partitions[part.partition].topic, {config.handler, disk, turn});
+  if (handler.is_busy()) return false;
+  if (!readable || handler.phase == Handler::Phase::failed) return fail(part, turn);
+  // What it knows from before is written again, too: its memory doesn't say whether that has arrived.
+  if (!config.output.empty() && !handler.declined)
+    writer.send(config.output, part.records, config.record_bytes, kNone, turn);
+  if (config.table) table.apply(part);
+  (handler.known ? known : processed) += part.records.count;
+  pass(part, handler.known ? Happening::Kind::settled : Happening::Kind::processed, turn);
+  return true;
+}
+
+bool Consumer::understands(const Records& records) const {
+  return records.format <= std::max(config.format, release.format) &&
+         (records.kind != Records::Kind::poison || release.digests_poison);
+}
+
+ConsumerConfig::OnFailure Consumer::on_failure() const {
+  return release.dead_letters ? Config::OnFailure::dead_letter : config.on_failure;
+}
+
+/// An attempt at the record at hand has failed.
+bool Consumer::fail(const Polled& one, Turn& turn) {
+  Failing& so_far = failing[one.partition];
+  if (so_far.offset != one.offset) so_far = {one.offset, 0};
+  const bool last = on_failure() != Config::OnFailure::retry && so_far.attempts + 1 >= config.attempts;
+  const bool buries = last && on_failure() == Config::OnFailure::dead_letter;
+  if (buries && !writer.can_send(config.dead_letters)) return false;
+  ++so_far.attempts;
+  ++failures;
+  turn.out.note(!last ? kCannotProcess : buries ? kDeadLetter : kSkippedRecord, static_cast<std::uint64_t>(one.offset));
+  if (!last) {
+    put_back(one, turn);
+    return true;
+  }
+  if (buries) writer.send(config.dead_letters, one.records, config.record_bytes, kNone, turn);
+  ++(buries ? dead : skipped);
+  pass(one, buries ? Happening::Kind::settled : Happening::Kind::given_up, turn);
+  return true;
+}
+
+/// As if the poll had returned nothing of that partition from the record at hand on.
+void Consumer::put_back(const Polled& from, Turn& turn) {
+  if (done > 0) hand[next++].records.count = std::exchange(done, 0);
+  hand.erase(std::remove_if(hand.begin() + static_cast<std::ptrdiff_t>(next), hand.end(),
+                            [&](const Polled& polled) { return polled.partition == from.partition; }),
+             hand.end());
   until = kForever;
-  if ((done += records.count) < polled.records.count) return true;
+  handler.phase = Handler::Phase::idle;
+  const auto at = client.assigned.find(from.partition);
+  if (at == client.assigned.end() || at->second.stage != ConsumerClient::Reading::Stage::reading) return;
+  ConsumerClient::Reading& reading = at->second;
+  reading.position = std::min(reading.position, from.offset);
+  reading.epoch = kNone;
+  reading.buffer.clear();
+  reading.aborted.clear();
+  reading.ask_after = turn.after(config.backoff);
+}
+
+/// Goes on behind the records at hand.
+void Consumer::pass(const Polled& part, Happening::Kind how, Turn& turn) {
+  if (how != Happening::Kind::processed || !config.in_transactions())
+    turn.tell({how, part.partition, part.offset, kNone, false, part.records});
+  if (const auto at = failing.find(part.partition); at != failing.end() && at->second.offset <= part.offset)
+    failing.erase(at);
+  until = kForever;
+  handler.phase = Handler::Phase::idle;
+  if ((done += part.records.count) < hand[next].records.count) return;
   done = 0;
   ++next;
-  return true;
 }
 
 /// Offsets count only when what was made of their records is written. If that has failed, it reads them again.
@@ -160,6 +267,24 @@ Offset Consumer::progress(PartitionId id) const {
     if (hand[i].partition == id) return hand[i].offset + (at_once && i == next ? done : 0);
   const auto at = client.assigned.find(id);
   return at == client.assigned.end() ? kNone : at->second.position;
+}
+
+void Consumer::describe_work(Describer& d) const {
+  d.number("failed attempts", failures, {}, failures > 0 ? Tone::bad : Tone::plain);
+  if (on_failure() == Config::OnFailure::skip) d.number("skipped", skipped, "records");
+  d.number("dead letters", dead, "records", dead > 0 ? Tone::waiting : Tone::plain);
+  d.number("reads format", std::max(config.format, release.format));
+  for (const auto& [id, at] : failing) {
+    if (!client.assigned.contains(id) || progress(id) > at.offset) continue;
+    d.text("stuck at", client.cluster.image().name_of(id) + ", offset " + std::to_string(at.offset), Tone::bad);
+    break;
+  }
+  if (config.handler.remembers == HandlerConfig::Memory::disk) {
+    d.number("known, not done again", known, "records");
+    disk.describe(d);
+  }
+  handler.flow.describe(config.handler.steps, d);
+  if (config.table) table.describe(d);
 }
 
 }  // namespace netsplit::kafka

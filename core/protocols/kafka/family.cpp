@@ -9,6 +9,7 @@
 #include "core/protocols/kafka/mutations.h"
 #include "core/protocols/kafka/problems.h"
 #include "core/protocols/kafka/producer.h"
+#include "core/protocols/kafka/shop.h"
 #include "core/protocols/kafka/watchers.h"
 
 namespace netsplit::kafka {
@@ -26,6 +27,11 @@ constexpr std::array kProducerRequests{
 };
 constexpr std::array kConsumerRequests{
     RequestEntry{"redeploy", "Close the consumer in good order, and start it again.", &make_request<Redeploy>},
+    RequestEntry{"upgrade", "Roll out a release that can process more: a newer format, or poison.",
+                 &make_request<Upgrade>},
+};
+constexpr std::array kShopRequests{
+    RequestEntry{"change_format", "Write the events of further orders in another format.", &make_request<ChangeFormat>},
 };
 constexpr std::array kConsumerAims{aim_entry<NoLag>()};
 
@@ -60,9 +66,51 @@ constexpr std::array kRoles{
               .glyph = "client",
               .draft = &make_draft<Consumer>,
               .requests = kConsumerRequests,
+              .monitors = &TableMonitor::monitors,
               .aims = kConsumerAims,
               .asks = "log",
               .problem = &problem_of},
+    RoleEntry{.name = "kafka.shop",
+              .doc = "Takes orders, and sends an event for each to a topic, by way of an outbox.",
+              .glyph = "server",
+              .contract = "orders",
+              .draft = &make_draft<Shop>,
+              .requests = kShopRequests,
+              .asks = "log",
+              .problem = &problem_of},
+};
+
+constexpr std::array kNotes{
+    NoteWords{"deleted segments", told_as("deletes old segments with {} records")},
+    NoteWords{"compacted", told_as("compacts {} records out of a log")},
+    NoteWords{"truncated its log", told_as("cuts {} records off the end of its log")},
+    NoteWords{"leads a partition", told_as("becomes the leader of partition {}"), true},
+    NoteWords{"ISR shrank", told_as("sees the ISR shrink to {}")},
+    NoteWords{"ISR grew", told_as("sees the ISR grow to {}")},
+    NoteWords{"broker stopped", told_as("stops its broker"), true},
+    NoteWords{"gave up partitions", told_as("gives up {} of its partitions"), true},
+    NoteWords{"took partitions", told_as("takes over {} of the partitions"), true},
+    NoteWords{"polled too late", told_as("leaves its group, because it has not polled in time"), true},
+    NoteWords{"commit failed", told_as("fails to commit its offsets")},
+    NoteWords{"offset out of range", told_as("asks for an offset that the log doesn't have")},
+    NoteWords{"noticed that the log was cut", told_as("notices that records which it has read are gone")},
+    NoteWords{"fenced a broker", told_as("fences a broker")},
+    NoteWords{"unclean election", told_as("gives partition {} a leader that is not in sync")},
+    NoteWords{"partition without a leader", told_as("finds no leader for partition {}")},
+    NoteWords{"refused a reassignment", told_as("refuses a reassignment")},
+    NoteWords{"rebalance begins", told_as("begins a rebalance, for generation {}")},
+    NoteWords{"member timed out", told_as("removes a member that it has not heard from")},
+    NoteWords{"offsets expired", told_as("forgets the offsets of an empty group")},
+    NoteWords{"send failed", told_as("gives up sending {} records")},
+    NoteWords{"transaction committed", told_as("learns that its transaction has committed")},
+    NoteWords{"transaction not committed", told_as("ends a transaction without a commit that it is sure of")},
+    NoteWords{"producer fenced", told_as("learns that its producer is fenced"), true},
+    NoteWords{"transaction timed out", told_as("aborts a transaction that has timed out")},
+    NoteWords{"cannot process a record", told_as("fails to process the record at offset {}")},
+    NoteWords{"skipped a record", told_as("skips the record at offset {}")},
+    NoteWords{"wrote a dead letter", told_as("writes the record at offset {} to the dead-letter topic")},
+    NoteWords{"knew the record", told_as("has done record {} before, and doesn't do it again")},
+    NoteWords{"relayed", told_as("crosses {} off its outbox")},
 };
 
 constexpr std::array kTerms{
@@ -76,7 +124,35 @@ constexpr std::array kTerms{
     term_of(kNoHangingTransaction),
     term_of(kReplicasMatch),
     term_of(kOneMetadataLog),
+    term_of(kNoDeletionMissed),
     term_of(kNoLag),
+    GlossaryTerm{"isr", told_as("The in-sync replicas of a partition: its leader, and the followers that keep up with "
+                                "it. With acks=all, a record is acknowledged when all of them have it.")},
+    GlossaryTerm{
+        "high watermark",
+        told_as("The offset up to which all in-sync replicas have a partition's log. Consumers read no further.")},
+    GlossaryTerm{
+        "last stable offset",
+        told_as("The offset before which no transaction is open. Consumers with read_committed read no further.")},
+    GlossaryTerm{"leader epoch", told_as("A number that grows whenever a partition gets a new leader. By it, a "
+                                         "follower finds where its log differs from the leader's.")},
+    GlossaryTerm{"consumer group", told_as("Consumers that share the partitions of their topics. Each partition has "
+                                           "one reader in the group, and one committed offset.")},
+    GlossaryTerm{"rebalance",
+                 told_as("A consumer group hands out its partitions anew, because a member has come or gone.")},
+    GlossaryTerm{"committed offset", told_as("Where a group goes on reading a partition after a restart or a "
+                                             "rebalance. It doesn't say whether earlier records were processed.")},
+    GlossaryTerm{"unclean election", told_as("A replica that is not in sync becomes the leader. The partition is "
+                                             "available again, but acknowledged records may be lost.")},
+    GlossaryTerm{"idempotent producer",
+                 told_as("A producer that numbers its batches, so that the leader writes a retry only once. What the "
+                         "application itself sends again is a new record.")},
+    GlossaryTerm{"log compaction", told_as("A broker removes the records of a key that a later record of that key has "
+                                           "replaced. Offsets and order stay as they were.")},
+    GlossaryTerm{"dead-letter topic", told_as("A topic to which a consumer writes the records that it cannot process, "
+                                              "so that it can go on with the next.")},
+    GlossaryTerm{"kraft",
+                 told_as("Kafka's form of Raft, by which its controllers agree on brokers, topics and leaders.")},
 };
 
 }  // namespace
@@ -86,6 +162,7 @@ const Family& family() {
       .title = "Kafka",
       .about = "whether a message can be lost, seen twice or read out of order, with your settings",
       .roles = kRoles,
+      .notes = kNotes,
       .terms = kTerms};
   return kFamily;
 }

@@ -4,7 +4,9 @@
 #include "core/protocols/kafka/consumer.h"
 #include "core/protocols/kafka/controller.h"
 #include "core/protocols/kafka/producer.h"
+#include "core/protocols/kafka/shop.h"
 #include "core/protocols/parts/asked.h"
+#include "core/protocols/service/problems.h"
 
 namespace netsplit::kafka {
 namespace {
@@ -117,6 +119,34 @@ Problem problem_of_consumer(const ConsumerConfig& c, const BrokerConfig& broker)
                                     problem_of_producer(c.producer, c.client, broker)})});
 }
 
+/// Of what a consumer does with its records.
+Problem problem_of_work(std::span<const Role> roles, const ConsumerConfig& c, const BrokerConfig& broker) {
+  const auto of_provider = [&](NodeId node, const std::string& path) {
+    return node == kNobody ? Problem{} : problem_unless(roles, {&node, 1}, path, "payment.provider");
+  };
+  const std::vector<std::string> topics = split_list(c.consumer.topics);
+  const bool buries = c.on_failure == ConsumerConfig::OnFailure::dead_letter;
+  return first_of({of_provider(c.handler.provider, "provider"), of_provider(c.handler.mailer, "mailer"),
+                   service::problem_of_steps(roles, c.handler.steps),
+                   unless(!c.table || topics.size() == 1, "topics", "several", "one, for a consumer with a table"),
+                   unless(!c.table || c.consumer.group.empty(), "group.id", "one",
+                          "none, since a table is rebuilt from the start of all partitions"),
+                   unless(!c.table || c.consumer.reset == ConsumerSettings::Reset::earliest, "auto.offset.reset",
+                          "another value", "earliest, for a consumer with a table"),
+                   !buries ? Problem{}
+                           : first_of({problem_of_topic(broker, c.dead_letters, "dead_letter_topic"),
+                                       unless(!has(topics, c.dead_letters) && c.dead_letters != c.output,
+                                              "dead_letter_topic", "a topic that it reads or writes", "another one"),
+                                       problem_of_producer(c.producer, c.client, broker)})});
+}
+
+Problem problem_of_shop(const ShopConfig& c, const BrokerConfig& broker) {
+  return first_of({problem_of_topic(broker, c.topic, "topic"),
+                   unless(!c.producer.transactional(), "transactional.id", "one",
+                          "none, since no transaction of Kafka includes the shop's disk"),
+                   problem_of_producer(c.producer, c.client, broker)});
+}
+
 }  // namespace
 
 std::optional<ConfigProblem> problem_of(std::span<const Role> roles, NodeId node) {
@@ -127,10 +157,16 @@ std::optional<ConfigProblem> problem_of(std::span<const Role> roles, NodeId node
         {problem_unless(roles, controller->config.members, "members", "kafka.controller"),
          unless(has(controller->config.members, node), "members", "a list without this controller", "it among them")});
   const auto* producer = role.as<Producer>();
-  const ClientSettings& client = producer ? producer->config.client : role.as<Consumer>()->config.client;
+  const auto* consumer = role.as<Consumer>();
+  const auto* shop = role.as<Shop>();
+  const ClientSettings& client = producer ? producer->config.client
+                                 : shop   ? shop->config.client
+                                          : consumer->config.client;
   if (Problem problem = problem_unless(roles, client.servers, "servers", "kafka.broker")) return problem;
   const BrokerConfig& broker = roles[index_of(client.servers.front())].as<Broker>()->config;
-  if (!producer) return problem_of_consumer(role.as<Consumer>()->config, broker);
+  if (shop) return problem_of_shop(shop->config, broker);
+  if (consumer)
+    return first_of({problem_of_consumer(consumer->config, broker), problem_of_work(roles, consumer->config, broker)});
   const ProducerConfig& c = producer->config;
   const auto topic = broker.topic(c.topic);
   return first_of({problem_of_topic(broker, c.topic, "topic"), problem_of_producer(c.producer, client, broker),
