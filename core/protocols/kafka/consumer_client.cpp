@@ -69,11 +69,17 @@ bool ConsumerClient::rebalance(Turn& turn) {
     if (!std::exchange(assigned_all, true)) set_assignment(all, turn);
     return true;
   }
-  if (std::exchange(membership.lost, false)) set_assignment({}, turn);
+  if (std::exchange(membership.lost, false)) {
+    if (to_commit) fail_commit(turn);
+    set_assignment({}, turn);
+  }
   if (membership.target) {
     const bool revokes =
         std::any_of(assigned.begin(), assigned.end(), [&](const auto& a) { return !has(*membership.target, a.first); });
-    if (revokes && !committed_for_handover(turn)) return false;
+    // A classic consumer has committed before it joined, and does not again: what it has polled since, the next owner polls too.
+    const bool classic = settings.protocol == GroupProtocol::classic;
+    if (revokes && !classic && !committed_for_handover(turn)) return false;
+    if (classic) next_auto_commit = turn.now + settings.auto_commit_interval;
     set_assignment(*membership.target, turn);
     membership.reconciled(revokes, settings, turn);
   }
@@ -122,6 +128,12 @@ void ConsumerClient::commit(Turn& turn) {
   commit_until = turn.now + kApiTimeout;
 }
 
+void ConsumerClient::fail_commit(Turn& turn) {
+  turn.out.note(kCommitFailed);
+  ++commits_failed;
+  to_commit.reset();
+}
+
 void ConsumerClient::rewind(Turn& turn) {
   turn.tell({.kind = Happening::Kind::let_go});
   for (auto& [id, reading] : assigned)
@@ -152,9 +164,7 @@ void ConsumerClient::advance(Turn& turn) {
 
 void ConsumerClient::ask_coordinator(Turn& turn) {
   if (to_commit && (membership.lost || turn.passed(commit_until))) {
-    turn.out.note(kCommitFailed);
-    ++commits_failed;
-    to_commit.reset();
+    fail_commit(turn);
     turn.wake_at(turn.now);  // The application may wait for it.
   }
   const NodeId coordinator = cluster.coordinator(kOffsetsTopic, settings.group);
@@ -182,8 +192,7 @@ void ConsumerClient::on_committed(const Ended& ended, Turn& turn) {
   }
   to_commit.reset();
   if (ended.error != Error::none) {
-    turn.out.note(kCommitFailed);
-    ++commits_failed;
+    fail_commit(turn);
     return membership.refused(ended.error, request.member.epoch, turn);
   }
   for (const Position& position : request.positions)

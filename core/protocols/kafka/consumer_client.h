@@ -79,6 +79,7 @@ struct ConsumerClient {
   bool in_group() const { return !settings.group.empty(); }
   bool rebalance(Turn& turn);
   bool committed_for_handover(Turn& turn);
+  void fail_commit(Turn& turn);
   void set_assignment(const Partitions& partitions, Turn& turn);
   void ask_coordinator(Turn& turn);
   void on_committed(const Ended& ended, Turn& turn);
