@@ -5,7 +5,7 @@
 namespace netsplit::kafka {
 
 std::string_view name_of(Error error) {
-  static constexpr std::array<std::string_view, 30> kNames{"NONE",
+  static constexpr std::array<std::string_view, 31> kNames{"NONE",
                                                            "NETWORK_EXCEPTION",
                                                            "REQUEST_TIMED_OUT",
                                                            "NOT_LEADER_OR_FOLLOWER",
@@ -34,8 +34,9 @@ std::string_view name_of(Error error) {
                                                            "UNSTABLE_OFFSET_COMMIT",
                                                            "NOT_CONTROLLER",
                                                            "DUPLICATE_BROKER_REGISTRATION",
-                                                           "STALE_BROKER_EPOCH"};
-  static_assert(kNames.size() == static_cast<std::size_t>(Error::stale_broker_epoch) + 1);
+                                                           "STALE_BROKER_EPOCH",
+                                                           "INVALID_RECORD_STATE"};
+  static_assert(kNames.size() == static_cast<std::size_t>(Error::invalid_record_state) + 1);
   return kNames[static_cast<std::size_t>(error)];
 }
 

@@ -52,6 +52,7 @@ enum class Error : std::uint8_t {
   not_controller,
   duplicate_broker_registration,
   stale_broker_epoch,
+  invalid_record_state,
 };
 /// "NOT_ENOUGH_REPLICAS".
 std::string_view name_of(Error error);
