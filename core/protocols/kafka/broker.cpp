@@ -18,6 +18,7 @@ void Broker::start(Outbox& out) {
 
 bool Broker::receive(NodeId from, const Value& message, Outbox& out) {
   Turn turn(out, latest);
+  shares.latest.clear();
   std::vector<Ended> ended;
   if (const auto* stop = message.as<StopBroker>())
     on_stop(*stop, turn);
@@ -31,6 +32,7 @@ bool Broker::receive(NodeId from, const Value& message, Outbox& out) {
 
 void Broker::timeout(Timer timer, Outbox& out) {
   Turn turn(out, latest);
+  shares.latest.clear();
   if (timer.is(kFlushed))
     on_flushed(timer.key, turn);
   else
@@ -46,6 +48,8 @@ void Broker::on_ended(const std::vector<Ended>& ended, Turn& turn) {
       on_verified(add->serial, e.error, turn);
     else if (e.request.as<WriteTxnMarkers>())
       on_marked(e, turn);
+    else if (e.request.as<ReadShareState>() || e.request.as<WriteShareState>())
+      on_share_state(e, turn);
     else if (e.request)
       on_controller(e, turn);
   }
@@ -56,6 +60,8 @@ void Broker::serve(const Caller& caller, const Value& request, Turn& turn) {
       request, [&](const Fetch&) { on_fetch(caller, request, turn); },
       [&](const Produce&) { verify(caller, request, turn); },
       [&](const OffsetCommit&) { verify(caller, request, turn); },
+      [&](const ShareFetch&) { on_share_fetch(caller, request, turn); },
+      [&](const ShareAcknowledge&) { on_share_acknowledge(caller, request, turn); },
       [&](const ListOffsets& m) { on_list_offsets(caller, m, turn); },
       [&](const WriteTxnMarkers& m) { on_markers(caller, m, turn); },
       [&](const Metadata& m) {
@@ -71,7 +77,7 @@ void Broker::serve(const Caller& caller, const Value& request, Turn& turn) {
 }
 
 /// An answer lets its connection's next request in, and that may let others be answered.
-void Broker::finish(Turn& turn) {
+void Broker::serve_all(Turn& turn) {
   while (!listener.ready.empty() || !touched.empty()) {
     while (const auto asked = listener.next()) serve(asked->first, asked->second, turn);
     const Partitions changed = std::exchange(touched, {});
@@ -89,6 +95,14 @@ void Broker::finish(Turn& turn) {
       return std::any_of(changed.begin(), changed.end(), [&](PartitionId id) { return fetch.part(id); }) &&
              complete(delayed, false, turn);
     });
+  }
+}
+
+void Broker::finish(Turn& turn) {
+  advance_shares(turn);  // Nothing is acknowledged under a lock that has run out, or that an earlier epoch gave.
+  while (!listener.ready.empty() || !touched.empty()) {
+    serve_all(turn);
+    advance_shares(turn);
   }
   advance_stage(turn);
   if (stage == Stage::starting || stage == Stage::serving || stage == Stage::shutting_down) talk_to_controller(turn);

@@ -4,6 +4,7 @@
 
 #include "core/protocols/kafka/broker_state.h"
 #include "core/protocols/kafka/group_coordinator.h"
+#include "core/protocols/kafka/share_partition.h"
 #include "core/protocols/kafka/transaction_coordinator.h"
 
 // A Kafka broker (documentation, "Design: Replication"; KIP-101, KIP-279, KIP-320, KIP-966). Each partition has a leader, from which
@@ -37,6 +38,7 @@ struct Broker {
   std::vector<Unverified> unverified;
   std::map<PartitionId, GroupCoordinator> groups;
   std::map<PartitionId, TransactionCoordinator> transactions;
+  Shares shares;
   std::map<std::pair<NodeId, bool>, Time>
       quotas;                ///< by client and whether it fetches: up to when its bytes are paid for
   std::uint32_t serial = 0;  ///< of producer ids and verifications
@@ -56,6 +58,7 @@ struct Broker {
  private:
   void on_ended(const std::vector<Ended>& ended, Turn& turn);
   void serve(const Caller& caller, const Value& request, Turn& turn);
+  void serve_all(Turn& turn);
   void finish(Turn& turn);
   void on_alarm(Turn& turn);
   void clean_logs(Turn& turn);
@@ -109,6 +112,14 @@ struct Broker {
   void take_office(PartitionId id, Turn& turn);
   void leave_office(PartitionId id, Turn& turn);
   void advance_coordinators(Turn& turn);
+
+  // share_broker.cpp
+  void on_share_fetch(const Caller& caller, const Value& request, Turn& turn);
+  void on_share_acknowledge(const Caller& caller, const Value& request, Turn& turn);
+  bool complete(const Shares::Waiting& waiting, Turn& turn);
+  void advance_shares(Turn& turn);
+  void keep_share_state(const Shares::Key& key, SharePartition& share, Turn& turn);
+  void on_share_state(const Ended& ended, Turn& turn);
 };
 
 }  // namespace netsplit::kafka

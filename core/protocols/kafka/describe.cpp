@@ -104,6 +104,32 @@ void describe_groups(const Broker& broker, Describer& d) {
     }
 }
 
+void describe_shares(const Broker& broker, Describer& d) {
+  static constexpr std::array<std::string_view, 4> kStates{"available", "acquired", "acknowledged", "archived"};
+  std::size_t shown = 0;
+  for (const auto& [key, share] : broker.shares.partitions) {
+    if (share.stage != SharePartition::Stage::active || shown++ >= kLogsShown) continue;
+    d.begin("share group " + key.first + " in " + broker.image().name_of(key.second));
+    d.number("start offset", share.start, kOffsetUnit);
+    d.number("acquired",
+             std::count_if(share.slots.begin(), share.slots.end(),
+                           [](const SharePartition::Slot& slot) { return slot.state == RecordState::acquired; }),
+             "records");
+    d.number("archived", share.archived, "records", share.archived > 0 ? Tone::bad : Tone::plain);
+    std::vector<Cell> cells;
+    for (std::size_t i = 0; i < std::min(share.slots.size(), kRecordsShown) && !d.fields_only(); ++i) {
+      const SharePartition::Slot& slot = share.slots[i];
+      Cell& cell = cells.emplace_back(Cell{.group = slot.deliveries,
+                                           .settled = slot.is_done(),
+                                           .position = static_cast<std::uint64_t>(share.start) + i});
+      cell.text = kStates[static_cast<std::size_t>(slot.state)];
+      cell.detail = cell.text + ", delivery count " + std::to_string(slot.deliveries);
+    }
+    if (!d.fields_only()) d.log("in flight", cells);
+    d.end();
+  }
+}
+
 void describe_transactions(const Broker& broker, Describer& d) {
   static constexpr std::array<std::string_view, 3> kColumns{"transactional id", "epoch", "state"};
   static constexpr std::array<std::string_view, 6> kStates{"empty",         "ongoing",         "prepare commit",
@@ -116,13 +142,18 @@ void describe_transactions(const Broker& broker, Describer& d) {
             t.is_ending() ? Tone::active : Tone::plain);
 }
 
+bool coordinates(const GroupCoordinator& coordinator, const std::string& group) {
+  const auto share = coordinator.shared.lower_bound({group, 0});
+  return coordinator.groups.contains(group) || (share != coordinator.shared.end() && share->first.first == group);
+}
+
 void describe_broker_posts(const Broker& broker, Describer& d) {
   const Replica* asked = nullptr;
   const Replica* home = nullptr;
   for (PartitionId id = 0; id < broker.replicas.size() && !d.asked_for().empty(); ++id) {
     if (broker.image().name_of(id) == d.asked_for()) asked = &broker.replicas[id];
     if (const auto g = broker.groups.find(id);
-        g != broker.groups.end() && g->second.groups.contains(std::string(d.asked_for())))
+        g != broker.groups.end() && coordinates(g->second, std::string(d.asked_for())))
       home = &broker.replicas[id];
     if (const auto t = broker.transactions.find(id);
         t != broker.transactions.end() && t->second.transactions.contains(std::string(d.asked_for())))
@@ -176,6 +207,7 @@ void Broker::describe(Describer& d) const {
             tone_of(image(), replicas[id].state));
   }
   describe_groups(*this, d);
+  describe_shares(*this, d);
   describe_transactions(*this, d);
 }
 

@@ -16,6 +16,8 @@ const std::string* group_of_member(const Value& request) {
 
 const std::string* group_of(const Value& request) {
   if (const auto* fetch = request.as<OffsetFetch>()) return &fetch->group;
+  if (const auto* read = request.as<ReadShareState>()) return &read->group;
+  if (const auto* write = request.as<WriteShareState>()) return &write->state.group;
   return group_of_member<JoinGroup, SyncGroup, GroupHeartbeat, LeaveGroup, ConsumerGroupHeartbeat, OffsetCommit>(
       request);
 }
@@ -25,7 +27,10 @@ void GroupCoordinator::load(const Log& log, Turn& turn) {
     const Batch& batch = stored.batch();
     if (batch.is_marker()) on_marker(batch);
     match(
-        batch.state, [&](const Group& group) { groups[group.id] = group; }, [&](const OffsetsRecord& r) { apply(r); });
+        batch.state, [&](const Group& group) { groups[group.id] = group; }, [&](const OffsetsRecord& r) { apply(r); },
+        [&](const ShareState& state) {
+          shared[{state.group, state.partition}] = state;
+        });
   }
   for (auto& [id, group] : groups)
     for (Group::Member& member : group.members) {
@@ -74,7 +79,27 @@ void GroupCoordinator::fetch(const Caller& caller, const OffsetFetch& m, Coordin
   c.reply(caller, std::move(response));
 }
 
+void GroupCoordinator::read_shared(const Caller& caller, const ReadShareState& m, Coordination& c) {
+  ShareState& kept = shared.try_emplace({m.group, m.partition}, ShareState{{}, m.group, m.partition}).first->second;
+  if (m.leader_epoch < kept.leader_epoch) return c.conclude(caller, Error::fenced_leader_epoch);
+  if (m.leader_epoch > kept.leader_epoch) {
+    kept.leader_epoch = m.leader_epoch;
+    kept.version = 0;
+    c.write(kept);
+  }
+  c.reply(caller, kept);
+}
+
+Error GroupCoordinator::write_shared(const ShareState& state, Coordination& c) {
+  ShareState& kept = shared[{state.group, state.partition}];
+  if (state.leader_epoch < kept.leader_epoch) return Error::fenced_leader_epoch;
+  if (state.leader_epoch > kept.leader_epoch || state.version > kept.version) c.write(kept = state);
+  return Error::none;
+}
+
 void GroupCoordinator::serve(const Caller& caller, const Value& request, Coordination& c) {
+  if (const auto* read = request.as<ReadShareState>()) return read_shared(caller, *read, c);
+  if (const auto* write = request.as<WriteShareState>()) return c.conclude(caller, write_shared(write->state, c));
   const std::string& id = *group_of(request);
   Group& group = groups.try_emplace(id, Group{.id = id}).first->second;
   match(

@@ -4,6 +4,7 @@
 
 #include "core/protocols/kafka/group.h"
 #include "core/protocols/kafka/log.h"
+#include "core/protocols/kafka/share_messages.h"
 
 // The groups of one partition of __consumer_offsets, and the offsets that they have committed.
 namespace netsplit::kafka {
@@ -21,8 +22,9 @@ struct OffsetsRecord {
 
 struct GroupCoordinator {
   std::map<std::string, Group> groups;
-  std::map<std::string, std::map<PartitionId, Position>> offsets;  ///< by group
-  std::vector<OffsetsRecord> pending;                              ///< in open transactions
+  std::map<std::string, std::map<PartitionId, Position>> offsets;    ///< by group
+  std::vector<OffsetsRecord> pending;                                ///< in open transactions
+  std::map<std::pair<std::string, PartitionId>, ShareState> shared;  ///< by share group
 
   /// Every member gets a whole new session.
   void load(const Log& log, Turn& turn);
@@ -40,6 +42,8 @@ struct GroupCoordinator {
   void apply(const OffsetsRecord& record);
   Error commit(Group& group, const OffsetCommit& m, Coordination& c);
   void fetch(const Caller& caller, const OffsetFetch& m, Coordination& c);
+  void read_shared(const Caller& caller, const ReadShareState& m, Coordination& c);
+  Error write_shared(const ShareState& state, Coordination& c);
 };
 
 /// The group that a request to a group's coordinator is about; null for other requests.

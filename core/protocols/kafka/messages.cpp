@@ -1,6 +1,7 @@
 #include "core/protocols/kafka/messages.h"
 
 #include "core/protocols/kafka/controller_messages.h"
+#include "core/protocols/kafka/share_messages.h"
 #include "core/protocols/kafka/transaction_messages.h"
 
 namespace netsplit::kafka {
@@ -19,12 +20,12 @@ struct Table {
     return other;
   }
 };
-using Requests =
-    Table<Fetch, Produce, Metadata, ListOffsets, RegisterBroker, BrokerHeartbeat, FetchMetadata, AlterPartition,
-          CreateTopics, JoinGroup, SyncGroup, GroupHeartbeat, LeaveGroup, ConsumerGroupHeartbeat, OffsetCommit,
-          OffsetFetch, InitProducerId, AddPartitionsToTxn, EndTxn, WriteTxnMarkers>;
+using Requests = Table<Fetch, Produce, Metadata, ListOffsets, RegisterBroker, BrokerHeartbeat, FetchMetadata,
+                       AlterPartition, CreateTopics, JoinGroup, SyncGroup, GroupHeartbeat, LeaveGroup,
+                       ConsumerGroupHeartbeat, OffsetCommit, OffsetFetch, InitProducerId, AddPartitionsToTxn, EndTxn,
+                       WriteTxnMarkers, ShareFetch, ShareAcknowledge, ReadShareState, WriteShareState>;
 using Responses = Table<FetchResponse, ProduceResponse, Refused, Accepted, MetadataResponse, Offsets, Joined,
-                        Assignment, ProducerEpoch>;
+                        Assignment, ProducerEpoch, ShareFetchResponse, ShareState>;
 
 constexpr std::size_t kPartsShown = 8;
 
@@ -134,6 +135,22 @@ void OffsetCommit::describe(Describer& d) const {
   member.describe(d);
   if (by.producer != kNone) d.text("transactional id", by.id);
   describe_positions(header, positions, d);
+}
+
+void ShareAcknowledge::describe(Describer& d) const {
+  const auto say = [&](std::string_view name, Acknowledgement how) {
+    const auto count = std::count_if(records.begin(), records.end(), [&](const auto& r) { return r.second == how; });
+    if (count > 0) d.number(name, count, "records");
+  };
+  d.text("partition", header.name_of(partition));
+  say("accept", Acknowledgement::accept);
+  say("release", Acknowledgement::release);
+  say("reject", Acknowledgement::reject);
+}
+
+void ShareState::describe(Describer& d) const {
+  d.text("group", group);
+  if (start != kNone) d.number("start offset", start);
 }
 
 void AddPartitionsToTxn::describe(Describer& d) const {

@@ -61,6 +61,18 @@ void coordinator_options(Options& o, BrokerConfig& c) {
          "With transaction.version=1: whether a leader asks the coordinator before it lets a transaction begin.");
 }
 
+void share_options(Options& o, BrokerConfig& c) {
+  static constexpr std::array<std::string_view, 2> kResets{"latest", "earliest"};
+  milliseconds(o, "group.share.record.lock.duration.ms", c.share_lock_duration, 1000,
+               "How long a member of a share group may keep a record before it is lent again.");
+  o.integer("group.share.delivery.count.limit", c.share_delivery_limit, 2, 10,
+            "A record that comes back after so many deliveries is archived.");
+  o.integer("group.share.partition.max.record.locks", c.share_record_locks, 100, 10'000,
+            "How far a share group may read beyond the oldest record of a partition that is not done.");
+  o.one_of("share.auto.offset.reset", c.share_from_earliest, kResets,
+           "Where a new share group begins. In Kafka each group has this setting.");
+}
+
 }  // namespace
 
 void milliseconds(Options& o, std::string_view name, Duration& value, std::int64_t least, std::string_view doc) {
@@ -157,6 +169,7 @@ void BrokerConfig::options(Options& o) {
             "Each consumer's quota in bytes a second; 0 means none.");
   o.integer("quota.window.num", quota_windows, 1, 1000, "Over how many seconds a quota is measured.");
   coordinator_options(o, *this);
+  share_options(o, *this);
   offer_mutations(o, mutation, kBrokerMutations);
 }
 

@@ -39,6 +39,8 @@ enum class Mutation : std::uint8_t {
   forget_sequences,
   read_beyond_last_stable,
   no_fencing,
+  lend_locked_records,
+  pass_open_records,
 };
 
 struct BrokerConfig {
@@ -66,6 +68,10 @@ struct BrokerConfig {
   Duration initial_rebalance_delay = 3s;
   Duration consumer_session_timeout = 45s;
   Duration consumer_heartbeat_interval = 5s;
+  Duration share_lock_duration = 30s;
+  std::int64_t share_delivery_limit = 5;
+  std::int64_t share_record_locks = 200;
+  bool share_from_earliest = false;
   std::int64_t transaction_partitions = 50;
   std::int64_t transaction_replication_factor = 3;
   std::int64_t transaction_min_isr = 2;

@@ -5,6 +5,7 @@
 #include "core/protocols/kafka/broker.h"
 #include "core/protocols/kafka/consumer.h"
 #include "core/protocols/kafka/controller.h"
+#include "core/protocols/kafka/share_consumer.h"
 
 namespace netsplit::kafka {
 
@@ -39,20 +40,33 @@ bool NoLag::observe(NodeId changed, const Role& role) {
     for (PartitionId id = 0; id < broker->replicas.size(); ++id)
       if (const Epoch epoch = broker->replicas[id].state.leader_epoch; broker->leads(id) && epoch >= ends_[id].first)
         ends_[id] = {epoch, broker->disk.logs[id].high_watermark};
+    for (const auto& [key, share] : broker->shares.partitions)
+      if (share.stage == SharePartition::Stage::active && share.leader_epoch == ends_[key.second].first)
+        readers_["share group " + key.first].progress[key.second] = share.start;
     return false;
+  }
+  const auto meet = [&](const std::string& name, const std::string& topics) -> Reader& {
+    Reader& reader = readers_[name];
+    if (std::erase(unseen_, changed) > 0)
+      for (std::string& topic : split_list(topics))
+        if (!has(reader.topics, topic)) reader.topics.push_back(std::move(topic));
+    return reader;
+  };
+  if (const auto* member = role.as<ShareConsumer>()) {
+    meet("share group " + member->config.group, member->config.topics);
+    return missing().empty();
   }
   const auto* consumer = role.as<Consumer>();
   if (!consumer) return false;
   const ConsumerSettings& settings = consumer->config.consumer;
-  Reader& reader = readers_[settings.group.empty() ? called(changed) : "group " + settings.group];
-  if (std::erase(unseen_, changed) > 0)
-    for (std::string& topic : split_list(settings.topics)) reader.topics.push_back(std::move(topic));
+  Reader& reader = meet(settings.group.empty() ? called(changed) : "group " + settings.group, settings.topics);
   for (const auto& [id, reading] : consumer->client.assigned) reader.progress[id] = consumer->progress(id);
   return missing().empty();
 }
 
 std::string NoLag::missing() const {
-  if (readers_.empty()) return "no consumer was running";
+  if (std::all_of(readers_.begin(), readers_.end(), [](const auto& r) { return r.second.topics.empty(); }))
+    return "no consumer was running";
   const Image& image = image_in(metadata_);
   for (const auto& [name, reader] : readers_)
     for (const std::string& wanted : reader.topics) {
