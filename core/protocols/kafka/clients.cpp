@@ -2,6 +2,7 @@
 
 #include "core/protocols/kafka/consumer.h"
 #include "core/protocols/kafka/producer.h"
+#include "core/protocols/kafka/share_consumer.h"
 #include "core/protocols/kafka/shop.h"
 
 namespace netsplit::kafka {
@@ -11,6 +12,8 @@ std::optional<ClientView> client_in(const Role& role) {
     return ClientView{producer->config.client.servers, {}, producer->latest};
   if (const auto* consumer = role.as<Consumer>())
     return ClientView{consumer->config.client.servers, consumer->config.consumer.group, consumer->latest};
+  if (const auto* member = role.as<ShareConsumer>())
+    return ClientView{member->config.client.servers, member->config.group, member->latest};
   if (const auto* shop = role.as<Shop>()) return ClientView{shop->config.client.servers, {}, shop->latest};
   return std::nullopt;
 }

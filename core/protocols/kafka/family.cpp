@@ -9,6 +9,8 @@
 #include "core/protocols/kafka/mutations.h"
 #include "core/protocols/kafka/problems.h"
 #include "core/protocols/kafka/producer.h"
+#include "core/protocols/kafka/share_consumer.h"
+#include "core/protocols/kafka/share_monitor.h"
 #include "core/protocols/kafka/shop.h"
 #include "core/protocols/kafka/watchers.h"
 
@@ -70,6 +72,14 @@ constexpr std::array kRoles{
               .aims = kConsumerAims,
               .asks = "log",
               .problem = &problem_of},
+    RoleEntry{.name = "kafka.share_consumer",
+              .doc = "Takes records from topics as from a queue, beside the other members of its share group.",
+              .glyph = "client",
+              .draft = &make_draft<ShareConsumer>,
+              .monitors = &ShareMonitor::monitors,
+              .aims = kConsumerAims,
+              .asks = "log",
+              .problem = &problem_of},
     RoleEntry{.name = "kafka.shop",
               .doc = "Takes orders, and sends an event for each to a topic, by way of an outbox.",
               .glyph = "server",
@@ -126,6 +136,8 @@ constexpr std::array kTerms{
     term_of(kOneMetadataLog),
     term_of(kNoDeletionMissed),
     term_of(kNoLag),
+    term_of(kOneHolder),
+    term_of(kNoRecordPassedOver),
     GlossaryTerm{"isr", told_as("The in-sync replicas of a partition: its leader, and the followers that keep up with "
                                 "it. With acks=all, a record is acknowledged when all of them have it.")},
     GlossaryTerm{

@@ -3,6 +3,7 @@
 
 #include "core/contracts/mutation.h"
 #include "core/protocols/kafka/claims.h"
+#include "core/protocols/kafka/share_claims.h"
 
 // Switches that break the code on purpose, in the order of their enum. The first three are rules that Kafka once had.
 namespace netsplit::kafka {
@@ -24,6 +25,11 @@ inline constexpr std::array kBrokerMutations{
                   kNoAbortedRead.name},
     MutationEntry{"no_fencing", "Lets an old producer go on beside a new one with its transactional.id.",
                   kWrittenOnce.name},
+    MutationEntry{"lend_locked_records", "Gives a member of a share group records that another one holds.",
+                  kOneHolder.name},
+    MutationEntry{"pass_open_records",
+                  "Takes an acknowledgement in a share group for all earlier records too, like a committed offset.",
+                  kNoRecordPassedOver.name},
 };
 
 }  // namespace netsplit::kafka

@@ -4,6 +4,7 @@
 #include "core/protocols/kafka/consumer.h"
 #include "core/protocols/kafka/controller.h"
 #include "core/protocols/kafka/producer.h"
+#include "core/protocols/kafka/share_consumer.h"
 #include "core/protocols/kafka/shop.h"
 #include "core/protocols/parts/asked.h"
 #include "core/protocols/service/problems.h"
@@ -147,6 +148,21 @@ Problem problem_of_shop(const ShopConfig& c, const BrokerConfig& broker) {
                    problem_of_producer(c.producer, c.client, broker)});
 }
 
+Problem problem_of_share_consumer(std::span<const Role> roles, const ShareConsumerConfig& c) {
+  if (Problem problem = problem_unless(roles, c.client.servers, "servers", "kafka.broker")) return problem;
+  const BrokerConfig& broker = roles[index_of(c.client.servers.front())].as<Broker>()->config;
+  for (const std::string& topic : split_list(c.topics))
+    if (Problem problem = problem_of_topic(broker, topic, "topics")) return problem;
+  const bool taken = std::any_of(roles.begin(), roles.end(), [&](const Role& other) {
+    return other.as<Consumer>() && other.as<Consumer>()->config.consumer.group == c.group;
+  });
+  return first_of(
+      {unless(!split_list(c.topics).empty(), "topics", "none", "the name of a topic"),
+       unless(!c.group.empty(), "group.id", "none", "the name of a share group"),
+       unless(!taken, "group.id", "that of a consumer group", "another one, since a group is of one kind"),
+       problem_of_internal(broker, broker.offsets_replication_factor, "offsets.topic.replication.factor", "group.id")});
+}
+
 }  // namespace
 
 std::optional<ConfigProblem> problem_of(std::span<const Role> roles, NodeId node) {
@@ -156,6 +172,7 @@ std::optional<ConfigProblem> problem_of(std::span<const Role> roles, NodeId node
     return first_of(
         {problem_unless(roles, controller->config.members, "members", "kafka.controller"),
          unless(has(controller->config.members, node), "members", "a list without this controller", "it among them")});
+  if (const auto* member = role.as<ShareConsumer>()) return problem_of_share_consumer(roles, member->config);
   const auto* producer = role.as<Producer>();
   const auto* consumer = role.as<Consumer>();
   const auto* shop = role.as<Shop>();
