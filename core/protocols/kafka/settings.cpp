@@ -63,6 +63,7 @@ void coordinator_options(Options& o, BrokerConfig& c) {
 
 void share_options(Options& o, BrokerConfig& c) {
   static constexpr std::array<std::string_view, 2> kResets{"latest", "earliest"};
+  o.flag("group.share.enable", c.share_groups, "Whether share groups, which are a preview, can be used (KIP-932).");
   milliseconds(o, "group.share.record.lock.duration.ms", c.share_lock_duration, 1000,
                "How long a member of a share group may keep a record before it is lent again.");
   o.integer("group.share.delivery.count.limit", c.share_delivery_limit, 2, 10,

@@ -68,6 +68,7 @@ struct BrokerConfig {
   Duration initial_rebalance_delay = 3s;
   Duration consumer_session_timeout = 45s;
   Duration consumer_heartbeat_interval = 5s;
+  bool share_groups = false;
   Duration share_lock_duration = 30s;
   std::int64_t share_delivery_limit = 5;
   std::int64_t share_record_locks = 200;

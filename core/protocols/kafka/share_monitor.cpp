@@ -15,17 +15,20 @@ std::string shared_record_name(const Broker& broker, const Records& record, Part
 
 }  // namespace
 
-std::vector<Monitor> ShareMonitor::monitors(std::span<const NodeId>) { return {Monitor::of(ShareMonitor{})}; }
+bool ShareMonitor::makes(const Label&, const Role& role) {
+  const auto* broker = role.as<Broker>();
+  return broker && broker->config.share_groups;
+}
 
 std::span<const Label* const> ShareMonitor::claims() {
   static constexpr std::array kClaims{&kOneHolder, &kNoRecordPassedOver};
   return kClaims;
 }
 
-void ShareMonitor::observe(NodeId, const Role& role, Time, std::vector<Finding>& findings) {
+void ShareMonitor::observe(NodeId changed, const Role& role, Time, std::vector<Finding>& findings) {
   if (const auto* consumer = role.as<ShareConsumer>())
     for (const Records& record : consumer->settled) settled[consumer->config.group].add(record);
-  if (const auto* broker = role.as<Broker>()) {
+  if (const auto* broker = role.as<Broker>(); broker && has(brokers, changed)) {
     look_at_starts(*broker, findings);
     look_at_locks(*broker, findings);
   }

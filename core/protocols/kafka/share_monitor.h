@@ -26,13 +26,14 @@ struct ShareMonitor {
   };
   using Key =
       std::pair<std::uint64_t, std::pair<std::string, PartitionId>>;  ///< the cluster, the group and the partition
+  std::vector<NodeId> brokers;
   std::map<Key, Partition> partitions;
   std::map<std::string, Ranges> settled;  ///< by group
   bool held_twice = false;
   bool passed_over = false;
 
-  static std::vector<Monitor> monitors(std::span<const NodeId> group);
   static std::span<const Label* const> claims();
+  static bool makes(const Label& claim, const Role& role);
   void observe(NodeId changed, const Role& role, Time now, std::vector<Finding>& findings);
 
  private:

@@ -10,7 +10,8 @@ namespace {
 using groups_stage::Play;
 using groups_stage::Setup;
 
-const std::string kFromStart = R"(, "share.auto.offset.reset": "earliest")";
+const std::string kEnabled = R"(, "group.share.enable": true)";
+const std::string kFromStart = kEnabled + R"(, "share.auto.offset.reset": "earliest")";
 const std::string kShortLocks = kFromStart + R"(, "group.share.record.lock.duration.ms": 2000)";
 constexpr std::string_view kSendPoison = R"("do": "tell", "request": {"send": {"kind": "poison"}})";
 
@@ -67,12 +68,20 @@ TEST_CASE("five members of a share group all get work from one partition", "[kaf
 }
 
 TEST_CASE("a new share group begins at the end of the log", "[kafka]") {
-  Setup setup{
-      .producer = R"(, "rate": 100, "records": 20)", .consumers = workers("w1", R"(, "start": "3s")"), .seconds = 7};
+  Setup setup{.brokers = kEnabled,
+              .producer = R"(, "rate": 100, "records": 20)",
+              .consumers = workers("w1", R"(, "start": "3s")"),
+              .seconds = 7};
   setup.fault(6000, "p", R"("do": "tell", "request": {"send": {"count": 3}})");
   Play play(setup);
   CHECK(play.to_end().broken() == "");
   CHECK(play.consumer<ShareConsumer>(1).processed == 3);
+}
+
+TEST_CASE("share groups have to be turned on at the brokers", "[kafka]") {
+  const auto loaded = load_scenario(Setup{.consumers = workers("w1")}.text(), "groups");
+  REQUIRE(std::holds_alternative<InputError>(loaded));
+  CHECK(std::get<InputError>(loaded).line().find("group.share.enable") != std::string::npos);
 }
 
 TEST_CASE("poison is archived after five deliveries, or after one when it is rejected", "[kafka]") {
