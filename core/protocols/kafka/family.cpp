@@ -37,6 +37,12 @@ constexpr std::array kShopRequests{
 };
 constexpr std::array kConsumerAims{aim_entry<NoLag>()};
 
+std::vector<Monitor> monitors_of_brokers(std::span<const NodeId> group) {
+  std::vector<Monitor> all = RecordMonitor::monitors(group);
+  all.push_back(Monitor::of(ShareMonitor{.brokers = {group.begin(), group.end()}}));
+  return all;
+}
+
 constexpr std::array kRoles{
     RoleEntry{.name = "kafka.broker",
               .doc = "Keeps replicas of partitions, and coordinates groups and transactions.",
@@ -45,7 +51,7 @@ constexpr std::array kRoles{
               .draft = &make_draft<Broker>,
               .requests = kBrokerRequests,
               .mutations = kBrokerMutations,
-              .monitors = &RecordMonitor::monitors,
+              .monitors = &monitors_of_brokers,
               .asks = "kraft",
               .problem = &problem_of},
     RoleEntry{.name = "kafka.controller",
@@ -76,7 +82,6 @@ constexpr std::array kRoles{
               .doc = "Takes records from topics as from a queue, beside the other members of its share group.",
               .glyph = "client",
               .draft = &make_draft<ShareConsumer>,
-              .monitors = &ShareMonitor::monitors,
               .aims = kConsumerAims,
               .asks = "log",
               .problem = &problem_of},

@@ -158,6 +158,8 @@ Problem problem_of_share_consumer(std::span<const Role> roles, const ShareConsum
   });
   return first_of(
       {unless(!split_list(c.topics).empty(), "topics", "none", "the name of a topic"),
+       unless(broker.share_groups, "servers", "brokers without share groups",
+              "ones with group.share.enable set to true"),
        unless(!c.group.empty(), "group.id", "none", "the name of a share group"),
        unless(!taken, "group.id", "that of a consumer group", "another one, since a group is of one kind"),
        problem_of_internal(broker, broker.offsets_replication_factor, "offsets.topic.replication.factor", "group.id")});
