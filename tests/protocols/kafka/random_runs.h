@@ -5,6 +5,7 @@
 #include <string_view>
 
 #include "core/base/rng.h"
+#include "tests/protocols/random_runs.h"
 
 // Clusters to which things happen at random. Each number is drawn in a statement of its own.
 namespace netsplit::kafka::random_runs {
@@ -142,8 +143,24 @@ inline std::string transactional_run(Rng& rng, std::string_view mutation) {
       seed, mutation.empty() ? "" : fmt::format(R"("mutation": "{}", )", mutation), script.faults);
 }
 
+/// A share group whose members crash, pause and are slow.
+inline std::string shared_run(Rng& rng, std::string_view mutation) {
+  static constexpr std::string_view kMembers[] = {"w1", "w2", "w3"};
+  const std::uint64_t seed = rng.below(1'000'000);
+  return fmt::format(
+      R"({{"version": 1, "seed": {}, "until": "5s", "mutation": "{}", "nodes": [
+        {{"name": "k", "role": "kafka.controller"}},
+        {{"name": "b1..b3", "role": "kafka.broker", "config": {{"offsets.topic.num.partitions": 1, "group.share.enable": true,
+          "share.auto.offset.reset": "earliest", "group.share.record.lock.duration.ms": 2000}}}},
+        {{"name": "p", "role": "kafka.producer"}},
+        {{"name": "w1..w3", "role": "kafka.share_consumer", "config": {{"processing": {{"exponential": {{"mean": "100ms"}}}}}}}}],
+        "network": {{"default": {{"latency": {{"uniform": ["1ms", "8ms"]}}}}}}, "faults": [{}]}})",
+      seed, mutation, random_faults(rng, kMembers, 3, 4000));
+}
+
 /// Of the kind in which this mutation matters.
 inline std::string random_run(Rng& rng, std::string_view mutation) {
+  if (mutation == "lend_locked_records" || mutation == "pass_open_records") return shared_run(rng, mutation);
   if (mutation == "read_beyond_last_stable" || mutation == "no_fencing") return transactional_run(rng, mutation);
   return hectic_run(rng, mutation, mutation == "one_epoch_lookup" || mutation == "trust_same_leader");
 }
