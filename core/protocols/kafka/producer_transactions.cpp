@@ -79,7 +79,7 @@ void ProducerClient::on_coordinator(const Ended& ended, Turn& turn) {
     if (settings.transactional()) queues.clear();
     if (!ok) turn.out.note(kProducerFenced);
   } else if (ended.request.as<EndTxn>()) {
-    // A failure may have left a gap in its sequence numbers. A refusal may be for a timeout, which a new epoch gets over.
+    // A failure may have left a gap in its sequence numbers. A refusal may be for a timeout, which a new epoch may get over.
     conclude(ok && commits, !ok || (doomed && !cluster.image().epoch_per_transaction), turn);
   } else if (!ok) {
     doom(turn);

@@ -126,7 +126,7 @@ void TransactionCoordinator::abort_overdue(Coordination& c) {
   for (auto& [id, t] : transactions) {
     if (t.state != TxnState::ongoing || c.turn.out.now() <= t.began + t.timeout) continue;
     c.turn.out.note(kTransactionTimedOut);
-    bump_epoch(t, true);
+    bump_epoch(t, c.image.epoch_per_transaction);  // In version 1 a timeout fences the producer for good.
     decide(t, false, true, c);
   }
 }
