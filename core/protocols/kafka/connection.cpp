@@ -104,7 +104,9 @@ Header Calls::next_header(const Connection& c) const {
 }
 
 void Calls::add(Connection& c, Value request, Patience patience, Turn& turn) {
-  c.calls.push_back({request, {}, turn.after(patience.timeout + patience.wait), patience.wait});
+  // The pause before a reconnect doesn't count, or with a shorter timeout no connection would ever be tried again.
+  const Duration pause = std::max(Duration{}, c.opened - turn.now);
+  c.calls.push_back({request, {}, turn.after(pause + patience.timeout + patience.wait), patience.wait});
   if (c.id == 0) return;
   turn.out.send(c.server, std::move(request));
   if (c.calls.size() == 1) plan_probe(c, turn);
