@@ -125,6 +125,12 @@ TEST_CASE("a retry writes a record twice, unless the producer is idempotent", "[
   CHECK(client(once).retried == 0);
 }
 
+TEST_CASE("a client reconnects even if its requests time out sooner than its backoff ends", "[kafka]") {
+  Played played{with(R"("rate": 10, "records": 30, "request.timeout.ms": 200)",
+                     R"({"at": "4s", "do": "cut", "from": "p", "for": "8s"})")};
+  CHECK(client(played.to_end()).acknowledged == 30);
+}
+
 TEST_CASE("a full buffer blocks the application until there is room", "[kafka]") {
   Played played{with(R"("rate": 100, "records": 300, "buffer.memory": 2000)", kAnswersLost)};
   const std::uint32_t made = played.to(7s).all<Producer>().front()->made;

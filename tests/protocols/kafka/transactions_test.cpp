@@ -18,22 +18,27 @@ using producing::scenario_of;
 
 constexpr Time kCalm = 13s;  ///< all faults are over, and the producer has stopped
 
-/// Unless brokers flush, only one of them loses power: that is what min.insync.replicas=2 survives.
-std::string random_fault(Rng& rng, bool flushes) {
+/// What min.insync.replicas=2 survives. A controller can't tell a killed broker from one that has lost power, so after one of
+/// each it may elect the one that lost its records.
+enum class Safe : std::uint8_t { all_flush, only_b2_ends_uncleanly, no_power_cuts };
+
+std::string random_fault(Rng& rng, Safe safe) {
   static constexpr std::string_view kNodes[] = {"b1", "b2", "b3", "b1", "b2", "b3", "p", "x1", "x2", "k"};
   const std::uint64_t at = 500 + rng.below(8'500);
   const std::uint64_t lasts = 1 + rng.below(3'000);
   const std::string_view node = kNodes[rng.below(std::size(kNodes))];
   const std::string_view other = kNodes[rng.below(3)];
   const std::uint64_t amount = rng.below(1'500);
-  const bool broker = node.front() == 'b';
+  const bool spared = node.front() == 'b' && safe != Safe::all_flush;
+  const std::string_view victim = !spared ? node : safe == Safe::no_power_cuts ? "x1" : "b2";
+  const bool kills = amount % 2 == 0 && (safe != Safe::only_b2_ends_uncleanly || other == "b2");
   const auto fault = [&](const std::string& what) {
     return fmt::format(R"({{"at": "{}ms", "for": "{}ms", {}}})", at, lasts, what);
   };
   const std::string link = fmt::format(R"("from": "{}", "one_way": {}{})", node, amount % 2 == 0,
                                        node == other || amount % 3 == 0 ? "" : fmt::format(R"(, "to": "{}")", other));
   switch (rng.below(7)) {
-    case 0: return fault(fmt::format(R"("do": "crash", "node": "{}")", broker && !flushes ? "b2" : node));
+    case 0: return fault(fmt::format(R"("do": "crash", "node": "{}")", victim));
     case 1: return fault(fmt::format(R"("do": "pause", "node": "{}")", node));
     case 2: return fault(R"("do": "cut", )" + link);
     case 3: return fault(R"("do": "degrade", "loss": 0.3, "duplicate": 0.3, )" + link);
@@ -44,7 +49,7 @@ std::string random_fault(Rng& rng, bool flushes) {
             lasts);
       return fmt::format(
           R"({{"at": "{}ms", "do": "tell", "node": "{}", "request": {{"stop": {{"for": "{}ms", "signal": "{}"}}}}}})",
-          at, other, lasts, amount % 2 == 0 ? "kill" : "term");
+          at, other, lasts, kills ? "kill" : "term");
     default: return fault(fmt::format(R"("do": "degrade", "delay": "{}ms", {})", amount + 1, link));
   }
 }
@@ -55,9 +60,9 @@ std::string random_pipeline(std::uint64_t seed, int version = 2, std::string_vie
                                                  R"("partition.assignment.strategy": "CooperativeStickyAssignor")",
                                                  R"("group.instance.id": "i{node}")"};
   Rng rng(seed);
-  const bool flushes = rng.below(3) == 0;
-  std::string faults = random_fault(rng, flushes);
-  for (std::uint64_t i = rng.below(8); i-- > 0;) faults += ",\n" + random_fault(rng, flushes);
+  const auto safe = static_cast<Safe>(rng.below(3));
+  std::string faults = random_fault(rng, safe);
+  for (std::uint64_t i = rng.below(14); i-- > 0;) faults += ",\n" + random_fault(rng, safe);
   const std::uint64_t delivery = rng.below(2) == 0 ? 700 : 20'000;
   const std::uint64_t timeout = rng.below(2) == 0 ? 1'000 : 5'000;
   const std::string writes = fmt::format(
@@ -81,7 +86,8 @@ std::string random_pipeline(std::uint64_t seed, int version = 2, std::string_vie
   {{"name": "c", "role": "kafka.consumer", "config": {{"topics": "orders,out", "isolation.level": "read_committed",
     "auto.offset.reset": "earliest", "request.timeout.ms": 600, "processing": "0s"}}}}],
   "faults": [{5}]}})",
-      seed, flushes ? R"("log.flush.interval.messages": 1,)" : "", writes, group, work, faults, version, broker);
+      seed, safe == Safe::all_flush ? R"("log.flush.interval.messages": 1,)" : "", writes, group, work, faults, version,
+      broker);
 }
 
 bool is_settled(const Played& played) {
