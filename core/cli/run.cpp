@@ -12,8 +12,10 @@
 #include "core/cli/progress.h"
 #include "core/protocols/family.h"
 #include "core/scenario/in_place.h"
+#include "core/scenario/json_text.h"
 #include "core/scenario/json_tree.h"
 #include "core/scenario/plain_text.h"
+#include "core/scenario/properties.h"
 #include "core/scenario/reading.h"
 #include "core/search/trial.h"
 #include "core/timeline/bill.h"
@@ -146,6 +148,9 @@ void print_report(const Scenario& scenario, const search::Trial& trial, Scoreboa
   if (run.stopped_because()) say("STOPPED: {}\n", *run.stopped_because());
   if (!scenario.conflicts.empty()) say("conflicts\n");
   for (const std::string& conflict : scenario.conflicts) say("  {}\n", conflict);
+  const auto unused = unused_settings_text(unused_settings_in(scenario.text));
+  if (!unused.empty()) say("settings without effect\n");
+  for (const std::string& line : unused) say("  {}\n", line);
   say("claims\n");
   print_claims(scenario, trial);
   if (!trial.store().empty()) print_store(scenario, trial.store(), world);
@@ -166,6 +171,19 @@ void print_report(const Scenario& scenario, const search::Trial& trial, Scoreboa
   if (board) say_lines("side by side\n" + score_table(final_scores(*board, trial)));
 }
 
+std::string with_unused_settings(const std::string& report, const Scenario& scenario) {
+  const auto unused = unused_settings_in(scenario.text);
+  if (unused.empty()) return report;
+  JsonText json;
+  json.array();
+  for (const UnusedSetting& u : unused) {
+    json.object().put("nodes", u.nodes).put("name", u.name).put("why", u.why);
+    if (!u.hint.empty()) json.put(u.why == UnusedSetting::kOfAnother ? "role" : "did_you_mean", u.hint);
+    json.end();
+  }
+  return with_value_at(report, "/unused_settings", std::move(json.end()).take()).value_or(report);
+}
+
 int status_of(const search::Trial& trial) { return trial.broken().empty() ? kClaimsHold : kClaimViolated; }
 
 }  // namespace
@@ -183,7 +201,8 @@ int run(const RunRequest& request) {
                       lines ? static_cast<RecordSink*>(&transcript) : board.get());
   play(trial);
   if (request.format == Format::json) {
-    const std::string json = run_json(scenario, trial.run(), trial.verdicts(), &trial.store());
+    const std::string json =
+        with_unused_settings(run_json(scenario, trial.run(), trial.verdicts(), &trial.store()), scenario);
     print(board ? with_value_at(json, "/compare", score_json(final_scores(*board, trial))).value_or(json) : json);
   } else if (!lines) {
     print_report(scenario, trial, board.get());

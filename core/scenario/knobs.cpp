@@ -7,6 +7,8 @@
 
 #include "core/protocols/catalog.h"
 #include "core/scenario/plain_text.h"
+#include "core/scenario/properties.h"
+#include "core/scenario/read_fields.h"
 #include "core/scenario/read_values.h"
 #include "core/scenario/scenario_fields.h"
 
@@ -150,7 +152,7 @@ class KnobFields final : public Fields {
     const RoleEntry* entry = find_role(role);
     if (!entry) return;
     KnobFields inner(take(n), at(n), groups_, group_);
-    entry->draft()->options(inner);
+    visit_config(role, *entry->draft(), {take(n), at(n)}, inner);
   }
   void command(CommandDraft& draft, const More& more) override {
     const auto j = take("do");

@@ -16,6 +16,7 @@
 #include "core/scenario/lesson_fields.h"
 #include "core/scenario/measure_fields.h"
 #include "core/scenario/plain_text.h"
+#include "core/scenario/properties.h"
 #include "core/scenario/scenario.h"
 #include "core/scenario/scenario_fields.h"
 #include "core/scenario/script_edit.h"
@@ -93,7 +94,7 @@ Groups build_roles(ScenarioDraft& d, std::vector<Caller>& callers) {
         pending.json, pending.path, d.context,
         [&](Options& o) {
           CallWatch watch(o, caller, caller.usual);
-          draft->options(watch);
+          visit_config(role, *draft, pending, watch);
         },
         AskNobody::may);
     entry.nobody = read.nobody;
@@ -144,7 +145,7 @@ std::vector<std::size_t> check_roles(const ScenarioDraft& d) {
         node = node * 10 + (message[end++] - '0');
       if (end > at + 1 && node < spec.hosts.size()) message.replace(at, end - at, spec.hosts[node].name);
     }
-    refuse(d.context.role_options[i].path + "/" + problem->path, message);
+    throw Refusal{problem_in_config(role.name, d.context.role_options[i], problem->path, message)};
   }
   return idle;
 }

@@ -8,6 +8,8 @@
 #include "core/protocols/family.h"
 #include "core/scenario/plain_text.h"
 #include "core/scenario/posts.h"
+#include "core/scenario/properties.h"
+#include "core/scenario/read_fields.h"
 #include "core/scenario/scenario_fields.h"
 
 namespace netsplit {
@@ -156,7 +158,7 @@ std::string options_table(const std::function<void(Options&)>& visit) {
 std::string role_reference(const RoleEntry& role, std::string_view level) {
   const auto draft = role.draft();
   std::string text = fmt::format("\n{} Role `{}`\n\n{}\n\n{}", level, role.name, role.doc,
-                                 options_table([&](Options& o) { draft->options(o); }));
+                                 options_table([&](Options& o) { visit_config(role.name, *draft, {}, o); }));
   std::vector<std::string> posts;
   for (const ToldPost& post : posts_of_role(role.name))
     posts.push_back(fmt::format("`{}{}{}`", post.name, post.of.empty() ? "" : " of ", post.of));

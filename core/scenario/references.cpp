@@ -7,6 +7,7 @@
 #include "core/protocols/catalog.h"
 #include "core/scenario/json_edit.h"
 #include "core/scenario/json_tree.h"
+#include "core/scenario/properties.h"
 #include "core/scenario/read_fields.h"
 #include "core/scenario/scenario_fields.h"
 
@@ -31,7 +32,8 @@ Expected<References> References::read(std::string_view text) {
       const PendingOptions& pending = draft.context.role_options[i];
       const auto role = find_role(named.role)->draft();
       read_options(
-          pending.json, pending.path, draft.context, [&](Options& o) { role->options(o); }, AskNobody::may);
+          pending.json, pending.path, draft.context, [&](Options& o) { visit_config(named.role, *role, pending, o); },
+          AskNobody::may);
     }
   } catch (const Refusal& refusal) {
     return refusal.error;

@@ -4,6 +4,8 @@
 
 #include "core/protocols/catalog.h"
 #include "core/scenario/plain_text.h"
+#include "core/scenario/properties.h"
+#include "core/scenario/read_fields.h"
 #include "core/scenario/read_values.h"
 #include "core/scenario/scenario_fields.h"
 
@@ -248,7 +250,12 @@ std::string scenario_schema() {
   definitions["request"] = request_schema();
   for (const RoleEntry& role : catalog()) {
     const auto role_draft = role.draft();
-    Document options = options_schema([&](Options& o) { role_draft->options(o); }, AskNobody::may);
+    Document options = options_schema([&](Options& o) { visit_config(role.name, *role_draft, {}, o); }, AskNobody::may);
+    if (options.contains("properties") && options["properties"].contains("properties")) {
+      Document& pasted = options["properties"]["properties"];
+      const Document text = {{"type", "string"}};
+      pasted = {{"oneOf", {text, array_of(text, 0, kMostValues)}}, {"description", pasted["description"]}};
+    }
     options["description"] = std::string(role.doc);
     definitions[fmt::format("{}.options", role.name)] = std::move(options);
   }

@@ -7,6 +7,7 @@
 #include "core/formats/history_scenario.h"
 #include "core/scenario/draft.h"
 #include "core/scenario/plain_text.h"
+#include "core/scenario/properties.h"
 #include "core/scenario/side_by_side.h"
 #include "core/scenario/text_encoding.h"
 #include "scenarios_embedded.h"
@@ -56,6 +57,30 @@ std::string stem_of(std::string_view file) {
   if (const auto slash = file.find_last_of("/\\"); slash != std::string_view::npos) file.remove_prefix(slash + 1);
   if (const auto dot = file.rfind('.'); dot != std::string_view::npos && dot > 0) file = file.substr(0, dot);
   return std::string(file);
+}
+
+std::string_view whole_text_of(std::string_view built_in, Platform& platform) {
+  const EmbeddedScenario* embedded = find_embedded(built_in);
+  if (embedded && embedded->text.front() == '\0') platform.need_all();
+  return embedded ? embedded->text : std::string_view();
+}
+
+/// Who has taken which settings, and what may be a mistake.
+Notice notice_of(const PastedProperties& pasted) {
+  constexpr std::size_t kLongestLine = 160;
+  constexpr std::size_t kMostLines = 6;
+  std::vector<UnusedSetting> doubtful = unused_settings_in(pasted.scenario);
+  const std::size_t unmodelled =
+      std::erase_if(doubtful, [](const UnusedSetting& u) { return u.why == UnusedSetting::kNotModelled; });
+  std::vector<std::string> lines = unused_settings_text(doubtful);
+  lines.insert(lines.end(), pasted.told.begin(), pasted.told.end());
+  lines.resize(std::min(lines.size(), kMostLines));
+  if (unmodelled > 0) lines.push_back(trf("Not modelled: {}. The facts of the run name them.", unmodelled));
+  Notice notice{
+      .tone = doubtful.empty() ? Tone::active : Tone::waiting,
+      .title = pasted.told.empty() ? tr("None of these settings changes the run") : tr("A new run with your settings")};
+  for (const std::string& line : lines) notice.text += (notice.text.empty() ? "" : "\n") + one_line(line, kLongestLine);
+  return notice;
 }
 
 }  // namespace
@@ -165,6 +190,23 @@ bool App::open_anything(std::string_view bytes, std::string_view name) {
   if (const std::string why = no_scenario(text); !why.empty()) {
     refuse(name, why);
     return false;
+  }
+  if (looks_like_properties(text)) {
+    const bool here = run_.is_open() && takes_properties(run_.scenario().text);
+    const std::string into = here ? run_.scenario().name : std::string(scenario_for_properties());
+    const auto again = [this, kept = std::string(text), from = std::string(name)] { return open_anything(kept, from); };
+    if (!here && put_off(into, again)) return true;
+    const auto result = paste_properties(here ? run_.scenario().text : whole_text_of(into, platform_), text);
+    if (const auto* error = std::get_if<InputError>(&result)) {
+      fail({one_line(name, 80) + ", " + error->path, error->message});
+      return false;
+    }
+    // It is opened as a file would be: what was built in is a scenario of one's own from now on.
+    const auto& pasted = std::get<PastedProperties>(result);
+    if (!open_text(pasted.scenario, into + ".json")) return false;
+    platform_.set_address_hash({});
+    voice_.tell(notice_of(pasted), Voice::kLong);
+    return true;
   }
   if (looks_like_link(text)) return open_link(text);
   const bool opened = looks_like_history(text) ? open_history(text, name) : open_text(text, name);

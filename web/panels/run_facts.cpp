@@ -4,6 +4,7 @@
 
 #include <algorithm>
 
+#include "core/scenario/properties.h"
 #include "core/scenario/run.h"
 #include "icons.h"
 #include "web/app/format.h"
@@ -65,6 +66,19 @@ void draw_conflicts(const PanelContext& context) {
     paragraph(context.ui, context.fonts().regular14, context.colours().text, conflict);
 }
 
+/// Lines of pasted .properties files that the run does not heed.
+void draw_unused_settings(const PanelContext& context) {
+  static std::string read;  // Reading a scenario is too much for each frame.
+  static std::vector<std::string> lines;
+  if (read != context.scenario.text) {
+    read = context.scenario.text;
+    lines = unused_settings_text(unused_settings_in(read));
+  }
+  if (lines.empty()) return;
+  heading(context.ui, tr("Settings without effect"));
+  for (const std::string& line : lines) paragraph(context.ui, context.fonts().regular14, context.colours().text, line);
+}
+
 }  // namespace
 
 void draw_claims(const PanelContext& context) {
@@ -112,6 +126,7 @@ void draw_claims(const PanelContext& context) {
 void draw_facts(const PanelContext& context) {
   const World& world = context.world();
   draw_conflicts(context);
+  draw_unused_settings(context);
   const Recorder& recorder = context.timeline.recorder();
   heading(context.ui, tr("This run"));
   ImGui::PushStyleVar(ImGuiStyleVar_ItemSpacing, ImVec2(8, 0));

@@ -1,0 +1,111 @@
+#pragma once
+#include <array>
+#include <cstdint>
+#include <string_view>
+
+// What a reader of Kafka's .properties files has to know besides the options of the roles (settings.h).
+namespace netsplit::kafka {
+
+/// Where pasted settings go when no other scenario can take them.
+inline constexpr std::string_view kScenarioForProperties = "kafka/your_settings";
+
+/// A broker's setting in a coarser unit. The setting itself wins, and then the first of these.
+struct CoarserName {
+  std::string_view name;
+  std::string_view setting;
+  std::int64_t factor;
+};
+inline constexpr std::array kCoarserNames{
+    CoarserName{"log.retention.minutes", "log.retention.ms", 60'000},
+    CoarserName{"log.retention.hours", "log.retention.ms", 3'600'000},
+    CoarserName{"log.roll.hours", "log.roll.ms", 3'600'000},
+};
+
+/// A topic's setting, which a broker ignores under this name.
+struct TopicName {
+  std::string_view name;
+  std::string_view of_broker;
+};
+inline constexpr std::array kTopicNames{
+    TopicName{"partitions", "num.partitions"},
+    TopicName{"replication.factor", "default.replication.factor"},
+    TopicName{"cleanup.policy", "log.cleanup.policy"},
+    TopicName{"retention.ms", "log.retention.ms"},
+    TopicName{"retention.bytes", "log.retention.bytes"},
+    TopicName{"segment.bytes", "log.segment.bytes"},
+    TopicName{"segment.ms", "log.roll.ms"},
+    TopicName{"delete.retention.ms", "log.cleaner.delete.retention.ms"},
+    TopicName{"min.cleanable.dirty.ratio", "log.cleaner.min.cleanable.ratio"},
+    TopicName{"flush.messages", "log.flush.interval.messages"},
+};
+
+// Lists of names, with a blank after each. One that ends in a dot stands for all that begin so.
+
+/// An option of a role is a setting of Kafka's if it has a dot, or is one of these.
+inline constexpr std::string_view kSettingsWithoutDot = "acks retries consumer_byte_rate producer_byte_rate ";
+/// What else a producer has, a consumer has only for its output.
+inline constexpr std::string_view kSettingsOfBothClients =
+    "metadata.max.age.ms request.timeout.ms retry.backoff.max.ms retry.backoff.ms ";
+/// No two clients may have the same value.
+inline constexpr std::string_view kSettingsOfOneNode = "group.instance.id transactional.id ";
+
+// Settings that Kafka has and the model doesn't, by who has them.
+inline constexpr std::string_view kUnmodelledOfAll =
+    "config.providers config.providers. connections.max.idle.ms metric.reporters metrics.num.samples "
+    "metrics.recording.level metrics.sample.window.ms sasl. security.providers socket.connection.setup.timeout.max.ms "
+    "socket.connection.setup.timeout.ms ssl. ";
+inline constexpr std::string_view kUnmodelledOfClients =
+    "bootstrap.servers client.dns.lookup client.id enable.metrics.push interceptor.classes metadata.recovery.strategy "
+    "receive.buffer.bytes reconnect.backoff.max.ms reconnect.backoff.ms security.protocol send.buffer.bytes ";
+inline constexpr std::string_view kUnmodelledOfProducers =
+    "compression.gzip.level compression.lz4.level compression.type compression.zstd.level key.serializer max.block.ms "
+    "max.request.size metadata.max.idle.ms partitioner.adaptive.partitioning.enable "
+    "partitioner.availability.timeout.ms partitioner.class partitioner.ignore.keys value.serializer ";
+inline constexpr std::string_view kUnmodelledOfConsumers =
+    "allow.auto.create.topics check.crcs client.rack default.api.timeout.ms exclude.internal.topics fetch.max.bytes "
+    "key.deserializer value.deserializer ";
+inline constexpr std::string_view kUnmodelledOfServers =
+    "advertised.listeners allow.everyone.if.no.acl.found alter.config.policy.class.name alter.log.dirs. "
+    "authorizer.class.name background.threads broker.id broker.id.generation.enable broker.rack "
+    "client.quota.callback.class compression.gzip.level compression.lz4.level compression.type compression.zstd.level "
+    "confluent. connection.failed.authentication.delay.ms connections.max.reauth.ms control.plane.listener.name "
+    "controlled.shutdown.enable controlled.shutdown.max.retries controlled.shutdown.retry.backoff.ms "
+    "controller.listener.names controller.quorum.append.linger.ms controller.quorum.bootstrap.servers "
+    "controller.quorum.election.backoff.max.ms controller.quorum.request.timeout.ms "
+    "controller.quorum.retry.backoff.ms controller.quorum.voters controller.quota. controller.socket.timeout.ms "
+    "create.topic.policy.class.name delegation.token. delete.records.purgatory.purge.interval.requests "
+    "delete.topic.enable early.start.listeners eligible.leader.replicas.enable fetch.max.bytes "
+    "fetch.purgatory.purge.interval.requests group.consumer.assignors group.consumer.max.heartbeat.interval.ms "
+    "group.consumer.max.session.timeout.ms group.consumer.max.size group.consumer.migration.policy "
+    "group.consumer.min.heartbeat.interval.ms group.consumer.min.session.timeout.ms "
+    "group.coordinator.append.linger.ms group.coordinator.new.enable group.coordinator.rebalance.protocols "
+    "group.coordinator.threads group.max.session.timeout.ms group.max.size group.min.session.timeout.ms group.share. "
+    "initial.broker.registration.timeout.ms inter.broker.listener.name inter.broker.protocol.version kafka.metrics. "
+    "leader.imbalance.per.broker.percentage listener.name. listener.security.protocol.map listeners "
+    "log.cleaner.dedupe.buffer.size log.cleaner.enable log.cleaner.io.buffer.load.factor log.cleaner.io.buffer.size "
+    "log.cleaner.io.max.bytes.per.second log.cleaner.max.compaction.lag.ms log.cleaner.min.compaction.lag.ms "
+    "log.cleaner.threads log.dir log.dir.failure.timeout.ms log.dirs log.flush.interval.ms "
+    "log.flush.offset.checkpoint.interval.ms log.flush.scheduler.interval.ms "
+    "log.flush.start.offset.checkpoint.interval.ms log.index.interval.bytes log.index.size.max.bytes "
+    "log.initial.task.delay.ms log.local.retention.bytes log.local.retention.ms log.message.downconversion.enable "
+    "log.message.format.version log.message.timestamp.after.max.ms log.message.timestamp.before.max.ms "
+    "log.message.timestamp.difference.max.ms log.message.timestamp.type log.preallocate log.roll.jitter.hours "
+    "log.roll.jitter.ms log.segment.delete.delay.ms max.connection.creation.rate max.connections "
+    "max.connections.per.ip max.connections.per.ip.overrides max.incremental.fetch.session.cache.slots "
+    "max.request.partition.size.limit message.max.bytes metadata.log. metadata.max.idle.interval.ms "
+    "metadata.max.retention.bytes metadata.max.retention.ms node.id num.io.threads num.network.threads "
+    "num.recovery.threads.per.data.dir num.replica.alter.log.dirs.threads num.replica.fetchers "
+    "offset.metadata.max.bytes offsets.commit.required.acks offsets.commit.timeout.ms offsets.load.buffer.size "
+    "offsets.topic.compression.codec offsets.topic.segment.bytes password.encoder. principal.builder.class "
+    "process.roles producer.id.expiration.check.interval.ms producer.id.expiration.ms "
+    "producer.purgatory.purge.interval.requests queued.max.request.bytes queued.max.requests "
+    "quota.window.size.seconds remote.log. replica.alter.log.dirs.io.max.bytes.per.second replica.fetch.min.bytes "
+    "replica.fetch.response.max.bytes replica.high.watermark.checkpoint.interval.ms replica.selector.class "
+    "replica.socket.receive.buffer.bytes replication.quota. request.timeout.ms reserved.broker.max.id "
+    "sasl.mechanism.controller.protocol security.inter.broker.protocol server.max.startup.time.ms share. "
+    "socket.listen.backlog.size socket.receive.buffer.bytes socket.request.max.bytes socket.send.buffer.bytes "
+    "super.users transaction.max.timeout.ms transaction.remove.expired.transaction.cleanup.interval.ms "
+    "transaction.state.log.load.buffer.size transaction.state.log.segment.bytes transactional.id.expiration.ms "
+    "unclean.leader.election.interval.ms zookeeper. ";
+
+}  // namespace netsplit::kafka

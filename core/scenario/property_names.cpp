@@ -1,0 +1,261 @@
+#include "core/scenario/property_names.h"
+
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
+#include <algorithm>
+#include <array>
+#include <charconv>
+#include <map>
+#include <set>
+#include <utility>
+
+#include "core/protocols/catalog.h"
+#include "core/protocols/kafka/properties.h"
+#include "core/scenario/json_text.h"
+#include "core/scenario/plain_text.h"
+
+namespace netsplit {
+namespace {
+
+/// In the order of the bits.
+constexpr std::array<std::string_view, 4> kOwnerRoles{"kafka.broker", "kafka.controller", "kafka.producer",
+                                                      "kafka.consumer"};
+
+std::vector<std::string_view> words_of_list(std::string_view list) {
+  constexpr std::string_view kBetween = ", \t";
+  std::vector<std::string_view> words;
+  for (std::size_t at = 0; (at = list.find_first_not_of(kBetween, at)) != std::string_view::npos;)
+    at += words.emplace_back(list.substr(at, list.find_first_of(kBetween, at) - at)).size();
+  return words;
+}
+
+bool is_listed(std::string_view list, std::string_view key) {
+  const auto words = words_of_list(list);
+  return std::find(words.begin(), words.end(), key) != words.end();
+}
+
+std::string in_lower_case(std::string text) {
+  for (char& c : text)
+    if (c >= 'A' && c <= 'Z') c = static_cast<char>(c - 'A' + 'a');
+  return text;
+}
+
+struct KafkaSetting {
+  enum class Kind : std::uint8_t { whole, ratio, flag, text, choice };
+  Kind kind = Kind::whole;
+  std::int64_t least = 0;
+  std::int64_t most = 0;
+  std::vector<std::string_view> words;
+  std::string_view option;
+  std::int64_t factor = 1;  ///< from its unit to that of the option
+  std::size_t rank = 0;     ///< the lowest wins among those of one option
+  Owners modelled = 0;
+  Owners known = 0;
+};
+
+/// All of them by name: what the roles declare, and what else Kafka has.
+class KafkaSettings final : public Options {
+ public:
+  std::map<std::string_view, KafkaSetting> all;
+
+  KafkaSettings() {
+    for (std::size_t i = 0; i < kOwnerRoles.size(); ++i) {
+      owner_ = 1U << i;
+      find_role(kOwnerRoles[i])->draft()->options(*this);
+    }
+    std::size_t rank = 0;
+    for (const kafka::CoarserName& coarser : kafka::kCoarserNames) {
+      KafkaSetting& s = all[coarser.name] = all[coarser.setting];
+      s.factor = coarser.factor;
+      s.rank = ++rank;
+      s.most = 2'147'483'647;
+    }
+    know(kafka::kUnmodelledOfAll, kOfServers | kOfClients);
+    know(kafka::kUnmodelledOfClients, kOfClients);
+    know(kafka::kUnmodelledOfProducers, kOfProducers);
+    know(kafka::kUnmodelledOfConsumers, kOfConsumers);
+    know(kafka::kUnmodelledOfServers, kOfServers);
+  }
+
+  void integer(std::string_view n, std::int64_t&, std::int64_t lo, std::int64_t hi, std::string_view) override {
+    add(n, {Kind::whole, lo, hi});
+  }
+  void ratio(std::string_view n, Ratio&, std::string_view) override { add(n, {Kind::ratio}); }
+  void flag(std::string_view n, bool&, std::string_view) override { add(n, {Kind::flag, 0, 0, {"false", "true"}}); }
+  void text(std::string_view n, std::string&, std::size_t longest, std::string_view) override {
+    add(n, {Kind::text, 0, static_cast<std::int64_t>(longest)});
+  }
+  void choice(std::string_view n, int&, std::span<const std::string_view> names, std::string_view) override {
+    add(n, {Kind::choice, 0, 0, {names.begin(), names.end()}});
+  }
+  void duration(std::string_view, Duration&, Duration, Duration, std::string_view) override {}
+  void distribution(std::string_view, Distribution&, std::string_view) override {}
+  void node(std::string_view, NodeId&, std::string_view) override {}
+  void nodes(std::string_view, std::vector<NodeId>&, std::string_view) override {}
+  void items(std::string_view, std::size_t, const std::function<void(Options&)>&, std::string_view) override {}
+
+ private:
+  using Kind = KafkaSetting::Kind;
+  void add(std::string_view name, KafkaSetting declared) {
+    if (name.find('.') == std::string_view::npos && !is_listed(kafka::kSettingsWithoutDot, name)) return;
+    // Consumers declare all that producers do, for their output. Kafka's consumer has only these of them.
+    KafkaSetting& s = all.try_emplace(name, std::move(declared)).first->second;
+    if (owner_ == kOfConsumers && s.modelled == kOfProducers && !is_listed(kafka::kSettingsOfBothClients, name)) return;
+    s.option = name;
+    s.modelled |= owner_;
+    s.known |= (owner_ & kOfServers) != 0 ? kOfServers : owner_;
+  }
+  void know(std::string_view list, Owners owners) {
+    for (const std::string_view name : words_of_list(list)) all[name].known |= owners;
+  }
+  Owners owner_ = 0;
+};
+
+const std::map<std::string_view, KafkaSetting>& kafka_settings() {
+  static const KafkaSettings kSettings;
+  return kSettings.all;
+}
+
+std::optional<std::int64_t> whole_property(const KafkaSetting& s, std::string_view text) {
+  if (text.starts_with('+') && !text.starts_with("+-")) text.remove_prefix(1);
+  std::int64_t number = 0;
+  const char* const end = text.data() + text.size();
+  const auto read = std::from_chars(text.data(), end, number);
+  if (read.ec != std::errc{} || read.ptr != end) return std::nullopt;
+  if (number < 0 && s.option == "log.retention.ms") return -1;  // All that is negative means for ever.
+  return number >= s.least && number <= s.most ? std::optional(number * s.factor) : std::nullopt;
+}
+
+/// Fills in number and JSON. Gives what was expected instead, or nothing.
+std::string read_property(const KafkaSetting& s, PropertyValue& v) {
+  using Kind = KafkaSetting::Kind;
+  const std::string& text = v.from.value;
+  if (s.kind == Kind::whole) {
+    const auto number = whole_property(s, text);
+    if (!number) return fmt::format("a whole number from {} to {}", s.least, s.most);
+    v.number = *number;
+    v.json = std::to_string(*number);
+  } else if (s.kind == Kind::ratio) {
+    const std::string written = text.starts_with('.') ? "0" + text : text;
+    const auto parsed = JsonTree::parse(written);
+    const auto* tree = std::get_if<JsonTree>(&parsed);
+    const bool number = tree && (tree->root().is(Json::Kind::integer) || tree->root().is(Json::Kind::decimal));
+    const auto ratio = number ? parse_ratio(tree->root().text(), Ratio::one().ppb) : std::nullopt;
+    if (!ratio) return "a number from 0 to 1";
+    v.number = static_cast<std::int64_t>(ratio->ppb);
+    v.json = format_ratio(*ratio);
+  } else if (s.kind == Kind::text) {
+    if (std::ssize(text) > s.most) return fmt::format("at most {} characters", s.most);
+    v.json = std::move(JsonText().put({}, text)).take();
+  } else {
+    // A list is the same in any order: "delete, compact".
+    const std::string lower = in_lower_case(text);
+    const auto parts = words_of_list(lower);
+    const std::string word = fmt::format("{}", fmt::join(std::set<std::string_view>(parts.begin(), parts.end()), ","));
+    const auto at = std::find(s.words.begin(), s.words.end(), word);
+    if (at == s.words.end()) return fmt::format("\"{}\"", fmt::join(s.words, "\" or \""));
+    v.number = at - s.words.begin();
+    v.json = s.kind == Kind::flag ? word : '"' + word + '"';
+  }
+  return {};
+}
+
+InputError bad_property(const Property& p, const std::string& expected) {
+  // What follows may be another setting, with a value that is nobody's business.
+  const std::size_t more = p.value.find_first_of("#=");
+  const std::string_view hint = more == std::string::npos ? ""
+                                : p.value[more] == '#'    ? "; a comment needs a line of its own"
+                                                          : "; each setting needs a line of its own";
+  const std::string shown = more == std::string::npos ? p.value : p.value.substr(0, more + 1) + "...";
+  return {fmt::format("line {}", p.line),
+          fmt::format("found {} for {}, expected {}{}", in_quotes(shown), p.key, expected, hint)};
+}
+
+}  // namespace
+
+std::optional<Json> field_of_config(const std::optional<Json>& object, std::string_view name) {
+  std::optional<Json> field;
+  if (object && object->is(Json::Kind::object))
+    object->for_each([&](Json j) {
+      if (j.key() == name) field = j;
+    });
+  return field;
+}
+
+Owners owners_of_role(std::string_view role, const std::optional<Json>& config) {
+  const auto at = std::find(kOwnerRoles.begin(), kOwnerRoles.end(), role);
+  if (at == kOwnerRoles.end()) return 0;
+  const Owners owner = 1U << (at - kOwnerRoles.begin());
+  const auto output = field_of_config(config, "output");
+  return owner == kOfConsumers && output && !output->text().empty() ? kOfClients : owner;
+}
+
+std::string_view role_of_owners(Owners owners) {
+  for (std::size_t i = 0; i < kOwnerRoles.size(); ++i)
+    if ((owners >> i & 1) != 0) return kOwnerRoles[i];
+  return {};
+}
+
+Owners modelled_by(std::string_view key) {
+  const auto at = kafka_settings().find(key);
+  return at == kafka_settings().end() ? 0 : at->second.modelled;
+}
+
+Owners known_to(std::string_view key) {
+  for (std::string_view name = key; !name.empty();
+       name = name.substr(0, name.substr(0, name.size() - 1).rfind('.') + 1))
+    if (const auto at = kafka_settings().find(name); at != kafka_settings().end()) return at->second.known;
+  return 0;
+}
+
+std::string_view setting_meant_by(std::string_view key) {
+  std::string plain = in_lower_case(std::string(key));
+  std::replace_if(
+      plain.begin(), plain.end(), [](char c) { return c == '_' || c == '-'; }, '.');
+  for (const kafka::TopicName& topic : kafka::kTopicNames)
+    if (topic.name == plain) return topic.of_broker;
+  std::vector<std::string_view> names;
+  std::string_view ending;  // of "KAFKA_NUM_PARTITIONS", or "spring.kafka.producer.acks"
+  for (const auto& [name, setting] : kafka_settings()) {
+    if (name.ends_with('.')) continue;
+    names.push_back(name);
+    if (name.size() > ending.size() && ("." + plain).ends_with("." + std::string(name))) ending = name;
+  }
+  const std::string_view nearest = nearest_name(plain, names);
+  return ending.empty() ? nearest : ending;
+}
+
+bool differs_by_node(std::string_view key) { return is_listed(kafka::kSettingsOfOneNode, key); }
+
+std::string_view harmless_key(const Property& property) {
+  constexpr std::size_t kLongestKey = 100;
+  constexpr std::string_view kOfNames = "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789._-";
+  const std::string& key = property.key;
+  if (key.empty() || key.size() > kLongestKey || key.find_first_not_of(kOfNames) != std::string::npos) return "?";
+  if (known_to(key) != 0) return key;
+  // Base 64 ends in "=", too. It has no dots, and letters of both cases.
+  const bool mixed = key.find_first_of(kOfNames.substr(0, 26)) != std::string::npos && in_lower_case(key) != key;
+  const bool dotted = key.find('.') != std::string::npos;
+  return (property.assigns || (dotted && !property.value.empty())) && (dotted || !mixed) ? std::string_view(key) : "?";
+}
+
+Expected<std::vector<PropertyValue>> values_of(std::span<const Property> properties, Owners owners) {
+  std::vector<PropertyValue> values;
+  for (const Property& property : properties) {
+    if ((modelled_by(property.key) & owners) == 0) continue;
+    const KafkaSetting& setting = kafka_settings().at(property.key);
+    PropertyValue value{setting.option, property};
+    if (const std::string expected = read_property(setting, value); !expected.empty())
+      return bad_property(property, expected);
+    const auto rival =
+        std::find_if(values.begin(), values.end(), [&](const PropertyValue& v) { return v.option == value.option; });
+    if (rival == values.end())
+      values.push_back(std::move(value));
+    else if (setting.rank < kafka_settings().at(rival->from.key).rank)
+      *rival = std::move(value);
+  }
+  return values;
+}
+
+}  // namespace netsplit

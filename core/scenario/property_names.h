@@ -1,0 +1,52 @@
+#pragma once
+#include <cstdint>
+#include <optional>
+#include <span>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "core/scenario/json_tree.h"
+#include "core/scenario/properties_text.h"
+
+// Whose setting a line of a .properties file is, and what its value means.
+namespace netsplit {
+
+/// Some of those who have settings, a bit for each.
+using Owners = unsigned;
+inline constexpr Owners kOfBrokers = 1;
+inline constexpr Owners kOfControllers = 2;
+inline constexpr Owners kOfProducers = 4;
+inline constexpr Owners kOfConsumers = 8;
+inline constexpr Owners kOfServers = kOfBrokers | kOfControllers;
+inline constexpr Owners kOfClients = kOfProducers | kOfConsumers;
+
+/// Nobody for a role that reads no properties. A consumer with an `output` is a producer, too.
+Owners owners_of_role(std::string_view role, const std::optional<Json>& config);
+/// The role of the first of them.
+std::string_view role_of_owners(Owners owners);
+
+/// Those who have it in the model.
+Owners modelled_by(std::string_view key);
+/// Those who have it in Kafka.
+Owners known_to(std::string_view key);
+/// The setting that may be meant by a key that nobody knows; empty if there is none.
+std::string_view setting_meant_by(std::string_view key);
+bool differs_by_node(std::string_view key);
+/// The key, or "?" if it doesn't look like a name: a stray line may be a part of a secret.
+std::string_view harmless_key(const Property& property);
+
+/// A line as the value of a role's option.
+struct PropertyValue {
+  std::string_view option;
+  Property from;
+  std::int64_t number = 0;  ///< a whole number, 0 or 1, parts per billion, the place of a word
+  std::string json;
+};
+/// Of the lines that these owners model. An error has "line N" as its path.
+Expected<std::vector<PropertyValue>> values_of(std::span<const Property> properties, Owners owners);
+
+/// The field of an object; nothing where there is none.
+std::optional<Json> field_of_config(const std::optional<Json>& object, std::string_view name);
+
+}  // namespace netsplit

@@ -1,0 +1,32 @@
+#!/usr/bin/env bash
+# --properties: Kafka's files go into a scenario, what has no effect is named, and no secret is told.
+set -u
+. "$(dirname "${BASH_SOURCE[0]}")/expect.bash"
+
+mine=kafka/your_settings
+printf '\xef\xbb\xbfdefault.replication.factor=3\r\nmin.insync.replica=2\r\nssl.key.password=hunter2\r\n' >"$work/server.properties"
+printf 'bootstrap.servers=example:9092\nacks=-1\n' >"$work/producer.properties"
+printf '# mine\nacks=two\n' >"$work/bad.properties"
+both=(--properties "$work/server.properties" --properties "$work/producer.properties")
+
+status 1 "$NETSPLIT" run "$mine" --format json
+grep -q unused_settings "$work/out" && fail "settings without effect are listed where there are none"
+status 0 "$NETSPLIT" run "$mine" "${both[@]}"
+says out 'b1..b3: min.insync.replica is unknown; did you mean "min.insync.replicas"?'
+says out "b1..b3: not modelled: ssl.key.password"
+says out "shop: not modelled: bootstrap.servers"
+status 0 "$NETSPLIT" run "$mine" "${both[@]}" --format json
+says out '"did_you_mean":"min.insync.replicas"'
+grep -q hunter2 "$work/out" && fail "a password is told"
+status 1 "$NETSPLIT" run "$mine" --set default.replication.factor=1 "${both[@]}"
+grep -q "means to show" "$work/out" && fail "the scenario means to break a claim with somebody's settings"
+status 1 "$NETSPLIT" why "$mine" --properties "$work/producer.properties"
+
+status 2 "$NETSPLIT" run "$mine" --properties "$work/bad.properties"
+says err 'bad.properties: line 2: found "two" for acks'
+one_error_line
+status 2 "$NETSPLIT" run "$mine" --properties "$work/missing.properties"
+says err "found no file of that name"
+status 2 "$NETSPLIT" run raft/steady_state --properties "$work/producer.properties"
+says err "expected one such as $mine"
+exit "$failures"
