@@ -20,7 +20,16 @@ std::span<const Label* const> RecordMonitor::claims() {
 }
 
 void RecordMonitor::hear(const Record& r, Outcome) {
-  if (r.kind == RecordKind::crashed || r.kind == RecordKind::removed) crashed.push_back(r.node);
+  const RecordId id = heard++;
+  const bool gone = r.kind == RecordKind::crashed || r.kind == RecordKind::removed;
+  if (gone) crashed.push_back(r.node);
+  if (gone || r.kind == RecordKind::resumed) std::erase(paused, r.node);
+  if (r.kind == RecordKind::paused && has(brokers, r.node)) paused.push_back(r.node);
+  if (r.label != &value_type<Produce>().label) return;
+  if (r.kind == RecordKind::sent)
+    produces_in_flight.insert(id);
+  else
+    produces_in_flight.erase(r.cause);
 }
 
 void RecordMonitor::observe(NodeId changed, const Role& role, Time now, std::vector<Finding>& findings) {
@@ -83,6 +92,7 @@ void RecordMonitor::on_broker(NodeId id, const Broker& broker, Time now) {
     p.epoch = epoch;
     judge(h.partition, log);
   }
+  look_for_dropped(now);
   if (now >= next_look) look_for_hanging(now);
 }
 

@@ -1,6 +1,7 @@
 #pragma once
 #include <map>
 #include <optional>
+#include <set>
 #include <span>
 #include <string>
 #include <vector>
@@ -36,6 +37,13 @@ struct RecordMonitor {
     Offset judged = 0;
     Placed expired;  ///< the last record that retention took
     std::vector<Open> open;
+  };
+  /// With acks=0: a batch whose connection has broken. A copy of its request may still be on its way.
+  struct Doubtful {
+    PartitionId partition = 0;
+    Value batch;
+    RecordId given_up = 0;
+    Time quiet_since = kForever;
   };
   struct TopicSeen {
     Ranges present;  ///< judged, and not aborted
@@ -75,6 +83,10 @@ struct RecordMonitor {
   Ranges cut_off;    ///< by an abort marker
   Ranges glimpsed;   ///< of which a consumer was given something
   std::vector<NodeId> crashed;
+  std::vector<NodeId> paused;  ///< brokers
+  RecordId heard = 0;          ///< records of the run, so the id of the next
+  std::set<RecordId> produces_in_flight;
+  std::vector<Doubtful> doubtful;
   Time next_look{};
   std::vector<const Label*> broken;
   std::vector<Finding> found;
@@ -103,6 +115,7 @@ struct RecordMonitor {
 
   // monitor_clients.cpp
   void on_producer(NodeId node, const Happening& h);
+  void look_for_dropped(Time now);
   void on_consumer(NodeId node, Reader& reader, const Happening& h);
   void on_taken(NodeId node, Reader& reader, const Happening& h);
   void let_go(NodeId node, Reader& reader);

@@ -13,22 +13,34 @@ void RecordMonitor::on_producer(NodeId node, const Happening& h) {
   }
   const Batch* batch = h.value.as<Batch>();
   if (!batch) return;
-  const bool dropped = h.kind == Happening::Kind::dropped;
+  if (h.kind == Happening::Kind::dropped && is_news(kNoRecordLost)) doubtful.push_back({h.partition, h.value, heard});
   for (const Records& run : batch->records) {
     topic_of(h.partition).acknowledged.add(run);
-    if (!is_news(kNoRecordLost) || (h.offset == kNone && !dropped)) continue;
-    const Offset offset = dropped ? kNone : h.offset + run.delta;
+    if (!is_news(kNoRecordLost) || h.offset == kNone) continue;
+    const Offset offset = h.offset + run.delta;
     const Partition& p = partitions[h.partition];
     if (const auto lost = missing(h.partition, run, offset))
-      report(kNoRecordLost, name_of(*lost, h.partition, offset) +
-                                (dropped ? " counted as sent with acks=0, but no leader has taken it"
-                                         : " is acknowledged to " + called(node) + ", but the leader " +
-                                               called(p.leader) + " doesn't have it"));
+      report(kNoRecordLost, name_of(*lost, h.partition, offset) + " is acknowledged to " + called(node) +
+                                ", but the leader " + called(p.leader) + " doesn't have it");
     else if (batch->transaction != 0 && offset < p.judged && offset >= p.start &&
              topic_of(h.partition).present.first(run, false))
       report(kNoRecordLost, name_of(run, h.partition, offset) + " is aborted, though " + called(node) +
                                 " is told that its transaction has committed");
   }
+}
+
+/// It is lost once no request of its time is in the network or waits at a paused broker, and brokers have had time for the last.
+void RecordMonitor::look_for_dropped(Time now) {
+  std::erase_if(doubtful, [&](Doubtful& d) {
+    const bool may_come = !paused.empty() || (!produces_in_flight.empty() && *produces_in_flight.begin() < d.given_up);
+    d.quiet_since = may_come ? kForever : std::min(d.quiet_since, now);
+    if (now - d.quiet_since < ms(100)) return false;
+    for (const Records& run : d.batch.as<Batch>()->records)
+      if (const auto lost = is_news(kNoRecordLost) ? missing(d.partition, run, kNone) : std::nullopt)
+        report(kNoRecordLost,
+               name_of(*lost, d.partition, kNone) + " counted as sent with acks=0, but no leader has taken it");
+    return true;
+  });
 }
 
 void RecordMonitor::on_consumer(NodeId node, Reader& reader, const Happening& h) {
