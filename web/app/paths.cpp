@@ -78,7 +78,14 @@ constexpr PathChapter kFromTheBeginning[] = {
      "agreement/which_one agreement/side_by_side"},
     {later("Kafka"),
      "kafka/where_does_it_go kafka/faster_alone kafka/one_copy kafka/leader_came_back kafka/rebalance_storm "
-     "kafka/rebalance_storm_cured kafka/monday_morning kafka/monday_morning_cured"},
+     "kafka/rebalance_storm_cured kafka/monday_morning kafka/monday_morning_cured kafka/poison_message "
+     "kafka/exactly_once_mail kafka/exactly_once_mail_cured kafka/missed_deletion kafka/event_driven_shop "
+     "kafka/your_settings"},
+    {later("How Kafka has lost records, and what cured it"),
+     "kafka/jepsen_2013 kafka/jepsen_2013_cured kafka/watermark_truncation kafka/watermark_truncation_cured "
+     "kafka/diverged_logs kafka/diverged_logs_cured kafka/missed_leader_change kafka/missed_leader_change_cured "
+     "kafka/last_replica_standing kafka/last_replica_standing_cured kafka/zombie_producer kafka/zombie_producer_cured "
+     "kafka/late_commit kafka/late_commit_cured kafka/hanging_transaction kafka/hanging_transaction_cured"},
     {later("Several leaders, and data that merges"),
      "conflicts/two_leaders conflicts/two_leaders_cured conflicts/fast_clock conflicts/fast_clock_cured "
      "conflicts/star_without_hub conflicts/star_without_hub_cured conflicts/shopping_cart "
