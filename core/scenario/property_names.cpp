@@ -164,9 +164,10 @@ std::string read_property(const KafkaSetting& s, PropertyValue& v) {
 InputError bad_property(const Property& p, const std::string& expected) {
   // What follows may be another setting, with a value that is nobody's business.
   const std::size_t more = p.value.find_first_of("#=");
-  const std::string_view hint = more == std::string::npos ? ""
-                                : p.value[more] == '#'    ? "; a comment needs a line of its own"
-                                                          : "; each setting needs a line of its own";
+  std::string_view hint;
+  if (p.value.starts_with('"') || p.value.starts_with('\'')) hint = "; Kafka takes no quotation marks";
+  if (more != std::string::npos)
+    hint = p.value[more] == '#' ? "; a comment needs a line of its own" : "; each setting needs a line of its own";
   const std::string shown = more == std::string::npos ? p.value : p.value.substr(0, more + 1) + "...";
   return {fmt::format("line {}", p.line),
           fmt::format("found {} for {}, expected {}{}", in_quotes(shown), p.key, expected, hint)};

@@ -131,6 +131,7 @@ TEST_CASE("a bad property is told with its line", "[kafka]") {
   CHECK(complaint(paste_properties(kCluster, "acks=all # safe")).ends_with("a comment needs a line of its own"));
   CHECK(complaint(paste_properties(kCluster, "acks=all \\\nssl.key.password=hunter2")).find("hunter2") ==
         std::string::npos);
+  CHECK(complaint(paste_properties(kCluster, "acks='1'")).ends_with("Kafka takes no quotation marks"));
   CHECK(complaint(paste_properties(kCluster, "# nothing")).starts_with("line 1: found no setting"));
   CHECK(complaint(load_scenario(with_json(kCluster, "/nodes/0/config/properties", "[1]"), "")) ==
         "/nodes/0/config/properties: found the number 1, expected a text, or an array of its lines");
