@@ -88,8 +88,9 @@ Problem problem_of_producer(const ProducerSettings& p, const ClientSettings& cli
        unless(!p.idempotent() || p.max_in_flight <= as_number(kBatchesRemembered),
               "max.in.flight.requests.per.connection", std::to_string(p.max_in_flight),
               "at most 5 for an idempotent producer"),
-       unless(p.delivery_timeout >= p.linger + client.request_timeout, "delivery.timeout.ms",
-              ms_text(p.delivery_timeout),
+       unless(p.delivery_timeout >= p.linger + client.request_timeout ||
+                  p.delivery_timeout == ProducerSettings{}.delivery_timeout,
+              "delivery.timeout.ms", ms_text(p.delivery_timeout),
               "at least linger.ms and request.timeout.ms together, " + ms_text(p.linger + client.request_timeout)),
        unless(p.transaction_timeout <= 900s, "transaction.timeout.ms", ms_text(p.transaction_timeout),
               "at most 900000, the brokers' transaction.max.timeout.ms"),

@@ -25,6 +25,8 @@ bool may_have_written(Error error) {
 void ProducerClient::start(const ClientSettings& client, const ProducerSettings& producer, Turn& turn) {
   common = client;
   settings = producer;
+  // Kafka raises the default where it is too short for one attempt, and refuses any other such value.
+  settings.delivery_timeout = std::max(settings.delivery_timeout, settings.linger + common.request_timeout);
   cluster.start(0, turn);
   by.id = for_node(settings.transactional_id, turn.out.self());
   transaction = turn.nonce() >> 32 << 32;
