@@ -21,7 +21,10 @@ std::optional<std::size_t> branch_in(std::string_view id) {
   return std::from_chars(id.data(), id.data() + id.size(), n).ec == std::errc{} ? std::optional(n) : std::nullopt;
 }
 
-std::string named(const std::string& name, const std::string& value) { return name + " " + value; }
+/// "attempts 4"; but "Fault: None", where the value is a label of its own.
+std::string named(const std::string& name, const std::string& value) {
+  return name + (!value.empty() && value[0] >= 'A' && value[0] <= 'Z' ? ": " : " ") + value;
+}
 
 }  // namespace
 

@@ -4,11 +4,13 @@
 
 #include <algorithm>
 
+#include "core/protocols/catalog.h"
 #include "core/timeline/brief.h"
 #include "web/app/format.h"
 #include "web/panels/view.h"
 #include "web/scene/gauges.h"
 #include "web/scene/traffic.h"
+#include "web/state/log_marks.h"
 #include "web/sweep/sweep_words.h"
 #include "web/theme/words.h"
 
@@ -79,6 +81,8 @@ std::string nodes_json(const Here& here) {
     std::string fields = main_fields(world, id, node.role);
     for (const std::string& seen : {gauge_words(world, id, traffic.piles.of(id)), answer_words(traffic.answers.of(id))})
       if (!seen.empty()) fields += (fields.empty() ? "" : ", ") + seen;
+    if (const RoleEntry* role = find_role(world.host(id).role_name); role && role->contract == kLogContract)
+      fields += logs_in_words(node.role);
     out.add(fmt::format(R"({{"id":{},"name":{},"role":{},"standing":{},"fields":{},"chosen":{},"actions":{}}})",
                         json_string("select." + name), json_string(name),
                         json_string(humanize(world.host(id).role_name)),

@@ -4,6 +4,7 @@
 
 #include "core/timeline/description.h"
 #include "web/panels/panel.h"
+#include "web/state/log_marks.h"
 
 namespace netsplit {
 
@@ -22,7 +23,7 @@ std::vector<TableColumn> lay_columns(std::span<const float> widths, float room);
 void draw_table(const PanelContext& context, const Described& item);
 
 /// A described log or ring as a row of boxes: hue by group, filled when settled; the newest are shown.
-void draw_cells(const PanelContext& context, const Described& item);
+void draw_cells(const PanelContext& context, const Described& item, std::span<const LogMark> offsets = {});
 
 /// Buttons in a row that wraps.
 class ButtonRow {

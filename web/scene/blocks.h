@@ -39,5 +39,7 @@ struct Block {
 Block block_of(std::string_view role, const Members& members, const std::vector<Point>& places, bool ring);
 /// Nodes that belong together: a ring of a few, a disc of many.
 Block cluster(std::span<const LayoutNode> nodes, const Members& members);
+/// The layout in which this block is the whole scene.
+Layout layout_of(Block scene, std::span<const LayoutNode> nodes);
 
 }  // namespace netsplit

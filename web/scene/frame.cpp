@@ -7,6 +7,8 @@
 
 #include "core/protocols/catalog.h"
 #include "web/scene/columns.h"
+#include "web/scene/log_layout.h"
+#include "web/state/log_marks.h"
 
 namespace netsplit {
 namespace {
@@ -275,14 +277,17 @@ bool UsedLinks::often(NodeId from, NodeId to) const {
   return used(from, to) && std::uint64_t{row[static_cast<std::ptrdiff_t>(index_of(to))]} * kRare >= most;
 }
 
-Layout lay_out_system(const World& world, const Scenario& scenario, float aspect) {
+Layout lay_out_system(const World& world, const Scenario& scenario, float aspect, std::size_t logs) {
   std::vector<LayoutNode> nodes;
+  bool has_logs = false;
   for (const HostSpec& host : world.hosts()) {
     const RoleEntry* role = find_role(host.role_name);
     const bool absent = world.state(node_id(nodes.size())) == HostState::absent;
+    has_logs = has_logs || (role && role->contract == kLogContract);
     nodes.push_back(
         {host.name, host.region, host.zone, host.role_name, role && role->contract.empty(), host.rack, absent});
   }
+  if (has_logs) return lay_out_logs(world, nodes, arrangement_of(scenario.view.layout), aspect, logs);
   find_columns(nodes, callers_in(scenario.text));
   return lay_out(nodes, arrangement_of(scenario.view.layout), aspect);
 }

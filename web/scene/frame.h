@@ -85,8 +85,8 @@ struct Frame {
   Ways ways;
 };
 
-/// Where the nodes of a system stand, as its scenario says it.
-Layout lay_out_system(const World& world, const Scenario& scenario, float aspect);
+/// Where the nodes of a system stand, as its scenario says it. Those that keep logs get room for so many.
+Layout lay_out_system(const World& world, const Scenario& scenario, float aspect, std::size_t logs = 0);
 
 /// From the last frame of the same layout it takes what still holds, and its memory.
 Frame compose(const StageContext& context, const Layout& layout, const Camera& camera, const UsedLinks& used,

@@ -305,18 +305,8 @@ Arrangement arrangement_of(std::string_view name) {
   return name == "grid" ? Arrangement::grid : Arrangement::region;
 }
 
-Layout lay_out(std::span<const LayoutNode> nodes, Arrangement arrangement, float aspect) {
+Layout layout_of(Block scene, std::span<const LayoutNode> nodes) {
   Layout layout;
-  if (nodes.empty()) return layout;
-  const float shape = aspect > 1.25f ? 1.5f : aspect < 0.8f ? 0.65f : 1.0f;
-  Members all;
-  for (std::size_t i = 0; i < nodes.size(); ++i)
-    if (!nodes[i].absent) all.push_back(i);
-  if (all.empty()) all.push_back(0);  // an empty scene has the place of the first
-  Block scene = arrangement == Arrangement::grid   ? in_grid(nodes, all, shape)
-                : arrangement == Arrangement::ring ? place(nodes, all, shape)
-                : flows(nodes)                     ? in_columns(nodes, all, shape)
-                                                   : by_region(nodes, all, shape);
   scene.centre();
   layout.nodes.resize(nodes.size());
   layout.cluster_of.resize(nodes.size());
@@ -338,6 +328,20 @@ Layout lay_out(std::span<const LayoutNode> nodes, Arrangement arrangement, float
   layout.box = scene.box;
   find_detours(layout);
   return layout;
+}
+
+Layout lay_out(std::span<const LayoutNode> nodes, Arrangement arrangement, float aspect) {
+  if (nodes.empty()) return {};
+  const float shape = aspect > 1.25f ? 1.5f : aspect < 0.8f ? 0.65f : 1.0f;
+  Members all;
+  for (std::size_t i = 0; i < nodes.size(); ++i)
+    if (!nodes[i].absent) all.push_back(i);
+  if (all.empty()) all.push_back(0);  // an empty scene has the place of the first
+  Block scene = arrangement == Arrangement::grid   ? in_grid(nodes, all, shape)
+                : arrangement == Arrangement::ring ? place(nodes, all, shape)
+                : flows(nodes)                     ? in_columns(nodes, all, shape)
+                                                   : by_region(nodes, all, shape);
+  return layout_of(std::move(scene), nodes);
 }
 
 Layout compacted(const Layout& layout, float share) {

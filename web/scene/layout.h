@@ -48,6 +48,14 @@ struct LayoutCluster {
   std::size_t size = 0;
 };
 
+/// Room for the logs of a node.
+struct LayoutShelf {
+  std::size_t node = 0;
+  Box box;
+  std::size_t rows = 0;  ///< so many logs at most
+  bool apart = false;    ///< not beside its node: it has to name it
+};
+
 /// Positions in units of pixels at rest: a node's disc is kNodeRadius large. The scene's centre is at the origin.
 struct Layout {
   static constexpr float kNodeRadius = 22;
@@ -61,6 +69,7 @@ struct Layout {
   std::vector<std::size_t> cluster_of;  ///< by node
   std::vector<LayoutCluster> clusters;
   std::vector<LayoutArea> areas;  ///< regions before their zones
+  std::vector<LayoutShelf> shelves;
   Box box;
   Detours detours;
 

@@ -37,6 +37,8 @@ std::vector<Box> cells(const Layout& layout, const Camera& camera) {
     const bool above = layout.name_above[i];
     found.push_back({at - Point{wide, r + (above ? kText : 4)}, at + Point{wide, r + (above ? 4 : kText)}});
   }
+  for (const LayoutShelf& shelf : layout.shelves)
+    found.push_back({camera.to_screen(shelf.box.min), camera.to_screen(shelf.box.max)});
   return found;
 }
 

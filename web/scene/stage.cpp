@@ -13,6 +13,7 @@
 #include "web/scene/menus.h"
 #include "web/scene/node_actions.h"
 #include "web/scene/overlay.h"
+#include "web/scene/shelves.h"
 #include "web/scene/tips.h"
 #include "web/scene/walk.h"
 #include "web/theme/words.h"
@@ -93,6 +94,7 @@ struct Stage::Scene {
   std::uint64_t fingerprint = 0;
   std::uint64_t presence = 0;
   int shape = 0;
+  std::size_t logs = 1;
 
   Layout layout;
   Camera camera;
@@ -105,6 +107,7 @@ struct Stage::Scene {
   std::vector<Box> taken;
   Painter painter;
   Standings standings;
+  std::unique_ptr<Shelves> shelves;  ///< null unless nodes keep logs
   Traffic traffic;
   UsedLinks used;
   LinkLoad load;
@@ -118,9 +121,12 @@ struct Stage::Scene {
   double hovered_since = 0;
   bool waits_for_tip = false;
   bool hover_changed = false;
+  bool pointed_anew = false;  ///< at another log
 
   void refresh(const StageContext& context);
+  void follow_logs(const StageContext& context, float aspect);
   void point_at(const StageContext& context, bool inside);
+  void point_at_logs(const StageContext& context, bool inside);
   void act_on(const StageContext& context, const Gestures::Action& action, std::vector<Command>& commands);
   void place_badge(const StageContext& context);
   void place_buttons(const StageContext& context);
@@ -145,6 +151,8 @@ void Stage::Scene::refresh(const StageContext& context) {
     gestures = Gestures();
     menus = Menus();
     standings.clear();
+    shelves.reset();
+    logs = 1;
     traffic = Traffic();
     used = UsedLinks();
     load = LinkLoad();
@@ -154,29 +162,52 @@ void Stage::Scene::refresh(const StageContext& context) {
   looks_there = false;
   const std::uint64_t presence_now = presence_of(world);
   if (another || shape_now != shape || presence_now != presence) {
-    layout = lay_out_system(world, context.scenario, aspect);
+    layout = lay_out_system(world, context.scenario, aspect, logs);
     frame = Frame();
   }
   shape = shape_now;
   presence = presence_now;
   standings.follow(context.timeline);
+  if (shelves || !layout.shelves.empty()) follow_logs(context, aspect);
   traffic.follow(context.timeline, context.index.edition());
   follow.step(context.timeline, context.index.edition(), context.selection);
   used.follow(context.timeline.recorder(), world.nodes());
   load.follow(context.timeline, load_window(context.scenario), context.index.edition());
-  const float margin = context.embed || pane.size().x < 420 ? 6.0f : 24.0f;
+  const float margin = context.embed || shelves || pane.size().x < 420 ? 6.0f : 24.0f;
   Box clear = pane;
   clear.max.y -=
       follow.on() && !context.bare ? follow_height(context, pane.size().x) : legend_height(context, pane.size().x);
+  if (shelves) shelves->place_legend(context, clear);
   overlay = context.bare ? Overlay{clear.grown(-margin), {}, false}
                          : place_overlay(clear, clear.grown(-margin), layout, tools_of(context), tool_size(context));
   camera.set_pane(overlay.picture, layout.box);
+}
+
+// Not inlined, as the next one: the first part of the program does without them.
+[[gnu::noinline]] void Stage::Scene::follow_logs(const StageContext& context, float aspect) {
+  if (!shelves) shelves = std::make_unique<Shelves>();
+  shelves->follow(context.timeline.world(), layout, standings);
+  if (shelves->most() <= logs) return;
+  logs = shelves->most();
+  layout = lay_out_system(context.timeline.world(), context.scenario, aspect, logs);
+  frame = Frame();
+}
+
+/// A shelf hides the links that pass under it.
+[[gnu::noinline]] void Stage::Scene::point_at_logs(const StageContext& context, bool inside) {
+  shelves->place(context.ui.theme, layout, camera);
+  const Point pointer = point(ImGui::GetIO().MousePos);
+  const bool on_shelf = inside && shelves->node_at(pointer) != kNobody;
+  if (on_shelf && hovered.kind == Pick::Kind::link) hovered = Pick();
+  const bool free = on_shelf && hovered.kind == Pick::Kind::nothing;
+  pointed_anew = shelves->point_at(free ? std::optional(pointer) : std::nullopt);
 }
 
 void Stage::Scene::point_at(const StageContext& context, bool inside) {
   const Pick before = hovered;
   const bool busy = gestures.dragging() || menus.is_open();
   hovered = inside && !busy ? pick(frame, point(ImGui::GetIO().MousePos), gestures.slack()) : Pick();
+  if (shelves) point_at_logs(context, inside && !busy);
   hover_changed = !(hovered == before);
   if (hover_changed) hovered_since = context.real_seconds;
   if (hovered.kind != Pick::Kind::nothing && !gestures.cutting()) ImGui::SetMouseCursor(ImGuiMouseCursor_Hand);
@@ -187,6 +218,11 @@ void Stage::Scene::act_on(const StageContext& context, const Gestures::Action& a
   switch (action.kind) {
     case Kind::none: break;
     case Kind::click:
+      if (shelves && (action.on.kind == Pick::Kind::nothing || action.on.kind == Pick::Kind::link))
+        if (const NodeId keeper = shelves->node_at(point(ImGui::GetIO().MousePos)); keeper != kNobody) {
+          context.selection.node(keeper);
+          break;
+        }
       if (action.on.kind == Pick::Kind::node) context.selection.node(action.on.node);
       if (action.on.kind == Pick::Kind::packet) context.selection.record(action.on.packet);
       if (action.on.kind == Pick::Kind::link) context.selection.link(action.on.node, action.on.peer);
@@ -264,6 +300,7 @@ void Stage::Scene::place_buttons(const StageContext& context) {
     const Picture bare{context, layout, camera, frame, standings, traffic, load, follow, hovered, pane, {}};
     for (const LayoutArea& area : layout.areas)
       if (const auto name = box_of_area_name(bare, area)) names.push_back(name->grown(2));
+    if (shelves) shelves->add_boxes(names);
     constexpr float kLegend = 30;
     names.push_back({{pane.min.x, pane.max.y - kLegend}, pane.max});
   }
@@ -283,10 +320,13 @@ void Stage::Scene::place_buttons(const StageContext& context) {
 
 void Stage::Scene::paint(const StageContext& context) {
   ImDrawList& list = *ImGui::GetWindowDrawList();
-  const Picture picture{context, layout, camera, frame, standings, traffic, load, follow, hovered, pane, buttons};
+  std::vector<Box> covered = buttons;
+  if (shelves) shelves->add_boxes(covered);
+  const Picture picture{context, layout, camera, frame, standings, traffic, load, follow, hovered, pane, covered};
   paint_areas(picture, list);
   fill_painter(picture, painter);
   painter.queue(list);
+  if (shelves) shelves->paint(picture, painter, list);
   paint_details(picture, list);
   paint_walk(picture, walk, list);
   paint_follow(picture, list);
@@ -294,6 +334,7 @@ void Stage::Scene::paint(const StageContext& context) {
   paint_area_names(picture, list);
   taken = paint_names(picture, list);
   paint_reasons(picture, taken, list);
+  if (shelves) shelves->paint_key(picture, list);
   const bool telling = follow.on() && !context.bare;
   if (telling)
     end_follow = paint_story(picture, list);
@@ -310,6 +351,7 @@ void Stage::Scene::paint(const StageContext& context) {
   // Of the selected node the inspector tells more.
   const bool told = hovered.kind == Pick::Kind::node && context.selection.is_node(hovered.node) && !context.embed;
   if (at_rest && !told && !gestures.touching()) paint_tip(picture);
+  if (shelves && !gestures.touching()) shelves->paint_tip(picture);
 }
 
 void Stage::Scene::tool_buttons(const StageContext& context) {
@@ -424,6 +466,7 @@ void Stage::draw(const StageContext& context, ImVec2 min, ImVec2 max, std::vecto
 
 bool Stage::animating() const {
   const Scene& s = *scene_;
+  if (s.shelves && (s.pointed_anew || !s.shelves->up_to_date())) return true;
   return s.waits_for_tip || s.hover_changed || s.gestures.holding() || s.menus.is_moving() || !s.standings.up_to_date();
 }
 
@@ -439,8 +482,11 @@ void Stage::pinch(const TwoFingers::Move& move) {
 }
 void Stage::walk() { scene_->walk.begin(); }
 void Stage::fit() { scene_->camera.fit(); }
-void Stage::on_context_lost() { scene_->painter.forget(); }
-void Stage::on_context_restored() { scene_->painter.forget(); }
+void Stage::on_context_lost() {
+  scene_->painter.forget();
+  if (scene_->shelves) scene_->shelves->forget_context();
+}
+void Stage::on_context_restored() { on_context_lost(); }
 std::string Stage::view() const { return scene_->camera.text(); }
 void Stage::set_view(std::string_view view) {
   scene_->camera.set_text(view);

@@ -10,6 +10,7 @@ void Standings::mark_changed(const Timeline& timeline) {
                       timeline.commands().size() != commands_ || end - seen_ > kManyRecords;
   if (jumped) {
     standings_.resize(nodes);
+    editions_.resize(nodes);
     dirty_.assign(nodes, true);
     stale_ = nodes;
   } else if (world.steps() != steps_) {
@@ -37,6 +38,7 @@ void Standings::follow(const Timeline& timeline) {
     dirty_[next_] = false;
     --stale_;
     ++done;
+    ++editions_[next_];
     standings_[next_] = standing_of(world.role(node_id(next_)));
   }
 }

@@ -15,6 +15,8 @@ class Standings {
 
   void follow(const Timeline& timeline);
   const Standing& of(NodeId node) const { return standings_[index_of(node)]; }
+  /// Differs whenever the node may have changed.
+  std::uint64_t edition_of(NodeId node) const { return editions_[index_of(node)]; }
   bool up_to_date() const { return stale_ == 0; }
   void clear() { *this = Standings(); }
 
@@ -22,6 +24,7 @@ class Standings {
   void mark_changed(const Timeline& timeline);
 
   std::vector<Standing> standings_;
+  std::vector<std::uint64_t> editions_;
   std::vector<bool> dirty_;
   std::size_t stale_ = 0;
   std::size_t next_ = 0;

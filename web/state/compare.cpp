@@ -124,8 +124,8 @@ void StateView::draw_differences(const PanelContext& context, const DescribedNod
     const Described* a = log_at(left.role, log.path);
     const Described* b = log_at(right.role, log.path);
     if (!a || !b) continue;
-    const std::vector<LogRow> rows{{here, left_, left.tone, a, &left.role, all_differing(log)},
-                                   {there, kNobody, right.tone, b, &right.role, all_differing(log)}};
+    const std::vector<LogRow> rows{{here, left_, left.tone, a, &group_around(left.role, *a), all_differing(log)},
+                                   {there, kNobody, right.tone, b, &group_around(right.role, *b), all_differing(log)}};
     draw_log_rows(context, "compare." + log.path, rows, back_);
   }
   ImDrawList& out = *ImGui::GetWindowDrawList();

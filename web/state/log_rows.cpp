@@ -13,6 +13,7 @@ constexpr float kNames = 92;
 constexpr float kCellHeight = 36;
 constexpr float kMarks = 16;  ///< below the cells
 constexpr float kLogRow = kCellHeight + kMarks + 4;
+constexpr float kOffsetWords = 10;  ///< more, below a log with offsets
 constexpr float kLogRuler = 18;
 constexpr float kNarrowest = 40;
 constexpr float kWidest = 92;
@@ -23,6 +24,8 @@ struct Columns {
   std::uint64_t last = 0;
   float left = 0;
   float width = kNarrowest;
+  bool offsets = false;  ///< positions begin at 0
+  bool any() const { return last > 0 || offsets; }
   float x(std::uint64_t position) const { return left + static_cast<float>(position - first) * width; }
   bool holds(std::uint64_t position) const { return position >= first && position <= last; }
 };
@@ -41,6 +44,7 @@ Columns columns_of(const PanelContext& context, std::span<const LogRow> rows, Im
   std::uint64_t lowest = UINT64_MAX;
   std::uint64_t highest = 0;
   for (const LogRow& row : rows) {
+    c.offsets = c.offsets || has_offsets(*row.around);
     for (const Cell& cell : row.log->log) {
       lowest = std::min(lowest, cell.position);
       highest = std::max(highest, cell.position);
@@ -119,6 +123,17 @@ void draw_marks(const PanelContext& context, const LogRow& row, const Columns& c
   }
 }
 
+/// Signs between the cells, and all of them in words below: also those that are out of sight.
+void draw_offsets(const PanelContext& context, const LogRow& row, const Columns& columns, float top) {
+  ImDrawList& out = *ImGui::GetWindowDrawList();
+  for (const LogMark& mark : marks_of(*row.around))
+    if (mark.position >= columns.first && mark.position <= columns.last + 1)
+      draw_offset(out, context.ui.theme, mark.kind, columns.x(mark.position) - 1.5f, top, top + kCellHeight, 5,
+                  context.colours().text);
+  draw_text_cut(out, context.fonts().regular12, {columns.left, top + kCellHeight + 6},
+                ImGui::GetItemRectMax().x - columns.left - 8, context.colours().muted, marks_in_words(*row.around));
+}
+
 void draw_row(const PanelContext& context, const LogRow& row, const Columns& columns, ImVec2 min) {
   ImDrawList& out = *ImGui::GetWindowDrawList();
   const bool chosen = context.selection.is_node(row.node);
@@ -128,49 +143,39 @@ void draw_row(const PanelContext& context, const LogRow& row, const Columns& col
   if (row.log->log.empty())
     draw_text(out, context.fonts().regular12, {columns.left, min.y + kCellHeight / 2 - 8}, context.colours().muted,
               "empty");
-  for (std::uint64_t p = columns.first; p <= columns.last && columns.last > 0; ++p) {
+  for (std::uint64_t p = columns.first; p <= columns.last && columns.any(); ++p) {
     const ImVec2 at{columns.x(p), min.y};
     if (const Cell* cell = cell_at(*row.log, p))
       draw_cell(context, row, *cell, at, columns.width);
     else if (contains(row.differing, p))
       draw_gap(context, at, columns.width);
   }
+  if (columns.offsets) return draw_offsets(context, row, columns, min.y);
   draw_marks(context, row, columns, min.y + kCellHeight + 2);
 }
 
 }  // namespace
-
-std::vector<LogMark> marks_of(const Described& around) {
-  std::vector<LogMark> marks;
-  constexpr std::string_view kEnd = " index";
-  for (const Described& child : around.children) {
-    const bool named = child.name.size() > kEnd.size() && child.name.substr(child.name.size() - kEnd.size()) == kEnd;
-    if (child.kind != Described::Kind::field || !child.number || *child.number <= 0 || !named) continue;
-    if (child.name == "last index") continue;  // Everybody sees where a log ends.
-    marks.push_back({child.name.substr(0, child.name.size() - kEnd.size()), static_cast<std::uint64_t>(*child.number)});
-  }
-  return marks;
-}
 
 void draw_log_rows(const PanelContext& context, std::string_view id, std::span<const LogRow> rows, float& back) {
   if (rows.empty()) return;
   const ImVec2 origin = ImGui::GetCursorScreenPos();
   const float room = ImGui::GetContentRegionAvail().x;
   const Columns columns = columns_of(context, rows, origin, room, back);
-  const float height = kLogRuler + kLogRow * static_cast<float>(rows.size());
+  const float pitch = kLogRow + (columns.offsets ? kOffsetWords : 0);
+  const float height = kLogRuler + pitch * static_cast<float>(rows.size());
   ImGui::InvisibleButton(std::string(id).c_str(), {room, height});
   context.ui.log.add(id, origin, {origin.x + room, origin.y + height});
   if (ImGui::IsItemActive()) back += ImGui::GetIO().MouseDelta.x / columns.width;
   if (ImGui::IsItemHovered()) back -= ImGui::GetIO().MouseWheelH;
   ImDrawList& out = *ImGui::GetWindowDrawList();
-  for (std::uint64_t p = columns.first; p <= columns.last && columns.last > 0; ++p) {
+  for (std::uint64_t p = columns.first; p <= columns.last && columns.any(); ++p) {
     const std::string index = fmt::format("{}", p);
     const float middle = columns.x(p) + (columns.width - 3 - text_width(context.fonts().regular12, index)) / 2;
     draw_text(out, context.fonts().regular12, {middle, origin.y}, context.colours().muted, index);
   }
   for (std::size_t i = 0; i < rows.size(); ++i) {
-    const ImVec2 min{origin.x, origin.y + kLogRuler + kLogRow * static_cast<float>(i)};
-    if (ImGui::IsRectVisible(min, {min.x + room, min.y + kLogRow})) draw_row(context, rows[i], columns, min);
+    const ImVec2 min{origin.x, origin.y + kLogRuler + pitch * static_cast<float>(i)};
+    if (ImGui::IsRectVisible(min, {min.x + room, min.y + pitch})) draw_row(context, rows[i], columns, min);
   }
 }
 

@@ -5,6 +5,7 @@
 
 #include "core/timeline/comparison.h"
 #include "web/panels/panel.h"
+#include "web/state/log_marks.h"
 
 namespace netsplit {
 
@@ -17,13 +18,6 @@ struct LogRow {
   const Described* around = nullptr;  ///< the group that it is in: its "commit index" and the like are marked
   std::vector<std::uint64_t> differing;
 };
-
-/// A position that a node names: "commit index".
-struct LogMark {
-  std::string name;
-  std::uint64_t position = 0;
-};
-std::vector<LogMark> marks_of(const Described& around);
 
 /// All rows with equal positions below one another, as in the tables of the Raft paper: the hue and the number above an
 /// entry are its group (its term), filled ones are settled, and letters mark the positions that the node names.

@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <array>
 
+#include "core/protocols/catalog.h"
 #include "icons.h"
 #include "web/app/format.h"
 #include "web/panels/inspector_widgets.h"
@@ -81,6 +82,7 @@ std::vector<std::vector<NodeId>> StateView::groups(const World& world) const {
 void StateView::draw_logs(const PanelContext& context, const std::vector<NodeId>& nodes) {
   const DescribedNode& first = describe(context, nodes.front());
   for (const FlatField& wanted : flat_of(first.role, Described::Kind::log)) {
+    if (has_offsets(group_around(first.role, *wanted.field))) continue;
     std::vector<LogRow> rows;
     for (const NodeId id : nodes) {
       const DescribedNode& node = describe(context, id);
@@ -100,6 +102,42 @@ void StateView::draw_logs(const PanelContext& context, const std::vector<NodeId>
   }
 }
 
+/// Logs with offsets, of which each node has others: the replicas of each below one another.
+void StateView::draw_replicas(const PanelContext& context, const std::vector<NodeId>& nodes) {
+  if (const RoleEntry* role = find_role(context.world().host(nodes.front()).role_name);
+      !role || role->contract != kLogContract)
+    return;
+  std::vector<std::vector<LogRow>> logs;
+  for (const NodeId id : nodes) {
+    const DescribedNode& node = describe(context, id);
+    for (const FlatField& log : flat_of(node.role, Described::Kind::log)) {
+      const Described& group = group_around(node.role, *log.field);
+      if (!has_offsets(group)) continue;
+      const auto at = std::find_if(logs.begin(), logs.end(),
+                                   [&](const auto& rows) { return rows.front().around->name == group.name; });
+      (at == logs.end() ? logs.emplace_back() : *at)
+          .push_back({node_name(context.world(), id), id, node.tone, log.field, &group, {}});
+    }
+  }
+  // Each log has its own length: a short one must not hold back the others.
+  float furthest = 0;
+  const float before = back_;
+  for (const std::vector<LogRow>& rows : logs) {
+    section(context, rows.front().around->name);
+    ImGui::SetCursorPosX(kAroundState);
+    if (&rows == &logs.front())
+      paragraph(context.ui, context.fonts().regular12, context.colours().muted,
+                tr("filled: committed; the number above and the colour show the leader epoch; a mark stands before its "
+                   "offset"));
+    ImGui::SetCursorPosX(0);
+    float back = before;
+    draw_log_rows(context, "state." + rows.front().around->name, rows, back);
+    furthest = std::max(furthest, back);
+    if (ImGui::IsItemActive() || (ImGui::IsItemHovered() && ImGui::GetIO().MouseWheelH != 0)) back_ = back;
+  }
+  if (back_ == before && !logs.empty()) back_ = furthest;
+}
+
 void StateView::draw_field_row(const PanelContext& context, const std::vector<NodeId>& nodes, const std::string& path,
                                ImVec2 min) {
   ImDrawList& out = *ImGui::GetWindowDrawList();
@@ -115,7 +153,8 @@ void StateView::draw_field_row(const PanelContext& context, const std::vector<No
     if (field->changed)
       out.AddRectFilled({at.x - 4, at.y + 1}, {at.x + kColumn - 8, at.y + kFieldRow}, context.colours().accent_soft, 3);
     const ImU32 ink = field->tone == Tone::plain ? context.colours().text : context.ui.theme.tone(field->tone);
-    draw_text_cut(out, context.fonts().mono12, {at.x, at.y + 4}, kColumn - 14, ink, field->text);
+    draw_text_cut(out, context.fonts().mono12, {at.x, at.y + 4}, kColumn - 14, ink,
+                  is_offset(*field) ? std::to_string(*field->number) : field->text);
   }
   // The names stay where they are while the table is moved sideways.
   out.AddRectFilled({left, min.y + 1}, {left + kFieldLabels, min.y + kFieldRow}, context.colours().surface);
@@ -201,6 +240,7 @@ void StateView::draw_all(const PanelContext& context) {
   const auto all = groups(context.world());
   for (std::size_t i = 0; i < all.size(); ++i) {
     draw_logs(context, all[i]);
+    draw_replicas(context, all[i]);
     section(context, context.world().host(all[i].front()).role_name);
     draw_fields(context, all[i], i);
     draw_tables(context, all[i]);

@@ -46,6 +46,7 @@ class StateView final : public View {
   std::vector<std::vector<NodeId>> groups(const World& world) const;
   void draw_all(const PanelContext& context);
   void draw_logs(const PanelContext& context, const std::vector<NodeId>& nodes);
+  void draw_replicas(const PanelContext& context, const std::vector<NodeId>& nodes);
   void draw_fields(const PanelContext& context, const std::vector<NodeId>& nodes, std::size_t number);
   void draw_field_row(const PanelContext& context, const std::vector<NodeId>& nodes, const std::string& path,
                       ImVec2 min);

@@ -1,0 +1,38 @@
+// Partitions as logs on the stage, in a real browser; their marks and their room are tested in tests/web/scene.
+import { test } from "node:test";
+import assert from "node:assert/strict";
+import { open, screenshot } from "./harness.mjs";
+import { click, drop, idles, probe, textFile, until, widget } from "./hands.mjs";
+
+const scenario = JSON.stringify({
+  version: 1, until: "10s", network: { default: { latency: "2ms" } },
+  nodes: [
+    { name: "k", role: "kafka.controller" },
+    { name: "b1..b3", role: "kafka.broker",
+      config: { "default.replication.factor": 3, "num.partitions": 2, "offsets.topic.num.partitions": 1 } },
+    { name: "p", role: "kafka.producer", config: { keys: 5 } },
+    { name: "c", role: "kafka.consumer", config: { "group.id": "g", "auto.offset.reset": "earliest" } },
+  ],
+});
+
+test("each replica has a strip, which selects its node, and the text view tells its marks", async (t) => {
+  const { page, errors } = await open(t, { reduced: true });
+  const logs = async () => Object.keys(await probe(page, "widgets")).filter((id) => id.startsWith("stage.log."));
+  assert.deepEqual(await logs(), []);
+  await drop(page, { files: [textFile("logs.json", scenario)] });
+  await page.waitForFunction(() => document.getElementById("mirror").textContent.includes("b3"));
+  await page.evaluate(() => netsplitPage.call("netsplit_ask", "seek.8000000000"));
+  await until(page, (s) => s.time_ns === 8e9, "the moment");
+  const [first, second] = [await widget(page, "stage.log.b1.orders-0"), await widget(page, "stage.log.b2.orders-0")];
+  assert.equal((await logs()).length, 6);
+  assert.ok(first[0] === second[0] && first[2] === second[2] && first[3] < second[1], "replicas stand in line");
+  await click(page, "stage.log.b2.orders-1");
+  await until(page, (s) => s.selection === 2, "the selection");
+  await screenshot(page, "logs");
+  await page.waitForFunction(() =>
+    /orders-1: leader, log start 0, log end \d+, high watermark \d+, last stable offset \d+, group g \d+/
+      .test(document.getElementById("mirror").textContent));
+  await page.mouse.move(5, 5);
+  await idles(page);
+  assert.deepEqual(errors, []);
+});

@@ -1,0 +1,133 @@
+#include "web/scene/log_layout.h"
+
+#include <algorithm>
+#include <cmath>
+
+#include "core/protocols/catalog.h"
+#include "core/timeline/brief.h"
+#include "web/app/format.h"
+#include "web/scene/blocks.h"
+#include "web/state/log_marks.h"
+
+namespace netsplit {
+namespace {
+
+constexpr float kStripRoom = 19;
+constexpr float kShelfFromNode = 42;
+constexpr float kBetweenShelves = 8;
+
+struct Parts {
+  Members writers, keepers, readers, others;
+};
+
+Parts parts_of(const World& world, std::span<const LayoutNode> nodes) {
+  Parts parts;
+  for (std::size_t i = 0; i < nodes.size(); ++i) {
+    if (nodes[i].absent) continue;
+    const RoleEntry* role = find_role(nodes[i].role);
+    if (role && role->contract == kLogContract)
+      parts.keepers.push_back(i);
+    else if (!role || role->asks != kLogContract)
+      parts.others.push_back(i);
+    else  // Only a reader can be behind.
+      (describe_briefly(world, node_id(i)).role.find("lag") ? parts.readers : parts.writers).push_back(i);
+  }
+  return parts;
+}
+
+/// In columns of at most `rows`; or in rows, when `turned`.
+Block stacked(std::span<const LayoutNode> nodes, const Members& members, std::size_t rows, Point step, bool turned) {
+  if (members.empty()) return {};
+  const std::size_t columns = (members.size() + rows - 1) / rows;
+  rows = (members.size() + columns - 1) / columns;
+  std::vector<Point> places;
+  for (std::size_t i = 0; i < members.size(); ++i) {
+    const std::size_t column = i / rows;
+    const Point at{static_cast<float>(column), static_cast<float>(i % rows)};
+    places.push_back(turned ? Point{at.y * step.x, at.x * step.y} : Point{at.x * step.x, at.y * step.y});
+  }
+  return block_of(nodes[members.front()].role, members, places, false);
+}
+
+std::size_t rows_for(std::size_t count, std::size_t usual) {
+  return std::max(usual, static_cast<std::size_t>(std::ceil(std::sqrt(static_cast<float>(count) * 3))));
+}
+
+/// In a frame with the name of their role; three stand in a triangle, so that their links are seen.
+Block set_apart(std::span<const LayoutNode> nodes, const Members& members, bool down) {
+  if (members.empty()) return {};
+  const std::string_view role = nodes[members.front()].role;
+  Block block = members.size() == 3 && !down
+                    ? block_of(role, members, {{0, 0}, {84, 0}, {42, 88}}, false)
+                    : stacked(nodes, members, down ? 4 : rows_for(members.size(), 3) / 2 + 1, {84, 92}, true);
+  if (std::all_of(members.begin(), members.end(), [&](std::size_t n) { return nodes[n].role == role; })) {
+    block.box = {block.box.min - Point{0, 22}, block.box.max + Point{0, 12}};
+    block.areas.push_back({members.size() > 1 ? humanize(role) : std::string(), true, block.box});
+  }
+  return block;
+}
+
+/// One after the other, in the middle of the other axis.
+Block in_line(std::initializer_list<Block> blocks, bool down, float gap) {
+  Block all;
+  float at = 0;
+  for (const Block& b : blocks) {
+    if (b.nodes.empty()) continue;
+    all.add(b, down ? Point{-b.box.centre().x, at - b.box.min.y} : Point{at - b.box.min.x, -b.box.centre().y});
+    at += (down ? b.box.size().y : b.box.size().x) + gap;
+  }
+  return all;
+}
+
+void add_shelves_apart(Layout& layout, const Members& keepers, Point size, std::size_t rows, bool down) {
+  const std::size_t high = rows_for(keepers.size(), 6);
+  const Point step = size + Point{kBetweenShelves, kBetweenShelves};
+  const float height = step.y * static_cast<float>(std::min(high, keepers.size()));
+  const Point origin = down ? Point{layout.box.centre().x - size.x / 2, layout.box.max.y + 24}
+                            : Point{layout.box.max.x + 24, layout.box.centre().y - height / 2};
+  for (std::size_t i = 0; i < keepers.size(); ++i) {
+    const std::size_t column = i / high;
+    const Point min = origin + Point{step.x * static_cast<float>(column), step.y * static_cast<float>(i % high)};
+    layout.shelves.push_back({keepers[i], {min, min + size}, rows, true});
+    if (rows > 0) layout.box = layout.box.joined(layout.shelves.back().box);
+  }
+}
+
+}  // namespace
+
+Layout lay_out_logs(const World& world, std::span<const LayoutNode> nodes, Arrangement arrangement, float aspect,
+                    std::size_t logs) {
+  const Parts parts = parts_of(world, nodes);
+  const bool down = aspect < 0.8f;
+  const std::size_t rows = std::min<std::size_t>(logs, parts.keepers.size() <= 3 ? 6 : 4);
+  const float lines = static_cast<float>(rows + (rows < logs ? 1 : 0));
+  const Point size =
+      rows == 0 ? Point{} : Point{aspect > 1.25f ? 330.0f : 270.0f, std::max(96.0f, lines * kStripRoom + 8)};
+  const auto placed = [](const LayoutNode& n) { return !n.region.empty() || !n.zone.empty() || !n.rack.empty(); };
+  if (arrangement != Arrangement::region || parts.keepers.empty() || std::any_of(nodes.begin(), nodes.end(), placed)) {
+    Layout layout = lay_out(nodes, arrangement, aspect);
+    // They shrink with a picture that is larger already.
+    const float scale = std::clamp(layout.box.size().y / 420, 1.2f, 2.5f);
+    add_shelves_apart(layout, parts.keepers, (size + Point{0, kStripRoom}) * scale, rows, down);
+    return layout;
+  }
+  const Point step{size.x + kCell, std::max(kCell, size.y + kBetweenShelves)};
+  Block keepers = stacked(nodes, parts.keepers, rows_for(parts.keepers.size(), 6), step, false);
+  const auto shelf_at = [&](Point node) {
+    const Point min = node + Point{kShelfFromNode, 12 - size.y / 2};
+    return Box{min, min + size};
+  };
+  for (const Block::Place& place : keepers.nodes) keepers.box = keepers.box.joined(shelf_at(place.at));
+  const auto clients = [&](const Members& members, std::size_t usual) {
+    return stacked(nodes, members, rows_for(members.size(), usual), {84, 92}, down);
+  };
+  const Block apart = set_apart(nodes, parts.others, down);
+  const Block before = down ? in_line({apart, clients(parts.writers, 4)}, true, 12)
+                            : in_line({clients(parts.writers, 2), apart}, true, 24);
+  Layout layout = layout_of(in_line({before, keepers, clients(parts.readers, 4)}, down, down ? 12 : 20), nodes);
+  for (const std::size_t node : parts.keepers)
+    layout.shelves.push_back({node, shelf_at(layout.nodes[node]), rows, false});
+  return layout;
+}
+
+}  // namespace netsplit
