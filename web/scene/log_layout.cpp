@@ -5,15 +5,14 @@
 
 #include "core/protocols/catalog.h"
 #include "core/timeline/brief.h"
-#include "web/app/format.h"
 #include "web/scene/blocks.h"
 #include "web/state/log_marks.h"
 
 namespace netsplit {
 namespace {
 
-constexpr float kStripRoom = 19;
-constexpr float kShelfFromNode = 42;
+constexpr float kStripRoom = 21;
+constexpr float kShelfFromNode = 50;
 constexpr float kBetweenShelves = 8;
 
 struct Parts {
@@ -53,16 +52,16 @@ std::size_t rows_for(std::size_t count, std::size_t usual) {
   return std::max(usual, static_cast<std::size_t>(std::ceil(std::sqrt(static_cast<float>(count) * 3))));
 }
 
-/// In a frame with the name of their role; three stand in a triangle, so that their links are seen.
+/// In a frame, if they are of one role; three stand in a triangle, so that their links are seen.
 Block set_apart(std::span<const LayoutNode> nodes, const Members& members, bool down) {
   if (members.empty()) return {};
   const std::string_view role = nodes[members.front()].role;
   Block block = members.size() == 3 && !down
-                    ? block_of(role, members, {{0, 0}, {84, 0}, {42, 88}}, false)
+                    ? block_of(role, members, {{0, 0}, {92, 0}, {46, 112}}, false)
                     : stacked(nodes, members, down ? 4 : rows_for(members.size(), 3) / 2 + 1, {84, 92}, true);
   if (std::all_of(members.begin(), members.end(), [&](std::size_t n) { return nodes[n].role == role; })) {
-    block.box = {block.box.min - Point{0, 22}, block.box.max + Point{0, 12}};
-    block.areas.push_back({members.size() > 1 ? humanize(role) : std::string(), true, block.box});
+    block.box = {block.box.min - Point{0, 6}, block.box.max + Point{0, 18}};
+    block.areas.push_back({{}, true, block.box});
   }
   return block;
 }
@@ -102,7 +101,7 @@ Layout lay_out_logs(const World& world, std::span<const LayoutNode> nodes, Arran
   const std::size_t rows = std::min<std::size_t>(logs, parts.keepers.size() <= 3 ? 6 : 4);
   const float lines = static_cast<float>(rows + (rows < logs ? 1 : 0));
   const Point size =
-      rows == 0 ? Point{} : Point{aspect > 1.25f ? 330.0f : 270.0f, std::max(96.0f, lines * kStripRoom + 8)};
+      rows == 0 ? Point{} : Point{aspect > 1.25f ? 320.0f : 270.0f, std::max(96.0f, lines * kStripRoom + 8)};
   const auto placed = [](const LayoutNode& n) { return !n.region.empty() || !n.zone.empty() || !n.rack.empty(); };
   if (arrangement != Arrangement::region || parts.keepers.empty() || std::any_of(nodes.begin(), nodes.end(), placed)) {
     Layout layout = lay_out(nodes, arrangement, aspect);

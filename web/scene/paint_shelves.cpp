@@ -68,7 +68,7 @@ void paint_dot(const Picture& p, ImDrawList& list, Point at, float radius, bool 
 
 void paint_cell(ImDrawList& list, const Box& box, ImU32 hue, bool settled) {
   if (settled)
-    list.AddRectFilled(px(box.min), px(box.max), faded(hue, 0.85f));
+    list.AddRectFilled(px(box.min), px(box.max), faded(hue, 0.62f));
   else
     list.AddRect(px(box.min), px(box.max), hue);
 }
@@ -80,10 +80,10 @@ struct Track {
 
   Track(const ShelfShape& shape, std::size_t row, const Strip& strip)
       : left(shape.left), cell(shape.cell), first(shape.first(strip)) {
-    const float height = std::round(shape.pitch * 0.48f);
+    const float height = std::round(shape.pitch * 0.44f);
     top = std::round(shape.row(row).centre().y - height / 2);
     bottom = top + height;
-    sign = std::clamp((shape.pitch - height) / 2, 2.0f, 6.0f);
+    sign = std::clamp((shape.pitch - height) / 2 - 1, 2.5f, 6.0f);
   }
   float x(std::uint64_t offset) const { return left + cell * static_cast<float>(offset - first); }
 };
@@ -174,7 +174,10 @@ class KeyLines {
 }  // namespace
 
 void Shelves::place_legend(const StageContext& context, Box& clear) {
-  const float lines = context.bare || clear.size().y < 200 ? 0.0f : clear.size().x < 900 ? 2.0f : 1.0f;
+  constexpr float kWithoutReaders = 545;
+  float needed = kWithoutReaders;
+  for (const std::string& reader : readers_) needed += text_width(context.ui.theme.fonts.regular12, reader) + 23;
+  const float lines = context.bare || clear.size().y < 200 ? 0.0f : clear.size().x < needed ? 2.0f : 1.0f;
   clear.max.y -= lines * kLegendLine;
   legend_ = {{clear.min.x + 14, std::round(clear.max.y)},
              {clear.max.x - 8, std::round(clear.max.y) + lines * kLegendLine}};
