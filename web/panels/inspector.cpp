@@ -278,9 +278,11 @@ void Inspector::draw_replica(const PanelContext& context, const Described& group
       draw_item(context, item);
     } else {
       const ImVec2 at = ImGui::GetCursorScreenPos();
+      const float name_width = text_width(context.fonts().regular14, title_case(item.name));
       explained_field(context, title_case(item.name), std::to_string(mark->position), {item.tone, item.changed});
       draw_offset_key(*ImGui::GetWindowDrawList(), context.ui.theme, mark->kind,
-                      {std::round(at.x) - 7, (at.y + ImGui::GetCursorScreenPos().y) / 2}, context.colours().text);
+                      {std::round(at.x + name_width) + 12, (at.y + ImGui::GetCursorScreenPos().y) / 2},
+                      context.colours().text);
     }
   }
 }
