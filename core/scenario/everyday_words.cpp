@@ -91,7 +91,7 @@ constexpr EverydayWord kWords[] = {
     {"jobqueue", "queue.broker"},
     {"messagequeue", "queue.broker"},
     {"broker", "queue.broker"},
-    {"kafka", "queue.broker"},
+    {"kafka", "kafka.broker"},
     {"rabbitmq", "queue.broker"},
     {"sqs", "queue.broker"},
     {"producer", "queue.producer"},

@@ -45,9 +45,9 @@ test("the search is a field of the browser: it can be selected, pasted into and 
   const { page, errors } = await open(t, { start: true });
   const field = page.getByRole("searchbox");
   await field.click();
-  await page.keyboard.insertText("kafka"); // As a phone's keyboard or a paste does.
+  await page.keyboard.insertText("pulsar"); // As a phone's keyboard or a paste does.
   const list = page.getByRole("navigation", { name: "Lessons and scenarios" });
-  await list.getByRole("heading", { name: "No lesson on Kafka yet. The closest ones:" }).waitFor({ state: "attached" });
+  await list.getByRole("heading", { name: "No lesson on Pulsar yet. The closest ones:" }).waitFor({ state: "attached" });
   await screenshot(page, "gallery_nearest");
   await field.selectText();
   await page.keyboard.type("thundering herd");

@@ -32,7 +32,7 @@ TEST_CASE("twenty mistakes that people make are explained by their likely cause"
            Mistake{R"("role": "API")", R"("role": "service")", R"(did you mean "service"?)"},
            Mistake{R"("role": "load balancer")", R"("role": "service")", R"(did you mean "load_balancer"?)"},
            Mistake{R"("role": "worker")", R"("role": "service")", R"(did you mean "queue.consumer"?)"},
-           Mistake{R"("role": "kafka")", R"("role": "service")", R"(did you mean "queue.broker"?)"},
+           Mistake{R"("role": "kafka")", R"("role": "service")", R"(did you mean "kafka.broker"?)"},
            Mistake{R"("role": "client")", R"("role": "service.client")", R"(did you mean "service.client"?)"},
            Mistake{R"("type": "raft.server")", R"("role": "raft.server")", R"(did you mean "role"?)"},
            Mistake{R"("name": "db", "replicas": 3)", R"("name": "db1..db3")", R"(such as "db1..db3")"},

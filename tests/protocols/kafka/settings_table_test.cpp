@@ -181,5 +181,20 @@ TEST_CASE("the table of Kafka's settings says what is lost, doubled and reordere
     }
 }
 
+TEST_CASE("Kafka's reference page shows the table of settings", "[kafka]") {
+  natively_only("the table is the same from every build");
+  const std::string table = kept_table(kPath);
+  const std::string page = kept_table("core/protocols/kafka/README.md");
+  for (const Settings& s : all_settings()) {
+    std::string line = s.cells();
+    for (const Trouble& trouble : kTroubles) {
+      const auto row = kept_row(table, s, trouble);
+      line += fmt::format(" {} / {} / {} |", row[0].runs, row[1].runs, row[2].runs);
+    }
+    INFO("the page should have: " << line);
+    CHECK(page.find(line + "\n") != std::string::npos);
+  }
+}
+
 }  // namespace
 }  // namespace netsplit::kafka::settings_table_test
