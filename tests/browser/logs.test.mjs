@@ -27,7 +27,8 @@ test("each replica has a strip, which selects its node, and the text view tells 
   assert.equal((await logs()).length, 6);
   assert.ok(first[0] === second[0] && first[2] === second[2] && first[3] < second[1], "replicas stand in line");
   await click(page, "stage.log.b2.orders-1");
-  await until(page, (s) => s.selection === 2, "the selection");
+  await until(page, (s) => s.selection === 1, "the selection");
+  await page.waitForFunction(() => document.getElementById("mirror").textContent.includes("Selected: b2"));
   await screenshot(page, "logs");
   await page.waitForFunction(() =>
     /orders-1: leader, log start 0, log end \d+, high watermark \d+, last stable offset \d+, group g \d+/
