@@ -156,8 +156,8 @@ std::vector<Action> turns_of(const Knob& knob) {
     if (next == knob.value) continue;
     const std::string words = knob_words(knob, next);
     out.add(fmt::format("{}.{}", way < 0 ? "less" : "more", knob.path),
-            trf("{}: {} instead of {}", title_case(knob.name), words, now), ICON_SLIDERS_HORIZONTAL,
-            request::Turn{knob.path, knob_json(knob, next), humanize(knob.name), now, words, fnv1a(knob.path), false});
+            trf("{}: {} instead of {}", knob_title(knob), words, now), ICON_SLIDERS_HORIZONTAL,
+            request::Turn{knob.path, knob_json(knob, next), knob_name(knob), now, words, fnv1a(knob.path), false});
   }
   return out.take();
 }

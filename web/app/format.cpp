@@ -91,7 +91,8 @@ std::string humanize(std::string_view name) {
     const bool word_begins =
         std::isupper(c) && i > 0 && (std::islower(static_cast<unsigned char>(name[i - 1])) || next_lower);
     if (word_begins && !out.empty() && out.back() != ' ') out += ' ';
-    const bool acronym = std::isupper(c) && !next_lower && (i > 0 || name.size() > 1);
+    const bool article = i > 0 && name.substr(i - 1, 3) == " A ";
+    const bool acronym = std::isupper(c) && !next_lower && (i > 0 || name.size() > 1) && !article;
     out += c == '_' || c == '-' ? ' ' : acronym ? name[i] : static_cast<char>(std::tolower(c));
   }
   return out;

@@ -82,6 +82,13 @@ void add_even_values(const Knob& knob, std::vector<std::int64_t>& stops) {
 
 }  // namespace
 
+std::string knob_name(const Knob& knob) {
+  return knob.name.find('.') == std::string::npos ? humanize(knob.name) : knob.name;
+}
+std::string knob_title(const Knob& knob) {
+  return knob.name.find('.') == std::string::npos ? title_case(knob.name) : knob.name;
+}
+
 std::string knob_words(const Knob& knob, std::int64_t value) {
   switch (knob.kind) {
     case Kind::duration: return apart(format_duration(Duration{value}));

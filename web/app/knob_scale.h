@@ -20,6 +20,9 @@ std::optional<std::int64_t> typed_value(const Knob& knob, std::string_view typed
 
 /// Round values around the one that is there, each of them worth trying, in order; the one that is there is among them.
 std::vector<std::int64_t> knob_stops(const Knob& knob);
+/// Its name in words, within a line or as a title. A name with dots, such as "linger.ms", is a product's own and stays as it is.
+std::string knob_name(const Knob& knob);
+std::string knob_title(const Knob& knob);
 /// The next stop that way (1 or -1); the value itself at the end.
 std::int64_t next_stop(const std::vector<std::int64_t>& stops, std::int64_t value, int direction);
 /// The place of the stop that is nearest to a value.

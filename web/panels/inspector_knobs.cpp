@@ -25,8 +25,6 @@ constexpr float kSliderHeight = 32;
 constexpr float kBesideTrack = 4;
 
 /// "latency, at least" and "latency_ms" as people say them.
-std::string label_of(const Knob& knob) { return humanize(knob.name); }
-
 std::string part_words(std::string_view part) { return part == "cpu" ? "CPU" : title_case(part); }
 
 /// The moment of a click is a time that nobody would write down: on the chip it is rounded.
@@ -171,7 +169,7 @@ void KnobPanel::draw_group(const PanelContext& context, const KnobGroup& group) 
 
 /// "attempts 4", as wide as its words.
 bool KnobPanel::draw_chip(const PanelContext& context, const Knob& knob, float& used) {
-  const std::string name = label_of(knob);
+  const std::string name = knob_name(knob);
   const std::string value = chip_words(knob, value_of(knob));
   const float name_width = text_width(context.fonts().regular14, name);
   const float room = ImGui::GetContentRegionAvail().x;
@@ -222,7 +220,7 @@ void KnobPanel::turn(const PanelContext& context, const Knob& knob, std::int64_t
   wanted_ = value;
   typed_ = knob_words(knob, value);
   context.ask(
-      request::Turn{knob.path, knob_json(knob, value), label_of(knob), knob_words(knob, before), typed_, hold_, held});
+      request::Turn{knob.path, knob_json(knob, value), knob_name(knob), knob_words(knob, before), typed_, hold_, held});
 }
 
 /// The slider of one, with a button on either side, and its value to be typed.
@@ -251,7 +249,7 @@ void KnobPanel::draw_typed(const PanelContext& context, const Knob& knob) {
   const ImVec2 at = ImGui::GetCursorScreenPos();
   const float width = ImGui::GetContentRegionAvail().x;
   draw_text_cut(*ImGui::GetWindowDrawList(), context.fonts().semibold14, {at.x, at.y + height / 2 - 9},
-                width - kTextBox - 8, context.colours().text, title_case(knob.name));
+                width - kTextBox - 8, context.colours().text, knob_title(knob));
   const bool words = knob.kind == Knob::Kind::choice || knob.kind == Knob::Kind::flag;
   if (words || ui.touch) {
     draw_text_right(*ImGui::GetWindowDrawList(), context.fonts().mono14, {at.x + width, at.y + height / 2 - 9},

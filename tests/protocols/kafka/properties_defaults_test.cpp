@@ -43,6 +43,10 @@ constexpr Source kSources[] = {
      "offsets.topic.num.partitions=50 offsets.topic.replication.factor=3 offsets.retention.minutes=10080 "
      "offsets.retention.check.interval.ms=600000 group.initial.rebalance.delay.ms=3000 "
      "group.consumer.session.timeout.ms=45000 group.consumer.heartbeat.interval.ms=5000"},
+    {"broker", "ShareGroupConfig.java",
+     "group.share.enable=false group.share.record.lock.duration.ms=30000 group.share.delivery.count.limit=5 "
+     "group.share.partition.max.record.locks=200"},
+    {"broker", "KIP-932, not in that source yet", "share.auto.offset.reset=latest"},
     {"broker", "TransactionLogConfig.java",
      "transaction.state.log.num.partitions=50 transaction.state.log.replication.factor=3 "
      "transaction.state.log.min.isr=2 transaction.partition.verification.enable=true"},

@@ -25,6 +25,15 @@ bool has(const std::vector<std::int64_t>& stops, std::int64_t value) {
 
 }  // namespace
 
+TEST_CASE("a setting with a product's own name keeps it") {
+  Knob knob;
+  knob.name = "min.insync.replicas";
+  CHECK(knob_name(knob) == "min.insync.replicas");
+  CHECK(knob_title(knob) == "min.insync.replicas");
+  knob.name = "max_receives";
+  CHECK(knob_title(knob) == "Max receives");
+}
+
 TEST_CASE("values are told as people read them, and written as a scenario has them") {
   CHECK(knob_words(kTimeout, kTimeout.value) == "400 ms");
   CHECK(knob_json(kTimeout, kTimeout.value) == "\"400ms\"");
