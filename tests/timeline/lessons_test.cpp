@@ -72,10 +72,11 @@ void add_label(const Measure& m, std::set<std::string>& labels) {
 std::vector<Scenario> lessons_with_goals(std::vector<Scenario> all) {
   std::erase_if(
       all, [](const Scenario& s) { return s.topic != "agreement" && s.topic != "transactions" && s.topic != "kafka"; });
-  // Failures from Kafka's history are there to be watched beside their cures.
-  for (const char* failure : {"jepsen_2013", "watermark_truncation", "diverged_logs", "missed_leader_change",
-                              "last_replica_standing", "zombie_producer", "late_commit", "hanging_transaction"})
-    std::erase_if(all, [&](const Scenario& s) { return s.name.starts_with(std::string("kafka/") + failure); });
+  // Failures from Kafka's history are there to be watched beside their cures, and your_settings is to be pasted into.
+  for (const char* other :
+       {"jepsen_2013", "watermark_truncation", "diverged_logs", "missed_leader_change", "last_replica_standing",
+        "zombie_producer", "late_commit", "hanging_transaction", "your_settings"})
+    std::erase_if(all, [&](const Scenario& s) { return s.name.starts_with(std::string("kafka/") + other); });
   return all;
 }
 
@@ -170,7 +171,7 @@ TEST_CASE("each goal of a lesson can be reached by hand with time to spare, and 
   CHECK(goals >= thorough<std::size_t>(120, 5));
 }
 
-TEST_CASE("each lesson on agreement and transactions has a prediction, a goal, and a verdict that names measures") {
+TEST_CASE("each lesson on agreement, commit and Kafka has a prediction, a goal, and a verdict that names measures") {
   const std::vector<Scenario> all = lessons_with_goals(lessons());
   CHECK(all.size() >= 21);
   for (const Scenario& scenario : all) {
@@ -184,7 +185,7 @@ TEST_CASE("each lesson on agreement and transactions has a prediction, a goal, a
   }
 }
 
-TEST_CASE("a verdict on agreement or transactions has other figures when the way to the goal is in the script") {
+TEST_CASE("a verdict on agreement, commit or Kafka has other figures when the way to the goal is in the script") {
   for (const Scenario& scenario : lessons_with_goals(played_lessons())) {
     INFO(scenario.name);
     const auto figures = figures_of_verdict(scenario);
@@ -198,7 +199,7 @@ TEST_CASE("a verdict on agreement or transactions has other figures when the way
 }
 
 // Any command by hand, however idle, makes a goal count. So it must not hold even for a moment in the run as it is.
-TEST_CASE("no goal on agreement or transactions is reached by waiting") {
+TEST_CASE("no goal on agreement, commit or Kafka is reached by waiting") {
   for (const Scenario& scenario : lessons_with_goals(played_lessons()))
     for (const LessonStep& step : scenario.lesson->steps) {
       if (!step.goal) continue;
