@@ -18,7 +18,7 @@ constexpr float kAxis = 24;
 constexpr float kListWidth = 340;
 constexpr float kTookWidth = 72;
 constexpr std::size_t kMostSpans = 2000;
-constexpr int kDeepest = 10;  ///< steps of indentation
+constexpr int kDeepestShown = 10;  ///< steps of indentation
 
 Tone tone_of(const Operation& op, Time now) {
   if (op.completed > now) return Tone::waiting;
@@ -194,7 +194,7 @@ void TracesView::draw_waterfall(const PanelContext& context, const Operation& op
     trace_ = trace_of(recorder, op, kMostSpans);
     depths_.assign(trace_.spans.size(), 0);
     for (std::size_t i = 1; i < trace_.spans.size(); ++i)
-      depths_[i] = std::min(kDeepest, depths_[static_cast<std::size_t>(trace_.spans[i].parent)] + 1);
+      depths_[i] = std::min(kDeepestShown, depths_[static_cast<std::size_t>(trace_.spans[i].parent)] + 1);
   }
   shown_from_ = op.invoked;
   shown_to_ = op.invoked + Duration{1000};
