@@ -97,10 +97,10 @@ class KafkaSettings final : public Options {
 
  private:
   using Kind = KafkaSetting::Kind;
-  void add(std::string_view name, KafkaSetting declared) {
+  void add(std::string_view name, const KafkaSetting& declared) {
     if (name.find('.') == std::string_view::npos && !is_listed(kafka::kSettingsWithoutDot, name)) return;
     // Consumers declare all that producers do, for their output. Kafka's consumer has only these of them.
-    KafkaSetting& s = all.try_emplace(name, std::move(declared)).first->second;
+    KafkaSetting& s = all.try_emplace(name, declared).first->second;
     if (owner_ == kOfConsumers && s.modelled == kOfProducers && !is_listed(kafka::kSettingsOfBothClients, name)) return;
     s.option = name;
     s.modelled |= owner_;

@@ -43,7 +43,7 @@ const Described& group_around(const Described& role, const Described& log) {
   for (const Described& group : role.children)
     for (const Described& item : group.children)
       if (&item == &log && has_offsets(group)) return group;
-  return role;
+  return role;  // NOLINT(bugprone-return-const-ref-from-parameter): like its groups, it lives as long as the description
 }
 
 const Described* standing_in(const Described& group) {

@@ -242,7 +242,8 @@ void Consumer::pass(const Polled& part, Happening::Kind how, Turn& turn) {
     failing.erase(at);
   until = kForever;
   handler.phase = Handler::Phase::idle;
-  if ((done += part.records.count) < hand[next].records.count) return;
+  done += part.records.count;
+  if (done < hand[next].records.count) return;
   done = 0;
   ++next;
 }

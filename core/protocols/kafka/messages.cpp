@@ -103,7 +103,7 @@ void FetchResponse::describe(Describer& d) const {
     if (p.error != Error::none) return std::string(name_of(p.error));
     if (p.diverging)
       return "epoch " + std::to_string(p.diverging->epoch) + " ends at " + std::to_string(p.diverging->end);
-    const std::string mark = "high watermark " + std::to_string(p.high_watermark);
+    std::string mark = "high watermark " + std::to_string(p.high_watermark);
     if (p.batches.empty()) return mark;
     return "offsets " + std::to_string(p.batches[0].base) + " to " + std::to_string(p.batches.back().end() - 1) + ", " +
            mark;

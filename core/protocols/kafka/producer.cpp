@@ -91,7 +91,8 @@ void Producer::work(Turn& turn) {
     SendRecords part = told.front();
     part.count = std::min(part.count, room());
     make(part, false, turn);
-    if ((told.front().count -= part.count) == 0) told.erase(told.begin());
+    told.front().count -= part.count;
+    if (told.front().count == 0) told.erase(told.begin());
   }
   if (!client.can_send(config.topic) || room() == 0) {
     since = kForever;

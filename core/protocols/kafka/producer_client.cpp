@@ -160,7 +160,8 @@ bool ProducerClient::drain(Turn& turn) {
     Produce request{.acks = settings.acks, .timeout = common.request_timeout, .transactional_id = by.id};
     std::int64_t bytes = 0;
     for (const auto& [id, pending] : load.batches) {
-      if ((bytes += pending->batch().bytes) > kMostRequestBytes && !request.parts.empty()) break;
+      bytes += pending->batch().bytes;
+      if (bytes > kMostRequestBytes && !request.parts.empty()) break;
       seal(queues[id], *pending);
       pending->state = BatchState::in_flight;
       if (pending->attempts++ > 0) retried += pending->batch().count;

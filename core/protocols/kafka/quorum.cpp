@@ -96,7 +96,7 @@ void Quorum::fetch(raft::Index offset, Turn& turn) {
   turn.out.send(core.leader, asked);
 }
 
-void Quorum::hear_leader(NodeId from, raft::AppendEntries entries, Turn& turn) {
+void Quorum::hear_leader(NodeId from, const raft::AppendEntries& entries, Turn& turn) {
   Pull pull(*this, turn);
   core.on_append_entries(from, entries, pull);
   core.persist(pull);

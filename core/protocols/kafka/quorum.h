@@ -48,7 +48,7 @@ struct Quorum {
 
  private:
   void on_fetch(NodeId from, const QuorumFetch& m, Turn& turn);
-  void hear_leader(NodeId from, raft::AppendEntries entries, Turn& turn);
+  void hear_leader(NodeId from, const raft::AppendEntries& entries, Turn& turn);
 };
 
 }  // namespace netsplit::kafka

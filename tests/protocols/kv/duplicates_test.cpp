@@ -171,7 +171,7 @@ TEST_CASE("a refused write has failed only as long as no message has come twice"
     CHECK(ending_of(world, true) == Outcome::unknown);
     CHECK(ending_of(before, false) == Outcome::fail);
     spec.script = {{ms(11), again}};
-    World scripted(std::move(spec));
+    World scripted(spec);
     scripted.run_until(ms(11));
     CHECK(ending_of(scripted, true) == Outcome::unknown);
   }
