@@ -184,7 +184,7 @@ Duration Broker::throttle(NodeId client, bool fetching, std::int64_t bytes, Turn
   if (rate == 0) return {};
   Time& paid = quotas[{client, fetching}];
   paid = std::min(std::max(paid, turn.now) + Duration{bytes * 1'000'000'000 / rate}, turn.now + kLongest);
-  return std::max(Duration{}, paid - turn.now - 1s * (config.quota_windows - 1));
+  return std::max<Duration>(Duration{}, paid - turn.now - 1s * (config.quota_windows - 1));
 }
 
 }  // namespace netsplit::kafka

@@ -76,7 +76,7 @@ bool Membership::ask(NodeId coordinator, const ClientSettings& common, const Con
     send(
         JoinGroup{
             {}, self, fresh, settings.session_timeout, settings.max_poll_interval, settings.assignors(), subscription},
-        std::max(common.request_timeout, settings.max_poll_interval + 5s));
+        std::max<Duration>(common.request_timeout, settings.max_poll_interval + 5s));
   } else if (stage == Stage::syncing) {
     send(SyncGroup{{}, self, std::exchange(assignments, {})}, common.request_timeout);
   } else {

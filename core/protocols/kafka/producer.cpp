@@ -106,9 +106,9 @@ void Producer::work(Turn& turn) {
     if (count > 0) make({.count = count}, config.keys > 0, turn);
     scheduled += count;
     since_then = due;
-    next_records =
-        std::max(turn.now + kBurst, since + 1s * (due / config.rate) +
-                                        Duration{(due % config.rate * 1'000'000'000 + config.rate - 1) / config.rate});
+    next_records = std::max<Time>(turn.now + kBurst,
+                                  since + 1s * (due / config.rate) +
+                                      Duration{(due % config.rate * 1'000'000'000 + config.rate - 1) / config.rate});
     turn.wake_at(next_records);
   }
   if (client.stage == Stage::open && in_transaction > 0 &&

@@ -34,7 +34,7 @@ const SharePartition& share_in(const Play& play) {
 }
 
 Setup at_random(std::uint64_t seed, std::string_view mutation = "") {
-  Rng rng(seed);
+  Rng rng{seed};
   Setup setup{
       .brokers = kShortLocks + std::string(mutation),
       .consumers = workers("w1..w3", R"(, "processing": {"exponential": {"mean": "100ms"}}, "max.poll.records": 5)"),

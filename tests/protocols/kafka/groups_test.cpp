@@ -153,7 +153,7 @@ TEST_CASE("a static member is redeployed without a rebalance", "[kafka]") {
 TEST_CASE("consumer groups skip nothing and catch up, whatever happens to members and brokers", "[kafka]") {
   const std::vector<std::string> kinds = kinds_of_groups();
   for (std::uint64_t seed = 0; seed < thorough(48u, 8u); ++seed) {
-    Rng rng(seed);
+    Rng rng{seed};
     const std::string_view commits = rng.below(2) == 0 ? kByHand : "";
     Setup setup{.consumers = members("c1..c3", kinds[seed % kinds.size()], commits, kEarliest,
                                      R"(, "processing": "40ms", "max.poll.interval.ms": 4000, "max.poll.records": 20)"),
@@ -184,7 +184,7 @@ TEST_CASE("consumer groups skip nothing and catch up, whatever happens to member
 TEST_CASE("with redeploys in good order, a group processes no record twice", "[kafka]") {
   const std::vector<std::string> kinds = kinds_of_groups();
   for (std::uint64_t seed = 0; seed < thorough(24u, 8u); ++seed) {
-    Rng rng(seed);
+    Rng rng{seed};
     const std::string& kind = kinds[seed % kinds.size()];
     const bool by_hand = rng.below(2) == 0 || kind.find("Cooperative") != std::string::npos;  // See the next test.
     Setup setup{.consumers = members("c1..c3", kind, by_hand ? kByHand : "", kEarliest, R"(, "processing": "40ms")"),

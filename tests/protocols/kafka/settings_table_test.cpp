@@ -64,7 +64,7 @@ constexpr std::array kTroubles{
 };
 
 std::string text_of(const Settings& s, const Trouble& trouble, std::uint64_t seed) {
-  Rng rng(seed);
+  Rng rng{seed};
   const std::uint64_t begins = 450 + rng.below(100);
   const std::uint64_t alone = 50 + rng.below(500);
   const std::uint64_t lasts = 100 + rng.below(500);

@@ -59,7 +59,7 @@ std::string random_pipeline(std::uint64_t seed, int version = 2, std::string_vie
   static constexpr std::string_view kGroups[] = {R"("group.protocol": "classic")", R"("group.protocol": "consumer")",
                                                  R"("partition.assignment.strategy": "CooperativeStickyAssignor")",
                                                  R"("group.instance.id": "i{node}")"};
-  Rng rng(seed);
+  Rng rng{seed};
   const auto safe = static_cast<Safe>(rng.below(3));
   std::string faults = random_fault(rng, safe);
   for (std::uint64_t i = rng.below(14); i-- > 0;) faults += ",\n" + random_fault(rng, safe);
