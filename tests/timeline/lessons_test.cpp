@@ -72,6 +72,8 @@ void add_label(const Measure& m, std::set<std::string>& labels) {
 std::vector<Scenario> lessons_with_goals(std::vector<Scenario> all) {
   std::erase_if(
       all, [](const Scenario& s) { return s.topic != "agreement" && s.topic != "transactions" && s.topic != "kafka"; });
+  // The lab's own page has no goal. A further step would void the progress that its readers have stored.
+  std::erase_if(all, [](const Scenario& s) { return s.name == "agreement/side_by_side"; });
   // Failures from Kafka's history are there to be watched beside their cures, and your_settings is to be pasted into.
   for (const char* other :
        {"jepsen_2013", "watermark_truncation", "diverged_logs", "missed_leader_change", "last_replica_standing",
