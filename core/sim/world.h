@@ -228,6 +228,7 @@ class World {
   bool metered_ = false;          ///< something has a price
   bool speaks_versions_ = false;  ///< not all nodes speak the same version of their protocol
   bool secured_ = false;          ///< some channels are not plain
+  bool duplicated_ = false;       ///< refusals are in doubt (duplicates.h); no part of the hash
   std::uint32_t connections_ = 0;
   AddressBook addresses_;
   Taps taps_;

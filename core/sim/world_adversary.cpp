@@ -42,7 +42,7 @@ void World::apply_one(const command::DuplicateMessage& c) {
   Event copy = *original;
   const bool sealed = copy.key != 0 && !(copy.key & passport::kHandshake);
   if (sealed) copy.key |= passport::kReplayed;  // its number has been by then
-  duplicates::note(script_, copy);
+  duplicated_ |= duplicates::may_pass(copy);
   plan(std::move(copy));
 }
 

@@ -61,8 +61,7 @@ bool World::is_refused(NodeId by, Node& n, const Command& change, RecordId cause
 /// A line of the script is due. What a domain does, it does with its own, and when its change window is open. False when
 /// the line has to wait: it comes again.
 bool World::follow_script(Event& event) {
-  const auto script = script_;  // the command may cause a duplicate, which replaces it: duplicates.h
-  const ScriptedCommand& line = (*script)[event.key];
+  const ScriptedCommand& line = (*script_)[event.key];
   const auto answer = [&](DropReason reason) {
     return record(RecordKind::command, label_of(line.command), kNoRecord, node_of(line.command), kNobody, line.by,
                   reason);

@@ -310,7 +310,7 @@ bool World::free_core(Event& event) {
       static constexpr Label kNothing{"nothing"};
       const Label& label = e.value ? e.value.label() : kNothing;
       const RecordId at = record(RecordKind::completed, label, cause, id, kNobody, e.number);
-      if (duplicates::in_doubt(script_, e.outcome, e.value)) {
+      if (duplicated_ && duplicates::is_refusal(e.outcome, e.value)) {
         e.outcome = Outcome::unknown;
         e.value = Value::of(duplicates::InDoubt{});
       }
@@ -429,7 +429,7 @@ void World::plan(Event&& packet) {
   if (passage.duplicated && key == 0) {
     Event copy = packet;
     copy.time = now_ + passage.duplicate_delay;
-    duplicates::note(script_, copy);
+    duplicated_ |= duplicates::may_pass(copy);
     plan(std::move(copy));
   }
   plan(std::move(packet));

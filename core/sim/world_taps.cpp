@@ -46,7 +46,7 @@ void World::pass_tap(Event& packet, std::uint32_t bytes) {
   tell(Sighting::Deed::replayed, kRepeats);
   if (sealed) copy.key |= passport::kReplayed;
   copy.time += tap->after;
-  duplicates::note(script_, copy);
+  duplicated_ |= duplicates::may_pass(copy);
   plan(std::move(copy));
 }
 
