@@ -31,6 +31,8 @@ struct GlossaryTerm {
 constexpr GlossaryTerm term_of(const Label& claim) { return {claim.name, claim.meaning}; }
 
 struct Contender;
+struct ManifestReader;
+struct PropertyNames;
 
 struct Family {
   std::string_view title;           ///< "primary and replicas"
@@ -48,6 +50,10 @@ struct Family {
   std::span<const LineKind> lines = {};
   /// Those of its protocols that can be named in a comparison (contracts/contender.h).
   std::span<const Contender> (*contenders)() = nullptr;
+  /// Its roles read .properties files (contracts/property_names.h).
+  const PropertyNames* properties = nullptr;
+  /// Its roles read manifests (contracts/manifests.h).
+  const ManifestReader* manifests = nullptr;
 };
 std::span<const Family* const> families();
 /// Of its folder, which is that of its namespace, too.
