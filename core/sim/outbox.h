@@ -122,6 +122,23 @@ class Outbox {
     e.lo = stale;
   }
 
+  /// For a role that runs other roles inside it, as a machine runs containers: nothing that `guest` asks of this outbox is done.
+  /// It is returned, for the host to change, to delay, or to `pass` on.
+  struct Intercepted {
+    std::vector<Effect> effects;
+    Duration work{};
+  };
+  template <class Guest>
+  Intercepted intercept(const Guest& guest) {
+    Intercepted own{std::exchange(effects_, {}), std::exchange(work_, {})};
+    guest();
+    std::swap(own.effects, effects_);
+    std::swap(own.work, work_);
+    return own;
+  }
+  /// An `invoke` has to be passed on in the handling that made it: operations are numbered in order.
+  void pass(Effect effect) { effects_.push_back(std::move(effect)); }
+
  private:
   friend class Tls;
   friend class World;
