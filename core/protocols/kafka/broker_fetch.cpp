@@ -69,7 +69,7 @@ bool Broker::complete(const DelayedFetch& delayed, bool overdue, Turn& turn) {
     urgent = urgent || wrong;
     if (!wrong && asked.offset < part.log_end && bytes < kMostFetchBytes) {
       const Log& log = disk.logs[asked.partition];
-      part.batches = log.read(asked.offset, readable(asked.partition, m), m.partition_bytes, bytes);
+      part.batches = log.batches.read(asked.offset, readable(asked.partition, m), m.partition_bytes, bytes);
       if (m.committed_only && !part.batches.empty())
         part.aborted = log.producers.aborted_within(asked.offset, part.batches.back().end());
     }

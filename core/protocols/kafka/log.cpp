@@ -4,22 +4,17 @@
 
 namespace netsplit::kafka {
 
-std::size_t index_in(const AppendLog<Stored>& batches, Offset offset) {
-  if (batches.empty() || batches.back().end() <= offset) return batches.size();
-  if (batches.back().base <= offset) return batches.size() - 1;  // Most readers are at the end.
-  const Stored* at =
-      std::partition_point(batches.begin(), batches.end(), [&](const Stored& s) { return s.end() <= offset; });
-  return static_cast<std::size_t>(at - batches.begin());
-}
-
-Offset first_difference(const AppendLog<Stored>& ours, const AppendLog<Stored>& theirs, Offset their_end) {
-  const Stored* other = theirs.begin();
-  for (const Stored& own : ours) {
-    while (other != theirs.end() && other->end() <= own.base) ++other;
+Offset first_difference(const Batches& ours, const Batches& theirs, Offset their_end) {
+  std::size_t next = ours.surely_alike(theirs);
+  for (std::size_t i = next; i < ours.size(); ++i) {
+    const Stored own = ours[i];
+    while (next < theirs.size() && theirs[next].end() <= own.base) ++next;
     if (own.end() > their_end) return own.base;
-    if (other == theirs.end() || other->base >= own.end()) continue;
+    if (next == theirs.size()) continue;
+    const Stored other = theirs[next];
+    if (other.base >= own.end()) continue;
     // The leader of an epoch writes one batch at an offset.
-    if (other->base != own.base || other->leader_epoch != own.leader_epoch) return std::min(own.base, other->base);
+    if (other.base != own.base || other.leader_epoch != own.leader_epoch) return std::min(own.base, other.base);
   }
   return kNone;
 }
@@ -54,7 +49,7 @@ EpochEnd Log::end_of(Epoch epoch) const {
 void Log::truncate(Offset offset) {
   if (offset < start) return restart_at(offset);
   if (offset < end) {
-    const std::size_t kept = index_in(batches, offset);
+    const std::size_t kept = batches.index_at(offset);
     end = kept < batches.size() ? std::min(offset, batches[kept].base) : offset;
     batches.truncate(kept);
     while (!segments.empty() && segments.back().base >= end) segments.pop_back();
@@ -80,18 +75,6 @@ void Log::set_high_watermark(Offset offset) {
 Offset Log::last_stable() const {
   return producers.unstable.empty() ? high_watermark
                                     : std::clamp(producers.unstable.front().first, start, high_watermark);
-}
-
-AppendLog<Stored> Log::read(Offset from, Offset to, std::int64_t most_bytes, std::int64_t& bytes) const {
-  const std::size_t first = index_in(batches, from);
-  std::size_t last = first;
-  std::int64_t sum = 0;
-  for (; last < batches.size() && batches[last].end() <= to; ++last) {
-    if (last > first && sum + batches[last].value.bytes() > most_bytes) break;
-    sum += batches[last].value.bytes();
-  }
-  bytes += sum;
-  return last == first ? AppendLog<Stored>{} : batches.slice(first, last - first);
 }
 
 }  // namespace netsplit::kafka

@@ -2,17 +2,16 @@
 #include <vector>
 
 #include "core/base/shared.h"
+#include "core/protocols/kafka/batches.h"
 #include "core/protocols/kafka/metadata.h"
 #include "core/protocols/kafka/producer_state.h"
 
 // One replica of one partition, as it lies in the page cache (Kafka: UnifiedLog, LeaderEpochFileCache, LogCleaner).
 namespace netsplit::kafka {
 
-/// The index of the first batch that ends after this offset.
-std::size_t index_in(const AppendLog<Stored>& batches, Offset offset);
 /// The first offset from which `ours` isn't in `theirs`, which ends at `their_end`; kNone if all is. What retention or compaction
 /// has taken from either makes no difference.
-Offset first_difference(const AppendLog<Stored>& ours, const AppendLog<Stored>& theirs, Offset their_end);
+Offset first_difference(const Batches& ours, const Batches& theirs, Offset their_end);
 
 struct Log {
   struct EpochStart {
@@ -28,7 +27,7 @@ struct Log {
     Time cleaned = kForever;  ///< when it was first compacted
     bool operator==(const Segment&) const = default;
   };
-  AppendLog<Stored> batches;
+  Batches batches;
   Offset start = 0;
   Offset end = 0;
   Offset high_watermark = 0;
@@ -49,8 +48,6 @@ struct Log {
   void restart_at(Offset offset);
   void set_high_watermark(Offset offset);
   Offset last_stable() const;
-  /// Whole batches from `from` that end by `to`: as many as fit, and one at least. Adds their size to `bytes`.
-  AppendLog<Stored> read(Offset from, Offset to, std::int64_t most_bytes, std::int64_t& bytes) const;
 
   // log_cleaner.cpp
   /// Deletes whole segments that are too old or too many. How many records went.

@@ -17,7 +17,7 @@ Offset Log::enforce_retention(const TopicConfig& config, Time now) {
   }
   if (doomed == 0) return 0;
   const Offset before = std::exchange(start, end_of_segment(doomed - 1));
-  const std::size_t gone = index_in(batches, start);
+  const std::size_t gone = batches.index_at(start);
   ProducerStates& snapshot = before_start.write();
   for (std::size_t i = 0; i < gone; ++i) {
     snapshot.apply(batches[i]);
@@ -64,7 +64,7 @@ Offset Log::compact(const TopicConfig& config, Time now) {
     if (segments[cleanable].cleaned == kForever) dirty += segments[cleanable].bytes;
   }
   if (dirty * 1000 <= all * static_cast<std::int64_t>(config.min_cleanable_dirty_ratio.ppb / 1'000'000)) return 0;
-  const std::size_t count = index_in(batches, segments[cleanable].base);
+  const std::size_t count = batches.index_at(segments[cleanable].base);
   LatestOfKey latest;
   for (std::size_t i = 0; i < count; ++i)
     if (!producers.is_aborted(batches[i]))
@@ -72,7 +72,7 @@ Offset Log::compact(const TopicConfig& config, Time now) {
         if (run.key != kNoKey) latest[run.key] = batches[i].base + run.delta + run.count - 1;
 
   Offset removed = 0;
-  AppendLog<Stored> kept;
+  Batches kept;
   std::size_t next = 0;
   for (std::size_t s = 0; s < cleanable; ++s) {
     Segment& segment = segments[s];

@@ -114,11 +114,11 @@ void RecordMonitor::take_over(PartitionId id, NodeId leader, const Log& log) {
       at->second.resumed = std::min(at->second.resumed, from);
     }
   if (from == kNone) return;
-  const AppendLog<Stored> old = p.batches;
+  const Batches old = p.batches;
   Ranges kept;
-  for (std::size_t i = index_in(log.batches, p.judged); i < log.batches.size(); ++i)
+  for (std::size_t i = log.batches.index_at(p.judged); i < log.batches.size(); ++i)
     for (const Records& run : log.batches[i].batch().records) kept.add(run);
-  for (std::size_t i = index_in(old, from); i < old.size(); ++i) {
+  for (std::size_t i = old.index_at(from); i < old.size(); ++i) {
     if (!counts(old[i])) continue;
     for (const Records& run : old[i].batch().records) {
       if (old[i].base < judged) (topic.twice.stretch(run).second ? topic.twice : topic.present).remove(run);
@@ -137,7 +137,7 @@ void RecordMonitor::take_over(PartitionId id, NodeId leader, const Log& log) {
 
 void RecordMonitor::judge(PartitionId id, const Log& log) {
   Partition& p = partitions[id];
-  for (std::size_t i = log.start > p.start ? index_in(p.batches, log.start) : 0; i-- > 0;) {
+  for (std::size_t i = log.start > p.start ? p.batches.index_at(log.start) : 0; i-- > 0;) {
     const std::vector<Records>& records = p.batches[i].batch().records;
     if (records.empty() || p.batches[i].base >= p.judged || !counts(p.batches[i])) continue;
     const Records last = records.back().part(records.back().count - 1, 1);
@@ -148,7 +148,7 @@ void RecordMonitor::judge(PartitionId id, const Log& log) {
   p.start = log.start;
   p.end = log.end;
   const Offset stable = log.last_stable();
-  for (std::size_t i = index_in(p.batches, p.judged); i < p.batches.size() && p.batches[i].end() <= stable; ++i) {
+  for (std::size_t i = p.batches.index_at(p.judged); i < p.batches.size() && p.batches[i].end() <= stable; ++i) {
     const Stored& stored = p.batches[i];
     const Batch& batch = stored.batch();
     p.judged = stored.end();
@@ -207,10 +207,12 @@ std::optional<Records> RecordMonitor::missing(PartitionId id, const Records& rec
     return usual != runs.end() && covers(*usual);
   };
   const std::optional<Records> absent = topics[image().partitions[id].topic].present.first(records, false);
-  const std::size_t usual = index_in(p.batches, offset);
-  if (!absent || (offset != kNone && (offset < p.start || (usual < p.batches.size() && in(p.batches[usual])))))
-    return std::nullopt;
-  return std::any_of(p.batches.begin() + index_in(p.batches, p.judged), p.batches.end(), in) ? std::nullopt : absent;
+  if (!absent || (offset != kNone && offset < p.start)) return std::nullopt;
+  const std::size_t usual = offset == kNone ? p.batches.size() : p.batches.index_at(offset);
+  if (usual < p.batches.size() && in(p.batches[usual])) return std::nullopt;
+  for (std::size_t i = p.batches.index_at(p.judged); i < p.batches.size(); ++i)
+    if (in(p.batches[i])) return std::nullopt;
+  return absent;
 }
 
 void RecordMonitor::look_for_hanging(Time now) {

@@ -6,6 +6,7 @@
 #include <string>
 #include <vector>
 
+#include "core/protocols/kafka/batches.h"
 #include "core/protocols/kafka/claims.h"
 #include "core/protocols/kafka/ranges.h"
 #include "core/protocols/kafka/transaction_coordinator.h"
@@ -31,7 +32,7 @@ struct RecordMonitor {
   struct Partition {
     NodeId leader = kNobody;
     Epoch epoch = kNone;
-    AppendLog<Stored> batches;
+    Batches batches;
     Offset start = 0;
     Offset end = 0;
     Offset judged = 0;

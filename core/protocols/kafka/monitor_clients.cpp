@@ -102,7 +102,7 @@ std::optional<RecordMonitor::Placed> RecordMonitor::first_unprocessed(Reader& re
   const Offset until = std::min(progress.resumed, p.judged);
   if (p.expired.offset >= progress.checked && p.expired.offset < until && processed.first(p.expired.records, false))
     return p.expired;
-  for (std::size_t i = index_in(p.batches, progress.checked); i < p.batches.size() && p.batches[i].base < until; ++i) {
+  for (std::size_t i = p.batches.index_at(progress.checked); i < p.batches.size() && p.batches[i].base < until; ++i) {
     const Stored& stored = p.batches[i];
     if (!counts(stored)) continue;
     for (const Records& run : stored.batch().records) {

@@ -9,7 +9,7 @@ constexpr Label kArchivedRecord{"archived a record"};
 }  // namespace
 
 std::optional<Records> record_at(const Log& log, Offset offset) {
-  const std::size_t i = index_in(log.batches, offset);
+  const std::size_t i = log.batches.index_at(offset);
   if (i == log.batches.size() || log.batches[i].base > offset) return std::nullopt;
   const auto delta = static_cast<std::uint32_t>(offset - log.batches[i].base);
   const std::vector<Records>& runs = log.batches[i].batch().records;
@@ -55,7 +55,7 @@ void SharePartition::acquire(PartitionId id, const ShareFetch& m, const Log& log
       slot.state = RecordState::archived;
       continue;
     }
-    const Stored& stored = log.batches[index_in(log.batches, at)];
+    const Stored& stored = log.batches[log.batches.index_at(at)];
     batch_end = stored.end();
     slot = {RecordState::acquired, static_cast<std::uint8_t>(slot.deliveries + 1), m.member.id,
             turn.after(config.share_lock_duration)};

@@ -50,7 +50,7 @@ void TableMonitor::follow(Partition& p, const Log& log, Epoch leader_epoch) {
     std::erase_if(p.deleted, [&](const auto& key) { return !p.tombstones.contains(key.second); });
   }
   const Offset stable = log.last_stable();
-  for (std::size_t i = index_in(log.batches, p.seen.end); i < log.batches.size() && log.batches[i].end() <= stable;
+  for (std::size_t i = log.batches.index_at(p.seen.end); i < log.batches.size() && log.batches[i].end() <= stable;
        ++i) {
     const Stored& stored = log.batches[i];
     p.seen = {stored.leader_epoch, stored.end()};
