@@ -11,7 +11,7 @@ namespace netsplit::bench {
 
 struct Options {
   bool quick = false;  ///< a tenth of the work: for continuous integration
-  std::string only;    ///< of `growth`, the lines with these words
+  std::string only;    ///< of `growth` and `kafka`, the lines with these words
 };
 
 class Report {

@@ -22,25 +22,39 @@ Scenario busy_cluster(int keys, Duration length) {
       "bench"));
 }
 
+void measure_speed(const std::string& name, const Scenario& scenario, Report& report) {
+  const double start = cpu_seconds();
+  ScenarioRun run(scenario, {}, scenario.until);
+  while (!run.advance(1'000'000)) {}
+  report.at_least("kafka", name + ": virtual seconds a second",
+                  static_cast<double>(scenario.until / 1s) / (cpu_seconds() - start), "", 1);
+}
+
+void measure_long_run(const std::string& name, const Scenario& scenario, Report& report) {
+  const std::string run = fmt::format("{}, {} virtual min: ", name, scenario.until / 1min);
+  const double before = resident_mib();
+  const double start = cpu_seconds();
+  Timeline timeline(scenario.spec);
+  timeline.seek(scenario.until);
+  report.at_least("kafka", run + "virtual seconds a second",
+                  static_cast<double>(timeline.world().now() / 1s) / (cpu_seconds() - start), "", 1);
+  report.exactly("kafka", run + "virtual seconds run", static_cast<double>(timeline.world().now() / 1s), "",
+                 static_cast<double>(scenario.until / 1s));
+  report.exactly("kafka", run + "claims broken", static_cast<double>(timeline.world().violations().size()), "", 0);
+  report.add("kafka", run + "records and history", static_cast<double>(timeline.recorder().bytes()) / (1 << 20), "MiB");
+  report.add("kafka", run + "keyframes", static_cast<double>(timeline.keyframe_count()), "");
+  if (before > 0) report.at_most("kafka", run + "memory, measured", resident_mib() - before, "MiB", 256);
+}
+
 }  // namespace
 
 void bench_kafka(const Options& options, Report& report) {
   for (const int keys : {0, 10'000}) {
-    const Scenario scenario = busy_cluster(keys, options.quick ? 10s : 30s);
-    const double start = cpu_seconds();
-    ScenarioRun run(scenario, {}, scenario.until);
-    while (!run.advance(1'000'000)) {}
-    report.at_least("kafka", fmt::format("{} keys: virtual seconds a second", keys),
-                    static_cast<double>(scenario.until / 1s) / (cpu_seconds() - start), "", 1);
+    const std::string name = keys == 0 ? "without keys" : "with keys";
+    if (name.find(options.only) == std::string::npos) continue;
+    measure_long_run(name, busy_cluster(keys, options.quick ? 60s : 600s), report);
+    measure_speed(name, busy_cluster(keys, options.quick ? 10s : 30s), report);
   }
-  const Scenario scenario = busy_cluster(0, options.quick ? 60s : 600s);
-  const std::string run = fmt::format("{} virtual min: ", scenario.until / 1min);
-  const double before = resident_mib();
-  Timeline timeline(scenario.spec);
-  timeline.seek(scenario.until);
-  report.exactly("kafka", run + "claims broken", static_cast<double>(timeline.world().violations().size()), "", 0);
-  report.add("kafka", run + "records and history", static_cast<double>(timeline.recorder().bytes()) / (1 << 20), "MiB");
-  if (before > 0) report.at_most("kafka", run + "memory, measured", resident_mib() - before, "MiB", 256);
 }
 
 }  // namespace netsplit::bench
