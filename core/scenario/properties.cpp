@@ -4,10 +4,10 @@
 #include <fmt/ranges.h>
 
 #include <algorithm>
+#include <bit>
 #include <utility>
 
 #include "core/protocols/catalog.h"
-#include "core/protocols/kafka/properties.h"
 #include "core/scenario/in_place.h"
 #include "core/scenario/json_edit.h"
 #include "core/scenario/json_text.h"
@@ -81,7 +81,7 @@ class WithProperties final : public Options {
   void distribution(std::string_view n, Distribution& v, std::string_view doc) override { to_.distribution(n, v, doc); }
   void node(std::string_view n, NodeId& v, std::string_view doc) override { to_.node(n, v, doc); }
   void nodes(std::string_view n, std::vector<NodeId>& v, std::string_view doc) override { to_.nodes(n, v, doc); }
-  /// A topic begins as a copy of the broker's defaults, and so has their values already.
+  /// An item begins as a copy of what its role has for all of them, and so has these values already.
   void items(std::string_view n, std::size_t longest, const std::function<void(Options&)>& item,
              std::string_view doc) override {
     to_.items(n, longest, item, doc);
@@ -124,8 +124,8 @@ UnusedSetting unused_setting(const PropertyReader& reader, const Property& prope
   UnusedSetting unused{reader.nodes, std::string(harmless_key(property)), UnusedSetting::kUnknown};
   const Owners known = known_to(unused.name);
   const Owners modelled = modelled_by(unused.name);
-  // Brokers and controllers read one kind of file. Clients have some names in common with them.
-  const Owners others = (known & reader.owners) == 0 ? modelled : modelled & kOfServers;
+  // Servers read one kind of file. Clients have some names in common with them.
+  const Owners others = (known & reader.owners) == 0 ? modelled : modelled & property_names().servers;
   if (others != 0) {
     unused.why = UnusedSetting::kOfAnother;
     unused.hint = role_of_owners(others);
@@ -139,15 +139,16 @@ UnusedSetting unused_setting(const PropertyReader& reader, const Property& prope
 
 /// Those who have all of its settings. Lines of several files may stand together: then all who have one of them alone.
 Owners owners_of_file(const std::vector<Property>& properties) {
-  Owners of_all = kOfServers | kOfClients;
+  const PropertyNames& names = property_names();
+  Owners of_all = names.all();
   Owners of_some = 0;
   for (const Property& property : properties) {
     const Owners known = known_to(property.key);
     if (known != 0) of_all &= known;
-    if (known == kOfServers || known == kOfProducers || known == kOfConsumers) of_some |= known;
+    if (known == names.servers || std::has_single_bit(known)) of_some |= known;
   }
   if (of_all == 0) return of_some;
-  return (of_all & kOfClients) != 0 ? of_all & kOfClients : of_all;
+  return (of_all & names.clients()) != 0 ? of_all & names.clients() : of_all;
 }
 
 /// Gives the lines of one file to the readers of a scenario.
@@ -183,7 +184,8 @@ class Paste {
   void name(const Property& property) {
     const std::string line = std::string(harmless_key(property)) + '=';
     const Owners meant = meant_for(property.key);
-    for (const Owners owners : {meant & kOfBrokers, meant, kOfBrokers, kOfServers | kOfClients})
+    constexpr Owners kFirst = 1;
+    for (const Owners owners : {meant & kFirst, meant, kFirst, property_names().all()})
       for (const std::size_t i : readers_of(owners))
         if ((modelled_by(property.key) & readers_[i].owners) == 0) return names_[i].push_back(line);
   }
@@ -313,19 +315,19 @@ bool looks_like_properties(std::string_view text) {
 
 bool takes_properties(std::string_view scenario) { return !property_readers(JsonTree::parse(scenario)).empty(); }
 
-std::string_view scenario_for_properties() { return kafka::kScenarioForProperties; }
+std::string_view scenario_for_properties() { return property_names().scenario; }
 
 Expected<PastedProperties> paste_properties(std::string_view scenario, std::string_view file) {
   const auto tree = JsonTree::parse(scenario);
   auto readers = property_readers(tree);
   if (readers.empty())
-    return InputError{
-        "/nodes", fmt::format("found a scenario without Kafka, expected one such as {}", scenario_for_properties())};
+    return InputError{"/nodes", fmt::format("found a scenario without {}, expected one such as {}",
+                                            property_names().system, scenario_for_properties())};
   const auto parsed = parse_properties(file);
   if (const auto* error = std::get_if<InputError>(&parsed)) return *error;
   const auto& properties = std::get<std::vector<Property>>(parsed);
   if (std::all_of(properties.begin(), properties.end(), [](const Property& p) { return harmless_key(p) == "?"; }))
-    return InputError{"line 1", "found no setting, expected lines such as acks=all"};
+    return InputError{"line 1", fmt::format("found no setting, expected lines such as {}", property_names().example)};
   Paste paste(scenario, std::move(readers), owners_of_file(properties));
   std::vector<Property> modelled;
   for (const Property& property : properties)
@@ -333,7 +335,7 @@ Expected<PastedProperties> paste_properties(std::string_view scenario, std::stri
       modelled.push_back(property);
     else
       paste.name(property);
-  const auto values = values_of(modelled, kOfServers | kOfClients);
+  const auto values = values_of(modelled, property_names().all());
   if (const auto* error = std::get_if<InputError>(&values)) return *error;
   try {
     for (const PropertyValue& value : std::get<std::vector<PropertyValue>>(values)) paste.give(value);

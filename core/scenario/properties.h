@@ -7,8 +7,8 @@
 #include "core/base/options.h"
 #include "core/scenario/json_tree.h"
 
-// The config of a Kafka role may have "properties": the text of a .properties file, or a list of its lines. They take the place
-// of the defaults, so the config's other fields win. Values of lines that are not modelled are never told.
+// The config of some roles (contracts/property_names.h) may have "properties": the text of a .properties file, or a list of its
+// lines. They take the place of the defaults, so the config's other fields win. Values of lines that are not modelled are never told.
 namespace netsplit {
 
 class RoleDraft;

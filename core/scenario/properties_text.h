@@ -11,7 +11,7 @@ namespace netsplit {
 
 struct Property {
   std::string key;
-  std::string value;     ///< without blanks around it, as Kafka takes it
+  std::string value;     ///< without blanks around it
   std::size_t line = 0;  ///< where it begins, from 1
   bool assigns = false;  ///< has "=" or ":", not only blanks
 };

@@ -4,23 +4,17 @@
 #include <fmt/ranges.h>
 
 #include <algorithm>
-#include <array>
 #include <charconv>
 #include <map>
 #include <set>
 #include <utility>
 
-#include "core/protocols/catalog.h"
-#include "core/protocols/kafka/properties.h"
+#include "core/protocols/family.h"
 #include "core/scenario/json_text.h"
 #include "core/scenario/plain_text.h"
 
 namespace netsplit {
 namespace {
-
-/// In the order of the bits.
-constexpr std::array<std::string_view, 4> kOwnerRoles{"kafka.broker", "kafka.controller", "kafka.producer",
-                                                      "kafka.consumer"};
 
 std::vector<std::string_view> words_of_list(std::string_view list) {
   constexpr std::string_view kBetween = ", \t";
@@ -41,7 +35,7 @@ std::string in_lower_case(std::string text) {
   return text;
 }
 
-struct KafkaSetting {
+struct KnownSetting {
   enum class Kind : std::uint8_t { whole, ratio, flag, text, choice };
   Kind kind = Kind::whole;
   std::int64_t least = 0;
@@ -54,28 +48,23 @@ struct KafkaSetting {
   Owners known = 0;
 };
 
-/// All of them by name: what the roles declare, and what else Kafka has.
-class KafkaSettings final : public Options {
+/// All of them by name: what the roles declare, and what else the real system has.
+class KnownSettings final : public Options {
  public:
-  std::map<std::string_view, KafkaSetting> all;
+  std::map<std::string_view, KnownSetting> all;
 
-  KafkaSettings() {
-    for (std::size_t i = 0; i < kOwnerRoles.size(); ++i) {
-      owner_ = 1U << i;
-      find_role(kOwnerRoles[i])->draft()->options(*this);
-    }
+  KnownSettings() {
+    const PropertyNames& names = property_names();
+    for (; owner_ < names.owners.size(); ++owner_) find_role(names.owners[owner_].role)->draft()->options(*this);
     std::size_t rank = 0;
-    for (const kafka::CoarserName& coarser : kafka::kCoarserNames) {
-      KafkaSetting& s = all[coarser.name] = all[coarser.setting];
+    for (const CoarserName& coarser : names.coarser) {
+      KnownSetting& s = all[coarser.name] = all[coarser.setting];
       s.factor = coarser.factor;
       s.rank = ++rank;
       s.most = 2'147'483'647;
     }
-    know(kafka::kUnmodelledOfAll, kOfServers | kOfClients);
-    know(kafka::kUnmodelledOfClients, kOfClients);
-    know(kafka::kUnmodelledOfProducers, kOfProducers);
-    know(kafka::kUnmodelledOfConsumers, kOfConsumers);
-    know(kafka::kUnmodelledOfServers, kOfServers);
+    for (const UnmodelledNames& list : names.unmodelled)
+      for (const std::string_view name : words_of_list(list.names)) all[name].known |= list.owners;
   }
 
   void integer(std::string_view n, std::int64_t&, std::int64_t lo, std::int64_t hi, std::string_view) override {
@@ -96,40 +85,39 @@ class KafkaSettings final : public Options {
   void items(std::string_view, std::size_t, const std::function<void(Options&)>&, std::string_view) override {}
 
  private:
-  using Kind = KafkaSetting::Kind;
-  void add(std::string_view name, const KafkaSetting& declared) {
-    if (name.find('.') == std::string_view::npos && !is_listed(kafka::kSettingsWithoutDot, name)) return;
-    // Consumers declare all that producers do, for their output. Kafka's consumer has only these of them.
-    KafkaSetting& s = all.try_emplace(name, declared).first->second;
-    if (owner_ == kOfConsumers && s.modelled == kOfProducers && !is_listed(kafka::kSettingsOfBothClients, name)) return;
+  using Kind = KnownSetting::Kind;
+  void add(std::string_view name, const KnownSetting& declared) {
+    const PropertyNames& names = property_names();
+    if (name.find('.') == std::string_view::npos && !is_listed(names.without_dot, name)) return;
+    KnownSetting& s = all.try_emplace(name, declared).first->second;
+    const PropertyOwner& owner = names.owners[owner_];
+    if (owner.embeds != 0 && s.modelled == owner.embeds && !is_listed(owner.has_itself, name)) return;
+    const Owners bit = 1U << owner_;
     s.option = name;
-    s.modelled |= owner_;
-    s.known |= (owner_ & kOfServers) != 0 ? kOfServers : owner_;
+    s.modelled |= bit;
+    s.known |= (bit & names.servers) != 0 ? names.servers : bit;
   }
-  void know(std::string_view list, Owners owners) {
-    for (const std::string_view name : words_of_list(list)) all[name].known |= owners;
-  }
-  Owners owner_ = 0;
+  std::size_t owner_ = 0;  ///< whose options are visited
 };
 
-const std::map<std::string_view, KafkaSetting>& kafka_settings() {
-  static const KafkaSettings kSettings;
+const std::map<std::string_view, KnownSetting>& known_settings() {
+  static const KnownSettings kSettings;
   return kSettings.all;
 }
 
-std::optional<std::int64_t> whole_property(const KafkaSetting& s, std::string_view text) {
+std::optional<std::int64_t> whole_property(const KnownSetting& s, std::string_view text) {
   if (text.starts_with('+') && !text.starts_with("+-")) text.remove_prefix(1);
   std::int64_t number = 0;
   const char* const end = text.data() + text.size();
   const auto read = std::from_chars(text.data(), end, number);
   if (read.ec != std::errc{} || read.ptr != end) return std::nullopt;
-  if (number < 0 && s.option == "log.retention.ms") return -1;  // All that is negative means for ever.
+  if (number < 0 && is_listed(property_names().negative_is_never, s.option)) return -1;
   return number >= s.least && number <= s.most ? std::optional(number * s.factor) : std::nullopt;
 }
 
 /// Fills in number and JSON. Gives what was expected instead, or nothing.
-std::string read_property(const KafkaSetting& s, PropertyValue& v) {
-  using Kind = KafkaSetting::Kind;
+std::string read_property(const KnownSetting& s, PropertyValue& v) {
+  using Kind = KnownSetting::Kind;
   const std::string& text = v.from.value;
   if (s.kind == Kind::whole) {
     const auto number = whole_property(s, text);
@@ -164,8 +152,9 @@ std::string read_property(const KafkaSetting& s, PropertyValue& v) {
 InputError bad_property(const Property& p, const std::string& expected) {
   // What follows may be another setting, with a value that is nobody's business.
   const std::size_t more = p.value.find_first_of("#=");
-  std::string_view hint;
-  if (p.value.starts_with('"') || p.value.starts_with('\'')) hint = "; Kafka takes no quotation marks";
+  std::string hint;
+  if (p.value.starts_with('"') || p.value.starts_with('\''))
+    hint = fmt::format("; {} takes no quotation marks", property_names().system);
   if (more != std::string::npos)
     hint = p.value[more] == '#' ? "; a comment needs a line of its own" : "; each setting needs a line of its own";
   const std::string shown = more == std::string::npos ? p.value : p.value.substr(0, more + 1) + "...";
@@ -174,6 +163,13 @@ InputError bad_property(const Property& p, const std::string& expected) {
 }
 
 }  // namespace
+
+const PropertyNames& property_names() {
+  static constexpr PropertyNames kNoNames{};
+  for (const Family* family : families())
+    if (family->properties) return *family->properties;
+  return kNoNames;
+}
 
 std::optional<Json> field_of_config(const std::optional<Json>& object, std::string_view name) {
   std::optional<Json> field;
@@ -185,28 +181,29 @@ std::optional<Json> field_of_config(const std::optional<Json>& object, std::stri
 }
 
 Owners owners_of_role(std::string_view role, const std::optional<Json>& config) {
-  const auto at = std::find(kOwnerRoles.begin(), kOwnerRoles.end(), role);
-  if (at == kOwnerRoles.end()) return 0;
-  const Owners owner = 1U << (at - kOwnerRoles.begin());
-  const auto output = field_of_config(config, "output");
-  return owner == kOfConsumers && output && !output->text().empty() ? kOfClients : owner;
+  const auto all = property_names().owners;
+  const auto at = std::find_if(all.begin(), all.end(), [&](const PropertyOwner& o) { return o.role == role; });
+  if (at == all.end()) return 0;
+  const auto option = field_of_config(config, at->embeds_with);
+  return (1U << (at - all.begin())) | (option && !option->text().empty() ? at->embeds : 0);
 }
 
 std::string_view role_of_owners(Owners owners) {
-  for (std::size_t i = 0; i < kOwnerRoles.size(); ++i)
-    if ((owners >> i & 1) != 0) return kOwnerRoles[i];
+  const auto all = property_names().owners;
+  for (std::size_t i = 0; i < all.size(); ++i)
+    if ((owners >> i & 1) != 0) return all[i].role;
   return {};
 }
 
 Owners modelled_by(std::string_view key) {
-  const auto at = kafka_settings().find(key);
-  return at == kafka_settings().end() ? 0 : at->second.modelled;
+  const auto at = known_settings().find(key);
+  return at == known_settings().end() ? 0 : at->second.modelled;
 }
 
 Owners known_to(std::string_view key) {
   for (std::string_view name = key; !name.empty();
        name = name.substr(0, name.substr(0, name.size() - 1).rfind('.') + 1))
-    if (const auto at = kafka_settings().find(name); at != kafka_settings().end()) return at->second.known;
+    if (const auto at = known_settings().find(name); at != known_settings().end()) return at->second.known;
   return 0;
 }
 
@@ -214,11 +211,11 @@ std::string_view setting_meant_by(std::string_view key) {
   std::string plain = in_lower_case(std::string(key));
   std::replace_if(
       plain.begin(), plain.end(), [](char c) { return c == '_' || c == '-'; }, '.');
-  for (const kafka::TopicName& topic : kafka::kTopicNames)
-    if (topic.name == plain) return topic.of_broker;
+  for (const MisplacedName& misplaced : property_names().misplaced)
+    if (misplaced.name == plain) return misplaced.meant;
   std::vector<std::string_view> names;
-  std::string_view ending;  // of "KAFKA_NUM_PARTITIONS", or "spring.kafka.producer.acks"
-  for (const auto& [name, setting] : kafka_settings()) {
+  std::string_view ending;  // after the prefix that an environment variable or a framework gives it
+  for (const auto& [name, setting] : known_settings()) {
     if (name.ends_with('.')) continue;
     names.push_back(name);
     if (name.size() > ending.size() && ("." + plain).ends_with("." + std::string(name))) ending = name;
@@ -227,7 +224,7 @@ std::string_view setting_meant_by(std::string_view key) {
   return ending.empty() ? nearest : ending;
 }
 
-bool differs_by_node(std::string_view key) { return is_listed(kafka::kSettingsOfOneNode, key); }
+bool differs_by_node(std::string_view key) { return is_listed(property_names().of_one_node, key); }
 
 std::string_view harmless_key(const Property& property) {
   constexpr std::size_t kLongestKey = 100;
@@ -245,7 +242,7 @@ Expected<std::vector<PropertyValue>> values_of(std::span<const Property> propert
   std::vector<PropertyValue> values;
   for (const Property& property : properties) {
     if ((modelled_by(property.key) & owners) == 0) continue;
-    const KafkaSetting& setting = kafka_settings().at(property.key);
+    const KnownSetting& setting = known_settings().at(property.key);
     PropertyValue value{setting.option, property};
     if (const std::string expected = read_property(setting, value); !expected.empty())
       return bad_property(property, expected);
@@ -253,7 +250,7 @@ Expected<std::vector<PropertyValue>> values_of(std::span<const Property> propert
         std::find_if(values.begin(), values.end(), [&](const PropertyValue& v) { return v.option == value.option; });
     if (rival == values.end())
       values.push_back(std::move(value));
-    else if (setting.rank < kafka_settings().at(rival->from.key).rank)
+    else if (setting.rank < known_settings().at(rival->from.key).rank)
       *rival = std::move(value);
   }
   return values;

@@ -6,29 +6,24 @@
 #include <string_view>
 #include <vector>
 
+#include "core/contracts/property_names.h"
 #include "core/scenario/json_tree.h"
 #include "core/scenario/properties_text.h"
 
 // Whose setting a line of a .properties file is, and what its value means.
 namespace netsplit {
 
-/// Some of those who have settings, a bit for each.
-using Owners = unsigned;
-inline constexpr Owners kOfBrokers = 1;
-inline constexpr Owners kOfControllers = 2;
-inline constexpr Owners kOfProducers = 4;
-inline constexpr Owners kOfConsumers = 8;
-inline constexpr Owners kOfServers = kOfBrokers | kOfControllers;
-inline constexpr Owners kOfClients = kOfProducers | kOfConsumers;
+/// Of the family whose roles read such files; empty if there is none.
+const PropertyNames& property_names();
 
-/// Nobody for a role that reads no properties. A consumer with an `output` is a producer, too.
+/// Nobody for a role that reads no properties. Two where its config makes it embed another.
 Owners owners_of_role(std::string_view role, const std::optional<Json>& config);
 /// The role of the first of them.
 std::string_view role_of_owners(Owners owners);
 
 /// Those who have it in the model.
 Owners modelled_by(std::string_view key);
-/// Those who have it in Kafka.
+/// Those who have it in the real system.
 Owners known_to(std::string_view key);
 /// The setting that may be meant by a key that nobody knows; empty if there is none.
 std::string_view setting_meant_by(std::string_view key);

@@ -9,6 +9,7 @@
 #include "core/protocols/kafka/mutations.h"
 #include "core/protocols/kafka/problems.h"
 #include "core/protocols/kafka/producer.h"
+#include "core/protocols/kafka/properties.h"
 #include "core/protocols/kafka/share_consumer.h"
 #include "core/protocols/kafka/share_monitor.h"
 #include "core/protocols/kafka/shop.h"
@@ -180,7 +181,8 @@ const Family& family() {
       .about = "whether a message can be lost, seen twice or read out of order, with your settings",
       .roles = kRoles,
       .notes = kNotes,
-      .terms = kTerms};
+      .terms = kTerms,
+      .properties = &kPropertyNames};
   return kFamily;
 }
 

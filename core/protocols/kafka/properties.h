@@ -1,53 +1,42 @@
 #pragma once
 #include <array>
-#include <cstdint>
 #include <string_view>
+
+#include "core/contracts/property_names.h"
 
 // What a reader of Kafka's .properties files has to know besides the options of the roles (settings.h).
 namespace netsplit::kafka {
 
-/// Where pasted settings go when no other scenario can take them.
-inline constexpr std::string_view kScenarioForProperties = "kafka/your_settings";
-
-/// A broker's setting in a coarser unit. The setting itself wins, and then the first of these.
-struct CoarserName {
-  std::string_view name;
-  std::string_view setting;
-  std::int64_t factor;
+inline constexpr Owners kOfServers = 1 | 2;
+inline constexpr Owners kOfProducers = 4;
+inline constexpr Owners kOfConsumers = 8;
+inline constexpr std::array kPropertyOwners{
+    PropertyOwner{"kafka.broker"},
+    PropertyOwner{"kafka.controller"},
+    PropertyOwner{"kafka.producer"},
+    PropertyOwner{"kafka.consumer", kOfProducers, "output",
+                  "metadata.max.age.ms request.timeout.ms retry.backoff.max.ms retry.backoff.ms"},
 };
+
 inline constexpr std::array kCoarserNames{
     CoarserName{"log.retention.minutes", "log.retention.ms", 60'000},
     CoarserName{"log.retention.hours", "log.retention.ms", 3'600'000},
     CoarserName{"log.roll.hours", "log.roll.ms", 3'600'000},
 };
 
-/// A topic's setting, which a broker ignores under this name.
-struct TopicName {
-  std::string_view name;
-  std::string_view of_broker;
-};
+/// A topic's settings, which a broker ignores under these names.
 inline constexpr std::array kTopicNames{
-    TopicName{"partitions", "num.partitions"},
-    TopicName{"replication.factor", "default.replication.factor"},
-    TopicName{"cleanup.policy", "log.cleanup.policy"},
-    TopicName{"retention.ms", "log.retention.ms"},
-    TopicName{"retention.bytes", "log.retention.bytes"},
-    TopicName{"segment.bytes", "log.segment.bytes"},
-    TopicName{"segment.ms", "log.roll.ms"},
-    TopicName{"delete.retention.ms", "log.cleaner.delete.retention.ms"},
-    TopicName{"min.cleanable.dirty.ratio", "log.cleaner.min.cleanable.ratio"},
-    TopicName{"flush.messages", "log.flush.interval.messages"},
+    MisplacedName{"partitions", "num.partitions"},
+    MisplacedName{"replication.factor", "default.replication.factor"},
+    MisplacedName{"cleanup.policy", "log.cleanup.policy"},
+    MisplacedName{"retention.ms", "log.retention.ms"},
+    MisplacedName{"retention.bytes", "log.retention.bytes"},
+    MisplacedName{"segment.bytes", "log.segment.bytes"},
+    MisplacedName{"segment.ms", "log.roll.ms"},
+    MisplacedName{"delete.retention.ms", "log.cleaner.delete.retention.ms"},
+    MisplacedName{"min.cleanable.dirty.ratio", "log.cleaner.min.cleanable.ratio"},
+    MisplacedName{"flush.messages", "log.flush.interval.messages"},
 };
-
-// Lists of names, with a blank after each. One that ends in a dot stands for all that begin so.
-
-/// An option of a role is a setting of Kafka's if it has a dot, or is one of these.
-inline constexpr std::string_view kSettingsWithoutDot = "acks retries consumer_byte_rate producer_byte_rate ";
-/// What else a producer has, a consumer has only for its output.
-inline constexpr std::string_view kSettingsOfBothClients =
-    "metadata.max.age.ms request.timeout.ms retry.backoff.max.ms retry.backoff.ms ";
-/// No two clients may have the same value.
-inline constexpr std::string_view kSettingsOfOneNode = "group.instance.id transactional.id ";
 
 // Settings that Kafka has and the model doesn't, by who has them.
 inline constexpr std::string_view kUnmodelledOfAll =
@@ -107,5 +96,26 @@ inline constexpr std::string_view kUnmodelledOfServers =
     "super.users transaction.max.timeout.ms transaction.remove.expired.transaction.cleanup.interval.ms "
     "transaction.state.log.load.buffer.size transaction.state.log.segment.bytes transactional.id.expiration.ms "
     "unclean.leader.election.interval.ms zookeeper. ";
+inline constexpr std::array kUnmodelled{
+    UnmodelledNames{kOfServers | kOfProducers | kOfConsumers, kUnmodelledOfAll},
+    UnmodelledNames{kOfProducers | kOfConsumers, kUnmodelledOfClients},
+    UnmodelledNames{kOfProducers, kUnmodelledOfProducers},
+    UnmodelledNames{kOfConsumers, kUnmodelledOfConsumers},
+    UnmodelledNames{kOfServers, kUnmodelledOfServers},
+};
+
+inline constexpr PropertyNames kPropertyNames{
+    .system = "Kafka",
+    .example = "acks=all",
+    .scenario = "kafka/your_settings",
+    .owners = kPropertyOwners,
+    .servers = kOfServers,
+    .coarser = kCoarserNames,
+    .misplaced = kTopicNames,
+    .unmodelled = kUnmodelled,
+    .without_dot = "acks retries consumer_byte_rate producer_byte_rate",
+    .of_one_node = "group.instance.id transactional.id",
+    .negative_is_never = "log.retention.ms",
+};
 
 }  // namespace netsplit::kafka

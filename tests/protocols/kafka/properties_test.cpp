@@ -7,6 +7,7 @@
 #include <string>
 #include <vector>
 
+#include "core/protocols/family.h"
 #include "core/protocols/kafka/broker.h"
 #include "core/protocols/kafka/consumer.h"
 #include "core/protocols/kafka/controller.h"
@@ -189,6 +190,11 @@ TEST_CASE("properties are told apart from what else is pasted", "[kafka]") {
     CHECK_FALSE(looks_like_properties(text));
   CHECK(takes_properties(fine(load_builtin(scenario_for_properties())).text));
   CHECK_FALSE(takes_properties(fine(load_builtin("raft/steady_state")).text));
+}
+
+TEST_CASE("only one family reads .properties files, since a file doesn't say whose it is", "[kafka]") {
+  const auto all = families();
+  CHECK(std::count_if(all.begin(), all.end(), [](const Family* f) { return f->properties != nullptr; }) == 1);
 }
 
 TEST_CASE("a knob with a dotted name shows the pasted value, and turning it wins", "[kafka]") {
