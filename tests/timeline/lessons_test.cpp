@@ -9,6 +9,7 @@
 
 #include "core/scenario/json_edit.h"
 #include "core/scenario/plain_text.h"
+#include "core/scenario/properties.h"
 #include "core/timeline/measure.h"
 #include "scenarios_embedded.h"
 #include "tests/kept_table.h"
@@ -68,18 +69,37 @@ void add_label(const Measure& m, std::set<std::string>& labels) {
   for (const Measure& other : m.minus) add_label(other, labels);
 }
 
-/// Those that are held to having a prediction, a goal and a computed verdict.
-std::vector<Scenario> lessons_with_goals(std::vector<Scenario> all) {
+/// Those that are held to having a prediction and a computed verdict.
+std::vector<Scenario> strict_lessons(std::vector<Scenario> all) {
   std::erase_if(
       all, [](const Scenario& s) { return s.topic != "agreement" && s.topic != "transactions" && s.topic != "kafka"; });
-  // The lab's own page has no goal. A further step would void the progress that its readers have stored.
-  std::erase_if(all, [](const Scenario& s) { return s.name == "agreement/side_by_side"; });
-  // Failures from Kafka's history are there to be watched beside their cures, and your_settings is to be pasted into.
-  for (const char* other :
-       {"jepsen_2013", "watermark_truncation", "diverged_logs", "missed_leader_change", "last_replica_standing",
-        "zombie_producer", "late_commit", "hanging_transaction", "your_settings"})
-    std::erase_if(all, [&](const Scenario& s) { return s.name.starts_with(std::string("kafka/") + other); });
   return all;
+}
+
+bool has_goal(const Scenario& scenario) {
+  const std::vector<LessonStep>& steps = scenario.lesson->steps;
+  return std::any_of(steps.begin(), steps.end(), [](const LessonStep& s) { return s.goal.has_value(); });
+}
+
+/// The same failure with its cure, or without it; null if there is no such lesson.
+const Scenario* twin_of(const Scenario& scenario, const std::vector<Scenario>& all) {
+  const auto at = std::find_if(all.begin(), all.end(), [&](const Scenario& other) {
+    return other.name == scenario.name + "_cured" || other.name + "_cured" == scenario.name;
+  });
+  return at == all.end() ? nullptr : &*at;
+}
+
+/// A goal is a command to be found. Some lessons have their readers do something else: choose protocols to compare, paste their own
+/// settings, or watch a failure beside its cure. Then neither of these two has a goal.
+bool needs_goal(const Scenario& scenario, const std::vector<Scenario>& all) {
+  if (!json_at(scenario.text, "/compare").empty() || scenario.name == scenario_for_properties()) return false;
+  const Scenario* twin = twin_of(scenario, all);
+  return !twin || has_goal(*twin);
+}
+
+std::vector<Scenario> lessons_with_goals(std::vector<Scenario> all) {
+  std::erase_if(all, [](const Scenario& s) { return !has_goal(s); });
+  return strict_lessons(std::move(all));
 }
 
 /// What the measures that the verdict names come to in a run of the scenario.
@@ -174,14 +194,15 @@ TEST_CASE("each goal of a lesson can be reached by hand with time to spare, and 
 }
 
 TEST_CASE("each lesson on agreement, commit and Kafka has a prediction, a goal, and a verdict that names measures") {
-  const std::vector<Scenario> all = lessons_with_goals(lessons());
-  CHECK(all.size() >= 21);
+  const std::vector<Scenario> all = strict_lessons(lessons());
+  CHECK(lessons_with_goals(all).size() >= 33);
   for (const Scenario& scenario : all) {
     INFO(scenario.name);
     const std::vector<LessonStep>& steps = scenario.lesson->steps;
     CHECK(std::any_of(steps.begin(), steps.end(),
                       [](const LessonStep& s) { return s.question && s.question->choices.size() >= 2; }));
-    CHECK(std::any_of(steps.begin(), steps.end(), [](const LessonStep& s) { return s.goal && !s.goal->alone; }));
+    if (has_goal(scenario) || needs_goal(scenario, all))
+      CHECK(std::any_of(steps.begin(), steps.end(), [](const LessonStep& s) { return s.goal && !s.goal->alone; }));
     CHECK(std::any_of(scenario.measures.begin(), scenario.measures.end(),
                       [&](const NamedMeasure& m) { return names(scenario.lesson->verdict, m.name); }));
   }
