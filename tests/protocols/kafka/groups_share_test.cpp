@@ -7,8 +7,9 @@
 namespace netsplit::kafka::groups_share_test {
 namespace {
 
-using groups_stage::Play;
+using groups_stage::play_of;
 using groups_stage::Setup;
+using lab::Play;
 
 const std::string kEnabled = R"(, "group.share.enable": true)";
 const std::string kFromStart = kEnabled + R"(, "share.auto.offset.reset": "earliest")";
@@ -22,7 +23,7 @@ std::string workers(std::string_view names, std::string_view settings = "") {
 
 std::int64_t sum(const Play& play, std::size_t count, std::int64_t ShareConsumer::*field) {
   std::int64_t all = 0;
-  for (std::size_t i = 1; i <= count; ++i) all += play.consumer<ShareConsumer>(i).*field;
+  for (std::size_t i = 1; i <= count; ++i) all += play.nth<ShareConsumer>(i).*field;
   return all;
 }
 
@@ -56,15 +57,15 @@ Setup at_random(std::uint64_t seed, std::string_view mutation = "") {
 }  // namespace
 
 TEST_CASE("five members of a share group all get work from one partition", "[kafka]") {
-  Play play({.brokers = kFromStart,
-             .producer = R"(, "rate": 20, "records": 200)",
-             .consumers = workers("w1..w5", R"(, "processing": "150ms", "max.poll.records": 2)"),
-             .partitions = 1,
-             .seconds = 15,
-             .caught_up_from = 13});
+  Play play = play_of({.brokers = kFromStart,
+                       .producer = R"(, "rate": 20, "records": 200)",
+                       .consumers = workers("w1..w5", R"(, "processing": "150ms", "max.poll.records": 2)"),
+                       .partitions = 1,
+                       .seconds = 15,
+                       .caught_up_from = 13});
   CHECK(play.to_end().broken() == "");
   CHECK(sum(play, 5, &ShareConsumer::processed) == 200);
-  for (std::size_t i = 1; i <= 5; ++i) CHECK(play.consumer<ShareConsumer>(i).processed >= 20);
+  for (std::size_t i = 1; i <= 5; ++i) CHECK(play.nth<ShareConsumer>(i).processed >= 20);
 }
 
 TEST_CASE("a new share group begins at the end of the log", "[kafka]") {
@@ -73,9 +74,9 @@ TEST_CASE("a new share group begins at the end of the log", "[kafka]") {
               .consumers = workers("w1", R"(, "start": "3s")"),
               .seconds = 7};
   setup.fault(6000, "p", R"("do": "tell", "request": {"send": {"count": 3}})");
-  Play play(setup);
+  Play play = play_of(setup);
   CHECK(play.to_end().broken() == "");
-  CHECK(play.consumer<ShareConsumer>(1).processed == 3);
+  CHECK(play.nth<ShareConsumer>(1).processed == 3);
 }
 
 TEST_CASE("share groups have to be turned on at the brokers", "[kafka]") {
@@ -92,7 +93,7 @@ TEST_CASE("poison is archived after five deliveries, or after one when it is rej
                 .partitions = 1,
                 .seconds = 7};
     setup.fault(2000, "p", kSendPoison);
-    Play play(setup);
+    Play play = play_of(setup);
     CHECK(play.to_end().broken() == "");
     CHECK(sum(play, 2, &ShareConsumer::failed) == (rejects ? 1 : 5));
     CHECK(sum(play, 2, &ShareConsumer::processed) == 40);
@@ -102,28 +103,29 @@ TEST_CASE("poison is archived after five deliveries, or after one when it is rej
 }
 
 TEST_CASE("a record whose lock runs out goes to another member, and the late acknowledgement fails", "[kafka]") {
-  Play play({.brokers = kShortLocks,
-             .producer = R"(, "records": 1)",
-             .consumers = workers("slow", R"(, "processing": "4s")") + "," + workers("fast", R"(, "start": "1500ms")"),
-             .partitions = 1,
-             .seconds = 7});
-  CHECK(play.to(2s).consumer<ShareConsumer>(2).processed == 0);
-  CHECK(play.to_end().consumer<ShareConsumer>(2).redelivered == 1);
-  CHECK(play.consumer<ShareConsumer>(1).unconfirmed == 1);
+  Play play = play_of(
+      {.brokers = kShortLocks,
+       .producer = R"(, "records": 1)",
+       .consumers = workers("slow", R"(, "processing": "4s")") + "," + workers("fast", R"(, "start": "1500ms")"),
+       .partitions = 1,
+       .seconds = 7});
+  CHECK(play.to(2s).nth<ShareConsumer>(2).processed == 0);
+  CHECK(play.to_end().nth<ShareConsumer>(2).redelivered == 1);
+  CHECK(play.nth<ShareConsumer>(1).unconfirmed == 1);
   CHECK(play.breaks(kProcessedOnce));
   CHECK(play.broken({&kProcessedOnce}) == "");
 }
 
 TEST_CASE("one locked record stops a share group 200 records later, for 30 seconds", "[kafka]") {
-  Play play({.brokers = kFromStart,
-             .producer = R"(, "rate": 50, "records": 300, "batch.size": 0)",
-             .consumers = workers("stuck", R"(, "processing": "1h", "max.poll.records": 1)") + "," +
-                          workers("fast", R"(, "start": "1500ms")"),
-             .partitions = 1,
-             .seconds = 35});
-  CHECK(play.to(29s).consumer<ShareConsumer>(2).processed == 199);
+  Play play = play_of({.brokers = kFromStart,
+                       .producer = R"(, "rate": 50, "records": 300, "batch.size": 0)",
+                       .consumers = workers("stuck", R"(, "processing": "1h", "max.poll.records": 1)") + "," +
+                                    workers("fast", R"(, "start": "1500ms")"),
+                       .partitions = 1,
+                       .seconds = 35});
+  CHECK(play.to(29s).nth<ShareConsumer>(2).processed == 199);
   CHECK(share_in(play).start == 0);
-  CHECK(play.to_end().consumer<ShareConsumer>(2).processed == 300);
+  CHECK(play.to_end().nth<ShareConsumer>(2).processed == 300);
   CHECK(play.broken() == "");
 }
 
@@ -136,7 +138,7 @@ TEST_CASE("a new leader knows what a share group has acknowledged, and how often
   setup.fault(1000, "p", kSendPoison);
   setup.fault(1500, "p", R"("do": "tell", "request": {"send": {"count": 2}})");
   setup.fault(5500, "the leader of orders-0", R"("do": "crash")");
-  Play play(setup);
+  Play play = play_of(setup);
   const SharePartition before = share_in(play.to(ms(5400)));
   REQUIRE(before.slots.size() == 3);
   REQUIRE(before.slots[0].deliveries == 3);
@@ -145,21 +147,21 @@ TEST_CASE("a new leader knows what a share group has acknowledged, and how often
   CHECK(play.to_end().broken() == "");
   CHECK(share_in(play).leader_epoch > before.leader_epoch);
   CHECK(share_in(play).start == 3);
-  CHECK(play.consumer<ShareConsumer>(1).processed == 2);
-  CHECK(play.consumer<ShareConsumer>(1).failed == 6);  // The delivery that was under way is not counted.
+  CHECK(play.nth<ShareConsumer>(1).processed == 2);
+  CHECK(play.nth<ShareConsumer>(1).failed == 6);  // The delivery that was under way is not counted.
 }
 
 TEST_CASE("share groups keep their claims and catch up, whatever happens to members and brokers", "[kafka]") {
   for (std::uint64_t seed = 0; seed < thorough(16u, 3u); ++seed) {
     const Setup setup = at_random(seed);
     INFO(setup.text());
-    CHECK(Play(setup).to_end().broken({&kProcessedOnce}) == "");
+    CHECK(play_of(setup).to_end().broken({&kProcessedOnce}) == "");
   }
 }
 
 TEST_CASE("the claims of share groups catch their mutations", "[kafka]") {
-  CHECK(Play(at_random(1, R"(, "mutation": "lend_locked_records")")).to(10s).breaks(kOneHolder));
-  CHECK(Play(at_random(1, R"(, "mutation": "pass_open_records")")).to(10s).breaks(kNoRecordPassedOver));
+  CHECK(play_of(at_random(1, R"(, "mutation": "lend_locked_records")")).to(10s).breaks(kOneHolder));
+  CHECK(play_of(at_random(1, R"(, "mutation": "pass_open_records")")).to(10s).breaks(kNoRecordPassedOver));
 }
 
 }  // namespace netsplit::kafka::groups_share_test

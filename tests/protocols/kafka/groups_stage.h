@@ -1,11 +1,9 @@
 #pragma once
 #include <fmt/format.h>
 
-#include <catch2/catch_test_macros.hpp>
 #include <string>
 
-#include "core/protocols/kafka/broker.h"
-#include "core/scenario/run.h"
+#include "tests/protocols/kafka/lab.h"
 
 // A small cluster for the tests of consumer groups and share groups.
 namespace netsplit::kafka::groups_stage {
@@ -54,56 +52,6 @@ struct Setup {
   }
 };
 
-/// A run that is looked at while it goes on.
-class Play {
- public:
-  explicit Play(const Setup& setup) : scenario_(load(setup.text())), run_(scenario_, {}, scenario_.until) {}
-  Play& to(Time moment) {
-    while (!run_.advance_to(moment, 1'000'000)) {}
-    return *this;
-  }
-  Play& to_end() { return to(scenario_.until); }
-  /// False at the end.
-  bool step() { return !run_.advance(1); }
-  const World& world() const { return run_.world(); }
-  /// Counted from 1, in the order of Setup::consumers.
-  template <class R>
-  const R& consumer(std::size_t number) const {
-    return *world().role(node_id(4 + number)).as<R>();
-  }
-  /// The broker that leads this partition in the highest epoch, with the partition; null if none does.
-  std::pair<const Broker*, PartitionId> leader(std::string_view topic) const {
-    std::pair<const Broker*, PartitionId> best;
-    for (std::size_t i = 1; i <= 3; ++i) {
-      const Broker* broker = world().role(node_id(i)).as<Broker>();
-      const Topic* known = broker ? broker->image().topic(topic) : nullptr;
-      if (!known || !broker->leads(known->first)) continue;
-      const auto epoch = [&](const Broker* b) { return b->replicas[known->first].state.leader_epoch; };
-      if (!best.first || epoch(broker) > epoch(best.first)) best = {broker, known->first};
-    }
-    return best;
-  }
-  bool breaks(const Label& claim) const {
-    const auto& all = world().violations();
-    return std::any_of(all.begin(), all.end(), [&](const Violation& v) { return v.claim == &claim; });
-  }
-  /// Why claims are broken, but for these; empty if none is.
-  std::string broken(const std::vector<const Label*>& but = {}) const {
-    std::string all;
-    for (const Violation& v : world().violations())
-      if (!has(but, v.claim))
-        all += fmt::format("{} at {} ms: {}\n", v.claim->name, v.at / 1ms, with_names(v.why, world()));
-    return all;
-  }
-
- private:
-  static Scenario load(const std::string& text) {
-    auto loaded = load_scenario(text, "groups");
-    if (const auto* error = std::get_if<InputError>(&loaded)) FAIL(error->line());
-    return std::get<Scenario>(std::move(loaded));
-  }
-  Scenario scenario_;
-  ScenarioRun run_;
-};
+inline lab::Play play_of(const Setup& setup) { return {lab::scenario_of(setup.text())}; }
 
 }  // namespace netsplit::kafka::groups_stage

@@ -6,8 +6,9 @@
 namespace netsplit::kafka::groups_test {
 namespace {
 
-using groups_stage::Play;
+using groups_stage::play_of;
 using groups_stage::Setup;
+using lab::Play;
 using Hands = std::vector<Partitions>;
 
 constexpr std::string_view kRoundRobin = R"(, "partition.assignment.strategy": "RoundRobinAssignor")";
@@ -54,7 +55,7 @@ struct Table {
 
 Partitions hand_of(const Play& play, std::size_t number) {
   Partitions hand;
-  for (const auto& [id, reading] : play.consumer<Consumer>(number).client.assigned) hand.push_back(id);
+  for (const auto& [id, reading] : play.nth<Consumer>(number).client.assigned) hand.push_back(id);
   return hand;
 }
 
@@ -70,11 +71,11 @@ bool overlap(const Play& play) {
   const Group* group = group_in(play);
   Partitions taken;
   for (std::size_t i = 1; i <= 3 && group; ++i) {
-    const Membership& m = play.consumer<Consumer>(i).client.membership;
+    const Membership& m = play.nth<Consumer>(i).client.membership;
     const bool known = std::any_of(group->members.begin(), group->members.end(),
                                    [&](const Group::Member& each) { return each.id() == m.self.id; });
     if (!known || m.lost || (group->protocol == GroupProtocol::classic && m.self.epoch != group->generation)) continue;
-    for (const auto& [id, reading] : play.consumer<Consumer>(i).client.assigned) {
+    for (const auto& [id, reading] : play.nth<Consumer>(i).client.assigned) {
       if (has(taken, id)) return true;
       taken.push_back(id);
     }
@@ -121,9 +122,9 @@ TEST_CASE("the cooperative assignor moves one partition of three, in two rounds"
 TEST_CASE("when a second consumer joins, only an eager one gives up all its partitions", "[kafka]") {
   for (const std::string_view kind : {kSticky, kCooperative, kNewProtocol}) {
     INFO(kind);
-    Play play({.consumers = members("c1", kind) + "," + members("c2", kind, R"(, "start": "5s")"),
-               .partitions = 3,
-               .seconds = 9});
+    Play play = play_of({.consumers = members("c1", kind) + "," + members("c2", kind, R"(, "start": "5s")"),
+                         .partitions = 3,
+                         .seconds = 9});
     REQUIRE(hand_of(play.to(4s), 1).size() == 3);
     const Epoch before = group_in(play)->generation;
     std::size_t least = 3;
@@ -141,7 +142,7 @@ TEST_CASE("a static member is redeployed without a rebalance", "[kafka]") {
     Setup setup{.consumers = members("c1..c2", kind, kStatic, kEarliest), .seconds = 12};
     setup.fault(5000, "c1", kRedeploy);
     setup.fault(8000, "c2", kRedeploy);
-    Play play(setup);
+    Play play = play_of(setup);
     const Hands hands{hand_of(play.to(ms(4900)), 1), hand_of(play, 2)};
     const Epoch generation = group_in(play)->generation;
     CHECK(play.to_end().broken() == "");
@@ -174,7 +175,7 @@ TEST_CASE("consumer groups skip nothing and catch up, whatever happens to member
     if (seed % kinds.size() == kinds.size() - 1)
       for (const std::string_view node : {"c1", "c2", "c3"}) setup.fault(28'000, node, kRedeploy);
     INFO(setup.text());
-    Play play(setup);
+    Play play = play_of(setup);
     play_without_overlap(play);
     CHECK(play.broken({&kProcessedOnce}) == "");
     for (std::size_t i = 1; i <= 3; ++i) CHECK(!hand_of(play, i).empty());
@@ -195,7 +196,7 @@ TEST_CASE("with redeploys in good order, a group processes no record twice", "[k
       setup.fault(at, fmt::format("c{}", 1 + rng.below(3)), kRedeploy);
     }
     INFO(setup.text());
-    Play play(setup);
+    Play play = play_of(setup);
     play_without_overlap(play);
     CHECK(play.broken() == "");
   }
@@ -208,13 +209,13 @@ TEST_CASE("a cooperative consumer that commits automatically hands on what it ha
     int runs = 0;
     for (std::uint64_t seed = 0; seed < 6; ++seed) {
       // A slow member keeps the rebalance waiting.
-      Play play({.producer = R"(, "rate": 30, "keys": 30)",
-                 .consumers = members("c1", kind, commits, kEarliest) + "," +
-                              members("c2", kind, commits, kEarliest, R"(, "processing": "100ms")") + "," +
-                              members("c3", kind, commits, kEarliest, R"(, "start": "4s")"),
-                 .partitions = 6,
-                 .seconds = 10,
-                 .seed = seed});
+      Play play = play_of({.producer = R"(, "rate": 30, "keys": 30)",
+                           .consumers = members("c1", kind, commits, kEarliest) + "," +
+                                        members("c2", kind, commits, kEarliest, R"(, "processing": "100ms")") + "," +
+                                        members("c3", kind, commits, kEarliest, R"(, "start": "4s")"),
+                           .partitions = 6,
+                           .seconds = 10,
+                           .seed = seed});
       CHECK(play.to_end().broken({&kProcessedOnce}) == "");
       runs += play.breaks(kProcessedOnce) ? 1 : 0;
     }
@@ -229,13 +230,13 @@ TEST_CASE("a consumer that polls too late never commits, until it takes fewer re
   for (const std::string_view kind : {std::string_view(), kCooperative, kNewProtocol})
     for (const int records : {500, 10}) {
       INFO(kind << " " << records);
-      Play play(
+      Play play = play_of(
           {.producer = R"(, "rate": 1000, "records": 50)",
            .consumers = members("c1", kind, kByHand, kEarliest, fmt::format(R"(, "max.poll.records": {})", records),
                                 R"(, "start": "2s", "processing": "100ms", "max.poll.interval.ms": 2000)"),
            .partitions = 1,
            .seconds = 20});
-      const Consumer& consumer = play.to_end().consumer<Consumer>(1);
+      const Consumer& consumer = play.to_end().nth<Consumer>(1);
       CHECK(play.broken({&kProcessedOnce}) == "");
       CHECK(play.breaks(kProcessedOnce) == (records == 500));
       CHECK((records == 500 ? consumer.processed > 150 : consumer.processed == 50));
@@ -252,7 +253,7 @@ TEST_CASE("a crash skips records that were committed first, and repeats those th
                 .partitions = 1,
                 .seconds = 15};
     setup.fault(5000, "c1", R"("do": "crash", "for": "1s")");
-    Play play(setup);
+    Play play = play_of(setup);
     const Label& claim = first ? kNoRecordSkipped : kProcessedOnce;
     CHECK(play.to_end().breaks(claim));
     CHECK(play.broken({&claim}) == "");
@@ -265,9 +266,9 @@ TEST_CASE("auto.offset.reset says where a new group begins", "[kafka]") {
                 .consumers = members("c1", fmt::format(R"(, "start": "3s", "auto.offset.reset": "{}")", reset)),
                 .seconds = 8};
     setup.fault(6000, "p", R"("do": "tell", "request": {"send": {"count": 3}})");
-    Play play(setup);
+    Play play = play_of(setup);
     CHECK(play.to_end().broken() == "");
-    return play.consumer<Consumer>(1).processed;
+    return play.nth<Consumer>(1).processed;
   };
   CHECK(processed("earliest") == 23);
   CHECK(processed("latest") == 3);
@@ -277,7 +278,7 @@ TEST_CASE("auto.offset.reset says where a new group begins", "[kafka]") {
 TEST_CASE("with auto.offset.reset=latest, a crash before the first commit skips records", "[kafka]") {
   Setup setup{.consumers = members("c1"), .partitions = 1, .seconds = 12};
   setup.fault(3000, "c1", R"("do": "crash", "for": "2s")");
-  CHECK(Play(setup).to_end().breaks(kNoRecordSkipped));
+  CHECK(play_of(setup).to_end().breaks(kNoRecordSkipped));
 }
 
 }  // namespace netsplit::kafka::groups_test

@@ -5,21 +5,22 @@
 
 #include "core/protocols/kafka/claims.h"
 #include "core/protocols/kafka/producer.h"
-#include "tests/protocols/kafka/producing.h"
+#include "tests/protocols/kafka/lab.h"
 
 namespace netsplit::kafka::producers_test {
 namespace {
 
-using producing::Played;
+using lab::Play;
 
 /// The producer starts at 5 s, when its topic is there.
-Scenario with(std::string_view producer, std::string_view faults = "", int partitions = 1) {
-  return producing::scenario_of(fmt::format(
-      R"({{"version": 1, "until": "20s", "network": {{"default": {{"latency": "1ms"}}}}, "nodes": [
-        {{"name": "k", "role": "kafka.controller"}},
-        {{"name": "b", "role": "kafka.broker", "config": {{"topics": [{{"name": "orders", "partitions": {}}}]}}}},
-        {{"name": "p", "role": "kafka.producer", "config": {{"start": "5s", {}}}}}], "faults": [{}]}})",
-      partitions, producer, faults));
+Scenario with(std::string_view producer, std::string_view faults = "", int partitions = 1, Time until = 20s) {
+  lab::Cluster cluster;
+  cluster.brokers = "b";
+  cluster.settings = fmt::format(R"("topics": [{{"name": "orders", "partitions": {}}}])", partitions);
+  cluster.producer = fmt::format(R"("start": "5s", {})", producer);
+  cluster.faults = faults;
+  cluster.latency = 1ms;
+  return cluster.scenario(until);
 }
 
 std::string send(int at_ms, int count) {
@@ -27,9 +28,9 @@ std::string send(int at_ms, int count) {
                      count);
 }
 
-const ProducerClient& client(const Played& played) { return played.all<Producer>().front()->client; }
+const ProducerClient& client(const Play& played) { return played.all<Producer>().front()->client; }
 
-std::vector<std::uint32_t> batch_sizes(const Played& played) {
+std::vector<std::uint32_t> batch_sizes(const Play& played) {
   std::vector<std::uint32_t> sizes;
   for (const Log* log : played.logs("orders"))
     for (const Stored& stored : log->batches) sizes.push_back(stored.count);
@@ -51,7 +52,7 @@ TEST_CASE("murmur2 gives the values of Kafka's UtilsTest", "[kafka]") {
 }
 
 TEST_CASE("a record with a key goes to the partition of its hash", "[kafka]") {
-  Played played{with(R"("keys": 12, "rate": 100, "records": 60)", "", 4)};
+  Play played{with(R"("keys": 12, "rate": 100, "records": 60)", "", 4)};
   const std::vector<const Log*> logs = played.to_end().logs("orders");
   REQUIRE(logs.size() == 4);
   for (std::uint32_t i = 0; i < 4; ++i)
@@ -62,7 +63,7 @@ TEST_CASE("a record with a key goes to the partition of its hash", "[kafka]") {
 
 TEST_CASE("records without a key stay with a partition for a batch's worth of bytes, however slowly they come",
           "[kafka]") {
-  Played played{with(R"("rate": 50, "records": 200, "batch.size": 1061)", "", 3)};
+  Play played{with(R"("rate": 50, "records": 200, "batch.size": 1061)", "", 3)};
   std::map<std::uint32_t, std::set<const Log*>> places;
   for (const Log* log : played.to_end().logs("orders")) {
     CHECK(log->end > 0);
@@ -73,35 +74,48 @@ TEST_CASE("records without a key stay with a partition for a batch's worth of by
 }
 
 TEST_CASE("a batch waits for linger.ms, and takes what comes meanwhile", "[kafka]") {
-  Played played{with(R"("rate": 0, "linger.ms": 500)", send(6000, 1) + "," + send(6400, 2) + "," + send(6600, 1))};
+  Play played{with(R"("rate": 0, "linger.ms": 500)", send(6000, 1) + "," + send(6400, 2) + "," + send(6600, 1))};
   CHECK(batch_sizes(played.to(6499ms)).empty());
   CHECK(batch_sizes(played.to(6510ms)) == std::vector<std::uint32_t>{3});
   CHECK(batch_sizes(played.to_end()) == std::vector<std::uint32_t>{3, 1});
 }
 
 TEST_CASE("a full batch doesn't linger, and a record larger than batch.size goes alone", "[kafka]") {
-  Played played{with(R"("rate": 0, "linger.ms": 5000, "batch.size": 1100)", send(6000, 25))};
+  Play played{with(R"("rate": 0, "linger.ms": 5000, "batch.size": 1100)", send(6000, 25))};
   CHECK(batch_sizes(played.to(6100ms)) == std::vector<std::uint32_t>{10, 10});
   CHECK(batch_sizes(played.to_end()) == std::vector<std::uint32_t>{10, 10, 5});
-  Played single{with(R"("rate": 0, "linger.ms": 5000, "batch.size": 0)", send(6000, 3))};
+  Play single{with(R"("rate": 0, "linger.ms": 5000, "batch.size": 0)", send(6000, 3))};
   CHECK(batch_sizes(single.to(6100ms)) == std::vector<std::uint32_t>{1, 1, 1});
 }
 
 TEST_CASE("a send fails at its delivery timeout, and may be in the log all the same", "[kafka]") {
-  Played played{with(R"("rate": 0, "request.timeout.ms": 400, "delivery.timeout.ms": 1000)",
-                     fmt::format("{},{},{},{}", send(5500, 1), kAnswersLost, send(6100, 1), send(15'000, 1)))};
+  Play played{with(R"("rate": 0, "request.timeout.ms": 400, "delivery.timeout.ms": 1000)",
+                   fmt::format("{},{},{},{}", send(5500, 1), kAnswersLost, send(6100, 1), send(15'000, 1)))};
   CHECK(client(played.to(7099ms)).failed == 0);
   CHECK(client(played.to(7101ms)).failed == 1);
   CHECK(played.run.operations(Outcome::unknown) == 1);
   CHECK(client(played.to_end()).acknowledged == 2);
   CHECK(played.committed("orders").size() == 3);
-  CHECK(played.complaints() == "");
+  CHECK(played.broken() == "");
+}
+
+TEST_CASE("the default delivery timeout is raised to linger.ms and request.timeout.ms together", "[kafka]") {
+  const std::string faults = send(5100, 1) + R"(, {"at": "8s", "do": "cut", "from": "p"}, )" + send(9000, 1);
+  const auto fails_after = [&](std::string_view request_timeout, Duration timeout) {
+    INFO("request.timeout.ms=" << request_timeout);
+    Play played{with(fmt::format(R"("rate": 0, "linger.ms": 2000, "request.timeout.ms": {})", request_timeout), faults,
+                     1, 170s)};
+    CHECK(client(played.to(9s + timeout - 1ms)).failed == 0);
+    CHECK(client(played.to(9s + timeout + 1ms)).failed == 1);
+  };
+  fails_after("150000", 152s);
+  fails_after("100000", 120s);
 }
 
 TEST_CASE("after a send that never arrived, an idempotent producer goes on in a new epoch", "[kafka]") {
-  Played played{with(R"("rate": 0, "request.timeout.ms": 400, "delivery.timeout.ms": 1000)",
-                     fmt::format("{},{},{},{}", send(5500, 1), R"({"at": "6s", "do": "cut", "from": "p", "for": "2s"})",
-                                 send(6100, 1), send(15'000, 1)))};
+  Play played{with(R"("rate": 0, "request.timeout.ms": 400, "delivery.timeout.ms": 1000)",
+                   fmt::format("{},{},{},{}", send(5500, 1), R"({"at": "6s", "do": "cut", "from": "p", "for": "2s"})",
+                               send(6100, 1), send(15'000, 1)))};
   const Log& log = *played.to_end().logs("orders").at(0);
   REQUIRE(log.batches.size() == 2);
   CHECK(log.batches[1].batch().producer_epoch == log.batches[0].batch().producer_epoch + 1);
@@ -110,29 +124,29 @@ TEST_CASE("after a send that never arrived, an idempotent producer goes on in a 
 
 TEST_CASE("a retry writes a record twice, unless the producer is idempotent", "[kafka]") {
   const std::string usual = R"("rate": 20, "records": 60, "keys": 1, "request.timeout.ms": 400, )";
-  Played plain{with(usual + R"("enable.idempotence": false)", kAnswersLost)};
+  Play plain{with(usual + R"("enable.idempotence": false)", kAnswersLost)};
   CHECK(plain.to_end().breaks(kWrittenOnce));
   CHECK(plain.committed("orders").size() > 60);
 
-  Played idempotent{with(usual + R"("enable.idempotence": true)", kAnswersLost)};
-  CHECK(idempotent.to_end().complaints() == "");
+  Play idempotent{with(usual + R"("enable.idempotence": true)", kAnswersLost)};
+  CHECK(idempotent.to_end().broken() == "");
   CHECK(idempotent.committed("orders").size() == 60);
   CHECK(idempotent.all<Broker>().front()->counts.duplicates > 0);
 
-  Played once{with(usual + R"("retries": 0)", kAnswersLost)};
-  CHECK(once.to_end().complaints() == "");
+  Play once{with(usual + R"("retries": 0)", kAnswersLost)};
+  CHECK(once.to_end().broken() == "");
   CHECK(client(once).failed > 0);
   CHECK(client(once).retried == 0);
 }
 
 TEST_CASE("a client reconnects even if its requests time out sooner than its backoff ends", "[kafka]") {
-  Played played{with(R"("rate": 10, "records": 30, "request.timeout.ms": 200)",
-                     R"({"at": "4s", "do": "cut", "from": "p", "for": "8s"})")};
+  Play played{with(R"("rate": 10, "records": 30, "request.timeout.ms": 200)",
+                   R"({"at": "4s", "do": "cut", "from": "p", "for": "8s"})")};
   CHECK(client(played.to_end()).acknowledged == 30);
 }
 
 TEST_CASE("a full buffer blocks the application until there is room", "[kafka]") {
-  Played played{with(R"("rate": 100, "records": 300, "buffer.memory": 2000)", kAnswersLost)};
+  Play played{with(R"("rate": 100, "records": 300, "buffer.memory": 2000)", kAnswersLost)};
   const std::uint32_t made = played.to(7s).all<Producer>().front()->made;
   CHECK(played.to(7900ms).all<Producer>().front()->made == made);
   CHECK(client(played.to_end()).acknowledged == 300);

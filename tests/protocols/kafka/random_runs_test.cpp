@@ -5,14 +5,14 @@
 #include "core/protocols/kafka/claims.h"
 #include "core/protocols/kafka/consumer.h"
 #include "core/protocols/kafka/producer.h"
-#include "tests/protocols/clocks/lab.h"
 #include "tests/protocols/judged.h"
+#include "tests/protocols/kafka/lab.h"
 #include "tests/thorough.h"
 
 namespace netsplit::kafka::random_runs_test {
 namespace {
 
-using clocks::role;
+using lab::role;
 
 void check_none_broken(const std::vector<Violation>& violations) {
   for (const Violation& v : violations) FAIL_CHECK(v.claim->name << ": " << v.why);
@@ -23,7 +23,8 @@ void check_safe_runs(std::uint64_t first, std::uint64_t last) {
     Rng rng = Rng::stream(seed, "kafka");
     const std::string text = random_runs::safe_run(rng);
     INFO("seed " << seed << ": " << text);
-    const World world = clocks::played(load_scenario(text, "random"));
+    const Scenario scenario = lab::scenario_of(text);
+    const World world = lab::after(scenario.until, World(scenario.spec));
     check_none_broken(world.violations());
     const auto& producer = role<Producer>(world, "p");
     CHECK(producer.client.acknowledged == producer.made);

@@ -7,43 +7,18 @@
 #include "core/protocols/kafka/consumer.h"
 #include "core/protocols/kafka/controller.h"
 #include "core/protocols/kafka/producer.h"
-#include "tests/protocols/clocks/lab.h"
-#include "tests/protocols/kafka/random_runs.h"
+#include "tests/protocols/kafka/lab.h"
 #include "tests/thorough.h"
 
 namespace netsplit::kafka::replication_test {
 namespace {
 
-using clocks::breaks;
-using clocks::role;
+using lab::breaks;
+using lab::Cluster;
+using lab::Play;
+using lab::role;
+using lab::scenario_of;
 using Epochs = std::vector<Log::EpochStart>;
-
-/// The producer p and one partition. A message takes 5 ms.
-struct Lab : random_runs::Script {
-  std::string brokers = "b1..b3";
-  std::string settings = R"("default.replication.factor": 3, "min.insync.replicas": 2)";
-  std::string controllers = "k";
-  std::string controller_settings;
-  std::string producer = R"("rate": 0)";
-  std::string consumer;  ///< the config of c; empty: there is none
-  std::string mutation;
-
-  void send(std::uint64_t at, int count) { tell(at, "p", fmt::format(R"("send": {{"count": {}}})", count)); }
-  World run(Time until) const {
-    const std::string text = fmt::format(
-        R"({{"version": 1, "until": "1h", {}"defaults": {{"disk": {{"sync": "2ms"}}}}, "nodes": [
-          {{"name": "{}", "role": "kafka.controller", "config": {{{}}}}},
-          {{"name": "{}", "role": "kafka.broker", "config": {{{}}}}},
-          {{"name": "p", "role": "kafka.producer", "config": {{{}}}}}{}],
-          "network": {{"default": {{"latency": "5ms"}}}}, "faults": [{}]}})",
-        mutation.empty() ? "" : fmt::format(R"("mutation": "{}", )", mutation), controllers, controller_settings,
-        brokers, settings, producer,
-        consumer.empty() ? ""
-                         : fmt::format(R"(, {{"name": "c", "role": "kafka.consumer", "config": {{{}}}}})", consumer),
-        faults);
-    return clocks::played(load_scenario(text, "test"), until);
-  }
-};
 
 const Log& log_of(const World& world, const char* broker) { return role<Broker>(world, broker).disk.logs.at(0); }
 const PartitionState& state_at(const World& world, const char* broker) {
@@ -66,7 +41,7 @@ Time when(World& world, const Condition& condition) {
 
 // The steps of Kafka's EpochDrivenReplicationProtocolAcceptanceTest. With ZooKeeper, a follower's restart began an epoch, too.
 TEST_CASE("a leader epoch begins with a new leader, and reaches a follower with its first record", "[kafka]") {
-  Lab lab;
+  Cluster lab;
   lab.brokers = "b1..b2";
   lab.settings = R"("default.replication.factor": 2)";
   lab.send(1000, 1);
@@ -89,7 +64,7 @@ TEST_CASE("a leader epoch begins with a new leader, and reaches a follower with 
 }
 
 TEST_CASE("after unclean elections in turn, a follower asks twice where the logs differ (KIP-279)", "[kafka]") {
-  Lab lab;
+  Cluster lab;
   lab.brokers = "b1..b2";
   lab.settings = R"("default.replication.factor": 2, "unclean.leader.election.enable": true)";
   lab.producer = R"("rate": 0, "acks": "1", "batch.size": 0, "retry.backoff.max.ms": 100)";
@@ -119,7 +94,7 @@ TEST_CASE("after unclean elections in turn, a follower asks twice where the logs
 }
 
 TEST_CASE("a follower learns the high watermark one fetch later than its leader", "[kafka]") {
-  Lab lab;
+  Cluster lab;
   lab.send(1000, 1);
   World world = lab.run(1s);
   const Time written = when(world, [&] { return log_of(world, "b1").end == 1; });
@@ -132,7 +107,7 @@ TEST_CASE("a follower learns the high watermark one fetch later than its leader"
 }
 
 TEST_CASE("a partition moves to other brokers while it is written to", "[kafka]") {
-  Lab lab;
+  Cluster lab;
   lab.brokers = "b1..b5";
   lab.producer = R"("records": 50)";
   lab.cut(1900, "b5", "b1", 1000);
@@ -150,7 +125,7 @@ TEST_CASE("a partition moves to other brokers while it is written to", "[kafka]"
 }
 
 TEST_CASE("a preferred leader gets its partition back at the next check, or when an operator asks", "[kafka]") {
-  Lab lab;
+  Cluster lab;
   lab.controller_settings = R"("leader.imbalance.check.interval.seconds": 10)";
   lab.stop(2000, "b1", "term", 1000);
   World world = lab.run(9s);
@@ -169,7 +144,7 @@ TEST_CASE("a preferred leader gets its partition back at the next check, or when
 }
 
 TEST_CASE("when the controller dies, followers go on fetching, and the next one elects leaders", "[kafka]") {
-  Lab lab;
+  Cluster lab;
   lab.controllers = "k1..k3";
   lab.producer = R"("records": 200)";
   lab.add(6000, R"("do": "crash", "node": "the controller")");
@@ -187,7 +162,7 @@ TEST_CASE("when the controller dies, followers go on fetching, and the next one 
 }
 
 TEST_CASE("retention deletes whole segments, by the age of their newest record or by size", "[kafka]") {
-  Lab lab;
+  Cluster lab;
   lab.settings += R"(, "log.segment.bytes": 1200, "log.retention.check.interval.ms": 100)";
   for (std::uint64_t at = 1000; at <= 6000; at += 1000) lab.send(at, 5);  // Two such batches fill a segment.
   SECTION("time") {
@@ -219,7 +194,7 @@ TEST_CASE("retention deletes whole segments, by the age of their newest record o
 }
 
 TEST_CASE("a quota lets a burst through, and then holds a client to its rate", "[kafka]") {
-  Lab lab;
+  Cluster lab;
   lab.brokers = "b1";
   lab.producer = R"("rate": 50, "record_bytes": 1000)";
   lab.consumer = R"("auto.offset.reset": "earliest", "max.partition.fetch.bytes": 10000)";
@@ -239,7 +214,7 @@ TEST_CASE("a quota lets a burst through, and then holds a client to its rate", "
 TEST_CASE("only with flush.messages=1 do acknowledged records survive a power cut of all brokers", "[kafka]") {
   for (std::uint64_t at = 3000; at < 3020; at += thorough(2u, 10u)) {
     INFO("the power fails at " << at << " ms");
-    Lab lab;
+    Cluster lab;
     lab.producer = R"("rate": 50, "records": 160, "request.timeout.ms": 2000)";
     lab.strike(at, "crash", "b1..b3", 1000);
     if (at == 3000) CHECK(breaks(lab.run(20s), kNoRecordLost));
@@ -253,7 +228,7 @@ TEST_CASE("only with flush.messages=1 do acknowledged records survive a power cu
 
 // KIP-966 promises to survive one unclean shutdown fewer than min.insync.replicas, whether or not they lose anything.
 TEST_CASE("after a second unclean shutdown the last leader is elected, whatever it has lost", "[kafka]") {
-  Lab lab;
+  Cluster lab;
   lab.controller_settings = R"("broker.session.timeout.ms": 3000)";
   lab.send(1000, 5);
   lab.stop(2000, "b3", "term", 60000);
@@ -266,7 +241,7 @@ TEST_CASE("after a second unclean shutdown the last leader is elected, whatever 
 }
 
 TEST_CASE("a broker that is stopped in good order while it starts is still an eligible replica", "[kafka]") {
-  Lab lab;
+  Cluster lab;
   lab.controller_settings = R"("broker.session.timeout.ms": 3000)";
   lab.send(1000, 5);
   lab.stop(2000, "b3", "term", 60000);
@@ -277,6 +252,42 @@ TEST_CASE("a broker that is stopped in good order while it starts is still an el
   lab.stop(static_cast<std::uint64_t>(registered / 1ms) + 1, "b2", "term", 5000);
   const World world = lab.run(25s);
   CHECK(state_at(world, "b2").leader == world.find("b2"));
+  CHECK(world.violations().empty());
+}
+
+TEST_CASE("a broker that is still starting registers again when a late request has replaced its registration",
+          "[kafka]") {
+  Cluster lab;
+  lab.brokers = "b";
+  lab.settings = "";
+  const auto moment = [](const Cluster& cluster, const auto& condition) {
+    World world = cluster.run(0s);
+    return static_cast<std::uint64_t>(when(world, [&] { return condition(role<Broker>(world, "b")); }) / 1ms);
+  };
+  // The first process asks to be registered, and is killed while its request is on the way.
+  const std::uint64_t asked = moment(lab, [](const Broker& b) {
+    return std::any_of(b.calls.connections.begin(), b.calls.connections.end(),
+                       [](const Calls::Connection& c) { return c.lane == Lane::heartbeat && c.id != 0; });
+  });
+  const auto with_delay = [&](std::uint64_t delay) {
+    Cluster slow = lab;
+    slow.add(asked - 1,
+             fmt::format(R"("do": "degrade", "from": "b", "to": "k", "one_way": true, "delay": "{}ms", "for": "2ms")",
+                         delay));
+    slow.stop(asked + 2, "b", "kill", 100);
+    slow.send(15'000, 1);
+    return slow;
+  };
+  // It arrives just before the first heartbeat of the second process.
+  const std::uint64_t registered = moment(with_delay(60'000), [](const Broker& b) { return b.link.epoch != kNone; });
+  World world = with_delay(registered - asked - 3).run(0s);
+  std::vector<BrokerEpoch> epochs{kNone};
+  while (world.step(20s))
+    if (const BrokerEpoch epoch = role<Broker>(world, "b").link.epoch; epoch != epochs.back()) epochs.push_back(epoch);
+  REQUIRE(epochs.size() == 4);
+  CHECK(epochs[2] == kNone);
+  CHECK(epochs[3] > epochs[1]);
+  CHECK(acknowledged(world) == 1);
   CHECK(world.violations().empty());
 }
 
@@ -301,8 +312,8 @@ TEST_CASE("each failure of Kafka's replication happens by the old rule, and not 
   for (const auto& [name, claim] : failures)
     for (std::uint64_t seed = 1; seed <= thorough(10u, 1u); ++seed) {
       INFO(name << ", seed " << seed);
-      CHECK(breaks(clocks::played(load_builtin("kafka/" + name, {.seed = seed})), *claim));
-      CHECK_FALSE(breaks(clocks::played(load_builtin("kafka/" + name + "_cured", {.seed = seed})), *claim));
+      CHECK(Play{scenario_of(load_builtin("kafka/" + name, {.seed = seed}))}.to_end().breaks(*claim));
+      CHECK_FALSE(Play{scenario_of(load_builtin("kafka/" + name + "_cured", {.seed = seed}))}.to_end().breaks(*claim));
     }
 }
 

@@ -10,7 +10,7 @@
 #include "core/protocols/kafka/claims.h"
 #include "core/search/parallel.h"
 #include "tests/kept_table.h"
-#include "tests/protocols/kafka/producing.h"
+#include "tests/protocols/kafka/lab.h"
 #include "tests/thorough.h"
 
 namespace netsplit::kafka::settings_table_test {
@@ -91,7 +91,7 @@ std::vector<Harms> harms_in(const Settings& s, const Trouble& trouble, std::uint
   std::atomic<std::size_t> next{0};
   const auto work = [&](unsigned) {
     for (std::size_t i = next++; i < seeds; i = next++) {
-      producing::Played played{producing::scenario_of(text_of(s, trouble, first + i))};
+      lab::Play played{lab::scenario_of(text_of(s, trouble, first + i))};
       played.to_end();
       for (std::size_t h = 0; h < kHarms.size(); ++h) harms[i][h] = played.breaks(*kHarms[h]);
     }

@@ -2,11 +2,14 @@
 #include <fmt/format.h>
 
 #include "core/protocols/kafka/consumer.h"
+#include "tests/protocols/kafka/lab.h"
 #include "tests/protocols/service/lab.h"
 
 namespace netsplit::kafka::shop_lab {
 
-using service::breaks;
+using lab::after;
+using lab::breaks;
+using lab::broken;
 
 /// One controller, one broker with these settings, and the other nodes.
 inline World begin(const std::string& nodes, const std::string& faults = {}, std::uint64_t seed = 1,
@@ -22,13 +25,9 @@ inline World begin(const std::string& nodes, const std::string& faults = {}, std
           faults + "]",
       seed);
 }
-inline World after(Time until, World world) {
-  world.run_until(until);
-  return world;
-}
 template <class R = Consumer>
 const R& node(const World& world, std::string_view name) {
-  return *world.role(world.find(name)).as<R>();
+  return lab::role<R>(world, name);
 }
 inline std::string consumer(const std::string& name, const std::string& config) {
   return fmt::format(
@@ -41,12 +40,6 @@ inline std::string tell(const char* at, const char* whom, const char* request) {
 }
 inline std::string crash(std::int64_t at_ms, const char* whom) {
   return fmt::format(R"({{"at": "{}ms", "do": "crash", "node": "{}", "for": "1s"}})", at_ms, whom);
-}
-/// What broke, for a test that expects nothing.
-inline std::string findings(const World& world) {
-  std::string all;
-  for (const Violation& v : world.violations()) all += v.why + "; ";
-  return all;
 }
 
 }  // namespace netsplit::kafka::shop_lab

@@ -108,7 +108,7 @@ TEST_CASE("a reader that is away for longer than delete.retention.ms keeps a del
     CHECK(node(missed, "t2").table.rows.contains(9));
 
     const World in_time = tables(kAway, seed, 20'000);
-    CHECK(findings(in_time).empty());
+    CHECK(broken(in_time).empty());
     CHECK(node(in_time, "t2").table == node(in_time, "t1").table);
   }
 }
@@ -116,7 +116,7 @@ TEST_CASE("a reader that is away for longer than delete.retention.ms keeps a del
 TEST_CASE("a table that is rebuilt from the compacted log equals one that saw every record", "[kafka]") {
   for (const std::string& fault : {crash(20'000, "t2"), tell("7s", "t2", R"("redeploy": {"for": "15s"})")}) {
     const World world = tables(fault, 1);
-    CHECK(findings(world).empty());
+    CHECK(broken(world).empty());
     CHECK(node(world, "t2").table.rows == node(world, "t1").table.rows);
     CHECK(node(world, "t2").processed < node(world, "t1").processed / 2);
   }
@@ -124,7 +124,7 @@ TEST_CASE("a table that is rebuilt from the compacted log equals one that saw ev
 
 TEST_CASE("a missed tombstone is no finding when its key was written again", "[kafka]") {
   const World world = tables(kAway + ("," + tell("18s", "p", R"("send": {"key": 9})")), 1);
-  CHECK(findings(world).empty());
+  CHECK(broken(world).empty());
   CHECK(node(world, "t2").table.rows == node(world, "t1").table.rows);
 }
 

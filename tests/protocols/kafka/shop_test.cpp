@@ -37,7 +37,7 @@ bool all_served_once(const World& world) {
 
 TEST_CASE("each order goes from the outbox through two topics to one charge and one mail", "[kafka]") {
   const World world = after(15s, begin(whole_shop(kCareless), {}, 1, R"("num.partitions": 3)"));
-  CHECK(findings(world).empty());
+  CHECK(broken(world).empty());
   CHECK(all_served_once(world));
   CHECK(node<payment::Provider>(world, "bank").disk.cents == 20 * 777);
   CHECK(node<Shop>(world, "shop").disk.relayed == 20);
@@ -80,7 +80,7 @@ TEST_CASE("with keys and a memory each order is served once, whoever around the 
       faults += "," + crash(4'500 + seed * (stride += 212) % 4'000, whom);
     const World world =
         after(35s, begin(whole_shop(kBoth), faults, static_cast<std::uint64_t>(seed), R"("num.partitions": 2)"));
-    INFO(findings(world));
+    INFO(broken(world));
     CHECK(all_served_once(world));
     for (const Violation& v : world.violations()) CHECK(v.claim == &kWrittenOnce);
     sent_again += breaks(world, "No Record Written Twice");
@@ -121,7 +121,7 @@ TEST_CASE("an old consumer waits at a new format until it is upgraded, and stays
   CHECK(deeds(world, "mail", DeedKind::mail) < 12);
   world.run_until(30s);
   CHECK(all_served_once(world));
-  CHECK(findings(world).empty());
+  CHECK(broken(world).empty());
 }
 
 constexpr const char* kThirty =
@@ -134,7 +134,7 @@ TEST_CASE("a consumer does the steps of a service, and waits while they fail", "
   const World world = after(15s, begin(nodes, crash(5'500, "stock")));
   CHECK(node(world, "c").processed == 30);
   CHECK(node(world, "c").failures > 0);
-  CHECK(findings(world).empty());
+  CHECK(broken(world).empty());
 }
 
 TEST_CASE("poison is retried for ever, skipped, or made a dead letter, however offsets are committed", "[kafka]") {
@@ -153,12 +153,12 @@ TEST_CASE("poison is retried for ever, skipped, or made a dead letter, however o
             tell("5s", "p", R"("send": {"kind": "poison", "partition": 0})") + more, 1, R"("num.partitions": 2)"));
   };
   const World stuck = with("retry", "," + tell("10s", "c", R"("redeploy": {})"));
-  CHECK(findings(stuck).empty());
+  CHECK(broken(stuck).empty());
   CHECK(node(stuck, "c").failures > 8);
   CHECK((node(stuck, "c").processed > 12 && node(stuck, "c").processed < 30));
 
   const World repaired = with("retry", "," + tell("10s", "c", R"("upgrade": {})"));
-  CHECK(findings(repaired).empty());
+  CHECK(broken(repaired).empty());
   CHECK(node(repaired, "c").processed == 31);
 
   const World skipped = with("skip");

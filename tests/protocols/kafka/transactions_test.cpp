@@ -7,14 +7,14 @@
 #include "core/protocols/kafka/claims.h"
 #include "core/protocols/kafka/consumer.h"
 #include "core/protocols/kafka/producer.h"
-#include "tests/protocols/kafka/producing.h"
+#include "tests/protocols/kafka/lab.h"
 #include "tests/thorough.h"
 
 namespace netsplit::kafka::transactions_test {
 namespace {
 
-using producing::Played;
-using producing::scenario_of;
+using lab::Play;
+using lab::scenario_of;
 
 constexpr Time kCalm = 13s;  ///< all faults are over, and the producer has stopped
 
@@ -90,7 +90,7 @@ std::string random_pipeline(std::uint64_t seed, int version = 2, std::string_vie
       broker);
 }
 
-bool is_settled(const Played& played) {
+bool is_settled(const Play& played) {
   for (const char* topic : {"orders", "out"})
     for (const Log* log : played.logs(topic))
       if (log->last_stable() < log->end) return false;
@@ -99,11 +99,11 @@ bool is_settled(const Played& played) {
          played.all<Consumer>().back()->processed == 2 * std::ssize(input);
 }
 
-void settle(Played& played) {
+void settle(Play& played) {
   for (Time at = kCalm; !is_settled(played.to(at)) && at < played.scenario.until;) at += 1s;
 }
 
-bool has_duplicates(const Played& played, std::string_view topic) {
+bool has_duplicates(const Play& played, std::string_view topic) {
   const auto names = played.committed(topic);
   return std::adjacent_find(names.begin(), names.end()) != names.end();
 }
@@ -120,9 +120,9 @@ TEST_CASE("under faults each committed record is copied exactly once and no abor
   for (std::uint64_t seed = 1; seed <= seeds; ++seed) {
     const std::string text = random_pipeline(seed);
     INFO(text);
-    Played played{scenario_of(text)};
+    Play played{scenario_of(text)};
     settle(played);
-    CHECK(played.complaints() == "");
+    CHECK(played.broken() == "");
     const auto output = played.committed("out");
     INFO(played.committed("orders").size() << " in, " << output.size() << " out");
     CHECK(is_settled(played));
@@ -138,9 +138,9 @@ TEST_CASE("under faults and weaker rules the claims say what the logs show", "[k
                                  ? random_pipeline(seed, 1, R"("transaction.partition.verification.enable": false,)")
                                  : random_pipeline(seed, 2, R"("mutation": "no_fencing",)");
     INFO(text);
-    Played played{scenario_of(text)};
+    Play played{scenario_of(text)};
     settle(played);
-    INFO(played.complaints());
+    INFO(played.broken());
     const std::vector<const Log*> logs[] = {played.logs("orders"), played.logs("out")};
     bool hangs = false;
     for (const auto& topic : logs)
@@ -152,13 +152,12 @@ TEST_CASE("under faults and weaker rules the claims say what the logs show", "[k
     CHECK(played.breaks(kWrittenOnce) == has_duplicates(played, "out"));
     const auto copiers = played.all<Consumer>();
     const bool gave_up = copiers[0]->stage == Consumer::Stage::fenced && copiers[1]->stage == Consumer::Stage::fenced;
-    CHECK((is_settled(played) || gave_up || !played.complaints().empty()));
+    CHECK((is_settled(played) || gave_up || !played.broken().empty()));
   }
 }
 
 Scenario lesson(const std::string& name, std::uint64_t seed) {
-  Scenario scenario = std::get<Scenario>(load_builtin("kafka/" + name));
-  return std::get<Scenario>(load_scenario(scenario.text, name, {.settings = {{"/seed", std::to_string(seed)}}}));
+  return scenario_of(load_builtin("kafka/" + name, {.seed = seed}));
 }
 
 /// `check` is given the failure and its cure, both at their ends.
@@ -166,23 +165,23 @@ template <class Check>
 void with_and_without_cure(const std::string& name, const Label& claim, const Check& check) {
   for (std::uint64_t seed = 1; seed <= thorough<std::uint64_t>(5, 1); ++seed) {
     INFO(name << ", seed " << seed);
-    Played old{lesson(name, seed)};
-    Played cured{lesson(name + "_cured", seed)};
+    Play old{lesson(name, seed)};
+    Play cured{lesson(name + "_cured", seed)};
     CHECK(old.to_end().breaks(claim));
-    CHECK(cured.to_end().complaints() == "");
+    CHECK(cured.to_end().broken() == "");
     check(old, cured);
   }
 }
 
 TEST_CASE("a late commit ends the next transaction, unless that has a new epoch", "[kafka]") {
-  with_and_without_cure("late_commit", kNoAbortedRead, [](const Played& old, const Played& cured) {
+  with_and_without_cure("late_commit", kNoAbortedRead, [](const Play& old, const Play& cured) {
     CHECK(old.committed("orders").size() == 3);
     CHECK(cured.committed("orders").size() == 4);
   });
 }
 
 TEST_CASE("a late write opens a transaction that nobody ends, unless the abort had a new epoch", "[kafka]") {
-  with_and_without_cure("hanging_transaction", kNoHangingTransaction, [](const Played& old, const Played& cured) {
+  with_and_without_cure("hanging_transaction", kNoHangingTransaction, [](const Play& old, const Play& cured) {
     CHECK(old.logs("orders").at(0)->last_stable() < old.logs("orders").at(0)->high_watermark);
     CHECK(old.all<Consumer>().front()->processed < std::ssize(old.committed("orders")));
     CHECK(cured.all<Consumer>().front()->processed == std::ssize(cured.committed("orders")));
@@ -191,13 +190,13 @@ TEST_CASE("a late write opens a transaction that nobody ends, unless the abort h
 
 TEST_CASE("with transaction.version=1, asking the coordinator keeps a late write out, too", "[kafka]") {
   const Scenario old = lesson("hanging_transaction", 1);
-  Played verified{std::get<Scenario>(
+  Play verified{std::get<Scenario>(
       load_scenario(old.text, old.name, {.settings = {{"config/transaction.partition.verification.enable", "true"}}}))};
-  CHECK(verified.to_end().complaints() == "");
+  CHECK(verified.to_end().broken() == "");
 }
 
 TEST_CASE("a zombie writes its records a second time, unless it is fenced", "[kafka]") {
-  with_and_without_cure("zombie_producer", kWrittenOnce, [](const Played& old, const Played& cured) {
+  with_and_without_cure("zombie_producer", kWrittenOnce, [](const Play& old, const Play& cured) {
     CHECK(old.committed("invoices").size() == 2 * old.committed("orders").size());
     CHECK(cured.committed("invoices") == cured.committed("orders"));
     CHECK(cured.all<Consumer>().front()->stage == Consumer::Stage::fenced);
