@@ -5,6 +5,8 @@
 #include "core/protocols/kafka/broker.h"
 #include "core/protocols/kafka/consumer.h"
 #include "core/protocols/kafka/controller.h"
+#include "core/protocols/kafka/cures.h"
+#include "core/protocols/kafka/doubts.h"
 #include "core/protocols/kafka/monitor.h"
 #include "core/protocols/kafka/mutations.h"
 #include "core/protocols/kafka/problems.h"
@@ -182,6 +184,8 @@ const Family& family() {
       .roles = kRoles,
       .notes = kNotes,
       .terms = kTerms,
+      .doubts = &tell_doubts,
+      .cures = kCures,
       .properties = &kPropertyNames};
   return kFamily;
 }
