@@ -12,6 +12,7 @@
 #include "core/protocols/family.h"
 #include "core/scenario/json_text.h"
 #include "core/scenario/plain_text.h"
+#include "core/scenario/some_options.h"
 
 namespace netsplit {
 namespace {
@@ -49,7 +50,7 @@ struct KnownSetting {
 };
 
 /// All of them by name: what the roles declare, and what else the real system has.
-class KnownSettings final : public Options {
+class KnownSettings final : public SomeOptions {
  public:
   std::map<std::string_view, KnownSetting> all;
 
@@ -78,11 +79,6 @@ class KnownSettings final : public Options {
   void choice(std::string_view n, int&, std::span<const std::string_view> names, std::string_view) override {
     add(n, {Kind::choice, 0, 0, {names.begin(), names.end()}});
   }
-  void duration(std::string_view, Duration&, Duration, Duration, std::string_view) override {}
-  void distribution(std::string_view, Distribution&, std::string_view) override {}
-  void node(std::string_view, NodeId&, std::string_view) override {}
-  void nodes(std::string_view, std::vector<NodeId>&, std::string_view) override {}
-  void items(std::string_view, std::size_t, const std::function<void(Options&)>&, std::string_view) override {}
 
  private:
   using Kind = KnownSetting::Kind;
