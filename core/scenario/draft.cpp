@@ -14,6 +14,7 @@
 #include "core/scenario/parts.h"
 #include "core/scenario/plain_text.h"
 #include "core/scenario/references.h"
+#include "core/scenario/some_options.h"
 
 namespace netsplit {
 namespace {
@@ -28,7 +29,7 @@ std::string_view contract_of(std::string_view role) {
 }
 
 /// What an option is where nothing is written: of the role, or of one of its steps.
-class Preset final : public Options {
+class Preset final : public SomeOptions {
  public:
   Preset(std::string_view role, std::string_view option, bool in_steps) : option_(option), in_steps_(in_steps) {
     if (const RoleEntry* entry = find_role(role)) entry->draft()->options(*this);
@@ -42,13 +43,6 @@ class Preset final : public Options {
   void integer(std::string_view n, std::int64_t& v, std::int64_t, std::int64_t, std::string_view) override {
     if (is_it(n)) number = v;
   }
-  void ratio(std::string_view, Ratio&, std::string_view) override {}
-  void flag(std::string_view, bool&, std::string_view) override {}
-  void text(std::string_view, std::string&, std::size_t, std::string_view) override {}
-  void choice(std::string_view, int&, std::span<const std::string_view>, std::string_view) override {}
-  void distribution(std::string_view, Distribution&, std::string_view) override {}
-  void node(std::string_view, NodeId&, std::string_view) override {}
-  void nodes(std::string_view, std::vector<NodeId>&, std::string_view) override {}
   void items(std::string_view n, std::size_t, const std::function<void(Options&)>& item, std::string_view) override {
     if (!in_steps_ || n != "steps") return;
     inside_ = true;

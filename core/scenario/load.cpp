@@ -22,6 +22,7 @@
 #include "core/scenario/script_edit.h"
 #include "core/scenario/settings.h"
 #include "core/scenario/side_by_side.h"
+#include "core/scenario/some_options.h"
 #include "scenarios_embedded.h"
 
 namespace netsplit {
@@ -29,7 +30,7 @@ namespace {
 
 /// What a role's options are given besides what is written: the nodes that it concerns when none are named, and the
 /// scenario's mutation.
-class FillIn final : public Options {
+class FillIn final : public SomeOptions {
  public:
   FillIn(const Directory& directory, const RoleOptionsRead& read, std::string_view role, std::string_view mutation)
       : directory_(directory), read_(read), role_(role), mutation_(mutation) {}
@@ -38,19 +39,11 @@ class FillIn final : public Options {
   std::vector<NodeId> servers;  ///< whom it asks
   std::vector<NodeId> asked;    ///< whom it asks without being told
 
-  void duration(std::string_view, Duration&, Duration, Duration, std::string_view) override {}
-  void integer(std::string_view, std::int64_t&, std::int64_t, std::int64_t, std::string_view) override {}
-  void ratio(std::string_view, Ratio&, std::string_view) override {}
-  void flag(std::string_view, bool&, std::string_view) override {}
-  void text(std::string_view, std::string&, std::size_t, std::string_view) override {}
   void choice(std::string_view name, int& value, std::span<const std::string_view> names, std::string_view) override {
     if (name != "mutation" || mutation_.empty()) return;
     const auto found = std::find(names.begin(), names.end(), mutation_);
     if (found != names.end()) value = static_cast<int>(found - names.begin());
   }
-  void distribution(std::string_view, Distribution&, std::string_view) override {}
-  void items(std::string_view, std::size_t, const std::function<void(Options&)>&, std::string_view) override {}
-  void node(std::string_view, NodeId&, std::string_view) override {}
   void nodes(std::string_view name, std::vector<NodeId>& value, std::string_view) override {
     const bool given = std::find(read_.given.begin(), read_.given.end(), name) != read_.given.end();
     if (name == "members") {

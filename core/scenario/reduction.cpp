@@ -14,6 +14,7 @@
 #include "core/scenario/posts.h"
 #include "core/scenario/script_edit.h"
 #include "core/scenario/side_by_side.h"
+#include "core/scenario/some_options.h"
 #include "core/scenario/write_command.h"
 
 namespace netsplit {
@@ -24,19 +25,11 @@ using Document = nlohmann::ordered_json;
 std::string text_of(const Document& json) { return json.dump(-1, ' ', false, Document::error_handler_t::replace); }
 
 /// Which options of a role or a request name nodes.
-class NodeOptions final : public Options {
+class NodeOptions final : public SomeOptions {
  public:
   std::vector<std::string> names;
   bool has(std::string_view name) const { return std::find(names.begin(), names.end(), name) != names.end(); }
 
-  void duration(std::string_view, Duration&, Duration, Duration, std::string_view) override {}
-  void integer(std::string_view, std::int64_t&, std::int64_t, std::int64_t, std::string_view) override {}
-  void ratio(std::string_view, Ratio&, std::string_view) override {}
-  void flag(std::string_view, bool&, std::string_view) override {}
-  void text(std::string_view, std::string&, std::size_t, std::string_view) override {}
-  void choice(std::string_view, int&, std::span<const std::string_view>, std::string_view) override {}
-  void distribution(std::string_view, Distribution&, std::string_view) override {}
-  void items(std::string_view, std::size_t, const std::function<void(Options&)>&, std::string_view) override {}
   void node(std::string_view, NodeId&, std::string_view) override {}  // one name: nothing to spell out
   void nodes(std::string_view name, std::vector<NodeId>&, std::string_view) override { names.emplace_back(name); }
 };
