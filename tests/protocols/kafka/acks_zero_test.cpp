@@ -6,7 +6,7 @@ namespace {
 
 /// The record of 3.5 s meets this fault, which outlasts the producer's patience.
 bool loses(std::string_view fault) {
-  lab::Cluster cluster;
+  lab::TestCluster cluster;
   cluster.brokers = "b";
   cluster.settings = "";
   cluster.producer = R"("acks": 0, "rate": 0, "request.timeout.ms": 300)";

@@ -42,7 +42,7 @@ bool cures(std::string_view name, const Scenario& scenario, const Label& claim) 
 
 /// b1 leads. It takes records while its followers can't hear it, and then it is killed.
 Scenario with_lonely_leader(const std::string& acks) {
-  Cluster c;
+  TestCluster c;
   c.producer = R"("rate": 0, "acks": )" + acks;
   c.controller_settings = R"("broker.session.timeout.ms": 2500)";
   c.send(1000, 1);
@@ -53,8 +53,8 @@ Scenario with_lonely_leader(const std::string& acks) {
 }
 
 /// The follower is stopped, and b1 takes a record alone.
-Cluster with_one_in_sync(const std::string& settings) {
-  Cluster c;
+TestCluster with_one_in_sync(const std::string& settings) {
+  TestCluster c;
   c.brokers = "b1..b2";
   c.settings = R"("default.replication.factor": 2)" + settings;
   c.controller_settings = R"("broker.session.timeout.ms": 2500)";
@@ -65,8 +65,8 @@ Cluster with_one_in_sync(const std::string& settings) {
 }
 
 /// One broker, and a group of one that has begun by 2 s.
-Cluster with_group(const std::string& consumer) {
-  Cluster c;
+TestCluster with_group(const std::string& consumer) {
+  TestCluster c;
   c.brokers = "b";
   c.settings =
       R"("offsets.topic.num.partitions": 1, "offsets.topic.replication.factor": 1, "group.initial.rebalance.delay.ms": 0,
@@ -83,7 +83,7 @@ TEST_CASE("acks=1 is to blame for a record that only the leader had", "[kafka]")
 }
 
 TEST_CASE("neither acks nor a missing copy is to blame when all of Kafka's disks are lost", "[kafka]") {
-  Cluster c;
+  TestCluster c;
   c.settings = R"("unclean.leader.election.enable": true)";
   c.producer = R"("rate": 0, "acks": 1)";
   c.controller_settings = R"("broker.session.timeout.ms": 2500)";
@@ -93,7 +93,7 @@ TEST_CASE("neither acks nor a missing copy is to blame when all of Kafka's disks
 }
 
 TEST_CASE("a single copy is to blame for what a broker's power cut takes", "[kafka]") {
-  Cluster c;
+  TestCluster c;
   c.settings = "";
   c.controller_settings = R"("broker.session.timeout.ms": 2500)";
   c.send(1000, 1);
@@ -106,11 +106,11 @@ TEST_CASE("a single copy is to blame for what a broker's power cut takes", "[kaf
 
 TEST_CASE("min.insync.replicas=1 is to blame for a lone leader's loss, and an unclean election only if there was one",
           "[kafka]") {
-  Cluster power = with_one_in_sync("");
+  TestCluster power = with_one_in_sync("");
   power.strike(3500, "crash", "b1", 100);
   CHECK(advice(power.scenario(10s)) == Names{"min.insync.replicas=2"});
 
-  Cluster unclean = with_one_in_sync(R"(, "unclean.leader.election.enable": true)");
+  TestCluster unclean = with_one_in_sync(R"(, "unclean.leader.election.enable": true)");
   unclean.stop(3500, "b1", "kill", 60'000);
   const Scenario scenario = unclean.scenario(8s);
   CHECK(advice(scenario) == Names{"min.insync.replicas=2", "unclean.leader.election.enable=false"});
@@ -118,7 +118,7 @@ TEST_CASE("min.insync.replicas=1 is to blame for a lone leader's loss, and an un
 }
 
 TEST_CASE("retries without idempotence are to blame for a record that is written twice", "[kafka]") {
-  Cluster c;
+  TestCluster c;
   c.producer = R"("rate": 0, "enable.idempotence": false, "request.timeout.ms": 400)";
   c.send(1000, 1);
   c.cut(2000, "b1", "p", 1000, true);
@@ -129,7 +129,7 @@ TEST_CASE("retries without idempotence are to blame for a record that is written
 }
 
 TEST_CASE("retries without idempotence are to blame for a record that overtakes another", "[kafka]") {
-  Cluster c;
+  TestCluster c;
   c.brokers = "b1..b2";
   c.settings = R"("topics": [{"name": "orders", "replication.factor": 2, "min.insync.replicas": 2}])";
   c.producer = R"("start": "2s", "stop": "2500ms", "rate": 300, "keys": 1, "enable.idempotence": false, "linger.ms": 0,
@@ -142,7 +142,7 @@ TEST_CASE("retries without idempotence are to blame for a record that overtakes 
 }
 
 TEST_CASE("automatic commits are to blame for what is processed again after a crash", "[kafka]") {
-  Cluster c = with_group(R"(, "auto.offset.reset": "earliest")");
+  TestCluster c = with_group(R"(, "auto.offset.reset": "earliest")");
   c.send(2000, 3);
   c.strike(3000, "crash", "c", 100);
   const Scenario scenario = c.scenario(7s);
@@ -151,7 +151,7 @@ TEST_CASE("automatic commits are to blame for what is processed again after a cr
 }
 
 TEST_CASE("auto.offset.reset=latest is to blame for what a group without offsets skips", "[kafka]") {
-  Cluster c = with_group("");
+  TestCluster c = with_group("");
   c.strike(3000, "crash", "c", 1000);
   c.send(3500, 3);
   c.send(6000, 1);
@@ -161,7 +161,7 @@ TEST_CASE("auto.offset.reset=latest is to blame for what a group without offsets
 }
 
 TEST_CASE("read_uncommitted is to blame for an aborted record that is read", "[kafka]") {
-  Cluster c = with_group(R"(, "auto.offset.reset": "earliest")");
+  TestCluster c = with_group(R"(, "auto.offset.reset": "earliest")");
   c.producer = R"("start": "2s", "records": 5, "transactional.id": "t", "aborts": 1)";
   const Scenario scenario = c.scenario(5s);
   CHECK(advice(scenario) == Names{"isolation.level=read_committed"});

@@ -47,7 +47,7 @@ inline std::string broken(const World& world, const std::vector<const Label*>& b
 }
 
 /// Controllers, brokers, the producer p and perhaps the consumer c. Settings are the members of a config.
-struct Cluster : Script {
+struct TestCluster : Script {
   std::string brokers = "b1..b3";
   std::string settings = R"("default.replication.factor": 3, "min.insync.replicas": 2)";
   std::string controllers = "k";

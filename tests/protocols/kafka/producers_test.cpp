@@ -14,7 +14,7 @@ using lab::Play;
 
 /// The producer starts at 5 s, when its topic is there.
 Scenario with(std::string_view producer, std::string_view faults = "", int partitions = 1, Time until = 20s) {
-  lab::Cluster cluster;
+  lab::TestCluster cluster;
   cluster.brokers = "b";
   cluster.settings = fmt::format(R"("topics": [{{"name": "orders", "partitions": {}}}])", partitions);
   cluster.producer = fmt::format(R"("start": "5s", {})", producer);

@@ -14,10 +14,10 @@ namespace netsplit::kafka::replication_test {
 namespace {
 
 using lab::breaks;
-using lab::Cluster;
 using lab::Play;
 using lab::role;
 using lab::scenario_of;
+using lab::TestCluster;
 using Epochs = std::vector<Log::EpochStart>;
 
 const Log& log_of(const World& world, const char* broker) { return role<Broker>(world, broker).disk.logs.at(0); }
@@ -41,7 +41,7 @@ Time when(World& world, const Condition& condition) {
 
 // The steps of Kafka's EpochDrivenReplicationProtocolAcceptanceTest. With ZooKeeper, a follower's restart began an epoch, too.
 TEST_CASE("a leader epoch begins with a new leader, and reaches a follower with its first record", "[kafka]") {
-  Cluster lab;
+  TestCluster lab;
   lab.brokers = "b1..b2";
   lab.settings = R"("default.replication.factor": 2)";
   lab.send(1000, 1);
@@ -64,7 +64,7 @@ TEST_CASE("a leader epoch begins with a new leader, and reaches a follower with 
 }
 
 TEST_CASE("after unclean elections in turn, a follower asks twice where the logs differ (KIP-279)", "[kafka]") {
-  Cluster lab;
+  TestCluster lab;
   lab.brokers = "b1..b2";
   lab.settings = R"("default.replication.factor": 2, "unclean.leader.election.enable": true)";
   lab.producer = R"("rate": 0, "acks": "1", "batch.size": 0, "retry.backoff.max.ms": 100)";
@@ -94,7 +94,7 @@ TEST_CASE("after unclean elections in turn, a follower asks twice where the logs
 }
 
 TEST_CASE("a follower learns the high watermark one fetch later than its leader", "[kafka]") {
-  Cluster lab;
+  TestCluster lab;
   lab.send(1000, 1);
   World world = lab.run(1s);
   const Time written = when(world, [&] { return log_of(world, "b1").end == 1; });
@@ -107,7 +107,7 @@ TEST_CASE("a follower learns the high watermark one fetch later than its leader"
 }
 
 TEST_CASE("a partition moves to other brokers while it is written to", "[kafka]") {
-  Cluster lab;
+  TestCluster lab;
   lab.brokers = "b1..b5";
   lab.producer = R"("records": 50)";
   lab.cut(1900, "b5", "b1", 1000);
@@ -125,7 +125,7 @@ TEST_CASE("a partition moves to other brokers while it is written to", "[kafka]"
 }
 
 TEST_CASE("a preferred leader gets its partition back at the next check, or when an operator asks", "[kafka]") {
-  Cluster lab;
+  TestCluster lab;
   lab.controller_settings = R"("leader.imbalance.check.interval.seconds": 10)";
   lab.stop(2000, "b1", "term", 1000);
   World world = lab.run(9s);
@@ -144,7 +144,7 @@ TEST_CASE("a preferred leader gets its partition back at the next check, or when
 }
 
 TEST_CASE("when the controller dies, followers go on fetching, and the next one elects leaders", "[kafka]") {
-  Cluster lab;
+  TestCluster lab;
   lab.controllers = "k1..k3";
   lab.producer = R"("records": 200)";
   lab.add(6000, R"("do": "crash", "node": "the controller")");
@@ -162,7 +162,7 @@ TEST_CASE("when the controller dies, followers go on fetching, and the next one 
 }
 
 TEST_CASE("retention deletes whole segments, by the age of their newest record or by size", "[kafka]") {
-  Cluster lab;
+  TestCluster lab;
   lab.settings += R"(, "log.segment.bytes": 1200, "log.retention.check.interval.ms": 100)";
   for (std::uint64_t at = 1000; at <= 6000; at += 1000) lab.send(at, 5);  // Two such batches fill a segment.
   SECTION("time") {
@@ -194,7 +194,7 @@ TEST_CASE("retention deletes whole segments, by the age of their newest record o
 }
 
 TEST_CASE("a quota lets a burst through, and then holds a client to its rate", "[kafka]") {
-  Cluster lab;
+  TestCluster lab;
   lab.brokers = "b1";
   lab.producer = R"("rate": 50, "record_bytes": 1000)";
   lab.consumer = R"("auto.offset.reset": "earliest", "max.partition.fetch.bytes": 10000)";
@@ -214,7 +214,7 @@ TEST_CASE("a quota lets a burst through, and then holds a client to its rate", "
 TEST_CASE("only with flush.messages=1 do acknowledged records survive a power cut of all brokers", "[kafka]") {
   for (std::uint64_t at = 3000; at < 3020; at += thorough(2u, 10u)) {
     INFO("the power fails at " << at << " ms");
-    Cluster lab;
+    TestCluster lab;
     lab.producer = R"("rate": 50, "records": 160, "request.timeout.ms": 2000)";
     lab.strike(at, "crash", "b1..b3", 1000);
     if (at == 3000) CHECK(breaks(lab.run(20s), kNoRecordLost));
@@ -228,7 +228,7 @@ TEST_CASE("only with flush.messages=1 do acknowledged records survive a power cu
 
 // KIP-966 promises to survive one unclean shutdown fewer than min.insync.replicas, whether or not they lose anything.
 TEST_CASE("after a second unclean shutdown the last leader is elected, whatever it has lost", "[kafka]") {
-  Cluster lab;
+  TestCluster lab;
   lab.controller_settings = R"("broker.session.timeout.ms": 3000)";
   lab.send(1000, 5);
   lab.stop(2000, "b3", "term", 60000);
@@ -241,7 +241,7 @@ TEST_CASE("after a second unclean shutdown the last leader is elected, whatever 
 }
 
 TEST_CASE("a broker that is stopped in good order while it starts is still an eligible replica", "[kafka]") {
-  Cluster lab;
+  TestCluster lab;
   lab.controller_settings = R"("broker.session.timeout.ms": 3000)";
   lab.send(1000, 5);
   lab.stop(2000, "b3", "term", 60000);
@@ -257,10 +257,10 @@ TEST_CASE("a broker that is stopped in good order while it starts is still an el
 
 TEST_CASE("a broker that is still starting registers again when a late request has replaced its registration",
           "[kafka]") {
-  Cluster lab;
+  TestCluster lab;
   lab.brokers = "b";
   lab.settings = "";
-  const auto moment = [](const Cluster& cluster, const auto& condition) {
+  const auto moment = [](const TestCluster& cluster, const auto& condition) {
     World world = cluster.run(0s);
     return static_cast<std::uint64_t>(when(world, [&] { return condition(role<Broker>(world, "b")); }) / 1ms);
   };
@@ -270,7 +270,7 @@ TEST_CASE("a broker that is still starting registers again when a late request h
                        [](const Calls::Connection& c) { return c.lane == Lane::heartbeat && c.id != 0; });
   });
   const auto with_delay = [&](std::uint64_t delay) {
-    Cluster slow = lab;
+    TestCluster slow = lab;
     slow.add(asked - 1,
              fmt::format(R"("do": "degrade", "from": "b", "to": "k", "one_way": true, "delay": "{}ms", "for": "2ms")",
                          delay));
