@@ -79,8 +79,8 @@ constexpr PathChapter kFromTheBeginning[] = {
     {later("Kafka"),
      "kafka/where_does_it_go kafka/faster_alone kafka/one_copy kafka/leader_came_back kafka/rebalance_storm "
      "kafka/rebalance_storm_cured kafka/monday_morning kafka/monday_morning_cured kafka/poison_message "
-     "kafka/exactly_once_mail kafka/exactly_once_mail_cured kafka/missed_deletion kafka/event_driven_shop "
-     "kafka/your_settings"},
+     "kafka/share_group kafka/exactly_once_mail kafka/exactly_once_mail_cured kafka/missed_deletion "
+     "kafka/event_driven_shop kafka/your_settings"},
     {later("How Kafka has lost records, and what cured it"),
      "kafka/jepsen_2013 kafka/jepsen_2013_cured kafka/watermark_truncation kafka/watermark_truncation_cured "
      "kafka/diverged_logs kafka/diverged_logs_cured kafka/missed_leader_change kafka/missed_leader_change_cured "

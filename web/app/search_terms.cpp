@@ -154,6 +154,7 @@ constexpr SearchTerm kTerms[] = {
      {}},
     {"partitioner|sticky partitioner|murmur2|high watermark", "kafka/where_does_it_go", {}},
     {"consumer group|consumer groups|idle consumer", "kafka/faster_alone kafka/rebalance_storm", {}},
+    {"share group|share groups|share consumer|queues for kafka|kip 932", "kafka/share_group", {}},
     {"acks|acks all|min insync replicas|in sync replicas|isr", "kafka/one_copy kafka/leader_came_back", {}},
     {"leader epoch|log truncation", "kafka/leader_came_back kafka/watermark_truncation kafka/diverged_logs", {}},
     {"last stable offset|read committed consumer", "kafka/hanging_transaction kafka/late_commit", {}},

@@ -33,6 +33,7 @@ TEST_CASE("the questions on Kafka's partitions, replicas and groups have the ans
   CHECK(right_choices("rebalance_storm_cured") == "c");
   CHECK(right_choices("monday_morning") == "c");
   CHECK(right_choices("monday_morning_cured") == "b");
+  CHECK(right_choices("share_group") == "c");
 }
 
 }  // namespace netsplit::kafka::answers_test
