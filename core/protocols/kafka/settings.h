@@ -6,7 +6,7 @@
 #include "core/protocols/kafka/assignors.h"
 #include "core/protocols/kafka/messages.h"
 
-// Kafka's settings, with its names and the defaults of version 4.1.
+// Kafka's settings, with its names and the defaults of version 4.1, but for share_record_locks: 4.1 has 2000.
 namespace netsplit::kafka {
 
 /// A setting in whole milliseconds, as Kafka has them.
