@@ -20,7 +20,8 @@ struct Source {
   const char* defaults;
 };
 
-// Read in the sources of October 2024, on their way to 4.0. The last two rows came with 4.0 and 4.1.
+// The files are those of October 2024, on their way to 4.0. The last two rows came with 4.0 and 4.1. The reference of 4.1 ("Broker
+// Configs", "Producer Configs", "Consumer Configs") has the same values, except where a row says otherwise.
 constexpr Source kSources[] = {
     {"controller", "QuorumConfig.java",
      "controller.quorum.election.timeout.ms=1000 controller.quorum.fetch.timeout.ms=2000"},
@@ -44,9 +45,10 @@ constexpr Source kSources[] = {
      "offsets.retention.check.interval.ms=600000 group.initial.rebalance.delay.ms=3000 "
      "group.consumer.session.timeout.ms=45000 group.consumer.heartbeat.interval.ms=5000"},
     {"broker", "ShareGroupConfig.java",
-     "group.share.enable=false group.share.record.lock.duration.ms=30000 group.share.delivery.count.limit=5 "
-     "group.share.partition.max.record.locks=200"},
-    {"broker", "KIP-932, not in that source yet", "share.auto.offset.reset=latest"},
+     "group.share.enable=false group.share.record.lock.duration.ms=30000 group.share.delivery.count.limit=5"},
+    // Links replay with the defaults, so this one can't follow Kafka.
+    {"broker", "ShareGroupConfig.java; 4.1 has 2000", "group.share.partition.max.record.locks=200"},
+    {"broker", "Group Configs of 4.1", "share.auto.offset.reset=latest"},
     {"broker", "TransactionLogConfig.java",
      "transaction.state.log.num.partitions=50 transaction.state.log.replication.factor=3 "
      "transaction.state.log.min.isr=2 transaction.partition.verification.enable=true"},
