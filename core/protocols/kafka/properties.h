@@ -44,17 +44,20 @@ inline constexpr std::string_view kUnmodelledOfAll =
     "metrics.recording.level metrics.sample.window.ms sasl. security.providers socket.connection.setup.timeout.max.ms "
     "socket.connection.setup.timeout.ms ssl. ";
 inline constexpr std::string_view kUnmodelledOfClients =
-    "bootstrap.servers client.dns.lookup client.id enable.metrics.push interceptor.classes metadata.recovery.strategy "
+    "bootstrap.servers client.dns.lookup client.id enable.metrics.push interceptor.classes "
+    "metadata.recovery.rebootstrap.trigger.ms metadata.recovery.strategy "
     "receive.buffer.bytes reconnect.backoff.max.ms reconnect.backoff.ms security.protocol send.buffer.bytes ";
 inline constexpr std::string_view kUnmodelledOfProducers =
     "compression.gzip.level compression.lz4.level compression.type compression.zstd.level key.serializer max.block.ms "
     "max.request.size metadata.max.idle.ms partitioner.adaptive.partitioning.enable "
-    "partitioner.availability.timeout.ms partitioner.class partitioner.ignore.keys value.serializer ";
+    "partitioner.availability.timeout.ms partitioner.class partitioner.ignore.keys transaction.two.phase.commit.enable "
+    "value.serializer ";
 inline constexpr std::string_view kUnmodelledOfConsumers =
     "allow.auto.create.topics check.crcs client.rack default.api.timeout.ms exclude.internal.topics fetch.max.bytes "
-    "key.deserializer value.deserializer ";
+    "key.deserializer share.acknowledgement.mode value.deserializer ";
 inline constexpr std::string_view kUnmodelledOfServers =
-    "advertised.listeners allow.everyone.if.no.acl.found alter.config.policy.class.name alter.log.dirs. "
+    "add.partitions.to.txn. advertised.listeners allow.everyone.if.no.acl.found alter.config.policy.class.name "
+    "alter.log.dirs. "
     "authorizer.class.name background.threads broker.id broker.id.generation.enable broker.rack "
     "client.quota.callback.class compression.gzip.level compression.lz4.level compression.type compression.zstd.level "
     "confluent. connection.failed.authentication.delay.ms connections.max.reauth.ms control.plane.listener.name "
@@ -69,6 +72,7 @@ inline constexpr std::string_view kUnmodelledOfServers =
     "group.consumer.min.heartbeat.interval.ms group.consumer.min.session.timeout.ms "
     "group.coordinator.append.linger.ms group.coordinator.new.enable group.coordinator.rebalance.protocols "
     "group.coordinator.threads group.max.session.timeout.ms group.max.size group.min.session.timeout.ms group.share. "
+    "group.streams. "
     "initial.broker.registration.timeout.ms inter.broker.listener.name inter.broker.protocol.version kafka.metrics. "
     "leader.imbalance.per.broker.percentage listener.name. listener.security.protocol.map listeners "
     "log.cleaner.dedupe.buffer.size log.cleaner.enable log.cleaner.io.buffer.load.factor log.cleaner.io.buffer.size "
@@ -88,12 +92,14 @@ inline constexpr std::string_view kUnmodelledOfServers =
     "offsets.topic.compression.codec offsets.topic.segment.bytes password.encoder. principal.builder.class "
     "process.roles producer.id.expiration.check.interval.ms producer.id.expiration.ms "
     "producer.purgatory.purge.interval.requests queued.max.request.bytes queued.max.requests "
-    "quota.window.size.seconds remote.log. replica.alter.log.dirs.io.max.bytes.per.second replica.fetch.min.bytes "
+    "quota.window.size.seconds remote.fetch.max.wait.ms remote.list.offsets.request.timeout.ms remote.log. "
+    "replica.alter.log.dirs.io.max.bytes.per.second replica.fetch.min.bytes "
     "replica.fetch.response.max.bytes replica.high.watermark.checkpoint.interval.ms replica.selector.class "
     "replica.socket.receive.buffer.bytes replication.quota. request.timeout.ms reserved.broker.max.id "
     "sasl.mechanism.controller.protocol security.inter.broker.protocol server.max.startup.time.ms share. "
     "socket.listen.backlog.size socket.receive.buffer.bytes socket.request.max.bytes socket.send.buffer.bytes "
-    "super.users transaction.max.timeout.ms transaction.remove.expired.transaction.cleanup.interval.ms "
+    "super.users telemetry.max.bytes transaction.two.phase.commit.enable transaction.max.timeout.ms "
+    "transaction.remove.expired.transaction.cleanup.interval.ms "
     "transaction.state.log.load.buffer.size transaction.state.log.segment.bytes transactional.id.expiration.ms "
     "unclean.leader.election.interval.ms zookeeper. ";
 inline constexpr std::array kUnmodelled{

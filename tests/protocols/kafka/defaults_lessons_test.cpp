@@ -1,6 +1,5 @@
 // More defaults that lessons rely on: one run in which each is left unset, beside what Kafka 4.1's reference says of it.
 #include "tests/protocols/kafka/measured_run.h"
-#include "tests/protocols/kafka/producing.h"
 
 namespace netsplit::kafka::defaults_lessons_test {
 namespace {
@@ -163,8 +162,7 @@ TEST_CASE("by default a Kafka broker keeps a record for 7 days", "[kafka]") {
 // log.cleaner.delete.retention.ms is 86,400,000, and log.cleaner.backoff.ms is 15,000.
 TEST_CASE("by default a Kafka broker keeps a tombstone for a day after it first compacts it", "[kafka]") {
   // The first cleaning is at 15 s. After the steps of the clock, a day is over at 55 s.
-  producing::Played played{
-      producing::scenario_of(R"({"version": 1, "until": "65s", "network": {"default": {"latency": "1ms"}},
+  lab::Play played{lab::scenario_of(R"({"version": 1, "until": "65s", "network": {"default": {"latency": "1ms"}},
     "nodes": [{"name": "k1", "role": "kafka.controller"},
       {"name": "b1", "role": "kafka.broker", "config": {"log.cleanup.policy": "compact", "log.roll.ms": 1000}},
       {"name": "p", "role": "kafka.producer", "config": {"rate": 2, "keys": 2}}],

@@ -4,6 +4,7 @@
 #include <catch2/catch_test_macros.hpp>
 
 #include "core/timeline/measure.h"
+#include "tests/protocols/kafka/lab.h"
 
 // Small runs that are looked at from outside, with the measures that a lesson has.
 namespace netsplit::kafka::measured_run {
@@ -25,13 +26,10 @@ struct Run {
   std::vector<std::int64_t> measure(std::initializer_list<std::string> wanted) const {
     std::vector<std::string> named;
     for (const std::string& m : wanted) named.push_back(fmt::format(R"({{"name": "m{}", {}}})", named.size(), m));
-    const auto loaded =
-        load_scenario(fmt::format(R"({{"version": 1, "until": "{}", "network": {{"default": {{"latency": "1ms"}}}},
+    const Scenario scenario =
+        lab::scenario_of(fmt::format(R"({{"version": 1, "until": "{}", "network": {{"default": {{"latency": "1ms"}}}},
           "nodes": [{{"name": "k1", "role": "kafka.controller"}}, {}], "faults": [{}], "measures": [{}]}})",
-                                  until, nodes, faults, fmt::join(named, ", ")),
-                      "defaults");
-    if (const auto* error = std::get_if<InputError>(&loaded)) FAIL(error->line());
-    const auto& scenario = std::get<Scenario>(loaded);
+                                     until, nodes, faults, fmt::join(named, ", ")));
     std::vector<Measure> measures;
     measures.reserve(wanted.size());
     for (const NamedMeasure& m : scenario.measures) measures.push_back(m.measure);
