@@ -148,6 +148,7 @@ void Broker::on_image(const Value& fresh, Turn& turn) {
   }
   const Value before = std::exchange(metadata, fresh);
   calls.names.value = fresh;
+  disk.names.value = fresh;
   disk.cluster = next.cluster;
   // Until it is registered anew, what the metadata says of it is about a process that knew more.
   const Registration* own = next.registration(turn.out.self());

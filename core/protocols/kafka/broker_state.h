@@ -25,6 +25,7 @@ struct BrokerDisk {
   std::vector<Log> logs;            ///< by partition
   BrokerEpoch clean_epoch = kNone;  ///< in which it last shut down with everything on disk
   std::uint64_t cluster = 0;
+  Derived<Value> names;  ///< an Image, by which descriptions name the logs, as their directories do
   void describe(Describer& d) const;
   bool operator==(const BrokerDisk&) const = default;
 };
