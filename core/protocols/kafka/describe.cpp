@@ -59,6 +59,14 @@ Tone tone_of(const Image& image, const PartitionState& state) {
 }
 
 /// Marks are offsets of the first record that is not yet written, committed, stable or read.
+void describe_marks(const Log& log, Describer& d) {
+  d.number("log start", log.start, kOffsetUnit);
+  d.number("log end", log.end, kOffsetUnit);
+  d.number("high watermark", log.high_watermark, kOffsetUnit);
+  d.number("last stable offset", log.last_stable(), kOffsetUnit,
+           log.last_stable() < log.high_watermark ? Tone::waiting : Tone::plain);
+}
+
 void describe_replica(const Broker& broker, PartitionId id, Describer& d) {
   const Replica& replica = broker.replicas[id];
   const Log& log = broker.disk.logs[id];
@@ -66,15 +74,28 @@ void describe_replica(const Broker& broker, PartitionId id, Describer& d) {
   d.text("replica", replica.leads ? "leader" : "follower", replica.leads ? Tone::good : Tone::plain);
   d.number("leader epoch", replica.state.leader_epoch);
   d.nodes("ISR", replica.state.isr, tone_of(broker.image(), replica.state));
-  d.number("log start", log.start, kOffsetUnit);
-  d.number("log end", log.end, kOffsetUnit);
-  d.number("high watermark", log.high_watermark, kOffsetUnit);
-  d.number("last stable offset", log.last_stable(), kOffsetUnit,
-           log.last_stable() < log.high_watermark ? Tone::waiting : Tone::plain);
+  describe_marks(log, d);
+  // Only a leader has any: consumers fetch from nobody else.
   for (const auto& [group, offset] : replica.readers)
     d.number(group.empty() ? "consumer" : "group " + group, offset, kOffsetUnit);
   if (!d.fields_only()) d.log("records", last_cells(log, d));
   d.end();
+}
+
+/// What a broker that is stopped or starting has kept. Of an empty log it can't tell yet whether it is its own.
+void describe_offline_logs(const BrokerDisk& disk, Describer& d) {
+  const Image& names = image_in(disk.names.value);
+  std::size_t shown = 0;
+  for (PartitionId id = 0; id < std::min(disk.logs.size(), names.partitions.size()) && shown < kLogsShown; ++id) {
+    const Log& log = disk.logs[id];
+    if (log.end == 0 || names.topic_of(id).is_internal()) continue;
+    ++shown;
+    d.begin(names.name_of(id));
+    d.text("replica", "offline", Tone::waiting);
+    describe_marks(log, d);
+    if (!d.fields_only()) d.log("records", last_cells(log, d));
+    d.end();
+  }
 }
 
 void describe_groups(const Broker& broker, Describer& d) {
@@ -198,6 +219,7 @@ void Broker::describe(Describer& d) const {
   d.number("records compacted", counts.compacted);
   d.flag("all on disk", flushes.due == kForever && flushes.asked == flushes.done);
   for (std::size_t i = 0; i < std::min(hosted.size(), kLogsShown); ++i) describe_replica(*this, hosted[i], d);
+  if (replicas.empty()) describe_offline_logs(disk, d);
   if (hosted.size() > kLogsShown && !d.fields_only()) {
     static constexpr std::array<std::string_view, 4> kColumns{"partition", "leader", "log end", "high watermark"};
     d.table("further partitions", kColumns);
