@@ -1,6 +1,8 @@
 #include "web/app/run_index.h"
 
 #include <algorithm>
+#include <array>
+#include <string_view>
 #include <utility>
 
 namespace netsplit {
@@ -18,6 +20,31 @@ void count(RunIndex::Bin& bin, const Recorder& recorder, const Record& r) {
   if (op->outcome != Outcome::ok) return;
   ++bin.ok;
   bin.latency.add((r.time - op->invoked).count());
+}
+
+// Nodes that talk over connections, as those of a log do, have several times as many kinds of messages as there are hues, and the
+// first to appear matter least. So those that carry records come first, each with a hue of its own. TCP's come last, in grey.
+constexpr std::array<std::string_view, 4> kCarriers{"produce", "produce response", "fetch", "fetch response"};
+constexpr std::array<std::string_view, 5> kOfConnections{"connect", "connected", "connection reset", "tcp probe",
+                                                         "tcp gap"};
+constexpr std::size_t kGreyHue = 7;
+
+bool is_of_connections(const Label* kind) {
+  return std::find(kOfConnections.begin(), kOfConnections.end(), kind->name) != kOfConnections.end();
+}
+
+/// Which of the carriers it is; after them all others, and then those of connections.
+std::size_t rank_of_kind(const Label* kind) {
+  if (is_of_connections(kind)) return kCarriers.size() + 1;
+  return static_cast<std::size_t>(std::find(kCarriers.begin(), kCarriers.end(), kind->name) - kCarriers.begin());
+}
+
+bool over_connections(const std::vector<const Label*>& kinds) { return is_of_connections(kinds.back()); }
+
+void add_kind(std::vector<const Label*>& kinds, const Label* kind) {
+  const bool ranked = !kinds.empty() && over_connections(kinds);
+  const auto after = [&](const Label* other) { return rank_of_kind(other) > rank_of_kind(kind); };
+  kinds.insert(ranked ? std::find_if(kinds.begin(), kinds.end(), after) : kinds.end(), kind);
 }
 
 }  // namespace
@@ -112,9 +139,8 @@ void RunIndex::take(const Recorder& recorder, RecordId id, const Record& r) {
   while (r.time >= width_ * static_cast<std::int64_t>(kBins)) widen();
   count(bins_[static_cast<std::size_t>(r.time / width_)], recorder, r);
   if (is_mark(r.kind)) marks_.push_back({r.time, id, r.kind});
-  if (r.kind == RecordKind::sent && std::find(kinds_.begin(), kinds_.end(), r.label) == kinds_.end()) {
-    kinds_.push_back(r.label);
-  }
+  if (r.kind == RecordKind::sent && std::find(kinds_.begin(), kinds_.end(), r.label) == kinds_.end())
+    add_kind(kinds_, r.label);
 }
 
 void RunIndex::widen() {
@@ -129,7 +155,12 @@ void RunIndex::widen() {
 
 std::uint64_t RunIndex::kind_number(const Label& kind) const {
   const auto found = std::find(kinds_.begin(), kinds_.end(), &kind);
-  return found == kinds_.end() ? 0 : static_cast<std::uint64_t>(found - kinds_.begin());
+  if (found == kinds_.end()) return 0;
+  if (!over_connections(kinds_)) return static_cast<std::uint64_t>(found - kinds_.begin());
+  const std::size_t rank = rank_of_kind(&kind);
+  if (rank != kCarriers.size()) return rank < kCarriers.size() ? rank : kGreyHue;
+  const auto first = std::find_if(kinds_.begin(), found, [&](const Label* k) { return rank_of_kind(k) == rank; });
+  return rank + static_cast<std::size_t>(found - first) % (kGreyHue - rank);
 }
 
 }  // namespace netsplit

@@ -145,7 +145,7 @@ void paint_legend(const Picture& p, ImDrawList& list) {
       draw_text(list, p.fonts().regular12, {x, y - 8}, p.colours().muted, fmt::format("+{}", kinds.size() - i));
       return;
     }
-    const ImU32 hue = p.theme().kind_hue(i);
+    const ImU32 hue = p.theme().kind_hue(p.context.index.kind_number(*kinds[i]));
     // Two triangles: the arrow head is not convex.
     const ImVec2 tip{x + 12, y};
     const ImVec2 notch{x + 4, y};

@@ -45,6 +45,24 @@ TEST_CASE("a message kind keeps its number from its first appearance on") {
   CHECK(index.kind_number(kPing) == 1);
 }
 
+TEST_CASE("over connections, messages that carry records come first and share no hue, and TCP's come last") {
+  static constexpr Label kConnect{"connect"};
+  static constexpr Label kFetch{"fetch"};
+  static constexpr Label kProduce{"produce"};
+  Recorder recorder;
+  RunIndex index;
+  RecordId next = 0;
+  const auto send = [&](const Label& kind) {
+    recorder.record(next++, sent(us(1), kind));
+    index.follow(recorder);
+    return index.kind_number(kind);
+  };
+  const std::vector<std::uint64_t> at_first{send(kConnect), send(kPing), send(kFetch), send(kPong), send(kProduce)};
+  CHECK(at_first == std::vector<std::uint64_t>{7, 4, 2, 5, 0});
+  CHECK(at_first == std::vector<std::uint64_t>{send(kConnect), send(kPing), send(kFetch), send(kPong), send(kProduce)});
+  CHECK(index.kinds() == std::vector<const Label*>{&kProduce, &kFetch, &kPing, &kPong, &kConnect});
+}
+
 TEST_CASE("faults and violations are marked, messages are not") {
   Recorder recorder;
   RunIndex index;
