@@ -505,9 +505,11 @@
     event.preventDefault(); // The fragment is for links to runs.
     byId("mirror").focus();
   });
-  // What is typed into the editor is for it alone.
-  for (const kind of ["paste", "dragover", "drop"])
-    for (const id of /** @type {const} */ (["lesson", "editor"])) byId(id).addEventListener(kind, (event) => event.stopPropagation());
+  // What is typed into the editor or into a lesson's answer is for it alone. On a lesson's button it is for the page, since a lesson may ask for it.
+  for (const kind of ["paste", "dragover", "drop"]) {
+    byId("editor").addEventListener(kind, (event) => event.stopPropagation());
+    byId("lesson").addEventListener(kind, (event) => { if (event.target instanceof HTMLInputElement) event.stopPropagation(); });
+  }
   byId("rest-again").addEventListener("click", loadRest);
   byId("file").addEventListener("change", () => give([...byId("file").files ?? []]));
   addEventListener("dragover", (event) => event.preventDefault());
