@@ -4,6 +4,8 @@
 #include <array>
 #include <cmath>
 
+#include "web/scene/routes.h"
+
 namespace netsplit {
 namespace {
 
@@ -48,15 +50,6 @@ void write_stroke(SvgDocument& out, const StrokeMark& m) {
   }
 }
 
-/// The part of a curve between two of its parameters (de Casteljau).
-Curve part_of(const Curve& whole, float from, float to) {
-  const auto blossom = [&](float u, float v, float w) {
-    const Point a = lerp(whole.a, whole.b, u), b = lerp(whole.b, whole.c, u), c = lerp(whole.c, whole.d, u);
-    return lerp(lerp(a, b, v), lerp(b, c, v), w);
-  };
-  return {blossom(from, from, from), blossom(from, from, to), blossom(from, to, to), blossom(to, to, to)};
-}
-
 float length_to(const Curve& curve, float end) {
   constexpr int kSteps = 24;
   float sum = 0;
@@ -68,7 +61,7 @@ float length_to(const Curve& curve, float end) {
 void write_line(SvgDocument& out, const LineMark& m) {
   const auto piece = [&](float from, float to) {
     if (to <= from) return;
-    const Curve c = part_of(m.curve, from, to);
+    const Curve c = part_of(m.curve, {from, to});
     const SvgStroke look{.colour = m.colour,
                          .width = m.width,
                          .dash = m.dash,

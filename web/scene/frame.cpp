@@ -287,7 +287,7 @@ Layout lay_out_system(const World& world, const Scenario& scenario, float aspect
     nodes.push_back(
         {host.name, host.region, host.zone, host.role_name, role && role->contract.empty(), host.rack, absent});
   }
-  if (has_logs) return lay_out_logs(world, nodes, arrangement_of(scenario.view.layout), aspect, logs);
+  if (has_logs) return lay_out_logs(nodes, arrangement_of(scenario.view.layout), aspect, logs);
   find_columns(nodes, callers_in(scenario.text));
   return lay_out(nodes, arrangement_of(scenario.view.layout), aspect);
 }

@@ -59,7 +59,9 @@ std::optional<Box> beside(const LabelWish& w, Occupied& occupied, const Box& pan
   const Point half = w.size * 0.5f;
   const float slant = out * 0.75f;
   const float first = w.above ? -1.0f : 1.0f;
-  const std::array<Point, 8> offsets{{{0, first * (out + half.y)},
+  const Point usual{0, first * (out + half.y)};
+  const std::array<Point, 9> offsets{{w.left ? Point{-out - half.x, 0} : usual,
+                                      usual,
                                       {out + half.x, 0},
                                       {-out - half.x, 0},
                                       {0, -first * (out + half.y)},

@@ -14,6 +14,7 @@ struct LabelWish {
   Point size;
   bool above = false;  ///< above is the best place, not below
   bool must = false;   ///< may move away from its mark, on a leader line, when there is no room beside it
+  bool left = false;   ///< the left side is better still
 };
 
 struct PlacedLabel {

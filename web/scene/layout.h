@@ -66,6 +66,7 @@ struct Layout {
   std::vector<Point> nodes;
   std::vector<float> radii;             ///< by node; 0: absent, in the middle of where its like stand
   std::vector<bool> name_above;         ///< by node: away from the middle of its ring, where its links are
+  std::vector<bool> name_left;          ///< by node: all its links go to the right
   std::vector<std::size_t> cluster_of;  ///< by node
   std::vector<LayoutCluster> clusters;
   std::vector<LayoutArea> areas;  ///< regions before their zones

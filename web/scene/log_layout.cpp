@@ -4,8 +4,8 @@
 #include <cmath>
 
 #include "core/protocols/catalog.h"
-#include "core/timeline/brief.h"
 #include "web/scene/blocks.h"
+#include "web/scene/glyphs.h"
 #include "web/state/log_marks.h"
 
 namespace netsplit {
@@ -15,21 +15,39 @@ constexpr float kStripRoom = 21;
 constexpr float kShelfFromNode = 50;
 constexpr float kBetweenShelves = 8;
 
+constexpr float kNameBeside = 96;  ///< from the middle of a node to where its name begins
+constexpr float kFlankStep = 62;
+constexpr std::size_t kLongestFlank = 8;
+
 struct Parts {
-  Members writers, keepers, readers, others;
+  Members writers;  ///< with their own clients
+  Members keepers;
+  Members readers;
+  Members governors;  ///< whom the keepers ask
+  Members others;     ///< servers that know nothing of logs: what readers act upon
 };
 
-Parts parts_of(const World& world, std::span<const LayoutNode> nodes) {
+Parts parts_of(std::span<const LayoutNode> nodes) {
+  const auto governs = [&](const RoleEntry& role) {
+    return std::any_of(nodes.begin(), nodes.end(), [&](const LayoutNode& node) {
+      const RoleEntry* keeper = find_role(node.role);
+      return keeper && keeper->contract == kLogContract && keeper->asks == role.contract;
+    });
+  };
   Parts parts;
   for (std::size_t i = 0; i < nodes.size(); ++i) {
     if (nodes[i].absent) continue;
     const RoleEntry* role = find_role(nodes[i].role);
-    if (role && role->contract == kLogContract)
-      parts.keepers.push_back(i);
-    else if (!role || role->asks != kLogContract)
+    if (!role)
       parts.others.push_back(i);
-    else  // Only a reader can be behind.
-      (describe_briefly(world, node_id(i)).role.find("lag") ? parts.readers : parts.writers).push_back(i);
+    else if (role->contract == kLogContract)
+      parts.keepers.push_back(i);
+    else if (role->glyph == kReaderGlyph)
+      parts.readers.push_back(i);
+    else if (role->asks == kLogContract || role->contract.empty())
+      parts.writers.push_back(i);
+    else
+      (governs(*role) ? parts.governors : parts.others).push_back(i);
   }
   return parts;
 }
@@ -52,18 +70,28 @@ std::size_t rows_for(std::size_t count, std::size_t usual) {
   return std::max(usual, static_cast<std::size_t>(std::ceil(std::sqrt(static_cast<float>(count) * 3))));
 }
 
-/// In a frame, if they are of one role; three stand in a triangle, so that their links are seen.
-Block set_apart(std::span<const LayoutNode> nodes, const Members& members, bool down) {
-  if (members.empty()) return {};
-  const std::string_view role = nodes[members.front()].role;
-  Block block = members.size() == 3 && !down
-                    ? block_of(role, members, {{0, 0}, {92, 0}, {46, 112}}, false)
-                    : stacked(nodes, members, down ? 4 : rows_for(members.size(), 3) / 2 + 1, {84, 92}, true);
-  if (std::all_of(members.begin(), members.end(), [&](std::size_t n) { return nodes[n].role == role; })) {
-    block.box = {block.box.min - Point{0, 6}, block.box.max + Point{0, 18}};
-    block.areas.push_back({{}, true, block.box});
-  }
+/// One column with the names on its left, so that links to the right cross neither a node nor a name.
+Block flank(std::span<const LayoutNode> nodes, const Members& members) {
+  Block block = stacked(nodes, members, members.size(), {0, kFlankStep}, false);
+  if (members.empty()) return block;
+  block.box = {{-kNameBeside, -kFlankStep / 2}, block.nodes.back().at + Point{kFlankStep / 2, kFlankStep / 2}};
   return block;
+}
+
+Block framed_together(Block block) {
+  if (block.nodes.size() < 2) return block;
+  block.box = {block.box.min - Point{0, 4}, block.box.max + Point{0, 4}};
+  block.areas.push_back({{}, true, block.box});
+  return block;
+}
+
+/// Links within a column bow out to one side, 1 for the left, where they pass the nodes and names between their ends.
+void bow(Layout& layout, const Members& column, float side, std::size_t least_apart) {
+  for (std::size_t upper = 0; upper < column.size(); ++upper)
+    for (std::size_t lower = upper + least_apart; lower < column.size(); ++lower) {
+      const Point way = layout.nodes[column[lower]] - layout.nodes[column[upper]];
+      if (way.x == 0) layout.detours.set(column[upper], column[lower], side * std::min(Detours::kFurthest, 70 / way.y));
+    }
 }
 
 /// One after the other, in the middle of the other axis.
@@ -94,9 +122,8 @@ void add_shelves_apart(Layout& layout, const Members& keepers, Point size, std::
 
 }  // namespace
 
-Layout lay_out_logs(const World& world, std::span<const LayoutNode> nodes, Arrangement arrangement, float aspect,
-                    std::size_t logs) {
-  const Parts parts = parts_of(world, nodes);
+Layout lay_out_logs(std::span<const LayoutNode> nodes, Arrangement arrangement, float aspect, std::size_t logs) {
+  const Parts parts = parts_of(nodes);
   const bool down = aspect < 0.8f;
   const std::size_t rows = std::min<std::size_t>(logs, parts.keepers.size() <= 3 ? 6 : 4);
   const float lines = static_cast<float>(rows + (rows < logs ? 1 : 0));
@@ -120,10 +147,19 @@ Layout lay_out_logs(const World& world, std::span<const LayoutNode> nodes, Arran
   const auto clients = [&](const Members& members, std::size_t usual) {
     return stacked(nodes, members, rows_for(members.size(), usual), {84, 92}, down);
   };
-  const Block apart = set_apart(nodes, parts.others, down);
-  const Block before = down ? in_line({apart, clients(parts.writers, 4)}, true, 12)
-                            : in_line({clients(parts.writers, 2), apart}, true, 24);
-  Layout layout = layout_of(in_line({before, keepers, clients(parts.readers, 4)}, down, down ? 12 : 20), nodes);
+  const bool flanked = !down && parts.writers.size() + parts.governors.size() <= kLongestFlank;
+  Block before = flanked
+                     ? in_line({flank(nodes, parts.writers), framed_together(flank(nodes, parts.governors))}, true, 16)
+                     : in_line({clients(parts.writers, 4), clients(parts.governors, 4)}, !down, 12);
+  // Room for the links that fan out, and for those between the keepers.
+  if (!down) before.box.max.x += parts.keepers.size() > 1 && aspect > 1.25f ? 64.0f : 20.0f;
+  for (Block::Place& place : before.nodes) place.name_above = down;
+  if (down) before.box = {before.box.min - Point{0, 32}, before.box.max - Point{0, 12}};
+  Layout layout =
+      layout_of(in_line({before, keepers, clients(parts.readers, 4), clients(parts.others, 4)}, down, 12), nodes);
+  for (const Block::Place& place : before.nodes) layout.name_left[place.node] = flanked;
+  bow(layout, parts.keepers, 1, 1);
+  if (flanked) bow(layout, parts.governors, -1, 2);
   for (const std::size_t node : parts.keepers)
     layout.shelves.push_back({node, shelf_at(layout.nodes[node]), rows, false});
   return layout;

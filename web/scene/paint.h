@@ -77,8 +77,8 @@ inline float ring_room(float disc) { return std::clamp(disc * 0.36f, 3.0f, 8.0f)
 ImU32 colour_of_again(const Theme& theme);
 /// Where they stand.
 void add_gauges(const Picture& picture, std::vector<Box>& taken);
-/// Names and what they say. Returns what must not be written over: discs and names.
-std::vector<Box> paint_names(const Picture& picture, ImDrawList& list);
+/// Names and what they say; the lines of `under` are interrupted for them. Returns what must not be written over: discs and names.
+std::vector<Box> paint_names(const Picture& picture, Painter& under, ImDrawList& list);
 /// The followed message, over all others; its way so far goes into the painter.
 void paint_follow(const Picture& picture, ImDrawList& list);
 void add_trail(const Picture& picture, Painter& painter);

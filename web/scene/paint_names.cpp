@@ -78,6 +78,7 @@ std::vector<Name> names_to_place(const Picture& p, std::vector<LabelWish>& wishe
     if (is_circled(p, c.node)) wish.radius += 14;
     wish.size = {width + 4, line + (name.word.empty() ? 0.0f : 15.0f)};
     wish.above = p.layout.name_above[index_of(c.node)];
+    wish.left = p.layout.name_left[index_of(c.node)];
     wish.must = c.rank < 2 || few;
     wishes.push_back(wish);
     names.push_back(name);
@@ -120,6 +121,25 @@ void paint_name(const Picture& p, ImDrawList& list, const Name& name, const Labe
   const float word_width = text_width(small, name.word);
   const Point below{p.theme().snap(middle - word_width / 2), p.theme().snap(label.box.max.y - 15)};
   paint_text(p, list, small, below, name.word_colour, name.word);
+}
+
+/// As on a map, a line stops before a name and goes on behind it.
+void interrupt_lines(std::vector<LineMark>& lines, std::span<const Box> names) {
+  std::vector<LineMark> pieces;
+  pieces.reserve(lines.size());
+  for (const LineMark& line : lines)
+    for (const Stretch& stretch : stretches_outside(line.curve, names)) {
+      const float share = stretch.to - stretch.from;
+      LineMark& piece = pieces.emplace_back(line);
+      if (share == 1) continue;
+      piece.curve = part_of(line.curve, stretch);
+      // The gap of a broken link stays where it is.
+      const float begins = std::clamp((line.gap_at - line.gap / 2 - stretch.from) / share, 0.0f, 1.0f);
+      const float ends = std::clamp((line.gap_at + line.gap / 2 - stretch.from) / share, 0.0f, 1.0f);
+      piece.gap = ends - begins;
+      piece.gap_at = (begins + ends) / 2;
+    }
+  lines = std::move(pieces);
 }
 
 /// Where single names have no room the cluster has one: "100 × raft server".
@@ -166,7 +186,7 @@ void paint_area_names(const Picture& p, ImDrawList& list) {
       paint_text(p, list, font_of(p, area), box->min, p.colours().muted, area.name);
 }
 
-std::vector<Box> paint_names(const Picture& p, ImDrawList& list) {
+std::vector<Box> paint_names(const Picture& p, Painter& under, ImDrawList& list) {
   std::vector<LabelWish> wishes;
   const std::vector<Name> names = names_to_place(p, wishes);
   std::vector<Box> obstacles;
@@ -176,6 +196,7 @@ std::vector<Box> paint_names(const Picture& p, ImDrawList& list) {
   obstacles.insert(obstacles.end(), p.buttons.begin(), p.buttons.end());
   const auto placed = place_labels(wishes, obstacles, p.pane);
   paint_cluster_names(p, list);
+  const std::size_t first_name = obstacles.size();
   for (std::size_t i = 0; i < names.size(); ++i)
     if (placed[i]) {
       paint_name(p, list, names[i], wishes[i], *placed[i]);
@@ -183,6 +204,7 @@ std::vector<Box> paint_names(const Picture& p, ImDrawList& list) {
     }
   for (const LayoutArea& area : p.layout.areas)
     if (const auto box = box_of_area_name(p, area)) obstacles.push_back(*box);
+  if (p.layout.seen() <= kFew) interrupt_lines(under.lines, std::span(obstacles).subspan(first_name));
   return obstacles;
 }
 

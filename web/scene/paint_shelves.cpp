@@ -27,6 +27,11 @@ struct Widths {
 ShelfShape shape_in(const Box& room, const Shelf& shelf, std::size_t most_rows, bool titled, Widths widths) {
   ShelfShape s;
   const Point size = room.size();
+  if (shelf.strips.empty()) {
+    const Point min{std::round(room.min.x), std::round(room.centre().y - kShelfLine)};
+    if (size.x >= 130 && !titled) s.box = {min, min + Point{std::round(size.x), 2 * kShelfLine}};
+    return s;
+  }
   s.rows = std::min(shelf.strips.size(), most_rows);
   const auto around = [&] {
     return 2 * kShelfPadding + (titled ? kShelfLine : 0) + (s.rows < shelf.logs ? kShelfLine : 0);
@@ -149,6 +154,14 @@ void paint_strip(const Picture& p, ImDrawList& list, const Strip& strip, const S
   draw_text_cut(list, p.fonts().regular12, {t.left + 3, y}, room, p.theme().tone(Tone::waiting), behind);
 }
 
+/// Otherwise a broker that has lost all its logs would look like one that the picture has forgotten.
+void paint_empty_shelf(const Picture& p, ImDrawList& list, const Box& box) {
+  list.AddRectFilled(px(box.min), px(box.max), faded(p.colours().surface, 0.94f), Theme::kCorner);
+  list.AddRect(px(box.min), px(box.max), p.colours().hairline, Theme::kCorner);
+  draw_text(list, p.fonts().regular12, {box.min.x + kBeforeName, p.theme().snap(box.centre().y - 7.5f)},
+            p.colours().muted, tr("No records"));
+}
+
 /// Items of the legend, in as many lines as it has.
 class KeyLines {
  public:
@@ -201,7 +214,7 @@ void Shelves::place(const Theme& theme, const Layout& layout, const Camera& came
 
 void Shelves::add_boxes(std::vector<Box>& taken) const {
   for (const ShelfShape& shape : shapes_)
-    if (shape.rows > 0) taken.push_back(shape.box);
+    if (shape.seen()) taken.push_back(shape.box);
   if (legend_.size().y > 0) taken.push_back(legend_);
 }
 
@@ -215,7 +228,7 @@ bool Shelves::point_at(std::optional<Point> pointer) {
 
 NodeId Shelves::node_at(Point at) const {
   for (std::size_t i = 0; i < shapes_.size(); ++i)
-    if (shapes_[i].rows > 0 && shapes_[i].box.contains(at)) return shelves_[i].node;
+    if (shapes_[i].seen() && shapes_[i].box.contains(at)) return shelves_[i].node;
   return kNobody;
 }
 
@@ -247,8 +260,13 @@ void Shelves::paint_shelf(const Picture& p, ImDrawList& list, const Shelf& shelf
 }
 
 void Shelves::paint(const Picture& p, Painter& under, ImDrawList& list) {
-  for (std::size_t i = 0; i < shapes_.size(); ++i)
-    if (shapes_[i].rows > 0 && shapes_[i].box.overlaps(p.pane)) paint_shelf(p, list, shelves_[i], shapes_[i]);
+  for (std::size_t i = 0; i < shapes_.size(); ++i) {
+    if (!shapes_[i].seen() || !shapes_[i].box.overlaps(p.pane)) continue;
+    if (shapes_[i].rows > 0)
+      paint_shelf(p, list, shelves_[i], shapes_[i]);
+    else
+      paint_empty_shelf(p, list, shapes_[i].box);
+  }
   over_.packets = std::exchange(under.packets, {});
   over_.nodes = std::exchange(under.nodes, {});
   over_.queue(list);

@@ -89,6 +89,46 @@ float Detours::of(std::size_t from, std::size_t to) const {
   return from < nodes_ && to < nodes_ ? shares_[from * nodes_ + to] : 0.0f;
 }
 
+void Detours::set(std::size_t from, std::size_t to, float share) {
+  if (from >= nodes_ || to >= nodes_) return;
+  shares_[from * nodes_ + to] = share;
+  shares_[to * nodes_ + from] = -share;
+}
+
+Curve part_of(const Curve& whole, Stretch stretch) {
+  const float from = stretch.from;
+  const float to = stretch.to;
+  const auto blossom = [&](float u, float v, float w) {
+    const Point a = lerp(whole.a, whole.b, u), b = lerp(whole.b, whole.c, u), c = lerp(whole.c, whole.d, u);
+    return lerp(lerp(a, b, v), lerp(b, c, v), w);
+  };
+  return {blossom(from, from, from), blossom(from, from, to), blossom(from, to, to), blossom(to, to, to)};
+}
+
+std::vector<Stretch> stretches_outside(const Curve& curve, std::span<const Box> boxes) {
+  constexpr float kPixelsAStep = 2;
+  constexpr float kMostSteps = 400;
+  const Box hull =
+      Box{curve.a, curve.a}.joined({curve.b, curve.b}).joined({curve.c, curve.c}).joined({curve.d, curve.d});
+  std::vector<Box> near;
+  for (const Box& box : boxes)
+    if (box.overlaps(hull)) near.push_back(box);
+  if (near.empty()) return {Stretch{}};
+  const int steps = static_cast<int>(std::clamp(length(hull.size()) / kPixelsAStep, 1.0f, kMostSteps));
+  std::vector<Stretch> stretches;
+  bool open = false;
+  for (int i = 0; i <= steps; ++i) {
+    const float share = static_cast<float>(i) / static_cast<float>(steps);
+    const Point at = curve.at(share);
+    const bool outside = std::none_of(near.begin(), near.end(), [&](const Box& box) { return box.contains(at); });
+    if (outside && !open) stretches.push_back({share, share});
+    if (outside) stretches.back().to = share;
+    open = outside;
+  }
+  std::erase_if(stretches, [](const Stretch& s) { return s.from == s.to; });
+  return stretches;
+}
+
 Curve bundled(const Curve& direct, Point from_hub, Point to_hub, float strength) {
   return {direct.a, lerp(direct.b, from_hub, strength), lerp(direct.c, to_hub, strength), direct.d};
 }

@@ -33,6 +33,8 @@ class Detours {
 
   /// The opposite of that of the way back, because it is on the same side of the nodes; 0 for nodes it does not know.
   float of(std::size_t from, std::size_t to) const;
+  /// For a layout that knows better. Nothing happens for nodes it does not know.
+  void set(std::size_t from, std::size_t to, float share);
 
  private:
   std::size_t nodes_ = 0;
@@ -42,6 +44,16 @@ class Detours {
 /// The same, drawn towards the middles of the clusters in which both stand: in a crowd, links that go the same way lie
 /// side by side.
 Curve bundled(const Curve& direct, Point from_hub, Point to_hub, float strength);
+
+/// A part of a curve, by the shares of its way at which it begins and ends.
+struct Stretch {
+  float from = 0;
+  float to = 1;
+};
+/// That part as a curve of its own (de Casteljau).
+Curve part_of(const Curve& curve, Stretch stretch);
+/// What is left of a curve outside of these boxes, in order.
+std::vector<Stretch> stretches_outside(const Curve& curve, std::span<const Box> boxes);
 
 /// The least distance of a point to a curve.
 float distance_to(const Curve& curve, Point p);

@@ -37,6 +37,7 @@ struct ShelfShape {
   float cell = 0;        ///< from one to the next
   std::size_t cells = 0;
 
+  bool seen() const { return box.size().x > 0; }
   /// The offset at the left edge.
   std::uint64_t first(const Strip& strip) const { return strip.furthest > cells ? strip.furthest - cells : 0; }
   Box row(std::size_t i) const {

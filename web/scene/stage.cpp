@@ -170,7 +170,7 @@ void Stage::Scene::paint(const StageContext& context) {
   paint_follow(picture, list);
   paint_cuts(picture, list);
   paint_area_names(picture, list);
-  taken = paint_names(picture, list);
+  taken = paint_names(picture, painter, list);
   paint_reasons(picture, taken, list);
   if (shelves) shelves->paint_key(picture, list);
   const bool telling = follow.on() && !context.bare;

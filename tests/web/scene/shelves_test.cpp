@@ -50,6 +50,41 @@ TEST_CASE("Writers, keepers of logs and readers stand from the left to the right
   CHECK(shown.layout.shelves.at(0).box.max.x < shown.x("c1"));
 }
 
+TEST_CASE("No link to a keeper passes over a writer, a controller or the name of one", "[shelves]") {
+  const RunningSystem system(R"({"version": 1, "nodes": [
+    {"name": "k1..k3", "role": "kafka.controller"}, {"name": "b1..b3", "role": "kafka.broker"},
+    {"name": "p", "role": "kafka.producer"}, {"name": "c", "role": "kafka.share_consumer"}]})");
+  const Layout layout = lay_out_system(system.timeline->world(), system.scenario, GENERATE(1.0f, 1.6f), 3);
+  const auto node = [&](std::string_view name) { return index_of(system.node(name)); };
+  const auto station = [&](std::size_t i) { return Station{layout.nodes[i], layout.radii[i]}; };
+  CHECK(layout.nodes[node("c")].x > layout.nodes[node("b1")].x);
+  for (const std::size_t from : {node("p"), node("k1"), node("k2"), node("k3")}) {
+    CHECK(layout.name_left[from]);
+    for (const std::size_t to : {node("b1"), node("b2"), node("b3")})
+      for (const std::size_t other : {node("p"), node("k1"), node("k2"), node("k3")}) {
+        const Curve way = route(station(from), station(to), layout.detours.of(from, to));
+        if (other != from) CHECK(distance_to(way, layout.nodes[other]) > layout.radii[other]);
+      }
+  }
+}
+
+TEST_CASE("A broker whose process has ended shows the logs that it has kept", "[shelves]") {
+  std::string text = cluster(3, 2);
+  text.insert(text.size() - 1,
+              R"(, "faults": [{"at": "8s", "do": "tell", "node": "b1", "request": {"stop": {"signal": "kill"}}}])");
+  Shown shown(text);
+  shown.at(ms(7999));
+  const std::uint64_t end = shown.shelves.all().at(0).strips.at(0).end;
+  REQUIRE(end > 0);
+  for (const Time time : {ms(9000), ms(13001)}) {
+    shown.at(time);
+    const Strip& strip = shown.shelves.all().at(0).strips.at(0);
+    CHECK(strip.group.name == "orders-0");
+    CHECK(marks_in_words(strip.group).starts_with("offline"));
+    CHECK(strip.end >= end);
+  }
+}
+
 TEST_CASE("A shelf lies over no node and no other shelf", "[shelves]") {
   const int brokers = GENERATE(3, 14);
   const RunningSystem system(cluster(brokers, 1, GENERATE("", R"(, "rack": "r1")")).c_str());
