@@ -22,7 +22,8 @@ async function pasteByKeys(page, text) {
 
 async function verdictAt(page, seconds) {
   await page.evaluate((ns) => netsplitPage.call("netsplit_ask", `seek.${ns}`), seconds * 1e9);
-  return (await until(page, (s) => s.time_ns === seconds * 1e9 && !s.seeking, "the moment", 60000)).verdict;
+  await until(page, (s) => s.time_ns === seconds * 1e9 && !s.seeking, "the moment", 60000);
+  return (await probe(page, "host")).verdict;
 }
 
 test("settings that are pasted and dropped decide the verdict, an unknown one is named, and no password gets into the link", async (t) => {
@@ -35,11 +36,13 @@ test("settings that are pasted and dropped decide the verdict, an unknown one is
   assert.match(pasted.notice, /b1\.\.b3: default\.replication\.factor/);
   assert.ok(!pasted.notice.includes(secret));
   await screenshot(page, "properties_pasted");
-  assert.doesNotMatch(await verdictAt(page, 50), /lost/i, "three copies survive one power cut");
+  assert.equal((await verdictAt(page, 50)).tone, "good", "three copies survive one power cut");
 
   await drop(page, { files: [textFile("producer.properties", producer)] });
   await until(page, (s) => s.notice.includes("shop: acks"), "the second notice");
-  assert.match(await verdictAt(page, 50), /lost/i, "with acks=0 they don't");
+  const broken = await verdictAt(page, 50);
+  assert.equal(broken.tone, "bad");
+  assert.match(broken.text, /record shop\/\d+ .* acks=0/i);
   await screenshot(page, "properties_verdict");
 
   await click(page, "top.share");
