@@ -41,6 +41,15 @@ bool is_circled(const Picture& p, NodeId id) {
   });
 }
 
+/// Among many nodes a name needn't repeat its region's: "paxos-writer" in the region paxos is "writer".
+std::string_view without_region(const HostSpec& host) {
+  std::string_view rest = host.name;
+  if (host.region.empty() || !rest.starts_with(host.region)) return rest;
+  rest.remove_prefix(host.region.size());
+  if (rest.size() > 1 && rest.front() == '-') return rest.substr(1);
+  return !rest.empty() && rest.front() >= '0' && rest.front() <= '9' ? rest : std::string_view(host.name);
+}
+
 std::vector<Name> names_to_place(const Picture& p, std::vector<LabelWish>& wishes) {
   struct Candidate {
     int rank;
@@ -64,6 +73,7 @@ std::vector<Name> names_to_place(const Picture& p, std::vector<LabelWish>& wishe
   for (const Candidate& c : candidates) {
     const NodeLook look = look_of(p, c.node);
     Name name{c.node, p.world().host(c.node).name, {}, 0, roomy ? p.fonts().semibold14 : p.fonts().regular12};
+    if (!few && c.rank > 0) name.text = without_region(p.world().host(c.node));
     const bool telling = c.rank < 3 && p.frame.disc >= 11 && !(most_are_well && look.tone == Tone::good);
     if ((roomy && few) || telling || c.rank == 0) {
       name.word = look.word;
@@ -194,16 +204,16 @@ std::vector<Box> paint_names(const Picture& p, Painter& under, ImDrawList& list)
   for (const CutView& c : p.frame.cuts) add_obstacles(c, obstacles);
   add_gauges(p, obstacles);
   obstacles.insert(obstacles.end(), p.buttons.begin(), p.buttons.end());
+  const std::size_t first_name = obstacles.size();
+  for (const LayoutArea& area : p.layout.areas)
+    if (const auto box = box_of_area_name(p, area); box && !area.name.empty()) obstacles.push_back(*box);
   const auto placed = place_labels(wishes, obstacles, p.pane);
   paint_cluster_names(p, list);
-  const std::size_t first_name = obstacles.size();
   for (std::size_t i = 0; i < names.size(); ++i)
     if (placed[i]) {
       paint_name(p, list, names[i], wishes[i], *placed[i]);
       obstacles.push_back(placed[i]->box);
     }
-  for (const LayoutArea& area : p.layout.areas)
-    if (const auto box = box_of_area_name(p, area)) obstacles.push_back(*box);
   if (p.layout.seen() <= kFew) interrupt_lines(under.lines, std::span(obstacles).subspan(first_name));
   return obstacles;
 }
