@@ -88,8 +88,8 @@ constexpr std::array kTerms{
                        "has finished, a crash may lose the data.")},
     GlossaryTerm{
         "partition",
-        later(
-            "A cut through the network: the nodes on both sides keep running, but hear nothing from the other side.")},
+        later("A cut through the network: the nodes on both sides keep running, but hear nothing from the other side. "
+              "In Kafka it means something else: one of the logs that a topic is divided into.")},
     GlossaryTerm{"latency",
                  later("How long something takes: a message on its way, or a request until it is answered.")},
     GlossaryTerm{"owner",

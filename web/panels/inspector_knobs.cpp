@@ -25,7 +25,11 @@ constexpr float kSliderHeight = 32;
 constexpr float kBesideTrack = 4;
 
 /// "latency, at least" and "latency_ms" as people say them.
-std::string part_words(std::string_view part) { return part == "cpu" ? "CPU" : title_case(part); }
+std::string part_words(const Knob& knob) {
+  // Under a bare "Orders", nobody knows whose "partitions 3" these are.
+  if (knob.path.find("/topics/") != std::string::npos) return trf("Topic {}", knob.part);
+  return knob.part == "cpu" ? "CPU" : title_case(knob.part);
+}
 
 /// The moment of a click is a time that nobody would write down: on the chip it is rounded.
 std::string chip_words(const Knob& knob, std::int64_t value) {
@@ -144,7 +148,7 @@ void KnobPanel::draw_group(const PanelContext& context, const KnobGroup& group) 
   for (const Knob* one : knobs) {
     const Knob& knob = *one;
     if (!knob.part.empty() && (!part || *part != knob.part)) {
-      paragraph(context.ui, context.fonts().regular12, context.colours().muted, part_words(knob.part));
+      paragraph(context.ui, context.fonts().regular12, context.colours().muted, part_words(knob));
       used = 0;
     }
     part = &knob.part;
