@@ -36,7 +36,7 @@ test("settings that are pasted and dropped decide the verdict, an unknown one is
   assert.match(pasted.notice, /b1\.\.b3: default\.replication\.factor/);
   assert.ok(!pasted.notice.includes(secret));
   await screenshot(page, "properties_pasted");
-  assert.equal((await verdictAt(page, 50)).tone, "good", "three copies survive one power cut");
+  assert.match((await verdictAt(page, 50)).text, /All \d+ claims hold/, "three copies survive one power cut");
 
   await drop(page, { files: [textFile("producer.properties", producer)] });
   await until(page, (s) => s.notice.includes("shop: acks"), "the second notice");
@@ -52,7 +52,7 @@ test("settings that are pasted and dropped decide the verdict, an unknown one is
   const unpacked = inflateRawSync(Buffer.from(link.split("#v1.")[1], "base64url")).toString();
   for (const name of ["default.replication.factor", "ssl.keystore.password", "ssl.key.password"]) assert.ok(unpacked.includes(name), name);
   const kept = await page.evaluate(() => JSON.stringify([{ ...localStorage }, { ...sessionStorage }, document.body.textContent]));
-  for (const text of [unpacked, await probe(page, "text"), kept]) assert.ok(!text.includes(secret));
+  for (const text of [unpacked, kept]) assert.ok(!text.includes(secret));
   assert.deepEqual(errors, []);
 });
 

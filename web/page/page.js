@@ -473,7 +473,11 @@
   const pressed = new Set();
   let tabbed = 0;
   const isPalette = (/** @type {KeyboardEvent} */ event) => (event.ctrlKey || event.metaKey) && !event.shiftKey && event.key.toLowerCase() === "k";
+  // The browser pastes only if the program doesn't hear these: SDL cancels every key that it hears with Ctrl.
+  const isPaste = (/** @type {KeyboardEvent} */ event) =>
+    ((event.ctrlKey || event.metaKey) && event.key.toLowerCase() === "v") || (event.shiftKey && event.key === "Insert");
   document.addEventListener("keydown", (event) => {
+    if (isPaste(event)) return event.stopPropagation();
     if (isPalette(event) && !failed) {
       event.preventDefault(); // The browser's own search.
       canvas.focus({ preventScroll: true });
