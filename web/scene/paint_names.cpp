@@ -138,14 +138,14 @@ void interrupt_lines(std::vector<LineMark>& lines, std::span<const Box> names) {
   std::vector<LineMark> pieces;
   pieces.reserve(lines.size());
   for (const LineMark& line : lines)
-    for (const Stretch& stretch : stretches_outside(line.curve, names)) {
-      const float share = stretch.to - stretch.from;
+    for (const CurvePart& part : parts_outside(line.curve, names)) {
+      const float share = part.to - part.from;
       LineMark& piece = pieces.emplace_back(line);
       if (share == 1) continue;
-      piece.curve = part_of(line.curve, stretch);
+      piece.curve = part_of(line.curve, part);
       // The gap of a broken link stays where it is.
-      const float begins = std::clamp((line.gap_at - line.gap / 2 - stretch.from) / share, 0.0f, 1.0f);
-      const float ends = std::clamp((line.gap_at + line.gap / 2 - stretch.from) / share, 0.0f, 1.0f);
+      const float begins = std::clamp((line.gap_at - line.gap / 2 - part.from) / share, 0.0f, 1.0f);
+      const float ends = std::clamp((line.gap_at + line.gap / 2 - part.from) / share, 0.0f, 1.0f);
       piece.gap = ends - begins;
       piece.gap_at = (begins + ends) / 2;
     }

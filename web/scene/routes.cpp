@@ -95,9 +95,9 @@ void Detours::set(std::size_t from, std::size_t to, float share) {
   shares_[to * nodes_ + from] = -share;
 }
 
-Curve part_of(const Curve& whole, Stretch stretch) {
-  const float from = stretch.from;
-  const float to = stretch.to;
+Curve part_of(const Curve& whole, CurvePart part) {
+  const float from = part.from;
+  const float to = part.to;
   const auto blossom = [&](float u, float v, float w) {
     const Point a = lerp(whole.a, whole.b, u), b = lerp(whole.b, whole.c, u), c = lerp(whole.c, whole.d, u);
     return lerp(lerp(a, b, v), lerp(b, c, v), w);
@@ -105,7 +105,7 @@ Curve part_of(const Curve& whole, Stretch stretch) {
   return {blossom(from, from, from), blossom(from, from, to), blossom(from, to, to), blossom(to, to, to)};
 }
 
-std::vector<Stretch> stretches_outside(const Curve& curve, std::span<const Box> boxes) {
+std::vector<CurvePart> parts_outside(const Curve& curve, std::span<const Box> boxes) {
   constexpr float kPixelsAStep = 2;
   constexpr float kMostSteps = 400;
   const Box hull =
@@ -113,20 +113,20 @@ std::vector<Stretch> stretches_outside(const Curve& curve, std::span<const Box> 
   std::vector<Box> near;
   for (const Box& box : boxes)
     if (box.overlaps(hull)) near.push_back(box);
-  if (near.empty()) return {Stretch{}};
+  if (near.empty()) return {CurvePart{}};
   const int steps = static_cast<int>(std::clamp(length(hull.size()) / kPixelsAStep, 1.0f, kMostSteps));
-  std::vector<Stretch> stretches;
+  std::vector<CurvePart> parts;
   bool open = false;
   for (int i = 0; i <= steps; ++i) {
     const float share = static_cast<float>(i) / static_cast<float>(steps);
     const Point at = curve.at(share);
     const bool outside = std::none_of(near.begin(), near.end(), [&](const Box& box) { return box.contains(at); });
-    if (outside && !open) stretches.push_back({share, share});
-    if (outside) stretches.back().to = share;
+    if (outside && !open) parts.push_back({share, share});
+    if (outside) parts.back().to = share;
     open = outside;
   }
-  std::erase_if(stretches, [](const Stretch& s) { return s.from == s.to; });
-  return stretches;
+  std::erase_if(parts, [](const CurvePart& s) { return s.from == s.to; });
+  return parts;
 }
 
 Curve bundled(const Curve& direct, Point from_hub, Point to_hub, float strength) {

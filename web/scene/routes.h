@@ -46,14 +46,14 @@ class Detours {
 Curve bundled(const Curve& direct, Point from_hub, Point to_hub, float strength);
 
 /// A part of a curve, by the shares of its way at which it begins and ends.
-struct Stretch {
+struct CurvePart {
   float from = 0;
   float to = 1;
 };
 /// That part as a curve of its own (de Casteljau).
-Curve part_of(const Curve& curve, Stretch stretch);
+Curve part_of(const Curve& curve, CurvePart part);
 /// What is left of a curve outside of these boxes, in order.
-std::vector<Stretch> stretches_outside(const Curve& curve, std::span<const Box> boxes);
+std::vector<CurvePart> parts_outside(const Curve& curve, std::span<const Box> boxes);
 
 /// The least distance of a point to a curve.
 float distance_to(const Curve& curve, Point p);

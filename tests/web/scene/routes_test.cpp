@@ -68,7 +68,7 @@ TEST_CASE("Ways in a cluster with clients pass every third node, bend gently and
 TEST_CASE("A line leaves out the boxes that it passes through, and nothing else") {
   const Curve way = route({{0, 0}, 20}, {{300, 0}, 20});
   const std::vector<Box> names{{{100, -30}, {140, 30}}, {{250, -30}, {320, 30}}, {{0, 100}, {300, 120}}};
-  const std::vector<Stretch> left = stretches_outside(way, names);
+  const std::vector<CurvePart> left = parts_outside(way, names);
   REQUIRE(left.size() == 2);
   const Curve first = part_of(way, left[0]);
   const Curve second = part_of(way, left[1]);
@@ -77,7 +77,7 @@ TEST_CASE("A line leaves out the boxes that it passes through, and nothing else"
   CHECK(std::abs(second.a.x - 141.5f) < 1.6f);
   CHECK(std::abs(second.d.x - 248.5f) < 1.6f);
   CHECK(distance_to(way, second.at(0.5f)) < 0.5f);
-  const std::vector<Stretch> whole = stretches_outside(way, std::span(names).last(1));
+  const std::vector<CurvePart> whole = parts_outside(way, std::span(names).last(1));
   REQUIRE(whole.size() == 1);
   CHECK(whole[0].to - whole[0].from == 1);
 }
