@@ -8,7 +8,8 @@
 #include "core/base/sort_stably.h"
 #include "core/checkers/level_claims.h"
 #include "core/checkers/store_watch.h"
-#include "core/protocols/catalog.h"
+#include "core/contracts/manifests.h"
+#include "core/protocols/family.h"
 #include "core/protocols/parts/asked.h"
 #include "core/protocols/parts/idle.h"
 #include "core/scenario/calls.h"
@@ -102,6 +103,19 @@ Groups build_roles(ScenarioDraft& d, std::vector<Caller>& callers) {
     }
   }
   return groups;
+}
+
+void read_manifests(ScenarioDraft& d) {
+  WorldSpec& spec = d.scenario.spec;
+  for (const Family* family : families()) {
+    const auto is_its = [&](const HostSpec& host) { return host.role_name.starts_with(name_of(*family)); };
+    if (!family->manifests || std::none_of(spec.hosts.begin(), spec.hosts.end(), is_its)) continue;
+    const auto problem = family->manifests->read(spec.roles, spec.hosts, nullptr);
+    if (!problem) continue;
+    std::size_t entry = 0;
+    while (d.entries[entry].first + d.entries[entry].count <= index_of(problem->node)) ++entry;
+    refuse(d.context.role_options[entry].path + '/' + problem->path, problem->message);
+  }
 }
 
 /// Somebody has to be asked who isn't known yet. An empty list of anybody else is a mistake.
@@ -289,6 +303,7 @@ Scenario finish(ScenarioDraft d, const LoadOptions& options) {
   check_mutation(s);
   std::vector<Caller> callers;
   Groups groups = build_roles(d, callers);
+  read_manifests(d);
   let_idle(d, check_roles(d), groups);
   for (const auto& [key, members] : groups)
     for (Monitor& m : find_role(key.first)->monitors(members)) {

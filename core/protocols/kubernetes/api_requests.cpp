@@ -1,0 +1,209 @@
+// A request's way through the API server.
+#include <algorithm>
+
+#include "core/protocols/kubernetes/api_server.h"
+#include "core/protocols/kubernetes/pod_messages.h"
+#include "core/protocols/kubernetes/webhooks.h"
+
+namespace netsplit::kubernetes {
+namespace {
+
+constexpr Label kWebhookFailed{"webhook failed"};
+constexpr Duration kCacheCatchesUp = 3s;  // blockTimeout of the watch cache
+constexpr std::size_t kRecentIds = 256;
+
+bool is_write(const Txn::Op& op) { return op.action != Txn::Op::Action::compare; }
+
+void respond(NodeId client, const Value& request, Response response, Outbox& out) {
+  if (const auto* list = request.as<List>()) return out.send(client, Listed{list->id, response.status});
+  response.id = request.as<Request>()->id;
+  out.send(client, std::move(response));
+}
+
+}  // namespace
+
+void ApiServer::on_request(NodeId from, const Value& message, Outbox& out) {
+  const auto* list = message.as<List>();
+  if (!list && is_copy(from, message.as<Request>()->id)) return;
+  ++requests;
+  if (!ready) return respond(from, message, {.status = Status::unavailable, .message = "apiserver not ready"}, out);
+  const std::size_t objects = list ? list_of(cache, *list).objects.size() : 0;
+  const Job job{.client = from,
+                .request = message,
+                .user = list ? list->user : message.as<Request>()->user,
+                .seats = seats_for(config.flow, objects),
+                .work = config.work_per_object * as_number(objects),
+                .ends = out.elapsed() + config.request_timeout};
+  if (!flow.arrive(config.flow, job.user, from, {++last_id, job.seats})) {
+    ++rejected;
+    return respond(from, message, {.status = Status::too_many_requests, .message = "Too many requests"}, out);
+  }
+  jobs.emplace(last_id, job);
+  enter(last_id, Job::Stage::queued, out.elapsed() + config.request_timeout / 4);
+}
+
+bool ApiServer::is_copy(NodeId from, std::uint64_t id) {
+  std::set<std::uint64_t>& ids = recent[{from, id >> 32}];
+  if (!ids.insert(id).second) return true;
+  if (ids.size() > kRecentIds) ids.erase(ids.begin());
+  return false;
+}
+
+void ApiServer::enter(std::uint64_t id, Job::Stage stage, Time deadline) {
+  Job& job = jobs.at(id);
+  deadlines.erase({job.deadline, id});
+  job.stage = stage;
+  job.deadline = std::min(deadline, job.ends);
+  deadlines.emplace(job.deadline, id);
+}
+
+void ApiServer::begin(std::uint64_t id, Outbox& out) {
+  // The server stops working on a request that has timed out.
+  cpu_free = std::min(std::max(cpu_free, out.elapsed()) + jobs.at(id).work, std::max(cpu_free, jobs.at(id).ends));
+  enter(id, Job::Stage::working, cpu_free);
+}
+
+void ApiServer::execute(std::uint64_t id, Outbox& out) {
+  Job& job = jobs.at(id);
+  if (const auto* request = job.request.as<Request>()) {
+    job.webhooks = webhooks_for(*request, cache);
+    return call_webhooks(id, out);
+  }
+  // A consistent list asks etcd for its revision, and is then served from the cache (KEP-2340).
+  if (job.request.as<List>()->consistent) return store(id, out);
+  job.revision = job.request.as<List>()->not_older_than;
+  serve_list(id, out);
+}
+
+void ApiServer::call_webhooks(std::uint64_t id, Outbox& out) {
+  Job& job = jobs.at(id);
+  std::erase_if(job.webhooks, [](const Webhook& webhook) { return webhook.service.name.empty(); });
+  if (job.webhooks.empty()) return store(id, out);
+  const Webhook& webhook = job.webhooks.front();
+  const std::optional<Endpoint> endpoint = ready_endpoint_of(webhook.service, cache, out);
+  if (!endpoint)
+    return on_webhook(id, service::Status::unavailable,
+                      "no endpoints available for service \"" + webhook.service.name + '"', out);
+  calls[job.call = ++last_id] = id;
+  out.send(endpoint->address,
+           PodRequest{endpoint->uid, {.id = job.call, .operation = id, .patience = webhook.timeout}});
+  enter(id, Job::Stage::webhook, out.elapsed() + webhook.timeout);
+}
+
+void ApiServer::on_webhook(std::uint64_t id, service::Status status, std::string_view why, Outbox& out) {
+  Job& job = jobs.at(id);
+  end_call(job);
+  const Webhook webhook = std::move(job.webhooks.front());
+  job.webhooks.erase(job.webhooks.begin());
+  if (status == service::Status::denied)
+    return finish(
+        id, {.status = Status::forbidden, .message = "admission webhook \"" + webhook.name + "\" denied the request"},
+        out);
+  if (status != service::Status::ok) {
+    ++webhook_failures;
+    out.note(kWebhookFailed);
+  }
+  if (status == service::Status::ok || !webhook.fails_closed) return call_webhooks(id, out);
+  finish(id,
+         {.status = Status::internal_error,
+          .message = "Internal error occurred: failed calling webhook \"" + webhook.name + "\": " + std::string(why)},
+         out);
+}
+
+void ApiServer::store(std::uint64_t id, Outbox& out) {
+  Job& job = jobs.at(id);
+  if (job.revision <= cache.revision) job.fresher.clear();
+  if (const auto* request = job.request.as<Request>())
+    job.decision = decide(*request, {config.registry, cache, job.fresher, out.now()});
+  // Of many writes to one key, such as a quota, all but one would fail in each round.
+  for (const Txn::Op& op : job.decision.txn.ops)
+    if (const auto at = writing.find(op.key); is_write(op) && at != writing.end()) {
+      at->second.push_back(id);
+      return enter(id, Job::Stage::blocked, kForever);
+    }
+  for (const Txn::Op& op : job.decision.txn.ops)
+    if (is_write(op)) writing[op.key];
+  calls[job.decision.txn.id = job.call = ++last_id] = id;
+  out.send(job.member = etcd.server, job.decision.txn);
+  enter(id, Job::Stage::storing, out.elapsed() + config.etcd.timeout);
+}
+
+void ApiServer::on_stored(std::uint64_t id, const TxnResult& result, Outbox& out) {
+  Job& job = jobs.at(id);
+  end_call(job);
+  if (result.status == Status::unavailable) {
+    etcd.failed(job.member, false, out);
+    return finish(id, {.status = Status::unavailable, .message = "etcdserver: no leader"}, out);
+  }
+  job.revision = result.revision;
+  if (job.request.as<List>()) return serve_list(id, out);
+  const std::vector<Txn::Op>& ops = job.decision.txn.ops;
+  if (result.status == Status::conflict) {
+    for (std::size_t i = 0; i < ops.size(); ++i) job.fresher.insert_or_assign(ops[i].key, result.objects[i]);
+    return store(id, out);
+  }
+  if (job.decision.status == Status::conflict) ++conflicts;
+  finish(id,
+         {.status = job.decision.status,
+          .object = result.objects.front(),
+          .revision = is_write(ops.front()) ? result.revision : 0,
+          .message = job.decision.message},
+         out);
+}
+
+void ApiServer::end_call(Job& job) {
+  if (calls.erase(std::exchange(job.call, 0)) == 0 || job.stage != Job::Stage::storing) return;
+  for (const Txn::Op& op : job.decision.txn.ops) {
+    if (!is_write(op)) continue;
+    const auto waiting = writing.extract(op.key);
+    unblocked.insert(unblocked.end(), waiting.mapped().begin(), waiting.mapped().end());
+  }
+}
+
+void ApiServer::serve_list(std::uint64_t id, Outbox& out) {
+  const Job& job = jobs.at(id);
+  if (job.revision > cache.revision) {
+    catching_up.emplace(job.revision, id);
+    return enter(id, Job::Stage::catching_up, out.elapsed() + kCacheCatchesUp);
+  }
+  out.send(job.client, list_of(cache, *job.request.as<List>()));
+  forget(id);
+}
+
+void ApiServer::on_deadline(std::uint64_t id, Outbox& out) {
+  const Job& job = jobs.at(id);
+  if (job.stage == Job::Stage::queued) {
+    ++rejected;
+    return finish(id, {.status = Status::too_many_requests, .message = "Too many requests"}, out);
+  }
+  if (out.elapsed() < job.ends) {
+    if (job.stage == Job::Stage::working) return execute(id, out);
+    if (job.stage == Job::Stage::webhook)
+      return on_webhook(id, service::Status::late, "context deadline exceeded", out);
+    if (job.stage == Job::Stage::storing) {
+      etcd.failed(job.member, true, out);
+      reflector.follow(etcd, 0, out);
+    }
+  }
+  finish(id, {.status = Status::timeout, .message = "request did not complete within the allotted timeout"}, out);
+}
+
+void ApiServer::finish(std::uint64_t id, Response response, Outbox& out) {
+  response.life = watchers.life;
+  respond(jobs.at(id).client, jobs.at(id).request, std::move(response), out);
+  forget(id);
+}
+
+void ApiServer::forget(std::uint64_t id) {
+  Job& job = jobs.at(id);
+  end_call(job);
+  if (job.stage == Job::Stage::queued)
+    flow.withdraw(job.user, job.client, id);
+  else
+    flow.release(job.user, job.seats);
+  deadlines.erase({job.deadline, id});
+  catching_up.erase({job.revision, id});
+  jobs.erase(id);
+}
+
+}  // namespace netsplit::kubernetes

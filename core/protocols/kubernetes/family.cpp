@@ -1,0 +1,111 @@
+// All that the rest of the program knows of this family.
+#include "core/protocols/family.h"
+
+#include <array>
+
+#include "core/protocols/kubernetes/api_server.h"
+#include "core/protocols/kubernetes/cluster_autoscaler.h"
+#include "core/protocols/kubernetes/controller_manager.h"
+#include "core/protocols/kubernetes/ingress.h"
+#include "core/protocols/kubernetes/kubectl.h"
+#include "core/protocols/kubernetes/loading.h"
+#include "core/protocols/kubernetes/mutations.h"
+#include "core/protocols/kubernetes/scheduler.h"
+#include "core/protocols/kubernetes/worker_node.h"
+
+namespace netsplit::kubernetes {
+namespace {
+
+constexpr std::array kApiServerRequests{
+    RequestEntry{"stall_cache", "Let its watch cache take in nothing for a while.", &make_request<StallCache>},
+};
+constexpr std::array kKubectlRequests{
+    RequestEntry{"apply", "Create or update the objects of a file; of the first manifests when none is named.",
+                 &make_request<Typed<Action::apply>>},
+    RequestEntry{"delete", "Delete objects.", &make_request<Typed<Action::remove>>},
+    RequestEntry{"scale", "Set a number of replicas.", &make_request<Typed<Action::scale>>},
+    RequestEntry{"set_image", "Give a workload another image, which begins a rollout.",
+                 &make_request<Typed<Action::set_image>>},
+    RequestEntry{"rollout_undo", "Go back to a workload's previous template.", &make_request<Typed<Action::undo>>},
+    RequestEntry{"rollout_restart", "Replace all pods of a workload.", &make_request<Typed<Action::restart>>},
+    RequestEntry{"label", "Set or remove a label.", &make_request<Typed<Action::label>>},
+    RequestEntry{"cordon", "Keep new pods off a node.", &make_request<Typed<Action::cordon>>},
+    RequestEntry{"uncordon", "Let new pods onto a node again.", &make_request<Typed<Action::uncordon>>},
+    RequestEntry{"drain", "Cordon a node, and evict all its pods but those of DaemonSets, as their budgets allow.",
+                 &make_request<Typed<Action::drain>>},
+};
+
+constexpr std::string_view kApi = "kubernetes";
+
+constexpr std::array kRoles{
+    RoleEntry{.name = "kubernetes.etcd",
+              .doc = "A member of the store that keeps all objects of the cluster.",
+              .glyph = "database",
+              .contract = "etcd",
+              .draft = &make_draft<Etcd>},
+    RoleEntry{.name = "kubernetes.api_server",
+              .doc = "Checks and stores what is asked of it, and tells those who watch.",
+              .glyph = "server",
+              .contract = kApi,
+              .draft = &make_draft<ApiServer>,
+              .requests = kApiServerRequests,
+              .mutations = kApiServerMutations,
+              .asks = "etcd"},
+    RoleEntry{.name = "kubernetes.controller_manager",
+              .doc = "Runs the controllers, which make what is there match what is wanted.",
+              .glyph = "scheduler",
+              .draft = &make_draft<ControllerManager>,
+              .mutations = kControllerMutations,
+              .asks = kApi},
+    RoleEntry{.name = "kubernetes.scheduler",
+              .doc = "Finds a node for each new pod.",
+              .glyph = "scheduler",
+              .draft = &make_draft<Scheduler>,
+              .asks = kApi},
+    RoleEntry{.name = "kubernetes.node",
+              .doc = "A machine with a kubelet, kube-proxy, and the containers of its pods.",
+              .glyph = "server",
+              .draft = &make_draft<WorkerNode>,
+              .asks = kApi},
+    RoleEntry{.name = "kubernetes.kubectl",
+              .doc = "Applies manifests, and does what you tell it.",
+              .glyph = "client",
+              .draft = &make_draft<Kubectl>,
+              .requests = kKubectlRequests,
+              .asks = kApi},
+    RoleEntry{.name = "kubernetes.ingress",
+              .doc = "Passes requests from outside to the pods of a Service.",
+              .glyph = "balancer",
+              .contract = "service",
+              .draft = &make_draft<Ingress>,
+              .asks = kApi},
+    RoleEntry{.name = "kubernetes.cluster_autoscaler",
+              .doc = "Adds machines for pods that fit nowhere, and removes those that are not needed.",
+              .glyph = "scheduler",
+              .draft = &make_draft<ClusterAutoscaler>,
+              .asks = kApi},
+};
+
+constexpr std::array kNotes{
+    NoteWords{"acquired the lease", told_as("becomes the leader of its copies"), true},
+    NoteWords{"lost the lease", told_as("fails to renew its lease, and starts anew"), true},
+    NoteWords{"watch too old", told_as("answers a watch from revision {} with 410 Gone")},
+    NoteWords{"webhook failed", told_as("gets no answer from a webhook")},
+    NoteWords{"command done", told_as("finishes a command")},
+    NoteWords{"command failed", told_as("ends a command with an error")},
+};
+
+constexpr ManifestReader kManifests{&complete_roles};
+
+}  // namespace
+
+const Family& family() {
+  static constexpr Family kFamily{.title = "Kubernetes",
+                                  .about = "what a cluster does with your manifests, and why",
+                                  .roles = kRoles,
+                                  .notes = kNotes,
+                                  .manifests = &kManifests};
+  return kFamily;
+}
+
+}  // namespace netsplit::kubernetes

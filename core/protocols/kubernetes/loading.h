@@ -1,0 +1,10 @@
+#pragma once
+#include "core/contracts/manifests.h"
+
+namespace netsplit::kubernetes {
+
+/// Gives each kubectl the objects of its manifests, and each node its name, its place and the images.
+std::optional<ManifestProblem> complete_roles(std::span<Role> roles, std::span<const HostSpec> hosts,
+                                              ParseDocuments parse);
+
+}  // namespace netsplit::kubernetes

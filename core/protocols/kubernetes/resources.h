@@ -1,0 +1,28 @@
+#pragma once
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <string_view>
+
+namespace netsplit::kubernetes {
+
+inline constexpr std::int64_t kMebibyte = std::int64_t{1} << 20;
+
+struct Resources {
+  std::int64_t cpu = 0;     ///< thousandths of a core
+  std::int64_t memory = 0;  ///< bytes
+  Resources operator+(const Resources& o) const { return {cpu + o.cpu, memory + o.memory}; }
+  Resources operator-(const Resources& o) const { return {cpu - o.cpu, memory - o.memory}; }
+  bool fits_in(const Resources& room) const { return cpu <= room.cpu && memory <= room.memory; }
+  bool operator==(const Resources&) const = default;
+};
+
+/// A quantity ("250m", "1.5Gi", "1e3") in thousandths or in whole units, rounded up. Nothing if it is none, or negative, or more
+/// than 2^44 such units: sums over all pods of a cluster cannot overflow.
+std::optional<std::int64_t> parse_cpu(std::string_view quantity);
+std::optional<std::int64_t> parse_memory(std::string_view quantity);
+/// "250m", "2"; "128Mi", "1G".
+std::string cpu_text(std::int64_t cpu);
+std::string memory_text(std::int64_t memory);
+
+}  // namespace netsplit::kubernetes
