@@ -89,6 +89,10 @@ constexpr std::array kRoles{
 constexpr std::array kNotes{
     NoteWords{"acquired the lease", told_as("becomes the leader of its copies"), true},
     NoteWords{"lost the lease", told_as("fails to renew its lease, and starts anew"), true},
+    NoteWords{"node silent", told_as("finds a node silent for longer than its grace period"), true},
+    NoteWords{"node tainted", told_as("gives a node that is not ready a NoExecute taint"), true},
+    NoteWords{"zone unhealthy", told_as("holds back evictions: {} nodes of one zone are not ready"), true},
+    NoteWords{"all zones down", told_as("finds no node ready, and stops all evictions"), true},
     NoteWords{"watch too old", told_as("answers a watch from revision {} with 410 Gone")},
     NoteWords{"webhook failed", told_as("gets no answer from a webhook")},
     NoteWords{"command done", told_as("finishes a command")},
