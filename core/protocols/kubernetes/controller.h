@@ -54,6 +54,7 @@ struct Write {
   std::string message;
   /// The warning that is recorded when it has failed, with the server's message: "FailedCreate".
   std::string failure;
+  std::string failure_prefix;  ///< of that message: "Error creating: "
   bool operator==(const Write&) const = default;
 };
 

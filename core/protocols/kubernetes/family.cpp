@@ -95,6 +95,8 @@ constexpr std::array kNotes{
     NoteWords{"all zones down", told_as("finds no node ready, and stops all evictions"), true},
     NoteWords{"watch too old", told_as("answers a watch from revision {} with 410 Gone")},
     NoteWords{"webhook failed", told_as("gets no answer from a webhook")},
+    NoteWords{"rollout complete", told_as("completes the rollout of a Deployment")},
+    NoteWords{"rollout stuck", told_as("finds that a rollout has passed its progress deadline"), true},
     NoteWords{"command done", told_as("finishes a command")},
     NoteWords{"command failed", told_as("ends a command with an error")},
 };

@@ -78,7 +78,7 @@ bool WorkQueue::on_answer(const Client::Answer& answer, Context& c) {
   work.written = std::max(work.written, answer.response.revision);
   if (answer.ok() && !done.write.reason.empty()) c.record(done.key, false, done.write.reason, done.write.message);
   if (!answer.ok() && !moot && !done.write.failure.empty())
-    c.record(done.key, true, done.write.failure, answer.response.message);
+    c.record(done.key, true, done.write.failure, done.write.failure_prefix + answer.response.message);
   advance(done.key, c);
   return true;
 }

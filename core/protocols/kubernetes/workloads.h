@@ -75,11 +75,16 @@ struct WorkloadStatus {
   std::int64_t succeeded = 0;
   std::int64_t failed = 0;
   std::string current_revision;  ///< of a StatefulSet
-  std::string update_revision;
+  std::string update_revision;   ///< also a Deployment's new ReplicaSet
   /// The reason of its main condition: "NewReplicaSetAvailable", "ProgressDeadlineExceeded", "Complete", "BackoffLimitExceeded".
   std::string reason;
   Time started = kForever;   ///< a Deployment's last progress, a Job's start, a CronJob's last schedule
   Time finished = kForever;  ///< of a Job
+  // A Job's pods that are in neither `succeeded` nor `failed` yet: these, in order, and all after the newest.
+  std::vector<Uid> uncounted;
+  Uid newest_pod = 0;
+  std::int64_t failures_in_a_row = 0;
+  Time last_failure{};
   bool operator==(const WorkloadStatus&) const = default;
 };
 
