@@ -94,6 +94,8 @@ constexpr std::array kNotes{
     NoteWords{"zone unhealthy", told_as("holds back evictions: {} nodes of one zone are not ready"), true},
     NoteWords{"all zones down", told_as("finds no node ready, and stops all evictions"), true},
     NoteWords{"watch too old", told_as("answers a watch from revision {} with 410 Gone")},
+    NoteWords{"finds no node", told_as("finds no node for a pod")},
+    NoteWords{"preempts", told_as("preempts pods of lower priority to make room: {}"), true},
     NoteWords{"webhook failed", told_as("gets no answer from a webhook")},
     NoteWords{"rollout complete", told_as("completes the rollout of a Deployment")},
     NoteWords{"rollout stuck", told_as("finds that a rollout has passed its progress deadline"), true},
