@@ -54,6 +54,7 @@ Ref Cache::put(const Key& key, Ref object) {
   const auto at = objects.try_emplace(key).first;
   Ref before = std::exchange(at->second, std::move(object));
   const Ref& after = at->second;
+  digest += digest_of(after) - digest_of(before);
   if (indexed) {
     reindex(indexes.value.by_owner, before->owner.uid, after->owner.uid, key, after);
     reindex(indexes.value.by_node, before->node, after->node, key, after);
@@ -84,6 +85,10 @@ void Cache::describe(Describer& d) const {
 }
 
 std::uint32_t Cache::wire_bytes() const { return kUsualBytes * static_cast<std::uint32_t>(objects.size()); }
+
+std::uint64_t digest_of(const Ref& object) {
+  return object ? hash_of(std::pair(fnv1a(object->key.name), object->revision)) : 0;
+}
 
 std::uint32_t bytes_of(const Object& object) {
   if (object.key.kind == Kind::lease) return 500;

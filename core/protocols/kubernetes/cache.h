@@ -28,7 +28,8 @@ struct Cache {
 
   Objects objects;
   Revision revision = 0;
-  bool indexed = false;  ///< set before the first object, by those who ask for `owned_by` or `on_node`
+  std::uint64_t digest = 0;  ///< the sum of `digest_of` its objects
+  bool indexed = false;      ///< set before the first object, by those who ask for `owned_by` or `on_node`
   Derived<Indexes> indexes;
 
   /// Empty when there is none.
@@ -49,6 +50,9 @@ struct Cache {
   std::uint32_t wire_bytes() const;
   bool operator==(const Cache&) const = default;
 };
+
+/// Names one version of one object; 0 for an empty one.
+std::uint64_t digest_of(const Ref& object);
 
 /// About what an object takes on the wire. A slice of 5,000 endpoints has 1.5 MB.
 std::uint32_t bytes_of(const Object& object);

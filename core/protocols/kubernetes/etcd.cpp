@@ -140,7 +140,7 @@ TxnResult Etcd::apply(const Txn& txn, Time now) {
     }
     change.before = store.put(op.key, result.objects[i] = change.after);
     watchers.publish(change, now);
-    latest.push_back({txn.verb, std::move(change)});
+    latest.push_back({i == 0 ? txn.purpose : Purpose{}, std::move(change)});
   }
   result.revision = store.revision;
   return result;

@@ -10,6 +10,14 @@
 // read; every member compacts its history by its own clock.
 namespace netsplit::kubernetes {
 
+/// What a transaction is for. Only watchers of claims read it.
+struct Purpose {
+  Verb verb = Verb::get;
+  Revision precondition = 0;  ///< about the object of the first op
+  Revision as_of = 0;
+  bool operator==(const Purpose&) const = default;
+};
+
 /// Happens if every key is at the revision that is expected, and otherwise not at all.
 struct Txn {
   static constexpr std::string_view kName = "txn";
@@ -23,7 +31,7 @@ struct Txn {
   };
   std::uint64_t id = 0;
   std::vector<Op> ops;
-  Verb verb = Verb::get;  ///< what it is for: only watchers of claims read it
+  Purpose purpose;
   void describe(Describer& d) const;
   std::uint32_t wire_bytes() const;
   bool operator==(const Txn&) const = default;
@@ -63,7 +71,7 @@ struct Etcd {
   };
   /// What the latest event has done to the store. Claims are judged by it; the protocol never reads it.
   struct Applied {
-    Verb verb = Verb::get;
+    Purpose purpose;  ///< none for a write to a quota or a budget that goes along
     Change change;
     bool operator==(const Applied&) const = default;
   };

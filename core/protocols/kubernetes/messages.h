@@ -49,6 +49,7 @@ struct Request {
   Propagation propagation = Propagation::background;
   std::uint64_t id = 0;
   User user = User::controller;
+  Revision as_of = 0;  ///< of the cache by which a controller has decided it: only watchers of claims read it
   void describe(Describer& d) const;
   std::uint32_t wire_bytes() const;
   bool operator==(const Request&) const = default;

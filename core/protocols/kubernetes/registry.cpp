@@ -172,7 +172,7 @@ Decision decide(const Request& request, Deciding deciding) {
   Deciding& d = deciding;
   const Object& wanted = *request.object;
   const Ref stored = d.read(wanted.key);
-  d.decision.txn.verb = request.verb;
+  d.decision.txn.purpose = {request.verb, wanted.revision, request.as_of};
   if (!stored && (request.verb == Verb::create || request.verb == Verb::apply))
     create_object(wanted, d);
   else if (!stored)

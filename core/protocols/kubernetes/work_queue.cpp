@@ -25,6 +25,7 @@ std::optional<Key> WorkQueue::next(Context& c) {
   }
   std::erase_if(expected, [&](const auto& e) {
     const bool over = e.second.revision <= c.cache.revision || e.second.expires <= c.out.elapsed();
+    in_doubt = in_doubt || (over && e.second.revision > c.cache.revision);
     if (over && dirty.contains(e.first)) ready.push_back(e.first);
     return over;
   });
@@ -38,7 +39,7 @@ std::optional<Key> WorkQueue::next(Context& c) {
 
 void WorkQueue::begin(const Key& key, Context& c) {
   ++syncs;
-  working.at(key).plan = std::exchange(c.plan, {});
+  working.at(key) = {.plan = std::exchange(c.plan, {}), .as_of = c.cache.revision};
   advance(key, c);
 }
 
@@ -75,6 +76,8 @@ bool WorkQueue::on_answer(const Client::Answer& answer, Context& c) {
   // What was to be deleted or changed is gone: the cache will tell.
   const bool moot = answer.response.status == Status::not_found;
   work.failed = work.failed || (!answer.ok() && !moot);
+  // An attempt of etcd that was repeated on the way can fail against itself.
+  in_doubt = in_doubt || answer.response.status == Status::timeout || answer.response.status == Status::already_exists;
   work.written = std::max(work.written, answer.response.revision);
   if (answer.ok() && !done.write.reason.empty()) c.record(done.key, false, done.write.reason, done.write.message);
   if (!answer.ok() && !moot && !done.write.failure.empty())
@@ -87,6 +90,7 @@ Time WorkQueue::send(Client& client, Context& c) {
   for (; !unsent.empty() && limit.next(c.config.qps, c.config.burst) <= c.out.elapsed(); unsent.pop_front()) {
     limit.take(c.out.elapsed(), c.config.qps);
     ++writes;
+    unsent.front().write.request.as_of = working.at(unsent.front().key).as_of;
     const std::uint64_t id = client.send(unsent.front().write.request, c.out);
     sent.emplace(id, std::move(unsent.front()));
   }

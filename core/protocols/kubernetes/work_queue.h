@@ -19,6 +19,7 @@ struct WorkQueue {
     std::size_t stage = 0;  ///< the next
     std::size_t open = 0;   ///< writes without an answer
     bool failed = false;
+    Revision as_of = 0;
     Revision written = 0;
     bool operator==(const Work&) const = default;
   };
@@ -47,6 +48,7 @@ struct WorkQueue {
   std::map<std::uint64_t, Keyed> sent;
   std::int64_t syncs = 0;
   std::int64_t writes = 0;
+  bool in_doubt = false;  ///< it has gone on at least once without knowing what had become of a write
 
   void add(const Key& key);
   /// The earlier of two moments counts.
