@@ -50,10 +50,9 @@ void ControllerManager::start(Outbox& out) {
   election.start(config.election, "kube-controller-manager", client, out);
 }
 
-bool ControllerManager::receive(NodeId from, const Value& message, Outbox& out) {
+bool ControllerManager::receive(NodeId, const Value& message, Outbox& out) {
   if (!client.is_started()) return true;
-  if (!client.receive(message, out) && !metrics_server.receive(from, message, client.cache, out))
-    return is_api_answer(message);
+  if (!client.receive(message, out) && !metrics_server.receive(message, out)) return is_api_answer(message);
   settle(out);
   return true;
 }
@@ -94,6 +93,11 @@ void ControllerManager::settle(Outbox& out) {
 void ControllerManager::describe(Describer& d) const {
   election.describe(d);
   client.describe(d);
+  std::uint64_t not_ready = 0;
+  for (const auto& [name, zone] : loops.node_lifecycle.controller.zones) not_ready += zone.not_ready;
+  d.number("nodes not ready", as_number(not_ready));
+  d.number("pods evicted by taints", loops.taint_eviction.controller.evicted);
+  d.number("rescales", loops.pod_autoscaler.controller.rescales);
   if (d.fields_only() || !election.leads()) return;
   static constexpr std::array<std::string_view, 6> kColumns{"controller", "queued", "at work",
                                                             "failing",    "syncs",  "writes"};

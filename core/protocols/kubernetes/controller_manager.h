@@ -12,6 +12,7 @@
 #include "core/protocols/kubernetes/metrics_server.h"
 #include "core/protocols/kubernetes/node_lifecycle.h"
 #include "core/protocols/kubernetes/pod_autoscaler.h"
+#include "core/protocols/kubernetes/pod_collector.h"
 #include "core/protocols/kubernetes/quotas.h"
 #include "core/protocols/kubernetes/replica_sets.h"
 #include "core/protocols/kubernetes/stateful_sets.h"
@@ -42,6 +43,7 @@ struct Loops {
   Loop<DisruptionController> disruption;
   Loop<QuotaController> quotas;
   Loop<GarbageCollector> garbage_collector;
+  Loop<PodCollector> pod_collector;
   bool operator==(const Loops&) const = default;
 };
 

@@ -93,6 +93,8 @@ constexpr std::array kNotes{
     NoteWords{"node tainted", told_as("gives a node that is not ready a NoExecute taint"), true},
     NoteWords{"zone unhealthy", told_as("holds back evictions: {} nodes of one zone are not ready"), true},
     NoteWords{"all zones down", told_as("finds no node ready, and stops all evictions"), true},
+    NoteWords{"taint evicts", told_as("deletes pods of a tainted node whose tolerations have run out: {}"), true},
+    NoteWords{"rescaled", told_as("scales a workload for its autoscaler, to {}"), true},
     NoteWords{"watch too old", told_as("answers a watch from revision {} with 410 Gone")},
     NoteWords{"finds no node", told_as("finds no node for a pod")},
     NoteWords{"preempts", told_as("preempts pods of lower priority to make room: {}"), true},
