@@ -93,6 +93,11 @@ void remove_object(const Request& request, const Object& stored, Deciding& d) {
     next.deletion = (stored.is_terminating() ? stored.deletion - stored.grace : d.now) + next.grace;
     return d.put(std::move(next));
   }
+  const std::string& name = stored.key.name;
+  if (stored.key.kind == Kind::name_space && (name == "default" || name == "kube-system" || name == "kube-public")) {
+    d.refuse(Status::forbidden, qualified(stored.key) + " is forbidden: this namespace may not be deleted");
+    return;
+  }
   next.finalizer = stored.key.kind == Kind::name_space ? Propagation::foreground : request.propagation;
   next.deletion = std::min(stored.deletion, d.now);
   store_changed(stored, std::move(next), d);
