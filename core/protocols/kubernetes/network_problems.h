@@ -1,0 +1,14 @@
+#pragma once
+#include <optional>
+#include <span>
+
+#include "core/protocols/catalog.h"
+
+namespace netsplit::kubernetes {
+
+/// Of a kubectl: the first step or setting of its images that cannot work in a pod.
+std::optional<ConfigProblem> problem_of_images(std::span<const Role> roles, NodeId node);
+
+std::optional<ConfigProblem> problem_of_ingress(std::span<const Role> roles, NodeId node);
+
+}  // namespace netsplit::kubernetes
