@@ -10,6 +10,7 @@
 #include "core/protocols/kubernetes/kubectl.h"
 #include "core/protocols/kubernetes/loading.h"
 #include "core/protocols/kubernetes/mutations.h"
+#include "core/protocols/kubernetes/network_problems.h"
 #include "core/protocols/kubernetes/scheduler.h"
 #include "core/protocols/kubernetes/worker_node.h"
 
@@ -72,13 +73,15 @@ constexpr std::array kRoles{
               .glyph = "client",
               .draft = &make_draft<Kubectl>,
               .requests = kKubectlRequests,
-              .asks = kApi},
+              .asks = kApi,
+              .problem = &problem_of_images},
     RoleEntry{.name = "kubernetes.ingress",
               .doc = "Passes requests from outside to the pods of a Service.",
               .glyph = "balancer",
               .contract = "service",
               .draft = &make_draft<Ingress>,
-              .asks = kApi},
+              .asks = kApi,
+              .problem = &problem_of_ingress},
     RoleEntry{.name = "kubernetes.cluster_autoscaler",
               .doc = "Adds machines for pods that fit nowhere, and removes those that are not needed.",
               .glyph = "scheduler",
