@@ -100,7 +100,8 @@ void write_slice(SliceDraft draft, bool keep_empty, const Object& service, Conte
   if (verb == Verb::update && draft.endpoints == endpoints_in(slice)) return;
   if (verb == Verb::create) {
     if (service.is_terminating()) return;
-    const std::uint64_t fresh = hash_of(std::pair(c.cache.revision, c.plan.stages.empty() ? 0 : c.plan.stages[0].size()));
+    const std::uint64_t fresh =
+        hash_of(std::pair(c.cache.revision, c.plan.stages.empty() ? 0 : c.plan.stages[0].size()));
     slice.key = {Kind::endpoint_slice, service.key.space, service.key.name + '-' + name_suffix(fresh, 5)};
     slice.owner = service.as_owner();
     slice.labels = Frozen(Labels{{std::string(kServiceNameLabel), service.key.name},

@@ -20,7 +20,8 @@ struct EndpointSliceController {
   };
 
   std::map<Uid, Tracked> services;
-  std::map<std::string, std::set<std::string>> by_label;  ///< Services, by their namespace and one label that they ask for
+  std::map<std::string, std::set<std::string>>
+      by_label;  ///< Services, by their namespace and one label that they ask for
   bool has_seen_pods = false;
 
   void notice(const Change& change, Context& c);

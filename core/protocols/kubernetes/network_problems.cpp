@@ -33,7 +33,8 @@ std::optional<ConfigProblem> problem_of_image(std::span<const Role> roles, const
     return ConfigProblem{"lists_every", "found less than 10 ms, expected at least that, or 0 for never"};
   const service::ServiceConfig usual;
   const service::ServiceConfig& own = image.service;
-  if (own.concurrency == 0 && (own.queue != usual.queue || own.queue_time != usual.queue_time || own.order != usual.order))
+  if (own.concurrency == 0 &&
+      (own.queue != usual.queue || own.queue_time != usual.queue_time || own.order != usual.order))
     return ConfigProblem{"concurrency",
                          R"(found no limit, expected one: without it "queue", "queue_time" and "order" do nothing)"};
   std::vector<service::Step> steps = own.steps;
@@ -41,7 +42,8 @@ std::optional<ConfigProblem> problem_of_image(std::span<const Role> roles, const
     const std::string path = "steps/" + std::to_string(i) + '/';
     service::Step& step = steps[i];
     if (step.action == service::Step::Do::call && step.to.empty() && step.balance.name.empty())
-      return ConfigProblem{path + "name", R"(found nobody to call, expected the "name" of a Service, or nodes in "to")"};
+      return ConfigProblem{path + "name",
+                           R"(found nobody to call, expected the "name" of a Service, or nodes in "to")"};
     if (!goes_by_name(step)) continue;
     if (auto problem = problem_of_named_step(step, image.serves_dns))
       return ConfigProblem{path + problem->path, problem->message};

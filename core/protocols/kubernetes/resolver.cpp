@@ -54,7 +54,8 @@ void DnsConfig::options(Options& o) {
   o.integer("dns_attempts", attempts, 1, 5, "How often it asks before it gives up.");
   o.ratio("dns_conntrack_race", conntrack_race,
           "The chance that the kernel drops one of two queries that leave a socket at once.");
-  o.flag("dns_node_local", node_local, "Whether the node caches DNS answers for its pods, which also avoids that race.");
+  o.flag("dns_node_local", node_local,
+         "Whether the node caches DNS answers for its pods, which also avoids that race.");
   o.duration("dns_ttl", ttl, 0s, 24h, "How long that cache keeps an address. It keeps a denial for at most 5 s.");
   o.duration("dns_outlives_api", outlives_api, 0s, 24h,
              "How long a name server on this node answers after it has lost the API server; 0 means for ever.");
@@ -104,7 +105,8 @@ void Resolver::go_on(Lookup lookup, const KubeProxy& proxy, Outbox& out) {
   const std::uint64_t id = wait(std::move(lookup), out);
   for (std::uint64_t i = 0; i < (races ? 1u : 2u); ++i, ++queries)
     out.send(server->address,
-             PodRequest{server->uid, {.id = id + i, .operation = id + i, .bytes = 60, .body = Value::of(DnsQuery{name, i > 0})}});
+             PodRequest{server->uid,
+                        {.id = id + i, .operation = id + i, .bytes = 60, .body = Value::of(DnsQuery{name, i > 0})}});
 }
 
 void Resolver::try_again(Lookup lookup, const KubeProxy& proxy, Outbox& out) {

@@ -40,7 +40,7 @@ struct Resolver {
     std::uint64_t ticket = 0;
     Ref pod;  ///< that asks
     std::string name;
-    bool external = false;  ///< it exists as it is written, outside the cluster
+    bool external = false;   ///< it exists as it is written, outside the cluster
     std::int64_t tried = 0;  ///< names that don't exist
     std::int64_t attempt = 0;
     std::uint8_t answered = 0;  ///< a bit for A, and one for AAAA
@@ -55,8 +55,9 @@ struct Resolver {
 
   DnsConfig config;
   std::uint64_t last_id = 0;
-  std::map<std::uint64_t, Lookup> lookups;  ///< by the even id of the query for A, which is the order of their deadlines
-  std::map<std::string, Time> cached;       ///< until when
+  std::map<std::uint64_t, Lookup>
+      lookups;                         ///< by the even id of the query for A, which is the order of their deadlines
+  std::map<std::string, Time> cached;  ///< until when
   Alarm alarm;
   std::vector<Result> results;  ///< for its owner to take
   std::int64_t begun = 0;
