@@ -20,6 +20,10 @@ namespace {
 constexpr std::array kApiServerRequests{
     RequestEntry{"stall_cache", "Let its watch cache take in nothing for a while.", &make_request<StallCache>},
 };
+constexpr std::array kNodeRequests{
+    RequestEntry{"restart_kubelet", "Stop its kubelet for a while. The containers go on.",
+                 &make_request<RestartKubelet>},
+};
 constexpr std::array kKubectlRequests{
     RequestEntry{"apply", "Create or update the objects of a file; of the first manifests when none is named.",
                  &make_request<Typed<Action::apply>>},
@@ -67,7 +71,9 @@ constexpr std::array kRoles{
               .doc = "A machine with a kubelet, kube-proxy, and the containers of its pods.",
               .glyph = "server",
               .draft = &make_draft<WorkerNode>,
-              .asks = kApi},
+              .requests = kNodeRequests,
+              .asks = kApi,
+              .problem = &machine_problem},
     RoleEntry{.name = "kubernetes.kubectl",
               .doc = "Applies manifests, and does what you tell it.",
               .glyph = "client",
@@ -104,6 +110,13 @@ constexpr std::array kNotes{
     NoteWords{"webhook failed", told_as("gets no answer from a webhook")},
     NoteWords{"rollout complete", told_as("completes the rollout of a Deployment")},
     NoteWords{"rollout stuck", told_as("finds that a rollout has passed its progress deadline"), true},
+    NoteWords{"kubelet stopped", told_as("stops its kubelet, while the containers go on"), true},
+    NoteWords{"pod rejected", told_as("rejects a pod that it cannot run")},
+    NoteWords{"pod evicted", told_as("evicts a pod because memory is low"), true},
+    NoteWords{"container out of memory", told_as("kills a container at its memory limit")},
+    NoteWords{"container unhealthy", told_as("stops a container whose probe has failed")},
+    NoteWords{"container backs off", told_as("waits {} s before it restarts a container")},
+    NoteWords{"container killed", told_as("kills a container at the end of its grace period")},
     NoteWords{"command done", told_as("finishes a command")},
     NoteWords{"command failed", told_as("ends a command with an error")},
 };
