@@ -39,7 +39,7 @@ MetricsWish wish_of_metrics(const Object& autoscaler, const Object& target, Auto
   std::vector<std::string> errors;
   for (const AutoscalerSpec::Metric& metric : metrics) {
     const std::string name = metric.memory ? "memory" : "cpu";
-    const Proposal proposal = propose_replicas(metric, target.replicas, pods, c.metrics, c.config, c.now());
+    const ReplicaProposal proposal = propose_replicas(metric, target.replicas, pods, c.metrics, c.config, c.now());
     status.current.push_back(proposal.error.empty() ? std::optional(proposal.current) : std::nullopt);
     if (!proposal.error.empty()) {
       errors.push_back("failed to get " + name + (metric.utilization > 0 ? " utilization: " : " usage: ") +

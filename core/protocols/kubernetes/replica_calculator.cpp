@@ -67,8 +67,9 @@ std::int64_t at_most_huge(Wide value) { return static_cast<std::int64_t>(std::mi
 
 }  // namespace
 
-Proposal propose_replicas(const AutoscalerSpec::Metric& metric, std::int64_t replicas, const std::vector<Ref>& pods,
-                          const PodMetrics& metrics, const ControllerConfig& config, Time now) {
+ReplicaProposal propose_replicas(const AutoscalerSpec::Metric& metric, std::int64_t replicas,
+                                 const std::vector<Ref>& pods, const PodMetrics& metrics,
+                                 const ControllerConfig& config, Time now) {
   const std::string name = metric.memory ? "memory" : "cpu";
   const bool relative = metric.utilization > 0;
   if (!relative && metric.average <= 0) return {.error = "invalid resource metric source: no target was set"};
@@ -93,7 +94,7 @@ Proposal propose_replicas(const AutoscalerSpec::Metric& metric, std::int64_t rep
     counted.requests += groups.unready.requests;
   }
   const Wide level = level_of(counted);
-  const Proposal unchanged{replicas, at_most_huge(measured)};
+  const ReplicaProposal unchanged{replicas, at_most_huge(measured)};
   const Wide distance = level > target ? level - target : target - level;
   if (distance * Ratio::kOne <= target * config.autoscaler_tolerance.ppb || (level > target) != (measured > target))
     return unchanged;

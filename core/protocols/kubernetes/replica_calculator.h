@@ -9,14 +9,15 @@
 // are assumed to use whatever makes the change smaller. Ratios are exact here, and floating point there.
 namespace netsplit::kubernetes {
 
-struct Proposal {
+struct ReplicaProposal {
   std::int64_t replicas = 0;
   std::int64_t current = 0;  ///< of the ready pods, in the terms of the target
   std::string error;         ///< there is none
 };
 
 /// `now`: by the wall clock.
-Proposal propose_replicas(const AutoscalerSpec::Metric& metric, std::int64_t replicas, const std::vector<Ref>& pods,
-                          const PodMetrics& metrics, const ControllerConfig& config, Time now);
+ReplicaProposal propose_replicas(const AutoscalerSpec::Metric& metric, std::int64_t replicas,
+                                 const std::vector<Ref>& pods, const PodMetrics& metrics,
+                                 const ControllerConfig& config, Time now);
 
 }  // namespace netsplit::kubernetes
