@@ -8,13 +8,13 @@
 #include "core/base/sort_stably.h"
 #include "core/checkers/level_claims.h"
 #include "core/checkers/store_watch.h"
-#include "core/contracts/manifests.h"
 #include "core/protocols/family.h"
 #include "core/protocols/parts/asked.h"
 #include "core/protocols/parts/idle.h"
 #include "core/scenario/calls.h"
 #include "core/scenario/conflicts.h"
 #include "core/scenario/lesson_fields.h"
+#include "core/scenario/manifests.h"
 #include "core/scenario/measure_fields.h"
 #include "core/scenario/plain_text.h"
 #include "core/scenario/properties.h"
@@ -110,11 +110,11 @@ void read_manifests(ScenarioDraft& d) {
   for (const Family* family : families()) {
     const auto is_its = [&](const HostSpec& host) { return host.role_name.starts_with(name_of(*family)); };
     if (!family->manifests || std::none_of(spec.hosts.begin(), spec.hosts.end(), is_its)) continue;
-    const auto problem = family->manifests->read(spec.roles, spec.hosts, nullptr);
+    const auto problem = family->manifests->read(spec.roles, spec.hosts, manifest_tools());
     if (!problem) continue;
     std::size_t entry = 0;
     while (d.entries[entry].first + d.entries[entry].count <= index_of(problem->node)) ++entry;
-    refuse(d.context.role_options[entry].path + '/' + problem->path, problem->message);
+    refuse(d.context.role_options[entry].path + '/' + problem->path, one_line(problem->message, kLongestManifestError));
   }
 }
 

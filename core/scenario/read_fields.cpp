@@ -5,6 +5,7 @@
 #include <algorithm>
 
 #include "core/protocols/catalog.h"
+#include "core/scenario/manifests.h"
 #include "core/scenario/name_collector.h"
 #include "core/scenario/plain_text.h"
 #include "core/scenario/posts.h"
@@ -54,7 +55,7 @@ class ReadingFields final : public Fields {
     v = j->text() == "true";
   }
   void text(std::string_view n, std::string& v, std::size_t longest, std::string_view) override {
-    if (const auto j = take(n)) v = read_text(*j, at(n), longest);
+    if (const auto j = take(n)) v = n == kManifestsOption ? manifests_text(*j, at(n)) : read_text(*j, at(n), longest);
   }
   void choice(std::string_view n, int& v, std::span<const std::string_view> names, std::string_view) override {
     if (const auto j = take(n)) v = static_cast<int>(read_word(*j, at(n), names));

@@ -5,6 +5,7 @@
 
 #include <algorithm>
 
+#include "core/contracts/manifests.h"
 #include "core/protocols/family.h"
 #include "core/scenario/plain_text.h"
 #include "core/scenario/posts.h"
@@ -52,6 +53,7 @@ class ReferenceRows final : public Fields {
     row(n, "`true` or `false`", code(v ? "true" : "false"), doc);
   }
   void text(std::string_view n, std::string& v, std::size_t longest, std::string_view doc) override {
+    if (n == kManifestsOption) return row(n, "text, array of its lines, or array of objects", "", doc);
     row(n, fmt::format("text, up to {} characters", longest), v.empty() ? "" : code(v), doc);
   }
   void choice(std::string_view n, int& v, std::span<const std::string_view> names, std::string_view doc) override {

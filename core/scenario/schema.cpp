@@ -2,6 +2,7 @@
 
 #include <nlohmann/json.hpp>
 
+#include "core/contracts/manifests.h"
 #include "core/protocols/catalog.h"
 #include "core/scenario/plain_text.h"
 #include "core/scenario/properties.h"
@@ -53,7 +54,9 @@ class SchemaFields final : public Fields {
   void ratio(std::string_view n, Ratio& v, std::string_view doc) override { factor(n, v, {}, Ratio::one(), doc); }
   void flag(std::string_view n, bool& v, std::string_view doc) override { add(n, {{"type", "boolean"}}, doc, "", v); }
   void text(std::string_view n, std::string& v, std::size_t longest, std::string_view doc) override {
-    add(n, {{"type", "string"}, {"maxLength", longest}}, doc, "", v.empty() ? Document() : Document(v));
+    const Document text{{"type", "string"}, {"maxLength", longest}};
+    if (n != kManifestsOption) return add(n, text, doc, "", v.empty() ? Document() : Document(v));
+    add(n, {{"anyOf", {text, array_of(text, 0, kMostValues), array_of({{"type", "object"}}, 0, kMostValues)}}}, doc);
   }
   void choice(std::string_view n, int& v, std::span<const std::string_view> names, std::string_view doc) override {
     add(n, one_of_words(names), doc, "", std::string(names[static_cast<std::size_t>(v)]));

@@ -9,6 +9,7 @@
 #include "core/protocols/kubernetes/ingress.h"
 #include "core/protocols/kubernetes/kubectl.h"
 #include "core/protocols/kubernetes/loading.h"
+#include "core/protocols/kubernetes/manifest_objects.h"
 #include "core/protocols/kubernetes/mutations.h"
 #include "core/protocols/kubernetes/network_problems.h"
 #include "core/protocols/kubernetes/scheduler.h"
@@ -121,7 +122,12 @@ constexpr std::array kNotes{
     NoteWords{"command failed", told_as("ends a command with an error")},
 };
 
-constexpr ManifestReader kManifests{&complete_roles};
+constexpr ManifestReader kManifests{.role = "kubernetes.kubectl",
+                                    .scenario = "kubernetes/your_manifests",
+                                    .mark = "apiVersion",
+                                    .read = &complete_roles,
+                                    .ignored = &ignored_by,
+                                    .add = &add_manifests};
 
 }  // namespace
 

@@ -1,4 +1,4 @@
-# Dependencies as targets: dep_headers, dep_fmt, dep_zlib, dep_catch2, dep_imgui, dep_imgui_sdl2, dep_implot, dep_md4c.
+# Dependencies as targets: dep_headers, dep_fmt, dep_zlib, dep_yaml, dep_catch2, dep_imgui, dep_imgui_sdl2, dep_implot, dep_md4c.
 # `debian` takes what web/toolchain/setup.sh keeps in its cache; `upstream` fetches from the projects themselves.
 
 set(NETSPLIT_SETUP "${PROJECT_SOURCE_DIR}/web/toolchain/setup.sh")
@@ -19,6 +19,7 @@ if(NETSPLIT_DEPS STREQUAL "upstream")
 elseif(NETSPLIT_DEPS STREQUAL "debian")
   netsplit_setup(headers_dir headers)
   netsplit_setup(zlib_dir sources zlib)
+  netsplit_setup(libyaml_dir sources libyaml)
   if(PROJECT_IS_TOP_LEVEL)
     netsplit_setup(catch2_dir sources catch2)
   endif()
@@ -50,6 +51,16 @@ list(TRANSFORM zlib_files APPEND ".c")
 add_library(dep_zlib STATIC ${zlib_files})
 target_include_directories(dep_zlib SYSTEM PUBLIC "${zlib_dir}")
 target_compile_options(dep_zlib PRIVATE -w)
+
+# The parser of libyaml, without its emitter.
+set(libyaml_files api parser reader scanner)
+list(TRANSFORM libyaml_files PREPEND "${libyaml_dir}/src/")
+list(TRANSFORM libyaml_files APPEND ".c")
+add_library(dep_yaml STATIC ${libyaml_files})
+target_include_directories(dep_yaml SYSTEM PUBLIC "${libyaml_dir}/include")
+target_compile_definitions(dep_yaml PRIVATE YAML_VERSION_MAJOR=0 YAML_VERSION_MINOR=2 YAML_VERSION_PATCH=5
+  "YAML_VERSION_STRING=\"0.2.5\"")
+target_compile_options(dep_yaml PRIVATE -w ${NETSPLIT_SMALL})
 
 if(NOT PROJECT_IS_TOP_LEVEL)
   return()

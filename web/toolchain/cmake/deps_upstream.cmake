@@ -14,6 +14,7 @@ function(netsplit_fetch name repository tag out)
 endfunction()
 
 netsplit_fetch(zlib madler/zlib v1.2.13 zlib_dir)
+netsplit_fetch(libyaml yaml/libyaml 0.2.5 libyaml_dir)
 netsplit_fetch(json nlohmann/json v3.11.2 json_dir)
 netsplit_fetch(fmt fmtlib/fmt 9.1.0 fmt_dir)
 netsplit_fetch(pfr boostorg/pfr boost-1.81.0 pfr_dir)

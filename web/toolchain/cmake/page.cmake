@@ -80,7 +80,8 @@ file(GLOB_RECURSE scenario_files CONFIGURE_DEPENDS "${PROJECT_SOURCE_DIR}/scenar
 # What the page is made of asks that its licences go with it.
 set(license_files "")
 foreach(part "Dear ImGui=${imgui_dir}/LICENSE.txt" "ImPlot=${implot_dir}/LICENSE" "ImPlot=${implot_dir}/implot.h"
-    "SDL=${sdl2_dir}/LICENSE.txt" "zlib=${zlib_dir}/LICENSE" "Lucide=${npm_dir}/lucide-static/LICENSE"
+    "SDL=${sdl2_dir}/LICENSE.txt" "zlib=${zlib_dir}/LICENSE" "LibYAML=${libyaml_dir}/License"
+    "Lucide=${npm_dir}/lucide-static/LICENSE"
     "CodeMirror=${npm_dir}/@codemirror/view/LICENSE" "Lezer=${npm_dir}/@lezer/json/LICENSE"
     "Inter=/usr/share/doc/fonts-inter/copyright" "JetBrains Mono=/usr/share/doc/fonts-jetbrains-mono/copyright"
     "JSON for Modern C++=/usr/share/doc/nlohmann-json3-dev/copyright" "fmt=/usr/share/doc/libfmt-dev/copyright"
