@@ -118,6 +118,8 @@ constexpr std::array kNotes{
     NoteWords{"container unhealthy", told_as("stops a container whose probe has failed")},
     NoteWords{"container backs off", told_as("waits {} s before it restarts a container")},
     NoteWords{"container killed", told_as("kills a container at the end of its grace period")},
+    NoteWords{"job complete", told_as("sees a Job complete")},
+    NoteWords{"job failed", told_as("gives up on a Job"), true},
     NoteWords{"command done", told_as("finishes a command")},
     NoteWords{"command failed", told_as("ends a command with an error")},
 };

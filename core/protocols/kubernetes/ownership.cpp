@@ -8,7 +8,7 @@ namespace {
 
 bool belongs_with(const Object& owner, const Object& child) {
   return matches(workload_spec(owner).selector, *child.labels) &&
-         (owner.key.kind != Kind::stateful_set || ordinal_in(owner, child.key.name));
+         (owner.key.kind != Kind::stateful_set || ordinal_in(owner.key.name, child.key.name));
 }
 
 void write_owner(Object child, Owner owner, Context& c) {
@@ -42,8 +42,8 @@ void Adoption::notice(const Change& change, Context& c) {
   if (o.key.kind != child_kind) return;
   if (change.after && o.owner.uid == 0 && !o.is_terminating())
     orphans.insert(o.key);
-  else
-    orphans.erase(o.key);
+  else if (orphans.erase(o.key) > 0)
+    for (const Key& key : due) c.enqueue(key);  // one of them may have ended its sync to adopt it
   if (!change.after || (change.before && change.before->owner == o.owner && change.before->labels == o.labels)) return;
   if (o.owner.uid != 0) {
     const Ref owner = o.owner.kind == owner_kind ? c.cache.find(o.owner_key()) : Ref{};
@@ -69,16 +69,13 @@ bool Adoption::claim(const Object& owner, Context& c) {
        at != orphans.end() && at->space == owner.key.space; ++at)
     if (const Ref orphan = c.cache.find(*at); belongs_with(owner, *orphan) && written++ < kBurstReplicas)
       write_owner(*orphan, owner.as_owner(), c);
-  if (written == 0)
-    due.erase(owner.key);
-  else
-    c.enqueue(owner.key, 1s);  // an orphan that is gone meanwhile would not wake it
+  if (written == 0) due.erase(owner.key);
   return written > 0;
 }
 
-std::optional<std::int64_t> ordinal_in(const Object& set, std::string_view name) {
-  if (!name.starts_with(set.key.name)) return std::nullopt;
-  name.remove_prefix(set.key.name.size());
+std::optional<std::int64_t> ordinal_in(std::string_view set, std::string_view name) {
+  if (!name.starts_with(set)) return std::nullopt;
+  name.remove_prefix(set.size());
   if (name.size() < 2 || name[0] != '-' || (name[1] == '0' && name.size() > 2)) return std::nullopt;
   std::uint32_t ordinal = 0;
   const auto [end, error] = std::from_chars(name.data() + 1, name.data() + name.size(), ordinal);
@@ -104,6 +101,7 @@ std::vector<Write> pod_creations(const Object& owner, const PodTemplate& pod, st
   constexpr std::uint64_t kStride = 8'868'113;
   const std::string base = (owner.key.name + '-').substr(0, 58);
   std::vector<Write> writes;
+  if (count == 0) return writes;
   for (std::uint64_t n = c.out.pick(kSuffixes); std::ssize(writes) < count; n += kStride) {
     Key key{Kind::pod, owner.key.space, base + name_suffix(n, 5)};
     if (c.cache.objects.contains(key)) continue;
@@ -143,6 +141,7 @@ std::string revision_hash(const Object& owner) {
 }
 
 bool record_revision(const Object& owner, Context& c) {
+  if (owner.is_terminating()) return false;
   const Key key{Kind::controller_revision, owner.key.space, owner.key.name + '-' + revision_hash(owner)};
   std::int64_t latest = 0;
   for (const Ref& other : children_of(owner, key.kind, c.cache))
@@ -154,7 +153,7 @@ bool record_revision(const Object& owner, Context& c) {
   next.owner = owner.as_owner();
   next.spec = Stanza::of(WorkloadSpec{.pod = workload_spec(owner).pod, .revision = latest + 1});
   c.write(Request{known ? Verb::update : Verb::create, Ref(std::move(next))});
-  c.enqueue(owner.key, 1s);
+  if (known && known->owner.uid == 0) c.enqueue(owner.key, 1s);  // if it is gone meanwhile, nothing else tells
   return true;
 }
 

@@ -33,7 +33,7 @@ struct Adoption {
 };
 
 /// The number at the end of a name such as "db-2", if it is that of a pod of this StatefulSet.
-std::optional<std::int64_t> ordinal_in(const Object& set, std::string_view name);
+std::optional<std::int64_t> ordinal_in(std::string_view set, std::string_view name);
 /// Empty when it has none.
 std::string_view label_value(const Object& object, std::string_view key);
 PodTemplate with_label(PodTemplate pod, std::string_view key, std::string value);
@@ -45,9 +45,13 @@ Write pod_deletion(const Key& pod, Uid uid);
 /// How far an active pod has come: unscheduled, pending, running, ready. Those that have come least far are deleted first.
 int progress_of(const Object& pod);
 std::int64_t most_restarts(const Object& pod);
-/// Whether a pod that is ready since then has been so for minReadySeconds.
-inline bool is_available_by(Time ready_since, Duration min_ready, Time now) {
-  return min_ready == Duration::zero() || ready_since + min_ready <= now;
+/// kForever when it is not ready.
+inline Time ready_since(const Object& pod) {
+  return pod_status(pod).ready && !is_finished(pod) ? pod_status(pod).ready_changed : kForever;
+}
+/// Whether a pod is ready, and has been so for minReadySeconds.
+inline bool is_available_by(Time since, Duration min_ready, Time now) {
+  return since != kForever && (min_ready == Duration::zero() || since + min_ready <= now);
 }
 
 /// The hash in the name of the ControllerRevision of its template.

@@ -44,8 +44,8 @@ void ReplicaSetController::notice(const Change& change, Context& c) {
     const PodStatus& status = pod_status(*pod);
     ++tally.active;
     if (status.ready) tally.ready.emplace(status.ready_changed, pod->uid);
-    tally.on_node[pod->node][pod->uid] = {progress_of(*pod), status.ready ? status.ready_changed : kForever,
-                                          most_restarts(*pod), pod->created, pod->key.name};
+    tally.on_node[pod->node][pod->uid] = {progress_of(*pod), ready_since(*pod), most_restarts(*pod), pod->created,
+                                          pod->key.name};
   }
 }
 

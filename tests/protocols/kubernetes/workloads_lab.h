@@ -2,6 +2,7 @@
 #include <algorithm>
 #include <functional>
 
+#include "core/protocols/kubernetes/cluster_objects.h"
 #include "core/protocols/kubernetes/controller_manager.h"
 #include "tests/protocols/kubernetes/lab.h"
 
@@ -12,7 +13,7 @@ struct Workloads : Cluster {
   explicit Workloads(const std::string& config = {})
       : Cluster({.nodes = fmt::format(R"({{"name": "cm", "role": "kubernetes.controller_manager", "config": {{{}}}}})",
                                       config)}) {
-    run_until(3s);
+    while (!run_for(1s).role<ControllerManager>("cm").client.has_synced()) REQUIRE(world.now() < 10s);
   }
   void settle() { run_for(1s); }
   void create(Object object, const std::function<void(WorkloadSpec&)>& change = {}) {
@@ -37,6 +38,18 @@ struct Workloads : Cluster {
   void scale(const std::string& object, std::int64_t replicas) {
     type({.action = Action::scale, .object = object, .replicas = replicas});
     settle();
+  }
+  /// One that is ready, and has no taints. Nothing renews its lease.
+  void add_node(const std::string& name) {
+    const Key key{Kind::node, {}, name};
+    send({Verb::create, Ref(Object{.key = key, .status = Stanza::of(NodeStatus{.ready = NodeStatus::Ready::yes})})});
+    send({Verb::update, Ref(Object{.key = key})});
+  }
+  void restart_controllers() {
+    world.apply(command::Crash{world.find("cm")});
+    world.apply(command::Restart{world.find("cm")});
+    run_for(30s);
+    REQUIRE(manager().client.has_synced());
   }
   void bind(Object pod, const std::string& node = "n") {
     pod.node = pod_spec(pod).placement.only_node.empty() ? node : pod_spec(pod).placement.only_node;
