@@ -7,6 +7,8 @@ namespace {
 
 constexpr Label kRolloutComplete{"rollout complete"};
 constexpr Label kRolloutStuck{"rollout stuck"};
+/// As many pods as a cluster may have. It keeps the products of proportional scaling in range.
+constexpr std::int64_t kMostSurge = 150'000;
 constexpr std::string_view kNewSetAvailable = "NewReplicaSetAvailable";
 constexpr std::string_view kProgressTimedOut = "ProgressDeadlineExceeded";
 constexpr std::string_view kDeploymentPaused = "DeploymentPaused";
@@ -258,7 +260,7 @@ class DeploymentSync {
 
 Fenceposts fenceposts_of(const UpdateStrategy& strategy, std::int64_t replicas) {
   if (strategy.type == UpdateStrategy::Type::recreate) return {};
-  const std::int64_t surge = strategy.max_surge.up(replicas);
+  const std::int64_t surge = std::min(strategy.max_surge.up(replicas), kMostSurge);
   const std::int64_t unavailable = strategy.max_unavailable.down(replicas);
   return {surge, std::min(replicas, surge == 0 && unavailable == 0 ? 1 : unavailable)};
 }

@@ -41,6 +41,7 @@ TEST_CASE("a rollout of two replicas steps between its fenceposts (C5)", "[kuber
 
 TEST_CASE("a ReplicaSet deletes the pods that have come least far", "[kubernetes]") {
   Workloads c;
+  c.add_node("n");
   c.create(web(5, Kind::replica_set));
   const std::vector<Ref> pods = c.pods();
   REQUIRE(pods.size() == 5);
@@ -109,6 +110,7 @@ TEST_CASE("a pod is available after minReadySeconds", "[kubernetes]") {
 
 TEST_CASE("a bad rollout stops at its fenceposts, scales in proportion, times out and is undone", "[kubernetes]") {
   Workloads c;
+  c.add_node("n");
   c.create(web(10));
   c.step();
   c.set_image("deploy/web", "bad");

@@ -11,8 +11,9 @@ namespace netsplit::kubernetes::lab {
 /// A cluster with controllers alone. The test plays scheduler and kubelets, so that it decides each step of each pod.
 struct Workloads : Cluster {
   explicit Workloads(const std::string& config = {})
-      : Cluster({.nodes = fmt::format(R"({{"name": "cm", "role": "kubernetes.controller_manager", "config": {{{}}}}})",
-                                      config)}) {
+      : Cluster({.nodes = fmt::format(R"({{"name": "cm", "role": "kubernetes.controller_manager", "config": {{
+          "node-monitor-grace-period": "24h", "node-startup-grace-period": "24h"{}}}}})",
+                                      config.empty() ? "" : ", " + config)}) {
     while (!run_for(1s).role<ControllerManager>("cm").client.has_synced()) REQUIRE(world.now() < 10s);
   }
   void settle() { run_for(1s); }
