@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <array>
 
+#include "core/protocols/kubernetes/published.h"
 #include "core/protocols/queue/broker.h"
 #include "core/protocols/queue/consumer.h"
 #include "core/protocols/queue/producer.h"
@@ -20,7 +21,7 @@ const Happenings* latest_of(const Role& role) {
   if (const auto* broker = role.as<Broker>()) return &broker->latest;
   if (const auto* service = role.as<service::Service>()) return &service->latest;
   const auto* consumer = role.as<Consumer>();
-  return consumer ? &consumer->latest : nullptr;
+  return consumer ? &consumer->latest : kubernetes::published_by_pods(role);
 }
 
 }  // namespace
