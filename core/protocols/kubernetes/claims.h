@@ -16,9 +16,12 @@ inline constexpr Label kCachesTellTheTruth{
     told_as("A watched cache may be old, but it has exactly what the store had at the cache's revision.")};
 inline constexpr Label kNoSurplusPods{
     "No Surplus Pods", "A controller made pods twice",
-    told_as("A ReplicaSet makes no pod beyond its replicas, unless it could not learn what became of a request.")};
+    told_as("A ReplicaSet makes no pod beyond its replicas, as long as its controller knows all that it has written.")};
 inline constexpr Label kRolloutKeepsAvailable{
     "Rollout Keeps Its Bounds", "A rollout took down too many pods",
     told_as("A Deployment takes no more available pods away than maxUnavailable allows.")};
+inline constexpr Label kRolledOut{
+    "Rolled Out", "A rollout did not finish",
+    told_as("By a deadline, every Deployment, StatefulSet and DaemonSet has all its pods, updated and available.")};
 
 }  // namespace netsplit::kubernetes

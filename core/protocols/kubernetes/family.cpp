@@ -3,6 +3,7 @@
 
 #include <array>
 
+#include "core/protocols/kubernetes/aims.h"
 #include "core/protocols/kubernetes/api_server.h"
 #include "core/protocols/kubernetes/cluster_autoscaler.h"
 #include "core/protocols/kubernetes/controller_manager.h"
@@ -10,6 +11,7 @@
 #include "core/protocols/kubernetes/kubectl.h"
 #include "core/protocols/kubernetes/loading.h"
 #include "core/protocols/kubernetes/manifest_objects.h"
+#include "core/protocols/kubernetes/monitor.h"
 #include "core/protocols/kubernetes/mutations.h"
 #include "core/protocols/kubernetes/network_problems.h"
 #include "core/protocols/kubernetes/scheduler.h"
@@ -41,6 +43,8 @@ constexpr std::array kKubectlRequests{
                  &make_request<Typed<Action::drain>>},
 };
 
+constexpr std::array kClusterAims{aim_entry<RolledOut>()};
+
 constexpr std::string_view kApi = "kubernetes";
 
 constexpr std::array kRoles{
@@ -48,7 +52,9 @@ constexpr std::array kRoles{
               .doc = "A member of the store that keeps all objects of the cluster.",
               .glyph = "database",
               .contract = "etcd",
-              .draft = &make_draft<Etcd>},
+              .draft = &make_draft<Etcd>,
+              .monitors = &ClusterMonitor::monitors,
+              .aims = kClusterAims},
     RoleEntry{.name = "kubernetes.api_server",
               .doc = "Checks and stores what is asked of it, and tells those who watch.",
               .glyph = "server",
@@ -124,6 +130,16 @@ constexpr std::array kNotes{
     NoteWords{"command failed", told_as("ends a command with an error")},
 };
 
+constexpr std::array kTerms{
+    term_of(kOnePodForEachIdentity),
+    term_of(kBudgetKept),
+    term_of(kRolloutKeepsAvailable),
+    term_of(kNoSurplusPods),
+    term_of(kNoLostUpdate),
+    term_of(kCachesTellTheTruth),
+    term_of(kRolledOut),
+};
+
 constexpr ManifestReader kManifests{.role = "kubernetes.kubectl",
                                     .scenario = "kubernetes/your_manifests",
                                     .mark = "apiVersion",
@@ -138,6 +154,7 @@ const Family& family() {
                                   .about = "what a cluster does with your manifests, and why",
                                   .roles = kRoles,
                                   .notes = kNotes,
+                                  .terms = kTerms,
                                   .manifests = &kManifests};
   return kFamily;
 }

@@ -1,0 +1,99 @@
+#include "core/protocols/kubernetes/monitor.h"
+
+#include <algorithm>
+#include <array>
+
+#include "core/protocols/kubernetes/api_server.h"
+#include "core/protocols/kubernetes/claims.h"
+#include "core/protocols/kubernetes/controller_manager.h"
+#include "core/protocols/kubernetes/scheduler.h"
+#include "core/protocols/kubernetes/worker_node.h"
+
+namespace netsplit::kubernetes {
+
+std::vector<Monitor> ClusterMonitor::monitors(std::span<const NodeId> group) {
+  ClusterMonitor monitor{.members = {group.begin(), group.end()}};
+  monitor.nodes.resize(index_of(*std::max_element(group.begin(), group.end())) + 1);
+  for (const NodeId member : group) monitor.nodes[index_of(member)].belongs = true;
+  return {Monitor::of(std::move(monitor))};
+}
+
+std::span<const Label* const> ClusterMonitor::claims() {
+  static constexpr std::array kClaims{&kOnePodForEachIdentity, &kBudgetKept,   &kRolloutKeepsAvailable,
+                                      &kNoSurplusPods,         &kNoLostUpdate, &kCachesTellTheTruth};
+  return kClaims;
+}
+
+bool ClusterMonitor::joins(NodeId node, const std::vector<NodeId>& servers) {
+  bool& belongs = nodes[index_of(node)].belongs;
+  return belongs = belongs ||
+                   (!servers.empty() && index_of(servers[0]) < nodes.size() && nodes[index_of(servers[0])].belongs);
+}
+
+void ClusterMonitor::observe(NodeId changed, const Role& role, Time, std::vector<Finding>& findings) {
+  if (index_of(changed) >= nodes.size()) nodes.resize(index_of(changed) + 1);
+  const auto check_client = [&](const Client& client) {
+    if (!joins(changed, client.connection.config.servers)) return false;
+    check_cache(changed, client.cache, client.reflector.filter, findings);
+    return true;
+  };
+  if (const auto* etcd = role.as<Etcd>(); etcd && nodes[index_of(changed)].belongs) {
+    for (const Etcd::Applied& applied : etcd->latest)
+      if (!diverged && applied.change.revision == store.revision + 1) follow(applied, findings);
+    const std::size_t before = findings.size();
+    check_cache(changed, etcd->store, {kAllKinds}, findings);
+    diverged = diverged || findings.size() > before;
+  } else if (const auto* server = role.as<ApiServer>()) {
+    if (joins(changed, server->config.etcd.servers)) check_cache(changed, server->cache, {kAllKinds}, findings);
+  } else if (const auto* node = role.as<WorkerNode>()) {
+    if (check_client(node->client)) check_identities(changed, *node, findings);
+  } else if (const auto* manager = role.as<ControllerManager>(); manager && check_client(manager->client)) {
+    in_doubt = in_doubt || manager->loops.replica_sets.queue.in_doubt || manager->loops.deployments.queue.in_doubt ||
+               manager->election.observed->spec.as<LeaseSpec>().transitions > 0;
+  } else if (const auto* scheduler = role.as<Scheduler>()) {
+    check_client(scheduler->client);
+  }
+}
+
+void ClusterMonitor::hear(const Record& r, Outcome) {
+  if ((r.kind == RecordKind::crashed || r.kind == RecordKind::removed) && index_of(r.node) < nodes.size())
+    forget_identities(r.node);
+}
+
+void ClusterMonitor::check_cache(NodeId node, const Cache& cache, const Filter& filter,
+                                 std::vector<Finding>& findings) {
+  if (diverged || std::exchange(nodes[index_of(node)].checked, cache.revision) == cache.revision) return;
+  if (cache.digest != ledger.digest_at(filter, cache.revision))
+    findings.push_back({&kCachesTellTheTruth, called(node) + " has other objects than the store had at revision " +
+                                                  std::to_string(cache.revision)});
+}
+
+void ClusterMonitor::forget_identities(NodeId id) {
+  nodes[index_of(id)].turnover = 0;
+  for (const Ref& pod : std::exchange(nodes[index_of(id)].identities, {})) {
+    const auto at = runners.find(pod->key);
+    at->second.erase(std::find(at->second.begin(), at->second.end(), id));
+    if (at->second.empty()) runners.erase(at);
+  }
+}
+
+void ClusterMonitor::check_identities(NodeId id, const WorkerNode& node, std::vector<Finding>& findings) {
+  Watched& watched = nodes[index_of(id)];
+  if (watched.turnover == node.turnover) return;
+  const std::vector<Ref> before = watched.identities;
+  forget_identities(id);
+  watched.turnover = node.turnover;
+  for (const Ref& pod : node.running_pods()) {
+    if (pod->owner.uid == 0 || pod->owner.kind != Kind::stateful_set) continue;
+    watched.identities.push_back(pod);
+    std::vector<NodeId>& hosts = runners[pod->key];
+    const bool fresh =
+        std::none_of(before.begin(), before.end(), [&](const Ref& known) { return known->uid == pod->uid; });
+    if (fresh && !hosts.empty())
+      findings.push_back({&kOnePodForEachIdentity, called(id) + " has started " + pod->key.name +
+                                                       " while another pod of that name runs on " + called(hosts[0])});
+    hosts.push_back(id);
+  }
+}
+
+}  // namespace netsplit::kubernetes

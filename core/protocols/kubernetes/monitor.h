@@ -1,0 +1,60 @@
+#pragma once
+#include <map>
+#include <span>
+#include <vector>
+
+#include "core/protocols/kubernetes/etcd.h"
+#include "core/protocols/kubernetes/ledger.h"
+#include "core/sim/monitor.h"
+
+// Watches one cluster: a group of etcd members, the API servers that use them, and whoever uses those. It follows the store change by
+// change, at whichever member applies each first. A controller acts on a cache, so it is not blamed for what has happened since.
+namespace netsplit::kubernetes {
+
+struct Client;
+struct WorkerNode;
+
+struct ClusterMonitor {
+  struct Watched {
+    bool belongs = false;
+    Revision checked = 0;
+    std::uint64_t turnover = 0;
+    std::vector<Ref> identities;  ///< the pods of StatefulSets that run there
+  };
+  struct Tally {
+    std::int64_t active = 0;
+    std::int64_t healthy = 0;
+    std::int64_t most_healthy = 0;
+    Revision disturbed = 0;  ///< when its spec or its set of pods was last changed by somebody else
+  };
+
+  std::vector<NodeId> members;
+  std::vector<Watched> nodes;
+  Cache store{.indexed = true};
+  Ledger ledger;
+  bool diverged = false;         ///< etcd has lost what it had committed: revisions mean nothing any more
+  bool in_doubt = false;         ///< a controller may not know all that it, or its predecessor, has written
+  std::map<Uid, Tally> tallies;  ///< of ReplicaSets and Deployments
+  std::map<Uid, std::vector<Revision>>
+      losses;  ///< of budgets: of healthy pods, not by eviction, that the status doesn't count yet
+  std::map<Key, std::vector<NodeId>> runners;
+
+  static std::vector<Monitor> monitors(std::span<const NodeId> group);
+  static std::span<const Label* const> claims();
+  void observe(NodeId changed, const Role& role, Time now, std::vector<Finding>& findings);
+  bool listens() const { return true; }
+  void hear(const Record& r, Outcome ended);
+
+  // For monitor.cpp.
+  bool joins(NodeId node, const std::vector<NodeId>& servers);
+  void check_cache(NodeId node, const Cache& cache, const Filter& filter, std::vector<Finding>& findings);
+  void check_identities(NodeId id, const WorkerNode& node, std::vector<Finding>& findings);
+  void forget_identities(NodeId id);
+  // monitor_store.cpp
+  void follow(const Etcd::Applied& applied, std::vector<Finding>& findings);
+  void count_pod(const Etcd::Applied& applied, std::vector<Finding>& findings);
+  void check_budgets(const Etcd::Applied& applied, std::vector<Finding>& findings);
+  void check_rollout(const Etcd::Applied& applied, std::vector<Finding>& findings);
+};
+
+}  // namespace netsplit::kubernetes
