@@ -2,6 +2,7 @@
 
 #include <set>
 
+#include "core/protocols/kubernetes/cluster_autoscaler.h"
 #include "core/protocols/kubernetes/kubectl.h"
 #include "core/protocols/kubernetes/manifest_objects.h"
 #include "core/protocols/kubernetes/worker_node.h"
@@ -69,7 +70,7 @@ std::optional<ManifestProblem> complete_roles(std::span<Role> roles, std::span<c
     if (!hosts[i].region.empty()) machine.labels.emplace(kRegionLabel, hosts[i].region);
     roles[i] = Role::of(std::move(node));
   }
-  return std::nullopt;
+  return complete_node_groups(roles, hosts);
 }
 
 }  // namespace netsplit::kubernetes

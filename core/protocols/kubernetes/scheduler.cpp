@@ -76,6 +76,21 @@ void Scheduler::Config::options(Options& o) {
     o.integer(kWeights[i], scoring.weights[i], 0, 100, "How much this plugin's score counts; 0 turns it off.");
 }
 
+std::optional<ConfigProblem> scheduler_problem(std::span<const Role> roles, NodeId node) {
+  const Scheduler::Config& config = roles[index_of(node)].as<Scheduler>()->config;
+  if (config.max_backoff < config.initial_backoff)
+    return ConfigProblem{"pod_max_backoff", "found less than pod_initial_backoff, expected at least as much"};
+  if (config.election.lease_duration <= config.election.renew_deadline)
+    return ConfigProblem{
+        "leader-elect-renew-deadline",
+        "found a deadline that the lease doesn't outlast, expected less than leader-elect-lease-duration"};
+  if (config.election.renew_deadline * 10 <= config.election.retry_period * 12)
+    return ConfigProblem{
+        "leader-elect-retry-period",
+        "found a period that leaves no time to renew, expected less than leader-elect-renew-deadline divided by 1.2"};
+  return std::nullopt;
+}
+
 void Scheduler::start(Outbox& out) {
   client.start(config.api, User::controller, 0, out);
   election.start(config.election, "kube-scheduler", client, out);

@@ -3,6 +3,7 @@
 #include <map>
 #include <vector>
 
+#include "core/protocols/catalog.h"
 #include "core/protocols/kubernetes/events.h"
 #include "core/protocols/kubernetes/leader_election.h"
 #include "core/protocols/kubernetes/scheduler_plugins.h"
@@ -71,5 +72,8 @@ struct Scheduler {
   void report(const Entry& entry, const std::string& message);
   void record(const Key& about, bool warning, std::string reason, std::string message, Outbox& out);
 };
+
+/// The settings that kube-scheduler refuses.
+std::optional<ConfigProblem> scheduler_problem(std::span<const Role> roles, NodeId node);
 
 }  // namespace netsplit::kubernetes
