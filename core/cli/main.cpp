@@ -38,6 +38,7 @@ struct Arguments {
   std::string until;
   std::vector<std::string> settings;
   std::vector<std::string> properties;
+  std::vector<std::string> manifests;
   std::uint64_t other_seed = 0;
   std::string other_mutation;
   std::vector<std::string> other_settings;
@@ -92,6 +93,9 @@ void describe_settings(CLI::App& command, Arguments& a) {
   command.add_option("--set", a.settings, "PATH=VALUE: another value of this field of the scenario")
       ->allow_extra_args(false);
   command.add_option("--properties", a.properties, "The .properties file of a Kafka broker, producer or consumer")
+      ->type_name("FILE")
+      ->allow_extra_args(false);
+  command.add_option("--manifests", a.manifests, "Manifests of Kubernetes in YAML or JSON, to be applied at the start")
       ->type_name("FILE")
       ->allow_extra_args(false);
 }
@@ -264,6 +268,7 @@ bool load_options(const CLI::App& command, const Arguments& a, LoadOptions& opti
   if (command.count("--seed") > 0) options.seed = a.seed;
   if (command.count("--mutation") > 0) options.mutation = a.mutation == "none" ? "" : a.mutation;
   return read_properties(command, a.properties, options.settings) &&
+         read_manifests(command.get_option("what")->as<std::string>(), a.manifests, options.settings) &&
          read_settings("--set", a.settings, options.settings);
 }
 
@@ -297,7 +302,9 @@ int explore_with(const CLI::App& command, Arguments& a) {
   if (command.count("--mutation") > 0) a.explore.load.mutation = a.mutation == "none" ? "" : a.mutation;
   for (const char* option : {"--depth", "--jobs", "--seed", "--symmetry", "--walks"})
     if (command.count(option) > 0) a.explore.typed.insert(option);
-  if (!read_properties(command, a.properties, a.explore.load.settings)) return kBadInput;
+  if (!read_properties(command, a.properties, a.explore.load.settings) ||
+      !read_manifests(a.explore.what, a.manifests, a.explore.load.settings))
+    return kBadInput;
   return read_settings("--set", a.settings, a.explore.load.settings) ? explore(a.explore) : kBadInput;
 }
 

@@ -28,6 +28,8 @@ std::optional<std::string> read_file(const std::string& path, std::size_t most);
 
 /// A file, a link (or a URL with one), or the name of a built-in scenario.
 Expected<Source> open_source(const std::string& what, const LoadOptions& options);
+/// Adds what these files of manifests change in that scenario, one after the other. False, and said, when one is bad.
+bool read_manifests(const std::string& what, const std::vector<std::string>& files, std::vector<Setting>& settings);
 
 enum class Format { text, json, transcript };
 struct RunRequest {

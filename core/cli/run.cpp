@@ -14,6 +14,7 @@
 #include "core/scenario/in_place.h"
 #include "core/scenario/json_text.h"
 #include "core/scenario/json_tree.h"
+#include "core/scenario/manifests.h"
 #include "core/scenario/plain_text.h"
 #include "core/scenario/properties.h"
 #include "core/scenario/reading.h"
@@ -151,6 +152,8 @@ void print_report(const Scenario& scenario, const search::Trial& trial, Scoreboa
   const auto unused = unused_settings_text(unused_settings_in(scenario.text));
   if (!unused.empty()) say("settings without effect\n");
   for (const std::string& line : unused) say("  {}\n", line);
+  if (const auto ignored = ignored_in_manifests(scenario); !ignored.empty())
+    say("without effect in the manifests\n  {}\n", fmt::to_string(fmt::join(ignored, ", ")));
   say("claims\n");
   print_claims(scenario, trial);
   if (!trial.store().empty()) print_store(scenario, trial.store(), world);
@@ -184,6 +187,15 @@ std::string with_unused_settings(const std::string& report, const Scenario& scen
   return with_value_at(report, "/unused_settings", std::move(json.end()).take()).value_or(report);
 }
 
+std::string with_ignored_manifests(const std::string& report, const Scenario& scenario) {
+  const auto ignored = ignored_in_manifests(scenario);
+  if (ignored.empty()) return report;
+  JsonText json;
+  json.array();
+  for (const std::string& name : ignored) json.put({}, name);
+  return with_value_at(report, "/ignored_in_manifests", std::move(json.end()).take()).value_or(report);
+}
+
 int status_of(const search::Trial& trial) { return trial.broken().empty() ? kClaimsHold : kClaimViolated; }
 
 }  // namespace
@@ -201,8 +213,8 @@ int run(const RunRequest& request) {
                       lines ? static_cast<RecordSink*>(&transcript) : board.get());
   play(trial);
   if (request.format == Format::json) {
-    const std::string json =
-        with_unused_settings(run_json(scenario, trial.run(), trial.verdicts(), &trial.store()), scenario);
+    const std::string json = with_ignored_manifests(
+        with_unused_settings(run_json(scenario, trial.run(), trial.verdicts(), &trial.store()), scenario), scenario);
     print(board ? with_value_at(json, "/compare", score_json(final_scores(*board, trial))).value_or(json) : json);
   } else if (!lines) {
     print_report(scenario, trial, board.get());

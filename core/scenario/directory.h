@@ -11,7 +11,7 @@
 namespace netsplit {
 
 /// Nodes that a scenario may have, and names in one reference.
-inline constexpr std::size_t kMostScenarioNodes = 1'000;
+inline constexpr std::size_t kMostScenarioNodes = 1'100;  ///< a cluster of 1,000, and all around it
 
 /// A letter, then letters, digits, '_' or '-'; at most 32 characters.
 bool is_name(std::string_view text);

@@ -2,6 +2,8 @@
 
 #include <utility>
 
+#include "core/scenario/manifests.h"
+
 namespace netsplit {
 namespace {
 
@@ -33,6 +35,14 @@ Expected<Source> open_linked(const std::string& text, const LoadOptions& options
   return source;
 }
 
+Expected<Source> open_manifests(const std::string& text, const std::string& name, const LoadOptions& options) {
+  const auto cluster = load_builtin(scenario_for_manifests());
+  if (const auto* error = std::get_if<InputError>(&cluster)) return *error;
+  const auto pasted = paste_manifests(std::get<Scenario>(cluster).text, text);
+  if (const auto* error = std::get_if<InputError>(&pasted)) return *error;
+  return as_source(load_scenario(std::get<PastedManifests>(pasted).scenario, name, options));
+}
+
 }  // namespace
 
 bool is_link(std::string_view what) {
@@ -45,6 +55,7 @@ Expected<Source> open_named(const std::string& what, const LoadOptions& options)
 }
 
 Expected<Source> open_text(const std::string& text, const std::string& name, const LoadOptions& options) {
+  if (looks_like_manifests(text)) return open_manifests(text, name, options);
   return holds_link(text) ? open_linked(text, options) : as_source(load_scenario(text, name, options));
 }
 

@@ -21,10 +21,10 @@ TEST_CASE("a range stands for its names, both ends included") {
   CHECK(expand_range("s5..s5") == std::vector<std::string>{"s5"});
   CHECK(expand_range("db-1..db-2") == std::vector<std::string>{"db-1", "db-2"});
   CHECK(expand_range("s1") == std::vector<std::string>{"s1"});
-  for (const char* text : {"", "s2..s1", "s1..t2", "s01..s02", "s1..", "..s1", "s..s2", "s1..s1001",
+  for (const char* text : {"", "s2..s1", "s1..t2", "s01..s02", "s1..", "..s1", "s..s2", "s1..s1101",
                            "s1..s99999999999999999999", "1..2", "s1...s2", "s1 ..s2", "a b"})
     CHECK(expand_range(text).empty());
-  CHECK(expand_range("s1..s1000").size() == kMostScenarioNodes);
+  CHECK(expand_range("s1..s1100").size() == kMostScenarioNodes);
 }
 
 TEST_CASE("a range that is written in another way is no name, and answered with the right one") {

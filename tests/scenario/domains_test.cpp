@@ -87,7 +87,7 @@ TEST_CASE("each mistake in a domain is told where it is") {
   CHECK(refusal(with(domains(R"("versions": {"oldest": 3, "newest": 2})", ""))).find("/domains/0/versions: ") == 0);
   CHECK(refusal(with(domains("", R"("quota": {"bytes": "5GB"})"))).find("/domains/1/quota: ") == 0);
   CHECK(refusal(with(domains("", R"("quota": {"nodes": -1})"))) ==
-        "/domains/1/quota/nodes: found the number -1, expected a whole number from 0 to 1000");
+        "/domains/1/quota/nodes: found the number -1, expected a whole number from 0 to 1100");
   CHECK(refusal(with(R"("faults": [{"at": "1s", "do": "crash", "node": "pay", "made_by": "shop"}])"))
             .find("/faults/0: found \"shop\"") == 0);
   CHECK(refusal(with(R"("faults": [{"at": "1s", "do": "roll", "node": "pay", "speaks": 1, "understands_from": 2}])"))

@@ -249,7 +249,7 @@ TEST_CASE("hostile sizes are refused") {
     return R"({"version": 1, "nodes": [{"name": ")" + std::string(names) + R"(", "role": "raft.server"}]})";
   };
   CHECK(refusal(range("s1..s1000000000")).find("/nodes/0/name: found") == 0);
-  CHECK(refusal(range("s1..s1001")).find("/nodes/0/name: found") == 0);
+  CHECK(refusal(range("s1..s1101")).find("/nodes/0/name: found") == 0);
   CHECK(refusal(with(R"("faults": [{"at": "1s", "do": "crash", "node": "s1..s999999999"}])")).find("/faults/0/node") ==
         0);
   CHECK(refusal(with(R"("faults": [{"at": "0s", "do": "heal", "every": "1ns", "times": 1000000000}])"))

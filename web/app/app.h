@@ -135,6 +135,7 @@ class App {
 
   bool put_off(std::string_view scenario, std::function<bool()> open);
   bool open_chosen(const std::string& name);
+  bool open_manifests(std::string_view text, std::string_view name);
   bool open_history(std::string_view text, std::string_view name);
   void start(Scenario scenario, const LoadOptions& options);
   void begin_run(Scenario scenario, const LoadOptions& options);

@@ -6,6 +6,7 @@
 
 #include "core/formats/history_scenario.h"
 #include "core/scenario/draft.h"
+#include "core/scenario/manifests.h"
 #include "core/scenario/plain_text.h"
 #include "core/scenario/properties.h"
 #include "core/scenario/side_by_side.h"
@@ -80,6 +81,18 @@ Notice notice_of(const PastedProperties& pasted) {
       .tone = doubtful.empty() ? Tone::active : Tone::waiting,
       .title = pasted.told.empty() ? tr("None of these settings changes the run") : tr("A new run with your settings")};
   for (const std::string& line : lines) notice.text += (notice.text.empty() ? "" : "\n") + one_line(line, kLongestLine);
+  return notice;
+}
+
+/// Which objects will run, and how many fields and kinds change nothing.
+Notice notice_of(const PastedManifests& pasted, std::size_t ignored) {
+  Notice notice{.tone = pasted.taken.empty() ? Tone::waiting : Tone::active,
+                .title = pasted.taken.empty() ? tr("None of these objects changes the run")
+                                              : tr("A new run with your manifests")};
+  notice.text = one_line(fmt::to_string(fmt::join(pasted.taken, ", ")), 300);
+  if (ignored > 0)
+    notice.text +=
+        (notice.text.empty() ? "" : "\n") + trf("Not modelled: {}. The facts of the run name them.", ignored);
   return notice;
 }
 
@@ -191,6 +204,7 @@ bool App::open_anything(std::string_view bytes, std::string_view name) {
     refuse(name, why);
     return false;
   }
+  if (looks_like_manifests(text)) return open_manifests(text, name);
   if (looks_like_properties(text)) {
     const bool here = run_.is_open() && takes_properties(run_.scenario().text);
     const std::string into = here ? run_.scenario().name : std::string(scenario_for_properties());
@@ -212,6 +226,23 @@ bool App::open_anything(std::string_view bytes, std::string_view name) {
   const bool opened = looks_like_history(text) ? open_history(text, name) : open_text(text, name);
   if (opened) platform_.set_address_hash({});
   return opened;
+}
+
+bool App::open_manifests(std::string_view text, std::string_view name) {
+  const bool here = run_.is_open() && takes_manifests(run_.scenario().text);
+  const std::string into = here ? run_.scenario().name : std::string(scenario_for_manifests());
+  const auto again = [this, kept = std::string(text), from = std::string(name)] { return open_manifests(kept, from); };
+  if (!here && put_off(into, again)) return true;
+  const auto result = paste_manifests(here ? run_.scenario().text : whole_text_of(into, platform_), text);
+  if (const auto* error = std::get_if<InputError>(&result)) {
+    fail({one_line(name, 80) + ", " + error->path, error->message});
+    return false;
+  }
+  const auto& pasted = std::get<PastedManifests>(result);
+  if (!open_text(pasted.scenario, into + ".json")) return false;
+  platform_.set_address_hash({});
+  voice_.tell(notice_of(pasted, ignored_in_manifests(run_.scenario()).size()), Voice::kLong);
+  return true;
 }
 
 /// Somebody's history is a run, too: of clients who do what they did. It is shown to its end, in the History.

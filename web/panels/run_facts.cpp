@@ -4,6 +4,7 @@
 
 #include <algorithm>
 
+#include "core/scenario/manifests.h"
 #include "core/scenario/properties.h"
 #include "core/scenario/run.h"
 #include "icons.h"
@@ -79,6 +80,20 @@ void draw_unused_settings(const PanelContext& context) {
   for (const std::string& line : lines) paragraph(context.ui, context.fonts().regular14, context.colours().text, line);
 }
 
+/// Fields and kinds in manifests that the run does not heed.
+void draw_ignored_manifests(const PanelContext& context) {
+  static std::string read;
+  static std::string names;
+  if (read != context.scenario.text) {
+    read = context.scenario.text;
+    names.clear();
+    for (const std::string& name : ignored_in_manifests(context.scenario)) names += (names.empty() ? "" : ", ") + name;
+  }
+  if (names.empty()) return;
+  heading(context.ui, tr("Without effect in the manifests"));
+  paragraph(context.ui, context.fonts().regular14, context.colours().text, names);
+}
+
 }  // namespace
 
 void draw_claims(const PanelContext& context) {
@@ -127,6 +142,7 @@ void draw_facts(const PanelContext& context) {
   const World& world = context.world();
   draw_conflicts(context);
   draw_unused_settings(context);
+  draw_ignored_manifests(context);
   const Recorder& recorder = context.timeline.recorder();
   heading(context.ui, tr("This run"));
   ImGui::PushStyleVar(ImGuiStyleVar_ItemSpacing, ImVec2(8, 0));
