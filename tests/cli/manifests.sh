@@ -12,7 +12,7 @@ status 0 "$NETSPLIT" run "$web" --until 30s
 says out "Secret, containers.env, metadata.annotations, ports.targetPort"
 status 0 "$NETSPLIT" run "$web" --until 30s --set manifests/1/spec/replicas=5 --format json
 says out '"ignored_in_manifests"'
-says out '"pods bound":5'
+says out '"pods bound": 5'
 status 0 "$NETSPLIT" run "$mine" --until 30s --manifests "$web" --manifests "$samples/policies.yaml" --format json
 says out "deployment/web created"
 says out "poddisruptionbudget/web created"
