@@ -206,7 +206,7 @@ bool ManifestField::flag(bool otherwise) const {
 }
 
 std::int64_t ManifestField::whole(std::int64_t otherwise, std::int64_t least, std::int64_t most) const {
-  if (!is(Yaml::Shape::number, "an integer")) return otherwise;
+  if (!is(Yaml::Shape::number, "an integer, without quotes")) return otherwise;
   const auto number = whole_in(value_->text);
   if (!number)
     invalid("must be an integer");

@@ -146,6 +146,7 @@ std::vector<ReadManifest> read_all(ManifestReading& reading, std::vector<Yaml>& 
 std::optional<std::string> read_manifest_file(ManifestFile& file, const ManifestTools& tools) {
   std::vector<Yaml> documents;
   if (auto problem = tools.parse(file.text, documents)) return problem;
+  file.text.clear();  // How it was written is no part of a run's state.
   ManifestReading reading{tools};
   std::vector<Ref> objects;
   for (const ReadManifest& read : read_all(reading, documents))

@@ -10,7 +10,7 @@
 // so are objects that a controller here will make itself. What the server has added to an exported object is dropped.
 namespace netsplit::kubernetes {
 
-/// Gives a file the objects of its text, or says what is wrong with it.
+/// Gives a file its objects in the place of its text, or says what is wrong with it.
 std::optional<std::string> read_manifest_file(ManifestFile& file, const ManifestTools& tools);
 
 /// See ManifestReader::add. Objects that are called "netsplit-sample" only stand in until somebody pastes others.
