@@ -11,6 +11,7 @@
 #include "core/scenario/draft_names.h"
 #include "core/scenario/json_edit.h"
 #include "core/scenario/json_text.h"
+#include "core/scenario/json_tree.h"
 #include "core/scenario/parts.h"
 #include "core/scenario/plain_text.h"
 #include "core/scenario/references.h"
