@@ -31,6 +31,7 @@ struct Arguments {
   CompareRequest compare;
   ShrinkRequest shrink;
   WhyRequest why;
+  ConsoleRequest console;
   CureRequest cure;
   ExploreRequest explore;
   std::uint64_t seed = 0;
@@ -138,6 +139,18 @@ void describe_why(CLI::App& app, Arguments& a) {
   why->add_option("--format", a.what, "text or json")->check(CLI::IsMember({"text", "json"}));
 }
 
+void describe_console(CLI::App& app, Arguments& a) {
+  auto* console = app.add_subcommand("kubectl", "Play a cluster up to a moment, and get or describe its objects");
+  console->add_option("what", a.console.what, "A file, a link, or the name of a built-in scenario")->required();
+  console->add_option("--at", a.until, "The moment, such as 2m; the end when it isn't given");
+  add_number<std::uint64_t>(*console, "--seed", a.seed, "Another seed than the scenario's");
+  console->add_option("--mutation", a.mutation, "Break the code on purpose, or none");
+  console->add_option("--set", a.settings, "PATH=VALUE: another value of this field of the scenario")
+      ->allow_extra_args(false);
+  console->add_option("--format", a.what, "text or json")->check(CLI::IsMember({"text", "json"}));
+  console->allow_extras()->footer("All other words are the line: get pods -o wide, get events -A, describe pod web-0");
+}
+
 void describe_cure(CLI::App& app, Arguments& a) {
   auto* cure =
       app.add_subcommand("cure", "Try the usual cures on a run that goes wrong, and rank what would have saved it");
@@ -203,6 +216,7 @@ void describe(CLI::App& app, Arguments& a) {
   describe_compare(app, a);
   describe_shrink(app, a);
   describe_why(app, a);
+  describe_console(app, a);
   describe_cure(app, a);
   describe_explore(app, a);
   describe_sweep(*app.add_subcommand("sweep", "Run a scenario with many seeds and say what came of it"), a.sweep);
@@ -298,6 +312,13 @@ int why_with(const CLI::App& command, Arguments& a) {
   return read_time(command, "--until", a.until, a.why.until) ? why(a.why) : kBadInput;
 }
 
+int console_with(const CLI::App& command, Arguments& a) {
+  if (!load_options(command, a, a.console.load)) return kBadInput;
+  a.console.json = a.what == "json";
+  for (const std::string& word : command.remaining()) a.console.line += word + ' ';
+  return read_time(command, "--at", a.until, a.console.at) ? ask_cluster(a.console) : kBadInput;
+}
+
 int explore_with(const CLI::App& command, Arguments& a) {
   if (command.count("--mutation") > 0) a.explore.load.mutation = a.mutation == "none" ? "" : a.mutation;
   for (const char* option : {"--depth", "--jobs", "--seed", "--symmetry", "--walks"})
@@ -326,6 +347,7 @@ int dispatch(const CLI::App& app, Arguments& a) {
   if (name == "compare") return compare_with(command, a);
   if (name == "shrink") return shrink_with(command, a);
   if (name == "why") return why_with(command, a);
+  if (name == "kubectl") return console_with(command, a);
   if (name == "cure") {
     a.cure.json = a.what == "json";
     return load_options(command, a, a.cure.load) ? cure(a.cure) : kBadInput;

@@ -93,6 +93,15 @@ struct WhyRequest {
 };
 /// Plays a run and says in sentences why its claims are broken, or why it serves nobody any more.
 int why(const WhyRequest& request);
+struct ConsoleRequest {
+  std::string what;
+  LoadOptions load;
+  std::optional<Time> at;
+  std::string line;  ///< "get pods"
+  bool json = false;
+};
+/// Plays a run up to a moment, and answers a line about its cluster.
+int ask_cluster(const ConsoleRequest& request);
 struct CureRequest {
   std::string what;
   LoadOptions load;

@@ -41,6 +41,8 @@ struct ManifestProblem {
   std::string message;
 };
 
+struct Console;
+
 struct ManifestReader {
   std::string_view role;      ///< that is given pasted manifests
   std::string_view scenario;  ///< the built-in one for those who have none with that role
@@ -54,6 +56,8 @@ struct ManifestReader {
   /// out, since they may be secret. `taken`: the names of the pasted objects that will run.
   std::optional<std::string> (*add)(std::vector<Yaml>& documents, std::vector<Yaml> pasted, const ManifestTools& tools,
                                     std::vector<std::string>& taken);
+  /// How what runs them is looked at (console.h).
+  const Console* console;
 };
 
 }  // namespace netsplit

@@ -27,6 +27,8 @@ void ApiServer::on_request(NodeId from, const Value& message, Outbox& out) {
   if (!list && is_copy(from, message.as<Request>()->id)) return;
   ++requests;
   if (!ready) return respond(from, message, {.status = Status::unavailable, .message = "apiserver not ready"}, out);
+  if (const auto* r = message.as<Request>(); r && r->verb != Verb::get && r->object->key.kind != Kind::lease)
+    watchers.contacts.value[from].wrote = out.elapsed();
   const std::size_t objects = list ? list_of(cache, *list).objects.size() : 0;
   const Job job{.client = from,
                 .request = message,

@@ -32,6 +32,11 @@ std::uint32_t Txn::wire_bytes() const {
   return bytes;
 }
 
+bool is_news(const Txn& txn) {
+  const auto news = [](const Txn::Op& op) { return op.action != Txn::Op::Action::compare && op.key.kind != Kind::lease; };
+  return std::any_of(txn.ops.begin(), txn.ops.end(), news);
+}
+
 void TxnResult::describe(Describer& d) const {
   d.text("status", name_of(status), status == Status::ok ? Tone::good : Tone::bad);
   d.number("revision", revision);
@@ -64,6 +69,7 @@ bool Etcd::receive(NodeId from, const Value& message, Outbox& out) {
   latest.clear();
   if (watchers.life == 0) return true;
   raft::ToOutbox fx(out);
+  if (const auto* txn = message.as<Txn>(); txn && is_news(*txn)) watchers.contacts.value[from].wrote = out.elapsed();
   if (message.as<Txn>() || message.as<List>())
     propose({out.self(), from, message}, out);
   else if (message.as<Proposal>())
@@ -101,6 +107,7 @@ void Etcd::catch_up(Outbox& out) {
     for (Proposal& proposal : std::exchange(unled, {})) propose(std::move(proposal), out);
   if (core.needs_restore()) {
     store = *core.snapshot()->state.as<Cache>();
+    census.value = Census::of(store);
     core.applied = core.snapshot()->last_index;
     watchers.reset(store.revision, out);
   }
@@ -139,6 +146,8 @@ TxnResult Etcd::apply(const Txn& txn, Time now) {
       change.after = Ref(std::move(stored));
     }
     change.before = store.put(op.key, result.objects[i] = change.after);
+    census.value.count(change.before, -1);
+    census.value.count(change.after, 1);
     watchers.publish(change, now);
     latest.push_back({i == 0 ? txn.purpose : Purpose{}, std::move(change)});
   }
@@ -159,6 +168,7 @@ void Etcd::describe(Describer& d) const {
   store.describe(d);
   d.number("compacted up to", watchers.compacted);
   d.number("watches", as_number(watchers.streams.size()));
+  census.value.describe(store, d);
 }
 
 }  // namespace netsplit::kubernetes

@@ -1,6 +1,7 @@
 #pragma once
 #include <vector>
 
+#include "core/protocols/kubernetes/census.h"
 #include "core/protocols/kubernetes/watchers.h"
 #include "core/protocols/raft/core.h"
 
@@ -36,6 +37,9 @@ struct Txn {
   std::uint32_t wire_bytes() const;
   bool operator==(const Txn&) const = default;
 };
+
+/// It writes something other than a lease.
+bool is_news(const Txn& txn);
 
 struct TxnResult {
   static constexpr std::string_view kName = "txn result";
@@ -80,6 +84,7 @@ struct Etcd {
   Disk disk;  ///< what a start finds; from then on `core.disk` is the truth
   raft::Core core;
   Cache store;
+  Derived<Census> census;
   Watchers watchers;
   std::vector<Proposal> unled;  ///< wait for a leader
   std::vector<Applied> latest;

@@ -6,6 +6,7 @@
 #include "core/protocols/kubernetes/aims.h"
 #include "core/protocols/kubernetes/api_server.h"
 #include "core/protocols/kubernetes/cluster_autoscaler.h"
+#include "core/protocols/kubernetes/console.h"
 #include "core/protocols/kubernetes/controller_manager.h"
 #include "core/protocols/kubernetes/ingress.h"
 #include "core/protocols/kubernetes/kubectl.h"
@@ -148,7 +149,8 @@ constexpr ManifestReader kManifests{.role = "kubernetes.kubectl",
                                     .mark = "apiVersion",
                                     .read = &complete_roles,
                                     .ignored = &ignored_by,
-                                    .add = &add_manifests};
+                                    .add = &add_manifests,
+.console = &kConsole};
 
 }  // namespace
 

@@ -97,7 +97,12 @@ void Watchers::close(Who who) {
   streams.erase(who);
 }
 
-void Watchers::send(Who who, Stream& stream, Outbox& out) const {
+bool tells_news(const std::vector<Change>& changes) {
+  return std::any_of(changes.begin(), changes.end(), [](const Change& c) { return c.object().key.kind != Kind::lease; });
+}
+
+void Watchers::send(Who who, Stream& stream, Outbox& out) {
+  if (tells_news(stream.unsent)) contacts.value[who.first].told = out.elapsed();
   out.send(who.first, WatchEvents{.id = stream.watch.id,
                                   .number = stream.sent++,
                                   .revision = std::max(revision, stream.watch.after),

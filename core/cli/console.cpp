@@ -1,0 +1,55 @@
+#include "core/cli/output.h"
+#include "core/cli/program.h"
+#include "core/cli/progress.h"
+#include "core/protocols/console_of.h"
+#include "core/scenario/amount_text.h"
+#include "core/scenario/json_text.h"
+#include "core/scenario/run.h"
+
+namespace netsplit::cli {
+namespace {
+
+std::string printout_json(const Printout& printout, Time at) {
+  JsonText json;
+  const auto put_all = [&](std::string_view name, const std::vector<std::string>& cells) {
+    json.array(name);
+    for (const std::string& cell : cells) json.put({}, std::string_view(cell));
+    json.end();
+  };
+  json.object().put("at_ns", at.count()).array("tables");
+  for (const Printout::Block& block : printout.blocks) {
+    json.break_line().object().put("title", std::string_view(block.title));
+    put_all("columns", block.columns);
+    json.array("rows");
+    for (const Printout::Row& row : block.rows) put_all({}, row.cells);
+    json.end().end();
+  }
+  return std::move(json.end().end()).take() + '\n';
+}
+
+}  // namespace
+
+int ask_cluster(const ConsoleRequest& request) {
+  auto opened = open_source(request.what, request.load);
+  if (const auto* error = std::get_if<InputError>(&opened)) return bad_input(request.what, *error);
+  const auto& [scenario, link] = std::get<Source>(opened);
+  const Console* console = console_of(scenario.spec.hosts);
+  if (!console) return bad_input(request.what, {"", "found no cluster that runs manifests, expected a scenario with one"});
+  const Time at = request.at.value_or(link && link->reached > Time::zero() ? link->reached : scenario.until);
+  ScenarioRun run(scenario, link ? link->commands : std::vector<PlacedCommand>{}, at);
+  {
+    Progress progress;
+    while (!run.advance(kEventsBetweenLooks)) progress.show(run.world().now(), at);
+  }
+  const World& world = run.world();
+  if (const auto why = run.stopped_because()) complain(fmt::format("stopped at {}: {}\n", duration_text(world.now()), *why));
+  const Printout printout = ask_console(*console, world, request.line);
+  if (!printout.error.empty()) return bad_input("netsplit", {"", one_line(printout.error, 600)});
+  if (request.json)
+    print(printout_json(printout, world.now()));
+  else
+    for (const std::string& line : printed_lines(printout)) say("{}\n", line);
+  return run.stopped_because() ? kUndecided : kClaimsHold;
+}
+
+}  // namespace netsplit::cli

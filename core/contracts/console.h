@@ -1,0 +1,84 @@
+#pragma once
+#include <cstdint>
+#include <span>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "core/base/value.h"
+#include "core/sim/role.h"
+
+// A cluster that runs manifests can be looked at as its own tools would show it. Looking changes nothing, and sends no message.
+namespace netsplit {
+
+class World;
+
+/// The answer to a typed line.
+struct Printout {
+  struct Row {
+    std::vector<std::string> cells;
+    Tone tone = Tone::plain;
+    std::string opens = {};  ///< the line that tells more of it; may be empty
+  };
+  struct Block {
+    std::string title = {};
+    std::vector<std::string> columns = {};  ///< none: each row is a name and its value, or one sentence
+    std::vector<Row> rows = {};
+    std::size_t left_out = 0;  ///< further rows
+  };
+  std::vector<Block> blocks;
+  std::string error = {};  ///< one line; then there are no blocks
+};
+
+/// What runs on a machine.
+struct Tenancy {
+  struct Amounts {
+    std::int64_t cpu = 0;     ///< thousandths of a core
+    std::int64_t memory = 0;  ///< bytes
+  };
+  struct Tenant {
+    std::string name;
+    std::string workload;
+    std::string image;
+    std::string state;
+    Tone tone = Tone::plain;  ///< good: it serves
+    bool leaving = false;
+    Amounts requested;
+    Amounts used;
+    std::string opens;  ///< the line that tells more of it
+  };
+  Amounts room;
+  std::vector<Tenant> tenants;  ///< the oldest first
+};
+
+/// What a message does for the control loop. `upkeep` only shows that somebody is alive; `other` is the applications' own.
+enum class LoopPart : std::uint8_t { watch, write, read, upkeep, other };
+
+/// When a server last had to do with one of its clients, apart from upkeep. On the server's clock; kForever: never.
+struct Contact {
+  NodeId client = kNobody;
+  Time told = kForever;  ///< of a change, through a watch
+  Time wrote = kForever;
+  bool operator==(const Contact&) const = default;
+};
+
+struct Console {
+  std::string_view machine;                 ///< the role that has tenants
+  std::span<const std::string_view> usual;  ///< lines that are worth a button
+  /// No table has more than `most` rows.
+  Printout (*answer)(std::string_view line, std::span<const Role* const> roles, Time now, std::size_t most);
+  /// `elapsed`: on its own clock.
+  Tenancy (*tenancy)(const Role& machine, Time elapsed);
+  LoopPart (*part_of)(const Value& message);
+  /// None for a role that serves no watches.
+  std::vector<Contact> (*contacts)(const Role& role);
+};
+
+Printout ask_console(const Console& console, const World& world, std::string_view line, std::size_t most = SIZE_MAX);
+
+/// In characters, with the names of the columns.
+std::vector<std::size_t> column_widths(const Printout::Block& block);
+/// As a terminal shows it, without the ends of the lines.
+std::vector<std::string> printed_lines(const Printout& printout);
+
+}  // namespace netsplit
