@@ -58,7 +58,9 @@ Tenancy tenancy_of(const Role& machine, Time elapsed) {
 }
 
 LoopPart loop_part_of(const Value& message) {
-  const auto unless_lease = [](const Key& key, LoopPart part) { return key.kind == Kind::lease ? LoopPart::upkeep : part; };
+  const auto unless_lease = [](const Key& key, LoopPart part) {
+    return key.kind == Kind::lease ? LoopPart::upkeep : part;
+  };
   if (const auto* events = message.as<WatchEvents>())
     return tells_news(events->changes) ? LoopPart::watch : LoopPart::upkeep;
   if (const auto* request = message.as<Request>())

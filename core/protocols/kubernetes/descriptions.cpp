@@ -281,7 +281,8 @@ class Description {
     if (o_.spec.as<ServiceSpec>().headless) field("IP", "None");
     endpoints();
     for (const auto& [key, slice] : sight_.store->all(Kind::endpoint_slice, o_.key.space))
-      if (const auto of = slice->labels->find(kServiceNameLabel); of != slice->labels->end() && of->second == o_.key.name)
+      if (const auto of = slice->labels->find(kServiceNameLabel);
+          of != slice->labels->end() && of->second == o_.key.name)
         add_endpoints(*slice);
   }
 
@@ -339,9 +340,10 @@ class Description {
     const bool rolling = strategy.type == UpdateStrategy::Type::rolling_update;
     const auto count = [](std::int64_t n, const char* what) { return std::to_string(n) + what; };
     field("Selector", selector_text(spec.selector));
-    field("Replicas", count(o_.replicas, " desired | ") + count(s.updated, " updated | ") +
-                          count(s.replicas, " total | ") + count(s.available, " available | ") +
-                          count(std::max<std::int64_t>(0, std::max(s.replicas, o_.replicas) - s.available), " unavailable"));
+    field("Replicas",
+          count(o_.replicas, " desired | ") + count(s.updated, " updated | ") + count(s.replicas, " total | ") +
+              count(s.available, " available | ") +
+              count(std::max<std::int64_t>(0, std::max(s.replicas, o_.replicas) - s.available), " unavailable"));
     field("StrategyType", rolling ? "RollingUpdate" : "Recreate");
     field("MinReadySeconds", spec.min_ready / 1s);
     if (rolling)

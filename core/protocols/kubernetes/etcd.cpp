@@ -33,7 +33,9 @@ std::uint32_t Txn::wire_bytes() const {
 }
 
 bool is_news(const Txn& txn) {
-  const auto news = [](const Txn::Op& op) { return op.action != Txn::Op::Action::compare && op.key.kind != Kind::lease; };
+  const auto news = [](const Txn::Op& op) {
+    return op.action != Txn::Op::Action::compare && op.key.kind != Kind::lease;
+  };
   return std::any_of(txn.ops.begin(), txn.ops.end(), news);
 }
 

@@ -150,7 +150,7 @@ constexpr ManifestReader kManifests{.role = "kubernetes.kubectl",
                                     .read = &complete_roles,
                                     .ignored = &ignored_by,
                                     .add = &add_manifests,
-.console = &kConsole};
+                                    .console = &kConsole};
 
 }  // namespace
 

@@ -92,7 +92,9 @@ class RowWriter {
 
   void lease() {
     const NodeId holder = o_.spec.as<LeaseSpec>().holder;
-    put(o_.key.space == kNodeLeaseSpace ? o_.key.name : holder == kNobody ? "" : '#' + std::to_string(index_of(holder)));
+    put(o_.key.space == kNodeLeaseSpace ? o_.key.name
+        : holder == kNobody             ? ""
+                                        : '#' + std::to_string(index_of(holder)));
     age();
   }
 

@@ -8,9 +8,9 @@ namespace netsplit::kubernetes {
 namespace {
 
 constexpr std::size_t kMostDescribed = 20;
-constexpr std::array kKindsOfAll{Kind::pod,          Kind::service,    Kind::daemon_set,
-                                 Kind::deployment,   Kind::replica_set, Kind::stateful_set,
-                                 Kind::autoscaler,   Kind::cron_job,   Kind::job};
+constexpr std::array kKindsOfAll{Kind::pod,        Kind::service,     Kind::daemon_set,
+                                 Kind::deployment, Kind::replica_set, Kind::stateful_set,
+                                 Kind::autoscaler, Kind::cron_job,    Kind::job};
 
 struct Query {
   bool describes = false;
@@ -84,7 +84,9 @@ void read_selector(std::string_view text, Query& q) {
     Requirement& r = q.selector.emplace_back();
     r.key = sides[0];
     if (compares) r.values.emplace_back(sides[1]);
-    r.op = compares ? (negated ? Operator::not_in : Operator::in) : negated ? Operator::does_not_exist : Operator::exists;
+    r.op = compares  ? (negated ? Operator::not_in : Operator::in)
+           : negated ? Operator::does_not_exist
+                     : Operator::exists;
   }
 }
 
@@ -138,15 +140,17 @@ Query query_of(std::string_view line) {
   q.names.insert(q.names.end(), words.begin() + 2, words.end());
   if (q.events && (q.describes || !q.names.empty()))
     q.refuse(line, "\"get events\" without a name; describe an object to see its own");
-  if (q.attempt > 0 && (!q.describes || q.kinds != std::vector{Kind::pod})) q.refuse("--attempt", "it only in \"describe pod\"");
+  if (q.attempt > 0 && (!q.describes || q.kinds != std::vector{Kind::pod}))
+    q.refuse("--attempt", "it only in \"describe pod\"");
   return q;
 }
 
 std::string not_found(const Query& q, std::string_view name, const Cache& store) {
   const Kind kind = q.kinds.front();
   const KindNames& names = names_of(kind);
-  std::string error = "Error from server (NotFound): " + std::string(names.resource) + (names.group.empty() ? "" : ".") +
-                      std::string(names.group) + " \"" + std::string(name.substr(0, 253)) + "\" not found";
+  std::string error = "Error from server (NotFound): " + std::string(names.resource) +
+                      (names.group.empty() ? "" : ".") + std::string(names.group) + " \"" +
+                      std::string(name.substr(0, 253)) + "\" not found";
   for (const auto& [key, object] : store.all(kind))
     if (key.name.starts_with(name) && q.selector.empty())
       return error + "; did you mean \"" + key.name + '"' +
@@ -215,8 +219,8 @@ void add_event_table(const Query& q, const Sight& sight, Printout& out) {
     Cells cells{s.age(sight.now), e.warning ? "Warning" : "Normal", e.reason, e.about.text(), e.message};
     if (q.wide) cells.insert(cells.end() - 1, e.source);
     if (q.space.empty()) cells.insert(cells.begin(), space_of(e));
-    block.rows.push_back(
-        {std::move(cells), e.warning ? Tone::bad : Tone::plain, sight.store->find(e.about) ? describe_line(e.about) : ""});
+    block.rows.push_back({std::move(cells), e.warning ? Tone::bad : Tone::plain,
+                          sight.store->find(e.about) ? describe_line(e.about) : ""});
   }
 }
 
@@ -224,7 +228,8 @@ void add_event_table(const Query& q, const Sight& sight, Printout& out) {
 
 Printout answer_query(std::string_view line, const Sight& sight) {
   Query q = query_of(line);
-  const std::vector<const Object*> objects = q.error.empty() ? objects_of(q, *sight.store) : std::vector<const Object*>{};
+  const std::vector<const Object*> objects =
+      q.error.empty() ? objects_of(q, *sight.store) : std::vector<const Object*>{};
   Printout out{{}, q.error};
   const auto say = [&](std::string sentence) { out.blocks.emplace_back().rows.push_back({{std::move(sentence)}}); };
   if (q.describes) {

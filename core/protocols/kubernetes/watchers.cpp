@@ -98,7 +98,8 @@ void Watchers::close(Who who) {
 }
 
 bool tells_news(const std::vector<Change>& changes) {
-  return std::any_of(changes.begin(), changes.end(), [](const Change& c) { return c.object().key.kind != Kind::lease; });
+  return std::any_of(changes.begin(), changes.end(),
+                     [](const Change& c) { return c.object().key.kind != Kind::lease; });
 }
 
 void Watchers::send(Who who, Stream& stream, Outbox& out) {

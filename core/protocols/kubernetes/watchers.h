@@ -42,7 +42,7 @@ struct Watchers {
   std::set<std::pair<std::string, Who>> by_node;  ///< those whose filter names one, for its pods and itself
   std::vector<Who> due;                           ///< have something unsent
   std::int64_t expired = 0;                       ///< watches that were answered with 410
-  Derived<std::map<NodeId, LastNews>> contacts;  ///< only the stage reads them
+  Derived<std::map<NodeId, LastNews>> contacts;   ///< only the stage reads them
 
   /// The history begins anew at this revision, and all watches end.
   void reset(Revision at, Outbox& out);

@@ -53,9 +53,9 @@ PodSummary summary(Phase phase, std::vector<ContainerStatus> containers, std::si
 }  // namespace
 
 TEST_CASE("ages read as kubectl's do", "[kubernetes]") {
-  const std::pair<Duration, const char*> rows[]{{-2s, "<invalid>"}, {-1s, "0s"},     {119s, "119s"},  {120s, "2m"},
-                                                {190s, "3m10s"},    {659s, "10m"},   {179min, "179m"}, {181min, "3h1m"},
-                                                {8h + 59min, "8h"}, {49h, "2d1h"},   {24h * 8 + 5h, "8d"}};
+  const std::pair<Duration, const char*> rows[]{
+      {-2s, "<invalid>"}, {-1s, "0s"},      {119s, "119s"},     {120s, "2m"},  {190s, "3m10s"},     {659s, "10m"},
+      {179min, "179m"},   {181min, "3h1m"}, {8h + 59min, "8h"}, {49h, "2d1h"}, {24h * 8 + 5h, "8d"}};
   for (const auto& [age, text] : rows) CHECK(age_text(age) == text);
 }
 
@@ -138,8 +138,9 @@ TEST_CASE("a mistyped line is answered with what was expected", "[kubernetes]") 
   says(c, "get pods -n", "expected a namespace");
   says(c, "get deploy web -n x", "deployments.apps \"web\" not found; did you mean \"web\" with -n default?");
   says(c, "describe pod big --attempt 99", "expected at most");
-  const std::vector<std::string> words{"get ", "describe ", "pods ", "all", "events ", "-",  "-n", "--", "=",   "-l",
-                                       "!",    ",",         "/",     " ",   "-A ",     "big", "-o", ".", "--attempt "};
+  const std::vector<std::string> words{"get ", "describe ", "pods ", "all", "events ",   "-", "-n",
+                                       "--",   "=",         "-l",    "!",   ",",         "/", " ",
+                                       "-A ",  "big",       "-o",    ".",   "--attempt "};
   for (std::uint64_t seed = 0; seed < 1000; ++seed) {
     std::string line = words[seed % 2];
     for (std::uint64_t n = hash_of(seed) % 2'000'000; n > 0; n /= words.size())
