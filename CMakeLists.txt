@@ -39,12 +39,15 @@ add_library(netsplit_core STATIC)
 target_include_directories(netsplit_core PUBLIC "${PROJECT_SOURCE_DIR}")
 target_link_libraries(netsplit_core PUBLIC dep_fmt dep_zlib dep_yaml netsplit_scenarios)
 
+set(yaml_reader "${PROJECT_SOURCE_DIR}/core/scenario/yaml.cpp")
+set_source_files_properties("${yaml_reader}" PROPERTIES INCLUDE_DIRECTORIES "${libyaml_dir}/include")
+
 # netsplit_core_part(TARGET SOURCE...)
 function(netsplit_core_part target)
   add_library(${target} OBJECT ${ARGN})
   target_include_directories(${target} PUBLIC "${PROJECT_SOURCE_DIR}")
-  target_link_libraries(${target} PRIVATE dep_fmt dep_zlib dep_yaml netsplit_scenarios netsplit_flags)
-  netsplit_unity(${target})
+  target_link_libraries(${target} PRIVATE dep_fmt dep_zlib netsplit_scenarios netsplit_flags)
+  netsplit_unity(${target} "${yaml_reader}")
   target_sources(netsplit_core PRIVATE $<TARGET_OBJECTS:${target}>)
 endfunction()
 

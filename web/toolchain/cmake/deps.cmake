@@ -57,7 +57,7 @@ set(libyaml_files api parser reader scanner)
 list(TRANSFORM libyaml_files PREPEND "${libyaml_dir}/src/")
 list(TRANSFORM libyaml_files APPEND ".c")
 add_library(dep_yaml STATIC ${libyaml_files})
-target_include_directories(dep_yaml SYSTEM PUBLIC "${libyaml_dir}/include")
+target_include_directories(dep_yaml SYSTEM PRIVATE "${libyaml_dir}/include")
 target_compile_definitions(dep_yaml PRIVATE YAML_VERSION_MAJOR=0 YAML_VERSION_MINOR=2 YAML_VERSION_PATCH=5
   "YAML_VERSION_STRING=\"0.2.5\"")
 target_compile_options(dep_yaml PRIVATE -w ${NETSPLIT_SMALL})
