@@ -157,7 +157,7 @@ TEST_CASE("the member of etcd that is furthest on is read", "[kubernetes]") {
   ahead.store.revision = 1;
   const Role first = Role::of(behind);
   const Role second = Role::of(ahead);
-  const Role* roles[]{&first, &second, &first};
+  const std::vector<const Role*> roles{&first, &second, &first};
   CHECK(kConsole.answer("get pod new", roles, 0s, 10).error == "");
   CHECK(kConsole.answer("get pods", {}, 0s, 10).error.starts_with("found no kubernetes.etcd"));
 }
