@@ -111,6 +111,7 @@ void bench_growth(const Options& options, Report& report);
 void bench_raft(const Options& options, Report& report);
 void bench_agreement(const Options& options, Report& report);
 void bench_kafka(const Options& options, Report& report);
+void bench_kubernetes(const Options& options, Report& report);
 void bench_timeline(const Options& options, Report& report);
 void bench_checkers(const Options& options, Report& report);
 void bench_sweep(const Options& options, Report& report);

@@ -62,17 +62,19 @@ struct Group {
   const char* name;
   void (*run)(const Options&, Report&);
 };
-constexpr Group kGroups[] = {{"engine", bench_engine},       {"scale", bench_scale},       {"raft", bench_raft},
-                             {"timeline", bench_timeline},   {"checkers", bench_checkers}, {"sweep", bench_sweep},
-                             {"explore", bench_explore},     {"services", bench_services}, {"rings", bench_rings},
-                             {"crdt", bench_crdt},           {"clocks", bench_clocks},     {"sharding", bench_sharding},
-                             {"agreement", bench_agreement}, {"kafka", bench_kafka},       {"growth", bench_growth}};
+constexpr Group kGroups[] = {
+    {"engine", bench_engine},       {"scale", bench_scale},       {"raft", bench_raft},
+    {"timeline", bench_timeline},   {"checkers", bench_checkers}, {"sweep", bench_sweep},
+    {"explore", bench_explore},     {"services", bench_services}, {"rings", bench_rings},
+    {"crdt", bench_crdt},           {"clocks", bench_clocks},     {"sharding", bench_sharding},
+    {"agreement", bench_agreement}, {"kafka", bench_kafka},       {"kubernetes", bench_kubernetes},
+    {"growth", bench_growth}};
 
 int usage() {
   std::fprintf(stderr,
                "usage: netsplit-bench [--quick] [--json] [--strict] [--only WORDS] "
                "[engine|scale|raft|timeline|checkers|sweep|explore|services|rings|crdt|clocks|sharding|agreement|kafka|"
-               "growth ...]\n");
+               "kubernetes|growth ...]\n");
   return 2;
 }
 
