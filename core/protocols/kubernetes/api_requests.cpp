@@ -11,6 +11,7 @@ namespace {
 constexpr Label kWebhookFailed{"webhook failed"};
 constexpr Duration kCacheCatchesUp = 3s;  // blockTimeout of the watch cache
 constexpr std::size_t kRecentIds = 256;
+constexpr std::size_t kSharedSpecs = 16;
 
 bool is_write(const Txn::Op& op) { return op.action != Txn::Op::Action::compare; }
 
@@ -45,9 +46,12 @@ void ApiServer::on_request(NodeId from, const Value& message, Outbox& out) {
 }
 
 bool ApiServer::is_copy(NodeId from, std::uint64_t id) {
-  std::set<std::uint64_t>& ids = recent[{from, id >> 32}];
-  if (!ids.insert(id).second) return true;
-  if (ids.size() > kRecentIds) ids.erase(ids.begin());
+  KnownRequests& known = known_requests[{from, id >> 32}];
+  const auto number = static_cast<std::uint32_t>(id);
+  if (number <= known.all_up_to || !known.beyond.insert(number).second) return true;
+  // A gap is a request that was lost, or went to another server.
+  while (!known.beyond.empty() && (*known.beyond.begin() == known.all_up_to + 1 || known.beyond.size() > kRecentIds))
+    known.all_up_to = known.beyond.extract(known.beyond.begin()).value();
   return false;
 }
 
@@ -125,9 +129,24 @@ void ApiServer::store(std::uint64_t id, Outbox& out) {
     }
   for (const Txn::Op& op : job.decision.txn.ops)
     if (is_write(op)) writing[op.key];
+  if (!job.decision.txn.ops.empty()) share_pod_spec(job.decision.txn.ops.front());
   calls[job.decision.txn.id = job.call = ++last_id] = id;
   out.send(job.member = etcd.server, job.decision.txn);
   enter(id, Job::Stage::storing, out.elapsed() + config.etcd.timeout);
+}
+
+/// Admission gives each pod a spec of its own, and those of one template are all equal.
+void ApiServer::share_pod_spec(Txn::Op& op) {
+  if (op.key.kind != Kind::pod || op.expected != 0 || !op.object) return;
+  Object pod = *op.object;
+  const auto same = std::find(pod_specs.begin(), pod_specs.end(), pod.spec);
+  if (same != pod_specs.end()) {
+    pod.spec = *same;
+    op.object = Ref(std::move(pod));
+    return;
+  }
+  pod_specs.push_front(pod.spec);
+  if (pod_specs.size() > kSharedSpecs) pod_specs.pop_back();
 }
 
 void ApiServer::on_stored(std::uint64_t id, const TxnResult& result, Outbox& out) {

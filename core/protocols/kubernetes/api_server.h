@@ -57,6 +57,13 @@ struct ApiServer {
     bool operator==(const Job&) const = default;
   };
 
+  /// TCP delivers nothing twice, so a copy of a request is dropped.
+  struct KnownRequests {
+    std::uint32_t all_up_to = 0;
+    std::set<std::uint32_t> beyond;
+    bool operator==(const KnownRequests&) const = default;
+  };
+
   Config config;
   Connection etcd;
   Reflector reflector;
@@ -73,8 +80,8 @@ struct ApiServer {
   std::map<Key, std::deque<std::uint64_t>> writing;  ///< keys with a write under way, and the jobs that wait for that
   std::deque<std::uint64_t> unblocked;
   std::set<std::pair<Revision, std::uint64_t>> catching_up;
-  std::map<std::pair<NodeId, std::uint64_t>, std::set<std::uint64_t>>
-      recent;  ///< ids of each client's life: TCP has no copies
+  std::map<std::pair<NodeId, std::uint64_t>, KnownRequests> known_requests;  ///< by client and its life
+  std::deque<Stanza> pod_specs;  ///< the latest that differ, for new pods to share
   Time cpu_free{};
   Alarm alarm;
   std::int64_t requests = 0;
@@ -101,6 +108,7 @@ struct ApiServer {
   void call_webhooks(std::uint64_t id, Outbox& out);
   void on_webhook(std::uint64_t id, service::Status status, std::string_view why, Outbox& out);
   void store(std::uint64_t id, Outbox& out);
+  void share_pod_spec(Txn::Op& op);
   void on_stored(std::uint64_t id, const TxnResult& result, Outbox& out);
   void end_call(Job& job);
   void serve_list(std::uint64_t id, Outbox& out);

@@ -46,6 +46,10 @@ constexpr std::array kKubectlRequests{
 
 constexpr std::array kClusterAims{aim_entry<RolledOut>()};
 
+std::optional<ConfigProblem> manager_problem(std::span<const Role> roles, NodeId node) {
+  return roles[index_of(node)].as<ControllerManager>()->config.election.problem();
+}
+
 constexpr std::string_view kApi = "kubernetes";
 
 constexpr std::array kRoles{
@@ -69,7 +73,8 @@ constexpr std::array kRoles{
               .glyph = "scheduler",
               .draft = &make_draft<ControllerManager>,
               .mutations = kControllerMutations,
-              .asks = kApi},
+              .asks = kApi,
+              .problem = &manager_problem},
     RoleEntry{.name = "kubernetes.scheduler",
               .doc = "Finds a node for each new pod.",
               .glyph = "scheduler",
@@ -142,6 +147,27 @@ constexpr std::array kTerms{
     term_of(kNoLostUpdate),
     term_of(kCachesTellTheTruth),
     term_of(kRolledOut),
+    GlossaryTerm{
+        "pod",
+        told_as(
+            "One or more containers that run together on one node. A pod never moves: a controller makes a new one.")},
+    GlossaryTerm{"kubelet", told_as("The agent on each node of Kubernetes. It runs the pods that are bound to its "
+                                    "node, and reports how they are.")},
+    GlossaryTerm{"api server", told_as("The only part of Kubernetes that talks to its store. All others read, write "
+                                       "and watch objects through it.")},
+    GlossaryTerm{"replicaset",
+                 told_as("Keeps a number of equal pods. A Deployment has one for each version of its template.")},
+    GlossaryTerm{
+        "statefulset",
+        told_as("Keeps pods with fixed names, and at most one of each name. It waits for an old pod to be gone.")},
+    GlossaryTerm{"taint",
+                 told_as("A mark on a node that keeps pods away, or drives them off, unless they tolerate it.")},
+    GlossaryTerm{"readiness probe", told_as("Decides whether a pod gets requests. It never restarts a container.")},
+    GlossaryTerm{"liveness probe",
+                 told_as("Decides whether a container is restarted. It doesn't wait for requests to end.")},
+    GlossaryTerm{"disruption budget",
+                 told_as("Says how many of some pods must stay. It stops evictions, but no crash and no rollout.")},
+    GlossaryTerm{"admission webhook", told_as("A service that the API server asks before it stores an object.")},
 };
 
 constexpr ManifestReader kManifests{.role = "kubernetes.kubectl",

@@ -18,6 +18,18 @@ void ElectionConfig::options(Options& o) {
   o.duration("leader-elect-retry-period", retry_period, 100ms, 1h, "The time between attempts.");
 }
 
+std::optional<ConfigProblem> ElectionConfig::problem() const {
+  if (lease_duration <= renew_deadline)
+    return ConfigProblem{
+        "leader-elect-renew-deadline",
+        "found a deadline that the lease doesn't outlast, expected less than leader-elect-lease-duration"};
+  if (renew_deadline * 10 <= retry_period * 12)
+    return ConfigProblem{
+        "leader-elect-retry-period",
+        "found a period that leaves no time to renew, expected less than leader-elect-renew-deadline divided by 1.2"};
+  return std::nullopt;
+}
+
 void LeaderElection::start(const ElectionConfig& c, std::string lease, Client& client, Outbox& out) {
   *this = {.config = c, .name = std::move(lease), .life = fresh_life(out)};
   ask(Verb::get, client, out);

@@ -1,6 +1,7 @@
 #pragma once
 #include <string>
 
+#include "core/protocols/catalog.h"
 #include "core/protocols/kubernetes/client.h"
 #include "core/protocols/kubernetes/cluster_objects.h"
 
@@ -13,6 +14,8 @@ struct ElectionConfig {
   Duration renew_deadline = 10s;
   Duration retry_period = 2s;
   void options(Options& o);
+  /// What client-go refuses.
+  std::optional<ConfigProblem> problem() const;
   bool operator==(const ElectionConfig&) const = default;
 };
 

@@ -186,6 +186,7 @@ bool read_autoscaler(const ManifestField& f, bool first_version, Object& object)
   const std::vector<ManifestField> metrics = f["metrics"].items(20);
   for (const ManifestField& metric : metrics) add_metric(metric, spec);
   if (metrics.empty()) spec.metrics.push_back({false, f["targetCPUUtilizationPercentage"].whole(80, 1, 1'000'000)});
+  spec.has_behavior = static_cast<bool>(f["behavior"]);
   read_scaling_rules(f["behavior"].with("scaleUp scaleDown")["scaleUp"], spec.up);
   read_scaling_rules(f["behavior"]["scaleDown"], spec.down);
   object.spec = Stanza::of(spec);

@@ -30,7 +30,7 @@ struct ClusterMonitor {
 
   std::vector<NodeId> members;
   std::vector<Watched> nodes;
-  Cache store{.indexed = true};
+  Cache store;
   Ledger ledger;
   bool diverged = false;         ///< etcd has lost what it had committed: revisions mean nothing any more
   bool in_doubt = false;         ///< a controller may not know all that it, or its predecessor, has written

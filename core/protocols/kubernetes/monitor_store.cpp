@@ -104,7 +104,8 @@ void ClusterMonitor::check_rollout(const Etcd::Applied& applied, std::vector<Fin
       workload_spec(*applied.change.before).desired_replicas != deployment->replicas)
     return;
   std::int64_t left = 0;
-  for (const auto& [key, set] : store.owned_by(deployment->uid)) {
+  for (const auto& [key, set] : store.all(Kind::replica_set, deployment->key.space)) {
+    if (set->owner.uid != deployment->uid) continue;
     if (set->replicas > 0 && workload_spec(*set).desired_replicas != deployment->replicas)
       return;  // It is being scaled.
     left += has_template_of(*set, *deployment) ? tallies[set->uid].most_healthy : set->replicas;

@@ -122,7 +122,7 @@ ScalingHistory::Verdict ScalingHistory::normalize(const AutoscalerSpec& spec, st
   // Without a `behavior`, older rules hold: the highest recent wish even if it is above what there is, and at most twice as
   // many pods, or four.
   const AutoscalerSpec defaults;
-  const bool plain = spec.up == defaults.up && spec.down == defaults.down;
+  const bool plain = !spec.has_behavior && spec.up == defaults.up && spec.down == defaults.down;
   const std::int64_t steady = plain ? highest : std::clamp(current, lowest, highest);
   const std::int64_t most =
       plain ? std::max<std::int64_t>(2 * current, 4) : scaling_limit(spec.up, 1, current, steps, now);

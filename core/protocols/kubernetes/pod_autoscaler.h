@@ -9,7 +9,6 @@
 // The HorizontalPodAutoscaler (pkg/controller/podautoscaler/horizontal.go). Once in a period it takes the most replicas that any
 // metric asks for, steadies that by its earlier wishes, and limits the step.
 // Simplified: the metrics are CPU and memory of whole pods. It finds the target in the cache, and its pods by their owners.
-// A `behavior` that says only what the defaults say counts as none.
 namespace netsplit::kubernetes {
 
 /// What an autoscaler remembers, by the clock that never jumps.

@@ -86,6 +86,7 @@ struct AutoscalerSpec {
   std::int64_t min_replicas = 1;
   std::int64_t max_replicas = 1;
   std::vector<Metric> metrics;
+  bool has_behavior = false;  ///< even one that only repeats the defaults
   ScalingRules up{0s, ScalingRules::Select::max, {{{4, false}, 15s}, {{100, true}, 15s}}};
   ScalingRules down{300s, ScalingRules::Select::max, {{{100, true}, 15s}}};
   bool operator==(const AutoscalerSpec&) const = default;

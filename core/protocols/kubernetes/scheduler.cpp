@@ -80,15 +80,7 @@ std::optional<ConfigProblem> scheduler_problem(std::span<const Role> roles, Node
   const Scheduler::Config& config = roles[index_of(node)].as<Scheduler>()->config;
   if (config.max_backoff < config.initial_backoff)
     return ConfigProblem{"pod_max_backoff", "found less than pod_initial_backoff, expected at least as much"};
-  if (config.election.lease_duration <= config.election.renew_deadline)
-    return ConfigProblem{
-        "leader-elect-renew-deadline",
-        "found a deadline that the lease doesn't outlast, expected less than leader-elect-lease-duration"};
-  if (config.election.renew_deadline * 10 <= config.election.retry_period * 12)
-    return ConfigProblem{
-        "leader-elect-retry-period",
-        "found a period that leaves no time to renew, expected less than leader-elect-renew-deadline divided by 1.2"};
-  return std::nullopt;
+  return config.election.problem();
 }
 
 void Scheduler::start(Outbox& out) {

@@ -30,7 +30,6 @@ struct PodView {
 
 struct WorkerNode {
   struct Config {
-    std::vector<NodeId> members;
     Machine machine;
     NetworkConfig network;
     void options(Options& o);

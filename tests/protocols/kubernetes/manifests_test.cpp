@@ -160,6 +160,7 @@ TEST_CASE("both versions of an autoscaler are read, and the other policies", "[k
   expected.metrics = {{false, 50}};
   CHECK(only(autoscaler("v1", "targetCPUUtilizationPercentage: 50")).spec.as<AutoscalerSpec>() == expected);
   expected.metrics = {{true, 0, kMebibyte}};
+  expected.has_behavior = true;
   expected.down.policies = {{{1}, 60s}};
   CHECK(only(autoscaler("v2", R"(behavior: {scaleDown: {policies: [{type: Pods, value: 1, periodSeconds: 60}]}},
       metrics: [{type: Resource, resource: {name: memory, target: {type: AverageValue, averageValue: 1Mi}}}])"))
