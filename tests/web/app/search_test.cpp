@@ -138,13 +138,14 @@ TEST_CASE("what isn't there yet says so, and what is nearest") {
     CHECK(found(query).front() == lesson);
   };
   nearest("Pulsar", "Pulsar", "kafka/where_does_it_go");
-  nearest("kubernetes", "Kubernetes", "services/new_version_cured");
+  nearest("nomad", "Nomad", "kubernetes/yaml_to_pod");
   nearest("how does etcd work", "etcd", "raft/steady_state");
   nearest("google spanner", "Spanner", "time/commit_wait");
   const auto sections = find_entries(shelf(), "pulsar", "");
   REQUIRE(sections.size() == 1);
   CHECK(sections[0].topic == "No lesson on Pulsar yet. The closest ones:");
   CHECK(look_up(shelf(), "split brain").missing.empty());
+  CHECK(look_up(shelf(), "kubernetes").missing.empty());
 }
 
 TEST_CASE("each lesson that a term names is there, and no term stands twice") {
