@@ -86,6 +86,16 @@ constexpr PathChapter kFromTheBeginning[] = {
      "kafka/diverged_logs kafka/diverged_logs_cured kafka/missed_leader_change kafka/missed_leader_change_cured "
      "kafka/last_replica_standing kafka/last_replica_standing_cured kafka/zombie_producer kafka/zombie_producer_cured "
      "kafka/late_commit kafka/late_commit_cured kafka/hanging_transaction kafka/hanging_transaction_cured"},
+    {later("How Kubernetes clusters have failed, and what cured it"),
+     "kubernetes/two_pods_one_name kubernetes/two_pods_one_name_cured "
+     "kubernetes/webhook_lockout kubernetes/webhook_lockout_cured "
+     "kubernetes/dns_outage kubernetes/dns_outage_cured "
+     "kubernetes/five_second_dns kubernetes/five_second_dns_cured "
+     "kubernetes/healthy_nodes_evicted kubernetes/healthy_nodes_evicted_cured "
+     "kubernetes/control_plane_flood kubernetes/control_plane_flood_cured "
+     "kubernetes/readiness_cascade kubernetes/readiness_cascade_cured "
+     "kubernetes/preemption_chain kubernetes/preemption_chain_cured "
+     "kubernetes/vanished_label kubernetes/vanished_label_cured"},
     {later("Several leaders, and data that merges"),
      "conflicts/two_leaders conflicts/two_leaders_cured conflicts/fast_clock conflicts/fast_clock_cured "
      "conflicts/star_without_hub conflicts/star_without_hub_cured conflicts/shopping_cart "
