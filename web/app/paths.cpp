@@ -86,6 +86,10 @@ constexpr PathChapter kFromTheBeginning[] = {
      "kafka/diverged_logs kafka/diverged_logs_cured kafka/missed_leader_change kafka/missed_leader_change_cured "
      "kafka/last_replica_standing kafka/last_replica_standing_cured kafka/zombie_producer kafka/zombie_producer_cured "
      "kafka/late_commit kafka/late_commit_cured kafka/hanging_transaction kafka/hanging_transaction_cured"},
+    {later("Kubernetes"),
+     "kubernetes/yaml_to_pod kubernetes/node_dies kubernetes/rollout_loses_requests kubernetes/rollback "
+     "kubernetes/liveness_probe kubernetes/who_is_evicted kubernetes/autoscaler_and_apply "
+     "kubernetes/budget_blocks_drain kubernetes/your_manifests"},
     {later("How Kubernetes clusters have failed, and what cured it"),
      "kubernetes/two_pods_one_name kubernetes/two_pods_one_name_cured "
      "kubernetes/webhook_lockout kubernetes/webhook_lockout_cured "
@@ -112,10 +116,6 @@ constexpr PathChapter kFromTheBeginning[] = {
      "sharding/resharding_day sharding/resharding_day_cured sharding/moving_at_noon sharding/stale_router "
      "sharding/stale_router_cured sharding/celebrity sharding/celebrity_cured sharding/slowest_shard "
      "sharding/slowest_shard_cured sharding/three_of_five_thousand"},
-    {later("Kubernetes"),
-     "kubernetes/yaml_to_pod kubernetes/node_dies kubernetes/rollout_loses_requests kubernetes/rollback "
-     "kubernetes/liveness_probe kubernetes/who_is_evicted kubernetes/autoscaler_and_apply "
-     "kubernetes/budget_blocks_drain kubernetes/your_manifests"},
     {later("Going further"),
      "replication/broken_link replication/all_ask_the_tail replication/all_ask_the_tail_cured replication/half_written "
      "replication/half_written_cured search/worked_on_my_seed search/next_tuesday search/adversarys_seat"},
