@@ -8,6 +8,7 @@
 
 #include "core/scenario/plain_text.h"
 #include "web/panels/apart.h"
+#include "web/panels/console.h"
 #include "web/panels/notice.h"
 #include "web/panels/top_bar.h"
 #include "web/panels/transport.h"
@@ -194,6 +195,7 @@ void Workbench::draw_stage(const PanelContext& context, Rect rect, const Frame& 
     // An embed has no bar at the top, and on a phone there are no words in it.
     const bool alarming =
         (options_.embed || context.phone) && !frame.bare && verdict.tone != Tone::good && verdict.tone != Tone::plain;
+    std::string asked;
     const StageContext stage{.timeline = context.timeline,
                              .scenario = context.scenario,
                              .selection = context.selection,
@@ -205,8 +207,10 @@ void Workbench::draw_stage(const PanelContext& context, Rect rect, const Frame& 
                              .bare = frame.bare || without_controls,
                              .past = !context.timeline.at_live_edge(),
                              .badge = alarming ? std::string_view(verdict.badge) : std::string_view(),
-                             .badge_tone = verdict.tone};
+                             .badge_tone = verdict.tone,
+                             .asked = &asked};
     stage_.draw(stage, rect.min, rect.max, commands);
+    if (!asked.empty() && !options_.embed) tell_view(kConsoleView, asked);
     if (drawing_.on()) draw_layer_.draw(context, stage_, rect);
   }
   end_pane();

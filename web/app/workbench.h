@@ -98,7 +98,8 @@ class Workbench {
   LessonPanel lesson_;
   DrawPanel draw_panel_;
   DrawLayer draw_layer_;
-  int tab_ = 0;              ///< of views_; on a phone the inspector and the lesson come after them
+  int tab_ = 0;  ///< of views_; on a phone the inspector and the lesson come after them
+  bool had_console_ = false;
   float lesson_height_ = 0;  ///< of all of it, when it was last drawn in place of the stage
 };
 

@@ -3,11 +3,14 @@
 
 #include <algorithm>
 #include <cmath>
+#include <utility>
 
+#include "core/protocols/console_of.h"
 #include "icons.h"
 #include "web/app/workbench.h"
 #include "web/lab/lab_choices.h"
 #include "web/panels/apart.h"
+#include "web/panels/console.h"
 #include "web/theme/words.h"
 
 namespace netsplit {
@@ -31,9 +34,11 @@ void draw_handle(const PanelContext& context, Rect rect) {
   if (ImGui::IsItemActive()) context.ask(request::ResizeLower{rect.max.y - ImGui::GetIO().MousePos.y});
 }
 
-/// The lab's view has a tab where protocols may be compared, and while it is shown.
+/// The lab's view has a tab where protocols may be compared, the console's where there is one, and each while it is shown.
 bool has_tab(std::string_view view, std::string_view shown, const Scenario& scenario) {
-  return view != kLabView || view == shown || scenario.text.find(R"("compare")") != std::string::npos;
+  if (view == shown) return true;
+  if (view == kConsoleView) return console_of(scenario.spec.hosts) != nullptr;
+  return view != kLabView || scenario.text.find(R"("compare")") != std::string::npos;
 }
 
 }  // namespace
@@ -52,24 +57,34 @@ void Workbench::draw_lower(const PanelContext& context, Rect rect) {
 
 void Workbench::draw_tabs(const PanelContext& context, Rect rect) {
   if (!context.phone && !choice_.large) draw_handle(context, rect);
+  const int views = static_cast<int>(views_.size());
+  // Where there is a console it has the first tab, and takes the place of the events.
+  int console = 0;
+  while (views_[static_cast<std::size_t>(console)].id != kConsoleView) ++console;
+  const bool has_console = has_tab(kConsoleView, {}, context.scenario);
+  if (has_console != std::exchange(had_console_, has_console) && tab_ == (has_console ? 0 : console))
+    tab_ = has_console ? console : 0;
   std::vector<std::string_view> names;
-  for (const NamedView& view : views_) names.push_back(view.name);
+  std::vector<std::size_t> numbers;
+  int shown = -1;
+  const auto add = [&](int number, std::string_view name) {
+    if (number == tab_) shown = static_cast<int>(names.size());
+    names.push_back(name);
+    numbers.push_back(static_cast<std::size_t>(number));
+  };
   // A phone has no panes beside the stage: what they hold comes first here, and after the views in `tab_`.
-  const int views = static_cast<int>(names.size());
-  // Only the last one can go without another number for the others.
-  if (!has_tab(views_.back().id, tab_ == views - 1 ? views_.back().id : "", context.scenario)) names.pop_back();
-  if (context.phone)
-    names.insert(names.begin(), {drawing_.on()             ? tr("Draw")
-                                 : context.lesson.lesson() ? tr("Lesson")
-                                                           : tr("About"),
-                                 tr("Inspect")});
-  int shown = tab_;
-  if (context.phone) shown = tab_ >= views ? std::max(0, views + 1 - tab_) : tab_ + 2;
-  shown = std::min(shown, static_cast<int>(names.size()) - 1);
+  if (context.phone) add(views + 1, drawing_.on() ? tr("Draw") : context.lesson.lesson() ? tr("Lesson") : tr("About"));
+  if (context.phone) add(views, tr("Inspect"));
+  for (int i = 0; i < views; ++i) {
+    const int number = i == 0 ? console : i <= console ? i - 1 : i;
+    const NamedView& view = views_[static_cast<std::size_t>(number)];
+    if (number == tab_ || has_tab(view.id, {}, context.scenario)) add(number, view.name);
+  }
+  if (shown < 0) shown = static_cast<int>(names.size()) - 1;
   ImGui::SetCursorScreenPos({rect.min.x + 10, rect.min.y + kHandle});
   constexpr float kTools = 420;  // room for the chosen view's own switches
   tabs(context.ui, "tabs", names, rect.width() - 20 - (context.phone ? 0 : kTools), shown);
-  tab_ = !context.phone ? shown : shown < 2 ? views + 1 - shown : shown - 2;
+  tab_ = static_cast<int>(numbers[static_cast<std::size_t>(shown)]);
   if (!context.phone) draw_tab_tools(context, rect.max.x - 12, rect.min.y + kHandle + 2);
 }
 

@@ -12,6 +12,7 @@
     search: { type: "search", inputMode: "search", enterKeyHint: "search" },
     command: { type: "text", inputMode: "text", enterKeyHint: "go", autocapitalize: "off", spellcheck: false },
     number: { type: "text", inputMode: "decimal", enterKeyHint: "done", autocomplete: "off" },
+    line: { type: "text", inputMode: "text", enterKeyHint: "go", autocapitalize: "off", spellcheck: false, maxLength: 400 },
   };
 
   /** @type {(field: PictureField) => { input: HTMLInputElement, text: string }} */
@@ -26,7 +27,7 @@
     };
     input.addEventListener("input", () => tell(input.value));
     input.addEventListener("keydown", (event) => {
-      if (event.key === "Enter" && kind === "number") tell(input.value + "\n");
+      if (event.key === "Enter" && (kind === "number" || kind === "line")) tell(input.value + "\n");
       if (event.key === "Enter" && event.isComposing) event.stopPropagation();
       if (kind !== "search" || !/^Arrow(Up|Down)$/.test(event.key)) return;
       // From a search the arrows lead on to what was found, of which the first is pointed at already.

@@ -492,7 +492,7 @@
       (/^(search|command)$/.test(target.dataset?.kind ?? "") && /^(Arrow(Up|Down)|Enter|Escape)$/.test(event.key));
     if (!own || passes || isPalette(event)) return pressed.add(event.code);
     event.stopPropagation();
-    if (event.key === "Escape" && !failed && target.closest("#skip, #lesson, #mirror, #gallery, .number")) canvas.focus({ preventScroll: true });
+    if (event.key === "Escape" && !failed && target.closest("#skip, #lesson, #mirror, #gallery, .number, .field.line")) canvas.focus({ preventScroll: true });
   });
   document.addEventListener("pointerdown", () => document.documentElement.classList.remove("by-keyboard"), true);
   document.addEventListener("keypress", (event) => {

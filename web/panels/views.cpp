@@ -1,6 +1,7 @@
 #include "web/explore/explore_view.h"
 #include "web/history/history.h"
 #include "web/lab/lab_view.h"
+#include "web/panels/console.h"
 #include "web/panels/events.h"
 #include "web/panels/history.h"
 #include "web/panels/traces.h"
@@ -42,6 +43,7 @@ std::vector<NamedView> make_views() {
   views.push_back({"explore", tr("Explore"), std::make_unique<ExploreView>()});
   views.push_back({"why", tr("Why"), std::make_unique<WhyView>()});
   views.push_back({"faults", tr("Faults"), std::make_unique<PlainView>(draw_faults)});
+  views.push_back({kConsoleView, "kubectl", std::make_unique<ConsoleView>()});
   views.push_back({kLabView, tr("Side by side"), std::make_unique<LabView>()});
   return views;
 }

@@ -6,6 +6,8 @@
 #include <utility>
 
 #include "core/protocols/catalog.h"
+#include "core/protocols/console_of.h"
+#include "web/scene/cluster_layout.h"
 #include "web/scene/columns.h"
 #include "web/scene/log_layout.h"
 #include "web/state/log_marks.h"
@@ -287,6 +289,9 @@ Layout lay_out_system(const World& world, const Scenario& scenario, float aspect
     nodes.push_back(
         {host.name, host.region, host.zone, host.role_name, role && role->contract.empty(), host.rack, absent});
   }
+  if (const Console* console = console_of(world.hosts());
+      console && arrangement_of(scenario.view.layout) == Arrangement::region)
+    return lay_out_cluster(nodes, console->machine, aspect, logs > 0);
   if (has_logs) return lay_out_logs(nodes, arrangement_of(scenario.view.layout), aspect, logs);
   find_columns(nodes, callers_in(scenario.text));
   return lay_out(nodes, arrangement_of(scenario.view.layout), aspect);

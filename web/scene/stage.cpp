@@ -4,6 +4,7 @@
 #include <optional>
 #include <utility>
 
+#include "core/protocols/console_of.h"
 #include "imgui_internal.h"
 #include "web/scene/node_actions.h"
 #include "web/scene/stage_scene.h"
@@ -51,6 +52,8 @@ void Stage::Scene::refresh(const StageContext& context) {
     menus = Menus();
     standings.clear();
     shelves.reset();
+    const Console* console = console_of(world.hosts());
+    tenants = console ? std::make_unique<Tenants>(*console) : nullptr;
     logs = 1;
     traffic = Traffic();
     used = UsedLinks();
@@ -67,16 +70,17 @@ void Stage::Scene::refresh(const StageContext& context) {
   shape = shape_now;
   presence = presence_now;
   standings.follow(context.timeline);
-  if (shelves || !layout.shelves.empty()) follow_logs(context, aspect);
+  if (shelves || (!tenants && !layout.shelves.empty())) follow_logs(context, aspect);
   traffic.follow(context.timeline, context.index.edition());
   follow.step(context.timeline, context.index.edition(), context.selection);
   used.follow(context.timeline.recorder(), world.nodes());
   load.follow(context.timeline, load_window(context.scenario), context.index.edition());
-  const float margin = context.embed || shelves || pane.size().x < 420 ? 6.0f : 24.0f;
+  const float margin = context.embed || shelves || tenants || pane.size().x < 420 ? 6.0f : 24.0f;
   Box clear = pane;
   clear.max.y -=
       follow.on() && !context.bare ? follow_height(context, pane.size().x) : legend_height(context, pane.size().x);
   if (shelves) shelves->place_legend(context, clear);
+  if (tenants) tenants->follow(context, layout, standings, clear);
   place_tools(context, clear, margin);
   camera.set_pane(overlay.picture, layout.box);
 }
@@ -106,6 +110,7 @@ void Stage::Scene::point_at(const StageContext& context, bool inside) {
   const bool busy = gestures.dragging() || menus.is_open();
   hovered = inside && !busy ? pick(frame, point(ImGui::GetIO().MousePos), gestures.slack()) : Pick();
   if (shelves) point_at_logs(context, inside && !busy);
+  if (tenants) tenants->place(layout, camera, inside && !busy, hovered);
   hover_changed = !(hovered == before);
   if (hover_changed) hovered_since = context.real_seconds;
   if (hovered.kind != Pick::Kind::nothing && !gestures.cutting()) ImGui::SetMouseCursor(ImGuiMouseCursor_Hand);
@@ -116,6 +121,7 @@ void Stage::Scene::act_on(const StageContext& context, const Gestures::Action& a
   switch (action.kind) {
     case Kind::none: break;
     case Kind::click:
+      if (tenants && tenants->click(context, action.on)) break;
       if (shelves && (action.on.kind == Pick::Kind::nothing || action.on.kind == Pick::Kind::link))
         if (const NodeId keeper = shelves->node_at(point(ImGui::GetIO().MousePos)); keeper != kNobody) {
           context.selection.node(keeper);
@@ -160,10 +166,11 @@ void Stage::Scene::paint(const StageContext& context) {
   ImDrawList& list = *ImGui::GetWindowDrawList();
   std::vector<Box> covered = buttons;
   if (shelves) shelves->add_boxes(covered);
+  if (tenants) tenants->add_boxes(covered);
   const Picture picture{context, layout, camera, frame, standings, traffic, load, follow, hovered, pane, covered};
   paint_areas(picture, list);
   fill_painter(picture, painter);
-  painter.queue(list);
+  tenants ? tenants->paint(picture, painter, list) : painter.queue(list);
   if (shelves) shelves->paint(picture, painter, list);
   paint_details(picture, list);
   paint_walk(picture, walk, list);
@@ -176,6 +183,8 @@ void Stage::Scene::paint(const StageContext& context) {
   const bool telling = follow.on() && !context.bare;
   if (telling)
     end_follow = paint_story(picture, list);
+  else if (tenants)
+    tenants->paint_key(picture, list);
   else
     paint_legend(picture, list);
   if (gestures.stroke()) paint_stroke(picture, *gestures.stroke(), list);
@@ -190,6 +199,7 @@ void Stage::Scene::paint(const StageContext& context) {
   const bool told = hovered.kind == Pick::Kind::node && context.selection.is_node(hovered.node) && !context.embed;
   if (at_rest && !told && !gestures.touching()) paint_tip(picture);
   if (shelves && !gestures.touching()) shelves->paint_tip(picture);
+  if (tenants && !gestures.touching()) tenants->paint_tip(picture);
 }
 
 Stage::Stage() : scene_(std::make_unique<Scene>()) {}
@@ -231,6 +241,7 @@ void Stage::draw(const StageContext& context, ImVec2 min, ImVec2 max, std::vecto
 bool Stage::animating() const {
   const Scene& s = *scene_;
   if (s.shelves && (s.pointed_anew || !s.shelves->up_to_date())) return true;
+  if (s.tenants && s.tenants->animating()) return true;
   return s.waits_for_tip || s.hover_changed || s.gestures.holding() || s.menus.is_moving() || !s.standings.up_to_date();
 }
 
@@ -249,6 +260,7 @@ void Stage::fit() { scene_->camera.fit(); }
 void Stage::on_context_lost() {
   scene_->painter.forget();
   if (scene_->shelves) scene_->shelves->forget_context();
+  if (scene_->tenants) scene_->tenants->forget_context();
 }
 void Stage::on_context_restored() { on_context_lost(); }
 std::string Stage::view() const { return scene_->camera.text(); }

@@ -31,6 +31,7 @@ struct StageContext {
   /// What has to be known of the run first, where no bar over the picture says it; may be empty.
   std::string_view badge = {};
   Tone badge_tone = Tone::plain;
+  std::string* asked = nullptr;  ///< takes the console's line about what was clicked; may be null
 };
 
 /// The picture of the system: its nodes where they stand, the messages on their way, and the faults. What the user does

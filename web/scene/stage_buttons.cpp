@@ -106,6 +106,7 @@ void Stage::Scene::place_buttons(const StageContext& context) {
     for (const LayoutArea& area : layout.areas)
       if (const auto name = box_of_area_name(bare, area)) names.push_back(name->grown(2));
     if (shelves) shelves->add_boxes(names);
+    if (tenants) tenants->add_boxes(names);
     constexpr float kLegend = 30;
     names.push_back({{pane.min.x, pane.max.y - kLegend}, pane.max});
   }

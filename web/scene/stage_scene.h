@@ -8,6 +8,7 @@
 #include "web/scene/overlay.h"
 #include "web/scene/shelves.h"
 #include "web/scene/stage.h"
+#include "web/scene/tenants.h"
 #include "web/scene/walk.h"
 
 namespace netsplit {
@@ -32,6 +33,7 @@ struct Stage::Scene {
   Painter painter;
   Standings standings;
   std::unique_ptr<Shelves> shelves;  ///< null unless nodes keep logs
+  std::unique_ptr<Tenants> tenants;  ///< null unless there is a cluster with a console
   Traffic traffic;
   UsedLinks used;
   LinkLoad load;

@@ -14,6 +14,7 @@ enum class FieldKind : std::uint8_t {
   search,   ///< arrows lead out of it, to what was found
   command,  ///< arrows choose among what was found; it has the keyboard from the start
   number,   ///< phones show their digits
+  line,     ///< taken as it is typed, when Enter is pressed in it
 };
 
 struct TextFieldLook {
