@@ -145,8 +145,7 @@ void describe_console(CLI::App& app, Arguments& a) {
   console->add_option("--at", a.until, "The moment, such as 2m; the end when it isn't given");
   add_number<std::uint64_t>(*console, "--seed", a.seed, "Another seed than the scenario's");
   console->add_option("--mutation", a.mutation, "Break the code on purpose, or none");
-  console->add_option("--set", a.settings, "PATH=VALUE: another value of this field of the scenario")
-      ->allow_extra_args(false);
+  describe_settings(*console, a);
   console->add_option("--format", a.what, "text or json")->check(CLI::IsMember({"text", "json"}));
   console->allow_extras()->footer("All other words are the line: get pods -o wide, get events -A, describe pod web-0");
 }

@@ -25,6 +25,7 @@ struct Printout {
     std::vector<std::string> columns = {};  ///< none: each row is a name and its value, or one sentence
     std::vector<Row> rows = {};
     std::size_t left_out = 0;  ///< further rows
+    bool by_time = false;      ///< the latest row is the last, where a terminal ends
   };
   std::vector<Block> blocks;
   std::string error = {};  ///< one line; then there are no blocks

@@ -80,6 +80,12 @@ test("pods are on the stage and in the table, follow the time, and are described
   await prints(page, /db +2\/2/);
   assert.equal((await state(page)).playing, false, "the spaces were for the line");
   await page.locator("#mirror", { hasText: /db\s+2\/2/ }).waitFor({ state: "attached" });
+  await click(page, "console.Nodes");
+  for (const key of ["Shift+F6", "ArrowDown", "ArrowDown", "Enter", "ArrowDown", "Enter"]) {
+    await page.keyboard.press(key, { delay: 60 });
+    await settle(page);
+  }
+  await prints(page, /Name: +n1/);
   await idles(page);
   assert.deepEqual(errors, []);
 });

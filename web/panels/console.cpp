@@ -78,6 +78,9 @@ void ConsoleView::follow(const PanelContext& context, const Console& console) {
   if (answered_ != 0 && ImGui::GetTime() < again_at_) return context.ask(request::Work{});
   const auto began = std::chrono::steady_clock::now();
   printout_ = ask_console(console, world, line_, kRowsPrinted);
+  // A pane is read from its top.
+  for (Printout::Block& block : printout_.blocks)
+    if (block.by_time) std::reverse(block.rows.begin(), block.rows.end());
   answered_ = h.value();
   // A tenth of the time at most.
   again_at_ = ImGui::GetTime() + 10 * std::chrono::duration<double>(std::chrono::steady_clock::now() - began).count();

@@ -88,11 +88,11 @@ Berth berth_for(std::size_t machines, bool wide, bool shelved) {
   if (!shelved) return {{}, {{-36, -30}, {36, 30}}};
   if (machines > kFewMachines) return {{{26, -24}, {166, 40}}, {{-30, -28}, {170, 44}}};
   if (wide) return {{{44, -30}, {304, 58}}, {{-46, -36}, {310, 64}}};
-  return {{{-88, 26}, {52, 104}}, {{-93, -28}, {57, 109}}, true};
+  return {{{-88, 26}, {52, 104}}, {{-93, -24}, {57, 109}}, true};
 }
 
 /// The zones, in so many columns of machines in all.
-Block machine_block(std::span<const LayoutNode> nodes, const ClusterParts& parts, const Box& cell,
+Block machine_block(std::span<const LayoutNode> nodes, const ClusterParts& parts, const Berth& berth,
                     std::size_t columns) {
   std::vector<Block> rows;
   std::vector<Block> row;
@@ -101,10 +101,10 @@ Block machine_block(std::span<const LayoutNode> nodes, const ClusterParts& parts
     const std::size_t wide = std::min(columns, members.size());
     if (taken + wide > columns) rows.push_back(in_order(std::exchange(row, {}), false, 6));
     taken = row.empty() ? wide : taken + wide;
-    Block& zone = row.emplace_back(in_cells(nodes, members, wide, cell));
+    Block& zone = row.emplace_back(in_cells(nodes, members, wide, berth.cell));
     if (parts.machines > kNamelessMachines) zone.box.max.y += 50;  // for the name of them all
     if (name.empty()) continue;
-    zone.box.min.y -= parts.machines > kFewMachines ? 30 : 8;
+    zone.box.min.y -= parts.machines > kFewMachines || berth.name_left ? 30 : 8;
     zone.areas.push_back({std::string(name), true, zone.box});
   }
   rows.push_back(in_order(row, false, 6));
@@ -135,7 +135,7 @@ Block machine_block(std::span<const LayoutNode> nodes, const ClusterParts& parts
   float least = 0;
   const auto most = static_cast<std::size_t>(2 * std::sqrt(static_cast<float>(parts.machines))) + 1;
   for (std::size_t columns = 1; columns <= most; ++columns) {
-    Block all = in_order({loops, servers, machine_block(nodes, parts, berth.cell, columns)}, !wide, wide ? 36 : 14);
+    Block all = in_order({loops, servers, machine_block(nodes, parts, berth, columns)}, !wide, wide ? 36 : 14);
     const float size = std::max(all.box.size().x / shape, all.box.size().y);
     if (columns > 1 && size >= least) continue;
     least = size;

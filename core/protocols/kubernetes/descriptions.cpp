@@ -395,6 +395,7 @@ class Description {
     open("Events", {"Type", "Reason", "Age", "From", "Message"});
     const std::size_t skipped = all.size() - std::min(all.size(), sight_.most);
     out_.blocks.back().left_out = skipped;
+    out_.blocks.back().by_time = true;
     for (const Series& s : std::span(all).subspan(skipped))
       add({s.last->warning ? "Warning" : "Normal", s.last->reason, s.age(sight_.now), s.last->source, s.last->message},
           s.last->warning ? Tone::bad : Tone::plain);

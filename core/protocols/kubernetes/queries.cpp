@@ -213,6 +213,7 @@ void add_event_table(const Query& q, const Sight& sight, Printout& out) {
   block.columns = {"LAST SEEN", "TYPE", "REASON", "OBJECT", "MESSAGE"};
   if (q.wide) block.columns.insert(block.columns.end() - 1, "SOURCE");
   if (q.space.empty()) block.columns.insert(block.columns.begin(), "NAMESPACE");
+  block.by_time = true;
   block.left_out = all.size() - std::min(all.size(), sight.most);
   for (const Series& s : std::span(all).subspan(block.left_out)) {
     const Event& e = *s.last;
