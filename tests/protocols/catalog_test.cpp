@@ -68,16 +68,25 @@ TEST_CASE("each role of the catalog can be found, set up and built", "[catalog]"
   CHECK(find_role("raft.sever") == nullptr);
 }
 
+/// Its own, and those of the one role that it cannot run without.
+std::set<std::string_view> claims_watched_with(const RoleEntry& entry) {
+  std::vector<const RoleEntry*> asked;
+  for (const RoleEntry& other : catalog())
+    if (!entry.asks.empty() && other.contract == entry.asks && &other != &entry) asked.push_back(&other);
+  std::set<std::string_view> claims;
+  if (asked.size() == 1) claims = claims_watched_with(*asked[0]);
+  for (const Monitor& m : entry.monitors(std::array{node_id(0)}))
+    for (const Label* claim : m.claims()) claims.insert(claim->name);
+  return claims;
+}
+
 TEST_CASE("each mutation of the catalog is a choice of its role, and is caught by one of its claims or aims",
           "[catalog]") {
   for (const RoleEntry& entry : catalog()) {
     INFO(entry.name);
     Inspect inspect;
     entry.draft()->options(inspect);
-    const std::array group{node_id(0)};
-    std::set<std::string_view> claims;
-    for (const Monitor& m : entry.monitors(group))
-      for (const Label* claim : m.claims()) claims.insert(claim->name);
+    std::set<std::string_view> claims = claims_watched_with(entry);
     for (const AimEntry& aim : entry.aims) claims.insert(aim.claim->name);
     const auto& names = inspect.choices_of_mutation;
     CHECK(entry.mutations.size() == (names.empty() ? 0 : names.size() - 1));

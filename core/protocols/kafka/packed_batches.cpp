@@ -103,7 +103,8 @@ class BatchGuesser {
       place_ = keys.size();
       return;
     }
-    if (++place_ < keys.size() && keys[place_] == run.key) return;
+    ++place_;
+    if (place_ < keys.size() && keys[place_] == run.key) return;
     place_ = static_cast<std::size_t>(std::lower_bound(keys.begin(), keys.end(), run.key) - keys.begin());
     if (place_ < keys.size() && keys[place_] == run.key) return;
     // An insertion would copy the list, which earlier packs share. A new list is whole again after one round.

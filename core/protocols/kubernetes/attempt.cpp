@@ -84,7 +84,8 @@ void Attempts::describe(Describer& d) const {
   if (d.fields_only() || latest.empty()) return;
   static constexpr std::array<std::string_view, 6> kColumns{"at", "pod", "result", "node", "victims", "message"};
   d.table("latest attempts", kColumns);
-  for (std::size_t i = latest.size(); i-- > 0 && latest.size() - i <= 20;) {
+  for (std::size_t age = 0; age < std::min<std::size_t>(latest.size(), 20); ++age) {
+    const std::size_t i = latest.size() - 1 - age;
     const Attempt& a = *latest[i];
     std::string victims;
     for (const Key& victim : a.victims) victims += (victims.empty() ? "" : " ") + victim.name;

@@ -217,6 +217,7 @@ void ClusterAutoscaler::record(const Key& about, bool warning, std::string reaso
 }
 
 void ClusterAutoscaler::describe(Describer& d) const {
+  d.standing(changing.empty() ? "watching" : "scaling", changing.empty() ? Tone::plain : Tone::active);
   client.describe(d);
   std::int64_t coming = 0;
   for (const auto& [name, progress] : changing) coming += progress.stage <= Stage::starting ? 1 : 0;

@@ -94,7 +94,7 @@ ReplicaProposal propose_replicas(const AutoscalerSpec::Metric& metric, std::int6
     counted.requests += groups.unready.requests;
   }
   const Wide level = level_of(counted);
-  const ReplicaProposal unchanged{replicas, at_most_huge(measured)};
+  ReplicaProposal unchanged{replicas, at_most_huge(measured)};
   const Wide distance = level > target ? level - target : target - level;
   if (distance * Ratio::kOne <= target * config.autoscaler_tolerance.ppb || (level > target) != (measured > target))
     return unchanged;

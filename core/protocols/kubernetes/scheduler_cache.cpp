@@ -103,7 +103,8 @@ void Fleet::count(const Tenant& tenant, Slot slot, int sign) {
   Site& site = sites[slot];
   site.requested = sign > 0 ? site.requested + tenant.requests : site.requested - tenant.requests;
   site.non_zero = sign > 0 ? site.non_zero + tenant.non_zero : site.non_zero - tenant.non_zero;
-  if ((priorities[tenant.priority] += sign) == 0) priorities.erase(tenant.priority);
+  priorities[tenant.priority] += sign;
+  if (priorities[tenant.priority] == 0) priorities.erase(tenant.priority);
   const Object& pod = *tenant.pod;
   const std::vector<PodAffinityTerm>& affinities = pod_spec(pod).placement.affinities;
   const std::uint64_t id = hash_of_all(pod.key.space, pod.labels, pod.is_terminating(), affinities);
@@ -111,7 +112,8 @@ void Fleet::count(const Tenant& tenant, Slot slot, int sign) {
   auto share = std::partition_point(cohort.shares.begin(), cohort.shares.end(),
                                     [&](const Cohort::Share& s) { return s.slot < slot; });
   if (share == cohort.shares.end() || share->slot != slot) share = cohort.shares.insert(share, {slot});
-  if ((share->pods += sign) == 0) cohort.shares.erase(share);
+  share->pods += sign;
+  if (share->pods == 0) cohort.shares.erase(share);
   if (!cohort.sample) {
     cohort.sample = tenant.pod;
     for (const auto& [key, value] : *pod.labels) labelled[hash_of_all(key, value)].insert(id);

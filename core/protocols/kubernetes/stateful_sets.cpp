@@ -134,7 +134,9 @@ class StatefulSync {
   void roll() {
     auto at = members_.lower_bound(set_.replicas);
     for (std::int64_t ordinal = set_.replicas - 1; ordinal >= spec_.strategy.partition; --ordinal) {
-      if (at == members_.begin() || (--at)->first != ordinal || at->second.finished) return;
+      if (at == members_.begin()) return;
+      --at;
+      if (at->first != ordinal || at->second.finished) return;
       if (at->second.revision != update_hash_) return remove(at->second);
       if (!is_available(at->second)) return;
     }
