@@ -183,7 +183,7 @@ void ClusterAutoscaler::find_unneeded(scheduling::Simulation& simulation, const 
       if (is_ready_site(*site) && !is_underused(*site, config.utilization_threshold)) continue;
       const bool busy = has_pods_to_move(*site);
       const auto known = before.find(name);
-      candidates[{known != before.end() ? known->second : kForever - (busy ? 0s : 1s), name}] = busy;
+      candidates[{known != before.end() ? known->second : kForever - Duration{busy ? 0s : 1s}, name}] = busy;
     }
   }
   std::int64_t busy_ones = 0;
