@@ -145,3 +145,15 @@ test("what one part of the program throws is caught in the other", async (t) => 
   assert.match(again.notice, /history\.json|line 1/);
   assert.deepEqual(errors, []);
 });
+
+test("a large family is loaded once, by the first run that has it", async (t) => {
+  const { page, errors } = await open(t, { reduced: true });
+  const families = () => page.evaluate(() => performance.getEntriesByType("resource").flatMap((r) => r.name.match(/(?<=netsplit-family-)\w+/) ?? []));
+  assert.deepEqual(await families(), []);
+  await drop(page, { files: [textFile("cluster.json", readFileSync(join(root, "scenarios/kubernetes/your_manifests.json"), "utf8"))] });
+  await until(page, (s) => s.scenario === "cluster", "the cluster");
+  await page.evaluate(() => netsplitPage.call("netsplit_ask", "seek.30000000000"));
+  await until(page, (s) => s.time_ns === 30e9 && !s.seeking, "the moment");
+  assert.deepEqual(await families(), ["kubernetes"]);
+  assert.deepEqual(errors, []);
+});

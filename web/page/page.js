@@ -387,7 +387,8 @@
     if (location.protocol !== "file:") return {};
     await load("netsplit-wasm.js");
     const bytes = (/** @type {string | undefined} */ text) => text && Uint8Array.from(atob(text), (c) => c.charCodeAt(0));
-    return { wasmBinary: bytes(window.netsplitWasm), restBinary: bytes(window.netsplitRest) };
+    const familyBinary = (/** @type {string} */ name) => bytes(window.netsplitFamilies?.[name]);
+    return { wasmBinary: bytes(window.netsplitWasm), restBinary: bytes(window.netsplitRest), familyBinary };
   }
 
   // ---- the rest of the program ----

@@ -58,7 +58,8 @@ def minified(esbuild: str, name: str, data: bytes) -> bytes:
 def main(page: str, checkout: str, program: str, esbuild: str, schema_command: str, *licences: str) -> None:
     shell = os.path.join(checkout, "web", "page")
     files = {name: read(os.path.join(program, name)) for name in ("netsplit.js", "netsplit.wasm")}
-    for name in ("netsplit-rest.wasm", "editor.js", *LATER):
+    families = sorted(name for name in os.listdir(program) if name.startswith("netsplit-family-"))
+    for name in ("netsplit-rest.wasm", "editor.js", *families, *LATER):
         if os.path.exists(os.path.join(program, name)):
             files[name] = read(os.path.join(program, name))
     for name in sorted(os.listdir(shell)):

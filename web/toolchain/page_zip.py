@@ -5,6 +5,7 @@ The same page gives the same bytes. In the zip is one folder, netsplit/, with a 
 and the lessons as a script too, because a page that was opened as a file may load nothing else.
 """
 import base64
+import json
 import os
 import sys
 import zipfile
@@ -32,6 +33,8 @@ def main(page: str, out: str) -> None:
     for name, part in (("netsplitWasm", "netsplit.wasm"), ("netsplitRest", "netsplit-rest.wasm")):
         if part in files:
             script += f'window.{name} = "{base64.b64encode(files[part]).decode()}";\n'
+    families = {name: base64.b64encode(data).decode() for name, data in files.items() if name.startswith("netsplit-family-")}
+    script += f"window.netsplitFamilies = {json.dumps(families, sort_keys=True)};\n"
     script += f'window.netsplitLessons = {files["lessons.json"].decode()};\n'
     files["netsplit-wasm.js"] = script.encode()
     with zipfile.ZipFile(out + ".new", "w", zipfile.ZIP_DEFLATED, compresslevel=9) as packed:

@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Parts a linked program in two: split.py BINARYEN LINKED.wasm NAMES FIRST.wasm REST.wasm
+"""Parts a linked program: split.py BINARYEN LINKED.wasm NAMES FIRST.wasm REST.wasm FAMILY...
 Writes down what the first view ran: split.py record LINKED.wasm NAMES PROFILE...
 
 LINKED.wasm must still have the names of its functions (--profiling-funcs), and the linker's map must lie beside it as LINKED.map.
@@ -10,6 +10,9 @@ is in the rest, unless the first view runs it. A call from the first part into t
 imported function `later.SLOT` stands in until the rest is instantiated with the first part's exports as `first`. Slots that the
 first part cannot know of are empty until then. FIRST.wasm.later says which function each stand-in stands for, and
 FIRST.wasm.later_data from where to where the data of the rest lies.
+
+For each FAMILY, netsplit-family-FAMILY.wasm beside REST.wasm gets the functions in its namespace that nobody else calls directly.
+Imports `family-FAMILY.SLOT` stand in for them, also once the rest is there. Its data is with the rest.
 
 NAMES has a line for each name, without what would make it long: see short_name. A record keeps those in it that there still are.
 A PROFILE is what a program wrote that wasm-split instrumented: which of its functions ran.
@@ -28,6 +31,7 @@ from pathlib import Path
 from reach import Piece, Reach, pieces_of
 from wasm_file import (
     CODE,
+    CUSTOM,
     DATA_COUNT,
     FUNCTION,
     Program,
@@ -120,6 +124,27 @@ def first_functions(program: Program, pieces: list[Piece], wanted: set[str]) -> 
     return Reach(program, pieces, at_once | set(filter(is_there, program.exported)), is_there).functions
 
 
+def family_functions(program: Program, later: set[int], namespace: str) -> set[int]:
+    """Binaryen keeps one of several functions that are alike, under any of their names. So what is small, or what others call, stays."""
+    own = {index for index in later if f"netsplit::{namespace}::" in program.names[index] and not is_small(program, index, SMALL)}
+    unread = [index for index in program.bodies if f"netsplit::{namespace}::" not in program.names[index]
+              and not program.names[index].startswith("byn$")]
+    seen = set(unread)
+    while unread:
+        for called in mentions(program.bodies[unread.pop()]).calls - seen:
+            seen.add(called)
+            if called in program.bodies:
+                unread.append(called)
+    return own - seen
+
+
+def wasm_split(binaryen: str, whole: Path, moved: set[int], outputs: tuple[Path, Path], *options: str) -> None:
+    listed = whole.with_suffix(".moved")
+    listed.write_text("".join(f"f{index}\n" for index in sorted(moved)), encoding="ascii")
+    subprocess.run([os.path.join(binaryen, "wasm-split"), whole, *FEATURES, f"--split-funcs=@{listed}",
+                    "--import-namespace=first", *options, "-o1", outputs[0], "-o2", outputs[1]], check=True)
+
+
 def spans_of(pieces: Iterable[Piece]) -> list[tuple[int, int]]:
     spans: list[tuple[int, int]] = []
     for piece in pieces:
@@ -136,19 +161,24 @@ def without(memory: bytearray, spans: list[tuple[int, int]]) -> list[tuple[int, 
     return [(found.start(), found[0]) for found in re.finditer(rb"[^\0]+(?:\0{1,512}[^\0]+)*", bytes(left))]
 
 
-def split(binaryen: str, linked: str, names_path: str, first_path: str, rest_path: str) -> None:
+def split(binaryen: str, linked: str, names_path: str, first_path: str, rest_path: str, *families: str) -> None:
     program = linked_program(linked)
     pieces = pieces_of(os.path.splitext(linked)[0] + ".map", program.memory)
     later = set(program.bodies) - first_functions(program, pieces, read_names(names_path))
 
     with tempfile.TemporaryDirectory() as folder:
-        whole, first_code, rest_code, listed = (Path(folder, name) for name in ("in.wasm", "first.wasm", "rest.wasm", "later"))
+        whole, common, first_code, rest_code = (Path(folder, f"{name}.wasm") for name in ("in", "common", "first", "rest"))
         # Names that no program minds, whatever it does with letters that C++ likes.
         whole.write_bytes(with_names(program.parts, {index: f"f{index}" for index in program.bodies}))
-        listed.write_text("".join(f"f{index}\n" for index in sorted(later)), encoding="ascii")
-        subprocess.run([os.path.join(binaryen, "wasm-split"), whole, *FEATURES, f"--split-funcs=@{listed}",
-                        "--import-namespace=first", "--placeholder-namespace=later", "--export-prefix=%", "--placeholdermap",
-                        "-o1", first_code, "-o2", rest_code], check=True)
+        for number, family in enumerate(families):
+            own, part = family_functions(program, later, family), Path(rest_path).with_name(f"netsplit-family-{family}.wasm")
+            later -= own
+            wasm_split(binaryen, whole, own, (common, part), f"--placeholder-namespace=family-{family}",
+                       f"--export-prefix=&{number}.", "-g")
+            part.write_bytes(module(section for section in sections(part.read_bytes()) if section[0] != CUSTOM))
+            common.replace(whole)
+        wasm_split(binaryen, whole, later, (first_code, rest_code), "--placeholder-namespace=later", "--export-prefix=%",
+                   "--placeholdermap")
         stands_for = [line.split(":") for line in Path(f"{first_code}.placeholders").read_text(encoding="ascii").split()]
         rest = sections(rest_code.read_bytes())
         if (found := Reader(dict(rest)[FUNCTION]).number()) != len(later):
@@ -176,7 +206,7 @@ def split(binaryen: str, linked: str, names_path: str, first_path: str, rest_pat
 if __name__ == "__main__":
     if len(sys.argv) >= 5 and sys.argv[1] == "record":
         record(*sys.argv[2:])
-    elif len(sys.argv) == 6:
+    elif len(sys.argv) >= 6:
         split(*sys.argv[1:])
     else:
         sys.exit(__doc__)

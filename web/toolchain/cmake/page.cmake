@@ -30,6 +30,9 @@ target_compile_options(netsplit-page PRIVATE ${NETSPLIT_SMALL})
 
 # What the first view doesn't run is loaded after it: a part of its own. wasm-split comes with Emscripten.
 find_program(NETSPLIT_WASM_SPLIT wasm-split HINTS "${NETSPLIT_EMSCRIPTEN}/../bin")
+# The largest families are parts of their own, which are loaded when a run needs them.
+set(families_apart kafka kubernetes)
+list(TRANSFORM families_apart REPLACE "(.+)" "${page_parts}/netsplit-family-\\1.wasm" OUTPUT_VARIABLE family_parts)
 if(NETSPLIT_WASM_SPLIT)
   get_filename_component(binaryen "${NETSPLIT_WASM_SPLIT}" DIRECTORY)
   set(split "${PROJECT_SOURCE_DIR}/web/toolchain/split.py")
@@ -39,8 +42,9 @@ if(NETSPLIT_WASM_SPLIT)
   target_link_options(netsplit-page PRIVATE --profiling-funcs -Wl,--print-map --pre-js "${parts_script}")
   set_target_properties(netsplit-page PROPERTIES LINK_DEPENDS "${parts_script}")
   add_custom_command(OUTPUT "${page_parts}/netsplit.wasm" "${page_parts}/netsplit-rest.wasm" "${page_parts}/netsplit.js"
+      ${family_parts}
     COMMAND "${Python3_EXECUTABLE}" "${split}" "${binaryen}" "${page_parts}/linked/netsplit.wasm" "${first_view}"
-      "${page_parts}/netsplit.wasm" "${page_parts}/netsplit-rest.wasm"
+      "${page_parts}/netsplit.wasm" "${page_parts}/netsplit-rest.wasm" ${families_apart}
     COMMAND "${CMAKE_COMMAND}" -E copy "${page_parts}/linked/netsplit.js" "${page_parts}/netsplit.js"
     DEPENDS netsplit-page "${split}" "${PROJECT_SOURCE_DIR}/web/toolchain/reach.py"
       "${PROJECT_SOURCE_DIR}/web/toolchain/wasm_file.py" "${first_view}" VERBATIM)
@@ -48,7 +52,7 @@ else()
   message(WARNING "wasm-split was not found: the page's program is one file, and its first view waits for all of it.")
   add_custom_command(OUTPUT "${page_parts}/netsplit.wasm" "${page_parts}/netsplit.js"
     COMMAND "${CMAKE_COMMAND}" -E copy "${page_parts}/linked/netsplit.wasm" "${page_parts}/linked/netsplit.js" "${page_parts}"
-    COMMAND "${CMAKE_COMMAND}" -E rm -f "${page_parts}/netsplit-rest.wasm"
+    COMMAND "${CMAKE_COMMAND}" -E rm -f "${page_parts}/netsplit-rest.wasm" ${family_parts}
     DEPENDS netsplit-page VERBATIM)
 endif()
 

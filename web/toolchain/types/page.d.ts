@@ -288,6 +288,7 @@ interface Window {
   /** The program's two parts in base64, where the page was opened as a file. */
   netsplitWasm?: string;
   netsplitRest?: string;
+  netsplitFamilies?: Record<string, string>;
   /** There, too: what lessons.json has. */
   netsplitLessons?: Record<string, string>;
 }
