@@ -13,9 +13,11 @@
 #include "core/protocols/parts/idle.h"
 #include "core/scenario/calls.h"
 #include "core/scenario/conflicts.h"
+#include "core/scenario/json_edit.h"
 #include "core/scenario/lesson_fields.h"
 #include "core/scenario/manifests.h"
 #include "core/scenario/measure_fields.h"
+#include "core/scenario/outline.h"
 #include "core/scenario/plain_text.h"
 #include "core/scenario/properties.h"
 #include "core/scenario/scenario.h"
@@ -385,6 +387,17 @@ Expected<Scenario> load_scenario(std::string_view text, std::string_view name, c
     return finish(read_draft(std::get<JsonTree>(parsed), text, name), options);
   } catch (const Refusal& refusal) {
     return placed_in(text, refusal.error);
+  }
+}
+
+Expected<Scenario> load_outline(std::string_view text, std::string_view name) {
+  const std::string whole = written_out(text);
+  const auto parsed = JsonTree::parse(json_at(whole, "/faults").empty() ? whole : without_json(whole, "/faults"));
+  if (const auto* error = std::get_if<InputError>(&parsed)) return *error;
+  try {
+    return read_draft(std::get<JsonTree>(parsed), text, name).scenario;
+  } catch (const Refusal& refusal) {
+    return refusal.error;
   }
 }
 

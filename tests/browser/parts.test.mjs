@@ -146,8 +146,10 @@ test("what one part of the program throws is caught in the other", async (t) => 
   assert.deepEqual(errors, []);
 });
 
-test("a large family is loaded once, by the first run that has it", async (t) => {
-  const { page, errors } = await open(t, { reduced: true });
+test("a large family is loaded once, by the first run that has it, and not for the gallery's list", async (t) => {
+  const { page, errors } = await open(t, { start: true, reduced: true });
+  await until(page, (s) => s.sheet === 1, "the gallery");
+  await settle(page);
   const families = () => page.evaluate(() => performance.getEntriesByType("resource").flatMap((r) => r.name.match(/(?<=netsplit-family-)\w+/) ?? []));
   assert.deepEqual(await families(), []);
   await drop(page, { files: [textFile("cluster.json", readFileSync(join(root, "scenarios/kubernetes/your_manifests.json"), "utf8"))] });

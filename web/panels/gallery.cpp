@@ -7,6 +7,7 @@
 #include <cmath>
 
 #include "core/base/sort_stably.h"
+#include "core/scenario/outline.h"
 #include "icons.h"
 #include "imgui_internal.h"
 #include "scenarios_embedded.h"
@@ -50,6 +51,12 @@ GalleryEntry entry_of(const Scenario& scenario) {
   return e;
 }
 
+/// REQUIRES: an outline is that of a built-in scenario, all of which load.
+std::shared_ptr<const Scenario> with_roles(const std::shared_ptr<const Scenario>& scenario) {
+  if (!scenario->spec.roles.empty()) return scenario;
+  return std::make_shared<const Scenario>(std::get<Scenario>(load_scenario(scenario->text, scenario->name)));
+}
+
 /// What Faults know its picture by.
 std::string part_of(const std::string& scenario) { return "picture/" + scenario; }
 
@@ -75,7 +82,8 @@ void Gallery::open(Kept kept, Keep keep) {
 }
 
 void Gallery::add(std::string_view text, std::string_view name, std::string_view title) {
-  auto loaded = load_scenario(text, name);
+  // The page loads the code of a large family only when a picture or a run needs it.
+  auto loaded = name.starts_with(kOwnScenarios) ? load_scenario(text, name) : load_outline(text, name);
   GalleryEntry e;
   if (auto* scenario = std::get_if<Scenario>(&loaded)) {
     e = entry_of(*scenario);
@@ -334,7 +342,7 @@ void Gallery::make_pictures(Faults& faults) {
     if (spent() >= budget) return;
     Picture& picture = pictures_[name];
     const auto reason = faults.attempt(part_of(name), [&] {
-      if (!picture.run) picture.run = std::make_unique<Miniature>(scenarios_[name]);
+      if (!picture.run) picture.run = std::make_unique<Miniature>(with_roles(scenarios_[name]));
       while (!picture.run->advance(kSlice) && spent() < budget) {}
     });
     if (reason) give_up(picture, *reason, faults);

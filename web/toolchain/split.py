@@ -34,6 +34,7 @@ from wasm_file import (
     CUSTOM,
     DATA_COUNT,
     FUNCTION,
+    IMPORT,
     Program,
     Reader,
     data_section,
@@ -41,6 +42,7 @@ from wasm_file import (
     mentions,
     module,
     sections,
+    with_any_table,
     with_names,
 )
 
@@ -175,7 +177,9 @@ def split(binaryen: str, linked: str, names_path: str, first_path: str, rest_pat
             later -= own
             wasm_split(binaryen, whole, own, (common, part), f"--placeholder-namespace=family-{family}",
                        f"--export-prefix=&{number}.", "-g")
-            part.write_bytes(module(section for section in sections(part.read_bytes()) if section[0] != CUSTOM))
+            # Each further cut makes the table longer.
+            part.write_bytes(module((kind, with_any_table(data) if kind == IMPORT else data)
+                                    for kind, data in sections(part.read_bytes()) if kind != CUSTOM))
             common.replace(whole)
         wasm_split(binaryen, whole, later, (first_code, rest_code), "--placeholder-namespace=later", "--export-prefix=%",
                    "--placeholdermap")

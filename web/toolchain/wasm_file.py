@@ -93,13 +93,15 @@ def is_named(part: Section, name: str) -> bool:
     return part[0] == CUSTOM and Reader(part[1]).text() == name
 
 
-def imported_functions(payload: bytes) -> int:
-    reader, count = Reader(payload), 0
+def imports_of(payload: bytes) -> list[tuple[bytes, int, bytes]]:
+    """Of each its two names as they are written, its kind, and its type."""
+    reader, found = Reader(payload), []
     for _ in range(reader.number()):
+        begin = reader.at
         reader.text(), reader.text()
-        kind = reader.byte()
+        names, kind = payload[begin:reader.at], reader.byte()
+        begin = reader.at
         if kind == 0:
-            count += 1
             reader.number()
         elif kind == 1:
             reader.byte()
@@ -110,7 +112,19 @@ def imported_functions(payload: bytes) -> int:
             reader.bytes(2)
         else:
             reader.byte(), reader.number()
-    return count
+        found.append((names, kind, payload[begin:reader.at]))
+    return found
+
+
+def imported_functions(payload: bytes) -> int:
+    return sum(kind == 0 for _, kind, _ in imports_of(payload))
+
+
+def with_any_table(payload: bytes) -> bytes:
+    """The same imports, but a table may have any size."""
+    found = imports_of(payload)
+    return number(len(found)) + b"".join(
+        names + bytes([kind]) + (of_type[:1] + b"\0\0" if kind == 1 else of_type) for names, kind, of_type in found)
 
 
 def names_of(parts: Iterable[Section], what: int) -> dict[int, str]:
