@@ -127,7 +127,7 @@ def first_functions(program: Program, pieces: list[Piece], wanted: set[str]) -> 
 
 
 def family_functions(program: Program, later: set[int], namespace: str) -> set[int]:
-    """Binaryen keeps one of several functions that are alike, under any of their names. So what is small, or what others call, stays."""
+    """Of functions that are alike Binaryen keeps one, under any of their names. So what is small, or what others call, stays."""
     own = {index for index in later if f"netsplit::{namespace}::" in program.names[index] and not is_small(program, index, SMALL)}
     unread = [index for index in program.bodies if f"netsplit::{namespace}::" not in program.names[index]
               and not program.names[index].startswith("byn$")]

@@ -52,8 +52,9 @@ TEST_CASE("Writers, keepers of logs and readers stand from the left to the right
 
 TEST_CASE("No link to a keeper passes over a writer, a controller or the name of one", "[shelves]") {
   const RunningSystem system(R"({"version": 1, "nodes": [
-    {"name": "k1..k3", "role": "kafka.controller"}, {"name": "b1..b3", "role": "kafka.broker"},
-    {"name": "p", "role": "kafka.producer"}, {"name": "c", "role": "kafka.share_consumer"}]})");
+    {"name": "k1..k3", "role": "kafka.controller"},
+    {"name": "b1..b3", "role": "kafka.broker", "config": {"group.share.enable": true}},
+    {"name": "p", "role": "kafka.producer"}, {"name": "c", "role": "kafka.share_consumer", "config": {"group.id": "g"}}]})");
   const Layout layout = lay_out_system(system.timeline->world(), system.scenario, GENERATE(1.0f, 1.6f), 3);
   const auto node = [&](std::string_view name) { return index_of(system.node(name)); };
   const auto station = [&](std::size_t i) { return Station{layout.nodes[i], layout.radii[i]}; };
