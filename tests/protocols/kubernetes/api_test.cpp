@@ -9,8 +9,8 @@ using namespace lab;
 
 Request creation(Object object) { return {Verb::create, Ref(std::move(object))}; }
 template <class Spec>
-Request creation(Key key, Spec spec) {
-  return creation({.key = std::move(key), .spec = Stanza::of(std::move(spec))});
+Request creation(const Key& key, Spec spec) {
+  return creation({.key = key, .spec = Stanza::of(std::move(spec))});
 }
 const Client& manager_of(const Cluster& c) { return c.role<ControllerManager>("cm").client; }
 
