@@ -28,14 +28,15 @@ void ApiServer::on_request(NodeId from, const Value& message, Outbox& out) {
   if (!list && is_copy(from, message.as<Request>()->id)) return;
   ++requests;
   if (!ready) return respond(from, message, {.status = Status::unavailable, .message = "apiserver not ready"}, out);
-  if (const auto* r = message.as<Request>(); r && r->verb != Verb::get && r->object->key.kind != Kind::lease)
+  const bool writes = !list && message.as<Request>()->verb != Verb::get;
+  if (writes && message.as<Request>()->object->key.kind != Kind::lease)
     watchers.contacts.value[from].wrote = out.elapsed();
   const std::size_t objects = list ? list_of(cache, *list).objects.size() : 0;
   const Job job{.client = from,
                 .request = message,
                 .user = list ? list->user : message.as<Request>()->user,
                 .seats = seats_for(config.flow, objects),
-                .work = config.work_per_object * as_number(objects),
+                .work = writes ? config.work_per_write : config.work_per_object * as_number(objects),
                 .ends = out.elapsed() + config.request_timeout};
   if (!flow.arrive(config.flow, job.user, from, {++last_id, job.seats})) {
     ++rejected;
@@ -211,7 +212,10 @@ void ApiServer::on_deadline(std::uint64_t id, Outbox& out) {
 
 void ApiServer::finish(std::uint64_t id, Response response, Outbox& out) {
   response.life = watchers.life;
-  respond(jobs.at(id).client, jobs.at(id).request, std::move(response), out);
+  const Job& job = jobs.at(id);
+  if (const auto* r = job.request.as<Request>(); r && r->verb == Verb::remove && r->object->key.kind == Kind::pod)
+    pod_deletions.add((out.elapsed() - (job.ends - config.request_timeout)).count());
+  respond(job.client, job.request, std::move(response), out);
   forget(id);
 }
 

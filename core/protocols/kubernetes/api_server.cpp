@@ -22,6 +22,7 @@ void ApiServer::Config::options(Options& o) {
   o.duration("request-timeout", request_timeout, 1s, 1h,
              "How long a request may take. It waits for a seat for a quarter of that.");
   o.duration("work_per_object", work_per_object, 0s, 1s, "The CPU time for each object of a list.");
+  o.duration("work_per_write", work_per_write, 0s, 1s, "The CPU time for each request that writes or deletes.");
   o.flag("enable-priority-and-fairness", flow.priority_and_fairness,
          "Whether nodes, controllers and pods each have their own share of the seats.");
   o.integer("seats", flow.seats, 1, 100'000, "The sum of max-requests-inflight and max-mutating-requests-inflight.");
@@ -46,10 +47,11 @@ bool ApiServer::receive(NodeId from, const Value& message, Outbox& out) {
     const auto at = calls.find(call);
     return at == calls.end() ? 0 : at->second;
   };
-  const bool skips = config.registry.mutation == RegistryConfig::Mutation::skip_compacted;
   bool known = true;
   if (message.as<Request>() || message.as<List>())
     on_request(from, message, out);
+  else if (message.as<Watch>() || message.as<Ping>())
+    unread.push_back({cpu_free, from, message});
   else
     known = match(
                 message,
@@ -61,8 +63,7 @@ bool ApiServer::receive(NodeId from, const Value& message, Outbox& out) {
                     on_webhook(id, reply.status, service::name_of(reply.status), out);
                 },
                 [&](const StallCache& stall) { stalled_until = out.elapsed() + stall.lasts; }) ||
-            watchers.receive(from, message, skips, out) || reflector.receive(message, etcd, out) ||
-            is_api_answer(message);
+            reflector.receive(message, etcd, out) || is_api_answer(message);
   settle(out);
   return known;
 }
@@ -73,6 +74,9 @@ void ApiServer::timeout(Timer timer, Outbox& out) {
 }
 
 void ApiServer::settle(Outbox& out) {
+  const bool skips = config.registry.mutation == RegistryConfig::Mutation::skip_compacted;
+  for (; !unread.empty() && unread.front().due <= out.elapsed(); unread.pop_front())
+    watchers.receive(unread.front().client, unread.front().message, skips, out);
   reflector.follow(etcd, 0, out);
   take_updates(out);
   while (!catching_up.empty() && catching_up.begin()->first <= cache.revision)
@@ -89,6 +93,7 @@ void ApiServer::settle(Outbox& out) {
       }
   }
   if (!deadlines.empty()) alarm.set(deadlines.begin()->first, {kRequestDue}, out);
+  if (!unread.empty()) alarm.set(unread.front().due, {kRequestDue}, out);
   if (!lagging.empty()) alarm.set(std::max(lagging.front().first, stalled_until), {kRequestDue}, out);
 }
 
@@ -124,6 +129,7 @@ void ApiServer::describe(Describer& d) const {
   d.number("conflicts", conflicts);
   d.number("rejected", rejected, {}, rejected > 0 ? Tone::bad : Tone::plain);
   d.number("failed webhook calls", webhook_failures, {}, webhook_failures > 0 ? Tone::bad : Tone::plain);
+  d.duration("pod DELETE latency, 99 %", Duration{pod_deletions.quantile_ppm(990'000)});
   d.number("watches", as_number(watchers.streams.size()));
   d.number("watches that were too old", watchers.expired);
   d.node("etcd", etcd.server);

@@ -4,6 +4,7 @@
 #include <set>
 #include <vector>
 
+#include "core/base/sketch.h"
 #include "core/contracts/service.h"
 #include "core/protocols/kubernetes/flow_control.h"
 #include "core/protocols/kubernetes/policies.h"
@@ -35,6 +36,7 @@ struct ApiServer {
     Duration history = 75s;
     Duration request_timeout = 60s;
     Duration work_per_object = us(10);
+    Duration work_per_write{};
     void options(Options& o);
     bool operator==(const Config&) const = default;
   };
@@ -64,6 +66,14 @@ struct ApiServer {
     bool operator==(const KnownRequests&) const = default;
   };
 
+  /// A Watch or a Ping. It needs no seat, but a server that is busy gets to it late.
+  struct Unread {
+    Time due{};
+    NodeId client = kNobody;
+    Value message;
+    bool operator==(const Unread&) const = default;
+  };
+
   Config config;
   Connection etcd;
   Reflector reflector;
@@ -83,11 +93,13 @@ struct ApiServer {
   std::map<std::pair<NodeId, std::uint64_t>, KnownRequests> known_requests;  ///< by client and its life
   std::deque<Stanza> pod_specs;  ///< the latest that differ, for new pods to share
   Time cpu_free{};
+  std::deque<Unread> unread;
   Alarm alarm;
   std::int64_t requests = 0;
   std::int64_t conflicts = 0;
   std::int64_t rejected = 0;
   std::int64_t webhook_failures = 0;
+  Sketch pod_deletions;  ///< how long each took
 
   void start(Outbox& out);
   bool receive(NodeId from, const Value& message, Outbox& out);

@@ -103,6 +103,7 @@ struct PodWorker {
   Stanza stored;     ///< as the API server was last known to have it
   Revision stored_at = 0;
   Time write_at = kForever;
+  Time delete_at = kForever;  ///< set when only its final DELETE is left
   bool writing = false;
   bool not_found = false;  ///< there is nothing to write to
   Wake wake;

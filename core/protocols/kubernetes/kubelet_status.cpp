@@ -28,6 +28,14 @@ bool has_to_write(const PodWorker& w) {
   return !w.gone && !w.not_found && (!is_status_stored(w) || (w.done && w.pod->is_terminating()));
 }
 
+Time final_delete_at(const KubeletConfig& settings, Time began, Outbox& out) {
+  Time at = out.elapsed();
+  if (settings.container_gc > Duration::zero()) at = tick_from(began, settings.container_gc, at);
+  if (settings.delete_jitter > Duration::zero())
+    at += Duration{out.pick(static_cast<std::uint64_t>(settings.delete_jitter.count()))};
+  return at;
+}
+
 }  // namespace
 
 void PodWorker::see_stored(const Object& object) {
@@ -65,7 +73,7 @@ void WorkerNode::update_status(PodWorker& w, bool ending, const Outbox& out) {
 
 /// News goes at once. A write that has failed, or that somebody has overwritten, waits for the next period: so nobody can
 /// make the kubelet spin.
-void WorkerNode::plan_write(PodWorker& w, PodWorker::Wake& wake, const Outbox& out) {
+void WorkerNode::plan_write(PodWorker& w, PodWorker::Wake& wake, Outbox& out) {
   if (w.writing) return;
   if (!has_to_write(w)) {
     w.write_at = kForever;
@@ -73,6 +81,10 @@ void WorkerNode::plan_write(PodWorker& w, PodWorker::Wake& wake, const Outbox& o
   }
   if (w.write_at == kForever)
     w.write_at = is_status_stored(w) ? out.elapsed() : tick_from(kubelet.began, kPodStatusPeriod, out.elapsed());
+  if (is_status_stored(w)) {
+    if (w.delete_at == kForever) w.delete_at = final_delete_at(config.machine.kubelet, kubelet.began, out);
+    w.write_at = std::max(w.write_at, w.delete_at);
+  }
   if (w.write_at <= out.elapsed())
     kubelet.unsent.insert(w.pod->uid);
   else
@@ -84,6 +96,7 @@ void WorkerNode::send_writes(Outbox& out) {
   for (; !kubelet.unsent.empty(); kubelet.unsent.erase(kubelet.unsent.begin())) {
     const auto at = pods.find(*kubelet.unsent.begin());
     if (at == pods.end() || !has_to_write(at->second)) continue;
+    if (is_status_stored(at->second) && at->second.delete_at > out.elapsed()) continue;
     if (const Time next = kubelet.limit.next(settings.qps, settings.burst); next > out.elapsed())
       return kubelet.limit_alarm.set(next, {kKubeletRateLimit}, out);
     kubelet.limit.take(out.elapsed(), settings.qps);

@@ -70,6 +70,9 @@ void Machine::options(Options& o) {
          "Below how much free memory it evicts pods, as a quantity or a percentage. Empty means never.");
   o.duration("evictionPressureTransitionPeriod", kubelet.pressure_transition, 0s, 24h,
              "How long it goes on reporting MemoryPressure after memory was last low.");
+  o.duration("container_gc_period", kubelet.container_gc, 0s, 1h,
+             "A stopped pod's final DELETE waits for a garbage collection with this period; 0 means no wait.");
+  o.duration("delete_jitter", kubelet.delete_jitter, 0s, 1h, "That DELETE then waits for a random time up to this.");
   api.options(o);
   if (o.reading()) read_texts();  // The role's `problem` tells what is wrong.
 }

@@ -22,6 +22,9 @@ struct KubeletConfig {
   Duration longest_back_off = 300s;
   std::int64_t eviction_below = 100 * kMebibyte;
   Duration pressure_transition = 5min;
+  // Kubernetes has no such settings.
+  Duration container_gc{};  ///< 0: the containers of a deleted pod are removed at once
+  Duration delete_jitter{};
   bool operator==(const KubeletConfig&) const = default;
 };
 

@@ -102,7 +102,7 @@ struct WorkerNode {
   void manage_pod(PodWorker& w, PodWorker::Wake& wake, Outbox& out);
   // kubelet_status.cpp
   void update_status(PodWorker& w, bool ending, const Outbox& out);
-  void plan_write(PodWorker& w, PodWorker::Wake& wake, const Outbox& out);
+  void plan_write(PodWorker& w, PodWorker::Wake& wake, Outbox& out);
   void send_writes(Outbox& out);
   void on_pod_answer(const Client::Answer& answer, Outbox& out);
   // kubelet_containers.cpp
