@@ -99,7 +99,8 @@ constexpr PathChapter kFromTheBeginning[] = {
      "kubernetes/control_plane_flood kubernetes/control_plane_flood_cured "
      "kubernetes/readiness_cascade kubernetes/readiness_cascade_cured "
      "kubernetes/preemption_chain kubernetes/preemption_chain_cured "
-     "kubernetes/vanished_label kubernetes/vanished_label_cured"},
+     "kubernetes/vanished_label kubernetes/vanished_label_cured "
+     "kubernetes/delete_herd kubernetes/delete_herd_cured"},
     {later("Several leaders, and data that merges"),
      "conflicts/two_leaders conflicts/two_leaders_cured conflicts/fast_clock conflicts/fast_clock_cured "
      "conflicts/star_without_hub conflicts/star_without_hub_cured conflicts/shopping_cart "

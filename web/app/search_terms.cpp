@@ -193,6 +193,7 @@ constexpr SearchTerm kTerms[] = {
      {}},
     {"priorityclass|pod priority|preemption", "kubernetes/preemption_chain kubernetes/preemption_chain_cured", {}},
     {"nodeselector|node selector|node label|reddit", "kubernetes/vanished_label kubernetes/vanished_label_cured", {}},
+    {"pod deletion|slow delete|delete latency", "kubernetes/delete_herd kubernetes/delete_herd_cured", {}},
     // What has no lesson of its own yet.
     {"pulsar", "kafka/where_does_it_go queues/message_groups", "Pulsar"},
     {"kinesis", "kafka/where_does_it_go kafka/faster_alone", "Kinesis"},
