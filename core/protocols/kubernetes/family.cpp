@@ -8,6 +8,7 @@
 #include "core/protocols/kubernetes/cluster_autoscaler.h"
 #include "core/protocols/kubernetes/console.h"
 #include "core/protocols/kubernetes/controller_manager.h"
+#include "core/protocols/kubernetes/doubts.h"
 #include "core/protocols/kubernetes/ingress.h"
 #include "core/protocols/kubernetes/kubectl.h"
 #include "core/protocols/kubernetes/loading.h"
@@ -186,6 +187,8 @@ const Family& family() {
                                   .roles = kRoles,
                                   .notes = kNotes,
                                   .terms = kTerms,
+                                  .doubts = &tell_doubts,
+                                  .cures = kCures,
                                   .manifests = &kManifests};
   return kFamily;
 }
