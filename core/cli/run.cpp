@@ -91,10 +91,13 @@ void print_levels(const Scenario& scenario, const std::vector<LevelVerdict>& lev
 
 void print_claims(const Scenario& scenario, const search::Trial& trial) {
   const World& world = trial.world();
+  const std::vector<std::string> undecided = trial.undecided();
   for (const Verdict& v : trial.verdicts()) {
     if (v.first)
       say("  VIOLATED  {}, at {}{}: {}{}\n", v.claim->name, duration_text(v.first->at), place_of(*v.first, world),
           with_names(v.first->why, world), scenario.expected.breaks(v.claim->name) ? kMeant : "");
+    else if (std::find(undecided.begin(), undecided.end(), v.claim->name) != undecided.end())
+      say("  unknown   {}: a part of this run could not be judged\n", v.claim->name);
     else if (v.open)
       say("  open      {}: not yet, and its deadline is still to come\n", v.claim->name);
     else

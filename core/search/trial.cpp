@@ -69,6 +69,12 @@ std::vector<std::string> Trial::undecided() const {
     all.emplace_back(checkers::kLinearizability.name);
   for (const LevelVerdict& level : levels_)
     if (level.answer == checkers::Answer::unknown) all.push_back(level.claim);
+  for (const Verdict& v : run_.verdicts())
+    for (const Monitor& m : world().monitors())
+      if (v.open && m.waits() && m.deadline() == kForever && m.claims().front() == v.claim) {
+        all.emplace_back(v.claim->name);
+        break;
+      }
   return all;
 }
 

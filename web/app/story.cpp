@@ -325,7 +325,16 @@ RunVerdict judge(const Timeline& timeline, const Scenario& scenario, const Store
                         store.store().why(world), record);
   }
   std::size_t claims = store.empty() ? 0 : 1;
-  for (const Monitor& monitor : world.monitors()) claims += monitor.made().size();
+  for (const Monitor& monitor : world.monitors()) {
+    if (monitor.waits() && monitor.deadline() == kForever)
+      return {
+          Tone::waiting,
+          {},
+          tr("Verdict unknown"),
+          trf("No claim is broken, but {} could not be judged for a part of this run.", monitor.claims().front()->name),
+          kNoRecord};
+    claims += monitor.made().size();
+  }
   if (claims == 0)
     return {
         Tone::plain, {}, tr("Nothing checked"), tr("This scenario makes no claims that could be checked."), kNoRecord};

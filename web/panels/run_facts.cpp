@@ -104,6 +104,11 @@ void draw_claims(const PanelContext& context) {
   for (const Monitor& monitor : world.monitors()) {
     for (const Label* claim : monitor.made()) {
       const Violation* violation = broken(world, *claim);
+      if (!violation && monitor.waits() && monitor.deadline() == kForever) {
+        open_row(context, claim->name,
+                 tr("A part of this run could not be judged, so it is unknown whether this holds."));
+        continue;
+      }
       if (!violation && monitor.waits()) {
         const std::string when = format_moment(monitor.deadline());
         open_row(context, claim->name,
