@@ -14,12 +14,13 @@ inline constexpr Label kNoLostUpdate{
 inline constexpr Label kCachesTellTheTruth{
     "Caches Match The Store", "A cache holds what the store never held",
     told_as("A watched cache may be old, but it has exactly what the store had at the cache's revision.")};
-inline constexpr Label kNoSurplusPods{
-    "No Surplus Pods", "A controller made pods twice",
-    told_as("A ReplicaSet makes no pod beyond its replicas, as long as its controller knows all that it has written.")};
+inline constexpr Label kNoSurplusPods{"No Surplus Pods", "A controller made pods twice",
+                                      told_as("A ReplicaSet makes no pod beyond its replicas. The verdict is unknown "
+                                              "if only a write that timed out, or another leader's, explains one.")};
 inline constexpr Label kRolloutKeepsAvailable{
     "Rollout Keeps Its Bounds", "A rollout took down too many pods",
-    told_as("A Deployment takes no more available pods away than maxUnavailable allows.")};
+    told_as("A Deployment takes no more available pods away than maxUnavailable allows. The verdict is unknown if only "
+            "a write that timed out, or another leader's, explains that it did.")};
 inline constexpr Label kRolledOut{
     "Rolled Out", "A rollout did not finish",
     told_as("By a deadline, every Deployment, StatefulSet and DaemonSet has all its pods, updated and available.")};

@@ -78,6 +78,7 @@ void ControllerManager::settle(Outbox& out) {
   Time wake = kForever;
   boost::pfr::for_each_field(loops, [&](auto& loop) {
     Context c{config.controllers, client.cache, metrics_server.metrics, out, events, loop.queue, loop.controller.kName};
+    loop.queue.doubted.clear();
     for (const Change& change : changes) loop.controller.notice(change, c);
     for (const Client::Answer& answer : answers) loop.queue.on_answer(answer, c);
     while (const std::optional<Key> key = loop.queue.next(c)) {

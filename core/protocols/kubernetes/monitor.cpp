@@ -12,15 +12,21 @@
 namespace netsplit::kubernetes {
 
 std::vector<Monitor> ClusterMonitor::monitors(std::span<const NodeId> group) {
-  ClusterMonitor monitor{.members = {group.begin(), group.end()}};
+  ClusterMonitor monitor;
   monitor.nodes.resize(index_of(*std::max_element(group.begin(), group.end())) + 1);
   for (const NodeId member : group) monitor.nodes[index_of(member)].belongs = true;
-  return {Monitor::of(std::move(monitor))};
+  std::vector<Monitor> all{Monitor::of(std::move(monitor))};
+  using About = StoreMonitor::About;
+  for (const About about : {About::budgets, About::rollouts, About::surplus}) {
+    StoreMonitor one{.about = about, .servers = {group.begin(), group.end()}};
+    one.digests.push_back(0);
+    all.push_back(Monitor::of(std::move(one)));
+  }
+  return all;
 }
 
 std::span<const Label* const> ClusterMonitor::claims() {
-  static constexpr std::array kClaims{&kOnePodForEachIdentity, &kBudgetKept,   &kRolloutKeepsAvailable,
-                                      &kNoSurplusPods,         &kNoLostUpdate, &kCachesTellTheTruth};
+  static constexpr std::array kClaims{&kOnePodForEachIdentity, &kNoLostUpdate, &kCachesTellTheTruth};
   return kClaims;
 }
 
@@ -38,8 +44,16 @@ void ClusterMonitor::observe(NodeId changed, const Role& role, Time, std::vector
     return true;
   };
   if (const auto* etcd = role.as<Etcd>(); etcd && nodes[index_of(changed)].belongs) {
-    for (const Etcd::Applied& applied : etcd->latest)
-      if (!diverged && applied.change.revision == store.revision + 1) follow(applied, findings);
+    for (const auto& [purpose, change] : etcd->latest) {
+      if (!diverged && change.revision != followed + 1) continue;
+      if (!diverged) ledger.enter(change);
+      followed = change.revision;
+      if (purpose.precondition != 0 && change.before && purpose.precondition != change.before->revision)
+        findings.push_back({&kNoLostUpdate, change.before->key.text() + " was overwritten at revision " +
+                                                std::to_string(change.before->revision) +
+                                                " by somebody who had read revision " +
+                                                std::to_string(purpose.precondition)});
+    }
     const std::size_t before = findings.size();
     check_cache(changed, etcd->store, {kAllKinds}, findings);
     diverged = diverged || findings.size() > before;
@@ -47,9 +61,8 @@ void ClusterMonitor::observe(NodeId changed, const Role& role, Time, std::vector
     if (joins(changed, server->config.etcd.servers)) check_cache(changed, server->cache, {kAllKinds}, findings);
   } else if (const auto* node = role.as<WorkerNode>()) {
     if (check_client(node->client)) check_identities(changed, *node, findings);
-  } else if (const auto* manager = role.as<ControllerManager>(); manager && check_client(manager->client)) {
-    in_doubt = in_doubt || manager->loops.replica_sets.queue.in_doubt || manager->loops.deployments.queue.in_doubt ||
-               manager->election.observed->spec.as<LeaseSpec>().transitions > 0;
+  } else if (const auto* manager = role.as<ControllerManager>()) {
+    check_client(manager->client);
   } else if (const auto* scheduler = role.as<Scheduler>()) {
     check_client(scheduler->client);
   }

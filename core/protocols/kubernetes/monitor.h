@@ -1,5 +1,6 @@
 #pragma once
 #include <map>
+#include <set>
 #include <span>
 #include <vector>
 
@@ -11,7 +12,7 @@
 // change, at whichever member applies each first. A controller acts on a cache, so it is not blamed for what has happened since.
 namespace netsplit::kubernetes {
 
-struct Client;
+struct ControllerManager;
 struct WorkerNode;
 
 struct ClusterMonitor {
@@ -21,22 +22,11 @@ struct ClusterMonitor {
     std::uint64_t turnover = 0;
     std::vector<Ref> identities;  ///< the pods of StatefulSets that run there
   };
-  struct Tally {
-    std::int64_t active = 0;
-    std::int64_t healthy = 0;
-    std::int64_t most_healthy = 0;
-    Revision disturbed = 0;  ///< when its spec or its set of pods was last changed by somebody else
-  };
 
-  std::vector<NodeId> members;
   std::vector<Watched> nodes;
-  Cache store;
+  Revision followed = 0;
   Ledger ledger;
-  bool diverged = false;         ///< etcd has lost what it had committed: revisions mean nothing any more
-  bool in_doubt = false;         ///< a controller may not know all that it, or its predecessor, has written
-  std::map<Uid, Tally> tallies;  ///< of ReplicaSets and Deployments
-  std::map<Uid, std::vector<Revision>>
-      losses;  ///< of budgets: of healthy pods, not by eviction, that the status doesn't count yet
+  bool diverged = false;  ///< etcd has lost what it had committed: revisions mean nothing any more
   std::map<Key, std::vector<NodeId>> runners;
 
   static std::vector<Monitor> monitors(std::span<const NodeId> group);
@@ -50,7 +40,42 @@ struct ClusterMonitor {
   void check_cache(NodeId node, const Cache& cache, const Filter& filter, std::vector<Finding>& findings);
   void check_identities(NodeId id, const WorkerNode& node, std::vector<Finding>& findings);
   void forget_identities(NodeId id);
-  // monitor_store.cpp
+};
+
+/// Judges one claim by the changes of the store. Each has its own monitor, since the verdict "unknown" is a monitor's.
+struct StoreMonitor {
+  enum class About : std::uint8_t { budgets, rollouts, surplus };
+  struct Tally {
+    std::int64_t active = 0;
+    std::int64_t healthy = 0;
+    std::int64_t most_healthy = 0;
+    Revision disturbed = 0;  ///< when its spec or its set of pods was last changed by somebody else
+    Revision doubt = 0;      ///< a controller with an older cache may miss a write that it cannot know of
+  };
+
+  About about = About::budgets;
+  std::set<NodeId> servers;          ///< of etcd and of the API
+  Cache store;                       ///< only the kinds that its claim needs
+  AppendLog<std::uint64_t> digests;  ///< of the whole store, by revision
+  bool diverged = false;
+  bool excused = false;          ///< it was broken by a write in doubt
+  std::uint64_t holder = 0;      ///< the life of the controller manager that has the lease
+  Revision handover = 0;         ///< since when
+  std::map<Uid, Tally> tallies;  ///< of ReplicaSets and Deployments
+  std::map<Uid, std::vector<Revision>>
+      losses;  ///< of budgets: of healthy pods, not by eviction, that the status doesn't count yet
+
+  std::span<const Label* const> claims() const;
+  void observe(NodeId changed, const Role& role, Time now, std::vector<Finding>& findings);
+  // To wait without a deadline is to say "unknown".
+  bool waits() const { return diverged || excused; }
+  Time deadline() const { return kForever; }
+  void judge(const World&, std::vector<Finding>&) {}
+
+  // For monitor_store.cpp.
+  void see_doubts(const ControllerManager& manager);
+  bool is_in_doubt(Uid workload, const Etcd::Applied& applied);
+  void blame(bool in_doubt, std::string why, std::vector<Finding>& findings);
   void follow(const Etcd::Applied& applied, std::vector<Finding>& findings);
   void count_pod(const Etcd::Applied& applied, std::vector<Finding>& findings);
   void check_budgets(const Etcd::Applied& applied, std::vector<Finding>& findings);

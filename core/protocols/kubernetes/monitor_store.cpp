@@ -1,7 +1,10 @@
 // The claims that are judged by the changes of the store.
 #include <algorithm>
+#include <array>
 
+#include "core/protocols/kubernetes/api_server.h"
 #include "core/protocols/kubernetes/claims.h"
+#include "core/protocols/kubernetes/controller_manager.h"
 #include "core/protocols/kubernetes/monitor.h"
 #include "core/protocols/kubernetes/policies.h"
 #include "core/protocols/kubernetes/workloads.h"
@@ -25,32 +28,82 @@ std::int64_t least_available(const Object& deployment) {
 
 }  // namespace
 
-void ClusterMonitor::follow(const Etcd::Applied& applied, std::vector<Finding>& findings) {
-  const Change& change = applied.change;
-  const Object& object = change.object();
-  store.put(object.key, change.after);
-  store.revision = change.revision;
-  ledger.enter(change);
-  if (const Revision seen = applied.purpose.precondition; seen != 0 && change.before && seen != change.before->revision)
-    findings.push_back({&kNoLostUpdate, object.key.text() + " was overwritten at revision " +
-                                            std::to_string(change.before->revision) +
-                                            " by somebody who had read revision " + std::to_string(seen)});
-  if (object.key.kind == Kind::pod) {
-    count_pod(applied, findings);
-    check_budgets(applied, findings);
-  } else if (!change.after) {
-    tallies.erase(object.uid);
-    losses.erase(object.uid);
-  } else if (object.key.kind == Kind::disruption_budget && applied.purpose.verb == Verb::update_status) {
-    std::erase_if(losses[object.uid], [&](Revision loss) { return loss <= applied.purpose.as_of; });
-  } else if (object.key.kind == Kind::replica_set || object.key.kind == Kind::deployment) {
-    if (object.generation != change.before->generation) tallies[object.uid].disturbed = change.revision;
-    if (object.key.kind == Kind::replica_set && object.replicas < change.before->replicas)
-      check_rollout(applied, findings);
+std::span<const Label* const> StoreMonitor::claims() const {
+  static constexpr std::array kClaims{&kBudgetKept, &kRolloutKeepsAvailable, &kNoSurplusPods};
+  return {&kClaims[static_cast<std::size_t>(about)], 1};
+}
+
+void StoreMonitor::observe(NodeId changed, const Role& role, Time, std::vector<Finding>& findings) {
+  if (diverged) return;
+  const auto ours = [&](const ConnectionConfig& c) { return !c.servers.empty() && servers.contains(c.servers[0]); };
+  if (const auto* etcd = role.as<Etcd>(); etcd && servers.contains(changed)) {
+    for (const Etcd::Applied& applied : etcd->latest)
+      if (applied.change.revision == store.revision + 1) follow(applied, findings);
+    diverged = etcd->store.revision > store.revision ||
+               etcd->store.digest != digests[static_cast<std::size_t>(etcd->store.revision)];
+  } else if (const auto* server = role.as<ApiServer>(); server && ours(server->config.etcd)) {
+    servers.insert(changed);
+  } else if (const auto* manager = role.as<ControllerManager>(); manager && ours(manager->config.api)) {
+    see_doubts(*manager);
   }
 }
 
-void ClusterMonitor::count_pod(const Etcd::Applied& applied, std::vector<Finding>& findings) {
+/// No cache is ahead of the store. So all that has been decided about such a workload until now is in doubt.
+void StoreMonitor::see_doubts(const ControllerManager& manager) {
+  const WorkQueue& queue = about == About::surplus ? manager.loops.replica_sets.queue : manager.loops.deployments.queue;
+  const auto doubt = [&](const Key& key) {
+    if (const Ref workload = store.find(key)) tallies[workload->uid].doubt = store.revision + 1;
+  };
+  for (const Key& key : queue.doubted) doubt(key);
+  // Nothing fences a leader that has not yet noticed its successor.
+  if (manager.election.life != holder)
+    for (const auto& work : queue.working) doubt(work.first);
+}
+
+/// Such a write may land at any time. So whoever has decided without seeing it is in doubt, too.
+bool StoreMonitor::is_in_doubt(Uid workload, const Etcd::Applied& applied) {
+  Revision& doubt = tallies[workload].doubt;
+  if (applied.purpose.as_of >= std::max(doubt, handover)) return false;
+  doubt = applied.change.revision;
+  return true;
+}
+
+void StoreMonitor::blame(bool in_doubt, std::string why, std::vector<Finding>& findings) {
+  excused = excused || in_doubt;
+  if (!in_doubt) findings.push_back({claims().front(), std::move(why)});
+}
+
+void StoreMonitor::follow(const Etcd::Applied& applied, std::vector<Finding>& findings) {
+  const Change& change = applied.change;
+  const Object& object = change.object();
+  const Kind kind = object.key.kind;
+  store.revision = change.revision;
+  digests.push_back(digests.back() + digest_of(change.after) - digest_of(change.before));
+  if (kind == Kind::lease && object.key.name == "kube-controller-manager") {
+    const std::uint64_t life = change.after->spec.as<LeaseSpec>().life;
+    // The first holder of all has no predecessor.
+    if (std::exchange(holder, life) != life) handover = change.before || handover > 0 ? change.revision : 0;
+  }
+  const bool budgets = about == About::budgets;
+  if (budgets ? kind == Kind::pod || kind == Kind::disruption_budget
+              : kind == Kind::replica_set || kind == Kind::deployment)
+    store.put(object.key, change.after);
+  else if (kind != Kind::pod)
+    return;
+  if (kind == Kind::pod) {
+    budgets ? check_budgets(applied, findings) : count_pod(applied, findings);
+  } else if (!change.after) {
+    tallies.erase(object.uid);
+    losses.erase(object.uid);
+  } else if (budgets && applied.purpose.verb == Verb::update_status) {
+    std::erase_if(losses[object.uid], [&](Revision loss) { return loss <= applied.purpose.as_of; });
+  } else if (!budgets && object.generation != change.before->generation) {
+    tallies[object.uid].disturbed = change.revision;
+    if (about == About::rollouts && kind == Kind::replica_set) check_rollout(applied, findings);
+  }
+}
+
+void StoreMonitor::count_pod(const Etcd::Applied& applied, std::vector<Finding>& findings) {
   const Change& change = applied.change;
   const auto count = [&](const Ref& pod, std::int64_t sign) {
     const auto at = tallies.find(pod->owner.uid);
@@ -64,14 +117,17 @@ void ClusterMonitor::count_pod(const Etcd::Applied& applied, std::vector<Finding
   count(change.before, -1);
   count(change.after, 1);
   const auto own = tallies.find(change.after->owner.uid);
-  if (change.before || in_doubt || own == tallies.end() || own->second.disturbed > applied.purpose.as_of) return;
+  if (about != About::surplus || change.before || own == tallies.end()) return;
+  const bool in_doubt = is_in_doubt(own->first, applied);
   const Ref set = store.find(change.after->owner_key());
-  if (own->second.active > set->replicas)
-    findings.push_back({&kNoSurplusPods, set->key.text() + " wants " + std::to_string(set->replicas) + " pods, and " +
-                                             change.after->key.name + " makes " + std::to_string(own->second.active)});
+  if (own->second.disturbed <= applied.purpose.as_of && own->second.active > set->replicas)
+    blame(in_doubt,
+          set->key.text() + " wants " + std::to_string(set->replicas) + " pods, and " + change.after->key.name +
+              " makes " + std::to_string(own->second.active),
+          findings);
 }
 
-void ClusterMonitor::check_budgets(const Etcd::Applied& applied, std::vector<Finding>& findings) {
+void StoreMonitor::check_budgets(const Etcd::Applied& applied, std::vector<Finding>& findings) {
   const Change& change = applied.change;
   if (!change.before || !is_healthy(*change.before)) return;
   const Cache::Range pods = store.all(Kind::pod, change.before->key.space);
@@ -94,10 +150,13 @@ void ClusterMonitor::check_budgets(const Etcd::Applied& applied, std::vector<Fin
 }
 
 /// Pods that fail by themselves are not the rollout's fault, so the new ReplicaSet counts with the most that it has had.
-void ClusterMonitor::check_rollout(const Etcd::Applied& applied, std::vector<Finding>& findings) {
+void StoreMonitor::check_rollout(const Etcd::Applied& applied, std::vector<Finding>& findings) {
   const Object& lowered = *applied.change.after;
   const Ref deployment = store.find(lowered.owner_key());
-  if (in_doubt || !deployment || deployment->uid != lowered.owner.uid ||
+  if (!deployment || deployment->uid != lowered.owner.uid) return;
+  if (applied.purpose.as_of == 0) tallies[deployment->uid].disturbed = applied.change.revision;  // by hand
+  const bool in_doubt = is_in_doubt(deployment->uid, applied);
+  if (lowered.replicas >= applied.change.before->replicas ||
       tallies[deployment->uid].disturbed > applied.purpose.as_of || has_template_of(lowered, *deployment) ||
       workload_spec(*deployment).strategy.type != UpdateStrategy::Type::rolling_update ||
       workload_spec(*deployment).strategy.paused ||
@@ -111,10 +170,10 @@ void ClusterMonitor::check_rollout(const Etcd::Applied& applied, std::vector<Fin
     left += has_template_of(*set, *deployment) ? tallies[set->uid].most_healthy : set->replicas;
   }
   if (left < least_available(*deployment))
-    findings.push_back({&kRolloutKeepsAvailable, "scaling down " + lowered.key.name + " leaves at most " +
-                                                     std::to_string(left) + " available pods, and " +
-                                                     deployment->key.text() + " has to keep " +
-                                                     std::to_string(least_available(*deployment))});
+    blame(in_doubt,
+          "scaling down " + lowered.key.name + " leaves at most " + std::to_string(left) + " available pods, and " +
+              deployment->key.text() + " has to keep " + std::to_string(least_available(*deployment)),
+          findings);
 }
 
 }  // namespace netsplit::kubernetes

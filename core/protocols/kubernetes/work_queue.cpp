@@ -25,7 +25,7 @@ std::optional<Key> WorkQueue::next(Context& c) {
   }
   std::erase_if(expected, [&](const auto& e) {
     const bool over = e.second.revision <= c.cache.revision || e.second.expires <= c.out.elapsed();
-    in_doubt = in_doubt || (over && e.second.revision > c.cache.revision);
+    if (over && e.second.revision > c.cache.revision) doubted.push_back(e.first);
     if (over && dirty.contains(e.first)) ready.push_back(e.first);
     return over;
   });
@@ -77,7 +77,10 @@ bool WorkQueue::on_answer(const Client::Answer& answer, Context& c) {
   const bool moot = answer.response.status == Status::not_found;
   work.failed = work.failed || (!answer.ok() && !moot);
   // An attempt of etcd that was repeated on the way can fail against itself.
-  in_doubt = in_doubt || answer.response.status == Status::timeout || answer.response.status == Status::already_exists;
+  const Status status = answer.response.status;
+  if (answer.request.verb != Verb::update_status &&
+      (status >= Status::unavailable || status == Status::already_exists || status == Status::conflict))
+    doubted.push_back(done.key);
   work.written = std::max(work.written, answer.response.revision);
   if (answer.ok() && !done.write.reason.empty()) c.record(done.key, false, done.write.reason, done.write.message);
   if (!answer.ok() && !moot && !done.write.failure.empty())

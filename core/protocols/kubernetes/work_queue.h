@@ -3,6 +3,7 @@
 #include <map>
 #include <optional>
 #include <set>
+#include <vector>
 
 #include "core/protocols/kubernetes/client.h"
 #include "core/protocols/kubernetes/controller.h"
@@ -48,7 +49,8 @@ struct WorkQueue {
   std::map<std::uint64_t, Keyed> sent;
   std::int64_t syncs = 0;
   std::int64_t writes = 0;
-  bool in_doubt = false;  ///< it has gone on at least once without knowing what had become of a write
+  /// Those that it has gone on with in the latest event, without knowing what became of a write. Only watchers of claims read it.
+  std::vector<Key> doubted;
 
   void add(const Key& key);
   /// The earlier of two moments counts.

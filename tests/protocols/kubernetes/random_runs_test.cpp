@@ -1,5 +1,6 @@
 #include "tests/protocols/kubernetes/random_runs.h"
 
+#include <algorithm>
 #include <cstdlib>
 #include <set>
 
@@ -42,6 +43,7 @@ TEST_CASE("a Kubernetes cluster keeps its claims under random faults, and settle
           "[kubernetes][property]") {
   const char* asked = std::getenv("NETSPLIT_SEEDS");
   const std::uint64_t seeds = asked ? std::stoull(asked) : thorough(100, 4);
+  std::uint64_t unknown = 0;
   for (std::uint64_t seed = 1; seed <= seeds; ++seed) {
     Rng rng = Rng::stream(seed, "kubernetes");
     const std::string text = random_cluster(rng, {});
@@ -54,7 +56,10 @@ TEST_CASE("a Kubernetes cluster keeps its claims under random faults, and settle
     CAPTURE(seed);
     CHECK(unsettled(world) == "");
     for (const Violation& v : world.violations()) FAIL_CHECK(v.claim->name << " at " << v.at / 1ms << " ms: " << v.why);
+    unknown +=
+        std::any_of(world.monitors().begin(), world.monitors().end(), [](const Monitor& m) { return m.waits(); });
   }
+  CHECK(unknown <= 1 + seeds / 10);
 }
 
 }  // namespace netsplit::kubernetes::random_runs_test
