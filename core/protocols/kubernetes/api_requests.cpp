@@ -119,7 +119,8 @@ void ApiServer::on_webhook(std::uint64_t id, service::Status status, std::string
 
 void ApiServer::store(std::uint64_t id, Outbox& out) {
   Job& job = jobs.at(id);
-  if (job.revision <= cache.revision) job.fresher.clear();
+  // After a conflict etcd's word counts, even if the cache is further on: etcd may have lost its history.
+  if (job.stage == Job::Stage::blocked) job.fresher.clear();
   if (const auto* request = job.request.as<Request>())
     job.decision = decide(*request, {config.registry, cache, job.fresher, out.now()});
   // Of many writes to one key, such as a quota, all but one would fail in each round.

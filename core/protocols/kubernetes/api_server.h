@@ -55,7 +55,7 @@ struct ApiServer {
     NodeId member = kNobody;        ///< of etcd, that was asked
     Decision decision;
     Objects fresher;
-    Revision revision = 0;  ///< of `fresher`; or that a list waits for
+    Revision revision = 0;  ///< that a list waits for
     bool operator==(const Job&) const = default;
   };
 

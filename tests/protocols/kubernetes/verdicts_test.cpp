@@ -82,5 +82,12 @@ TEST_CASE("claims about the store's history are unknown once etcd has lost it", 
         "unknown: No Surplus Pods. ");
 }
 
+TEST_CASE("an API server whose cache is ahead of an emptied etcd does not repeat its writes for ever", "[kubernetes]") {
+  lab::Cluster cluster({.nodes = lab::usual_nodes(2),
+                        .faults = R"({"at": "30s", "do": "crash", "node": "etcd", "wipe_disk": true, "for": "1s"})"});
+  const std::uint64_t before = cluster.run_until(30s).world.steps();
+  CHECK(cluster.run_until(60s).world.steps() - before < 3 * before);
+}
+
 }  // namespace
 }  // namespace netsplit::kubernetes::verdicts_test
