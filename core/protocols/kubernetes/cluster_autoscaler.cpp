@@ -14,11 +14,23 @@ constexpr std::string_view kDeletionCandidateTaint = "DeletionCandidateOfCluster
 constexpr Duration kDelayAfterTaint = 5s;
 constexpr Duration kMaxPodEvictionTime = 2min;
 constexpr Duration kMaxGracefulTermination = 10min;
+constexpr Duration kTerminationHeadroom = 30s;
 constexpr std::int64_t kSoftTaintsAtOnce = 10;
 
 bool bears_taint(const Object& node, std::string_view key) {
   const std::vector<Taint>& taints = node_spec(node).taints;
   return std::any_of(taints.begin(), taints.end(), [&](const Taint& taint) { return taint.key == key; });
+}
+
+/// Without those that should have stopped long ago, as on a dead node (IsPodLongTerminating).
+std::vector<Uid> pods_to_drain(const scheduling::Site& site, Time now) {
+  std::vector<Uid> pods;
+  for (const scheduling::Tenant& tenant : site.tenants) {
+    const Object& pod = *tenant.pod;
+    if (!pod.is_terminating() || now <= pod.deletion + pod_spec(pod).termination_grace + kTerminationHeadroom)
+      pods.push_back(tenant.uid);
+  }
+  return pods;
 }
 
 }  // namespace
@@ -141,7 +153,7 @@ bool ClusterAutoscaler::drain(const std::string& name, Progress& progress, Outbo
   const scheduling::Site* site = fleet.value.find(name);
   if (site && progress.stage == Stage::tainting && bears_taint(*site->node, kToBeDeletedTaint) &&
       out.elapsed() - progress.since >= kDelayAfterTaint)
-    progress = {Stage::draining, progress.host, progress.group, out.elapsed()};
+    progress = {Stage::draining, progress.host, progress.group, out.elapsed(), pods_to_drain(*site, out.now())};
   const Duration spent = out.elapsed() - progress.since;
   std::vector<Ref> staying;
   bool leaving = false;
@@ -149,6 +161,10 @@ bool ClusterAutoscaler::drain(const std::string& name, Progress& progress, Outbo
   if (site)
     for (const scheduling::Tenant& tenant : site->tenants) {
       if (!needs_eviction(*tenant.pod)) continue;
+      // A replacement that tolerates the taint may come back to this node. It goes down with the machine.
+      if (progress.stage == Stage::draining &&
+          !std::binary_search(progress.pods.begin(), progress.pods.end(), tenant.uid))
+        continue;
       leaving = leaving || tenant.pod->is_terminating();
       if (tenant.pod->is_terminating()) continue;
       staying.push_back(tenant.pod);
@@ -167,7 +183,7 @@ bool ClusterAutoscaler::drain(const std::string& name, Progress& progress, Outbo
                  std::min(pod_spec(*pod).termination_grace, kMaxGracefulTermination)},
                 out);
   }
-  if (!staying.empty() || (leaving && spent < kMaxGracefulTermination + 30s)) return true;
+  if (!staying.empty() || (leaving && spent < kMaxGracefulTermination + kTerminationHeadroom)) return true;
   progress.stage = Stage::removed;
   ++removed;
   out.remove(progress.host);

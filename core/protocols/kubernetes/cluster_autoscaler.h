@@ -62,6 +62,7 @@ struct ClusterAutoscaler {
     NodeId host = kNobody;
     std::uint32_t group = 0;
     Time since{};
+    std::vector<Uid> pods;  ///< `draining`: those that were there when it began, in order
     bool operator==(const Progress&) const = default;
   };
   struct Failures {

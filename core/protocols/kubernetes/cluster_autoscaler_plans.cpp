@@ -172,6 +172,9 @@ bool ClusterAutoscaler::scale_up(scheduling::Simulation& simulation, std::vector
 /// Each one that is found stays removed in the simulation, so that no two count on the same room.
 void ClusterAutoscaler::find_unneeded(scheduling::Simulation& simulation, const Outbox& out) {
   const std::map<std::string, Time> before = std::exchange(unneeded, {});
+  // A machine that is still coming has no room for an evicted pod.
+  for (const auto& [name, progress] : changing)
+    if (progress.stage <= Stage::starting && simulation.now().find(name)) simulation.fleet().set_node(name, {});
   // Those that were unneeded keep their turn, and empty ones come before the others.
   std::map<std::pair<Time, std::string>, bool> candidates;
   for (const NodeGroup& group : config.groups) {
