@@ -212,8 +212,8 @@ bool is_dbcop_text(std::string_view text) {
     text.remove_prefix(std::min(line.size() + 1, text.size()));
     const auto begin = line.find_first_not_of(" \t");
     if (begin == std::string_view::npos || line.substr(begin).starts_with("//")) continue;
-    const std::string_view first = line.substr(begin, line.find(']'));
-    return first[0] == '[' && std::min(first.find(":="), first.find("==")) != std::string_view::npos;
+    const std::string_view first = line.substr(0, line.find(']')).substr(begin);
+    return first.starts_with('[') && std::min(first.find(":="), first.find("==")) != std::string_view::npos;
   }
   return false;
 }

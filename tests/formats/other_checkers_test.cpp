@@ -93,6 +93,13 @@ TEST_CASE("dbcop's sessions are read in JSON and in its text") {
   CHECK_FALSE(serializable(transactions("[x==0 x:=1]\n---\n[x==0 x:=2]")));
 }
 
+TEST_CASE("dbcop's text is known by its first transaction alone") {
+  CHECK(is_dbcop_text("// two sessions\n  [x:=1] [x==1]\n"));
+  CHECK_FALSE(is_dbcop_text("    [x] :=1\n"));
+  CHECK_FALSE(is_dbcop_text("]}\n"));
+  CHECK_FALSE(is_dbcop_text("  ]\n"));
+}
+
 TEST_CASE("broken files of dbcop are answered with their line") {
   CHECK(error_of(read_history("[x:=1]\n[x=1]")) ==
         "line 2: found \"x=1\", expected x:=1 (written), x==1 (read) or x==? (nothing read)");
