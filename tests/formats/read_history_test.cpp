@@ -48,6 +48,20 @@ TEST_CASE("each format takes its own samples, and no other does") {
                       [&](const FormatSample& sample) { return sample.format == format.name; }));
 }
 
+TEST_CASE("a history without its beginning or its end is read, or refused in one line") {
+  const auto is_answered = [](std::string_view text) {
+    const auto read = read_history(text);
+    const auto* error = std::get_if<InputError>(&read);
+    return !error || (!error->message.empty() && error->line().find('\n') == std::string::npos);
+  };
+  for (const FormatSample& sample : kFormatSamples)
+    for (std::size_t cut = 0; cut < sample.text.size(); ++cut)
+      for (const std::string_view part : {sample.text.substr(0, cut), sample.text.substr(cut)}) {
+        INFO(part);
+        REQUIRE(is_answered(std::string(part)));  // a copy, so that a sanitizer sees a read past its end
+      }
+}
+
 TEST_CASE("operations in EDN are read as Knossos writes them") {
   const History h = read(R"({:process 0 :type :invoke :f :write :value 3}
 {:process 1 :type :invoke :f :read :value nil}
