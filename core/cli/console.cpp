@@ -46,7 +46,7 @@ int ask_cluster(const ConsoleRequest& request) {
   if (const auto why = run.stopped_because())
     complain(fmt::format("stopped at {}: {}\n", duration_text(world.now()), *why));
   const Printout printout = ask_console(*console, world, request.line);
-  if (!printout.error.empty()) return bad_input("netsplit", {"", one_line(printout.error, 600)});
+  if (!printout.error.empty()) return bad_input("netsplit", {"kubectl", one_line(printout.error, 600)});
   if (request.json)
     print(printout_json(printout, world.now()));
   else

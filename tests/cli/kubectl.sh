@@ -37,6 +37,8 @@ for line in "get podz" "get pod nobody" "get pods --watch" "delete pod db-0" "" 
   status 2 "$NETSPLIT" kubectl "$shop" "${words[@]}"
   one_error_line
 done
+status 2 "$NETSPLIT" kubectl "$shop" get podz
+says err 'netsplit: kubectl: found "podz"'
 status 2 "$NETSPLIT" kubectl raft/steady_state get pods
 says err "found no cluster"
 
