@@ -68,6 +68,11 @@ void Balancer::build(const BalancePolicy& policy) {
   for (Server& s : servers)
     for (const BalancePolicy::Weight& w : policy.weights)
       if (std::find(w.of.begin(), w.of.end(), s.node) != w.of.end()) s.weight = static_cast<std::uint32_t>(w.weight);
+  const std::vector<PriorityPolicy::Level>& named = policy.priorities.value.levels;
+  for (std::uint32_t level = 0; level < named.size(); ++level)
+    for (const NodeId id : named[level].of)
+      if (Server* s = find(id)) s->level.value = level;
+  next_in_level.value.resize(named.size(), next);
   std::vector<NodeId> nodes;
   for (const Server& s : servers) nodes.push_back(s.node);
   if (policy.balance == Balance::ring_hash) ring = hash_ring(nodes, static_cast<std::size_t>(policy.virtual_nodes));
@@ -82,8 +87,28 @@ Balancer::Server* Balancer::find(NodeId node) {
   return it == servers.end() ? nullptr : &*it;
 }
 
+std::vector<PriorityLevel> Balancer::levels(const BalancePolicy& policy, Time now) const {
+  const PriorityPolicy& priorities = policy.priorities.value;
+  std::vector<PriorityLevel> all(priorities.levels.size());
+  for (const Server& s : servers) {
+    all[s.level.value].servers += s.draining ? 0 : 1;
+    all[s.level.value].healthy += fit(s, now) ? 1 : 0;
+  }
+  share_load(all, priorities.overprovisioning_factor, priorities.panic_threshold);
+  return all;
+}
+
+bool Balancer::can_pick(const BalancePolicy& policy, Time now) const {
+  if (!policy.has_priorities()) return !servers.empty();
+  // A level that gets load and has nobody to call gets all of it, so any lot will tell.
+  const std::vector<PriorityLevel> all = levels(policy, now);
+  const PriorityLevel& level = all[level_for(all, 0)];
+  return (level.panic ? level.servers : level.healthy) > 0;
+}
+
 std::size_t Balancer::pick(const BalancePolicy& policy, std::uint64_t key, Outbox& out, NodeId not_this) {
   assert(!servers.empty());
+  if (policy.has_priorities()) return pick_by_priority(policy, key, out, not_this);
   if (servers.size() == 1) return 0;
   const Time now = seen = out.elapsed();
   const auto good = [&](const Server& s) { return fit(s, now) && s.node != not_this; };
@@ -94,10 +119,33 @@ std::size_t Balancer::pick(const BalancePolicy& policy, std::uint64_t key, Outbo
     ++panics;
     return pick_from(policy, key, out, any);
   }
+  return pick_gently(policy, key, out, good);
+}
+
+std::size_t Balancer::pick_by_priority(const BalancePolicy& policy, std::uint64_t key, Outbox& out, NodeId not_this) {
+  const Time now = seen = out.elapsed();
+  const std::vector<PriorityLevel> all = levels(policy, now);
+  // A key that stays with its server has to stay in its level.
+  const bool by_key = policy.balance == Balance::ring_hash || policy.balance == Balance::maglev;
+  const std::size_t level = level_for(all, by_key ? key_hash(key) % 100 : out.pick(100));
+  const bool panic = all[level].panic;
+  const bool alone = (panic ? all[level].servers : all[level].healthy) == 1;
+  const auto usable = [&](const Server& s) {
+    return s.level.value == level && (panic ? !s.draining : fit(s, now)) && (alone || s.node != not_this);
+  };
+  if (panic) ++panics;
+  next = next_in_level.value[level];
+  const std::size_t chosen = panic ? pick_from(policy, key, out, usable) : pick_gently(policy, key, out, usable);
+  next_in_level.value[level] = next;
+  return chosen;
+}
+
+template <class Usable>
+std::size_t Balancer::pick_gently(const BalancePolicy& policy, std::uint64_t key, Outbox& out, const Usable& good) {
   std::size_t chosen = pick_from(policy, key, out, good);
   // Who has just come back takes its share little by little: it is passed over, by chance, less and less often.
   for (int i = 0; i < kTriesOfSlowStart && policy.slow_start > Duration::zero(); ++i) {
-    const Duration age = now - servers[chosen].since;
+    const Duration age = out.elapsed() - servers[chosen].since;
     if (age >= policy.slow_start) break;
     const auto due = static_cast<std::uint64_t>(age.count()) + 1;
     if (out.pick(static_cast<std::uint64_t>(policy.slow_start.count())) < due) break;
@@ -160,8 +208,10 @@ std::size_t Balancer::pick_from(const BalancePolicy& policy, std::uint64_t key, 
         if (usable(servers[ring[at].second])) return ring[at].second;
     }
     case Balance::maglev: {
-      for (std::size_t at = key_hash(key) % kMaglevEntries;; at = (at + 1) % kMaglevEntries)
+      std::size_t at = key_hash(key) % kMaglevEntries;
+      for (std::size_t tried = 0; tried < kMaglevEntries; ++tried, at = (at + 1) % kMaglevEntries)
         if (usable(servers[maglev[at]])) return maglev[at];
+      return random();  // with more servers than entries, some have none
     }
   }
   return 0;
@@ -223,6 +273,19 @@ void Balancer::describe(Describer& d) const {
                      std::to_string(s.failed)},
           fit(s, seen) ? Tone::plain : Tone::bad);
   }
+}
+
+void Balancer::describe_levels(const BalancePolicy& policy, Describer& d) const {
+  if (!policy.has_priorities()) return;
+  d.number("calls in panic", as_number(panics), {}, panics > 0 ? Tone::bad : Tone::plain);
+  if (d.fields_only() || servers.empty()) return;
+  static constexpr std::array<std::string_view, 5> kColumns{"priority", "servers", "healthy", "load", "panic"};
+  d.table("priority levels", kColumns);
+  std::size_t priority = 0;
+  for (const PriorityLevel& level : levels(policy, seen))
+    d.row(std::array{std::to_string(priority++), std::to_string(level.servers), std::to_string(level.healthy),
+                     std::to_string(level.load) + " %", std::string(level.panic ? "yes" : "no")},
+          level.panic ? Tone::bad : Tone::plain);
 }
 
 }  // namespace netsplit::service

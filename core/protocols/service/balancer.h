@@ -8,6 +8,7 @@
 #include "core/base/append_log.h"
 #include "core/contracts/hash_ring.h"
 #include "core/protocols/service/policy.h"
+#include "core/protocols/service/priorities.h"
 #include "core/sim/outbox.h"
 
 namespace netsplit::service {
@@ -43,6 +44,7 @@ struct Balancer {
     std::uint64_t answered = 0;
     std::uint64_t failed = 0;
     Added<std::uint64_t> cancelled;  ///< given up while they were under way
+    Added<std::uint32_t> level;      ///< of priority
     bool operator==(const Server&) const = default;
   };
 
@@ -50,15 +52,18 @@ struct Balancer {
   std::uint32_t next = 0;  ///< round robin
   AppendLog<RingPoint> ring;
   AppendLog<std::uint16_t> maglev;
-  std::uint64_t panics = 0;  ///< picks made when nobody was fit: anybody is better than nobody then
+  std::uint64_t panics = 0;  ///< picks made when too few were fit: anybody is better than nobody then
   Time seen{};               ///< when it was used last
+  Added<std::vector<std::uint32_t>> next_in_level;  ///< each priority level has its own round robin
 
   /// Knows of so many servers that there are; who they are it has to be told by `meet` before the first pick.
   void start(std::size_t count, Outbox& out);
   void meet(const BalancePolicy& policy, std::span<const NodeId> nodes);
   /// Others from now on. Who was there already keeps what is known of it.
   void replace(const BalancePolicy& policy, std::span<const NodeId> nodes, Outbox& out);
-  /// The index of a server, other than `not_this` where there is another. REQUIRES: there are servers.
+  /// Whether there is a server that it would call. With priorities, some may be there and none of them good enough.
+  bool can_pick(const BalancePolicy& policy, Time now) const;
+  /// The index of a server, other than `not_this` where there is another (in the level that is drawn). REQUIRES: can_pick.
   std::size_t pick(const BalancePolicy& policy, std::uint64_t key, Outbox& out, NodeId not_this = kNobody);
   void called(NodeId node) {
     if (Server* known = find(node)) ++known->outstanding;
@@ -68,13 +73,19 @@ struct Balancer {
   void cancelled(NodeId node);
   bool fit(const Server& s, Time now) const { return s.healthy && !s.draining && s.ejected_until <= now; }
   Server* find(NodeId node);
+  /// With their shares of the calls. A draining server counts in none. REQUIRES: the policy has priorities.
+  std::vector<PriorityLevel> levels(const BalancePolicy& policy, Time now) const;
   /// How unlike the servers' shares of the calls are: the standard deviation, in thousandths of the mean. To be read only.
   std::uint64_t spread_ppt() const;
   bool operator==(const Balancer&) const = default;
   void describe(Describer& d) const;
+  void describe_levels(const BalancePolicy& policy, Describer& d) const;
 
  private:
   void build(const BalancePolicy& policy);
+  std::size_t pick_by_priority(const BalancePolicy& policy, std::uint64_t key, Outbox& out, NodeId not_this);
+  template <class Usable>
+  std::size_t pick_gently(const BalancePolicy& policy, std::uint64_t key, Outbox& out, const Usable& good);
   template <class Usable>
   std::size_t pick_from(const BalancePolicy& policy, std::uint64_t key, Outbox& out, const Usable& usable);
 };

@@ -114,7 +114,7 @@ void Caller::launch(Policies p, std::uint32_t index, Agenda& agenda, Outbox& out
 void Caller::attempt(Policies p, std::uint32_t index, Agenda& agenda, Outbox& out) {
   const Time now = out.elapsed();
   if (now >= slots[index].deadline) return finish(p, index, {.status = Status::late}, kNobody, agenda, out);
-  if (balancer.servers.empty()) return finish(p, index, {.status = Status::unavailable}, kNobody, agenda, out);
+  if (!has_server(p, slots[index], now)) return finish(p, index, {.status = Status::unavailable}, kNobody, agenda, out);
   if (!breaker.admit(p.call, now)) {
     ++not_let;
     return finish(p, index, {.status = Status::unavailable}, kNobody, agenda, out);
@@ -129,7 +129,7 @@ void Caller::hedge(Policies p, std::uint32_t index, Agenda& agenda, Outbox& out)
   const Slot& s = slots[index];
   const Time now = out.elapsed();
   if (s.state != Slot::State::trying || s.tries[1].server != kNobody || balancer.servers.size() < 2) return;
-  if (now >= s.deadline) return;
+  if (now >= s.deadline || !has_server(p, s, now)) return;
   if (!budget.allows(p.call) || !breaker.admit(p.call, now)) {
     ++not_let;
     return;
@@ -155,6 +155,10 @@ void Caller::ask_one(Policies p, std::uint32_t index, Agenda& agenda, Outbox& ou
   const Duration wait = std::min(p.call.timeout, s.deadline - now);
   ask(p, index, t, second ? other : s.twin, wait, out);
   add(Due::timeout, now + wait, index, t.serial, agenda);
+}
+
+bool Caller::has_server(Policies p, const Slot& s, Time now) const {
+  return s.only != kNobody ? !balancer.servers.empty() : balancer.can_pick(p.balance, now);
 }
 
 bool Caller::tied(Policies p, const Slot& s) const {
@@ -338,6 +342,7 @@ void Caller::describe(Policies p, Describer& d) const {
   if (not_let > 0) d.number("not let through", number(not_let), {}, Tone::bad);
   if (policy.fallback) d.number("substitutes", number(substitutes), {}, Tone::waiting);
   balancer.describe(d);
+  balancer.describe_levels(p.balance, d);
 }
 
 }  // namespace netsplit::service

@@ -135,6 +135,7 @@ struct Caller {
   void close(Policies p, std::uint32_t index, const Reply& reply, Outbox& out);
   static Try* try_at(Slot& slot, NodeId server);
   void done_there(Policies p, std::uint32_t index, NodeId from, Reply reply, Agenda& agenda, Outbox& out);
+  bool has_server(Policies p, const Slot& s, Time now) const;
   bool tied(Policies p, const Slot& slot) const;
   Try choose(Policies p, const Slot& slot, NodeId other, Outbox& out);
   void ask(Policies p, std::uint32_t index, const Try& attempt, const Try& twin, Duration wait, Outbox& out);

@@ -40,6 +40,19 @@ void CallPolicy::options(Options& o) {
   o.flag("fallback", fallback, "Whether it goes on with a substitute answer when the call fails.");
 }
 
+void PriorityPolicy::Level::options(Options& o) { o.nodes("of", of, "The servers of this level."); }
+
+void PriorityPolicy::options(Options& o) {
+  o.list("priorities", levels, 128,
+         "Priority levels, the preferred one first. A level gets the calls that those before it have too few healthy "
+         "servers for. Servers that are not named belong to the first.");
+  o.integer("overprovisioning_factor", overprovisioning_factor, 100, 100'000,
+            "With `priorities`: the percentage of the calls that a level could take if all its servers were healthy.");
+  o.integer("healthy_panic_threshold", panic_threshold, 0, 100,
+            "With `priorities`: a level with a lower percentage of healthy servers calls the unhealthy ones too, "
+            "unless the levels together can take all calls; 0 means never.");
+}
+
 void BalancePolicy::Weight::options(Options& o) {
   o.nodes("of", of, "The servers that have this weight.");
   o.integer("weight", weight, 0, 1000, "Their share of the calls, relative to that of others.");
@@ -62,6 +75,7 @@ void BalancePolicy::options(Options& o) {
          "The dns.server or dns.resolver that it asks who the servers are, instead of being told.");
   o.text("name", name, 60, "The name that it looks up there.");
   o.flag("resolve_once", resolve_once, "Whether it asks only once, and uses the answer for ever.");
+  priorities.value.options(o);
 }
 
 }  // namespace netsplit::service

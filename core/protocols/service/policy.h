@@ -4,6 +4,7 @@
 #include <string_view>
 #include <vector>
 
+#include "core/base/added.h"
 #include "core/base/options.h"
 
 // How calls are made, and to which of many: what a scenario says about it.
@@ -36,6 +37,20 @@ struct CallPolicy {
 
 enum class Balance : std::uint8_t { round_robin, random, weighted, least_outstanding, two_choices, ring_hash, maglev };
 
+/// Which servers stand by for others. Without levels the rest has no effect.
+struct PriorityPolicy {
+  struct Level {
+    std::vector<NodeId> of;
+    void options(Options& o);
+    bool operator==(const Level&) const = default;
+  };
+  std::vector<Level> levels;                   ///< the preferred one first; it also has the servers that none names
+  std::int64_t overprovisioning_factor = 140;  ///< percent
+  std::int64_t panic_threshold = 50;           ///< percent
+  void options(Options& o);
+  bool operator==(const PriorityPolicy&) const = default;
+};
+
 /// Which of several servers is called.
 struct BalancePolicy {
   struct Weight {
@@ -54,6 +69,8 @@ struct BalancePolicy {
   NodeId resolver = kNobody;  ///< whom it asks who the servers are; nobody: they are told by name
   std::string name;           ///< under which they are known there
   bool resolve_once = false;  ///< and never asks again
+  Added<PriorityPolicy> priorities;
+  bool has_priorities() const { return !priorities.value.levels.empty(); }
   void options(Options& o);
   bool operator==(const BalancePolicy&) const = default;
 };

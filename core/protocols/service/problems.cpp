@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <cstdint>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -58,6 +59,27 @@ std::string circle_from(std::span<const Role> roles, NodeId node) {
 
 constexpr std::string_view kContracts[] = {"service", "kv", "queue"};
 
+std::optional<ConfigProblem> problem_of_priorities(const PriorityPolicy& policy, const std::vector<NodeId>& servers,
+                                                   const std::string& where) {
+  if (policy.levels.empty() && policy != PriorityPolicy{})
+    return ConfigProblem{
+        where + (policy.panic_threshold != PriorityPolicy{}.panic_threshold ? "healthy_panic_threshold"
+                                                                            : "overprovisioning_factor"),
+        "found no \"priorities\" beside it, expected at least one level: [{}] puts all servers into one"};
+  std::set<NodeId> named;
+  for (std::size_t i = 0; i < policy.levels.size(); ++i)
+    for (const NodeId id : policy.levels[i].of) {
+      const char* wrong = !named.insert(id).second ? " a second time, expected each server in one level"
+                          : std::find(servers.begin(), servers.end(), id) == servers.end()
+                              ? ", expected one of the servers that it calls"
+                              : nullptr;
+      if (wrong)
+        return ConfigProblem{where + "priorities/" + std::to_string(i) + "/of",
+                             "found #" + std::to_string(index_of(id)) + wrong};
+    }
+  return std::nullopt;
+}
+
 /// Nobody is asked, or somebody who doesn't understand it, or a name that nobody has. `where` is said in front of
 /// "resolver" and "name".
 std::optional<ConfigProblem> problem_of_servers(std::span<const Role> roles, const std::vector<NodeId>& servers,
@@ -66,10 +88,14 @@ std::optional<ConfigProblem> problem_of_servers(std::span<const Role> roles, con
   const std::string_view spoken = kContracts[static_cast<std::size_t>(contract)];
   if (how.resolver != kNobody) {
     if (auto problem = problem_of_name(roles, how.resolver, how.name, where)) return problem;
-    return problem_of_asked(roles, answering_to(roles, how.resolver, how.name), spoken, where + "name");
+    if (auto problem = problem_of_asked(roles, answering_to(roles, how.resolver, how.name), spoken, where + "name"))
+      return problem;
+  } else {
+    if (servers.empty()) return ConfigProblem{path, "found nobody, expected at least one node, or a resolver to ask"};
+    if (auto problem = problem_of_asked(roles, servers, spoken, path)) return problem;
   }
-  if (servers.empty()) return ConfigProblem{path, "found nobody, expected at least one node, or a resolver to ask"};
-  return problem_of_asked(roles, servers, spoken, path);
+  if (how.priorities.value == PriorityPolicy{}) return std::nullopt;
+  return problem_of_priorities(how.priorities.value, asked_by(roles, servers, how), where);
 }
 
 std::optional<ConfigProblem> problem_of_step(std::span<const Role> roles, const Step& step, const std::string& path) {
