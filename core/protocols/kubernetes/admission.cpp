@@ -1,5 +1,7 @@
 // The admission plugins that are on by default: NamespaceLifecycle, TaintNodesByCondition, Priority, DefaultTolerationSeconds and
 // ResourceQuota.
+#include <set>
+
 #include "core/protocols/kubernetes/cluster_objects.h"
 #include "core/protocols/kubernetes/policies.h"
 #include "core/protocols/kubernetes/registry.h"
@@ -30,22 +32,51 @@ std::string quota_amount(const std::string& name, std::int64_t amount) {
                                      : std::to_string(amount));
 }
 
-bool charge_quota(const Object& pod, const Object& quota, Deciding& d) {
-  const Quota usage = quota_usage(pod_spec(pod));
-  Quota used = quota.status.as<Quota>();
-  for (const auto& [name, hard] : quota.spec.as<Quota>().amounts) {
-    const auto wanted = usage.amounts.find(name);
-    if (wanted == usage.amounts.end()) continue;
-    if (wanted->second == 0) return forbid(pod, "failed quota: " + quota.key.name + ": must specify " + name, d);
-    const auto counted = used.amounts.find(name);
-    if (counted == used.amounts.end()) return forbid(pod, "status unknown for quota: " + quota.key.name, d);
-    if (counted->second + wanted->second > hard)
-      return forbid(pod,
-                    "exceeded quota: " + quota.key.name + ", requested: " + quota_amount(name, wanted->second) +
-                        ", used: " + quota_amount(name, counted->second) + ", limited: " + quota_amount(name, hard),
-                    d);
-    counted->second += wanted->second;
+void append_item(std::string& list, const std::string& item, const char* separator = ",") {
+  list += (list.empty() ? "" : separator) + item;
+}
+
+/// Each container has to state what a quota limits, also an init container. Empty when all do.
+std::string unspecified_in(const PodSpec& spec, const Quota& limited) {
+  std::map<std::string, std::set<std::string>> missing;
+  for (const auto* containers : {&spec.init_containers, &spec.containers})
+    for (const Container& c : *containers) {
+      const Quota own = quota_usage({.containers = {{.requests = c.requests, .limits = c.limits}}});
+      for (const auto& [name, amount] : own.amounts)
+        if (amount == 0 && limited.amounts.contains(name)) missing[name].insert(c.name);
+    }
+  std::string text;
+  for (const auto& [name, containers] : missing) {
+    std::string names;
+    for (const std::string& container : containers) append_item(names, container);
+    append_item(text, name + " for: " + names, "; ");
   }
+  return text;
+}
+
+/// Admission goes by a quota's status, so a new limit holds only once the controller has counted for it.
+bool charge_quota(const Object& pod, const Object& quota, Deciding& d) {
+  Quota used = quota.status.as<Quota>();
+  Quota limited = quota.spec.as<Quota>();
+  std::erase_if(limited.amounts, [&](const auto& amount) { return !used.amounts.contains(amount.first); });
+  if (const std::string missing = unspecified_in(pod_spec(pod), limited); !missing.empty())
+    return forbid(pod, "failed quota: " + quota.key.name + ": must specify " + missing, d);
+  std::string requested;
+  std::string before;
+  std::string limits;
+  const Quota usage = quota_usage(pod_spec(pod));
+  for (const auto& [name, wanted] : usage.amounts) {
+    const auto hard = limited.amounts.find(name);
+    if (hard == limited.amounts.end() || (used.amounts[name] += wanted) <= hard->second) continue;
+    append_item(requested, quota_amount(name, wanted));
+    append_item(before, quota_amount(name, used.amounts[name] - wanted));
+    append_item(limits, quota_amount(name, hard->second));
+  }
+  if (!requested.empty())
+    return forbid(pod,
+                  "exceeded quota: " + quota.key.name + ", requested: " + requested + ", used: " + before +
+                      ", limited: " + limits,
+                  d);
   Object next = quota;
   next.status = Stanza::of(std::move(used));
   if (next != quota) d.put(std::move(next));

@@ -32,10 +32,11 @@ void ApiServer::on_request(NodeId from, const Value& message, Outbox& out) {
   if (writes && message.as<Request>()->object->key.kind != Kind::lease)
     watchers.contacts.value[from].wrote = out.elapsed();
   const std::size_t objects = list ? list_of(cache, *list).objects.size() : 0;
+  const User user = list ? list->user : message.as<Request>()->user;
   const Job job{.client = from,
                 .request = message,
-                .user = list ? list->user : message.as<Request>()->user,
-                .seats = seats_for(config.flow, objects),
+                .user = user,
+                .seats = seats_for(config.flow, user, objects),
                 .work = writes ? config.work_per_write : config.work_per_object * as_number(objects),
                 .ends = out.elapsed() + config.request_timeout};
   if (!flow.arrive(config.flow, job.user, from, {++last_id, job.seats})) {
@@ -84,37 +85,56 @@ void ApiServer::execute(std::uint64_t id, Outbox& out) {
 
 void ApiServer::call_webhooks(std::uint64_t id, Outbox& out) {
   Job& job = jobs.at(id);
-  std::erase_if(job.webhooks, [](const Webhook& webhook) { return webhook.service.name.empty(); });
   if (job.webhooks.empty()) return store(id, out);
-  const Webhook& webhook = job.webhooks.front();
-  const std::optional<Endpoint> endpoint = ready_endpoint_of(webhook.service, cache, out);
-  if (!endpoint)
-    return on_webhook(id, service::Status::unavailable,
-                      "no endpoints available for service \"" + webhook.service.name + '"', out);
-  calls[job.call = ++last_id] = id;
-  out.send(endpoint->address,
-           PodRequest{endpoint->uid, {.id = job.call, .operation = id, .patience = webhook.timeout}});
-  enter(id, Job::Stage::webhook, out.elapsed() + webhook.timeout);
+  for (const Webhook& webhook : job.webhooks.front()) {
+    const std::uint64_t call = ++last_id;
+    calls[call] = id;
+    job.asked[call] = {webhook, out.elapsed() + webhook.timeout};
+    if (const std::optional<Endpoint> endpoint = ready_endpoint_of(webhook.service, cache, out))
+      out.send(endpoint->address,
+               PodRequest{endpoint->uid, {.id = call, .operation = id, .patience = webhook.timeout}});
+    else
+      on_webhook(id, call, service::Status::unavailable,
+                 "no endpoints available for service \"" + webhook.service.name + '"', out);
+  }
+  job.webhooks.erase(job.webhooks.begin());
+  await_webhooks(id, out);
 }
 
-void ApiServer::on_webhook(std::uint64_t id, service::Status status, std::string_view why, Outbox& out) {
+void ApiServer::on_webhook(std::uint64_t id, std::uint64_t call, service::Status status, std::string_view why,
+                           Outbox& out) {
   Job& job = jobs.at(id);
-  end_call(job);
-  const Webhook webhook = std::move(job.webhooks.front());
-  job.webhooks.erase(job.webhooks.begin());
-  if (status == service::Status::denied)
-    return finish(
-        id, {.status = Status::forbidden, .message = "admission webhook \"" + webhook.name + "\" denied the request"},
-        out);
-  if (status != service::Status::ok) {
+  calls.erase(call);
+  const Webhook webhook = std::move(job.asked.extract(call).mapped().first);
+  if (status == service::Status::ok) return;
+  if (status != service::Status::denied) {
     ++webhook_failures;
     out.note(kWebhookFailed);
   }
-  if (status == service::Status::ok || !webhook.fails_closed) return call_webhooks(id, out);
-  finish(id,
-         {.status = Status::internal_error,
-          .message = "Internal error occurred: failed calling webhook \"" + webhook.name + "\": " + std::string(why)},
-         out);
+  if (job.verdict.status != Status::ok) return;
+  if (status == service::Status::denied)
+    job.verdict = {.status = Status::forbidden,
+                   .message = "admission webhook \"" + webhook.name + "\" denied the request"};
+  else if (webhook.fails_closed)
+    job.verdict = {
+        .status = Status::internal_error,
+        .message = "Internal error occurred: failed calling webhook \"" + webhook.name + "\": " + std::string(why)};
+}
+
+/// A round ends with its slowest webhook, even if another has refused already.
+void ApiServer::await_webhooks(std::uint64_t id, Outbox& out) {
+  const Job& job = jobs.at(id);
+  Time first = kForever;
+  const auto asked = job.asked;
+  for (const auto& [call, open] : asked) {
+    if (open.second <= out.elapsed())
+      on_webhook(id, call, service::Status::late, "context deadline exceeded", out);
+    else
+      first = std::min(first, open.second);
+  }
+  if (!job.asked.empty()) return enter(id, Job::Stage::webhook, first);
+  if (job.verdict.status != Status::ok) return finish(id, job.verdict, out);
+  call_webhooks(id, out);
 }
 
 void ApiServer::store(std::uint64_t id, Outbox& out) {
@@ -175,7 +195,7 @@ void ApiServer::on_stored(std::uint64_t id, const TxnResult& result, Outbox& out
 }
 
 void ApiServer::end_call(Job& job) {
-  if (calls.erase(std::exchange(job.call, 0)) == 0 || job.stage != Job::Stage::storing) return;
+  if (calls.erase(std::exchange(job.call, 0)) == 0) return;
   for (const Txn::Op& op : job.decision.txn.ops) {
     if (!is_write(op)) continue;
     const auto waiting = writing.extract(op.key);
@@ -201,8 +221,7 @@ void ApiServer::on_deadline(std::uint64_t id, Outbox& out) {
   }
   if (out.elapsed() < job.ends) {
     if (job.stage == Job::Stage::working) return execute(id, out);
-    if (job.stage == Job::Stage::webhook)
-      return on_webhook(id, service::Status::late, "context deadline exceeded", out);
+    if (job.stage == Job::Stage::webhook) return await_webhooks(id, out);
     if (job.stage == Job::Stage::storing) {
       etcd.failed(job.member, true, out);
       reflector.follow(etcd, 0, out);
@@ -223,6 +242,7 @@ void ApiServer::finish(std::uint64_t id, Response response, Outbox& out) {
 void ApiServer::forget(std::uint64_t id) {
   Job& job = jobs.at(id);
   end_call(job);
+  for (const auto& [call, open] : job.asked) calls.erase(call);
   if (job.stage == Job::Stage::queued)
     flow.withdraw(job.user, job.client, id);
   else

@@ -59,8 +59,10 @@ bool ApiServer::receive(NodeId from, const Value& message, Outbox& out) {
                   if (const auto id = job_of(result.id)) on_stored(id, result, out);
                 },
                 [&](const service::Reply& reply) {
-                  if (const auto id = job_of(reply.id))
-                    on_webhook(id, reply.status, service::name_of(reply.status), out);
+                  const auto id = job_of(reply.id);
+                  if (id == 0 || !jobs.at(id).asked.contains(reply.id)) return;
+                  on_webhook(id, reply.id, reply.status, service::name_of(reply.status), out);
+                  await_webhooks(id, out);
                 },
                 [&](const StallCache& stall) { stalled_until = out.elapsed() + stall.lasts; }) ||
             reflector.receive(message, etcd, out) || is_api_answer(message);

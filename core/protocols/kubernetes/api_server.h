@@ -49,10 +49,12 @@ struct ApiServer {
     std::int64_t seats = 1;
     Duration work{};
     Time ends{};
-    Time deadline{};                ///< of this stage
-    std::vector<Webhook> webhooks;  ///< that have yet to agree
-    std::uint64_t call = 0;         ///< the id of its transaction, or of its call of a webhook
-    NodeId member = kNobody;        ///< of etcd, that was asked
+    Time deadline{};                                          ///< of this stage
+    std::vector<std::vector<Webhook>> webhooks;               ///< the rounds that have yet to begin
+    std::map<std::uint64_t, std::pair<Webhook, Time>> asked;  ///< by the id of the call, with its deadline
+    Response verdict;                                         ///< the first refusal of a webhook
+    std::uint64_t call = 0;                                   ///< the id of its transaction
+    NodeId member = kNobody;                                  ///< of etcd, that was asked
     Decision decision;
     Objects fresher;
     Revision revision = 0;  ///< that a list waits for
@@ -118,7 +120,8 @@ struct ApiServer {
   void begin(std::uint64_t id, Outbox& out);
   void execute(std::uint64_t id, Outbox& out);
   void call_webhooks(std::uint64_t id, Outbox& out);
-  void on_webhook(std::uint64_t id, service::Status status, std::string_view why, Outbox& out);
+  void on_webhook(std::uint64_t id, std::uint64_t call, service::Status status, std::string_view why, Outbox& out);
+  void await_webhooks(std::uint64_t id, Outbox& out);
   void store(std::uint64_t id, Outbox& out);
   void share_pod_spec(Txn::Op& op);
   void on_stored(std::uint64_t id, const TxnResult& result, Outbox& out);

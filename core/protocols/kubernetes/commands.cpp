@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <array>
+#include <map>
 
 #include "core/protocols/kubernetes/cluster_objects.h"
 #include "core/protocols/kubernetes/registry.h"
@@ -56,22 +57,45 @@ void add_update(Steps& steps, Object next, std::string_view done) {
        std::move(line)});
 }
 
-/// The template of the revision before its current one.
-std::optional<PodTemplate> previous_template(const Object& workload, const std::vector<Ref>& listed) {
-  std::vector<const WorkloadSpec*> history;
+/// Null when there is none. 0 is the revision before the newest.
+const WorkloadSpec* revision_numbered(std::int64_t number, const Object& workload, const std::vector<Ref>& listed) {
+  std::map<std::int64_t, const WorkloadSpec*> history;
   for (const Ref& o : listed)
-    if (o->owner.uid == workload.uid) history.push_back(&workload_spec(*o));
-  if (history.size() < 2) return std::nullopt;
-  const auto older = [](const WorkloadSpec* a, const WorkloadSpec* b) { return a->revision < b->revision; };
-  history.erase(std::max_element(history.begin(), history.end(), older));
-  PodTemplate previous = (*std::max_element(history.begin(), history.end(), older))->pod;
-  Labels labels = *previous.labels;
-  labels.erase(std::string(kTemplateHashLabel));
-  return PodTemplate{Frozen(std::move(labels)), previous.spec};
+    if (o->owner.uid == workload.uid) history[workload_spec(*o).revision] = &workload_spec(*o);
+  if (number == 0) return history.size() < 2 ? nullptr : std::next(history.rbegin())->second;
+  const auto at = history.find(number);
+  return at == history.end() ? nullptr : at->second;
 }
 
-void change_template(const CommandLine& c, const Object& workload, const std::vector<Ref>& listed, Time now,
-                     Steps& steps) {
+/// The rules of kubectl's polymorphichelpers/rollback.go.
+void roll_back(const CommandLine& c, Object next, const std::vector<Ref>& listed, Steps& steps) {
+  WorkloadSpec spec = workload_spec(next);
+  const WorkloadSpec* revision = revision_numbered(c.to_revision, next, listed);
+  const std::string number = std::to_string(c.to_revision);
+  if (!revision) {
+    steps.error = c.to_revision > 0 ? "unable to find specified revision " + number + " in history"
+                  : next.key.kind == Kind::deployment
+                      ? "no rollout history found for deployment \"" + next.key.name + '"'
+                      : "no last revision to roll back to";
+    return;
+  }
+  if (spec.strategy.paused) {
+    steps.error = "you cannot rollback a paused deployment; resume it first";
+    return;
+  }
+  Labels labels = *revision->pod.labels;
+  labels.erase(std::string(kTemplateHashLabel));
+  const PodTemplate wanted{Frozen(std::move(labels)), revision->pod.spec};
+  if (std::exchange(spec.pod, wanted) == wanted) {
+    steps.done = next.key.text() + " skipped rollback (current template already matches revision " + number + ')';
+    return;
+  }
+  next.spec = Stanza::of(std::move(spec));
+  next.replicas = Object::kUnsaid;
+  add_update(steps, std::move(next), "rolled back");
+}
+
+void change_template(const CommandLine& c, const Object& workload, Time now, Steps& steps) {
   WorkloadSpec spec = workload_spec(workload);
   PodSpec pod = spec.pod.spec.as<PodSpec>();
   const auto named = std::find_if(pod.containers.begin(), pod.containers.end(), [&](const Container& each) {
@@ -85,19 +109,10 @@ void change_template(const CommandLine& c, const Object& workload, const std::ve
   if (c.action == Action::set_image) named->image = c.image;
   if (c.action == Action::restart) pod.rest = hash_of(std::pair(pod.rest, now));  // the annotation restartedAt
   spec.pod.spec = Stanza::of(std::move(pod));
-  if (c.action == Action::undo) {
-    const std::optional<PodTemplate> previous = previous_template(workload, listed);
-    if (!previous) steps.error = "no rollout history found for " + qualified(workload.key);
-    if (!previous) return;
-    spec.pod = *previous;
-  }
   Object next = workload;
   next.spec = Stanza::of(std::move(spec));
   next.replicas = Object::kUnsaid;
-  add_update(steps, std::move(next),
-             c.action == Action::undo      ? "rolled back"
-             : c.action == Action::restart ? "restarted"
-                                           : "image updated");
+  add_update(steps, std::move(next), c.action == Action::restart ? "restarted" : "image updated");
 }
 
 void change_label(const CommandLine& c, Object next, Steps& steps) {
@@ -183,6 +198,8 @@ void CommandLine::options(Options& o) {
     o.one_of("cascade", cascade, kCascades, "Whether its dependents are deleted after it, before it, or not at all.");
   }
   if (action == Action::scale) o.integer("replicas", replicas, 0, 150'000, "How many pods it is to have.");
+  if (action == Action::undo)
+    o.integer("to_revision", to_revision, 0, 1'000'000, "The revision to go back to; 0 means the previous one.");
   if (action == Action::label) o.text("label", label, 400, "key=value, or key- to remove it.");
   if (action != Action::set_image) return;
   o.text("container", container, 63, "The container's name; the first when left out.");
@@ -200,6 +217,7 @@ std::string CommandLine::text() const {
   if (action == Action::scale) line += " --replicas=" + std::to_string(replicas);
   if (action == Action::set_image) line += ' ' + (container.empty() ? "*" : container) + '=' + image;
   if (action == Action::label) line += ' ' + label;
+  if (to_revision > 0) line += " --to-revision=" + std::to_string(to_revision);
   if (force) line += " --force";
   if (cascade != Propagation::background)
     line += " --cascade=" + std::string(kCascades[static_cast<std::size_t>(cascade)]);
@@ -239,8 +257,10 @@ Steps steps_of(const CommandLine& command, const std::vector<Ref>& listed, const
       change_label(command, *target, steps);
     else if (is_about_a_node(command.action))
       cordon_and_drain(command, *target, listed, steps);
+    else if (command.action == Action::undo)
+      roll_back(command, *target, listed, steps);
     else
-      change_template(command, *target, listed, now, steps);
+      change_template(command, *target, now, steps);
   }
   if (!steps.error.empty()) steps.steps.clear();
   return steps;

@@ -34,6 +34,7 @@ struct CommandLine {
   std::string image;
   std::string label;  ///< "key=value", or "key-" to remove it
   std::int64_t replicas = 1;
+  std::int64_t to_revision = 0;  ///< 0: the one before the newest
   bool force = false;
   Propagation cascade = Propagation::background;
   void options(Options& o);

@@ -36,7 +36,7 @@ constexpr std::array kKubectlRequests{
     RequestEntry{"scale", "Set a number of replicas.", &make_request<Typed<Action::scale>>},
     RequestEntry{"set_image", "Give a workload another image, which begins a rollout.",
                  &make_request<Typed<Action::set_image>>},
-    RequestEntry{"rollout_undo", "Go back to a workload's previous template.", &make_request<Typed<Action::undo>>},
+    RequestEntry{"rollout_undo", "Go back to an earlier template of a workload.", &make_request<Typed<Action::undo>>},
     RequestEntry{"rollout_restart", "Replace all pods of a workload.", &make_request<Typed<Action::restart>>},
     RequestEntry{"label", "Set or remove a label.", &make_request<Typed<Action::label>>},
     RequestEntry{"cordon", "Keep new pods off a node.", &make_request<Typed<Action::cordon>>},

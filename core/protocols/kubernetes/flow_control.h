@@ -41,7 +41,7 @@ struct FlowControl {
   bool operator==(const FlowControl&) const = default;
 };
 
-/// One for every hundred objects of a list, up to ten.
-std::int64_t seats_for(const FlowConfig& config, std::size_t objects);
+/// One for every hundred objects of a list, up to ten, and up to about 15% of what its level has.
+std::int64_t seats_for(const FlowConfig& config, User user, std::size_t objects);
 
 }  // namespace netsplit::kubernetes

@@ -4,6 +4,7 @@ namespace netsplit::kubernetes {
 namespace {
 
 constexpr Duration kOwnerUnknownRetry = 1min;
+constexpr Duration kNamespaceDeletionGrace = 5s;  // for all API servers to learn of it
 
 /// Empty when it is gone, also if another object has its name. A Node may own what is in a namespace.
 Ref living_owner(const Object& object, const Cache& cache) {
@@ -33,14 +34,12 @@ void GarbageCollector::notice(const Change& change, Context& c) {
   const Object& after = *change.after;
   const Object& object = change.object();
   const bool finalizing = after.is_terminating() && after.finalizer != Propagation::background;
-  if (!change.after || (finalizing && (!before.is_terminating() || before.finalizer != after.finalizer))) {
+  if (!change.after ||
+      (finalizing && (!before.is_terminating() || before.uid != after.uid || before.finalizer != after.finalizer))) {
     for (const auto& [key, dependent] : c.cache.owned_by(object.uid)) c.enqueue(key);
-    if (finalizing) {
-      c.enqueue(object.key);
-      for (const Cache::Range& range : contents_of(object.key, c.cache))
-        for (const auto& [key, content] : range) c.enqueue(key);
-    }
+    if (finalizing) c.enqueue(object.key);
   }
+  if (before.uid != after.uid) emptying.erase(before.uid);
   if (before.owner != after.owner) {
     if (const Ref left = living_owner(before, c.cache); left->is_terminating()) c.enqueue(left->key);
     if (const Ref owner = living_owner(after, c.cache); after.owner.uid != 0 && (!owner || owner->is_terminating()))
@@ -51,6 +50,28 @@ void GarbageCollector::notice(const Change& change, Context& c) {
     c.enqueue(change.after ? object.key : space->key);
 }
 
+bool GarbageCollector::empty_namespace(const Object& space, Context& c) {
+  Emptying& e = emptying.try_emplace(space.uid, Emptying{c.out.elapsed() + kNamespaceDeletionGrace}).first->second;
+  if (e.begins > c.out.elapsed()) {
+    c.enqueue(space.key, e.begins - c.out.elapsed());
+    return false;
+  }
+  const Emptying::Stage due =
+      c.cache.all(Kind::pod, space.key.name).empty() ? Emptying::Stage::rest : Emptying::Stage::pods;
+  if (due > e.stage) {
+    e.stage = due;
+    for (const Cache::Range& range : contents_of(space.key, c.cache))
+      for (const auto& [key, content] : range) c.enqueue(key);
+  }
+  return e.stage == Emptying::Stage::rest;
+}
+
+bool GarbageCollector::is_swept(const Object& content, const Cache& cache) const {
+  const auto at = emptying.find(namespace_of(content, cache)->uid);
+  return at != emptying.end() &&
+         at->second.stage >= (content.key.kind == Kind::pod ? Emptying::Stage::pods : Emptying::Stage::rest);
+}
+
 void GarbageCollector::sync(const Key& key, Context& c) {
   const Ref object = c.cache.find(key);
   if (!object) return;
@@ -59,11 +80,12 @@ void GarbageCollector::sync(const Key& key, Context& c) {
   const Ref owner = living_owner(*object, c.cache);
   const bool has_dependents = !c.cache.owned_by(object->uid).empty();
   if (owner->is_terminating() && owner->finalizer == Propagation::orphan) next.owner = {};
-  if (object->is_terminating() && !has_dependents && contents_of(key, c.cache).empty())
+  if (object->is_terminating() && (key.kind != Kind::name_space || empty_namespace(*object, c)) && !has_dependents &&
+      contents_of(key, c.cache).empty())
     next.finalizer = Propagation::background;
   if (next != *object) c.write(Request{Verb::update, Ref(std::move(next))});
   if (object->is_terminating()) return;
-  if (namespace_of(*object, c.cache)->is_terminating()) {
+  if (is_swept(*object, c.cache)) {
     c.write(patch(Verb::remove, *object));
   } else if (owner->is_terminating() && owner->finalizer == Propagation::foreground) {
     c.write(Request{.verb = Verb::remove,

@@ -1,4 +1,6 @@
 #pragma once
+#include <map>
+
 #include "core/protocols/kubernetes/controller.h"
 
 // Deletes what has lost its owner, works off the finalizers of foreground and orphan deletion (pkg/controller/garbagecollector),
@@ -9,8 +11,20 @@ namespace netsplit::kubernetes {
 
 struct GarbageCollector {
   static constexpr std::string_view kName = "garbage-collector-controller";
-  static void notice(const Change& change, Context& c);
-  static void sync(const Key& key, Context& c);
+  /// Of a deleted Namespace: after a pause its pods go, and the rest only when they are gone.
+  struct Emptying {
+    enum class Stage : std::uint8_t { waiting, pods, rest };
+    Time begins{};
+    Stage stage = Stage::waiting;
+    bool operator==(const Emptying&) const = default;
+  };
+  std::map<Uid, Emptying> emptying;
+
+  void notice(const Change& change, Context& c);
+  void sync(const Key& key, Context& c);
+  /// True when its last stage is reached.
+  bool empty_namespace(const Object& space, Context& c);
+  bool is_swept(const Object& content, const Cache& cache) const;
   bool operator==(const GarbageCollector&) const = default;
 };
 

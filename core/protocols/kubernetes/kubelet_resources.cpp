@@ -68,9 +68,16 @@ PodUsage WorkerNode::usage(Time elapsed) const {
   for (const Uid uid : active) {
     const PodWorker& w = pods.at(uid);
     if (w.alive == 0) continue;
-    Duration cpu{};
-    for (std::size_t i = 0; i < w.containers.size(); ++i) cpu = std::min(cpu + cpu_of(w, i, elapsed), kForever);
-    all.pods.push_back({uid, cpu, memory_of(w, elapsed)});
+    PodUsage::Sample sample{.pod = uid, .memory = memory_of(w, elapsed), .first_start = elapsed};
+    for (std::size_t i = 0; i < w.containers.size(); ++i) {
+      const ContainerRun& c = w.containers[i];
+      sample.cpu = std::min(sample.cpu + cpu_of(w, i, elapsed), kForever);
+      sample.ended_cpu = std::min(sample.ended_cpu + c.cpu, kForever);
+      if (!c.is_alive()) continue;
+      sample.first_start = std::min(sample.first_start, c.began);
+      sample.last_start = std::max(sample.last_start, c.began);
+    }
+    all.pods.push_back(sample);
   }
   return all;
 }

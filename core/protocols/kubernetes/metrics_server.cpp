@@ -12,6 +12,7 @@ namespace netsplit::kubernetes {
 namespace {
 
 constexpr Label kScrapeDue{"scrape metrics"};
+constexpr Duration kShortestFirstWindow = 10s;  // freshContainerMinMetricsResolution
 
 /// Rounded up, as a quantity is.
 std::int64_t millicores_over(Duration cpu, Duration window) {
@@ -69,7 +70,8 @@ bool MetricsServer::timeout(Timer timer, const ControllerConfig& config, const C
     if (const NodeId address = node_status(*cache.find({Kind::node, {}, name})).address; address != kNobody)
       out.send(address, ScrapePods{});
   scraping = !cache.all(Kind::autoscaler).empty();
-  if (scraping) out.arm(timer, config.metric_resolution);
+  resolution = scraping ? config.metric_resolution : Duration::zero();
+  if (scraping) out.arm(timer, resolution);
   return true;
 }
 
@@ -81,8 +83,11 @@ bool MetricsServer::receive(const Value& message, Outbox& out) {
     // A repeated request is answered twice within a moment, which is no window to measure over.
     if (at == points.end() || at->second.answered || (at->second.at != kForever && at->second.at >= usage->at))
       continue;
-    const Point last = std::exchange(at->second, {usage->at, sample.cpu, true});
-    if (last.at == kForever || sample.cpu < last.cpu) {
+    Point last = std::exchange(at->second, {usage->at, sample.cpu, true});
+    const bool fresh =
+        usage->at - sample.last_start >= kShortestFirstWindow && usage->at - sample.first_start < resolution;
+    if (fresh) last = {sample.first_start, sample.ended_cpu};
+    if (last.at == kForever || sample.cpu < last.cpu || (!fresh && sample.last_start >= last.at)) {
       metrics.erase(sample.pod);
       continue;
     }

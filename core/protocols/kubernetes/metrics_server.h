@@ -5,7 +5,7 @@
 #include "core/protocols/kubernetes/controller.h"
 
 // Asks the kubelets what their pods have used (kubernetes-sigs/metrics-server). CPU is the difference between two answers, so a
-// pod has no metric before its second scrape, and loses it when its node leaves one out.
+// pod loses its metric when a container restarts or its node leaves a scrape out. A new container is measured from its start.
 // Simplified: it runs inside the leading controller manager, and asks only about the pods of autoscalers' targets.
 namespace netsplit::kubernetes {
 
@@ -20,6 +20,7 @@ struct MetricsServer {
   PodMetrics metrics;
   std::map<Uid, Point> points;
   bool scraping = false;
+  Duration resolution{};
 
   /// After each event, while the manager leads and has its cache.
   void settle(const ControllerConfig& config, const Cache& cache, Outbox& out);

@@ -34,6 +34,9 @@ struct PodUsage {
     Uid pod = 0;
     Duration cpu{};  ///< all that it has used since it began
     std::int64_t memory = 0;
+    Duration ended_cpu{};  ///< the part of `cpu` that processes have used which have ended
+    Time first_start{};    ///< of the containers that run, on the clock of `at`
+    Time last_start{};
     bool operator==(const Sample&) const = default;
   };
   Time at{};                 ///< on the node's clock that never jumps

@@ -82,12 +82,28 @@ void update_object(Verb verb, const Object& wanted, const Object& stored, Decidi
   store_changed(stored, std::move(next), d);
 }
 
+/// Client-side apply removes a field that the last apply had and this one lacks. The server then gives it its default.
+void apply_object(Object wanted, const Ref& stored, Deciding& d) {
+  if (is_scalable(wanted.key.kind)) {
+    WorkloadSpec spec = workload_spec(wanted);
+    spec.applied_replicas = wanted.replicas != Object::kUnsaid;
+    if (!spec.applied_replicas && workload_spec(*stored).applied_replicas) wanted.replicas = 1;
+    wanted.spec = Stanza::of(std::move(spec));
+  }
+  if (!stored)
+    create_object(std::move(wanted), d);
+  else if (preconditions_hold(wanted, *stored, d))
+    update_object(Verb::apply, wanted, *stored, d);
+}
+
 /// A pod on a node stays until its kubelet says that it has stopped. A later deletion can only shorten its grace period.
 void remove_object(const Request& request, const Object& stored, Deciding& d) {
   Object next = stored;
   if (stored.key.kind == Kind::pod) {
     const bool runs = !stored.node.empty() && !is_finished(stored);
-    next.grace = runs ? request.grace.value_or(pod_spec(stored).termination_grace) : Duration::zero();
+    next.grace = stored.is_terminating() ? request.grace.value_or(stored.grace)
+                 : runs                  ? request.grace.value_or(pod_spec(stored).termination_grace)
+                                         : Duration::zero();
     if (next.grace == Duration::zero()) return d.erase(stored.key);
     if (stored.is_terminating() && next.grace >= stored.grace) return;
     next.deletion = (stored.is_terminating() ? stored.deletion - stored.grace : d.now) + next.grace;
@@ -104,10 +120,11 @@ void remove_object(const Request& request, const Object& stored, Deciding& d) {
 }
 
 void bind_pod(const std::string& node, const Object& stored, Deciding& d) {
-  if (stored.is_terminating()) {
-    refuse_conflict(stored.key, "it is being deleted, cannot be assigned to a host", d);
-  } else if (!stored.node.empty()) {
-    refuse_conflict(stored.key, "it is already assigned to node \"" + stored.node + '"', d);
+  const std::string& name = stored.key.name;
+  if (stored.is_terminating() || !stored.node.empty()) {
+    d.refuse(Status::conflict, "Operation cannot be fulfilled on pods/binding \"" + name + "\": pod " + name +
+                                   (stored.is_terminating() ? " is being deleted, cannot be assigned to a host"
+                                                            : " is already assigned to node \"" + stored.node + '"'));
   } else {
     Object next = stored;
     next.node = node;
@@ -178,7 +195,9 @@ Decision decide(const Request& request, Deciding deciding) {
   const Object& wanted = *request.object;
   const Ref stored = d.read(wanted.key);
   d.decision.txn.purpose = {request.verb, wanted.revision, request.as_of};
-  if (!stored && (request.verb == Verb::create || request.verb == Verb::apply))
+  if (request.verb == Verb::apply)
+    apply_object(wanted, stored, d);
+  else if (!stored && request.verb == Verb::create)
     create_object(wanted, d);
   else if (!stored)
     d.refuse(Status::not_found, qualified(wanted.key) + " not found");

@@ -13,14 +13,23 @@ constexpr std::string_view kServiceDomain = ".svc.cluster.local";
 
 std::string_view without_root(std::string_view name) { return name.substr(0, name.size() - name.ends_with('.')); }
 
+std::int64_t search_domains_of(const Resolver::Lookup& lookup, const DnsConfig& config) {
+  return lookup.name.ends_with('.') ? 0 : 3 + config.host_search_domains;
+}
+
+/// How many names are tried before the one that is written: none, or one for each search domain.
+std::int64_t turn_as_written(const Resolver::Lookup& lookup, const DnsConfig& config) {
+  const bool first = std::count(lookup.name.begin(), lookup.name.end(), '.') >= pod_spec(*lookup.pod).ndots;
+  return first ? 0 : search_domains_of(lookup, config);
+}
+
 /// The full name that is tried next; empty when none is left.
 std::string candidate_of(const Resolver::Lookup& lookup, const DnsConfig& config) {
   const std::string& name = lookup.name;
-  const std::int64_t domains = name.ends_with('.') ? 0 : 3 + config.host_search_domains;
-  if (lookup.tried > domains) return {};
-  const bool as_written_first = std::count(name.begin(), name.end(), '.') >= pod_spec(*lookup.pod).ndots;
-  if (lookup.tried == (as_written_first ? 0 : domains)) return std::string(without_root(name));
-  switch (const std::int64_t domain = lookup.tried - as_written_first) {
+  if (lookup.tried > search_domains_of(lookup, config)) return {};
+  const std::int64_t as_written = turn_as_written(lookup, config);
+  if (lookup.tried == as_written) return std::string(without_root(name));
+  switch (const std::int64_t domain = lookup.tried - (as_written == 0 ? 1 : 0)) {
     case 0: return name + '.' + lookup.pod->key.space + std::string(kServiceDomain);
     case 1: return name + std::string(kServiceDomain);
     case 2: return name + ".cluster.local";
@@ -68,6 +77,7 @@ void Resolver::start(const DnsConfig& c, Outbox& out) {
 
 void Resolver::look_up(Lookup lookup, const KubeProxy& proxy, Outbox& out) {
   ++begun;
+  if (pod_spec(*lookup.pod).single_request) lookup.fallbacks = 2;
   go_on(std::move(lookup), proxy, out);
 }
 
@@ -98,10 +108,8 @@ void Resolver::go_on(Lookup lookup, const KubeProxy& proxy, Outbox& out) {
     if (auto found = meaning_of(name, lookup, proxy)) return results.push_back({lookup.ticket, std::move(found)});
   }
   const Endpoint* server = proxy.choose(servers, out);
-  if (!server) return try_again(std::move(lookup), proxy, out);
-  // After a timeout, glibc sends the two queries one by one.
-  const bool races = lookup.attempt == 0 && !config.node_local && !pod_spec(*lookup.pod).single_request &&
-                     out.chance(config.conntrack_race);
+  if (!server) return try_again(std::move(lookup), Failure::refused, proxy, out);
+  const bool races = lookup.fallbacks == 0 && !config.node_local && out.chance(config.conntrack_race);
   const std::uint64_t id = wait(std::move(lookup), out);
   for (std::uint64_t i = 0; i < (races ? 1u : 2u); ++i, ++queries)
     out.send(server->address,
@@ -109,10 +117,27 @@ void Resolver::go_on(Lookup lookup, const KubeProxy& proxy, Outbox& out) {
                         {.id = id + i, .operation = id + i, .bytes = 60, .body = Value::of(DnsQuery{name, i > 0})}});
 }
 
-void Resolver::try_again(Lookup lookup, const KubeProxy& proxy, Outbox& out) {
+/// After the last attempt, SERVFAIL leads to the next name. A timeout ends the search, but the name is still tried as written.
+void Resolver::try_again(Lookup lookup, Failure why, const KubeProxy& proxy, Outbox& out) {
   if (++lookup.attempt < config.attempts) return go_on(std::move(lookup), proxy, out);
+  lookup.attempt = 0;
+  const std::int64_t as_written = turn_as_written(lookup, config);
+  const bool next = why == Failure::server_failure || lookup.tried == as_written;
+  const bool skips = why == Failure::timeout && lookup.tried < as_written;
+  lookup.tried = skips ? as_written : lookup.tried + 1;
+  if ((next || skips) && !candidate_of(lookup, config).empty()) return go_on(std::move(lookup), proxy, out);
   ++failures;
   results.push_back({lookup.ticket, std::nullopt});
+}
+
+/// With one answer of two, glibc asks again one by one, then from a new socket each, and at last makes do with the answer for A.
+/// That uses up no attempt.
+void Resolver::on_silence(Lookup lookup, const KubeProxy& proxy, Outbox& out) {
+  const bool half = lookup.fallbacks == 0 ? lookup.answered != 0 : lookup.answered == 1;
+  if (!half) return try_again(std::move(lookup), Failure::timeout, proxy, out);
+  if (lookup.fallbacks == 2) return on_answered(std::move(lookup), proxy, out);
+  ++lookup.fallbacks;
+  go_on(std::move(lookup), proxy, out);
 }
 
 bool Resolver::on_reply(const service::Reply& reply, const KubeProxy& proxy, Outbox& out) {
@@ -124,10 +149,15 @@ bool Resolver::on_reply(const service::Reply& reply, const KubeProxy& proxy, Out
   at->second.answered |= static_cast<std::uint8_t>(1u << (reply.id & 1));
   if (ok && at->second.answered != 3) return true;
   Lookup lookup = std::move(lookups.extract(at).mapped());
-  if (!ok) {
-    try_again(std::move(lookup), proxy, out);
-    return true;
-  }
+  if (ok)
+    on_answered(std::move(lookup), proxy, out);
+  else
+    try_again(std::move(lookup), reply.status == service::Status::denied ? Failure::server_failure : Failure::refused,
+              proxy, out);
+  return true;
+}
+
+void Resolver::on_answered(Lookup lookup, const KubeProxy& proxy, Outbox& out) {
   const std::string name = candidate_of(lookup, config);
   std::optional<Destination> found = meaning_of(name, lookup, proxy);
   if (config.node_local) {
@@ -140,7 +170,6 @@ bool Resolver::on_reply(const service::Reply& reply, const KubeProxy& proxy, Out
     results.push_back({lookup.ticket, std::move(found)});
   else
     go_on(std::move(lookup), proxy, out);
-  return true;
 }
 
 bool Resolver::timeout(Timer timer, const KubeProxy& proxy, Outbox& out) {
@@ -148,7 +177,7 @@ bool Resolver::timeout(Timer timer, const KubeProxy& proxy, Outbox& out) {
   alarm.rang();
   while (!lookups.empty() && lookups.begin()->second.deadline <= out.elapsed()) {
     ++timeouts;
-    try_again(std::move(lookups.extract(lookups.begin()).mapped()), proxy, out);
+    on_silence(std::move(lookups.extract(lookups.begin()).mapped()), proxy, out);
   }
   if (!lookups.empty()) alarm.set(lookups.begin()->second.deadline, timer, out);
   return true;

@@ -43,7 +43,8 @@ struct Resolver {
     bool external = false;   ///< it exists as it is written, outside the cluster
     std::int64_t tried = 0;  ///< names that don't exist
     std::int64_t attempt = 0;
-    std::uint8_t answered = 0;  ///< a bit for A, and one for AAAA
+    std::uint8_t fallbacks = 0;  ///< after timeouts with one answer of two. 1: single-request; 2: single-request-reopen
+    std::uint8_t answered = 0;   ///< a bit for A, and one for AAAA
     Time deadline{};
     bool operator==(const Lookup&) const = default;
   };
@@ -76,7 +77,10 @@ struct Resolver {
 
   // For resolver.cpp.
   void go_on(Lookup lookup, const KubeProxy& proxy, Outbox& out);
-  void try_again(Lookup lookup, const KubeProxy& proxy, Outbox& out);
+  enum class Failure : std::uint8_t { timeout, refused, server_failure };
+  void try_again(Lookup lookup, Failure why, const KubeProxy& proxy, Outbox& out);
+  void on_answered(Lookup lookup, const KubeProxy& proxy, Outbox& out);
+  void on_silence(Lookup lookup, const KubeProxy& proxy, Outbox& out);
   std::uint64_t wait(Lookup lookup, Outbox& out);
 };
 

@@ -41,8 +41,9 @@ bool selectors_match(const Webhook& webhook, const Object& object, const Object&
 
 }  // namespace
 
-std::vector<Webhook> webhooks_for(const Request& request, const Cache& cache) {
-  std::vector<Webhook> found;
+std::vector<std::vector<Webhook>> webhooks_for(const Request& request, const Cache& cache) {
+  std::vector<std::vector<Webhook>> found;
+  std::vector<Webhook> validating;
   const Key& key = request.object->key;
   if (request.verb == Verb::get || key.kind == Kind::mutating_webhooks || key.kind == Kind::validating_webhooks)
     return found;
@@ -52,10 +53,11 @@ std::vector<Webhook> webhooks_for(const Request& request, const Cache& cache) {
       const Object& object = request.verb >= Verb::scale && stored ? *stored : *request.object;
       const auto applies = [&](const Webhook::Rule& rule) { return rule_matches(rule, request, bool{stored}); };
       for (const Webhook& webhook : configuration.second->spec.as<WebhooksSpec>().webhooks)
-        if (std::any_of(webhook.rules.begin(), webhook.rules.end(), applies) &&
+        if (!webhook.service.name.empty() && std::any_of(webhook.rules.begin(), webhook.rules.end(), applies) &&
             selectors_match(webhook, object, stored ? *stored : object, cache))
-          found.push_back(webhook);
+          (kind == Kind::mutating_webhooks ? found.emplace_back() : validating).push_back(webhook);
     }
+  if (!validating.empty()) found.push_back(std::move(validating));
   return found;
 }
 

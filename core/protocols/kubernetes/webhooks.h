@@ -10,8 +10,8 @@
 // Dynamic admission control. A webhook is a pod that is asked; what it would change in the object is not modelled.
 namespace netsplit::kubernetes {
 
-/// Those that have to agree to a request, the mutating ones first. Requests about webhook configurations need none.
-std::vector<Webhook> webhooks_for(const Request& request, const Cache& cache);
+/// In rounds: each mutating one alone, and then all validating ones together. One with a URL is left out: it always agrees.
+std::vector<std::vector<Webhook>> webhooks_for(const Request& request, const Cache& cache);
 
 /// One of the ready endpoints of a service, drawn at random.
 std::optional<Endpoint> ready_endpoint_of(const Key& service, const Cache& cache, Outbox& out);

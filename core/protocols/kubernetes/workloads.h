@@ -62,6 +62,7 @@ struct WorkloadSpec {
   std::int64_t revision = 0;
   std::int64_t desired_replicas = 0;
   std::int64_t max_replicas = 0;
+  bool applied_replicas = false;  ///< the last-applied-configuration names `replicas`
   bool operator==(const WorkloadSpec&) const = default;
 };
 

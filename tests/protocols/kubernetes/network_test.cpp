@@ -215,6 +215,42 @@ TEST_CASE("the conntrack race makes a lookup take 5 s, unless its queries go one
   CHECK(latency(false, true) == 0);
 }
 
+TEST_CASE("a timeout ends the search but for the name as it is written, and SERVFAIL doesn't", "[kubernetes]") {
+  const auto queries = [](const std::string& name, std::int64_t ndots, bool silent) {
+    Shop c({.images = calling(name, R"(, "to": "pay", "timeout": "25s")"),
+            .client = R"("most": 2, "gaps": "60s")",
+            .node = R"("dns_outlives_api": "1s")",
+            .others = kOutside,
+            .faults = silent
+                          ? R"({"at": "14s", "do": "crash", "node": "api"}, {"at": "14s", "do": "crash", "node": "n2"})"
+                          : R"({"at": "14s", "do": "crash", "node": "api"})"});
+    PodSpec spec = pod_with("web");
+    spec.ndots = ndots;
+    c.add("web-0", "n1", spec);
+    c.add_dns();
+    const Resolver before = c.run_until(70s).role<WorkerNode>("n1").applications.network.resolver;
+    const Resolver& after = c.run_until(100s).role<WorkerNode>("n1").applications.network.resolver;
+    CHECK(after.failures == before.failures + 1);
+    return after.queries - before.queries;
+  };
+  // Each name gets two attempts of two queries.
+  CHECK(queries("pay.example.com", 5, true) == 2 * 4);
+  CHECK(queries("pay.example.com", 1, true) == 2 * 4);
+  CHECK(queries("pay.example.com.", 5, true) == 4);
+  CHECK(queries("pay.example.com", 5, false) == 5 * 4);
+}
+
+TEST_CASE("after the conntrack race a lookup goes on one query at a time, and has lost no attempt", "[kubernetes]") {
+  Shop c({.images = calling("pay.example.com", R"(, "to": "pay", "timeout": "20s")"),
+          .node = R"("dns_conntrack_race": 1, "dns_attempts": 1)",
+          .others = kOutside});
+  c.add("web-0", "n1", pod_with("web"));
+  c.add_dns();
+  c.run_until(25s);
+  CHECK(c.client().ok == 20);
+  CHECK(c.mean_latency() / 100ms == 50);
+}
+
 TEST_CASE("queries can get the name server killed for its memory", "[kubernetes]") {
   Shop c({.images = R"({"name": "web", "steps": [{"do": "call", "name": "pay.example.com", "to": "pay"}]},
               {"name": "coredns", "serves_dns": true, "memory_ki_per_request": 4096, "steps": [{"do": "wait", "time": "1s"}]})",
