@@ -2,10 +2,11 @@
 // web/toolchain/first_view.txt; the page is to be built again then.
 import { test } from "node:test";
 import assert from "node:assert/strict";
-import { readFileSync } from "node:fs";
+import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
+import { deflateRawSync } from "node:zlib";
 import { earlyCalls, openWithoutRest, record, screens, watchedReads } from "./first_view.mjs";
-import { click, drop, probe, settle, textFile, until } from "./hands.mjs";
+import { click, drop, paste, probe, settle, textFile, until } from "./hands.mjs";
 import { open, pageFolder, ready, root, screenshot } from "./harness.mjs";
 
 const recording = process.env.NETSPLIT_RECORD === "1";
@@ -146,16 +147,103 @@ test("what one part of the program throws is caught in the other", async (t) => 
   assert.deepEqual(errors, []);
 });
 
-test("a large family is loaded once, by the first run that has it, and not for the gallery's list", async (t) => {
-  const { page, errors } = await open(t, { start: true, reduced: true });
+// ---- the large families ----
+
+const clusterText = readFileSync(join(root, "scenarios/kubernetes/your_manifests.json"), "utf8");
+const dropCluster = (page) => drop(page, { files: [textFile("cluster.json", clusterText)] });
+const linkTo = (run) => "v1." + deflateRawSync(JSON.stringify({ v: 1, ...run })).toString("base64url");
+
+// A page that is idle only when `window.rest()` is called. `asked` gets each family that it asks for, with "frozen" behind it if the
+// page waits for the answer.
+async function openBusy(t, where = "?scenario=raft/steady_state", answer = (route) => route.continue()) {
+  const { page, errors, base } = await open(t, { address: false, reduced: true, init: () => {
+    window.requestIdleCallback = (idle) => { window.rest = () => { window.requestIdleCallback = (next) => next(); idle(); }; };
+  } });
+  const asked = [];
+  await page.route("**/netsplit-family-*", (route) => {
+    asked.push(route.request().url().match(/(?<=family-)\w+/)[0] + (route.request().resourceType() === "xhr" ? " frozen" : ""));
+    return answer(route);
+  });
+  await page.goto(base + where);
+  return { page, errors, asked };
+}
+
+async function clusterRuns(page) {
+  await until(page, (s) => /cluster|manifests/.test(s.scenario), "the cluster");
+  await page.evaluate(() => netsplitPage.call("netsplit_ask", "seek.5000000000"));
+  await until(page, (s) => s.time_ns === 5e9 && !s.seeking, "the moment");
+}
+
+const ways = {
+  "an address": { where: "?scenario=kubernetes/your_manifests" },
+  "a link to a lesson": { where: "#" + linkTo({ scenario: "kubernetes/your_manifests" }) },
+  "a pasted link with a scenario inside": { act: (page) => paste(page, "https://example.org/#" + linkTo({ text: clusterText })) },
+  "a link of the gallery": { act: (page) => page.evaluate(() => netsplitPage.opens("netsplit_named", "kubernetes/your_manifests")) },
+  "a dropped scenario": { act: dropCluster },
+  "pasted manifests": { act: (page) => paste(page, readFileSync(join(root, "tests/fuzz/corpus/manifests/web.yaml"), "utf8")) },
+};
+for (const [way, { where, act }] of Object.entries(ways)) {
+  test(`${way} brings its large family once, and no other, without freezing the page`, async (t) => {
+    const { page, errors, asked } = await openBusy(t, where);
+    await ready(page, errors);
+    await act?.(page);
+    await page.waitForFunction(() => /^Kubernetes with your manifests/.test(netsplitPage.title));
+    await settle(page);
+    assert.deepEqual(asked, ["kubernetes"]);
+    assert.deepEqual(errors, []);
+  });
+}
+
+test("the gallery's list needs no large family, and an idle page brings them all", async (t) => {
+  const { page, errors, asked } = await openBusy(t, "");
+  await ready(page, errors);
   await until(page, (s) => s.sheet === 1, "the gallery");
   await settle(page);
-  const families = () => page.evaluate(() => performance.getEntriesByType("resource").flatMap((r) => r.name.match(/(?<=netsplit-family-)\w+/) ?? []));
-  assert.deepEqual(await families(), []);
-  await drop(page, { files: [textFile("cluster.json", readFileSync(join(root, "scenarios/kubernetes/your_manifests.json"), "utf8"))] });
-  await until(page, (s) => s.scenario === "cluster", "the cluster");
-  await page.evaluate(() => netsplitPage.call("netsplit_ask", "seek.30000000000"));
-  await until(page, (s) => s.time_ns === 30e9 && !s.seeking, "the moment");
-  assert.deepEqual(await families(), ["kubernetes"]);
+  assert.deepEqual(asked, []);
+  await page.evaluate(() => window.rest());
+  await page.waitForFunction(() => !netsplitPage.parts().familiesApart().length);
+  await dropCluster(page);
+  await clusterRuns(page);
+  assert.deepEqual(asked.sort(), readdirSync(pageFolder).flatMap((name) => name.match(/(?<=^netsplit-family-)\w+/) ?? []).sort());
+  assert.deepEqual(errors, []);
+});
+
+test("while a family is on its way a line says so, and what is opened meanwhile wins", async (t) => {
+  const family = gate();
+  const { page, errors } = await openBusy(t, undefined, family.answer);
+  await ready(page, errors);
+  await dropCluster(page);
+  assert.match(await page.textContent("#rest:not([hidden])"), /Loading the rest/);
+  await drop(page, { files: [file("mine.json")] });
+  await until(page, (s) => s.scenario === "mine", "the later file");
+  assert.equal(await page.isHidden("#rest"), true);
+  family.open();
+  await page.waitForFunction(() => !netsplitPage.parts().familiesApart().includes("kubernetes"));
+  await settle(page);
+  assert.equal((await probe(page, "state")).scenario, "mine");
+  assert.deepEqual(errors, []);
+});
+
+test("when a family cannot be loaded the run stays, a notice says why, and the next try may work", async (t) => {
+  let broken = true;
+  const { page } = await openBusy(t, undefined, (route) => broken ? route.fulfill({ status: 503 }) : route.continue());
+  await ready(page);
+  for (const [act, words] of [[dropCluster, /A part of Netsplit/], [ways["pasted manifests"].act, /its lesson/]]) {
+    await act(page);
+    const refused = await until(page, (s) => words.test(s.notice), "the notice");
+    assert.match(refused.notice, /could not be loaded \(netsplit-family-kubernetes\.wasm: status 503\); check the connection/);
+    assert.equal(refused.scenario, "raft/steady_state");
+  }
+  broken = false;
+  await dropCluster(page);
+  await clusterRuns(page);
+});
+
+test("a call that nobody announced loads its family at once", async (t) => {
+  const { page, errors, asked } = await openBusy(t);
+  await ready(page, errors);
+  assert.equal(await page.evaluate((text) => netsplitPage.give("cluster.json", text), clusterText), true);
+  await clusterRuns(page);
+  assert.deepEqual(asked, ["kubernetes frozen"]);
   assert.deepEqual(errors, []);
 });

@@ -28,7 +28,10 @@
    */
   async function bring(scenario) {
     try {
-      const taken = Object.entries(await textsOf(scenario)).filter(([name, text]) => call("netsplit_whole", name, text));
+      // The program opens a whole text without asking again, so its families come first.
+      const { families } = netsplitPage;
+      const [texts] = await Promise.all([textsOf(scenario), scenario ? families?.bring(scenario) : families?.bringAll().catch(() => {})]);
+      const taken = Object.entries(texts).filter(([name, text]) => !families?.lacking(name).length && call("netsplit_whole", name, text));
       if (taken.some(([name]) => !scenario || name === scenario)) return "";
       return tr("found the lesson of another version of Netsplit; load the page again");
     } catch (error) {
@@ -42,11 +45,11 @@
 
   /** @type {Lent} */
   const lent = {
-    // Calls an export that opens a run, and waits for its lesson if the run does. Result: whether it is open.
-    async opens(name, ...values) {
+    // Calls an export that opens a run, and waits for its families and its lesson if the run does. Result: whether it is open.
+    opens: async (name, ...values) => Boolean(await netsplitPage.prepared([name, ...values], () => {
       const before = opening;
-      return call(name, ...values) === 1 && (opening === before || await opening);
-    },
+      return call(name, ...values) === 1 && (opening === before || opening);
+    })),
     // The program has built-in scenarios without the prose of their lessons. Without a name all are fetched, to be searched.
     async fetchLesson(scenario) {
       if (!scenario) {

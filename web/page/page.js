@@ -24,8 +24,9 @@
 //   netsplit_motion(reduced)             the preference for less motion changed
 //   netsplit_anew(reason, back)          the program had to begin anew; `back`: with the run that was open
 // Texts are UTF-8 ending in zero; all are freed when the call returns. All other scripts are loaded after the first frame, and only
-// where they are of use: lend.js (what only a page can do), places.js (addresses and history), mine.js (one's own scenarios), fields.js
-// (text fields over the picture), gallery.js, lesson.js and mirror.js (what the picture shows, as elements), embed.js and offline.js.
+// where they are of use: lend.js (what only a page can do), families.js (parts of the program),
+// places.js (addresses and history), mine.js (one's own scenarios), fields.js (text fields over the picture),
+// gallery.js, lesson.js and mirror.js (what the picture shows, as elements), embed.js and offline.js.
 "use strict";
 
 (() => {
@@ -108,6 +109,11 @@
     }
   }
 
+  // A call that may open a run, and may have to wait for a family of it. `make` makes the call.
+  /** @type {NetsplitPage["prepared"]} */
+  const prepared = async (values, make = () => call(...values)) => usable && netsplitPage.families ? netsplitPage.families.before(values, make) : make();
+  const arrive = (/** @type {[string, ...Value[]]} */ ...values) => prepared(values, () => netsplitPage.arriving(() => call(...values)));
+
   // ---- faults ----
 
   // On what the program failed, as the end of a sentence; browsers have words of their own for it.
@@ -181,7 +187,7 @@
     try {
       const bytes = new Uint8Array(await file.arrayBuffer());
       if (netsplitPage.mine?.takeAll(bytes)) return;
-      netsplitPage.arriving(() => call("netsplit_file", file.name, bytes, bytes.length));
+      arrive("netsplit_file", file.name, bytes, bytes.length);
     } catch {
       call("netsplit_refused", file.name, tr("found something that cannot be read, perhaps a folder; expected a file"));
     }
@@ -195,7 +201,7 @@
       return;
     }
     const text = transfer.getData("text/plain");
-    if (text && !netsplitPage.follow?.(text)) netsplitPage.arriving(() => call("netsplit_paste", text));
+    if (text && !netsplitPage.follow?.(text)) arrive("netsplit_paste", text);
   }
 
   // ---- what the program may ask for ----
@@ -258,6 +264,7 @@
       }
     },
     setTitle(text) {
+      netsplitPage.families?.overtake(); // Another run has begun.
       netsplitPage.title = text;
       if (!netsplitPage.gallery) document.title = text;
     },
@@ -280,7 +287,7 @@
       byId("rest").hidden = true;
       document.documentElement.dataset.ready = "true";
       loadWhatElseIsOfUse();
-      netsplitPage.arriving(() => { for (const values of asked.splice(0)) call(...values); });
+      for (const values of asked.splice(0)) arrive(...values);
       comeBack();
     },
     run: "", // A link to the run that is open, without its #.
@@ -301,7 +308,7 @@
       const hash = location.hash.slice(1);
       if (hash === lastHash) return;
       lastHash = hash;
-      call("netsplit_hash", hash);
+      prepared(["netsplit_hash", hash]);
     },
     // Another address: a step in the browser's history.
     goTo(address, state) {
@@ -320,6 +327,8 @@
     query: () => location.search.slice(1),
     // For embed.js and offline.js: calls an export, or reads the text that one answers with.
     call,
+    prepared,
+    parts: () => program, // For families.js.
     // Another script of the page, by its name.
     load: (name) => load(`${name}?v=${version}`),
     text: (name, ...values) => program.UTF8ToString(call(name, ...values)),
@@ -370,6 +379,7 @@
   function loadWhatElseIsOfUse() {
     for (const name of ["fields.js", "lesson.js", "mirror.js"]) loadPart(name);
     if (!isEmbed) loadPart("gallery.js");
+    if (!isEmbed && location.protocol !== "file:") netsplitPage.families?.bringAllWhenIdle();
     const name = isEmbed ? window.parent !== window && "embed.js" : window.isSecureContext && navigator.serviceWorker && "offline.js";
     if (name) loadPart(name);
   }
@@ -378,7 +388,7 @@
   // where it is kept.
   async function loadRestOfPage() {
     const own = isEmbed ? [] : ["places.js", "mine.js"];
-    await Promise.all([load(`lend.js?v=${version}`), ...own.map(loadPart)]);
+    await Promise.all([load(`lend.js?v=${version}`), ...["families.js", ...own].map(loadPart)]);
     await netsplitPage.mine?.ready;
   }
 
@@ -430,6 +440,12 @@
     }, true);
   }
 
+  async function loadAllForAddress() {
+    await loadRestOfPage();
+    const name = new URLSearchParams(location.search).get("scenario") ?? "";
+    await netsplitPage.families?.bring(location.hash.startsWith("#v1.") ? location.hash : netsplitPage.families.textOf(name));
+  }
+
   async function run() {
     program = await createNetsplit({
       ...await programOfFile(),
@@ -442,7 +458,7 @@
       onMissing: (/** @type {string} */ what) => fallback(trf("Netsplit stopped: {}", what)),
     });
     // Of one part, where the tool that parts it was missing.
-    if (atOnce || !program.loadRest) await Promise.all([program.loadRest?.(), loadRestOfPage()]);
+    if (atOnce || !program.loadRest) await Promise.all([program.loadRest?.(), loadAllForAddress()]);
     whole = atOnce || !program.loadRest;
     const status = program.callMain([]);
     if (status) fallback(trf("Netsplit could not start: it ended with status {}.", status));

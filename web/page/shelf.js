@@ -27,7 +27,7 @@
 
   function open(/** @type {string} */ place) {
     dialog.close();
-    call("netsplit_named", place);
+    netsplitPage.prepared(["netsplit_named", place]);
   }
 
   /** @type {(name: HTMLElement, words: string, ...buttons: HTMLButtonElement[]) => HTMLLIElement} */

@@ -13,6 +13,7 @@ import json
 import os
 import subprocess
 import sys
+from pathlib import Path
 
 
 def read(path: str) -> bytes:
@@ -43,8 +44,8 @@ def schema(command: str) -> bytes:
 # Loaded and kept for use without a network only when a sweep begins.
 LATER = ("netsplit-worker.js", "netsplit-worker.wasm")
 
-MINIFIED = ("netsplit-worker.js", "netsplit.js", "page.js", "lend.js", "places.js", "mine.js", "fields.js", "gallery.js",
-            "lesson.js", "mirror.js", "offline.js", "page.css")
+MINIFIED = ("netsplit-worker.js", "netsplit.js", "page.js", "lend.js", "families.js", "places.js", "mine.js", "fields.js",
+            "gallery.js", "lesson.js", "mirror.js", "offline.js", "page.css")
 
 
 def minified(esbuild: str, name: str, data: bytes) -> bytes:
@@ -53,6 +54,14 @@ def minified(esbuild: str, name: str, data: bytes) -> bytes:
     if made.returncode != 0:
         sys.exit(f"esbuild does not understand {name}")
     return made.stdout
+
+
+def users_of(parts: list[str], checkout: str) -> dict[str, list[str]]:
+    """For the family of each part, the built-in scenarios that have its roles."""
+    folder = Path(checkout, "scenarios")
+    texts = {path.relative_to(folder).with_suffix("").as_posix(): path.read_bytes() for path in sorted(folder.glob("*/*.json"))}
+    families = (part.removeprefix("netsplit-family-").removesuffix(".wasm") for part in parts)
+    return {family: [name for name, text in texts.items() if f'"{family}.'.encode() in text] for family in families}
 
 
 def main(page: str, checkout: str, program: str, esbuild: str, schema_command: str, *licences: str) -> None:
@@ -66,6 +75,7 @@ def main(page: str, checkout: str, program: str, esbuild: str, schema_command: s
         if not name.endswith(".md"):
             files[name] = read(os.path.join(shell, name))
 
+    files["families.js"] = files["families.js"].replace(b"/*@USERS@*/", json.dumps(users_of(families, checkout))[1:-1].encode())
     for name in (n for n in MINIFIED if n in files):
         files[name] = minified(esbuild, name, files[name])
 

@@ -1,10 +1,13 @@
-// The program comes in parts, which web/toolchain/split.py makes of it: netsplit.wasm is what the first view runs, the largest
-// families come when they are first called, and netsplit-rest.wasm, code and data, is all else.
-// page.js says when the rest is loaded, and keeps the reader's hands off until
-// then. This becomes the first lines of netsplit.js; Emscripten 3.1.6 does not understand all of today's JavaScript.
+// The program comes in parts, which web/toolchain/split.py makes of it: netsplit.wasm is what the first view runs, each of the
+// largest families has a netsplit-family-NAME.wasm, and netsplit-rest.wasm, code and data, is all else. The page's scripts say when
+// a part is loaded; one that is called before that is loaded at once, while the whole page waits.
+// This becomes the first lines of netsplit.js; Emscripten 3.1.6 does not understand all of today's JavaScript: it drops a
+// declaration that destructures.
 {
   /** @type {{ exports: any, table: any, whole: boolean }} */
   const first = { exports: null, table: null, whole: false };
+  /** @type {Map<string, Promise<void> | null>} */
+  const apart = new Map(); // The families that are not there yet, each with its way here.
 
   /** @type {(name: string, binary?: Uint8Array<ArrayBuffer>) => Promise<WebAssembly.Module>} */
   async function compile(name, binary) {
@@ -20,6 +23,15 @@
   function join(/** @type {WebAssembly.Module} */ rest) {
     if (!first.whole) new WebAssembly.Instance(rest, { first: first.exports });
     first.whole = true;
+  }
+
+  const fileOf = (/** @type {string} */ family) => `netsplit-family-${family}.wasm`;
+  const binaryOf = (/** @type {string} */ family) => Module["familyBinary"] && Module["familyBinary"](fileOf(family));
+
+  /** @type {(family: string, part: WebAssembly.Module) => void} */
+  function joinFamily(family, part) {
+    if (apart.has(family)) new WebAssembly.Instance(part, { first: first.exports });
+    apart.delete(family);
   }
 
   // A call cannot wait in any other way than with the whole page.
@@ -46,15 +58,15 @@
     join(compileNow("netsplit-rest.wasm"));
   };
 
+  const familyOf = (/** @type {string} */ part) => part.startsWith("family-") ? part.slice("family-".length) : "";
+
   // For the functions of the rest, `later`, or of a family. Once that part has filled its slots, they are not called again.
   /** @type {(part: string) => WebAssembly.ModuleImports} */
   const standIns = (part) => new Proxy({}, {
     get: (_, slot) => (/** @type {unknown[]} */ ...values) => {
       Module["needRest"](slot);
-      if (part !== "later") {
-        const name = `netsplit-${part}.wasm`;
-        new WebAssembly.Instance(compileNow(name, Module["familyBinary"] && Module["familyBinary"](name)), { first: first.exports });
-      }
+      const family = familyOf(part);
+      if (apart.has(family)) joinFamily(family, compileNow(fileOf(family), binaryOf(family)));
       return first.table.get(Number(slot))(...values);
     },
   });
@@ -62,7 +74,11 @@
   /** @type {(module: WebAssembly.Module, imports: WebAssembly.Imports) => WebAssembly.Imports} */
   function withStandIns(module, imports) {
     const all = Object.assign({}, imports);
-    for (const wanted of WebAssembly.Module.imports(module)) if (!all[wanted.module]) all[wanted.module] = standIns(wanted.module);
+    for (const wanted of WebAssembly.Module.imports(module)) {
+      const part = wanted.module;
+      if (!all[part]) all[part] = standIns(part);
+      if (familyOf(part)) apart.set(familyOf(part), null);
+    }
     return all;
   }
 
@@ -76,6 +92,20 @@
       coming = null; // It can be tried again.
       throw error;
     }
+  };
+
+  Module["familiesApart"] = () => Array.from(apart.keys());
+  Module["loadFamily"] = async (/** @type {string} */ family) => {
+    if (!apart.has(family)) return;
+    // Its data is with the rest.
+    const load = () => Promise.all([compile(fileOf(family), binaryOf(family)), Module["loadRest"]()])
+      .then((both) => joinFamily(family, both[0]), (error) => {
+        if (!apart.has(family)) return; // A call has brought it meanwhile.
+        apart.set(family, null); // It can be tried again.
+        throw error;
+      });
+    if (!apart.get(family)) apart.set(family, load());
+    await apart.get(family);
   };
 
   /** @type {(imports: WebAssembly.Imports, receive: (instance: WebAssembly.Instance) => void) => object} */

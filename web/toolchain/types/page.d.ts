@@ -137,6 +137,21 @@ interface OpenEditor {
   runs(text: string): void;
 }
 
+/** What families.js offers. A text is that of a scenario, a link, or the name of a built-in scenario. */
+interface Families {
+  /** Those that the text has and that are not there yet. Not for links. */
+  lacking(text: string): string[];
+  /** The text for a name as it stands in an address. */
+  textOf(name: string): string;
+  bring(text: string): Promise<void>;
+  bringAll(): Promise<void>;
+  bringAllWhenIdle(): Promise<void>;
+  /** Calls `open` when the families are there that this call of an export needs; at once if they are. */
+  before(call: [string, ...Value[]], open: () => unknown): Promise<unknown>;
+  /** What waits for a family is not opened after all. */
+  overtake(): void;
+}
+
 /** What lend.js adds. The program asks for none of it before it is usable. */
 interface Lent {
   opens(name: string, ...values: Value[]): Promise<boolean>;
@@ -184,6 +199,9 @@ interface NetsplitPage extends Lent {
   setHash(fragment: string): void;
   readHash(): void;
   goTo(address: string, state: unknown): void;
+  prepared(call: [string, ...Value[]], make?: () => unknown): Promise<unknown>;
+  parts(): Program;
+  families?: Families;
   arriving(open: () => void): void;
   hash(): string;
   baseUrl(): string;

@@ -19,6 +19,9 @@ interface Program {
   callMain(words: string[]): number;
   /** Missing where the program is of one part. */
   loadRest?(): Promise<void>;
+  /** The families that are parts of their own, and not there yet. */
+  familiesApart?(): string[];
+  loadFamily?(family: string): Promise<void>;
   _malloc(bytes: number): Address;
   _free(memory: Address): void;
   [exported: `_netsplit_${string}`]: ((...values: number[]) => number | undefined) | undefined;
