@@ -14,6 +14,8 @@ namespace {
 // A draw list has room for 65,536 vertices. Of more tenants in sight than these, less is drawn.
 constexpr std::size_t kTenantsInDetail = 400;
 constexpr std::size_t kTenantsDrawn = 6000;
+// The glow of more machines than these is paler, or their lines would be louder than their tenants.
+constexpr float kMachinesInFullGlow = 25;
 constexpr float kLineOfTenantKey = 18;
 
 /// The first two hues are those of the loop, and the seventh is too like that of a failure.
@@ -128,22 +130,26 @@ void Tenants::mark_loop(const Picture& p, Painter& under) const {
   if (p.follow.on()) return;
   const World& world = p.world();
   const float strength = p.frame.crowded ? 0.6f : 1.0f;
+  const float of_many =
+      std::max(0.2f, kMachinesInFullGlow / std::max(kMachinesInFullGlow, static_cast<float>(machines_.size())));
   for (std::size_t i = 0; i < world.nodes(); ++i) {
     const NodeId server = node_id(i);
     if (is_off(world.state(server))) continue;
     const Time now = world.clock(server).elapsed(world.now());
-    const auto glow = [&](NodeId from, NodeId to, Time at, LoopPart part) {
+    const auto glow = [&](NodeId from, NodeId to, Time at, LoopPart part, float ink) {
       if (at > now || now - at >= kAfterglow || from == to || world.network().is_cut(from, to)) return;
       const float left = p.context.reduced_motion ? 1 : 1 - fraction_of((now - at).count(), kAfterglow.count());
       under.lines.push_back({.curve = p.frame.ways.between(p.layout, from, to),
                              .width = 2 * strength,
                              .dash = part == LoopPart::watch ? 4.0f : 0.0f,
-                             .colour = faded(loop_hue(p.theme(), part), strength * (0.2f + 0.8f * left))});
+                             .colour = faded(loop_hue(p.theme(), part), ink * (0.2f + 0.8f * left))});
     };
     for (const Contact& contact : console_.contacts(world.role(server))) {
       if (index_of(contact.client) >= world.nodes() || !p.frame.stations[index_of(contact.client)].seen()) continue;
-      glow(server, contact.client, contact.told, LoopPart::watch);
-      glow(contact.client, server, contact.wrote, LoopPart::write);
+      const bool pale = world.host(contact.client).role_name == console_.machine && !p.selected(contact.client);
+      const float ink = pale ? strength * of_many : strength;
+      glow(server, contact.client, contact.told, LoopPart::watch, ink);
+      glow(contact.client, server, contact.wrote, LoopPart::write, ink);
     }
   }
 }
