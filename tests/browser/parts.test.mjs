@@ -180,7 +180,7 @@ const ways = {
   "a pasted link with a scenario inside": { act: (page) => paste(page, "https://example.org/#" + linkTo({ text: clusterText })) },
   "a link of the gallery": { act: (page) => page.evaluate(() => netsplitPage.opens("netsplit_named", "kubernetes/your_manifests")) },
   "a dropped scenario": { act: dropCluster },
-  "pasted manifests": { act: (page) => paste(page, readFileSync(join(root, "tests/fuzz/corpus/manifests/web.yaml"), "utf8")) },
+  "a pasted manifest": { act: (page) => paste(page, readFileSync(join(root, "tests/fuzz/corpus/manifests/web.yaml"), "utf8")) },
 };
 for (const [way, { where, act }] of Object.entries(ways)) {
   test(`${way} brings its large family once, and no other, without freezing the page`, async (t) => {
@@ -228,7 +228,7 @@ test("when a family cannot be loaded the run stays, a notice says why, and the n
   let broken = true;
   const { page } = await openBusy(t, undefined, (route) => broken ? route.fulfill({ status: 503 }) : route.continue());
   await ready(page);
-  for (const [act, words] of [[dropCluster, /A part of Netsplit/], [ways["pasted manifests"].act, /its lesson/]]) {
+  for (const [act, words] of [[dropCluster, /A part of Netsplit/], [ways["a pasted manifest"].act, /its lesson/]]) {
     await act(page);
     const refused = await until(page, (s) => words.test(s.notice), "the notice");
     assert.match(refused.notice, /could not be loaded \(netsplit-family-kubernetes\.wasm: status 503\); check the connection/);

@@ -76,7 +76,7 @@
   // a family that somebody waits for shares the line with one at most.
   async function bringAllWhenIdle() {
     for (const family of apart()) {
-      await new Promise((done) => { if (window.requestIdleCallback) requestIdleCallback(done, { timeout: 2000 }); else setTimeout(done, 500); });
+      await new Promise((done) => { if (typeof requestIdleCallback === "function") requestIdleCallback(done, { timeout: 2000 }); else setTimeout(done, 500); });
       await load([family]).catch(() => {}); // Whoever needs it tries again, and says what went wrong.
     }
   }

@@ -111,7 +111,8 @@
 
   // A call that may open a run, and may have to wait for a family of it. `make` makes the call.
   /** @type {NetsplitPage["prepared"]} */
-  const prepared = async (values, make = () => call(...values)) => usable && netsplitPage.families ? netsplitPage.families.before(values, make) : make();
+  const prepared = (values, make = () => call(...values)) =>
+    usable && netsplitPage.families ? netsplitPage.families.before(values, make) : Promise.resolve(make());
   const arrive = (/** @type {[string, ...Value[]]} */ ...values) => prepared(values, () => netsplitPage.arriving(() => call(...values)));
 
   // ---- faults ----
