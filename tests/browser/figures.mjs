@@ -1,10 +1,10 @@
 // How large, how early and how quick the page is, each figure beside its target: tests/run figures, or
-//   node tests/browser/figures.mjs [size] [first] [seek] [frame] [text] [services] [turn] [cures] [spacetime] [idle] [memory]
+//   node tests/browser/figures.mjs [size] [first] [seek] [frame] [text] [services] [cluster] [turn] [cures] [spacetime] [idle] [memory]
 // after `cmake --build --preset web-browser`. A person reads this on a machine with nothing else to do; nothing here is a
 // test. Rendering is by software, which costs what a real graphics card would not.
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { close, loaded, open, pageFolder, pretendGraphicsCard, root, weigh } from "./browser.mjs";
+import { close, loaded, open, pageFolder, paintForNobody, pretendGraphicsCard, root, weigh } from "./browser.mjs";
 import { click, drop, pause, probe, scrubTo, state, textFile, until, widget } from "./hands.mjs";
 
 const wanted = process.argv.slice(2);
@@ -88,16 +88,40 @@ const services = (speed) => ({
   network: { default: { latency: { uniform: ["200us", "800us"] } } },
   view: { speed },
 });
+// A hundred nodes with a thousand pods, which are all replaced from 90 s on. That takes more than a minute.
+const cluster = {
+  version: 1, title: "A hundred nodes, a thousand pods", until: "10min",
+  nodes: [
+    { name: "etcd", role: "kubernetes.etcd" }, { name: "api", role: "kubernetes.api_server" },
+    { name: "controllers", role: "kubernetes.controller_manager" }, { name: "scheduler", role: "kubernetes.scheduler" },
+    { name: "n1..n100", role: "kubernetes.node" },
+    { name: "you", role: "kubernetes.kubectl", config: { manifests: [
+      { apiVersion: "apps/v1", kind: "Deployment", metadata: { name: "web" }, spec: {
+        replicas: 1000, selector: { matchLabels: { app: "web" } },
+        template: { metadata: { labels: { app: "web" } }, spec: { containers: [{ name: "web", image: "web:1",
+          resources: { requests: { cpu: "250m", memory: "512Mi" } }, readinessProbe: { httpGet: { path: "/", port: 80 } } }] } } } },
+      { apiVersion: "v1", kind: "Service", metadata: { name: "web" }, spec: { selector: { app: "web" }, ports: [{ port: 80 }] } }] } },
+  ],
+  network: { default: { latency: { uniform: ["1ms", "3ms"] } } },
+  faults: [{ at: "90s", do: "tell", node: "you", request: { set_image: { object: "deployment/web", image: "web:2" } } }],
+  view: { speed: 1 },
+};
+
+// What the page's scripts have taken of the processor, in ms.
+async function scriptClock(page) {
+  const devtools = await page.context().newCDPSession(page);
+  await devtools.send("Performance.setTimeDomain", { timeDomain: "threadTicks" });
+  await devtools.send("Performance.enable");
+  const read = async () => (await devtools.send("Performance.getMetrics")).metrics.find((m) => m.name === "ScriptDuration").value * 1000;
+  return { read, end: () => devtools.detach() };
+}
 
 // The next frames of a run that plays, in ms: how far apart they are and how much of the run each simulates, both medians, how far
 // apart they are on average, and what a frame takes of the processor on average. That is the time of the thread, not the clock's: others may be at work.
 async function frames(page, count) {
   if (!(await state(page)).playing) await page.keyboard.press("Space");
   await until(page, (s) => s.playing && !s.seeking, "playing");
-  const devtools = await page.context().newCDPSession(page);
-  await devtools.send("Performance.setTimeDomain", { timeDomain: "threadTicks" });
-  await devtools.send("Performance.enable");
-  const busy = async () => (await devtools.send("Performance.getMetrics")).metrics.find((m) => m.name === "ScriptDuration").value * 1000;
+  const clock = await scriptClock(page);
   const next = (count) => page.evaluate((count) => new Promise((done) => {
     const frames = [];
     Object.defineProperty(netsplitPage, "frameMilliseconds", { configurable: true, set: () => {
@@ -106,10 +130,10 @@ async function frames(page, count) {
     } });
   }), count);
   await next(300);  // the compiler has seen by then what runs
-  const before = await busy();
+  const before = await clock.read();
   const seen = await next(count);
-  const cpu = (await busy() - before) / count;
-  await devtools.detach();
+  const cpu = (await clock.read() - before) / count;
+  await clock.end();
   const steps = (what) => median(seen.slice(1).map((frame, i) => frame[what] - seen[i][what]));
   const mean = (seen.at(-1).at - seen[0].at) / (count - 1);
   return { apart: steps("at"), mean, simulated: steps("now"), cpu };
@@ -243,6 +267,38 @@ const figures = {
       report("  between frames after fifteen seconds of the run, median", late.apart, "ms", 17);
       report("  on average", late.mean, "ms", 18);
       report("  a frame's own CPU then", late.cpu, "ms", 16);
+    });
+  },
+
+  // Nothing is painted: shaders that the processor emulates would hold back the frames. Then the same update is simulated as fast as it goes.
+  async cluster() {
+    const unpainted = { flags: ["--disable-gpu-compositing"], init: `(${pretendGraphicsCard})(); (${paintForNobody})()` };
+    const seek = async (page, seconds) => {
+      await page.evaluate((ms) => netsplitPage.call("netsplit_seek", ms), seconds * 1000);
+      await until(page, (s) => !s.seeking && s.time_ns >= seconds * 1e9, "the moment", 300000);
+    };
+    const atUpdate = (use) => withPage(unpainted, async (page) => {
+      await run(page, "cluster", cluster);
+      await pause(page);
+      await seek(page, 90);
+      await use(page);
+    });
+    for (const view of ["Events", "kubectl"]) {
+      await atUpdate(async (page) => {
+        await click(page, `tabs.${view}`);
+        const seen = await frames(page, 300);
+        if ((await state(page)).time_ns > 150e9) throw new Error("the frames were too slow: the update may be over");
+        report(`100 nodes, 1,000 pods replaced, stage and ${view}: a frame's own CPU`, seen.cpu, "ms", 8);
+        report("  between frames, median", seen.apart, "ms", 17);
+        report("  on average", seen.mean, "ms", 18);
+        report("  a frame simulates", seen.simulated, "ms");
+      });
+    }
+    await atUpdate(async (page) => {
+      const clock = await scriptClock(page);
+      const before = await clock.read();
+      await seek(page, 150);
+      report("  in a seek, virtual seconds for a second of CPU", 60000 / (await clock.read() - before), "");
     });
   },
 
