@@ -14,9 +14,7 @@ const sizes = (page) => page.evaluate(() => {
 
 test("the page loads little, draws at the device's own resolution, and keeps foreign and inline code out", async (t) => {
   const { page, errors, violations } = await open(t, { start: true, width: 900, height: 600, scale: 2, reduced: true });
-  const { first, after: behind } = await loaded(page);
-  // Nobody waits for the families that come when the page is idle.
-  const after = behind.filter((name) => !name.startsWith("netsplit-family-"));
+  const { first, after } = await loaded(page);
   assert.ok(first.includes("netsplit.wasm"));
   assert.ok(after.includes("netsplit-rest.wasm"));
   // What somebody waits for is compressed as well as brotli can, as a static host keeps it; the rest quickly, which makes it an eighth larger.

@@ -2,7 +2,7 @@
 // web/toolchain/first_view.txt; the page is to be built again then.
 import { test } from "node:test";
 import assert from "node:assert/strict";
-import { readdirSync, readFileSync } from "node:fs";
+import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { deflateRawSync } from "node:zlib";
 import { earlyCalls, openWithoutRest, record, screens, watchedReads } from "./first_view.mjs";
@@ -153,12 +153,9 @@ const clusterText = readFileSync(join(root, "scenarios/kubernetes/your_manifests
 const dropCluster = (page) => drop(page, { files: [textFile("cluster.json", clusterText)] });
 const linkTo = (run) => "v1." + deflateRawSync(JSON.stringify({ v: 1, ...run })).toString("base64url");
 
-// A page that is idle only when `window.rest()` is called. `asked` gets each family that it asks for, with "frozen" behind it if the
-// page waits for the answer.
-async function openBusy(t, where = "?scenario=raft/steady_state", answer = (route) => route.continue()) {
-  const { page, errors, base } = await open(t, { address: false, reduced: true, init: () => {
-    window.requestIdleCallback = (idle) => { window.rest = () => { window.requestIdleCallback = (next) => next(); idle(); }; };
-  } });
+// `asked` gets each family that the page asks for, with "frozen" behind it if the page waits for the answer.
+async function openWatched(t, where = "?scenario=raft/steady_state", answer = (route) => route.continue()) {
+  const { page, errors, base } = await open(t, { address: false, reduced: true });
   const asked = [];
   await page.route("**/netsplit-family-*", (route) => {
     asked.push(route.request().url().match(/(?<=family-)\w+/)[0] + (route.request().resourceType() === "xhr" ? " frozen" : ""));
@@ -184,7 +181,7 @@ const ways = {
 };
 for (const [way, { where, act }] of Object.entries(ways)) {
   test(`${way} brings its large family once, and no other, without freezing the page`, async (t) => {
-    const { page, errors, asked } = await openBusy(t, where);
+    const { page, errors, asked } = await openWatched(t, where);
     await ready(page, errors);
     await act?.(page);
     await page.waitForFunction(() => /^Kubernetes with your manifests/.test(netsplitPage.title));
@@ -194,23 +191,18 @@ for (const [way, { where, act }] of Object.entries(ways)) {
   });
 }
 
-test("the gallery's list needs no large family, and an idle page brings them all", async (t) => {
-  const { page, errors, asked } = await openBusy(t, "");
+test("the gallery's list needs no large family", async (t) => {
+  const { page, errors, asked } = await openWatched(t, "");
   await ready(page, errors);
   await until(page, (s) => s.sheet === 1, "the gallery");
   await settle(page);
   assert.deepEqual(asked, []);
-  await page.evaluate(() => window.rest());
-  await page.waitForFunction(() => !netsplitPage.parts().familiesApart().length);
-  await dropCluster(page);
-  await clusterRuns(page);
-  assert.deepEqual(asked.sort(), readdirSync(pageFolder).flatMap((name) => name.match(/(?<=^netsplit-family-)\w+/) ?? []).sort());
   assert.deepEqual(errors, []);
 });
 
 test("while a family is on its way a line says so, and what is opened meanwhile wins", async (t) => {
   const family = gate();
-  const { page, errors } = await openBusy(t, undefined, family.answer);
+  const { page, errors } = await openWatched(t, undefined, family.answer);
   await ready(page, errors);
   await dropCluster(page);
   assert.match(await page.textContent("#rest:not([hidden])"), /Loading the rest/);
@@ -226,7 +218,7 @@ test("while a family is on its way a line says so, and what is opened meanwhile 
 
 test("when a family cannot be loaded the run stays, a notice says why, and the next try may work", async (t) => {
   let broken = true;
-  const { page } = await openBusy(t, undefined, (route) => broken ? route.fulfill({ status: 503 }) : route.continue());
+  const { page } = await openWatched(t, undefined, (route) => broken ? route.fulfill({ status: 503 }) : route.continue());
   await ready(page);
   for (const [act, words] of [[dropCluster, /A part of Netsplit/], [ways["a pasted manifest"].act, /its lesson/]]) {
     await act(page);
@@ -240,7 +232,7 @@ test("when a family cannot be loaded the run stays, a notice says why, and the n
 });
 
 test("a call that nobody announced loads its family at once", async (t) => {
-  const { page, errors, asked } = await openBusy(t);
+  const { page, errors, asked } = await openWatched(t);
   await ready(page, errors);
   assert.equal(await page.evaluate((text) => netsplitPage.give("cluster.json", text), clusterText), true);
   await clusterRuns(page);

@@ -72,14 +72,5 @@
     return undefined;
   }
 
-  // For what nobody announces: the pictures of the gallery's cards, a role that is drawn or typed. One after the other, so that
-  // a family that somebody waits for shares the line with one at most.
-  async function bringAllWhenIdle() {
-    for (const family of apart()) {
-      await new Promise((done) => { if (typeof requestIdleCallback === "function") requestIdleCallback(done, { timeout: 2000 }); else setTimeout(done, 500); });
-      await load([family]).catch(() => {}); // Whoever needs it tries again, and says what went wrong.
-    }
-  }
-
-  netsplitPage.families = { lacking, textOf, bring, before, overtake, bringAll: () => load(apart()), bringAllWhenIdle };
+  netsplitPage.families = { lacking, textOf, bring, before, overtake, bringAll: () => load(apart()) };
 })();

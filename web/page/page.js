@@ -380,7 +380,6 @@
   function loadWhatElseIsOfUse() {
     for (const name of ["fields.js", "lesson.js", "mirror.js"]) loadPart(name);
     if (!isEmbed) loadPart("gallery.js");
-    if (!isEmbed && location.protocol !== "file:") netsplitPage.families?.bringAllWhenIdle();
     const name = isEmbed ? window.parent !== window && "embed.js" : window.isSecureContext && navigator.serviceWorker && "offline.js";
     if (name) loadPart(name);
   }

@@ -145,7 +145,6 @@ interface Families {
   textOf(name: string): string;
   bring(text: string): Promise<void>;
   bringAll(): Promise<void>;
-  bringAllWhenIdle(): Promise<void>;
   /** Calls `open` when the families are there that this call of an export needs; at once if they are. */
   before(call: [string, ...Value[]], open: () => unknown): Promise<unknown>;
   /** What waits for a family is not opened after all. */
