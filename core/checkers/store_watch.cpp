@@ -8,6 +8,7 @@
 
 #include "core/checkers/key_model.h"
 #include "core/checkers/kv_calls.h"
+#include "core/checkers/transaction_watch.h"
 #include "core/sim/duplicates.h"
 
 namespace netsplit::checkers {
@@ -24,7 +25,9 @@ std::string told(const Call& call, const Atoms& atoms, const World& world) {
 }  // namespace
 
 StoreWatch::StoreWatch(std::uint64_t steps_for_an_object)
-    : most_steps_(steps_for_an_object), model_(std::make_unique<KeyModel>()) {}
+    : most_steps_(steps_for_an_object),
+      model_(std::make_unique<KeyModel>()),
+      transactions_(std::make_unique<TransactionWatch>()) {}
 
 StoreWatch::~StoreWatch() = default;
 
@@ -39,6 +42,7 @@ void StoreWatch::clear() {
   open_.clear();
   operations_ = waiting_ = undecided_ = 0;
   explored_ = 0;
+  *transactions_ = {};
 }
 
 std::vector<Call> StoreWatch::calls_of(std::size_t object) const {

@@ -17,6 +17,8 @@ namespace netsplit::checkers {
 /// "Each operation takes effect at one moment between its invocation and its answer."
 inline constexpr Label kLinearizability{"Linearizability", "Not linearizable"};
 
+class TransactionWatch;
+
 /// Follows what the clients of a run see while it grows, and keeps saying whether it is linearizable. It works in slices,
 /// object by object: one is looked at again when a quarter has been added to it, or when there is time for it.
 class StoreWatch final : public RecordSink {
@@ -55,6 +57,8 @@ class StoreWatch final : public RecordSink {
   std::size_t changes_of(std::size_t object) const { return objects_[object].changes; }
   /// objects() when there is none of that name.
   std::size_t find(std::string_view name) const;
+  /// What the clients of a database saw. All else here is about those of a key-value store.
+  const TransactionWatch& transactions() const { return *transactions_; }
   const Atoms& atoms() const { return atoms_; }
   /// One sentence with the facts. REQUIRES: broken().
   std::string why(const World& world) const;
@@ -99,6 +103,7 @@ class StoreWatch final : public RecordSink {
   std::unique_ptr<LinearSearch> search_;
   std::unique_ptr<WitnessSearch> shrinking_;
   std::optional<Witness> broken_;
+  std::unique_ptr<TransactionWatch> transactions_;
 };
 
 }  // namespace netsplit::checkers

@@ -1,0 +1,8 @@
+#pragma once
+
+namespace netsplit::checkers {
+
+/// Gathers what the clients of a database see.
+class TransactionWatch {};
+
+}  // namespace netsplit::checkers

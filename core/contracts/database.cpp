@@ -1,0 +1,105 @@
+#include "core/contracts/database.h"
+
+#include <algorithm>
+#include <cassert>
+
+namespace netsplit::database {
+namespace {
+
+constexpr std::int64_t kLargestNumber = std::int64_t{1} << 53;
+constexpr std::size_t kLongestList = 1'000;
+constexpr std::size_t kRowsTold = 8;
+
+std::string content_text(const Content& content) {
+  std::string text;
+  for (const Item& item : content) text.append(text.empty() ? "" : " ").append(std::to_string(item.number));
+  return content.size() == 1 ? text : content.empty() ? "nothing" : "[" + text + "]";
+}
+
+std::string rows_text(const std::vector<Row>& rows) {
+  std::string text;
+  for (std::size_t i = 0; i < std::min(rows.size(), kRowsTold); ++i)
+    text.append(i == 0 ? "" : ", ").append(rows[i].key).append(" = ").append(content_text(rows[i].content));
+  if (rows.size() > kRowsTold) text.append(" and ").append(std::to_string(rows.size() - kRowsTold)).append(" more");
+  return text.empty() ? "no rows" : text;
+}
+
+std::string step_text(const Trace::Step& step) {
+  const Statement& statement = step.statement;
+  if (!step.answered || writes(statement.verb)) return brief(statement);
+  if (statement.verb == Verb::scan || step.rows.empty()) return brief(statement) + ": " + rows_text(step.rows);
+  const Content& content = step.rows.front().content;
+  const bool as_at_first = content.empty() && statement.initial != 0;
+  return brief(statement) + ": " + (as_at_first ? std::to_string(statement.initial) : content_text(content));
+}
+
+}  // namespace
+
+std::string_view name_of(Verb verb) {
+  static constexpr std::string_view kNames[] = {"begin", "read",   "read for update", "scan", "write",
+                                                "add",   "append", "commit",          "abort"};
+  return kNames[static_cast<std::size_t>(verb)];
+}
+
+std::string_view name_of(Status status) {
+  static constexpr std::string_view kNames[] = {"ok", "conflict", "unavailable", "read only", "refused", "unknown"};
+  return kNames[static_cast<std::size_t>(status)];
+}
+
+std::string brief(const Statement& s) {
+  std::string verb(name_of(s.verb));
+  if (writes(s.verb)) return verb + " " + std::to_string(s.number) + " to " + s.key;
+  if (s.verb == Verb::scan) return verb + " " + s.key + " to " + s.end;
+  if (s.verb == Verb::read_for_update) return "read " + s.key + " for update";
+  return s.key.empty() ? verb : verb + " " + s.key;
+}
+
+Content written(const Request& request, const Content& before) {
+  const Statement& statement = request.statement;
+  assert(writes(statement.verb));
+  Item item{statement.number, request.txn, request.step};
+  if (statement.verb == Verb::add)
+    item.number = std::clamp(item.number + (before.empty() ? statement.initial : before.back().number), -kLargestNumber,
+                             kLargestNumber);
+  if (statement.verb != Verb::append) return {item};
+  Content list = before;
+  if (list.size() < kLongestList) list.push_back(item);
+  return list;
+}
+
+void Request::describe(Describer& d) const {
+  d.text("statement", brief(statement));
+  d.number("transaction", txn);
+}
+
+std::uint32_t Request::wire_bytes() const {
+  return 48 + static_cast<std::uint32_t>(statement.key.size() + statement.end.size());
+}
+
+void Reply::describe(Describer& d) const {
+  d.text("status", name_of(status), status == Status::ok ? Tone::plain : Tone::bad);
+  d.number("transaction", txn);
+  if (!error.empty()) d.text("error", error);
+  if (!rows.empty()) d.text("rows", rows_text(rows));
+  if (timestamp != Time{}) d.duration("timestamp", timestamp);
+}
+
+std::uint32_t Reply::wire_bytes() const {
+  std::size_t bytes = 32 + error.size();
+  for (const Row& row : rows) bytes += row.key.size() + 8 * row.content.size();
+  return static_cast<std::uint32_t>(bytes);
+}
+
+void Transaction::describe(Describer& d) const {
+  d.text("purpose", purpose);
+  if (attempt > 1) d.number("attempt", attempt);
+}
+
+void Trace::describe(Describer& d) const {
+  std::string text;
+  for (const Step& step : steps) text.append(text.empty() ? "" : "; ").append(step_text(step));
+  d.text("steps", text);
+  if (!error.empty()) d.text("error", error, Tone::bad);
+}
+
+}  // namespace netsplit::database

@@ -1,0 +1,155 @@
+#pragma once
+#include <cstdint>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "core/base/describer.h"
+
+// What any database with transactions answers, so that one client, one workload and one checker serve them all. A client talks as
+// a SQL driver does: to one server for a whole transaction, one statement at a time, and it never repeats a request.
+// There is one table, with rows in the order of their keys. Rows are never deleted.
+namespace netsplit::database {
+
+/// RoleEntry::contract. "transaction" is that of atomic commitment (transaction.h).
+inline constexpr std::string_view kContract = "database";
+
+/// An attempt at a transaction is named by its operation, so no two of a run share a name. Names tell nothing of time to a server.
+using TxnId = OpId;
+
+/// A number that somebody wrote. Who did is kept for the checkers, which have to tell equal numbers apart; no protocol reads it.
+struct Item {
+  std::int64_t number = 0;
+  TxnId writer = 0;
+  std::uint32_t step = 0;  ///< Request::step
+  bool operator==(const Item&) const = default;
+};
+/// Of a row: nothing if nobody has written it, one item, or a list of them.
+using Content = std::vector<Item>;
+
+struct Row {
+  std::string key;
+  Content content;
+  bool operator==(const Row&) const = default;
+};
+
+enum class Verb : std::uint8_t {
+  begin,
+  read,             ///< answered with the row, also if it has no content
+  read_for_update,  ///< the same, and others may not write it meanwhile
+  scan,             ///< answered with the rows in [key, end) that have content, in order
+  write,
+  add,  ///< SET x = x + number; answered with the row as it was before
+  append,
+  commit,
+  abort,  ///< not answered
+};
+std::string_view name_of(Verb verb);
+constexpr bool writes(Verb verb) { return verb == Verb::write || verb == Verb::add || verb == Verb::append; }
+
+struct Statement {
+  Verb verb = Verb::begin;
+  std::string key = {};
+  std::string end = {};
+  std::int64_t number = 0;
+  /// What the row holds until somebody writes it. The rows that a workload begins with are not stored.
+  std::int64_t initial = 0;
+  bool operator==(const Statement&) const = default;
+};
+/// "read a1", "write 90 to a1"
+std::string brief(const Statement& statement);
+
+/// As SQL calls them. What one means is the product's own business.
+enum class Level : std::uint8_t { as_default, read_uncommitted, read_committed, repeatable_read, serializable };
+inline constexpr std::string_view kLevels[] = {"default", "read_uncommitted", "read_committed", "repeatable_read",
+                                               "serializable"};
+
+struct Mode {
+  Level isolation = Level::as_default;
+  bool read_only = false;
+  Duration staleness{};  ///< read_only: it reads what was there so long ago. Products without old versions ignore it
+  Time timestamp{};      ///< a retry: Reply::timestamp of the first attempt's begin, by which it keeps its age; else 0
+  Time after{};          ///< a commit's Reply::timestamp that it has to come after (a causality token); else 0
+  bool operator==(const Mode&) const = default;
+};
+
+/// What a product says that the histories of such transactions are, in the checkers' terms. A run is held to the weakest that it was told.
+enum class Promise : std::uint8_t {
+  read_uncommitted,
+  read_committed,
+  snapshot_isolation,
+  serializable,
+  strict_serializable
+};
+
+struct Request {
+  static constexpr std::string_view kName = "statement";
+  TxnId txn = 0;
+  std::uint32_t lane = 0;  ///< the client's connection, which has one transaction at a time
+  std::uint32_t step = 0;  ///< 0 for begin, and one more for each statement
+  std::uint64_t life = 0;  ///< as in the answer to begin
+  Mode mode = {};          ///< the same in all of a transaction's requests
+  Statement statement = {};
+  void describe(Describer& d) const;
+  std::uint32_t wire_bytes() const;
+  bool operator==(const Request&) const = default;
+};
+
+/// What a row holds after this statement. Sums stop at +-2^53, and lists at 1,000 items. REQUIRES: the statement writes.
+Content written(const Request& request, const Content& before);
+
+/// With any but `ok` the transaction is over, and with any but `ok` and `unknown` it has surely had no effect.
+enum class Status : std::uint8_t {
+  ok,
+  conflict,     ///< a serialization failure, a deadlock, a lock that did not come: try again, at the same server
+  unavailable,  ///< try again, at another server
+  read_only,    ///< this server takes no writes: try again, at another one
+  refused,      ///< trying again does not help
+  unknown,      ///< of a commit: it may have happened, or may yet
+};
+std::string_view name_of(Status status);
+
+struct Reply {
+  static constexpr std::string_view kName = "result";
+  TxnId txn = 0;
+  std::uint32_t lane = 0;
+  std::uint32_t step = 0;
+  Status status = Status::ok;
+  std::string error = {};  ///< in the product's words, with its code
+  std::vector<Row> rows = {};
+  std::uint64_t life = 0;                       ///< of begin: tells this server from itself after a restart
+  Promise promise = Promise::read_uncommitted;  ///< of begin
+  Time timestamp{};                             ///< of begin and commit, where the product has them
+  void describe(Describer& d) const;
+  std::uint32_t wire_bytes() const;
+  bool operator==(const Reply&) const = default;
+};
+
+/// The operation that a client invokes for each attempt. What it will write depends on what it will read.
+struct Transaction {
+  static constexpr std::string_view kName = "database.transaction";
+  std::string purpose;  ///< "move 5 from a1 to a2"
+  std::uint32_t lane = 0;
+  std::uint32_t attempt = 1;
+  void describe(Describer& d) const;
+  bool operator==(const Transaction&) const = default;
+};
+
+/// The result of that operation, however it ends: `ok` if it committed, `fail` if it surely did not, else `unknown`.
+struct Trace {
+  static constexpr std::string_view kName = "database.trace";
+  struct Step {
+    Statement statement;
+    std::vector<Row> rows = {};
+    bool answered = false;
+    bool operator==(const Step&) const = default;
+  };
+  std::vector<Step> steps = {};  ///< all that were sent, without begin and commit: the first one is Request::step 1
+  bool begun = false;            ///< a server has answered its begin, with this promise
+  Promise promise = Promise::read_uncommitted;
+  std::string error = {};
+  void describe(Describer& d) const;
+  bool operator==(const Trace&) const = default;
+};
+
+}  // namespace netsplit::database
