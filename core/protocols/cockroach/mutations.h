@@ -1,0 +1,18 @@
+#pragma once
+#include <array>
+
+#include "core/contracts/mutation.h"
+
+// Switches that break the code on purpose, in the order of their enum.
+namespace netsplit::cockroach {
+
+inline constexpr std::array kNodeMutations{
+    // Of ranges.
+    MutationEntry{"take_live_lease", "Takes a range's lease before it has expired.", "One Leaseholder"},
+    MutationEntry{"serve_after_transfer", "Goes on serving while it hands its lease over.", "One Leaseholder"},
+    MutationEntry{"split_keeps_keys", "A range that splits keeps the keys that it gives away.", "Keys Covered Once"},
+    MutationEntry{"forget_closed", "Lets writes land at timestamps that it has closed.", "Closed Means Closed"},
+    // Of transactions.
+};
+
+}  // namespace netsplit::cockroach
