@@ -64,7 +64,7 @@ void StoreWatch::changed(Object& object) {
 
 void StoreWatch::invoked(OpId op, RecordId id, NodeId client, Time, const Value& operation) {
   const auto* asked = operation.as<kv::Op>();
-  if (!asked) return;
+  if (!asked) return transactions_->invoked(op, id, client, operation);
   Call call = call_of(*asked, atoms_);
   call.process = static_cast<std::uint32_t>(index_of(client));
   call.invoked = id;
@@ -83,7 +83,7 @@ void StoreWatch::invoked(OpId op, RecordId id, NodeId client, Time, const Value&
 /// Only answers make a history harder to explain: what was merely asked is looked at with the next one.
 void StoreWatch::completed(OpId op, RecordId id, Time, Outcome outcome, const Value& result) {
   const auto found = open_.find(op);
-  if (found == open_.end()) return;
+  if (found == open_.end()) return transactions_->completed(op, id, outcome, result);
   Object& object = objects_[found->second.object];
   Entry& entry = object.entries[found->second.entry];
   open_.erase(found);

@@ -8,6 +8,7 @@
 #include "core/base/sort_stably.h"
 #include "core/checkers/level_claims.h"
 #include "core/checkers/store_watch.h"
+#include "core/checkers/transaction_claims.h"
 #include "core/protocols/family.h"
 #include "core/protocols/parts/asked.h"
 #include "core/protocols/parts/idle.h"
@@ -230,9 +231,18 @@ void watch_objectives(Scenario& s) {
   }
 }
 
+bool has_database(const Scenario& s) {
+  return std::any_of(s.spec.hosts.begin(), s.spec.hosts.end(), [](const HostSpec& host) {
+    const RoleEntry* role = find_role(host.role_name);
+    return role && (role->contract == database::kContract || role->asks == database::kContract);
+  });
+}
+
 void check_expected_claims(const Scenario& s) {
   std::vector<std::string_view> claims = watched_claims(s);
   for (const checkers::Level level : checkers::levels()) claims.push_back(checkers::claim_of(level));
+  if (has_database(s))
+    for (const checkers::IsolationClaim& claim : checkers::kIsolationClaims) claims.push_back(claim.name);
   const auto check = [&](const std::vector<std::string>& expected, std::string_view path) {
     for (std::size_t i = 0; i < expected.size(); ++i)
       if (std::find(claims.begin(), claims.end(), expected[i]) == claims.end())

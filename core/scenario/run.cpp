@@ -7,6 +7,7 @@
 #include <utility>
 
 #include "core/checkers/level_claims.h"
+#include "core/scenario/isolation.h"
 #include "core/scenario/json_describer.h"
 #include "core/scenario/plain_text.h"
 
@@ -199,6 +200,8 @@ std::vector<LevelVerdict> judge_levels(const Scenario& scenario, const checkers:
         if (call.known()) last = std::max(last, call.answered);
       if (result.answer == checkers::Answer::broken) verdict.seen = static_cast<RecordId>(last);
     }
+  for (const checkers::IsolationVerdict& v : judge_isolation(scenario, store.transactions(), budget))
+    verdicts.push_back({std::string(v.claim), v.answer, v.why, v.seen});
   return verdicts;
 }
 

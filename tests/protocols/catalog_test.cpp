@@ -5,6 +5,8 @@
 #include <catch2/catch_test_macros.hpp>
 #include <set>
 
+#include "core/checkers/transaction_claims.h"
+
 namespace netsplit::catalog_test {
 namespace {
 
@@ -88,6 +90,8 @@ TEST_CASE("each mutation of the catalog is a choice of its role, and is caught b
     entry.draft()->options(inspect);
     std::set<std::string_view> claims = claims_watched_with(entry);
     for (const AimEntry& aim : entry.aims) claims.insert(aim.claim->name);
+    if (entry.contract == database::kContract || entry.asks == database::kContract)
+      for (const checkers::IsolationClaim& claim : checkers::kIsolationClaims) claims.insert(claim.name);
     const auto& names = inspect.choices_of_mutation;
     CHECK(entry.mutations.size() == (names.empty() ? 0 : names.size() - 1));
     for (const MutationEntry& m : entry.mutations) {

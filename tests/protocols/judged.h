@@ -14,7 +14,7 @@ namespace netsplit {
 struct Judged {
   std::vector<Violation> violations;
   checkers::Answer linearizable = checkers::Answer::unknown;
-  std::vector<LevelVerdict> levels;  ///< those that the scenario expects something of
+  std::vector<LevelVerdict> levels;  ///< those that the scenario expects something of, and what a database promised
 
   bool breaks(std::string_view claim) const {
     return std::any_of(violations.begin(), violations.end(),

@@ -6,6 +6,7 @@
 #include <catch2/catch_test_macros.hpp>
 #include <vector>
 
+#include "core/checkers/transaction_claims.h"
 #include "core/protocols/catalog.h"
 #include "core/scenario/run.h"
 #include "scenarios_embedded.h"
@@ -25,8 +26,13 @@ bool breaks_in(const std::string& text, std::string_view claim) {
   const auto loaded = load_scenario(text, "random");
   if (const auto* error = std::get_if<InputError>(&loaded)) FAIL(error->line());
   const auto& scenario = std::get<Scenario>(loaded);
-  ScenarioRun run(scenario, {}, scenario.until);
+  const bool of_answers = checkers::isolation_claimed(claim) != nullptr;
+  checkers::StoreWatch store;
+  ScenarioRun run(scenario, {}, scenario.until, of_answers ? &store : nullptr);
   while (!run.advance(1'000'000)) {}
+  const std::string claims[] = {std::string(claim)};
+  for (const auto& verdict : checkers::judge_transactions(store.transactions(), claims, scenario.spec.hosts))
+    if (verdict.claim == claim) return verdict.answer == checkers::Answer::broken;
   const auto& violations = run.world().violations();
   return std::any_of(violations.begin(), violations.end(), [&](const Violation& v) { return v.claim->name == claim; });
 }
