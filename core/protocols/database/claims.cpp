@@ -1,0 +1,87 @@
+#include "core/protocols/database/claims.h"
+
+#include <array>
+#include <iterator>
+
+#include "core/protocols/database/client.h"
+
+namespace netsplit::database {
+
+std::vector<Monitor> WorkloadMonitor::monitors(std::span<const NodeId>) { return {Monitor::of(WorkloadMonitor{})}; }
+
+std::span<const Label* const> WorkloadMonitor::claims() {
+  static constexpr std::array<const Label*, 4> kClaims{&kAuditsBalance, &kShiftCovered, &kCartWithinLimit,
+                                                       &kUniqueOrderNumbers};
+  return kClaims;
+}
+
+bool WorkloadMonitor::makes(const Label& claim, const Role& role) {
+  const auto* client = role.as<Client>();
+  if (!client) return false;
+  switch (client->config.workload) {
+    case Workload::transfers: return &claim == &kAuditsBalance && client->config.reads.ppb > 0;
+    case Workload::on_call: return &claim == &kShiftCovered;
+    case Workload::cart: return &claim == &kCartWithinLimit;
+    case Workload::orders: return &claim == &kUniqueOrderNumbers;
+    default: return false;
+  }
+}
+
+bool WorkloadMonitor::take(const std::string& district, std::int64_t number) {
+  const auto after = taken.upper_bound({district, number});
+  auto run = after == taken.begin() ? taken.end() : std::prev(after);
+  const bool near = run != taken.end() && run->first.first == district && run->second >= number - 1;
+  if (near && run->second >= number) return false;
+  if (!near) run = taken.emplace_hint(after, std::pair(district, number), number);
+  run->second = number;
+  if (after != taken.end() && after->first == std::pair(district, number + 1)) {
+    run->second = after->second;
+    taken.erase(after);
+  }
+  return true;
+}
+
+void WorkloadMonitor::observe(NodeId changed, const Role& role, Time, std::vector<Finding>& findings) {
+  using Kind = Sighting::Kind;
+  const auto* client = role.as<Client>();
+  if (!client || client->sighting.kind == Kind::nothing) return;
+  const Sighting& seen = client->sighting;
+  const auto [latest, is_first] = judged.try_emplace(changed, seen.txn);
+  if (std::exchange(latest->second, seen.txn) == seen.txn && !is_first) return;
+  const auto find = [&](const Label& claim, const std::string& what) {
+    findings.push_back({&claim, "transaction " + std::to_string(seen.txn) + " of " + called(changed) + " " + what});
+  };
+  if (seen.kind == Kind::money && seen.found != seen.expected)
+    find(kAuditsBalance, "found a total of " + std::to_string(seen.found) + " in accounts that began with " +
+                             std::to_string(seen.expected));
+  if (seen.kind == Kind::doctors && seen.found == 0)
+    find(kShiftCovered,
+         "found all " + std::to_string(seen.expected) + " doctors of the shift of " + seen.key + " off call");
+  if (seen.kind == Kind::items && seen.found > seen.expected)
+    find(kCartWithinLimit, "found " + std::to_string(seen.found) + " items in the cart " + seen.key +
+                               ", whose limit is " + std::to_string(seen.expected));
+  if (seen.kind == Kind::order && !take(seen.key, seen.found))
+    find(kUniqueOrderNumbers,
+         "committed order " + std::to_string(seen.found) + " of " + seen.key + ", and so did another transaction");
+}
+
+ClientsCommit::ClientsCommit(std::span<const NodeId> clients) {
+  for (const NodeId id : clients) left_[id] = -1;
+}
+
+bool ClientsCommit::observe(NodeId changed, const Role& role) {
+  const auto* client = role.as<Client>();
+  const auto seen = client ? left_.find(changed) : left_.end();
+  if (seen == left_.end()) return false;
+  // A restart sets the count back.
+  const std::int64_t before = std::exchange(seen->second, client->committed);
+  if (before >= 0 && client->committed > before) left_.erase(seen);
+  return left_.empty();
+}
+
+std::string ClientsCommit::missing() const {
+  const std::string others = left_.size() > 1 ? " and " + std::to_string(left_.size() - 1) + " more" : "";
+  return called(left_.begin()->first) + others + " committed no transaction";
+}
+
+}  // namespace netsplit::database
