@@ -16,6 +16,11 @@ enum class Mutation : std::uint8_t {
   split_keeps_keys,
   forget_closed,
   // Of transactions.
+  ignore_reads,
+  skip_refresh,
+  abort_staging,
+  revive_aborted,
+  commit_unproven,
 };
 
 struct NodeConfig {
@@ -23,6 +28,11 @@ struct NodeConfig {
   Duration max_offset = ms(500);
 
   // Of transactions.
+  bool write_pipelining = true;
+  bool parallel_commits = true;
+  bool linearizable = false;
+  std::int64_t gc_ttlseconds = 30;
+  Duration idle_in_transaction_timeout = 5s;
 
   Mutation mutation = Mutation::none;
   void options(Options& o);

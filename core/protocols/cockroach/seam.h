@@ -5,6 +5,7 @@
 
 #include "core/base/value.h"
 #include "core/protocols/cockroach/config.h"
+#include "core/protocols/cockroach/deed.h"
 #include "core/protocols/cockroach/hlc.h"
 #include "core/sim/outbox.h"
 
@@ -73,6 +74,8 @@ class Sender {
   virtual void cancel(RequestId id) = 0;
   /// Whether the table is GLOBAL: its closed timestamps lead the present, so that `nearest` is of use for reads of the present.
   virtual bool global() const = 0;
+  /// Adds it to Node::deeds, which holds those of the latest event.
+  virtual void did(Deed) {}
 
  protected:
   ~Sender() = default;
