@@ -23,9 +23,45 @@ enum class Mutation : std::uint8_t {
   commit_unproven,
 };
 
+enum class Survive : std::uint8_t { zone, region };
+enum class TableLocality : std::uint8_t { regional, global };
+
+struct Locality {
+  std::vector<NodeId> nodes;
+  std::string region;
+  std::string zone;
+  void options(Options& o);
+  bool operator==(const Locality&) const = default;
+};
+
+struct Partition {
+  std::string from;
+  std::string region;
+  void options(Options& o);
+  bool operator==(const Partition&) const = default;
+};
+
 struct NodeConfig {
   std::vector<NodeId> members;
   Duration max_offset = ms(500);
+  bool clock_check = true;
+  std::int64_t ranges = 1;
+  std::int64_t keys = 10;
+  std::string key_prefix = "k";
+  std::int64_t num_replicas = 3;
+  std::vector<Locality> localities;
+  std::string primary_region;
+  Survive survive = Survive::zone;
+  TableLocality table_locality = TableLocality::regional;
+  std::vector<Partition> partitions;
+  std::int64_t range_max_keys = 100'000;
+  std::int64_t load_qps_threshold = 2500;
+  Duration time_until_store_dead = 5min;
+  Duration lease_duration = 6s;
+  Duration heartbeat = 1s;
+  Duration election_timeout = 2s;
+  Duration closed_target = 3s;
+  Duration side_transport_interval = ms(200);
 
   // Of transactions.
   bool write_pipelining = true;

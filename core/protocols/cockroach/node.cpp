@@ -1,0 +1,277 @@
+#include "core/protocols/cockroach/node.h"
+
+#include <algorithm>
+#include <utility>
+
+#include "core/protocols/cockroach/desk.h"
+
+namespace netsplit::cockroach {
+namespace {
+
+constexpr Label kClockSettles{"waits out the maximum offset"};
+constexpr Label kPingRound{"ping"};
+constexpr Label kResendRequests{"resend requests"};
+constexpr Label kIdsReserved{"range ids reserved"};
+constexpr std::uint32_t kIdsAtOnce = 4;
+constexpr std::size_t kKeysSampled = 19;
+constexpr std::size_t kRangesShown = 100;
+
+struct StoreIdent {
+  static constexpr std::string_view kName = "cockroach.store";
+  std::uint32_t ids_reserved = 0;
+  void describe(Describer& d) const { d.number("range ids reserved", ids_reserved); }
+  bool operator==(const StoreIdent&) const = default;
+};
+
+}  // namespace
+
+RequestId Desk::send(KvRequest request) {
+  const Router::Origin origin = range_ ? Router::Origin{range_->state.where.id, range_->tenure->sequence} : Router::Origin{};
+  return node_.router.send(std::move(request), origin, node_.means(out_));
+}
+
+Timestamp Desk::closed() const {
+  if (config().mutation == Mutation::forget_closed) return kEarliest;
+  return std::max(range_->tenure->closed, range_->state.low_water);
+}
+
+void Desk::answer(Caller caller, Value body) {
+  range_->tenure->callers.erase(caller);
+  node_.deeds.push_back({RangeDeed::Kind::served, range_->state.where.id, range_->tenure->sequence});
+  out_.send(caller.node, rpc::Response{now(), caller.id, rpc::Response::Kind::answered, {std::move(body), span()}});
+}
+
+Range* Node::find(RangeId id) {
+  const auto at = ranges.find(id);
+  return at == ranges.end() ? nullptr : &at->second;
+}
+
+void Node::start(Outbox& out) {
+  if (stage != Stage::fresh) return;
+  life = out.elapsed();
+  groups.disk = std::exchange(disk, {});
+  stage = Stage::waiting;
+  // Its hybrid clock may have been so far ahead of the wall clock, and must not go back.
+  if (life > Time{} && groups.disk.own) return out.arm({kClockSettles}, config.max_offset);
+  run(out);
+  router.settle({kResendRequests}, out);
+}
+
+void Node::run(Outbox& out) {
+  stage = Stage::running;
+  cluster.start(config, out.self(), out.elapsed());
+  router.base = static_cast<RequestId>(life.count()) * 256;
+  if (const auto* ident = groups.disk.own.as<StoreIdent>()) ids_used = ids_reserved = ident->ids_reserved;
+  std::vector<RangeId> to_lead;
+  for (RangeState& range : first_ranges(config)) {
+    const RangeId id = range.where.id;
+    first_free = id + 1;
+    router.cache.from[range.where.span.key] = range.where;
+    if (!range.where.has(out.self()) || groups.disk.find(id)) continue;
+    if (range.where.leaseholder == out.self()) to_lead.push_back(id);
+    raft::Disk first{1, kNobody, {}, {}};
+    first.log.reset(kFirstIndex, 1);
+    first.snapshot = Value::of(raft::Snapshot{kFirstIndex, 1, range.membership, Value::of(range)});
+    groups.disk.put(id, first);
+  }
+  reserve_ids(out);
+  for (const RangeId id : groups.disk.groups()) catch_up(id, open(id, out), out);
+  for (const RangeId id : to_lead) {
+    ToRaft fx(*this, id, out);
+    groups.find(id)->become_candidate(true, fx);
+    groups.find(id)->persist(fx);
+  }
+  Desk desk(*this, nullptr, out);
+  gateway.start(desk);
+  ping(out);
+  out.arm({kSideTransport}, config.side_transport_interval);
+}
+
+void Node::reserve_ids(Outbox& out) {
+  const std::uint32_t up_to = ids_used + kIdsAtOnce;
+  groups.sync_own(Value::of(StoreIdent{up_to}), {kIdsReserved, up_to}, out);
+}
+
+bool Node::receive(NodeId from, const Value& message, Outbox& out) {
+  ++events;
+  deeds.clear();
+  start(out);
+  if (stage != Stage::running) return true;
+  Desk desk(*this, nullptr, out);
+  const bool understood =
+      receive_rpc(from, message, out) || gateway.receive(from, message, desk) || on_operator(message, out);
+  router.settle({kResendRequests}, out);
+  return understood;
+}
+
+/// One reading from far in the future would drag all clocks along.
+bool Node::trusts(Timestamp reading, const Outbox& out) {
+  if (config.clock_check && reading.wall > out.now() + config.max_offset && reading > clock.latest) return false;
+  clock.update(reading);
+  return true;
+}
+
+bool Node::receive_rpc(NodeId from, const Value& message, Outbox& out) {
+  const auto heeds = [&](Timestamp reading) { return cluster.find(from) && trusts(reading, out); };
+  return match(
+      message,
+      [&](const rpc::Raft& m) {
+        if (heeds(m.clock)) on_raft(from, m, out);
+      },
+      [&](const rpc::Request& m) {
+        if (heeds(m.clock)) on_request(from, m, out);
+      },
+      [&](const rpc::Response& m) {
+        if (!heeds(m.clock)) return;
+        for (const Descriptor& range : m.news) router.cache.learn(range);
+        if (m.kind == rpc::Response::Kind::answered) return finish(m.id, m.answer, out);
+        router.put_off(from, m, means(out));
+      },
+      [&](const rpc::Closed& m) {
+        if (heeds(m.clock)) on_closed(m, out);
+      },
+      [&](const rpc::Ping& m) { on_ping(from, m, out); },
+      [&](const rpc::Lookup& m) {
+        if (!heeds(m.clock)) return;
+        rpc::News news{now(out), {router.cache.at(m.key)}};
+        if (!m.key.empty() && news.ranges[0].span.key == m.key) news.ranges.push_back(router.cache.before(m.key));
+        out.send(from, std::move(news));
+      },
+      [&](const rpc::News& m) {
+        if (!heeds(m.clock)) return;
+        for (const Descriptor& range : m.ranges) router.cache.learn(range);
+      },
+      [&](const rpc::Absorb& m) {
+        if (heeds(m.clock)) on_absorb(m, out);
+      });
+}
+
+void Node::on_request(NodeId from, const rpc::Request& m, Outbox& out) {
+  using Kind = rpc::Response::Kind;
+  const KvRequest& request = m.request;
+  const auto refuse = [&] {
+    out.send(from, rpc::Response{now(out), m.id, Kind::not_leaseholder, {}, {router.cache.at(request.key)}});
+  };
+  const auto has_key = [&](const Range* r) { return r && r->state.where.id != 0 && r->state.where.span.contains(request.key); };
+  Range* range = find(m.range);
+  if (!has_key(range) || range->state.frozen) range = find(router.cache.at(request.key).id);
+  if (!has_key(range)) return refuse();
+  const Descriptor& where = range->state.where;
+  if (from != out.self() && (where.id != m.range || where.changed > m.changed))
+    out.send(from, rpc::News{now(out), {where}});
+  if (request.nearest && *request.nearest <= range->closed) {
+    if (Value body = Evaluator::follower_read(range->state.data, where.span, request)) {
+      ++follower_reads;
+      return out.send(from, rpc::Response{now(out), m.id, Kind::answered, {std::move(body), where.span}});
+    }
+  }
+  Desk desk(*this, range, out);
+  if (!serves(*range, out) || !desk.covers(request.timestamp)) return refuse();
+  if (request.body.as<rpc::Wish>()) {
+    if (!carry_out(*range, request.body.as<rpc::Wish>()->request, out)) return refuse();
+    return out.send(from, rpc::Response{now(out), m.id, Kind::answered, {request.body, where.span}});
+  }
+  Tenure& tenure = *range->tenure;
+  if (!tenure.callers.insert({from, m.id}).second) return out.send(from, rpc::Response{now(out), m.id, Kind::waiting});
+  ++served;
+  if (tenure.sample.size() < kKeysSampled)
+    tenure.sample.push_back(request.key);
+  else
+    tenure.sample[static_cast<std::size_t>(tenure.requests % kKeysSampled)] = request.key;
+  ++tenure.requests;
+  tenure.evaluator->evaluate({from, m.id}, request, desk);
+}
+
+void Node::finish(RequestId id, const KvAnswer& answer, Outbox& out) {
+  const auto call = router.calls.find(id);
+  if (call == router.calls.end()) return;
+  const Router::Origin origin = call->second.origin;
+  router.calls.erase(call);
+  if (origin.of_operator) {
+    if (!answer.body) out.note(kRequestFailed);
+    return;
+  }
+  Range* range = find(origin.range);
+  Desk desk(*this, range, out);
+  if (origin.range == 0) return gateway.answered(id, answer, desk);
+  if (range && range->tenure && range->tenure->sequence == origin.sequence && serves(*range, out))
+    range->tenure->evaluator->answered(id, answer, desk);
+}
+
+void Node::on_ping(NodeId from, const rpc::Ping& m, Outbox& out) {
+  if (!cluster.find(from)) return;
+  trusts(m.clock, out);
+  cluster.hear(from, m, out);
+  if (!m.answer) out.send(from, rpc::Ping{now(out), true, m.asked, out.now(), life, leases});
+}
+
+void Node::ping(Outbox& out) {
+  if (config.clock_check && cluster.clock_is_off(config, out.elapsed())) {
+    stage = Stage::stopped;
+    leases = 0;
+    return out.note(kClockError, static_cast<std::uint64_t>(config.max_offset * 4 / 5 / ms(1)));
+  }
+  const Value message = Value::of(rpc::Ping{now(out), false, out.elapsed(), out.now(), life, leases});
+  for (const Store& store : cluster.stores)
+    if (store.id != out.self()) out.send(store.id, message);
+  out.arm({kPingRound}, config.heartbeat);
+  if (++rounds > 1) review_ranges(out);
+}
+
+void Node::timeout(Timer timer, Outbox& out) {
+  ++events;
+  deeds.clear();
+  if (stage == Stage::waiting && timer.is(kClockSettles)) {
+    run(out);
+  } else if (stage != Stage::running) {
+    return;
+  } else if (timer.is(kSideTransport)) {
+    tick(out);
+  } else if (timer.is(kPingRound)) {
+    ping(out);
+  } else if (timer.is(kIdsReserved)) {
+    ids_reserved = std::max(ids_reserved, timer.key);
+  } else if (timer.is(kResendRequests)) {
+    router.agenda.fired();
+    while (const RequestId lost = router.retry(means(out))) finish(lost, {}, out);
+  } else if (!on_range_timer(timer, out)) {
+    Desk desk(*this, nullptr, out);
+    gateway.timeout(timer, desk);
+  }
+  router.settle({kResendRequests}, out);
+}
+
+void Node::describe(Describer& d) const {
+  if (stage == Stage::running)
+    d.standing(leases > 0 ? "leaseholder" : "live", leases > 0 ? Tone::active : Tone::plain);
+  else
+    d.standing(stage == Stage::stopped ? "stopped" : "starting", stage == Stage::stopped ? Tone::bad : Tone::waiting);
+  const std::string key(d.asked_for());
+  const auto asked = router.cache.from.empty() ? ranges.end() : ranges.find(router.cache.at(key).id);
+  const bool holds = stage == Stage::running && asked != ranges.end() && asked->second.tenure;
+  d.post("leaseholder", holds, holds ? asked->second.tenure->sequence : 0, "a key");
+  d.number("ranges", as_number(router.cache.from.size()));
+  d.number("replicas", as_number(ranges.size()));
+  d.number("leases", leases);
+  d.number("requests served", as_number(served));
+  d.number("follower reads", as_number(follower_reads));
+  gateway.describe(d);
+  if (d.fields_only()) return;
+  static constexpr std::string_view kColumns[] = {"range", "keys", "leaseholder", "voters", "non-voters", "closed here"};
+  d.table("range cache", kColumns);
+  std::size_t shown = 0;
+  for (const auto& [first, range] : router.cache.from) {
+    if (++shown > kRangesShown) break;
+    const auto own = ranges.find(range.id);
+    const bool closed = own != ranges.end() && own->second.closed != kEarliest;
+    const std::string cells[] = {"r" + std::to_string(range.id),
+                                 span_text(range.span),
+                                 d.node_name(range.leaseholder),
+                                 d.node_names(range.voters),
+                                 d.node_names(range.non_voters),
+                                 closed ? std::to_string(own->second.closed.wall / ms(1)) + " ms" : ""};
+    d.row(cells, own != ranges.end() && own->second.tenure ? Tone::active : Tone::plain);
+  }
+}
+
+}  // namespace netsplit::cockroach

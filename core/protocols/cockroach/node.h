@@ -1,0 +1,140 @@
+#pragma once
+#include <cstdint>
+#include <map>
+#include <optional>
+#include <set>
+#include <string>
+#include <vector>
+
+#include "core/protocols/cockroach/evaluator.h"
+#include "core/protocols/cockroach/gateway.h"
+#include "core/protocols/cockroach/router.h"
+
+// A node of CockroachDB (Taft et al., SIGMOD 2020): a gateway for clients, and replicas of some ranges, each in a Raft group.
+// One replica of a range holds its lease. It alone evaluates requests and proposes writes, and it closes timestamps, at which all
+// replicas can serve reads.
+// Simplified: all leases expire and are extended through the log, as with `kv.expiration_leases_only.enabled`. See README.md.
+namespace netsplit::cockroach {
+
+/// What the holder of a lease keeps in memory.
+struct Tenure {
+  std::uint64_t sequence = 0;
+  Timestamp expiration;
+  Timestamp closed;
+  std::optional<Evaluator> evaluator;  ///< none once the end of the lease is proposed
+  std::set<Caller> callers;            ///< not answered yet
+  std::uint64_t number = 0;            ///< of its last command
+  std::vector<Value> pending;          ///< commands that are not applied yet
+  std::size_t in_log = 0;              ///< so many of them were given to Raft in `term`
+  raft::Term term = 0;
+  std::uint64_t extension = 0;      ///< the number of the last command that extends it
+  std::vector<std::string> sample;  ///< keys of recent requests
+  std::uint64_t requests = 0;       ///< since `counted_from`
+  Time counted_from{};
+  Duration hot_for{};
+  bool operator==(const Tenure&) const = default;
+};
+
+struct Range {
+  RangeState state;  ///< its id is 0 until a snapshot or a split has brought it
+  Timestamp closed = kEarliest;
+  std::optional<Tenure> tenure;
+  bool operator==(const Range&) const = default;
+};
+
+/// Something that the latest event did, for the claims.
+struct RangeDeed {
+  enum class Kind : std::uint8_t { served, closed, wrote, split, merged };
+  Kind kind = Kind::served;
+  RangeId range = 0;
+  std::uint64_t number = 0;  ///< served: the lease's sequence; else the index in the log
+  Timestamp timestamp = {};
+  std::vector<Descriptor> parts = {};  ///< the range as it is now, and the one that came or went
+  bool operator==(const RangeDeed&) const = default;
+};
+
+struct Node {
+  using Config = NodeConfig;
+  using Disk = raft::GroupsDisk;
+  enum class Stage : std::uint8_t { fresh, waiting, running, stopped };
+
+  Config config;
+  Disk disk;  ///< as found at the start
+  Stage stage = Stage::fresh;
+  Time life{};
+  Clock clock;
+  Cluster cluster;
+  Router router;
+  Gateway gateway;
+  raft::Groups groups;
+  std::map<RangeId, Range> ranges;          ///< one for each open group
+  std::map<RangeId, std::uint64_t> leased;  ///< the last lease that it has used: a log may be applied again
+  RangeId first_free = 0;                   ///< the first number after those of the first ranges
+  std::uint32_t ids_used = 0;               ///< of this node's share of the numbers for new ranges
+  std::uint32_t ids_reserved = 0;           ///< and how many the disk says may have been
+  std::uint64_t rounds = 0;                 ///< of pings
+  std::uint32_t leases = 0;
+  std::uint64_t served = 0;
+  std::uint64_t follower_reads = 0;
+  std::uint64_t events = 0;
+  std::vector<RangeDeed> deeds;
+
+  // node.cpp
+  void start(Outbox& out);
+  bool receive(NodeId from, const Value& message, Outbox& out);
+  void timeout(Timer timer, Outbox& out);
+  void describe(Describer& d) const;
+  bool operator==(const Node&) const = default;
+
+  // What follows is for the sources of this folder.
+  Timestamp now(const Outbox& out) { return clock.now(out.now()); }
+  Router::Means means(Outbox& out) { return {config, cluster, clock, out}; }
+  Range* find(RangeId id);
+  void run(Outbox& out);
+  bool trusts(Timestamp reading, const Outbox& out);
+  bool receive_rpc(NodeId from, const Value& message, Outbox& out);
+  void on_request(NodeId from, const rpc::Request& m, Outbox& out);
+  void finish(RequestId id, const KvAnswer& answer, Outbox& out);
+  void on_ping(NodeId from, const rpc::Ping& m, Outbox& out);
+  void ping(Outbox& out);
+  void reserve_ids(Outbox& out);
+
+  // replica.cpp
+  raft::Core& open(RangeId id, Outbox& out);
+  void found(const Value& state, Outbox& out);
+  void on_raft(NodeId from, const rpc::Raft& m, Outbox& out);
+  bool on_range_timer(Timer timer, Outbox& out);
+  void catch_up(RangeId id, raft::Core& core, Outbox& out);
+  void restore(Range& range, raft::Core& core, Outbox& out);
+  void apply_next(Range& range, raft::Core& core, Outbox& out);
+  void lead(Range& range, raft::Core& core, Outbox& out);
+  void publish(const Descriptor& range, Outbox& out);
+
+  // lease.cpp
+  Lease lease_for(NodeId holder, const Outbox& out);
+  bool serves(Range& range, Outbox& out);
+  void follow_lease(Range& range, Outbox& out);
+  void stop_serving(Range& range, Outbox& out);
+  ProposalId propose(Range& range, Value what, Outbox& out);
+  void flush(Range& range, raft::Core& core, Outbox& out);
+  void end_lease(Range& range, RangeChange change, NodeId next, Outbox& out);
+  void close_timestamp(Tenure& tenure, const Outbox& out);
+  void tick(Outbox& out);
+  void on_closed(const rpc::Closed& m, Outbox& out);
+
+  // queues.cpp
+  bool on_operator(const Value& request, Outbox& out);
+  bool carry_out(Range& range, const Value& request, Outbox& out);
+  bool steady(const Range& range) const;
+  bool can_take_lease(const Range& range, NodeId node, const Outbox& out) const;
+  NodeId heir(const Range& range, const std::vector<NodeId>& among, const Outbox& out) const;
+  void split(Range& range, const std::string& key, NodeId holder, Outbox& out);
+  void move_voters(Range& range, std::vector<NodeId> wanted, Outbox& out);
+  void consider_split(Range& range, Outbox& out);
+  void consider_moves(Range& range, Outbox& out);
+  void ask_to_be_merged(const Range& range, Outbox& out);
+  void on_absorb(const rpc::Absorb& m, Outbox& out);
+  void review_ranges(Outbox& out);
+};
+
+}  // namespace netsplit::cockroach

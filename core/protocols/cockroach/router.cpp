@@ -1,0 +1,99 @@
+#include "core/protocols/cockroach/router.h"
+
+#include <algorithm>
+#include <utility>
+
+namespace netsplit::cockroach {
+namespace {
+
+constexpr Duration kResendAfter = ms(200);  ///< and two round trips
+constexpr Duration kAskAgainAfter = ms(500);
+constexpr Duration kLongestBackOff = ms(100);
+
+/// Long enough for another replica to take over.
+Time patience_ends(const Router::Means& means) {
+  return means.out.elapsed() + means.config.lease_duration + 3 * means.config.election_timeout;
+}
+
+}  // namespace
+
+void RangeCache::learn(const Descriptor& range) {
+  const Span& span = range.span;
+  const auto last = span.end.empty() ? from.end() : from.lower_bound(span.end);
+  for (auto known = std::prev(from.upper_bound(span.key)); known != last; ++known)
+    if (known->second.newer_than(range)) return;
+  if (!span.end.empty()) from.try_emplace(span.end, at(span.end));
+  from.erase(from.upper_bound(span.key), span.end.empty() ? from.end() : from.find(span.end));
+  from[span.key] = range;
+}
+
+RequestId Router::send(KvRequest request, Origin origin, const Means& means) {
+  const RequestId id = base + ++made;
+  attempt(id, calls.emplace_hint(calls.end(), id, Call{std::move(request), origin, patience_ends(means)})->second, means);
+  return id;
+}
+
+void Router::attempt(RequestId id, Call& call, const Means& means) {
+  const Descriptor& range = cache.at(call.request.key);
+  const Cluster& cluster = means.cluster;
+  call.target = range.leaseholder;
+  call.range = range.id;
+  call.changed = range.changed;
+  if (call.request.nearest && call.serial == 0) {
+    const auto live = [&](NodeId node) { return cluster.live(node, means.config, means.out.elapsed()); };
+    for (const auto* replicas : {&range.voters, &range.non_voters})
+      for (const NodeId node : *replicas)
+        if (live(node) && (!live(call.target) || cluster.round_trip(node) < cluster.round_trip(call.target)))
+          call.target = node;
+  }
+  means.out.send(call.target, rpc::Request{means.clock.now(means.out.now()), id, range.id, range.changed, call.request});
+  wait(id, call, means.out.elapsed() + kResendAfter + 2 * cluster.round_trip(call.target));
+}
+
+void Router::wait(RequestId id, Call& call, Time until) {
+  agenda.add({until, 0, static_cast<std::uint32_t>(id - base), ++call.serial});
+}
+
+void Router::put_off(NodeId from, const rpc::Response& response, const Means& means) {
+  const auto found = calls.find(response.id);
+  if (found == calls.end() || found->second.target != from) return;
+  Call& call = found->second;
+  if (response.kind == rpc::Response::Kind::waiting) {
+    call.give_up = patience_ends(means);
+    call.misses = 0;
+    return wait(response.id, call, means.out.elapsed() + kAskAgainAfter);
+  }
+  const Descriptor& range = cache.at(call.request.key);
+  if (range.leaseholder != from || range.id != call.range || range.changed != call.changed)
+    return attempt(response.id, call, means);
+  call.target = kNobody;
+  wait(response.id, call, means.out.elapsed() + std::min(kLongestBackOff, ms(2) * (1 << std::min(call.misses, 6u))));
+}
+
+RequestId Router::retry(const Means& means) {
+  Agenda::Entry due;
+  while (agenda.take(means.out.elapsed(), due)) {
+    const auto found = calls.find(base + due.slot);
+    if (found == calls.end() || found->second.serial != due.serial) continue;
+    Call& call = found->second;
+    if (means.out.elapsed() >= call.give_up) return found->first;
+    if (++call.misses > (call.target == kNobody ? 5u : 1u)) look_up(call.request.key, call.misses + due.slot, means);
+    attempt(found->first, call, means);
+  }
+  return 0;
+}
+
+void Router::look_up(const std::string& key, std::uint64_t turn, const Means& means) const {
+  const std::vector<NodeId>& nodes = turn % 2 == 0 ? cache.at(key).voters : means.config.members;
+  const NodeId asked = nodes[static_cast<std::size_t>(turn / 2 % nodes.size())];
+  if (asked != means.out.self()) means.out.send(asked, rpc::Lookup{means.clock.now(means.out.now()), key});
+}
+
+void Router::settle(Timer timer, Outbox& out) {
+  agenda.settle(timer, out, [&](const Agenda::Entry& entry) {
+    const auto found = calls.find(base + entry.slot);
+    return found != calls.end() && found->second.serial == entry.serial;
+  });
+}
+
+}  // namespace netsplit::cockroach

@@ -1,0 +1,73 @@
+#pragma once
+#include <cstdint>
+#include <map>
+#include <string>
+
+#include "core/protocols/cockroach/cluster.h"
+#include "core/protocols/parts/agenda.h"
+
+// Gets a request to the range that has its key (CockroachDB's DistSender and its range cache).
+// Simplified: there are no meta ranges. A new leaseholder tells all nodes, and a node that is at a loss asks the others in turn.
+namespace netsplit::cockroach {
+
+/// Has something for every key, which may be out of date.
+struct RangeCache {
+  std::map<std::string, Descriptor> from;  ///< by the first key for which it is the latest that is known
+
+  const Descriptor& at(const std::string& key) const { return std::prev(from.upper_bound(key))->second; }
+  /// REQUIRES: the key is not empty.
+  const Descriptor& before(const std::string& key) const { return std::prev(from.lower_bound(key))->second; }
+  void learn(const Descriptor& range);
+  bool operator==(const RangeCache&) const = default;
+};
+
+struct Router {
+  /// Who waits for the answer: the gateway, an operator, or the evaluator under a lease.
+  struct Origin {
+    RangeId range = 0;
+    std::uint64_t sequence = 0;
+    bool of_operator = false;
+    bool operator==(const Origin&) const = default;
+  };
+  struct Call {
+    KvRequest request;
+    Origin origin;
+    Time give_up{};
+    NodeId target = kNobody;  ///< kNobody: it backs off
+    RangeId range = 0;
+    raft::Index changed = 0;
+    std::uint32_t serial = 0;  ///< of its entry in the agenda
+    std::uint32_t misses = 0;
+    bool operator==(const Call&) const = default;
+  };
+  /// What it is lent for each call.
+  struct Means {
+    const NodeConfig& config;
+    const Cluster& cluster;
+    Clock& clock;
+    Outbox& out;
+  };
+
+  RangeCache cache;
+  std::map<RequestId, Call> calls;
+  Agenda agenda;
+  RequestId base = 0;  ///< above those of earlier lives
+  std::uint32_t made = 0;
+
+  RequestId send(KvRequest request, Origin origin, const Means& means);
+  /// For a response that is no answer.
+  void put_off(NodeId from, const rpc::Response& response, const Means& means);
+  /// Sends again what is due. Returns a call that has to be given up, or 0 when nothing more is due.
+  RequestId retry(const Means& means);
+  /// Asks a replica or a member, another one with each `turn`.
+  void look_up(const std::string& key, std::uint64_t turn, const Means& means) const;
+  /// At the end of each event.
+  void settle(Timer timer, Outbox& out);
+  bool operator==(const Router&) const = default;
+
+ private:
+  void attempt(RequestId id, Call& call, const Means& means);
+  void wait(RequestId id, Call& call, Time until);
+};
+
+}  // namespace netsplit::cockroach
