@@ -37,8 +37,8 @@ std::optional<ConfigProblem> region_problem(const NodeConfig& config, const Clus
   };
   if (config.primary_region.empty()) {
     if (config.survive == Survive::region)
-      return ConfigProblem{"survive",
-                           "database must have associated regions before a survival goal can be set: set `primary_region`"};
+      return ConfigProblem{
+          "survive", "database must have associated regions before a survival goal can be set: set `primary_region`"};
     if (config.table_locality == TableLocality::global || !config.partitions.empty())
       return ConfigProblem{config.partitions.empty() ? "table_locality" : "partitions",
                            "cannot set LOCALITY on a table in a database that is not multi-region enabled: set "
@@ -51,7 +51,8 @@ std::optional<ConfigProblem> region_problem(const NodeConfig& config, const Clus
                          "at least 3 regions are required for surviving a region failure (SQLSTATE 22023): add regions "
                          "to `localities`, or survive a zone"};
   if (config.table_locality == TableLocality::global && !config.partitions.empty())
-    return ConfigProblem{"partitions", "found partitions of a global table, expected none: all its rows are everywhere"};
+    return ConfigProblem{"partitions",
+                         "found partitions of a global table, expected none: all its rows are everywhere"};
   for (std::size_t i = 0; i < config.partitions.size(); ++i)
     if (std::ranges::count(regions, config.partitions[i].region) == 0)
       return unknown("partitions/" + std::to_string(i) + "/region", config.partitions[i].region);
@@ -178,9 +179,10 @@ Placement Cluster::place(const Descriptor& range, const std::string& home, const
 
 std::vector<RangeState> first_ranges(const NodeConfig& config) {
   std::map<std::string, std::string> homes{{"", ""}};
+  const std::size_t width = std::max<std::size_t>(4, std::to_string(config.keys - 1).size());
   for (std::int64_t i = 1; i < config.ranges; ++i) {
     const std::string digits = std::to_string(i * config.keys / config.ranges);
-    homes[config.key_prefix + std::string(4 - std::min<std::size_t>(digits.size(), 4), '0') + digits];
+    homes[config.key_prefix + std::string(width - digits.size(), '0') + digits];
   }
   for (const Partition& partition : config.partitions) homes[partition.from] = partition.region;
   Cluster cluster;

@@ -20,24 +20,37 @@ void NodeConfig::options(Options& o) {
   static constexpr std::string_view kTables[] = {"regional", "global"};
   o.nodes("members", members, "The nodes of the cluster, the same list on each.");
   o.duration("max_offset", max_offset, ms(1), 5s, "How far the clocks of two nodes are taken to be apart at most.");
-  o.flag("clock_check", clock_check, "Whether a node stops when its clock is off by more than 80 % of `max_offset`, and ignores messages from more than `max_offset` ahead.");
+  o.flag("clock_check", clock_check,
+         "Whether a node stops when its clock is off by more than 80 % of `max_offset`, and ignores messages from more "
+         "than `max_offset` ahead.");
   o.integer("ranges", ranges, 1, 2000, "How many ranges there are at first. They share `keys` evenly.");
-  o.integer("keys", keys, 1, 10'000, "How many keys the clients use, for the first ranges to share.");
+  o.integer("keys", keys, 1, 1'000'000, "How many keys the clients use, for the first ranges to share.");
   o.text("key_prefix", key_prefix, 40, "What the clients' keys begin with.");
   o.integer("num_replicas", num_replicas, 1, 9, "How many voters a range has, unless there is a `primary_region`.");
-  o.list("localities", localities, 100, "Where the nodes are, as `--locality` tells each. Replicas are spread over regions and zones.");
-  o.text("primary_region", primary_region, 60, "The home region of ranges, where their leases are. With one, every region has a replica of every range.");
-  o.one_of("survive", survive, kGoals, "The survival goal: `zone` keeps three voters in the home region, `region` two of five.");
-  o.one_of("table_locality", table_locality, kTables, "A `global` table is read in every region without delay, and its writes wait.");
+  o.list("localities", localities, 100,
+         "Where the nodes are, as `--locality` tells each. Replicas are spread over regions and zones.");
+  o.text("primary_region", primary_region, 60,
+         "The home region of ranges, where their leases are. With one, every region has a replica of every range.");
+  o.one_of("survive", survive, kGoals,
+           "The survival goal: `zone` keeps three voters in the home region, `region` two of five.");
+  o.one_of("table_locality", table_locality, kTables,
+           "A `global` table is read in every region without delay, and its writes wait.");
   o.list("partitions", partitions, 100, "Keys with another home region, as in a table that is REGIONAL BY ROW.");
-  o.integer("range_max_keys", range_max_keys, 2, 1'000'000'000, "A range with more keys splits. It stands for `range_max_bytes`.");
-  o.integer("load_qps_threshold", load_qps_threshold, 0, 1'000'000, "A range that gets so many requests a second for 10 s splits; 0: never.");
-  o.duration("time_until_store_dead", time_until_store_dead, 1s, 24h, "How long a node is silent before its replicas are replaced.");
-  o.duration("lease_duration", lease_duration, ms(500), 10min, "How long a range's lease lasts. It is extended when half of that is left.");
-  o.duration("heartbeat", heartbeat, ms(50), 1min, "How often Raft leaders send heartbeats, and nodes ping each other.");
-  o.duration("election_timeout", election_timeout, ms(100), 10min, "A replica campaigns after one to two times this without a Raft leader.");
+  o.integer("range_max_keys", range_max_keys, 2, 1'000'000'000,
+            "A range with more keys splits. It stands for `range_max_bytes`.");
+  o.integer("load_qps_threshold", load_qps_threshold, 0, 1'000'000,
+            "A range that gets so many requests a second for 10 s splits; 0: never.");
+  o.duration("time_until_store_dead", time_until_store_dead, 1s, 24h,
+             "How long a node is silent before its replicas are replaced.");
+  o.duration("lease_duration", lease_duration, ms(500), 10min,
+             "How long a range's lease lasts. It is extended when half of that is left.");
+  o.duration("heartbeat", heartbeat, ms(50), 1min,
+             "How often Raft leaders send heartbeats, and nodes ping each other.");
+  o.duration("election_timeout", election_timeout, ms(100), 10min,
+             "A replica campaigns after one to two times this without a Raft leader.");
   o.duration("closed_timestamp_target", closed_target, ms(1), 1h, "How far closed timestamps lag behind the present.");
-  o.duration("side_transport_interval", side_transport_interval, ms(20), ms(1000), "How often leaseholders close timestamps of idle ranges.");
+  o.duration("side_transport_interval", side_transport_interval, ms(20), ms(1000),
+             "How often leaseholders close timestamps of idle ranges.");
 
   // Of transactions.
   o.flag("kv.transaction.write_pipelining.enabled", write_pipelining, "A write is answered before it is replicated.");

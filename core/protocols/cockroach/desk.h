@@ -28,10 +28,13 @@ class Desk final : public Replica {
   RequestId send(KvRequest request) override;
   void cancel(RequestId id) override { node_.router.calls.erase(id); }
   bool global() const override { return node_.config.table_locality == TableLocality::global; }
+  void did(Deed deed) override { node_.deeds.push_back(std::move(deed)); }
   const Span& span() const override { return range_->state.where.span; }
   const RangeData& data() const override { return range_->state.data; }
   Timestamp lease_start() const override { return range_->state.lease.start; }
-  bool covers(Timestamp timestamp) const override { return timestamp < range_->tenure->expiration - config().max_offset; }
+  bool covers(Timestamp timestamp) const override {
+    return timestamp < range_->tenure->expiration - config().max_offset;
+  }
   Timestamp closed() const override;
   ProposalId propose(Value batch) override { return node_.propose(*range_, std::move(batch), out_); }
   void answer(Caller caller, Value body) override;
@@ -46,9 +49,12 @@ class Desk final : public Replica {
 /// As raft::ToGroup, with the clock on each message.
 class ToRaft final : public raft::Effects {
  public:
-  ToRaft(Node& node, RangeId range, Outbox& out) : group_(node.groups, range, out), node_(node), range_(range), out_(out) {}
+  ToRaft(Node& node, RangeId range, Outbox& out)
+      : group_(node.groups, range, out), node_(node), range_(range), out_(out) {}
   Time elapsed() const override { return out_.elapsed(); }
-  void send(NodeId to, Value message) override { out_.send(to, rpc::Raft{node_.now(out_), range_, std::move(message)}); }
+  void send(NodeId to, Value message) override {
+    out_.send(to, rpc::Raft{node_.now(out_), range_, std::move(message)});
+  }
   void arm(Timer timer, Duration lo, Duration hi) override { group_.arm(timer, lo, hi); }
   void cancel(Timer timer) override { group_.cancel(timer); }
   void sync(const raft::Disk& disk, Timer done) override { group_.sync(disk, done); }

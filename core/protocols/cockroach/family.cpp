@@ -1,7 +1,6 @@
 // All that the rest of the program knows of this family.
 #include <array>
 
-#include "core/contracts/contender.h"
 #include "core/contracts/database.h"
 #include "core/protocols/cockroach/desk.h"
 #include "core/protocols/cockroach/mutations.h"
@@ -15,10 +14,13 @@ std::vector<Monitor> node_monitors(std::span<const NodeId>) { return {Monitor::o
 
 constexpr std::array kRequests{
     RequestEntry{"split_at", "Split a range at a key.", &make_request<rpc::SplitAt>},
-    RequestEntry{"unsplit_at", "Merge the range that begins at a key into the one before it.", &make_request<rpc::UnsplitAt>},
+    RequestEntry{"unsplit_at", "Merge the range that begins at a key into the one before it.",
+                 &make_request<rpc::UnsplitAt>},
     RequestEntry{"relocate_lease", "Move a range's lease to another of its voters.", &make_request<rpc::RelocateLease>},
-    RequestEntry{"relocate_voter", "Move one of a range's voting replicas to another node.", &make_request<rpc::RelocateVoter>},
-    RequestEntry{"set_region", "Give a range another home region. Its voters and its lease move there.", &make_request<rpc::SetRegion>},
+    RequestEntry{"relocate_voter", "Move one of a range's voting replicas to another node.",
+                 &make_request<rpc::RelocateVoter>},
+    RequestEntry{"set_region", "Give a range another home region. Its voters and its lease move there.",
+                 &make_request<rpc::SetRegion>},
 };
 
 constexpr std::array kRoles{
@@ -39,22 +41,27 @@ constexpr std::array kNotes{
     NoteWords{kSplitRange.name, told_as("splits range {}")},
     NoteWords{kMergedRange.name, told_as("merges range {} into the one before it")},
     NoteWords{kMovedReplicas.name, told_as("has changed the voters of range {}")},
-    NoteWords{kClockError.name, told_as("stops: its clock is more than {} ms away from at least half of the known nodes"), true},
+    NoteWords{kClockError.name,
+              told_as("stops: its clock is more than {} ms away from at least half of the known nodes"), true},
 };
 
 constexpr std::array kTerms{
     term_of(kOneLeaseholder),
     term_of(kKeysCoveredOnce),
     term_of(kClosedMeansClosed),
-    GlossaryTerm{"leaseholder", told_as("The one replica of a range that serves its current reads and proposes its writes, "
-                                        "until its lease expires or is transferred.")},
-    GlossaryTerm{"closed timestamp", told_as("A leaseholder's promise that no new write will land at or below this time. "
-                                             "Any replica that has caught up can serve reads up to it.")},
+    GlossaryTerm{"leaseholder",
+                 told_as("The one replica of a range that serves its current reads and proposes its writes, "
+                         "until its lease expires or is transferred.")},
+    GlossaryTerm{"closed timestamp",
+                 told_as("A leaseholder's promise that no new write will land at or below this time. "
+                         "Any replica that has caught up can serve reads up to it.")},
     GlossaryTerm{"follower read", told_as("A read that the nearest replica serves, at a timestamp that is closed.")},
-    GlossaryTerm{"survival goal", told_as("What a database has to outlive: the loss of a zone, or of a whole region. It "
-                                          "decides where replicas go, and so how long a write takes.")},
-    GlossaryTerm{"global table", told_as("A table that every region reads locally and up to date. Its writes land in the "
-                                         "future, and wait until that time has come.")},
+    GlossaryTerm{"survival goal",
+                 told_as("What a database has to outlive: the loss of a zone, or of a whole region. It "
+                         "decides where replicas go, and so how long a write takes.")},
+    GlossaryTerm{"global table",
+                 told_as("A table that every region reads locally and up to date. Its writes land in the "
+                         "future, and wait until that time has come.")},
 };
 
 }  // namespace

@@ -32,12 +32,14 @@ void Node::follow_lease(Range& range, Outbox& out) {
   const RangeState& state = range.state;
   const Lease& lease = state.lease;
   if (range.tenure && range.tenure->sequence != lease.sequence) {
-    if (config.mutation == Mutation::serve_after_transfer && range.tenure->evaluator && lease.holder != out.self()) return;
+    if (config.mutation == Mutation::serve_after_transfer && range.tenure->evaluator && lease.holder != out.self())
+      return;
     stop_serving(range, out);
     range.tenure.reset();
     --leases;
   }
-  if (lease.holder != out.self() || lease.life != life || state.frozen || leased[state.where.id] >= lease.sequence) return;
+  if (lease.holder != out.self() || lease.life != life || state.frozen || leased[state.where.id] >= lease.sequence)
+    return;
   leased[state.where.id] = lease.sequence;
   ++leases;
   Tenure& tenure = range.tenure.emplace(Tenure{});
@@ -52,7 +54,8 @@ void Node::stop_serving(Range& range, Outbox& out) {
   Tenure& tenure = *range.tenure;
   tenure.evaluator.reset();
   for (const Caller& caller : std::exchange(tenure.callers, {}))
-    out.send(caller.node, rpc::Response{now(out), caller.id, rpc::Response::Kind::not_leaseholder, {}, {range.state.where}});
+    out.send(caller.node,
+             rpc::Response{now(out), caller.id, rpc::Response::Kind::not_leaseholder, {}, {range.state.where}});
 }
 
 ProposalId Node::propose(Range& range, Value what, Outbox& out) {
@@ -93,7 +96,7 @@ void Node::tick(Outbox& out) {
     Tenure& tenure = *range.tenure;
     if (tenure.pending.empty() && tenure.closed > range.closed) {
       range.closed = tenure.closed;
-      deeds.push_back({RangeDeed::Kind::closed, id, core.applied, range.closed});
+      range_deeds.push_back({RangeDeed::Kind::closed, id, core.applied, range.closed});
     }
     for (const auto* replicas : {&range.state.where.voters, &range.state.where.non_voters})
       for (const NodeId node : *replicas)
@@ -101,7 +104,8 @@ void Node::tick(Outbox& out) {
           updates[node].ranges.push_back({id, core.applied, core.disk.log.term_at(core.applied), range.closed});
     const Duration left = tenure.expiration.wall - clock.latest.wall;
     if (left <= config.lease_duration / 2 + config.side_transport_interval && tenure.extension <= range.state.number)
-      tenure.extension = propose(range, Value::of(RangeChange{RangeChange::Kind::extend, lease_for(out.self(), out)}), out);
+      tenure.extension =
+          propose(range, Value::of(RangeChange{RangeChange::Kind::extend, lease_for(out.self(), out)}), out);
   }
   for (auto& [node, update] : updates) {
     update.clock = now(out);

@@ -26,7 +26,8 @@ struct StoreIdent {
 }  // namespace
 
 RequestId Desk::send(KvRequest request) {
-  const Router::Origin origin = range_ ? Router::Origin{range_->state.where.id, range_->tenure->sequence} : Router::Origin{};
+  const Router::Origin origin =
+      range_ ? Router::Origin{range_->state.where.id, range_->tenure->sequence} : Router::Origin{};
   return node_.router.send(std::move(request), origin, node_.means(out_));
 }
 
@@ -37,7 +38,7 @@ Timestamp Desk::closed() const {
 
 void Desk::answer(Caller caller, Value body) {
   range_->tenure->callers.erase(caller);
-  node_.deeds.push_back({RangeDeed::Kind::served, range_->state.where.id, range_->tenure->sequence});
+  node_.range_deeds.push_back({RangeDeed::Kind::served, range_->state.where.id, range_->tenure->sequence});
   out_.send(caller.node, rpc::Response{now(), caller.id, rpc::Response::Kind::answered, {std::move(body), span()}});
 }
 
@@ -94,6 +95,7 @@ void Node::reserve_ids(Outbox& out) {
 
 bool Node::receive(NodeId from, const Value& message, Outbox& out) {
   ++events;
+  range_deeds.clear();
   deeds.clear();
   start(out);
   if (stage != Stage::running) return true;
@@ -152,7 +154,9 @@ void Node::on_request(NodeId from, const rpc::Request& m, Outbox& out) {
   const auto refuse = [&] {
     out.send(from, rpc::Response{now(out), m.id, Kind::not_leaseholder, {}, {router.cache.at(request.key)}});
   };
-  const auto has_key = [&](const Range* r) { return r && r->state.where.id != 0 && r->state.where.span.contains(request.key); };
+  const auto has_key = [&](const Range* r) {
+    return r && r->state.where.id != 0 && r->state.where.span.contains(request.key);
+  };
   Range* range = find(m.range);
   if (!has_key(range) || range->state.frozen) range = find(router.cache.at(request.key).id);
   if (!has_key(range)) return refuse();
@@ -220,6 +224,7 @@ void Node::ping(Outbox& out) {
 
 void Node::timeout(Timer timer, Outbox& out) {
   ++events;
+  range_deeds.clear();
   deeds.clear();
   if (stage == Stage::waiting && timer.is(kClockSettles)) {
     run(out);
@@ -254,24 +259,27 @@ void Node::describe(Describer& d) const {
   d.number("replicas", as_number(ranges.size()));
   d.number("leases", leases);
   d.number("requests served", as_number(served));
-  d.number("follower reads", as_number(follower_reads));
+  d.number("follower reads served", as_number(follower_reads));
   gateway.describe(d);
   if (d.fields_only()) return;
-  static constexpr std::string_view kColumns[] = {"range", "keys", "leaseholder", "voters", "non-voters", "closed here"};
+  static constexpr std::string_view kColumns[] = {"range",  "keys",       "leaseholder",
+                                                  "voters", "non-voters", "closed here"};
   d.table("range cache", kColumns);
   std::size_t shown = 0;
   for (const auto& [first, range] : router.cache.from) {
     if (++shown > kRangesShown) break;
     const auto own = ranges.find(range.id);
     const bool closed = own != ranges.end() && own->second.closed != kEarliest;
-    const std::string cells[] = {"r" + std::to_string(range.id),
-                                 span_text(range.span),
-                                 d.node_name(range.leaseholder),
-                                 d.node_names(range.voters),
-                                 d.node_names(range.non_voters),
-                                 closed ? std::to_string(own->second.closed.wall / ms(1)) + " ms" : ""};
+    const std::string cells[] = {
+        "r" + std::to_string(range.id), span_text(range.span),
+        d.node_name(range.leaseholder), d.node_names(range.voters),
+        d.node_names(range.non_voters), closed ? std::to_string(own->second.closed.wall / ms(1)) + " ms" : ""};
     d.row(cells, own != ranges.end() && own->second.tenure ? Tone::active : Tone::plain);
   }
+  d.table("intents", RangeData::kIntentColumns);
+  std::size_t room = kRangesShown;
+  for (const auto& [id, range] : ranges)
+    if (range.tenure) range.state.data.list_intents(d, room);
 }
 
 }  // namespace netsplit::cockroach

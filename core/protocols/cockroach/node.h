@@ -77,7 +77,8 @@ struct Node {
   std::uint64_t served = 0;
   std::uint64_t follower_reads = 0;
   std::uint64_t events = 0;
-  std::vector<RangeDeed> deeds;
+  std::vector<RangeDeed> range_deeds;
+  std::vector<Deed> deeds;
 
   // node.cpp
   void start(Outbox& out);

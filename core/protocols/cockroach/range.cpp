@@ -131,8 +131,8 @@ void RangeCommand::describe(Describer& d) const {
 }
 
 void RangeChange::describe(Describer& d) const {
-  static constexpr std::string_view kKinds[] = {"extend the lease", "set non-voters", "set the region", "transfer the lease",
-                                                "split", "freeze", "merge"};
+  static constexpr std::string_view kKinds[] = {
+      "extend the lease", "set non-voters", "set the region", "transfer the lease", "split", "freeze", "merge"};
   d.text("does", kKinds[static_cast<std::size_t>(kind)]);
   if (!text.empty()) d.text(kind == Kind::split ? "key" : "region", text);
   if (lease.holder != kNobody) d.node("holder", lease.holder);

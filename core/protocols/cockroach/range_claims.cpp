@@ -15,13 +15,14 @@ std::span<const Label* const> RangeMonitor::claims() {
 
 void RangeMonitor::observe(NodeId changed, const Role& role, Time, std::vector<Finding>& findings) {
   const auto* node = role.as<Node>();
-  if (!node || node->deeds.empty()) return;
+  if (!node || node->range_deeds.empty()) return;
   const std::pair event(node->life, node->events);
   if (std::exchange(events[changed], event) == event) return;
   OfCluster& cluster = clusters[node->config.members.front()];
   if (cluster.ends.empty())
-    for (const RangeState& range : first_ranges(node->config)) cluster.ends[range.where.span.key] = range.where.span.end;
-  for (const RangeDeed& deed : node->deeds) {
+    for (const RangeState& range : first_ranges(node->config))
+      cluster.ends[range.where.span.key] = range.where.span.end;
+  for (const RangeDeed& deed : node->range_deeds) {
     const std::size_t highest = std::max(deed.range, deed.parts.empty() ? 0 : deed.parts.back().id);
     if (highest >= cluster.ranges.size()) cluster.ranges.resize(highest + 1);
     Seen& seen = cluster.ranges[deed.range];
@@ -43,7 +44,8 @@ void RangeMonitor::observe(NodeId changed, const Role& role, Time, std::vector<F
       if (deed.timestamp <= seen.closed)
         findings.push_back({&kClosedMeansClosed, called(changed) + " applies a write at " +
                                                      std::to_string(deed.timestamp.wall / ms(1)) + " ms to " + name() +
-                                                     ", which has closed " + std::to_string(seen.closed.wall / ms(1)) + " ms"});
+                                                     ", which has closed " + std::to_string(seen.closed.wall / ms(1)) +
+                                                     " ms"});
     } else if (deed.number > seen.reshaped) {
       seen.reshaped = deed.number;
       reshape(cluster, deed, findings);

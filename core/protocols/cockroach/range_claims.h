@@ -14,8 +14,9 @@ namespace netsplit::cockroach {
 inline constexpr Label kOneLeaseholder{
     "One Leaseholder", "Two nodes served one range",
     told_as("Once a range has been served under a lease, nobody serves it under an earlier one.")};
-inline constexpr Label kKeysCoveredOnce{"Keys Covered Once", "Ranges overlapped or left a gap",
-                                        told_as("Through all splits and merges, each key belongs to exactly one range.")};
+inline constexpr Label kKeysCoveredOnce{
+    "Keys Covered Once", "Ranges overlapped or left a gap",
+    told_as("Through all splits and merges, each key belongs to exactly one range.")};
 inline constexpr Label kClosedMeansClosed{
     "Closed Means Closed", "A write landed at a closed timestamp",
     told_as("No new write to a range lands at or below a timestamp that the range has closed.")};

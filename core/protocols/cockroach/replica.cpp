@@ -122,10 +122,10 @@ void Node::apply_next(Range& range, raft::Core& core, Outbox& out) {
   const RangeId id = state.where.id;
   const Lease before = state.lease;
   const Applied did = apply_entry(state, index, entry, config.mutation);
-  if (did.lowest_write != kLatest) deeds.push_back({RangeDeed::Kind::wrote, id, index, did.lowest_write});
+  if (did.lowest_write != kLatest) range_deeds.push_back({RangeDeed::Kind::wrote, id, index, did.lowest_write});
   if (state.closed > range.closed) {
     range.closed = state.closed;
-    deeds.push_back({RangeDeed::Kind::closed, id, index, state.closed});
+    range_deeds.push_back({RangeDeed::Kind::closed, id, index, state.closed});
   }
   const bool own = did.command && range.tenure && range.tenure->sequence == did.command->sequence;
   if (own && !range.tenure->pending.empty()) {
@@ -137,13 +137,13 @@ void Node::apply_next(Range& range, raft::Core& core, Outbox& out) {
     if (!did.change && serves(range, out)) tenure.evaluator->applied(did.command->number, desk);
   }
   if (const auto* right = did.split_off.as<RangeState>()) {
-    deeds.push_back({RangeDeed::Kind::split, id, index, {}, {state.where, right->where}});
+    range_deeds.push_back({RangeDeed::Kind::split, id, index, {}, {state.where, right->where}});
     if (own) out.note(kSplitRange, id);
     if (core.is_leader()) publish(right->where, out);
     found(did.split_off, out);
   } else if (did.change && did.change->kind == Kind::merge) {
     const Descriptor& gone = did.change->frozen.as<RangeState>()->where;
-    deeds.push_back({RangeDeed::Kind::merged, id, index, {}, {state.where, gone}});
+    range_deeds.push_back({RangeDeed::Kind::merged, id, index, {}, {state.where, gone}});
     if (own) out.note(kMergedRange, gone.id);
   } else if (own && state.frozen) {
     ask_to_be_merged(range, out);

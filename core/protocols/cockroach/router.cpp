@@ -29,7 +29,8 @@ void RangeCache::learn(const Descriptor& range) {
 
 RequestId Router::send(KvRequest request, Origin origin, const Means& means) {
   const RequestId id = base + ++made;
-  attempt(id, calls.emplace_hint(calls.end(), id, Call{std::move(request), origin, patience_ends(means)})->second, means);
+  attempt(id, calls.emplace_hint(calls.end(), id, Call{std::move(request), origin, patience_ends(means)})->second,
+          means);
   return id;
 }
 
@@ -46,7 +47,8 @@ void Router::attempt(RequestId id, Call& call, const Means& means) {
         if (live(node) && (!live(call.target) || cluster.round_trip(node) < cluster.round_trip(call.target)))
           call.target = node;
   }
-  means.out.send(call.target, rpc::Request{means.clock.now(means.out.now()), id, range.id, range.changed, call.request});
+  means.out.send(call.target,
+                 rpc::Request{means.clock.now(means.out.now()), id, range.id, range.changed, call.request});
   wait(id, call, means.out.elapsed() + kResendAfter + 2 * cluster.round_trip(call.target));
 }
 

@@ -40,7 +40,8 @@ using RequestId = std::uint64_t;   ///< never 0, and never used again by that no
 using ProposalId = std::uint64_t;  ///< never 0, and rising
 
 struct KvRequest {
-  std::string key;  ///< it goes to the range that has this key; what reaches further is cut at that range's end by evaluation
+  std::string
+      key;  ///< it goes to the range that has this key; what reaches further is cut at that range's end by evaluation
   Value body;
   Timestamp timestamp = kEarliest;        ///< the highest at which it reads: the lease has to last beyond it
   std::optional<Timestamp> nearest = {};  ///< a read that any replica may serve which has closed this timestamp
@@ -75,7 +76,7 @@ class Sender {
   /// Whether the table is GLOBAL: its closed timestamps lead the present, so that `nearest` is of use for reads of the present.
   virtual bool global() const = 0;
   /// Adds it to Node::deeds, which holds those of the latest event.
-  virtual void did(Deed) {}
+  virtual void did(Deed deed) = 0;
 
  protected:
   ~Sender() = default;
