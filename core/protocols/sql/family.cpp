@@ -1,10 +1,97 @@
 // All that the rest of the program knows of this family.
+#include <array>
+
 #include "core/protocols/family.h"
+#include "core/protocols/sql/claims.h"
+#include "core/protocols/sql/mutations.h"
+#include "core/protocols/sql/problems.h"
+#include "core/protocols/sql/server.h"
 
 namespace netsplit::sql {
+namespace {
+
+/// Both products are one struct, so that the page holds its code once.
+class ServerDraft final : public RoleDraft {
+ public:
+  explicit ServerDraft(Product product) { server_.config = ServerConfig::of(product); }
+  void options(Options& o) override { server_.config.options(o); }
+  Role build() const override { return Role::of(server_); }
+  bool makes(const Role& other) const override {
+    const auto* server = other.as<Server>();
+    return server && server->config.engine.product == server_.config.engine.product;
+  }
+
+ private:
+  Server server_;
+};
+
+std::unique_ptr<RoleDraft> postgres_draft() { return std::make_unique<ServerDraft>(Product::postgres); }
+std::unique_ptr<RoleDraft> mysql_draft() { return std::make_unique<ServerDraft>(Product::mysql); }
+
+constexpr std::array kRoles{
+    RoleEntry{
+        .name = "postgres.server",
+        .doc = "A PostgreSQL primary or hot standby, with snapshots, row locks and serializable snapshot isolation.",
+        .glyph = "database",
+        .contract = database::kContract,
+        .draft = &postgres_draft,
+        .mutations = kPostgresMutations,
+        .monitors = &LogMonitor::monitors,
+        .problem = &problem_of},
+    RoleEntry{.name = "mysql.server",
+              .doc = "A MySQL source or replica with InnoDB, which reads from snapshots and writes the latest row.",
+              .glyph = "database",
+              .contract = database::kContract,
+              .draft = &mysql_draft,
+              .mutations = kMysqlMutations,
+              .monitors = &LogMonitor::monitors,
+              .problem = &problem_of},
+};
+
+constexpr std::array kNotes{
+    NoteWords{"deadlock victim", told_as("rolls back transaction {} to end a deadlock")},
+    NoteWords{"recovered from the log", told_as("recovers {} commits from its disk")},
+    NoteWords{"took a base backup", told_as("is too far behind, and copies all rows as of commit {}")},
+};
+
+constexpr std::array kTerms{
+    term_of(kCommitsSurvive),
+    term_of(kStandbyNeverAhead),
+    GlossaryTerm{
+        "write-ahead log",
+        told_as("A database writes each commit to this log before it answers, and replays the log after a crash.")},
+    GlossaryTerm{"hot standby", told_as("A server that replays the log of a primary, and answers reads meanwhile.")},
+    GlossaryTerm{"next-key lock",
+                 told_as("InnoDB's lock on a row and on the gap before it. It keeps others from adding "
+                         "rows to a range that was scanned.")},
+    GlossaryTerm{"serializable snapshot isolation",
+                 told_as("PostgreSQL's serializable level. Reads never wait, but leave SIREAD locks, which show when "
+                         "a transaction has to be rolled back.")},
+};
+
+constexpr std::array kCures{
+    CureEntry{"postgres.server",
+              "commits that wait for the disk",
+              "each commit takes a flush longer",
+              {{{"synchronous_commit", "on"}}}},
+    CureEntry{"mysql.server",
+              "commits that wait for the disk",
+              "each commit takes a flush longer",
+              {{{"innodb_flush_log_at_trx_commit", "1"}}}},
+};
+
+}  // namespace
 
 const Family& family() {
-  static constexpr Family kFamily{.title = "PostgreSQL and MySQL", .about = "", .roles = {}};
+  static constexpr Family kFamily{
+      .title = "PostgreSQL and MySQL",
+      .about =
+          "isolation levels as they really are: lost updates, write skew, deadlocks, replicas that lag, and the "
+          "long fork of RDS",
+      .roles = kRoles,
+      .notes = kNotes,
+      .terms = kTerms,
+      .cures = kCures};
   return kFamily;
 }
 
