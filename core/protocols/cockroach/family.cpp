@@ -5,12 +5,15 @@
 #include "core/protocols/cockroach/desk.h"
 #include "core/protocols/cockroach/mutations.h"
 #include "core/protocols/cockroach/range_claims.h"
+#include "core/protocols/cockroach/txn_claims.h"
 #include "core/protocols/family.h"
 
 namespace netsplit::cockroach {
 namespace {
 
-std::vector<Monitor> node_monitors(std::span<const NodeId>) { return {Monitor::of(RangeMonitor{})}; }
+std::vector<Monitor> node_monitors(std::span<const NodeId>) {
+  return {Monitor::of(RangeMonitor{}), Monitor::of(TxnMonitor{})};
+}
 
 constexpr std::array kRequests{
     RequestEntry{"split_at", "Split a range at a key.", &make_request<rpc::SplitAt>},
@@ -36,6 +39,10 @@ constexpr std::array kRoles{
 };
 
 constexpr std::array kNotes{
+    NoteWords{kDeadlockBroken.name, told_as("aborts transaction {} to break a deadlock")},
+    NoteWords{kExpiredAborted.name, told_as("aborts transaction {}, which has sent no heartbeat for 5 s"), false, true},
+    NoteWords{kRecoveredCommit.name, told_as("finds all writes of the STAGING transaction {}, and commits it")},
+    NoteWords{kRecoveredAbort.name, told_as("misses a write of the STAGING transaction {}, and aborts it")},
     NoteWords{kTookLease.name, told_as("takes the expired lease of range {}"), true, true},
     NoteWords{kGaveLease.name, told_as("transfers the lease of range {}"), true},
     NoteWords{kSplitRange.name, told_as("splits range {}")},
@@ -49,6 +56,20 @@ constexpr std::array kTerms{
     term_of(kOneLeaseholder),
     term_of(kKeysCoveredOnce),
     term_of(kClosedMeansClosed),
+    term_of(kAllIntentsOrNone),
+    term_of(kNoWriteUnderARead),
+    term_of(kCommitIsFinal),
+    GlossaryTerm{"write intent", told_as("A provisional value that also locks its key. It counts once the record of "
+                                         "its transaction says that it has committed.")},
+    GlossaryTerm{"timestamp cache", told_as("A leaseholder's memory of the latest timestamp at which each key was "
+                                            "read. A write has to land above it.")},
+    GlossaryTerm{"uncertainty interval",
+                 told_as("The maximum clock offset above a transaction's first timestamp. A value in it may have been "
+                         "committed before the transaction began, so the transaction has to move above it.")},
+    GlossaryTerm{"read refresh", told_as("A check that nothing a transaction has read has changed up to a later "
+                                         "timestamp. If it succeeds, the transaction moves there without a restart.")},
+    GlossaryTerm{"parallel commit", told_as("A commit whose record is replicated at the same time as its writes. It "
+                                            "counts as soon as all of them are there.")},
     GlossaryTerm{"leaseholder",
                  told_as("The one replica of a range that serves its current reads and proposes its writes, "
                          "until its lease expires or is transferred.")},

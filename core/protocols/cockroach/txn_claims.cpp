@@ -1,0 +1,58 @@
+#include "core/protocols/cockroach/txn_claims.h"
+
+#include <array>
+
+#include "core/protocols/cockroach/kv.h"
+#include "core/protocols/cockroach/node.h"
+
+namespace netsplit::cockroach {
+
+std::span<const Label* const> TxnMonitor::claims() {
+  static constexpr std::array<const Label*, 3> kClaims{&kAllIntentsOrNone, &kNoWriteUnderARead, &kCommitIsFinal};
+  return kClaims;
+}
+
+void TxnMonitor::observe(NodeId, const Role& role, Time, std::vector<Finding>& findings) {
+  const auto* node = role.as<Node>();
+  if (!node) return;
+  for (const Deed& deed : node->deeds) {
+    if (deed.kind <= Deed::Kind::kept) check_versions(deed, findings);
+    if (deed.kind >= Deed::Kind::kept) check_story(deed, findings);
+  }
+}
+
+void TxnMonitor::check_versions(const Deed& deed, std::vector<Finding>& findings) {
+  static constexpr std::size_t kVersions = 16;
+  std::map<Timestamp, Timestamp>& versions = read_until[deed.key];
+  const bool reads = deed.kind == Deed::Kind::read;
+  const auto at = versions.emplace(reads ? deed.seen : deed.at, kEarliest).first;
+  if (reads) at->second.forward(deed.at);
+  const auto check = [&](auto seen, auto missed) {
+    // A transaction reads at the very timestamp at which it writes.
+    if (missed->first < seen->second)
+      findings.push_back({&kNoWriteUnderARead, deed.key + " has a version at " + in_words(missed->first) +
+                                                   ", which a read at " + in_words(seen->second) + " did not see"});
+  };
+  if (at != versions.begin()) check(std::prev(at), at);
+  if (std::next(at) != versions.end()) check(at, std::next(at));
+  if (versions.size() > kVersions) versions.erase(versions.begin());
+}
+
+void TxnMonitor::check_story(const Deed& deed, std::vector<Finding>& findings) {
+  static constexpr std::size_t kStories = 4096;
+  if (stories.size() > kStories) stories.erase(stories.begin());
+  Story& story = stories[deed.txn];
+  if (deed.kind == Deed::Kind::kept || deed.kind == Deed::Kind::acknowledged) story.committed = deed.at;
+  if (deed.kind == Deed::Kind::dropped) story.dropped = std::min(story.dropped, deed.at);
+  story.acknowledged = story.acknowledged || deed.kind == Deed::Kind::acknowledged;
+  story.aborted = story.aborted || deed.kind == Deed::Kind::aborted;
+  if (story.acknowledged && story.aborted)
+    findings.push_back({&kCommitIsFinal, "the client of transaction " + std::to_string(deed.txn) +
+                                             " was told of its commit, and its record says ABORTED"});
+  // A late repetition of a write leaves an intent above the commit, which is rightly dropped.
+  else if (story.dropped <= story.committed)
+    findings.push_back({&kAllIntentsOrNone, "transaction " + std::to_string(deed.txn) + " committed at " +
+                                                in_words(story.committed) + " without one of its writes"});
+}
+
+}  // namespace netsplit::cockroach
