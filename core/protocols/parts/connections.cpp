@@ -37,7 +37,7 @@ bool Connections::admit(NodeId from, const Request& request, Outbox& out) {
   if (verb == Verb::begin) {
     if (!is_new && request.txn <= lane.txn) return false;
     abandon(lane);
-    open.erase(lane.txn);
+    if (!is_new) open.erase(lane.txn);
     lane = {.txn = request.txn, .state = LaneState::busy};
     open[request.txn] = id;
     if (!std::exchange(sweeping, true)) out.arm(kIdleSweep, idle_limit);
