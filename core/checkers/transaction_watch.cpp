@@ -25,6 +25,13 @@ std::string TransactionWatch::plain(std::string_view text) {
   return out;
 }
 
+std::string TransactionWatch::distinct(std::string_view text) {
+  std::string out;
+  for (const char c : text)
+    if (c != kMarkEnds) out += c == kMarkBegins ? '#' : c;
+  return out;
+}
+
 void TransactionWatch::invoked(OpId op, RecordId id, NodeId client, const Value& operation) {
   const auto* asked = operation.as<database::Transaction>();
   if (!asked) return;
@@ -243,13 +250,14 @@ class TransactionWatch::Maker {
     auto key = std::partition_point(sorted_.begin(), sorted_.end(), [&](auto k) { return name(k) < name(scan.key); });
     const auto end = std::partition_point(key, sorted_.end(), [&](auto k) { return name(k) < name(scan.at); });
     for (; key != end; ++key) {
-      if (returned_by_[*key] == nth) continue;
+      if (returned_by_[*key] == nth || ignored_[*key]) continue;
       if (made_.absent_rows == kMostAbsentRows) {
         made_.left_out = "the scans passed over too many rows that were written later";
         return;
       }
       ++made_.absent_rows;
       add_read(*key, {});
+      steps_->back().absent_row = true;
     }
   }
 

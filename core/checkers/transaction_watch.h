@@ -48,13 +48,25 @@ class TransactionWatch {
   Made history(View view, std::span<const HostSpec> hosts) const;
   /// A text about a history, without the marks by which equal numbers differ.
   static std::string plain(std::string_view text);
+  /// The same with marks that can be read: "90#4".
+  static std::string distinct(std::string_view text);
 
+  /// The number of the transaction that this operation is; FlatTable::kAbsent when it is none.
+  std::uint32_t find(OpId op) const;
   /// "move 5 from a1 to a2"
   std::string_view purpose(std::uint32_t transaction) const;
   /// Whether its client has told of any promise.
   bool has_promise(std::uint32_t transaction) const;
   /// The answer to the first committed transaction that read this value; kNoRecord when none did.
   RecordId first_seen(Atom value) const;
+
+  /// What `answer_now` found last, and how many had ended then.
+  struct Memo {
+    std::string_view claim;
+    std::size_t ended = 0;
+    Answer answer = Answer::holds;
+  };
+  mutable Memo memo;
 
  private:
   static constexpr std::uint32_t kNone = FlatTable::kAbsent;
@@ -96,7 +108,6 @@ class TransactionWatch {
   };
   class Maker;
 
-  std::uint32_t find(OpId op) const;
   std::uint32_t key_of(std::string_view name);
   std::uint32_t version_of(const database::Item& item, std::uint32_t key);
   void take_read(std::string_view name, const database::Content& content, std::int64_t initial, RecordId id);

@@ -19,6 +19,8 @@ struct TransactionStep {
   Atom value = kNothing;   ///< appended, written; of a read what was seen
   std::vector<Atom> list;  ///< of a list read, what was seen
   bool seen = true;        ///< false: a read whose answer is not known
+  /// A read that stands for a row which a scan did not find. Repeatable read asks nothing of it; check_transactions does not know that.
+  bool absent_row = false;
 };
 
 struct Transaction {
