@@ -3,6 +3,7 @@
 
 #include <algorithm>
 #include <array>
+#include <optional>
 
 #include "core/cli/check.h"
 #include "core/cli/output.h"
@@ -59,18 +60,31 @@ struct Checked {
   const Level* asked;  ///< null: the strongest that holds
   TransactionVerdict verdict;
   double ms = 0;
+  std::optional<TransactionVerdict> of_rows = {};  ///< without the rows that scans did not find, if there are any
 
+  const TransactionVerdict& verdict_for(const Level& level) const {
+    return of_rows && level.isolation == Isolation::repeatable_read ? *of_rows : verdict;
+  }
   /// Without times a history can break the order of real time, but not keep it.
   Answer answer(const Level& level) const {
-    const Answer known = verdict.of(level.isolation, level.keeps).answer;
+    const Answer known = verdict_for(level).of(level.isolation, level.keeps).answer;
     return known == Answer::holds && needs_times(level) ? Answer::unknown : known;
   }
   std::string_view why_unknown(const Level& level) const {
     if (needs_times(level)) return "the history does not say when transactions began and ended";
-    return verdict.of(level.isolation, level.keeps).open;
+    return verdict_for(level).of(level.isolation, level.keeps).open;
   }
   bool needs_times(const Level& level) const { return level.keeps == Keeps::time && !history.timed; }
 };
+
+std::optional<TransactionVerdict> check_without_absent_rows(const TransactionHistory& history) {
+  const auto absent = [](const checkers::TransactionStep& step) { return step.absent_row; };
+  const auto scans = [&](const Transaction& t) { return std::any_of(t.steps.begin(), t.steps.end(), absent); };
+  if (std::none_of(history.transactions.begin(), history.transactions.end(), scans)) return std::nullopt;
+  TransactionHistory of_rows = history;
+  for (Transaction& t : of_rows.transactions) std::erase_if(t.steps, absent);
+  return checkers::check_transactions(of_rows);
+}
 
 constexpr std::size_t kLongestReason = 2000;
 
@@ -91,7 +105,7 @@ std::string counts(const TransactionHistory& history) {
 /// The names of what breaks a level.
 std::vector<std::string_view> breakers(const Checked& c, const Level& level) {
   std::vector<std::string_view> names;
-  for (const AnomalyFound& found : c.verdict.anomalies)
+  for (const AnomalyFound& found : c.verdict_for(level).anomalies)
     if (found.breaks(level.isolation, level.keeps)) names.push_back(name_of(found.anomaly));
   return names;
 }
@@ -224,7 +238,7 @@ int check_transactions(const CheckTask& task, const TransactionHistory& history)
   const Level* asked = find_level(name);
   if (!asked && name != kStrongest) return wrong_level(task, "transactions", transaction_levels());
   const Stopwatch watch;
-  Checked c{task, history, asked, checkers::check_transactions(history), 0};
+  Checked c{task, history, asked, checkers::check_transactions(history), 0, check_without_absent_rows(history)};
   c.ms = watch.ms();
   request.json ? print_json(c) : print_text(c);
   return status_of(answer_of(c));

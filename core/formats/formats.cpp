@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <array>
 
+#include "core/formats/transaction_history.h"
+
 namespace netsplit {
 
 std::string FormatEntry::write(const Timeline& timeline, std::uint64_t seed, Stretch stretch) const {
@@ -36,7 +38,7 @@ std::string shiviz_log(const Timeline& timeline, Stretch stretch) {
 
 std::span<const FormatEntry> export_formats() {
   using Out = const TextOutput&;
-  static constexpr std::array<FormatEntry, 6> kFormats{{
+  static constexpr std::array<FormatEntry, 7> kFormats{{
       {"perfetto", "Perfetto or Chrome trace", "json",
        [](const Timeline& t, std::uint64_t, Stretch s, Out out) { write_chrome_trace(t, s, out); }},
       {"otlp", "OpenTelemetry traces (OTLP JSON)", "json", &write_otlp_json},
@@ -48,6 +50,12 @@ std::span<const FormatEntry> export_formats() {
        [](const Timeline& t, std::uint64_t, Stretch s, Out out) { out(fields_csv(t, s)); }},
       {"history", "History of operations (JSON)", "json",
        [](const Timeline& t, std::uint64_t, Stretch s, Out out) { out(history_json(t, s)); }},
+      {"elle", "Transactions for Elle (EDN)", "edn",
+       [](const Timeline& t, std::uint64_t, Stretch s, Out out) {
+         out(transaction_history(t, s, Notation::edn)
+                 .value_or(
+                     "; The first transactions are missing: export the run from its beginning, or a shorter run.\n"));
+       }},
   }};
   return kFormats;
 }

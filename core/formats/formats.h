@@ -51,7 +51,8 @@ std::string fields_csv(const Timeline& timeline, Stretch stretch = {});
 ///    "invoked_ns": 1500000, "invoked_record": 12, "completed_ns": 4500000, "completed_record": 31}, ...]}
 /// `op` is the name of a checkers::Verb; `key`, `value`, `expected` and `result` are texts, and left out where there is
 /// nothing; `found` says yes or no where an answer does; `outcome` is ok, fail (it did not happen), unknown (it may have)
-/// or pending. Of two events at the same time the one with the lower record came first.
+/// or pending. Of two events at the same time the one with the lower record came first. A run whose clients have only
+/// run transactions in a database is written as Jepsen's JSON: see transaction_history.h.
 std::string history_json(const Timeline& timeline, Stretch stretch = {});
 inline constexpr int kHistoryVersion = 1;
 

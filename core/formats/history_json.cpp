@@ -1,5 +1,9 @@
+#include <algorithm>
+
 #include "core/checkers/kv_calls.h"
+#include "core/contracts/database.h"
 #include "core/formats/formats.h"
+#include "core/formats/transaction_history.h"
 #include "core/scenario/json_text.h"
 
 namespace netsplit {
@@ -36,6 +40,13 @@ void put_operation(JsonText& json, const Operation& operation, Time until, const
 std::string history_json(const Timeline& timeline, Stretch stretch) {
   const Recorder& recorder = timeline.recorder();
   std::size_t left_out = recorder.first_operation();
+  const auto& all = recorder.operations();
+  const auto of_store = [](const Operation& op) { return op.operation.as<kv::Op>() != nullptr; };
+  const auto of_database = [](const Operation& op) { return op.operation.as<database::Transaction>() != nullptr; };
+  if (std::any_of(all.begin(), all.end(), of_database) && std::none_of(all.begin(), all.end(), of_store)) {
+    if (auto text = transaction_history(timeline, stretch, Notation::json)) return std::move(*text);
+    for (const Operation& op : all) left_out += of_database(op) && op.invoked < stretch.from ? 1 : 0;
+  }
   JsonText operations;
   operations.array();
   for (const Operation& operation : recorder.operations()) {

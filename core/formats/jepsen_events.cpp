@@ -4,6 +4,7 @@
 
 #include <algorithm>
 #include <array>
+#include <charconv>
 #include <span>
 #include <utility>
 
@@ -161,7 +162,17 @@ class JepsenHistory {
       for (const Edn& step : steps->items)
         if (auto error = take_step(step, key, taken)) return error;
     }
+    if (const Edn* absent = event.whole ? event.whole->find("absent") : nullptr) mark_absent_rows(*absent, taken);
     return transactions_.add(taken);
+  }
+
+  /// Only our own exports say it: see transaction_history.h.
+  static void mark_absent_rows(const Edn& places, TransactionEvent& event) {
+    for (const Edn& place : places.items) {
+      std::size_t nth = event.steps.size();
+      std::from_chars(place.text.data(), place.text.data() + place.text.size(), nth);
+      if (nth < event.steps.size()) event.steps[nth].absent_row = true;
+    }
   }
 
   static MaybeError take_step(const Edn& form, const Edn* store, TransactionEvent& event) {

@@ -73,6 +73,7 @@ std::optional<InputError> TransactionBuilder::take_step(const Step& step, bool s
   }
   taken.kind = TransactionStep::Kind::read;
   taken.seen = seen;
+  taken.absent_row = step.absent_row && !step.value && (!step.list || step.list->empty());
   if (!seen) return std::nullopt;
   if (step.list)
     for (const std::string& value : *step.list) taken.list.push_back(history_.atoms.of(value));

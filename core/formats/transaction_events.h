@@ -17,6 +17,7 @@ struct TransactionEvent {
     enum class Kind : std::uint8_t { append, write, read };
     std::uint32_t line = 0;
     Kind kind = Kind::read;
+    bool absent_row = false;  ///< as in checkers::TransactionStep
     std::string key;
     std::optional<std::string> value;              ///< written; of a register what was read. Nil is none.
     std::optional<std::vector<std::string>> list;  ///< of a list what was read

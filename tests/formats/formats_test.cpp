@@ -51,7 +51,7 @@ TEST_CASE("every format has a name, and what it writes is the same every time") 
     CHECK(names.insert(f.name).second);
     CHECK(find_export_format(f.name) == &f);
     const std::string text = f.write(*once.timeline, 7, {});
-    CHECK(text.size() > 500);
+    CHECK((f.name == "elle" ? text.empty() : text.size() > 500));  // this run has no transactions
     CHECK(text == f.write(*again.timeline, 7, {}));
   }
   CHECK(find_export_format("word") == nullptr);

@@ -7,7 +7,7 @@
 namespace netsplit {
 
 std::span<const ExportFormat> export_kinds() {
-  static constexpr std::array<ExportFormat, 9> kKinds{{
+  static constexpr std::array<ExportFormat, 10> kKinds{{
       {"png", "PNG", "png", ExportKind::picture, later("A picture in pixels, for slides, chats and documents.")},
       {"svg", "SVG", "svg", ExportKind::picture,
        later("A vector picture, sharp at every size: for print, or to edit in Inkscape or Illustrator.")},
@@ -26,6 +26,8 @@ std::span<const ExportFormat> export_kinds() {
        later("All numbers that the nodes report over time, one row for each sample, for spreadsheets, pandas and R.")},
       {"history", "History", "json", ExportKind::text,
        later("Each request of the clients with its answer, for \"netsplit check\".")},
+      {"elle", "Elle", "edn", ExportKind::text,
+       later("The transactions of a database's clients, as Jepsen writes them, for Elle and for \"netsplit check\".")},
   }};
   return kKinds;
 }
