@@ -238,11 +238,16 @@ bool has_database(const Scenario& s) {
   });
 }
 
-void check_expected_claims(const Scenario& s) {
+std::vector<std::string_view> measurable_claims(const Scenario& s) {
   std::vector<std::string_view> claims = watched_claims(s);
-  for (const checkers::Level level : checkers::levels()) claims.push_back(checkers::claim_of(level));
   if (has_database(s))
     for (const checkers::IsolationClaim& claim : checkers::kIsolationClaims) claims.push_back(claim.name);
+  return claims;
+}
+
+void check_expected_claims(const Scenario& s) {
+  std::vector<std::string_view> claims = measurable_claims(s);
+  for (const checkers::Level level : checkers::levels()) claims.push_back(checkers::claim_of(level));
   const auto check = [&](const std::vector<std::string>& expected, std::string_view path) {
     for (std::size_t i = 0; i < expected.size(); ++i)
       if (std::find(claims.begin(), claims.end(), expected[i]) == claims.end())
@@ -265,7 +270,7 @@ bool is_told(const NamedMeasure& measure, const Scenario& s) {
 }
 
 void check_measures(const Scenario& s) {
-  const std::vector<std::string_view> claims = watched_claims(s);
+  const std::vector<std::string_view> claims = measurable_claims(s);
   for (std::size_t i = 0; i < s.measures.size(); ++i) {
     const NamedMeasure& named = s.measures[i];
     if (auto error = check_measure(named.measure, path_to("/measures", i), claims)) throw Refusal{std::move(*error)};
@@ -290,7 +295,7 @@ void check_named_measures(const Scenario& s) {
 void check_lesson(const Scenario& s) {
   if (!s.lesson) return;
   check_named_measures(s);
-  const std::vector<std::string_view> claims = watched_claims(s);
+  const std::vector<std::string_view> claims = measurable_claims(s);
   std::vector<std::string_view> scenarios;
   for (const EmbeddedScenario& embedded : embedded_scenarios()) scenarios.push_back(embedded.name);
   if (auto error = check_lesson(*s.lesson, s.until, claims, scenarios)) throw Refusal{std::move(*error)};

@@ -7,6 +7,7 @@
 #include <utility>
 
 #include "core/checkers/store_watch.h"
+#include "core/checkers/transaction_claims.h"
 #include "core/scenario/json_tree.h"
 #include "core/scenario/plain_text.h"
 
@@ -219,8 +220,10 @@ std::optional<InputError> check_measure(const Measure& m, const std::string& pat
     return InputError{path + "/claim/key", "found a key, expected none: only Linearizability is judged key by key"};
   if (m.kind == Measure::Kind::claim && !of_answers && !known(m.name))
     return unknown(path + "/claim/name", m.name, claims);
-  if (m.record == RecordKind::violated && !m.name.empty() && !known(m.name))
-    return unknown(path + (m.kind == Measure::Kind::count ? "/count/label" : "/time_of/label"), m.name, claims);
+  const std::string label = path + (m.kind == Measure::Kind::count ? "/count/label" : "/time_of/label");
+  if (m.record == RecordKind::violated && !m.name.empty() && !known(m.name)) return unknown(label, m.name, claims);
+  if (m.record == RecordKind::violated && checkers::isolation_claimed(m.name))
+    return InputError{label, "found a level of isolation, which leaves no record, expected it in a \"claim\" measure"};
   return m.minus.empty() ? std::nullopt : check_measure(m.minus[0], path + "/minus", claims);
 }
 

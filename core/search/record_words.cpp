@@ -4,6 +4,7 @@
 
 #include <algorithm>
 
+#include "core/contracts/database.h"
 #include "core/contracts/kv.h"
 #include "core/protocols/family.h"
 #include "core/search/command_words.h"
@@ -60,7 +61,10 @@ class RecordWords {
       return fmt::format(" {} operation {}", begins ? "begins" : "ends", r.value);
     const Operation& op = all[r.value - first];
     const auto* asked = op.operation.as<kv::Op>();
-    const std::string what = asked ? kv::brief(*asked) : fmt::format("operation {}", r.value);
+    const auto* transaction = op.operation.as<database::Transaction>();
+    const std::string what = asked         ? kv::brief(*asked)
+                             : transaction ? transaction->purpose
+                                           : fmt::format("operation {}", r.value);
     if (begins) return " asks: " + what;
     const auto* answer = op.result.as<kv::Result>();
     std::string outcome = op.outcome == Outcome::ok ? std::string() : fmt::format(" ({})", name_of(op.outcome));

@@ -7,12 +7,14 @@
 #include <set>
 #include <utility>
 
+#include "core/checkers/transaction_claims.h"
 #include "core/contracts/kv.h"
 #include "core/protocols/catalog.h"
 #include "core/protocols/family.h"
 #include "core/search/command_words.h"
 #include "core/search/record_words.h"
 #include "core/search/story_play.h"
+#include "core/search/transaction_words.h"
 #include "core/timeline/causality.h"
 #include "core/timeline/comparison.h"
 
@@ -60,7 +62,10 @@ class Teller {
     if (told_.insert(id).second) story_.steps.push_back({record(id).time, id, std::move(what)});
   }
 
-  bool about_answers() const { return failing_.broken.claim == checkers::kLinearizability.name; }
+  bool about_answers() const {
+    return failing_.broken.claim == checkers::kLinearizability.name ||
+           checkers::isolation_claimed(failing_.broken.claim);
+  }
 
   /// From the broken claim back to what it came from: message by message, as long as each changed its receiver.
   void follow_back() {
@@ -271,8 +276,10 @@ class Teller {
 
   /// Where the clients' answers are what breaks the claim: those that do not go together.
   void add_answers() {
+    for (ToldTransaction& told : tell_transactions(play_.trial(), play_.recorder(), failing_.broken.claim))
+      add(told.record, std::move(told.what));
     const checkers::Witness* witness = play_.trial().store().broken();
-    if (!witness) return;
+    if (!witness || failing_.broken.claim != checkers::kLinearizability.name) return;
     std::set<OpId> wanted;
     for (const checkers::Call& call : witness->calls) wanted.insert(static_cast<OpId>(call.origin));
     for (const Operation& op : play_.recorder().operations()) {

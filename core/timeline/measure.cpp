@@ -6,6 +6,7 @@
 #include <cassert>
 #include <utility>
 
+#include "core/checkers/transaction_claims.h"
 #include "core/contracts/kv.h"
 #include "core/scenario/reading.h"
 #include "core/timeline/brief.h"
@@ -43,6 +44,10 @@ Outcome outcome_of(const Recorder& recorder, const Record& record) {
   return operations[record.value - first].outcome;
 }
 
+const checkers::IsolationClaim* isolation_measured(const Measure& m) {
+  return m.kind == Measure::Kind::claim ? checkers::isolation_claimed(m.name) : nullptr;
+}
+
 TimelineLimits private_limits(const Scenario& scenario) {
   TimelineLimits limits{scenario.limits(scenario.until)};
   limits.record_bytes = limits.history_bytes = kPrivateRecordBytes;
@@ -55,7 +60,8 @@ TimelineLimits private_limits(const Scenario& scenario) {
 Gauge::Gauge(const Measure& measure) : measure_(measure) {
   for (const Measure& m : measure.minus) minus_.emplace_back(m);
   measure_.minus.clear();
-  if (measure.kind == Measure::Kind::claim && measure.name == checkers::kLinearizability.name)
+  if (isolation_measured(measure) ||
+      (measure.kind == Measure::Kind::claim && measure.name == checkers::kLinearizability.name))
     store_ = std::make_unique<checkers::StoreWatch>();
 }
 
@@ -65,7 +71,7 @@ void Gauge::restart() {
   nth_.reset();
   last_.reset();
   service_.reset();
-  if (store_) store_->clear();
+  if (store_ || isolation_measured(measure_)) store_ = std::make_unique<checkers::StoreWatch>();
   for (Gauge& g : minus_) g.restart();
 }
 
@@ -77,6 +83,8 @@ void Gauge::follow_shown(const Timeline& timeline) {
 
 void Gauge::follow(const Timeline& timeline, RecordId end) {
   const Recorder& recorder = timeline.recorder();
+  // Without their writers, the items that later transactions read would look as if nobody had written them.
+  if (isolation_measured(measure_) && seen_ < recorder.detailed_from()) store_.reset();
   const auto counts = [](const Gauge& g) { return !is_state(g.measure_); };
   if (counts(*this) || std::any_of(minus_.begin(), minus_.end(), counts))
     recorder.for_each(seen_, end, [&](RecordId id, const Record& r) {
@@ -96,10 +104,12 @@ bool Gauge::settled() const {
 void Gauge::judge(const Recorder& recorder, RecordId id, const Record& r) {
   const OpId first = recorder.first_operation();
   const bool asks = r.kind == RecordKind::invoked;
-  if ((!asks && r.kind != RecordKind::completed) || r.value < first || (measure_.to && r.time > *measure_.to)) return;
+  if ((!asks && r.kind != RecordKind::completed) || (measure_.to && r.time > *measure_.to)) return;
+  if (r.value < first && isolation_measured(measure_)) store_.reset();
+  if (r.value < first) return;
   const Operation& op = recorder.operations()[r.value - first];
   const auto* asked = op.operation.as<kv::Op>();
-  if (!asked || !asked->key.starts_with(measure_.key)) return;
+  if (isolation_measured(measure_) ? asked != nullptr : !asked || !asked->key.starts_with(measure_.key)) return;
   if (asks)
     store_->invoked(op.id, id, op.client, r.time, op.operation);
   else
@@ -131,6 +141,12 @@ void Gauge::count(const Record& r, Outcome ended, const std::vector<HostSpec>& h
 }
 
 std::optional<Amount> Gauge::read_own(const World& world, Time furthest) const {
+  if (const checkers::IsolationClaim* claim = isolation_measured(measure_)) {
+    if (!store_) return std::nullopt;
+    const checkers::Answer answer = checkers::answer_now(store_->transactions(), *claim, world.hosts());
+    if (answer == checkers::Answer::unknown) return std::nullopt;
+    return word(answer == checkers::Answer::broken ? "broken" : "holds");
+  }
   switch (measure_.kind) {
     case Measure::Kind::count:
     case Measure::Kind::operations: return number(hits_);

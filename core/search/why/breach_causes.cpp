@@ -3,9 +3,11 @@
 #include <algorithm>
 #include <array>
 
+#include "core/checkers/transaction_claims.h"
 #include "core/contracts/kv.h"
 #include "core/scenario/amount_text.h"
 #include "core/search/story_play.h"
+#include "core/search/transaction_words.h"
 #include "core/search/why/causes.h"
 #include "core/search/why/deposed.h"
 #include "core/search/why/races.h"
@@ -96,7 +98,8 @@ Sentence told_unwritten(const Evidence& e, const Operation& read) {
 }
 
 Sentence told_breach(const Broken& broken) {
-  return {fmt::format("At {}, {}.", duration_text(broken.at), broken.why), broken.at, broken.record, {}};
+  const char* const what = checkers::isolation_claimed(broken.claim) ? "the answers showed an anomaly, " : "";
+  return {fmt::format("At {}, {}{}.", duration_text(broken.at), what, broken.why), broken.at, broken.record, {}};
 }
 
 Sentence told_race(const Evidence& e, const Race& race) {
@@ -219,6 +222,8 @@ std::vector<Sentence> tell_breach(const Case& c, const Broken& broken) {
                          e.recorder().find(deposed->elected)->time,
                          deposed->elected,
                          {}});
+  for (const ToldTransaction& told : tell_transactions(e.trial(), e.recorder(), broken.claim))
+    sentences.push_back({fmt::format("At {}, {}.", duration_text(told.at), told.what), told.at, told.record, {}});
   if (const auto race = is_promise(e, broken.claim) ? race_at(e, broken.node, broken.record) : std::nullopt)
     sentences.push_back(told_race(e, *race));
   tell_settings(c, {broken.at, broken.at}, broken.record, sentences);
