@@ -213,6 +213,7 @@ void OpenRun::judge_it() {
   follow_service();
   judge_->follow(timeline().recorder(), index().edition());
   judge_->think(!busy());
+  judge_->judge_transactions(scenario(), !busy());
   if (!busy()) judge_->judge_weaker(scenario(), world());
   verdict_ = with_service(netsplit::judge(timeline(), scenario(), *judge_), service_, timeline());
 }

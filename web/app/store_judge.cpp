@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <chrono>
 
+#include "core/scenario/isolation.h"
 #include "web/theme/words.h"
 
 namespace netsplit {
@@ -14,6 +15,9 @@ constexpr std::chrono::microseconds kRestingShare{8000};
 constexpr std::uint64_t kSteps = 1'000;
 constexpr std::uint64_t kStepsForWeaker = 200'000;
 constexpr std::size_t kMostForWeaker = 10'000;  ///< operations: they are judged all at once
+/// Of TransactionWatch::weight: what takes about a frame, and what somebody will wait for.
+constexpr std::size_t kMostWhileMoving = 20'000;
+constexpr std::size_t kMostWhileResting = 1'000'000;
 
 }  // namespace
 
@@ -34,6 +38,8 @@ void StoreJudge::follow(const Recorder& recorder, const RunIndex::Edition& editi
     whole_ = true;
     weaker_.clear();
     weaker_judged_ = 0;
+    isolation_.clear();
+    transactions_judged_ = 0;
   }
   const auto& operations = recorder.operations();
   const OpId first = recorder.first_operation();
@@ -60,6 +66,42 @@ void StoreJudge::judge_weaker(const Scenario& scenario, const World& world) {
   if (empty() || thinking() || weaker_judged_ == seen_ || seen_ > kMostForWeaker) return;
   weaker_judged_ = seen_;
   weaker_ = judge_levels(scenario, store_, world, {.steps = kStepsForWeaker});
+  std::erase_if(weaker_, [](const LevelVerdict& v) { return checkers::isolation_claimed(v.claim); });
+}
+
+void StoreJudge::leave_open(const char* why) {
+  const auto promise = store_.transactions().promise();
+  if (isolation_.empty() && promise) isolation_.emplace_back().claim = checkers::claim_of(*promise).name;
+  for (checkers::IsolationVerdict& v : isolation_) {
+    if (v.answer == checkers::Answer::broken) continue;
+    v.answer = checkers::Answer::unknown;
+    v.why = why;
+  }
+}
+
+void StoreJudge::judge_transactions(const Scenario& scenario, bool resting) {
+  const checkers::TransactionWatch& watch = store_.transactions();
+  if (!transactions_wait() || (!resting && (watch.ended() - transactions_judged_) * 4 < transactions_judged_)) return;
+  if (!whole_ || watch.weight() > kMostWhileResting) {
+    transactions_judged_ = watch.ended();
+    return leave_open(tr("This run is too long to be judged here. The command line judges all of it."));
+  }
+  if (!resting && watch.weight() > kMostWhileMoving) return leave_open(tr("It is judged when you pause the run."));
+  transactions_judged_ = watch.ended();
+  std::vector<checkers::IsolationVerdict> now = judge_isolation(scenario, watch, checkers::budget_of_a_frame(watch));
+  for (checkers::IsolationVerdict& v : now) {
+    if (v.answer == checkers::Answer::unknown) v.why = trf("It is unknown whether this holds: {}.", v.why);
+    // A longer run may have a shorter witness, but the verdict should not move away from where somebody has seen it.
+    for (const checkers::IsolationVerdict& before : isolation_)
+      if (before.claim == v.claim && v.answer == checkers::Answer::broken && before.seen < v.seen) v = before;
+  }
+  isolation_ = std::move(now);
+}
+
+const checkers::IsolationVerdict* StoreJudge::broken_isolation(const World& world) const {
+  for (const checkers::IsolationVerdict& v : isolation_)
+    if (v.answer == checkers::Answer::broken && v.seen < world.records()) return &v;
+  return nullptr;
 }
 
 const checkers::Witness* StoreJudge::broken(const World& world) const {
@@ -68,6 +110,11 @@ const checkers::Witness* StoreJudge::broken(const World& world) const {
 }
 
 std::optional<OperationMark> StoreJudge::mark(OpId operation, const World& world) const {
+  for (const checkers::IsolationVerdict& v : isolation_)
+    if (v.seen < world.records() && std::find(v.witness.begin(), v.witness.end(), operation) != v.witness.end())
+      return OperationMark{Tone::bad, trf("This is {}, one of the transactions that break {}: {}",
+                                          checkers::name_of_transaction(store_.transactions().find(operation)), v.claim,
+                                          v.anomalies.front())};
   const checkers::Witness* witness = broken(world);
   if (!witness) return std::nullopt;
   if (witness->stuck.origin == operation)

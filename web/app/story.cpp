@@ -324,7 +324,15 @@ RunVerdict judge(const Timeline& timeline, const Scenario& scenario, const Store
     return broken_claim(scenario, checkers::kLinearizability, answer ? answer->time : world.now(),
                         store.store().why(world), record);
   }
-  std::size_t claims = store.empty() ? 0 : 1;
+  if (const checkers::IsolationVerdict* level = store.broken_isolation(world)) {
+    const Record* answer = timeline.recorder().find(level->seen);
+    return broken_claim(scenario, *checkers::isolation_claimed(level->claim)->label,
+                        answer ? answer->time : world.now(), level->why, level->seen);
+  }
+  for (const checkers::IsolationVerdict& level : store.isolation())
+    if (level.answer == checkers::Answer::unknown)
+      return {Tone::waiting, {}, tr("Verdict unknown"), std::string(level.claim) + ": " + level.why, kNoRecord};
+  std::size_t claims = (store.empty() ? 0 : 1) + store.isolation().size();
   for (const Monitor& monitor : world.monitors()) {
     if (monitor.waits() && monitor.deadline() == kForever)
       return {
@@ -351,6 +359,7 @@ RunVerdict judge(const Timeline& timeline, const Scenario& scenario, const Store
 }
 
 std::string brief(const Operation& op, const World& world) {
+  if (const auto* transaction = op.operation.as<database::Transaction>()) return transaction->purpose;
   const auto* asked = op.operation.as<kv::Op>();
   if (!asked) return to_line(describe_value(op.operation, names_in(world)));
   std::string text = kv::brief(*asked);

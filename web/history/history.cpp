@@ -6,7 +6,9 @@
 #include <array>
 #include <cmath>
 
+#include "core/contracts/database.h"
 #include "core/contracts/kv.h"
+#include "core/timeline/description.h"
 #include "icons.h"
 #include "web/app/format.h"
 #include "web/panels/history.h"
@@ -187,6 +189,8 @@ void HistoryView::tell(const PanelContext& context, const Bar& bar) const {
       paragraph(context.ui, f.semibold14, p.text,
                 node_name(context.world(), op->client) + ": " + brief(*op, context.world()));
       paragraph(context.ui, f.regular14, context.ui.theme.tone(ending.tone), ending.word);
+      if (op->result.as<database::Trace>())
+        paragraph(context.ui, f.regular14, p.text, to_line(describe_value(op->result, names_in(context.world()))));
       const bool ended = op->completed != kForever;
       paragraph(context.ui, f.mono12, p.muted, "asked  " + format_moment(op->invoked));
       if (ended)

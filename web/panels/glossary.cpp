@@ -82,6 +82,38 @@ constexpr std::array kTerms{
     GlossaryTerm{"monotonic writes",
                  later("The writes of one client take effect everywhere in the order in which it made them.")},
     GlossaryTerm{"writes follow reads", later("Whoever sees a write also sees what its writer had read before.")},
+    // Levels of isolation, and what breaks them.
+    GlossaryTerm{"read uncommitted", later("The weakest level of isolation: transactions may read what others have not "
+                                           "committed, but their writes don't get mixed up.")},
+    GlossaryTerm{"read committed",
+                 later("A transaction reads only what others have committed. Two reads of one row may still differ.")},
+    GlossaryTerm{"repeatable read", later("As serializability, but rows that a scan did not find may appear (Adya "
+                                          "1999). PostgreSQL and MySQL give this name to weaker levels.")},
+    GlossaryTerm{"snapshot isolation", later("A transaction reads the database as it was at one moment. Of two that "
+                                             "overlap and write the same row, only one commits.")},
+    GlossaryTerm{"serializability", later("What all transactions read fits one order in which they run one after "
+                                          "another. It need not be the order of real time.")},
+    GlossaryTerm{"strict serializability", later("Serializability in the order of real time: a transaction that begins "
+                                                 "after another has ended also comes after it.")},
+    GlossaryTerm{"dirty write", later("A transaction writes over what another has not committed yet, so that different "
+                                      "rows disagree on which came first.")},
+    GlossaryTerm{"dirty read", later("A transaction reads what another has not committed yet.")},
+    GlossaryTerm{"aborted read", later("A dirty read of something that was rolled back afterwards.")},
+    GlossaryTerm{"intermediate read",
+                 later("A dirty read of something that its writer changed again before it committed.")},
+    GlossaryTerm{"non repeatable read",
+                 later("A transaction reads a row twice, and another has changed it in between.")},
+    GlossaryTerm{"lost update", later("Two read the same value, and both write a new one that follows from it. The "
+                                      "second write wipes out the first.")},
+    GlossaryTerm{"read skew", later("A transaction sees one part of what another has written, and misses the rest.")},
+    GlossaryTerm{"write skew", later("Two transactions each read what the other is about to change, and write "
+                                     "different rows. Together they break a rule that each has checked.")},
+    GlossaryTerm{"long fork",
+                 later("Two readers disagree on the order of two writes: each sees one of them without the other.")},
+    GlossaryTerm{"phantom", later("A row that one transaction inserts into a range that another has scanned. Locks on "
+                                  "the rows that were found don't prevent it.")},
+    GlossaryTerm{"causal reverse", later("A reader sees a write, and misses another that was finished before that "
+                                         "write began: the comment without its post.")},
     // The machine and the network.
     GlossaryTerm{"fsync",
                  later("The request to put written data safely on disk, where it survives a power failure. Until it "

@@ -98,7 +98,7 @@ void draw_ignored_manifests(const PanelContext& context) {
 
 void draw_claims(const PanelContext& context) {
   const World& world = context.world();
-  if (world.monitors().empty() && context.judge.empty()) return;
+  if (world.monitors().empty() && context.judge.empty() && context.judge.isolation().empty()) return;
   heading(context.ui, tr("Claims that must hold"));
   ImGui::PushStyleVar(ImGuiStyleVar_ItemSpacing, ImVec2(8, 2));
   for (const Monitor& monitor : world.monitors()) {
@@ -130,6 +130,12 @@ void draw_claims(const PanelContext& context) {
       open_row(context, v.claim, tr("There are too many orders to try, so it is unknown whether one explains this"));
     else
       claim_row(context, v.claim, broken_by_now ? v.why : "", v.seen);
+  }
+  for (const checkers::IsolationVerdict& v : context.judge.isolation()) {
+    if (v.answer == checkers::Answer::unknown)
+      open_row(context, v.claim, v.why);
+    else
+      claim_row(context, v.claim, v.seen < world.records() ? v.why : "", v.seen);
   }
   ImGui::PopStyleVar();
   if (context.verdict.tone == Tone::bad) {

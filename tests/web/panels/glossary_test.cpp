@@ -6,6 +6,7 @@
 #include <string>
 
 #include "core/checkers/level_claims.h"
+#include "core/checkers/transaction_claims.h"
 #include "core/protocols/catalog.h"
 #include "core/scenario/scenario.h"
 #include "core/timeline/description.h"
@@ -81,6 +82,10 @@ TEST_CASE("Every promise about what clients see is explained") {
   for (const checkers::Level level : checkers::levels()) {
     INFO(checkers::claim_of(level));
     CHECK(find_term(checkers::claim_of(level)));
+  }
+  for (const checkers::IsolationClaim& claim : checkers::kIsolationClaims) {
+    INFO(claim.name);
+    CHECK(find_term(claim.name));
   }
 }
 
