@@ -8,6 +8,7 @@
 #include "core/checkers/streams.h"
 #include "core/checkers/transactions.h"
 #include "core/formats/read_history.h"
+#include "core/scenario/run.h"
 #include "tests/bench/bench.h"
 #include "tests/checkers/random_history.h"
 #include "tests/checkers/random_streams.h"
@@ -111,6 +112,26 @@ void bench_transactions(bool lists, const Options& options, Report& report) {
   report.at_most("checkers", std::to_string(many) + of + " / ten times a tenth", all / few / 10, "", 2);
 }
 
+/// From what the watch has gathered to the verdict on what the server promised.
+void bench_database(const Options& options, Report& report) {
+  const std::size_t many = options.quick ? 10'000 : 100'000;
+  const auto loaded = load_scenario(R"({"version": 1, "title": "Transfers", "until": "1h",
+    "nodes": [{"name": "db", "role": "mysql.server"},
+              {"name": "c", "role": "database.client",
+               "config": {"servers": "db", "clients": 16, "keys": 1000, "isolation": "serializable", "think_time": "1ms"}}],
+    "network": {"default": {"latency": {"uniform": ["200us", "1ms"]}}}})",
+                                    "transfers");
+  const auto& scenario = std::get<Scenario>(loaded);
+  checkers::StoreWatch store;
+  ScenarioRun run(scenario, {}, scenario.until, &store);
+  while (run.operations(Outcome::ok) < many && !run.advance(100)) {}
+  bool right = run.operations(Outcome::ok) >= many;
+  const double best = best_milliseconds(
+      [&] { right &= judge_levels(scenario, store, run.world()).at(0).answer == checkers::Answer::holds; });
+  report.at_most("checkers", std::to_string(many) + " transactions of a run: transfers in MySQL", right ? best : 1e9,
+                 "ms", static_cast<double>(many) / 500);
+}
+
 /// From the text to the verdict, at offsets from 2^62 on.
 void bench_streams(const Options& options, Report& report) {
   namespace streams = checkers::streams;
@@ -153,6 +174,7 @@ void bench_checkers(const Options& options, Report& report) {
                  milliseconds(one(many, keys, 3)), "ms", static_cast<double>(keys));
   bench_levels(options, report);
   for (const bool lists : {true, false}) bench_transactions(lists, options, report);
+  bench_database(options, report);
   bench_streams(options, report);
 }
 
