@@ -4,7 +4,9 @@
 
 #include "core/protocols/cockroach/node.h"
 #include "core/protocols/database/client.h"
+#include "tests/protocols/cockroach/random_transactions.h"
 #include "tests/protocols/judged.h"
+#include "tests/thorough.h"
 
 namespace netsplit::cockroach::transactions_test {
 namespace {
@@ -46,16 +48,9 @@ struct Setup {
   std::string east_clock = "0s";
 };
 
-Played play(const Setup& setup, std::size_t servers, const std::string& nodes, std::string_view links) {
-  std::string clients;
-  for (std::size_t i = 0; i < setup.clients.size(); ++i)
-    clients += fmt::format(R"({{"name": "c{}", "role": "database.client", "config": {{{}}}}},)", i, setup.clients[i]);
-  const auto loaded = load_scenario(
-      fmt::format(R"({{"version": 1, "until": "{}", "defaults": {{"disk": {{"sync": "100us"}}}}, "nodes": [{}{}],
-        "network": {{"default": {{"latency": "100us"}}, "links": [{}]}}, "faults": [{}],
-        "expect": {{"holds": ["Serializability", "Strict Serializability"]}}}})",
-                  setup.until, clients, nodes, links, setup.faults),
-      "transactions");
+/// No run may break a claim, or be anything but serializable.
+Played play(const std::string& text, std::size_t clients, std::size_t servers) {
+  const auto loaded = load_scenario(text, "transactions");
   if (const auto* error = std::get_if<InputError>(&loaded)) FAIL(error->line());
   const auto& scenario = std::get<Scenario>(loaded);
   checkers::StoreWatch store;
@@ -63,9 +58,21 @@ Played play(const Setup& setup, std::size_t servers, const std::string& nodes, s
   while (!run.advance(1'000'000)) {}
   while (store.advance(1'000'000, true)) {}
   for (const Violation& violation : run.world().violations()) FAIL(violation.why);
-  Played played{run.world(), judge_levels(scenario, store, run.world()), setup.clients.size(), servers};
+  Played played{run.world(), judge_levels(scenario, store, run.world()), clients, servers};
   CHECK(played.level("Serializability") == Answer::holds);
   return played;
+}
+
+Played play(const Setup& setup, std::size_t servers, const std::string& nodes, std::string_view links) {
+  std::string clients;
+  for (std::size_t i = 0; i < setup.clients.size(); ++i)
+    clients += fmt::format(R"({{"name": "c{}", "role": "database.client", "config": {{{}}}}},)", i, setup.clients[i]);
+  return play(
+      fmt::format(R"({{"version": 1, "until": "{}", "defaults": {{"disk": {{"sync": "100us"}}}}, "nodes": [{}{}],
+                "network": {{"default": {{"latency": "100us"}}, "links": [{}]}}, "faults": [{}],
+                "expect": {{"holds": ["Serializability", "Strict Serializability"]}}}})",
+                  setup.until, clients, nodes, links, setup.faults),
+      setup.clients.size(), servers);
 }
 
 constexpr Duration kRound = ms(50);
@@ -86,15 +93,17 @@ Played on_two_regions(const Setup& setup) {
   const std::string config = fmt::format(R"({{"members": ["e1..e3", "w1..w3"], "ranges": 1, "primary_region": "east",
     "localities": [{{"nodes": ["e1..e3"], "region": "east"}}, {{"nodes": ["w1..w3"], "region": "west"}}]{}}})",
                                          setup.settings);
-  return play(setup, 6,
-              fmt::format(R"({{"name": "e1..e3", "role": "cockroach.node", "region": "east", "clock": {{"offset": "{1}"}},
+  return play(
+      setup, 6,
+      fmt::format(R"({{"name": "e1..e3", "role": "cockroach.node", "region": "east", "clock": {{"offset": "{1}"}},
                 "config": {0}}}, {{"name": "w1..w3", "role": "cockroach.node", "region": "west", "config": {0}}})",
-                          config, setup.east_clock),
-              R"({"from": "region=east", "to": "region=west", "latency": "40ms"})");
+                  config, setup.east_clock),
+      R"({"from": "region=east", "to": "region=west", "latency": "40ms"})");
 }
 
 /// A client with one transaction, which it does not try again.
-std::string once(std::string_view gateway, int at_ms, const std::vector<std::string>& steps, std::string_view more = "") {
+std::string once(std::string_view gateway, int at_ms, const std::vector<std::string>& steps,
+                 std::string_view more = "") {
   std::string all;
   for (const std::string& step : steps) all += (all.empty() ? "" : ",") + step;
   return fmt::format(R"("servers": ["{}"], "start": "{}ms", "think_time": "0s", "clients": 1, "max_transactions": 1,
@@ -115,7 +124,8 @@ bool failed_with(const database::Client& client, std::string_view words) {
 
 }  // namespace
 
-TEST_CASE("n writes take n + 1 rounds of consensus, 2 when pipelined, and 1 with parallel commits (C14)", "[cockroach]") {
+TEST_CASE("n writes take n + 1 rounds of consensus, 2 when pipelined, and 1 with parallel commits (C14)",
+          "[cockroach]") {
   for (const int n : {1, 3, 8}) {
     std::vector<std::string> steps;
     for (int i = 0; i < n; ++i) steps.push_back(put("k" + std::to_string(i)));
@@ -143,7 +153,8 @@ TEST_CASE("the intents of a parallel commit hold up a reader for two rounds (C14
 
 TEST_CASE("a transaction that was pushed commits if its reads are unchanged, and restarts if not", "[cockroach]") {
   const auto with = [](const std::vector<std::string>& other) {
-    return on_three({.clients = {once("n1", 2000, {get("x"), idle(300), put("y")}), once("n1", 2010, other)}, .until = "3s"});
+    return on_three(
+        {.clients = {once("n1", 2000, {get("x"), idle(300), put("y")}), once("n1", 2010, other)}, .until = "3s"});
   };
   const Played refreshed = with({get("y")});
   CHECK(refreshed.client().committed == 1);
@@ -155,15 +166,16 @@ TEST_CASE("a transaction that was pushed commits if its reads are unchanged, and
 
 TEST_CASE("a refresh finds a row that was put into a span that was scanned", "[cockroach]") {
   const std::string scan = R"({"do": "scan", "key": "a", "end": "z"})";
-  const Played run = on_two_regions(
-      {.clients = {once("e1", 2000, {scan, idle(500), put("b")}), once("e1", 2010, {scan, put("x")})},
-       .settings = std::string(kWestern),
-       .until = "3s"});
+  const Played run =
+      on_two_regions({.clients = {once("e1", 2000, {scan, idle(500), put("b")}), once("e1", 2010, {scan, put("x")})},
+                      .settings = std::string(kWestern),
+                      .until = "3s"});
   CHECK(run.client(1).committed == 1);
   CHECK(failed_with(run.client(), "RETRY_SERIALIZABLE"));
 }
 
-TEST_CASE("SELECT FOR UPDATE makes the second of two updates wait, where a plain read makes one restart", "[cockroach]") {
+TEST_CASE("SELECT FOR UPDATE makes the second of two updates wait, where a plain read makes one restart",
+          "[cockroach]") {
   const auto race = [](const std::string& first_step) {
     const std::vector<std::string> steps{first_step, idle(50), put("x")};
     return on_three({.clients = {once("n1", 2000, steps), once("n1", 2010, steps)}, .until = "3s"});
@@ -177,10 +189,10 @@ TEST_CASE("SELECT FOR UPDATE makes the second of two updates wait, where a plain
 }
 
 TEST_CASE("a deadlock of three is broken within a second, and the oldest transaction commits", "[cockroach]") {
-  const Played run = on_three({.clients = {once("n1", 2000, {put("a"), idle(200), put("b")}),
-                                           once("n2", 2010, {put("b"), idle(200), put("c")}),
-                                           once("n3", 2020, {put("c"), idle(200), put("a")})},
-                               .until = "3500ms"});
+  const Played run = on_three(
+      {.clients = {once("n1", 2000, {put("a"), idle(200), put("b")}), once("n2", 2010, {put("b"), idle(200), put("c")}),
+                   once("n3", 2020, {put("c"), idle(200), put("a")})},
+       .until = "3500ms"});
   CHECK(run.client().committed == 1);
   CHECK(run.count(&Gateway::Counts::commits) == 2);
   CHECK(failed_with(run.client(run.client(1).committed == 0 ? 1 : 2), "ABORT_REASON_"));
@@ -215,11 +227,10 @@ TEST_CASE("a commit whose gateway dies while its record is STAGING is recovered"
 
 TEST_CASE("a pipelined write that is lost with its leaseholder keeps its transaction from committing", "[cockroach]") {
   const auto with = [](const std::string& more_faults) {
-    return on_two_regions(
-        {.clients = {once("w1", 2000, {put("w"), put("a")}), once("w3", 19000, {get("w")})},
-         .settings = std::string(kWestern),
-         .faults = R"({"at": "2s", "do": "cut", "from": ["e1"], "to": ["e2", "e3"]})" + more_faults,
-         .until = "20s"});
+    return on_two_regions({.clients = {once("w1", 2000, {put("w"), put("a")}), once("w3", 19000, {get("w")})},
+                           .settings = std::string(kWestern),
+                           .faults = R"({"at": "2s", "do": "cut", "from": ["e1"], "to": ["e2", "e3"]})" + more_faults,
+                           .until = "20s"});
   };
   const Played lost = with(R"(, {"at": "2100ms", "do": "crash", "node": "e1"})");
   CHECK(failed_with(lost.client(), "RETRY_ASYNC_WRITE_FAILURE"));
@@ -278,26 +289,27 @@ TEST_CASE("a causality token orders a client's transactions whatever the clocks 
 }
 
 TEST_CASE("a value that a node wrote after a transaction had met it is not uncertain", "[cockroach]") {
-  const auto with = [](int written_at) {
+  const auto with = [](int written_at, std::string_view other_key) {
     return on_three({.clients = {once("n2", 2000, {get("a"), idle(300), get("x")}),
-                                 once("n1", written_at, {put("x"), put("a")})},
+                                 once("n1", written_at, {put("x"), put(other_key)})},
                      .until = "3s"});
   };
   // The reader's first request reaches n1 at 2025 ms.
-  const Played later = with(2040);
+  const Played later = with(2040, "a");
   CHECK(later.client().committed == 1);
   CHECK(later.count(&Gateway::Counts::uncertain_reads) == 0);
-  const Played sooner = with(2010);
+  const Played sooner = with(2010, "b");
   CHECK(sooner.read_by(0) == 1);
   CHECK(sooner.count(&Gateway::Counts::uncertain_reads) == 1);
+  CHECK(failed_with(with(2010, "a").client(), "ReadWithinUncertaintyInterval"));
 }
 
 TEST_CASE("AS OF SYSTEM TIME is served nearby once its timestamp is closed", "[cockroach]") {
-  const Played run = on_two_regions(
-      {.clients = {once("e1", 1000, {put("x", 1)}), once("e1", 4000, {put("x", 2)}),
-                   once("w1", 6000, {get("x")}, R"(, "read_only": true, "staleness": "4200ms")"),
-                   once("w1", 6000, {get("x")}, R"(, "read_only": true, "staleness": "1s")")},
-       .until = "7s"});
+  const Played run =
+      on_two_regions({.clients = {once("e1", 1000, {put("x", 1)}), once("e1", 4000, {put("x", 2)}),
+                                  once("w1", 6000, {get("x")}, R"(, "read_only": true, "staleness": "4200ms")"),
+                                  once("w1", 6000, {get("x")}, R"(, "read_only": true, "staleness": "1s")")},
+                      .until = "7s"});
   CHECK(run.read_by(2) == 1);
   CHECK(run.client(2).last_latency < ms(2));
   CHECK(run.read_by(3) == 2);
@@ -322,9 +334,10 @@ TEST_CASE("a global table is read nearby and up to date, and its writers wait", 
 
 TEST_CASE("old versions and finished records are collected, and a read below them is refused", "[cockroach]") {
   const Played run = on_three(
-      {.clients = {R"("servers": ["n1"], "clients": 1, "start": "1s", "stop": "6s", "think_time": "0s", "workload": "steps",
+      {.clients =
+           {R"("servers": ["n1"], "clients": 1, "start": "1s", "stop": "6s", "think_time": "0s", "workload": "steps",
                      "steps": [{"do": "add", "key": "x", "number": 1}])",
-                   once("n1", 7000, {get("x")}, R"(, "read_only": true, "staleness": "4s")")},
+            once("n1", 7000, {get("x")}, R"(, "read_only": true, "staleness": "4s")")},
        .settings = R"(, "gc.ttlseconds": 1)",
        .until = "20s"});
   CHECK(run.client().committed > 40);
@@ -334,6 +347,14 @@ TEST_CASE("old versions and finished records are collected, and a read below the
     CHECK(data.versions.size() < 15);
     CHECK(data.intents.size() + data.records.size() == 0);
     CHECK(run.node(i).gateway.txns.size() + run.node(i).gateway.pending.size() == 0);
+  }
+}
+
+TEST_CASE("contended transactions stay serializable under faults, and go on afterwards", "[cockroach][property]") {
+  for (std::uint64_t seed = 1; seed <= thorough(12u, 3u); ++seed) {
+    Rng rng = Rng::stream(seed, "cockroach transactions");
+    INFO(seed);
+    CHECK(play(random_transactions(rng, ""), 2, 4).client(1).committed == 3);
   }
 }
 

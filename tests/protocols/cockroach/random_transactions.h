@@ -1,0 +1,75 @@
+#pragma once
+#include <fmt/format.h>
+
+#include <string>
+#include <string_view>
+
+#include "core/base/rng.h"
+
+namespace netsplit::cockroach {
+
+/// One fault at a node or a range before 9 s. Some outlast the 5 s after which a transaction expires.
+inline std::string random_mishap(Rng& rng) {
+  const std::uint64_t at = 1000 + rng.below(8000);
+  const std::uint64_t node = 1 + rng.below(4);
+  const std::uint64_t lasts = rng.below(3) == 0 ? 100 + rng.below(1500) : 5000 + rng.below(3000);
+  const std::uint64_t kind = rng.below(8);
+  const std::uint64_t key = rng.below(6);
+  const std::string what =
+      kind < 2   ? fmt::format(R"("do": "crash", "node": "n{}", "for": "{}ms")", node, lasts)
+      : kind < 4 ? fmt::format(R"("do": "pause", "node": "n{}", "for": "{}ms")", node, lasts)
+      : kind < 6 ? fmt::format(R"("do": "cut", "from": ["n{}"], "to": ["n{}", "n{}", "n{}"], "for": "{}ms")", node,
+                               node % 4 + 1, (node + 1) % 4 + 1, (node + 2) % 4 + 1, lasts)
+                 : fmt::format(R"("do": "tell", "node": "n{}", "request": {{"{}": {{"key": "k000{}"}}}})", node,
+                               kind == 6 ? "split_at" : "unsplit_at", key);
+  return fmt::format(R"({{"at": "{}ms", {}}})", at, what);
+}
+
+/// Contended transactions of every kind over four nodes with wrong clocks, in a network that loses, repeats and delays.
+/// The second client begins when all faults are over.
+inline std::string random_transactions(Rng& rng, std::string_view mutation) {
+  static constexpr std::string_view kWorkloads[] = {R"("workload": "lists")",
+                                                    R"("workload": "lists", "staleness": "3500ms")",
+                                                    R"("workload": "transfers")",
+                                                    R"("workload": "transfers", "update": "add", "audit": "scan")",
+                                                    R"("workload": "transfers", "update": "read_for_update")",
+                                                    R"("workload": "on_call")",
+                                                    R"("workload": "cart")",
+                                                    R"("workload": "orders", "update": "add")"};
+  const std::uint64_t seed = rng.below(1'000'000);
+  const std::string_view workload = kWorkloads[rng.below(std::size(kWorkloads))];
+  const std::uint64_t keys = 6 + 6 * rng.below(4);
+  const bool pipelined = rng.below(6) > 0;
+  const bool parallel = rng.below(4) > 0;
+  const bool global = rng.below(8) == 0;
+  const std::string config = fmt::format(
+      R"({{"members": ["n1..n4"], "ranges": 3, "keys": {}, "max_offset": "200ms", "lease_duration": "2s",
+        "heartbeat": "250ms", "election_timeout": "500ms", "gc.ttlseconds": 5, "idle_in_transaction_session_timeout": "1s",
+        "kv.transaction.write_pipelining.enabled": {}, "kv.transaction.parallel_commits.enabled": {}{}}})",
+      keys, pipelined, parallel,
+      global
+          ? R"(, "table_locality": "global", "primary_region": "a", "localities": [{"nodes": ["n1..n3"], "region": "a"},
+                 {"nodes": ["n4"], "region": "b"}])"
+          : "");
+  std::string nodes;
+  for (int i = 1; i <= 4; ++i)
+    nodes += fmt::format(
+        R"(, {{"name": "n{}", "role": "cockroach.node", "region": "db", "clock": {{"offset": "{}ms"}}, "config": {}}})",
+        i, rng.below(140), config);
+  std::string faults = random_mishap(rng);
+  for (std::uint64_t i = rng.below(6); i-- > 0;) faults += ", " + random_mishap(rng);
+  const std::uint64_t loss = rng.below(4);
+  return fmt::format(
+      R"({{"version": 1, {0}"seed": {1}, "until": "30s", "nodes": [
+        {{"name": "c", "role": "database.client", "config": {{"servers": ["n1..n4"], "clients": 6, "keys": {2}, {3},
+          "think_time": "20ms", "timeout": "9s", "stop": "12s"}}}},
+        {{"name": "late", "role": "database.client", "config": {{"servers": ["n1..n4"], "clients": 1, "keys": {2}, {3},
+          "reads": 0, "timeout": "9s", "start": "23s", "max_transactions": 3}}}}{4}],
+        "network": {{"default": {{"latency": "1ms", "duplicate": 0.02}}, "links": [{{"from": "region=db", "to": "region=db",
+          "latency": {{"uniform": ["1ms", "15ms"]}}, "loss": 0.0{5}, "duplicate": 0.05, "reorder": 0.03,
+          "reorder_by": {{"exponential": {{"mean": "300ms"}}}}}}]}}, "faults": [{6}]}})",
+      mutation.empty() ? "" : fmt::format(R"("mutation": "{}", )", mutation), seed, keys, workload, nodes, loss,
+      faults);
+}
+
+}  // namespace netsplit::cockroach
