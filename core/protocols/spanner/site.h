@@ -1,0 +1,75 @@
+#pragma once
+#include <cstdint>
+#include <map>
+#include <string>
+#include <vector>
+
+#include "core/protocols/raft/groups.h"
+#include "core/protocols/spanner/messages.h"
+
+// What the parts of a spanserver share.
+namespace netsplit::spanner {
+
+inline constexpr Label kTookLease{"took lease"};
+inline constexpr Label kAwaitsLease{"awaits lease"};
+inline constexpr Label kAbdicated{"abdicated"};
+inline constexpr Label kMoveBegan{"began to move directory"};
+inline constexpr Label kMoveDone{"moved directory"};
+inline constexpr Label kMoveFailed{"could not move directory"};
+
+/// Something that the latest event did. Only the monitor reads it.
+struct Fact {
+  enum class Kind : std::uint8_t {
+    used_lease,  ///< `number` is the lease; `at` was promised to a reader
+    assigned,    ///< the same, and `at` was given to a write
+    began,       ///< a read-write transaction
+    began_to_read,
+    told,     ///< a client, of a commit at `at`; of an abort if that is 0
+    ended,    ///< a group has applied the same; `number` is the index in its log
+    wrote,    ///< `number` is the index
+    read_at,  ///< `seen` is the timestamp of the version
+  };
+  Kind kind{};
+  GroupId group = 0;
+  TxnId txn = 0;
+  Time at{};
+  std::uint64_t number = 0;
+  std::string key = {};
+  Time seen{};
+  bool operator==(const Fact&) const = default;
+};
+
+/// What a server has learned of the others, and what it has counted since it started.
+struct Knowledge {
+  std::map<GroupId, NodeId> leaders;
+  std::map<NodeId, Time> draining;  ///< until when, by the monotonic clock
+  std::vector<Fact> facts;
+  std::int64_t commits = 0;  ///< that it has coordinated
+  std::int64_t two_phase_commits = 0;
+  Duration commit_waits{};
+  std::int64_t wounds = 0;
+  std::int64_t leader_reads = 0;
+  std::int64_t follower_reads = 0;
+  std::int64_t directories_moved = 0;
+  bool operator==(const Knowledge&) const = default;
+};
+
+/// A server while it handles one event.
+struct Site {
+  const ServerConfig& config;
+  const Layout& layout;
+  raft::Groups& groups;
+  Knowledge& known;
+  Outbox& out;
+  Interval now;
+
+  NodeId leader_of(GroupId group) const;
+  /// To the group's leader; after tries in vain, to each of its replicas in turn. REQUIRES: the message has a route.
+  void send(Value message, std::uint32_t tries = 0) const;
+  Route route(GroupId group, TxnId txn) const { return {group, out.self(), txn}; }
+  bool drains(NodeId server) const;
+  bool overdue(Time sent) const { return out.elapsed() - sent >= config.resend(); }
+  void tell(Fact fact) const { known.facts.push_back(std::move(fact)); }
+};
+
+}  // namespace netsplit::spanner
