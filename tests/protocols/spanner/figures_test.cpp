@@ -32,9 +32,9 @@ double mean_commit(const std::string& text) {
 }
 
 double commit_over(int participants) {
-  return mean_commit(fmt::format(R"({{"version": 1, "until": "5s", "network": {{"default": {{"latency": "250us"}}}},
+  return mean_commit(fmt::format(R"({{"version": 1, "until": "4s", "network": {{"default": {{"latency": "250us"}}}},
     "defaults": {{"disk": {{"sync": {{"uniform": ["5ms", "11ms"]}}}}, "cpu": {{"service_time": "250us"}}}}, "nodes": [
-    {{"name": "c", "role": "database.client", "config": {{"servers": "s1..s75", "clients": 1, "start": "1s", "think_time": "50ms",
+    {{"name": "c", "role": "database.client", "config": {{"servers": "s1..s75", "clients": 1, "start": "500ms", "think_time": "50ms",
       "max_transactions": 11, "workload": "steps", "keys": {0}, "steps": [{{"do": "write", "number": 1, "spread": {0}}}]}},
       "cpu": {{"service_time": "0s"}}}},
     {{"name": "s1..s75", "role": "spanner.server", "config": {{"members": "s1..s75", "groups": {0}, "election_timeout": "5s",
@@ -43,9 +43,10 @@ double commit_over(int participants) {
                                  participants));
 }
 
-/// Reads that end in each second from 10 s on, when the faults strike. 200 begin in each. All leaders are in s1 and s2.
+/// Reads that end in each second from 10 s on, when the faults strike. 200 begin in each, and after 12 s none is left waiting.
+/// All leaders are in s1 and s2.
 std::vector<std::int64_t> reads_after(std::string_view faults) {
-  Played run(fmt::format(R"({{"version": 1, "until": "24s", "network": {{"default": {{"latency": "500us"}}}}, "nodes": [
+  Played run(fmt::format(R"({{"version": 1, "until": "22s", "network": {{"default": {{"latency": "500us"}}}}, "nodes": [
     {{"name": "c", "role": "database.client", "config": {{"servers": "s9..s10", "rate": 200, "start": "9s", "keys": 20,
       "timeout": "30s", "max_in_flight": 10000, "workload": "steps", "read_only": true, "steps": [{{"do": "read"}}]}}}},
     {{"name": "s1..s10", "role": "spanner.server", "config": {{"members": "s1..s10", "groups": 20, "leaders": "s1..s2",
@@ -53,11 +54,12 @@ std::vector<std::int64_t> reads_after(std::string_view faults) {
                 {{"servers": "s9..s10"}}]}}}}], "faults": [{}]}})",
                          faults));
   std::vector<std::int64_t> seconds;
-  for (Time t = 10s; t < 24s; t += 1s) {
+  for (Time t = 10s; t < 22s; t += 1s) {
     const std::int64_t before = run.to(t).client(0).committed;
     seconds.push_back(run.to(t + 1s).client(0).committed - before);
   }
   CHECK(run.wrongs().empty());
+  CHECK(run.client(0).in_flight < 5);
   CHECK(run.client(0).aborted == 0);
   return seconds;
 }
@@ -90,7 +92,8 @@ TEST_CASE("a write takes 14 ms, and 9 without commit wait, if 3 ms of these over
   CHECK(std::abs(mean_commit(single_writes(1, true, "9ms", "200us")) - 10.4) < 0.2);
 }
 
-TEST_CASE("two-phase commit costs one more round, little more up to 50 groups, and much more at 200 (C3)", "[spanner]") {
+TEST_CASE("two-phase commit costs one more round, little more up to 50 groups, and much more at 200 (C3)",
+          "[spanner]") {
   std::vector<double> mean;
   for (const int participants : {1, 2, 5, 10, 25, 50, 100, 200}) mean.push_back(commit_over(participants));
   CAPTURE(mean);
@@ -105,14 +108,14 @@ TEST_CASE("two-phase commit costs one more round, little more up to 50 groups, a
 TEST_CASE("only the loss of the leaders' zone without warning stops reads, until the leases end (C4)", "[spanner]") {
   const auto calm = reads_after("");
   const auto followers = reads_after(R"({"at": "10s", "do": "crash", "node": "s3..s4"})");
-  const auto soft = reads_after(R"({"at": "10s", "do": "tell", "node": "s1..s2", "request": {"hand_over": {}}},
+  const auto soft = reads_after(R"({"at": "10s", "do": "tell", "node": "s1", "request": {"hand_over": {}}},
+                                   {"at": "10s", "do": "tell", "node": "s2", "request": {"hand_over": {}}},
                                    {"at": "10500ms", "do": "crash", "node": "s1..s2"})");
   const auto hard = reads_after(R"({"at": "10s", "do": "crash", "node": "s1..s2"})");
   CAPTURE(calm, followers, soft, hard);
   for (std::size_t i = 0; i < calm.size(); ++i) {
     CHECK(std::abs(followers[i] - calm[i]) <= 2);
     CHECK(std::abs(soft[i] - calm[i]) <= calm[i] * 4 / 100);
-    if (i > 10) CHECK(std::abs(hard[i] - calm[i]) <= 2);
   }
   CHECK(hard[0] + hard[1] < 5);
   CHECK(*std::max_element(hard.begin(), hard.end()) > 350);

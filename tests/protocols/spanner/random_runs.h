@@ -18,12 +18,14 @@ inline std::string random_upsets(Rng& rng) {
     const std::uint64_t key = rng.below(6);
     const std::string what[] = {
         fmt::format(R"("do": "cut", "from": "s{}", "for": "{}ms")", server, lasts),
-        fmt::format(R"("do": "cut", "from": "s{}", "to": "s{}", "one_way": true, "for": "{}ms")", server, server % 5 + 1, lasts),
+        fmt::format(R"("do": "cut", "from": "s{}", "to": "s{}", "one_way": true, "for": "{}ms")", server,
+                    server % 5 + 1, lasts),
         fmt::format(R"("do": "step_clock", "node": "s{}", "by": "{}us")", server, lasts % 2 ? 90 : -90),
         fmt::format(R"("do": "tell", "node": "s{}", "request": {{"hand_over": {{"for": "{}ms"}}}})", server, lasts),
         fmt::format(R"("do": "tell", "node": "s{}", "request": {{"move_directory": {{"key": "k000{}", "to": "far"}}}})",
                     server, key),
-        fmt::format(R"("do": "tell", "node": "s{}", "request": {{"move_directory": {{"key": "k000{}"}}}})", server, key),
+        fmt::format(R"("do": "tell", "node": "s{}", "request": {{"move_directory": {{"key": "k000{}"}}}})", server,
+                    key),
     };
     all += fmt::format(R"({}{{"at": "{}ms", {}}})", all.empty() ? "" : ",", at, what[rng.below(std::size(what))]);
   }

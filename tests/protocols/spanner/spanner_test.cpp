@@ -19,9 +19,10 @@ std::string universe(std::string_view options, std::string_view clients, std::st
 
 std::string once(std::string_view name, std::string_view server, std::string_view start, std::string_view steps,
                  std::string_view more = "") {
-  return fmt::format(R"({{"name": "{}", "role": "database.client", "config": {{"servers": "{}", "clients": 1, "start": "{}",
+  return fmt::format(
+      R"({{"name": "{}", "role": "database.client", "config": {{"servers": "{}", "clients": 1, "start": "{}",
     "workload": "steps", "max_transactions": 1, "timeout": "30s", "steps": [{}]{}}}}})",
-                     name, server, start, steps, more);
+      name, server, start, steps, more);
 }
 
 std::string refusal(std::string_view options) {
@@ -32,14 +33,18 @@ std::string refusal(std::string_view options) {
 
 bool has(const std::string& text, std::string_view part) { return text.find(part) != std::string::npos; }
 
-constexpr std::string_view kWriteBoth = R"({"do": "write", "key": "k0", "number": 7}, {"do": "write", "key": "k1", "number": 7})";
+constexpr std::string_view kWriteBoth =
+    R"({"do": "write", "key": "k0", "number": 7}, {"do": "write", "key": "k1", "number": 7})";
 
 }  // namespace
 
 TEST_CASE("Spanner needs no option but its members", "[spanner]") {
   for (const std::string_view workload : {"transfers", "on_call", "cart", "lists", "orders"}) {
-    Played run(universe("", fmt::format(R"({{"name": "c", "role": "database.client", "config": {{"servers": "s1..s3",
-      "clients": 4, "workload": "{}"}}}})", workload), "", "1s"));
+    Played run(universe("",
+                        fmt::format(R"({{"name": "c", "role": "database.client", "config": {{"servers": "s1..s3",
+      "clients": 4, "workload": "{}"}}}})",
+                                    workload),
+                        "", "1s"));
     INFO(workload);
     CHECK(run.to_end().wrongs().empty());
     CHECK(run.client(3).committed > 20);
@@ -81,7 +86,8 @@ TEST_CASE("two-phase commit over groups survives a crash of any server at any mo
 
 TEST_CASE("a clock that is off by more than epsilon breaks the order, and so does leaving out the wait", "[spanner]") {
   const auto wrongs = [](std::string_view options, std::string_view by) {
-    return Played(universe(options, R"({"name": "c", "role": "database.client", "config": {"servers": "s1..s3", "clients": 6,
+    return Played(universe(options,
+                           R"({"name": "c", "role": "database.client", "config": {"servers": "s1..s3", "clients": 6,
       "workload": "lists", "keys": 6, "reads": 0.5}})",
                            fmt::format(R"({{"at": "500ms", "do": "step_clock", "node": "s2", "by": "{}"}})", by)))
         .to_end()
@@ -99,9 +105,9 @@ TEST_CASE("Movedir takes a directory along with its old versions while it is wri
         "keys": 300, "start": "1500ms", "steps": [{"do": "add", "number": 1}]}},)" +
       once("looks_back", "s3", "2500ms", R"({"do": "scan", "key": "k", "end": "l"})",
            R"(, "read_only": true, "staleness": "1200ms")");
-  Played run(universe(R"(, "groups": 1, "directories": [{"prefix": "k"}], "placements": [{"name": "far", "servers": "s3"}])",
-                      clients,
-                      R"({"at": "2s", "do": "tell", "node": "s2", "request": {"move_directory": {"key": "k", "to": "far"}}})"));
+  Played run(universe(
+      R"(, "groups": 1, "directories": [{"prefix": "k"}], "placements": [{"name": "far", "servers": "s3"}])", clients,
+      R"({"at": "2s", "do": "tell", "node": "s2", "request": {"move_directory": {"key": "k", "to": "far"}}})"));
   CHECK(run.to_end().wrongs().empty());
   CHECK(run.server(1).known.directories_moved == 1);
   CHECK(run.server(2).replicas.at(0).tablet.rows() == 0);
@@ -112,9 +118,10 @@ TEST_CASE("Movedir takes a directory along with its old versions while it is wri
 }
 
 TEST_CASE("Spanner forgets old versions and outcomes, and a replica that was away gets a snapshot", "[spanner]") {
-  const std::string clients = R"({"name": "c", "role": "database.client", "config": {"servers": "s1", "clients": 4,
-    "keys": 40, "reads": 0}},)" + once("old", "s1", "4s", R"({"do": "read", "key": "k0000"})",
-                                       R"(, "read_only": true, "staleness": "2s")");
+  const std::string clients =
+      R"({"name": "c", "role": "database.client", "config": {"servers": "s1", "clients": 4,
+    "keys": 40, "reads": 0}},)" +
+      once("old", "s1", "4s", R"({"do": "read", "key": "k0000"})", R"(, "read_only": true, "staleness": "2s")");
   Played run(universe(R"(, "groups": 2, "leaders": "s1", "version_retention_period": "200ms", "time_drift_ppm": 0,
                          "transaction_timeout": "200ms")",
                       clients, R"({"at": "100ms", "do": "crash", "node": "s3", "for": "7s"})", "9s"));
@@ -129,7 +136,7 @@ TEST_CASE("Spanner forgets old versions and outcomes, and a replica that was awa
 
 TEST_CASE("a scan asks every directory that can hold one of its keys", "[spanner]") {
   const Layout layout = Layout::of({.members = {node_id(0)}, .directories = {{"a1"}, {"a1/b"}, {"b/"}, {"a2/a"}}});
-  const std::string keys[] = {"",     "a",    "a0",  "a1",   "a1/", "a1/a", "a1/b", "a1/c", "a10", "a2",
+  const std::string keys[] = {"",    "a",    "a0",   "a1",  "a1/", "a1/a", "a1/b", "a1/c", "a10", "a2",
                               "a2/", "a2/a", "a2/b", "a20", "a21", "a3",   "b",    "b/",   "b/1", "b0"};
   for (const std::string& from : keys)
     for (const std::string& end : keys) {
@@ -150,7 +157,8 @@ TEST_CASE("Spanner refuses options that cannot work", "[spanner]") {
   CHECK(has(refusal(R"(, "leaders": "c")"), "leaders"));
 }
 
-TEST_CASE("whatever happens to spanservers and messages, Spanner keeps its promise and recovers", "[spanner][property]") {
+TEST_CASE("whatever happens to spanservers and messages, Spanner keeps its promise and recovers",
+          "[spanner][property]") {
   const char* asked = std::getenv("NETSPLIT_RUNS");
   const std::uint64_t runs = asked ? std::strtoull(asked, nullptr, 10) : thorough(15, 3);
   for (std::uint64_t seed = 1; seed <= runs; ++seed) {
