@@ -1,10 +1,81 @@
 // All that the rest of the program knows of this family.
 #include "core/protocols/family.h"
 
+#include <array>
+
+#include "core/protocols/aurora/control.h"
+#include "core/protocols/aurora/instance.h"
+#include "core/protocols/aurora/mutations.h"
+#include "core/protocols/aurora/problems.h"
+#include "core/protocols/aurora/storage.h"
+
 namespace netsplit::aurora {
+namespace {
+
+constexpr std::array kControlRequests{
+    RequestEntry{"failover", "Promotes a replica, although the writer is well.", &make_request<Failover>}};
+
+constexpr std::array kRoles{
+    RoleEntry{
+        .name = "aurora.instance",
+        .doc = "The writer of an Aurora cluster, which sends only its redo log to storage, or one of its replicas.",
+        .glyph = "server",
+        .contract = database::kContract,
+        .draft = &make_draft<Instance>,
+        .mutations = kInstanceMutations,
+        .monitors = &VolumeMonitor::monitors,
+        .problem = &problem_of_instance},
+    RoleEntry{.name = "aurora.storage",
+              .doc = "Keeps one segment of an Aurora volume: it stores redo records, and makes pages of them.",
+              .glyph = "server",
+              .draft = &make_draft<Storage>,
+              .mutations = kStorageMutations},
+    RoleEntry{.name = "aurora.control",
+              .doc = "Promotes a replica when the writer is gone, moves the endpoints, and replaces lost segments.",
+              .glyph = "server",
+              .draft = &make_draft<Control>,
+              .requests = kControlRequests,
+              .problem = &problem_of_control,
+              .naming = &naming_of},
+};
+
+constexpr std::array kNotes{
+    NoteWords{"opened the volume", told_as("opens the volume as the writer of epoch {}"), true},
+    NoteWords{"stopped writing", told_as("stops being the writer of epoch {}"), true},
+    NoteWords{"truncates the log", told_as("annuls {} records of an unfinished mini-transaction")},
+    NoteWords{"began a failover", told_as("promotes a replica, in failover number {}")},
+    NoteWords{"replaced segments", told_as("begins to repair lost segments, {} in all")},
+    NoteWords{"repaired a segment", told_as("has copied the segment that it got in membership epoch {}")},
+};
+
+constexpr std::array kTerms{
+    term_of(kCommitsSurvive),
+    term_of(kVdlHasQuorum),
+    term_of(kWriterFenced),
+    term_of(kReplicaDurable),
+    GlossaryTerm{"protection group", told_as("In Aurora, the six copies of 10 GB of a volume, two in each of three "
+                                             "zones. Each copy is a segment.")},
+    GlossaryTerm{"mini-transaction", told_as("Redo records that must be applied all together or not at all.")},
+    GlossaryTerm{"CPL", told_as("Consistency point LSN: the number of the last record of a mini-transaction.")},
+    GlossaryTerm{"SCL", told_as("Segment complete LSN: one segment has every record up to this number.")},
+    GlossaryTerm{"VCL", told_as("Volume complete LSN: a write quorum has every record up to this number.")},
+    GlossaryTerm{"VDL", told_as("Volume durable LSN: the last end of a mini-transaction at or below the VCL. A commit "
+                                "is acknowledged when the VDL reaches it.")},
+    GlossaryTerm{"boxcar", told_as("Redo records that travel to storage together, in one message.")},
+    GlossaryTerm{"volume epoch", told_as("A number that grows each time a writer opens an Aurora volume. Storage "
+                                         "refuses writes that carry an older one.")},
+};
+
+}  // namespace
 
 const Family& family() {
-  static constexpr Family kFamily{.title = "Aurora", .about = "", .roles = {}};
+  static constexpr Family kFamily{.title = "Aurora",
+                                  .about =
+                                      "one writer sends only its log to six copies in three zones; replicas lag, a "
+                                      "failover fences the old writer, and lost segments are repaired",
+                                  .roles = kRoles,
+                                  .notes = kNotes,
+                                  .terms = kTerms};
   return kFamily;
 }
 
