@@ -143,7 +143,9 @@ void Client::on_addresses(const discovery::Addresses& answer, Outbox& out) {
   const Lane& lane = lanes[answer.id];
   if (lane.state != Doing::looking_up || answer.name != name_for(lane)) return;
   out.cancel(alarm_of(answer.id, lane));
-  (uses_readers(lane) ? named_readers : named) = {answer.nodes, out.elapsed() + answer.ttl};
+  // GCC 12 gets the sum wrong when this is assigned to the conditional itself.
+  Endpoint& known = uses_readers(lane) ? named_readers : named;
+  known = {answer.nodes, out.elapsed() + answer.ttl};
   if (answer.nodes.empty()) return fail(answer.id, Status::unavailable, "nobody has the name " + answer.name, out);
   connect(answer.id, answer.nodes, out);
 }
