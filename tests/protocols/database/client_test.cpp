@@ -80,8 +80,8 @@ std::string steps(std::string_view list, std::string_view more = {}) {
 }
 
 TEST_CASE("after a conflict a client waits longer each time, stays at its server and keeps its age", "[database]") {
-  const Played run =
-      play({kOnce + R"(, "retries": 6, "backoff": "20ms", "max_backoff": "200ms")", {{true, Verb::read, Status::conflict}, {}}});
+  const Played run = play({kOnce + R"(, "retries": 6, "backoff": "20ms", "max_backoff": "200ms")",
+                           {{true, Verb::read, Status::conflict}, {}}});
   const auto begins = run.heard(Verb::begin);
   REQUIRE(begins.size() == 7);
   CHECK(run.toy(1).heard.empty());
@@ -118,8 +118,8 @@ TEST_CASE("a client never repeats a transaction that was refused, or that may ha
 
 TEST_CASE("connections are spread over the servers, and read-only transactions go to the readers", "[database]") {
   for (const char* pace : {R"("clients": 2)", R"("rate": 50)"}) {
-    const Played run = play({fmt::format(R"({}, "servers": "s1..s2", "readers": "s3", "staleness": "5s", "keys": 2)", pace),
-                             {{}, {}, {}}});
+    const Played run = play(
+        {fmt::format(R"({}, "servers": "s1..s2", "readers": "s3", "staleness": "5s", "keys": 2)", pace), {{}, {}, {}}});
     for (std::size_t server = 0; server < 3; ++server) {
       const auto begins = run.heard(Verb::begin, server);
       CHECK(begins.size() > 15);
@@ -201,8 +201,12 @@ constexpr Rule kRules[] = {
 TEST_CASE("each workload breaks its own claim in a database that does not isolate", "[database]") {
   for (const Rule& rule : kRules) {
     INFO(rule.options);
-    const Played run = play({fmt::format(R"({}, "clients": 5, "think_time": {{"uniform": ["0ms", "9ms"]}})", rule.options),
-                             {{false}}, R"("network": {"default": {"latency": "2ms"}})", {}, "1s"});
+    const Played run =
+        play({fmt::format(R"({}, "clients": 5, "think_time": {{"uniform": ["0ms", "9ms"]}})", rule.options),
+              {{false}},
+              R"("network": {"default": {"latency": "2ms"}})",
+              {},
+              "1s"});
     REQUIRE(run.world.violations().size() == (rule.claim ? 1 : 0));
     if (rule.claim) CHECK(run.world.violations()[0].claim == rule.claim);
     std::vector<const Label*> made;
@@ -216,15 +220,18 @@ TEST_CASE("no claim breaks in a serializable database, whatever happens to messa
   for (const Rule& rule : kRules)
     for (int seed = 1; seed <= thorough(4, 1); ++seed) {
       INFO(rule.options << ", seed " << seed);
-      const std::string options = fmt::format(R"({}, "clients": 3, "timeout": "15ms", "max_backoff": "30ms")", rule.options);
-      const Played run = play({options,
-                               {{}},
-                               fmt::format(R"("seed": {}, "expect": {{"eventually": [{{"claim": "Clients Commit", "from": "2s", "by": "3s"}}]}},
+      const std::string options =
+          fmt::format(R"({}, "clients": 3, "timeout": "15ms", "max_backoff": "30ms")", rule.options);
+      const Played run = play(
+          {options,
+           {{}},
+           fmt::format(
+               R"("seed": {}, "expect": {{"eventually": [{{"claim": "Clients Commit", "from": "2s", "by": "3s"}}]}},
           "network": {{"default": {{"latency": {{"uniform": ["1ms", "8ms"]}}, "loss": 0.03, "duplicate": 0.1}}}},
           "faults": [{{"at": "700ms", "every": "500ms", "times": 3, "do": "crash", "node": "c", "for": "50ms"}},
                      {{"at": "300ms", "every": "400ms", "times": 4, "do": "pause", "node": "d", "for": "40ms"}}])",
-                                           seed),
-                               fmt::format(R"(, {{"name": "d", "role": "database.client", "config": {{{}}}}})", options)});
+               seed),
+           fmt::format(R"(, {{"name": "d", "role": "database.client", "config": {{{}}}}})", options)});
       CHECK(run.world.violations().empty());
       CHECK(run.unknown > 0);
       REQUIRE(run.levels.size() == 1);
@@ -253,7 +260,8 @@ TEST_CASE("order numbers are remembered as runs", "[database]") {
 }
 
 TEST_CASE("a client that commits nothing misses its aim", "[database]") {
-  const Played run = play({{}, {{true, Verb::commit, Status::conflict}},
+  const Played run = play({{},
+                           {{true, Verb::commit, Status::conflict}},
                            R"("expect": {"eventually": [{"claim": "Clients Commit", "by": "2s"}]})"});
   REQUIRE(run.world.violations().size() == 1);
   CHECK(run.world.violations()[0].claim == &kClientsCommit);

@@ -14,7 +14,7 @@ struct Toy {
   using Rows = std::map<std::string, Content>;
   struct Config {
     bool validates = true;
-    Verb spoils = Verb::abort;    ///< such statements are not carried out
+    Verb spoils = Verb::abort;  ///< such statements are not carried out
     Status tells = Status::ok;  ///< and are answered so; `ok`: not at all
     bool operator==(const Config&) const = default;
   };
@@ -55,7 +55,8 @@ struct Toy {
     bool same = true;
     for (const auto& [earlier, found] : open[request.txn]) same = carry_out(earlier, own) == found && same;
     if (verb != Verb::commit)
-      return connections.answer(request.txn, open[request.txn].emplace_back(request, carry_out(request, own)).second, out);
+      return connections.answer(request.txn, open[request.txn].emplace_back(request, carry_out(request, own)).second,
+                                out);
     open.erase(request.txn);
     if (config.validates && !same) return connections.fail(request.txn, Status::conflict, "changed meanwhile", out);
     for (auto& [key, content] : own) rows[key] = std::move(content);
