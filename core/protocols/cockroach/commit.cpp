@@ -4,7 +4,12 @@
 namespace netsplit::cockroach {
 
 Ask Gateway::end_txn(const Txn& txn, TxnStatus status) {
-  return {.method = Method::end_txn, .txn = txn.meta, .write_at = txn.write_at, .held = txn.held, .status = status};
+  return {.method = Method::end_txn,
+          .txn = txn.meta,
+          .write_at = txn.write_at,
+          .held = txn.held,
+          .status = status,
+          .force = txn.seen.empty()};
 }
 
 void Gateway::commit(Txn& txn, Sender& sender) {
@@ -25,6 +30,13 @@ void Gateway::commit(Txn& txn, Sender& sender) {
 }
 
 void Gateway::commit_answered(Txn& txn, const Ask& ask, const Told& told, Sender& sender) {
+  if (ask.method == Method::end_txn) txn.write_at.forward(told.write_at);
+  if (told.trouble == Trouble::pushed) {
+    // No leaseholder will ever take that attempt.
+    cancel_requests(txn, sender);
+    txn.phase = Phase::refreshing;
+    return ++txn.pushes > kMostRefreshes ? restart(txn, "RETRY_SERIALIZABLE", sender) : commit(txn, sender);
+  }
   if (told.trouble != Trouble::none) {
     // The intent was lost, or somebody has recovered the commit and resolved it. Only the record knows.
     cancel_requests(txn, sender);
@@ -51,7 +63,7 @@ void Gateway::commit_answered(Txn& txn, const Ask& ask, const Told& told, Sender
 /// Tells the client, once the clock has passed the commit: whoever begins after that finds it at least uncertain.
 void Gateway::acknowledge(Txn& txn, Sender& sender) {
   cancel_requests(txn, sender);
-  const bool wrote = std::any_of(txn.held.begin(), txn.held.end(), [](const Held& held) { return held.sequence > 0; });
+  const bool wrote = std::any_of(txn.held.begin(), txn.held.end(), [](const Held& held) { return held.writes; });
   const Timestamp until =
       wrote && sender.config().linearizable ? txn.write_at + sender.config().max_offset : txn.write_at;
   Timestamp now = sender.now();

@@ -56,6 +56,8 @@ void NodeConfig::options(Options& o) {
   o.flag("kv.transaction.write_pipelining.enabled", write_pipelining, "A write is answered before it is replicated.");
   o.flag("kv.transaction.parallel_commits.enabled", parallel_commits,
          "A commit is replicated together with the writes that are in flight.");
+  o.flag("sql.txn.read_committed_isolation.enabled", read_committed,
+         "Whether a transaction that asks for READ COMMITTED gets it, and not SERIALIZABLE.");
   o.flag("linearizable", linearizable,
          "COCKROACH_EXPERIMENTAL_LINEARIZABLE: a commit that has written waits out the maximum offset.");
   o.integer("gc.ttlseconds", gc_ttlseconds, 1, 31'536'000,

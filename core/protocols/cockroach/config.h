@@ -66,6 +66,7 @@ struct NodeConfig {
   // Of transactions.
   bool write_pipelining = true;
   bool parallel_commits = true;
+  bool read_committed = true;
   bool linearizable = false;
   std::int64_t gc_ttlseconds = 30;
   Duration idle_in_transaction_timeout = 5s;

@@ -18,7 +18,9 @@ Trouble check_own_writes(const RangeData& data, const Span& range, const Ask& as
   for (const Held& held : ask.held) {
     if (!range.contains(held.key)) continue;
     const Intent* intent = data.intent(held.key);
-    if (intent && intent->txn.id == ask.txn.id && intent->sequence >= held.sequence && intent->at <= ask.write_at)
+    // A write that was lost and then repeated may have built on another value than the transaction was told.
+    if (intent && intent->txn.id == ask.txn.id && intent->sequence >= held.sequence && intent->at <= ask.write_at &&
+        intent->told.as<Told>()->base == held.base)
       continue;
     return held.in_flight ? Trouble::write_lost : Trouble::abort_span;
   }
@@ -27,7 +29,8 @@ Trouble check_own_writes(const RangeData& data, const Span& range, const Ask& as
 
 /// A value above the read timestamp may have been committed before the reader began, by a faster clock. It can't have been
 /// if it is beyond the maximum offset, or if this node wrote it after the reader had first come by.
-void read_key(const RangeData& data, const std::string& key, const Ask& ask, Timestamp local_limit, Reading& reading) {
+void read_key(const RangeData& data, const std::string& key, const Ask& ask, Timestamp local_limit,
+              const std::vector<TxnId>& pushed, Reading& reading) {
   Told& told = reading.told;
   const auto doubt = [&](Timestamp at, const Value& version) {
     if (at <= ask.read_at || ask.limit < at || local_limit < version.as<Version>()->local) return false;
@@ -35,7 +38,8 @@ void read_key(const RangeData& data, const std::string& key, const Ask& ask, Tim
     told.read_at.forward(at);
     return true;
   };
-  if (const Intent* intent = data.intent(key)) {
+  const Intent* intent = data.intent(key);
+  if (intent && intent->version && std::find(pushed.begin(), pushed.end(), intent->txn.id) == pushed.end()) {
     if (intent->txn.id == ask.txn.id)
       return told.rows.push_back({key, intent->version.as<Version>()->content, kLatest});
     if (intent->at <= ask.read_at) reading.obstacle = {key, intent->txn};
@@ -55,12 +59,13 @@ void read_key(const RangeData& data, const std::string& key, const Ask& ask, Tim
 
 bool has_changed(const RangeData& data, const std::string& key, const Ask& ask) {
   const Intent* intent = data.intent(key);
-  if (intent && intent->txn.id != ask.txn.id && intent->at <= ask.write_at) return true;
+  if (intent && intent->version && intent->txn.id != ask.txn.id && intent->at <= ask.write_at) return true;
   const Tree::Item* item = data.version(key, ask.write_at);
   return (item && ask.read_at < item->at) || data.collected(key, ask.read_at);
 }
 
-Reading read_span(const RangeData& data, const Span& range, const Ask& ask, Timestamp local_limit) {
+Reading read_span(const RangeData& data, const Span& range, const Ask& ask, Timestamp local_limit,
+                  const std::vector<TxnId>& pushed) {
   Reading reading{{.trouble = check_own_writes(data, range, ask)}};
   const std::string& end = end_within(range, ask);
   const Tree::Item* valued = data.keys.first_from(ask.key);
@@ -69,7 +74,7 @@ Reading read_span(const RangeData& data, const Span& range, const Ask& ask, Time
     const std::string& key = !locked || (valued && valued->key < locked->key) ? valued->key : locked->key;
     if (key >= end) break;
     if (ask.method == Method::read)
-      read_key(data, key, ask, local_limit, reading);
+      read_key(data, key, ask, local_limit, pushed, reading);
     else if (has_changed(data, key, ask))
       reading.told.trouble = Trouble::changed;
     if (valued && valued->key == key) valued = data.keys.after(*valued);
@@ -85,7 +90,7 @@ Value Evaluator::follower_read(const RangeData& data, const Span& range, const K
   const Ask* ask = request.body.as<Ask>();
   if (!ask || (ask->method != Method::read && ask->method != Method::refresh)) return {};
   // A follower's clock says nothing of when the leaseholder wrote.
-  Reading reading = read_span(data, range, *ask, kLatest);
+  Reading reading = read_span(data, range, *ask, kLatest, {});
   // An intent that a follower still has may be resolved by now.
   if (reading.obstacle || reading.told.trouble == Trouble::changed) return {};
   return Value::of(std::move(reading.told));
@@ -123,7 +128,7 @@ Evaluator::Blocked Evaluator::read(const Job& job, const Ask& ask, Replica& repl
   for (const Observed& earlier : ask.observed)
     if (earlier.node == observed.node) observed = earlier;
   const Timestamp local_limit = std::max(observed.at, replica.lease_start());
-  Reading reading = read_span(replica.data(), replica.span(), ask, local_limit);
+  Reading reading = read_span(replica.data(), replica.span(), ask, local_limit, job.pushed);
   if (reading.obstacle) return reading.obstacle;
   // After one step to the local limit, nothing that this node has written is uncertain any more.
   if (reading.told.trouble == Trouble::uncertain) reading.told.read_at.forward(std::min(local_limit, ask.limit));
@@ -148,6 +153,7 @@ Evaluator::Blocked Evaluator::write(const Job& job, const Ask& ask, Replica& rep
   Told told{.trouble = check_own_writes(data, replica.span(), ask),
             .read_at = ask.read_at,
             .write_at = ask.write_at,
+            .base = newest ? newest->at : kEarliest,
             .observed = {replica.out().self(), job.came}};
   const bool too_old = !intent && newest && ask.read_at < newest->at;
   if (too_old && ask.has_read && told.trouble == Trouble::none) told.trouble = Trouble::write_too_old;
@@ -170,7 +176,7 @@ Evaluator::Blocked Evaluator::write(const Job& job, const Ask& ask, Replica& rep
       return {};
     }
     reads.add(ask.key, key_after(ask.key), {told.read_at, ask.txn.id});
-    if (intent)
+    if (intent && intent->version)
       told.rows.push_back({ask.key, intent->version.as<Version>()->content, kLatest});
     else if (newest)
       told.rows.push_back({ask.key, newest->value.as<Version>()->content, newest->at});
@@ -187,10 +193,13 @@ Evaluator::Blocked Evaluator::write(const Job& job, const Ask& ask, Replica& rep
 void Evaluator::lay_intent(const Job& job, const Ask& ask, Told told, Replica& replica) {
   const database::Request request{.txn = ask.txn.id, .step = ask.sequence, .statement = ask.statement};
   const Timestamp at = told.write_at;
-  Version version{ask.txn.id,
-                  database::written(request, told.rows.empty() ? database::Content{} : told.rows[0].content),
-                  std::min(at, replica.now())};
-  if (ask.statement.verb != database::Verb::add) told.rows.clear();
+  const Intent* own = replica.data().intent(ask.key);
+  Value version = own ? own->version : Value{};
+  if (writes(ask.statement.verb))
+    version = Value::of(
+        Version{ask.txn.id, database::written(request, told.rows.empty() ? database::Content{} : told.rows[0].content),
+                std::min(at, replica.now())});
+  if (ask.statement.verb == database::Verb::append) told.rows.clear();
   const Value replicated = Value::of(told);
   Proposal proposal{.latched = {ask.key}};
   if (replica.config().write_pipelining) {
@@ -200,8 +209,7 @@ void Evaluator::lay_intent(const Job& job, const Ask& ask, Told told, Replica& r
     proposal.caller = job.caller;
     proposal.told = replicated;
   }
-  propose({.key = ask.key,
-           .intent = Value::of(Intent{ask.txn, at, ask.sequence, Value::of(std::move(version)), replicated})},
+  propose({.key = ask.key, .intent = Value::of(Intent{ask.txn, at, ask.sequence, std::move(version), replicated})},
           std::move(proposal), replica);
   latches[ask.key] = at;
 }
@@ -219,7 +227,7 @@ Evaluator::Blocked Evaluator::resolve(const Job& job, const Ask& ask, Replica& r
   remember(ask.txn.id, fate);
   Batch batch;
   Proposal proposal{.caller = job.caller, .told = Value::of(Told{})};
-  add_resolution({ask.key, ask.sequence}, ask.txn.id, fate, batch, proposal, replica);
+  add_resolution(ask.held.empty() ? Held{ask.key} : ask.held[0], ask.txn.id, fate, batch, proposal, replica);
   if (const auto lock = locks.find(ask.key); lock != locks.end() && lock->second.id == ask.txn.id) locks.erase(lock);
   if (batch.resolutions.empty()) {
     for (Deed& deed : proposal.deeds) replica.did(std::move(deed));
@@ -238,18 +246,22 @@ void Evaluator::add_resolution(const Held& held, TxnId txn, Fate fate, Batch& ba
   const bool committed = fate.status == TxnStatus::committed;
   const Intent* intent = data.intent(held.key);
   if (!intent || intent->txn.id != txn) {
-    if (committed && held.sequence > 0 && !data.versions.find(held.key, fate.at) && !data.collected(held.key, fate.at))
+    if (committed && held.writes && !data.versions.find(held.key, fate.at) && !data.collected(held.key, fate.at))
       proposal.deeds.push_back({Deed::Kind::dropped, txn, held.key, fate.at});
     return;
   }
   // An intent above the commit is the late repetition of a write that was resolved before.
-  const bool keeps = committed && intent->at <= fate.at;
+  const bool keeps = committed && intent->version && intent->at <= fate.at;
   batch.resolutions.push_back({held.key, txn, keeps});
   batch.commit_at = fate.at;
   batch.collect_below = replica.now() - ms(1000 * replica.config().gc_ttlseconds);
   proposal.latched.push_back(held.key);
-  proposal.deeds.push_back(
-      {keeps ? Deed::Kind::kept : Deed::Kind::dropped, txn, held.key, keeps ? fate.at : intent->at});
+  // A lock holds up to its transaction's commit timestamp.
+  if (committed && !intent->version && replica.covers(fate.at))
+    reads.add(held.key, key_after(held.key), {fate.at, txn});
+  if (intent->version || held.writes)
+    proposal.deeds.push_back(
+        {keeps ? Deed::Kind::kept : Deed::Kind::dropped, txn, held.key, keeps ? fate.at : intent->at});
 }
 
 void Evaluator::propose(Batch batch, Proposal proposal, Replica& replica) {

@@ -14,8 +14,7 @@
 // A proposal holds latches on what it changes until it is applied. A request that meets a latch or another transaction's lock
 // waits, and is evaluated again from its beginning when that key changes. Reads and writes are in evaluator.cpp, waiting and
 // pushing in waiting.cpp, and records with their recovery in records.cpp.
-// Simplified: all transactions have the same priority, so none is pushed to a later timestamp. A pusher asks again and again,
-// where CockroachDB's waits at the record.
+// Simplified: all transactions have the same priority. A pusher asks again and again, where CockroachDB's waits at the record.
 namespace netsplit::cockroach {
 
 inline constexpr Label kDeadlockBroken{"deadlock broken"};
@@ -33,6 +32,7 @@ struct Evaluator {
     Value ask;
     Timestamp came;
     std::uint64_t turn = 0;
+    std::vector<TxnId> pushed = {};  ///< above its read, so that their intents don't matter
     bool operator==(const Job&) const = default;
   };
   /// What a request has to wait for: a latch on the key, or that transaction's lock.
@@ -120,6 +120,7 @@ struct Evaluator {
   void clear_away(Obstacle obstacle, Replica& replica);
   void retry(const std::string& key, Replica& replica);
   Waiter take_waiter(std::uint64_t turn);
+  static bool pushes_timestamp(const Waiter& waiter);
   void plan_push(Waiter& waiter, Replica& replica);
   void push(Waiter& waiter, std::vector<TxnId> waiting, Replica& replica);
   void pushed(Waiter& waiter, const Ask& ask, const Told* told, Replica& replica);

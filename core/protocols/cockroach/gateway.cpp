@@ -45,6 +45,12 @@ bool Gateway::receive(NodeId from, const Value& message, Sender& sender) {
   Txn& txn = txns[request->txn];
   txn.statement = request->statement;
   txn.step = request->step;
+  if (txn.meta.read_committed) {
+    // Each statement has a snapshot of its own, so earlier reads need not stay true.
+    txn.seen.clear();
+    if (verb != Verb::commit) txn.read_at.forward(sender.now());
+    txn.write_at.forward(txn.read_at);
+  }
   if (verb == Verb::commit) {
     commit(txn, sender);
   } else if (txn.mode.read_only && (writes(verb) || verb == Verb::read_for_update)) {
@@ -69,18 +75,24 @@ void Gateway::begin(const database::Request& request, Sender& sender) {
     txn.read_at = now - mode.staleness;
   else
     txn.limit = now + sender.config().max_offset;
+  txn.meta.read_committed =
+      sender.config().read_committed && !txn.historical() &&
+      (mode.isolation == database::Level::read_committed || mode.isolation == database::Level::read_uncommitted);
+  const auto promise = txn.meta.read_committed ? database::Promise::read_committed : database::Promise::serializable;
   // The token has lost the logical part of its timestamp.
   if (mode.after != Time{}) txn.read_at.forward({mode.after + Duration{1}});
   txn.write_at = txn.read_at;
   txn.observed.push_back({sender.out().self(), now});
   txns[request.txn] = std::move(txn);
-  connections.begun(request.txn, database::Promise::serializable, now.wall, sender.out());
+  connections.begun(request.txn, promise, now.wall, sender.out());
 }
 
 /// Asks for the statement, or for what is left of a scan.
 void Gateway::execute(Txn& txn, const std::string& from, Sender& sender) {
   const Verb verb = txn.statement.verb;
-  const Method method = writes(verb) ? Method::write : verb == Verb::read_for_update ? Method::lock : Method::read;
+  // No refresh would notice the loss of a lock under READ COMMITTED, so there it is replicated as an intent is.
+  const bool lays_intent = writes(verb) || (verb == Verb::read_for_update && txn.meta.read_committed);
+  const Method method = lays_intent ? Method::write : verb == Verb::read_for_update ? Method::lock : Method::read;
   Ask ask{.method = method,
           .key = from,
           .end = end_of(txn.statement),
@@ -179,7 +191,10 @@ void Gateway::executed(Txn& txn, const Ask& ask, const Told& told, const Span& r
   if (verb == Verb::scan && !range.end.empty() && range.end < ask.end) return execute(txn, range.end, sender);
 
   txn.write_at.forward(told.write_at);
-  if (ask.method == Method::write) hold(txn.held, ask.key) = {ask.key, ask.sequence, told.in_flight};
+  if (ask.method == Method::write) {
+    Held& held = hold(txn.held, ask.key);
+    held = {ask.key, ask.sequence, told.in_flight, held.writes || writes(verb), told.base};
+  }
   if (verb != Verb::write && !ask.has_read) txn.seen.push_back({txn.statement.key, ask.end, read_at});
   if (txn.read_at < read_at) return refresh(txn, read_at, Trouble::write_too_old, sender);
   reply(txn, sender);

@@ -9,7 +9,7 @@
 
 // The node that a client is connected to coordinates its transactions (Taft et al., SIGMOD 2020, 3.1.1 and 3.4; the product's
 // TxnCoordSender). Statements are in gateway.cpp, and commits in commit.cpp.
-// Simplified: every transaction is explicit and SERIALIZABLE. A restart is left to the client, and begins a new transaction.
+// Simplified: every transaction is explicit. A restart is left to the client, and begins a new transaction.
 namespace netsplit::cockroach {
 
 struct Gateway {
@@ -43,6 +43,7 @@ struct Gateway {
     std::uint32_t step = 0;
     std::vector<database::Row> rows = {};  ///< of the statement, so far
     std::vector<RequestId> asked = {};
+    std::uint32_t pushes = 0;             ///< that its commit has met
     Trouble refresh_for = Trouble::none;  ///< none: for the commit
     bool historical() const { return mode.read_only && mode.staleness > Duration::zero(); }
     bool operator==(const Txn&) const = default;
@@ -77,6 +78,7 @@ struct Gateway {
   bool operator==(const Gateway&) const = default;
 
  private:
+  static constexpr std::uint32_t kMostRefreshes = 5;  ///< of a commit that is pushed again and again
   static constexpr Label kHeartbeat{"transaction heartbeat"};
   static constexpr Label kCommitWait{"commit wait"};
 

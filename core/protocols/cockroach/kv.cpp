@@ -14,6 +14,7 @@ KvRequest addressed(Ask ask) {
   if (ask.method <= Method::write) request.timestamp = ask.read_at;
   // "There is no such intent" is true only if no later leaseholder can have written it.
   if (ask.method >= Method::refresh && ask.method <= Method::resolve_intent) request.timestamp = ask.write_at;
+  if (ask.method == Method::push_txn) request.timestamp = ask.write_at;
   request.body = Value::of(std::move(ask));
   return request;
 }
@@ -33,8 +34,8 @@ void Ask::describe(Describer& d) const {
 
 void Told::describe(Describer& d) const {
   static constexpr std::string_view kNames[] = {
-      "ok",      "uncertain",      "write too old",         "changed", "intent missing",
-      "aborted", "pusher aborted", "below the GC threshold"};
+      "ok",      "uncertain",      "write too old",          "changed", "intent missing",
+      "aborted", "pusher aborted", "below the GC threshold", "pushed"};
   d.text("result", kNames[static_cast<std::size_t>(trouble)], trouble == Trouble::none ? Tone::plain : Tone::bad);
   if (!rows.empty()) d.number("rows", as_number(rows.size()));
   if (write_at != kEarliest) d.duration("write timestamp", write_at.wall);

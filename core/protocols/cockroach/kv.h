@@ -21,6 +21,7 @@ struct TxnMeta {
   std::string anchor = {};      ///< the first key that it locked: its record lies in that key's range
   Timestamp since = kEarliest;  ///< when that was
   Time began{};                 ///< of its first attempt: in a deadlock the older one wins
+  bool read_committed = false;
   bool anchored() const { return since != kEarliest; }
   bool operator==(const TxnMeta&) const = default;
 };
@@ -28,8 +29,10 @@ struct TxnMeta {
 /// A key that a transaction has locked.
 struct Held {
   std::string key;
-  std::uint32_t sequence = 0;  ///< the step of its latest write there; 0 if it has only locked it
+  std::uint32_t sequence = 0;  ///< the step that laid its latest intent there; 0 if it has none
   bool in_flight = false;      ///< nobody has seen yet that the write was replicated
+  bool writes = false;         ///< it is more than a lock
+  Timestamp base = kEarliest;  ///< the version that the intent lies on
   bool operator==(const Held&) const = default;
 };
 
@@ -69,11 +72,11 @@ struct Ask {
   static constexpr std::string_view kName = "cockroach.ask";
   Method method = Method::read;
   TxnMeta txn = {};
-  std::string key = {};         ///< not for a record
-  std::string end = {};         ///< read, refresh
-  Timestamp read_at = {};       ///< refresh: up to where it is known to be unchanged
-  Timestamp write_at = {};      ///< the provisional or final commit timestamp; refresh: where to
-  Timestamp limit = kEarliest;  ///< read: the end of the uncertainty interval
+  std::string key = {};            ///< not for a record
+  std::string end = {};            ///< read, refresh
+  Timestamp read_at = {};          ///< refresh: up to where it is known to be unchanged
+  Timestamp write_at = kEarliest;  ///< the provisional or final commit timestamp; refresh, push_txn: where to
+  Timestamp limit = kEarliest;     ///< read: the end of the uncertainty interval
   std::vector<Observed> observed = {};
   std::vector<Held> held = {};  ///< its writes among the keys asked for; end_txn: all its keys
   database::Statement statement = {};
@@ -81,7 +84,7 @@ struct Ask {
   bool has_read = false;                  ///< lock, write: it has read the key before, so a newer version is its end
   TxnStatus status = TxnStatus::pending;  ///< end_txn, recover_txn, resolve_intent: what it is to be
   std::vector<TxnId> waiting = {};        ///< push_txn: the pusher, and all that wait for the pusher
-  bool force = false;                     ///< push_txn: to break a deadlock
+  bool force = false;                     ///< push_txn: to break a deadlock; end_txn: a later timestamp will do, too
 
   void describe(Describer& d) const;
   bool operator==(const Ask&) const = default;
@@ -98,6 +101,7 @@ enum class Trouble : std::uint8_t {
   abort_span,
   pusher_aborted,
   collected,
+  pushed,  ///< a commit has to be at Told::write_at or later
 };
 
 struct Found {
@@ -113,6 +117,7 @@ struct Told {
   std::vector<Found> rows = {};
   Timestamp read_at = kEarliest;   ///< where the transaction has to read from now on
   Timestamp write_at = kEarliest;  ///< of the intent, or of the record
+  Timestamp base = kEarliest;      ///< as in Held
   bool in_flight = false;
   Observed observed = {};  ///< of nobody, if a follower has answered
   TxnStatus status = TxnStatus::pending;

@@ -26,8 +26,8 @@ struct Intent {
   TxnMeta txn;
   Timestamp at;
   std::uint32_t sequence = 0;
-  Value version;
-  Value told;  ///< for a repetition of the request
+  Value version;  ///< empty for a lock of READ COMMITTED
+  Value told;     ///< for a repetition of the request
   void describe(Describer& d) const { d.number("transaction", txn.id); }
   bool operator==(const Intent&) const = default;
 };

@@ -8,6 +8,7 @@ namespace {
 constexpr Duration kRecordKept = 2 * kTxnLiveness;
 constexpr Duration kWaitRemembered = 1s;
 
+/// Stands for the record among latches, and in the timestamp cache.
 std::string latch_of(const TxnMeta& txn) { return '\0' + std::to_string(txn.id); }
 
 Told status_of(const TxnRecord& record) { return {.write_at = record.at, .status = record.status}; }
@@ -36,7 +37,14 @@ Evaluator::Blocked Evaluator::on_record(const Job& job, const Ask& ask, Replica&
     record.active.forward(replica.now());
   } else if (ask.method == Method::end_txn) {
     changed = record.status != ask.status;
-    record = {ask.txn, ask.status, ask.write_at, replica.now(), ask.held};
+    const Timestamp lowest = reads.lowest_write(latch_of(ask.txn), ask.txn.id);
+    if (record.status == TxnStatus::pending && ask.status != TxnStatus::aborted && ask.write_at < lowest &&
+        !ask.force) {
+      tell(job.caller, {.trouble = Trouble::pushed, .write_at = lowest}, replica);
+      return {};
+    }
+    const Timestamp at = record.status == TxnStatus::staging ? record.at : std::max(ask.write_at, lowest);
+    record = {ask.txn, ask.status, at, replica.now(), ask.held};
   } else if (ask.method == Method::recover_txn) {
     record.status = ask.status;
     replica.out().note(ask.status == TxnStatus::committed ? kRecoveredCommit : kRecoveredAbort, ask.txn.id);
@@ -67,6 +75,8 @@ bool Evaluator::push_aborts(const Ask& ask, const TxnRecord& record, Replica& re
     replica.out().note(expired ? kExpiredAborted : kDeadlockBroken, ask.txn.id);
     return true;
   }
+  // Its commit will find this mark, or the low-water mark of a later lease.
+  if (ask.write_at != kEarliest) reads.add(latch_of(ask.txn), key_after(latch_of(ask.txn)), {ask.write_at});
   for (const TxnId id : ask.waiting)
     if (id != ask.txn.id) dependents[ask.txn.id][id] = replica.out().elapsed();
   return false;
@@ -100,7 +110,7 @@ void Evaluator::clean_up(const TxnRecord& record, Replica& replica) {
           .txn = record.txn,
           .key = held.key,
           .write_at = committed ? record.at : kEarliest,
-          .sequence = held.sequence,
+          .held = {held},
           .status = record.status},
          0, replica);
 }

@@ -50,8 +50,15 @@ Evaluator::Waiter Evaluator::take_waiter(std::uint64_t turn) {
   return waiter;
 }
 
+/// Under READ COMMITTED a read waits for no writer, and a writer holds up no read.
+bool Evaluator::pushes_timestamp(const Waiter& waiter) {
+  const Ask& ask = *waiter.job.ask.as<Ask>();
+  return ask.method == Method::read && (ask.txn.read_committed || waiter.obstacle.holder->read_committed);
+}
+
 void Evaluator::plan_push(Waiter& waiter, Replica& replica) {
-  const std::uint32_t patience = std::clamp<std::uint32_t>(waiter.pushes++ / 2, 1, 4);
+  const bool at_once = waiter.pushes++ == 0 && pushes_timestamp(waiter);
+  const std::uint32_t patience = at_once ? 0 : std::clamp<std::uint32_t>(waiter.pushes / 2, 1, 4);
   waiter.push_at = replica.out().elapsed() + kPushDelay * patience;
   pushes_due.emplace(waiter.push_at, waiter.job.turn);
 }
@@ -65,7 +72,7 @@ void Evaluator::wake(Replica& replica) {
     waiter.push_at = kForever;
     // One that holds locks itself first asks its own record who waits for it, and whether it is still alive.
     const TxnMeta& pusher = waiter.job.ask.as<Ask>()->txn;
-    if (pusher.anchored())
+    if (pusher.anchored() && !pushes_timestamp(waiter))
       waiter.asking = send({.method = Method::query_txn, .txn = pusher}, waiter.job.turn, replica);
     else
       push(waiter, {}, replica);
@@ -80,9 +87,11 @@ void Evaluator::push(Waiter& waiter, std::vector<TxnId> waiting, Replica& replic
   // Somewhere in every cycle an older transaction waits for a younger one.
   const bool older = pusher.began != holder.began ? pusher.began < holder.began : pusher.id < holder.id;
   const bool force = older && std::find(waiting.begin(), waiting.end(), holder.id) != waiting.end();
-  if (pusher.anchored()) waiting.push_back(pusher.id);
-  waiter.asking = send({.method = Method::push_txn, .txn = holder, .waiting = std::move(waiting), .force = force},
-                       waiter.job.turn, replica);
+  const Timestamp to = pushes_timestamp(waiter) ? waiter.job.ask.as<Ask>()->read_at.next() : kEarliest;
+  if (pusher.anchored() && to == kEarliest) waiting.push_back(pusher.id);
+  waiter.asking =
+      send({.method = Method::push_txn, .txn = holder, .write_at = to, .waiting = std::move(waiting), .force = force},
+           waiter.job.turn, replica);
 }
 
 void Evaluator::answered(RequestId id, const KvAnswer& answer, Replica& replica) {
@@ -103,6 +112,10 @@ void Evaluator::pushed(Waiter& waiter, const Ask& ask, const Told* told, Replica
   if (told && ask.method == Method::query_txn) {
     if (over) return tell(take_waiter(waiter.job.turn).job.caller, {.trouble = Trouble::pusher_aborted}, replica);
     return push(waiter, told->waiting, replica);
+  }
+  if (told && told->status == TxnStatus::pending && ask.write_at != kEarliest) {
+    waiter.job.pushed.push_back(ask.txn.id);
+    return run({take_waiter(waiter.job.turn).job}, replica);
   }
   plan_push(waiter, replica);
   if (!over) return;

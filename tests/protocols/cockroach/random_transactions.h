@@ -28,14 +28,18 @@ inline std::string random_mishap(Rng& rng) {
 /// Contended transactions of every kind over four nodes with wrong clocks, in a network that loses, repeats and delays.
 /// The second client begins when all faults are over.
 inline std::string random_transactions(Rng& rng, std::string_view mutation) {
-  static constexpr std::string_view kWorkloads[] = {R"("workload": "lists")",
-                                                    R"("workload": "lists", "staleness": "3500ms")",
-                                                    R"("workload": "transfers")",
-                                                    R"("workload": "transfers", "update": "add", "audit": "scan")",
-                                                    R"("workload": "transfers", "update": "read_for_update")",
-                                                    R"("workload": "on_call")",
-                                                    R"("workload": "cart")",
-                                                    R"("workload": "orders", "update": "add")"};
+  static constexpr std::string_view kWorkloads[] = {
+      R"("workload": "lists")",
+      R"("workload": "lists", "staleness": "3500ms")",
+      R"("workload": "transfers")",
+      R"("workload": "transfers", "update": "add", "audit": "scan")",
+      R"("workload": "transfers", "update": "read_for_update")",
+      R"("workload": "on_call")",
+      R"("workload": "cart")",
+      R"("workload": "orders", "update": "add")",
+      R"("workload": "lists", "isolation": "read_committed")",
+      R"("workload": "transfers", "update": "read_for_update", "audit": "scan", "isolation": "read_committed")",
+      R"("workload": "transfers", "update": "add", "audit": "scan", "isolation": "read_committed")"};
   const std::uint64_t seed = rng.below(1'000'000);
   const std::string_view workload = kWorkloads[rng.below(std::size(kWorkloads))];
   const std::uint64_t keys = 6 + 6 * rng.below(4);

@@ -48,7 +48,7 @@ struct Setup {
   std::string east_clock = "0s";
 };
 
-/// No run may break a claim, or be anything but serializable.
+/// No run may break a claim, or the level that its clients ask for.
 Played play(const std::string& text, std::size_t clients, std::size_t servers) {
   const auto loaded = load_scenario(text, "transactions");
   if (const auto* error = std::get_if<InputError>(&loaded)) FAIL(error->line());
@@ -59,7 +59,8 @@ Played play(const std::string& text, std::size_t clients, std::size_t servers) {
   while (store.advance(1'000'000, true)) {}
   for (const Violation& violation : run.world().violations()) FAIL(violation.why);
   Played played{run.world(), judge_levels(scenario, store, run.world()), clients, servers};
-  CHECK(played.level("Serializability") == Answer::holds);
+  CHECK(played.level(text.find("read_committed") == std::string::npos ? "Serializability" : "Read Committed") ==
+        Answer::holds);
   return played;
 }
 
@@ -70,7 +71,7 @@ Played play(const Setup& setup, std::size_t servers, const std::string& nodes, s
   return play(
       fmt::format(R"({{"version": 1, "until": "{}", "defaults": {{"disk": {{"sync": "100us"}}}}, "nodes": [{}{}],
                 "network": {{"default": {{"latency": "100us"}}, "links": [{}]}}, "faults": [{}],
-                "expect": {{"holds": ["Serializability", "Strict Serializability"]}}}})",
+                "expect": {{"holds": ["Read Committed", "Serializability", "Strict Serializability"]}}}})",
                   setup.until, clients, nodes, links, setup.faults),
       setup.clients.size(), servers);
 }
@@ -116,6 +117,8 @@ std::string put(std::string_view key, int number = 1) {
   return fmt::format(R"({{"do": "write", "key": "{}", "number": {}}})", key, number);
 }
 std::string idle(int millis) { return fmt::format(R"({{"do": "wait", "for": "{}ms"}})", millis); }
+
+constexpr std::string_view kReadCommitted = R"(, "isolation": "read_committed")";
 
 bool failed_with(const database::Client& client, std::string_view words) {
   UNSCOPED_INFO(client.last_error);
@@ -186,6 +189,31 @@ TEST_CASE("SELECT FOR UPDATE makes the second of two updates wait, where a plain
   const Played plain = race(get("x"));
   CHECK(plain.count(&Gateway::Counts::commits) == 1);
   CHECK(plain.count(&Gateway::Counts::restarts) == 1);
+}
+
+TEST_CASE("READ COMMITTED allows write skew without a restart, unless it is switched off", "[cockroach]") {
+  const auto with = [](bool enabled) {
+    return on_three({.clients = {once("n1", 2000, {get("x"), idle(300), put("y")}, kReadCommitted),
+                                 once("n1", 2010, {get("y"), put("x")}, kReadCommitted)},
+                     .settings = fmt::format(R"(, "sql.txn.read_committed_isolation.enabled": {})", enabled),
+                     .until = "3s"});
+  };
+  const Played weak = with(true);
+  CHECK(weak.count(&Gateway::Counts::commits) == 2);
+  CHECK(weak.level("Serializability") == Answer::broken);
+  CHECK(failed_with(with(false).client(), "RETRY_SERIALIZABLE"));
+}
+
+TEST_CASE("a read under READ COMMITTED pushes a writer above itself, and does not wait", "[cockroach]") {
+  const Played run = on_three(
+      {.clients = {once("n1", 2000, {get("y"), put("x"), idle(500)}), once("n1", 2100, {get("x")}, kReadCommitted),
+                   once("n1", 2100, {get("x"), idle(700), get("x")}, kReadCommitted)},
+       .until = "3s"});
+  CHECK(run.read_by(1) == 0);
+  CHECK(run.client(1).last_latency < ms(2));
+  CHECK(run.client().committed == 1);
+  CHECK(run.count(&Gateway::Counts::refreshes) == 1);
+  CHECK(run.read_by(2) == 1);
 }
 
 TEST_CASE("a deadlock of three is broken within a second, and the oldest transaction commits", "[cockroach]") {
@@ -350,7 +378,7 @@ TEST_CASE("old versions and finished records are collected, and a read below the
   }
 }
 
-TEST_CASE("contended transactions stay serializable under faults, and go on afterwards", "[cockroach][property]") {
+TEST_CASE("contended transactions keep their promise under faults, and go on afterwards", "[cockroach][property]") {
   for (std::uint64_t seed = 1; seed <= thorough(12u, 3u); ++seed) {
     Rng rng = Rng::stream(seed, "cockroach transactions");
     INFO(seed);
