@@ -102,7 +102,6 @@ TEST_CASE("two-phase commit costs one more round, little more up to 50 groups, a
   CHECK(mean[5] < 2 * mean[1]);
   CHECK(mean[6] > 1.3 * mean[5]);
   CHECK(mean[7] > 1.5 * mean[6]);
-  WARN(fmt::format("{}", fmt::join(mean, " ")));
 }
 
 TEST_CASE("only the loss of the leaders' zone without warning stops reads, until the leases end (C4)", "[spanner]") {
@@ -119,7 +118,6 @@ TEST_CASE("only the loss of the leaders' zone without warning stops reads, until
   }
   CHECK(hard[0] + hard[1] < 5);
   CHECK(*std::max_element(hard.begin(), hard.end()) > 350);
-  WARN(fmt::format("{}\n{}\n{}", fmt::join(calm, " "), fmt::join(soft, " "), fmt::join(hard, " ")));
 }
 
 TEST_CASE("a follower of an idle group answers reads that are 8 s old, at worst (C5)", "[spanner]") {

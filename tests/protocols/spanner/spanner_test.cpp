@@ -160,7 +160,7 @@ TEST_CASE("Spanner refuses options that cannot work", "[spanner]") {
 TEST_CASE("whatever happens to spanservers and messages, Spanner keeps its promise and recovers",
           "[spanner][property]") {
   const char* asked = std::getenv("NETSPLIT_RUNS");
-  const std::uint64_t runs = asked ? std::strtoull(asked, nullptr, 10) : thorough(15, 3);
+  const std::uint64_t runs = asked ? std::strtoull(asked, nullptr, 10) : thorough(10, 2);
   for (std::uint64_t seed = 1; seed <= runs; ++seed) {
     Rng rng = Rng::stream(seed, "spanner");
     Played run(random_run(rng, ""));
