@@ -47,18 +47,19 @@ void describe_locks(const Server& server, Describer& d) {
       }
 }
 
-/// Of the group that holds the key which is asked for; else of group 0.
-void describe_post(const Server& server, Describer& d) {
-  std::uint64_t lease = 0;
+/// Each group has a leader. Without a key, that of group 0 is meant.
+void describe_posts(const Server& server, Describer& d) {
+  std::uint64_t of_first = 0;
+  std::uint64_t of_key = 0;
   for (const auto& [group, replica] : server.replicas) {
     if (replica.office.phase != Office::Phase::serving) continue;
-    const bool asked =
-        d.asked_for().empty()
-            ? group == 0
-            : replica.tablet.place_of(server.layout.directory_of(d.asked_for()), server.layout).group == group;
-    if (asked) lease = replica.office.lease;
+    if (group == 0) of_first = replica.office.lease;
+    if (d.asked_for().empty()) continue;
+    if (replica.tablet.place_of(server.layout.directory_of(d.asked_for()), server.layout).group == group)
+      of_key = replica.office.lease;
   }
-  d.post("leader", lease != 0, lease, "a key");
+  d.post("leader", of_first != 0, of_first);
+  d.post("leaseholder", of_key != 0, of_key, "a key");
 }
 
 }  // namespace
@@ -76,7 +77,7 @@ void Server::describe(Describer& d) const {
     waiting += replica.office.waiting.size();
     if (!replica.serves(now)) lag = std::max(lag, now.earliest + now.epsilon() - replica.tablet.safe_time());
   }
-  describe_post(*this, d);
+  describe_posts(*this, d);
   if (led > 0)
     d.standing("leader", Tone::good);
   else

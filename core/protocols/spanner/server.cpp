@@ -20,11 +20,6 @@ raft::Config raft_config(const ServerConfig& config, std::vector<NodeId> members
 
 }  // namespace
 
-NodeId Site::leader_of(GroupId group) const {
-  const auto found = known.leaders.find(group);
-  return found == known.leaders.end() ? layout.replicas_of(group).front() : found->second;
-}
-
 void Site::send(Value message, std::uint32_t tries) const {
   const GroupId group = route_of(message)->group;
   if (tries == 0) return out.send(leader_of(group), std::move(message));
@@ -56,6 +51,7 @@ void Server::start(Outbox& out) {
   Site s = enter(out);
   for (GroupId group = 0; group < layout.groups(); ++group) {
     const std::vector<NodeId> members = layout.replicas_of(group);
+    known.leaders.push_back(members.front());
     if (std::find(members.begin(), members.end(), out.self()) == members.end()) continue;
     const raft::Core& core = groups.open(group, raft_config(config, members), out);
     if (core.disk.term == 0 && members.front() == out.self()) groups.campaign(group, out);

@@ -41,7 +41,7 @@ struct Fact {
 
 /// What a server has learned of the others, and what it has counted since it started.
 struct Knowledge {
-  std::map<GroupId, NodeId> leaders;
+  std::vector<NodeId> leaders;      ///< by group, as last heard
   std::map<NodeId, Time> draining;  ///< until when, by the monotonic clock
   std::vector<Fact> facts;
   std::int64_t commits = 0;  ///< that it has coordinated
@@ -63,7 +63,7 @@ struct Site {
   Outbox& out;
   Interval now;
 
-  NodeId leader_of(GroupId group) const;
+  NodeId leader_of(GroupId group) const { return known.leaders[group]; }
   /// To the group's leader; after tries in vain, to each of its replicas in turn. REQUIRES: the message has a route.
   void send(Value message, std::uint32_t tries = 0) const;
   Route route(GroupId group, TxnId txn) const { return {group, out.self(), txn}; }

@@ -148,6 +148,17 @@ TEST_CASE("a scan asks every directory that can hold one of its keys", "[spanner
   CHECK(layout.directories_of("b/", "b0").size() == 1);
 }
 
+TEST_CASE("a fault finds a key's leader, and a preferred leader gets its groups back", "[spanner]") {
+  Played run(universe(R"(, "leaders": "s2", "lease": "500ms", "election_timeout": "200ms")",
+                      once("c", "s1", "1100ms", kWriteBoth),
+                      R"({"at": "1s", "do": "crash", "node": "the leaseholder of k1", "for": "1s"})"));
+  CHECK(run.to(1900ms).client(3).committed == 1);
+  CHECK(run.client(3).last_latency > 200ms);
+  const Server& preferred = run.to_end().server(1);
+  for (const auto& [group, replica] : preferred.replicas) CHECK(replica.serves(preferred.now));
+  CHECK(run.wrongs().empty());
+}
+
 TEST_CASE("Spanner refuses options that cannot work", "[spanner]") {
   CHECK(has(refusal(R"(, "directories": [{"prefix": "k", "placement": "mars"}])"), "directories/0/placement"));
   CHECK(has(refusal(R"(, "zones": [{"servers": "s1..s2"}, {"servers": "s2"}])"), "zones/1/servers"));
