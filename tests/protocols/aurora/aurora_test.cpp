@@ -259,7 +259,9 @@ TEST_CASE("Aurora: under load a commit costs less than one I/O, and about eight 
 }
 
 TEST_CASE("Aurora refuses quorums that don't overlap, and a sixteenth replica", "[aurora]") {
-  const auto with = [](std::string more) { return Cluster{.instance = R"("storage": "s1..s6", )" + more}.refusal(); };
+  const auto with = [](const std::string& more) {
+    return Cluster{.instance = R"("storage": "s1..s6", )" + more}.refusal();
+  };
   CHECK(has(with(R"("write_quorum": 3)"), "any two write quorums must overlap"));
   CHECK(has(with(R"("write_quorum": 7)"), "expected 4 to 6"));
   CHECK(has(with(R"("read_quorum": 2)"), "a read quorum must overlap every write quorum"));
