@@ -54,6 +54,7 @@ void mysql_options(Options& o, ServerConfig& c) {
 ServerConfig ServerConfig::of(Product product) {
   ServerConfig c;
   c.engine.product = product;
+  c.engine.max_connections = 1'000;
   c.engine.default_isolation = database::Level::read_committed;
   if (product == Product::postgres) return c;
   c.engine.default_isolation = database::Level::repeatable_read;
@@ -65,6 +66,9 @@ ServerConfig ServerConfig::of(Product product) {
 
 void ServerConfig::options(Options& o) {
   o.nodes("members", members, "The primary, and then its standbys. When left out, all nodes of this role.");
+  // Conflicts between transactions grow with the square of their number.
+  o.integer("max_connections", engine.max_connections, 1, 2'000,
+            "How many transactions may be open at once. Further ones are turned away.");
   o.integer("log_kept", log_kept, 1, 1'000'000,
             "How many commits of the log are kept for standbys. One that is further behind gets a copy of all rows.");
   if (engine.product == Product::postgres)

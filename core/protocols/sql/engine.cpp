@@ -100,6 +100,10 @@ void Engine::begin(const database::Request& request, Outbox& out) {
   if (postgres() && settings.replica && level == Level::serializable)
     return connections.fail(request.txn, request.mode.read_only ? Status::refused : Status::read_only,
                             "ERROR 0A000: cannot use serializable mode in a hot standby", out);
+  if (settings.max_connections > 0 && as_number(transactions.size()) >= settings.max_connections)
+    return connections.fail(
+        request.txn, Status::unavailable,
+        postgres() ? "FATAL 53300: sorry, too many clients already" : "ERROR 1040 (08004): Too many connections", out);
   transactions[request.txn] = {level, request};
   connections.begun(request.txn, promise_of(settings, level), {}, out);
 }
@@ -151,6 +155,7 @@ void Engine::wait(Transaction& txn, Outbox& out) {
   waiting[txn.waits] = id;
   if (settings.lock_timeout > Duration::zero()) out.arm({kLockTimeout, txn.waits}, settings.lock_timeout);
   if (postgres()) return out.arm({kDeadlockCheck, txn.waits}, settings.deadlock_timeout);
+  if (locks.count(id) == 1) return;  // It holds nothing, so nobody waits for it.
   // InnoDB rolls back the one that has done less. A wait may close several cycles.
   const auto weight = [&](TxnId of) { return transactions.at(of).written.size() + locks.count(of); };
   while (const std::optional<TxnId> other = locks.deadlocked_with(id))

@@ -41,6 +41,7 @@ struct Settings {
   Duration deadlock_timeout = std::chrono::seconds(1);  ///< PostgreSQL
   Duration lock_timeout{};                              ///< 0: for ever. InnoDB's default is 50 s
   Duration idle_limit = std::chrono::seconds(10);       ///< see Connections::start
+  std::int64_t max_connections = 0;                     ///< of open transactions; 0: any number
   Mutation mutation = Mutation::none;
   bool operator==(const Settings&) const = default;
 };

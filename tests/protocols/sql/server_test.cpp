@@ -187,6 +187,13 @@ TEST_CASE("a healthy RDS cluster has a long fork, and none with commit sequence 
   CHECK(rds(true, "s2").says("Snapshot Isolation") == Answer::holds);
 }
 
+TEST_CASE("a SQL server turns away transactions beyond max_connections", "[sql]") {
+  const Played run = played(cluster("mysql", R"("max_connections": 3)",
+                                    R"("clients": 9, "workload": "steps", "steps": [{"do": "wait", "for": "5s"}])"));
+  CHECK(run.server(0).engine.transactions.size() == 3);
+  CHECK(run.world.role(node_id(3)).as<database::Client>()->aborted >= 6);
+}
+
 TEST_CASE("a cluster of SQL servers that can't work is refused", "[sql]") {
   const auto refusal = [](std::string_view nodes) {
     const auto loaded = load_scenario(fmt::format(R"({{"version": 1, "until": "1s", "nodes": [{}]}})", nodes), "sql");
