@@ -303,7 +303,7 @@ void Engine::describe(Describer& d) const {
   d.number("lock timeouts", as_number(counts.lock_timeouts));
   d.number("open transactions", as_number(transactions.size()));
   d.number("old versions", as_number(table.overwritten.size()));
-  if (postgres()) d.number("SIREAD locks", as_number(ssi.rows.size() + ssi.ranges.size()));
+  if (postgres()) d.number("SIREAD locks", as_number(ssi.count_locks()));
   if (d.fields_only()) return;
   static constexpr std::array<std::string_view, 5> kColumns{"transaction", "level", "snapshot", "statement", "state"};
   d.table("transactions", kColumns);

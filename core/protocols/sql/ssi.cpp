@@ -11,7 +11,15 @@ bool dangerous(const Ssi::Member& in, const Ssi::Member& pivot, Ssi::Moment out)
   return out < pivot.committed && out < (in.read_only ? in.snapshot : in.committed);
 }
 
+std::string stem_of(const Span& span) {
+  return {span.from.begin(), std::mismatch(span.from.begin(), span.from.end(), span.to.begin(), span.to.end()).first};
+}
+
 }  // namespace
+
+std::map<Span, Ssi::Readers>& Ssi::locks_like(const Span& span) {
+  return span.to.empty() ? rows : ranges[stem_of(span)];
+}
 
 Ssi::Member* Ssi::find(TxnId txn) {
   const auto found = members.find(txn);
@@ -58,8 +66,12 @@ void Ssi::write(TxnId writer, const std::string& key) {
     for (auto at = readers.lower_bound({member->snapshot, 0}); at != readers.end(); ++at) conflict(at->second, writer);
   };
   if (const auto row = rows.find({key, {}}); row != rows.end()) conflict_with(row->second);
-  for (auto range = ranges.begin(); range != ranges.end() && range->first.from <= key; ++range)
-    if (range->first.covers(key)) conflict_with(range->second);
+  for (std::size_t length = 0; !ranges.empty() && length <= key.size(); ++length) {
+    const auto alike = ranges.find(key.substr(0, length));
+    if (alike == ranges.end()) continue;
+    for (const auto& [span, readers] : alike->second)
+      if (span.covers(key)) conflict_with(readers);
+  }
 }
 
 bool Ssi::prepare(TxnId txn) {
@@ -109,10 +121,17 @@ void Ssi::forget(TxnId txn) {
     std::map<Span, Readers>& locks = locks_like(span);
     locks[span].erase({member.committed, txn});
     if (locks[span].empty()) locks.erase(span);
+    if (locks.empty() && !span.to.empty()) ranges.erase(stem_of(span));
   }
   running.erase(member.snapshot);
   finished.erase(member.committed);
   members.erase(txn);
+}
+
+std::size_t Ssi::count_locks() const {
+  std::size_t count = rows.size();
+  for (const auto& [stem, alike] : ranges) count += alike.size();
+  return count;
 }
 
 void Ssi::collect() {

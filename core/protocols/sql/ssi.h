@@ -34,8 +34,9 @@ struct Ssi {
 
   Moment clock = 0;
   std::map<TxnId, Member> members;
-  std::map<Span, Readers> rows;    ///< SIREAD locks
-  std::map<Span, Readers> ranges;  ///< the same
+  std::map<Span, Readers> rows;  ///< SIREAD locks
+  /// SIREAD locks on ranges, by what both ends begin with: so does every key between them.
+  std::map<std::string, std::map<Span, Readers>> ranges;
   std::map<Moment, TxnId> running;
   std::map<Moment, TxnId> finished;  ///< kept while one runs that is concurrent
 
@@ -51,11 +52,13 @@ struct Ssi {
   void commit(TxnId txn, bool wrote);
   /// Ignored after its commit.
   void roll_back(TxnId txn);
+  /// Rows and ranges that have a SIREAD lock.
+  std::size_t count_locks() const;
   bool operator==(const Ssi&) const = default;
 
  private:
   Member* find(TxnId txn);
-  std::map<Span, Readers>& locks_like(const Span& span) { return span.to.empty() ? rows : ranges; }
+  std::map<Span, Readers>& locks_like(const Span& span);
   bool has_dangerous_reader(const Member& pivot, Moment out);
   void forget(TxnId txn);
   void collect();
