@@ -4,6 +4,8 @@
 #include <optional>
 #include <tuple>
 
+#include "core/checkers/transaction_replay.h"
+
 namespace netsplit::checkers {
 namespace {
 
@@ -66,10 +68,15 @@ class IsolationJudge {
   /// `only_promised`: nobody asks for it but the promise, and another transaction may have got a weaker one.
   IsolationVerdict judge(const IsolationClaim& claim, bool only_promised) {
     TransactionWatch::View view{.absent_rows = claim.level != Isolation::repeatable_read};
-    if (checked(view).breaks(claim) && checked(view).made.has_doubtful_lists) view.doubtful_lists = false;
-    const Checked& whole = checked(view);
     IsolationVerdict verdict;
     verdict.claim = claim.name;
+    if (const auto& made = viewed(view).made;
+        made.left_out.empty() && replays(made.history, claim.level, claim.keeps)) {
+      verdict.answer = Answer::holds;
+      return verdict;
+    }
+    if (checked(view).breaks(claim) && checked(view).made.has_doubtful_lists) view.doubtful_lists = false;
+    const Checked& whole = checked(view);
     if (!whole.breaks(claim)) {
       const LevelAnswer& answer = whole.verdict.of(claim.level, claim.keeps);
       verdict.answer = whole.made.left_out.empty() ? answer.answer : Answer::unknown;
@@ -99,6 +106,7 @@ class IsolationJudge {
   struct Checked {
     TransactionWatch::Made made;
     TransactionVerdict verdict;
+    bool has_verdict = false;
     bool breaks(const IsolationClaim& claim) const {
       return verdict.of(claim.level, claim.keeps).answer == Answer::broken;
     }
@@ -110,15 +118,18 @@ class IsolationJudge {
     std::tuple<bool, bool, Anomaly> rank() const { return {needs_time(*found), name == kPhantom, found->anomaly}; }
   };
 
-  const Checked& checked(TransactionWatch::View view) {
+  Checked& viewed(TransactionWatch::View view) {
     const std::size_t with_absent_rows = view.doubtful_lists ? 0 : 2;
-    if (const auto& same = checked_[with_absent_rows]; same && same->made.absent_rows == 0) return *same;
+    if (auto& same = checked_[with_absent_rows]; same && same->made.absent_rows == 0) return *same;
     std::optional<Checked>& mine = checked_[with_absent_rows + (view.absent_rows ? 0 : 1)];
-    if (!mine) {
-      mine = Checked{watch_.history(view, hosts_), {}};
-      mine->verdict = check_transactions(mine->made.history, budget_);
-    }
+    if (!mine) mine = Checked{watch_.history(view, hosts_), {}};
     return *mine;
+  }
+  const Checked& checked(TransactionWatch::View view) {
+    Checked& mine = viewed(view);
+    if (!mine.has_verdict) mine.verdict = check_transactions(mine.made.history, budget_);
+    mine.has_verdict = true;
+    return mine;
   }
 
   /// `of_rows`: without the rows that scans did not find. The plainest reason comes first.
