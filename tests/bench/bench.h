@@ -121,5 +121,6 @@ void bench_rings(const Options& options, Report& report);
 void bench_crdt(const Options& options, Report& report);
 void bench_clocks(const Options& options, Report& report);
 void bench_sharding(const Options& options, Report& report);
+void bench_cockroach(const Options& options, Report& report);
 
 }  // namespace netsplit::bench

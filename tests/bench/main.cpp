@@ -68,13 +68,13 @@ constexpr Group kGroups[] = {
     {"explore", bench_explore},     {"services", bench_services}, {"rings", bench_rings},
     {"crdt", bench_crdt},           {"clocks", bench_clocks},     {"sharding", bench_sharding},
     {"agreement", bench_agreement}, {"kafka", bench_kafka},       {"kubernetes", bench_kubernetes},
-    {"growth", bench_growth}};
+    {"cockroach", bench_cockroach}, {"growth", bench_growth}};
 
 int usage() {
   std::fprintf(stderr,
                "usage: netsplit-bench [--quick] [--json] [--strict] [--only WORDS] "
                "[engine|scale|raft|timeline|checkers|sweep|explore|services|rings|crdt|clocks|sharding|agreement|kafka|"
-               "kubernetes|growth ...]\n");
+               "kubernetes|cockroach|growth ...]\n");
   return 2;
 }
 

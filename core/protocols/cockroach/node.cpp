@@ -88,6 +88,12 @@ void Node::run(Outbox& out) {
   out.arm({kSideTransport}, config.side_transport_interval);
 }
 
+/// Members take turns at the numbers of new ranges.
+RangeId Node::next_id() const {
+  const auto place = static_cast<RangeId>(cluster.find(cluster.self) - cluster.stores.data());
+  return first_free + ids_used * static_cast<RangeId>(cluster.stores.size()) + place;
+}
+
 void Node::reserve_ids(Outbox& out) {
   const std::uint32_t up_to = ids_used + kIdsAtOnce;
   groups.sync_own(Value::of(StoreIdent{up_to}), {kIdsReserved, up_to}, out);
@@ -205,8 +211,14 @@ void Node::finish(RequestId id, const KvAnswer& answer, Outbox& out) {
 void Node::on_ping(NodeId from, const rpc::Ping& m, Outbox& out) {
   if (!cluster.find(from)) return;
   trusts(m.clock, out);
+  if (m.life > cluster.find(from)->life) doubt_logs_of(from);
   cluster.hear(from, m, out);
-  if (!m.answer) out.send(from, rpc::Ping{now(out), true, m.asked, out.now(), life, leases});
+  highest_id = std::max(highest_id, m.highest_id);
+  if (next_id() <= highest_id) {
+    while (next_id() <= highest_id) ++ids_used;
+    reserve_ids(out);
+  }
+  if (!m.answer) out.send(from, rpc::Ping{now(out), true, m.asked, out.now(), life, leases, highest_id});
 }
 
 void Node::ping(Outbox& out) {
@@ -215,7 +227,7 @@ void Node::ping(Outbox& out) {
     leases = 0;
     return out.note(kClockError, static_cast<std::uint64_t>(config.max_offset * 4 / 5 / ms(1)));
   }
-  const Value message = Value::of(rpc::Ping{now(out), false, out.elapsed(), out.now(), life, leases});
+  const Value message = Value::of(rpc::Ping{now(out), false, out.elapsed(), out.now(), life, leases, highest_id});
   for (const Store& store : cluster.stores)
     if (store.id != out.self()) out.send(store.id, message);
   out.arm({kPingRound}, config.heartbeat);

@@ -70,6 +70,7 @@ struct Node {
   std::map<RangeId, Range> ranges;          ///< one for each open group
   std::map<RangeId, std::uint64_t> leased;  ///< the last lease that it has used: a log may be applied again
   RangeId first_free = 0;                   ///< the first number after those of the first ranges
+  RangeId highest_id = 0;                   ///< that it has heard of
   std::uint32_t ids_used = 0;               ///< of this node's share of the numbers for new ranges
   std::uint32_t ids_reserved = 0;           ///< and how many the disk says may have been
   std::uint64_t rounds = 0;                 ///< of pings
@@ -98,6 +99,7 @@ struct Node {
   void finish(RequestId id, const KvAnswer& answer, Outbox& out);
   void on_ping(NodeId from, const rpc::Ping& m, Outbox& out);
   void ping(Outbox& out);
+  RangeId next_id() const;
   void reserve_ids(Outbox& out);
 
   // replica.cpp
@@ -109,6 +111,7 @@ struct Node {
   void restore(Range& range, raft::Core& core, Outbox& out);
   void apply_next(Range& range, raft::Core& core, Outbox& out);
   void lead(Range& range, raft::Core& core, Outbox& out);
+  void doubt_logs_of(NodeId restarted);
   void publish(const Descriptor& range, Outbox& out);
 
   // lease.cpp

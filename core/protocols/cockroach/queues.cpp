@@ -8,7 +8,7 @@ namespace netsplit::cockroach {
 namespace {
 
 constexpr Duration kHotBeforeSplit = 10s;
-constexpr std::size_t kMostRangeIds = 20'000;
+constexpr RangeId kMostRangeIds = 20'000;
 
 /// The key that leaves as many of the sample on each side as can be; empty if they are all the same.
 std::string middle_key(std::vector<std::string> sample) {
@@ -99,14 +99,13 @@ NodeId Node::heir(const Range& range, const std::vector<NodeId>& among, const Ou
   return best;
 }
 
-/// Members take turns at the numbers of new ranges. One is used only if the disk says so: a split may commit after a crash.
+/// A number is used only if the disk says so: a split may commit after a crash.
 void Node::split(Range& range, const std::string& key, NodeId holder, Outbox& out) {
-  const auto place = static_cast<std::size_t>(cluster.find(out.self()) - cluster.stores.data());
-  const std::size_t id = first_free + ids_used * cluster.stores.size() + place;
+  const RangeId id = next_id();
   if (ids_used >= ids_reserved || id > kMostRangeIds) return;
   ++ids_used;
   reserve_ids(out);
-  end_lease(range, {.kind = RangeChange::Kind::split, .text = key, .right = static_cast<RangeId>(id)}, holder, out);
+  end_lease(range, {.kind = RangeChange::Kind::split, .text = key, .right = id}, holder, out);
 }
 
 /// A leaseholder does not remove itself: it hands the lease to one that stays, and adds such a one first if it has to.

@@ -34,6 +34,7 @@ raft::Core& Node::open(RangeId id, Outbox& out) {
   of_raft.election_timeout_max = 2 * config.election_timeout;
   of_raft.snapshot_keep = kEntriesKept;
   ranges[id];
+  highest_id = std::max(highest_id, id);
   return groups.open(id, of_raft, out);
 }
 
@@ -180,6 +181,12 @@ void Node::lead(Range& range, raft::Core& core, Outbox& out) {
     core.transfer_leadership(lease.holder, fx);
   if (const Duration left = lease.expiration.wall - present.wall; left <= config.side_transport_interval)
     out.arm({kLeaseExpires, state.where.id}, std::max(left + us(1), ms(1)));
+}
+
+/// It may have come back without its disk, and a leader never sends again what it takes a follower to have.
+void Node::doubt_logs_of(NodeId restarted) {
+  for (auto& [id, core] : groups.cores)
+    if (raft::Peer* peer = core.peer(restarted)) peer->match = 0;
 }
 
 void Node::publish(const Descriptor& range, Outbox& out) {

@@ -95,6 +95,7 @@ struct Ping {
   Time wall{};
   Time life{};
   std::uint32_t leases = 0;
+  RangeId highest_id = 0;  ///< a node that has lost its disk must not give a range a number that is taken
   void describe(Describer& d) const;
   bool operator==(const Ping&) const = default;
 };
