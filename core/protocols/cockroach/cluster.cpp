@@ -31,7 +31,8 @@ const Store* cheapest_store(const std::vector<Store>& stores, RangeId range, con
 std::optional<ConfigProblem> region_problem(const NodeConfig& config, const Cluster& cluster) {
   std::vector<std::string> regions;
   for (const Store& store : cluster.stores)
-    if (!store.region.empty() && std::ranges::count(regions, store.region) == 0) regions.push_back(store.region);
+    if (!store.region.empty() && std::count(regions.begin(), regions.end(), store.region) == 0)
+      regions.push_back(store.region);
   const auto unknown = [&](const std::string& path, const std::string& region) {
     return ConfigProblem{path, "region \"" + region + "\" does not exist (SQLSTATE 42602): name it in `localities`"};
   };
@@ -45,7 +46,8 @@ std::optional<ConfigProblem> region_problem(const NodeConfig& config, const Clus
                            "`primary_region`"};
     return std::nullopt;
   }
-  if (std::ranges::count(regions, config.primary_region) == 0) return unknown("primary_region", config.primary_region);
+  if (std::count(regions.begin(), regions.end(), config.primary_region) == 0)
+    return unknown("primary_region", config.primary_region);
   if (config.survive == Survive::region && regions.size() < 3)
     return ConfigProblem{"survive",
                          "at least 3 regions are required for surviving a region failure (SQLSTATE 22023): add regions "
@@ -54,7 +56,7 @@ std::optional<ConfigProblem> region_problem(const NodeConfig& config, const Clus
     return ConfigProblem{"partitions",
                          "found partitions of a global table, expected none: all its rows are everywhere"};
   for (std::size_t i = 0; i < config.partitions.size(); ++i)
-    if (std::ranges::count(regions, config.partitions[i].region) == 0)
+    if (std::count(regions.begin(), regions.end(), config.partitions[i].region) == 0)
       return unknown("partitions/" + std::to_string(i) + "/region", config.partitions[i].region);
   return std::nullopt;
 }
@@ -88,8 +90,8 @@ void Cluster::start(const NodeConfig& config, NodeId id, Time elapsed) {
       if (places.contains(node)) places[node] = &locality;
   std::vector<std::string> names;
   const auto number = [&](const std::string& name) {
-    if (std::ranges::count(names, name) == 0) names.push_back(name);
-    return static_cast<std::uint32_t>(std::ranges::find(names, name) - names.begin());
+    if (std::count(names.begin(), names.end(), name) == 0) names.push_back(name);
+    return static_cast<std::uint32_t>(std::find(names.begin(), names.end(), name) - names.begin());
   };
   for (const auto& [member, place] : places) {
     Store& store = stores.emplace_back();
@@ -102,12 +104,12 @@ void Cluster::start(const NodeConfig& config, NodeId id, Time elapsed) {
 }
 
 const Store* Cluster::find(NodeId id) const {
-  const auto at = std::ranges::lower_bound(stores, id, {}, &Store::id);
+  const auto at = std::partition_point(stores.begin(), stores.end(), [&](const Store& s) { return s.id < id; });
   return at != stores.end() && at->id == id ? &*at : nullptr;
 }
 
 void Cluster::hear(NodeId from, const rpc::Ping& ping, const Outbox& out) {
-  const auto store = std::ranges::find(stores, from, &Store::id);
+  const auto store = std::find_if(stores.begin(), stores.end(), [&](const Store& s) { return s.id == from; });
   if (store == stores.end()) return;
   store->heard = out.elapsed();
   store->life = std::max(store->life, ping.life);
@@ -149,7 +151,8 @@ Placement Cluster::place(const Descriptor& range, const std::string& home, const
   const std::size_t at_home = home.empty() ? 0 : by_region ? 2 : 3;
   std::vector<const Store*> chosen;
   const auto sharing = [&](std::uint32_t Store::*part, const Store& store) {
-    return static_cast<int>(std::ranges::count_if(chosen, [&](const Store* s) { return s->*part == store.*part; }));
+    return static_cast<int>(
+        std::count_if(chosen.begin(), chosen.end(), [&](const Store* s) { return s->*part == store.*part; }));
   };
   const auto dead = [&](const Store& s) { return s.id != self && elapsed - s.heard > config.time_until_store_dead; };
   const auto fit = [&](const Store& s) { return range.has(s.id) || live(s.id, config, elapsed); };
@@ -157,7 +160,7 @@ Placement Cluster::place(const Descriptor& range, const std::string& home, const
   Placement placed;
   while (chosen.size() < voters) {
     const Store* next = cheapest_store(stores, range.id, [&](const Store& s) -> Cost {
-      if (!fit(s) || std::ranges::count(chosen, &s) > 0) return std::nullopt;
+      if (!fit(s) || std::count(chosen.begin(), chosen.end(), &s) > 0) return std::nullopt;
       return std::array<int, 5>{dead(s), chosen.size() < at_home && s.region != home, sharing(&Store::region_number, s),
                                 sharing(&Store::zone_number, s), !raft::Membership::in(range.voters, s.id)};
     });
@@ -172,7 +175,7 @@ Placement Cluster::place(const Descriptor& range, const std::string& home, const
     });
     if (!next) break;
     chosen.push_back(next);
-    placed.non_voters.insert(std::ranges::lower_bound(placed.non_voters, next->id), next->id);
+    placed.non_voters.insert(std::lower_bound(placed.non_voters.begin(), placed.non_voters.end(), next->id), next->id);
   }
   return placed;
 }
@@ -205,7 +208,7 @@ std::vector<RangeState> first_ranges(const NodeConfig& config) {
     range.where.leaseholder = placed.voters.empty() ? kNobody : placed.voters.front();
     range.where.non_voters = placed.non_voters;
     range.where.voters = placed.voters;
-    std::ranges::sort(range.where.voters);
+    std::sort(range.where.voters.begin(), range.where.voters.end());
     range.membership.voters = range.where.voters;
   }
   return all;
@@ -221,7 +224,7 @@ Duration closed_lead(const NodeConfig& config) {
 
 std::optional<ConfigProblem> cluster_problem(std::span<const Role> roles, NodeId node) {
   const NodeConfig& config = roles[index_of(node)].as<Node>()->config;
-  if (std::ranges::count(config.members, node) == 0)
+  if (std::count(config.members.begin(), config.members.end(), node) == 0)
     return ConfigProblem{"members", "found a list without this node, expected all nodes of the cluster"};
   if (config.members.size() > kMostMembers)
     return ConfigProblem{"members", "found " + std::to_string(config.members.size()) + " nodes, expected at most 100"};

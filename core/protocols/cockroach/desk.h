@@ -46,22 +46,23 @@ class Desk final : public Replica {
   Outbox& out_;
 };
 
-/// As raft::ToGroup, with the clock on each message.
+/// For calls of one range's Raft core. Its notes are dropped: a thousand ranges would drown the story.
 class ToRaft final : public raft::Effects {
  public:
-  ToRaft(Node& node, RangeId range, Outbox& out)
-      : group_(node.groups, range, out), node_(node), range_(range), out_(out) {}
+  ToRaft(Node& node, RangeId range, Outbox& out) : node_(node), range_(range), out_(out) {}
   Time elapsed() const override { return out_.elapsed(); }
   void send(NodeId to, Value message) override {
     out_.send(to, rpc::Raft{node_.now(out_), range_, std::move(message)});
   }
-  void arm(Timer timer, Duration lo, Duration hi) override { group_.arm(timer, lo, hi); }
-  void cancel(Timer timer) override { group_.cancel(timer); }
-  void sync(const raft::Disk& disk, Timer done) override { group_.sync(disk, done); }
+  void arm(Timer timer, Duration lo, Duration hi) override { out_.arm({*timer.label, range_}, lo, hi); }
+  void cancel(Timer timer) override { out_.cancel({*timer.label, range_}); }
+  void sync(const raft::Disk& disk, Timer done) override {
+    node_.writer.put(range_, disk);
+    out_.sync(node_.writer.image, {*done.label, range_});
+  }
   void note(const Label&, std::uint64_t) override {}
 
  private:
-  raft::ToGroup group_;
   Node& node_;
   RangeId range_;
   Outbox& out_;

@@ -60,8 +60,9 @@ void Node::stop_serving(Range& range, Outbox& out) {
 
 ProposalId Node::propose(Range& range, Value what, Outbox& out) {
   Tenure& tenure = *range.tenure;
-  tenure.pending.push_back(Value::of(RangeCommand{tenure.sequence, ++tenure.number, tenure.closed, std::move(what)}));
-  flush(range, *groups.find(range.state.where.id), out);
+  tenure.pending.push_back(
+      Value::of(RangeCommand::of(tenure.sequence, ++tenure.number, tenure.closed, std::move(what))));
+  flush(range, range.core, out);
   return tenure.number;
 }
 
@@ -87,9 +88,9 @@ void Node::end_lease(Range& range, RangeChange change, NodeId next, Outbox& out)
 void Node::tick(Outbox& out) {
   out.arm({kSideTransport}, config.side_transport_interval);
   std::map<NodeId, rpc::Closed> updates;
-  auto group = groups.cores.begin();
-  for (auto& [id, range] : ranges) {
-    raft::Core& core = (group++)->second;
+  for (const RangeId id : ranges.ids()) {
+    Range& range = *find(id);
+    raft::Core& core = range.core;
     if (core.is_leader()) lead(range, core, out);
     if (core.is_leader() && range.state.frozen) ask_to_be_merged(range, out);
     if (!serves(range, out)) continue;
@@ -115,14 +116,15 @@ void Node::tick(Outbox& out) {
 
 void Node::on_closed(const rpc::Closed& m, Outbox& out) {
   for (const rpc::Closed::Of& update : m.ranges) {
-    raft::Core* core = groups.find(update.range);
-    if (!core) continue;
+    Range* range = find(update.range);
+    if (!range) continue;
+    raft::Core& core = range->core;
     // The sender has applied that entry. A log that has it is the same up to there.
-    if (update.index > core->commit && !core->is_leader() && core->disk.log.term_at(update.index) == update.term) {
-      core->commit = update.index;
-      catch_up(update.range, *core, out);
+    if (update.index > core.commit && !core.is_leader() && core.disk.log.term_at(update.index) == update.term) {
+      core.commit = update.index;
+      catch_up(update.range, core, out);
     }
-    if (core->applied >= update.index) find(update.range)->closed.forward(update.closed);
+    if (core.applied >= update.index) range->closed.forward(update.closed);
   }
 }
 

@@ -16,13 +16,6 @@ constexpr std::uint32_t kIdsAtOnce = 4;
 constexpr std::size_t kKeysSampled = 19;
 constexpr std::size_t kRangesShown = 100;
 
-struct StoreIdent {
-  static constexpr std::string_view kName = "cockroach.store";
-  std::uint32_t ids_reserved = 0;
-  void describe(Describer& d) const { d.number("range ids reserved", ids_reserved); }
-  bool operator==(const StoreIdent&) const = default;
-};
-
 }  // namespace
 
 RequestId Desk::send(KvRequest request) {
@@ -42,18 +35,15 @@ void Desk::answer(Caller caller, Value body) {
   out_.send(caller.node, rpc::Response{now(), caller.id, rpc::Response::Kind::answered, {std::move(body), span()}});
 }
 
-Range* Node::find(RangeId id) {
-  const auto at = ranges.find(id);
-  return at == ranges.end() ? nullptr : &at->second;
-}
-
 void Node::start(Outbox& out) {
   if (stage != Stage::fresh) return;
   life = out.elapsed();
-  groups.disk = std::exchange(disk, {});
+  writer.start(std::exchange(disk, {}));
+  ids_used = ids_reserved = writer.image.ids_reserved;
   stage = Stage::waiting;
+  if (std::count(config.members.begin(), config.members.end(), out.self()) == 0) return;
   // Its hybrid clock may have been so far ahead of the wall clock, and must not go back.
-  if (life > Time{} && groups.disk.own) return out.arm({kClockSettles}, config.max_offset);
+  if (ids_reserved > 0) return out.arm({kClockSettles}, config.max_offset);
   run(out);
   router.settle({kResendRequests}, out);
 }
@@ -62,25 +52,25 @@ void Node::run(Outbox& out) {
   stage = Stage::running;
   cluster.start(config, out.self(), out.elapsed());
   router.base = static_cast<RequestId>(life.count()) * 256;
-  if (const auto* ident = groups.disk.own.as<StoreIdent>()) ids_used = ids_reserved = ident->ids_reserved;
   std::vector<RangeId> to_lead;
   for (RangeState& range : first_ranges(config)) {
     const RangeId id = range.where.id;
     first_free = id + 1;
     router.cache.from[range.where.span.key] = range.where;
-    if (!range.where.has(out.self()) || groups.disk.find(id)) continue;
+    if (!range.where.has(out.self()) || writer.find(id)) continue;
     if (range.where.leaseholder == out.self()) to_lead.push_back(id);
     raft::Disk first{1, kNobody, {}, {}};
     first.log.reset(kFirstIndex, 1);
     first.snapshot = Value::of(raft::Snapshot{kFirstIndex, 1, range.membership, Value::of(range)});
-    groups.disk.put(id, first);
+    writer.put(id, first);
   }
   reserve_ids(out);
-  for (const RangeId id : groups.disk.groups()) catch_up(id, open(id, out), out);
+  for (RangeId id = 1; id < writer.last.size(); ++id)
+    if (writer.find(id)) catch_up(id, open(id, out), out);
   for (const RangeId id : to_lead) {
     ToRaft fx(*this, id, out);
-    groups.find(id)->become_candidate(true, fx);
-    groups.find(id)->persist(fx);
+    find(id)->core.become_candidate(true, fx);
+    find(id)->core.persist(fx);
   }
   Desk desk(*this, nullptr, out);
   gateway.start(desk);
@@ -95,8 +85,8 @@ RangeId Node::next_id() const {
 }
 
 void Node::reserve_ids(Outbox& out) {
-  const std::uint32_t up_to = ids_used + kIdsAtOnce;
-  groups.sync_own(Value::of(StoreIdent{up_to}), {kIdsReserved, up_to}, out);
+  writer.image.ids_reserved = ids_used + kIdsAtOnce;
+  out.sync(writer.image, {kIdsReserved, writer.image.ids_reserved});
 }
 
 bool Node::receive(NodeId from, const Value& message, Outbox& out) {
@@ -264,11 +254,11 @@ void Node::describe(Describer& d) const {
   else
     d.standing(stage == Stage::stopped ? "stopped" : "starting", stage == Stage::stopped ? Tone::bad : Tone::waiting);
   const std::string key(d.asked_for());
-  const auto asked = router.cache.from.empty() ? ranges.end() : ranges.find(router.cache.at(key).id);
-  const bool holds = stage == Stage::running && asked != ranges.end() && asked->second.tenure;
-  d.post("leaseholder", holds, holds ? asked->second.tenure->sequence : 0, "a key");
+  const Range* asked = router.cache.from.empty() ? nullptr : ranges.find(router.cache.at(key).id);
+  const bool holds = stage == Stage::running && asked && asked->tenure;
+  d.post("leaseholder", holds, holds ? asked->tenure->sequence : 0, "a key");
   d.number("ranges", as_number(router.cache.from.size()));
-  d.number("replicas", as_number(ranges.size()));
+  d.number("replicas", as_number(ranges.ids().size()));
   d.number("leases", leases);
   d.number("requests served", as_number(served));
   d.number("follower reads served", as_number(follower_reads));
@@ -280,18 +270,18 @@ void Node::describe(Describer& d) const {
   std::size_t shown = 0;
   for (const auto& [first, range] : router.cache.from) {
     if (++shown > kRangesShown) break;
-    const auto own = ranges.find(range.id);
-    const bool closed = own != ranges.end() && own->second.closed != kEarliest;
+    const Range* own = ranges.find(range.id);
+    const bool closed = own && own->closed != kEarliest;
     const std::string cells[] = {
         "r" + std::to_string(range.id), span_text(range.span),
         d.node_name(range.leaseholder), d.node_names(range.voters),
-        d.node_names(range.non_voters), closed ? std::to_string(own->second.closed.wall / ms(1)) + " ms" : ""};
-    d.row(cells, own != ranges.end() && own->second.tenure ? Tone::active : Tone::plain);
+        d.node_names(range.non_voters), closed ? std::to_string(own->closed.wall / ms(1)) + " ms" : ""};
+    d.row(cells, own && own->tenure ? Tone::active : Tone::plain);
   }
   d.table("intents", RangeData::kIntentColumns);
   std::size_t room = kRangesShown;
-  for (const auto& [id, range] : ranges)
-    if (range.tenure) range.state.data.list_intents(d, room);
+  for (const RangeId id : ranges.ids())
+    if (const Range& range = *ranges.find(id); range.tenure) range.state.data.list_intents(d, room);
 }
 
 }  // namespace netsplit::cockroach

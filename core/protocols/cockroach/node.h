@@ -1,46 +1,18 @@
 #pragma once
 #include <cstdint>
 #include <map>
-#include <optional>
-#include <set>
 #include <string>
 #include <vector>
 
-#include "core/protocols/cockroach/evaluator.h"
 #include "core/protocols/cockroach/gateway.h"
 #include "core/protocols/cockroach/router.h"
+#include "core/protocols/cockroach/store.h"
 
 // A node of CockroachDB (Taft et al., SIGMOD 2020): a gateway for clients, and replicas of some ranges, each in a Raft group.
 // One replica of a range holds its lease. It alone evaluates requests and proposes writes, and it closes timestamps, at which all
 // replicas can serve reads.
 // Simplified: all leases expire and are extended through the log, as with `kv.expiration_leases_only.enabled`. See README.md.
 namespace netsplit::cockroach {
-
-/// What the holder of a lease keeps in memory.
-struct Tenure {
-  std::uint64_t sequence = 0;
-  Timestamp expiration;
-  Timestamp closed;
-  std::optional<Evaluator> evaluator;  ///< none once the end of the lease is proposed
-  std::set<Caller> callers;            ///< not answered yet
-  std::uint64_t number = 0;            ///< of its last command
-  std::vector<Value> pending;          ///< commands that are not applied yet
-  std::size_t in_log = 0;              ///< so many of them were given to Raft in `term`
-  raft::Term term = 0;
-  std::uint64_t extension = 0;      ///< the number of the last command that extends it
-  std::vector<std::string> sample;  ///< keys of recent requests
-  std::uint64_t requests = 0;       ///< since `counted_from`
-  Time counted_from{};
-  Duration hot_for{};
-  bool operator==(const Tenure&) const = default;
-};
-
-struct Range {
-  RangeState state;  ///< its id is 0 until a snapshot or a split has brought it
-  Timestamp closed = kEarliest;
-  std::optional<Tenure> tenure;
-  bool operator==(const Range&) const = default;
-};
 
 /// Something that the latest event did, for the claims.
 struct RangeDeed {
@@ -55,7 +27,7 @@ struct RangeDeed {
 
 struct Node {
   using Config = NodeConfig;
-  using Disk = raft::GroupsDisk;
+  using Disk = StoreDisk;
   enum class Stage : std::uint8_t { fresh, waiting, running, stopped };
 
   Config config;
@@ -66,8 +38,8 @@ struct Node {
   Cluster cluster;
   Router router;
   Gateway gateway;
-  raft::Groups groups;
-  std::map<RangeId, Range> ranges;          ///< one for each open group
+  DiskWriter writer;
+  RangeTable ranges;
   std::map<RangeId, std::uint64_t> leased;  ///< the last lease that it has used: a log may be applied again
   RangeId first_free = 0;                   ///< the first number after those of the first ranges
   RangeId highest_id = 0;                   ///< that it has heard of
@@ -91,7 +63,7 @@ struct Node {
   // What follows is for the sources of this folder.
   Timestamp now(const Outbox& out) { return clock.now(out.now()); }
   Router::Means means(Outbox& out) { return {config, cluster, clock, out}; }
-  Range* find(RangeId id);
+  Range* find(RangeId id) { return ranges.find(id); }
   void run(Outbox& out);
   bool trusts(Timestamp reading, const Outbox& out);
   bool receive_rpc(NodeId from, const Value& message, Outbox& out);

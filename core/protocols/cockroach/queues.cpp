@@ -13,7 +13,7 @@ constexpr RangeId kMostRangeIds = 20'000;
 /// The key that leaves as many of the sample on each side as can be; empty if they are all the same.
 std::string middle_key(std::vector<std::string> sample) {
   if (sample.empty()) return {};
-  std::ranges::sort(sample);
+  std::sort(sample.begin(), sample.end());
   const auto middle = sample.begin() + static_cast<std::ptrdiff_t>(sample.size() / 2);
   const auto above_first = std::find_if(middle, sample.end(), [&](const std::string& key) { return key != sample[0]; });
   return above_first == sample.end() ? std::string() : *above_first;
@@ -59,13 +59,14 @@ bool Node::carry_out(Range& range, const Value& request, Outbox& out) {
         const bool half_way = !comes && voters.size() == 2 && m.from != m.to;
         if (!may || !leaves || !(comes || half_way) || !cluster.live(m.to, config, out.elapsed())) return;
         std::vector<NodeId> wanted = voters;
-        std::ranges::replace(wanted, m.from, m.to);
+        std::replace(wanted.begin(), wanted.end(), m.from, m.to);
         move_voters(range, std::move(wanted), out);
       },
       [&](const rpc::SetRegion& m) {
         done = state.home == m.region;
         if (done || !may || m.region.empty() || config.primary_region.empty() ||
-            std::ranges::count(cluster.stores, m.region, &Store::region) == 0)
+            std::none_of(cluster.stores.begin(), cluster.stores.end(),
+                         [&](const Store& s) { return s.region == m.region; }))
           return;
         propose(range, Value::of(RangeChange{.kind = RangeChange::Kind::home, .text = m.region}), out);
       });
@@ -74,14 +75,14 @@ bool Node::carry_out(Range& range, const Value& request, Outbox& out) {
 
 /// It leads, and its voters are not changing.
 bool Node::steady(const Range& range) const {
-  const raft::Core& core = *groups.find(range.state.where.id);
+  const raft::Core& core = range.core;
   return core.is_leader() && core.applied >= core.term_start && !core.pending_change && !core.membership().joint() &&
          core.configs.back().index <= core.applied;
 }
 
 /// A replica that waits for a snapshot would hold the lease without knowing it.
 bool Node::can_take_lease(const Range& range, NodeId node, const Outbox& out) const {
-  const raft::Core& core = *groups.find(range.state.where.id);
+  const raft::Core& core = range.core;
   const raft::Peer* peer = core.peer(node);
   return peer && core.membership().contains(node) && peer->flow == raft::Peer::Flow::replicate &&
          peer->match >= core.disk.log.base && out.elapsed() - peer->heard <= config.heartbeat * 3 / 2;
@@ -111,14 +112,14 @@ void Node::split(Range& range, const std::string& key, NodeId holder, Outbox& ou
 /// A leaseholder does not remove itself: it hands the lease to one that stays, and adds such a one first if it has to.
 void Node::move_voters(Range& range, std::vector<NodeId> wanted, Outbox& out) {
   const std::vector<NodeId>& voters = range.state.where.voters;
-  if (std::ranges::count(wanted, out.self()) == 0) {
+  if (std::count(wanted.begin(), wanted.end(), out.self()) == 0) {
     if (const NodeId next = heir(range, wanted, out); next != kNobody)
       return end_lease(range, {RangeChange::Kind::transfer}, next, out);
     const NodeId first = wanted.front();
     wanted = voters;
     wanted.push_back(first);
   }
-  raft::Core& core = *groups.find(range.state.where.id);
+  raft::Core& core = range.core;
   ToRaft fx(*this, range.state.where.id, out);
   core.change_membership(std::move(wanted), fx);
 }
@@ -145,7 +146,8 @@ void Node::consider_split(Range& range, Outbox& out) {
 void Node::consider_moves(Range& range, Outbox& out) {
   const RangeState& state = range.state;
   Placement placed = cluster.place(state.where, state.home, config, out.elapsed());
-  if (!std::ranges::is_permutation(placed.voters, state.where.voters))
+  if (!std::is_permutation(placed.voters.begin(), placed.voters.end(), state.where.voters.begin(),
+                           state.where.voters.end()))
     return move_voters(range, std::move(placed.voters), out);
   if (placed.non_voters != state.where.non_voters)
     propose(range, Value::of(RangeChange{.kind = RangeChange::Kind::non_voters, .nodes = placed.non_voters}), out);
@@ -170,10 +172,11 @@ void Node::on_absorb(const rpc::Absorb& m, Outbox& out) {
 /// Closing a group is as safe as a crash, and any message for it opens it again.
 void Node::review_ranges(Outbox& out) {
   std::vector<RangeId> unwanted;
-  for (auto& [id, range] : ranges) {
+  for (const RangeId id : ranges.ids()) {
+    Range& range = *find(id);
     if (serves(range, out) && steady(range)) consider_split(range, out);
     if (serves(range, out) && steady(range)) consider_moves(range, out);
-    const raft::Core& core = *groups.find(id);
+    const raft::Core& core = range.core;
     const bool alone = !core.is_leader() && out.elapsed() > core.quiet_until + config.election_timeout;
     if (!alone && !range.state.frozen) continue;
     bool gone = alone && !core.may_be_needed();
@@ -192,8 +195,7 @@ void Node::review_ranges(Outbox& out) {
       stop_serving(range, out);
       --leases;
     }
-    ranges.erase(id);
-    groups.cores.erase(id);
+    ranges.close(id);
   }
 }
 

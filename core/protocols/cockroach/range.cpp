@@ -98,7 +98,8 @@ Applied apply_entry(RangeState& range, raft::Index index, const Value& entry, Mu
     std::vector<NodeId>& voters = range.where.voters;
     voters = membership->voters;
     for (const NodeId id : membership->next)
-      if (!raft::Membership::in(membership->voters, id)) voters.insert(std::ranges::lower_bound(voters, id), id);
+      if (!raft::Membership::in(membership->voters, id))
+        voters.insert(std::lower_bound(voters.begin(), voters.end(), id), id);
     std::erase_if(range.where.non_voters, [&](NodeId id) { return membership->contains(id); });
     range.where.changed = index;
   }
@@ -122,6 +123,15 @@ std::uint32_t RangeState::wire_bytes() const {
 void RequestLease::describe(Describer& d) const {
   d.node("holder", lease.holder);
   d.duration("expiration", lease.expiration.wall);
+}
+
+RangeCommand RangeCommand::of(std::uint64_t sequence, std::uint64_t number, Timestamp closed, Value what) {
+  Hasher h;
+  h.add(sequence);
+  h.add(number);
+  netsplit::hash_into(h, closed);
+  what.hash_into(h);
+  return {sequence, number, closed, std::move(what), h.value()};
 }
 
 void RangeCommand::describe(Describer& d) const {

@@ -5,14 +5,14 @@
 
 #include "core/protocols/cockroach/range_data.h"
 #include "core/protocols/cockroach/seam.h"
-#include "core/protocols/raft/groups.h"
+#include "core/protocols/raft/core.h"
 
 // What the replicas of a range agree on, and the entries of its Raft log (Taft et al., SIGMOD 2020, 2.1.3, 2.2 and 4.1).
 // Simplified: a split or a merge is no transaction over range descriptors. A split is one entry. A merge is two: the right range
 // freezes for good, and the left one takes its state in.
 namespace netsplit::cockroach {
 
-using RangeId = raft::GroupId;
+using RangeId = std::uint32_t;
 /// Every log begins behind a snapshot, so that a replica that has nothing is sent one.
 inline constexpr raft::Index kFirstIndex = 10;
 
@@ -72,7 +72,10 @@ struct RangeCommand {
   std::uint64_t sequence = 0;
   std::uint64_t number = 0;
   Timestamp closed;
-  Value what;  ///< a RangeChange, or a batch of writes
+  Value what;                  ///< a RangeChange, or a batch of writes
+  std::uint64_t checksum = 0;  ///< of the rest: it is hashed with each message that carries it
+  static RangeCommand of(std::uint64_t sequence, std::uint64_t number, Timestamp closed, Value what);
+  void hash_into(Hasher& h) const { h.add(checksum); }
   void describe(Describer& d) const;
   std::uint32_t wire_bytes() const { return 32 + what.bytes(); }
   bool operator==(const RangeCommand&) const = default;

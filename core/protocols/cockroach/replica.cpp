@@ -20,22 +20,26 @@ void add_non_voters(const std::vector<NodeId>& non_voters, raft::Core& core) {
     raft::Peer peer;
     peer.id = id;
     peer.next = core.disk.log.last_index() + 1;
-    core.peers.insert(std::ranges::lower_bound(core.peers, id, {}, &raft::Peer::id), peer);
+    core.peers.insert(
+        std::find_if(core.peers.begin(), core.peers.end(), [&](const raft::Peer& p) { return p.id > id; }), peer);
   }
 }
 
 }  // namespace
 
 raft::Core& Node::open(RangeId id, Outbox& out) {
-  if (raft::Core* core = groups.find(id)) return *core;
+  if (Range* range = find(id)) return range->core;
   raft::Config of_raft;
   of_raft.heartbeat = config.heartbeat;
   of_raft.election_timeout_min = config.election_timeout;
   of_raft.election_timeout_max = 2 * config.election_timeout;
   of_raft.snapshot_keep = kEntriesKept;
-  ranges[id];
   highest_id = std::max(highest_id, id);
-  return groups.open(id, of_raft, out);
+  const raft::Disk* written = writer.find(id);
+  raft::Core& core = ranges.open(id).core;
+  ToRaft fx(*this, id, out);
+  core.start(of_raft, out.self(), written ? *written : raft::Disk{}, fx);
+  return core;
 }
 
 /// The right half of a split. Its group may have been heard of before, and may have sent a snapshot.
@@ -43,7 +47,7 @@ void Node::found(const Value& state, Outbox& out) {
   const RangeState& right = *state.as<RangeState>();
   const RangeId id = right.where.id;
   router.cache.learn(right.where);
-  if (const raft::Disk* known = groups.disk.find(id); known && known->snapshot) return;
+  if (const raft::Disk* known = writer.find(id); known && known->snapshot) return;
   raft::Core& core = open(id, out);
   if (core.snapshot()) return;
   ToRaft fx(*this, id, out);
@@ -53,7 +57,7 @@ void Node::found(const Value& state, Outbox& out) {
   core.configs = {{kFirstIndex, right.membership}};
   core.commit = kFirstIndex;
   core.touch_log();
-  groups.disk.put(id, core.disk);  // No image may have the left half compacted, and this one missing.
+  writer.put(id, core.disk);  // No image may have the left half compacted, and this one missing.
   if (right.lease.holder == out.self() && core.leader == kNobody && right.membership.contains(out.self()))
     core.become_candidate(true, fx);
   core.persist(fx);
@@ -68,16 +72,15 @@ void Node::on_raft(NodeId from, const rpc::Raft& m, Outbox& out) {
 }
 
 bool Node::on_range_timer(Timer timer, Outbox& out) {
+  Range* range = find(timer.key);
   if (timer.is(kWakeEvaluator)) {
-    Range* range = find(timer.key);
     Desk desk(*this, range, out);
     if (range && serves(*range, out)) range->tenure->evaluator->wake(desk);
     return true;
   }
-  raft::Core* core = groups.find(timer.key);
   ToRaft fx(*this, timer.key, out);
-  if (!core || !(timer.is(kLeaseExpires) || core->timeout(timer, fx))) return false;
-  catch_up(timer.key, *core, out);
+  if (!range || !(timer.is(kLeaseExpires) || range->core.timeout(timer, fx))) return false;
+  catch_up(timer.key, range->core, out);
   return true;
 }
 
@@ -185,8 +188,8 @@ void Node::lead(Range& range, raft::Core& core, Outbox& out) {
 
 /// It may have come back without its disk, and a leader never sends again what it takes a follower to have.
 void Node::doubt_logs_of(NodeId restarted) {
-  for (auto& [id, core] : groups.cores)
-    if (raft::Peer* peer = core.peer(restarted)) peer->match = 0;
+  for (const RangeId id : ranges.ids())
+    if (raft::Peer* peer = find(id)->core.peer(restarted)) peer->match = 0;
 }
 
 void Node::publish(const Descriptor& range, Outbox& out) {

@@ -70,13 +70,14 @@ inline std::string random_cluster(Rng& rng, std::string_view mutation, std::stri
   std::string faults = random_trouble(rng);
   for (std::uint64_t i = 4 + rng.below(16); i-- > 0;) faults += "," + random_trouble(rng);
   return fmt::format(
-      R"({{"version": 1, "mutation": "{0}", "seed": {1}, "until": "{2}", "defaults": {{"disk": {{"sync": "{3}ms"}}}}, "nodes": [{4}
+      R"({{"version": 1, {0}"seed": {1}, "until": "{2}", "defaults": {{"disk": {{"sync": "{3}ms"}}}}, "nodes": [{4}
         {{"name": "c", "role": "database.client", "config": {{"workload": "{5}", "keys": 8, "clients": 5, "think_time": "40ms",
           "timeout": "600ms", "stop": "5s", "retries": 3}}}},
         {{"name": "past", "role": "database.client", "config": {{"workload": "{5}", "keys": 8, "reads": 1, "staleness": "{6}ms",
           "think_time": "100ms", "timeout": "600ms", "stop": "5s"}}}}{7}],
         "network": {{"default": {{"latency": {{"uniform": ["1ms", "{8}ms"]}}, "duplicate": 0.03, "loss": 0.01}}}}, "faults": [{9}]}})",
-      mutation.empty() ? "none" : mutation, seed, until, sync, nodes, workload, stale, more_nodes, latency, faults);
+      mutation.empty() ? "" : fmt::format(R"("mutation": "{}", )", mutation), seed, until, sync, nodes, workload, stale,
+      more_nodes, latency, faults);
 }
 
 inline std::string random_run(Rng& rng, std::string_view mutation) { return random_cluster(rng, mutation, "12s", ""); }

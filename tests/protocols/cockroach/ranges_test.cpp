@@ -38,8 +38,9 @@ struct Played {
     std::map<std::string, Descriptor> all;
     for (std::size_t i = first; i < scenario.spec.roles.size(); ++i)
       if (const auto* n = world().role(node_id(i)).as<Node>())
-        for (const auto& [id, range] : n->ranges)
-          if (range.tenure && range.tenure->evaluator) all[range.state.where.span.key] = range.state.where;
+        for (const RangeId id : n->ranges.ids())
+          if (const Range& range = *n->ranges.find(id); range.tenure && range.tenure->evaluator)
+            all[range.state.where.span.key] = range.state.where;
     return all;
   }
   /// "k0005: 2 of 123+7": its first key, the leaseholder, voters and non-voters.
@@ -125,8 +126,8 @@ TEST_CASE("ranges split, move and merge on request, and replicas that are left o
   CHECK(p.layout() == "min: 1 of 123, k0005: 2 of 125");
   p.to(12s);
   CHECK(p.layout() == "min: 1 of 123");
-  CHECK(p.node("n3").ranges.size() == 1);
-  CHECK(p.node("n5").ranges.empty());
+  CHECK(p.node("n3").ranges.ids().size() == 1);
+  CHECK(p.node("n5").ranges.ids().empty());
   CHECK(p.client().committed > 85);
   p.check_claims();
 }
@@ -161,7 +162,7 @@ TEST_CASE("the replicas of a dead node are replaced, and a node without its disk
   Played wiped(
       local(3, "", R"({"at": "2s", "do": "remove", "node": "n3"}, {"at": "3s", "do": "create", "node": "n3"})"));
   wiped.to(6s);
-  CHECK(wiped.node("n3").ranges.at(1).state.data.size() == wiped.node("n1").ranges.at(1).state.data.size());
+  CHECK(wiped.node("n3").ranges.find(1)->state.data.size() == wiped.node("n1").ranges.find(1)->state.data.size());
   wiped.check_claims();
 }
 
@@ -180,7 +181,7 @@ TEST_CASE("after a leaseholder's crash, another has the lease within 3.01 to 6.4
       while (p.ranges(1).empty() && took < 20s) p.to(crash + (took += ms(10)));
       least = std::min(least, took);
       // The published bounds count on one election. After a split vote there is another.
-      const bool split_vote = p.node("n2").groups.find(1)->disk.term > 3;
+      const bool split_vote = p.node("n2").ranges.find(1)->core.disk.term > 3;
       late += split_vote ? 1 : 0;
       if (!split_vote) most = std::max(most, took);
     }
@@ -266,7 +267,7 @@ TEST_CASE("settings that CockroachDB refuses are refused in its words", "[cockro
       {R"("num_replicas": 2)", "at least 3 replicas are required"},
       {R"("ranges": 11)", "more ranges than"},
       {R"("max_offset": "2s")", "4 times"},
-      {R"("members": "n1..n2")", "without this node"}};
+      {R"("members": "n2..n3")", "without this node"}};
   for (const auto& [config, words] : cases) {
     const auto loaded = load_scenario(local(3, config, ""), "refused");
     REQUIRE(std::holds_alternative<InputError>(loaded));
