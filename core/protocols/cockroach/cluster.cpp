@@ -10,6 +10,7 @@ namespace netsplit::cockroach {
 namespace {
 
 constexpr std::size_t kMostMembers = 100;
+constexpr std::size_t kMostRegions = 16;
 constexpr int kPingsMissed = 3;
 constexpr int kPingsRemembered = 10;
 
@@ -33,6 +34,8 @@ std::optional<ConfigProblem> region_problem(const NodeConfig& config, const Clus
   for (const Store& store : cluster.stores)
     if (!store.region.empty() && std::count(regions.begin(), regions.end(), store.region) == 0)
       regions.push_back(store.region);
+  if (regions.size() > kMostRegions)
+    return ConfigProblem{"localities", "found " + std::to_string(regions.size()) + " regions, expected at most 16"};
   const auto unknown = [&](const std::string& path, const std::string& region) {
     return ConfigProblem{path, "region \"" + region + "\" does not exist (SQLSTATE 42602): name it in `localities`"};
   };

@@ -211,12 +211,16 @@ void Node::on_ping(NodeId from, const rpc::Ping& m, Outbox& out) {
   if (!m.answer) out.send(from, rpc::Ping{now(out), true, m.asked, out.now(), life, leases, highest_id});
 }
 
+/// Not before a whole round of pings: the first answer alone may come from the one node whose clock is off.
+bool Node::stops(Outbox& out) {
+  if (!config.clock_check || rounds < 2 || !cluster.clock_is_off(config, out.elapsed())) return false;
+  stage = Stage::stopped;
+  leases = 0;
+  out.note(kClockError, static_cast<std::uint64_t>(config.max_offset * 4 / 5 / ms(1)));
+  return true;
+}
+
 void Node::ping(Outbox& out) {
-  if (config.clock_check && cluster.clock_is_off(config, out.elapsed())) {
-    stage = Stage::stopped;
-    leases = 0;
-    return out.note(kClockError, static_cast<std::uint64_t>(config.max_offset * 4 / 5 / ms(1)));
-  }
   const Value message = Value::of(rpc::Ping{now(out), false, out.elapsed(), out.now(), life, leases, highest_id});
   for (const Store& store : cluster.stores)
     if (store.id != out.self()) out.send(store.id, message);
@@ -233,7 +237,7 @@ void Node::timeout(Timer timer, Outbox& out) {
   } else if (stage != Stage::running) {
     return;
   } else if (timer.is(kSideTransport)) {
-    tick(out);
+    if (!stops(out)) tick(out);
   } else if (timer.is(kPingRound)) {
     ping(out);
   } else if (timer.is(kIdsReserved)) {

@@ -70,6 +70,7 @@ struct Node {
   void on_request(NodeId from, const rpc::Request& m, Outbox& out);
   void finish(RequestId id, const KvAnswer& answer, Outbox& out);
   void on_ping(NodeId from, const rpc::Ping& m, Outbox& out);
+  bool stops(Outbox& out);
   void ping(Outbox& out);
   RangeId next_id() const;
   void reserve_ids(Outbox& out);

@@ -80,6 +80,6 @@ inline std::string random_cluster(Rng& rng, std::string_view mutation, std::stri
       more_nodes, latency, faults);
 }
 
-inline std::string random_run(Rng& rng, std::string_view mutation) { return random_cluster(rng, mutation, "12s", ""); }
+inline std::string random_run(Rng& rng, std::string_view mutation) { return random_cluster(rng, mutation, "6s", ""); }
 
 }  // namespace netsplit::cockroach

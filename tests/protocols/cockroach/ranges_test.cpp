@@ -1,7 +1,5 @@
 #include <algorithm>
 #include <catch2/catch_test_macros.hpp>
-#include <cstdlib>
-#include <fstream>
 
 #include "core/protocols/cockroach/node.h"
 #include "core/protocols/database/client.h"
@@ -278,14 +276,11 @@ TEST_CASE("settings that CockroachDB refuses are refused in its words", "[cockro
 
 TEST_CASE("whatever happens to nodes and ranges, CockroachDB is serializable and serves again",
           "[cockroach][property]") {
-  const char* many = std::getenv("RUNS");
-  for (std::uint64_t seed = 1; seed <= (many ? std::strtoull(many, nullptr, 10) : thorough<std::uint64_t>(15, 2));
-       ++seed) {
+  for (std::uint64_t seed = 1; seed <= thorough<std::uint64_t>(30, 2); ++seed) {
     Rng rng = Rng::stream(seed, "cockroach");
     const std::string text = random_cluster(rng, "", "22s", R"(, {"name": "late", "role": "database.client", "config": {
       "start": "14s", "timeout": "1s", "think_time": "300ms", "workload": "steps", "steps": [
         {"do": "scan", "key": "a", "end": "z"}, {"do": "write", "key": "late", "number": 1}]}})");
-    if (many) std::ofstream(fmt::format("/tmp/x/ranges/r{}.json", seed)) << text;
     INFO(seed);
     Played p(text);
     p.to(22s);
