@@ -117,6 +117,12 @@ constexpr PathChapter kFromTheBeginning[] = {
      "sharding/resharding_day sharding/resharding_day_cured sharding/moving_at_noon sharding/stale_router "
      "sharding/stale_router_cured sharding/celebrity sharding/celebrity_cured sharding/slowest_shard "
      "sharding/slowest_shard_cured sharding/three_of_five_thousand"},
+    {later("Isolation levels in PostgreSQL and MySQL"),
+     "databases/repeatable_read_transfer databases/two_doctors databases/rds_long_fork"},
+    {later("Aurora, Spanner and CockroachDB"),
+     "databases/replica_lag databases/log_only databases/zone_and_one_more databases/coordinator_crashes "
+     "databases/commit_wait databases/causal_reverse databases/clock_400ms_off databases/hot_range "
+     "databases/data_near_readers databases/two_region_commit databases/choose_for_a_shop"},
     {later("Going further"),
      "replication/broken_link replication/all_ask_the_tail replication/all_ask_the_tail_cured replication/half_written "
      "replication/half_written_cured search/worked_on_my_seed search/next_tuesday search/adversarys_seat"},

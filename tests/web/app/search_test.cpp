@@ -71,6 +71,9 @@ constexpr Asked kAsked[] = {
     {"failover lost data", "replication/forty_three_seconds", 3},
     {"kafka", "kafka/where_does_it_go", 1},
     {"min.insync.replicas", "kafka/one_copy", 1},
+    {"google spanner", "databases/commit_wait", 2},
+    {"aurora", "databases/log_only", 1},
+    {"repeatable read", "databases/repeatable_read_transfer", 1},
     {"hot partition", "sharding/celebrity", 1},
     {"consistent hashing", "services/hash_ring", 1},
     {"cache invalidation", "cdn/old_price_in_sydney", 2},
@@ -140,12 +143,13 @@ TEST_CASE("what isn't there yet says so, and what is nearest") {
   nearest("Pulsar", "Pulsar", "kafka/where_does_it_go");
   nearest("nomad", "Nomad", "kubernetes/yaml_to_pod");
   nearest("how does etcd work", "etcd", "raft/steady_state");
-  nearest("google spanner", "Spanner", "time/commit_wait");
+  nearest("tidb", "TiDB", "databases/hot_range");
   const auto sections = find_entries(shelf(), "pulsar", "");
   REQUIRE(sections.size() == 1);
   CHECK(sections[0].topic == "No lesson on Pulsar yet. The closest ones:");
   CHECK(look_up(shelf(), "split brain").missing.empty());
-  CHECK(look_up(shelf(), "kubernetes").missing.empty());
+  for (const char* there : {"kubernetes", "spanner", "aurora", "cockroachdb"})
+    CHECK(look_up(shelf(), there).missing.empty());
 }
 
 TEST_CASE("each lesson that a term names is there, and no term stands twice") {
