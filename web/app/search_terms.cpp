@@ -207,6 +207,11 @@ constexpr SearchTerm kTerms[] = {
     {"priorityclass|pod priority|preemption", "kubernetes/preemption_chain kubernetes/preemption_chain_cured", {}},
     {"nodeselector|node selector|node label|reddit", "kubernetes/vanished_label kubernetes/vanished_label_cured", {}},
     {"pod deletion|slow delete|delete latency", "kubernetes/delete_herd kubernetes/delete_herd_cured", {}},
+    // Transactions over shards and regions.
+    {"cross shard|in doubt transaction|transaction record|percolator", "databases/coordinator_crashes", {}},
+    {"commit wait|external consistency|clock uncertainty", "databases/commit_wait time/commit_wait", {}},
+    {"data locality|geo partitioning|data placement|movedir", "databases/data_near_readers", {}},
+    {"parallel commits|write pipelining|multi region transaction", "databases/two_region_commit", {}},
     // What has no lesson of its own yet.
     {"pulsar", "kafka/where_does_it_go queues/message_groups", "Pulsar"},
     {"kinesis", "kafka/where_does_it_go kafka/faster_alone", "Kinesis"},
