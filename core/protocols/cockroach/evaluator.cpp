@@ -109,6 +109,12 @@ Evaluator::Blocked Evaluator::attempt(const Job& job, Replica& replica) {
     return {};
   }
   if (ask.method >= Method::heartbeat) return on_record(job, ask, replica);
+  if (!replica.span().contains(ask.key)) {
+    // The range has split under a waiter. Only this mistake keeps an evaluator for so long.
+    assert(replica.config().mutation == Mutation::serve_after_transfer);
+    if (job.caller.node != kNobody) replica.answer(job.caller, {});
+    return {};
+  }
   if (ask.method == Method::read || ask.method == Method::refresh) return read(job, ask, replica);
   if (latches.contains(ask.key)) return Obstacle{ask.key};
   if (ask.method == Method::query_intent) return query_intent(job, ask, replica);
