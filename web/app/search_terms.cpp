@@ -212,6 +212,9 @@ constexpr SearchTerm kTerms[] = {
     {"commit wait|external consistency|clock uncertainty", "databases/commit_wait time/commit_wait", {}},
     {"data locality|geo partitioning|data placement|movedir", "databases/data_near_readers", {}},
     {"parallel commits|write pipelining|multi region transaction", "databases/two_region_commit", {}},
+    {"causal reverse|strict serializability|strictly serializable", "databases/causal_reverse", {}},
+    {"max offset|maximum clock offset|clock synchronization error", "databases/clock_400ms_off", {}},
+    {"hot range|range split|load based splitting|leaseholder", "databases/hot_range", {}},
     // What has no lesson of its own yet.
     {"pulsar", "kafka/where_does_it_go queues/message_groups", "Pulsar"},
     {"kinesis", "kafka/where_does_it_go kafka/faster_alone", "Kinesis"},
