@@ -32,8 +32,8 @@ void Node::follow_lease(Range& range, Outbox& out) {
   const RangeState& state = range.state;
   const Lease& lease = state.lease;
   if (range.tenure && range.tenure->sequence != lease.sequence) {
-    if (config.mutation == Mutation::serve_after_transfer && range.tenure->evaluator && lease.holder != out.self())
-      return;
+    const bool just_lost = lease.holder != out.self() && lease.sequence == range.tenure->sequence + 1;
+    if (config.mutation == Mutation::serve_after_transfer && range.tenure->evaluator && just_lost) return;
     stop_serving(range, out);
     range.tenure.reset();
     --leases;
