@@ -16,6 +16,11 @@ struct Wire {
   std::string_view value = {};  ///< "true", "0s"; the scenario may give it another one
 };
 
+/// Values of wires that stand for what only the comparison knows.
+inline constexpr std::string_view kWiredPlaces = "$places";  ///< objects with `nodes`, `region` and `zone`, if there are places
+inline constexpr std::string_view kWiredKeyPrefix = "$key_prefix";  ///< of a database's clients
+inline constexpr std::string_view kWiredKeys = "$keys";             ///< how many those use
+
 /// One node that a protocol needs besides its servers, or several.
 struct Companion {
   std::string_view suffix;  ///< of its name: "coordinator"
@@ -44,7 +49,7 @@ struct Contender {
   std::string_view name;   ///< what the names of its nodes begin with
   std::span<const Wire> wires = kMembersWire;
   std::span<const Companion> companions = {};
-  /// The role of a client that begins one transaction; empty for a store.
+  /// The role of a client that begins one transaction; empty for a store or a database.
   std::string_view transaction_client = {};
   /// Of n servers that are set up as this one; null where there is no formula.
   DecisionCost (*cost)(const Role& server, std::int64_t n) = nullptr;

@@ -119,7 +119,8 @@ class SchemaFields final : public Fields {
   }
   void place(std::string_view n, std::string&, std::string_view doc) override { add(n, {{"type", "string"}}, doc); }
   /// Which options there are depends on the role, named beside them.
-  void role_options(std::string_view n, const std::string&, std::string_view doc) override {
+  void role_options(std::string_view n, const std::string& known, std::string_view doc) override {
+    if (!known.empty()) return add(n, reference_to(fmt::format("{}.options", known)), doc);
     add(n, {{"type", "object"}}, doc);
     for (const RoleEntry& role : catalog())
       conditions_.push_back(

@@ -7,13 +7,14 @@
 
 #include "core/base/leading_number.h"
 #include "core/base/sort_stably.h"
+#include "core/contracts/database.h"
 #include "core/protocols/family.h"
 #include "core/scenario/json_edit.h"
 #include "core/scenario/name_collector.h"
 #include "core/scenario/plain_text.h"
-#include "core/scenario/posts.h"
 #include "core/scenario/read_fields.h"
 #include "core/scenario/read_values.h"
+#include "core/scenario/side_writer.h"
 
 namespace netsplit {
 namespace {
@@ -22,7 +23,8 @@ using Side = SideBySide::Side;
 
 constexpr std::int64_t kMostServersCompared = 25;
 constexpr std::size_t kLongestSideName = 14;                 ///< and a dash: a prefix of keys has at most 16 characters
-constexpr Duration kClientsBegin = std::chrono::seconds{2};  ///< when the first leaders are elected
+constexpr std::size_t kMostPlacesCompared = 9;
+constexpr std::size_t kLongestPlaceName = 32;
 
 std::vector<std::string_view> contenders_roles() {
   std::vector<std::string_view> roles;
@@ -49,7 +51,10 @@ void side_fields(Fields& f, std::vector<Side>& sides) {
                   in_quotes(name)));
   for (const Side& other : sides) {
     // Only `members` tell the claims which nodes belong together.
-    const bool has_members = contender.wires.data() == std::data(kMembersWire) && contender.companions.empty();
+    const bool has_members = (contender.wires.data() == std::data(kMembersWire) || is_database(contender)) && contender.companions.empty();
+    f.check_that(is_database(other.contender) == is_database(contender),
+                 fmt::format("found {} beside {}, expected only databases or none: a database runs transactions, and the others have other clients",
+                             in_quotes(role), in_quotes(other.contender.role)));
     f.check_that(other.contender.role != role || has_members,
                  fmt::format("found {} for the second time, expected it once", in_quotes(role)));
     f.check_that(other.name != side.name, fmt::format("found two protocols called {}, expected a \"name\" of its own "
@@ -59,6 +64,42 @@ void side_fields(Fields& f, std::vector<Side>& sides) {
   sides.push_back(std::move(side));
 }
 
+void compared_place_fields(Fields& f, std::vector<SideBySide::Place>& places) {
+  SideBySide::Place place;
+  f.text("region", place.region, kLongestPlaceName, "The region of the nodes here.");
+  f.text("zone", place.zone, kLongestPlaceName, "Their zone.");
+  f.flag("clients", place.clients, "Whether there are clients here. Those of a key-value store are all in the first such place.");
+  if (!f.reading()) return;
+  f.check_that(!place.region.empty() || !place.zone.empty(), "found no place, expected a \"region\", a \"zone\" or both");
+  for (const std::string& name : {place.region, place.zone})
+    f.check_that(name.empty() || is_name(name),
+                 fmt::format("found the name {}, expected letters, digits, - and _, with a letter first", in_quotes(name)));
+  for (const SideBySide::Place& other : places)
+    f.check_that(other.region.empty() == place.region.empty() && other.zone.empty() == place.zone.empty(),
+                 "found other fields than in the first place, expected a region in all or none, and a zone in all or none");
+  places.push_back(std::move(place));
+}
+
+void check_compared_places(Fields& f, const SideBySide& c) {
+  using Fault = SideBySide::Fault;
+  const auto has_clients = [](const SideBySide::Place& place) { return place.clients; };
+  f.check_that(c.places.empty() || std::any_of(c.places.begin(), c.places.end(), has_clients),
+               "found no place with clients, expected at least one");
+  for (const Side& side : c.sides)
+    f.check_that(c.places.empty() || side.contender.transaction_client.empty(),
+                 fmt::format("found \"places\" with {}, expected none: a commit protocol's one transaction is timed for equal latencies",
+                             in_quotes(side.contender.role)));
+  if (c.fault != Fault::zone_down && c.fault != Fault::region_down) return;
+  const char* kind = c.fault == Fault::zone_down ? "zone" : "region";
+  std::vector<std::string_view> names;
+  for (const SideBySide::Place& place : c.places)
+    if (const std::string& name = place.name_for(c.fault); !name.empty() && std::find(names.begin(), names.end(), name) == names.end())
+      names.push_back(name);
+  f.check_that(!names.empty(), fmt::format("found the fault \"{0}_down\", expected \"places\" with a {0} each", kind));
+  f.check_that(c.down.empty() || std::find(names.begin(), names.end(), c.down) != names.end(),
+               fmt::format("found {} as \"down\", expected a {} of the places: {}", in_quotes(c.down), kind, fmt::join(names, ", ")));
+}
+
 /// Throws a Refusal.
 SideBySide read_comparison(std::string_view text) {
   const auto parsed = JsonTree::parse(json_at(text, "/compare"));
@@ -66,118 +107,9 @@ SideBySide read_comparison(std::string_view text) {
   ReadContext context;
   read_object(std::get<JsonTree>(parsed).root(), "/compare", context,
               [&](Fields& f) { side_by_side_fields(f, comparison); });
+  check_compared_workload(text, comparison);
   return comparison;
 }
-
-/// The least that the distribution at this place gives. Throws a Refusal.
-Duration least_at(std::string_view text, const std::string& place, Duration otherwise) {
-  const auto parsed = JsonTree::parse(json_at(text, place));
-  const auto* tree = std::get_if<JsonTree>(&parsed);
-  return tree ? read_distribution(tree->root(), place).least() : otherwise;
-}
-
-/// Writes the nodes and the fault of one side.
-class SideWriter {
- public:
-  SideWriter(std::string_view text, const SideBySide& comparison, std::size_t side)
-      : comparison_(comparison),
-        side_(comparison.sides[side]),
-        config_(json_at(text, fmt::format("/compare/protocols/{}/config", side))),
-        latency_(least_at(text, "/network/default/latency", ms(10))),
-        sync_(least_at(text, "/defaults/disk/sync", {})) {}
-
-  std::vector<std::string> nodes() const {
-    std::vector<std::string> all{node(names({}), side_.contender.role, wired(config_, side_.contender.wires))};
-    std::string asked = names({});
-    for (const Companion& companion : side_.contender.companions) {
-      all.push_back(node(names(companion.suffix), companion.role, wired({}, companion.wires)));
-      if (companion.for_clients) asked = names(companion.suffix);
-    }
-    if (!side_.contender.transaction_client.empty()) {
-      // The fault comes when all are prepared, and their votes are on the way.
-      const Time start = std::max(Time{}, comparison_.at - 7 * latency_ / 2 - 2 * sync_);
-      all.push_back(node(side_.writer(), side_.contender.transaction_client,
-                         fmt::format(R"({{"servers": "{}", "start": "{}"}})", asked, format_duration(start))));
-      return all;
-    }
-    // One writes and waits, so that each decision stands alone and can be counted. When that is done another reads anywhere, so
-    // that there is something to judge.
-    const auto client = [&](std::string_view own, Time start, Duration think) {
-      return fmt::format(R"({{"servers": "{}", "keys": 1, "key_prefix": "{}-", {}, "start": "{}", )"
-                         R"("think_time": "{}", "timeout": "{}", "retries": 1000}})",
-                         asked, side_.name, own, format_duration(start), format_duration(think),
-                         format_duration(std::max<Duration>(ms(200), 20 * latency_)));
-    };
-    all.push_back(node(side_.writer(), "kv.client", client(R"("reads": 0)", kClientsBegin, ms(200))));
-    all.push_back(
-        node(side_.reader(), "kv.client", client(R"("reads": 1, "spread_reads": true)", comparison_.at, ms(170))));
-    return all;
-  }
-
-  /// Empty without a fault.
-  std::string fault() const {
-    using Fault = SideBySide::Fault;
-    const auto line = [&](std::string_view verb, std::string_view field, const std::string& whom) {
-      return fmt::format(R"({{"at": "{}", "do": "{}", "{}": "{}", "for": "{}"}})", format_duration(comparison_.at),
-                         verb, field, whom, format_duration(comparison_.lasts));
-    };
-    const std::string leader = holder_of({"leader", "primary", "coordinator", "head"}, "the", 1);
-    switch (comparison_.fault) {
-      case Fault::crash_leader: return line("crash", "node", leader);
-      case Fault::cut_off_leader: return line("cut", "from", leader);
-      case Fault::pause_leader: return line("pause", "node", leader);
-      case Fault::crash_follower:
-        return line("crash", "node", holder_of({"follower", "backup", "replica", "tail"}, "a", comparison_.servers));
-      case Fault::none: break;
-    }
-    return {};
-  }
-
- private:
-  /// Of the companion with this suffix; of the servers without one.
-  std::string names(std::string_view suffix) const {
-    for (const Companion& companion : side_.contender.companions)
-      if (const std::string name = side_.name_of(companion); companion.suffix == suffix)
-        return companion.count == 1 ? name : fmt::format("{0}1..{0}{1}", name, companion.count);
-    return fmt::format("{0}1..{0}{1}", side_.name, comparison_.servers);
-  }
-
-  std::string wired(std::string_view written, std::span<const Wire> wires) const {
-    std::string config(written.empty() ? "{}" : written);
-    if (!config.starts_with('{')) return config;  // The loader has the words for that.
-    for (const Wire& wire : wires) {
-      const std::string place = path_to("", wire.option);
-      if (wire.value.empty())
-        config = with_json(config, place, fmt::format("\"{}\"", names(wire.to)));
-      else if (json_at(config, place).empty())
-        config = with_json(config, place, wire.value == "true" ? "true" : fmt::format("\"{}\"", wire.value));
-    }
-    return config;
-  }
-
-  std::string node(const std::string& name, std::string_view role, const std::string& config) const {
-    return fmt::format(R"({{"name": "{}", "role": "{}", "region": "{}", "config": {}}})", name, role, side_.name,
-                       config);
-  }
-
-  /// Whoever holds the first of these posts that the protocol has; else the server with this number.
-  std::string holder_of(std::initializer_list<std::string_view> posts, std::string_view article,
-                        std::int64_t server) const {
-    std::vector<ToldPost> told = posts_of_role(side_.contender.role);
-    for (const Companion& companion : side_.contender.companions)
-      for (const ToldPost& post : posts_of_role(companion.role)) told.push_back(post);
-    for (const std::string_view post : posts)
-      if (std::any_of(told.begin(), told.end(), [&](const ToldPost& t) { return t.name == post; }))
-        return fmt::format("{} {} among region={}", article, post, side_.name);
-    return fmt::format("{}{}", side_.name, server);
-  }
-
-  const SideBySide& comparison_;
-  const Side& side_;
-  std::string_view config_;
-  Duration latency_;
-  Duration sync_;
-};
 
 /// With these entries at the end of the list, which need not be there yet.
 std::string with_entries(std::string text, const std::string& list, const std::vector<std::string>& entries) {
@@ -189,12 +121,27 @@ std::string with_entries(std::string text, const std::string& list, const std::v
   return with_rows(text, list, kLongestRow);
 }
 
+/// Before the links that are written, which so have the last word.
+std::string with_first_links(std::string text, std::vector<std::string> links) {
+  if (links.empty()) return text;
+  if (json_at(text, "/network").empty()) text = with_json(text, "/network", "{}");
+  const std::string_view written = json_at(text, "/network/links");
+  if (!json_at(text, "/network").starts_with('{') || !(written.empty() || written.starts_with('[')))
+    return text;  // The loader has the words for that.
+  if (json_size(text, "/network/links") > 0) links.emplace_back(written.substr(1, written.size() - 2));
+  return with_json(text, "/network/links", fmt::format("[{}]", fmt::join(links, ",\n    ")));
+}
+
 bool has_shorthand(std::string_view text) {
   return text.find("\"compare\"") != std::string_view::npos &&
          std::holds_alternative<JsonTree>(JsonTree::parse(text)) && !json_at(text, "/compare").empty();
 }
 
 }  // namespace
+
+bool is_database(const Contender& contender) { return find_role(contender.role)->contract == database::kContract; }
+
+bool SideBySide::of_databases() const { return is_database(sides.front().contender); }
 
 const std::vector<Contender>& contenders() {
   static const std::vector<Contender> kAll = [] {
@@ -220,18 +167,29 @@ void side_by_side_fields(Fields& f, SideBySide& comparison) {
   f.required("protocols");
   f.list(
       "protocols", SideBySide::kMost, [&](Fields& g) { side_fields(g, comparison.sides); },
-      "Two or more protocols. Each gets servers and clients of its own, in a region of its own.");
+      "Two or more protocols. Each gets servers and clients of its own, in a region of its own unless there are `places`.");
   f.integer("servers", comparison.servers, 2, kMostServersCompared,
             "How many servers each has; in a transaction, how many participants.");
   f.one_of(
       "fault", comparison.fault, SideBySide::kFaults,
       "What happens to each. The leader is whoever leads or coordinates then; without one, the first server is hit.");
-  f.duration("at", comparison.at, kClientsBegin, kLongest,
+  f.duration("at", comparison.at, kComparedClientsBegin, kLongest,
              "When the fault begins. A transaction is under way at that moment, also without a fault.");
   f.duration("for", comparison.lasts, 1us, kLongest, "How long the fault lasts.");
-  if (f.reading())
-    f.check_that(comparison.sides.size() >= SideBySide::kFewest,
-                 "found fewer than two protocols, expected two to six: there is nothing to compare");
+  f.role_options("workload", std::string(kComparedDatabaseClient),
+                 "For databases: options of every `database.client`, other than whom it asks and its `key_prefix`.");
+  f.list("places", kMostPlacesCompared, [&](Fields& g) { compared_place_fields(g, comparison.places); },
+      "Zones or regions. The servers of each protocol are dealt out to them in turn.");
+  for (const PlaceLatency& way : kPlaceLatencies) {
+    Distribution latency = Distribution::constant(way.usual);
+    f.distribution(way.field, latency, way.doc);
+  }
+  f.text("down", comparison.down, kLongestPlaceName,
+         "The zone or region whose servers crash in `zone_down` or `region_down`; that of the first place when left out.");
+  if (!f.reading()) return;
+  f.check_that(comparison.sides.size() >= SideBySide::kFewest,
+               "found fewer than two protocols, expected two to six: there is nothing to compare");
+  check_compared_places(f, comparison);
 }
 
 std::optional<SideBySide> side_by_side_in(std::string_view text) {
@@ -251,10 +209,11 @@ Expected<std::string> try_writing_out(std::string_view text) {
     std::vector<std::string> faults;
     for (std::size_t side = 0; side < comparison.sides.size(); ++side) {
       const SideWriter writer(text, comparison, side);
-      for (std::string& node : writer.nodes()) nodes.push_back(std::move(node));
+      for (SideWriter::Entry& node : writer.nodes()) nodes.push_back(std::move(node.json));
       if (std::string fault = writer.fault(); !fault.empty()) faults.push_back(std::move(fault));
     }
-    return with_entries(with_entries(without_json(text, "/compare"), "/nodes", nodes), "/faults", faults);
+    std::string rest = with_first_links(without_json(text, "/compare"), links_between_places(text, comparison));
+    return with_entries(with_entries(std::move(rest), "/nodes", nodes), "/faults", faults);
   } catch (const Refusal& refusal) {
     return refusal.error;
   }
@@ -269,6 +228,13 @@ std::string written_out(std::string_view text) {
 InputError placed_in(std::string_view text, InputError error) {
   const std::vector<std::string> steps = steps_to(error.path);
   const auto comparison = side_by_side_in(text);
+  constexpr std::string_view kLinks = "/network/links/";
+  if (comparison && error.path.starts_with(kLinks)) {
+    const auto link = static_cast<std::size_t>(leading_number(steps[2]));
+    const std::size_t made = links_between_places(text, *comparison).size();
+    if (link < made) return {"/compare/places", std::move(error.message)};
+    error.path.replace(kLinks.size(), steps[2].size(), fmt::to_string(link - made));
+  }
   if (!comparison || steps.size() < 2 || (steps[0] != "nodes" && steps[0] != "faults")) return error;
   auto entry = static_cast<std::size_t>(leading_number(steps[1]));
   const std::size_t written = json_size(text, "/" + steps[0]);
@@ -276,14 +242,16 @@ InputError placed_in(std::string_view text, InputError error) {
   if (steps[0] == "faults") return {"/compare/fault", std::move(error.message)};
   entry -= written;
   for (std::size_t side = 0; side < comparison->sides.size(); ++side) {
-    const std::size_t entries = SideWriter(text, *comparison, side).nodes().size();
-    if (entry >= entries) {
-      entry -= entries;
+    const std::vector<SideWriter::Entry> entries = SideWriter(text, *comparison, side).nodes();
+    if (entry >= entries.size()) {
+      entry -= entries.size();
       continue;
     }
-    const std::size_t config = error.path.find("/config");
-    const bool of_servers = entry == 0 && config != std::string::npos;
-    error.path = path_to("/compare/protocols", side) + (of_servers ? error.path.substr(config) : std::string());
+    constexpr std::string_view kConfig = "/config";
+    const std::size_t config = error.path.find(kConfig);
+    const std::string& from = entries[entry].config_from;
+    error.path = from.empty() || config == std::string::npos ? path_to("/compare/protocols", side)
+                                                             : from + error.path.substr(config + kConfig.size());
     break;
   }
   return error;

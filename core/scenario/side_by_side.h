@@ -18,12 +18,20 @@ class Fields;
 struct SideBySide {
   static constexpr std::size_t kFewest = 2;
   static constexpr std::size_t kMost = 6;
-  enum class Fault : std::uint8_t { none, crash_leader, cut_off_leader, pause_leader, crash_follower };
-  static constexpr std::array<std::string_view, 5> kFaults{"none", "crash_leader", "cut_off_leader", "pause_leader",
-                                                           "crash_follower"};
+  enum class Fault : std::uint8_t { none, crash_leader, cut_off_leader, pause_leader, crash_follower, zone_down, region_down };
+  static constexpr std::array<std::string_view, 7> kFaults{"none", "crash_leader", "cut_off_leader", "pause_leader",
+                                                           "crash_follower", "zone_down", "region_down"};
+  /// Where each side has some of its servers. All places of a comparison have a region, or none has; so it is with zones.
+  struct Place {
+    std::string region;
+    std::string zone;
+    bool clients = true;
+    /// In a zone or region, whichever this fault takes down; empty when it has none.
+    const std::string& name_for(Fault f) const { return f == Fault::zone_down ? zone : region; }
+  };
   struct Side {
     Contender contender;
-    std::string name;   ///< of its region, and what the names of its nodes and keys begin with
+    std::string name;   ///< of its region (with places, its rack), and what the names of its nodes and keys begin with
     std::string title;  ///< the protocol's, and the name where the scenario gave one
     std::string writer() const { return name + "-writer"; }
     std::string reader() const { return name + "-reader"; }
@@ -35,7 +43,17 @@ struct SideBySide {
   Fault fault = Fault::none;
   Time at = std::chrono::seconds{5};
   Duration lasts = std::chrono::seconds{5};
+  std::vector<Place> places;
+  std::string down;  ///< the zone or region that fails; empty: that of the first place
+
+  /// All sides are databases, or none is. REQUIRES: there are sides.
+  bool of_databases() const;
+  /// The label by which a node belongs to the side of that name.
+  const std::string& side_of(const HostSpec& host) const { return places.empty() ? host.region : host.rack; }
 };
+
+/// Whether its clients run transactions (contracts/database.h).
+bool is_database(const Contender& contender);
 
 /// What families offer, first those with formulas, and then every other role that answers the `kv` contract and needs nothing but its `members`.
 const std::vector<Contender>& contenders();

@@ -29,27 +29,49 @@ ScoreCell cost_cell(const Score& score, const CostColumn& column) {
   return cell;
 }
 
-std::string_view verdict_word(const Score& score) {
-  if (score.broken) return "broken";
-  return score.verdict == checkers::Answer::unknown ? "unknown" : "holds";
+std::string_view answer_word(checkers::Answer answer) {
+  if (answer == checkers::Answer::broken) return "broken";
+  return answer == checkers::Answer::unknown ? "unknown" : "holds";
+}
+
+ScoreCell time_cell(std::optional<Duration> time) {
+  if (!time) return {"-"};
+  return {duration_text(*time < 10ms ? *time : std::chrono::round<std::chrono::milliseconds>(*time))};
+}
+
+/// A weak level can hold while the workload's rule breaks: then both are told.
+ScoreCell verdict_cell(const Score& score) {
+  std::string level;
+  if (score.database && !score.database->level.empty())
+    level = fmt::format("{}: {}", answer_word(score.database->level_verdict), score.database->level);
+  if (score.broken) return {fmt::format("broken: {}", score.broken->name), level};
+  return {level.empty() ? std::string(answer_word(score.verdict)) : level};
+}
+
+void put_database(JsonText& json, const DatabaseScore& score) {
+  json.put("aborts", score.aborts);
+  if (score.write_latency) json.put("write_latency_ns", score.write_latency->count());
+  if (score.read_latency) json.put("read_latency_ns", score.read_latency->count());
+  if (!score.level.empty()) json.put("isolation", score.level).put("isolation_verdict", answer_word(score.level_verdict));
 }
 
 }  // namespace
 
 std::array<ScoreCell, kScoreColumns.size()> cells_of(const Score& score) {
-  const auto roughly = [](Duration d) { return d < 10ms ? d : std::chrono::round<std::chrono::milliseconds>(d); };
+  const auto& database = score.database;
   return {ScoreCell{score.title},
           {fmt::to_string(score.decisions)},
-          cost_cell(score, kCostColumns[0]),
-          cost_cell(score, kCostColumns[1]),
-          cost_cell(score, kCostColumns[2]),
-          {score.without_service ? duration_text(roughly(*score.without_service)) : "-"},
-          {score.broken ? fmt::format("broken: {}", score.broken->name) : std::string(verdict_word(score))}};
+          database ? ScoreCell{fmt::to_string(database->aborts)} : cost_cell(score, kCostColumns[0]),
+          database ? time_cell(database->write_latency) : cost_cell(score, kCostColumns[1]),
+          database ? time_cell(database->read_latency) : cost_cell(score, kCostColumns[2]),
+          time_cell(score.without_service),
+          verdict_cell(score)};
 }
 
 std::string score_table(const std::vector<Score>& scores) {
   std::vector<std::array<std::string, kScoreColumns.size()>> rows(1);
-  std::copy(kScoreColumns.begin(), kScoreColumns.end(), rows[0].begin());
+  const auto& columns = scores.empty() ? kScoreColumns : columns_of(scores.front());
+  std::copy(columns.begin(), columns.end(), rows[0].begin());
   for (const Score& score : scores) {
     const auto cells = cells_of(score);
     std::transform(cells.begin(), cells.end(), rows.emplace_back().begin(),
@@ -71,7 +93,9 @@ std::string score_json(const std::vector<Score>& scores) {
   json.array();
   for (const Score& score : scores) {
     json.object().put("protocol", score.title).put("decisions", score.decisions);
+    if (score.database) put_database(json, *score.database);
     for (const CostColumn& column : kCostColumns) {
+      if (score.database) break;
       json.object(column.name);
       if (score.counted) json.put("counted", (*score.counted).*column.counted);
       if (score.formula)
@@ -80,7 +104,7 @@ std::string score_json(const std::vector<Score>& scores) {
       json.end();
     }
     if (score.without_service) json.put("without_service_ns", score.without_service->count());
-    json.put("verdict", verdict_word(score));
+    json.put("verdict", answer_word(score.verdict));
     if (score.broken) json.put("broken", score.broken->name);
     json.end();
   }

@@ -12,6 +12,12 @@ inline constexpr std::array<std::string_view, 7> kScoreColumns{
     told_as("protocol"),    told_as("decisions"),       told_as("messages"), told_as("delays"),
     told_as("disk writes"), told_as("without service"), told_as("verdict")};
 
+inline constexpr std::array<std::string_view, kScoreColumns.size()> kDatabaseColumns{
+    told_as("database"), told_as("commits"), told_as("aborts"), told_as("write latency"), told_as("read latency"), told_as("without service"), told_as("verdict")};
+inline const std::array<std::string_view, kScoreColumns.size()>& columns_of(const Score& score) {
+  return score.database ? kDatabaseColumns : kScoreColumns;
+}
+
 struct ScoreCell {
   std::string text;
   std::string formula = {};  ///< "2(n-1) = 8"

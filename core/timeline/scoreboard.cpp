@@ -6,7 +6,7 @@
 namespace netsplit {
 
 Scoreboard::Scoreboard(const Scenario& scenario, const SideBySide& comparison)
-    : side_by_node_(scenario.spec.hosts.size(), comparison.sides.size()), readers_begin_(comparison.at) {
+    : hosts_(scenario.spec.hosts), side_by_node_(scenario.spec.hosts.size(), comparison.sides.size()), readers_begin_(comparison.at) {
   const std::vector<HostSpec>& hosts = scenario.spec.hosts;
   std::vector<bool> clients(hosts.size(), true);
   for (const SideBySide::Side& told : comparison.sides) {
@@ -14,9 +14,10 @@ Scoreboard::Scoreboard(const Scenario& scenario, const SideBySide& comparison)
     Side side;
     side.score.title = told.title;
     side.transaction = !contender.transaction_client.empty();
+    if (is_database(contender)) side.tally.emplace();
     for (std::size_t node = 0; node < hosts.size(); ++node) {
       const HostSpec& host = hosts[node];
-      if (host.region != told.name) continue;
+      if (comparison.side_of(host) != told.name) continue;
       side_by_node_[node] = sides_.size();
       const auto serves = [&](const Companion& c) { return c.role == host.role_name && !c.for_clients; };
       const bool server = host.role_name == contender.role;
@@ -46,7 +47,7 @@ void Scoreboard::begin_fault(Time at) {
 
 void Scoreboard::record(RecordId id, const Record& r) {
   seen_ = id + 1;
-  costs_.take(id, r);
+  if (!sides_.front().tally) costs_.take(id, r);
   const bool fault = r.kind == RecordKind::crashed || r.kind == RecordKind::paused || r.kind == RecordKind::removed ||
                      r.kind == RecordKind::command;
   if (fault && !fault_) begin_fault(r.time);
@@ -55,6 +56,7 @@ void Scoreboard::record(RecordId id, const Record& r) {
   if (!side) return;
   if (r.kind == RecordKind::violated && !side->score.broken) side->score.broken = r.label;
   const bool leaves = r.kind == RecordKind::crashed || r.kind == RecordKind::removed;
+  if (leaves && side->tally) side->tally->leaves(r.node, r.time);
   if (leaves && r.node == side->writer && std::exchange(side->asked, std::nullopt)) side->gaps.leaves(r.time);
 }
 
@@ -62,6 +64,7 @@ void Scoreboard::invoked(OpId op, RecordId id, NodeId client, Time at, const Val
   Side* side = side_of(client);
   if (!side) return;
   side->store->invoked(op, id, client, at, operation);
+  if (side->tally) return side->tally->invoked(op, client, at, operation);
   if (client != side->writer) return;
   side->asked = at;
   if (fault_) side->gaps.asks(at);
@@ -71,6 +74,7 @@ void Scoreboard::completed(OpId op, RecordId id, Time at, Outcome outcome, const
   Side* side = side_of(last_.node);
   if (!side) return;
   side->store->completed(op, id, at, outcome, result);
+  if (side->tally) return side->tally->completed(op, at, outcome, result, fault_);
   if (last_.node != side->writer || !side->asked) return;
   // To abort is a decision, too.
   const bool decided = outcome == Outcome::ok || (side->transaction && outcome == Outcome::fail);
@@ -101,7 +105,7 @@ bool Scoreboard::follow(const Timeline& timeline) {
 
 bool Scoreboard::judge(std::uint64_t steps) {
   bool more = false;
-  for (Side& side : sides_) more = side.store->advance(steps, true) || more;
+  for (Side& side : sides_) more = (side.tally ? side.tally->judge(side.store->transactions(), hosts_, steps) : side.store->advance(steps, true)) || more;
   return more;
 }
 
@@ -114,6 +118,7 @@ std::vector<Score> Scoreboard::scores(Time now) const {
     if (fault_) score.without_service = side.gaps.longest(now).length();
     if (!side.store->empty()) score.verdict = side.store->answer();
     if (!score.broken && side.store->broken()) score.broken = &checkers::kLinearizability;
+    if (side.tally) side.tally->fill_in(score, now, fault_);
     if (score.broken) score.verdict = checkers::Answer::broken;
   }
   return all;

@@ -8,6 +8,7 @@
 #include "core/checkers/service_log.h"
 #include "core/checkers/store_watch.h"
 #include "core/scenario/side_by_side.h"
+#include "core/timeline/database_tally.h"
 #include "core/timeline/timeline.h"
 #include "core/timeline/write_costs.h"
 
@@ -23,6 +24,8 @@ struct Score {
   std::optional<Duration> without_service;
   checkers::Answer verdict = checkers::Answer::holds;  ///< of its own claims, and of Linearizability for a store
   const Label* broken = nullptr;                       ///< the first claim that it broke
+  /// Its decisions are commits, and it is served when a transaction that wrote commits. Its verdict takes in its level.
+  std::optional<DatabaseScore> database;
 };
 
 /// The table of a scenario that compares protocols, from the records of its run.
@@ -51,10 +54,12 @@ class Scoreboard final : public RecordSink {
     std::unique_ptr<checkers::StoreWatch> store = std::make_unique<checkers::StoreWatch>();
     std::optional<Time> asked;  ///< by the writer, who waits
     checkers::Gaps gaps;
+    std::optional<DatabaseTally> tally;
   };
   Side* side_of(NodeId node);
   void begin_fault(Time at);
 
+  std::vector<HostSpec> hosts_;
   std::vector<Side> sides_;
   std::vector<std::size_t> side_by_node_;  ///< sides_.size() for a node of none
   WriteCosts costs_;

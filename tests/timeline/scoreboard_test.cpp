@@ -61,6 +61,7 @@ TEST_CASE("what is counted for a decision is what its formula says, for several 
 TEST_CASE("every protocol that can be compared decides under every fault", "[lab]") {
   for (const Contender& contender : contenders())
     for (std::size_t fault = 1; fault <= static_cast<std::size_t>(thorough(4, 1)); ++fault) {
+      if (is_database(contender)) continue;
       INFO(contender.title << ", " << SideBySide::kFaults[fault]);
       const Score score = score_of(contender, 5, SideBySide::kFaults[fault]);
       CHECK(score.decisions > 0);

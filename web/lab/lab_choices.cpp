@@ -17,11 +17,38 @@ namespace netsplit {
 namespace {
 
 constexpr std::array<const char*, SideBySide::kFaults.size()> kFaultWords{
-    later("None"), later("Leader crashes"), later("Leader cut off"), later("Leader pauses"), later("Follower crashes")};
+    later("None"), later("Leader crashes"), later("Leader cut off"), later("Leader pauses"), later("Follower crashes"), later("Zone fails"), later("Region fails")};
+
+struct LabOffer {
+  const char* id;
+  const char* words;
+  std::string_view json;
+};
+/// The whole comparison that each begins with.
+constexpr LabOffer kKindOffers[] = {
+    {"protocols", later("Protocols"), R"({"protocols": [{"role": "raft.server"}, {"role": "paxos.server"}], "fault": "crash_leader"})"},
+    {"databases", later("Databases"),
+     R"({"protocols": [{"role": "postgres.server"}, {"role": "mysql.server"}], "servers": 3, )"
+     R"("places": [{"zone": "a"}, {"zone": "b"}, {"zone": "c"}], "fault": "zone_down"})"}};
+constexpr LabOffer kPlaceOffers[] = {
+    {"one", later("One place"), "[]"},
+    {"zones", later("Three zones"), R"([{"zone": "a"}, {"zone": "b"}, {"zone": "c"}])"},
+    {"regions", later("Three regions"), R"([{"region": "us"}, {"region": "eu"}, {"region": "asia"}])"}};
+constexpr LabOffer kWorkloadOffers[] = {{"transfers", later("Transfers"), {}},
+                                        {"on_call", later("Doctors"), {}},
+                                        {"cart", later("Carts"), {}},
+                                        {"lists", later("Lists"), {}},
+                                        {"orders", later("Orders"), {}}};
+
+bool is_outage(SideBySide::Fault fault) {
+  return fault == SideBySide::Fault::zone_down || fault == SideBySide::Fault::region_down;
+}
 
 LabChoice protocols_choice(std::string_view text, const SideBySide& comparison) {
   LabChoice choice{"protocol", tr("Protocols"), {}};
   for (const Contender& contender : contenders()) {
+    if (is_database(contender) != comparison.of_databases()) continue;
+    if (!comparison.places.empty() && !contender.transaction_client.empty()) continue;
     std::vector<std::string> entries;
     for (std::size_t i = 0; i < comparison.sides.size(); ++i)
       if (comparison.sides[i].contender.role != contender.role)
@@ -56,6 +83,61 @@ void offer_value(LabChoice& choice, const char* path, std::string id, const std:
                             {path, std::move(json), choice.label, now, label}});
 }
 
+LabChoice kind_choice(std::string_view text, const SideBySide& comparison) {
+  LabChoice choice{"kind", tr("Compare"), {}};
+  const LabOffer& now = kKindOffers[comparison.of_databases() ? 1 : 0];
+  for (const LabOffer& offer : kKindOffers)
+    offer_value(choice, "/compare", offer.id, tr(offer.words), std::string(&offer == &now ? json_at(text, "/compare") : offer.json), tr(now.words));
+  return choice;
+}
+
+LabChoice places_choice(std::string_view text, const SideBySide& comparison) {
+  LabChoice choice{"places", tr("Places"), {}};
+  const std::vector<SideBySide::Place>& places = comparison.places;
+  std::string now = places.empty() ? tr(kPlaceOffers[0].words) : tr("its own");
+  if (places.size() == 3 && places[0].zone.empty() != places[0].region.empty())
+    now = tr(kPlaceOffers[places[0].region.empty() ? 1 : 2].words);
+  // An outage stays one: of what there is then.
+  constexpr const char* kOutages[] = {R"("crash_leader")", R"("zone_down")", R"("region_down")"};
+  for (std::size_t i = 0; i < std::size(kPlaceOffers); ++i) {
+    std::string json(json_at(text, "/compare"));
+    if (now != tr(kPlaceOffers[i].words)) {
+      json = with_json(json, "/places", kPlaceOffers[i].json);
+      if (!json_at(json, "/down").empty()) json = without_json(json, "/down");
+      if (is_outage(comparison.fault)) json = with_json(json, "/fault", kOutages[i]);
+    }
+    offer_value(choice, "/compare", kPlaceOffers[i].id, tr(kPlaceOffers[i].words), std::move(json), now);
+  }
+  return choice;
+}
+
+LabChoice workload_choice(std::string_view text) {
+  LabChoice choice{"workload", tr("Workload"), {}};
+  const std::string_view written = json_at(text, "/compare/workload/workload");
+  std::string now = written.empty() ? tr(kWorkloadOffers[0].words) : tr("its own");
+  for (const LabOffer& offer : kWorkloadOffers)
+    if (written == fmt::format("\"{}\"", offer.id)) now = tr(offer.words);
+  std::string options(json_at(text, "/compare/workload"));
+  if (!options.starts_with('{') || !json_at(options, "/steps").empty()) options = "{}";
+  for (const LabOffer& offer : kWorkloadOffers)
+    offer_value(choice, "/compare/workload", offer.id, tr(offer.words), with_json(options, "/workload", fmt::format("\"{}\"", offer.id)), now);
+  return choice;
+}
+
+LabChoice fault_choice(const SideBySide& comparison) {
+  LabChoice choice{"fault", tr("Fault"), {}};
+  for (std::size_t i = 0; i < kFaultWords.size(); ++i) {
+    const auto fault = static_cast<SideBySide::Fault>(i);
+    const auto can_fail = [&](const SideBySide::Place& place) {
+      return !place.name_for(fault).empty() && (comparison.down.empty() || comparison.down == place.name_for(fault));
+    };
+    if (is_outage(fault) && std::none_of(comparison.places.begin(), comparison.places.end(), can_fail)) continue;
+    offer_value(choice, "/compare/fault", std::string(SideBySide::kFaults[i]), tr(kFaultWords[i]),
+                fmt::format("\"{}\"", SideBySide::kFaults[i]), tr(kFaultWords[static_cast<std::size_t>(comparison.fault)]));
+  }
+  return choice;
+}
+
 }  // namespace
 
 std::vector<LabChoice> lab_choices(std::string_view scenario_text) {
@@ -73,14 +155,14 @@ std::vector<LabChoice> lab_choices(std::string_view scenario_text) {
     offer_value(latency, kLatencyPath, format_duration(one_way), duration_text(one_way),
                 fmt::format("\"{}\"", format_duration(one_way)), constant ? duration_text(*constant) : tr("random"));
 
-  LabChoice fault{"fault", tr("Fault"), {}};
-  for (std::size_t i = 0; i < kFaultWords.size(); ++i)
-    offer_value(fault, "/compare/fault", std::string(SideBySide::kFaults[i]), tr(kFaultWords[i]),
-                fmt::format("\"{}\"", SideBySide::kFaults[i]),
-                tr(kFaultWords[static_cast<std::size_t>(comparison->fault)]));
-
-  std::vector<LabChoice> all{protocols_choice(scenario_text, *comparison), std::move(servers), std::move(latency),
-                             std::move(fault)};
+  std::vector<LabChoice> all{protocols_choice(scenario_text, *comparison), std::move(servers)};
+  if (comparison->places.empty()) all.push_back(std::move(latency));
+  all.push_back(fault_choice(*comparison));
+  if (comparison->of_databases()) {
+    all.push_back(places_choice(scenario_text, *comparison));
+    all.push_back(workload_choice(scenario_text));
+  }
+  all.push_back(kind_choice(scenario_text, *comparison));
   std::uint64_t hold = fnv1a(scenario_text);
   for (LabChoice& choice : all)
     for (LabChoice::Option& option : choice.options) option.turn.hold = ++hold;  // each press is a deed of its own

@@ -26,7 +26,7 @@ struct LabChoice {
   std::vector<Option> options;
 };
 
-/// The protocols, the number of servers, the latency and the fault. Nothing for a scenario that compares nothing.
+/// The protocols, the number of servers, the latency and the fault; for databases, the workload and the places, too. Nothing for a scenario that compares nothing.
 std::vector<LabChoice> lab_choices(std::string_view scenario_text);
 
 }  // namespace netsplit
