@@ -252,11 +252,17 @@ std::string SideWriter::wired(std::string_view written, std::span<const Wire> wi
 std::string SideWriter::wired_value(const Wire& wire) const {
   if (wire.value == kWiredKeyPrefix) return std::string(json_at(workload_, "/key_prefix"));
   if (wire.value == kWiredKeys) return std::string(json_at(workload_, "/keys"));
-  if (wire.value != kWiredPlaces) return wire.value == "true" ? "true" : as_json_text(wire.value);
+  if (wire.value != kWiredPlaces && wire.value != kWiredZones) return wire.value == "true" ? "true" : as_json_text(wire.value);
   const Kind kind = kind_of(wire.to);
   std::vector<std::string> places;
-  for (std::int64_t i = 0; place_of(i) && i < kind.count; ++i)
-    places.push_back(fmt::format(R"({{"nodes": "{}", "region": "{}", "zone": "{}"}})", kind.one(i), place_of(i)->region, place_of(i)->zone));
+  for (const Place& place : comparison_.places) {
+    std::vector<std::string> names;
+    for (std::int64_t i = 0; i < kind.count; ++i)
+      if (place_of(i) == &place) names.push_back(as_json_text(kind.one(i)));
+    if (names.empty()) continue;
+    places.push_back(wire.value == kWiredZones ? fmt::format(R"({{"servers": [{}]}})", fmt::join(names, ", "))
+        : fmt::format(R"({{"nodes": [{}], "region": "{}", "zone": "{}"}})", fmt::join(names, ", "), place.region, place.zone));
+  }
   return places.empty() ? std::string() : fmt::format("[{}]", fmt::join(places, ", "));
 }
 

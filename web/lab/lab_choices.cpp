@@ -24,12 +24,6 @@ struct LabOffer {
   const char* words;
   std::string_view json;
 };
-/// The whole comparison that each begins with.
-constexpr LabOffer kKindOffers[] = {
-    {"protocols", later("Protocols"), R"({"protocols": [{"role": "raft.server"}, {"role": "paxos.server"}], "fault": "crash_leader"})"},
-    {"databases", later("Databases"),
-     R"({"protocols": [{"role": "postgres.server"}, {"role": "mysql.server"}], "servers": 3, )"
-     R"("places": [{"zone": "a"}, {"zone": "b"}, {"zone": "c"}], "fault": "zone_down"})"}};
 constexpr LabOffer kPlaceOffers[] = {
     {"one", later("One place"), "[]"},
     {"zones", later("Three zones"), R"([{"zone": "a"}, {"zone": "b"}, {"zone": "c"}])"},
@@ -81,14 +75,6 @@ void offer_value(LabChoice& choice, const char* path, std::string id, const std:
                             {},
                             trf("{}: {} instead of {}", choice.label, label, now),
                             {path, std::move(json), choice.label, now, label}});
-}
-
-LabChoice kind_choice(std::string_view text, const SideBySide& comparison) {
-  LabChoice choice{"kind", tr("Compare"), {}};
-  const LabOffer& now = kKindOffers[comparison.of_databases() ? 1 : 0];
-  for (const LabOffer& offer : kKindOffers)
-    offer_value(choice, "/compare", offer.id, tr(offer.words), std::string(&offer == &now ? json_at(text, "/compare") : offer.json), tr(now.words));
-  return choice;
 }
 
 LabChoice places_choice(std::string_view text, const SideBySide& comparison) {
@@ -162,7 +148,6 @@ std::vector<LabChoice> lab_choices(std::string_view scenario_text) {
     all.push_back(places_choice(scenario_text, *comparison));
     all.push_back(workload_choice(scenario_text));
   }
-  all.push_back(kind_choice(scenario_text, *comparison));
   std::uint64_t hold = fnv1a(scenario_text);
   for (LabChoice& choice : all)
     for (LabChoice::Option& option : choice.options) option.turn.hold = ++hold;  // each press is a deed of its own

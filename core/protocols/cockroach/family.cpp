@@ -1,6 +1,7 @@
 // All that the rest of the program knows of this family.
 #include <array>
 
+#include "core/contracts/contender.h"
 #include "core/contracts/database.h"
 #include "core/protocols/cockroach/desk.h"
 #include "core/protocols/cockroach/mutations.h"
@@ -85,6 +86,9 @@ constexpr std::array kTerms{
                          "future, and wait until that time has come.")},
 };
 
+constexpr Wire kComparedWires[] = {{"members"}, {"localities", {}, kWiredPlaces}, {"key_prefix", {}, kWiredKeyPrefix}, {"keys", {}, kWiredKeys}};
+constexpr Contender kContenders[] = {{"cockroach.node", "CockroachDB", "cockroach", kComparedWires}};
+
 }  // namespace
 
 const Family& family() {
@@ -93,7 +97,8 @@ const Family& family() {
       .about = "transactions over ranges that split and move, with clocks that are only roughly right",
       .roles = kRoles,
       .notes = kNotes,
-      .terms = kTerms};
+      .terms = kTerms,
+.contenders = [] { return std::span<const Contender>(kContenders); }};
   return kFamily;
 }
 

@@ -1,6 +1,7 @@
 // All that the rest of the program knows of this family.
 #include <array>
 
+#include "core/contracts/contender.h"
 #include "core/protocols/family.h"
 #include "core/protocols/sql/claims.h"
 #include "core/protocols/sql/mutations.h"
@@ -80,6 +81,8 @@ constexpr std::array kCures{
               {{{"innodb_flush_log_at_trx_commit", "1"}}}},
 };
 
+constexpr Contender kContenders[] = {{"postgres.server", "PostgreSQL", "postgres"}, {"mysql.server", "MySQL", "mysql"}};
+
 }  // namespace
 
 const Family& family() {
@@ -91,7 +94,8 @@ const Family& family() {
       .roles = kRoles,
       .notes = kNotes,
       .terms = kTerms,
-      .cures = kCures};
+      .cures = kCures,
+.contenders = [] { return std::span<const Contender>(kContenders); }};
   return kFamily;
 }
 
