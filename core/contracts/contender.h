@@ -17,8 +17,9 @@ struct Wire {
 };
 
 /// Values of wires that stand for what only the comparison knows.
-inline constexpr std::string_view kWiredPlaces = "$places";  ///< objects with `nodes`, `region` and `zone`, if there are places
-inline constexpr std::string_view kWiredZones = "$zones";  ///< an object with `servers` for each place
+inline constexpr std::string_view kWiredPlaces =
+    "$places";  ///< objects with `nodes`, `region` and `zone`, if there are places
+inline constexpr std::string_view kWiredZones = "$zones";           ///< an object with `servers` for each place
 inline constexpr std::string_view kWiredKeyPrefix = "$key_prefix";  ///< of a database's clients
 inline constexpr std::string_view kWiredKeys = "$keys";             ///< how many those use
 

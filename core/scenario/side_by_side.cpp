@@ -22,7 +22,7 @@ namespace {
 using Side = SideBySide::Side;
 
 constexpr std::int64_t kMostServersCompared = 25;
-constexpr std::size_t kLongestSideName = 14;                 ///< and a dash: a prefix of keys has at most 16 characters
+constexpr std::size_t kLongestSideName = 14;  ///< and a dash: a prefix of keys has at most 16 characters
 constexpr std::size_t kMostPlacesCompared = 9;
 constexpr std::size_t kLongestPlaceName = 32;
 
@@ -51,9 +51,11 @@ void side_fields(Fields& f, std::vector<Side>& sides) {
                   in_quotes(name)));
   for (const Side& other : sides) {
     // Only `members` tell the claims which nodes belong together.
-    const bool has_members = (contender.wires.data() == std::data(kMembersWire) || is_database(contender)) && contender.companions.empty();
+    const bool has_members =
+        (contender.wires.data() == std::data(kMembersWire) || is_database(contender)) && contender.companions.empty();
     f.check_that(is_database(other.contender) == is_database(contender),
-                 fmt::format("found {} beside {}, expected only databases or none: a database runs transactions, and the others have other clients",
+                 fmt::format("found {} beside {}, expected only databases or none: a database runs transactions, and "
+                             "the others have other clients",
                              in_quotes(role), in_quotes(other.contender.role)));
     f.check_that(other.contender.role != role || has_members,
                  fmt::format("found {} for the second time, expected it once", in_quotes(role)));
@@ -68,15 +70,19 @@ void compared_place_fields(Fields& f, std::vector<SideBySide::Place>& places) {
   SideBySide::Place place;
   f.text("region", place.region, kLongestPlaceName, "The region of the nodes here.");
   f.text("zone", place.zone, kLongestPlaceName, "Their zone.");
-  f.flag("clients", place.clients, "Whether there are clients here. Those of a key-value store are all in the first such place.");
+  f.flag("clients", place.clients,
+         "Whether there are clients here. Those of a key-value store are all in the first such place.");
   if (!f.reading()) return;
-  f.check_that(!place.region.empty() || !place.zone.empty(), "found no place, expected a \"region\", a \"zone\" or both");
+  f.check_that(!place.region.empty() || !place.zone.empty(),
+               "found no place, expected a \"region\", a \"zone\" or both");
   for (const std::string& name : {place.region, place.zone})
-    f.check_that(name.empty() || is_name(name),
-                 fmt::format("found the name {}, expected letters, digits, - and _, with a letter first", in_quotes(name)));
+    f.check_that(
+        name.empty() || is_name(name),
+        fmt::format("found the name {}, expected letters, digits, - and _, with a letter first", in_quotes(name)));
   for (const SideBySide::Place& other : places)
-    f.check_that(other.region.empty() == place.region.empty() && other.zone.empty() == place.zone.empty(),
-                 "found other fields than in the first place, expected a region in all or none, and a zone in all or none");
+    f.check_that(
+        other.region.empty() == place.region.empty() && other.zone.empty() == place.zone.empty(),
+        "found other fields than in the first place, expected a region in all or none, and a zone in all or none");
   places.push_back(std::move(place));
 }
 
@@ -86,18 +92,22 @@ void check_compared_places(Fields& f, const SideBySide& c) {
   f.check_that(c.places.empty() || std::any_of(c.places.begin(), c.places.end(), has_clients),
                "found no place with clients, expected at least one");
   for (const Side& side : c.sides)
-    f.check_that(c.places.empty() || side.contender.transaction_client.empty(),
-                 fmt::format("found \"places\" with {}, expected none: a commit protocol's one transaction is timed for equal latencies",
-                             in_quotes(side.contender.role)));
+    f.check_that(
+        c.places.empty() || side.contender.transaction_client.empty(),
+        fmt::format(
+            "found \"places\" with {}, expected none: a commit protocol's one transaction is timed for equal latencies",
+            in_quotes(side.contender.role)));
   if (c.fault != Fault::zone_down && c.fault != Fault::region_down) return;
   const char* kind = c.fault == Fault::zone_down ? "zone" : "region";
   std::vector<std::string_view> names;
   for (const SideBySide::Place& place : c.places)
-    if (const std::string& name = place.name_for(c.fault); !name.empty() && std::find(names.begin(), names.end(), name) == names.end())
+    if (const std::string& name = place.name_for(c.fault);
+        !name.empty() && std::find(names.begin(), names.end(), name) == names.end())
       names.push_back(name);
   f.check_that(!names.empty(), fmt::format("found the fault \"{0}_down\", expected \"places\" with a {0} each", kind));
   f.check_that(c.down.empty() || std::find(names.begin(), names.end(), c.down) != names.end(),
-               fmt::format("found {} as \"down\", expected a {} of the places: {}", in_quotes(c.down), kind, fmt::join(names, ", ")));
+               fmt::format("found {} as \"down\", expected a {} of the places: {}", in_quotes(c.down), kind,
+                           fmt::join(names, ", ")));
 }
 
 /// Throws a Refusal.
@@ -167,7 +177,8 @@ void side_by_side_fields(Fields& f, SideBySide& comparison) {
   f.required("protocols");
   f.list(
       "protocols", SideBySide::kMost, [&](Fields& g) { side_fields(g, comparison.sides); },
-      "Two or more protocols. Each gets servers and clients of its own, in a region of its own unless there are `places`.");
+      "Two or more protocols. Each gets servers and clients of its own, in a region of its own unless there are "
+      "`places`.");
   f.integer("servers", comparison.servers, 2, kMostServersCompared,
             "How many servers each has; in a transaction, how many participants.");
   f.one_of(
@@ -178,14 +189,16 @@ void side_by_side_fields(Fields& f, SideBySide& comparison) {
   f.duration("for", comparison.lasts, 1us, kLongest, "How long the fault lasts.");
   f.role_options("workload", std::string(kComparedDatabaseClient),
                  "For databases: options of every `database.client`, other than whom it asks and its `key_prefix`.");
-  f.list("places", kMostPlacesCompared, [&](Fields& g) { compared_place_fields(g, comparison.places); },
+  f.list(
+      "places", kMostPlacesCompared, [&](Fields& g) { compared_place_fields(g, comparison.places); },
       "Zones or regions. The servers of each protocol are dealt out to them in turn.");
   for (const PlaceLatency& way : kPlaceLatencies) {
     Distribution latency = Distribution::constant(way.usual);
     f.distribution(way.field, latency, way.doc);
   }
-  f.text("down", comparison.down, kLongestPlaceName,
-         "The zone or region whose servers crash in `zone_down` or `region_down`; that of the first place when left out.");
+  f.text(
+      "down", comparison.down, kLongestPlaceName,
+      "The zone or region whose servers crash in `zone_down` or `region_down`; that of the first place when left out.");
   if (!f.reading()) return;
   f.check_that(comparison.sides.size() >= SideBySide::kFewest,
                "found fewer than two protocols, expected two to six: there is nothing to compare");

@@ -18,9 +18,17 @@ class Fields;
 struct SideBySide {
   static constexpr std::size_t kFewest = 2;
   static constexpr std::size_t kMost = 6;
-  enum class Fault : std::uint8_t { none, crash_leader, cut_off_leader, pause_leader, crash_follower, zone_down, region_down };
-  static constexpr std::array<std::string_view, 7> kFaults{"none", "crash_leader", "cut_off_leader", "pause_leader",
-                                                           "crash_follower", "zone_down", "region_down"};
+  enum class Fault : std::uint8_t {
+    none,
+    crash_leader,
+    cut_off_leader,
+    pause_leader,
+    crash_follower,
+    zone_down,
+    region_down
+  };
+  static constexpr std::array<std::string_view, 7> kFaults{
+      "none", "crash_leader", "cut_off_leader", "pause_leader", "crash_follower", "zone_down", "region_down"};
   /// Where each side has some of its servers. All places of a comparison have a region, or none has; so it is with zones.
   struct Place {
     std::string region;

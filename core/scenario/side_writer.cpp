@@ -46,9 +46,9 @@ std::vector<std::string> links_between_places(std::string_view text, const SideB
   std::vector<std::string> links;
   const auto link = [&](std::string_view label, const std::string& a, const std::string& b, std::size_t way) {
     const std::string_view written = json_at(text, path_to("/compare", kPlaceLatencies[way].field));
-    std::string made = fmt::format(
-        R"({{"from": "{0}={1}", "to": "{0}={2}", "latency": {3}}})", label, a, b,
-        written.empty() ? as_json_text(format_duration(kPlaceLatencies[way].usual)) : std::string(written));
+    std::string made =
+        fmt::format(R"({{"from": "{0}={1}", "to": "{0}={2}", "latency": {3}}})", label, a, b,
+                    written.empty() ? as_json_text(format_duration(kPlaceLatencies[way].usual)) : std::string(written));
     if (std::find(links.begin(), links.end(), made) == links.end()) links.push_back(std::move(made));
   };
   // Regions come last, because two of them may have zones of the same name.
@@ -130,7 +130,8 @@ std::vector<SideWriter::Entry> SideWriter::nodes() const {
   } else {
     // The fault comes when all are prepared, and their votes are on the way.
     const Time start = std::max(Time{}, comparison_.at - 7 * latency_ / 2 - 2 * sync_);
-    const std::string config = fmt::format(R"({{"servers": "{}", "start": "{}"}})", asked().all(), format_duration(start));
+    const std::string config =
+        fmt::format(R"({{"servers": "{}", "start": "{}"}})", asked().all(), format_duration(start));
     all.push_back({node(side_.writer(), side_.contender.transaction_client, config, nullptr), {}});
   }
   return all;
@@ -190,7 +191,8 @@ std::string SideWriter::nearest_first(const Place& place) const {
 
 void SideWriter::add_database_clients(std::vector<Entry>& all) const {
   const auto add = [&](const std::string& name, const std::string& servers, const Place* place) {
-    all.push_back({node(name, kComparedDatabaseClient, with_json(workload_, "/servers", servers), place), kWorkloadPath});
+    all.push_back(
+        {node(name, kComparedDatabaseClient, with_json(workload_, "/servers", servers), place), kWorkloadPath});
   };
   if (comparison_.places.empty()) add(side_.name + "-client", as_json_text(asked().all()), nullptr);
   for (std::size_t i = 0; i < comparison_.places.size(); ++i)
@@ -227,7 +229,8 @@ std::string SideWriter::fault() const {
     case Fault::zone_down:
     case Fault::region_down: {
       const std::vector<std::string> names = nodes_that_go_down();
-      if (names.empty()) refuse("/compare/down", "found a place without servers, expected more `servers` or another place");
+      if (names.empty())
+        refuse("/compare/down", "found a place without servers, expected more `servers` or another place");
       return line("crash", "node", fmt::format("[{}]", fmt::join(names, ", ")));
     }
     case Fault::none: break;
@@ -252,7 +255,8 @@ std::string SideWriter::wired(std::string_view written, std::span<const Wire> wi
 std::string SideWriter::wired_value(const Wire& wire) const {
   if (wire.value == kWiredKeyPrefix) return std::string(json_at(workload_, "/key_prefix"));
   if (wire.value == kWiredKeys) return std::string(json_at(workload_, "/keys"));
-  if (wire.value != kWiredPlaces && wire.value != kWiredZones) return wire.value == "true" ? "true" : as_json_text(wire.value);
+  if (wire.value != kWiredPlaces && wire.value != kWiredZones)
+    return wire.value == "true" ? "true" : as_json_text(wire.value);
   const Kind kind = kind_of(wire.to);
   std::vector<std::string> places;
   for (const Place& place : comparison_.places) {
@@ -261,7 +265,8 @@ std::string SideWriter::wired_value(const Wire& wire) const {
       if (place_of(i) == &place) names.push_back(as_json_text(kind.one(i)));
     if (names.empty()) continue;
     places.push_back(wire.value == kWiredZones ? fmt::format(R"({{"servers": [{}]}})", fmt::join(names, ", "))
-        : fmt::format(R"({{"nodes": [{}], "region": "{}", "zone": "{}"}})", fmt::join(names, ", "), place.region, place.zone));
+                                               : fmt::format(R"({{"nodes": [{}], "region": "{}", "zone": "{}"}})",
+                                                             fmt::join(names, ", "), place.region, place.zone));
   }
   return places.empty() ? std::string() : fmt::format("[{}]", fmt::join(places, ", "));
 }
@@ -283,7 +288,8 @@ std::string SideWriter::holder_of(std::initializer_list<std::string_view> posts,
     for (const ToldPost& post : posts_of_role(companion.role)) told.push_back(post);
   for (const std::string_view post : posts)
     if (std::any_of(told.begin(), told.end(), [&](const ToldPost& t) { return t.name == post && t.of.empty(); }))
-      return fmt::format(R"("{} {} among {}={}")", article, post, comparison_.places.empty() ? "region" : "rack", side_.name);
+      return fmt::format(R"("{} {} among {}={}")", article, post, comparison_.places.empty() ? "region" : "rack",
+                         side_.name);
   // A post that there is one of for each key can't be narrowed to a side.
   const auto has_role = [&](const SideBySide::Side& side) { return side.contender.role == side_.contender.role; };
   if (comparison_.of_databases() && std::count_if(comparison_.sides.begin(), comparison_.sides.end(), has_role) == 1)

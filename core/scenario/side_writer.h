@@ -70,7 +70,7 @@ class SideWriter {
   std::string config_path_;
   std::string_view config_;
   std::string workload_;  ///< of a database: its clients' options, without `servers`
-  Duration latency_;  ///< the least that the longest way takes
+  Duration latency_;      ///< the least that the longest way takes
   Duration sync_;
 };
 

@@ -9,14 +9,18 @@
 namespace netsplit {
 namespace {
 
-constexpr std::size_t kMostLatenciesKept = 20'000;
+constexpr std::size_t kMostLatenciesKept = 5'000;
 constexpr std::uint64_t kStepsForEachWeight = 20;
 
-std::optional<Duration> median_latency(std::vector<Duration> all) {
-  if (all.empty()) return std::nullopt;
-  const auto middle = all.begin() + static_cast<std::ptrdiff_t>(all.size() / 2);
-  std::nth_element(all.begin(), middle, all.end());
-  return *middle;
+std::optional<DatabaseScore::Latency> median_latency(std::map<NodeId, std::vector<Duration>> by_client) {
+  if (by_client.empty()) return std::nullopt;
+  DatabaseScore::Latency range{Duration::max(), {}};
+  for (auto& [client, all] : by_client) {
+    const auto middle = all.begin() + static_cast<std::ptrdiff_t>(all.size() / 2);
+    std::nth_element(all.begin(), middle, all.end());
+    range = {std::min(range.nearest, *middle), std::max(range.farthest, *middle)};
+  }
+  return range;
 }
 
 }  // namespace
@@ -40,8 +44,10 @@ void DatabaseTally::completed(OpId op, Time at, Outcome outcome, const Value& re
   if (outcome == Outcome::fail) ++score_.aborts;
   if (outcome != Outcome::ok) return;
   ++commits_;
-  std::vector<Duration>& latencies = wrote ? write_latencies_ : read_latencies_;
-  if (!fault && latencies.size() < kMostLatenciesKept) latencies.push_back(at - attempt.mapped().began);
+  if (!fault) {
+    std::vector<Duration>& latencies = (wrote ? write_latencies_ : read_latencies_)[attempt.mapped().client];
+    if (latencies.size() < kMostLatenciesKept) latencies.push_back(at - attempt.mapped().began);
+  }
   const auto serve = [&](Service& service) {
     if (fault) service.longest_gap = std::max(service.longest_gap, at - std::max(service.last, *fault));
     service.last = at;

@@ -16,10 +16,14 @@ struct Score;
 /// What a database has in place of the costs of a decision.
 struct DatabaseScore {
   std::uint64_t aborts = 0;  ///< attempts that failed
-  /// Medians before the first fault, retries included: of transactions that wrote, and of the others.
-  std::optional<Duration> write_latency;
-  std::optional<Duration> read_latency;
-  std::string_view level;  ///< of isolation: the weakest that it has promised; empty until that is judged
+  /// Medians before the first fault, retries included. Clients that are served fast do more, so each has its own median.
+  struct Latency {
+    Duration nearest{};   ///< the least of them
+    Duration farthest{};  ///< the largest
+  };
+  std::optional<Latency> write_latency;  ///< of transactions that wrote
+  std::optional<Latency> read_latency;   ///< of the others
+  std::string_view level;                ///< of isolation: the weakest that it has promised; empty until that is judged
   checkers::Answer level_verdict = checkers::Answer::holds;
 };
 
@@ -48,8 +52,8 @@ class DatabaseTally {
   std::uint64_t commits_ = 0;
   std::map<std::pair<NodeId, std::uint32_t>, Time> began_;  ///< by connection
   std::map<OpId, Attempt> open_;
-  std::vector<Duration> write_latencies_;
-  std::vector<Duration> read_latencies_;
+  std::map<NodeId, std::vector<Duration>> write_latencies_;
+  std::map<NodeId, std::vector<Duration>> read_latencies_;
   Service writes_;
   Service all_;
   bool tried_to_write_ = false;

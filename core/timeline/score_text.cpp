@@ -39,6 +39,13 @@ ScoreCell time_cell(std::optional<Duration> time) {
   return {duration_text(*time < 10ms ? *time : std::chrono::round<std::chrono::milliseconds>(*time))};
 }
 
+ScoreCell latency_cell(const std::optional<DatabaseScore::Latency>& latency) {
+  if (!latency) return {"-"};
+  const std::string nearest = time_cell(latency->nearest).text;
+  const std::string farthest = time_cell(latency->farthest).text;
+  return {nearest == farthest ? nearest : fmt::format("{} to {}", nearest, farthest)};
+}
+
 /// A weak level can hold while the workload's rule breaks: then both are told.
 ScoreCell verdict_cell(const Score& score) {
   std::string level;
@@ -50,9 +57,14 @@ ScoreCell verdict_cell(const Score& score) {
 
 void put_database(JsonText& json, const DatabaseScore& score) {
   json.put("aborts", score.aborts);
-  if (score.write_latency) json.put("write_latency_ns", score.write_latency->count());
-  if (score.read_latency) json.put("read_latency_ns", score.read_latency->count());
-  if (!score.level.empty()) json.put("isolation", score.level).put("isolation_verdict", answer_word(score.level_verdict));
+  const auto put_latency = [&](std::string_view name, const std::optional<DatabaseScore::Latency>& latency) {
+    if (latency)
+      json.object(name).put("nearest_ns", latency->nearest.count()).put("farthest_ns", latency->farthest.count()).end();
+  };
+  put_latency("write_latency", score.write_latency);
+  put_latency("read_latency", score.read_latency);
+  if (!score.level.empty())
+    json.put("isolation", score.level).put("isolation_verdict", answer_word(score.level_verdict));
 }
 
 }  // namespace
@@ -62,8 +74,8 @@ std::array<ScoreCell, kScoreColumns.size()> cells_of(const Score& score) {
   return {ScoreCell{score.title},
           {fmt::to_string(score.decisions)},
           database ? ScoreCell{fmt::to_string(database->aborts)} : cost_cell(score, kCostColumns[0]),
-          database ? time_cell(database->write_latency) : cost_cell(score, kCostColumns[1]),
-          database ? time_cell(database->read_latency) : cost_cell(score, kCostColumns[2]),
+          database ? latency_cell(database->write_latency) : cost_cell(score, kCostColumns[1]),
+          database ? latency_cell(database->read_latency) : cost_cell(score, kCostColumns[2]),
           time_cell(score.without_service),
           verdict_cell(score)};
 }

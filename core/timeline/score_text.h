@@ -13,7 +13,8 @@ inline constexpr std::array<std::string_view, 7> kScoreColumns{
     told_as("disk writes"), told_as("without service"), told_as("verdict")};
 
 inline constexpr std::array<std::string_view, kScoreColumns.size()> kDatabaseColumns{
-    told_as("database"), told_as("commits"), told_as("aborts"), told_as("write latency"), told_as("read latency"), told_as("without service"), told_as("verdict")};
+    told_as("database"),     told_as("commits"),         told_as("aborts"), told_as("write latency"),
+    told_as("read latency"), told_as("without service"), told_as("verdict")};
 inline const std::array<std::string_view, kScoreColumns.size()>& columns_of(const Score& score) {
   return score.database ? kDatabaseColumns : kScoreColumns;
 }

@@ -6,7 +6,9 @@
 namespace netsplit {
 
 Scoreboard::Scoreboard(const Scenario& scenario, const SideBySide& comparison)
-    : hosts_(scenario.spec.hosts), side_by_node_(scenario.spec.hosts.size(), comparison.sides.size()), readers_begin_(comparison.at) {
+    : hosts_(scenario.spec.hosts),
+      side_by_node_(scenario.spec.hosts.size(), comparison.sides.size()),
+      readers_begin_(comparison.at) {
   const std::vector<HostSpec>& hosts = scenario.spec.hosts;
   std::vector<bool> clients(hosts.size(), true);
   for (const SideBySide::Side& told : comparison.sides) {
@@ -105,7 +107,10 @@ bool Scoreboard::follow(const Timeline& timeline) {
 
 bool Scoreboard::judge(std::uint64_t steps) {
   bool more = false;
-  for (Side& side : sides_) more = (side.tally ? side.tally->judge(side.store->transactions(), hosts_, steps) : side.store->advance(steps, true)) || more;
+  for (Side& side : sides_)
+    more = (side.tally ? side.tally->judge(side.store->transactions(), hosts_, steps)
+                       : side.store->advance(steps, true)) ||
+           more;
   return more;
 }
 

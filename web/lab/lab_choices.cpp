@@ -17,7 +17,9 @@ namespace netsplit {
 namespace {
 
 constexpr std::array<const char*, SideBySide::kFaults.size()> kFaultWords{
-    later("None"), later("Leader crashes"), later("Leader cut off"), later("Leader pauses"), later("Follower crashes"), later("Zone fails"), later("Region fails")};
+    later("None"),          later("Leader crashes"),   later("Leader cut off"),
+    later("Leader pauses"), later("Follower crashes"), later("Zone fails"),
+    later("Region fails")};
 
 struct LabOffer {
   const char* id;
@@ -106,7 +108,8 @@ LabChoice workload_choice(std::string_view text) {
   std::string options(json_at(text, "/compare/workload"));
   if (!options.starts_with('{') || !json_at(options, "/steps").empty()) options = "{}";
   for (const LabOffer& offer : kWorkloadOffers)
-    offer_value(choice, "/compare/workload", offer.id, tr(offer.words), with_json(options, "/workload", fmt::format("\"{}\"", offer.id)), now);
+    offer_value(choice, "/compare/workload", offer.id, tr(offer.words),
+                with_json(options, "/workload", fmt::format("\"{}\"", offer.id)), now);
   return choice;
 }
 
@@ -119,7 +122,8 @@ LabChoice fault_choice(const SideBySide& comparison) {
     };
     if (is_outage(fault) && std::none_of(comparison.places.begin(), comparison.places.end(), can_fail)) continue;
     offer_value(choice, "/compare/fault", std::string(SideBySide::kFaults[i]), tr(kFaultWords[i]),
-                fmt::format("\"{}\"", SideBySide::kFaults[i]), tr(kFaultWords[static_cast<std::size_t>(comparison.fault)]));
+                fmt::format("\"{}\"", SideBySide::kFaults[i]),
+                tr(kFaultWords[static_cast<std::size_t>(comparison.fault)]));
   }
   return choice;
 }

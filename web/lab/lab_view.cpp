@@ -69,7 +69,9 @@ void LabView::draw_results(const PanelContext& context, float room) const {
   if (std::any_of(scores_.begin(), scores_.end(), [](const Score& s) { return !s.counted && s.without_service; }))
     note += fmt::format(" {}", tr("A decision that meets the fault is not counted."));
   if (comparison_->of_databases())
-    note = tr("Latencies are medians before the fault, with retries. The verdict names the isolation level that the database promised.");
+    note =
+        tr("Latencies are medians before the fault, with retries, from the fastest client to the slowest. The verdict "
+           "names the isolation level that the database promised.");
   if (thinned_)
     note = tr("The beginning of this run is no longer kept, so nothing can be counted. Run it again from the start.");
   ImGui::PushStyleVar(ImGuiStyleVar_ItemSpacing, ImVec2(8, 0));

@@ -14,9 +14,11 @@ constexpr float kScoreRow = 28;
 constexpr float kFormulaGap = 8;
 /// Where the columns begin. They don't follow the figures, which change while one reads.
 constexpr std::array<float, kScoreColumns.size()> kScoreLefts{0, 110, 180, 330, 390, 500, 600};
-constexpr std::array<float, kScoreColumns.size()> kDatabaseLefts{0, 120, 185, 240, 330, 420, 520};
+constexpr std::array<float, kScoreColumns.size()> kDatabaseLefts{0, 100, 155, 200, 330, 460, 550};
 
-const std::array<float, kScoreColumns.size()>& lefts_of(const Score& score) { return score.database ? kDatabaseLefts : kScoreLefts; }
+const std::array<float, kScoreColumns.size()>& lefts_of(const Score& score) {
+  return score.database ? kDatabaseLefts : kScoreLefts;
+}
 
 ImU32 ink_of_verdict(const PanelContext& context, const Score& score) {
   if (score.verdict == checkers::Answer::broken) return context.ui.theme.tone(Tone::bad);
@@ -63,7 +65,8 @@ void draw_score_paragraph(const PanelContext& context, const Score& score, float
   ImFont* bold = context.fonts().semibold14;
   draw_text(out, bold, {at.x, at.y + 4}, context.colours().text, score.title);
   const float title = text_width(bold, score.title) + kFormulaGap;
-  draw_text_cut(out, context.fonts().regular14, {at.x + title, at.y + 4}, room - title, ink_of_verdict(context, score), cells_of(score).back().whole());
+  draw_text_cut(out, context.fonts().regular14, {at.x + title, at.y + 4}, room - title, ink_of_verdict(context, score),
+                cells_of(score).back().whole());
   const float height = draw_wrapped(&out, context.fonts().regular12, {at.x, at.y + 23}, room, context.colours().text,
                                     figures_in_words(score));
   ImGui::Dummy({room, 27 + height});

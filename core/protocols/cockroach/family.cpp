@@ -86,7 +86,8 @@ constexpr std::array kTerms{
                          "future, and wait until that time has come.")},
 };
 
-constexpr Wire kComparedWires[] = {{"members"}, {"localities", {}, kWiredPlaces}, {"key_prefix", {}, kWiredKeyPrefix}, {"keys", {}, kWiredKeys}};
+constexpr Wire kComparedWires[] = {
+    {"members"}, {"localities", {}, kWiredPlaces}, {"key_prefix", {}, kWiredKeyPrefix}, {"keys", {}, kWiredKeys}};
 constexpr Contender kContenders[] = {{"cockroach.node", "CockroachDB", "cockroach", kComparedWires}};
 
 }  // namespace
@@ -98,7 +99,7 @@ const Family& family() {
       .roles = kRoles,
       .notes = kNotes,
       .terms = kTerms,
-.contenders = [] { return std::span<const Contender>(kContenders); }};
+      .contenders = [] { return std::span<const Contender>(kContenders); }};
   return kFamily;
 }
 

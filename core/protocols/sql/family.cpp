@@ -95,7 +95,7 @@ const Family& family() {
       .notes = kNotes,
       .terms = kTerms,
       .cures = kCures,
-.contenders = [] { return std::span<const Contender>(kContenders); }};
+      .contenders = [] { return std::span<const Contender>(kContenders); }};
   return kFamily;
 }
 

@@ -1,6 +1,7 @@
 // Protocols side by side, at the desk: from the gallery to the table, and each of its switches.
 #include <catch2/catch_test_macros.hpp>
 
+#include "core/scenario/in_place.h"
 #include "tests/web/app/hands.h"
 #include "web/lab/lab_choices.h"
 
@@ -68,6 +69,23 @@ TEST_CASE("the lab keeps two to six protocols, and the options that were written
     if (!option.chosen) CHECK(option.turn.value.find("prevote") != std::string::npos);
   }
   CHECK(lab_choices(R"({"nodes": []})").empty());
+}
+
+TEST_CASE("each switch of a comparison of databases gives a scenario that can be run", "[lab]") {
+  const std::string text =
+      R"({"version": 1, "compare": {"protocols": [{"role": "postgres.server"}, {"role": "mysql.server"}],
+      "places": [{"zone": "a"}, {"zone": "b"}, {"zone": "c"}], "fault": "zone_down", "down": "b"}})";
+  std::string rows;
+  for (const LabChoice& choice : lab_choices(text)) {
+    rows += std::string(choice.id) + ' ';
+    for (const LabChoice::Option& option : choice.options) {
+      INFO(choice.id << '.' << option.id);
+      if (!option.refusal.empty()) continue;
+      CHECK(std::holds_alternative<Scenario>(
+          load_scenario(with_value_at(text, option.turn.path, option.turn.value).value(), "lab")));
+    }
+  }
+  CHECK(rows == "protocol servers fault places workload ");
 }
 
 }  // namespace netsplit::lab_test
