@@ -3,6 +3,7 @@
 
 #include <array>
 
+#include "core/contracts/contender.h"
 #include "core/protocols/aurora/control.h"
 #include "core/protocols/aurora/instance.h"
 #include "core/protocols/aurora/mutations.h"
@@ -66,6 +67,12 @@ constexpr std::array kTerms{
                                          "refuses writes that carry an older one.")},
 };
 
+constexpr Wire kInstanceWires[] = {{"members"}, {"storage", "storage"}};
+constexpr Wire kControlWires[] = {{"instances"}};
+constexpr Companion kCompanions[] = {{"storage", "aurora.storage", {}, 6},
+                                     {"control", "aurora.control", kControlWires}};
+constexpr Contender kContenders[] = {{"aurora.instance", "Aurora", "aurora", kInstanceWires, kCompanions}};
+
 }  // namespace
 
 const Family& family() {
@@ -75,7 +82,8 @@ const Family& family() {
                                       "failover fences the old writer, and lost segments are repaired",
                                   .roles = kRoles,
                                   .notes = kNotes,
-                                  .terms = kTerms};
+                                  .terms = kTerms,
+                                  .contenders = [] { return std::span<const Contender>(kContenders); }};
   return kFamily;
 }
 

@@ -1,6 +1,7 @@
 // All that the rest of the program knows of this family.
 #include <array>
 
+#include "core/contracts/contender.h"
 #include "core/protocols/family.h"
 #include "core/protocols/spanner/claims.h"
 #include "core/protocols/spanner/mutations.h"
@@ -64,6 +65,9 @@ constexpr std::array kTerms{
                          "changed meanwhile in one transaction.")},
 };
 
+constexpr Wire kComparedWires[] = {{"members"}, {"zones", {}, kWiredZones}};
+constexpr Contender kContenders[] = {{"spanner.server", "Spanner", "spanner", kComparedWires}};
+
 }  // namespace
 
 const Family& family() {
@@ -74,7 +78,8 @@ const Family& family() {
           "what a wrong clock breaks",
       .roles = kRoles,
       .notes = kNotes,
-      .terms = kTerms};
+      .terms = kTerms,
+      .contenders = [] { return std::span<const Contender>(kContenders); }};
   return kFamily;
 }
 
