@@ -67,7 +67,8 @@ bool DatabaseTally::judge(const checkers::TransactionWatch& watch, const std::ve
   if (steps_saved_ < kStepsForEachWeight * watch.weight()) return true;
   steps_saved_ = 0;
   judged_ = watch.ended();
-  for (const checkers::IsolationVerdict& verdict : checkers::judge_transactions(watch, {}, hosts)) {
+  for (const checkers::IsolationVerdict& verdict :
+       checkers::judge_transactions(watch, std::span<const std::string>(), hosts)) {
     score_.level = verdict.claim;
     score_.level_verdict = verdict.answer;
   }

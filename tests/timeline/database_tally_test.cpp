@@ -38,7 +38,8 @@ std::vector<Score> scores_of(const std::string& text) {
 TEST_CASE("compared databases have their clients' latency from each place, and a written link has the last word",
           "[lab]") {
   const auto scores = scores_of(comparing(
-      kTwo, R"("places": [{"region": "us", "zone": "a"}, {"region": "us", "zone": "b"}, {"region": "eu", "zone": "a"}],
+      R"({"role": "postgres.server", "config": {"wake_up": "0s"}}, {"role": "mysql.server"})",
+      R"("places": [{"region": "us", "zone": "a"}, {"region": "us", "zone": "b"}, {"region": "eu", "zone": "a"}],
                "in_zone": "1ms", "workload": {"workload": "steps", "steps": [{"do": "add", "key": "x"}], "isolation": "read_committed",
                "think_time": "500ms"})",
       R"("until": "8s", "network": {"links": [{"from": "postgres-client3", "to": "region=us", "latency": "20ms"}]})"));
