@@ -28,7 +28,7 @@ TEST_CASE("twenty mistakes that people make are explained by their likely cause"
            Mistake{R"("do": "stop")", R"("do": "crash")", R"(did you mean "crash"?)"},
            Mistake{R"("do": "partition")", R"("do": "crash")", R"(did you mean "cut"?)"},
            Mistake{R"("role": "database")", R"("role": "raft.server")", R"(did you mean "raft.server"?)"},
-           Mistake{R"("role": "postgres")", R"("role": "raft.server")", R"(did you mean "primary.server"?)"},
+           Mistake{R"("role": "postgres")", R"("role": "raft.server")", R"(did you mean "postgres.server"?)"},
            Mistake{R"("role": "API")", R"("role": "service")", R"(did you mean "service"?)"},
            Mistake{R"("role": "load balancer")", R"("role": "service")", R"(did you mean "load_balancer"?)"},
            Mistake{R"("role": "worker")", R"("role": "service")", R"(did you mean "queue.consumer"?)"},
