@@ -16,12 +16,12 @@ bool needs_time(const AnomalyFound& found) { return found.by_process || found.by
 /// Whether one of them read a key that another had written before it began, and did not find that.
 bool misses_a_write(const Transaction& reader, const Transaction& writer) {
   if (writer.end != Transaction::End::committed || writer.answered > reader.invoked) return false;
-  using Kind = TransactionStep::Kind;
+  using Does = TransactionStep::Kind;
   for (const TransactionStep& write : writer.steps)
     for (const TransactionStep& read : reader.steps) {
       if (read.key != write.key) continue;
-      if (write.kind == Kind::write && read.kind == Kind::read && read.value != write.value) return true;
-      if (write.kind == Kind::append && read.kind == Kind::read_list &&
+      if (write.kind == Does::write && read.kind == Does::read && read.value != write.value) return true;
+      if (write.kind == Does::append && read.kind == Does::read_list &&
           std::find(read.list.begin(), read.list.end(), write.value) == read.list.end())
         return true;
     }
