@@ -215,6 +215,7 @@ constexpr SearchTerm kTerms[] = {
     {"causal reverse|strict serializability|strictly serializable", "databases/causal_reverse", {}},
     {"max offset|maximum clock offset|clock synchronization error", "databases/clock_400ms_off", {}},
     {"hot range|range split|load based splitting|leaseholder", "databases/hot_range", {}},
+    {"rpo|rto|recovery point objective|multi region database|which database", "databases/choose_for_a_shop", {}},
     // What has no lesson of its own yet.
     {"pulsar", "kafka/where_does_it_go queues/message_groups", "Pulsar"},
     {"kinesis", "kafka/where_does_it_go kafka/faster_alone", "Kinesis"},
