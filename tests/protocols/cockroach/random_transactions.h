@@ -13,16 +13,18 @@ inline std::string random_mishap(Rng& rng) {
   const std::uint64_t at = 1000 + rng.below(8000);
   const std::uint64_t node = 1 + rng.below(4);
   const std::uint64_t lasts = rng.below(3) == 0 ? 100 + rng.below(1500) : 5000 + rng.below(3000);
-  const std::uint64_t kind = rng.below(8);
+  const std::uint64_t kind = rng.below(9);
   const std::uint64_t key = rng.below(6);
-  const std::string what =
-      kind < 2   ? fmt::format(R"("do": "crash", "node": "n{}", "for": "{}ms")", node, lasts)
-      : kind < 4 ? fmt::format(R"("do": "pause", "node": "n{}", "for": "{}ms")", node, lasts)
-      : kind < 6 ? fmt::format(R"("do": "cut", "from": ["n{}"], "to": ["n{}", "n{}", "n{}"], "for": "{}ms")", node,
-                               node % 4 + 1, (node + 1) % 4 + 1, (node + 2) % 4 + 1, lasts)
-                 : fmt::format(R"("do": "tell", "node": "n{}", "request": {{"{}": {{"key": "k000{}"}}}})", node,
-                               kind == 6 ? "split_at" : "unsplit_at", key);
-  return fmt::format(R"({{"at": "{}ms", {}}})", at, what);
+  const auto other = [&](std::uint64_t i) { return fmt::format(R"("n{}")", (node + i % 3) % 4 + 1); };
+  if (kind >= 7)
+    return fmt::format(R"({{"at": "{}ms", "do": "tell", "node": "n{}", "request": {{"{}": {{"key": "k000{}"}}}}}})", at,
+                       node, kind == 7 ? "split_at" : "unsplit_at", key);
+  // A leaseholder that one gateway can still reach goes on answering writes that it can't replicate.
+  const std::string cut_from = other(key) + "," + other(key + 1) + (kind == 4 ? "," + other(key + 2) : "");
+  const std::string what = kind < 2   ? R"("crash", "node")"
+                           : kind < 4 ? R"("pause", "node")"
+                                      : fmt::format(R"("cut", "to": [{}], "from")", cut_from);
+  return fmt::format(R"({{"at": "{}ms", "do": {}: "n{}", "for": "{}ms"}})", at, what, node, lasts);
 }
 
 /// Contended transactions of every kind over four nodes with wrong clocks, in a network that loses, repeats and delays.
@@ -43,9 +45,9 @@ inline std::string random_transactions(Rng& rng, std::string_view mutation) {
   const std::uint64_t seed = rng.below(1'000'000);
   const std::string_view workload = kWorkloads[rng.below(std::size(kWorkloads))];
   const std::uint64_t keys = 6 + 6 * rng.below(4);
-  const bool pipelined = rng.below(6) > 0;
-  const bool parallel = rng.below(4) > 0;
-  const bool global = rng.below(8) == 0;
+  const bool pipelined = rng.below(6) > 0 || !mutation.empty();
+  const bool parallel = rng.below(4) > 0 || !mutation.empty();
+  const bool global = rng.below(8) == 0 && mutation.empty();
   const std::string config = fmt::format(
       R"({{"members": ["n1..n4"], "ranges": 3, "keys": {}, "max_offset": "200ms", "lease_duration": "2s",
         "heartbeat": "250ms", "election_timeout": "500ms", "gc.ttlseconds": 5, "idle_in_transaction_session_timeout": "1s",
@@ -64,7 +66,7 @@ inline std::string random_transactions(Rng& rng, std::string_view mutation) {
   for (std::uint64_t i = rng.below(6); i-- > 0;) faults += ", " + random_mishap(rng);
   const std::uint64_t loss = rng.below(4);
   return fmt::format(
-      R"({{"version": 1, {0}"seed": {1}, "until": "30s", "nodes": [
+      R"({{"version": 1, {0}"seed": {1}, "until": "{7}", "nodes": [
         {{"name": "c", "role": "database.client", "config": {{"servers": ["n1..n4"], "clients": 6, "keys": {2}, {3},
           "think_time": "20ms", "timeout": "9s", "stop": "12s"}}}},
         {{"name": "late", "role": "database.client", "config": {{"servers": ["n1..n4"], "clients": 1, "keys": {2}, {3},
@@ -72,8 +74,8 @@ inline std::string random_transactions(Rng& rng, std::string_view mutation) {
         "network": {{"default": {{"latency": "1ms", "duplicate": 0.02}}, "links": [{{"from": "region=db", "to": "region=db",
           "latency": {{"uniform": ["1ms", "15ms"]}}, "loss": 0.0{5}, "duplicate": 0.05, "reorder": 0.03,
           "reorder_by": {{"exponential": {{"mean": "300ms"}}}}}}]}}, "faults": [{6}]}})",
-      mutation.empty() ? "" : fmt::format(R"("mutation": "{}", )", mutation), seed, keys, workload, nodes, loss,
-      faults);
+      mutation.empty() ? "" : fmt::format(R"("mutation": "{}", )", mutation), seed, keys, workload, nodes, loss, faults,
+      mutation.empty() ? "30s" : "16s");
 }
 
 }  // namespace netsplit::cockroach
