@@ -13,18 +13,18 @@ namespace {
 constexpr std::uint32_t kNoCall = 0xffffffff;
 
 /// A value that came and perhaps went, or a call that found nothing there.
-struct Event {
+struct Passage {
   Stay stay;  ///< of a call that found nothing: `in_from` and `out_to` are its own
   std::uint32_t in = kNoCall;
   std::uint32_t out = kNoCall;
   bool found_nothing() const { return in == kNoCall; }
 };
-using Events = std::vector<Event>;
+using Events = std::vector<Passage>;
 using Rule = bool (*)(const Events&);
 
 std::vector<Stay> stays_of(const Events& events) {
   std::vector<Stay> stays;
-  for (const Event& e : events)
+  for (const Passage& e : events)
     if (!e.found_nothing()) stays.push_back(e.stay);
   return stays;
 }
@@ -39,7 +39,7 @@ bool can_be_empty(const Events& events) {
     if (stretches.empty() || stretches.back().second < s.in_to) stretches.emplace_back(s.in_to, s.out_from);
     stretches.back().second = std::max(stretches.back().second, s.out_from);
   }
-  return std::all_of(events.begin(), events.end(), [&](const Event& e) {
+  return std::all_of(events.begin(), events.end(), [&](const Passage& e) {
     if (!e.found_nothing()) return true;
     const auto after = std::partition_point(stretches.begin(), stretches.end(),
                                             [&](const auto& s) { return s.first < e.stay.in_from; });
@@ -68,7 +68,8 @@ bool stack_can_hold(const Events& events) { return can_be_nested(stays_of(events
 /// REQUIRES: all of them break it, and some of those that do still do with others added.
 Events core_of(Events events, Rule rule) {
   assert(!rule(events));
-  std::sort(events.begin(), events.end(), [](const Event& a, const Event& b) { return a.stay.out_to < b.stay.out_to; });
+  std::sort(events.begin(), events.end(),
+            [](const Passage& a, const Passage& b) { return a.stay.out_to < b.stay.out_to; });
   Events core;
   while (rule(core)) {
     std::size_t holds = 0;
@@ -91,9 +92,9 @@ class Reading {
   explicit Reading(std::span<const Call> calls) : calls_(calls) {
     for (std::uint32_t i = 0; i < calls.size(); ++i) put_in(i);
     for (std::uint32_t i = 0; i < calls.size(); ++i) take_out(i);
-    for (Event& e : events_) tighten(e);
+    for (Passage& e : events_) tighten(e);
     // What nobody is known to have taken, and nobody is known to have put in, needn't have been there.
-    std::erase_if(events_, [&](const Event& e) { return e.out == kNoCall && !calls_[e.in].known(); });
+    std::erase_if(events_, [&](const Passage& e) { return e.out == kNoCall && !calls_[e.in].known(); });
   }
 
   Decision decide(Rule rule) {
@@ -129,7 +130,7 @@ class Reading {
       if (strange_.empty()) strange_ = {{{}, kNoCall, call}};
       return;
     }
-    Event& e = events_[place->second];
+    Passage& e = events_[place->second];
     const bool again = e.out != kNoCall;
     if (distinct_ && strange_.empty() && (again || c.answered < e.stay.in_from)) strange_ = {e, {{}, kNoCall, call}};
     if (again) return;
@@ -138,7 +139,7 @@ class Reading {
     e.stay.out_to = c.answered;
   }
   /// It was there before it went.
-  static void tighten(Event& e) {
+  static void tighten(Passage& e) {
     if (e.found_nothing() || e.out == kNoCall) return;
     e.stay.in_to = std::min(e.stay.in_to, e.stay.out_to);
     e.stay.out_from = std::max(e.stay.out_from, e.stay.in_from);
@@ -148,10 +149,11 @@ class Reading {
   /// them one, or one of them all.
   Events taken(std::size_t most, bool each_one) const {
     Events events = events_;
-    std::vector<Event*> left;
-    for (Event& e : events)
+    std::vector<Passage*> left;
+    for (Passage& e : events)
       if (!e.found_nothing() && e.out == kNoCall) left.push_back(&e);
-    std::sort(left.begin(), left.end(), [](const Event* a, const Event* b) { return a->stay.in_to < b->stay.in_to; });
+    std::sort(left.begin(), left.end(),
+              [](const Passage* a, const Passage* b) { return a->stay.in_to < b->stay.in_to; });
     left.resize(std::min(left.size(), most));
     for (std::size_t i = 0; i < left.size(); ++i)
       left[i]->stay.out_from = std::max(calls_[unknown_[each_one ? i : 0]].invoked, left[i]->stay.in_from);
@@ -160,7 +162,7 @@ class Reading {
 
   Decision broken(const Events& core) const {
     std::vector<std::uint32_t> numbers = unknown_;
-    for (const Event& e : core)
+    for (const Passage& e : core)
       for (const std::uint32_t call : {e.in, e.out})
         if (call != kNoCall) numbers.push_back(call);
     std::sort(numbers.begin(), numbers.end());
