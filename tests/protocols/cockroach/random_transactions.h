@@ -9,11 +9,12 @@
 namespace netsplit::cockroach {
 
 /// One fault at a node or a range before 9 s. Some outlast the 5 s after which a transaction expires.
-inline std::string random_mishap(Rng& rng) {
+inline std::string random_mishap(Rng& rng, std::string_view mutation) {
   const std::uint64_t at = 1000 + rng.below(8000);
   const std::uint64_t node = 1 + rng.below(4);
   const std::uint64_t lasts = rng.below(3) == 0 ? 100 + rng.below(1500) : 5000 + rng.below(3000);
-  const std::uint64_t kind = rng.below(9);
+  // Only a gateway that was paused comes back to a transaction that has expired.
+  const std::uint64_t kind = mutation == "revive_aborted" ? 2 : rng.below(9);
   const std::uint64_t key = rng.below(6);
   const auto other = [&](std::uint64_t i) { return fmt::format(R"("n{}")", (node + i % 3) % 4 + 1); };
   if (kind >= 7)
@@ -62,8 +63,8 @@ inline std::string random_transactions(Rng& rng, std::string_view mutation) {
     nodes += fmt::format(
         R"(, {{"name": "n{}", "role": "cockroach.node", "region": "db", "clock": {{"offset": "{}ms"}}, "config": {}}})",
         i, rng.below(140), config);
-  std::string faults = random_mishap(rng);
-  for (std::uint64_t i = rng.below(6); i-- > 0;) faults += ", " + random_mishap(rng);
+  std::string faults = random_mishap(rng, mutation);
+  for (std::uint64_t i = rng.below(6); i-- > 0;) faults += ", " + random_mishap(rng, mutation);
   const std::uint64_t loss = rng.below(4);
   return fmt::format(
       R"({{"version": 1, {0}"seed": {1}, "until": "{7}", "nodes": [
