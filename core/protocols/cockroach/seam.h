@@ -57,7 +57,8 @@ struct KvAnswer {
 struct Caller {
   NodeId node = kNobody;
   RequestId id = 0;
-  auto operator<=>(const Caller&) const = default;
+  bool operator<(const Caller& o) const { return node != o.node ? node < o.node : id < o.id; }
+  bool operator==(const Caller&) const = default;
 };
 
 /// What a gateway is given, and a leaseholder that pushes.
