@@ -10,12 +10,17 @@ constexpr Label kCheck{"health check"};
 constexpr Label kMetadataSynced{"metadata on disk"};
 constexpr Label kFailedOver{"began a failover"};
 constexpr Label kReplaced{"replaced segments"};
+constexpr Label kTookBack{"took segments back"};
 
-/// Changes of the membership that may be unfinished at once.
+/// With so many unfinished changes of the membership, it replaces no more.
 constexpr std::size_t kMostUnsettled = 4;
 
 bool among(const std::vector<NodeId>& nodes, NodeId node) {
   return std::find(nodes.begin(), nodes.end(), node) != nodes.end();
+}
+
+auto replacement_by(std::vector<Control::Replacement>& all, const Copy& successor) {
+  return std::find_if(all.begin(), all.end(), [&](const Control::Replacement& r) { return r.successor == successor; });
 }
 
 }  // namespace
@@ -66,7 +71,7 @@ bool Control::receive(NodeId from, const Value& message, Outbox& out) {
         learn(m.appointment, m.membership, out);
       },
       [&](const SegmentState& m) {
-        watched[from] = {.heard = true, .identity = m.identity};
+        watched[from] = {.heard = true, .identity = m.identity, .copied_for = m.copied_for};
         if (m.promised->epoch > 0) learn(m.promised->appointment, *m.membership, out);
       },
       [&](const Failover& m) { fail_over(m.target, out); },
@@ -124,16 +129,52 @@ void Control::fail_over(NodeId target, Outbox& out) {
   save(out);
 }
 
+bool Control::is_there(const Copy& copy) const {
+  return seen(copy.node).answers() && seen(copy.node).identity == copy.identity;
+}
+
 void Control::repair(Outbox& out) {
   const Membership& now = disk.membership;
-  const auto is_there = [&](const Copy& c) { return seen(c.node).answers() && seen(c.node).identity == c.identity; };
+  std::erase_if(disk.reversible, [&](const Replacement& r) {
+    const Watched successor = seen(r.successor.node);
+    return successor.identity == r.successor.identity && successor.copied_for >= r.successor.since;
+  });
   const auto readable = [&](const std::vector<Copy>& copies) {
-    return static_cast<std::uint32_t>(std::count_if(copies.begin(), copies.end(), is_there)) >= read_quorum;
+    const auto there = std::count_if(copies.begin(), copies.end(), [&](const Copy& c) { return is_there(c); });
+    return static_cast<std::uint32_t>(there) >= read_quorum;
   };
-  if (read_quorum == 0 || now.earlier.size() >= kMostUnsettled) return;
+  if (read_quorum == 0) return;
   if (!readable(now.copies) || !std::all_of(now.earlier.begin(), now.earlier.end(), readable)) return;
+  // Going back is a change like any other: commits may rest on the membership in between, so its quorum is asked too.
   Membership next{now.epoch + 1, now.copies, now.earlier};
   next.earlier.push_back(now.copies);
+  // That needs no limit of its own, because each replacement is undone at most once.
+  const std::uint64_t returned = take_back(next);
+  const std::uint64_t replaced = now.earlier.size() < kMostUnsettled ? replace_lost(next) : 0;
+  if (returned + replaced == 0) return;
+  disk.membership = std::move(next);
+  undone += returned;
+  repairs += replaced;
+  if (returned > 0) out.note(kTookBack, returned);
+  if (replaced > 0) out.note(kReplaced, replaced);
+  save(out);
+}
+
+/// A suspect keeps its `since`, so it is not copied anew: it catches up like any segment that was away.
+std::uint64_t Control::take_back(Membership& next) {
+  std::uint64_t returned = 0;
+  for (Copy& copy : next.copies) {
+    const auto r = replacement_by(disk.reversible, copy);
+    if (r == disk.reversible.end() || !is_there(r->suspect)) continue;
+    if (silent_for(r->suspect.node, config.repair_after) || among(next.nodes(), r->suspect.node)) continue;
+    copy = r->suspect;
+    disk.reversible.erase(r);
+    ++returned;
+  }
+  return returned;
+}
+
+std::uint64_t Control::replace_lost(Membership& next) {
   std::uint64_t replaced = 0;
   for (Copy& copy : next.copies) {
     NodeId onto = kNobody;
@@ -141,20 +182,22 @@ void Control::repair(Outbox& out) {
       onto = copy.node;  // It is back with an empty disk.
     } else if (silent_for(copy.node, config.repair_after)) {
       const auto is_free = [&](NodeId n) {
-        return seen(n).answers() && !among(next.nodes(), n) && !among(now.nodes(), n);
+        return seen(n).answers() && !among(next.nodes(), n) && !among(disk.membership.nodes(), n);
       };
       if (const auto spare = std::find_if(disk.fleet.begin(), disk.fleet.end(), is_free); spare != disk.fleet.end())
         onto = *spare;
     }
     if (onto == kNobody) continue;
-    copy = {onto, seen(onto).identity, next.epoch};
+    const Copy successor{onto, seen(onto).identity, next.epoch};
+    // If a successor is lost before it is filled, the one worth waiting for is still the first.
+    if (const auto r = replacement_by(disk.reversible, copy); r != disk.reversible.end())
+      r->successor = successor;
+    else if (onto != copy.node)
+      disk.reversible.push_back({copy, successor});
+    copy = successor;
     ++replaced;
   }
-  if (replaced == 0) return;
-  disk.membership = std::move(next);
-  repairs += replaced;
-  out.note(kReplaced, replaced);
-  save(out);
+  return replaced;
 }
 
 /// It looks at what DNS says each time, because any change that it asked for may have been lost.
@@ -177,6 +220,7 @@ void Control::describe(Describer& d) const {
   d.node("writer", disk.appointment.writer);
   d.number("failovers", as_number(failovers));
   d.number("segments replaced", as_number(repairs));
+  d.number("replacements undone", as_number(undone));
   d.number("membership epoch", disk.membership.epoch);
   d.nodes("segments", disk.membership.nodes());
   if (d.fields_only()) return;

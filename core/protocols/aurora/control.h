@@ -11,8 +11,8 @@
 #include "core/sim/role.h"
 
 // The control plane of one cluster (Verbitski et al., SIGMOD 2017, section 3.3, and the user guide on failover and endpoints).
-// It promotes a replica when the writer is silent, keeps the endpoints in DNS, and replaces lost segments. Reads, writes and
-// the restart of a writer don't need it.
+// It promotes a replica when the writer is silent, keeps the endpoints in DNS, and replaces lost segments. It undoes that if
+// the segment is back before the new one is filled (SIGMOD 2018, section 4.1). Reads, writes and a writer's restart don't need it.
 // Simplified: one node, whose disk stands for a replicated store. It makes no instances, and knows nothing of zones.
 namespace netsplit::aurora {
 
@@ -39,11 +39,18 @@ struct ControlConfig {
 
 struct Control {
   using Config = ControlConfig;
+  /// A segment whose place is held by one that is still being filled.
+  struct Replacement {
+    Copy suspect;
+    Copy successor;
+    bool operator==(const Replacement&) const = default;
+  };
   struct Disk {
     static constexpr std::string_view kName = "cluster metadata";
     Appointment appointment;  ///< of nobody until an instance has answered
     Membership membership;
     std::vector<NodeId> fleet;  ///< the spares, and all that have ever had a segment
+    std::vector<Replacement> reversible;
     void describe(Describer& d) const { d.node("writer", appointment.writer); }
     bool operator==(const Disk&) const = default;
   };
@@ -53,6 +60,7 @@ struct Control {
     std::int64_t missed = 0;
     std::int64_t promotion_tier = 0;
     std::uint64_t identity = 0;
+    std::uint32_t copied_for = 0;
     bool answers() const { return heard && missed <= 2; }
     bool operator==(const Watched&) const = default;
   };
@@ -66,6 +74,7 @@ struct Control {
   std::uint32_t read_quorum = 0;  ///< as the instances tell
   std::uint64_t failovers = 0;
   std::uint64_t repairs = 0;
+  std::uint64_t undone = 0;
 
   void start(Outbox& out);
   bool receive(NodeId from, const Value& message, Outbox& out);
@@ -81,7 +90,10 @@ struct Control {
   Watched seen(NodeId node) const;
   bool silent_for(NodeId node, Duration limit) const;
   void fail_over(NodeId target, Outbox& out);
+  bool is_there(const Copy& copy) const;
   void repair(Outbox& out);
+  std::uint64_t take_back(Membership& next);
+  std::uint64_t replace_lost(Membership& next);
   void on_addresses(const discovery::Addresses& m, Outbox& out) const;
 };
 

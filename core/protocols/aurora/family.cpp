@@ -46,6 +46,7 @@ constexpr std::array kNotes{
     NoteWords{"truncates the log", told_as("annuls {} records of an unfinished mini-transaction")},
     NoteWords{"began a failover", told_as("promotes a replica, in failover number {}")},
     NoteWords{"replaced segments", told_as("begins to repair lost segments, {} in all")},
+    NoteWords{"took segments back", told_as("undoes the replacement of segments that are back, {} in all")},
     NoteWords{"repaired a segment", told_as("has copied the segment that it got in membership epoch {}")},
 };
 

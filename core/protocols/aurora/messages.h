@@ -29,6 +29,7 @@ struct SegmentState {
   Shared<Volume> promised;
   Shared<Membership> membership;
   Extent extent;
+  std::uint32_t copied_for = 0;  ///< the Copy::since of the last repair that it has finished
   void describe(Describer& d) const;
   bool operator==(const SegmentState&) const = default;
 };

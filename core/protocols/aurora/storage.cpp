@@ -58,7 +58,7 @@ void Storage::answer(NodeId to, Value message, Outbox& out) {
 void Storage::tell_state(NodeId to, Outbox& out) {
   const Lsn scl = disk.chain.end();
   const Extent extent{disk.volume, scl, disk.chain.last_cpl(scl)};
-  answer(to, Value::of(SegmentState{disk.identity, disk.promised, disk.membership, extent}), out);
+  answer(to, Value::of(SegmentState{disk.identity, disk.promised, disk.membership, extent, disk.copied_for}), out);
 }
 
 void Storage::acknowledge(NodeId writer, const Epochs& epochs, Outbox& out) {
@@ -80,6 +80,8 @@ void Storage::on_open(NodeId from, const Open& m, Outbox& out) {
   if (disk.promised->admits(*m.volume) && disk.promised->epochs() != m.volume->epochs()) {
     disk.promised = m.volume;
     disk.membership.write().learn(m.volume->membership);
+    disk.dismissed = !find_copy(m.volume->membership.copies, out.self(), disk.identity);
+    if (disk.dismissed) copying_for = 0;
     save(out);
   }
   tell_state(from, out);
@@ -97,6 +99,7 @@ void Storage::on_boxcar(NodeId from, const Boxcar& m, Outbox& out) {
   const bool is_new = disk.volume->epochs() != volume.epochs();
   if (is_new) {
     disk.promised = disk.volume = m.volume;
+    disk.dismissed = false;
     disk.chain.annul(volume);
     early.clear();
   }
@@ -198,7 +201,7 @@ void Storage::timeout(Timer timer, Outbox& out) {
 }
 
 void Storage::describe(Describer& d) const {
-  const bool in_use = disk.volume->epoch > 0;
+  const bool in_use = disk.volume->epoch > 0 && !disk.dismissed;
   if (copying_for != 0)
     d.standing("repairing", Tone::active);
   else

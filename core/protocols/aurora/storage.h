@@ -29,6 +29,7 @@ struct Storage {
     bool formatted = false;
     std::uint64_t identity = 0;
     std::uint32_t copied_for = 0;  ///< the Copy::since for which it has spent the time of a repair
+    bool dismissed = false;        ///< it has heard of a membership without it
     Shared<Volume> promised;
     Shared<Volume> volume;  ///< under which its records are valid
     Shared<Membership> membership;

@@ -179,6 +179,44 @@ TEST_CASE("Aurora: a lost segment is repaired in 10 s while the writer goes on",
   }
 }
 
+TEST_CASE("Aurora: a replaced segment that is back in time counts again, under a new epoch", "[aurora]") {
+  const std::string back = R"(, {"at": "7s", "do": "restart", "node": "s3"})";
+  const std::string restart_control = R"(, {"at": "6500ms", "do": "crash", "node": "control", "for": "10ms"})";
+  for (const std::string& more : {std::string(), kRestartWriter, restart_control}) {
+    INFO(more);
+    const Cluster cluster{.faults = lose(1, 3) + more + back};
+    const Played stalled = cluster.play("6900ms");
+    CHECK(stalled.db(1).membership.epoch == 1);
+    CHECK(stalled.s(9).copying_for == 1);
+    const Played run = cluster.play("8500ms");
+    CHECK(run.app().committed > stalled.app().committed);
+    CHECK(run.db(1).membership.epoch == 2);
+    CHECK(run.db(1).membership.copies[2] == Copy{node_id(6)});
+    CHECK(run.db(1).membership.earlier.empty());
+    CHECK(run.s(7).copying_for == 1);
+    CHECK(run.s(9).copying_for == 0);
+    CHECK(run.s(9).disk.dismissed);
+  }
+}
+
+TEST_CASE("Aurora: a replacement is undone only for the old disk, and only until the new one is filled", "[aurora]") {
+  const auto away = [](std::string_view how) {
+    return Cluster{.faults = fmt::format(R"({{"at": "1s", "do": "crash", "node": "s1", {}}})", how)};
+  };
+  // It has missed commits under a membership that has settled, and a recovery.
+  Cluster in_time = away(R"("for": "8s")");
+  in_time.faults += R"(, {"at": "7s", "do": "crash", "node": "db1", "for": "10ms"})";
+  const Played run = in_time.play("11s");
+  CHECK(run.control().undone == 1);
+  CHECK(run.s(1).disk.chain.end() > kAllocationLimit);
+  CHECK(run.s(1).disk.chain.end() == run.s(2).disk.chain.end());
+  for (const std::string_view how : {R"("for": "8s", "wipe_disk": true)", R"("for": "15500ms")"}) {
+    const Played kept = away(how).play("18s");
+    CHECK(kept.control().undone == 0);
+    CHECK(kept.db(1).membership.copies.front().node == node_id(10));
+  }
+}
+
 TEST_CASE("Aurora: a segment that was away catches up by gossip, from records or from pages", "[aurora]") {
   for (const int away : {100, 1500}) {
     const Played run =
