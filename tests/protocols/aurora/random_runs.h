@@ -8,11 +8,13 @@
 
 namespace netsplit::aurora {
 
-/// Faults begin before 4 s and are over by 6 s. At most two disks are lost, and none before all have been formatted.
+/// Loss and duplicates end at 7 s: with so hasty a control plane, two lost checks are a failover.
+/// The other faults begin before 4 s and are over by 6 s. At most two disks are lost, and none before all have been formatted.
 inline std::string random_trouble(Rng& rng) {
   static constexpr std::string_view kInstances[] = {"db1", "db1", "db2", "db3", "control"};
   static constexpr std::string_view kStorage[] = {"s1", "s2", "s3", "s4", "s5", "s6", "s7", "s8"};
-  std::string faults = R"({"at": "7s", "do": "heal"})";
+  std::string faults = R"({"at": "7s", "do": "heal"},
+    {"at": "0s", "do": "degrade", "from": "*", "to": "*", "loss": 0.02, "duplicate": 0.02, "for": "7s"})";
   for (std::uint64_t i = 4 + rng.below(12), wiped = 0; i-- > 0;) {
     const std::uint64_t at = 50 + rng.below(3950);
     const std::uint64_t lasts = 1 + rng.below(rng.below(2) == 0 ? 200 : 2000);
@@ -64,9 +66,8 @@ inline std::string random_run(Rng& rng, std::string_view mutation) {
           "check_interval": "200ms", "failover_after": "400ms", "repair_after": "600ms"}}}},
         {{"name": "app", "role": "database.client", "config": {{{}"workload": "lists", "keys": 20, "clients": 4,
           "isolation": "{level}", "think_time": "10ms", "timeout": "200ms", "stop": "7s"}}}}],
-        "network": {{"default": {{"latency": {{"uniform": ["200us", "6ms"]}}, "loss": 0.02, "duplicate": 0.02,
-          "reorder": 0.02, "reorder_by": {{"uniform": ["1ms", "300ms"]}}}}, "links": [
-          {{"from": "late", "to": "*", "loss": 0}}]}}, "faults": [{}]}})",
+        "network": {{"default": {{"latency": {{"uniform": ["200us", "6ms"]}},
+          "reorder": 0.02, "reorder_by": {{"uniform": ["1ms", "300ms"]}}}}}}, "faults": [{}]}})",
       broken, seed, sync, engine, boxcar, limit, readers, faults, fmt::arg("level", level));
 }
 
