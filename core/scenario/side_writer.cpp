@@ -38,7 +38,7 @@ Duration longest_way(std::string_view text, const SideBySide& comparison) {
   return longest;
 }
 
-std::string as_json_text(std::string_view plain) { return fmt::format("\"{}\"", plain); }
+std::string json_string(std::string_view plain) { return fmt::format("\"{}\"", plain); }
 
 }  // namespace
 
@@ -48,7 +48,7 @@ std::vector<std::string> links_between_places(std::string_view text, const SideB
     const std::string_view written = json_at(text, path_to("/compare", kPlaceLatencies[way].field));
     std::string made =
         fmt::format(R"({{"from": "{0}={1}", "to": "{0}={2}", "latency": {3}}})", label, a, b,
-                    written.empty() ? as_json_text(format_duration(kPlaceLatencies[way].usual)) : std::string(written));
+                    written.empty() ? json_string(format_duration(kPlaceLatencies[way].usual)) : std::string(written));
     if (std::find(links.begin(), links.end(), made) == links.end()) links.push_back(std::move(made));
   };
   // Regions come last, because two of them may have zones of the same name.
@@ -157,13 +157,13 @@ void SideWriter::add_store_clients(std::vector<Entry>& all) const {
 std::string SideWriter::workload(std::string_view written) const {
   std::string config(written.empty() ? "{}" : written);
   const std::pair<const char*, std::string> usual[] = {
-      {"/key_prefix", as_json_text(side_.name + "-k")},
+      {"/key_prefix", json_string(side_.name + "-k")},
       {"/keys", "1000"},
       {"/isolation", R"("serializable")"},
       {"/server_choice", R"("in_order")"},
-      {"/start", as_json_text(format_duration(kComparedClientsBegin))},
+      {"/start", json_string(format_duration(kComparedClientsBegin))},
       {"/think_time", R"("50ms")"},
-      {"/timeout", as_json_text(format_duration(std::max<Duration>(ms(500), 25 * latency_)))},
+      {"/timeout", json_string(format_duration(std::max<Duration>(ms(500), 25 * latency_)))},
       {"/retries", "1000"},
       {"/max_backoff", R"("100ms")"}};
   for (const auto& [path, value] : usual)
@@ -185,7 +185,7 @@ std::string SideWriter::nearest_first(const Place& place) const {
   std::vector<std::string> names;
   for (std::size_t way = 0; way < std::size(kPlaceLatencies); ++way)
     for (std::int64_t i = 0; i < kind.count; ++i)
-      if (way_between(place, *place_of(i)) == way) names.push_back(as_json_text(kind.one(i)));
+      if (way_between(place, *place_of(i)) == way) names.push_back(json_string(kind.one(i)));
   return fmt::format("[{}]", fmt::join(names, ", "));
 }
 
@@ -194,7 +194,7 @@ void SideWriter::add_database_clients(std::vector<Entry>& all) const {
     all.push_back(
         {node(name, kComparedDatabaseClient, with_json(workload_, "/servers", servers), place), kWorkloadPath});
   };
-  if (comparison_.places.empty()) add(side_.name + "-client", as_json_text(asked().all()), nullptr);
+  if (comparison_.places.empty()) add(side_.name + "-client", json_string(asked().all()), nullptr);
   for (std::size_t i = 0; i < comparison_.places.size(); ++i)
     if (const Place& place = comparison_.places[i]; place.clients)
       add(fmt::format("{}-client{}", side_.name, i + 1), nearest_first(place), &place);
@@ -209,7 +209,7 @@ std::vector<std::string> SideWriter::nodes_that_go_down() const {
   std::vector<std::string> names;
   for (const Kind& kind : kinds)
     for (std::int64_t i = 0; i < kind.count; ++i)
-      if (place_of(i)->name_for(comparison_.fault) == down) names.push_back(as_json_text(kind.one(i)));
+      if (place_of(i)->name_for(comparison_.fault) == down) names.push_back(json_string(kind.one(i)));
   return names;
 }
 
@@ -244,7 +244,7 @@ std::string SideWriter::wired(std::string_view written, std::span<const Wire> wi
   for (const Wire& wire : wires) {
     const std::string path = path_to("", wire.option);
     if (wire.value.empty())
-      config = with_json(config, path, as_json_text(kind_of(wire.to).all()));
+      config = with_json(config, path, json_string(kind_of(wire.to).all()));
     else if (const std::string value = wired_value(wire); !value.empty() && json_at(config, path).empty())
       config = with_json(config, path, value);
   }
@@ -256,13 +256,13 @@ std::string SideWriter::wired_value(const Wire& wire) const {
   if (wire.value == kWiredKeyPrefix) return std::string(json_at(workload_, "/key_prefix"));
   if (wire.value == kWiredKeys) return std::string(json_at(workload_, "/keys"));
   if (wire.value != kWiredPlaces && wire.value != kWiredZones)
-    return wire.value == "true" ? "true" : as_json_text(wire.value);
+    return wire.value == "true" ? "true" : json_string(wire.value);
   const Kind kind = kind_of(wire.to);
   std::vector<std::string> places;
   for (const Place& place : comparison_.places) {
     std::vector<std::string> names;
     for (std::int64_t i = 0; i < kind.count; ++i)
-      if (place_of(i) == &place) names.push_back(as_json_text(kind.one(i)));
+      if (place_of(i) == &place) names.push_back(json_string(kind.one(i)));
     if (names.empty()) continue;
     places.push_back(wire.value == kWiredZones ? fmt::format(R"({{"servers": [{}]}})", fmt::join(names, ", "))
                                                : fmt::format(R"({{"nodes": [{}], "region": "{}", "zone": "{}"}})",
