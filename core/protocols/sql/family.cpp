@@ -70,17 +70,6 @@ constexpr std::array kTerms{
                          "a transaction has to be rolled back.")},
 };
 
-constexpr std::array kCures{
-    CureEntry{"postgres.server",
-              "commits that wait for the disk",
-              "each commit takes a flush longer",
-              {{{"synchronous_commit", "on"}}}},
-    CureEntry{"mysql.server",
-              "commits that wait for the disk",
-              "each commit takes a flush longer",
-              {{{"innodb_flush_log_at_trx_commit", "1"}}}},
-};
-
 constexpr Contender kContenders[] = {{"postgres.server", "PostgreSQL", "postgres"}, {"mysql.server", "MySQL", "mysql"}};
 
 }  // namespace
@@ -94,7 +83,6 @@ const Family& family() {
       .roles = kRoles,
       .notes = kNotes,
       .terms = kTerms,
-      .cures = kCures,
       .contenders = [] { return std::span<const Contender>(kContenders); }};
   return kFamily;
 }
