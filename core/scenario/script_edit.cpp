@@ -50,6 +50,18 @@ std::string with_lines(std::string_view text, std::string_view line, const std::
   return fmt::format("{}{}{}", text.substr(0, from), fmt::join(lines, between), text.substr(from + line.size()));
 }
 
+/// Its comparison becomes nodes and faults, so a lesson's sliders that reach into it have nothing left to turn.
+std::string without_comparison(std::string_view scenario) {
+  std::string text = written_out(scenario);
+  for (std::size_t step = 0; step < json_size(text, "/lesson/steps"); ++step) {
+    const std::string sliders = fmt::format("/lesson/steps/{}/sliders", step);
+    for (std::size_t n = json_size(text, sliders); n-- > 0;)
+      if (json_at(text, path_to(sliders, n) + "/path").starts_with("\"/compare/"))
+        text = without_json(text, path_to(sliders, n));
+  }
+  return text;
+}
+
 }  // namespace
 
 std::string with_scripted(const Scenario& scenario, const std::vector<PlacedCommand>& commands) {
@@ -68,7 +80,7 @@ std::string without_scripted(const Scenario& scenario, std::size_t command) {
   if (command >= places.size()) return scenario.text;
   const ScriptPlace& out = places[command];
   const std::string path = fmt::format("/faults/{}", out.line);
-  const std::string text = json_at(scenario.text, path).empty() ? written_out(scenario.text) : scenario.text;
+  const std::string text = json_at(scenario.text, path).empty() ? without_comparison(scenario.text) : scenario.text;
   const std::string_view line = json_at(text, path);
   // A line stands for what happens each time, and for what ends that again.
   const std::string written_times(json_at(line, "/times"));
