@@ -10,6 +10,7 @@
 #include "core/scenario/json_edit.h"
 #include "core/scenario/plain_text.h"
 #include "core/scenario/properties.h"
+#include "core/scenario/side_by_side.h"
 #include "core/timeline/measure.h"
 #include "scenarios_embedded.h"
 #include "tests/kept_table.h"
@@ -38,7 +39,9 @@ std::optional<Way> way_to(const Scenario& scenario, std::size_t step) {
       fmt::format("/{}~1{}/step {}", scenario.name.substr(0, slash), scenario.name.substr(slash + 1), step + 1);
   const std::string_view faults = json_at(goals, place + "/faults");
   if (faults.empty()) return std::nullopt;
-  auto loaded = load_scenario(with_json(scenario.text, "/faults", faults), scenario.name);
+  // A comparison would add its own fault to the way.
+  const std::string text = without_json(written_out(scenario.text), "/lesson");
+  auto loaded = load_scenario(with_json(text, "/faults", faults), scenario.name);
   if (const auto* error = std::get_if<InputError>(&loaded)) FAIL(scenario.name << ": " << error->line());
   const std::string until(json_at(goals, place + "/until"));
   return Way{std::get<Scenario>(loaded).spec.script, *parse_duration(until.substr(1, until.size() - 2))};
