@@ -6,6 +6,7 @@
 #include <set>
 
 #include "core/checkers/transaction_claims.h"
+#include "core/scenario/side_by_side.h"
 
 namespace netsplit::catalog_test {
 namespace {
@@ -70,15 +71,20 @@ TEST_CASE("each role of the catalog can be found, set up and built", "[catalog]"
   CHECK(find_role("raft.sever") == nullptr);
 }
 
-/// Its own, and those of the one role that it cannot run without.
+/// Its own, those of the one role that it cannot run without, and those of the servers whose companion it is.
 std::set<std::string_view> claims_watched_with(const RoleEntry& entry) {
   std::vector<const RoleEntry*> asked;
   for (const RoleEntry& other : catalog())
     if (!entry.asks.empty() && other.contract == entry.asks && &other != &entry) asked.push_back(&other);
   std::set<std::string_view> claims;
   if (asked.size() == 1) claims = claims_watched_with(*asked[0]);
-  for (const Monitor& m : entry.monitors(std::array{node_id(0)}))
-    for (const Label* claim : m.claims()) claims.insert(claim->name);
+  std::vector<const RoleEntry*> watched{&entry};
+  for (const Contender& contender : contenders())
+    for (const Companion& companion : contender.companions)
+      if (companion.role == entry.name) watched.push_back(find_role(contender.role));
+  for (const RoleEntry* role : watched)
+    for (const Monitor& m : role->monitors(std::array{node_id(0)}))
+      for (const Label* claim : m.claims()) claims.insert(claim->name);
   return claims;
 }
 
