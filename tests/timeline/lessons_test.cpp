@@ -40,7 +40,9 @@ std::optional<Way> way_to(const Scenario& scenario, std::size_t step) {
   const std::string_view faults = json_at(goals, place + "/faults");
   if (faults.empty()) return std::nullopt;
   // A comparison would add its own fault to the way.
-  const std::string text = without_json(written_out(scenario.text), "/lesson");
+  std::string text = written_out(scenario.text);
+  for (const char* part : {"/lesson", "/measures"})
+    if (!json_at(text, part).empty()) text = without_json(text, part);
   auto loaded = load_scenario(with_json(text, "/faults", faults), scenario.name);
   if (const auto* error = std::get_if<InputError>(&loaded)) FAIL(scenario.name << ": " << error->line());
   const std::string until(json_at(goals, place + "/until"));

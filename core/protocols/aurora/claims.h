@@ -10,7 +10,7 @@
 namespace netsplit::aurora {
 
 inline constexpr Label kCommitsSurvive{
-    "Commits Survive", "A recovery lost an acknowledged commit",
+    "Volume Keeps Commits", "A recovery lost an acknowledged commit",
     told_as("Every commit that was acknowledged is in the volume that the next writer opens.")};
 inline constexpr Label kVdlHasQuorum{
     "VDL Has Quorum", "The VDL passed a record without a quorum",

@@ -15,10 +15,10 @@ inline constexpr Label kDisjointLeases{
     told_as("No leader of a group acts after its successor has begun, and all its timestamps come before its "
             "successor's.")};
 inline constexpr Label kExternalConsistency{
-    "External Consistency", "A later transaction got an earlier timestamp",
+    "Externally Consistent", "A later transaction got an earlier timestamp",
     told_as("A transaction that begins after another has committed gets a later timestamp.")};
 inline constexpr Label kOneOutcome{
-    "One Outcome", "A transaction ended in two ways",
+    "Groups Agree", "A transaction ended in two ways",
     told_as("All groups and the client agree on whether a transaction has committed, and at which timestamp.")};
 inline constexpr Label kSafeTime{
     "Safe Time", "A read missed a write",

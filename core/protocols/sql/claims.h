@@ -10,7 +10,7 @@
 namespace netsplit::sql {
 
 inline constexpr Label kCommitsSurvive{
-    "Commits Survive", "A crash took back a commit",
+    "Commits Are Durable", "A crash took back a commit",
     told_as("After a crash, a SQL server has every commit that it had confirmed or shown to others.")};
 inline constexpr Label kStandbyNeverAhead{"Standby Never Ahead", "A standby got ahead of its primary",
                                           told_as("A standby has only commits that are on the disk of its primary.")};

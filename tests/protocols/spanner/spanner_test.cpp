@@ -95,7 +95,7 @@ TEST_CASE("a clock that is off by more than epsilon breaks the order, and so doe
   };
   CHECK(wrongs(R"(, "time_uncertainty": "30ms")", "-29ms").empty());
   CHECK(has(wrongs(R"(, "time_uncertainty": "30ms", "commit_wait": false)", "-29ms"), "Strict Serializability"));
-  CHECK(has(wrongs("", "-29ms"), "External Consistency"));
+  CHECK(has(wrongs("", "-29ms"), "Externally Consistent"));
 }
 
 TEST_CASE("Movedir takes a directory along with its old versions while it is written", "[spanner]") {
