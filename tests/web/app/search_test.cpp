@@ -72,7 +72,7 @@ constexpr Asked kAsked[] = {
     {"kafka", "kafka/where_does_it_go", 1},
     {"min.insync.replicas", "kafka/one_copy", 1},
     {"google spanner", "databases/commit_wait", 2},
-    {"aurora", "databases/log_only", 1},
+    {"aurora", "databases/replica_lag", 1},  // the first of its three on the learning path
     {"repeatable read", "databases/repeatable_read_transfer", 1},
     {"hot partition", "sharding/celebrity", 1},
     {"consistent hashing", "services/hash_ring", 1},
