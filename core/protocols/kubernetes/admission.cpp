@@ -67,7 +67,9 @@ bool charge_quota(const Object& pod, const Object& quota, Deciding& d) {
   const Quota usage = quota_usage(pod_spec(pod));
   for (const auto& [name, wanted] : usage.amounts) {
     const auto hard = limited.amounts.find(name);
-    if (hard == limited.amounts.end() || (used.amounts[name] += wanted) <= hard->second) continue;
+    if (hard == limited.amounts.end()) continue;
+    used.amounts[name] += wanted;
+    if (used.amounts[name] <= hard->second) continue;
     append_item(requested, quota_amount(name, wanted));
     append_item(before, quota_amount(name, used.amounts[name] - wanted));
     append_item(limits, quota_amount(name, hard->second));
