@@ -219,11 +219,12 @@ std::string SideWriter::fault() const {
     return fmt::format(R"({{"at": "{}", "do": "{}", "{}": {}, "for": "{}"}})", format_duration(comparison_.at), verb,
                        field, whom, format_duration(comparison_.lasts));
   };
-  const std::string leader = holder_of({"leader", "primary", "coordinator", "head", "leaseholder"}, "the", 1);
+  // Asking for its posts runs a role, whose family the page would have to load only to list the scenario.
+  const auto leader = [&] { return holder_of({"leader", "primary", "coordinator", "head", "leaseholder"}, "the", 1); };
   switch (comparison_.fault) {
-    case Fault::crash_leader: return line("crash", "node", leader);
-    case Fault::cut_off_leader: return line("cut", "from", leader);
-    case Fault::pause_leader: return line("pause", "node", leader);
+    case Fault::crash_leader: return line("crash", "node", leader());
+    case Fault::cut_off_leader: return line("cut", "from", leader());
+    case Fault::pause_leader: return line("pause", "node", leader());
     case Fault::crash_follower:
       return line("crash", "node", holder_of({"follower", "backup", "replica", "tail"}, "a", comparison_.servers));
     case Fault::zone_down:
