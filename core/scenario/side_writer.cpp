@@ -169,8 +169,8 @@ std::string SideWriter::workload(std::string_view written) const {
   for (const auto& [path, value] : usual)
     if (json_at(config, path).empty()) config = with_json(config, path, value);
   // A key of one name is judged as one key, so those that steps name get the side's name, too. Too many steps are refused later.
-  constexpr std::size_t kMostSteps = 100;
-  for (std::size_t step = 0; step < std::min(json_size(config, "/steps"), kMostSteps); ++step)
+  constexpr std::size_t kMostWorkloadSteps = 100;
+  for (std::size_t step = 0; step < std::min(json_size(config, "/steps"), kMostWorkloadSteps); ++step)
     for (const char* field : {"key", "end"}) {
       const std::string path = fmt::format("/steps/{}/{}", step, field);
       const std::string_view key = json_at(config, path);
