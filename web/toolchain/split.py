@@ -126,11 +126,16 @@ def first_functions(program: Program, pieces: list[Piece], wanted: set[str]) -> 
     return Reach(program, pieces, at_once | set(filter(is_there, program.exported)), is_there).functions
 
 
+# What every family is asked, also about a run without any of its roles (core/protocols/catalog.h, family.h).
+ASKED_OF_ALL = ("::tell_doubts(", "::errands_of<", "::passes_on(", "::naming_of(")
+
+
 def family_functions(program: Program, later: set[int], namespace: str) -> set[int]:
     """Of functions that are alike Binaryen keeps one, under any of their names. So what is small, or what others call, stays."""
     own = {index for index in later if f"netsplit::{namespace}::" in program.names[index] and not is_small(program, index, SMALL)}
     unread = [index for index in program.bodies if f"netsplit::{namespace}::" not in program.names[index]
               and not program.names[index].startswith("byn$")]
+    unread += [index for index in own if any(hook in program.names[index] for hook in ASKED_OF_ALL)]
     seen = set(unread)
     while unread:
         for called in mentions(program.bodies[unread.pop()]).calls - seen:

@@ -32,7 +32,7 @@ target_compile_options(netsplit-page PRIVATE ${NETSPLIT_SMALL})
 find_program(NETSPLIT_WASM_SPLIT wasm-split HINTS "${NETSPLIT_EMSCRIPTEN}/../bin")
 # These families are parts of their own, which are loaded when a run needs them. The page knows that by the names of their roles,
 # which have to begin with the family's.
-set(families_apart kafka kubernetes database aurora spanner cockroach cross_shard view_stamped dynamo crdt cdn payment)
+set(families_apart kafka kubernetes database aurora spanner cockroach cross_shard view_stamped dynamo crdt cdn payment queue lock snapshot token_ring)
 list(TRANSFORM families_apart REPLACE "(.+)" "${page_parts}/netsplit-family-\\1.wasm" OUTPUT_VARIABLE family_parts)
 if(NETSPLIT_WASM_SPLIT)
   get_filename_component(binaryen "${NETSPLIT_WASM_SPLIT}" DIRECTORY)
