@@ -39,7 +39,7 @@ add_library(netsplit_core STATIC)
 target_include_directories(netsplit_core PUBLIC "${PROJECT_SOURCE_DIR}")
 target_link_libraries(netsplit_core PUBLIC dep_fmt dep_zlib dep_yaml netsplit_scenarios)
 
-set(yaml_reader "${PROJECT_SOURCE_DIR}/core/scenario/yaml.cpp")
+set(yaml_reader "${PROJECT_SOURCE_DIR}/core/text/yaml.cpp")
 set_source_files_properties("${yaml_reader}" PROPERTIES INCLUDE_DIRECTORIES "${libyaml_dir}/include")
 
 # netsplit_core_part(TARGET SOURCE...)

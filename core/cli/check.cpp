@@ -6,7 +6,7 @@
 #include <map>
 
 #include "core/cli/output.h"
-#include "core/scenario/plain_text.h"
+#include "core/text/plain_text.h"
 
 namespace netsplit::cli {
 std::vector<std::string> check_levels() {

@@ -8,7 +8,7 @@
 #include "core/checkers/transactions.h"
 #include "core/cli/program.h"
 #include "core/formats/read_history.h"
-#include "core/scenario/json_text.h"
+#include "core/text/json_text.h"
 
 // What the parts of `netsplit check` share: reading is one, and each kind of history has another.
 namespace netsplit::cli {

@@ -5,7 +5,7 @@
 
 #include "core/cli/check.h"
 #include "core/cli/output.h"
-#include "core/scenario/plain_text.h"
+#include "core/text/plain_text.h"
 
 // What operations on single objects may promise besides linearizability.
 namespace netsplit::cli {

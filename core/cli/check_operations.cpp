@@ -5,8 +5,8 @@
 #include "core/checkers/linearizability.h"
 #include "core/cli/check.h"
 #include "core/cli/output.h"
-#include "core/scenario/json_text.h"
-#include "core/scenario/plain_text.h"
+#include "core/text/json_text.h"
+#include "core/text/plain_text.h"
 
 namespace netsplit::cli {
 namespace {

@@ -3,8 +3,8 @@
 #include "core/cli/output.h"
 #include "core/cli/program.h"
 #include "core/cli/progress.h"
-#include "core/scenario/json_text.h"
-#include "core/search/two_runs.h"
+#include "core/search/compare/two_runs.h"
+#include "core/text/json_text.h"
 
 namespace netsplit::cli {
 namespace {

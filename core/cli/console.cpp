@@ -3,8 +3,8 @@
 #include "core/cli/progress.h"
 #include "core/protocols/console_of.h"
 #include "core/scenario/amount_text.h"
-#include "core/scenario/json_text.h"
 #include "core/scenario/run.h"
+#include "core/text/json_text.h"
 
 namespace netsplit::cli {
 namespace {

@@ -7,7 +7,7 @@
 #include "core/cli/progress.h"
 #include "core/cli/stop.h"
 #include "core/search/cure/cure_words.h"
-#include "core/search/sweep.h"
+#include "core/search/sweep/sweep.h"
 
 namespace netsplit::cli {
 

@@ -9,12 +9,12 @@
 #include "core/cli/output.h"
 #include "core/cli/program.h"
 #include "core/cli/stop.h"
-#include "core/scenario/plain_text.h"
-#include "core/scenario/posts.h"
+#include "core/scenario/fields/posts.h"
 #include "core/scenario/run.h"
 #include "core/search/explore/counterexample.h"
 #include "core/search/explore/explorer.h"
 #include "core/search/explore/liveness.h"
+#include "core/text/plain_text.h"
 
 namespace netsplit::cli {
 namespace {

@@ -7,8 +7,8 @@
 #include "core/cli/program.h"
 #include "core/cli/progress.h"
 #include "core/formats/formats.h"
-#include "core/scenario/plain_text.h"
 #include "core/search/why/postmortem.h"
+#include "core/text/plain_text.h"
 
 namespace netsplit::cli {
 namespace {

@@ -6,7 +6,7 @@
 
 #include "core/cli/check.h"
 #include "core/formats/history_folder.h"
-#include "core/scenario/plain_text.h"
+#include "core/text/plain_text.h"
 
 namespace netsplit::cli {
 namespace {

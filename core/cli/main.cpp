@@ -6,10 +6,10 @@
 #include "core/cli/program.h"
 #include "core/cli/sweep.h"
 #include "core/formats/formats.h"
-#include "core/scenario/plain_text.h"
 #include "core/scenario/properties.h"
 #include "core/scenario/settings.h"
-#include "core/scenario/text_encoding.h"
+#include "core/text/plain_text.h"
+#include "core/text/text_encoding.h"
 
 // The netsplit program: runs scenarios and links without a page.
 namespace netsplit::cli {

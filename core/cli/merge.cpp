@@ -11,9 +11,9 @@
 #include "core/cli/program.h"
 #include "core/cli/result_file.h"
 #include "core/cli/sweep.h"
-#include "core/scenario/json_tree.h"
-#include "core/scenario/plain_text.h"
-#include "core/search/sweep_summary.h"
+#include "core/search/sweep/sweep_summary.h"
+#include "core/text/json_tree.h"
+#include "core/text/plain_text.h"
 
 namespace netsplit::cli {
 namespace {

@@ -7,7 +7,7 @@
 #include <string>
 #include <system_error>
 
-#include "core/scenario/plain_text.h"
+#include "core/text/plain_text.h"
 
 namespace netsplit::cli {
 

@@ -6,7 +6,7 @@
 #include <string_view>
 #include <type_traits>
 
-#include "core/scenario/plain_text.h"
+#include "core/text/plain_text.h"
 
 // All that the program says goes through here. Text that came from a file or a link cannot steer a terminal or pass for a line of
 // the program's own, and what could not be written is never taken for said.

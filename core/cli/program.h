@@ -6,7 +6,7 @@
 #include <string_view>
 #include <vector>
 
-#include "core/scenario/source.h"
+#include "core/link/source.h"
 #include "core/search/explore/options.h"
 
 namespace netsplit::cli {

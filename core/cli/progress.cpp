@@ -9,7 +9,7 @@
 #include <utility>
 
 #include "core/cli/output.h"
-#include "core/scenario/plain_text.h"
+#include "core/text/plain_text.h"
 
 namespace netsplit::cli {
 namespace {

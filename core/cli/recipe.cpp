@@ -4,7 +4,7 @@
 #include <cctype>
 
 #include "core/cli/sweep.h"
-#include "core/scenario/plain_text.h"
+#include "core/text/plain_text.h"
 
 // A sweep on many machines: each runs a shard, and a shard that is started again goes on where it was. Broken claims (exit
 // status 1) and undecided ones (3) are results, and no reason to start a shard again.

@@ -9,9 +9,9 @@
 #include "core/cli/output.h"
 #include "core/cli/program.h"
 #include "core/cli/progress.h"
-#include "core/scenario/plain_text.h"
-#include "core/search/shrink.h"
-#include "core/search/story.h"
+#include "core/search/shrink/shrink.h"
+#include "core/search/shrink/story.h"
+#include "core/text/plain_text.h"
 #include "core/timeline/description.h"
 
 namespace netsplit::cli {

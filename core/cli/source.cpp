@@ -7,11 +7,11 @@
 
 #include "core/cli/output.h"
 #include "core/cli/program.h"
-#include "core/scenario/json_tree.h"
 #include "core/scenario/manifests.h"
-#include "core/scenario/plain_text.h"
-#include "core/scenario/text_encoding.h"
-#include "core/scenario/yaml.h"
+#include "core/text/json_tree.h"
+#include "core/text/plain_text.h"
+#include "core/text/text_encoding.h"
+#include "core/text/yaml.h"
 
 namespace netsplit::cli {
 namespace {

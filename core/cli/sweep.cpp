@@ -8,7 +8,7 @@
 #include "core/cli/output.h"
 #include "core/cli/program.h"
 #include "core/cli/stop.h"
-#include "core/search/sweep.h"
+#include "core/search/sweep/sweep.h"
 
 namespace netsplit::cli {
 

@@ -14,7 +14,7 @@
 #include "core/cli/program.h"
 #include "core/cli/stop.h"
 #include "core/cli/sweep.h"
-#include "core/search/sweep.h"
+#include "core/search/sweep/sweep.h"
 
 // netsplit-sweep-mpi: the same sweep over the ranks of an MPI job. Rank 0 hands out trials to whoever is idle, writes the
 // results in order and computes nothing itself; it waits asleep, so it needs no core of its own. When a rank dies, MPI ends

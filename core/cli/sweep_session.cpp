@@ -12,9 +12,9 @@
 #include "core/cli/output.h"
 #include "core/cli/program.h"
 #include "core/cli/result_file.h"
-#include "core/scenario/json_tree.h"
-#include "core/scenario/plain_text.h"
 #include "core/scenario/settings.h"
+#include "core/text/json_tree.h"
+#include "core/text/plain_text.h"
 #include "core/timeline/description.h"
 
 namespace netsplit::cli {

@@ -7,7 +7,7 @@
 #include <vector>
 
 #include "core/cli/progress.h"
-#include "core/search/sweep_summary.h"
+#include "core/search/sweep/sweep_summary.h"
 
 namespace netsplit::cli {
 

@@ -2,7 +2,7 @@
 #include <vector>
 
 #include "core/formats/formats.h"
-#include "core/scenario/json_text.h"
+#include "core/text/json_text.h"
 
 namespace netsplit {
 namespace {

@@ -10,8 +10,8 @@
 #include "core/formats/json_values.h"
 #include "core/formats/other_checkers.h"
 #include "core/formats/transaction_events.h"
-#include "core/scenario/json_tree.h"
-#include "core/scenario/plain_text.h"
+#include "core/text/json_tree.h"
+#include "core/text/plain_text.h"
 
 // dbcop (github.com/rnbguy/dbcop, docs/history-format.md) writes sessions of transactions as JSON and as a short text:
 //     [x:=1 y:=2] [y==2]!      two transactions of a session, the second of which was aborted; y==? read nothing

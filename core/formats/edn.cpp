@@ -6,8 +6,8 @@
 #include <charconv>
 #include <utility>
 
-#include "core/scenario/plain_text.h"
-#include "core/scenario/text_encoding.h"
+#include "core/text/plain_text.h"
+#include "core/text/text_encoding.h"
 
 namespace netsplit {
 namespace {

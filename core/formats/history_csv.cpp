@@ -14,7 +14,7 @@
 #include "core/formats/csv_rows.h"
 #include "core/formats/jepsen_events.h"
 #include "core/formats/other_checkers.h"
-#include "core/scenario/plain_text.h"
+#include "core/text/plain_text.h"
 
 // A table that anyone can write; core/cli/README.md describes it. A row is a beginning or an end of an operation (process, type, f, key, value), a
 // whole operation with its times (process, f, key, value, start, end), or a step of a transaction (process, transaction, f, key, value).

@@ -8,7 +8,7 @@
 
 #include "core/formats/edn.h"
 #include "core/formats/initial_values.h"
-#include "core/scenario/plain_text.h"
+#include "core/text/plain_text.h"
 
 namespace netsplit {
 namespace {

@@ -7,7 +7,7 @@
 #include <utility>
 
 #include "core/formats/other_checkers.h"
-#include "core/scenario/text_encoding.h"
+#include "core/text/text_encoding.h"
 
 namespace netsplit {
 namespace {

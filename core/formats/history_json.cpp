@@ -4,7 +4,7 @@
 #include "core/contracts/database.h"
 #include "core/formats/formats.h"
 #include "core/formats/transaction_history.h"
-#include "core/scenario/json_text.h"
+#include "core/text/json_text.h"
 
 namespace netsplit {
 namespace {

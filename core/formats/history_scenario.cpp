@@ -9,9 +9,9 @@
 
 #include "core/formats/edn.h"
 #include "core/protocols/kv/recorded.h"
-#include "core/scenario/directory.h"
-#include "core/scenario/json_text.h"
-#include "core/scenario/plain_text.h"
+#include "core/scenario/fields/directory.h"
+#include "core/text/json_text.h"
+#include "core/text/plain_text.h"
 
 namespace netsplit {
 namespace {

@@ -9,7 +9,7 @@
 #include "core/formats/initial_values.h"
 #include "core/formats/other_checkers.h"
 #include "core/formats/transaction_events.h"
-#include "core/scenario/plain_text.h"
+#include "core/text/plain_text.h"
 
 // One operation a line: w(key,value,session,transaction), r(...). A transaction's number is its own in the whole file, and -1
 // means that it was aborted (github.com/hengxin/IsoVista, history/loader; PolySI, C4 and Plume read the same).

@@ -11,7 +11,7 @@
 #include "core/checkers/list_text.h"
 #include "core/checkers/transaction_model.h"
 #include "core/formats/stream_events.h"
-#include "core/scenario/plain_text.h"
+#include "core/text/plain_text.h"
 
 namespace netsplit {
 namespace {

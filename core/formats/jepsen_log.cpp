@@ -5,7 +5,7 @@
 #include <algorithm>
 
 #include "core/formats/jepsen_events.h"
-#include "core/scenario/plain_text.h"
+#include "core/text/plain_text.h"
 
 namespace netsplit {
 namespace {

@@ -3,7 +3,7 @@
 #include <optional>
 #include <string_view>
 
-#include "core/scenario/json_tree.h"
+#include "core/text/json_tree.h"
 
 namespace netsplit {
 

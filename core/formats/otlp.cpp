@@ -5,7 +5,7 @@
 
 #include "core/base/rng.h"
 #include "core/formats/formats.h"
-#include "core/scenario/json_text.h"
+#include "core/text/json_text.h"
 #include "core/timeline/trace_index.h"
 
 namespace netsplit {

@@ -10,7 +10,7 @@
 #include "core/formats/json_values.h"
 #include "core/formats/other_checkers.h"
 #include "core/formats/timed_calls.h"
-#include "core/scenario/plain_text.h"
+#include "core/text/plain_text.h"
 
 // Porcupine has no file format of its own; people write down what they give it, a []porcupine.Operation, with Go's JSON:
 //     {"ClientId": 0, "Input": {"Op": 1, "Key": "x", "Value": "1"}, "Call": 3, "Output": {"Value": ""}, "Return": 8}

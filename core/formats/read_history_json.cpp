@@ -9,8 +9,8 @@
 #include "core/formats/edn.h"
 #include "core/formats/formats.h"
 #include "core/formats/read_history.h"
-#include "core/scenario/json_tree.h"
-#include "core/scenario/plain_text.h"
+#include "core/text/json_tree.h"
+#include "core/text/plain_text.h"
 
 namespace netsplit {
 namespace {

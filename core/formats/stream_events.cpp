@@ -6,7 +6,7 @@
 #include <utility>
 
 #include "core/checkers/flat_table.h"
-#include "core/scenario/plain_text.h"
+#include "core/text/plain_text.h"
 
 namespace netsplit {
 namespace {

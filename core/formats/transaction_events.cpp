@@ -6,7 +6,7 @@
 
 #include "core/checkers/transaction_model.h"
 #include "core/formats/edn.h"
-#include "core/scenario/plain_text.h"
+#include "core/text/plain_text.h"
 
 namespace netsplit {
 namespace {

@@ -4,7 +4,7 @@
 #include <tuple>
 
 #include "core/checkers/transaction_watch.h"
-#include "core/scenario/json_text.h"
+#include "core/text/json_text.h"
 
 namespace netsplit {
 namespace {

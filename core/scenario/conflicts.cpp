@@ -7,7 +7,7 @@
 #include <tuple>
 #include <utility>
 
-#include "core/scenario/plain_text.h"
+#include "core/text/plain_text.h"
 
 namespace netsplit {
 namespace {

@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <utility>
 
-#include "core/scenario/plain_text.h"
+#include "core/text/plain_text.h"
 
 namespace netsplit {
 

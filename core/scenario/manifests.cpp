@@ -7,13 +7,13 @@
 #include <utility>
 
 #include "core/protocols/family.h"
-#include "core/scenario/in_place.h"
-#include "core/scenario/json_edit.h"
-#include "core/scenario/json_text.h"
-#include "core/scenario/plain_text.h"
-#include "core/scenario/read_fields.h"
-#include "core/scenario/read_values.h"
-#include "core/scenario/yaml.h"
+#include "core/scenario/fields/read_fields.h"
+#include "core/scenario/fields/read_values.h"
+#include "core/text/in_place.h"
+#include "core/text/json_edit.h"
+#include "core/text/json_text.h"
+#include "core/text/plain_text.h"
+#include "core/text/yaml.h"
 
 namespace netsplit {
 namespace {

@@ -4,7 +4,7 @@
 #include <vector>
 
 #include "core/contracts/manifests.h"
-#include "core/scenario/json_tree.h"
+#include "core/text/json_tree.h"
 
 // How manifests get into a scenario: written in a role's config, or pasted. A family says what they mean (contracts/manifests.h).
 namespace netsplit {

@@ -7,14 +7,14 @@
 #include <bit>
 #include <utility>
 
+#include "core/link/source.h"
 #include "core/protocols/catalog.h"
-#include "core/scenario/in_place.h"
-#include "core/scenario/json_edit.h"
-#include "core/scenario/json_text.h"
+#include "core/scenario/fields/read_fields.h"
+#include "core/scenario/fields/read_values.h"
 #include "core/scenario/property_names.h"
-#include "core/scenario/read_fields.h"
-#include "core/scenario/read_values.h"
-#include "core/scenario/source.h"
+#include "core/text/in_place.h"
+#include "core/text/json_edit.h"
+#include "core/text/json_text.h"
 
 namespace netsplit {
 namespace {

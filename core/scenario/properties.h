@@ -5,7 +5,7 @@
 #include <vector>
 
 #include "core/base/options.h"
-#include "core/scenario/json_tree.h"
+#include "core/text/json_tree.h"
 
 // The config of some roles (contracts/property_names.h) may have "properties": the text of a .properties file, or a list of its
 // lines. They take the place of the defaults, so the config's other fields win. Values of lines that are not modelled are never told.

@@ -7,7 +7,7 @@
 #include <optional>
 #include <utility>
 
-#include "core/scenario/text_encoding.h"
+#include "core/text/text_encoding.h"
 
 namespace netsplit {
 namespace {

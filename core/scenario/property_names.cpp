@@ -10,9 +10,9 @@
 #include <utility>
 
 #include "core/protocols/family.h"
-#include "core/scenario/json_text.h"
-#include "core/scenario/plain_text.h"
-#include "core/scenario/some_options.h"
+#include "core/scenario/fields/some_options.h"
+#include "core/text/json_text.h"
+#include "core/text/plain_text.h"
 
 namespace netsplit {
 namespace {

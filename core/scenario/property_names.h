@@ -7,8 +7,8 @@
 #include <vector>
 
 #include "core/contracts/property_names.h"
-#include "core/scenario/json_tree.h"
 #include "core/scenario/properties_text.h"
+#include "core/text/json_tree.h"
 
 // Whose setting a line of a .properties file is, and what its value means.
 namespace netsplit {

@@ -7,11 +7,11 @@
 
 #include "core/contracts/manifests.h"
 #include "core/protocols/family.h"
-#include "core/scenario/plain_text.h"
-#include "core/scenario/posts.h"
+#include "core/scenario/fields/posts.h"
+#include "core/scenario/fields/read_fields.h"
+#include "core/scenario/fields/scenario_fields.h"
 #include "core/scenario/properties.h"
-#include "core/scenario/read_fields.h"
-#include "core/scenario/scenario_fields.h"
+#include "core/text/plain_text.h"
 
 namespace netsplit {
 namespace {

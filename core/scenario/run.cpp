@@ -9,7 +9,7 @@
 #include "core/checkers/level_claims.h"
 #include "core/scenario/isolation.h"
 #include "core/scenario/json_describer.h"
-#include "core/scenario/plain_text.h"
+#include "core/text/plain_text.h"
 
 namespace netsplit {
 namespace {

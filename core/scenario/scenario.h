@@ -11,20 +11,11 @@
 #include "core/scenario/measure.h"
 #include "core/scenario/objective.h"
 #include "core/sim/run.h"
+#include "core/text/input_error.h"
 
 namespace netsplit {
 
 struct Lesson;
-
-/// What is wrong with an input, in one line: where (a JSON path), what was found, what was expected, the nearest valid name.
-struct InputError {
-  std::string path;     ///< "/nodes/2/role"
-  std::string message;  ///< "found \"raft.sever\", expected a role; did you mean \"raft.server\"?"
-  std::string line() const { return (path.empty() ? "/" : path) + ": " + message; }
-};
-
-template <class T>
-using Expected = std::variant<T, InputError>;
 
 /// A validated scenario: a value from which a World can be built as often as wanted.
 struct Scenario {

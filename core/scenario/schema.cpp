@@ -4,11 +4,11 @@
 
 #include "core/contracts/manifests.h"
 #include "core/protocols/catalog.h"
-#include "core/scenario/plain_text.h"
+#include "core/scenario/fields/read_fields.h"
+#include "core/scenario/fields/read_values.h"
+#include "core/scenario/fields/scenario_fields.h"
 #include "core/scenario/properties.h"
-#include "core/scenario/read_fields.h"
-#include "core/scenario/read_values.h"
-#include "core/scenario/scenario_fields.h"
+#include "core/text/plain_text.h"
 
 namespace netsplit {
 namespace {

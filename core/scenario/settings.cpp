@@ -7,11 +7,11 @@
 #include <span>
 #include <utility>
 
-#include "core/scenario/json_text.h"
-#include "core/scenario/json_tree.h"
-#include "core/scenario/plain_text.h"
-#include "core/scenario/read_fields.h"
-#include "core/scenario/read_values.h"
+#include "core/scenario/fields/read_fields.h"
+#include "core/scenario/fields/read_values.h"
+#include "core/text/json_text.h"
+#include "core/text/json_tree.h"
+#include "core/text/plain_text.h"
 
 namespace netsplit {
 namespace {

@@ -3,7 +3,7 @@
 #include <algorithm>
 
 #include "core/checkers/transaction_claims.h"
-#include "core/scenario/plain_text.h"
+#include "core/text/plain_text.h"
 #include "core/timeline/description.h"
 
 namespace netsplit::search {

@@ -6,7 +6,7 @@
 #include <utility>
 
 #include "core/scenario/amount_text.h"
-#include "core/scenario/json_text.h"
+#include "core/text/json_text.h"
 
 namespace netsplit {
 namespace {

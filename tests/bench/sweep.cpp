@@ -1,7 +1,7 @@
 #include <chrono>
 #include <string>
 
-#include "core/search/sweep.h"
+#include "core/search/sweep/sweep.h"
 #include "tests/bench/bench.h"
 
 #ifndef __EMSCRIPTEN__

@@ -2,8 +2,8 @@
 #include <cstdint>
 #include <cstdlib>
 
-#include "core/scenario/link.h"
-#include "core/scenario/packing.h"
+#include "core/link/link.h"
+#include "core/link/packing.h"
 
 namespace {
 

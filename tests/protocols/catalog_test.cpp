@@ -6,7 +6,7 @@
 #include <set>
 
 #include "core/checkers/transaction_claims.h"
-#include "core/scenario/side_by_side.h"
+#include "core/scenario/compare/side_by_side.h"
 
 namespace netsplit::catalog_test {
 namespace {

@@ -1,13 +1,13 @@
-#include "core/scenario/commands.h"
+#include "core/scenario/fields/commands.h"
 
 #include <catch2/catch_test_macros.hpp>
 #include <set>
 
 #include "core/contracts/kv.h"
+#include "core/link/link.h"
 #include "core/protocols/catalog.h"
 #include "core/protocols/raft/config.h"
-#include "core/scenario/link.h"
-#include "core/scenario/write_command.h"
+#include "core/scenario/fields/write_command.h"
 
 namespace netsplit::commands_test {
 namespace {

@@ -1,4 +1,4 @@
-#include "core/scenario/directory.h"
+#include "core/scenario/fields/directory.h"
 
 #include <catch2/catch_test_macros.hpp>
 

@@ -1,4 +1,4 @@
-#include "core/scenario/domains.h"
+#include "core/scenario/fields/domains.h"
 
 #include <catch2/catch_test_macros.hpp>
 

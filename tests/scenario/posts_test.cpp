@@ -1,12 +1,12 @@
-#include "core/scenario/posts.h"
+#include "core/scenario/fields/posts.h"
 
 #include <fmt/format.h>
 
 #include <catch2/catch_test_macros.hpp>
 
-#include "core/scenario/link.h"
+#include "core/link/link.h"
+#include "core/scenario/fields/write_command.h"
 #include "core/scenario/run.h"
-#include "core/scenario/write_command.h"
 #include "core/timeline/recorder.h"
 
 namespace netsplit::posts_test {

@@ -1,11 +1,11 @@
 // "compare" in a scenario: what it is written out as, and what is said of its mistakes.
-#include "core/scenario/side_by_side.h"
+#include "core/scenario/compare/side_by_side.h"
 
 #include <fmt/format.h>
 
 #include <catch2/catch_test_macros.hpp>
 
-#include "core/scenario/draft.h"
+#include "core/edit/draft.h"
 #include "core/scenario/run.h"
 
 namespace netsplit::compare_field_test {

@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <catch2/catch_test_macros.hpp>
 
-#include "tests/search/small_sweep.h"
+#include "tests/search/sweep/small_sweep.h"
 
 namespace netsplit::search::figures_test {
 namespace {

@@ -4,7 +4,7 @@
 #include <catch2/catch_test_macros.hpp>
 #include <new>
 
-#include "core/search/in_order.h"
+#include "core/search/sweep/in_order.h"
 
 namespace netsplit::search::parallel_test {
 namespace {

@@ -6,8 +6,8 @@
 #include <utility>
 #include <vector>
 
-#include "core/search/message_log.h"
-#include "core/search/shrink.h"
+#include "core/search/shrink/message_log.h"
+#include "core/search/shrink/shrink.h"
 
 namespace netsplit::search {
 

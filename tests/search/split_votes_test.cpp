@@ -2,7 +2,7 @@
 #include <catch2/catch_test_macros.hpp>
 #include <limits>
 
-#include "tests/search/small_sweep.h"
+#include "tests/search/sweep/small_sweep.h"
 #include "tests/thorough.h"
 
 // raft/split_votes, swept as its hint says, comes to figure 16 of the Raft paper (section 9.3): 1000 trials each, five

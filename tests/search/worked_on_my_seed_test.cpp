@@ -2,7 +2,7 @@
 #include <catch2/catch_test_macros.hpp>
 #include <vector>
 
-#include "tests/search/small_sweep.h"
+#include "tests/search/sweep/small_sweep.h"
 #include "tests/thorough.h"
 
 // What search/worked_on_my_seed says of its seeds.

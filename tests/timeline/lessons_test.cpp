@@ -7,10 +7,10 @@
 #include <optional>
 #include <set>
 
-#include "core/scenario/json_edit.h"
-#include "core/scenario/plain_text.h"
+#include "core/scenario/compare/side_by_side.h"
 #include "core/scenario/properties.h"
-#include "core/scenario/side_by_side.h"
+#include "core/text/json_edit.h"
+#include "core/text/plain_text.h"
 #include "core/timeline/measure.h"
 #include "scenarios_embedded.h"
 #include "tests/kept_table.h"

@@ -5,8 +5,8 @@
 #include <cctype>
 
 #include "core/base/leading_number.h"
-#include "core/scenario/json_edit.h"
-#include "core/scenario/side_by_side.h"
+#include "core/scenario/compare/side_by_side.h"
+#include "core/text/json_edit.h"
 #include "web/app/app.h"
 #include "web/app/built_in.h"
 #include "web/draw/templates.h"

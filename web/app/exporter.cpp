@@ -7,7 +7,7 @@
 #include <cfloat>
 
 #include "core/formats/formats.h"
-#include "core/scenario/plain_text.h"
+#include "core/text/plain_text.h"
 #include "imgui_internal.h"
 #include "web/app/format.h"
 #include "web/export/offscreen.h"

@@ -5,7 +5,7 @@
 #include <string_view>
 #include <vector>
 
-#include "core/scenario/knobs.h"
+#include "core/edit/knobs.h"
 #include "web/app/beside.h"
 #include "web/app/neighbours.h"
 #include "web/app/open_run.h"

@@ -5,7 +5,7 @@
 #include <string_view>
 #include <vector>
 
-#include "core/scenario/knobs.h"
+#include "core/edit/knobs.h"
 
 namespace netsplit {
 

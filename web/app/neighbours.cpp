@@ -6,7 +6,7 @@
 #include <charconv>
 
 #include "core/base/sort_stably.h"
-#include "core/scenario/script_edit.h"
+#include "core/edit/script_edit.h"
 #include "web/app/format.h"
 #include "web/app/story.h"
 #include "web/theme/words.h"

@@ -4,13 +4,13 @@
 #include <algorithm>
 #include <utility>
 
+#include "core/edit/draft.h"
 #include "core/formats/history_scenario.h"
-#include "core/scenario/draft.h"
+#include "core/scenario/compare/side_by_side.h"
 #include "core/scenario/manifests.h"
-#include "core/scenario/plain_text.h"
 #include "core/scenario/properties.h"
-#include "core/scenario/side_by_side.h"
-#include "core/scenario/text_encoding.h"
+#include "core/text/plain_text.h"
+#include "core/text/text_encoding.h"
 #include "scenarios_embedded.h"
 #include "web/app/app.h"
 #include "web/app/built_in.h"

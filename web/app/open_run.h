@@ -6,7 +6,7 @@
 #include <string>
 #include <utility>
 
-#include "core/scenario/link.h"
+#include "core/link/link.h"
 #include "core/timeline/outages.h"
 #include "web/app/deeds.h"
 #include "web/app/made_run.h"

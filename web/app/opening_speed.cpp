@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <chrono>
 
-#include "core/scenario/json_edit.h"
+#include "core/text/json_edit.h"
 #include "web/app/built_in.h"
 #include "web/app/playback.h"
 

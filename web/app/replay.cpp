@@ -2,9 +2,9 @@
 
 #include <fmt/format.h>
 
+#include "core/link/link.h"
 #include "core/protocols/family.h"
-#include "core/scenario/link.h"
-#include "core/scenario/plain_text.h"
+#include "core/text/plain_text.h"
 #include "web/app/format.h"
 #include "web/theme/words.h"
 

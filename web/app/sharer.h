@@ -1,7 +1,7 @@
 #pragma once
 #include <string>
 
-#include "core/scenario/link.h"
+#include "core/link/link.h"
 #include "web/app/open_run.h"
 #include "web/app/platform.h"
 #include "web/app/request.h"

@@ -4,9 +4,9 @@
 #include <optional>
 #include <string>
 
-#include "core/scenario/link.h"
-#include "core/search/shrink.h"
-#include "core/search/story.h"
+#include "core/link/link.h"
+#include "core/search/shrink/shrink.h"
+#include "core/search/shrink/story.h"
 #include "web/app/open_run.h"
 
 namespace netsplit {

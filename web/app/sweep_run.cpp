@@ -2,9 +2,9 @@
 // a time. The workers do one of the two; whichever begins stops the other, which can go on later.
 #include <algorithm>
 
-#include "core/scenario/script_edit.h"
-#include "core/search/attempt.h"
+#include "core/edit/script_edit.h"
 #include "core/search/cure/cure_words.h"
+#include "core/search/shrink/attempt.h"
 #include "web/app/app.h"
 #include "web/app/format.h"
 #include "web/theme/words.h"

@@ -2,7 +2,7 @@
 #include <algorithm>
 #include <utility>
 
-#include "core/scenario/in_place.h"
+#include "core/text/in_place.h"
 #include "web/app/app.h"
 #include "web/app/own_scenarios.h"
 #include "web/theme/words.h"

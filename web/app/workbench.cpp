@@ -6,7 +6,7 @@
 #include <charconv>
 #include <cmath>
 
-#include "core/scenario/plain_text.h"
+#include "core/text/plain_text.h"
 #include "web/panels/apart.h"
 #include "web/panels/console.h"
 #include "web/panels/notice.h"

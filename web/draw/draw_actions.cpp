@@ -1,8 +1,8 @@
 // The same as the panel and the picture offer, for the palette and those who only listen.
 #include <fmt/format.h>
 
+#include "core/edit/parts.h"
 #include "core/protocols/catalog.h"
-#include "core/scenario/parts.h"
 #include "icons.h"
 #include "web/app/actions.h"
 #include "web/draw/drawing.h"

@@ -6,8 +6,8 @@
 #include <array>
 #include <utility>
 
+#include "core/edit/parts.h"
 #include "core/protocols/catalog.h"
-#include "core/scenario/parts.h"
 #include "icons.h"
 #include "imgui_stdlib.h"
 #include "web/app/format.h"

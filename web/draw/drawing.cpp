@@ -4,10 +4,10 @@
 #include <cassert>
 #include <utility>
 
-#include "core/scenario/draft_insert.h"
-#include "core/scenario/json_edit.h"
-#include "core/scenario/json_text.h"
-#include "core/scenario/parts.h"
+#include "core/edit/draft_insert.h"
+#include "core/edit/parts.h"
+#include "core/text/json_edit.h"
+#include "core/text/json_text.h"
 #include "web/theme/words.h"
 
 namespace netsplit {

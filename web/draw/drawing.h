@@ -5,7 +5,7 @@
 #include <string_view>
 #include <vector>
 
-#include "core/scenario/draft.h"
+#include "core/edit/draft.h"
 #include "web/draw/draw_request.h"
 
 namespace netsplit {

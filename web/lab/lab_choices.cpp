@@ -6,11 +6,11 @@
 #include <array>
 #include <utility>
 
+#include "core/edit/references.h"
 #include "core/scenario/amount_text.h"
-#include "core/scenario/json_edit.h"
-#include "core/scenario/plain_text.h"
-#include "core/scenario/references.h"
-#include "core/scenario/side_by_side.h"
+#include "core/scenario/compare/side_by_side.h"
+#include "core/text/json_edit.h"
+#include "core/text/plain_text.h"
 #include "web/theme/words.h"
 
 namespace netsplit {

@@ -4,7 +4,7 @@
 #include <string>
 #include <vector>
 
-#include "core/scenario/knobs.h"
+#include "core/edit/knobs.h"
 #include "web/panels/panel.h"
 
 namespace netsplit {

@@ -7,7 +7,7 @@
 #include <optional>
 
 #include "core/base/options.h"
-#include "core/scenario/plain_text.h"
+#include "core/text/plain_text.h"
 #include "web/app/format.h"
 #include "web/theme/words.h"
 

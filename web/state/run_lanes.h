@@ -3,7 +3,7 @@
 #include <string>
 #include <vector>
 
-#include "core/search/side_run.h"
+#include "core/search/compare/side_run.h"
 #include "core/timeline/first_difference.h"
 #include "web/app/time_window.h"
 #include "web/panels/panel.h"

@@ -5,7 +5,7 @@
 #include <string_view>
 #include <vector>
 
-#include "core/search/two_runs.h"
+#include "core/search/compare/two_runs.h"
 #include "web/app/neighbours.h"
 #include "web/panels/panel.h"
 #include "web/state/run_lanes.h"

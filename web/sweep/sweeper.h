@@ -6,7 +6,7 @@
 #include <string_view>
 #include <vector>
 
-#include "core/search/sweep_summary.h"
+#include "core/search/sweep/sweep_summary.h"
 #include "web/sweep/seldom_shown.h"
 #include "web/sweep/sweep_choice.h"
 #include "web/sweep/trial_workers.h"

@@ -7,7 +7,7 @@
 #include <string_view>
 #include <vector>
 
-#include "core/search/sweep_lines.h"
+#include "core/search/sweep/sweep_lines.h"
 #include "web/app/platform.h"
 
 namespace netsplit {

@@ -5,7 +5,7 @@
 #include <optional>
 #include <vector>
 
-#include "core/scenario/json_tree.h"
+#include "core/text/json_tree.h"
 
 namespace netsplit {
 namespace {

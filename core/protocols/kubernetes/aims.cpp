@@ -2,8 +2,8 @@
 
 #include <algorithm>
 
-#include "core/protocols/kubernetes/etcd.h"
-#include "core/protocols/kubernetes/workloads.h"
+#include "core/protocols/kubernetes/api_server/etcd.h"
+#include "core/protocols/kubernetes/objects/workloads.h"
 
 namespace netsplit::kubernetes {
 

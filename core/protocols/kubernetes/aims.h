@@ -3,8 +3,8 @@
 #include <string>
 #include <vector>
 
-#include "core/protocols/kubernetes/cache.h"
 #include "core/protocols/kubernetes/claims.h"
+#include "core/protocols/kubernetes/client/cache.h"
 #include "core/sim/role.h"
 
 namespace netsplit::kubernetes {

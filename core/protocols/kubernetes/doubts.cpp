@@ -2,12 +2,12 @@
 
 #include <algorithm>
 
-#include "core/protocols/kubernetes/api_server.h"
+#include "core/protocols/kubernetes/api_server/api_server.h"
 #include "core/protocols/kubernetes/claims.h"
-#include "core/protocols/kubernetes/kubectl.h"
-#include "core/protocols/kubernetes/policies.h"
-#include "core/protocols/kubernetes/worker_node.h"
-#include "core/protocols/kubernetes/workloads.h"
+#include "core/protocols/kubernetes/kubectl/kubectl.h"
+#include "core/protocols/kubernetes/node/worker_node.h"
+#include "core/protocols/kubernetes/objects/policies.h"
+#include "core/protocols/kubernetes/objects/workloads.h"
 
 // Each doubt is an edit of the scenario, and is told where that edit changes something.
 namespace netsplit::kubernetes {

@@ -4,20 +4,20 @@
 #include <array>
 
 #include "core/protocols/kubernetes/aims.h"
-#include "core/protocols/kubernetes/api_server.h"
-#include "core/protocols/kubernetes/cluster_autoscaler.h"
-#include "core/protocols/kubernetes/console.h"
-#include "core/protocols/kubernetes/controller_manager.h"
+#include "core/protocols/kubernetes/api_server/api_server.h"
+#include "core/protocols/kubernetes/cluster_autoscaler/cluster_autoscaler.h"
+#include "core/protocols/kubernetes/controllers/controller_manager.h"
 #include "core/protocols/kubernetes/doubts.h"
-#include "core/protocols/kubernetes/ingress.h"
-#include "core/protocols/kubernetes/kubectl.h"
-#include "core/protocols/kubernetes/loading.h"
-#include "core/protocols/kubernetes/manifest_objects.h"
+#include "core/protocols/kubernetes/kubectl/console.h"
+#include "core/protocols/kubernetes/kubectl/kubectl.h"
+#include "core/protocols/kubernetes/manifests/loading.h"
+#include "core/protocols/kubernetes/manifests/manifest_objects.h"
 #include "core/protocols/kubernetes/monitor.h"
 #include "core/protocols/kubernetes/mutations.h"
-#include "core/protocols/kubernetes/network_problems.h"
-#include "core/protocols/kubernetes/scheduler.h"
-#include "core/protocols/kubernetes/worker_node.h"
+#include "core/protocols/kubernetes/network/ingress.h"
+#include "core/protocols/kubernetes/network/network_problems.h"
+#include "core/protocols/kubernetes/node/worker_node.h"
+#include "core/protocols/kubernetes/scheduler/scheduler.h"
 
 namespace netsplit::kubernetes {
 namespace {

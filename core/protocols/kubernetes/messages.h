@@ -5,7 +5,7 @@
 #include <string_view>
 #include <vector>
 
-#include "core/protocols/kubernetes/cache.h"
+#include "core/protocols/kubernetes/client/cache.h"
 
 // What clients say to an API server, and its answers. Lists and watches are also what an API server says to etcd.
 namespace netsplit::kubernetes {

@@ -3,11 +3,11 @@
 #include <algorithm>
 #include <array>
 
-#include "core/protocols/kubernetes/api_server.h"
+#include "core/protocols/kubernetes/api_server/api_server.h"
 #include "core/protocols/kubernetes/claims.h"
-#include "core/protocols/kubernetes/controller_manager.h"
-#include "core/protocols/kubernetes/scheduler.h"
-#include "core/protocols/kubernetes/worker_node.h"
+#include "core/protocols/kubernetes/controllers/controller_manager.h"
+#include "core/protocols/kubernetes/node/worker_node.h"
+#include "core/protocols/kubernetes/scheduler/scheduler.h"
 
 namespace netsplit::kubernetes {
 

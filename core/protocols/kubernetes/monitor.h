@@ -4,7 +4,7 @@
 #include <span>
 #include <vector>
 
-#include "core/protocols/kubernetes/etcd.h"
+#include "core/protocols/kubernetes/api_server/etcd.h"
 #include "core/protocols/kubernetes/ledger.h"
 #include "core/sim/monitor.h"
 

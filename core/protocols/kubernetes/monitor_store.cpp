@@ -2,12 +2,12 @@
 #include <algorithm>
 #include <array>
 
-#include "core/protocols/kubernetes/api_server.h"
+#include "core/protocols/kubernetes/api_server/api_server.h"
 #include "core/protocols/kubernetes/claims.h"
-#include "core/protocols/kubernetes/controller_manager.h"
+#include "core/protocols/kubernetes/controllers/controller_manager.h"
 #include "core/protocols/kubernetes/monitor.h"
-#include "core/protocols/kubernetes/policies.h"
-#include "core/protocols/kubernetes/workloads.h"
+#include "core/protocols/kubernetes/objects/policies.h"
+#include "core/protocols/kubernetes/objects/workloads.h"
 
 namespace netsplit::kubernetes {
 namespace {

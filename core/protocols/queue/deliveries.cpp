@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <array>
 
-#include "core/protocols/kubernetes/published.h"
+#include "core/protocols/kubernetes/node/published.h"
 #include "core/protocols/queue/broker.h"
 #include "core/protocols/queue/consumer.h"
 #include "core/protocols/queue/producer.h"

@@ -4,11 +4,11 @@
 #include <charconv>
 #include <utility>
 
+#include "core/edit/draft.h"
 #include "core/protocols/family.h"
-#include "core/scenario/draft.h"
-#include "core/scenario/json_tree.h"
-#include "core/scenario/plain_text.h"
 #include "core/scenario/settings.h"
+#include "core/text/json_tree.h"
+#include "core/text/plain_text.h"
 
 namespace netsplit::search {
 namespace {

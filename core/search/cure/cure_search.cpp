@@ -5,10 +5,10 @@
 #include <utility>
 
 #include "core/base/sort_stably.h"
-#include "core/scenario/json_text.h"
-#include "core/scenario/json_tree.h"
 #include "core/scenario/settings.h"
 #include "core/search/statistics.h"
+#include "core/text/json_text.h"
+#include "core/text/json_tree.h"
 
 namespace netsplit::search {
 namespace {

@@ -5,7 +5,7 @@
 #include <vector>
 
 #include "core/search/cure/candidates.h"
-#include "core/search/sweep_lines.h"
+#include "core/search/sweep/sweep_lines.h"
 
 namespace netsplit::search {
 

@@ -3,7 +3,7 @@
 #include <optional>
 
 #include "core/search/cure/cure_search.h"
-#include "core/search/sweep_trial.h"
+#include "core/search/sweep/sweep_trial.h"
 
 namespace netsplit::search {
 

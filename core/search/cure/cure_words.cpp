@@ -4,11 +4,11 @@
 
 #include <algorithm>
 
+#include "core/link/link.h"
 #include "core/scenario/amount_text.h"
-#include "core/scenario/json_text.h"
-#include "core/scenario/link.h"
-#include "core/scenario/plain_text.h"
 #include "core/search/why/figure.h"
+#include "core/text/json_text.h"
+#include "core/text/plain_text.h"
 
 namespace netsplit::search {
 namespace {

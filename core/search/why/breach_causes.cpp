@@ -6,7 +6,7 @@
 #include "core/checkers/transaction_claims.h"
 #include "core/contracts/kv.h"
 #include "core/scenario/amount_text.h"
-#include "core/search/story_play.h"
+#include "core/search/shrink/story_play.h"
 #include "core/search/transaction_words.h"
 #include "core/search/why/causes.h"
 #include "core/search/why/deposed.h"

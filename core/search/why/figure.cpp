@@ -5,7 +5,7 @@
 #include <algorithm>
 #include <utility>
 
-#include "core/scenario/plain_text.h"
+#include "core/text/plain_text.h"
 #include "core/timeline/measure.h"
 
 namespace netsplit::search {

@@ -4,8 +4,8 @@
 #include <string_view>
 #include <vector>
 
-#include "core/scenario/json_text.h"
 #include "core/search/why/evidence.h"
+#include "core/text/json_text.h"
 
 namespace netsplit::search {
 

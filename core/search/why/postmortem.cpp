@@ -5,8 +5,8 @@
 #include <algorithm>
 #include <variant>
 
+#include "core/link/link.h"
 #include "core/scenario/amount_text.h"
-#include "core/scenario/link.h"
 #include "core/search/why/service_plot.h"
 
 namespace netsplit::search {

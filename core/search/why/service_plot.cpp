@@ -6,7 +6,7 @@
 #include <vector>
 
 #include "core/scenario/amount_text.h"
-#include "core/scenario/plain_text.h"
+#include "core/text/plain_text.h"
 
 namespace netsplit::search {
 namespace {

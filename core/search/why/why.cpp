@@ -3,9 +3,9 @@
 #include <cassert>
 #include <utility>
 
-#include "core/scenario/json_text.h"
-#include "core/scenario/plain_text.h"
 #include "core/search/why/causes.h"
+#include "core/text/json_text.h"
+#include "core/text/plain_text.h"
 
 namespace netsplit::search {
 namespace {

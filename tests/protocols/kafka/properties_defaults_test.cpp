@@ -8,8 +8,8 @@
 #include <vector>
 
 #include "core/protocols/catalog.h"
-#include "core/scenario/plain_text.h"
 #include "core/scenario/scenario.h"
+#include "core/text/plain_text.h"
 
 namespace netsplit::kafka::properties_defaults_test {
 namespace {

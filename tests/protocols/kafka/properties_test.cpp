@@ -7,16 +7,16 @@
 #include <string>
 #include <vector>
 
+#include "core/edit/knobs.h"
+#include "core/edit/references.h"
 #include "core/protocols/family.h"
 #include "core/protocols/kafka/broker.h"
 #include "core/protocols/kafka/consumer.h"
 #include "core/protocols/kafka/controller.h"
 #include "core/protocols/kafka/producer.h"
-#include "core/scenario/json_edit.h"
-#include "core/scenario/json_text.h"
-#include "core/scenario/knobs.h"
 #include "core/scenario/properties_text.h"
-#include "core/scenario/references.h"
+#include "core/text/json_edit.h"
+#include "core/text/json_text.h"
 
 namespace netsplit::kafka::properties_test {
 namespace {

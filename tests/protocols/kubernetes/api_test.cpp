@@ -1,6 +1,6 @@
-#include "core/protocols/kubernetes/api_server.h"
-#include "core/protocols/kubernetes/cluster_objects.h"
-#include "core/protocols/kubernetes/controller_manager.h"
+#include "core/protocols/kubernetes/api_server/api_server.h"
+#include "core/protocols/kubernetes/controllers/controller_manager.h"
+#include "core/protocols/kubernetes/objects/cluster_objects.h"
 #include "tests/protocols/kubernetes/lab.h"
 
 namespace netsplit::kubernetes::api_test {

@@ -1,9 +1,9 @@
-#include "core/protocols/kubernetes/cluster_autoscaler.h"
+#include "core/protocols/kubernetes/cluster_autoscaler/cluster_autoscaler.h"
 
 #include <algorithm>
 #include <optional>
 
-#include "core/protocols/kubernetes/policies.h"
+#include "core/protocols/kubernetes/objects/policies.h"
 #include "tests/protocols/kubernetes/lab.h"
 
 namespace netsplit::kubernetes::cluster_autoscaler_test {

@@ -1,8 +1,8 @@
-#include "core/protocols/kubernetes/console.h"
+#include "core/protocols/kubernetes/kubectl/console.h"
 
 #include <set>
 
-#include "core/protocols/kubernetes/descriptions.h"
+#include "core/protocols/kubernetes/kubectl/descriptions.h"
 #include "core/timeline/description.h"
 #include "tests/protocols/kubernetes/lab.h"
 

@@ -1,9 +1,9 @@
-#include "core/protocols/kubernetes/endpoint_slices.h"
+#include "core/protocols/kubernetes/controllers/endpoint_slices.h"
 
 #include <algorithm>
 
-#include "core/protocols/kubernetes/kube_proxy.h"
-#include "core/protocols/kubernetes/work_queue.h"
+#include "core/protocols/kubernetes/client/work_queue.h"
+#include "core/protocols/kubernetes/network/kube_proxy.h"
 #include "tests/protocols/kubernetes/lab.h"
 
 namespace netsplit::kubernetes::endpoint_slices_test {

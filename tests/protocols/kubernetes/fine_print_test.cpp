@@ -1,6 +1,6 @@
 // Rules of kubectl, the API server and the controllers that show only in corner cases.
-#include "core/protocols/kubernetes/api_server.h"
-#include "core/protocols/kubernetes/pod_messages.h"
+#include "core/protocols/kubernetes/api_server/api_server.h"
+#include "core/protocols/kubernetes/network/pod_messages.h"
 #include "tests/protocols/kubernetes/workloads_lab.h"
 
 namespace netsplit::kubernetes::fine_print_test {

@@ -1,6 +1,6 @@
-#include "core/protocols/kubernetes/api_server.h"
-#include "core/protocols/kubernetes/policies.h"
-#include "core/protocols/kubernetes/worker_node.h"
+#include "core/protocols/kubernetes/api_server/api_server.h"
+#include "core/protocols/kubernetes/node/worker_node.h"
+#include "core/protocols/kubernetes/objects/policies.h"
 #include "tests/protocols/kubernetes/lab.h"
 
 namespace netsplit::kubernetes::kubelet_test {

@@ -5,9 +5,9 @@
 #include <string>
 #include <vector>
 
-#include "core/protocols/kubernetes/etcd.h"
-#include "core/protocols/kubernetes/kubectl.h"
-#include "core/protocols/kubernetes/workloads.h"
+#include "core/protocols/kubernetes/api_server/etcd.h"
+#include "core/protocols/kubernetes/kubectl/kubectl.h"
+#include "core/protocols/kubernetes/objects/workloads.h"
 #include "core/scenario/scenario.h"
 #include "core/sim/world.h"
 

@@ -2,9 +2,9 @@
 #include <algorithm>
 #include <map>
 
-#include "core/protocols/kubernetes/api_server.h"
-#include "core/protocols/kubernetes/cluster_objects.h"
-#include "core/protocols/kubernetes/policies.h"
+#include "core/protocols/kubernetes/api_server/api_server.h"
+#include "core/protocols/kubernetes/objects/cluster_objects.h"
+#include "core/protocols/kubernetes/objects/policies.h"
 #include "tests/protocols/kubernetes/lab.h"
 
 namespace netsplit::kubernetes::load_test {

@@ -2,9 +2,9 @@
 
 #include <catch2/matchers/catch_matchers_string.hpp>
 
-#include "core/protocols/kubernetes/cluster_objects.h"
-#include "core/protocols/kubernetes/manifest_objects.h"
-#include "core/protocols/kubernetes/policies.h"
+#include "core/protocols/kubernetes/manifests/manifest_objects.h"
+#include "core/protocols/kubernetes/objects/cluster_objects.h"
+#include "core/protocols/kubernetes/objects/policies.h"
 #include "tests/protocols/kubernetes/lab.h"
 
 namespace netsplit::kubernetes::manifests_test {

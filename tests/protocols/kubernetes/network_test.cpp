@@ -2,8 +2,8 @@
 #include <catch2/matchers/catch_matchers_string.hpp>
 
 #include "core/checkers/store_watch.h"
-#include "core/protocols/kubernetes/ingress.h"
-#include "core/protocols/kubernetes/worker_node.h"
+#include "core/protocols/kubernetes/network/ingress.h"
+#include "core/protocols/kubernetes/node/worker_node.h"
 #include "core/protocols/queue/broker.h"
 #include "core/protocols/queue/deliveries.h"
 #include "core/protocols/service/client.h"

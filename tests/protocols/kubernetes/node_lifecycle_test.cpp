@@ -1,6 +1,6 @@
 #include <algorithm>
 
-#include "core/protocols/kubernetes/controller_manager.h"
+#include "core/protocols/kubernetes/controllers/controller_manager.h"
 #include "tests/protocols/kubernetes/lab.h"
 #include "tests/thorough.h"
 

@@ -1,5 +1,5 @@
-#include "core/protocols/kubernetes/controller_manager.h"
-#include "core/protocols/kubernetes/replica_calculator.h"
+#include "core/protocols/kubernetes/controllers/controller_manager.h"
+#include "core/protocols/kubernetes/controllers/replica_calculator.h"
 #include "tests/protocols/kubernetes/lab.h"
 
 namespace netsplit::kubernetes::pod_autoscaler_test {

@@ -1,7 +1,7 @@
 // Budgets, quotas and garbage collection.
 #include <algorithm>
 
-#include "core/protocols/kubernetes/controller_manager.h"
+#include "core/protocols/kubernetes/controllers/controller_manager.h"
 #include "tests/protocols/kubernetes/lab.h"
 
 namespace netsplit::kubernetes::policies_test {

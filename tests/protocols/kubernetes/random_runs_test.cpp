@@ -5,8 +5,8 @@
 #include <set>
 
 #include "core/protocols/kubernetes/aims.h"
-#include "core/protocols/kubernetes/cluster_objects.h"
-#include "core/protocols/kubernetes/worker_node.h"
+#include "core/protocols/kubernetes/node/worker_node.h"
+#include "core/protocols/kubernetes/objects/cluster_objects.h"
 #include "tests/thorough.h"
 
 namespace netsplit::kubernetes::random_runs_test {

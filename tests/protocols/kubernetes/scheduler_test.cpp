@@ -1,8 +1,8 @@
-#include "core/protocols/kubernetes/scheduler.h"
+#include "core/protocols/kubernetes/scheduler/scheduler.h"
 
 #include <set>
 
-#include "core/protocols/kubernetes/policies.h"
+#include "core/protocols/kubernetes/objects/policies.h"
 #include "tests/protocols/kubernetes/lab.h"
 
 namespace netsplit::kubernetes::scheduler_test {

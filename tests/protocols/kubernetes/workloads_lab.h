@@ -2,8 +2,8 @@
 #include <algorithm>
 #include <functional>
 
-#include "core/protocols/kubernetes/cluster_objects.h"
-#include "core/protocols/kubernetes/controller_manager.h"
+#include "core/protocols/kubernetes/controllers/controller_manager.h"
+#include "core/protocols/kubernetes/objects/cluster_objects.h"
 #include "tests/protocols/kubernetes/lab.h"
 
 namespace netsplit::kubernetes::lab {

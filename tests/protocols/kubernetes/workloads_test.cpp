@@ -1,5 +1,5 @@
-#include "core/protocols/kubernetes/cluster_objects.h"
-#include "core/protocols/kubernetes/cron.h"
+#include "core/protocols/kubernetes/objects/cluster_objects.h"
+#include "core/protocols/kubernetes/objects/cron.h"
 #include "tests/protocols/kubernetes/workloads_lab.h"
 
 namespace netsplit::kubernetes::workloads_test {

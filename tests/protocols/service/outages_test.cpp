@@ -2,7 +2,7 @@
 #include <fmt/format.h>
 
 #include "core/protocols/service/claims.h"
-#include "core/scenario/plain_text.h"
+#include "core/text/plain_text.h"
 #include "tests/protocols/service/lab.h"
 
 namespace netsplit::service::outages_test {

@@ -6,8 +6,8 @@
 #include "core/protocols/queue/deliveries.h"
 #include "core/protocols/raft/server.h"
 #include "core/protocols/service/claims.h"
-#include "core/scenario/plain_text.h"
 #include "core/scenario/run.h"
+#include "core/text/plain_text.h"
 #include "tests/protocols/service/lab.h"
 
 namespace netsplit::service::stores_test {

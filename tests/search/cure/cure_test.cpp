@@ -2,10 +2,10 @@
 
 #include <set>
 
+#include "core/link/link.h"
 #include "core/protocols/family.h"
-#include "core/scenario/link.h"
 #include "core/search/cure/cure_words.h"
-#include "core/search/sweep.h"
+#include "core/search/sweep/sweep.h"
 #include "scenarios_embedded.h"
 #include "tests/search/shrunk.h"
 

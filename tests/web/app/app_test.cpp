@@ -4,7 +4,7 @@
 #include <cstdlib>
 #include <cstring>
 
-#include "core/scenario/link.h"
+#include "core/link/link.h"
 #include "imgui_internal.h"
 #include "tests/thorough.h"
 #include "tests/web/app/desk.h"

@@ -3,7 +3,7 @@
 #include <set>
 #include <vector>
 
-#include "core/scenario/link.h"
+#include "core/link/link.h"
 #include "tests/web/app/hands.h"
 
 namespace netsplit::awaited_lesson_test {

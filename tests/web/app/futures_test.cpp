@@ -2,7 +2,7 @@
 
 #include <catch2/catch_test_macros.hpp>
 
-#include "core/scenario/link.h"
+#include "core/link/link.h"
 #include "core/scenario/run.h"
 #include "core/scenario/settings.h"
 #include "tests/web/app/desk.h"

@@ -4,7 +4,7 @@
 #include <catch2/catch_test_macros.hpp>
 
 #include "core/scenario/run.h"
-#include "core/search/two_runs.h"
+#include "core/search/compare/two_runs.h"
 
 namespace netsplit::neighbours_test {
 using namespace std::chrono_literals;

@@ -3,7 +3,7 @@
 
 #include <catch2/catch_test_macros.hpp>
 
-#include "core/scenario/link.h"
+#include "core/link/link.h"
 #include "tests/web/app/desk.h"
 
 namespace netsplit::strangers_test {

@@ -1,6 +1,6 @@
 #include <string>
 
-#include "core/scenario/draft.h"
+#include "core/edit/draft.h"
 #include "tests/web/app/hands.h"
 
 namespace netsplit::draw_test {

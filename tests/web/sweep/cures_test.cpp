@@ -3,9 +3,9 @@
 #include <algorithm>
 #include <catch2/catch_test_macros.hpp>
 
-#include "core/scenario/link.h"
+#include "core/link/link.h"
 #include "core/search/cure/cure_words.h"
-#include "core/search/sweep.h"
+#include "core/search/sweep/sweep.h"
 #include "tests/web/sweep/workshop.h"
 
 namespace netsplit::cures_test {

@@ -4,7 +4,7 @@
 #include <catch2/catch_test_macros.hpp>
 #include <cmath>
 
-#include "core/search/sweep_lines.h"
+#include "core/search/sweep/sweep_lines.h"
 #include "tests/web/app/hands.h"
 #include "tests/web/sweep/workshop.h"
 #include "web/sweep/sweep_curve.h"

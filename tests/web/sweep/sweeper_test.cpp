@@ -2,7 +2,7 @@
 
 #include <catch2/catch_test_macros.hpp>
 
-#include "core/search/sweep.h"
+#include "core/search/sweep/sweep.h"
 #include "tests/web/sweep/workshop.h"
 #include "web/sweep/sweep_curve.h"
 #include "web/sweep/sweep_words.h"

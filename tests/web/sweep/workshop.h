@@ -4,7 +4,7 @@
 #include <variant>
 #include <vector>
 
-#include "core/search/sweep.h"
+#include "core/search/sweep/sweep.h"
 #include "tests/web/app/page.h"
 
 namespace netsplit {

@@ -1,6 +1,6 @@
 #include "web/platform/desktop/sweep_threads.h"
 
-#include "core/search/sweep.h"
+#include "core/search/sweep/sweep.h"
 
 namespace netsplit {
 

@@ -5,10 +5,10 @@
 #include <string>
 #include <string_view>
 
-#include "core/scenario/plain_text.h"
+#include "core/link/source.h"
 #include "core/scenario/settings.h"
-#include "core/scenario/source.h"
 #include "core/search/trial.h"
+#include "core/text/plain_text.h"
 
 namespace netsplit::search {
 namespace {

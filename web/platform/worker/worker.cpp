@@ -5,7 +5,7 @@
 #include <memory>
 #include <string>
 
-#include "core/search/sweep.h"
+#include "core/search/sweep/sweep.h"
 
 namespace netsplit::search {
 namespace {

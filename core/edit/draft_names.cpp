@@ -1,0 +1,185 @@
+// Names in a scenario that is drawn: a part that gets another one, or goes, takes along whatever names it.
+#include "core/edit/draft_names.h"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <set>
+#include <utility>
+#include <vector>
+
+#include "core/base/leading_number.h"
+#include "core/edit/parts.h"
+#include "core/edit/references.h"
+#include "core/text/json_edit.h"
+#include "core/text/plain_text.h"
+
+namespace netsplit {
+namespace {
+
+constexpr int kMostRepairs = 400;
+constexpr int kMostOfAPart = 200;
+
+using Names = std::vector<std::string>;
+
+std::string range_of(std::string_view stem, int first, int count) {
+  return count == 1 ? fmt::format("{}{}", stem, first) : fmt::format("{0}{1}..{0}{2}", stem, first, first + count - 1);
+}
+
+bool is_free(const std::string& name, const std::set<std::string>& taken) {
+  const Names names = expand_range(name);
+  return std::none_of(names.begin(), names.end(), [&](const std::string& n) { return taken.contains(n); });
+}
+
+std::set<std::string> names_beside(std::span<const DraftPart> parts, std::size_t but) {
+  std::set<std::string> taken;
+  for (std::size_t i = 0; i < parts.size(); ++i)
+    if (i != but) taken.insert(parts[i].nodes.begin(), parts[i].nodes.end());
+  return taken;
+}
+
+std::string free_range(std::string_view stem, int first, int count, const std::set<std::string>& taken) {
+  while (!is_free(range_of(stem, first, count), taken)) ++first;
+  return range_of(stem, first, count);
+}
+
+/// How a reference to some of the old names is written with the new ones. One to somebody who is gone stays.
+std::string carried_over(const std::string& reference, const Names& before, const Names& now,
+                         const std::string& whole) {
+  const Names named = expand_range(reference);
+  if (named.empty()) return reference;
+  if (named == before) return whole;
+  const auto first = std::find(before.begin(), before.end(), named.front());
+  const auto last = std::find(before.begin(), before.end(), named.back());
+  if (first == before.end() || last == before.end()) return reference;
+  const auto from = static_cast<std::size_t>(first - before.begin());
+  const auto to = std::min(static_cast<std::size_t>(last - before.begin()), now.size() - 1);
+  if (from >= now.size()) return reference;
+  return from == to ? now[from] : now[from] + ".." + now[to];
+}
+
+/// What it takes to give a part these names, wherever it is mentioned.
+Expected<std::vector<Setting>> names_set(std::string_view text, const DraftPart& part, const std::string& whole) {
+  const auto read = References::read(text);
+  if (const auto* error = std::get_if<InputError>(&read)) return *error;
+  const Names now = expand_range(whole);
+  std::vector<Setting> settings;
+  for (const std::string& place : std::get<References>(read).mentions) {
+    const std::string before = plain_json(json_at(text, place));
+    // What happened to one machine doesn't happen to all that stand beside it later.
+    const bool to_one = part.nodes.size() == 1 && place.starts_with("/faults/");
+    const std::string after = carried_over(before, part.nodes, now, to_one ? now.front() : whole);
+    if (after != before) settings.push_back({place, '"' + after + '"'});
+  }
+  return settings;
+}
+
+Expected<std::string> with_names(std::string_view text, const DraftPart& part, const std::string& whole) {
+  const auto settings = names_set(text, part, whole);
+  if (const auto* error = std::get_if<InputError>(&settings)) return *error;
+  std::string next(text);
+  for (const Setting& s : std::get<0>(settings)) next = with_json(next, s.path, s.value);
+  return settled(std::move(next));
+}
+
+std::string counted(const std::vector<DraftPart>& parts, std::size_t part, int count) {
+  const std::string& one = parts.at(part).nodes.front();
+  count = std::clamp(count, 1, kMostOfAPart);
+  if (count == 1) return one;
+  const std::string_view stem = stem_of_part(one);
+  const int first = std::max(1, leading_number(one.substr(stem.size())));
+  return free_range(stem, first, count, names_beside(parts, part));
+}
+
+/// Where a thing stands that can be left out, when something in it is wrong; empty when it has to stay.
+std::string what_may_go(std::string_view text, const std::vector<std::string>& steps) {
+  const std::size_t n = steps.size();
+  const auto first = [&](std::size_t count) {
+    std::string place;
+    for (std::size_t i = 0; i < count; ++i) place = path_to(place, steps[i]);
+    return place;
+  };
+  // One of several names.
+  if (n >= 3 && steps[n - 1].find_first_not_of("0123456789") == std::string::npos &&
+      json_at(text, first(n)).starts_with('"') && json_size(text, first(n - 1)) > 1)
+    return first(n);
+  if (n >= 5 && steps[0] == "nodes" && steps[3] == "steps") return first(5);
+  if (n >= 4 && steps[0] == "nodes" && steps[2] == "config") return first(4);
+  if (n >= 3 && (steps[0] == "expect" || steps[0] == "network")) return first(3);
+  if (n >= 2 && steps[0] != "nodes" && steps[0] != "lesson") return first(2);
+  return n >= 1 && steps[0] == "lesson" ? "/lesson" : "";
+}
+
+/// Whom a role asks may be nobody for now.
+bool names_asked(std::string_view text, const std::vector<std::string>& steps) {
+  if (steps.size() < 4 || steps[0] != "nodes" || steps[3] == "steps") return false;
+  const std::string role = plain_json(json_at(text, fmt::format("/nodes/{}/role", steps[1])));
+  const auto kinds = line_kinds();
+  return std::any_of(kinds.begin(), kinds.end(),
+                     [&](const LineKind& k) { return k.from == role && k.option == steps[3]; });
+}
+
+}  // namespace
+
+std::string_view stem_of_part(std::string_view name) {
+  name = name.substr(0, name.find(".."));
+  const std::size_t last = name.find_last_not_of("0123456789");
+  return name.substr(0, last == std::string_view::npos ? name.size() : last + 1);
+}
+
+std::string free_name(std::span<const DraftPart> parts, std::string_view stem, int count) {
+  const std::set<std::string> taken = names_beside(parts, parts.size());
+  if (count > 1) return free_range(stem, 1, count, taken);
+  return taken.contains(std::string(stem)) ? free_range(stem, 2, 1, taken) : std::string(stem);
+}
+
+Expected<std::string> settled(std::string text) {
+  for (int i = 0; i < kMostRepairs && !is_empty_draft(text); ++i) {
+    const auto loaded = load_scenario(text, "draft");
+    const auto* error = std::get_if<InputError>(&loaded);
+    if (!error) return text;
+    const std::vector<std::string> steps = steps_to(error->path);
+    const std::string place = what_may_go(text, steps);
+    if (place.empty() || json_at(text, place).empty()) return *error;
+    const bool asked = names_asked(text, steps) && json_at(text, place) != "[]" && steps_to(place).size() == 4;
+    text = asked ? with_json(text, place, "[]") : without_json(text, place);
+  }
+  return text;
+}
+
+Expected<std::string> without_part(std::string_view text, std::size_t part) {
+  return settled(without_json(text, fmt::format("/nodes/{}", part)));
+}
+
+Expected<std::string> renamed(std::string_view text, std::size_t part, std::string_view stem) {
+  const auto read = drawn_parts(text);
+  if (const auto* error = std::get_if<InputError>(&read)) return *error;
+  const auto& parts = std::get<0>(read);
+  const int count = static_cast<int>(parts.at(part).nodes.size());
+  const std::string whole = count == 1 ? std::string(stem) : range_of(stem, 1, count);
+  if (!is_name(stem) || expand_range(whole).empty())
+    return InputError{"",
+                      fmt::format("found {}, expected a name of letters and digits, a letter first", in_quotes(stem))};
+  if (!is_free(whole, names_beside(parts, part)))
+    return InputError{"", fmt::format("found {}, expected a name that no other node has", in_quotes(whole))};
+  return with_names(text, parts[part], whole);
+}
+
+Expected<std::string> with_count(std::string_view text, std::size_t part, int count) {
+  const auto read = drawn_parts(text);
+  if (const auto* error = std::get_if<InputError>(&read)) return *error;
+  const auto& parts = std::get<0>(read);
+  return with_names(text, parts.at(part), counted(parts, part, count));
+}
+
+std::vector<Setting> settings_for_more(std::string_view text, std::size_t part, int more) {
+  const auto read = drawn_parts(text);
+  const auto* parts = std::get_if<0>(&read);
+  if (!parts || part >= parts->size()) return {};
+  const int count = static_cast<int>((*parts)[part].nodes.size()) + more;
+  auto settings = names_set(text, (*parts)[part], counted(*parts, part, count));
+  auto* all = std::get_if<0>(&settings);
+  return all ? std::move(*all) : std::vector<Setting>{};
+}
+
+}  // namespace netsplit

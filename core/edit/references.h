@@ -1,0 +1,30 @@
+#pragma once
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "core/scenario/fields/directory.h"
+#include "core/scenario/scenario.h"
+
+namespace netsplit {
+
+/// Who is who in a scenario that may be unfinished, and every place where its text names nodes.
+struct References {
+  struct Entry {
+    std::string name;  ///< as it is written
+    std::string role;
+    std::vector<std::string> nodes;
+  };
+  std::vector<Entry> entries;         ///< of "nodes"
+  std::vector<std::string> mentions;  ///< JSON pointers to names of nodes, ranges, groups and labels
+  Directory directory;
+
+  static Expected<References> read(std::string_view text);
+  /// The entries that a name, a range, a group or a label has nodes of.
+  std::vector<std::size_t> parts_called(std::string_view reference) const;
+};
+
+/// A JSON value without its quotation marks.
+std::string plain_json(std::string_view value);
+
+}  // namespace netsplit

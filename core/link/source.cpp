@@ -1,0 +1,62 @@
+#include "core/link/source.h"
+
+#include <utility>
+
+#include "core/scenario/manifests.h"
+
+namespace netsplit {
+namespace {
+
+bool holds_link(std::string_view text) {
+  const auto first = text.find_first_not_of(" \t\r\n");
+  return first != std::string_view::npos && text[first] != '{' && is_link(text.substr(first));
+}
+
+Expected<Source> as_source(Expected<Scenario> loaded) {
+  if (const auto* error = std::get_if<InputError>(&loaded)) return *error;
+  return Source{std::move(std::get<Scenario>(loaded)), std::nullopt};
+}
+
+Expected<Source> open_linked(const std::string& text, const LoadOptions& options) {
+  auto decoded = decode_link(text);
+  if (const auto* error = std::get_if<InputError>(&decoded)) return *error;
+  auto& opened = std::get<OpenedLink>(decoded);
+  if (!options.seed && !options.mutation && options.settings.empty())
+    return Source{std::move(opened.scenario), std::move(opened.link)};
+  Link& link = opened.link;
+  const LoadOptions merged{options.seed ? options.seed : link.seed, options.mutation ? options.mutation : link.mutation,
+                           options.settings};
+  auto source = as_source(link.scenario_text.empty() ? load_builtin(link.scenario_name, merged)
+                                                     : load_scenario(link.scenario_text, "link", merged));
+  if (auto* s = std::get_if<Source>(&source)) {
+    link.hash = 0;
+    s->link = std::move(link);
+  }
+  return source;
+}
+
+Expected<Source> open_manifests(const std::string& text, const std::string& name, const LoadOptions& options) {
+  const auto cluster = load_builtin(scenario_for_manifests());
+  if (const auto* error = std::get_if<InputError>(&cluster)) return *error;
+  const auto pasted = paste_manifests(std::get<Scenario>(cluster).text, text);
+  if (const auto* error = std::get_if<InputError>(&pasted)) return *error;
+  return as_source(load_scenario(std::get<PastedManifests>(pasted).scenario, name, options));
+}
+
+}  // namespace
+
+bool is_link(std::string_view what) {
+  return what.starts_with("v1.") || what.find("#v") != std::string_view::npos ||
+         what.find("%23v") != std::string_view::npos;
+}
+
+Expected<Source> open_named(const std::string& what, const LoadOptions& options) {
+  return is_link(what) ? open_linked(what, options) : as_source(load_builtin(what, options));
+}
+
+Expected<Source> open_text(const std::string& text, const std::string& name, const LoadOptions& options) {
+  if (looks_like_manifests(text)) return open_manifests(text, name, options);
+  return holds_link(text) ? open_linked(text, options) : as_source(load_scenario(text, name, options));
+}
+
+}  // namespace netsplit

@@ -1,0 +1,104 @@
+#pragma once
+#include <vector>
+
+#include "core/protocols/kubernetes/api_server/census.h"
+#include "core/protocols/kubernetes/api_server/watchers.h"
+#include "core/protocols/raft/core.h"
+
+// The cluster's store: Raft, a revision for each change, transactions that compare revisions, and watches (etcd's "API guarantees").
+// Any member takes a request, passes it to the leader, and answers when it has applied it itself.
+// Simplified: reads go through the log; each write of a transaction has a revision of its own; only the last version of a key can be
+// read; every member compacts its history by its own clock.
+namespace netsplit::kubernetes {
+
+/// What a transaction is for. Only watchers of claims read it.
+struct Purpose {
+  Verb verb = Verb::get;
+  Revision precondition = 0;  ///< about the object of the first op
+  Revision as_of = 0;
+  bool operator==(const Purpose&) const = default;
+};
+
+/// Happens if every key is at the revision that is expected, and otherwise not at all.
+struct Txn {
+  static constexpr std::string_view kName = "txn";
+  struct Op {
+    enum class Action : std::uint8_t { compare, put, erase };
+    Key key;
+    Revision expected = 0;  ///< 0: there is no such key
+    Action action = Action::compare;
+    Ref object;
+    bool operator==(const Op&) const = default;
+  };
+  std::uint64_t id = 0;
+  std::vector<Op> ops;
+  Purpose purpose;
+  void describe(Describer& d) const;
+  std::uint32_t wire_bytes() const;
+  bool operator==(const Txn&) const = default;
+};
+
+/// It writes something other than a lease.
+bool is_news(const Txn& txn);
+
+struct TxnResult {
+  static constexpr std::string_view kName = "txn result";
+  std::uint64_t id = 0;
+  Status status = Status::ok;  ///< or conflict, or unavailable
+  Revision revision = 0;       ///< of the store afterwards
+  std::vector<Ref> objects;    ///< of each op, afterwards
+  void describe(Describer& d) const;
+  bool operator==(const TxnResult&) const = default;
+};
+
+/// An entry of the log: a Txn or a List.
+struct Proposal {
+  static constexpr std::string_view kName = "proposal";
+  NodeId member = kNobody;  ///< that was asked
+  NodeId client = kNobody;
+  Value request;
+  void describe(Describer& d) const { request.describe(d); }
+  std::uint32_t wire_bytes() const { return request.bytes(); }
+  bool operator==(const Proposal&) const = default;
+};
+
+struct Etcd {
+  using Disk = raft::Disk;
+  struct Config {
+    std::vector<NodeId> members;
+    Duration heartbeat_interval = 100ms;
+    Duration election_timeout = 1s;
+    Duration history = 5min;
+    std::int64_t snapshot_count = 10'000;
+    void options(Options& o);
+    bool operator==(const Config&) const = default;
+  };
+  /// What the latest event has done to the store. Claims are judged by it; the protocol never reads it.
+  struct Applied {
+    Purpose purpose;  ///< none for a write to a quota or a budget that goes along
+    Change change;
+    bool operator==(const Applied&) const = default;
+  };
+
+  Config config;
+  Disk disk;  ///< what a start finds; from then on `core.disk` is the truth
+  raft::Core core;
+  Cache store;
+  Derived<Census> census;
+  Watchers watchers;
+  std::vector<Proposal> unled;  ///< wait for a leader
+  std::vector<Applied> latest;
+
+  void start(Outbox& out);
+  bool receive(NodeId from, const Value& message, Outbox& out);
+  void timeout(Timer timer, Outbox& out);
+  void describe(Describer& d) const;
+  bool operator==(const Etcd&) const = default;
+
+ private:
+  void propose(Proposal proposal, Outbox& out);
+  void catch_up(Outbox& out);
+  TxnResult apply(const Txn& txn, Time now);
+};
+
+}  // namespace netsplit::kubernetes

@@ -1,0 +1,72 @@
+#pragma once
+#include <deque>
+#include <map>
+#include <optional>
+#include <set>
+#include <vector>
+
+#include "core/protocols/kubernetes/client/client.h"
+#include "core/protocols/kubernetes/controllers/controller.h"
+
+// A controller's work queue, its workers, and their client's rate limit (client-go's workqueue). A key is in it once, and one worker
+// at most has it. After a failure it comes again with a back-off.
+// Expectations, simplified: a key is not synced again until the cache has its last writes, or for five minutes.
+namespace netsplit::kubernetes {
+
+struct WorkQueue {
+  static constexpr std::size_t kWorkers = 5;
+  struct Work {
+    Plan plan;
+    std::size_t stage = 0;  ///< the next
+    std::size_t open = 0;   ///< writes without an answer
+    bool failed = false;
+    Revision as_of = 0;
+    Revision written = 0;
+    bool operator==(const Work&) const = default;
+  };
+  struct Keyed {
+    Key key;
+    Write write;
+    bool operator==(const Keyed&) const = default;
+  };
+  struct Expectation {
+    Revision revision = 0;
+    Time expires{};
+    bool operator==(const Expectation&) const = default;
+  };
+
+  std::deque<Key> ready;
+  std::set<Key>
+      dirty;  ///< has to be synced: it is ready, or will be when its worker is done and its expectation is met
+  std::map<Key, Work> working;
+  std::map<Key, Expectation> expected;
+  std::map<Key, Time> delayed;
+  std::set<std::pair<Time, Key>> delays;
+  std::map<Key, std::int64_t> failures;
+  RateLimit retries;
+  RateLimit limit;
+  std::deque<Keyed> unsent;
+  std::map<std::uint64_t, Keyed> sent;
+  std::int64_t syncs = 0;
+  std::int64_t writes = 0;
+  /// Those that it has gone on with in the latest event, without knowing what became of a write. Only watchers of claims read it.
+  std::vector<Key> doubted;
+
+  void add(const Key& key);
+  /// The earlier of two moments counts.
+  void add_at(const Key& key, Time at);
+  /// A key for a free worker. REQUIRES: `begin` follows.
+  std::optional<Key> next(Context& c);
+  /// Carries out `c.plan`.
+  void begin(const Key& key, Context& c);
+  /// False when it is the answer to somebody else.
+  bool on_answer(const Client::Answer& answer, Context& c);
+  /// Sends what the limit allows. Gives when there is something to do again, on the clock that never jumps.
+  Time send(Client& client, Context& c);
+  bool operator==(const WorkQueue&) const = default;
+
+  // For work_queue.cpp.
+  void advance(const Key& key, Context& c);
+};
+
+}  // namespace netsplit::kubernetes

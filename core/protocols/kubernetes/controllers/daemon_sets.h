@@ -1,0 +1,47 @@
+#pragma once
+#include "core/protocols/kubernetes/controllers/ownership.h"
+
+// Keeps a pod on each node that a DaemonSet may run on. The scheduler binds it: the pod names its node in its affinity.
+// Follows pkg/controller/daemon (daemon_controller.go, update.go).
+// Simplified: no count of misscheduled pods, and nodes are updated in the order of their names.
+namespace netsplit::kubernetes {
+
+struct DaemonSetController {
+  static constexpr std::string_view kName = "daemonset-controller";
+  struct Daemon {
+    Ref pod;
+    Time ready_since = kForever;
+    bool updated = false;
+    bool terminating = false;
+    bool finished = false;
+    bool operator==(const Daemon&) const = default;
+  };
+  /// A node, as one set sees it.
+  struct Slot {
+    bool exists = false;
+    bool should_run = false;
+    bool may_stay = false;     ///< a NoSchedule taint keeps new pods off, and leaves those that are there
+    std::vector<Daemon> pods;  ///< those that are bound first, and then by age
+    std::int64_t failures = 0;
+    Time last_failure{};  ///< on the clock that never jumps
+    bool operator==(const Slot&) const = default;
+  };
+  /// Made anew for each generation of a set, and kept up to date in between.
+  struct Layout {
+    Uid uid = 0;
+    std::int64_t generation = 0;
+    std::string hash;
+    PodTemplate pod;  ///< with that hash and the automatic tolerations
+    std::map<std::string, Slot> slots;
+    bool operator==(const Layout&) const = default;
+  };
+
+  Adoption adoption{Kind::daemon_set, Kind::pod};
+  std::map<Key, Layout> layouts;
+
+  void notice(const Change& change, Context& c);
+  void sync(const Key& key, Context& c);
+  bool operator==(const DaemonSetController&) const = default;
+};
+
+}  // namespace netsplit::kubernetes

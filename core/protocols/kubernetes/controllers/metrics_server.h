@@ -1,0 +1,38 @@
+#pragma once
+#include <map>
+#include <vector>
+
+#include "core/protocols/kubernetes/controllers/controller.h"
+
+// Asks the kubelets what their pods have used (kubernetes-sigs/metrics-server). CPU is the difference between two answers, so a
+// pod loses its metric when a container restarts or its node leaves a scrape out. A new container is measured from its start.
+// Simplified: it runs inside the leading controller manager, and asks only about the pods of autoscalers' targets.
+namespace netsplit::kubernetes {
+
+struct MetricsServer {
+  struct Point {
+    Time at = kForever;  ///< on its node's clock; kForever: it has had no sample
+    Duration cpu{};
+    bool answered = false;  ///< since the last scrape
+    bool operator==(const Point&) const = default;
+  };
+
+  PodMetrics metrics;
+  std::map<Uid, Point> points;
+  bool scraping = false;
+  Duration resolution{};
+
+  /// After each event, while the manager leads and has its cache.
+  void settle(const ControllerConfig& config, const Cache& cache, Outbox& out);
+  /// False when it is not for this part.
+  bool receive(const Value& message, Outbox& out);
+  bool timeout(Timer timer, const ControllerConfig& config, const Cache& cache, Outbox& out);
+  bool operator==(const MetricsServer&) const = default;
+};
+
+/// Empty when there is none, or it cannot be scaled.
+Ref target_of(const Object& autoscaler, const Cache& cache);
+/// Those that it owns, also through ReplicaSets.
+std::vector<Ref> pods_of_target(const Object& target, const Cache& cache);
+
+}  // namespace netsplit::kubernetes

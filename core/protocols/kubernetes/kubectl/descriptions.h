@@ -1,0 +1,37 @@
+#pragma once
+#include <functional>
+#include <vector>
+
+#include "core/protocols/kubernetes/client/cache.h"
+#include "core/protocols/kubernetes/kubectl/printers.h"
+#include "core/protocols/kubernetes/objects/events.h"
+#include "core/protocols/kubernetes/scheduler/attempt.h"
+
+// `kubectl describe` (kubectl's pkg/describe), as far as objects here have its fields. Of a pod it also tells what kubectl cannot:
+// each attempt of the scheduler, with the verdict on each node.
+namespace netsplit::kubernetes {
+
+/// All that can be looked at.
+struct Sight {
+  const Cache* store = nullptr;
+  std::vector<const Events*> events;
+  std::vector<const Attempts*> attempts;
+  Time now{};
+  std::size_t most = SIZE_MAX;  ///< rows of a table
+};
+
+/// Events that differ only in their time.
+struct Series {
+  const Event* last = nullptr;
+  Time first{};
+  std::int64_t count = 0;
+  /// "10s", "10s (x5 over 2m)"
+  std::string age(Time now) const;
+};
+/// The one that was seen last comes last.
+std::vector<Series> series_of(const Sight& sight, const std::function<bool(const Event&)>& wanted);
+
+/// `attempt`: of a pod, the one whose nodes are shown, from 1; 0: the last.
+void add_description(const Object& object, const Sight& sight, std::size_t attempt, Printout& out);
+
+}  // namespace netsplit::kubernetes

@@ -1,0 +1,73 @@
+#pragma once
+#include <map>
+#include <string>
+#include <vector>
+
+#include "core/base/append_log.h"
+#include "core/protocols/kubernetes/client/client.h"
+#include "core/protocols/kubernetes/kubectl/commands.h"
+#include "core/protocols/kubernetes/objects/image.h"
+
+// Somebody with kubectl and a folder of manifests. A command lists what it is about, and sends its requests one after the other.
+// After a conflict, or when the API is away, it is tried again, as a person would.
+namespace netsplit::kubernetes {
+
+struct Kubectl {
+  struct Config {
+    ConnectionConfig api;
+    ManifestFile first;  ///< is applied at the start
+    std::vector<ManifestFile> files;
+    std::vector<Image> images;
+    void options(Options& o);
+    bool operator==(const Config&) const = default;
+  };
+  struct Disk {
+    static constexpr std::string_view kName = "kubernetes.kubectl";
+    bool applied = false;  ///< the first manifests
+    void describe(Describer& d) const { d.flag("applied", applied); }
+    bool operator==(const Disk&) const = default;
+  };
+  struct Task {
+    CommandLine command;
+    std::uint64_t list = 0;     ///< the id of the list that it waits for
+    std::uint64_t request = 0;  ///< or of the request
+    NodeId server = kNobody;
+    Steps steps;
+    std::size_t next = 0;
+    bool failed = false;
+    bool operator==(const Task&) const = default;
+  };
+  struct Line {
+    Time at{};
+    std::string text;
+    Tone tone = Tone::plain;
+    bool operator==(const Line&) const = default;
+  };
+
+  Config config;
+  Disk disk;
+  Client client;
+  std::map<std::uint32_t, Task> tasks;
+  std::uint32_t begun = 0;
+  std::uint64_t last_list = 0;
+  std::int64_t succeeded = 0;
+  std::int64_t failed = 0;
+  AppendLog<Line> terminal;
+
+  void start(Outbox& out);
+  bool receive(NodeId from, const Value& message, Outbox& out);
+  void timeout(Timer timer, Outbox& out);
+  void describe(Describer& d) const;
+  bool operator==(const Kubectl&) const = default;
+
+ private:
+  void begin(const CommandLine& command, Outbox& out);
+  void look(std::uint32_t id, Outbox& out);
+  void on_listed(std::uint32_t id, const Listed& listed, Outbox& out);
+  void go_on(std::uint32_t id, Outbox& out);
+  void on_answer(std::uint32_t id, const Client::Answer& answer, Outbox& out);
+  void take_answers(Outbox& out);
+  void print(std::string text, Tone tone, const Outbox& out);
+};
+
+}  // namespace netsplit::kubernetes

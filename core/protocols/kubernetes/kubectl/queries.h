@@ -1,0 +1,11 @@
+#pragma once
+#include <string_view>
+
+#include "core/protocols/kubernetes/kubectl/descriptions.h"
+
+// Typed lines that read: `get` and `describe`, with kubectl's words and its most usual flags.
+namespace netsplit::kubernetes {
+
+Printout answer_query(std::string_view line, const Sight& sight);
+
+}  // namespace netsplit::kubernetes

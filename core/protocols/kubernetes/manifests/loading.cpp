@@ -1,0 +1,76 @@
+#include "core/protocols/kubernetes/manifests/loading.h"
+
+#include <set>
+
+#include "core/protocols/kubernetes/cluster_autoscaler/cluster_autoscaler.h"
+#include "core/protocols/kubernetes/kubectl/kubectl.h"
+#include "core/protocols/kubernetes/manifests/manifest_objects.h"
+#include "core/protocols/kubernetes/node/worker_node.h"
+
+namespace netsplit::kubernetes {
+namespace {
+
+std::optional<ManifestProblem> read_files(Kubectl::Config& config, const ManifestTools& tools) {
+  if (auto problem = read_manifest_file(config.first, tools))
+    return ManifestProblem{.path = "manifests", .message = *problem};
+  for (std::size_t i = 0; i < config.files.size(); ++i)
+    if (auto problem = read_manifest_file(config.files[i], tools))
+      return ManifestProblem{.path = "files/" + std::to_string(i) + "/manifests", .message = *problem};
+  return std::nullopt;
+}
+
+std::optional<ManifestProblem> complete_kubectls(std::span<Role> roles, const ManifestTools& tools) {
+  // The nodes of one entry are alike, and their manifests are read once.
+  Role written;
+  for (std::size_t i = 0; i < roles.size(); ++i) {
+    if (!roles[i].as<Kubectl>()) continue;
+    Kubectl kubectl = *roles[i].as<Kubectl>();
+    const bool alike = i > 0 && roles[i - 1].as<Kubectl>() && written.as<Kubectl>()->config == kubectl.config;
+    written = roles[i];
+    if (auto problem = alike ? std::nullopt : read_files(kubectl.config, tools)) {
+      problem->node = node_id(i);
+      return problem;
+    }
+    roles[i] = alike ? roles[i - 1] : Role::of(std::move(kubectl));
+  }
+  return std::nullopt;
+}
+
+}  // namespace
+
+std::vector<std::string> ignored_by(std::span<const Role> roles) {
+  std::set<std::string> all;
+  for (const Role& role : roles) {
+    const auto* kubectl = role.as<Kubectl>();
+    if (!kubectl) continue;
+    all.insert(kubectl->config.first.ignored.begin(), kubectl->config.first.ignored.end());
+    for (const ManifestFile& file : kubectl->config.files) all.insert(file.ignored.begin(), file.ignored.end());
+  }
+  return {all.begin(), all.end()};
+}
+
+std::optional<ManifestProblem> complete_roles(std::span<Role> roles, std::span<const HostSpec> hosts,
+                                              const ManifestTools& tools) {
+  if (auto problem = complete_kubectls(roles, tools)) return problem;
+  std::vector<Image> all;
+  for (const Role& role : roles)
+    if (const auto* kubectl = role.as<Kubectl>())
+      all.insert(all.end(), kubectl->config.images.begin(), kubectl->config.images.end());
+  const Images images(std::move(all));
+  for (std::size_t i = 0; i < roles.size(); ++i) {
+    if (!roles[i].as<WorkerNode>()) continue;
+    WorkerNode node = *roles[i].as<WorkerNode>();
+    Machine& machine = node.config.machine;
+    machine.name = hosts[i].name;
+    machine.images = images;
+    machine.labels.emplace(kHostnameLabel, hosts[i].name);
+    machine.labels.emplace("kubernetes.io/os", "linux");
+    machine.labels.emplace("kubernetes.io/arch", "amd64");
+    if (!hosts[i].zone.empty()) machine.labels.emplace(kZoneLabel, hosts[i].zone);
+    if (!hosts[i].region.empty()) machine.labels.emplace(kRegionLabel, hosts[i].region);
+    roles[i] = Role::of(std::move(node));
+  }
+  return complete_node_groups(roles, hosts);
+}
+
+}  // namespace netsplit::kubernetes

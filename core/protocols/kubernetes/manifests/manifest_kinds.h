@@ -1,0 +1,20 @@
+#pragma once
+#include "core/protocols/kubernetes/manifests/manifest_field.h"
+#include "core/protocols/kubernetes/objects/workloads.h"
+
+// The readers of each kind's fields, with the API's defaults and the rules of its validation that matter here
+// (pkg/apis/*/v1/defaults.go, pkg/apis/*/validation). The names of fields are those of k8s.io/api.
+namespace netsplit::kubernetes {
+
+/// A LabelSelector. A missing one selects nothing.
+Selector read_selector(const ManifestField& field);
+Taint::Effect read_effect(const ManifestField& field);
+/// Its `rest` is what the reading has summed up so far.
+PodSpec read_pod_spec(const ManifestField& field);
+PodTemplate read_pod_template(const ManifestField& field);
+
+/// Gives an object that has its key the rest of its manifest. False when the object would act otherwise here than in a real
+/// cluster, and so is left out.
+bool read_body(const ManifestField& manifest, Object& object);
+
+}  // namespace netsplit::kubernetes

@@ -1,0 +1,181 @@
+#include "core/protocols/kubernetes/manifests/manifest_objects.h"
+
+#include <map>
+#include <utility>
+
+#include "core/protocols/kubernetes/manifests/manifest_kinds.h"
+
+namespace netsplit::kubernetes {
+namespace {
+
+constexpr std::string_view kSampleName = "netsplit-sample";
+/// All kinds of the groups without a dot in their name that are not read.
+constexpr std::string_view kOtherBuiltInKinds =
+    "Binding ComponentStatus ConfigMap ControllerRevision Endpoints Event Eviction Ingress LimitRange NetworkPolicy "
+    "PersistentVolume PersistentVolumeClaim PodSecurityPolicy PodTemplate ReplicationController Scale Secret "
+    "ServiceAccount";
+
+struct ReadManifest {
+  Yaml cleaned;
+  std::string identity;  ///< of two that have the same, the later replaces the earlier
+  Ref object;            ///< empty when it is left out
+};
+
+/// Nothing for a kind that is not read.
+std::optional<Kind> kind_of_manifest(const ManifestField& manifest) {
+  const std::string version = manifest["apiVersion"].required().text();
+  const std::string name = manifest["kind"].required().text();
+  const std::string group = version.substr(0, version.find('/') == std::string::npos ? 0 : version.find('/'));
+  const bool built_in = is_one_of(group, "apps batch autoscaling policy extensions") || group.empty();
+  std::vector<std::string_view> known = words_in(kOtherBuiltInKinds);
+  for (std::size_t i = 0; i < kKinds; ++i) {
+    const auto kind = static_cast<Kind>(i);
+    const KindNames& names = names_of(kind);
+    known.push_back(names.kind);
+    if (names.kind != name || kind == Kind::lease || kind == Kind::controller_revision) continue;
+    if (group != names.group && group.find('.') != std::string::npos)
+      return std::nullopt;  // Knative has a Service, too.
+    const std::string prefix = std::string(names.group) + (names.group.empty() ? "" : "/");
+    const std::string served = prefix + (kind == Kind::autoscaler ? "v2" : "v1");
+    if (version != served && version != prefix + "v1")
+      manifest["apiVersion"].refuse("no matches for kind \"" + name + "\" in version \"" + version + "\"; expected \"" +
+                                    served + '"');
+    return kind;
+  }
+  if (built_in && !is_one_of(name, kOtherBuiltInKinds)) {
+    const std::string meant(manifest.reading().tools.nearest(name, known));
+    manifest["kind"].refuse("no matches for kind \"" + name + "\" in version \"" + version + '"' +
+                            (meant.empty() ? "" : "; did you mean \"" + meant + "\"?"));
+  }
+  return std::nullopt;
+}
+
+/// The kind of its controller, if that runs here. Only that is left of its owners.
+std::string modelled_controller(const ManifestField& metadata) {
+  std::string found;
+  std::vector<Yaml> kept;
+  for (const ManifestField& owner : metadata["ownerReferences"].items()) {
+    const std::string kind = owner["kind"].text();
+    const bool built_in = owner["apiVersion"].text().find('.') == std::string::npos;
+    if (!owner["controller"].flag() || !built_in || !kind_named(kind)) continue;
+    owner.keep_only("kind controller");
+    kept = {owner.value()};
+    found = kind;
+  }
+  if (found.empty())
+    metadata.drop("ownerReferences");
+  else
+    metadata["ownerReferences"].value().items = std::move(kept);
+  return found;
+}
+
+Object read_metadata(const ManifestField& metadata, Kind kind) {
+  metadata.drop(
+      "uid resourceVersion generation creationTimestamp deletionTimestamp deletionGracePeriodSeconds managedFields "
+      "selfLink");
+  if (metadata["name"]) metadata.drop("generateName");
+  metadata.required().with("name generateName namespace labels", "annotations finalizers");
+  Object object{.key = {kind, metadata["namespace"].name(true)}, .labels = Frozen(metadata["labels"].labels())};
+  if (const std::string prefix = metadata["generateName"].text({}, 58); !prefix.empty())
+    object.key.name = prefix + name_suffix(hash_of(prefix), 5);
+  else
+    object.key.name = metadata["name"].required().name(kind == Kind::service || kind == Kind::name_space);
+  if (object.key.space.empty()) object.key.space = "default";
+  if (!names_of(kind).namespaced) object.key.space.clear();
+  return object;
+}
+
+/// Sets `identity` and `object`.
+void read_manifest(ManifestReading& reading, ReadManifest& read) {
+  const ManifestField manifest(reading, read.cleaned);
+  const auto kind = kind_of_manifest(manifest);
+  const std::string kind_name = manifest["kind"].text();
+  const std::string owner = kind ? modelled_controller(manifest["metadata"]) : "";
+  if (!kind || !owner.empty()) {
+    const std::string version = manifest["apiVersion"].text();
+    read.identity = kind_name;
+    if (kind)
+      read.identity += " owned by a " + owner;
+    else if (kind_named(kind_name) && version.find('/') != std::string::npos)
+      read.identity += " of " + version.substr(0, version.find('/'));
+    reading.ignored.insert(read.identity);
+    manifest.keep_only(kind ? "apiVersion kind metadata" : "apiVersion kind");
+    manifest["metadata"].keep_only("ownerReferences");
+    return;
+  }
+  // An exported pod names a node of the cluster that it came from.
+  if (kind == Kind::pod && manifest["metadata"]["uid"]) manifest["spec"].drop("nodeName");
+  manifest.drop("status");
+  Object object = read_metadata(manifest["metadata"], *kind);
+  read.identity = object.key.space + '/' + object.key.text();
+  if (read_body(manifest, object)) read.object = Ref(std::move(object));
+}
+
+/// As they are written, but out of their lists.
+void flatten_lists(std::vector<Yaml> documents, ManifestReading& reading, std::vector<Yaml>& all) {
+  for (Yaml& document : documents) {
+    const ManifestField manifest(reading, document);
+    const ManifestField items = manifest["items"];
+    const std::string kind = manifest["kind"].text();
+    if (kind != "List" && !(kind.ends_with("List") && items))
+      all.push_back(std::move(document));
+    else if (!items.items(100'000).empty())
+      flatten_lists(std::move(items.value().items), reading, all);
+  }
+}
+
+std::vector<ReadManifest> read_all(ManifestReading& reading, std::vector<Yaml>& documents) {
+  std::vector<Yaml> flat;
+  reading.subject = "The manifest";
+  flatten_lists(std::move(documents), reading, flat);
+  documents = std::move(flat);
+  std::vector<ReadManifest> all;
+  for (std::size_t i = 0; i < documents.size() && !reading.problem; ++i) {
+    ReadManifest& read = all.emplace_back(ReadManifest{documents[i]});
+    const ManifestField manifest(reading, read.cleaned);
+    reading.subject = manifest["kind"].text("The manifest");
+    if (const ManifestField name = manifest["metadata"]["name"])
+      reading.subject += " \"" + name.value().text.substr(0, 100) + '"';
+    read_manifest(reading, read);
+  }
+  return all;
+}
+
+}  // namespace
+
+std::optional<std::string> read_manifest_file(ManifestFile& file, const ManifestTools& tools) {
+  std::vector<Yaml> documents;
+  if (auto problem = tools.parse(file.text, documents)) return problem;
+  file.text.clear();  // How it was written is no part of a run's state.
+  ManifestReading reading{tools};
+  std::vector<Ref> objects;
+  for (const ReadManifest& read : read_all(reading, documents))
+    if (read.object) objects.push_back(read.object);
+  file.objects = Frozen(std::move(objects));
+  file.ignored.assign(reading.ignored.begin(), reading.ignored.end());
+  return reading.problem;
+}
+
+std::optional<std::string> add_manifests(std::vector<Yaml>& documents, std::vector<Yaml> pasted,
+                                         const ManifestTools& tools, std::vector<std::string>& taken) {
+  ManifestReading reading{tools};
+  std::vector<ReadManifest> had = read_all(reading, documents);
+  std::vector<ReadManifest> added = read_all(reading, pasted);
+  if (reading.problem) return reading.problem;
+  std::vector<Yaml> all;
+  std::map<std::string, std::size_t> places;
+  const auto put = [&](const std::string& identity, Yaml& document) {
+    const auto [place, is_new] = places.emplace(identity, all.size());
+    (is_new ? all.emplace_back() : all[place->second]) = std::move(document);
+  };
+  for (std::size_t i = 0; i < had.size(); ++i)
+    if (had[i].object->key.name != kSampleName) put(had[i].identity, documents[i]);
+  for (ReadManifest& read : added) {
+    put(read.identity, read.cleaned);
+    if (read.object) taken.push_back(read.object->key.text());
+  }
+  documents = std::move(all);
+  return std::nullopt;
+}
+
+}  // namespace netsplit::kubernetes

@@ -1,0 +1,289 @@
+#include <algorithm>
+#include <utility>
+
+#include "core/protocols/kubernetes/manifests/manifest_kinds.h"
+
+namespace netsplit::kubernetes {
+namespace {
+
+constexpr std::size_t kMostContainers = 50;
+constexpr std::size_t kMostPlacementTerms = 100;
+
+Selector selects_nothing() { return {Requirement{}}; }
+
+void add_expressions(const ManifestField& list, std::string_view operators, Selector& selector) {
+  for (const ManifestField& item : list.items(kMostPlacementTerms)) {
+    item.with("key operator values");
+    const Requirement& r = selector.emplace_back(Requirement{
+        item["key"].required().text(),
+        static_cast<Requirement::Operator>(item["operator"].required().choice(operators)), item["values"].texts()});
+    if (r.op != Requirement::Operator::exists && r.op != Requirement::Operator::does_not_exist)
+      item["values"].required();
+    else if (!r.values.empty())
+      item["values"].refuse("Forbidden: may not be specified when `operator` is 'Exists' or 'DoesNotExist'");
+  }
+}
+
+Selector read_node_term(const ManifestField& term) {
+  term.with("matchExpressions matchFields");
+  Selector selector;
+  add_expressions(term["matchFields"], "In NotIn", selector);
+  for (const ManifestField& item : term["matchFields"].items()) item["key"].choice("metadata.name");
+  // A node's name is its host name here.
+  for (Requirement& r : selector) r.key = kHostnameLabel;
+  add_expressions(term["matchExpressions"], "In NotIn Exists DoesNotExist Gt Lt", selector);
+  return selector.empty() ? selects_nothing() : selector;
+}
+
+PodAffinityTerm read_pod_term(const ManifestField& term, bool anti, std::int64_t weight) {
+  term.with("labelSelector namespaces topologyKey", "namespaceSelector matchLabelKeys mismatchLabelKeys");
+  return {anti, weight, read_selector(term["labelSelector"]), term["namespaces"].texts(),
+          term["topologyKey"].required().text()};
+}
+
+void read_affinity(const ManifestField& affinity, Placement& placement) {
+  constexpr std::string_view kBoth =
+      "requiredDuringSchedulingIgnoredDuringExecution preferredDuringSchedulingIgnoredDuringExecution";
+  const std::vector<std::string_view> names = words_in(kBoth);
+  const ManifestField nodes = affinity.with("nodeAffinity podAffinity podAntiAffinity")["nodeAffinity"].with(kBoth);
+  if (const ManifestField required = nodes[names[0]].with("nodeSelectorTerms"))
+    for (const ManifestField& term : required["nodeSelectorTerms"].required().items(kMostPlacementTerms))
+      placement.required_nodes.push_back(read_node_term(term));
+  for (const ManifestField& term : nodes[names[1]].items(kMostPlacementTerms))
+    placement.preferred_nodes.push_back(
+        {term.with("weight preference")["weight"].required().whole(1, 1, 100), read_node_term(term["preference"])});
+  for (const bool anti : {false, true}) {
+    const ManifestField pods = affinity[anti ? "podAntiAffinity" : "podAffinity"].with(kBoth);
+    for (const ManifestField& term : pods[names[0]].items(kMostPlacementTerms))
+      placement.affinities.push_back(read_pod_term(term, anti, 0));
+    for (const ManifestField& term : pods[names[1]].items(kMostPlacementTerms)) {
+      const std::int64_t weight = term.with("weight podAffinityTerm")["weight"].required().whole(1, 1, 100);
+      placement.affinities.push_back(read_pod_term(term["podAffinityTerm"], anti, weight));
+    }
+  }
+}
+
+Toleration read_toleration(const ManifestField& f) {
+  f.with("key operator value effect tolerationSeconds");
+  Toleration t{f["key"].text(), f["operator"].choice("Equal Exists") == 1, f["value"].text()};
+  if (!f["effect"].text().empty()) t.effect = read_effect(f["effect"]);
+  if (f["tolerationSeconds"]) t.lasts = f["tolerationSeconds"].seconds({}, INT64_MIN);
+  if (t.key.empty() && !t.exists) f["operator"].invalid("operator must be Exists when `key` is empty");
+  if (t.exists && !t.value.empty()) f["value"].invalid("value must be empty when `operator` is 'Exists'");
+  if (t.lasts && t.effect != Taint::Effect::no_execute)
+    f["effect"].invalid("effect must be 'NoExecute' when `tolerationSeconds` is set");
+  return t;
+}
+
+Placement read_placement(const ManifestField& spec) {
+  Placement placement{.node_selector = selector_of(spec["nodeSelector"].labels())};
+  read_affinity(spec["affinity"], placement);
+  for (const ManifestField& f : spec["topologySpreadConstraints"].items(kMostPlacementTerms)) {
+    f.with("maxSkew topologyKey whenUnsatisfiable labelSelector matchLabelKeys",
+           "minDomains nodeAffinityPolicy nodeTaintsPolicy");
+    placement.spread.push_back({f["maxSkew"].required().whole(1, 1), f["topologyKey"].required().text(),
+                                f["whenUnsatisfiable"].required().choice("DoNotSchedule ScheduleAnyway") == 0,
+                                read_selector(f["labelSelector"]), f["matchLabelKeys"].texts()});
+  }
+  for (const ManifestField& f : spec["tolerations"].items(kMostPlacementTerms))
+    placement.tolerations.push_back(read_toleration(f));
+  return placement;
+}
+
+void expect_one_handler(const ManifestField& f, std::string_view handlers) {
+  const std::vector<std::string_view> names = words_in(handlers);
+  const auto count = std::count_if(names.begin(), names.end(), [&](std::string_view name) { return bool(f[name]); });
+  if (count == 0) f.refuse("Required value: must specify a handler type");
+  if (count > 1) f.refuse("Forbidden: may not specify more than 1 handler type");
+}
+
+std::optional<Probe> read_probe(const ManifestField& f, bool readiness) {
+  if (!f) return std::nullopt;
+  f.with("httpGet initialDelaySeconds timeoutSeconds periodSeconds successThreshold failureThreshold",
+         "terminationGracePeriodSeconds", "exec tcpSocket grpc");
+  expect_one_handler(f, "httpGet exec tcpSocket grpc");
+  Probe probe;
+  if (const ManifestField get = f["httpGet"].with("path", {}, "port host scheme httpHeaders protocol")) {
+    get["port"].required();
+    probe.path = get["path"].text("/");
+    if (const std::size_t query = probe.path.find('?'); query != std::string::npos) {
+      get["path"].digest();
+      probe.path.resize(query);
+      get["path"].value().text = probe.path;
+    }
+    if (!probe.path.starts_with('/')) probe.path.insert(0, "/");
+  }
+  probe.initial_delay = f["initialDelaySeconds"].seconds({});
+  // To the API, 0 is the same as nothing.
+  if (const Duration period = f["periodSeconds"].seconds({}); period > 0s) probe.period = period;
+  if (const Duration timeout = f["timeoutSeconds"].seconds({}); timeout > 0s) probe.timeout = timeout;
+  if (const std::int64_t count = f["successThreshold"].whole(0); count > 0) probe.success_threshold = count;
+  if (const std::int64_t count = f["failureThreshold"].whole(0); count > 0) probe.failure_threshold = count;
+  if (!readiness && probe.success_threshold != 1) f["successThreshold"].invalid("must be 1");
+  return probe;
+}
+
+/// The sum of each `sleep N` in a command, also within the script of a shell.
+Duration sleep_in(const Yaml& command) {
+  std::string line;
+  for (const Yaml& word : command.items) line += word.text + ' ';
+  const std::vector<std::string_view> words = words_in(line, " \t\n;&|()'\"");
+  Duration total{};
+  for (std::size_t i = 1; i < words.size(); ++i) {
+    if (words[i - 1] != "sleep" && !words[i - 1].ends_with("/sleep")) continue;
+    const char unit = words[i].back();
+    const std::size_t digits = words[i].size() - (unit == 's' || unit == 'm' || unit == 'h' ? 1 : 0);
+    const std::int64_t milliseconds = parse_cpu(words[i].substr(0, digits)).value_or(0);  // in thousandths, too
+    const std::int64_t factor = unit == 'h' ? 3600 : unit == 'm' ? 60 : 1;
+    total = std::min<Duration>(kLongest, total + std::min<std::int64_t>(milliseconds * factor, kLongest / 1ms) * 1ms);
+  }
+  return total;
+}
+
+Duration read_pre_stop(const ManifestField& hook) {
+  if (!hook) return {};
+  expect_one_handler(hook.with("exec sleep", "httpGet tcpSocket"), "exec sleep httpGet tcpSocket");
+  if (hook["sleep"]) return hook["sleep"].with("seconds")["seconds"].seconds({});
+  const ManifestField command = hook["exec"].with("command")["command"];
+  const Duration sleep = command ? sleep_in(command.value()) : Duration{};
+  if (sleep == Duration{}) {
+    command.ignore();
+    return sleep;
+  }
+  command.digest();
+  std::string seconds = std::to_string(sleep / 1s);
+  if (sleep % 1s != Duration{}) seconds += '.' + std::to_string(1000 + sleep % 1s / 1ms).substr(1);
+  command.value().items = {{Yaml::Shape::text, {}, "sleep"}, {Yaml::Shape::text, {}, seconds}};
+  return sleep;
+}
+
+void read_resources(const ManifestField& f, Container& container) {
+  f.with("requests limits", "claims");
+  for (const std::string_view side : {"requests", "limits"})
+    for (const ManifestField& amount : f[side].members()) {
+      const std::string& name = amount.value().key;
+      if (name == "cpu" || name == "memory") continue;
+      if (name != "ephemeral-storage" && !name.starts_with("hugepages-") && name.find('/') == std::string::npos)
+        amount.refuse("Invalid value: must be a standard resource for containers, such as cpu or memory");
+      amount.ignore();
+    }
+  for (const bool cpu : {true, false}) {
+    const std::string name = cpu ? "cpu" : "memory";
+    const auto part = cpu ? &Resources::cpu : &Resources::memory;
+    const ManifestField request = f["requests"][name];
+    const ManifestField limit = f["limits"][name];
+    container.limits.*part = limit.quantity(cpu);
+    container.requests.*part = (request ? request : limit).quantity(cpu);
+    if (limit && container.requests.*part > container.limits.*part)
+      request.invalid("must be less than or equal to " + name + " limit of " + limit.value().text);
+  }
+}
+
+bool is_latest(std::string_view image) {
+  const std::string_view last = image.substr(image.rfind('/') + 1);
+  return last.substr(0, last.find('@')).ends_with(":latest") || last.find(':') == std::string_view::npos;
+}
+
+Container read_container(const ManifestField& f, bool init) {
+  f.with("name image imagePullPolicy restartPolicy resources ports livenessProbe readinessProbe startupProbe lifecycle",
+         "command args workingDir envFrom env resizePolicy restartPolicyRules volumeMounts volumeDevices "
+         "securityContext stdin stdinOnce tty",
+         "terminationMessagePath terminationMessagePolicy");
+  Container c{f["name"].required().name(true), f["image"].required().text()};
+  c.always_pull = f["imagePullPolicy"].text().empty() ? is_latest(c.image)
+                                                      : f["imagePullPolicy"].choice("Always IfNotPresent Never") == 0;
+  c.sidecar = init && f["restartPolicy"].text() == "Always";
+  if (!c.sidecar) f["restartPolicy"].ignore();
+  read_resources(f["resources"], c);
+  for (const std::string_view name : words_in("startupProbe readinessProbe livenessProbe lifecycle"))
+    if (init && !c.sidecar && f[name])
+      f[name].refuse("Forbidden: may not be set for init containers without restartPolicy=Always");
+  c.startup = read_probe(f["startupProbe"], false);
+  c.readiness = read_probe(f["readinessProbe"], true);
+  c.liveness = read_probe(f["livenessProbe"], false);
+  c.pre_stop = read_pre_stop(f["lifecycle"].with("preStop", "postStart stopSignal")["preStop"]);
+  return c;
+}
+
+void add_containers(const ManifestField& spec, bool init, std::set<std::string>& names, PodSpec& pod) {
+  const bool host_network = spec["hostNetwork"].flag();
+  for (const ManifestField& f :
+       (init ? spec["initContainers"] : spec["containers"].required()).items(kMostContainers)) {
+    const Container& c = (init ? pod.init_containers : pod.containers).emplace_back(read_container(f, init));
+    if (!names.insert(c.name).second) f["name"].refuse("Duplicate value: \"" + c.name + '"');
+    f["ports"].digest();
+    for (const ManifestField& port : f["ports"].items(100)) {
+      const std::int64_t own =
+          port.with("containerPort hostPort", {}, "name protocol hostIP")["containerPort"].required().whole(1, 1,
+                                                                                                            65535);
+      const std::int64_t host = port["hostPort"].whole(host_network ? own : 0, 0, 65535);
+      if (host != 0 && (!init || c.sidecar)) pod.host_ports.push_back(host);
+    }
+  }
+}
+
+void read_resolver(const ManifestField& config, PodSpec& pod) {
+  for (const ManifestField& option : config.with("options", "nameservers searches")["options"].items(100)) {
+    const std::string name = option.with("name value")["name"].required().text();
+    const std::string value = option["value"].text();
+    // The resolver takes no more than 15.
+    if (name == "ndots")
+      pod.ndots = std::min<std::int64_t>(parse_memory(value).value_or(0), 15);
+    else if (name == "single-request" || name == "single-request-reopen")
+      pod.single_request = true;
+    else
+      config.reading().ignored.insert("dnsConfig.options " + name);
+    option.digest();
+  }
+}
+
+}  // namespace
+
+Selector read_selector(const ManifestField& field) {
+  if (!field) return selects_nothing();
+  Selector selector = selector_of(field.with("matchLabels matchExpressions")["matchLabels"].labels());
+  add_expressions(field["matchExpressions"], "In NotIn Exists DoesNotExist", selector);
+  return selector;
+}
+
+Taint::Effect read_effect(const ManifestField& field) {
+  return static_cast<Taint::Effect>(field.required().choice("NoSchedule PreferNoSchedule NoExecute"));
+}
+
+PodSpec read_pod_spec(const ManifestField& spec) {
+  spec.drop("priority preemptionPolicy");
+  spec.required().with(
+      "containers initContainers restartPolicy terminationGracePeriodSeconds priorityClassName nodeName nodeSelector "
+      "affinity tolerations topologySpreadConstraints dnsConfig hostNetwork",
+      "volumes ephemeralContainers activeDeadlineSeconds dnsPolicy serviceAccountName serviceAccount "
+      "automountServiceAccountToken hostPID hostIPC shareProcessNamespace securityContext imagePullSecrets hostname "
+      "subdomain schedulerName hostAliases readinessGates runtimeClassName enableServiceLinks overhead "
+      "setHostnameAsFQDN os hostUsers schedulingGates resourceClaims resources hostnameOverride workloadRef "
+      "schedulingGroup evictionResponders");
+  PodSpec pod;
+  std::set<std::string> names;
+  add_containers(spec, true, names, pod);
+  add_containers(spec, false, names, pod);
+  const std::set<std::int64_t> ports(pod.host_ports.begin(), pod.host_ports.end());
+  pod.host_ports.assign(ports.begin(), ports.end());
+  pod.restart = static_cast<PodSpec::Restart>(spec["restartPolicy"].choice("Always OnFailure Never"));
+  pod.termination_grace = spec["terminationGracePeriodSeconds"].seconds(pod.termination_grace);
+  pod.priority_class = spec["priorityClassName"].name();
+  pod.node_name = spec["nodeName"].text();
+  pod.placement = read_placement(spec);
+  read_resolver(spec["dnsConfig"], pod);
+  if (spec["hostNetwork"].flag()) spec["hostNetwork"].digest();
+  pod.rest = spec.reading().rest;
+  return pod;
+}
+
+PodTemplate read_pod_template(const ManifestField& field) {
+  field.reading().rest = 0;
+  field.reading().rest_from = field.path().size();
+  const ManifestField metadata = field.required().with("metadata spec")["metadata"];
+  metadata.drop("creationTimestamp");
+  metadata.with("labels", "annotations finalizers", "name generateName namespace");
+  return {Frozen(metadata["labels"].labels()), Stanza::of(read_pod_spec(field["spec"]))};
+}
+
+}  // namespace netsplit::kubernetes

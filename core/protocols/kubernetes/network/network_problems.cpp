@@ -1,0 +1,71 @@
+#include "core/protocols/kubernetes/network/network_problems.h"
+
+#include "core/protocols/kubernetes/kubectl/kubectl.h"
+#include "core/protocols/kubernetes/network/ingress.h"
+#include "core/protocols/kubernetes/network/pod_network.h"
+#include "core/protocols/service/problems.h"
+
+namespace netsplit::kubernetes {
+namespace {
+
+bool is_host_name(std::string_view name) {
+  return !name.empty() && name.front() != '.' && name.find("..") == std::string_view::npos &&
+         name.find_first_not_of("abcdefghijklmnopqrstuvwxyz0123456789-.") == std::string_view::npos;
+}
+
+std::optional<ConfigProblem> problem_of_named_step(const service::Step& step, bool serves_dns) {
+  const std::string found = "found \"" + step.balance.name + "\", expected ";
+  if (step.action != service::Step::Do::call)
+    return ConfigProblem{"name", found + "no name: only a call goes by name, and \"to\" names a store or a queue"};
+  if (!is_host_name(step.balance.name))
+    return ConfigProblem{"name", found + "a host name in lower case, without a port, such as \"db\" or \"db.shop\""};
+  if (serves_dns) return ConfigProblem{"name", found + "no name: a name server would have to ask itself for it"};
+  if (!step.to.empty()) return std::nullopt;
+  if (step.fan_out == service::Step::FanOut::all)
+    return ConfigProblem{"fan_out", R"(found "all", expected "one": a call to a Service reaches one of its pods)"};
+  if (step.call.tied)
+    return ConfigProblem{"tied", "found true, expected false: the caller of a Service doesn't know which pods it asks"};
+  return std::nullopt;
+}
+
+std::optional<ConfigProblem> problem_of_image(std::span<const Role> roles, const Image& image) {
+  if (image.lists_every > Duration::zero() && image.lists_every < 10ms)
+    return ConfigProblem{"lists_every", "found less than 10 ms, expected at least that, or 0 for never"};
+  const service::ServiceConfig usual;
+  const service::ServiceConfig& own = image.service;
+  if (own.concurrency == 0 &&
+      (own.queue != usual.queue || own.queue_time != usual.queue_time || own.order != usual.order))
+    return ConfigProblem{"concurrency",
+                         R"(found no limit, expected one: without it "queue", "queue_time" and "order" do nothing)"};
+  std::vector<service::Step> steps = own.steps;
+  for (std::size_t i = 0; i < steps.size(); ++i) {
+    const std::string path = "steps/" + std::to_string(i) + '/';
+    service::Step& step = steps[i];
+    if (step.action == service::Step::Do::call && step.to.empty() && step.balance.name.empty())
+      return ConfigProblem{path + "name",
+                           R"(found nobody to call, expected the "name" of a Service, or nodes in "to")"};
+    if (!goes_by_name(step)) continue;
+    if (auto problem = problem_of_named_step(step, image.serves_dns))
+      return ConfigProblem{path + problem->path, problem->message};
+    if (step.to.empty()) step = {};  // Its Service may be made later.
+  }
+  return service::problem_of_steps(roles, steps);
+}
+
+}  // namespace
+
+std::optional<ConfigProblem> problem_of_images(std::span<const Role> roles, NodeId node) {
+  const std::vector<Image>& images = roles[index_of(node)].as<Kubectl>()->config.images;
+  for (std::size_t i = 0; i < images.size(); ++i)
+    if (auto problem = problem_of_image(roles, images[i]))
+      return ConfigProblem{"images/" + std::to_string(i) + '/' + problem->path, problem->message};
+  return std::nullopt;
+}
+
+std::optional<ConfigProblem> problem_of_ingress(std::span<const Role> roles, NodeId node) {
+  const std::string& name = roles[index_of(node)].as<Ingress>()->config.service;
+  if (is_host_name(name) && name.find('.') == std::string::npos) return std::nullopt;
+  return ConfigProblem{"service", "found \"" + name + "\", expected the name of a Service, such as \"web\""};
+}
+
+}  // namespace netsplit::kubernetes

@@ -1,0 +1,48 @@
+#pragma once
+#include <cstdint>
+#include <string_view>
+#include <vector>
+
+#include "core/contracts/service.h"
+#include "core/protocols/kubernetes/objects/object.h"
+#include "core/protocols/kubernetes/objects/resources.h"
+
+// What a node is asked about its pods.
+namespace netsplit::kubernetes {
+
+/// A request to the address of a pod, sent to its node. The answer is a service::Reply with the request's id; `unavailable`
+/// where nothing listens.
+struct PodRequest {
+  static constexpr std::string_view kName = "request to a pod";
+  Uid pod = 0;
+  service::Request request;
+  void describe(Describer& d) const { request.describe(d); }
+  std::uint32_t wire_bytes() const { return request.wire_bytes(); }
+  bool operator==(const PodRequest&) const = default;
+};
+
+/// The metrics server asks a kubelet.
+struct ScrapePods {
+  static constexpr std::string_view kName = "scrape pods";
+  void describe(Describer&) const {}
+  bool operator==(const ScrapePods&) const = default;
+};
+
+struct PodUsage {
+  static constexpr std::string_view kName = "usage of pods";
+  struct Sample {
+    Uid pod = 0;
+    Duration cpu{};  ///< all that it has used since it began
+    std::int64_t memory = 0;
+    Duration ended_cpu{};  ///< the part of `cpu` that processes have used which have ended
+    Time first_start{};    ///< of the containers that run, on the clock of `at`
+    Time last_start{};
+    bool operator==(const Sample&) const = default;
+  };
+  Time at{};                 ///< on the node's clock that never jumps
+  std::vector<Sample> pods;  ///< those with a running container
+  void describe(Describer& d) const { d.number("pods", as_number(pods.size())); }
+  bool operator==(const PodUsage&) const = default;
+};
+
+}  // namespace netsplit::kubernetes

@@ -1,0 +1,83 @@
+#pragma once
+#include <map>
+#include <set>
+#include <utility>
+#include <vector>
+
+#include "core/protocols/kubernetes/network/resolver.h"
+#include "core/protocols/kubernetes/node/machine.h"
+#include "core/protocols/service/step.h"
+
+// What leaves the containers of a node, and how the answers find their way back. All of them have the node's address, so their
+// requests and kv sessions get names that are the node's own, as in NAT.
+// Simplified: kube-proxy starts only when a container needs it, which spares a large cluster a thousand idle watches.
+namespace netsplit::kubernetes {
+
+struct NetworkConfig {
+  Duration min_sync_period = 1s;
+  Duration sync_time = 100ms;
+  DnsConfig dns;
+  void options(Options& o);
+  bool operator==(const NetworkConfig&) const = default;
+};
+
+/// The cluster's DNS tells where it leads: to a Service, or with `to` out of the cluster.
+inline bool goes_by_name(const service::Step& step) {
+  return step.asks() && !step.balance.name.empty() && step.balance.resolver == kNobody;
+}
+
+struct PodNetwork {
+  struct Call {
+    std::uint32_t process = 0;
+    std::uint64_t id = 0;  ///< by which that knows it
+    Time expires{};
+    NodeId to = kNobody;  ///< of a Service: not known until it is sent
+    Value unsent;
+    bool operator==(const Call&) const = default;
+  };
+  struct Lane {
+    std::uint32_t process = 0;
+    std::uint64_t inner = 0;
+    kv::Session outer;
+    bool operator==(const Lane&) const = default;
+  };
+  struct Delivery {
+    std::uint32_t process = 0;
+    Value message;
+    bool operator==(const Delivery&) const = default;
+  };
+
+  NetworkConfig config;
+  KubeProxy proxy;
+  Resolver resolver;
+  std::uint64_t life = 0;
+  std::map<std::uint64_t, Call> calls;
+  std::set<std::pair<Time, std::uint64_t>> expiries;
+  /// Routers and proxies of stores keep one request for each lane of a node, so no two sessions share one.
+  std::vector<Lane> lanes;
+  std::map<std::pair<std::uint32_t, std::uint64_t>, std::uint32_t> lane_by_user;
+  std::vector<std::uint32_t> free_lanes;
+
+  void start(const NetworkConfig& c, Outbox& out);
+  void need_proxy(const Machine& machine, Outbox& out);
+  /// `to`: whom its balancer has chosen, or nobody for a Service. REQUIRES: need_proxy, if it goes by name.
+  void call(std::uint32_t process, const Ref& pod, const service::Step& step, NodeId to, service::Request request,
+            Outbox& out);
+  void cancel(std::uint32_t process, std::uint64_t id, Outbox& out);
+  void ask_store(std::uint32_t process, NodeId to, kv::Request request, Outbox& out);
+  void forget(std::uint32_t process);
+  /// False when it is for somebody else. Sets `delivery` if it answers a process.
+  bool receive(const Value& message, Delivery& delivery, Outbox& out);
+  bool timeout(Timer timer, Outbox& out);
+  /// Whether a name server on this node has been without the API for too long.
+  bool names_are_stale(const Outbox& out) const;
+  void describe(Describer& d) const;
+  bool operator==(const PodNetwork&) const = default;
+
+  // For pod_network.cpp.
+  std::uint64_t outer_id(std::uint32_t process, std::uint64_t id) const;
+  void drop(std::uint64_t id);
+  void settle(Outbox& out);
+};
+
+}  // namespace netsplit::kubernetes

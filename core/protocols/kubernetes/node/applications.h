@@ -1,0 +1,102 @@
+#pragma once
+#include <map>
+#include <string_view>
+#include <vector>
+
+#include "core/protocols/kubernetes/network/pod_messages.h"
+#include "core/protocols/kubernetes/network/pod_network.h"
+#include "core/protocols/kubernetes/node/node_cpu.h"
+
+// Each container that listens runs a service::Service with the steps of its image. What that asks of its outbox is intercepted: its
+// work waits for the node's cores, and its calls go through the node's network.
+// Simplified: a pod's requests go to its first ordinary container, whatever the port.
+namespace netsplit::kubernetes {
+
+/// A container of a pod; init containers count first.
+struct ContainerId {
+  Uid pod = 0;
+  std::uint32_t index = 0;
+  auto operator<=>(const ContainerId&) const = default;
+};
+
+/// The processes in a node's containers, and their network. The kubelet says when each begins and ends.
+struct Applications {
+  struct Probed {
+    std::uint64_t ticket = 0;
+    bool ok = false;
+    bool operator==(const Probed&) const = default;
+  };
+  struct Listener {
+    Ref pod;
+    std::uint32_t process = 0;  ///< no other on this node has this number
+    bool closed = false;
+    bool hung = false;
+    Duration cpu{};
+    bool operator==(const Listener&) const = default;
+  };
+  struct Due {
+    Time at{};
+    Timer timer;
+    bool operator==(const Due&) const = default;
+  };
+  /// Made when the first request comes: most pods of a large cluster never get one.
+  struct Process {
+    ContainerId container;
+    service::Service service;
+    std::vector<Due> timers;
+    Alarm alarm;
+    bool operator==(const Process&) const = default;
+  };
+
+  std::vector<Probed> probed;  ///< for the kubelet to take
+  /// Containers whose `present` has changed, for the kubelet to take: it ends one that has drained or is out of memory.
+  std::vector<ContainerId> busied;
+  Machine machine;
+  std::map<ContainerId, Listener> listeners;
+  std::map<std::uint32_t, Process> processes;
+  std::map<std::uint32_t, Duration> listers;  ///< processes that list all pods and nodes, and how often
+  NodeCpu cores;
+  PodNetwork network;
+  std::uint32_t last_process = 0;
+  std::uint64_t last_list = 0;
+  std::uint64_t last_message = 0;  ///< all processes number what they publish from this
+  queue::Happenings latest;        ///< what its latest event meant for such messages
+  std::int64_t ok = 0;
+  std::int64_t failed = 0;
+  std::int64_t refused = 0;
+
+  void start(const Machine& m, const NetworkConfig& config, Outbox& out);
+  /// Its process has started up, and takes requests from now on.
+  void listen(const Ref& pod, ContainerId id, Outbox& out);
+  /// It refuses new requests.
+  void close(ContainerId id);
+  /// It answers nothing any more.
+  void hang(ContainerId id);
+  /// Its process is gone, and the requests that it had fail.
+  void end(ContainerId id, Outbox& out);
+  /// Sends it a request that does all its steps. The result comes to `probed`, if ever.
+  void probe(ContainerId id, std::uint64_t ticket, Outbox& out);
+  /// Requests in work or waiting.
+  std::int64_t present(ContainerId id) const;
+  /// What its requests have taken since it began to listen.
+  Duration cpu(ContainerId id) const;
+  /// False when it is for somebody else.
+  bool receive(NodeId from, const Value& message, Outbox& out);
+  bool timeout(Timer timer, Outbox& out);
+  void describe(Describer& d) const;
+  bool operator==(const Applications&) const = default;
+
+  // For applications.cpp. A probe comes from kNobody.
+  const Image& image_of(ContainerId id) const;
+  void make_process(ContainerId id, Outbox& out);
+  void on_request(NodeId from, const PodRequest& request, Outbox& out);
+  void admit(ContainerId id, NodeId from, const service::Request& request, Outbox& out);
+  void answer(NodeId to, service::Reply reply, Outbox& out);
+  void deliver(std::uint32_t process, NodeId from, const Value& message, Outbox& out);
+  void run(std::uint32_t process, const std::function<void(service::Service&)>& handling, Outbox& out);
+  void send_for(std::uint32_t process, Effect effect, Outbox& out);
+  void on_process_timer(std::uint32_t process, Outbox& out);
+  void list_all(std::uint32_t process, Outbox& out);
+};
+
+}  // namespace netsplit::kubernetes

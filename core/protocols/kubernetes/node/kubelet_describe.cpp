@@ -1,0 +1,106 @@
+// What a node tells of itself and of its pods.
+#include <algorithm>
+#include <array>
+
+#include "core/protocols/kubernetes/node/kubelet_timers.h"
+#include "core/protocols/kubernetes/node/worker_node.h"
+
+namespace netsplit::kubernetes {
+namespace {
+
+constexpr std::size_t kMostPodRows = 250;
+
+std::pair<std::string, Tone> state_on_node(const PodWorker& w, bool listed) {
+  if (w.evicted) return {"Evicted", Tone::bad};
+  if (w.pod->is_terminating() || (w.gone && listed)) return {"Terminating", Tone::waiting};
+  for (const ContainerRun& c : w.containers) {
+    const std::string& reason = c.status.reason;
+    if (reason.ends_with("BackOff") || reason == "ErrImagePull" || c.failed) return {reason, Tone::bad};
+  }
+  if (w.is_init(w.reached))
+    return {"Init:" + std::to_string(w.reached) + '/' + std::to_string(w.spec().init_containers.size()), Tone::active};
+  if (w.status.phase == PodStatus::Phase::pending) return {"ContainerCreating", Tone::active};
+  return {w.status.ready ? "Running" : "NotReady", w.status.ready ? Tone::good : Tone::waiting};
+}
+
+/// 3: by its name; 2: by its workload's; 1: by the beginning of its name; 0: not at all. So web-1 is not taken for web-10.
+std::uint64_t how_well_asked_for(const Object& pod, std::string_view asked) {
+  asked = asked.substr(asked.rfind('/') + 1);
+  const bool pattern = asked.ends_with('*');
+  if (pattern) asked.remove_suffix(1);
+  if (!pattern && asked == pod.key.name) return 3;
+  const std::string_view owner = pod.owner.name;
+  const bool has_owner_too = pod.owner.kind == Kind::replica_set || pod.owner.kind == Kind::job;
+  if (asked.empty()) return 0;
+  if (!pattern && (asked == owner || (has_owner_too && asked == owner.substr(0, owner.rfind('-'))))) return 2;
+  return pod.key.name.starts_with(asked) ? 1 : 0;
+}
+
+}  // namespace
+
+std::vector<PodView> WorkerNode::pod_views(Time elapsed) const {
+  std::vector<PodView> views;
+  for (const Uid uid : active) {
+    const PodWorker& w = pods.at(uid);
+    Resources use{0, memory_of(w, elapsed)};
+    for (std::size_t i = 0; i < w.containers.size(); ++i) {
+      const ContainerRun& c = w.containers[i];
+      if (c.is_alive()) use.cpu += idle_cpu_of(w, i);
+      // Requests move the samples on, so an old one means that there were none.
+      if (!c.serves || (elapsed - c.newer.at > 2 * kCpuWindow && applications.present(w.id(i)) == 0)) continue;
+      const bool fresh = elapsed - c.newer.at < kCpuWindow && c.newer.at - c.older.at <= 2 * kCpuWindow;
+      const ContainerRun::CpuSample& since = fresh ? c.older : c.newer;
+      use.cpu +=
+          (applications.cpu(w.id(i)) - since.used) / 1us / std::max<std::int64_t>(1000, (elapsed - since.at) / 1ms);
+    }
+    auto [state, tone] = state_on_node(w, kubelet.listed);
+    views.push_back({w.pod, total_of(w.spec()), use, std::move(state), tone});
+  }
+  return views;
+}
+
+void WorkerNode::describe(Describer& d) const {
+  std::uint64_t asked = 0;
+  std::int64_t ready = 0;
+  for (const Uid uid : active) {
+    const PodWorker& w = pods.at(uid);
+    ready += w.status.ready ? 1 : 0;
+    if (!d.asked_for().empty()) asked = std::max(asked, how_well_asked_for(*w.pod, d.asked_for()));
+  }
+  d.post("host", asked > 0, asked, "a pod");
+  if (booted && !kubelet.runs)
+    d.standing("no kubelet", Tone::bad);
+  else if (!kubelet.registered || !kubelet.node)
+    d.standing("unregistered", Tone::waiting);
+  else if (kubelet.memory_pressure)
+    d.standing("low on memory", Tone::bad);
+  else
+    d.standing("ready", Tone::plain);
+  d.number("pods", as_number(active.size()));
+  d.number("ready pods", ready);
+  d.number("restarts", counts.restarts);
+  d.number("failed probes", counts.failed_probes);
+  d.number("killed out of memory", counts.out_of_memory);
+  d.number("killed after grace period", counts.killed);
+  d.number("evicted pods", counts.evicted);
+  d.number("rejected pods", counts.rejected);
+  d.nested("kubelet", client);
+  applications.describe(d);
+  if (d.fields_only()) return;
+  static constexpr std::array<std::string_view, 5> kColumns{"pod", "state", "restarts", "CPU request",
+                                                            "memory request"};
+  d.table("its pods", kColumns);
+  std::size_t rows = 0;
+  for (auto at = active.begin(); at != active.end() && rows < kMostPodRows; ++at, ++rows) {
+    const PodWorker& w = pods.at(*at);
+    std::int64_t restarts = 0;
+    for (const ContainerRun& c : w.containers) restarts += c.status.restarts;
+    const Resources requests = total_of(w.spec());
+    const auto [state, tone] = state_on_node(w, kubelet.listed);
+    const std::array<std::string, 5> cells{w.pod->key.name, state, std::to_string(restarts), cpu_text(requests.cpu),
+                                           memory_text(requests.memory)};
+    d.row(cells, tone);
+  }
+}
+
+}  // namespace netsplit::kubernetes

@@ -1,0 +1,126 @@
+// Startup, readiness and liveness probes (pkg/kubelet/prober). They tick from when the pod came, and an initial delay only skips
+// ticks. The exception is readiness: that is tried as soon as the kubelet sees a container that has started, and ticks from then.
+#include <algorithm>
+#include <array>
+
+#include "core/protocols/kubernetes/node/worker_node.h"
+
+namespace netsplit::kubernetes {
+namespace {
+
+constexpr Label kContainerUnhealthy{"container unhealthy"};
+constexpr Duration kContainerIsSeen = 1s;  // the period in which a kubelet asks its runtime
+
+const std::optional<Probe>& probe_of(const Container& c, Prober::Type type) {
+  return type == Prober::Type::startup ? c.startup : type == Prober::Type::readiness ? c.readiness : c.liveness;
+}
+
+Duration period_of_probe(const Probe& probe) { return std::max(probe.period, Duration{1s}); }
+
+bool is_probing(const ContainerRun& c, const Prober& p) {
+  if (p.type == Prober::Type::readiness) return c.started;
+  return !c.is_stopping() && c.started == (p.type == Prober::Type::liveness);
+}
+
+void pass_startup(ContainerRun& c, const Container& spec, Time seen) {
+  c.started = true;
+  c.status.ready = !spec.readiness;
+  for (Prober& p : c.probers)
+    if (p.type == Prober::Type::readiness)
+      p.next = tick_from(seen, period_of_probe(*spec.readiness), c.began + spec.readiness->initial_delay);
+}
+
+}  // namespace
+
+void WorkerNode::begin_probes(PodWorker& w, std::size_t i, const Outbox& out) {
+  if (w.runs_once(i)) return;
+  ContainerRun& c = w.containers[i];
+  const Container& spec = w.container(i);
+  const std::vector<Image::DeepPath>& deep = image_of(c).deep_probes;
+  for (const Prober::Type type : {Prober::Type::startup, Prober::Type::readiness, Prober::Type::liveness})
+    if (const std::optional<Probe>& probe = probe_of(spec, type))
+      c.probers.push_back(
+          {.type = type,
+           .deep = !probe->path.empty() && std::count(deep.begin(), deep.end(), Image::DeepPath{probe->path}) > 0,
+           .next = tick_from(w.admitted, period_of_probe(*probe),
+                             c.began + std::max(probe->initial_delay, kContainerIsSeen))});
+  if (!spec.startup) pass_startup(c, spec, out.elapsed() + kContainerIsSeen);
+}
+
+void WorkerNode::run_probes(PodWorker& w, std::size_t i, Outbox& out) {
+  ContainerRun& c = w.containers[i];
+  const Time now = out.elapsed();
+  for (Prober& p : c.probers) {
+    const Probe& probe = *probe_of(w.container(i), p.type);
+    if (std::exchange(p.asleep, false)) p.next = tick_from(p.next, period_of_probe(probe), now);
+    if (p.expires <= now) count_probe(w, i, p, "context deadline exceeded", out);
+    if (!is_probing(c, p) || p.expires != kForever || p.next > now) continue;
+    p.next = tick_from(p.next, period_of_probe(probe), now + Duration{1});
+    if (c.stage != ContainerRun::Stage::listening) {
+      count_probe(w, i, p, "connection refused", out);
+    } else if (!c.hung && !p.deep) {
+      count_probe(w, i, p, nullptr, out);
+    } else {
+      p.expires = now + probe.timeout;
+      if (c.hung) continue;
+      kubelet.probing[p.ticket = ++last_ticket] = w.id(i);
+      applications.probe(w.id(i), p.ticket, out);
+    }
+  }
+}
+
+void WorkerNode::plan_probes(ContainerRun& c, PodWorker::Wake& wake) {
+  for (Prober& p : c.probers) {
+    const bool ok = c.answers();
+    const bool same = p.run > 0 && p.last == ok;
+    const bool settled = p.type == Prober::Type::readiness  ? same && c.status.ready == ok
+                         : p.type == Prober::Type::liveness ? ok && (same || p.run == 0)
+                                                            : false;
+    p.asleep = !is_probing(c, p) || (settled && !(p.deep && ok));
+    wake.by(p.expires != kForever || p.asleep ? p.expires : p.next, PodWorker::Due::probe);
+  }
+}
+
+void WorkerNode::on_probed(const Applications::Probed& probed, Outbox& out) {
+  const auto at = kubelet.probing.find(probed.ticket);
+  if (at == kubelet.probing.end()) return;
+  const ContainerId id = at->second;
+  PodWorker& w = pods.at(id.pod);
+  for (Prober& p : w.containers[id.index].probers)
+    if (p.ticket == probed.ticket)
+      count_probe(w, id.index, p, probed.ok ? nullptr : "HTTP probe failed with statuscode: 503", out);
+  sync_pod(id.pod, out);
+}
+
+/// `failure`: null when it has succeeded.
+void WorkerNode::count_probe(PodWorker& w, std::size_t i, Prober& p, const char* failure, Outbox& out) {
+  static constexpr std::array<const char*, 3> kFailed{
+      "Startup probe failed: ", "Readiness probe failed: ", "Liveness probe failed: "};
+  ContainerRun& c = w.containers[i];
+  const Container& spec = w.container(i);
+  const Probe& probe = *probe_of(spec, p.type);
+  const bool ok = failure == nullptr;
+  kubelet.probing.erase(std::exchange(p.ticket, 0));
+  p.expires = kForever;
+  if (!is_probing(c, p)) return;
+  p.run = std::exchange(p.last, ok) == ok ? p.run + 1 : 1;
+  if (!ok) {
+    ++counts.failed_probes;
+    record(w.pod->key, true, "Unhealthy", std::string(kFailed[static_cast<std::size_t>(p.type)]) + failure, out);
+  }
+  if (p.run < (ok ? probe.success_threshold : probe.failure_threshold)) return;
+  if (p.type == Prober::Type::readiness) {
+    c.status.ready = ok;
+  } else if (!ok) {
+    c.unhealthy = true;
+    out.note(kContainerUnhealthy);
+    stop_container(w, i, w.spec().termination_grace,
+                   "Container " + spec.name + " failed " + (c.started ? "liveness" : "startup") + " probe" +
+                       (spec.sidecar || w.spec().restart != PodSpec::Restart::never ? ", will be restarted" : ""),
+                   out);
+  } else if (p.type == Prober::Type::startup) {
+    pass_startup(c, spec, out.elapsed());
+  }
+}
+
+}  // namespace netsplit::kubernetes

@@ -1,0 +1,58 @@
+#pragma once
+#include <optional>
+#include <span>
+#include <string>
+#include <vector>
+
+#include "core/protocols/catalog.h"
+#include "core/protocols/kubernetes/client/reflector.h"
+#include "core/protocols/kubernetes/objects/image.h"
+#include "core/protocols/kubernetes/objects/placement.h"
+
+namespace netsplit::kubernetes {
+
+/// KubeletConfiguration, with its defaults.
+struct KubeletConfig {
+  std::int64_t lease_seconds = 40;
+  Duration status_update = 10s;
+  Duration status_report = 5min;
+  std::int64_t qps = 50;
+  std::int64_t burst = 100;
+  bool serial_pulls = true;
+  Duration longest_back_off = 300s;
+  std::int64_t eviction_below = 100 * kMebibyte;
+  Duration pressure_transition = 5min;
+  // Kubernetes has no such settings.
+  Duration container_gc{};  ///< 0: the containers of a deleted pod are removed at once
+  Duration delete_jitter{};
+  bool operator==(const KubeletConfig&) const = default;
+};
+
+/// What a node is, for its kubelet and for its containers.
+struct Machine {
+  /// Options as they were written.
+  struct Texts {
+    std::string cpu = "4";
+    std::string memory = "8Gi";
+    std::string labels;
+    std::string taints;
+    std::string eviction = "memory.available<100Mi";
+    bool operator==(const Texts&) const = default;
+  };
+  ConnectionConfig api;
+  Resources allocatable{4000, 8192 * kMebibyte};
+  std::int64_t most_pods = 110;
+  Labels labels;              ///< its own, and those of its name, zone and region
+  std::vector<Taint> taints;  ///< that it registers with
+  KubeletConfig kubelet;
+  Texts texts;
+  // From the rest of the scenario.
+  std::string name;
+  Images images;
+  void options(Options& o);
+  /// Sets what `texts` say, up to the first that is wrong.
+  std::optional<ConfigProblem> read_texts();
+  bool operator==(const Machine&) const = default;
+};
+
+}  // namespace netsplit::kubernetes

@@ -1,0 +1,68 @@
+#include "core/protocols/kubernetes/node/node_cpu.h"
+
+namespace netsplit::kubernetes {
+namespace {
+
+constexpr Label kSliceOver{"CPU slice"};
+constexpr Duration kCfsPeriod = 100ms;
+constexpr Duration kLongestSlice = 20ms;
+constexpr std::int64_t kMostMillicores = 1'000'000;
+
+}  // namespace
+
+void NodeCpu::add(std::uint32_t process, const Container& container, Duration work, Timer done, Outbox& out) {
+  Group& group = groups[process];
+  group.weight = std::clamp<std::int64_t>(container.requests.cpu, 2, kMostMillicores);
+  // The kubelet sets no quota below 1 ms.
+  if (container.limits.cpu > 0)
+    group.quota = kCfsPeriod / 1000 * std::clamp<std::int64_t>(container.limits.cpu, 10, kMostMillicores);
+  group.waiting.push_back({process, done, work, {}});
+  dispatch(out);
+}
+
+bool NodeCpu::timeout(Timer timer, std::vector<Task>& ran, Outbox& out) {
+  if (!timer.is(kSliceOver)) return false;
+  alarm.rang();
+  for (; !running.empty() && running.begin()->first <= out.elapsed(); running.erase(running.begin())) {
+    const Task& task = running.begin()->second;
+    const auto group = groups.find(task.process);
+    if (group == groups.end()) continue;
+    ran.push_back(task);
+    if (task.left > Duration::zero()) group->second.waiting.push_front(task);
+  }
+  dispatch(out);
+  return true;
+}
+
+void NodeCpu::dispatch(Outbox& out) {
+  const Time now = out.elapsed();
+  const Time period = now - now % kCfsPeriod;
+  const std::int64_t capacity = std::clamp<std::int64_t>(millicores, 1, kMostMillicores);
+  const std::int64_t cores = (capacity + 999) / 1000;
+  while (as_number(running.size()) < cores) {
+    Group* next = nullptr;
+    for (auto& [process, group] : groups) {
+      if (group.waiting.empty()) continue;
+      if (std::exchange(group.period, period) != period) group.used = {};
+      if (group.quota > Duration::zero() && group.used >= group.quota)
+        alarm.set(period + kCfsPeriod, {kSliceOver}, out);
+      else if (!next || group.virtual_time < next->virtual_time)
+        next = &group;
+    }
+    if (!next) break;
+    Task task = next->waiting.front();
+    next->waiting.pop_front();
+    task.slice = std::min(task.left, kLongestSlice);
+    if (next->quota > Duration::zero()) task.slice = std::min(task.slice, next->quota - next->used);
+    task.left -= task.slice;
+    next->used += task.slice;
+    // Sleep earns no credit.
+    virtual_time = std::max(virtual_time, next->virtual_time);
+    next->virtual_time = virtual_time + 1 + task.slice.count() / next->weight;
+    // With a fraction of a core, all cores are a little slower.
+    running.emplace(now + task.slice * (cores * 1000) / capacity, task);
+  }
+  if (!running.empty()) alarm.set(running.begin()->first, {kSliceOver}, out);
+}
+
+}  // namespace netsplit::kubernetes

@@ -1,0 +1,95 @@
+#include "core/protocols/kubernetes/objects/image.h"
+
+#include <array>
+
+namespace netsplit::kubernetes {
+namespace {
+
+/// A service's options, without those that are about its node.
+class OfContainer final : public Options {
+ public:
+  explicit OfContainer(Options& o) : o_(o) {}
+  void duration(std::string_view n, Duration& v, Duration lo, Duration hi, std::string_view doc) override {
+    o_.duration(n, v, lo, hi, doc);
+  }
+  void integer(std::string_view n, std::int64_t& v, std::int64_t lo, std::int64_t hi, std::string_view doc) override {
+    o_.integer(n, v, lo, hi, doc);
+  }
+  void ratio(std::string_view n, Ratio& v, std::string_view doc) override { o_.ratio(n, v, doc); }
+  void flag(std::string_view, bool&, std::string_view) override {}
+  void text(std::string_view, std::string&, std::size_t, std::string_view) override {}
+  void choice(std::string_view n, int& v, std::span<const std::string_view> names, std::string_view doc) override {
+    if (n != "mutation") o_.choice(n, v, names, doc);
+  }
+  void distribution(std::string_view, Distribution&, std::string_view) override {}
+  void node(std::string_view, NodeId&, std::string_view) override {}
+  void nodes(std::string_view, std::vector<NodeId>&, std::string_view) override {}
+  void items(std::string_view n, std::size_t longest, const std::function<void(Options&)>& item,
+             std::string_view doc) override {
+    if (n == "steps") o_.items(n, longest, item, doc);
+  }
+  bool reading() const override { return o_.reading(); }
+
+ private:
+  Options& o_;
+};
+
+/// 0: not at all.
+int how_well_named(std::string_view name, std::string_view image) {
+  const auto ends_in_it = [&](std::string_view text) {
+    return text == name || (text.ends_with(name) && text[text.size() - name.size() - 1] == '/');
+  };
+  if (ends_in_it(image)) return 4;
+  image = image.substr(0, image.find('@'));
+  if (ends_in_it(image)) return 3;
+  const std::size_t tag = image.find_last_of(":/");
+  if (tag != std::string_view::npos && image[tag] == ':' && ends_in_it(image.substr(0, tag))) return 2;
+  return name == "*" ? 1 : 0;
+}
+
+}  // namespace
+
+void Image::DeepPath::options(Options& o) { o.text("path", path, 200, "The path of the probe's httpGet."); }
+
+void Image::options(Options& o) {
+  static constexpr std::array<std::string_view, 3> kOnTerm{"exit", "drain", "ignore"};
+  o.text("name", name, 300, "The image with its tag; or without, for all its tags; or * for all other images.");
+  o.flag("exists", exists, "Whether the registry has it.");
+  o.duration("pull", pull, 0s, 1h, "How long a node takes to pull it.");
+  o.integer("size_mb", size_mb, 1, 100'000,
+            "Its size in megabytes. The scheduler prefers nodes that have a large image.");
+  o.distribution("start", start, "How long its process takes until it listens.");
+  o.one_of(
+      "on_term", on_term, kOnTerm,
+      "What it does at SIGTERM: end at once, refuse new requests and finish the others, or go on until it is killed.");
+  o.duration("runs_for", runs_for, 0s, 8760h,
+             "When its process ends by itself. 0 means never, but 2 s in an init container or a Job.");
+  o.ratio("fails", fails, "The share of these runs that end with an error.");
+  o.duration("hangs_after", hangs_after, 0s, 8760h, "When its process stops answering; 0 means never.");
+  o.integer("idle_millicores", idle_millicores, 0, 1'000'000, "The CPU that it uses without requests.");
+  o.integer("memory_mi", memory_mi, 0, 10'000'000, "The memory that it uses without requests, in MiB.");
+  o.integer("memory_ki_per_request", memory_ki_per_request, 0, 10'000'000,
+            "The memory for each request that it is working on or that waits, in KiB.");
+  o.integer("leak_ki_per_second", leak_ki_per_second, 0, 10'000'000, "How fast its memory grows, in KiB a second.");
+  o.list("deep_probes", deep_probes, 4,
+         "HTTP probes that do all the steps of a request. Other probes ask only whether the process answers.");
+  o.flag("serves_dns", serves_dns, "Whether it is the cluster's name server, behind the Service kube-system/kube-dns.");
+  o.duration("lists_every", lists_every, 0s, 24h,
+             "How often it lists all pods and nodes from the API server, as some agents do; 0 means never.");
+  OfContainer own(o);
+  service.options(own);
+}
+
+const Image& image_named(const Images& images, std::string_view image) {
+  static const Image kOrdinary;
+  const Image* best = &kOrdinary;
+  int best_fit = 0;
+  for (const Image& each : *images)
+    if (const int fit = how_well_named(each.name, image); fit > best_fit) {
+      best = &each;
+      best_fit = fit;
+    }
+  return *best;
+}
+
+}  // namespace netsplit::kubernetes

@@ -1,0 +1,47 @@
+#pragma once
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "core/base/options.h"
+#include "core/protocols/kubernetes/objects/frozen.h"
+#include "core/protocols/kubernetes/objects/resources.h"
+#include "core/protocols/service/service.h"
+
+// What a container does. No manifest says that, so it stands beside them, by the name of the image.
+namespace netsplit::kubernetes {
+
+struct Image {
+  enum class OnTerm : std::uint8_t { exit, drain, ignore };
+  /// An HTTP probe of this path does all the steps of a request. Any other asks only whether the process answers.
+  struct DeepPath {
+    std::string path;
+    void options(Options& o);
+    bool operator==(const DeepPath&) const = default;
+  };
+  std::string name;  ///< "web:v2", or "web" for all its tags, or "*" for all other images
+  bool exists = true;
+  Duration pull = 2s;
+  std::int64_t size_mb = 100;
+  Distribution start = Distribution::constant(1s);  ///< until it listens
+  OnTerm on_term = OnTerm::drain;
+  Duration runs_for{};  ///< 0: for ever, but 2 s as an init container or in a pod that is not always restarted
+  Ratio fails;          ///< of the runs that end
+  Duration hangs_after{};
+  std::int64_t idle_millicores = 0;
+  std::int64_t memory_mi = 20;
+  std::int64_t memory_ki_per_request = 0;  ///< that is there
+  std::int64_t leak_ki_per_second = 0;
+  std::vector<DeepPath> deep_probes;
+  bool serves_dns = false;
+  Duration lists_every{};  ///< all pods and nodes, from the API server
+  service::ServiceConfig service;
+  void options(Options& o);
+  bool operator==(const Image&) const = default;
+};
+using Images = Frozen<std::vector<Image>>;
+
+/// The one that names it best; the ordinary one if none does. Registry and path may be left out of a name.
+const Image& image_named(const Images& images, std::string_view image);
+
+}  // namespace netsplit::kubernetes

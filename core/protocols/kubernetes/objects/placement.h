@@ -1,0 +1,81 @@
+#pragma once
+#include <optional>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "core/protocols/kubernetes/objects/object.h"
+
+// Where a pod may run, and where it would like to.
+namespace netsplit::kubernetes {
+
+inline constexpr std::string_view kHostnameLabel = "kubernetes.io/hostname";
+inline constexpr std::string_view kZoneLabel = "topology.kubernetes.io/zone";
+inline constexpr std::string_view kRegionLabel = "topology.kubernetes.io/region";
+inline constexpr std::string_view kNotReadyTaint = "node.kubernetes.io/not-ready";
+inline constexpr std::string_view kUnreachableTaint = "node.kubernetes.io/unreachable";
+inline constexpr std::string_view kUnschedulableTaint = "node.kubernetes.io/unschedulable";
+inline constexpr std::string_view kMemoryPressureTaint = "node.kubernetes.io/memory-pressure";
+
+struct Taint {
+  enum class Effect : std::uint8_t { no_schedule, prefer_no_schedule, no_execute };
+  std::string key;
+  std::string value;
+  Effect effect = Effect::no_schedule;
+  Time added{};
+  bool operator==(const Taint&) const = default;
+};
+
+struct Toleration {
+  std::string key;      ///< empty, with `exists`: every taint
+  bool exists = false;  ///< the operator; otherwise Equal
+  std::string value;
+  std::optional<Taint::Effect> effect;  ///< nothing: all
+  std::optional<Duration> lasts;        ///< tolerationSeconds
+  bool tolerates(const Taint& taint) const {
+    return (!effect || *effect == taint.effect) && (key.empty() || key == taint.key) &&
+           (exists || value == taint.value);
+  }
+  bool operator==(const Toleration&) const = default;
+};
+
+struct PreferredNodes {
+  std::int64_t weight = 1;
+  Selector selector;
+  bool operator==(const PreferredNodes&) const = default;
+};
+
+struct PodAffinityTerm {
+  bool anti = false;
+  std::int64_t weight = 0;  ///< 0: it is required
+  Selector selector;
+  std::vector<std::string> spaces;  ///< none: the pod's own
+  std::string topology_key;
+  bool operator==(const PodAffinityTerm&) const = default;
+};
+
+struct SpreadConstraint {
+  std::int64_t max_skew = 1;
+  std::string topology_key;
+  bool required = true;  ///< DoNotSchedule
+  Selector selector;
+  std::vector<std::string> match_label_keys;
+  bool operator==(const SpreadConstraint&) const = default;
+};
+
+struct Placement {
+  Selector node_selector;
+  std::vector<Selector> required_nodes;  ///< any of them, if there are some
+  std::string only_node;                 ///< matchFields on metadata.name, as a DaemonSet gives its pods
+  std::vector<PreferredNodes> preferred_nodes;
+  std::vector<PodAffinityTerm> affinities;
+  std::vector<SpreadConstraint> spread;
+  std::vector<Toleration> tolerations;
+
+  /// By its selector and its required node affinity.
+  bool selects(const Object& node) const;
+  bool tolerates(const Taint& taint) const;
+  bool operator==(const Placement&) const = default;
+};
+
+}  // namespace netsplit::kubernetes

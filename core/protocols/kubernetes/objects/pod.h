@@ -1,0 +1,92 @@
+#pragma once
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "core/protocols/kubernetes/objects/object.h"
+#include "core/protocols/kubernetes/objects/placement.h"
+#include "core/protocols/kubernetes/objects/resources.h"
+
+// core/v1 Pod, with the API's defaults.
+namespace netsplit::kubernetes {
+
+struct Probe {
+  std::string path;  ///< of httpGet; empty for the other handlers
+  Duration initial_delay{};
+  Duration period = 10s;
+  Duration timeout = 1s;
+  std::int64_t success_threshold = 1;
+  std::int64_t failure_threshold = 3;
+  bool operator==(const Probe&) const = default;
+};
+
+struct Container {
+  std::string name;
+  std::string image;
+  bool always_pull = false;
+  bool sidecar = false;  ///< an init container with restartPolicy Always
+  Resources requests;    ///< a limit without a request is the request, too
+  Resources limits;      ///< 0: none
+  std::optional<Probe> startup;
+  std::optional<Probe> readiness;
+  std::optional<Probe> liveness;
+  Duration pre_stop{};  ///< how long its hook takes
+  bool operator==(const Container&) const = default;
+};
+
+struct PodSpec {
+  enum class Restart : std::uint8_t { always, on_failure, never };
+  std::vector<Container> init_containers;
+  std::vector<Container> containers;
+  Restart restart = Restart::always;
+  Duration termination_grace = 30s;
+  std::string priority_class;
+  std::int64_t priority = 0;  ///< set at admission
+  bool preempts = true;       ///< the same
+  std::string node_name;      ///< of a template; a pod has it in Object::node
+  Placement placement;
+  std::vector<std::int64_t> host_ports;
+  std::int64_t ndots = 5;
+  bool single_request = false;  ///< its resolver doesn't ask for A and AAAA from one socket at once
+  std::uint64_t rest = 0;       ///< a hash of what is not modelled: a change of it is a new template all the same
+  bool operator==(const PodSpec&) const = default;
+};
+
+struct ContainerStatus {
+  enum class State : std::uint8_t { waiting, running, terminated };
+  State state = State::waiting;
+  std::string reason;  ///< "CrashLoopBackOff", "OOMKilled", "Completed"
+  std::string last_reason;
+  bool ready = false;
+  std::int64_t restarts = 0;
+  Time since{};
+  bool operator==(const ContainerStatus&) const = default;
+};
+
+struct PodStatus {
+  enum class Phase : std::uint8_t { pending, running, succeeded, failed };
+  Phase phase = Phase::pending;
+  bool ready = false;
+  Time ready_changed{};
+  Time started = kForever;  ///< when the kubelet took it
+  std::string reason;       ///< "Unschedulable", "Evicted", "OutOfcpu"
+  std::string message;
+  std::string nominated_node;
+  std::vector<ContainerStatus> containers;  ///< the init containers first
+  bool operator==(const PodStatus&) const = default;
+};
+
+enum class Qos : std::uint8_t { best_effort, burstable, guaranteed };
+Qos qos_of(const PodSpec& spec);
+/// What the scheduler counts: its containers and sidecars, or an init container that needs more. `requests` or `limits`.
+Resources total_of(const PodSpec& spec, Resources Container::*which = &Container::requests);
+
+inline const PodSpec& pod_spec(const Object& pod) { return pod.spec.as<PodSpec>(); }
+inline const PodStatus& pod_status(const Object& pod) { return pod.status.as<PodStatus>(); }
+inline bool is_finished(const Object& pod) { return pod_status(pod).phase >= PodStatus::Phase::succeeded; }
+/// Neither finished nor being deleted: what a ReplicaSet counts.
+inline bool is_active(const Object& pod) { return !pod.is_terminating() && !is_finished(pod); }
+/// Active and ready: what a disruption budget counts.
+inline bool is_healthy(const Object& pod) { return is_active(pod) && pod_status(pod).ready; }
+
+}  // namespace netsplit::kubernetes

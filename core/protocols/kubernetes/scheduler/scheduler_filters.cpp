@@ -1,0 +1,216 @@
+#include <algorithm>
+
+#include "core/protocols/kubernetes/scheduler/scheduler_plugins.h"
+
+namespace netsplit::kubernetes::scheduling {
+
+void Tally::add(const Cohort& cohort, std::int64_t each) {
+  for (const Cohort::Share& share : cohort.shares) add(share.slot, share.pods * each);
+}
+
+Tally& tally_for(std::vector<Tally>& tallies, const Topology& topology) {
+  for (Tally& tally : tallies)
+    if (tally.topology == &topology) return tally;
+  return tallies.emplace_back(topology);
+}
+
+bool is_about(const PodAffinityTerm& term, const Object& owner, const Object& other) {
+  const bool in_space = term.spaces.empty()
+                            ? owner.key.space == other.key.space
+                            : std::find(term.spaces.begin(), term.spaces.end(), other.key.space) != term.spaces.end();
+  return in_space && matches(term.selector, *other.labels);
+}
+
+Selector spread_selector(const SpreadConstraint& constraint, const Object& pod) {
+  Selector selector = constraint.selector;
+  for (const std::string& key : constraint.match_label_keys)
+    if (const auto label = pod.labels->find(key); label != pod.labels->end())
+      selector.push_back({key, Requirement::Operator::in, {label->second}});
+  return selector;
+}
+
+bool spread_counts(const Selector& selector, const Object& pod, const Object& other) {
+  return !selector.empty() && !other.is_terminating() && other.key.space == pod.key.space &&
+         matches(selector, *other.labels);
+}
+
+Filters::Filters(Fleet& of, const Ref& pod)
+    : fleet((of.trim(), of)), own(tenant_of(pod)), spec(pod_spec(*pod)), liking(of.liking(spec.placement)) {
+  prepare_spread();
+  prepare_affinities();
+}
+
+bool Filters::has_spread_labels(Slot slot) const {
+  return std::all_of(spreads_.begin(), spreads_.end(), [&](const Spread& s) { return s.pods.covers(slot); });
+}
+
+void Filters::prepare_spread() {
+  for (const SpreadConstraint& c : spec.placement.spread) {
+    if (!c.required) continue;
+    Spread& s = spreads_.emplace_back(Spread{Tally(fleet.topology(c.topology_key)), spread_selector(c, *own.pod)});
+    s.slack = c.max_skew - (spread_counts(s.selector, *own.pod, *own.pod) ? 1 : 0);
+  }
+  if (spreads_.empty()) return;
+  std::vector<std::uint8_t> eligible(fleet.sites.size());
+  for (const Slot slot : fleet.order()) eligible[slot] = selects(slot) && has_spread_labels(slot);
+  for (Spread& s : spreads_) {
+    for (const Cohort* cohort : fleet.selected(s.selector))
+      if (spread_counts(s.selector, *own.pod, *cohort->sample))
+        for (const Cohort::Share& share : cohort->shares) s.pods.add(share.slot, eligible[share.slot] ? share.pods : 0);
+    // The two emptiest domains give the minimum, whatever is supposed of one node.
+    for (const Slot slot : fleet.order()) {
+      const std::uint32_t domain = s.pods.topology->domain[slot];
+      if (!eligible[slot] || domain == s.emptiest) continue;
+      const std::int64_t pods = s.pods.at(slot);
+      s.second_least = std::min(s.second_least, std::max(s.least, pods));
+      if (pods < s.least) s.least = pods, s.emptiest = domain;
+    }
+  }
+}
+
+/// Only a pod that matches all terms satisfies any of them.
+bool Filters::is_wanted(const Object& other) const {
+  return std::all_of(wanted_.begin(), wanted_.end(), [&](const Term& t) { return is_about(*t.term, *own.pod, other); });
+}
+
+void Filters::prepare_affinities() {
+  for (const PodAffinityTerm& term : spec.placement.affinities)
+    if (term.weight == 0) (term.anti ? shunned_ : wanted_).push_back({&term, Tally(fleet.topology(term.topology_key))});
+  for (Term& t : wanted_) {
+    for (const Cohort* cohort : fleet.selected(t.term->selector))
+      if (is_wanted(*cohort->sample)) t.pods.add(*cohort, 1);
+    for (const std::int64_t pods : t.pods.by_domain) wanted_found_ += pods;
+  }
+  for (Term& t : shunned_)
+    for (const Cohort* cohort : fleet.selected(t.term->selector))
+      if (is_about(*t.term, *own.pod, *cohort->sample)) t.pods.add(*cohort, 1);
+  for (const std::uint64_t id : fleet.with_affinities) {
+    const Cohort& cohort = fleet.cohorts.find(id)->second;
+    for (const PodAffinityTerm& term : pod_spec(*cohort.sample).placement.affinities)
+      if (term.anti && term.weight == 0 && is_about(term, *cohort.sample, *own.pod))
+        tally_for(shunning_, fleet.topology(term.topology_key)).add(cohort, 1);
+  }
+}
+
+std::int64_t Filters::clashes_with(const Tenant& other) const {
+  const std::vector<std::int64_t>& ports = pod_spec(*other.pod).host_ports;
+  return std::find_first_of(ports.begin(), ports.end(), spec.host_ports.begin(), spec.host_ports.end()) != ports.end();
+}
+
+void Filters::suppose(const Tenant& other, Slot slot, int sign) {
+  const Object& pod = *other.pod;
+  more_requested_ = sign > 0 ? more_requested_ + other.requests : more_requested_ - other.requests;
+  more_pods_ += sign;
+  more_clashes_ += sign * clashes_with(other);
+  for (Spread& s : spreads_)
+    if (spread_counts(s.selector, *own.pod, pod)) s.pods.add(slot, sign);
+  for (Term& t : wanted_)
+    if (t.pods.covers(slot) && is_wanted(pod)) t.pods.add(slot, sign), wanted_found_ += sign;
+  for (Term& t : shunned_)
+    if (is_about(*t.term, *own.pod, pod)) t.pods.add(slot, sign);
+  for (const PodAffinityTerm& term : pod_spec(pod).placement.affinities)
+    if (term.anti && term.weight == 0 && is_about(term, pod, *own.pod))
+      tally_for(shunning_, fleet.topology(term.topology_key)).add(slot, sign);
+}
+
+const Taint* Filters::untolerated(const Site& site) const {
+  for (const Taint& taint : node_spec(*site.node).taints)
+    if (taint.effect != Taint::Effect::prefer_no_schedule && !spec.placement.tolerates(taint)) return &taint;
+  return nullptr;
+}
+
+Unfit Filters::check_alone(Slot slot) const {
+  const Site& site = fleet.sites[slot];
+  if (site.restricted) {
+    if (node_spec(*site.node).unschedulable && !spec.placement.tolerates({std::string(kUnschedulableTaint)}))
+      return unfit::kCordoned;
+    if (untolerated(site)) return unfit::kTaint;
+  }
+  if (!selects(slot)) return unfit::kNodeAffinity;
+  if (!spec.host_ports.empty()) {
+    std::int64_t clashes = more_clashes_;
+    for (const Tenant& other : site.tenants) clashes += clashes_with(other);
+    if (clashes > 0) return unfit::kPorts;
+  }
+  const Resources room = site.allocatable - site.requested - more_requested_;
+  Unfit why = 0;
+  if (as_number(site.tenants.size()) + more_pods_ >= site.most_pods) why |= unfit::kPods;
+  if (own.requests.cpu > 0 && own.requests.cpu > room.cpu) why |= unfit::kCpu;
+  if (own.requests.memory > 0 && own.requests.memory > room.memory) why |= unfit::kMemory;
+  return why ? why : check_neighbours(slot);
+}
+
+Unfit Filters::check_neighbours(Slot slot) const {
+  for (const Spread& s : spreads_) {
+    if (!s.pods.covers(slot)) return unfit::kSpreadLabel;
+    const std::int64_t elsewhere = s.pods.topology->domain[slot] == s.emptiest ? s.second_least : s.least;
+    if (s.pods.at(slot) - elsewhere > s.slack) return unfit::kSpread;
+  }
+  // The first of a group that wants to be together may go anywhere.
+  for (const Term& t : wanted_)
+    if (!t.pods.covers(slot) || (t.pods.at(slot) <= 0 && (wanted_found_ > 0 || !is_wanted(*own.pod))))
+      return unfit::kPodAffinity;
+  for (const Term& t : shunned_)
+    if (t.pods.at(slot) > 0) return unfit::kAntiAffinity;
+  for (const Tally& pods : shunning_)
+    if (pods.at(slot) > 0) return unfit::kOthersAntiAffinity;
+  return 0;
+}
+
+Unfit Filters::check(Slot slot) {
+  const std::vector<Tenant>& nominees = fleet.sites[slot].nominees;
+  if (nominees.empty()) return check_alone(slot);
+  const auto suppose_nominees = [&](int sign) {
+    for (const Tenant& other : nominees)
+      if (other.priority >= own.priority && other.uid != own.uid) suppose(other, slot, sign);
+  };
+  suppose_nominees(1);
+  const Unfit why = check_alone(slot);
+  suppose_nominees(-1);
+  return why ? why : check_alone(slot);
+}
+
+bool Filters::is_resolvable(Slot slot, Unfit why) const {
+  if (why & unfit::kResources) return own.requests.fits_in(fleet.sites[slot].allocatable);
+  return why & (unfit::kPorts | unfit::kSpread | unfit::kAntiAffinity | unfit::kOthersAntiAffinity);
+}
+
+Attempt::Examined examined(const Filters& filters, Slot slot, Unfit why, Attempt& attempt) {
+  const Site& site = filters.fleet.sites[slot];
+  Attempt::Examined row{site.name, why};
+  if (why != unfit::kTaint) return row;
+  const Taint& taint = *filters.untolerated(site);
+  const std::string text = '{' + taint.key + ": " + taint.value + '}';
+  const auto known = std::find(attempt.taints.begin(), attempt.taints.end(), text);
+  row.taint = static_cast<std::uint16_t>(known - attempt.taints.begin());
+  if (known == attempt.taints.end()) attempt.taints.push_back(text);
+  return row;
+}
+
+std::map<std::string, std::int64_t> count_reasons(const Attempt& attempt) {
+  std::map<std::int64_t, std::int64_t> alike;
+  for (const Attempt::Examined& row : attempt.examined) ++alike[std::int64_t{row.taint} << 16 | row.unfit];
+  std::map<std::string, std::int64_t> counts;
+  for (const auto& [both, nodes] : alike)
+    for (const std::string& reason :
+         attempt.reasons({{}, static_cast<Unfit>(both), static_cast<std::uint16_t>(both >> 16)}))
+      counts[reason] += nodes;
+  return counts;
+}
+
+std::string unavailable_message(std::int64_t nodes, const std::map<std::string, std::int64_t>& reasons) {
+  std::set<std::string> parts;
+  for (const auto& [reason, count] : reasons)
+    if (count > 0) parts.insert(std::to_string(count) + ' ' + reason);
+  std::string message = "0/" + std::to_string(nodes) + " nodes are available:";
+  for (const std::string& part : parts) message += ' ' + part + ',';
+  message.back() = '.';
+  return message;
+}
+
+std::size_t enough_nodes(std::size_t nodes, std::int64_t percentage) {
+  if (percentage == 0) percentage = std::max<std::int64_t>(5, 50 - as_number(nodes) / 125);
+  return std::min(nodes, std::max<std::size_t>(100, nodes * static_cast<std::size_t>(percentage) / 100));
+}
+
+}  // namespace netsplit::kubernetes::scheduling

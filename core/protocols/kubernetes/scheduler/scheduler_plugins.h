@@ -1,0 +1,124 @@
+#pragma once
+#include <optional>
+#include <span>
+#include <vector>
+
+#include "core/protocols/kubernetes/scheduler/attempt.h"
+#include "core/protocols/kubernetes/scheduler/scheduler_cache.h"
+#include "core/sim/outbox.h"
+
+// The default plugins (pkg/scheduler/framework/plugins), for one pod. Nothing here outlives an attempt.
+// Simplified: no volumes, no extended resources, and a host port is a number without protocol or address.
+namespace netsplit::kubernetes::scheduling {
+
+/// A number for each domain of a topology.
+struct Tally {
+  const Topology* topology = nullptr;
+  Numbers by_domain;
+
+  explicit Tally(const Topology& t) : topology(&t), by_domain(t.size) {}
+  bool covers(Slot slot) const { return topology->domain[slot] != 0; }
+  /// 0 for a node without the label.
+  std::int64_t at(Slot slot) const { return by_domain[topology->domain[slot]]; }
+  void add(Slot slot, std::int64_t n) { by_domain[topology->domain[slot]] += covers(slot) ? n : 0; }
+  void add(const Cohort& cohort, std::int64_t each);
+};
+/// The one for that topology, which is added if there is none.
+Tally& tally_for(std::vector<Tally>& tallies, const Topology& topology);
+
+/// Whether a term of `owner` is about `other`.
+bool is_about(const PodAffinityTerm& term, const Object& owner, const Object& other);
+/// With the pod's own values of matchLabelKeys.
+Selector spread_selector(const SpreadConstraint& constraint, const Object& pod);
+/// Whether a constraint of `pod` with this selector counts `other`.
+bool spread_counts(const Selector& selector, const Object& pod, const Object& other);
+
+/// The filters. REQUIRES: the fleet doesn't change while it lives, and there is no other for the same fleet.
+class Filters {
+ public:
+  Filters(Fleet& of, const Ref& pod);
+  /// With the pods that are nominated for that node and don't rank lower, and without them.
+  Unfit check(Slot slot);
+  /// As if that pod came to the node (1) or left it (-1). REQUIRES: it is undone before another node is checked.
+  void suppose(const Tenant& other, Slot slot, int sign);
+  /// The first that keeps the pod out; null if none does.
+  const Taint* untolerated(const Site& site) const;
+  /// Whether the pod's selector and required node affinity allow that node.
+  bool selects(Slot slot) const {
+    return liking[slot] >= 0 &&
+           (spec.placement.only_node.empty() || spec.placement.only_node == *fleet.sites[slot].name);
+  }
+  /// Whether removing pods could change that answer.
+  bool is_resolvable(Slot slot, Unfit why) const;
+
+  Fleet& fleet;
+  const Tenant own;
+  const PodSpec& spec;
+  const Numbers& liking;
+
+ private:
+  struct Spread {
+    Tally pods;
+    Selector selector;
+    std::int64_t slack = 0;  ///< maxSkew, less the pod itself if it counts
+    std::uint32_t emptiest = 0;
+    std::int64_t least = INT32_MAX;
+    std::int64_t second_least = INT32_MAX;
+  };
+  struct Term {
+    const PodAffinityTerm* term;
+    Tally pods;
+  };
+  void prepare_spread();
+  void prepare_affinities();
+  bool has_spread_labels(Slot slot) const;
+  bool is_wanted(const Object& other) const;
+  std::int64_t clashes_with(const Tenant& other) const;
+  Unfit check_alone(Slot slot) const;
+  Unfit check_neighbours(Slot slot) const;
+
+  std::vector<Spread> spreads_;
+  std::vector<Term> wanted_;
+  std::vector<Term> shunned_;
+  std::vector<Tally> shunning_;    ///< pods whose anti-affinity is about this one
+  std::int64_t wanted_found_ = 0;  ///< the sum of `wanted_`
+  // What `suppose` has changed.
+  Resources more_requested_;
+  std::int64_t more_pods_ = 0;
+  std::int64_t more_clashes_ = 0;
+};
+
+struct ScoringConfig {
+  enum class Strategy : std::uint8_t { least_allocated, most_allocated };
+  Strategy strategy = Strategy::least_allocated;
+  Numbers weights{3, 2, 2, 2, 1, 1, 1};  ///< by ScorePlugin
+  bool operator==(const ScoringConfig&) const = default;
+};
+
+/// A node that has passed the filters, and where its scores go.
+struct Feasible {
+  Slot slot = 0;
+  Attempt::Examined* row = nullptr;
+};
+void score(const Filters& filters, const Cache& cache, const ScoringConfig& config, std::span<const Feasible> nodes);
+
+/// How many nodes that fit are enough (numFeasibleNodesToFind). A percentage of 0 adapts to the size of the cluster.
+std::size_t enough_nodes(std::size_t nodes, std::int64_t percentage);
+
+/// "0/3 nodes are available: 1 Too many pods, 2 Insufficient cpu."
+std::string unavailable_message(std::int64_t nodes, const std::map<std::string, std::int64_t>& reasons);
+/// How many of the examined nodes have each reason.
+std::map<std::string, std::int64_t> count_reasons(const Attempt& attempt);
+/// The row for a node, whose taint is added to the attempt.
+Attempt::Examined examined(const Filters& filters, Slot slot, Unfit why, Attempt& attempt);
+
+struct Preemption {
+  std::string node;  ///< to be nominated; empty: none
+  std::vector<Ref> victims;
+  std::string message;  ///< why there are no victims
+};
+/// `slots`: of the nodes that `failed` has examined. `nominated`: the pod's node so far.
+Preemption preempt(Filters& filters, const Cache& cache, const Attempt& failed, std::span<const Slot> slots,
+                   const std::string& nominated, Outbox& out);
+
+}  // namespace netsplit::kubernetes::scheduling

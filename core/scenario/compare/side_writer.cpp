@@ -1,0 +1,303 @@
+#include "core/scenario/compare/side_writer.h"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <utility>
+
+#include "core/scenario/fields/posts.h"
+#include "core/scenario/fields/read_fields.h"
+#include "core/scenario/fields/read_values.h"
+#include "core/text/json_edit.h"
+#include "core/text/plain_text.h"
+
+namespace netsplit {
+namespace {
+
+constexpr const char* kWorkloadPath = "/compare/workload";
+
+/// The least that the distribution at this place gives.
+Duration least_at(std::string_view text, const std::string& place, Duration otherwise) {
+  const auto parsed = JsonTree::parse(json_at(text, place));
+  const auto* tree = std::get_if<JsonTree>(&parsed);
+  return tree ? read_distribution(tree->root(), place).least() : otherwise;
+}
+
+/// Of kPlaceLatencies.
+std::size_t way_between(const SideBySide::Place& a, const SideBySide::Place& b) {
+  return a.region != b.region ? 2 : a.zone != b.zone ? 1 : 0;
+}
+
+Duration longest_way(std::string_view text, const SideBySide& comparison) {
+  if (comparison.places.empty()) return least_at(text, "/network/default/latency", ms(10));
+  Duration longest{};
+  for (const SideBySide::Place& place : comparison.places) {
+    const PlaceLatency& way = kPlaceLatencies[way_between(place, comparison.places.front())];
+    longest = std::max(longest, least_at(text, path_to("/compare", way.field), way.usual));
+  }
+  return longest;
+}
+
+std::string json_string(std::string_view plain) { return fmt::format("\"{}\"", plain); }
+
+}  // namespace
+
+std::vector<std::string> links_between_places(std::string_view text, const SideBySide& comparison) {
+  std::vector<std::string> links;
+  const auto link = [&](std::string_view label, const std::string& a, const std::string& b, std::size_t way) {
+    const std::string_view written = json_at(text, path_to("/compare", kPlaceLatencies[way].field));
+    std::string made =
+        fmt::format(R"({{"from": "{0}={1}", "to": "{0}={2}", "latency": {3}}})", label, a, b,
+                    written.empty() ? json_string(format_duration(kPlaceLatencies[way].usual)) : std::string(written));
+    if (std::find(links.begin(), links.end(), made) == links.end()) links.push_back(std::move(made));
+  };
+  // Regions come last, because two of them may have zones of the same name.
+  for (std::size_t way = 0; way < std::size(kPlaceLatencies); ++way)
+    for (auto a = comparison.places.begin(); a != comparison.places.end(); ++a)
+      for (auto b = a; b != comparison.places.end(); ++b) {
+        if (way_between(*a, *b) != way) continue;
+        if (way == 2 || a->zone.empty())
+          link("region", a->region, b->region, way);
+        else
+          link("zone", a->zone, b->zone, way);
+      }
+  return links;
+}
+
+void check_compared_workload(std::string_view text, const SideBySide& comparison) {
+  if (json_at(text, kWorkloadPath).empty()) return;
+  if (!comparison.of_databases())
+    refuse(kWorkloadPath, "found a workload, expected none: only the clients of databases take one");
+  if (!json_at(text, kWorkloadPath).starts_with('{'))
+    refuse(kWorkloadPath, "found no object, expected options of a database.client, such as {\"workload\": \"orders\"}");
+  for (const char* option : {"servers", "readers", "resolver", "name", "reader_name", "key_prefix"})
+    if (const std::string path = path_to(kWorkloadPath, option); !json_at(text, path).empty())
+      refuse(path, "found this option, expected it to be left out: each database's clients have their own");
+}
+
+std::string SideWriter::Kind::all() const { return count == 1 ? name : fmt::format("{0}1..{0}{1}", name, count); }
+
+std::string SideWriter::Kind::one(std::int64_t index) const {
+  return count == 1 ? name : fmt::format("{}{}", name, index + 1);
+}
+
+SideWriter::SideWriter(std::string_view text, const SideBySide& comparison, std::size_t side)
+    : comparison_(comparison),
+      side_(comparison.sides[side]),
+      config_path_(fmt::format("/compare/protocols/{}/config", side)),
+      config_(json_at(text, config_path_)),
+      latency_(longest_way(text, comparison)),
+      sync_(least_at(text, "/defaults/disk/sync", {})) {
+  if (comparison.of_databases()) workload_ = workload(json_at(text, kWorkloadPath));
+}
+
+/// The companion with this suffix; the servers without one.
+SideWriter::Kind SideWriter::kind_of(std::string_view suffix) const {
+  for (const Companion& companion : side_.contender.companions)
+    if (companion.suffix == suffix) return {side_.name_of(companion), companion.count};
+  return {side_.name, comparison_.servers};
+}
+
+SideWriter::Kind SideWriter::asked() const {
+  std::string_view suffix;
+  for (const Companion& companion : side_.contender.companions)
+    if (companion.for_clients) suffix = companion.suffix;
+  return kind_of(suffix);
+}
+
+/// Null without places.
+const SideBySide::Place* SideWriter::place_of(std::int64_t index) const {
+  const std::vector<Place>& places = comparison_.places;
+  return places.empty() ? nullptr : &places[static_cast<std::size_t>(index) % places.size()];
+}
+
+std::vector<SideWriter::Entry> SideWriter::nodes() const {
+  std::vector<Entry> all;
+  const auto add = [&](std::string_view suffix, std::string_view role, std::span<const Wire> wires) {
+    const Kind kind = kind_of(suffix);
+    const std::string config = wired(suffix.empty() ? config_ : std::string_view(), wires);
+    for (std::int64_t i = 0; i < (comparison_.places.empty() ? 1 : kind.count); ++i) {
+      const Place* place = place_of(i);
+      all.push_back({node(place ? kind.one(i) : kind.all(), role, config, place), suffix.empty() ? config_path_ : ""});
+    }
+  };
+  add({}, side_.contender.role, side_.contender.wires);
+  for (const Companion& companion : side_.contender.companions) add(companion.suffix, companion.role, companion.wires);
+  if (comparison_.of_databases()) {
+    add_database_clients(all);
+  } else if (side_.contender.transaction_client.empty()) {
+    add_store_clients(all);
+  } else {
+    // The fault comes when all are prepared, and their votes are on the way.
+    const Time start = std::max(Time{}, comparison_.at - 7 * latency_ / 2 - 2 * sync_);
+    const std::string config =
+        fmt::format(R"({{"servers": "{}", "start": "{}"}})", asked().all(), format_duration(start));
+    all.push_back({node(side_.writer(), side_.contender.transaction_client, config, nullptr), {}});
+  }
+  return all;
+}
+
+/// One writes and waits, so that each decision stands alone and can be counted. When that is done another reads anywhere, so that
+/// there is something to judge.
+void SideWriter::add_store_clients(std::vector<Entry>& all) const {
+  const std::vector<Place>& places = comparison_.places;
+  const auto first = std::find_if(places.begin(), places.end(), [](const Place& place) { return place.clients; });
+  const auto add = [&](const std::string& name, std::string_view own, Time start, Duration think) {
+    const std::string config =
+        fmt::format(R"({{"servers": "{}", "keys": 1, "key_prefix": "{}-", {}, "start": "{}", )"
+                    R"("think_time": "{}", "timeout": "{}", "retries": 1000}})",
+                    asked().all(), side_.name, own, format_duration(start), format_duration(think),
+                    format_duration(std::max<Duration>(ms(200), 20 * latency_)));
+    all.push_back({node(name, "kv.client", config, first == places.end() ? nullptr : &*first), {}});
+  };
+  add(side_.writer(), R"("reads": 0)", kComparedClientsBegin, ms(200));
+  add(side_.reader(), R"("reads": 1, "spread_reads": true)", comparison_.at, ms(170));
+}
+
+std::string SideWriter::workload(std::string_view written) const {
+  std::string config(written.empty() ? "{}" : written);
+  const std::pair<const char*, std::string> usual[] = {
+      {"/key_prefix", json_string(side_.name + "-k")},
+      {"/keys", "1000"},
+      {"/isolation", R"("serializable")"},
+      {"/server_choice", R"("in_order")"},
+      {"/start", json_string(format_duration(kComparedClientsBegin))},
+      {"/think_time", R"("50ms")"},
+      {"/timeout", json_string(format_duration(std::max<Duration>(ms(500), 25 * latency_)))},
+      {"/retries", "1000"},
+      {"/max_backoff", R"("100ms")"}};
+  for (const auto& [path, value] : usual)
+    if (json_at(config, path).empty()) config = with_json(config, path, value);
+  // A key of one name is judged as one key, so those that steps name get the side's name, too. Too many steps are refused later.
+  constexpr std::size_t kMostWorkloadSteps = 100;
+  for (std::size_t step = 0; step < std::min(json_size(config, "/steps"), kMostWorkloadSteps); ++step)
+    for (const char* field : {"key", "end"}) {
+      const std::string path = fmt::format("/steps/{}/{}", step, field);
+      const std::string_view key = json_at(config, path);
+      if (key.starts_with('"') && key.size() > 2)
+        config = with_json(config, path, fmt::format("\"{}-{}", side_.name, key.substr(1)));
+    }
+  return config;
+}
+
+std::string SideWriter::nearest_first(const Place& place) const {
+  const Kind kind = asked();
+  std::vector<std::string> names;
+  for (std::size_t way = 0; way < std::size(kPlaceLatencies); ++way)
+    for (std::int64_t i = 0; i < kind.count; ++i)
+      if (way_between(place, *place_of(i)) == way) names.push_back(json_string(kind.one(i)));
+  return fmt::format("[{}]", fmt::join(names, ", "));
+}
+
+void SideWriter::add_database_clients(std::vector<Entry>& all) const {
+  const auto add = [&](const std::string& name, const std::string& servers, const Place* place) {
+    all.push_back(
+        {node(name, kComparedDatabaseClient, with_json(workload_, "/servers", servers), place), kWorkloadPath});
+  };
+  if (comparison_.places.empty()) add(side_.name + "-client", json_string(asked().all()), nullptr);
+  for (std::size_t i = 0; i < comparison_.places.size(); ++i)
+    if (const Place& place = comparison_.places[i]; place.clients)
+      add(fmt::format("{}-client{}", side_.name, i + 1), nearest_first(place), &place);
+}
+
+/// A companion that there is only one of stands for a service that outlives a zone, and stays.
+std::vector<std::string> SideWriter::nodes_that_go_down() const {
+  const std::string& down = comparison_.down.empty() ? place_of(0)->name_for(comparison_.fault) : comparison_.down;
+  std::vector<Kind> kinds{kind_of({})};
+  for (const Companion& companion : side_.contender.companions)
+    if (companion.count > 1) kinds.push_back(kind_of(companion.suffix));
+  std::vector<std::string> names;
+  for (const Kind& kind : kinds)
+    for (std::int64_t i = 0; i < kind.count; ++i)
+      if (place_of(i)->name_for(comparison_.fault) == down) names.push_back(json_string(kind.one(i)));
+  return names;
+}
+
+std::string SideWriter::fault() const {
+  using Fault = SideBySide::Fault;
+  const auto line = [&](std::string_view verb, std::string_view field, const std::string& whom) {
+    return fmt::format(R"({{"at": "{}", "do": "{}", "{}": {}, "for": "{}"}})", format_duration(comparison_.at), verb,
+                       field, whom, format_duration(comparison_.lasts));
+  };
+  // Asking for its posts runs a role, whose family the page would have to load only to list the scenario.
+  const auto leader = [&] { return holder_of({"leader", "primary", "coordinator", "head", "leaseholder"}, "the", 1); };
+  switch (comparison_.fault) {
+    case Fault::crash_leader: return line("crash", "node", leader());
+    case Fault::cut_off_leader: return line("cut", "from", leader());
+    case Fault::pause_leader: return line("pause", "node", leader());
+    case Fault::crash_follower:
+      return line("crash", "node", holder_of({"follower", "backup", "replica", "tail"}, "a", comparison_.servers));
+    case Fault::zone_down:
+    case Fault::region_down: {
+      const std::vector<std::string> names = nodes_that_go_down();
+      if (names.empty())
+        refuse("/compare/down", "found a place without servers, expected more `servers` or another place");
+      return line("crash", "node", fmt::format("[{}]", fmt::join(names, ", ")));
+    }
+    case Fault::none: break;
+  }
+  return {};
+}
+
+std::string SideWriter::wired(std::string_view written, std::span<const Wire> wires) const {
+  std::string config(written.empty() ? "{}" : written);
+  if (!config.starts_with('{')) return config;  // The loader has the words for that.
+  for (const Wire& wire : wires) {
+    const std::string path = path_to("", wire.option);
+    if (wire.value.empty())
+      config = with_json(config, path, json_string(kind_of(wire.to).all()));
+    else if (const std::string value = wired_value(wire); !value.empty() && json_at(config, path).empty())
+      config = with_json(config, path, value);
+  }
+  return config;
+}
+
+/// As JSON; empty when there is none.
+std::string SideWriter::wired_value(const Wire& wire) const {
+  if (wire.value == kWiredKeyPrefix) return std::string(json_at(workload_, "/key_prefix"));
+  if (wire.value == kWiredKeys) return std::string(json_at(workload_, "/keys"));
+  if (wire.value != kWiredPlaces && wire.value != kWiredZones)
+    return wire.value == "true" ? "true" : json_string(wire.value);
+  const Kind kind = kind_of(wire.to);
+  std::vector<std::string> places;
+  for (const Place& place : comparison_.places) {
+    std::vector<std::string> names;
+    for (std::int64_t i = 0; i < kind.count; ++i)
+      if (place_of(i) == &place) names.push_back(json_string(kind.one(i)));
+    if (names.empty()) continue;
+    places.push_back(wire.value == kWiredZones ? fmt::format(R"({{"servers": [{}]}})", fmt::join(names, ", "))
+                                               : fmt::format(R"({{"nodes": [{}], "region": "{}", "zone": "{}"}})",
+                                                             fmt::join(names, ", "), place.region, place.zone));
+  }
+  return places.empty() ? std::string() : fmt::format("[{}]", fmt::join(places, ", "));
+}
+
+std::string SideWriter::node(const std::string& name, std::string_view role, const std::string& config,
+                             const Place* place) const {
+  std::string labels;
+  if (place && !place->region.empty()) labels += fmt::format(R"("region": "{}", )", place->region);
+  if (place && !place->zone.empty()) labels += fmt::format(R"("zone": "{}", )", place->zone);
+  return fmt::format(R"({{"name": "{}", "role": "{}", {}"{}": "{}", "config": {}}})", name, role, labels,
+                     place ? "rack" : "region", side_.name, config);
+}
+
+/// Whoever holds the first of these posts that the protocol has; else the server with this number. As JSON.
+std::string SideWriter::holder_of(std::initializer_list<std::string_view> posts, std::string_view article,
+                                  std::int64_t server) const {
+  std::vector<ToldPost> told = posts_of_role(side_.contender.role);
+  for (const Companion& companion : side_.contender.companions)
+    for (const ToldPost& post : posts_of_role(companion.role)) told.push_back(post);
+  for (const std::string_view post : posts)
+    if (std::any_of(told.begin(), told.end(), [&](const ToldPost& t) { return t.name == post && t.of.empty(); }))
+      return fmt::format(R"("{} {} among {}={}")", article, post, comparison_.places.empty() ? "region" : "rack",
+                         side_.name);
+  // A post that there is one of for each key can't be narrowed to a side.
+  const auto has_role = [&](const SideBySide::Side& side) { return side.contender.role == side_.contender.role; };
+  if (comparison_.of_databases() && std::count_if(comparison_.sides.begin(), comparison_.sides.end(), has_role) == 1)
+    for (const ToldPost& post : told)
+      if (std::find(posts.begin(), posts.end(), post.name) != posts.end())
+        return fmt::format(R"("{} {} of {}-k0000")", article, post.name, side_.name);
+  return fmt::format(R"("{}{}")", side_.name, server);
+}
+
+}  // namespace netsplit

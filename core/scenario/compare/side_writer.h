@@ -1,0 +1,77 @@
+#pragma once
+#include <cstdint>
+#include <initializer_list>
+#include <span>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "core/scenario/compare/side_by_side.h"
+
+// What "compare" is written out as. All of this takes the scenario's text, and may throw a Refusal.
+namespace netsplit {
+
+/// When the first leaders are elected.
+inline constexpr Duration kComparedClientsBegin = std::chrono::seconds{2};
+inline constexpr std::string_view kComparedDatabaseClient = "database.client";
+
+struct PlaceLatency {
+  std::string_view field;
+  Duration usual;
+  std::string_view doc;
+};
+inline constexpr PlaceLatency kPlaceLatencies[] = {
+    {"in_zone", us(250), "With `places`: how long a message takes within one of them."},
+    {"across_zones", ms(1), "With `places`: how long a message takes to another zone of its region."},
+    {"across_regions", ms(40),
+     "With `places`: how long a message takes to another region. `network.links` can give a pair its own latency."}};
+
+std::vector<std::string> links_between_places(std::string_view text, const SideBySide& comparison);
+void check_compared_workload(std::string_view text, const SideBySide& comparison);
+
+/// Writes the nodes and the fault of one side.
+class SideWriter {
+ public:
+  struct Entry {
+    std::string json;
+    std::string config_from;  ///< where its options are written in the scenario, if anywhere
+  };
+  SideWriter(std::string_view text, const SideBySide& comparison, std::size_t side);
+  std::vector<Entry> nodes() const;
+  /// Empty without a fault.
+  std::string fault() const;
+
+ private:
+  using Place = SideBySide::Place;
+  /// Nodes of one role: the servers, or a companion.
+  struct Kind {
+    std::string name;
+    std::int64_t count = 1;
+    std::string all() const;
+    std::string one(std::int64_t index) const;
+  };
+
+  Kind kind_of(std::string_view suffix) const;
+  Kind asked() const;
+  const Place* place_of(std::int64_t index) const;
+  std::string wired(std::string_view written, std::span<const Wire> wires) const;
+  std::string wired_value(const Wire& wire) const;
+  std::string node(const std::string& name, std::string_view role, const std::string& config, const Place* place) const;
+  void add_store_clients(std::vector<Entry>& all) const;
+  void add_database_clients(std::vector<Entry>& all) const;
+  std::string workload(std::string_view written) const;
+  std::string nearest_first(const Place& place) const;
+  std::string holder_of(std::initializer_list<std::string_view> posts, std::string_view article,
+                        std::int64_t server) const;
+  std::vector<std::string> nodes_that_go_down() const;
+
+  const SideBySide& comparison_;
+  const SideBySide::Side& side_;
+  std::string config_path_;
+  std::string_view config_;
+  std::string workload_;  ///< of a database: its clients' options, without `servers`
+  Duration latency_;      ///< the least that the longest way takes
+  Duration sync_;
+};
+
+}  // namespace netsplit

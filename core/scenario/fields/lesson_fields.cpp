@@ -1,0 +1,207 @@
+#include "core/scenario/fields/lesson_fields.h"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <array>
+#include <charconv>
+#include <utility>
+
+#include "core/scenario/fields/measure_fields.h"
+#include "core/scenario/settings.h"
+#include "core/text/json_tree.h"
+#include "core/text/plain_text.h"
+
+namespace netsplit {
+namespace {
+
+constexpr std::size_t kMostLessonSteps = 30;
+constexpr std::size_t kMostChoices = 6;
+constexpr std::size_t kMostConditions = 6;
+constexpr std::size_t kMostSliders = 6;
+constexpr std::int64_t kLargestSet = 1'000'000'000;
+constexpr std::size_t kLongestProse = 4'000;
+constexpr std::size_t kLongestLine = 300;
+constexpr std::size_t kLongestHeading = 60;
+
+constexpr std::array<std::string_view, 4> kUnits{"us", "ms", "s", "min"};
+
+void question_fields(Fields& f, LessonQuestion& q, const Directory& directory) {
+  f.required("ask");
+  f.text("ask", q.ask, kLongestLine, "The question.");
+  f.required("answer");
+  f.object(
+      "answer", [&](Fields& g) { measure_fields(g, q.answer, MeasureUse::answer); },
+      "What is measured in a fresh run of the scenario to find the right answer.");
+  const auto choice = [&](Fields& g) {
+    LessonQuestion::Choice c;
+    g.required("text");
+    g.text("text", c.text, kLongestLine, "What the reader can choose.");
+    range_fields(g, c.right_if, q.answer, directory);
+    g.text("reply", c.reply, kLongestProse, "The reply to readers who chose it, in CommonMark.");
+    if (g.reading()) q.choices.push_back(std::move(c));
+  };
+  f.list("choices", kMostChoices, choice, "The answers to choose from. The measure decides which one is right.");
+  bool number = false;
+  const auto number_fields = [&](Fields& g) {
+    number = g.reading();
+    g.word("unit", q.unit, kUnits, "The unit of a time; none for a count.");
+    g.ratio("tolerance", q.tolerance, "How far off the reader's number may be, as a share of the answer.");
+  };
+  f.object("number", number_fields, "In place of `choices`: the reader types a number.");
+  f.text("hint", q.hint, kLongestProse, "Shown when asked for, in CommonMark.");
+  f.text("explain", q.explain, kLongestProse, "Shown after the answer, in CommonMark.");
+  f.moment("show", q.show, "The moment up to which the run plays on to show what happens; offered after the answer.");
+  if (!f.reading()) return;
+  f.check_that(number != !q.choices.empty(),
+               "found both \"choices\" and \"number\" or neither of them, expected one of the two");
+  f.check_that(number || q.choices.size() >= 2, "found a single choice, expected at least two, or a number");
+  const auto unit = unit_of(q.answer);
+  f.check_that(!number || !unit || unit == (q.unit.empty() ? Amount::Unit::number : Amount::Unit::duration),
+               "found a number in another unit than the answer's, expected a unit such as \"ms\" for a time and none "
+               "for a count");
+}
+
+void goal_fields(Fields& f, LessonGoal& goal, const Directory& directory) {
+  f.required("say");
+  f.text("say", goal.say, kLongestLine, "What the reader has to bring about.");
+  f.required("when");
+  const auto condition = [&](Fields& g) {
+    Condition c;
+    measure_fields(g, c.measure, MeasureUse::goal);
+    range_fields(g, c.range, c.measure, directory);
+    if (g.reading()) goal.when.push_back(std::move(c));
+  };
+  f.list("when", kMostConditions, condition,
+         "The goal is reached when all of these hold at one moment of the reader's run.");
+  f.text("hint", goal.hint, kLongestProse, "Shown when asked for, in CommonMark.");
+  f.text("done", goal.done, kLongestProse, "Shown when the goal is reached, in CommonMark.");
+  f.flag("alone", goal.alone, "Whether the goal can also be reached without doing anything by hand.");
+  if (f.reading()) f.check_that(!goal.when.empty(), "found a goal without conditions, expected at least one");
+}
+
+void slider_fields(Fields& f, LessonSlider& slider) {
+  f.required("name");
+  f.text("name", slider.name, kLongestHeading, "The slider's name.");
+  f.required("path");
+  f.text(
+      "path", slider.path, kLongestLine,
+      "The field of the scenario that it sets, as `--set` names it. The field must be there, and have a whole number.");
+  f.required("at_least");
+  f.integer("at_least", slider.at_least, 0, kLargestSet, "The smallest value.");
+  f.required("at_most");
+  f.integer("at_most", slider.at_most, 0, kLargestSet, "The largest value.");
+  if (f.reading())
+    f.check_that(slider.at_least < slider.at_most,
+                 "found a slider that can't move, expected \"at_most\" to be greater than \"at_least\"");
+}
+
+void step_fields(Fields& f, LessonStep& step, const Directory& directory) {
+  f.text("title", step.title, kLongestHeading, "A heading of a few words.");
+  f.required("text");
+  f.text("text", step.text, kLongestProse,
+         "The text of the step, in CommonMark. The name of a measure from `measures`, in braces, stands for its value "
+         "in the reader's run.");
+  f.moment("at", step.at,
+           "The moment of the scenario's own run that is shown, without anything that the reader did by hand.");
+  f.moment("to", step.to, "The moment up to which the run plays on.");
+  Ratio speed{};
+  f.factor("speed", speed, {1'000}, {1'000'000 * Ratio::kOne}, "How many virtual seconds pass in a real second.");
+  f.text("view", step.view, kLongestHeading, "The view that is shown, by its name in links: `stage`, `events`.");
+  f.node("focus", step.focus, "The node that is selected.");
+  const auto slider = [&](Fields& g) {
+    LessonSlider s;
+    slider_fields(g, s);
+    if (g.reading()) step.sliders.push_back(std::move(s));
+  };
+  f.list("sliders", kMostSliders, slider,
+         "What the reader may set. Each move of a slider runs the scenario again with that value, up to `at`; when the "
+         "lesson goes on, the scenario is as it was.");
+  if (f.reading())
+    f.check_that(step.sliders.empty() || step.at, "found sliders without \"at\", expected the moment that they show");
+  const auto question = [&](Fields& g) {
+    LessonQuestion q;
+    question_fields(g, q, directory);
+    if (g.reading()) step.question = std::move(q);
+  };
+  f.object("question", question, "A question that is asked before the step is shown.");
+  const auto goal = [&](Fields& g) {
+    LessonGoal wanted;
+    goal_fields(g, wanted, directory);
+    if (g.reading()) step.goal = std::move(wanted);
+  };
+  f.object("goal", goal, "Something for the reader to do by hand. The engine notices when it is done.");
+  step.speed = static_cast<double>(speed.ppb) / static_cast<double>(Ratio::kOne);
+}
+
+}  // namespace
+
+void lesson_fields(Fields& f, Lesson& lesson, const Directory& directory) {
+  f.integer("minutes", lesson.minutes, 1, 120, "How many minutes the lesson takes.");
+  f.texts("teaches", lesson.teaches, "What the reader knows afterwards, each point in a few words.");
+  f.required("steps");
+  const auto step = [&](Fields& g) {
+    LessonStep s;
+    step_fields(g, s, directory);
+    if (g.reading()) lesson.steps.push_back(std::move(s));
+  };
+  f.list("steps", kMostLessonSteps, step, "The steps of the lesson, one after the other.");
+  f.text("verdict", lesson.verdict, kLongestProse, "Shown at the end of the lesson, in CommonMark.");
+  f.text("next", lesson.next, kLongestHeading, "The name of the scenario that comes next.");
+  if (f.reading()) f.check_that(!lesson.steps.empty(), "found a lesson without steps, expected at least one");
+}
+
+std::vector<TellingText> telling_texts(const Lesson& lesson) {
+  std::vector<TellingText> texts;
+  for (std::size_t i = 0; i < lesson.steps.size(); ++i) {
+    const LessonStep& step = lesson.steps[i];
+    const std::string path = path_to("/steps", i);
+    texts.push_back({path + "/text", step.text, true});
+    if (step.question) texts.push_back({path + "/question/explain", step.question->explain});
+  }
+  texts.push_back({"/verdict", lesson.verdict});
+  return texts;
+}
+
+std::optional<InputError> find_slider_values(Lesson& lesson, std::string_view text) {
+  for (std::size_t i = 0; i < lesson.steps.size(); ++i)
+    for (std::size_t n = 0; n < lesson.steps[i].sliders.size(); ++n) {
+      LessonSlider& slider = lesson.steps[i].sliders[n];
+      const std::string path = path_to(path_to("/lesson/steps", i) + "/sliders", n) + "/path";
+      const auto set = setting_at(text, slider.path);
+      if (const auto* error = std::get_if<InputError>(&set)) return InputError{path, error->message};
+      const std::string& value = std::get<std::string>(set);
+      const char* end = value.data() + value.size();
+      const auto read = std::from_chars(value.data(), end, slider.value);
+      if (read.ec != std::errc{} || read.ptr != end || slider.value < slider.at_least || slider.value > slider.at_most)
+        return InputError{path, fmt::format("found {} there, expected a value within the slider's reach, {} to {}",
+                                            in_quotes(value), slider.at_least, slider.at_most)};
+    }
+  return std::nullopt;
+}
+
+std::optional<InputError> check_lesson(const Lesson& lesson, Time until, std::span<const std::string_view> claims,
+                                       std::span<const std::string_view> scenarios) {
+  if (!lesson.next.empty() && std::find(scenarios.begin(), scenarios.end(), lesson.next) == scenarios.end())
+    return InputError{"/lesson/next", fmt::format("found {}, expected the name of a scenario{}", in_quotes(lesson.next),
+                                                  did_you_mean(lesson.next, scenarios))};
+  for (std::size_t i = 0; i < lesson.steps.size(); ++i) {
+    const LessonStep& step = lesson.steps[i];
+    const std::string path = path_to("/lesson/steps", i);
+    const auto late = [&](const std::optional<Time>& at) { return at && *at > until; };
+    for (const auto& [name, at] : {std::pair{"/at", step.at},
+                                   {"/to", step.to},
+                                   {"/question/show", step.question ? step.question->show : std::nullopt}})
+      if (late(at))
+        return InputError{path + name, fmt::format("found {}, expected a moment before the end of the run, {}",
+                                                   format_duration(*at), format_duration(until))};
+    if (step.question)
+      if (auto error = check_measure(step.question->answer, path + "/question/answer", claims)) return error;
+    if (!step.goal) continue;
+    for (std::size_t c = 0; c < step.goal->when.size(); ++c)
+      if (auto error = check_measure(step.goal->when[c].measure, path_to(path + "/goal/when", c), claims)) return error;
+  }
+  return std::nullopt;
+}
+
+}  // namespace netsplit

@@ -1,0 +1,500 @@
+#include "core/scenario/fields/scenario_fields.h"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <array>
+#include <utility>
+
+#include "core/protocols/catalog.h"
+#include "core/scenario/compare/side_by_side.h"
+#include "core/scenario/fields/domains.h"
+#include "core/scenario/fields/lesson_fields.h"
+#include "core/scenario/fields/measure_fields.h"
+#include "core/text/plain_text.h"
+
+namespace netsplit {
+namespace {
+
+constexpr std::size_t kMostLinks = 500;
+constexpr std::size_t kMostHops = 16;
+constexpr std::uint64_t kLeastMtu = 68;  ///< of IPv4 (RFC 791)
+constexpr std::uint64_t kMostMtu = 1'000'000;
+constexpr std::size_t kMostDomains = 100;
+constexpr std::size_t kMostFaults = 2'000;
+constexpr std::size_t kMostAims = 20;
+constexpr std::size_t kMostMeasures = 20;
+constexpr std::size_t kLongestMeasureName = 40;
+constexpr std::size_t kMostScriptWeight = 50'000;
+constexpr std::int64_t kMostRepeats = 1'000;
+constexpr std::uint64_t kMostSeed = (std::uint64_t{1} << 53) - 1;
+constexpr Duration kFurthestOffset = std::chrono::hours{24};
+
+std::vector<std::string_view> role_names() {
+  std::vector<std::string_view> names;
+  for (const RoleEntry& role : catalog()) names.push_back(role.name);
+  return names;
+}
+
+std::vector<std::string_view> mutation_names() {
+  std::vector<std::string_view> names;
+  for (const RoleEntry& role : catalog())
+    for (const MutationEntry& m : role.mutations) names.push_back(m.name);
+  return names;
+}
+
+void add_nodes(Fields& f, ScenarioDraft& d, const std::vector<std::string>& names, HostSpec host) {
+  d.entries.push_back({d.scenario.spec.hosts.size(), names.size()});
+  for (const std::string& name : names) {
+    host.name = name;
+    f.check(d.context.directory.add_node(host));
+    d.scenario.spec.hosts.push_back(host);
+  }
+}
+
+void node_fields(Fields& f, ScenarioDraft& d) {
+  HostSpec host = d.defaults;
+  std::vector<std::string> names;
+  f.required("name");
+  f.new_names("name", names, "The node's name, or a range such as `s1..s5` that makes five nodes with these settings.");
+  f.required("role");
+  f.word("role", host.role_name, role_names(), "What runs on the node.");
+  f.role_options("config", host.role_name, "The role's own options; see below.");
+  f.flag("absent", host.absent,
+         "Whether the node is missing at the start, until a `create` in the script, a click or an orchestrator creates "
+         "it. Others count it as a member or a server only where they name it.");
+  host_fields(f, host);
+  if (f.reading()) add_nodes(f, d, names, host);
+}
+
+void channel_fields(Fields& f, ChannelSpec& channel) {
+  static constexpr std::string_view kKinds[] = {"plain", "tls", "mutual_tls"};
+  static constexpr std::string_view kVersions[] = {"1.2", "1.3"};
+  static constexpr std::string_view kResumptions[] = {"none", "ticket", "early_data"};
+  f.one_of("channel", channel.kind, kKinds,
+           "How messages are protected: not at all; by TLS, where the server proves who it is; or by mutual TLS, where "
+           "both sides do.");
+  f.object(
+      "tls",
+      [&](Fields& g) {
+        g.one_of("version", channel.version, kVersions,
+                 "The version of TLS. A full handshake takes one round trip in 1.3, and two in 1.2.");
+        g.one_of("resumption", channel.resumption, kResumptions,
+                 "How a connection is resumed: not at all; with a ticket, without certificates; or with data right "
+                 "behind the first message (early data), which somebody on the way may repeat.");
+        g.duration("ticket", channel.ticket, 0s, std::chrono::hours{24 * 7},
+                   "How long after a full handshake a connection can be resumed.");
+        g.duration("idle", channel.idle, 0s, 24h,
+                   "How long a connection may be silent before it is closed; 0 means for ever.");
+        g.duration("work", channel.work, 0s, 10s,
+                   "CPU time for making or checking one proof of identity. Each end does one of these in a full "
+                   "handshake, and two with mutual TLS.");
+        g.check_that(
+            channel.version == ChannelSpec::Version::v1_3 || channel.resumption != ChannelSpec::Resumption::early_data,
+            "found early data over TLS 1.2, expected it over 1.3");
+      },
+      "How TLS is used, if `channel` asks for it.");
+}
+
+std::array<std::string_view, kLinkClasses> link_classes() {
+  std::array<std::string_view, kLinkClasses> names;
+  for (std::size_t c = 0; c < kLinkClasses; ++c) names[c] = name_of(static_cast<LinkClass>(c));
+  return names;
+}
+
+void link_fields(Fields& f, ScenarioDraft& d) {
+  const ChannelSpec& usual = d.scenario.spec.network.channel;
+  LinkRule rule{"*", "*", false, d.scenario.spec.network.fallback, std::nullopt, usual};
+  f.required("from");
+  f.place("from", rule.from,
+          "One end of the links: a node, `region=`, `zone=` or `rack=` with a value, or `*` for all nodes.");
+  f.required("to");
+  f.place("to", rule.to, "The other end.");
+  f.flag("one_way", rule.one_way, "Whether the rule holds only for what goes from `from` to `to`.");
+  std::string link_class;
+  f.word("class", link_class, link_classes(),
+         "The class by which its messages are priced; it follows from the nodes' labels when left out.");
+  for (std::size_t c = 0; c < kLinkClasses; ++c)
+    if (link_class == name_of(static_cast<LinkClass>(c))) rule.link_class = static_cast<LinkClass>(c);
+  profile_fields(f, rule.profile);
+  channel_fields(f, rule.channel);
+  f.check_that(!rule.one_way || rule.channel == usual,
+               "found a channel of its own on a one-way link, expected none: a channel has two directions");
+  std::vector<LinkProfile> hops;
+  const auto hop = [&](Fields& g) {
+    LinkProfile one;
+    profile_fields(g, one);
+    if (g.reading()) hops.push_back(std::move(one));
+  };
+  f.list("hops", kMostHops, hop,
+         "Links of different kinds in a row, in place of the settings above: latencies add up, each of them may lose a "
+         "message, and the lowest bandwidth and the smallest MTU count.");
+  if (!hops.empty()) rule.profile = in_series(hops);
+  if (f.reading()) d.scenario.spec.network.rules.push_back(std::move(rule));
+}
+
+void network_fields(Fields& f, ScenarioDraft& d) {
+  NetworkSpec& network = d.scenario.spec.network;
+  f.object(
+      "default",
+      [&](Fields& g) {
+        profile_fields(g, network.fallback);
+        channel_fields(g, network.channel);
+      },
+      "What holds for all links that have no rule of their own.");
+  f.list(
+      "links", kMostLinks, [&](Fields& g) { link_fields(g, d); },
+      "Rules for certain links. If several fit, the last one wins; what it leaves out is as in `default`.");
+}
+
+struct Repeat {
+  Time at{};
+  Duration every{};
+  std::int64_t times = 1;
+  Duration lasts{};
+  DomainId by = kNoDomain;
+  Duration pace{};
+};
+
+/// A domain aims at its own nodes.
+void keep_own(Fields& f, std::vector<Post>& posts, const Domain& domain) {
+  for (Post& post : posts) {
+    const auto& own = domain.nodes;
+    std::erase_if(post.among, [&](NodeId id) { return std::find(own.begin(), own.end(), id) == own.end(); });
+    f.check_that(!post.among.empty(), fmt::format("found {}, expected a post that a node of {} can hold",
+                                                  in_quotes(post.words), domain.name));
+  }
+}
+
+void add_fault(Fields& f, ScenarioDraft& d, CommandDraft command, const Repeat& r) {
+  const std::size_t nodes = d.context.directory.size();
+  d.script_weight += weight_of(command, nodes) * static_cast<std::size_t>(r.times);
+  f.check_that(d.script_weight <= kMostScriptWeight,
+               fmt::format("found a script of more than {} commands and nodes, expected fewer", kMostScriptWeight));
+  f.check_that(r.times == 1 || r.every > Duration::zero(), "found \"times\" without \"every\", expected both");
+  auto& script = d.scenario.spec.script;
+  if (r.by != kNoDomain) keep_own(f, command.posts, d.scenario.spec.domains[r.by]);
+  for (std::int64_t i = 0; i < r.times; ++i) {
+    for (Post& post : command.posts) post.line = d.aimed_lines + 1;
+    d.aimed_lines += command.posts.empty() ? 0 : 1;
+    const Time at = r.at + i * r.every;
+    f.check_that(at <= kLongest, "found a repetition after the longest possible run, expected none");
+    // A cut that ends by itself is healed by a name of its own.
+    if (command.verb == "cut" && command.name.empty()) command.name = fmt::format("cut {}", script.size() + 1);
+    const auto add = [&](Time first, std::vector<Command> commands) {
+      Time next = first;
+      for (Command& c : commands) {
+        f.check_that(next <= kLongest,
+                     "found nodes whose turn would come after the longest possible run, expected fewer nodes or a "
+                     "shorter \"pace\"");
+        script.push_back({next, std::move(c), r.by, r.pace});
+        next += r.pace;
+      }
+    };
+    add(at, build_commands(command, nodes));
+    if (r.lasts > Duration::zero()) add(at + r.lasts, undo_commands(command, nodes));
+  }
+}
+
+void fault_fields(Fields& f, ScenarioDraft& d) {
+  CommandDraft command;
+  Repeat r;
+  f.required("at");
+  f.duration("at", r.at, 0s, kLongest, "When it happens, before anything else that is due at that moment.");
+  f.duration("every", r.every, 0s, kLongest, "How long until it happens again.");
+  f.integer("times", r.times, 1, kMostRepeats, "How many times it happens in all.");
+  std::string by;
+  f.text("made_by", by, 32,
+         "The domain that does it: only to its own nodes, and only in its change windows. When left out, it simply "
+         "happens.");
+  f.command(command, [&](Fields& g, std::string_view verb) {
+    if (goes_node_by_node(verb))
+      g.duration("pace", r.pace, 0s, kLongest,
+                 "How long after one node it is the next one's turn, if several are named.");
+    if (can_be_undone(verb))
+      g.duration("for", r.lasts, 0s, kLongest, "How long until it ends by itself; never when left out.");
+  });
+  if (!f.reading()) return;
+  if (!by.empty()) r.by = domain_called(f, d, by);
+  add_fault(f, d, std::move(command), r);
+  d.script_ends.push_back(d.scenario.spec.script.size());
+}
+
+void about_fields(Fields& f, ScenarioDraft& d) {
+  Scenario& s = d.scenario;
+  f.required("version");
+  f.whole("version", d.version, kScenarioVersion, kScenarioVersion, "The version of this format.");
+  f.text("title", s.title, 80, "A short name for people to read.");
+  f.text("summary", s.summary, 600, "What it shows, in one or two sentences.");
+  f.text("topic", s.topic, 40, "The topic under which the gallery lists it.");
+  f.text("hint", s.hint, 600, "The first thing to try.");
+  f.whole("seed", s.seed, 0, kMostSeed, "The number that all chance comes from: the same seed gives the same run.");
+  f.duration("until", s.until, 1us, kLongest, "How long the run is, in virtual time.");
+}
+
+std::vector<std::string_view> aim_names() {
+  std::vector<std::string_view> names;
+  for (const RoleEntry& role : catalog())
+    for (const AimEntry& aim : role.aims) names.push_back(aim.claim->name);
+  return names;
+}
+
+void objective_fields(Fields& f, std::vector<Objective>& objectives, const Directory& directory) {
+  Objective o;
+  f.required("name");
+  f.text("name", o.claim, kLongestMeasureName, "The claim's name.");
+  measure_fields(f, o.measure, MeasureUse::answer);
+  range_fields(f, o.range, o.measure, directory);
+  if (!f.reading()) return;
+  const auto is_read = [](const Measure& m) { return m.kind == Measure::Kind::field || m.kind == Measure::Kind::bill; };
+  const bool of_nodes = is_read(o.measure) && std::all_of(o.measure.minus.begin(), o.measure.minus.end(), is_read);
+  f.check_that(
+      of_nodes || (is_service(o.measure) && o.measure.minus.empty()),
+      "found another measure, expected a field or a bill, which the nodes can tell at any moment, or one of gap, "
+      "unserved, errors and latency without \"minus\"");
+  f.check_that(!o.claim.empty(), "found an empty name, expected that of a claim");
+  f.check_that(o.measure.minus.empty() || !o.measure.minus.front().to,
+               "found a moment in \"minus\", expected none: both are looked at together");
+  objectives.push_back(std::move(o));
+}
+
+void expected_fields(Fields& f, Scenario::Expectations& expected, const Directory& directory) {
+  f.texts("holds", expected.holds,
+          "Claims that the run is meant to keep. All claims should hold, but these are its point.");
+  f.texts("broken", expected.broken, "Claims that the run is meant to break.");
+  f.list(
+      "eventually", kMostAims,
+      [&](Fields& g) {
+        Scenario::Expectations::Eventually e;
+        g.required("claim");
+        g.word("claim", e.claim, aim_names(), "The claim that has to come true.");
+        g.duration("from", e.from, 0s, kLongest, "The moment from which on it counts.");
+        g.required("by");
+        g.duration("by", e.by, 0s, kLongest, "The deadline. What happens at exactly this moment is still in time.");
+        if (!g.reading()) return;
+        g.check_that(
+            e.from <= e.by,
+            "found a deadline before the moment from which on it counts, expected \"by\" to be later than \"from\"");
+        expected.eventually.push_back(std::move(e));
+      },
+      "Claims with a deadline: each has to come true at some moment before it.");
+  f.list(
+      "objectives", kMostAims, [&](Fields& g) { objective_fields(g, expected.objectives, directory); },
+      "Claims of your own, with a limit: what a `field` of a node or a `bill` comes to at a moment, or how clients "
+      "were served: the longest `gap`, how long they were `unserved`, their `errors` and their `latency`.");
+}
+
+void named_measure_fields(Fields& f, std::vector<NamedMeasure>& measures) {
+  NamedMeasure named;
+  f.required("name");
+  f.text("name", named.name, kLongestMeasureName, "The measure's name in the results.");
+  measure_fields(f, named.measure, MeasureUse::answer);
+  if (!f.reading()) return;
+  const auto same = [&](const NamedMeasure& m) { return m.name == named.name; };
+  f.check_that(!named.name.empty(), "found an empty name, expected one");
+  f.check_that(std::none_of(measures.begin(), measures.end(), same),
+               fmt::format("found two measures called {}, expected each name once", in_quotes(named.name)));
+  measures.push_back(std::move(named));
+}
+
+void run_fields(Fields& f, ScenarioDraft& d) {
+  Scenario& s = d.scenario;
+  f.word("mutation", s.mutation, mutation_names(),
+         "A deliberate mistake in the code: one of the mutations of the roles in the scenario, switched on wherever "
+         "the role runs.");
+  f.object(
+      "expect", [&](Fields& g) { expected_fields(g, s.expected, d.context.directory); },
+      "What the run is meant to show. The tests check it.");
+  f.list(
+      "measures", kMostMeasures, [&](Fields& g) { named_measure_fields(g, s.measures); },
+      "What `netsplit sweep` measures in each run, besides what it always measures. A lesson's text may show it, too, "
+      "and only there it may be a word.");
+  static constexpr std::string_view kLayouts[] = {"region", "ring", "grid"};
+  Ratio speed = Ratio::percent(2);
+  f.object(
+      "view",
+      [&](Fields& g) {
+        g.word("layout", s.view.layout, kLayouts,
+               "How nodes are arranged on the stage; chosen automatically when left out.");
+        g.factor("speed", speed, {1'000}, {1'000'000 * Ratio::kOne},
+                 "How many virtual seconds pass in a real second, at the start.");
+      },
+      "How the page shows it.");
+  s.view.speed = static_cast<double>(speed.ppb) / static_cast<double>(Ratio::kOne);
+  f.object(
+      "limits",
+      [&](Fields& g) {
+        g.whole("events", s.max_events, 1, 1'000'000'000, "After how many events the run is stopped.");
+        g.whole("messages", s.max_in_flight, 1, 10'000'000,
+                "How many messages may be in flight before the run is stopped.");
+      },
+      "Budgets. A run that reaches one stops cleanly and says so.");
+}
+
+void certificate_fields(Fields& f, HostSpec& h) {
+  Certificate& c = h.certificate;
+  std::optional<Time> from;
+  std::optional<Time> until;
+  f.object(
+      "certificate",
+      [&](Fields& g) {
+        g.text("issuer", c.issuer, 32, "Who issued it. If this is empty, the node has no certificate.");
+        g.text("name", c.name, 32, "The name on it; the node's own when left out.");
+        g.texts("also", c.also,
+                "Further names on it: a node that takes over another one's address needs a certificate for that name.");
+        g.moment("valid_from", from,
+                 "From when on it is valid, by the clock of whoever checks it; always when left out.");
+        g.moment("expires", until, "Until when it is valid, by the same clock; for ever when left out.");
+      },
+      "The certificate by which the node proves who it is, over TLS.");
+  if (from) c.from = *from;
+  if (until) c.until = *until;
+  std::vector<std::string> trusts;
+  f.texts("trusts", trusts, "The issuers whose certificates it trusts; `CA` when left out.");
+  if (!trusts.empty()) h.trusts = std::move(trusts);
+}
+
+}  // namespace
+
+void host_fields(Fields& f, HostSpec& h) {
+  f.text("region", h.region, 32, "Where the node is: a label for links, cuts and the layout.");
+  f.text("zone", h.zone, 32, "A part of the region.");
+  f.text("rack", h.rack, 32, "A part of the zone.");
+  f.object(
+      "clock",
+      [&](Fields& g) {
+        g.duration("offset", h.clock_offset, -kFurthestOffset, kFurthestOffset,
+                   "How far its wall clock is ahead of true time at the start.");
+        g.integer("drift_ppm", h.clock_ppm, -500'000, 500'000, "How many microseconds its clock gains in a second.");
+      },
+      "How wrong its clock is.");
+  std::int64_t cores = h.cores;
+  std::int64_t queue = h.queue_limit;
+  f.object(
+      "cpu",
+      [&](Fields& g) {
+        g.integer("cores", cores, 1, 1'000, "How many messages and timers it can handle at the same time.");
+        g.distribution("service_time", h.service_time, "CPU time for handling one of them.");
+        g.duration("per_kilobyte", h.per_kilobyte, 0s, 1s,
+                   "CPU time that each 1000 bytes of a message cost on top of that: the sender writes them, and the "
+                   "receiver reads them.");
+        g.integer("queue", queue, 0, 1'000'000,
+                  "How many tasks may wait. Messages that arrive beyond that are dropped.");
+      },
+      "How fast the node works.");
+  h.cores = static_cast<std::uint32_t>(cores);
+  h.queue_limit = static_cast<std::uint32_t>(queue);
+  certificate_fields(f, h);
+  std::int64_t speaks = h.speaks;
+  std::int64_t oldest = h.understands_from;
+  f.object(
+      "protocol",
+      [&](Fields& g) {
+        g.integer("speaks", speaks, 1, 1'000,
+                  "The version in which it sends. It is also the newest that it understands.");
+        g.integer("understands_from", oldest, 1, 1'000, "The oldest version that it understands.");
+        g.flag("negotiates", h.negotiates,
+               "Whether it agrees with other nodes that negotiate on the newest version that both know. The messages "
+               "that this takes are not modelled.");
+        g.check_that(oldest <= speaks,
+                     "found a node that doesn't understand its own version, expected `understands_from` "
+                     "to be at most `speaks`");
+      },
+      "Which versions of its protocol it knows. Messages in any other version are dropped.");
+  h.speaks = static_cast<std::uint16_t>(speaks);
+  h.understands_from = static_cast<std::uint16_t>(oldest);
+  f.object(
+      "disk", [&](Fields& g) { g.distribution("sync", h.sync_time, "How long a write takes to become durable."); },
+      "How fast its disk is.");
+}
+
+void profile_fields(Fields& f, LinkProfile& p) {
+  f.distribution("latency", p.latency, "How long a message takes, one way.");
+  f.ratio("loss", p.loss, "The share of messages that are lost.");
+  f.ratio("duplicate", p.duplicate, "The share of messages that arrive twice.");
+  f.ratio("reorder", p.reorder,
+          "The share of messages that are held back for another while, so that others may overtake them.");
+  f.distribution("reorder_by", p.reorder_by, "How long those messages are held back.");
+  f.flag("fifo", p.fifo, "Whether messages never overtake one another, as over one TCP connection.");
+  f.bandwidth("bandwidth", p.bits_per_second, "How fast bytes are sent.");
+  f.size("queue", p.queue_bytes, "How many bytes may wait to be sent. What comes beyond that is dropped.");
+  std::uint64_t mtu = std::max(p.mtu, p.largest);
+  bool whole = p.largest != 0;
+  f.size("mtu", mtu,
+         "The largest packet that the link carries. Larger messages are sent in several packets, each with a header, "
+         "and are lost if one of these is.");
+  f.flag("dont_fragment", whole,
+         "Whether messages larger than the MTU are dropped without a word: a black hole on the path.");
+  f.check_that(mtu == 0 || (kLeastMtu <= mtu && mtu <= kMostMtu),
+               fmt::format("found an MTU of {} bytes, expected {} to {} or \"unlimited\"", mtu, kLeastMtu, kMostMtu));
+  p.mtu = whole ? 0 : static_cast<std::uint32_t>(mtu);
+  p.largest = whole ? static_cast<std::uint32_t>(mtu) : 0;
+}
+
+/// Dollars, kept in billionths.
+void price_fields(Fields& f, Prices& prices) {
+  constexpr Ratio kMost{1'000'000 * Ratio::kOne};
+  const auto price_in = [&](Fields& g, std::string_view name, std::uint64_t& nano_dollars, std::string_view doc) {
+    Ratio dollars{nano_dollars};
+    g.factor(name, dollars, {}, kMost, doc);
+    nano_dollars = dollars.ppb;
+  };
+  const auto price = [&](std::string_view name, std::uint64_t& nano_dollars, std::string_view doc) {
+    price_in(f, name, nano_dollars, doc);
+  };
+  price("in_zone", prices.per_gigabyte[0],
+        "For a GB (1000 MB) between nodes of one zone, or where there are no zones.");
+  price("across_zones", prices.per_gigabyte[1], "For a GB between zones of one region.");
+  price("across_regions", prices.per_gigabyte[2], "For a GB between regions.");
+  price("internet", prices.per_gigabyte[3],
+        "For a GB between a node in a region and one in none, or one whose region is `internet`.");
+  auto& messages = prices.per_million_messages;
+  price("messages", messages[0], "For a million messages, whatever their size.");
+  messages.fill(messages[0]);
+  f.object(
+      "messages_by_class",
+      [&](Fields& g) {
+        for (std::size_t c = 0; c < kLinkClasses; ++c)
+          price_in(g, name_of(static_cast<LinkClass>(c)), messages[c], "For a million messages that go this way.");
+      },
+      "Prices of messages by the way they go; where left out, `messages` holds.");
+  price("core_hour", prices.per_core_hour, "For an hour that a core is at work.");
+  price("node_hour", prices.per_node_hour, "For an hour that a node exists, at work or not.");
+}
+
+void scenario_fields(Fields& f, ScenarioDraft& d) {
+  about_fields(f, d);
+  f.object(
+      "defaults", [&](Fields& g) { host_fields(g, d.defaults); }, "Settings for all nodes that don't have their own.");
+  f.required("nodes");
+  f.list(
+      "nodes", kMostScenarioNodes, [&](Fields& g) { node_fields(g, d); }, "The machines, and what runs on them.");
+  SideBySide comparison;  // only declared here: it is written out before the rest is read
+  f.object(
+      "compare", [&](Fields& g) { side_by_side_fields(g, comparison); },
+      "Protocols side by side, under the same clients and the same fault, with a table of how each fares. It makes "
+      "their nodes, so `nodes` may be left out.");
+  f.groups("groups", "Names for groups of nodes, which can be used wherever nodes are named.");
+  f.object(
+      "network", [&](Fields& g) { network_fields(g, d); }, "How messages travel.");
+  f.object(
+      "prices", [&](Fields& g) { price_fields(g, d.scenario.spec.prices); },
+      "What things cost, in dollars. The sender pays. If there is any price, each node has a bill.");
+  f.list(
+      "domains", kMostDomains, [&](Fields& g) { domain_fields(g, d); },
+      "Who owns which nodes, and what the owners' rules are. Nobody administers them all.");
+  if (f.reading()) admit_domains(d);
+  f.list(
+      "faults", kMostFaults, [&](Fields& g) { fault_fields(g, d); }, "The script of the run: what happens when.");
+  run_fields(f, d);
+  const auto lesson = [&](Fields& g) {
+    Lesson read;
+    lesson_fields(g, read, d.context.directory);
+    if (!g.reading()) return;
+    if (auto error = find_slider_values(read, d.scenario.text)) throw Refusal{std::move(*error)};
+    d.scenario.lesson = std::make_shared<const Lesson>(std::move(read));
+  };
+  f.object("lesson", lesson, "What the page teaches with this run, step by step.");
+}
+
+}  // namespace netsplit

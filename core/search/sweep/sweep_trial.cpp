@@ -1,0 +1,39 @@
+#include "core/search/sweep/sweep_trial.h"
+
+#include <cassert>
+
+namespace netsplit::search {
+
+SweepTrial::SweepTrial(const SweepHeader& header, const Scenario& scenario, std::uint64_t number)
+    : header_(header),
+      scenario_(scenario),
+      number_(number),
+      watch_(scenario),
+      moments_(watch_.moments()),
+      trial_(scenario, {}, scenario.until, &watch_) {}
+
+bool SweepTrial::advance(std::uint64_t events) {
+  if (next_ == moments_.size()) return trial_.advance(events);
+  const Time moment = moments_[next_];
+  if (!trial_.advance_to(moment, events)) return false;
+  if (!trial_.run().stopped_because()) watch_.look(trial_.world(), moment);
+  ++next_;
+  return false;
+}
+
+TrialResult SweepTrial::result() const {
+  assert(next_ == moments_.size());
+  TrialResult result;
+  result.trial = number_;
+  result.seed = scenario_.seed;
+  result.hash = trial_.world().hash();
+  result.events = trial_.world().steps();
+  result.reached = trial_.world().now();
+  result.stopped = trial_.run().stopped_because().value_or("");
+  for (const Broken& broken : trial_.broken()) result.broken.push_back({broken.claim, broken.at});
+  result.undecided = trial_.undecided();
+  result.values = watch_.take(trial_, header_.figures);
+  return result;
+}
+
+}  // namespace netsplit::search

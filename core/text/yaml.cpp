@@ -1,0 +1,288 @@
+#include "core/text/yaml.h"
+
+#include <fmt/format.h>
+#include <yaml.h>
+
+#include <algorithm>
+#include <charconv>
+#include <map>
+#include <set>
+#include <utility>
+
+#include "core/text/json_text.h"
+#include "core/text/json_tree.h"
+#include "core/text/plain_text.h"
+
+namespace netsplit {
+namespace {
+
+/// Leaves room for the scenario around a manifest.
+constexpr std::size_t kDeepestYaml = kDeepest - 10;
+constexpr std::size_t kYamlValueCost = 32;  ///< besides its characters
+constexpr std::size_t kMostYamlCost = 16 * 1024 * 1024;
+
+struct YamlMistake {
+  std::size_t line;
+  std::string message;
+};
+
+bool is_among_words(std::string_view word, std::string_view words) {
+  return word.size() <= 5 && word.find(' ') == std::string_view::npos &&
+         words.find(fmt::format(" {} ", word)) != std::string_view::npos;
+}
+
+/// As JSON writes it; empty when it is no number.
+std::string yaml_number(std::string text) {
+  if (text.empty() || text[0] == '_') return {};
+  std::erase(text, '_');
+  const std::string sign = text[0] == '-' ? "-" : "";
+  if (text[0] == '-' || text[0] == '+') text.erase(0, 1);
+  if (text.empty()) return {};
+  const std::size_t prefix = text.size() > 2 && text[0] == '0' ? std::string_view("bxo").find(text[1]) : 3;
+  const int base = prefix == 0 ? 2 : prefix == 1 ? 16 : text[0] == '0' ? 8 : 10;
+  std::uint64_t whole = 0;
+  const char* end = text.data() + text.size();
+  if (const auto read = std::from_chars(text.data() + (prefix < 3 ? 2 : 0), end, whole, base);
+      read.ec == std::errc{} && read.ptr == end)
+    return (whole == 0 ? "" : sign) + fmt::to_string(whole);
+  std::size_t at = 0;
+  const auto skip = [&](std::string_view characters, std::size_t most) {
+    const std::size_t first = at;
+    while (at < text.size() && at - first < most && characters.find(text[at]) != std::string_view::npos) ++at;
+    return text.substr(first, at - first);
+  };
+  constexpr std::string_view kDigits = "0123456789";
+  std::string before = skip(kDigits, 30);
+  const std::string after = skip(".", 1).empty() ? "" : skip(kDigits, 30);
+  std::string exponent = skip("eE", 1);
+  if (!exponent.empty()) exponent += skip("+-", 1);
+  const std::string power = exponent.empty() ? "" : skip(kDigits, 2);
+  if (at < text.size() || (before.empty() && after.empty()) || exponent.empty() != power.empty()) return {};
+  before.erase(0, before.find_first_not_of('0'));
+  return sign + (before.empty() ? "0" : before) + (after.empty() ? "" : ".") + after + exponent + power;
+}
+
+/// What a scalar without quotes means.
+void resolve_plain(Yaml& value) {
+  const bool yes = is_among_words(value.text, " y Y yes Yes YES true True TRUE on On ON ");
+  if (yes || is_among_words(value.text, " n N no No NO false False FALSE off Off OFF ")) {
+    value.shape = Yaml::Shape::truth;
+    value.text = yes ? "true" : "false";
+  } else if (value.text.empty() || is_among_words(value.text, " ~ null Null NULL ")) {
+    value.shape = Yaml::Shape::null;
+    value.text.clear();
+  } else if (std::string number = yaml_number(value.text); !number.empty()) {
+    value.shape = Yaml::Shape::number;
+    value.text = std::move(number);
+  }
+}
+
+/// Builds documents from the events of libyaml, whose own loader has no limits.
+class YamlBuilder {
+ public:
+  explicit YamlBuilder(std::string_view text)
+      : text_(text), budget_(std::min(kMostYamlCost, 64 * (text.size() + 1024))) {
+    yaml_parser_initialize(&parser_);
+    yaml_parser_set_input_string(&parser_, reinterpret_cast<const unsigned char*>(text.data()), text.size());
+  }
+  YamlBuilder(const YamlBuilder&) = delete;
+  YamlBuilder& operator=(const YamlBuilder&) = delete;
+  ~YamlBuilder() {
+    yaml_event_delete(&event_);
+    yaml_parser_delete(&parser_);
+  }
+
+  std::vector<Yaml> documents() {
+    std::vector<Yaml> all;
+    next();
+    while (next() == YAML_DOCUMENT_START_EVENT) {
+      next();
+      all.push_back(value(0));
+      next();
+      anchors_.clear();
+    }
+    return all;
+  }
+
+ private:
+  static std::string string_of(const yaml_char_t* text) { return text ? reinterpret_cast<const char*>(text) : ""; }
+  std::uint32_t line() const { return static_cast<std::uint32_t>(event_.start_mark.line + 1); }
+
+  yaml_event_type_t next() {
+    yaml_event_delete(&event_);
+    if (yaml_parser_parse(&parser_, &event_) != 0) return event_.type;
+    std::size_t at = parser_.problem_mark.line + 1;
+    if (parser_.error == YAML_READER_ERROR) {
+      const std::string_view before = text_.substr(0, parser_.problem_offset);
+      at = 1 + static_cast<std::size_t>(std::count(before.begin(), before.end(), '\n'));
+    }
+    std::string message = fmt::format("error converting YAML: {}", parser_.problem ? parser_.problem : "out of memory");
+    if (parser_.context && parser_.context_mark.line + 1 != at)
+      message += fmt::format(" {} that begins in line {}", parser_.context, parser_.context_mark.line + 1);
+    throw YamlMistake{at, message};
+  }
+
+  void spend(std::size_t characters, std::size_t depth) {
+    if (depth > kDeepestYaml)
+      throw YamlMistake{line(), fmt::format("found more than {} levels of nesting, expected fewer", kDeepestYaml)};
+    if (characters + kYamlValueCost > budget_)
+      throw YamlMistake{line(), "found too many values, with all that aliases repeat; expected fewer"};
+    budget_ -= characters + kYamlValueCost;
+  }
+  void spend_on_copy(const Yaml& original, std::size_t depth) {
+    spend(original.key.size() + original.text.size(), depth);
+    for (const Yaml& item : original.items) spend_on_copy(item, depth + 1);
+  }
+
+  /// The value that begins with the present event.
+  Yaml value(std::size_t depth, bool is_key = false) {
+    Yaml result{.line = line()};
+    std::string anchor;
+    spend(0, depth);
+    if (event_.type == YAML_ALIAS_EVENT) {
+      const std::string name = string_of(event_.data.alias.anchor);
+      const auto original = anchors_.find(name);
+      if (original == anchors_.end())
+        throw YamlMistake{line(), fmt::format("found the alias {}, expected one whose anchor comes before it in this "
+                                              "document; a text that begins with * needs quotes",
+                                              in_quotes(name))};
+      spend_on_copy(original->second, depth);
+      return original->second;
+    }
+    if (event_.type == YAML_SCALAR_EVENT) {
+      const auto& scalar = event_.data.scalar;
+      anchor = string_of(scalar.anchor);
+      spend(scalar.length, depth);
+      result.shape = Yaml::Shape::text;
+      result.text.assign(reinterpret_cast<const char*>(scalar.value), scalar.length);
+      const std::string tag = string_of(scalar.tag);
+      const bool typed = tag == YAML_INT_TAG || tag == YAML_BOOL_TAG || tag == YAML_FLOAT_TAG || tag == YAML_NULL_TAG;
+      if (!is_key && (typed || (tag.empty() && scalar.style == YAML_PLAIN_SCALAR_STYLE))) resolve_plain(result);
+    } else if (event_.type == YAML_SEQUENCE_START_EVENT) {
+      anchor = string_of(event_.data.sequence_start.anchor);
+      result.shape = Yaml::Shape::list;
+      while (next() != YAML_SEQUENCE_END_EVENT) result.items.push_back(value(depth + 1));
+    } else {
+      anchor = string_of(event_.data.mapping_start.anchor);
+      result.shape = Yaml::Shape::map;
+      result.items = members(depth + 1);
+    }
+    if (anchor.empty()) return result;
+    spend_on_copy(result, depth);
+    return anchors_[anchor] = result;
+  }
+
+  std::vector<Yaml> members(std::size_t depth) {
+    std::vector<Yaml> own;
+    std::vector<Yaml> merged;
+    std::set<std::string> keys;
+    while (next() != YAML_MAPPING_END_EVENT) {
+      const std::uint32_t at = line();
+      const bool plain = event_.type == YAML_SCALAR_EVENT && event_.data.scalar.style == YAML_PLAIN_SCALAR_STYLE;
+      const Yaml key = value(depth, true);
+      if (key.shape >= Yaml::Shape::list) throw YamlMistake{at, "found a list or a map as a key, expected a name"};
+      next();
+      Yaml member = value(depth);
+      member.key = key.text;
+      member.line = at;
+      if (plain && key.text == "<<" && member.shape == Yaml::Shape::list)
+        for (Yaml& source : member.items) merged.push_back(std::move(source));
+      else if (plain && key.text == "<<")
+        merged.push_back(std::move(member));
+      else if (keys.insert(key.text).second)
+        own.push_back(std::move(member));
+      else
+        throw YamlMistake{at, fmt::format("found the key {} a second time, expected it once{}", in_quotes(key.text),
+                                          depth == 1 ? "; documents need a line with --- between them" : "")};
+    }
+    for (Yaml& source : merged) {
+      if (source.shape != Yaml::Shape::map)
+        throw YamlMistake{source.line, "found something else after <<, expected a map or a list of maps"};
+      for (Yaml& member : source.items)
+        if (keys.insert(member.key).second) own.push_back(std::move(member));
+    }
+    return own;
+  }
+
+  std::string_view text_;
+  std::size_t budget_;
+  yaml_parser_t parser_{};
+  yaml_event_t event_{};
+  std::map<std::string, Yaml> anchors_;
+};
+
+Yaml yaml_of(Json json, std::uint32_t line) {
+  using Shape = Yaml::Shape;
+  constexpr Shape kShapes[] = {Shape::null, Shape::truth, Shape::number, Shape::number,
+                               Shape::text, Shape::list,  Shape::map};
+  Yaml value{.shape = kShapes[static_cast<int>(json.kind())], .key = std::string(json.key()), .line = line};
+  if (value.shape >= Shape::list) {
+    value.line = json.line();
+    json.for_each([&](Json item) { value.items.push_back(yaml_of(item, value.line)); });
+  } else if (value.shape != Shape::null) {
+    value.text = json.text();
+  }
+  return value;
+}
+
+void forget_lines(Yaml& value) {
+  value.line = 0;
+  for (Yaml& item : value.items) forget_lines(item);
+}
+
+/// What the line of a mistake, or one before it, says about its cause.
+std::string_view likely_cause(std::string_view text, std::size_t line) {
+  std::string_view cause;
+  for (; line > 0 && !text.empty(); --line) {
+    const std::string_view one = text.substr(0, text.find('\n'));
+    text.remove_prefix(std::min(text.size(), one.size() + 1));
+    const std::size_t braces = one.find("{{");
+    if (braces != std::string_view::npos && braces < one.find_first_of("#\"'"))
+      return ". This looks like a template: render it first, as `helm template` does";
+    if (one.starts_with("```")) return ". Leave out the lines with ```, which are Markdown";
+    if (line <= 2 && one.find("\xc2\xa0") != std::string_view::npos) cause = ". A no-break space is no space to YAML";
+    if (line == 1 && one.find('\t') < one.find_first_not_of(" \t")) cause = ". YAML is indented with spaces, not tabs";
+  }
+  return cause;
+}
+
+}  // namespace
+
+std::optional<std::string> parse_yaml(std::string_view text, std::vector<Yaml>& documents) {
+  if (text.size() > kLongestYaml) return fmt::format("found more than {} MiB, expected less", kLongestYaml >> 20);
+  if (text.empty()) return std::nullopt;
+  std::vector<Yaml> all;
+  try {
+    all = YamlBuilder(text).documents();
+  } catch (const YamlMistake& mistake) {
+    // Some JSON is no YAML 1.1: pairs of surrogates, long keys, tabs at its ends.
+    const auto json = JsonTree::parse(text);
+    if (std::holds_alternative<InputError>(json))
+      return fmt::format("line {}: {}{}", mistake.line, mistake.message, likely_cause(text, mistake.line));
+    all.push_back(yaml_of(std::get<JsonTree>(json).root(), 1));
+  }
+  const bool one_line = text.find('\n') == std::string_view::npos;
+  for (Yaml& document : all) {
+    if (one_line) forget_lines(document);
+    if (document.shape == Yaml::Shape::list)
+      for (Yaml& item : document.items) documents.push_back(std::move(item));
+    else if (document.shape != Yaml::Shape::null)
+      documents.push_back(std::move(document));
+  }
+  return std::nullopt;
+}
+
+std::string json_of(const Yaml& value) {
+  const auto string = [](const std::string& text) { return std::move(JsonText().put({}, text)).take(); };
+  if (value.shape == Yaml::Shape::null) return "null";
+  if (value.shape == Yaml::Shape::text) return string(value.text);
+  if (value.shape < Yaml::Shape::list) return value.text;
+  const bool map = value.shape == Yaml::Shape::map;
+  std::string text;
+  for (const Yaml& item : value.items)
+    if (!map || item.shape != Yaml::Shape::null)
+      text += (text.empty() ? "" : ", ") + (map ? string(item.key) + ": " : "") + json_of(item);
+  return map ? '{' + text + '}' : '[' + text + ']';
+}
+
+}  // namespace netsplit
