@@ -1,8 +1,8 @@
 #include <fmt/format.h>
 
-#include "core/protocols/kubernetes/aims.h"
-#include "core/protocols/kubernetes/api_server/etcd.h"
+#include "core/protocols/kubernetes/etcd/etcd.h"
 #include "core/protocols/kubernetes/kubectl/commands.h"
+#include "core/protocols/kubernetes/monitor/rolled_out.h"
 #include "core/scenario/run.h"
 #include "tests/bench/bench.h"
 

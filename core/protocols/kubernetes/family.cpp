@@ -3,7 +3,6 @@
 
 #include <array>
 
-#include "core/protocols/kubernetes/aims.h"
 #include "core/protocols/kubernetes/api_server/api_server.h"
 #include "core/protocols/kubernetes/cluster_autoscaler/cluster_autoscaler.h"
 #include "core/protocols/kubernetes/controllers/controller_manager.h"
@@ -12,10 +11,11 @@
 #include "core/protocols/kubernetes/kubectl/kubectl.h"
 #include "core/protocols/kubernetes/manifests/loading.h"
 #include "core/protocols/kubernetes/manifests/manifest_objects.h"
-#include "core/protocols/kubernetes/monitor.h"
+#include "core/protocols/kubernetes/monitor/monitor.h"
+#include "core/protocols/kubernetes/monitor/rolled_out.h"
 #include "core/protocols/kubernetes/mutations.h"
 #include "core/protocols/kubernetes/network/ingress.h"
-#include "core/protocols/kubernetes/network/network_problems.h"
+#include "core/protocols/kubernetes/network/problems.h"
 #include "core/protocols/kubernetes/node/worker_node.h"
 #include "core/protocols/kubernetes/scheduler/scheduler.h"
 

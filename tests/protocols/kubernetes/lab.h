@@ -5,7 +5,7 @@
 #include <string>
 #include <vector>
 
-#include "core/protocols/kubernetes/api_server/etcd.h"
+#include "core/protocols/kubernetes/etcd/etcd.h"
 #include "core/protocols/kubernetes/kubectl/kubectl.h"
 #include "core/protocols/kubernetes/objects/workloads.h"
 #include "core/scenario/scenario.h"

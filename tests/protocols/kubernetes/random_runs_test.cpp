@@ -4,7 +4,7 @@
 #include <cstdlib>
 #include <set>
 
-#include "core/protocols/kubernetes/aims.h"
+#include "core/protocols/kubernetes/monitor/rolled_out.h"
 #include "core/protocols/kubernetes/node/worker_node.h"
 #include "core/protocols/kubernetes/objects/cluster_objects.h"
 #include "tests/thorough.h"

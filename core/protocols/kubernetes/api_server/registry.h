@@ -1,7 +1,7 @@
 #pragma once
 #include <string>
 
-#include "core/protocols/kubernetes/api_server/etcd.h"
+#include "core/protocols/kubernetes/etcd/etcd.h"
 
 // What a request does to the store (the API server's generic registry, and its admission plugins). It is decided on cached objects,
 // and the transaction compares each that was read. So a stale cache costs another attempt, and never gives a wrong answer.

@@ -7,7 +7,7 @@
 #include "core/contracts/manifests.h"
 #include "core/protocols/kubernetes/client/client.h"
 #include "core/protocols/kubernetes/objects/events.h"
-#include "core/protocols/kubernetes/scheduler/scheduler_cache.h"
+#include "core/protocols/kubernetes/scheduler/cache.h"
 
 // The Cluster Autoscaler (kubernetes/autoscaler's FAQ), and the cloud behind it. It orders machines for the pods that the scheduler
 // has given up on, and removes those whose pods fit elsewhere. It finds both out with the scheduler's filters, and goes by requests.

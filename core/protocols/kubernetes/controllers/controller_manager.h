@@ -1,7 +1,6 @@
 #pragma once
 #include <vector>
 
-#include "core/protocols/kubernetes/api_server/quotas.h"
 #include "core/protocols/kubernetes/client/leader_election.h"
 #include "core/protocols/kubernetes/client/work_queue.h"
 #include "core/protocols/kubernetes/controllers/cron_jobs.h"
@@ -16,6 +15,7 @@
 #include "core/protocols/kubernetes/controllers/pod_autoscaler.h"
 #include "core/protocols/kubernetes/controllers/pod_collector.h"
 #include "core/protocols/kubernetes/controllers/replica_sets.h"
+#include "core/protocols/kubernetes/controllers/resource_quotas.h"
 #include "core/protocols/kubernetes/controllers/stateful_sets.h"
 #include "core/protocols/kubernetes/controllers/taint_eviction.h"
 

@@ -4,9 +4,9 @@
 #include <array>
 
 #include "core/protocols/kubernetes/api_server/api_server.h"
-#include "core/protocols/kubernetes/api_server/etcd.h"
 #include "core/protocols/kubernetes/cluster_autoscaler/cluster_autoscaler.h"
 #include "core/protocols/kubernetes/controllers/controller_manager.h"
+#include "core/protocols/kubernetes/etcd/etcd.h"
 #include "core/protocols/kubernetes/kubectl/queries.h"
 #include "core/protocols/kubernetes/network/ingress.h"
 #include "core/protocols/kubernetes/node/worker_node.h"

@@ -6,8 +6,8 @@
 #include "core/protocols/catalog.h"
 #include "core/protocols/kubernetes/client/leader_election.h"
 #include "core/protocols/kubernetes/objects/events.h"
-#include "core/protocols/kubernetes/scheduler/scheduler_plugins.h"
-#include "core/protocols/kubernetes/scheduler/scheduler_queue.h"
+#include "core/protocols/kubernetes/scheduler/plugins.h"
+#include "core/protocols/kubernetes/scheduler/queue.h"
 
 // kube-scheduler (pkg/scheduler/schedule_one.go): the copy that holds the lease takes one pod after another, filters the nodes,
 // scores those that are left, and binds the pod to the best. If none is left, it looks for pods of lower priority to preempt.

@@ -1,4 +1,4 @@
-#include "core/protocols/kubernetes/ledger.h"
+#include "core/protocols/kubernetes/monitor/store_history.h"
 
 #include <algorithm>
 

@@ -1,8 +1,8 @@
 #pragma once
 #include <vector>
 
-#include "core/protocols/kubernetes/api_server/census.h"
 #include "core/protocols/kubernetes/api_server/watchers.h"
+#include "core/protocols/kubernetes/etcd/pod_counts.h"
 #include "core/protocols/raft/core.h"
 
 // The cluster's store: Raft, a revision for each change, transactions that compare revisions, and watches (etcd's "API guarantees").

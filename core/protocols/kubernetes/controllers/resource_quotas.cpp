@@ -1,4 +1,4 @@
-#include "core/protocols/kubernetes/api_server/quotas.h"
+#include "core/protocols/kubernetes/controllers/resource_quotas.h"
 
 namespace netsplit::kubernetes {
 

@@ -1,4 +1,4 @@
-#include "core/protocols/kubernetes/monitor.h"
+#include "core/protocols/kubernetes/monitor/monitor.h"
 
 #include <algorithm>
 #include <array>

@@ -1,4 +1,4 @@
-#include "core/protocols/kubernetes/api_server/etcd.h"
+#include "core/protocols/kubernetes/etcd/etcd.h"
 
 #include <algorithm>
 

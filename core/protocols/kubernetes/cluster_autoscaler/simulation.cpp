@@ -1,4 +1,4 @@
-#include "core/protocols/kubernetes/cluster_autoscaler/cluster_autoscaler_simulation.h"
+#include "core/protocols/kubernetes/cluster_autoscaler/simulation.h"
 
 #include <algorithm>
 

@@ -1,8 +1,8 @@
-#include "core/protocols/kubernetes/aims.h"
+#include "core/protocols/kubernetes/monitor/rolled_out.h"
 
 #include <algorithm>
 
-#include "core/protocols/kubernetes/api_server/etcd.h"
+#include "core/protocols/kubernetes/etcd/etcd.h"
 #include "core/protocols/kubernetes/objects/workloads.h"
 
 namespace netsplit::kubernetes {

@@ -1,4 +1,4 @@
-#include "core/protocols/kubernetes/scheduler/scheduler_cache.h"
+#include "core/protocols/kubernetes/scheduler/cache.h"
 
 #include <algorithm>
 

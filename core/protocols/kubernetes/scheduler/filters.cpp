@@ -1,6 +1,6 @@
 #include <algorithm>
 
-#include "core/protocols/kubernetes/scheduler/scheduler_plugins.h"
+#include "core/protocols/kubernetes/scheduler/plugins.h"
 
 namespace netsplit::kubernetes::scheduling {
 

@@ -1,7 +1,7 @@
 #include <algorithm>
 
 #include "core/base/fixed_math.h"
-#include "core/protocols/kubernetes/scheduler/scheduler_plugins.h"
+#include "core/protocols/kubernetes/scheduler/plugins.h"
 
 namespace netsplit::kubernetes::scheduling {
 namespace {

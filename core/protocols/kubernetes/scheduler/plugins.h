@@ -4,7 +4,7 @@
 #include <vector>
 
 #include "core/protocols/kubernetes/scheduler/attempt.h"
-#include "core/protocols/kubernetes/scheduler/scheduler_cache.h"
+#include "core/protocols/kubernetes/scheduler/cache.h"
 #include "core/sim/outbox.h"
 
 // The default plugins (pkg/scheduler/framework/plugins), for one pod. Nothing here outlives an attempt.

@@ -1,4 +1,4 @@
-#include "core/protocols/kubernetes/scheduler/scheduler_queue.h"
+#include "core/protocols/kubernetes/scheduler/queue.h"
 
 #include "core/base/describer.h"
 #include "core/protocols/kubernetes/objects/pod.h"

@@ -3,7 +3,7 @@
 
 #include "core/base/fixed_math.h"
 #include "core/protocols/kubernetes/cluster_autoscaler/cluster_autoscaler.h"
-#include "core/protocols/kubernetes/cluster_autoscaler/cluster_autoscaler_simulation.h"
+#include "core/protocols/kubernetes/cluster_autoscaler/simulation.h"
 #include "core/protocols/kubernetes/objects/policies.h"
 
 namespace netsplit::kubernetes {

@@ -4,8 +4,8 @@
 #include <span>
 #include <vector>
 
-#include "core/protocols/kubernetes/api_server/etcd.h"
-#include "core/protocols/kubernetes/ledger.h"
+#include "core/protocols/kubernetes/etcd/etcd.h"
+#include "core/protocols/kubernetes/monitor/store_history.h"
 #include "core/sim/monitor.h"
 
 // Watches one cluster: a group of etcd members, the API servers that use them, and whoever uses those. It follows the store change by

@@ -5,7 +5,7 @@
 #include "core/protocols/kubernetes/api_server/api_server.h"
 #include "core/protocols/kubernetes/claims.h"
 #include "core/protocols/kubernetes/controllers/controller_manager.h"
-#include "core/protocols/kubernetes/monitor.h"
+#include "core/protocols/kubernetes/monitor/monitor.h"
 #include "core/protocols/kubernetes/objects/policies.h"
 #include "core/protocols/kubernetes/objects/workloads.h"
 

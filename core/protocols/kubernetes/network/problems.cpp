@@ -1,4 +1,4 @@
-#include "core/protocols/kubernetes/network/network_problems.h"
+#include "core/protocols/kubernetes/network/problems.h"
 
 #include "core/protocols/kubernetes/kubectl/kubectl.h"
 #include "core/protocols/kubernetes/network/ingress.h"

@@ -1,4 +1,4 @@
-#include "core/protocols/kubernetes/api_server/census.h"
+#include "core/protocols/kubernetes/etcd/pod_counts.h"
 
 #include "core/protocols/kubernetes/objects/workloads.h"
 

@@ -4,7 +4,7 @@
 #include <span>
 #include <vector>
 
-#include "core/protocols/kubernetes/scheduler/scheduler_plugins.h"
+#include "core/protocols/kubernetes/scheduler/plugins.h"
 
 namespace netsplit::kubernetes::scheduling {
 
