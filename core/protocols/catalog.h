@@ -64,7 +64,7 @@ struct Exchange {
 
 inline std::vector<Monitor> no_monitors(std::span<const NodeId>) { return {}; }
 
-class ErrandReader;
+class PendingRequestReader;
 struct Naming;
 
 struct RoleEntry {
@@ -82,8 +82,8 @@ struct RoleEntry {
   Exchange exchange = {};
   /// Looks at a node among all roles of the scenario, by node; null for a role that nothing more can be wrong with.
   std::optional<ConfigProblem> (*problem)(std::span<const Role> roles, NodeId node) = nullptr;
-  /// Tells of the requests that it has and of those that it waits for; null for one that has no words for that. False for another role.
-  bool (*errands)(const Role& role, ErrandReader& reader) = nullptr;
+  /// Reports the requests that the role holds and those that it waits for; may be null. Returns false for another role.
+  bool (*pending_requests)(const Role& role, PendingRequestReader& reader) = nullptr;
   /// Adds whom a node asks for the sake of a request that came to it. False for another role.
   bool (*passes_on)(std::span<const Role> roles, NodeId node, std::vector<NodeId>& to) = nullptr;
   /// What it has to do with names (parts/names.h). False for another role.
@@ -121,11 +121,11 @@ std::unique_ptr<RequestDraft> make_request() {
   };
   return std::make_unique<Draft>();
 }
-/// How a role's entry gets its errands, where its family has a tell_errands for it.
+/// The value of `RoleEntry::pending_requests` for a role whose family defines `report_pending_requests` for it.
 template <class R>
-bool errands_of(const Role& role, ErrandReader& reader) {
+bool pending_requests_of(const Role& role, PendingRequestReader& reader) {
   const R* known = role.as<R>();
-  if (known) tell_errands(*known, reader);
+  if (known) report_pending_requests(*known, reader);
   return known != nullptr;
 }
 /// How an aim is listed:  aim_entry<raft::LeaderElected>()

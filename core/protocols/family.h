@@ -5,8 +5,8 @@
 
 #include "core/base/label.h"
 #include "core/contracts/cure.h"
-#include "core/contracts/doubt.h"
 #include "core/contracts/drawing.h"
+#include "core/contracts/suspect_setting.h"
 #include "core/protocols/catalog.h"
 
 // A family of protocols is a folder. What the rest of the program has to know of it stands in its family.cpp, and its name in
@@ -42,7 +42,7 @@ struct Family {
   std::span<const NoteWords> notes = {};
   std::span<const GlossaryTerm> terms = {};
   /// Settings that may be why a run went wrong.
-  void (*doubts)(const WorldSpec&, std::vector<Doubt>&) = nullptr;
+  void (*suspects)(const WorldSpec&, std::vector<SuspectSetting>&) = nullptr;
   /// What people do when it goes wrong.
   std::span<const CureEntry> cures = {};
   /// What can be drawn of it, and the lines that begin there.

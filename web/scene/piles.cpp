@@ -6,7 +6,7 @@
 #include <utility>
 
 #include "core/protocols/catalog.h"
-#include "core/timeline/errands.h"
+#include "core/timeline/pending_requests.h"
 #include "web/app/format.h"
 #include "web/theme/words.h"
 
@@ -24,7 +24,7 @@ bool reaches(const World& world, NodeId asker, NodeId server) {
 }  // namespace
 
 /// Servers are listened to before all of their callers are: what they have is judged afterwards.
-struct Piles::Collector final : ErrandReader {
+struct Piles::Collector final : PendingRequestReader {
   struct Taken {
     NodeId node = kNobody;
     NodeId by = kNobody;
@@ -44,7 +44,7 @@ struct Piles::Collector final : ErrandReader {
       to.awaited_[place].next = std::exchange(to.awaited_[first].next, place);
   }
   void puts_off() override { to.leave_with_asker(world, node, true); }
-  void holds(const HeldErrand& errand) override { held.emplace_back(node, errand); }
+  void holds(const HeldRequest& request) override { held.emplace_back(node, request); }
   void keeps(std::uint64_t count) override { to.piles_[index_of(node)].first += count; }
   void is_taken(NodeId by) override { taken.push_back({node, by}); }
   Time wall() const override { return world.clock(node).wall(world.now()); }
@@ -53,17 +53,17 @@ struct Piles::Collector final : ErrandReader {
   Piles& to;
   const World& world;
   NodeId node = kNobody;
-  std::vector<std::pair<NodeId, HeldErrand>> held;  ///< by whom
+  std::vector<std::pair<NodeId, HeldRequest>> held;  ///< by whom
   std::vector<Taken> taken;
 };
 
 Want Piles::want_of(const Packet& packet) const {
-  const auto errand = errand_of(*packet.message);
-  if (!errand) return Want::first;
-  const NodeId asker = errand->answer ? packet.to : packet.from;
+  const auto request = pending_request_of(*packet.message);
+  if (!request) return Want::first;
+  const NodeId asker = request->answer ? packet.to : packet.from;
   if (index_of(asker) >= telling_.size() || !telling_[index_of(asker)]) return Want::first;
-  for (std::uint32_t i = by_name_.find(key_of(asker, errand->id)); i != kNone; i = awaited_[i].next) {
-    if (errand->answer) return Want::first;
+  for (std::uint32_t i = by_name_.find(key_of(asker, request->id)); i != kNone; i = awaited_[i].next) {
+    if (request->answer) return Want::first;
     if (awaited_[i].counts_on(packet.to)) return awaited_[i].again ? Want::again : Want::first;
   }
   return Want::left;
@@ -82,14 +82,14 @@ void Piles::follow(const World& world) {
   for (std::size_t i = 0; i < world.nodes(); ++i) {
     told.node = node_id(i);
     // Whoever is gone waits for nothing.
-    if (!is_off(world.state(told.node))) telling_[i] = tell_errands(world.role(told.node), told);
+    if (!is_off(world.state(told.node))) telling_[i] = report_pending_requests(world.role(told.node), told);
   }
   // Of several copies of a request at one node the last one is that which its asker has sent last.
   for (auto h = told.held.rbegin(); h != told.held.rend(); ++h) add(h->second, h->first);
   add_unheld(world, told);
 }
 
-void Piles::add(const HeldErrand& held, NodeId holder) {
+void Piles::add(const HeldRequest& held, NodeId holder) {
   Want want = Want::first;
   if (index_of(held.asker) < telling_.size() && telling_[index_of(held.asker)]) {
     const NodeId asked = held.asked == kNobody ? holder : held.asked;

@@ -4,7 +4,7 @@
 #include <vector>
 
 #include "core/checkers/flat_table.h"
-#include "core/contracts/errand.h"
+#include "core/contracts/pending_request.h"
 #include "core/sim/world.h"
 
 namespace netsplit {
@@ -57,7 +57,7 @@ class Piles {
     bool counts_on(NodeId asked) const { return !again || server == kNobody || server == asked; }
   };
 
-  void add(const HeldErrand& held, NodeId holder);
+  void add(const HeldRequest& held, NodeId holder);
   void add_unheld(const World& world, const Collector& told);
   void leave_with_asker(const World& world, NodeId asker, bool again);
 

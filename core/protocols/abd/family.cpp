@@ -3,8 +3,8 @@
 
 #include "core/contracts/contender.h"
 #include "core/protocols/abd/claims.h"
-#include "core/protocols/abd/errands.h"
 #include "core/protocols/abd/mutations.h"
+#include "core/protocols/abd/pending_requests.h"
 #include "core/protocols/abd/server.h"
 #include "core/protocols/family.h"
 
@@ -19,7 +19,7 @@ constexpr std::array kRoles{
               .draft = &make_draft<Server>,
               .mutations = kAbdMutations,
               .monitors = &PromiseMonitor::monitors,
-              .errands = &errands_of<Server>},
+              .pending_requests = &pending_requests_of<Server>},
 };
 
 constexpr std::array kNotes{

@@ -2,13 +2,13 @@
 #include <array>
 
 #include "core/protocols/cdn/claims.h"
-#include "core/protocols/cdn/doubts.h"
 #include "core/protocols/cdn/edge.h"
-#include "core/protocols/cdn/errands.h"
 #include "core/protocols/cdn/mutations.h"
 #include "core/protocols/cdn/origin.h"
+#include "core/protocols/cdn/pending_requests.h"
 #include "core/protocols/cdn/problems.h"
 #include "core/protocols/cdn/reader.h"
+#include "core/protocols/cdn/suspects.h"
 #include "core/protocols/family.h"
 
 namespace netsplit::cdn {
@@ -34,7 +34,7 @@ constexpr std::array kRoles{
               .requests = kOriginRequests,
               .aims = kOriginAims,
               .problem = &problem_of,
-              .errands = &errands_of<Origin>},
+              .pending_requests = &pending_requests_of<Origin>},
     RoleEntry{.name = "cdn.edge",
               .doc = "Keeps copies of objects near their readers, or in front of the origin as a shield.",
               .glyph = "server",
@@ -44,7 +44,7 @@ constexpr std::array kRoles{
               .mutations = kEdgeMutations,
               .monitors = &PromiseMonitor::monitors,
               .problem = &problem_of,
-              .errands = &errands_of<Edge>,
+              .pending_requests = &pending_requests_of<Edge>,
               .passes_on = &passes_on},
     RoleEntry{.name = "cdn.reader",
               .doc = "People who read objects from an edge nearby, and may order what they have read at the origin.",
@@ -52,7 +52,7 @@ constexpr std::array kRoles{
               .draft = &make_draft<Reader>,
               .asks = "service",
               .problem = &problem_of,
-              .errands = &errands_of<Reader>},
+              .pending_requests = &pending_requests_of<Reader>},
 };
 
 constexpr std::array kTerms{
@@ -94,7 +94,7 @@ const Family& family() {
       .corrected = told_as("the claim At Most One Fetch is judged even where requests are not collapsed"),
       .roles = kRoles,
       .terms = kTerms,
-      .doubts = &tell_doubts,
+      .suspects = &list_suspects,
       .cures = kCures,
       .parts = kParts,
       .lines = kLines};

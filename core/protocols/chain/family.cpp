@@ -3,9 +3,9 @@
 
 #include "core/contracts/contender.h"
 #include "core/protocols/chain/claims.h"
-#include "core/protocols/chain/errands.h"
 #include "core/protocols/chain/master.h"
 #include "core/protocols/chain/mutations.h"
+#include "core/protocols/chain/pending_requests.h"
 #include "core/protocols/chain/problems.h"
 #include "core/protocols/chain/server.h"
 #include "core/protocols/family.h"
@@ -26,7 +26,7 @@ constexpr std::array kRoles{
               .monitors = &PromiseMonitor::monitors,
               .aims = kChainAims,
               .problem = &problem_of,
-              .errands = &errands_of<Server>},
+              .pending_requests = &pending_requests_of<Server>},
     RoleEntry{.name = "chain.master",
               .doc = "Decides which servers are in a chain, and repairs the chain when one of them fails.",
               .glyph = "scheduler",

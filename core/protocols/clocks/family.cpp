@@ -2,10 +2,10 @@
 #include <array>
 
 #include "core/contracts/convergence.h"
-#include "core/protocols/clocks/doubts.h"
-#include "core/protocols/clocks/errands.h"
 #include "core/protocols/clocks/mutations.h"
+#include "core/protocols/clocks/pending_requests.h"
 #include "core/protocols/clocks/problems.h"
+#include "core/protocols/clocks/suspects.h"
 #include "core/protocols/clocks/time_client.h"
 #include "core/protocols/clocks/time_peer.h"
 #include "core/protocols/clocks/time_server.h"
@@ -48,14 +48,14 @@ constexpr std::array kRoles{
               .monitors = &TimeOrderMonitor::monitors,
               .aims = kTimeStoreAims,
               .problem = &problem_of,
-              .errands = &errands_of<TimeStore>},
+              .pending_requests = &pending_requests_of<TimeStore>},
     RoleEntry{.name = "time.user",
               .doc = "Somebody who writes, reads and makes phone calls, one thing after the other.",
               .glyph = "client",
               .draft = &make_draft<TimeUser>,
               .asks = "kv",
               .problem = &problem_of,
-              .errands = &errands_of<TimeUser>},
+              .pending_requests = &pending_requests_of<TimeUser>},
 };
 
 constexpr std::array kTerms{
@@ -88,7 +88,7 @@ const Family& family() {
                                   .corrected = told_as("an operation that was answered does not time out as well"),
                                   .roles = kRoles,
                                   .terms = kTerms,
-                                  .doubts = &tell_doubts};
+                                  .suspects = &list_suspects};
   return kFamily;
 }
 

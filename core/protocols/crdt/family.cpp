@@ -3,10 +3,10 @@
 
 #include "core/contracts/convergence.h"
 #include "core/protocols/crdt/claims.h"
-#include "core/protocols/crdt/doubts.h"
 #include "core/protocols/crdt/mutations.h"
 #include "core/protocols/crdt/problems.h"
 #include "core/protocols/crdt/replica.h"
+#include "core/protocols/crdt/suspects.h"
 #include "core/protocols/family.h"
 
 namespace netsplit::crdt {
@@ -51,7 +51,7 @@ const Family& family() {
                                       "the obvious versions that count twice",
                                   .roles = kRoles,
                                   .terms = kTerms,
-                                  .doubts = &tell_doubts};
+                                  .suspects = &list_suspects};
   return kFamily;
 }
 

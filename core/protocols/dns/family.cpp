@@ -2,7 +2,7 @@
 #include <array>
 
 #include "core/protocols/dns/dns.h"
-#include "core/protocols/dns/errands.h"
+#include "core/protocols/dns/pending_requests.h"
 #include "core/protocols/dns/problems.h"
 #include "core/protocols/family.h"
 
@@ -28,7 +28,7 @@ constexpr std::array kRoles{
               .contract = "discovery",
               .draft = &make_draft<Resolver>,
               .problem = &problem_of,
-              .errands = &errands_of<Resolver>,
+              .pending_requests = &pending_requests_of<Resolver>,
               .naming = &naming_of},
 };
 

@@ -3,8 +3,8 @@
 
 #include "core/contracts/contender.h"
 #include "core/protocols/dynamo/claims.h"
-#include "core/protocols/dynamo/errands.h"
 #include "core/protocols/dynamo/mutations.h"
+#include "core/protocols/dynamo/pending_requests.h"
 #include "core/protocols/dynamo/problems.h"
 #include "core/protocols/dynamo/server.h"
 #include "core/protocols/dynamo/shopper.h"
@@ -31,14 +31,14 @@ constexpr std::array kRoles{
               .monitors = &PromiseMonitor::monitors,
               .aims = kDynamoAims,
               .problem = &problem_of,
-              .errands = &errands_of<Server>},
+              .pending_requests = &pending_requests_of<Server>},
     RoleEntry{.name = "dynamo.shopper",
               .doc = "Somebody with a shopping cart in a Dynamo store, who merges the carts when there are several.",
               .glyph = "client",
               .draft = &make_draft<Shopper>,
               .asks = "kv",
               .problem = &problem_of,
-              .errands = &errands_of<Shopper>},
+              .pending_requests = &pending_requests_of<Shopper>},
 };
 
 constexpr std::array kNotes{

@@ -4,11 +4,11 @@
 #include "core/contracts/contender.h"
 #include "core/protocols/epaxos/aims.h"
 #include "core/protocols/epaxos/claims.h"
-#include "core/protocols/epaxos/doubts.h"
-#include "core/protocols/epaxos/errands.h"
 #include "core/protocols/epaxos/mutations.h"
+#include "core/protocols/epaxos/pending_requests.h"
 #include "core/protocols/epaxos/problems.h"
 #include "core/protocols/epaxos/server.h"
+#include "core/protocols/epaxos/suspects.h"
 #include "core/protocols/family.h"
 
 namespace netsplit::epaxos {
@@ -36,7 +36,7 @@ constexpr std::array kRoles{
               .monitors = &DependencyMonitor::monitors,
               .aims = kAims,
               .problem = &problem_of,
-              .errands = &errands_of<Server>},
+              .pending_requests = &pending_requests_of<Server>},
 };
 
 constexpr std::array kNotes{
@@ -81,7 +81,7 @@ const Family& family() {
                                   .roles = kRoles,
                                   .notes = kNotes,
                                   .terms = kTerms,
-                                  .doubts = &tell_doubts,
+                                  .suspects = &list_suspects,
                                   .contenders = [] { return std::span<const Contender>(kContenders); }};
   return kFamily;
 }

@@ -5,11 +5,11 @@
 
 #include "core/contracts/contender.h"
 #include "core/protocols/hotstuff/claims.h"
-#include "core/protocols/hotstuff/doubts.h"
-#include "core/protocols/hotstuff/errands.h"
 #include "core/protocols/hotstuff/mutations.h"
+#include "core/protocols/hotstuff/pending_requests.h"
 #include "core/protocols/hotstuff/problems.h"
 #include "core/protocols/hotstuff/server.h"
+#include "core/protocols/hotstuff/suspects.h"
 #include "core/protocols/parts/library.h"
 
 namespace netsplit::hotstuff {
@@ -28,7 +28,7 @@ constexpr std::array kRoles{
               .monitors = &BranchMonitor::monitors,
               .aims = kHotStuffAims,
               .problem = &problem_of,
-              .errands = &errands_of<Server>},
+              .pending_requests = &pending_requests_of<Server>},
     parts::library_entry<Server>("hotstuff.library"),
 };
 
@@ -92,7 +92,7 @@ const Family& family() {
                                   .roles = kRoles,
                                   .notes = kNotes,
                                   .terms = kTerms,
-                                  .doubts = &tell_doubts,
+                                  .suspects = &list_suspects,
                                   .contenders = [] { return std::span<const Contender>(kContenders); }};
   return kFamily;
 }

@@ -6,7 +6,6 @@
 #include "core/protocols/kafka/consumer.h"
 #include "core/protocols/kafka/controller.h"
 #include "core/protocols/kafka/cures.h"
-#include "core/protocols/kafka/doubts.h"
 #include "core/protocols/kafka/monitor.h"
 #include "core/protocols/kafka/mutations.h"
 #include "core/protocols/kafka/problems.h"
@@ -15,6 +14,7 @@
 #include "core/protocols/kafka/share_consumer.h"
 #include "core/protocols/kafka/share_monitor.h"
 #include "core/protocols/kafka/shop.h"
+#include "core/protocols/kafka/suspects.h"
 #include "core/protocols/kafka/watchers.h"
 
 namespace netsplit::kafka {
@@ -184,7 +184,7 @@ const Family& family() {
       .roles = kRoles,
       .notes = kNotes,
       .terms = kTerms,
-      .doubts = &tell_doubts,
+      .suspects = &list_suspects,
       .cures = kCures,
       .properties = &kPropertyNames};
   return kFamily;

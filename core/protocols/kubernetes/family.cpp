@@ -6,7 +6,6 @@
 #include "core/protocols/kubernetes/api_server/api_server.h"
 #include "core/protocols/kubernetes/cluster_autoscaler/cluster_autoscaler.h"
 #include "core/protocols/kubernetes/controllers/controller_manager.h"
-#include "core/protocols/kubernetes/doubts.h"
 #include "core/protocols/kubernetes/kubectl/console.h"
 #include "core/protocols/kubernetes/kubectl/kubectl.h"
 #include "core/protocols/kubernetes/manifests/loading.h"
@@ -18,6 +17,7 @@
 #include "core/protocols/kubernetes/network/problems.h"
 #include "core/protocols/kubernetes/node/worker_node.h"
 #include "core/protocols/kubernetes/scheduler/scheduler.h"
+#include "core/protocols/kubernetes/suspects.h"
 
 namespace netsplit::kubernetes {
 namespace {
@@ -187,7 +187,7 @@ const Family& family() {
                                   .roles = kRoles,
                                   .notes = kNotes,
                                   .terms = kTerms,
-                                  .doubts = &tell_doubts,
+                                  .suspects = &list_suspects,
                                   .cures = kCures,
                                   .manifests = &kManifests};
   return kFamily;

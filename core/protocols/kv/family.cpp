@@ -3,8 +3,8 @@
 
 #include "core/protocols/family.h"
 #include "core/protocols/kv/clients_answered.h"
-#include "core/protocols/kv/errands.h"
 #include "core/protocols/kv/kv_client.h"
+#include "core/protocols/kv/pending_requests.h"
 #include "core/protocols/kv/probe.h"
 #include "core/protocols/kv/problems.h"
 #include "core/protocols/kv/recorded.h"
@@ -24,27 +24,27 @@ constexpr std::array kRoles{
               .aims = kClientAims,
               .asks = "kv",
               .problem = &problem_of,
-              .errands = &errands_of<Client>},
+              .pending_requests = &pending_requests_of<Client>},
     RoleEntry{.name = "kv.probe",
               .doc = "Writes to any key-value store, reads a while later, and counts how often it sees what it wrote.",
               .glyph = "client",
               .draft = &make_draft<Probe>,
               .asks = "kv",
-              .errands = &errands_of<Probe>},
+              .pending_requests = &pending_requests_of<Probe>},
     RoleEntry{.name = "kv.counter",
               .doc = "Clients that share a counter: each reads it, adds one and writes it back.",
               .glyph = "client",
               .draft = &make_draft<Counter>,
               .monitors = &LostUpdateMonitor::monitors,
               .asks = "kv",
-              .errands = &errands_of<Counter>},
+              .pending_requests = &pending_requests_of<Counter>},
     RoleEntry{.name = "kv.doctor",
               .doc = "Doctors who go home if a colleague is on call: each reads all entries and writes only their own.",
               .glyph = "client",
               .draft = &make_draft<Doctor>,
               .monitors = &OnCallMonitor::monitors,
               .asks = "kv",
-              .errands = &errands_of<Doctor>},
+              .pending_requests = &pending_requests_of<Doctor>},
     RoleEntry{.name = "kv.recorded",
               .doc = "A client recorded in another system: it makes the same calls and gets the same answers again.",
               .glyph = "client",

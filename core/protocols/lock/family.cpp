@@ -3,10 +3,10 @@
 
 #include "core/protocols/family.h"
 #include "core/protocols/lock/claims.h"
-#include "core/protocols/lock/doubts.h"
-#include "core/protocols/lock/errands.h"
 #include "core/protocols/lock/mutations.h"
+#include "core/protocols/lock/pending_requests.h"
 #include "core/protocols/lock/problems.h"
+#include "core/protocols/lock/suspects.h"
 
 namespace netsplit::lock {
 namespace {
@@ -18,7 +18,7 @@ constexpr std::array kRoles{
               .draft = &make_draft<Server>,
               .mutations = kLockServerMutations,
               .monitors = &HolderMonitor::monitors,
-              .errands = &errands_of<Server>},
+              .pending_requests = &pending_requests_of<Server>},
     RoleEntry{.name = "lock.store",
               .doc = "Keeps a page that clients write under a lock, and may turn away clients with an old token.",
               .glyph = "database",
@@ -31,7 +31,7 @@ constexpr std::array kRoles{
               .draft = &make_draft<Client>,
               .exchange = {"acquire", "granted"},
               .problem = &problem_of,
-              .errands = &errands_of<Client>},
+              .pending_requests = &pending_requests_of<Client>},
 };
 
 constexpr std::array kNotes{
@@ -65,7 +65,7 @@ const Family& family() {
       .roles = kRoles,
       .notes = kNotes,
       .terms = kTerms,
-      .doubts = &tell_doubts,
+      .suspects = &list_suspects,
       .cures = kCures};
   return kFamily;
 }

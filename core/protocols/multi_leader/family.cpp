@@ -4,9 +4,9 @@
 #include "core/contracts/convergence.h"
 #include "core/protocols/family.h"
 #include "core/protocols/multi_leader/claims.h"
-#include "core/protocols/multi_leader/doubts.h"
-#include "core/protocols/multi_leader/errands.h"
 #include "core/protocols/multi_leader/mutations.h"
+#include "core/protocols/multi_leader/pending_requests.h"
+#include "core/protocols/multi_leader/suspects.h"
 
 namespace netsplit::multi_leader {
 namespace {
@@ -23,7 +23,7 @@ constexpr std::array kRoles{
         .mutations = kMultiLeaderMutations,
         .monitors = &LossMonitor::monitors,
         .aims = kMultiLeaderAims,
-        .errands = &errands_of<Server>},
+        .pending_requests = &pending_requests_of<Server>},
 };
 
 constexpr std::array kTerms{
@@ -39,7 +39,7 @@ const Family& family() {
       .corrected = told_as("a leader answers only what is on its disk"),
       .roles = kRoles,
       .terms = kTerms,
-      .doubts = &tell_doubts};
+      .suspects = &list_suspects};
   return kFamily;
 }
 

@@ -66,9 +66,9 @@ void Tally::describe(const LibraryConfig& config, Describer& d) const {
   d.number("replies outvoted", as_number(outvoted), {}, outvoted > 0 ? Tone::bad : Tone::plain);
 }
 
-void Tally::tell(ErrandReader& reader) const {
+void Tally::tell(PendingRequestReader& reader) const {
   for (const auto& [session, asked] : open) {
-    const std::uint64_t id = errand_id(asked.request->id);
+    const std::uint64_t id = pending_request_id(asked.request->id);
     reader.holds({.asker = asked.client, .id = id});
     reader.awaits(kNobody, id, asked.again);
   }

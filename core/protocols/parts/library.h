@@ -6,8 +6,8 @@
 #include <string_view>
 #include <vector>
 
-#include "core/contracts/errand.h"
 #include "core/contracts/kv.h"
+#include "core/contracts/pending_request.h"
 #include "core/protocols/parts/asked.h"
 #include "core/protocols/parts/lies.h"
 #include "core/protocols/parts/store.h"
@@ -66,7 +66,7 @@ struct Tally {
 
   bool receive(const LibraryConfig& config, NodeId from, const Value& message, Outbox& out);
   void describe(const LibraryConfig& config, Describer& d) const;
-  void tell(ErrandReader& reader) const;
+  void tell(PendingRequestReader& reader) const;
   bool operator==(const Tally&) const = default;
 
   void ask(const LibraryConfig& config, NodeId client, const kv::Request& request, Outbox& out);
@@ -102,18 +102,18 @@ struct Library {
 };
 
 template <class Server>
-void tell_errands(const Library<Server>& library, ErrandReader& reader) {
+void report_pending_requests(const Library<Server>& library, PendingRequestReader& reader) {
   library.tally.tell(reader);
 }
 
 /// Names each liar, for clients that ask a server themselves.
 template <class Server>
-void doubt_plain_clients(const WorldSpec& spec, std::vector<Doubt>& doubts) {
+void suspect_plain_clients(const WorldSpec& spec, std::vector<SuspectSetting>& suspects) {
   bool has_library = false;
   for_each_of<Library<Server>>(spec, [&](NodeId, const auto&) { has_library = true; });
   for_each_of<Server>(spec, [&](NodeId id, const Server&) {
     if (has_library || !will_lie<Server>(spec, id)) return;
-    doubts.push_back({
+    suspects.push_back({
         .node = id,
         .claims = {"Linearizability"},
         .what = called(id) + " lied, and clients without a library believe the one server that they ask",
@@ -132,7 +132,7 @@ constexpr RoleEntry library_entry(std::string_view name) {
           .contract = "kv",
           .draft = &make_draft<Library<Server>>,
           .problem = &Library<Server>::problem,
-          .errands = &errands_of<Library<Server>>};
+          .pending_requests = &pending_requests_of<Library<Server>>};
 }
 
 }  // namespace netsplit::parts

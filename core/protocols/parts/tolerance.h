@@ -6,7 +6,7 @@
 #include <string>
 #include <vector>
 
-#include "core/contracts/doubt.h"
+#include "core/contracts/suspect_setting.h"
 #include "core/protocols/catalog.h"
 #include "core/protocols/parts/lies.h"
 
@@ -82,7 +82,8 @@ void make_honest(WorldSpec& spec) {
 
 /// Names a liar in a group that has more of them than its size can bear, or than it is set up for.
 template <class Server>
-void doubt_too_few(const WorldSpec& spec, const std::vector<std::string>& claims, std::vector<Doubt>& doubts) {
+void suspect_too_few(const WorldSpec& spec, const std::vector<std::string>& claims,
+                     std::vector<SuspectSetting>& suspects) {
   for_each_of<Server>(spec, [&](NodeId id, const Server& server) {
     if (!will_lie<Server>(spec, id)) return;
     const std::vector<NodeId>& members = server.config.members;
@@ -91,7 +92,7 @@ void doubt_too_few(const WorldSpec& spec, const std::vector<std::string>& claims
     const bool enough = members.size() >= 3 * liars + 1;
     const std::size_t f = server.config.tolerance.f(members.size());
     if (enough && liars <= f) return;
-    doubts.push_back({
+    suspects.push_back({
         .node = id,
         .claims = claims,
         .what = enough ? called(id) + " was one of " + std::to_string(liars) +

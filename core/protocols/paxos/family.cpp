@@ -6,8 +6,8 @@
 #include "core/protocols/family.h"
 #include "core/protocols/paxos/agent.h"
 #include "core/protocols/paxos/claims.h"
-#include "core/protocols/paxos/errands.h"
 #include "core/protocols/paxos/mutations.h"
+#include "core/protocols/paxos/pending_requests.h"
 #include "core/protocols/paxos/problems.h"
 #include "core/protocols/paxos/server.h"
 #include "core/protocols/paxos/synod.h"
@@ -50,7 +50,7 @@ constexpr std::array kRoles{
               .monitors = &LogMonitor::monitors,
               .aims = kServerAims,
               .problem = &problem_of,
-              .errands = &errands_of<multi::Server>},
+              .pending_requests = &pending_requests_of<multi::Server>},
     RoleEntry{.name = "paxos.proposer",
               .doc = "Tries to have a value chosen: its own, unless another one may have been chosen already.",
               .glyph = "client",
@@ -159,7 +159,7 @@ const Family& family() {
       .roles = kRoles,
       .notes = kNotes,
       .terms = kTerms,
-      .doubts = &tell_doubts,
+      .suspects = &list_suspects,
       .cures = kCures,
       .contenders = [] { return std::span<const Contender>(kContenders); }};
   return kFamily;

@@ -85,8 +85,8 @@ Problem server_problem(std::span<const Role> roles, const multi::Config& config)
 
 /// Once for all nodes of the role R.
 template <class R, class Size>
-void doubt_quorums(const WorldSpec& spec, const Size& acceptors_of, const std::vector<std::string>& claims,
-                   std::vector<Doubt>& doubts) {
+void suspect_quorums(const WorldSpec& spec, const Size& acceptors_of, const std::vector<std::string>& claims,
+                     std::vector<SuspectSetting>& suspects) {
   std::string what;
   for_each_of<R>(spec, [&](NodeId, const R& role) {
     const Quorums& quorums = role.config.quorums;
@@ -97,7 +97,7 @@ void doubt_quorums(const WorldSpec& spec, const Size& acceptors_of, const std::v
            " acceptors";
   });
   if (what.empty()) return;
-  doubts.push_back(
+  suspects.push_back(
       {.claims = claims, .what = std::move(what), .cure = "quorums that meet", .otherwise = [](WorldSpec& other) {
          reconfigure<R>(other, [](auto& c) { c.quorums.phase1 = 0; });
        }});
@@ -123,35 +123,35 @@ std::optional<ConfigProblem> problem_of(std::span<const Role> roles, NodeId node
                : std::nullopt;
 }
 
-void tell_doubts(const WorldSpec& spec, std::vector<Doubt>& doubts) {
+void list_suspects(const WorldSpec& spec, std::vector<SuspectSetting>& suspects) {
   const std::string one_value(kOneValueChosen.name);
-  doubt_quorums<Agent>(
-      spec, [](const AgentConfig& c) { return c.acceptors.size(); }, {one_value}, doubts);
-  doubt_quorums<Synod>(
-      spec, [](const SynodConfig& c) { return static_cast<std::size_t>(c.acceptors); }, {one_value}, doubts);
-  doubt_quorums<multi::Server>(
+  suspect_quorums<Agent>(
+      spec, [](const AgentConfig& c) { return c.acceptors.size(); }, {one_value}, suspects);
+  suspect_quorums<Synod>(
+      spec, [](const SynodConfig& c) { return static_cast<std::size_t>(c.acceptors); }, {one_value}, suspects);
+  suspect_quorums<multi::Server>(
       spec, [&](const multi::Config& c) { return most_members(spec, c); },
-      {std::string(kOneCommandASlot.name), "Linearizability"}, doubts);
+      {std::string(kOneCommandASlot.name), "Linearizability"}, suspects);
   bool hasty = false;
   for_each_of<Agent>(spec, [&](NodeId, const Agent& agent) { hasty |= agent.config.backoff == Duration::zero(); });
   if (hasty)
-    doubts.push_back({.claims = {std::string(kValueLearned.name)},
-                      .what = "proposers that were outbid tried again at once",
-                      .cure = "a random backoff",
-                      .otherwise = [](WorldSpec& other) {
-                        reconfigure<Agent>(other, [](AgentConfig& c) { c.backoff = AgentConfig{}.backoff; });
-                      }});
+    suspects.push_back({.claims = {std::string(kValueLearned.name)},
+                        .what = "proposers that were outbid tried again at once",
+                        .cure = "a random backoff",
+                        .otherwise = [](WorldSpec& other) {
+                          reconfigure<Agent>(other, [](AgentConfig& c) { c.backoff = AgentConfig{}.backoff; });
+                        }});
   for_each_of<multi::Server>(spec, [&](NodeId id, const multi::Server& server) {
     if (server.config.read_mode != multi::ReadMode::lease) return;
-    doubts.push_back({.node = id,
-                      .claims = {std::string(kFreshUnderALease.name), "Linearizability"},
-                      .what = called(id) + " had answered under a lease, {} by its own clock, without asking anybody",
-                      .cure = "reads through the log",
-                      .otherwise =
-                          [](WorldSpec& other) {
-                            reconfigure<multi::Server>(other, [](auto& c) { c.read_mode = multi::ReadMode::log; });
-                          },
-                      .limit = server.config.trusted_lease()});
+    suspects.push_back({.node = id,
+                        .claims = {std::string(kFreshUnderALease.name), "Linearizability"},
+                        .what = called(id) + " had answered under a lease, {} by its own clock, without asking anybody",
+                        .cure = "reads through the log",
+                        .otherwise =
+                            [](WorldSpec& other) {
+                              reconfigure<multi::Server>(other, [](auto& c) { c.read_mode = multi::ReadMode::log; });
+                            },
+                        .limit = server.config.trusted_lease()});
   });
 }
 

@@ -3,7 +3,7 @@
 #include <span>
 #include <vector>
 
-#include "core/contracts/doubt.h"
+#include "core/contracts/suspect_setting.h"
 #include "core/protocols/catalog.h"
 
 namespace netsplit::paxos {
@@ -12,6 +12,6 @@ namespace netsplit::paxos {
 std::optional<ConfigProblem> problem_of(std::span<const Role> roles, NodeId node);
 
 /// What is allowed but dangerous: quorums that need not meet, proposers that never back off, reads that rest on clocks.
-void tell_doubts(const WorldSpec& spec, std::vector<Doubt>& doubts);
+void list_suspects(const WorldSpec& spec, std::vector<SuspectSetting>& suspects);
 
 }  // namespace netsplit::paxos

@@ -9,11 +9,11 @@
 namespace netsplit::paxos_commit {
 namespace {
 
-void tell_doubts(const WorldSpec& spec, std::vector<Doubt>& doubts) {
+void list_suspects(const WorldSpec& spec, std::vector<SuspectSetting>& suspects) {
   for_each_of<Coordinator>(spec, [&](NodeId id, const Coordinator& coordinator) {
     const CoordinatorConfig& config = coordinator.config;
     if (config.patience >= CoordinatorConfig{}.patience) return;
-    doubts.push_back({
+    suspects.push_back({
         .node = id,
         .claims = {std::string(transaction::kEverybodyDecided.name)},
         .sign = kLeads.name,
@@ -102,7 +102,7 @@ const Family& family() {
       .roles = kRoles,
       .notes = kNotes,
       .terms = kTerms,
-      .doubts = &tell_doubts,
+      .suspects = &list_suspects,
       .contenders = [] { return std::span<const Contender>(kContenders); }};
   return kFamily;
 }

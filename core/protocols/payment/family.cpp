@@ -4,12 +4,12 @@
 #include "core/protocols/family.h"
 #include "core/protocols/payment/claims.h"
 #include "core/protocols/payment/customer.h"
-#include "core/protocols/payment/doubts.h"
-#include "core/protocols/payment/errands.h"
 #include "core/protocols/payment/mutations.h"
+#include "core/protocols/payment/pending_requests.h"
 #include "core/protocols/payment/problems.h"
 #include "core/protocols/payment/provider.h"
 #include "core/protocols/payment/shop.h"
+#include "core/protocols/payment/suspects.h"
 
 namespace netsplit::payment {
 namespace {
@@ -23,14 +23,14 @@ constexpr std::array kRoles{
               .draft = &make_draft<Provider>,
               .mutations = kProviderMutations,
               .monitors = &OrderMonitor::monitors,
-              .errands = &errands_of<Provider>},
+              .pending_requests = &pending_requests_of<Provider>},
     RoleEntry{.name = "payment.shop",
               .doc = "Takes orders, has the card charged and a mail sent for each.",
               .glyph = "server",
               .contract = "orders",
               .draft = &make_draft<Shop>,
               .problem = &problem_of,
-              .errands = &errands_of<Shop>},
+              .pending_requests = &pending_requests_of<Shop>},
     RoleEntry{.name = "payment.customer",
               .doc = "Places orders, and sees what becomes of them: on the page, on the card and in the mailbox.",
               .glyph = "client",
@@ -38,7 +38,7 @@ constexpr std::array kRoles{
               .aims = kCustomerAims,
               .asks = "orders",
               .problem = &problem_of,
-              .errands = &errands_of<Customer>},
+              .pending_requests = &pending_requests_of<Customer>},
 };
 
 constexpr std::array kTerms{
@@ -76,7 +76,7 @@ const Family& family() {
                                   .corrected = told_as("a second click is a new order"),
                                   .roles = kRoles,
                                   .terms = kTerms,
-                                  .doubts = &tell_doubts,
+                                  .suspects = &list_suspects,
                                   .cures = kCures};
   return kFamily;
 }

@@ -4,9 +4,9 @@
 #include "core/contracts/contender.h"
 #include "core/protocols/family.h"
 #include "core/protocols/pbft/claims.h"
-#include "core/protocols/pbft/doubts.h"
-#include "core/protocols/pbft/errands.h"
 #include "core/protocols/pbft/mutations.h"
+#include "core/protocols/pbft/pending_requests.h"
+#include "core/protocols/pbft/suspects.h"
 
 namespace netsplit::pbft {
 namespace {
@@ -24,7 +24,7 @@ constexpr std::array kRoles{
               .monitors = &OrderMonitor::monitors,
               .aims = kAims,
               .problem = &problem_of_server,
-              .errands = &errands_of<Server>},
+              .pending_requests = &pending_requests_of<Server>},
     parts::library_entry<Server>("pbft.library"),
 };
 
@@ -77,7 +77,7 @@ const Family& family() {
                                   .roles = kRoles,
                                   .notes = kNotes,
                                   .terms = kTerms,
-                                  .doubts = &tell_doubts,
+                                  .suspects = &list_suspects,
                                   .contenders = [] { return std::span<const Contender>(kContenders); }};
   return kFamily;
 }

@@ -5,9 +5,9 @@
 #include "core/contracts/convergence.h"
 #include "core/protocols/family.h"
 #include "core/protocols/primary_replica/claims.h"
-#include "core/protocols/primary_replica/errands.h"
 #include "core/protocols/primary_replica/mutations.h"
 #include "core/protocols/primary_replica/orchestrator.h"
+#include "core/protocols/primary_replica/pending_requests.h"
 #include "core/protocols/primary_replica/problems.h"
 #include "core/protocols/primary_replica/proxy.h"
 #include "core/protocols/primary_replica/server.h"
@@ -35,7 +35,7 @@ constexpr std::array kRoles{
         .monitors = &PromiseMonitor::monitors,
         .aims = kPrimaryAims,
         .problem = &problem_of,
-        .errands = &errands_of<Server>},
+        .pending_requests = &pending_requests_of<Server>},
     RoleEntry{.name = "primary.orchestrator",
               .doc = "Watches a primary and its replicas, and promotes another server when the primary fails.",
               .glyph = "scheduler",
@@ -49,7 +49,7 @@ constexpr std::array kRoles{
               .contract = "kv",
               .draft = &make_draft<Proxy>,
               .problem = &problem_of,
-              .errands = &errands_of<Proxy>},
+              .pending_requests = &pending_requests_of<Proxy>},
 };
 
 constexpr std::array kNotes{

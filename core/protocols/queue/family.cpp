@@ -5,11 +5,11 @@
 #include "core/protocols/queue/broker.h"
 #include "core/protocols/queue/consumer.h"
 #include "core/protocols/queue/deliveries.h"
-#include "core/protocols/queue/doubts.h"
-#include "core/protocols/queue/errands.h"
 #include "core/protocols/queue/mutations.h"
+#include "core/protocols/queue/pending_requests.h"
 #include "core/protocols/queue/problems.h"
 #include "core/protocols/queue/producer.h"
+#include "core/protocols/queue/suspects.h"
 
 namespace netsplit::queue {
 namespace {
@@ -34,14 +34,14 @@ constexpr std::array kRoles{
               .mutations = kBrokerMutations,
               .monitors = &DeliveryMonitor::monitors,
               .aims = kBrokerAims,
-              .errands = &errands_of<Broker>},
+              .pending_requests = &pending_requests_of<Broker>},
     RoleEntry{.name = "queue.producer",
               .doc = "Publishes messages to queues.",
               .glyph = "client",
               .draft = &make_draft<Producer>,
               .asks = "queue",
               .problem = &problem_of,
-              .errands = &errands_of<Producer>},
+              .pending_requests = &pending_requests_of<Producer>},
     RoleEntry{.name = "queue.consumer",
               .doc = "Processes the messages of a queue, side by side with other consumers.",
               .glyph = "server",
@@ -50,7 +50,7 @@ constexpr std::array kRoles{
               .asks = "queue",
               .exchange = {"receive", "delivery", "no answer", true},
               .problem = &problem_of,
-              .errands = &errands_of<Consumer>},
+              .pending_requests = &pending_requests_of<Consumer>},
 };
 
 constexpr std::array kTerms{
@@ -130,7 +130,7 @@ const Family& family() {
                            "was paused drops no message"),
       .roles = kRoles,
       .terms = kTerms,
-      .doubts = &tell_doubts,
+      .suspects = &list_suspects,
       .cures = kCures,
       .parts = kParts,
       .lines = kLines};

@@ -4,11 +4,11 @@
 #include "core/contracts/contender.h"
 #include "core/protocols/family.h"
 #include "core/protocols/raft/aims.h"
-#include "core/protocols/raft/doubts.h"
-#include "core/protocols/raft/errands.h"
 #include "core/protocols/raft/mutations.h"
+#include "core/protocols/raft/pending_requests.h"
 #include "core/protocols/raft/safety.h"
 #include "core/protocols/raft/server.h"
+#include "core/protocols/raft/suspects.h"
 
 namespace netsplit::raft {
 namespace {
@@ -33,7 +33,7 @@ constexpr std::array kRoles{
               .mutations = kRaftMutations,
               .monitors = &SafetyMonitor::monitors,
               .aims = kRaftAims,
-              .errands = &errands_of<Server>},
+              .pending_requests = &pending_requests_of<Server>},
 };
 
 constexpr std::array kNotes{
@@ -189,7 +189,7 @@ const Family& family() {
                                   .roles = kRoles,
                                   .notes = kNotes,
                                   .terms = kTerms,
-                                  .doubts = &tell_doubts,
+                                  .suspects = &list_suspects,
                                   .cures = kCures,
                                   .parts = kParts,
                                   .contenders = [] { return std::span<const Contender>(kContenders); }};

@@ -4,12 +4,12 @@
 #include "core/protocols/family.h"
 #include "core/protocols/service/claims.h"
 #include "core/protocols/service/client.h"
-#include "core/protocols/service/doubts.h"
-#include "core/protocols/service/errands.h"
 #include "core/protocols/service/load_balancer.h"
 #include "core/protocols/service/mutations.h"
+#include "core/protocols/service/pending_requests.h"
 #include "core/protocols/service/problems.h"
 #include "core/protocols/service/service.h"
+#include "core/protocols/service/suspects.h"
 
 namespace netsplit::service {
 namespace {
@@ -31,7 +31,7 @@ constexpr std::array kRoles{
               .mutations = kServiceMutations,
               .monitors = &ServiceMonitor::monitors,
               .problem = &problem_of,
-              .errands = &errands_of<Service>,
+              .pending_requests = &pending_requests_of<Service>,
               .passes_on = &passes_on},
     RoleEntry{.name = "service.client",
               .doc = "Clients that call services, with timeouts, retries, hedged requests and circuit breakers.",
@@ -42,7 +42,7 @@ constexpr std::array kRoles{
               .aims = kServiceClientAims,
               .asks = "service",
               .problem = &problem_of,
-              .errands = &errands_of<Client>},
+              .pending_requests = &pending_requests_of<Client>},
     RoleEntry{.name = "load_balancer",
               .doc = "Passes each request on to one of several servers, and watches how they are doing.",
               .glyph = "balancer",
@@ -50,7 +50,7 @@ constexpr std::array kRoles{
               .draft = &make_draft<LoadBalancer>,
               .requests = kLoadBalancerRequests,
               .problem = &problem_of,
-              .errands = &errands_of<LoadBalancer>,
+              .pending_requests = &pending_requests_of<LoadBalancer>,
               .passes_on = &passes_on},
 };
 
@@ -152,7 +152,7 @@ const Family& family() {
                                                        "failure, and a service calls nobody before it has started"),
                                   .roles = kRoles,
                                   .terms = kTerms,
-                                  .doubts = &tell_doubts,
+                                  .suspects = &list_suspects,
                                   .cures = kCures,
                                   .parts = kParts,
                                   .lines = kLines};

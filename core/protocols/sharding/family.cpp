@@ -4,13 +4,13 @@
 #include "core/protocols/family.h"
 #include "core/protocols/sharding/balancer.h"
 #include "core/protocols/sharding/claims.h"
-#include "core/protocols/sharding/doubts.h"
-#include "core/protocols/sharding/errands.h"
 #include "core/protocols/sharding/mutations.h"
+#include "core/protocols/sharding/pending_requests.h"
 #include "core/protocols/sharding/problems.h"
 #include "core/protocols/sharding/router.h"
 #include "core/protocols/sharding/seeker.h"
 #include "core/protocols/sharding/shard.h"
+#include "core/protocols/sharding/suspects.h"
 
 namespace netsplit::sharding {
 namespace {
@@ -29,7 +29,7 @@ constexpr std::array kRoles{
         .draft = &make_draft<Shard>,
         .mutations = kShardMutations,
         .monitors = &OwnershipMonitor::monitors,
-        .errands = &errands_of<Shard>},
+        .pending_requests = &pending_requests_of<Shard>},
     RoleEntry{
         .name = "shard.router",
         .doc =
@@ -40,7 +40,7 @@ constexpr std::array kRoles{
         .mutations = kRouterMutations,
         .monitors = &RouterMapMonitor::monitors,
         .problem = &problem_of,
-        .errands = &errands_of<Router>},
+        .pending_requests = &pending_requests_of<Router>},
     RoleEntry{.name = "shard.balancer",
               .doc = "Knows which shard has which keys, and moves parts of the data until each is where it belongs.",
               .glyph = "scheduler",
@@ -57,7 +57,7 @@ constexpr std::array kRoles{
               .asks = "kv",
               .exchange = {"find rows", "found rows", "no answer"},
               .problem = &problem_of,
-              .errands = &errands_of<Seeker>},
+              .pending_requests = &pending_requests_of<Seeker>},
 };
 
 constexpr std::array kNotes{
@@ -105,7 +105,7 @@ const Family& family() {
                                   .roles = kRoles,
                                   .notes = kNotes,
                                   .terms = kTerms,
-                                  .doubts = &tell_doubts};
+                                  .suspects = &list_suspects};
   return kFamily;
 }
 

@@ -39,9 +39,9 @@ std::optional<ConfigProblem> problem_of_participant(std::span<const Role> roles,
   return problem_unless<Coordinator>(roles, coordinator, "coordinator", "a three_phase.coordinator");
 }
 
-void tell_doubts(const WorldSpec& spec, std::vector<Doubt>& doubts) {
+void list_suspects(const WorldSpec& spec, std::vector<SuspectSetting>& suspects) {
   for_each_of<Participant>(spec, [&](NodeId id, const Participant& participant) {
-    doubts.push_back({
+    suspects.push_back({
         .node = id,
         .claims = {std::string(transaction::kAtomicCommitment.name)},
         .sign = kTookOver.name,
@@ -118,7 +118,7 @@ const Family& family() {
       .roles = kRoles,
       .notes = kNotes,
       .terms = kTerms,
-      .doubts = &tell_doubts,
+      .suspects = &list_suspects,
       .contenders = [] { return std::span<const Contender>(kContenders); }};
   return kFamily;
 }

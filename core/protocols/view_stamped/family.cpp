@@ -5,11 +5,11 @@
 #include "core/contracts/contender.h"
 #include "core/protocols/family.h"
 #include "core/protocols/view_stamped/claims.h"
-#include "core/protocols/view_stamped/doubts.h"
-#include "core/protocols/view_stamped/errands.h"
 #include "core/protocols/view_stamped/mutations.h"
+#include "core/protocols/view_stamped/pending_requests.h"
 #include "core/protocols/view_stamped/problems.h"
 #include "core/protocols/view_stamped/server.h"
+#include "core/protocols/view_stamped/suspects.h"
 
 namespace netsplit::view_stamped {
 namespace {
@@ -37,7 +37,7 @@ constexpr std::array kRoles{
               .monitors = &ViewMonitor::monitors,
               .aims = kAims,
               .problem = &problem_of,
-              .errands = &errands_of<Server>},
+              .pending_requests = &pending_requests_of<Server>},
 };
 
 constexpr std::array kNotes{
@@ -82,7 +82,7 @@ const Family& family() {
       .roles = kRoles,
       .notes = kNotes,
       .terms = kTerms,
-      .doubts = &tell_doubts,
+      .suspects = &list_suspects,
       .contenders = [] { return std::span<const Contender>(kContenders); }};
   return kFamily;
 }

@@ -4,10 +4,10 @@
 #include "core/contracts/contender.h"
 #include "core/protocols/family.h"
 #include "core/protocols/zab/claims.h"
-#include "core/protocols/zab/doubts.h"
-#include "core/protocols/zab/errands.h"
 #include "core/protocols/zab/mutations.h"
+#include "core/protocols/zab/pending_requests.h"
 #include "core/protocols/zab/problems.h"
+#include "core/protocols/zab/suspects.h"
 
 namespace netsplit::zab {
 namespace {
@@ -24,7 +24,7 @@ constexpr std::array kRoles{
               .monitors = &BroadcastMonitor::monitors,
               .aims = kAims,
               .problem = &problem_of_server,
-              .errands = &errands_of<Server>},
+              .pending_requests = &pending_requests_of<Server>},
     RoleEntry{.name = "zab.lock_client",
               .doc = "Takes a lock by ZooKeeper's recipe, works, writes its result, and gives the lock back.",
               .glyph = "client",
@@ -92,7 +92,7 @@ const Family& family() {
       .roles = kRoles,
       .notes = kNotes,
       .terms = kTerms,
-      .doubts = &tell_doubts,
+      .suspects = &list_suspects,
       .contenders = [] { return std::span<const Contender>(kContenders); }};
   return kFamily;
 }

@@ -11,34 +11,34 @@ constexpr std::size_t kMostTried = 8;
 
 }  // namespace
 
-ButFor::ButFor(const Evidence& evidence, const std::vector<Fault>& faults, const std::vector<Suspicion>& doubts,
+ButFor::ButFor(const Evidence& evidence, const std::vector<Fault>& faults, const std::vector<Suspicion>& suspects,
                std::uint64_t events)
     : evidence_(evidence),
       faults_(faults),
-      doubts_(doubts),
+      suspects_(suspects),
       broken_(evidence.trial().broken()),
       budget_(events),
       tried_faults_(std::min(faults.size(), kMostTried)),
       without_(faults.size()),
-      with_(doubts.size()) {
+      with_(suspects.size()) {
   begin_next();
 }
 
 std::optional<Replayed>& ButFor::result_of(std::size_t trial) {
-  if (trial < doubts_.size()) return with_[trial];
-  return trial < singly() ? without_[faults_.size() - 1 - (trial - doubts_.size())] : without_all_;
+  if (trial < suspects_.size()) return with_[trial];
+  return trial < singly() ? without_[faults_.size() - 1 - (trial - suspects_.size())] : without_all_;
 }
 
 void ButFor::begin_next() {
   replay_.reset();
   if (next_ > singly() || (next_ == singly() && !some_unexplained())) return;
   std::span<const Fault> left_out = faults_;
-  if (next_ < doubts_.size())
+  if (next_ < suspects_.size())
     left_out = {};
   else if (next_ < singly())
-    left_out = left_out.subspan(faults_.size() - 1 - (next_ - doubts_.size()), 1);
+    left_out = left_out.subspan(faults_.size() - 1 - (next_ - suspects_.size()), 1);
   Scenario scenario = without(evidence_, left_out);
-  if (next_ < doubts_.size()) doubts_[next_].doubt.otherwise(scenario.spec);
+  if (next_ < suspects_.size()) suspects_[next_].suspect.otherwise(scenario.spec);
   replay_ = std::make_unique<Replay>(evidence_, std::move(scenario));
 }
 
@@ -85,8 +85,8 @@ bool ButFor::saves_without_all(std::string_view claim) const {
   return without_all_ && without_all_->saves(evidence_, claim);
 }
 
-bool ButFor::saves_with(std::size_t doubt, std::string_view claim) const {
-  return with_[doubt] && with_[doubt]->saves(evidence_, claim);
+bool ButFor::saves_with(std::size_t suspect, std::string_view claim) const {
+  return with_[suspect] && with_[suspect]->saves(evidence_, claim);
 }
 
 }  // namespace netsplit::search

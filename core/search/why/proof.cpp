@@ -25,9 +25,9 @@ double by_chance(std::size_t first, std::size_t second, std::size_t runs) {
 
 }  // namespace
 
-Proof::Proof(const Evidence& evidence, const std::vector<Suspicion>& doubts, const ButFor& but_for,
+Proof::Proof(const Evidence& evidence, const std::vector<Suspicion>& suspects, const ButFor& but_for,
              std::uint64_t events)
-    : evidence_(evidence), doubts_(doubts), but_for_(but_for), budget_(events), changed_(doubts.size()) {
+    : evidence_(evidence), suspects_(suspects), but_for_(but_for), budget_(events), changed_(suspects.size()) {
   for (const Broken& b : evidence.trial().broken()) claims_.push_back(b.claim);
   if (claims_.empty()) claims_.emplace_back();
   begin_next();
@@ -38,39 +38,39 @@ std::size_t Proof::broken(const std::vector<Replayed>& of, std::size_t runs, std
                                                 [&](const Replayed& r) { return !r.saves(evidence_, claim); }));
 }
 
-Proof::Verdict Proof::judge(std::size_t doubt, std::string_view claim) const {
-  if (!but_for_.saves_with(doubt, claim)) return Verdict::innocent;
-  const std::size_t runs = changed_[doubt].size();
+Proof::Verdict Proof::judge(std::size_t suspect, std::string_view claim) const {
+  if (!but_for_.saves_with(suspect, claim)) return Verdict::innocent;
+  const std::size_t runs = changed_[suspect].size();
   const std::size_t written = broken(as_written_, runs, claim);
-  const std::size_t other = broken(changed_[doubt], runs, claim);
+  const std::size_t other = broken(changed_[suspect], runs, claim);
   if (written > other && by_chance(written, other, runs) <= kChance) return Verdict::guilty;
   if (written == 0 && other == 0 && runs >= kEnoughWithout) return Verdict::rare;
   if (runs < kMostSeeds) return Verdict::open;
   return other > 0 ? Verdict::innocent : Verdict::rare;
 }
 
-bool Proof::is_open(std::size_t doubt) const {
+bool Proof::is_open(std::size_t suspect) const {
   return std::any_of(claims_.begin(), claims_.end(), [&](const std::string& claim) {
-    return concerns(doubts_[doubt], evidence_, claim, kForever) && judge(doubt, claim) == Verdict::open;
+    return concerns(suspects_[suspect], evidence_, claim, kForever) && judge(suspect, claim) == Verdict::open;
   });
 }
 
 void Proof::begin_next() {
   replay_.reset();
   next_ = nullptr;
-  std::size_t doubt = doubts_.size();
-  for (std::size_t i = 0; i < doubts_.size(); ++i) {
+  std::size_t suspect = suspects_.size();
+  for (std::size_t i = 0; i < suspects_.size(); ++i) {
     if (!is_open(i)) continue;
     const bool compared = changed_[i].size() == as_written_.size();
     if (compared && next_) continue;
     next_ = compared ? &as_written_ : &changed_[i];
-    doubt = compared ? doubts_.size() : i;
+    suspect = compared ? suspects_.size() : i;
     if (!compared) break;
   }
   if (!next_) return;
   Scenario scenario = without(evidence_, {});
   scenario.seed = scenario.spec.seed = evidence_.scenario().seed + next_->size() + 1;
-  if (doubt < doubts_.size()) doubts_[doubt].doubt.otherwise(scenario.spec);
+  if (suspect < suspects_.size()) suspects_[suspect].suspect.otherwise(scenario.spec);
   replay_ = std::make_unique<Replay>(evidence_, std::move(scenario));
 }
 
@@ -86,9 +86,9 @@ bool Proof::advance(std::uint64_t events) {
   return !replay_ || budget_ == 0;
 }
 
-bool Proof::shows(std::size_t doubt, std::string_view claim) const {
-  const Verdict verdict = judge(doubt, claim);
-  return verdict == Verdict::guilty || (verdict != Verdict::innocent && !doubts_[doubt].signs.empty());
+bool Proof::shows(std::size_t suspect, std::string_view claim) const {
+  const Verdict verdict = judge(suspect, claim);
+  return verdict == Verdict::guilty || (verdict != Verdict::innocent && !suspects_[suspect].signs.empty());
 }
 
 }  // namespace netsplit::search

@@ -13,30 +13,30 @@ namespace netsplit::search {
 class Proof {
  public:
   /// `but_for` is complete, and all of them outlive this. Stops after about `events` events.
-  Proof(const Evidence& evidence, const std::vector<Suspicion>& doubts, const ButFor& but_for, std::uint64_t events);
+  Proof(const Evidence& evidence, const std::vector<Suspicion>& suspects, const ButFor& but_for, std::uint64_t events);
 
   /// Goes on for about so many events; true when all is known, or there is no budget.
   bool advance(std::uint64_t events);
 
   /// Whether this claim would have held with the other setting, or clients would have been served where it is empty, and not by
   /// luck alone. What is too rare to show that by seeds takes a record of the setting at work.
-  bool shows(std::size_t doubt, std::string_view claim) const;
+  bool shows(std::size_t suspect, std::string_view claim) const;
 
  private:
   enum class Verdict : std::uint8_t { open, guilty, innocent, rare };
   std::size_t broken(const std::vector<Replayed>& of, std::size_t runs, std::string_view claim) const;
-  Verdict judge(std::size_t doubt, std::string_view claim) const;
+  Verdict judge(std::size_t suspect, std::string_view claim) const;
   /// More seeds may tell.
-  bool is_open(std::size_t doubt) const;
+  bool is_open(std::size_t suspect) const;
   void begin_next();
 
   const Evidence& evidence_;
-  const std::vector<Suspicion>& doubts_;
+  const std::vector<Suspicion>& suspects_;
   const ButFor& but_for_;
   std::uint64_t budget_;
   std::vector<std::string> claims_;             ///< that the run broke; an empty one when nobody was served at its end
   std::vector<Replayed> as_written_;            ///< by seed
-  std::vector<std::vector<Replayed>> changed_;  ///< by doubt and seed
+  std::vector<std::vector<Replayed>> changed_;  ///< by suspect and seed
   std::vector<Replayed>* next_ = nullptr;       ///< the one of these whose turn it is
   std::unique_ptr<Replay> replay_;
 };

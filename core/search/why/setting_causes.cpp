@@ -10,7 +10,7 @@ void tell_settings(const Case& c, Window window, RecordId broken, std::vector<Se
     const Suspicion& suspicion = c.suspicions[i];
     if (!concerns(suspicion, c.evidence, c.claim, window.to) || !c.proof.shows(i, c.claim)) continue;
     Sentence s = told(suspicion, c.evidence, window.from, broken);
-    s.text += fmt::format(" With {}, the same run would have {}.", suspicion.doubt.cure,
+    s.text += fmt::format(" With {}, the same run would have {}.", suspicion.suspect.cure,
                           promise ? "kept the promise" : "gone well");
     sentences.push_back(std::move(s));
   }

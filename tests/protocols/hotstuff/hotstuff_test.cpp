@@ -2,8 +2,8 @@
 #include <map>
 
 #include "core/protocols/hotstuff/claims.h"
-#include "core/protocols/hotstuff/doubts.h"
 #include "core/protocols/hotstuff/server.h"
+#include "core/protocols/hotstuff/suspects.h"
 #include "core/protocols/kv/kv_client.h"
 #include "core/protocols/parts/library.h"
 #include "tests/protocols/clocks/lab.h"
@@ -320,18 +320,18 @@ TEST_CASE("settings that HotStuff can't run with are refused with the reason", "
 }
 
 TEST_CASE("liars are named when HotStuff is set up for fewer, or when clients have no library", "[hotstuff]") {
-  const auto first_doubt = [](const std::string& text) {
-    std::vector<Doubt> doubts;
-    tell_doubts(std::get<Scenario>(load_scenario(text, "test")).spec, doubts);
-    return doubts.empty() ? std::string() : doubts.front().what;
+  const auto first_suspect = [](const std::string& text) {
+    std::vector<SuspectSetting> suspects;
+    list_suspects(std::get<Scenario>(load_scenario(text, "test")).spec, suspects);
+    return suspects.empty() ? std::string() : suspects.front().what;
   };
   Setup two{.servers = 7,
             .first = R"("lie": "equivocate")",
             .faults = R"({"at": "0s", "do": "tell", "node": "s2", "request": {"equivocate": {}}})"};
-  CHECK(first_doubt(text_of(two)).empty());
+  CHECK(first_suspect(text_of(two)).empty());
   two.config = R"("tolerates": 1)";
-  CHECK(first_doubt(text_of(two)) == "#0 was one of 2 liars, and the servers were set to tolerate 1");
-  CHECK(first_doubt(
+  CHECK(first_suspect(text_of(two)) == "#0 was one of 2 liars, and the servers were set to tolerate 1");
+  CHECK(first_suspect(
             R"({"version": 1, "nodes": [{"name": "s1", "role": "hotstuff.server", "config": {"lie": "equivocate"}},
     {"name": "s2..s4", "role": "hotstuff.server"}]})")
             .find("without a library") != std::string::npos);

@@ -1,0 +1,24 @@
+#pragma once
+#include "core/contracts/suspect_setting.h"
+#include "core/protocols/cdn/claims.h"
+#include "core/protocols/cdn/edge.h"
+
+// Settings of this family that may be why a run went wrong (core/contracts/suspect_setting.h).
+namespace netsplit::cdn {
+
+inline void list_suspects(const WorldSpec& spec, std::vector<SuspectSetting>& suspects) {
+  for_each_of<Edge>(spec, [&](NodeId id, const Edge& edge) {
+    if (edge.config.collapse) return;
+    suspects.push_back({
+        .node = id,
+        .claims = {std::string(kAtMostOneFetch.name)},
+        .what = called(id) +
+                " had no fresh copy, and fetched one for each reader who came before the first had arrived " +
+                "(a cache stampede)",
+        .cure = "one fetch for all who wait",
+        .otherwise = [](WorldSpec& other) { reconfigure<Edge>(other, [](EdgeConfig& c) { c.collapse = true; }); },
+    });
+  });
+}
+
+}  // namespace netsplit::cdn

@@ -1,0 +1,212 @@
+#include "core/search/why/suspects.h"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <cctype>
+#include <chrono>
+#include <cstdlib>
+#include <map>
+#include <optional>
+#include <utility>
+
+#include "core/base/sort_stably.h"
+#include "core/protocols/family.h"
+#include "core/scenario/amount_text.h"
+#include "core/search/why/outage.h"
+
+namespace netsplit::search {
+namespace {
+
+constexpr std::size_t kMostSuspicions = 4;
+
+/// "was 2 s ahead"; "lost 500 ms a second"; nothing when it is right.
+std::string clock_error(const HostSpec& host) {
+  constexpr Duration kMatters = std::chrono::milliseconds{1};
+  constexpr std::int64_t kDriftMatters = 1000;  // ppm: quartz is better by far
+  std::string error;
+  if (std::chrono::abs(host.clock_offset) >= kMatters)
+    error = fmt::format("was {} {}", duration_text(std::chrono::abs(host.clock_offset)),
+                        host.clock_offset > Duration{} ? "ahead" : "behind");
+  if (std::abs(host.clock_ppm) >= kDriftMatters)
+    error += fmt::format("{}{} {} a second", error.empty() ? "" : " and ", host.clock_ppm > 0 ? "gained" : "lost",
+                         duration_text(std::chrono::microseconds{std::abs(host.clock_ppm)}));
+  return error;
+}
+
+/// Clocks that were wrong from the start. All of them are one suspect: what matters is how far they are apart.
+void suspect_clocks(const Evidence& e, std::vector<SuspectSetting>& suspects) {
+  constexpr std::size_t kMostNamed = 3;
+  const std::vector<HostSpec>& hosts = e.scenario().spec.hosts;
+  std::string what;
+  std::size_t wrong = 0;
+  for (const HostSpec& host : hosts)
+    if (const std::string error = clock_error(host); !error.empty() && ++wrong <= kMostNamed)
+      what += fmt::format("{}the clock of {} {}", what.empty() ? "" : ", ", host.name, error);
+  if (wrong == 0) return;
+  if (wrong > kMostNamed) what = fmt::format("the clocks of {} nodes were wrong", wrong);
+  SuspectSetting suspect{.what = "from the start, " + what, .cure = "clocks that agree"};
+  std::vector<Broken> broken = e.trial().broken();
+  sort_stably(broken, [](const Broken& a, const Broken& b) { return a.at < b.at; });
+  for (const Broken& b : broken) suspect.claims.push_back(b.claim);
+  suspect.otherwise = [](WorldSpec& other) {
+    for (HostSpec& host : other.hosts) {
+      host.clock_offset = {};
+      host.clock_ppm = 0;
+    }
+  };
+  if (!suspect.claims.empty()) suspects.push_back(std::move(suspect));
+}
+
+/// Rules of an owner that the run came up against. Each is one that nobody else can see.
+void suspect_domains(const Evidence& e, std::vector<Suspicion>& all) {
+  std::map<std::pair<DomainId, DropReason>, std::vector<RecordId>> met;
+  e.recorder().for_each(0, e.recorder().end(), [&](RecordId id, const Record& r) {
+    if (r.reason == DropReason::over_quota || r.reason == DropReason::too_many_nodes)
+      met[{static_cast<DomainId>(r.value), r.reason}].push_back(id);
+    return true;
+  });
+  for (auto& [rule, signs] : met) {
+    const DomainId owner = rule.first;
+    const Domain& domain = e.world().domains().domain(owner);
+    const bool nodes = rule.second == DropReason::too_many_nodes;
+    SuspectSetting suspect{.what = nodes ? fmt::format("{} was refused one more node, because its quota is {}",
+                                                       domain.name, domain.most_nodes)
+                                         : fmt::format("{} turned messages away that were over its quota", domain.name),
+                           .cure = "a larger quota"};
+    suspect.otherwise = [owner](WorldSpec& other) {
+      other.domains[owner].most_nodes = 0;
+      other.domains[owner].messages_per_second = 0;
+      other.domains[owner].bytes_per_second = 0;
+    };
+    all.push_back({std::move(suspect), std::move(signs)});
+  }
+}
+
+/// Where the notes are that show one of these suspects.
+std::vector<Suspicion> with_signs(const Evidence& e, std::vector<SuspectSetting> suspects) {
+  std::vector<Suspicion> all;
+  for (SuspectSetting& suspect : suspects) all.push_back({std::move(suspect), {}});
+  const bool any = std::any_of(all.begin(), all.end(), [](const Suspicion& s) { return !s.suspect.sign.empty(); });
+  if (!any) return all;
+  e.recorder().for_each(0, e.recorder().end(), [&](RecordId id, const Record& r) {
+    if (r.kind != RecordKind::note && r.kind != RecordKind::sent) return true;
+    for (Suspicion& s : all)
+      if (s.suspect.node == r.node && s.suspect.sign == r.label->name) s.signs.push_back(id);
+    return true;
+  });
+  std::erase_if(all, [](const Suspicion& s) { return !s.suspect.sign.empty() && s.signs.empty(); });
+  return all;
+}
+
+const Broken* find(const std::vector<Broken>& broken, std::string_view claim) {
+  const auto at = std::find_if(broken.begin(), broken.end(), [&](const Broken& b) { return b.claim == claim; });
+  return at == broken.end() ? nullptr : &*at;
+}
+
+/// Leaves only signs of the very thing that this node had been given last, by the number in both notes.
+void keep_what_was_given(const Evidence& e, const Broken& broken, Suspicion& s) {
+  const Recorder& recorder = e.recorder();
+  std::optional<std::uint32_t> had;
+  RecordId noted = kNoRecord;
+  std::uint32_t number = 0;
+  recorder.for_each(0, recorder.end(), [&](RecordId, const Record& r) {
+    if (r.time > broken.at) return false;
+    if (r.node != s.suspect.node) return true;
+    if (r.kind == RecordKind::note && r.label->name == s.suspect.given) {
+      noted = r.cause;
+      number = r.value;
+    }
+    if (r.kind == RecordKind::sent && r.peer == broken.node && r.cause == noted) had = number;
+    return true;
+  });
+  std::erase_if(s.signs, [&](RecordId id) {
+    const Record* sign = recorder.find(id);
+    return !had || sign->value != *had || sign->time > broken.at;
+  });
+}
+
+/// A suspect may name a figure of its node where others name claims, or the bill: then it is about what the scenario wants of that.
+void name_objectives(const Evidence& e, const std::vector<Broken>& broken, SuspectSetting& suspect) {
+  std::vector<std::string> objectives;
+  for (const Objective& o : e.scenario().expected.objectives) {
+    const bool bill = o.measure.kind == Measure::Kind::bill;
+    if (!find(broken, o.claim) || (!bill && (o.measure.kind != Measure::Kind::field || o.measure.node != suspect.node)))
+      continue;
+    const std::string name = bill ? "bill" : o.measure.name.substr(o.measure.name.rfind('/') + 1);
+    if (std::find(suspect.claims.begin(), suspect.claims.end(), name) != suspect.claims.end())
+      objectives.push_back(o.claim);
+  }
+  sort_stably(objectives,
+              [&](const std::string& a, const std::string& b) { return find(broken, a)->at < find(broken, b)->at; });
+  suspect.claims.insert(suspect.claims.begin(), objectives.begin(), objectives.end());
+}
+
+/// Of several nodes with the same setting the one at which the claim was broken, or else the one where it showed first.
+bool tells_more(const Suspicion& a, const Suspicion& b, const std::vector<Broken>& broken) {
+  const Broken* what = a.suspect.claims.empty() ? nullptr : find(broken, a.suspect.claims.front());
+  if (what && (a.suspect.node == what->node) != (b.suspect.node == what->node)) return a.suspect.node == what->node;
+  return !a.signs.empty() && !b.signs.empty() && a.signs.front() < b.signs.front();
+}
+
+}  // namespace
+
+std::vector<Suspicion> suspicions_of(const Evidence& e) {
+  const std::vector<Broken> broken = e.trial().broken();
+  const bool unserved =
+      outage_at(e, e.world().now()).has_value() ||
+      std::any_of(broken.begin(), broken.end(), [&](const Broken& b) { return has_deadline(e, b.claim); });
+  if (broken.empty() && !unserved) return {};
+  std::vector<SuspectSetting> suspects;
+  for (const Family* family : families())
+    if (family->suspects) family->suspects(e.scenario().spec, suspects);
+  for (SuspectSetting& suspect : suspects) name_objectives(e, broken, suspect);
+  suspect_clocks(e, suspects);
+  std::erase_if(suspects, [&](const SuspectSetting& d) {
+    return d.claims.empty() ? !unserved : !find(broken, d.claims.front());
+  });
+  std::vector<Suspicion> found = with_signs(e, std::move(suspects));
+  if (unserved && e.world().domains().any()) suspect_domains(e, found);
+  for (Suspicion& s : found)
+    if (!s.suspect.given.empty()) keep_what_was_given(e, *find(broken, s.suspect.claims.front()), s);
+  std::erase_if(found, [](const Suspicion& s) { return !s.suspect.sign.empty() && s.signs.empty(); });
+  std::vector<Suspicion> all;
+  for (Suspicion& s : found) {
+    const auto same = std::find_if(all.begin(), all.end(), [&](const Suspicion& o) {
+      return o.suspect.cure == s.suspect.cure && o.suspect.claims == s.suspect.claims;
+    });
+    if (same == all.end())
+      all.push_back(std::move(s));
+    else if (tells_more(s, *same, broken))
+      *same = std::move(s);
+  }
+  if (all.size() > kMostSuspicions) all.resize(kMostSuspicions);
+  return all;
+}
+
+bool concerns(const Suspicion& suspicion, const Evidence& e, std::string_view claim, Time by) {
+  if (!suspicion.signs.empty() && e.recorder().find(suspicion.signs.front())->time > by) return false;
+  const std::vector<std::string>& claims = suspicion.suspect.claims;
+  if (claims.empty()) return claim.empty() || has_deadline(e, claim);
+  if (std::find(claims.begin(), claims.end(), claim) == claims.end()) return false;
+  const std::vector<Broken> broken = e.trial().broken();
+  return find(broken, claims.front())->at <= by;
+}
+
+Sentence told(const Suspicion& suspicion, const Evidence& e, Time by, RecordId broken) {
+  const SuspectSetting& suspect = suspicion.suspect;
+  std::string what = with_names(fmt::format(fmt::runtime(suspect.what), duration_text(suspect.limit)), e.world());
+  const auto after = std::partition_point(suspicion.signs.begin(), suspicion.signs.end(),
+                                          [&](RecordId id) { return e.recorder().find(id)->time <= by; });
+  if (suspicion.signs.empty()) {
+    if (!suspect.what.starts_with('#'))
+      what.front() = static_cast<char>(std::toupper(static_cast<unsigned char>(what.front())));
+    return {what + ".", by, broken, {}};
+  }
+  const RecordId sign = after == suspicion.signs.begin() ? *after : *std::prev(after);
+  const Time at = e.recorder().find(sign)->time;
+  const std::string when = at == Time{} ? "At the start" : "At " + duration_text(at);
+  return {fmt::format("{}, {}.", when, what), at, sign, {}};
+}
+
+}  // namespace netsplit::search
