@@ -5,7 +5,7 @@
 #include "core/base/rng.h"
 #include "core/edit/draft.h"
 #include "core/link/packing.h"
-#include "core/protocols/raft/config.h"
+#include "core/protocols/parts/raft/config.h"
 
 namespace netsplit::link_test {
 namespace {

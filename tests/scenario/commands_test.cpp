@@ -6,7 +6,7 @@
 #include "core/contracts/kv.h"
 #include "core/link/link.h"
 #include "core/protocols/catalog.h"
-#include "core/protocols/raft/config.h"
+#include "core/protocols/parts/raft/config.h"
 #include "core/scenario/fields/write_command.h"
 
 namespace netsplit::commands_test {

@@ -7,7 +7,7 @@
 #include "core/base/options.h"
 #include "core/protocols/aurora/messages.h"
 #include "core/protocols/aurora/traffic.h"
-#include "core/protocols/sql/engine.h"
+#include "core/protocols/parts/sql/engine.h"
 #include "core/sim/role.h"
 
 // A database instance (Verbitski et al., SIGMOD 2017, sections 3.2, 4.2 and 4.3): the writer, which sends only its redo log to

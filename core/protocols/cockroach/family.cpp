@@ -3,7 +3,7 @@
 
 #include "core/contracts/contender.h"
 #include "core/contracts/database.h"
-#include "core/protocols/cockroach/desk.h"
+#include "core/protocols/cockroach/context.h"
 #include "core/protocols/cockroach/mutations.h"
 #include "core/protocols/cockroach/range_claims.h"
 #include "core/protocols/cockroach/txn_claims.h"

@@ -4,7 +4,7 @@
 #include <vector>
 
 #include "core/contracts/database.h"
-#include "core/protocols/cockroach/seam.h"
+#include "core/protocols/cockroach/interfaces.h"
 
 // What transactions ask of ranges, and what they are answered: the part of CockroachDB's KV API that they need.
 // Simplified: a request is about one key or one span, where CockroachDB sends batches.

@@ -1,7 +1,7 @@
 #include <algorithm>
 #include <utility>
 
-#include "core/protocols/cockroach/desk.h"
+#include "core/protocols/cockroach/context.h"
 
 // Leases (Taft et al., SIGMOD 2020, 2.2.1 and 4.1) and closed timestamps (3.5; the architecture documents, transaction layer).
 // Whatever is read or closed under a lease lies below its expiration, and the next lease lets nothing be written there.

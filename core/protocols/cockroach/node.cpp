@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <utility>
 
-#include "core/protocols/cockroach/desk.h"
+#include "core/protocols/cockroach/context.h"
 
 namespace netsplit::cockroach {
 namespace {

@@ -1,7 +1,7 @@
 #include <algorithm>
 #include <utility>
 
-#include "core/protocols/cockroach/desk.h"
+#include "core/protocols/cockroach/context.h"
 
 // What a leaseholder does to its range, when it is asked to or by itself (CockroachDB's split, replicate and lease queues).
 namespace netsplit::cockroach {

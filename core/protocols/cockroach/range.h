@@ -3,9 +3,9 @@
 #include <string>
 #include <vector>
 
-#include "core/protocols/cockroach/lazy_data.h"
-#include "core/protocols/cockroach/seam.h"
-#include "core/protocols/raft/core.h"
+#include "core/protocols/cockroach/interfaces.h"
+#include "core/protocols/cockroach/mvcc/lazy_data.h"
+#include "core/protocols/parts/raft/core.h"
 
 // What the replicas of a range agree on, and the entries of its Raft log (Taft et al., SIGMOD 2020, 2.1.3, 2.2 and 4.1).
 // Simplified: a split or a merge is no transaction over range descriptors. A split is one entry. A merge is two: the right range

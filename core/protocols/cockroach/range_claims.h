@@ -6,7 +6,7 @@
 #include <utility>
 #include <vector>
 
-#include "core/protocols/cockroach/hlc.h"
+#include "core/protocols/parts/hlc.h"
 #include "core/sim/monitor.h"
 
 namespace netsplit::cockroach {

@@ -1,7 +1,7 @@
 #include <algorithm>
 #include <utility>
 
-#include "core/protocols/cockroach/desk.h"
+#include "core/protocols/cockroach/context.h"
 
 // A replica and its Raft group. What a group once had on the disk stays there, so that no vote is ever forgotten.
 namespace netsplit::cockroach {

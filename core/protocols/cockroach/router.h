@@ -3,9 +3,9 @@
 #include <map>
 #include <string>
 
-#include "core/protocols/cockroach/btree.h"
 #include "core/protocols/cockroach/cluster.h"
 #include "core/protocols/parts/agenda.h"
+#include "core/protocols/parts/btree.h"
 
 // Gets a request to the range that has its key (CockroachDB's DistSender and its range cache).
 // Simplified: there are no meta ranges. A new leaseholder tells all nodes, and a node that is at a loss asks the others in turn.

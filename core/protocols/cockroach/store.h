@@ -7,7 +7,7 @@
 
 #include "core/base/append_log.h"
 #include "core/base/cow.h"
-#include "core/protocols/cockroach/evaluator.h"
+#include "core/protocols/cockroach/mvcc/evaluator.h"
 #include "core/protocols/cockroach/range.h"
 
 // A node's replicas, in memory and on its disk. Nearly every event finds one and writes it, so both take constant time.

@@ -4,8 +4,8 @@
 #include <string>
 #include <vector>
 
-#include "core/protocols/cockroach/btree.h"
-#include "core/protocols/cockroach/deed.h"
+#include "core/protocols/cockroach/event.h"
+#include "core/protocols/parts/btree.h"
 #include "core/sim/monitor.h"
 
 namespace netsplit::cockroach {

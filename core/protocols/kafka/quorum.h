@@ -2,7 +2,7 @@
 #include <vector>
 
 #include "core/protocols/kafka/settings.h"
-#include "core/protocols/raft/core.h"
+#include "core/protocols/parts/raft/core.h"
 
 // Raft in KRaft's pull form (KIP-595). Elections, the log and the rule for commits are the Raft core's. But the leader sends no
 // entries of its own accord: followers fetch them, and the offset of a fetch is the acknowledgement of all before it. A leader

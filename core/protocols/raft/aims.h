@@ -4,7 +4,7 @@
 #include <vector>
 
 #include "core/base/label.h"
-#include "core/protocols/raft/core.h"
+#include "core/protocols/parts/raft/core.h"
 #include "core/sim/role.h"
 
 namespace netsplit::raft {

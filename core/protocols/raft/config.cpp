@@ -1,4 +1,4 @@
-#include "core/protocols/raft/config.h"
+#include "core/protocols/parts/raft/config.h"
 #include "core/protocols/raft/mutations.h"
 
 #include <string>

@@ -5,7 +5,7 @@
 #include <vector>
 
 #include "core/base/append_log.h"
-#include "core/protocols/raft/core.h"
+#include "core/protocols/parts/raft/core.h"
 #include "core/sim/monitor.h"
 
 namespace netsplit::raft {

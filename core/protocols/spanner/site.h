@@ -4,7 +4,7 @@
 #include <string>
 #include <vector>
 
-#include "core/protocols/raft/groups.h"
+#include "core/protocols/parts/raft/groups.h"
 #include "core/protocols/spanner/messages.h"
 
 // What the parts of a spanserver share.

@@ -6,7 +6,7 @@
 
 #include "core/base/append_log.h"
 #include "core/base/options.h"
-#include "core/protocols/sql/engine.h"
+#include "core/protocols/parts/sql/engine.h"
 #include "core/protocols/sql/messages.h"
 #include "core/sim/role.h"
 

@@ -6,9 +6,9 @@
 #include <vector>
 
 #include "core/base/rng.h"
-#include "core/protocols/cockroach/by_txn.h"
-#include "core/protocols/cockroach/lazy_data.h"
-#include "core/protocols/cockroach/timestamp_cache.h"
+#include "core/protocols/cockroach/mvcc/by_txn.h"
+#include "core/protocols/cockroach/mvcc/lazy_data.h"
+#include "core/protocols/cockroach/mvcc/timestamp_cache.h"
 
 namespace netsplit::cockroach::containers_test {
 namespace {

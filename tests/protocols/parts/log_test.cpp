@@ -3,7 +3,7 @@
 #include <catch2/catch_test_macros.hpp>
 #include <vector>
 
-#include "core/protocols/raft/types.h"
+#include "core/protocols/parts/raft/types.h"
 
 namespace netsplit::raft::log_test {
 namespace {

@@ -1,4 +1,4 @@
-#include "core/protocols/sql/engine.h"
+#include "core/protocols/parts/sql/engine.h"
 
 #include <algorithm>
 #include <catch2/catch_test_macros.hpp>

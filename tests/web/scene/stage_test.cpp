@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <catch2/catch_test_macros.hpp>
 
-#include "core/protocols/raft/config.h"
+#include "core/protocols/parts/raft/config.h"
 #include "tests/web/scene/running_system.h"
 
 namespace netsplit::stage_test {

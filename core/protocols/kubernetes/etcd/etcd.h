@@ -3,7 +3,7 @@
 
 #include "core/protocols/kubernetes/api_server/watchers.h"
 #include "core/protocols/kubernetes/etcd/pod_counts.h"
-#include "core/protocols/raft/core.h"
+#include "core/protocols/parts/raft/core.h"
 
 // The cluster's store: Raft, a revision for each change, transactions that compare revisions, and watches (etcd's "API guarantees").
 // Any member takes a request, passes it to the leader, and answers when it has applied it itself.

@@ -1,0 +1,141 @@
+#pragma once
+#include <cstdint>
+#include <map>
+#include <optional>
+#include <set>
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "core/protocols/cockroach/mvcc/by_txn.h"
+#include "core/protocols/cockroach/mvcc/range_data.h"
+#include "core/protocols/cockroach/mvcc/timestamp_cache.h"
+
+// What a leaseholder keeps in memory, and how it evaluates requests (Taft et al., SIGMOD 2020, 3.1.2, 3.2 to 3.4 and 4.2).
+// A proposal holds latches on what it changes until it is applied. A request that meets a latch or another transaction's lock
+// waits, and is evaluated again from its beginning when that key changes. Reads and writes are in evaluator.cpp, waiting and
+// pushing in waiting.cpp, and records with their recovery in records.cpp.
+// Simplified: all transactions have the same priority. A pusher asks again and again, where CockroachDB's waits at the record.
+namespace netsplit::cockroach {
+
+inline constexpr Label kDeadlockBroken{"deadlock broken"};
+inline constexpr Label kExpiredAborted{"expired transaction aborted"};
+inline constexpr Label kRecoveredCommit{"commit recovered"};
+inline constexpr Label kRecoveredAbort{"abort recovered"};
+
+struct Evaluator {
+  static constexpr Duration kPushDelay = ms(100);  ///< kv.lock_table.deadlock_detection_push_delay
+  static constexpr Duration kSweepInterval = 2s;
+
+  /// A request, with the clock's reading when it came.
+  struct Job {
+    Caller caller;  ///< nobody, if it is the leaseholder's own
+    Value ask;
+    Timestamp came;
+    std::uint64_t turn = 0;
+    std::vector<TxnId> pushed = {};  ///< above its read, so that their intents don't matter
+    bool operator==(const Job&) const = default;
+  };
+  /// What a request has to wait for: a latch on the key, or that transaction's lock.
+  struct Obstacle {
+    std::string key;
+    std::optional<TxnMeta> holder = {};
+    bool operator==(const Obstacle&) const = default;
+  };
+  struct Waiter {
+    Job job;
+    Obstacle obstacle;
+    Time push_at = kForever;  ///< kForever while a push is under way, and for a latch
+    std::uint32_t pushes = 0;
+    RequestId asking = 0;
+    bool operator==(const Waiter&) const = default;
+  };
+  struct Proposal {
+    Value batch;
+    std::vector<std::string> latched;
+    Caller caller;
+    Value told;
+    std::vector<Deed> deeds;
+    bool operator==(const Proposal&) const = default;
+  };
+  /// A request of its own that is under way.
+  struct Errand {
+    Value ask;
+    std::uint64_t turn = 0;  ///< of the waiter that it pushes for
+    bool operator==(const Errand&) const = default;
+  };
+  /// The resolution of a record's intents, or the recovery of its status.
+  struct Chore {
+    std::size_t left = 0;
+    bool failed = false;
+    bool operator==(const Chore&) const = default;
+  };
+  struct Fate {
+    TxnStatus status = TxnStatus::aborted;
+    Timestamp at = kEarliest;
+    bool operator==(const Fate&) const = default;
+  };
+
+  TimestampCache reads;
+  std::map<std::string, Timestamp> latches;  ///< reads below that timestamp may pass
+  std::map<std::string, TxnMeta> locks;      ///< of SELECT FOR UPDATE: not replicated
+  std::map<ProposalId, Proposal> proposals;
+  std::uint64_t turns = 0;
+  std::map<std::uint64_t, Waiter> waiters;
+  std::set<std::pair<std::string, std::uint64_t>> queues;
+  std::set<std::pair<Time, std::uint64_t>> pushes_due;
+  std::vector<std::string> released;  ///< keys whose waiters get their turn at the end of this call
+  std::map<RequestId, Errand> errands;
+  ByTxn<Fate> finished;                               ///< the latest that it has heard of
+  std::map<TxnId, std::map<TxnId, Time>> dependents;  ///< who waits for each, also through others; when last told
+  std::map<TxnId, Chore> cleanups;                    ///< stays when it is done, until the record is removed
+  std::map<TxnId, Chore> recoveries;
+  std::pair<std::string, Timestamp> swept{{}, kEarliest};  ///< the record at which the sweep goes on
+  Time sweep_at = kForever;
+  Time wake_at = kForever;
+
+  void start(Timestamp low_water) { reads.low_water = low_water; }
+  Timestamp high_water() const { return reads.high_water(); }
+  void evaluate(Caller caller, const KvRequest& request, Replica& replica);
+  void applied(ProposalId id, Replica& replica);
+  void answered(RequestId id, const KvAnswer& answer, Replica& replica);
+  void wake(Replica& replica);
+  static Value follower_read(const RangeData& data, const Span& range, const KvRequest& request);
+  bool operator==(const Evaluator&) const = default;
+
+ private:
+  using Blocked = std::optional<Obstacle>;
+
+  Blocked attempt(const Job& job, Replica& replica);
+  Blocked read(const Job& job, const Ask& ask, Replica& replica);
+  Blocked write(const Job& job, const Ask& ask, Replica& replica);
+  void lay_intent(const Job& job, const Ask& ask, Told told, Replica& replica);
+  Blocked query_intent(const Job& job, const Ask& ask, Replica& replica);
+  Blocked resolve(const Job& job, const Ask& ask, Replica& replica);
+  void add_resolution(const Held& held, TxnId txn, Fate fate, Batch& batch, Proposal& proposal, Replica& replica);
+  void propose(Batch&& batch, Proposal&& proposal, Replica& replica);
+  static void tell(Caller caller, Told told, Replica& replica);
+
+  void run(Waiter waiter, Replica& replica);
+  void run_own(Ask ask, Replica& replica);
+  void clear_away(Obstacle obstacle, Replica& replica);
+  void retry(const std::string& key, Replica& replica);
+  Waiter take_waiter(std::uint64_t turn);
+  static bool pushes_timestamp(const Waiter& waiter);
+  void plan_push(Waiter& waiter, Replica& replica);
+  void push(Waiter& waiter, std::vector<TxnId> waiting, Replica& replica);
+  void pushed(Waiter& waiter, const Ask& ask, const Told* told, Replica& replica);
+  void remember(TxnId txn, Fate fate);
+  RequestId send(Ask&& ask, std::uint64_t turn, Replica& replica);
+  void settle(Replica& replica);
+
+  Blocked on_record(const Job& job, const Ask& ask, Replica& replica);
+  bool push_aborts(const Ask& ask, const TxnRecord& record, Replica& replica);
+  void store(TxnRecord record, Caller caller, Replica& replica);
+  void clean_up(const TxnRecord& record, Replica& replica);
+  void recover(const TxnRecord& record, Replica& replica);
+  void chore_answered(const Ask& ask, const Told* told, Replica& replica);
+  void sweep(Replica& replica);
+};
+
+}  // namespace netsplit::cockroach

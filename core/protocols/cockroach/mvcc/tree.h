@@ -1,0 +1,46 @@
+#pragma once
+#include <string>
+
+#include "core/base/value.h"
+#include "core/protocols/parts/btree.h"
+
+namespace netsplit::cockroach {
+
+/// Values in the order of (key, timestamp). A copy takes constant time, and a change logarithmic. A split or a join changes
+/// each item that moves.
+class Tree {
+ public:
+  struct Item {
+    std::string key;
+    Timestamp at;
+    Value value;
+    Place place() const { return {key, at}; }
+    bool operator==(const Item&) const = default;
+  };
+
+  /// Each gives null if there is none. Items are valid until the tree changes.
+  const Item* find(const std::string& key, Timestamp at = {}) const;
+  const Item* first_from(const std::string& key, Timestamp at = kEarliest) const;
+  const Item* last_before(const std::string& key, Timestamp at) const;
+  /// The first whose key is in [key, end).
+  const Item* first_in(const std::string& key, const std::string& end) const;
+  /// The last of that key that is no later.
+  const Item* latest(const std::string& key, Timestamp at = kLatest) const;
+  const Item* after(const Item& item) const { return first_from(item.key, item.at.next()); }
+
+  void put(Item item);
+  void erase(const std::string& key, Timestamp at = {});
+  /// Takes out that key and all greater ones.
+  Tree split_off(const std::string& key);
+  /// Its own items from the other's first key on are dropped.
+  void absorb(const Tree& right);
+
+  std::size_t size() const { return items_.size(); }
+  void hash_into(Hasher& h) const;
+  bool operator==(const Tree& o) const;
+
+ private:
+  BTree<Item> items_;
+};
+
+}  // namespace netsplit::cockroach

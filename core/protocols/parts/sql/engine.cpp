@@ -1,0 +1,326 @@
+#include "core/protocols/parts/sql/engine.h"
+
+#include <algorithm>
+#include <array>
+
+namespace netsplit::sql {
+namespace {
+
+using database::Level;
+using database::Promise;
+using database::Status;
+using database::Verb;
+
+constexpr Label kDeadlockCheck{"deadlock timeout"};
+constexpr Label kLockTimeout{"lock timeout"};
+constexpr Label kDeadlockVictim{"deadlock victim"};
+
+constexpr std::string_view kConcurrentUpdate = "concurrent update";
+constexpr std::string_view kDependencies = "read/write dependencies among transactions";
+
+bool locks_exclusively(Verb verb) { return writes(verb) || verb == Verb::read_for_update; }
+
+Level level_of(const Settings& settings, Level asked) {
+  const bool postgres = settings.product == Product::postgres;
+  Level level = settings.forced_isolation;
+  for (const Level next :
+       {asked, settings.default_isolation, postgres ? Level::read_committed : Level::repeatable_read})
+    if (level == Level::as_default) level = next;
+  return postgres ? std::max(level, Level::read_committed) : level;
+}
+
+Promise promise_of(const Settings& settings, Level level) {
+  const bool postgres = settings.product == Product::postgres;
+  Promise promise = level == Level::read_uncommitted ? Promise::read_uncommitted : Promise::read_committed;
+  if (postgres && level == Level::repeatable_read) promise = Promise::snapshot_isolation;
+  // Two-phase locking follows real time. PostgreSQL's manual promises some serial order, and no more.
+  if (level == Level::serializable)
+    promise = postgres || settings.replica ? Promise::serializable : Promise::strict_serializable;
+  return std::min(promise, settings.promise_at_most);
+}
+
+std::string read_only_error(const Settings& settings, const database::Request& request) {
+  if (settings.product == Product::postgres)
+    return std::string("ERROR 25006: cannot execute ") +
+           (writes(request.statement.verb) ? "UPDATE" : "SELECT FOR UPDATE") + " in a read-only transaction";
+  if (request.mode.read_only) return "ERROR 1792 (25006): Cannot execute statement in a READ ONLY transaction.";
+  return "ERROR 1290 (HY000): The MySQL server is running with the --read-only option so it cannot execute this "
+         "statement";
+}
+
+}  // namespace
+
+void Engine::start(const Settings& with, Outbox& out) {
+  Engine fresh;
+  fresh.settings = with;
+  fresh.locks.last_ticket = locks.last_ticket;  // Timers from before may still fire.
+  *this = std::move(fresh);
+  connections.start(settings.idle_limit, out);
+}
+
+void Engine::stop(const std::string& error, Outbox& out) {
+  while (!transactions.empty()) {
+    const auto& [id, txn] = *transactions.begin();
+    fail(id, txn.committing ? Status::unknown : Status::unavailable, error, out);
+  }
+  woken.clear();
+  commits.clear();
+  connections = {};
+}
+
+void Engine::receive(NodeId from, const database::Request& request, Outbox& out) {
+  const bool admitted = connections.admit(from, request, out);
+  settle(out);
+  if (!admitted) return;
+  if (request.statement.verb == Verb::begin) return begin(request, out);
+  const auto found = transactions.find(request.txn);
+  if (found == transactions.end()) return;
+  found->second.request = request;
+  if (request.statement.verb == Verb::commit)
+    commit(found->second, out);
+  else
+    execute(found->second, out);
+  settle(out);
+}
+
+/// Rolls back what clients have left, and lets those go on that have got their locks.
+void Engine::settle(Outbox& out) {
+  for (const TxnId id : connections.take_abandoned()) close(id, out);
+  while (!woken.empty())
+    for (const TxnId id : std::exchange(woken, {})) {
+      const auto found = transactions.find(id);
+      if (found == transactions.end()) continue;
+      stop_waiting(found->second, out);
+      execute(found->second, out);
+    }
+}
+
+void Engine::begin(const database::Request& request, Outbox& out) {
+  const Level level = level_of(settings, request.mode.isolation);
+  if (postgres() && settings.replica && level == Level::serializable)
+    return connections.fail(request.txn, request.mode.read_only ? Status::refused : Status::read_only,
+                            "ERROR 0A000: cannot use serializable mode in a hot standby", out);
+  if (settings.max_connections > 0 && as_number(transactions.size()) >= settings.max_connections)
+    return connections.fail(
+        request.txn, Status::unavailable,
+        postgres() ? "FATAL 53300: sorry, too many clients already" : "ERROR 1040 (08004): Too many connections", out);
+  transactions[request.txn] = {level, request};
+  connections.begun(request.txn, promise_of(settings, level), {}, out);
+}
+
+bool Engine::takes_shared_locks(const Transaction& txn) const {
+  return !postgres() && !settings.replica && txn.level == Level::serializable;
+}
+
+/// Runs again from the top after each wait for a lock.
+void Engine::execute(Transaction& txn, Outbox& out) {
+  const database::Request& request = txn.request;
+  const TxnId id = request.txn;
+  const bool exclusive = locks_exclusively(request.statement.verb);
+  if (exclusive && (request.mode.read_only || settings.replica))
+    return fail(id, request.mode.read_only ? Status::refused : Status::read_only, read_only_error(settings, request),
+                out);
+  // PostgreSQL takes its snapshot at the first statement, InnoDB at the first read without a lock.
+  if (!txn.snapshot && txn.level >= Level::repeatable_read && (postgres() || !(exclusive || takes_shared_locks(txn)))) {
+    txn.snapshot = table.open_snapshot();
+    if (postgres() && txn.level == Level::serializable) ssi.join(id, request.mode.read_only);
+  }
+  if (ssi.doomed(id)) return fail_to_serialize(id, kDependencies, out);
+  if (postgres() && exclusive && txn.snapshot && settings.mutation != Mutation::no_first_updater_check &&
+      !table.after(request.statement.key, *txn.snapshot).empty())
+    return fail_to_serialize(id, kConcurrentUpdate, out);
+  if (!lock_for(txn)) return wait(txn, out);
+  std::vector<database::Row> rows = carry_out(txn);
+  if (ssi.doomed(id)) return fail_to_serialize(id, kDependencies, out);
+  connections.answer(id, std::move(rows), out);
+}
+
+bool Engine::lock_for(const Transaction& txn) {
+  const database::Statement& statement = txn.request.statement;
+  const TxnId id = txn.request.txn;
+  if (writes(statement.verb) && settings.mutation == Mutation::dirty_writes) return true;
+  if (locks_exclusively(statement.verb)) return locks.lock(id, statement.key, true);
+  if (!takes_shared_locks(txn)) return true;
+  if (statement.verb == Verb::read) return locks.lock(id, statement.key, false);
+  const Span span{statement.key, statement.end};
+  if (settings.mutation != Mutation::no_range_locks) return locks.lock(id, span);
+  const std::vector<std::string> keys = table.keys_in(span);
+  return std::all_of(keys.begin(), keys.end(), [&](const std::string& key) { return locks.lock(id, key, false); });
+}
+
+void Engine::wait(Transaction& txn, Outbox& out) {
+  const TxnId id = txn.request.txn;
+  ++counts.lock_waits;
+  txn.waits = locks.last_ticket;
+  waiting[txn.waits] = id;
+  if (settings.lock_timeout > Duration::zero()) out.arm({kLockTimeout, txn.waits}, settings.lock_timeout);
+  if (postgres()) return out.arm({kDeadlockCheck, txn.waits}, settings.deadlock_timeout);
+  if (locks.count(id) == 1) return;  // It holds nothing, so nobody waits for it.
+  // InnoDB rolls back the one that has done less. A wait may close several cycles.
+  const auto weight = [&](TxnId of) { return transactions.at(of).written.size() + locks.count(of); };
+  while (const std::optional<TxnId> other = locks.deadlocked_with(id))
+    break_deadlock(weight(*other) < weight(id) ? *other : id, out);
+}
+
+void Engine::stop_waiting(Transaction& txn, Outbox& out) {
+  const Locks::Ticket ticket = std::exchange(txn.waits, 0);
+  if (waiting.erase(ticket) == 0) return;
+  if (settings.lock_timeout > Duration::zero()) out.cancel({kLockTimeout, ticket});
+  if (postgres()) out.cancel({kDeadlockCheck, ticket});
+}
+
+void Engine::break_deadlock(TxnId victim, Outbox& out) {
+  ++counts.deadlocks;
+  out.note(kDeadlockVictim, victim);
+  fail(victim, Status::conflict,
+       postgres() ? "ERROR 40P01: deadlock detected"
+                  : "ERROR 1213 (40001): Deadlock found when trying to get lock; try restarting transaction",
+       out);
+}
+
+bool Engine::timeout(Timer timer, Outbox& out) {
+  if (!timer.is(kDeadlockCheck) && !timer.is(kLockTimeout)) {
+    if (!connections.timeout(timer, out)) return false;
+  } else if (const auto found = waiting.find(timer.key); found != waiting.end()) {
+    const TxnId id = found->second;
+    if (timer.is(kLockTimeout)) {
+      ++counts.lock_timeouts;
+      fail(id, Status::conflict,
+           postgres() ? "ERROR 55P03: canceling statement due to lock timeout"
+                      : "ERROR 1205 (HY000): Lock wait timeout exceeded; try restarting transaction",
+           out);
+    } else if (locks.deadlocked_with(id)) {
+      break_deadlock(id, out);
+    }
+  }
+  settle(out);
+  return true;
+}
+
+/// Without a snapshot it reads what is committed now: a statement takes no time, once it has its locks.
+database::Content Engine::read(const Transaction& txn, const std::string& key) {
+  if (txn.level == Level::read_uncommitted || txn.written.contains(key)) return table.latest(key);
+  if (postgres() && txn.level == Level::serializable) {
+    for (const Table::Version& unseen : table.after(key, *txn.snapshot)) ssi.conflict(txn.request.txn, unseen.writer);
+    if (const auto dirty = table.uncommitted.find(key); dirty != table.uncommitted.end())
+      ssi.conflict(txn.request.txn, dirty->second.writer);
+  }
+  return table.read(key, txn.snapshot.value_or(table.commits));
+}
+
+std::vector<database::Row> Engine::carry_out(Transaction& txn) {
+  const database::Statement& statement = txn.request.statement;
+  const std::string& key = statement.key;
+  const TxnId id = txn.request.txn;
+  if (writes(statement.verb)) {
+    database::Content before = table.latest(key);
+    ssi.write(id, key);
+    table.uncommitted[key] = {0, id, written(txn.request, before)};
+    txn.written.insert(key);
+    if (statement.verb != Verb::add) return {};
+    return {{key, std::move(before)}};
+  }
+  if (statement.verb != Verb::scan) {
+    ssi.lock(id, {key, {}});
+    return {{key, statement.verb == Verb::read ? read(txn, key) : table.latest(key)}};
+  }
+  const Span span{key, statement.end};
+  const bool whole_range = settings.mutation != Mutation::no_range_locks;
+  if (whole_range && span.from < span.to) ssi.lock(id, span);
+  std::vector<database::Row> rows;
+  for (std::string& found : table.keys_in(span)) {
+    if (!whole_range) ssi.lock(id, {found, {}});
+    database::Content content = read(txn, found);
+    if (!content.empty()) rows.push_back({std::move(found), std::move(content)});
+  }
+  return rows;
+}
+
+std::vector<database::Row> Engine::writes_of(const Transaction& txn) const {
+  std::vector<database::Row> rows;
+  rows.reserve(txn.written.size());
+  for (const std::string& key : txn.written) rows.push_back({key, table.latest(key)});
+  return rows;
+}
+
+void Engine::commit(Transaction& txn, Outbox& out) {
+  const TxnId id = txn.request.txn;
+  if (!ssi.prepare(id)) return fail_to_serialize(id, kDependencies, out);
+  if (txn.written.empty()) return finish(txn, out);
+  txn.committing = true;
+  commits.push_back({id, writes_of(txn)});
+}
+
+void Engine::durable(TxnId txn, Outbox& out) {
+  const auto found = transactions.find(txn);
+  if (found == transactions.end() || !found->second.committing) return;
+  table.commit(txn, writes_of(found->second));
+  finish(found->second, out);
+  settle(out);
+}
+
+void Engine::apply(const std::vector<database::Row>& rows) { table.commit(0, rows); }
+
+void Engine::finish(const Transaction& txn, Outbox& out) {
+  const TxnId id = txn.request.txn;
+  ++counts.commits;
+  ssi.commit(id, !txn.written.empty());
+  connections.committed(id, {}, out);
+  close(id, out);
+}
+
+void Engine::fail(TxnId txn, Status status, std::string error, Outbox& out) {
+  connections.fail(txn, status, std::move(error), out);
+  close(txn, out);
+}
+
+void Engine::fail_to_serialize(TxnId txn, std::string_view reason, Outbox& out) {
+  ++counts.serialization_failures;
+  fail(txn, Status::conflict, std::string("ERROR 40001: could not serialize access due to ").append(reason), out);
+}
+
+/// What it has not committed is rolled back.
+void Engine::close(TxnId id, Outbox& out) {
+  const auto found = transactions.find(id);
+  if (found == transactions.end()) return;
+  Transaction& txn = found->second;
+  stop_waiting(txn, out);
+  for (const std::string& key : txn.written) {
+    const auto dirty = table.uncommitted.find(key);
+    if (dirty != table.uncommitted.end() && dirty->second.writer == id) table.uncommitted.erase(dirty);
+  }
+  if (txn.snapshot) table.close_snapshot(*txn.snapshot);
+  ssi.roll_back(id);
+  locks.release(id, woken);
+  transactions.erase(found);
+}
+
+void Engine::describe(Describer& d) const {
+  d.number("commits", as_number(counts.commits));
+  if (postgres()) d.number("serialization failures", as_number(counts.serialization_failures));
+  d.number("deadlocks", as_number(counts.deadlocks));
+  d.number("lock waits", as_number(counts.lock_waits));
+  d.number("lock timeouts", as_number(counts.lock_timeouts));
+  d.number("open transactions", as_number(transactions.size()));
+  d.number("old versions", as_number(table.overwritten.size()));
+  if (postgres()) d.number("SIREAD locks", as_number(ssi.count_locks()));
+  if (d.fields_only()) return;
+  static constexpr std::array<std::string_view, 5> kColumns{"transaction", "level", "snapshot", "statement", "state"};
+  d.table("transactions", kColumns);
+  std::size_t shown = 0;
+  for (const auto& [id, txn] : transactions) {
+    if (++shown > kRowsShown) break;
+    const bool doomed = ssi.doomed(id);
+    const char* state = txn.waits != 0 ? "waits for a lock" : txn.committing ? "committing" : "idle";
+    d.row(std::array<std::string, 5>{std::to_string(id),
+                                     std::string(database::kLevels[static_cast<std::size_t>(txn.level)]),
+                                     txn.snapshot ? std::to_string(*txn.snapshot) : "-", brief(txn.request.statement),
+                                     doomed ? "doomed" : state},
+          doomed           ? Tone::bad
+          : txn.waits != 0 ? Tone::waiting
+                           : Tone::plain);
+  }
+  locks.describe(d);
+}
+
+}  // namespace netsplit::sql
