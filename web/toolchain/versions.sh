@@ -12,13 +12,3 @@ catch2   3.7.1   catch2=3.7.1-0.5         catch2_3.7.1.orig.tar.gz         c991b
 md4c     0.4.8   md4c=0.4.8-1             md4c_0.4.8.orig.tar.gz           4a457df853425b6bb6e3457aa1d1a13bccec587a04c38c622b1013a0da41439f
 implot   0.17    satdump=1.2.2-1          satdump_1.2.2.orig.tar.gz        2ab7c6126e426ad79972b274cc380c0bb04c9e755d746d67f3af92c1dd569209
 "
-# Only tests/cli/public_manifests.sh fetches these, for the manifests of Kubernetes in them.
-NETSPLIT_SOURCES+="
-patroni                 4.0.7   patroni=4.0.7-3~deb13u1                    patroni_4.0.7.orig.tar.gz                            2d53ecc208c99afff180954adb6f0f891e56da0fcd4e1ab84912daab5cf39a7e
-kubernetes-python       30.1.0  python-kubernetes=30.1.0-2                 python-kubernetes_30.1.0.orig.tar.gz                 1b2d5fd5b1eaa85b329c6307ec18456652fb357ff28cb09ed3226e3680f365dd
-redis-exporter          1.69.0  prometheus-redis-exporter=1.69.0-1         prometheus-redis-exporter_1.69.0.orig.tar.gz         6c0a5f072b263205050b50b89c5bdcb237c5f78d35b7eb7ac7d38b062253073a
-elasticsearch-exporter  1.9.0   prometheus-elasticsearch-exporter=1.9.0-1  prometheus-elasticsearch-exporter_1.9.0.orig.tar.gz  556bd8f8bc057d3f7a8c4488f319ed26401c654d61a00b19677b200b83707ffa
-rekor                   1.3.9   rekor=1.3.9-1                              rekor_1.3.9.orig.tar.gz                              196411c9ef88769ab3147c99b94947810e2f40eed0f2fe00b14fd33e8ef1b221
-trillian                1.6.1   trillian=1.6.1-1                           trillian_1.6.1.orig.tar.gz                           575604c83cfa3c9892419639c81e35f5093cab90ca7ebf961ccf0e4f62adc842
-kubernetes-split-yaml   0.4.0   kubernetes-split-yaml=0.4.0-1              kubernetes-split-yaml_0.4.0.orig.tar.gz              a690d57e1d05bb24e5a0954acb1dcc2a6cb9358e15f1122d832d4fb71416bf12
-"
