@@ -1,5 +1,5 @@
 // A fault in one picture, panel or run is told there, and takes nothing else along: real divisions by zero in a real page, which
-// netsplit_provoke makes for tests alone. What else is told, and where, is tried in tests/web/app/faults_test.cpp.
+// netsplit_provoke makes for tests alone. What else is told, and where, is tried in tests/web/base/fault_guard_test.cpp.
 import { test } from "node:test";
 import assert from "node:assert/strict";
 import { open, ready, screenshot } from "./harness.mjs";

@@ -1,5 +1,5 @@
 // The start page as a stranger meets it: pictures of real runs, a search that needs no field, a lesson to go on with.
-// What else it does is tested without a browser in tests/web/panels/gallery_test.cpp.
+// What else it does is tested without a browser in tests/web/views/gallery/gallery_test.cpp.
 import { test } from "node:test";
 import assert from "node:assert/strict";
 import { look, open, ready, screenshot } from "./harness.mjs";

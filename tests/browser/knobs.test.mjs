@@ -1,5 +1,5 @@
 // "What if it tried once instead of four times?", asked by mouse, by keys and by finger in a real browser. What follows from it
-// is tested in tests/web/app/futures_test.cpp, without one.
+// is tested in tests/web/model/futures/futures_test.cpp, without one.
 import { test } from "node:test";
 import assert from "node:assert/strict";
 import { open, screenshot } from "./harness.mjs";

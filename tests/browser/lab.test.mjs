@@ -1,4 +1,4 @@
-// Protocols side by side in the page: from the first screen to a table. The table itself is tried in tests/web/lab.
+// Protocols side by side in the page: from the first screen to a table. The table itself is tried in tests/web/views/lab.
 import { test } from "node:test";
 import assert from "node:assert/strict";
 import { open, screenshot } from "./harness.mjs";

@@ -1,5 +1,5 @@
 // A lesson in a real page: typed with real keys, read and answered through the elements beside the picture, kept in this
-// browser, and done by fingers on a phone. How a lesson goes is tried in tests/web/panels/lesson_test.cpp.
+// browser, and done by fingers on a phone. How a lesson goes is tried in tests/web/views/panels/lesson_test.cpp.
 //
 // The reader prefers reduced motion, so that what is to be watched is shown at once: a step in slow motion takes ten seconds
 // and more.

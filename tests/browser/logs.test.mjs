@@ -1,4 +1,4 @@
-// Partitions as logs on the stage, in a real browser; their marks and their room are tested in tests/web/scene.
+// Partitions as logs on the stage, in a real browser; their marks and their room are tested in tests/web/views/scene.
 import { test } from "node:test";
 import assert from "node:assert/strict";
 import { open, screenshot } from "./harness.mjs";

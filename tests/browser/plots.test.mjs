@@ -1,5 +1,5 @@
 // Plots in a real browser: their pixels, the file they are saved as, and that they cost nothing at rest. What they show and
-// how they are used is tested in tests/web/plots, without a browser.
+// how they are used is tested in tests/web/views/plots, without a browser.
 import { test } from "node:test";
 import assert from "node:assert/strict";
 import { open, screenshot } from "./harness.mjs";

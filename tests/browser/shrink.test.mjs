@@ -1,5 +1,5 @@
 // A failing run is made small with the mouse, and its story read, in a real page. What is looked for, and how the search is
-// given up, is tried in tests/search and tests/web/app/shrinking_test.cpp.
+// given up, is tried in tests/search and tests/web/model/run/shrinking_test.cpp.
 import { test } from "node:test";
 import assert from "node:assert/strict";
 import { open, screenshot } from "./harness.mjs";

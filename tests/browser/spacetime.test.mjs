@@ -1,5 +1,5 @@
 // The space-time diagram in a real browser: its pixels, the real mouse and wheel. What it does with them is tested in
-// tests/web/spacetime, without a browser.
+// tests/web/views/spacetime, without a browser.
 import { test } from "node:test";
 import assert from "node:assert/strict";
 import { look, open, screenshot } from "./harness.mjs";

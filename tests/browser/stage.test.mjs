@@ -1,5 +1,5 @@
 // The stage under real fingers and a real keyboard: touches are sent as touch points, keys as keys, and what came of them is
-// read through netsplitPage.probe. What each gesture and key means is tested in tests/web/scene, without a browser.
+// read through netsplitPage.probe. What each gesture and key means is tested in tests/web/views/scene, without a browser.
 import { test } from "node:test";
 import assert from "node:assert/strict";
 import { middle, pause as standStill, probe, seen, settle, state, until as untilState, widget } from "./hands.mjs";

@@ -1,5 +1,5 @@
 // The state of all nodes side by side in a real browser, to be looked at; choosing and comparing are tested in
-// tests/web/state, without a browser.
+// tests/web/views/state, without a browser.
 import { test } from "node:test";
 import assert from "node:assert/strict";
 import { open, screenshot } from "./harness.mjs";

@@ -1,5 +1,5 @@
 // A sweep in the page: real workers run the trials, the curves grow meanwhile, and a press opens a run. What is made of the
-// results is tried in tests/web/sweep.
+// results is tried in tests/web/model/sweep.
 import { test } from "node:test";
 import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";

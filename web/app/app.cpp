@@ -5,9 +5,9 @@
 #include <utility>
 
 #include "imgui_internal.h"
-#include "web/app/future_lanes.h"
-#include "web/panels/apart.h"
-#include "web/theme/words.h"
+#include "web/base/words.h"
+#include "web/model/futures/future_lanes.h"
+#include "web/views/common/fault_boundary.h"
 
 namespace netsplit {
 namespace {
@@ -52,7 +52,7 @@ bool App::wants_frame(double real_seconds) const {
   if (frames_.wanted(real_seconds) || !run_.is_open() || run_.busy() || run_.judge().thinking() || tutor_.working() ||
       exporter_.working() || shrinking_.working() || futures_.working())
     return true;
-  if (workbench_.animating() || voice_.due(real_seconds)) return true;
+  if (workbench_.animating() || notifier_.due(real_seconds)) return true;
   return sweeper_.has_news(real_seconds) || cures_.has_news(real_seconds) || cures_.needs_frames() || sheets_.working();
 }
 
@@ -66,61 +66,61 @@ void App::context_lost() {
 void App::frame(double real_seconds) {
   now_ = real_seconds;
   ++drawn_;
-  voice_.begin_frame(now_);
+  notifier_.begin_frame(now_);
   widgets_.begin_frame();
   faults_.begin_frame(now_);
   keyboard_.read(sheets_.shown(), requests_);
   go_on();
   draw();
-  keep_apart(kTheTextView, [&] {
+  run_guarded(kTheTextView, [&] {
     follower_.keep_pace();
     // A reader who reads a sheet that lies over the run is not disturbed.
-    voice_.follow(run_.timeline(), run_.verdict(), run_.service(), run_.played() && !sheets_.any());
+    notifier_.follow(run_.timeline(), run_.verdict(), run_.service(), run_.played() && !sheets_.any());
   });
   keyboard_.pass_tab_on(sheets_.shown());
-  obey();
-  keep_apart(kTheTextView, [&] { publisher_.publish(now_, run_, tutor_.lesson(), here()); });
-  if (const auto news = sheets_.news()) voice_.say(*news);
+  handle();
+  run_guarded(kTheTextView, [&] { publisher_.publish(now_, run_, tutor_.lesson(), here()); });
+  if (const auto news = sheets_.news()) notifier_.say(*news);
   // What lies behind a sheet grows dark over some frames: a page doesn't rest in the midst of it.
   if (const float dimmed = ImGui::GetCurrentContext()->DimBgRatio; dimmed > 0 && dimmed < 1) frames_.need(2);
   frames_.drawn(now_);
-  voice_.end_frame();
+  notifier_.end_frame();
 }
 
 /// What goes on by itself, a frame's share of it.
 void App::go_on() {
   bool arrived = false;
   if (const auto reason = faults_.attempt("run", [&] { arrived = run_.advance(now_); }); reason && !mend_run(*reason))
-    voice_.tell({.tone = Tone::bad, .title = trf("The run failed: {}.", *reason)});
+    notifier_.tell({.tone = Tone::bad, .title = trf("The run failed: {}.", *reason)});
   if (arrived) frames_.need(2);
-  keep_apart(kTheOtherFuture, [&] { go_on_with_futures(); });
+  run_guarded(kTheOtherFuture, [&] { go_on_with_futures(); });
   if (faults_.is_new(tr(kTheOtherFuture))) futures_.forget();
   if (!faults_.contain(tr(kTheVerdict), [&] { run_.judge_it(); }) && faults_.is_new(tr(kTheVerdict)))
     faults_.attempt({}, [&] { run_.leave_unjudged(faults_.sentence(tr(kTheVerdict))); });
-  keep_apart(kTheSearch, [&] { go_on_shrinking(); });
+  run_guarded(kTheSearch, [&] { go_on_shrinking(); });
   if (faults_.is_new(tr(kTheSearch))) faults_.attempt({}, [&] { shrinking_.cancel(); });
   sweeper_.shown(now_);
-  keep_apart(kTheCures, [&] {
+  run_guarded(kTheCures, [&] {
     cures_.shown(now_);
     if (cures_.needs_frames() && cures_.advance()) tell_of_cures();
   });
   if (faults_.is_new(tr(kTheCures))) cures_.forget();
-  keep_apart(kTheLesson, [&] { tutor_.follow(reader()); });
+  run_guarded(kTheLesson, [&] { tutor_.follow(reader()); });
   if (faults_.is_new(tr(kTheLesson))) tutor_.measure_anew();
   tell_of_embed();
-  keep_apart(kTheExport, [&] { exporter_.go_on(sheets_.any()); });
+  run_guarded(kTheExport, [&] { exporter_.go_on(sheets_.any()); });
   if (faults_.is_new(tr(kTheExport))) run_.interrupt();  // which the exporter lets go of
 }
 
 /// What has no place of its own on the screen where a fault in it could be told.
-void App::keep_apart(const char* part, const std::function<void()>& work) {
+void App::run_guarded(const char* part, const std::function<void()>& work) {
   if (!faults_.contain(tr(part), work) && faults_.is_new(tr(part)))
-    voice_.tell({.tone = Tone::bad, .title = faults_.sentence(tr(part))});
+    notifier_.tell({.tone = Tone::bad, .title = faults_.sentence(tr(part))});
 }
 
-void App::do_apart(const std::function<void()>& work) {
+void App::do_guarded(const std::function<void()>& work) {
   const auto reason = faults_.attempt("request", work);
-  if (reason && !mend_run(*reason)) voice_.tell({.tone = Tone::bad, .title = trf("This failed: {}.", *reason)});
+  if (reason && !mend_run(*reason)) notifier_.tell({.tone = Tone::bad, .title = trf("This failed: {}.", *reason)});
 }
 
 /// Whatever has failed may have left the run in the midst of an event. True when it had.
@@ -174,7 +174,7 @@ void App::draw() {
   const bool hint = tutor_.first_steps().shown() && !exporter_.posing();
   workbench_.draw(context, panes,
                   {.now = now_,
-                   .notice = exporter_.posing() ? nullptr : voice_.notice(),
+                   .notice = exporter_.posing() ? nullptr : notifier_.notice(),
                    .hint = hint,
                    .bare = exporter_.posing_bare()},
                   stage_commands_);
@@ -186,16 +186,16 @@ void App::draw() {
 /// One that fails is closed: it could not be, as long as it isn't drawn.
 void App::draw_sheet(const PanelContext& context) {
   const char* name = Sheets::words_for(sheets_.shown());
-  if (netsplit::keep_apart(context, name, [&] { sheets_.draw(context, here()); })) return;
+  if (netsplit::run_guarded(context, name, [&] { sheets_.draw(context, here()); })) return;
   sheets_.close();
   if (ImGui::GetCurrentContext()->OpenPopupStack.Size > 0) ImGui::ClosePopupToLevel(0, false);
-  voice_.tell({.tone = Tone::bad, .title = faults_.sentence(name)});
+  notifier_.tell({.tone = Tone::bad, .title = faults_.sentence(name)});
 }
 
 /// An author reads it once there is nothing more urgent to say.
 void App::tell_of_embed() {
-  if (embed_trouble_.empty() || voice_.notice() || run_.seeking()) return;
-  voice_.tell({.tone = Tone::waiting, .title = std::move(embed_trouble_)});
+  if (embed_trouble_.empty() || notifier_.notice() || run_.seeking()) return;
+  notifier_.tell({.tone = Tone::waiting, .title = std::move(embed_trouble_)});
   embed_trouble_.clear();
 }
 
@@ -245,7 +245,7 @@ void App::tell_of_beginning_anew(const std::string& reason, bool back) {
   const char* what =
       back ? tr("Your run has been restored.")
            : tr("It failed twice with the run that was open. The browser's Back button leads to that run.");
-  voice_.tell({.tone = Tone::waiting, .title = trf("Netsplit failed and restarted: {}", reason), .text = what});
+  notifier_.tell({.tone = Tone::waiting, .title = trf("Netsplit failed and restarted: {}", reason), .text = what});
 }
 
 void App::seek_to(Time at) {

@@ -6,24 +6,24 @@
 #include <vector>
 
 #include "web/app/exporter.h"
-#include "web/app/faults.h"
 #include "web/app/follower.h"
-#include "web/app/frames.h"
-#include "web/app/futures.h"
 #include "web/app/keyboard.h"
-#include "web/app/open_run.h"
-#include "web/app/options.h"
-#include "web/app/platform.h"
 #include "web/app/publisher.h"
 #include "web/app/sharer.h"
 #include "web/app/sheets.h"
-#include "web/app/shrinking.h"
 #include "web/app/tutor.h"
-#include "web/app/voice.h"
 #include "web/app/workbench.h"
-#include "web/draw/drawing.h"
-#include "web/sweep/cures.h"
-#include "web/sweep/sweeper.h"
+#include "web/base/fault_guard.h"
+#include "web/base/platform.h"
+#include "web/base/redraw_schedule.h"
+#include "web/model/draw/drawing.h"
+#include "web/model/futures/futures.h"
+#include "web/model/run/notifier.h"
+#include "web/model/run/open_run.h"
+#include "web/model/run/options.h"
+#include "web/model/run/shrinking.h"
+#include "web/model/sweep/cures.h"
+#include "web/model/sweep/sweeper.h"
 
 namespace netsplit {
 
@@ -82,9 +82,9 @@ class App {
   /// New frame, simulate, draw.
   void frame(double real_seconds);
   /// Does what somebody asked for. When that fails half-way, it is said, and the page goes on.
-  void do_apart(const std::function<void()>& work);
-  Faults& faults() { return faults_; }
-  /// For tests: this part fails from now on (Faults::provoke); or the "event" that comes next at the moment shown, in a run that
+  void do_guarded(const std::function<void()>& work);
+  FaultGuard& faults() { return faults_; }
+  /// For tests: this part fails from now on (FaultGuard::provoke); or the "event" that comes next at the moment shown, in a run that
   /// begins anew.
   void provoke(const std::string& part, const std::string& how);
   bool wants_frame(double real_seconds) const;
@@ -142,14 +142,14 @@ class App {
   void fail(const InputError& error);
 
   void go_on();
-  void keep_apart(const char* part, const std::function<void()>& work);
+  void run_guarded(const char* part, const std::function<void()>& work);
   bool mend_run(const std::string& reason);
   Here here() const;
   void set_text_size(int percent);
   void draw();
   void draw_sheet(const PanelContext& context);
-  void obey();
-  void obey(const Request& request);
+  void handle();
+  void handle(const Request& request);
   void shrink(request::Shrink::What what);
   void go_on_shrinking();
   void open_smallest(const Shrinking::Outcome& outcome);
@@ -162,7 +162,7 @@ class App {
   void go_on_with_futures();
   void open_trial(std::uint64_t trial);
   void run_again(std::optional<std::uint64_t> seed);
-  // draw_run.cpp
+  // app_drawing.cpp
   std::string fresh_title(std::string_view title);
   bool new_system(const std::string& of);
   void begin_drawing();
@@ -182,10 +182,10 @@ class App {
   WidgetLog widgets_;
 
   // Each knows only some of those above it.
-  Frames frames_;
-  Faults faults_{platform_};
-  Voice voice_{platform_, frames_};
-  OpenRun run_{voice_, options_};
+  RedrawSchedule frames_;
+  FaultGuard faults_{platform_};
+  Notifier notifier_{platform_, frames_};
+  OpenRun run_{notifier_, options_};
   Drawing drawing_;
   Workbench workbench_{options_, drawing_};
   Futures futures_{run_};
@@ -193,12 +193,12 @@ class App {
   Shrinking shrinking_{run_};
   Sweeper sweeper_{platform_};
   Cures cures_{platform_};
-  Tutor tutor_{platform_, voice_, run_, workbench_, options_};
-  Exporter exporter_{platform_, frames_, voice_, run_, workbench_, widgets_};
-  Sharer sharer_{platform_, voice_, run_, workbench_};
+  Tutor tutor_{platform_, notifier_, run_, workbench_, options_};
+  Exporter exporter_{platform_, frames_, notifier_, run_, workbench_, widgets_};
+  Sharer sharer_{platform_, notifier_, run_, workbench_};
   Sheets sheets_{platform_, options_, run_, workbench_, sharer_, exporter_};
   Keyboard keyboard_{platform_, frames_, run_, workbench_, widgets_};
-  Publisher publisher_{platform_, voice_};
+  Publisher publisher_{platform_, notifier_};
 
   std::string embed_trouble_;  ///< what the address of this embed asks for and is not there; told once
   std::optional<Awaited> awaited_;

@@ -9,9 +9,9 @@
 #include "core/formats/formats.h"
 #include "core/text/plain_text.h"
 #include "imgui_internal.h"
-#include "web/app/format.h"
-#include "web/export/offscreen.h"
-#include "web/theme/words.h"
+#include "web/base/format.h"
+#include "web/base/words.h"
+#include "web/views/export/offscreen.h"
 
 namespace netsplit {
 namespace {
@@ -37,9 +37,9 @@ Box box(const Rect& r) { return {{r.min.x, r.min.y}, {r.max.x, r.max.y}}; }
 
 }  // namespace
 
-Exporter::Exporter(Platform& platform, Frames& frames, Voice& voice, OpenRun& run, const Workbench& workbench,
-                   const WidgetLog& widgets)
-    : platform_(platform), frames_(frames), voice_(voice), run_(run), workbench_(workbench), widgets_(widgets) {
+Exporter::Exporter(Platform& platform, RedrawSchedule& frames, Notifier& notifier, OpenRun& run,
+                   const Workbench& workbench, const WidgetLog& widgets)
+    : platform_(platform), frames_(frames), notifier_(notifier), run_(run), workbench_(workbench), widgets_(widgets) {
   run_.before_interrupt([this] { drop(); });
 }
 
@@ -112,7 +112,7 @@ void Exporter::begin() {
       task.step = Step::reach;
       if (task.to > run_.timeline().furthest()) {
         run_.go_to(task.to);
-        voice_.tell({.tone = Tone::active, .title = tr("Simulating the rest of the run first")});
+        notifier_.tell({.tone = Tone::active, .title = tr("Simulating the rest of the run first")});
       }
       break;
     case ExportKind::picture:
@@ -128,7 +128,7 @@ void Exporter::begin() {
   if (format.kind != ExportKind::text) {
     ImGui::GetIO().AddMousePosEvent(-FLT_MAX, -FLT_MAX);
     ImGui::GetIO().ConfigFlags &= ~ImGuiConfigFlags_NavEnableKeyboard;
-    voice_.dismiss();
+    notifier_.dismiss();
   }
   task_ = std::move(task);
   if (was_playing && format.kind == ExportKind::text && !run_.seeking()) run_.playback().play();
@@ -188,14 +188,14 @@ void Exporter::write_text() {
   const bool cut = run_.timeline().furthest() < task_->to;
   end();
   if (!text)
-    return voice_.tell({.tone = Tone::bad,
-                        .title = trf("This export would be larger than {}", format_bytes(kMostTextBytes)),
-                        .text = tr("Choose a shorter stretch, or use netsplit export, which has no limit.")});
+    return notifier_.tell({.tone = Tone::bad,
+                           .title = trf("This export would be larger than {}", format_bytes(kMostTextBytes)),
+                           .text = tr("Choose a shorter stretch, or use netsplit export, which has no limit.")});
   platform_.save_file(name, *text);
-  voice_.tell({.tone = Tone::good,
-               .title = tr("Saved ") + name,
-               .text = format_bytes(text->size()) + (cut ? tr(", up to where the run reached a limit") : "")},
-              Voice::kShort);
+  notifier_.tell({.tone = Tone::good,
+                  .title = tr("Saved ") + name,
+                  .text = format_bytes(text->size()) + (cut ? tr(", up to where the run reached a limit") : "")},
+                 Notifier::kShort);
 }
 
 float Exporter::picture_scale() const {
@@ -223,16 +223,17 @@ void Exporter::write_picture(ImU32 ground, const std::function<void()>& render) 
   const std::string name = export_file_name(run_.scenario().name, export_kind(choice_.format).extension);
   end();
   if (bytes.empty())
-    return voice_.tell({.tone = Tone::bad,
-                        .title = tr("This picture is too large for the graphics card"),
-                        .text = tr("Choose a smaller size, or SVG, which is sharp at every size.")});
+    return notifier_.tell({.tone = Tone::bad,
+                           .title = tr("This picture is too large for the graphics card"),
+                           .text = tr("Choose a smaller size, or SVG, which is sharp at every size.")});
   platform_.save_file(name, bytes);
-  voice_.tell({.tone = Tone::good, .title = tr("Saved ") + name, .text = format_bytes(bytes.size())}, Voice::kShort);
+  notifier_.tell({.tone = Tone::good, .title = tr("Saved ") + name, .text = format_bytes(bytes.size())},
+                 Notifier::kShort);
 }
 
 void Exporter::filmed(std::string_view what, std::string_view words) {
   if (what == "saved")
-    return voice_.tell({.tone = Tone::good, .title = tr("Saved ") + one_line(words, 120)}, Voice::kShort);
+    return notifier_.tell({.tone = Tone::good, .title = tr("Saved ") + one_line(words, 120)}, Notifier::kShort);
   if (!task_ || task_->step < Step::film_wait) return;
   if (what == "ready") {
     task_->step = Step::film_begin;
@@ -242,7 +243,7 @@ void Exporter::filmed(std::string_view what, std::string_view words) {
   platform_.end_film(false);
   end();
   if (what == "refused")
-    voice_.tell({.tone = Tone::waiting, .title = tr("No video was made"), .text = std::string(words)});
+    notifier_.tell({.tone = Tone::waiting, .title = tr("No video was made"), .text = std::string(words)});
 }
 
 /// Back to where the reader was, with the speed that was chosen.

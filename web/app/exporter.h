@@ -4,11 +4,11 @@
 #include <optional>
 #include <string_view>
 
-#include "web/app/exporting.h"
-#include "web/app/open_run.h"
-#include "web/app/platform.h"
 #include "web/app/workbench.h"
-#include "web/export/svg.h"
+#include "web/base/platform.h"
+#include "web/model/export_choice.h"
+#include "web/model/run/open_run.h"
+#include "web/views/export/svg.h"
 
 namespace netsplit {
 
@@ -16,7 +16,7 @@ namespace netsplit {
 /// the run about; then the reader is back.
 class Exporter {
  public:
-  Exporter(Platform& platform, Frames& frames, Voice& voice, OpenRun& run, const Workbench& workbench,
+  Exporter(Platform& platform, RedrawSchedule& frames, Notifier& notifier, OpenRun& run, const Workbench& workbench,
            const WidgetLog& widgets);
   Exporter(const Exporter&) = delete;
   Exporter& operator=(const Exporter&) = delete;
@@ -73,8 +73,8 @@ class Exporter {
   void drop();
 
   Platform& platform_;
-  Frames& frames_;
-  Voice& voice_;
+  RedrawSchedule& frames_;
+  Notifier& notifier_;
   OpenRun& run_;
   const Workbench& workbench_;
   const WidgetLog& widgets_;

@@ -1,8 +1,8 @@
 #pragma once
 #include <optional>
 
-#include "web/app/open_run.h"
 #include "web/app/workbench.h"
+#include "web/model/run/open_run.h"
 
 namespace netsplit {
 

@@ -5,7 +5,7 @@
 #include <utility>
 
 #include "imgui_internal.h"
-#include "web/app/actions.h"
+#include "web/model/actions/actions.h"
 
 namespace netsplit {
 

@@ -1,10 +1,10 @@
 #pragma once
 #include <vector>
 
-#include "web/app/open_run.h"
-#include "web/app/platform.h"
-#include "web/app/request.h"
 #include "web/app/workbench.h"
+#include "web/base/platform.h"
+#include "web/model/request.h"
+#include "web/model/run/open_run.h"
 
 namespace netsplit {
 
@@ -12,7 +12,7 @@ namespace netsplit {
 /// buttons: from pane to pane, into the picture and out of it. The map of the keys is key_lines().
 class Keyboard {
  public:
-  Keyboard(Platform& platform, Frames& frames, OpenRun& run, Workbench& workbench, const WidgetLog& widgets)
+  Keyboard(Platform& platform, RedrawSchedule& frames, OpenRun& run, Workbench& workbench, const WidgetLog& widgets)
       : platform_(platform), frames_(frames), run_(run), workbench_(workbench), widgets_(widgets) {}
 
   /// Comes into the picture, from before it (1) or from behind it (-1).
@@ -29,7 +29,7 @@ class Keyboard {
   void read_run_keys(std::vector<Request>& requests);
 
   Platform& platform_;
-  Frames& frames_;
+  RedrawSchedule& frames_;
   OpenRun& run_;
   Workbench& workbench_;
   const WidgetLog& widgets_;

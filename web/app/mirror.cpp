@@ -6,13 +6,13 @@
 
 #include "core/protocols/catalog.h"
 #include "core/timeline/brief.h"
-#include "web/app/format.h"
-#include "web/panels/view.h"
-#include "web/scene/gauges.h"
-#include "web/scene/traffic.h"
-#include "web/state/log_marks.h"
-#include "web/sweep/sweep_words.h"
-#include "web/theme/words.h"
+#include "web/base/format.h"
+#include "web/base/words.h"
+#include "web/model/nodes/gauges.h"
+#include "web/model/nodes/traffic.h"
+#include "web/model/sweep/sweep_words.h"
+#include "web/views/common/log_marks.h"
+#include "web/views/common/view.h"
 
 namespace netsplit {
 namespace {

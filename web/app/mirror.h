@@ -2,8 +2,8 @@
 #include <string>
 #include <vector>
 
-#include "web/app/actions.h"
-#include "web/sweep/sweep_words.h"
+#include "web/model/actions/actions.h"
+#include "web/model/sweep/sweep_words.h"
 
 namespace netsplit {
 

@@ -13,12 +13,12 @@
 #include "core/text/text_encoding.h"
 #include "scenarios_embedded.h"
 #include "web/app/app.h"
-#include "web/app/built_in.h"
-#include "web/app/format.h"
-#include "web/app/own_scenarios.h"
-#include "web/app/paths.h"
-#include "web/lab/lab_choices.h"
-#include "web/theme/words.h"
+#include "web/base/built_in.h"
+#include "web/base/format.h"
+#include "web/base/own_scenarios.h"
+#include "web/base/words.h"
+#include "web/model/gallery/paths.h"
+#include "web/model/lab_choices.h"
 
 namespace netsplit {
 namespace {
@@ -177,7 +177,7 @@ bool App::open_text(std::string_view text, std::string_view name) {
     fail(*error);
     return false;
   }
-  voice_.dismiss();
+  notifier_.dismiss();
   auto& scenario = std::get<Scenario>(loaded);
   scenario.name = keep_place(platform_, short_name, built_in ? std::string_view() : text);
   start(std::move(scenario), {});
@@ -219,7 +219,7 @@ bool App::open_anything(std::string_view bytes, std::string_view name) {
     const auto& pasted = std::get<PastedProperties>(result);
     if (!open_text(pasted.scenario, into + ".json")) return false;
     platform_.set_address_hash({});
-    voice_.tell(notice_of(pasted), Voice::kLong);
+    notifier_.tell(notice_of(pasted), Notifier::kLong);
     return true;
   }
   if (looks_like_link(text)) return open_link(text);
@@ -241,7 +241,7 @@ bool App::open_manifests(std::string_view text, std::string_view name) {
   const auto& pasted = std::get<PastedManifests>(result);
   if (!open_text(pasted.scenario, into + ".json")) return false;
   platform_.set_address_hash({});
-  voice_.tell(notice_of(pasted, ignored_in_manifests(run_.scenario()).size()), Voice::kLong);
+  notifier_.tell(notice_of(pasted, ignored_in_manifests(run_.scenario()).size()), Notifier::kLong);
   return true;
 }
 
@@ -270,8 +270,8 @@ std::string App::complaint_about(std::string_view text) {
 
 bool App::reopen(std::string_view text, std::string_view name) {
   if (!open_anything(text, name)) return false;
-  voice_.tell({.tone = Tone::active, .title = tr("Read again: the file was edited"), .path = std::string(name)},
-              Voice::kShort);
+  notifier_.tell({.tone = Tone::active, .title = tr("Read again: the file was edited"), .path = std::string(name)},
+                 Notifier::kShort);
   return true;
 }
 
@@ -300,7 +300,7 @@ void App::run_again(std::optional<std::uint64_t> seed) {
   if (const auto* error = std::get_if<InputError>(&loaded)) return fail(*error);
   start(std::get<Scenario>(std::move(loaded)), options);
   run_.begin_warm();
-  voice_.tell({Tone::active, trf("A new run with seed {}", run_.scenario().seed), {}, {}}, Voice::kShort);
+  notifier_.tell({Tone::active, trf("A new run with seed {}", run_.scenario().seed), {}, {}}, Notifier::kShort);
 }
 
 void App::start(Scenario scenario, const LoadOptions& options) {
@@ -330,7 +330,7 @@ void App::begin_run(Scenario scenario, const LoadOptions& options) {
 void App::provoke(const std::string& part, const std::string& how) {
   if (part != "event") return faults_.provoke(part, how);
   Scenario scenario = run_.scenario();
-  scenario.spec.monitors.push_back(Faults::provoked_from(run_.world().now(), how));
+  scenario.spec.monitors.push_back(FaultGuard::provoked_from(run_.world().now(), how));
   start(std::move(scenario), LoadOptions(run_.how()));
 }
 
@@ -339,8 +339,8 @@ void App::fail(const InputError& error) {
   sheets_.close();  // it would lie over what is said now
   const bool stays = run_.is_open();
   if (!stays) open_first();
-  voice_.tell({Tone::bad, tr("This could not be opened"), error.path,
-               error.message + (stays ? tr("\nThe run on the screen stays as it was.") : "")});
+  notifier_.tell({Tone::bad, tr("This could not be opened"), error.path,
+                  error.message + (stays ? tr("\nThe run on the screen stays as it was.") : "")});
 }
 
 }  // namespace netsplit

@@ -2,8 +2,8 @@
 #include <fmt/format.h>
 
 #include "web/app/app.h"
-#include "web/app/format.h"
 #include "web/app/mirror.h"
+#include "web/base/format.h"
 
 namespace netsplit {
 namespace {
@@ -31,7 +31,7 @@ std::string answers_of(const LessonGuide& lesson) {
 std::string App::host_state() const {
   const Timeline& t = run_.timeline();
   const auto milliseconds = [](Time at) { return static_cast<double>(at.count()) / 1e6; };
-  const Notice* notice = voice_.notice();
+  const Notice* notice = notifier_.notice();
   constexpr const char* kTones[] = {"plain", "active", "waiting", "good", "bad"};
   return fmt::format(
       R"({{"scenario":{},"title":{},"time_ms":{},"end_ms":{},"playing":{},"seeking":{},"finished":{},"commands":{},)"
@@ -69,7 +69,7 @@ std::string App::probe(std::string_view what) const {
     }
     return "{" + out + "}";
   }
-  const Notice* notice = voice_.notice();
+  const Notice* notice = notifier_.notice();
   return fmt::format(
       R"({{"scenario":{},"hash":"{}","time_ns":{},"furthest_ns":{},"steps":{},"frames":{},"playing":{},"seeking":{},"resting":{},"live":{},)"
       R"("finished":{},"commands":{},"branches":{},"in_flight":{},"stopped":{},"thinned":{},"selection":{},"verdict":{},"notice":{},"hint":{},"dark":{},"speed":{},"sheet":{},"making":{},"beside":{}}})",

@@ -4,15 +4,15 @@
 
 #include <utility>
 
-#include "web/app/lesson_words.h"
-#include "web/theme/words.h"
+#include "web/base/words.h"
+#include "web/model/lesson/lesson_words.h"
 
 namespace netsplit {
 
 void Publisher::publish(double now, const OpenRun& run, const LessonGuide& lesson, const Here& here) {
   if (!(run.selection() == selected_)) {
     selected_ = run.selection();
-    if (const std::string line = selection_line(run.timeline(), selected_); !line.empty()) voice_.say(line);
+    if (const std::string line = selection_line(run.timeline(), selected_); !line.empty()) notifier_.say(line);
   }
   if (std::string words = lesson_json(lesson); words != lesson_) {
     lesson_ = std::move(words);
@@ -22,7 +22,7 @@ void Publisher::publish(double now, const OpenRun& run, const LessonGuide& lesso
   told_at_ = now;
   recent_.follow(run.timeline(), run.changes());
   if (here.sweeper && here.sweeper->begun()) figures_.follow(*here.sweeper);
-  const Notice* told = voice_.notice();
+  const Notice* told = notifier_.notice();
   const std::string notice = told ? trf("Notice: {}. {} {}", told->title, told->path, told->text) : "";
   std::string mirror = mirror_json(here, run.verdict(), recent_, figures_, notice);
   if (mirror == mirror_) return;

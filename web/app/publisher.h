@@ -1,17 +1,17 @@
 #pragma once
 #include <string>
 
-#include "web/app/lesson_guide.h"
 #include "web/app/mirror.h"
-#include "web/app/open_run.h"
-#include "web/app/platform.h"
+#include "web/base/platform.h"
+#include "web/model/lesson/lesson_guide.h"
+#include "web/model/run/open_run.h"
 
 namespace netsplit {
 
 /// Keeps the text beside the picture, for those who read that: the whole scene in words, the lesson, and what is selected.
 class Publisher {
  public:
-  Publisher(Platform& platform, Voice& voice) : platform_(platform), voice_(voice) {}
+  Publisher(Platform& platform, Notifier& notifier) : platform_(platform), notifier_(notifier) {}
 
   /// After every frame. While time runs the scene is told less often, because nobody could follow.
   void publish(double now, const OpenRun& run, const LessonGuide& lesson, const Here& here);
@@ -23,7 +23,7 @@ class Publisher {
   static constexpr double kEvery = 1.0;  ///< seconds, while it plays
 
   Platform& platform_;
-  Voice& voice_;
+  Notifier& notifier_;
   Selection selected_;
   RecentEvents recent_;
   FigureLines figures_;

@@ -7,8 +7,8 @@
 
 #include "core/timeline/brief.h"
 #include "icons.h"
-#include "web/app/format.h"
-#include "web/theme/words.h"
+#include "web/base/format.h"
+#include "web/base/words.h"
 
 namespace netsplit {
 namespace {
@@ -39,7 +39,7 @@ SecondStage::Halves SecondStage::divide(Rect rect) {
 }
 
 Rect SecondStage::draw_head(const PanelContext& context, Rect half, bool other) {
-  const Beside& beside = *context.futures.beside();
+  const ComparedRun& beside = *context.futures.beside();
   const Rect rest{{half.min.x, half.min.y + context.ui.pressable(kHead)}, half.max};
   if (begin_pane(context.ui, other ? "head.other" : "head.own", half.min, {half.max.x, rest.min.y},
                  context.colours().surface, {0, 0}, false)) {
@@ -79,7 +79,7 @@ Rect SecondStage::draw_head(const PanelContext& context, Rect half, bool other) 
   return rest;
 }
 
-void SecondStage::draw(const PanelContext& context, const Beside& beside, Rect rect, const Frame& frame,
+void SecondStage::draw(const PanelContext& context, const ComparedRun& beside, Rect rect, const Frame& frame,
                        const Stage& own) {
   if (!stage_) stage_ = std::make_unique<Stage>();
   if (const std::string view = own.view(); view != view_) stage_->set_view(view_ = view);

@@ -2,9 +2,9 @@
 #include <memory>
 #include <string>
 
-#include "web/app/beside.h"
-#include "web/panels/panel.h"
-#include "web/scene/stage.h"
+#include "web/model/futures/compared_run.h"
+#include "web/views/common/panel.h"
+#include "web/views/scene/stage.h"
 
 namespace netsplit {
 
@@ -26,7 +26,7 @@ class SecondStage {
   /// The words above a stage, and how clients fare there; what is below them is the stage's.
   static Rect draw_head(const PanelContext& context, Rect half, bool other);
 
-  void draw(const PanelContext& context, const Beside& beside, Rect rect, const Frame& frame, const Stage& own);
+  void draw(const PanelContext& context, const ComparedRun& beside, Rect rect, const Frame& frame, const Stage& own);
   bool animating() const { return stage_ && stage_->animating(); }
   void context_lost() { stage_.reset(); }
 

@@ -1,6 +1,6 @@
 // How a link is made of the run on the screen, and what the share sheet says of it.
 #include "web/app/sharer.h"
-#include "web/theme/words.h"
+#include "web/base/words.h"
 
 namespace netsplit {
 
@@ -69,12 +69,12 @@ void Sharer::copy(const request::Copy& asked) {
 
 void Sharer::copied(bool ok) {
   if (ok) shared_.copied = copying_;
-  voice_.tell(ok ? Notice{Tone::good, copying_ + tr(" copied"), {}, {}}
-                 : Notice{Tone::bad,
-                          tr("The browser did not allow copying"),
-                          {},
-                          tr("Copy the address of this page instead: it is the link.")},
-              ok ? Voice::kShort : 0);
+  notifier_.tell(ok ? Notice{Tone::good, copying_ + tr(" copied"), {}, {}}
+                    : Notice{Tone::bad,
+                             tr("The browser did not allow copying"),
+                             {},
+                             tr("Copy the address of this page instead: it is the link.")},
+                 ok ? Notifier::kShort : 0);
 }
 
 }  // namespace netsplit

@@ -2,18 +2,18 @@
 #include <string>
 
 #include "core/link/link.h"
-#include "web/app/open_run.h"
-#include "web/app/platform.h"
-#include "web/app/request.h"
 #include "web/app/workbench.h"
+#include "web/base/platform.h"
+#include "web/model/request.h"
+#include "web/model/run/open_run.h"
 
 namespace netsplit {
 
 /// Makes links of the run that is open, and what the share sheet says of them.
 class Sharer {
  public:
-  Sharer(Platform& platform, Voice& voice, OpenRun& run, const Workbench& workbench)
-      : platform_(platform), voice_(voice), run_(run), workbench_(workbench) {}
+  Sharer(Platform& platform, Notifier& notifier, OpenRun& run, const Workbench& workbench)
+      : platform_(platform), notifier_(notifier), run_(run), workbench_(workbench) {}
 
   /// What the sheet offers, made by the last share().
   const SharedRun& shared() const { return shared_; }
@@ -36,7 +36,7 @@ class Sharer {
   void word();
 
   Platform& platform_;
-  Voice& voice_;
+  Notifier& notifier_;
   OpenRun& run_;
   const Workbench& workbench_;
   SharedRun shared_;

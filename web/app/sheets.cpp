@@ -4,8 +4,8 @@
 #include <iterator>
 #include <utility>
 
-#include "web/draw/new_sheet.h"
-#include "web/theme/words.h"
+#include "web/base/words.h"
+#include "web/views/draw/new_sheet.h"
 
 namespace netsplit {
 

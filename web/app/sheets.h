@@ -3,11 +3,11 @@
 #include <string>
 #include <string_view>
 
-#include "web/app/actions.h"
 #include "web/app/exporter.h"
 #include "web/app/sharer.h"
-#include "web/panels/gallery.h"
-#include "web/panels/palette.h"
+#include "web/model/actions/actions.h"
+#include "web/views/gallery/gallery.h"
+#include "web/views/sheets/palette.h"
 
 namespace netsplit {
 

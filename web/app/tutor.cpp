@@ -6,9 +6,9 @@
 #include <algorithm>
 #include <charconv>
 
-#include "web/app/lesson_words.h"
-#include "web/panels/gallery.h"
-#include "web/theme/words.h"
+#include "web/base/words.h"
+#include "web/model/lesson/lesson_words.h"
+#include "web/views/gallery/gallery.h"
 
 namespace netsplit {
 namespace {
@@ -62,7 +62,7 @@ std::optional<Request> Tutor::request_for(std::string_view action, std::string_v
   return std::nullopt;
 }
 
-void Tutor::obey(const request::Learn& asked) {
+void Tutor::handle(const request::Learn& asked) {
   using What = request::Learn::What;
   if (!lesson_.lesson()) return;
   switch (asked.what) {
@@ -81,7 +81,7 @@ void Tutor::obey(const request::Learn& asked) {
     case What::leave: lesson_.leave(); break;
     case What::slide:
       if (const LessonSlider* slider = lesson_.slider(asked.number)) {
-        voice_.say(fmt::format("{}: {}", slider->name, slider->value));
+        notifier_.say(fmt::format("{}: {}", slider->name, slider->value));
         show_step();
       }
       break;
@@ -95,9 +95,10 @@ void Tutor::obey(const request::Learn& asked) {
 
 /// What a step says of view, time, speed and focus comes to pass.
 void Tutor::enter_step() {
-  if (lesson_.at_verdict()) return voice_.say(tr("The lesson is over. ") + plain_lesson_text(verdict_words(lesson_)));
+  if (lesson_.at_verdict())
+    return notifier_.say(tr("The lesson is over. ") + plain_lesson_text(verdict_words(lesson_)));
   const LessonStep& step = lesson_.step();
-  voice_.say(trf("Step {} of {}. {}", lesson_.progress().step + 1, lesson_.steps(), step.title));
+  notifier_.say(trf("Step {} of {}. {}", lesson_.progress().step + 1, lesson_.steps(), step.title));
   // On a phone a view would take the lesson's own place.
   if (!step.view.empty() && !workbench_.phone()) workbench_.lead_to(step.view);
   show_step();
@@ -119,11 +120,11 @@ void Tutor::follow(const FirstSteps::Now& reader) {
   measuring_ = lesson_.measure(kMeasuredAFrame);
   if (lesson_.follow(run_.timeline())) {
     keep();
-    voice_.tell({.tone = Tone::good, .title = tr("You did it"), .text = plain_lesson_text(lesson_.step().goal->say)},
-                Voice::kShort);
+    notifier_.tell({.tone = Tone::good, .title = tr("You did it"), .text = plain_lesson_text(lesson_.step().goal->say)},
+                   Notifier::kShort);
   }
   const std::string said = outcome_words(lesson_);
-  if (said != said_ && !said.empty()) voice_.say(said);
+  if (said != said_ && !said.empty()) notifier_.say(said);
   said_ = said;
   first_steps_.follow(run_.timeline(), run_.scenario(), reader);
 }

@@ -3,12 +3,12 @@
 #include <string>
 #include <string_view>
 
-#include "web/app/first_steps.h"
-#include "web/app/lesson_guide.h"
-#include "web/app/open_run.h"
-#include "web/app/platform.h"
-#include "web/app/request.h"
 #include "web/app/workbench.h"
+#include "web/base/platform.h"
+#include "web/model/lesson/first_steps.h"
+#include "web/model/lesson/lesson_guide.h"
+#include "web/model/request.h"
+#include "web/model/run/open_run.h"
 
 namespace netsplit {
 
@@ -17,8 +17,8 @@ namespace netsplit {
 /// visit, but not by embeds.
 class Tutor {
  public:
-  Tutor(Platform& platform, Voice& voice, OpenRun& run, Workbench& workbench, const AppOptions& options)
-      : platform_(platform), voice_(voice), run_(run), workbench_(workbench), options_(options) {}
+  Tutor(Platform& platform, Notifier& notifier, OpenRun& run, Workbench& workbench, const AppOptions& options)
+      : platform_(platform), notifier_(notifier), run_(run), workbench_(workbench), options_(options) {}
 
   /// Another run was opened: its lesson waits where the reader left it.
   void open();
@@ -30,7 +30,7 @@ class Tutor {
   void take_up() { lesson_.take_up(run_.scenario()); }
   /// What somebody asks for who names it: "go.2", "choose.0", "type" with a text; see lesson_words.h.
   std::optional<Request> request_for(std::string_view action, std::string_view text) const;
-  void obey(const request::Learn& asked);
+  void handle(const request::Learn& asked);
 
   const FirstSteps& first_steps() const { return first_steps_; }
   void begin_first_steps() { first_steps_.begin(); }
@@ -49,7 +49,7 @@ class Tutor {
   void show_step();
 
   Platform& platform_;
-  Voice& voice_;
+  Notifier& notifier_;
   OpenRun& run_;
   Workbench& workbench_;
   const AppOptions& options_;

@@ -7,12 +7,12 @@
 #include <cmath>
 
 #include "core/text/plain_text.h"
-#include "web/panels/apart.h"
-#include "web/panels/console.h"
-#include "web/panels/notice.h"
-#include "web/panels/top_bar.h"
-#include "web/panels/transport.h"
-#include "web/theme/words.h"
+#include "web/base/words.h"
+#include "web/views/common/fault_boundary.h"
+#include "web/views/panels/console.h"
+#include "web/views/panels/notice.h"
+#include "web/views/panels/top_bar.h"
+#include "web/views/panels/transport.h"
 
 namespace netsplit {
 namespace {
@@ -165,7 +165,7 @@ void Workbench::draw(const PanelContext& context, Panes panes, const Frame& fram
   const Rect place = notice ? place_notice(size, panes, large ? in_view : stage_.taken(), in_view) : Rect{};
   if (notice && place.max.y > panes.transport.min.y) panes.stage.max.y = std::min(panes.stage.max.y, place.min.y - 4);
   const auto part = [&](const char* name, const Rect& rect, const std::function<void()>& draw_it) {
-    if (!rect.empty()) draw_apart(context, name, rect, draw_it);
+    if (!rect.empty()) draw_guarded(context, name, rect, draw_it);
   };
   if (large)
     draw_large(context, panes.stage);
@@ -181,7 +181,7 @@ void Workbench::draw(const PanelContext& context, Panes panes, const Frame& fram
 }
 
 void Workbench::draw_stage(const PanelContext& context, Rect rect, const Frame& frame, std::vector<Command>& commands) {
-  const Beside* beside = context.futures.beside();
+  const ComparedRun* beside = context.futures.beside();
   const bool both = beside && beside->staged && !options_.embed;
   if (both) {
     const SecondStage::Halves halves = SecondStage::divide(rect);

@@ -5,17 +5,17 @@
 #include <string_view>
 #include <vector>
 
-#include "web/app/options.h"
-#include "web/app/panes.h"
 #include "web/app/second_stage.h"
-#include "web/app/voice.h"
-#include "web/draw/draw_layer.h"
-#include "web/draw/draw_panel.h"
-#include "web/panels/inspector.h"
-#include "web/panels/lesson.h"
-#include "web/panels/sheets.h"
-#include "web/panels/view.h"
-#include "web/scene/stage.h"
+#include "web/model/panes.h"
+#include "web/model/run/notifier.h"
+#include "web/model/run/options.h"
+#include "web/views/common/view.h"
+#include "web/views/draw/draw_layer.h"
+#include "web/views/draw/draw_panel.h"
+#include "web/views/panels/inspector.h"
+#include "web/views/panels/lesson.h"
+#include "web/views/scene/stage.h"
+#include "web/views/sheets/sheets.h"
 
 namespace netsplit {
 

@@ -8,10 +8,10 @@
 #include "core/protocols/console_of.h"
 #include "icons.h"
 #include "web/app/workbench.h"
-#include "web/lab/lab_choices.h"
-#include "web/panels/apart.h"
-#include "web/panels/console.h"
-#include "web/theme/words.h"
+#include "web/base/words.h"
+#include "web/model/lab_choices.h"
+#include "web/views/common/fault_boundary.h"
+#include "web/views/panels/console.h"
 
 namespace netsplit {
 namespace {
@@ -130,7 +130,7 @@ void Workbench::draw_tab(const PanelContext& context, Rect rect) {
     const auto tab = static_cast<std::size_t>(tab_);
     const bool inspects = tab == views_.size();
     const std::string_view name = view ? views_[tab].name : inspects ? tr("The inspector") : tr("The lesson");
-    const bool drawn = draw_apart(context, name, rect, [&] {
+    const bool drawn = draw_guarded(context, name, rect, [&] {
       if (view) return view->draw(context);
       if (inspects) return inspector_.draw(context);
       drawing_.on() ? draw_panel_.draw(context) : lesson_.draw(context);

@@ -1,5 +1,5 @@
 // Text fields over the picture: what is typed there has the phone's keyboard, a selection, pasting and autocorrection. The program says
-// where each one is (web/theme/text_fields.h) and draws its frame; its text is drawn here.
+// where each one is (web/base/widgets/text_fields.h) and draws its frame; its text is drawn here.
 "use strict";
 
 (() => {

@@ -1,5 +1,5 @@
 // The gallery as a list of links, for screen readers and keyboards: Tab walks through it, and the picture shows where that is. What is in
-// it, and in which order, the program says (web/app/gallery_list.cpp).
+// it, and in which order, the program says (web/model/gallery/gallery_list.cpp).
 "use strict";
 
 (() => {
@@ -17,7 +17,7 @@
     return element;
   };
   /**
-   * What web/app/gallery_list.cpp tells.
+   * What web/model/gallery/gallery_list.cpp tells.
    * @typedef {{ name: string, title: string, words: string }} Link
    * @typedef {{ id: string, title: string, words: string, chosen: boolean }} Path
    * @typedef {{ name: string, title: string, why: string, step: number }} Lead

@@ -162,7 +162,7 @@
 
   netsplitPage.mine = {
     keep, takeAll, tell, save, there,
-    // What the program reads; see web/app/own_scenarios.h.
+    // What the program reads; see web/base/own_scenarios.h.
     kept(place) {
       if (place === "mine/") return "yes";
       const plain = (/** @type {string} */ words) => words.replace(/[\t\n]/g, " ");

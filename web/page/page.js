@@ -246,7 +246,7 @@
     // Names, files and the bin of one's own scenarios. False where none are kept.
     manageOwn: () => netsplitPage.mine?.manage() ?? false,
     // What is to be remembered until the next visit. Where there is no storage, nothing is. The scenario that is open, and those of
-    // one's own, have places of their own (web/app/own_scenarios.h).
+    // one's own, have places of their own (web/base/own_scenarios.h).
     keep(name, text) {
       if (/^(place$|mine\/)/.test(name)) {
         if (usable) netsplitPage.step?.(name, text); // What the page opens with has its address already.

@@ -2,7 +2,7 @@
 #include <map>
 #include <string>
 
-#include "web/app/platform.h"
+#include "web/base/platform.h"
 
 namespace netsplit {
 

@@ -4,7 +4,7 @@
 #include <string>
 
 #include "core/base/label.h"
-#include "web/app/built_in.h"
+#include "web/base/built_in.h"
 
 namespace netsplit::page {
 namespace {

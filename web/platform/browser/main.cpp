@@ -15,11 +15,11 @@
 #include "imgui_impl_opengl3.h"
 #include "imgui_impl_sdl2.h"
 #include "web/app/app.h"
+#include "web/base/raster/raster.h"
+#include "web/base/widgets/text_fields.h"
+#include "web/base/words.h"
 #include "web/platform/browser/lessons.h"
 #include "web/platform/browser/page.h"
-#include "web/raster/raster.h"
-#include "web/theme/text_fields.h"
-#include "web/theme/words.h"
 
 namespace netsplit {
 namespace {
@@ -147,7 +147,7 @@ void frame() {
 /// What the page asks for, in which a fault is told like any other.
 template <class Work>
 void obey(const Work& work) {
-  program->app->do_apart(work);
+  program->app->do_guarded(work);
   program->app->wake(seconds());
 }
 
@@ -282,7 +282,7 @@ EMSCRIPTEN_KEEPALIVE void netsplit_film(const char* what, const char* words) {
   obey([&] { program->app->filmed(what, words); });
 }
 EMSCRIPTEN_KEEPALIVE void netsplit_swept(int worker, const char* lines) {
-  program->app->do_apart([&] { program->app->swept(static_cast<unsigned>(worker), lines, netsplit::seconds()); });
+  program->app->do_guarded([&] { program->app->swept(static_cast<unsigned>(worker), lines, netsplit::seconds()); });
 }
 EMSCRIPTEN_KEEPALIVE void netsplit_sweep_failed(const char* why) {
   obey([&] { program->app->sweep_failed(why); });
@@ -342,7 +342,7 @@ int main() {
   netsplit::use_platform_fields(true);
   program->usable = netsplit::page::whole();
   program->app = std::make_unique<netsplit::App>(program->platform, options);
-  program->app->do_apart(netsplit::open_what_the_address_says);
+  program->app->do_guarded(netsplit::open_what_the_address_says);
   netsplit::page::install_probe();
   emscripten_set_main_loop(netsplit::frame, 0, false);
   return 0;

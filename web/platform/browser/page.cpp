@@ -9,7 +9,7 @@
 #include <string_view>
 
 #include "web/app/mirror.h"
-#include "web/app/own_scenarios.h"
+#include "web/base/own_scenarios.h"
 #include "web/platform/browser/lessons.h"
 
 // EM_JS bodies are JavaScript: the formatter must not touch them.

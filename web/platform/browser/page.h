@@ -1,8 +1,8 @@
 #pragma once
 #include <string>
 
-#include "web/app/platform.h"
-#include "web/theme/text_fields.h"
+#include "web/base/platform.h"
+#include "web/base/widgets/text_fields.h"
 
 // What the program calls of web/page/page.js.
 namespace netsplit::page {

@@ -15,9 +15,9 @@
 #include "imgui_impl_opengl3.h"
 #include "imgui_impl_sdl2.h"
 #include "web/app/app.h"
-#include "web/export/bitmap.h"
 #include "web/platform/desktop/sweep_threads.h"
 #include "web/platform/desktop/watched_file.h"
+#include "web/views/export/bitmap.h"
 
 namespace netsplit {
 namespace {

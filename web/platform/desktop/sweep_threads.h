@@ -7,7 +7,7 @@
 #include <utility>
 #include <vector>
 
-#include "web/app/platform.h"
+#include "web/base/platform.h"
 
 namespace netsplit {
 

@@ -79,9 +79,9 @@ foreach(target dep_imgui dep_imgui_backend dep_implot dep_md4c netsplit_ui)
   target_compile_options(${target} PRIVATE ${NETSPLIT_SMALL})
 endforeach()
 # What each frame does for each message, or for each pixel, is fast.
-set_source_files_properties("${PROJECT_SOURCE_DIR}/web/scene/frame.cpp" "${PROJECT_SOURCE_DIR}/web/scene/ways.cpp"
-  "${PROJECT_SOURCE_DIR}/web/scene/paint_marks.cpp" "${PROJECT_SOURCE_DIR}/web/raster/raster.cpp"
-  "${PROJECT_SOURCE_DIR}/web/raster/marks.cpp" PROPERTIES COMPILE_OPTIONS "-O2")
+set_source_files_properties("${PROJECT_SOURCE_DIR}/web/views/scene/paint/frame.cpp" "${PROJECT_SOURCE_DIR}/web/views/scene/layout/ways.cpp"
+  "${PROJECT_SOURCE_DIR}/web/views/scene/paint/paint_marks.cpp" "${PROJECT_SOURCE_DIR}/web/base/raster/raster.cpp"
+  "${PROJECT_SOURCE_DIR}/web/base/raster/marks.cpp" PROPERTIES COMPILE_OPTIONS "-O2")
 netsplit_unity(netsplit_ui)
 target_link_libraries(netsplit_ui PUBLIC netsplit_flags netsplit_core netsplit_scenarios netsplit_shaders netsplit_fonts
   dep_imgui dep_implot dep_md4c dep_opengl)

@@ -1,0 +1,182 @@
+#include "web/model/gallery/search.h"
+
+#include <algorithm>
+#include <catch2/catch_test_macros.hpp>
+
+#include "core/scenario/scenario.h"
+#include "scenarios_embedded.h"
+#include "tests/web/app/desk.h"
+#include "web/model/actions/action_search.h"
+#include "web/model/gallery/find_entry.h"
+#include "web/views/gallery/gallery.h"
+
+namespace netsplit::search_test {
+
+namespace {
+
+/// What the gallery knows of all built-in scenarios.
+const std::vector<GalleryEntry>& shelf() {
+  static const std::vector<GalleryEntry> all = [] {
+    Gallery gallery;
+    gallery.open([](const std::string&) { return std::string(); }, {});
+    gallery.refresh();
+    return std::vector<GalleryEntry>(gallery.entries().begin(), gallery.entries().end());
+  }();
+  return all;
+}
+
+std::vector<std::string> found(std::string_view query) {
+  std::vector<std::string> names;
+  for (const std::size_t i : look_up(shelf(), query).entries) names.push_back(shelf()[i].name);
+  return names;
+}
+
+struct Asked {
+  const char* query;
+  const char* lesson;  ///< one that must be found
+  std::size_t among;   ///< the first so many
+};
+
+/// As people type: what they call it, questions, names of products, capitals, half a word.
+constexpr Asked kAsked[] = {
+    {"thundering herd", "cdn/stampede", 1},
+    {"cascading failure", "services/retry_storm", 1},
+    {"exactly once", "queues/once_in_effect", 1},
+    {"Exactly-once delivery", "queues/once_in_effect", 1},
+    {"outage", "services/retry_storm", 1},
+    {"split brain", "replication/split_brain", 1},
+    {"split-brain", "replication/split_brain", 1},
+    {"eventual consistency", "dynamo/how_soon", 1},
+    {"eventual consistency", "dynamo/quorums", 3},
+    {"retry storm", "services/retry_storm", 1},
+    {"retries", "services/in_step", 3},
+    {"circuit breaker", "services/retry_storm_cured", 1},
+    {"why is p99 so slow", "services/tail_at_scale", 1},
+    {"idempotency key", "payment/idempotency_keys", 1},
+    {"customer charged twice", "third_party/charged_twice", 3},
+    {"CAP theorem", "replication/one_cut_five_stores", 1},
+    {"cap", "replication/one_cut_five_stores", 1},
+    {"linearizability", "correctness/what_linearizable_means", 1},
+    {"leader election", "raft/leader_crash", 3},
+    {"raft", "raft/steady_state", 1},
+    {"two phase commit", "transactions/two_phase_commit", 1},
+    {"2pc", "transactions/two_phase_commit", 1},
+    {"distributed lock", "time/two_holders", 1},
+    {"vector clock", "time/both_kept", 3},
+    {"clock skew", "time/profile_or_password", 1},
+    {"dead letter queue", "queues/dead_letters", 1},
+    {"poison message", "queues/poison_message", 3},
+    {"replication lag", "replication/saved_and_gone", 1},
+    {"read your own writes", "replication/saved_and_gone", 3},
+    {"failover lost data", "replication/forty_three_seconds", 3},
+    {"kafka", "kafka/where_does_it_go", 1},
+    {"min.insync.replicas", "kafka/one_copy", 1},
+    {"google spanner", "databases/commit_wait", 2},
+    {"aurora", "databases/replica_lag", 1},  // the first of its three on the learning path
+    {"repeatable read", "databases/repeatable_read_transfer", 1},
+    {"hot partition", "sharding/celebrity", 1},
+    {"consistent hashing", "services/hash_ring", 1},
+    {"cache invalidation", "cdn/old_price_in_sydney", 2},
+    {"expired certificate", "fallacies/expired", 1},
+    {"crdt", "conflicts/shopping_cart_cured", 1},
+    {"saga", "payment/saga", 1},
+    {"transactional outbox", "payment/outbox", 1},
+    {"system design interview", "services/one_to_many", 3},
+    {"load balanc", "services/two_choices", 3},
+    {"thunder", "cdn/stampede", 1},
+    {"zero downtime deployment", "services/new_version", 3},
+    {"gossip", "dynamo/who_is_gone", 1},
+    {"flaky test", "search/worked_on_my_seed", 3},
+    {"fallacies of distributed computing", "fallacies/reliable", 1},
+};
+
+}  // namespace
+
+TEST_CASE("what people call it finds the lesson that shows it") {
+  CHECK(std::size(kAsked) >= 40);
+  for (const Asked& asked : kAsked) {
+    const std::vector<std::string> names = found(asked.query);
+    const auto place = static_cast<std::size_t>(std::find(names.begin(), names.end(), asked.lesson) - names.begin());
+    std::string first;
+    for (std::size_t i = 0; i < std::min<std::size_t>(3, names.size()); ++i) first += names[i] + " ";
+    INFO(asked.query << " finds " << first << "and " << asked.lesson << " as number " << place + 1);
+    CHECK(place < asked.among);
+  }
+}
+
+TEST_CASE("the palette finds the same lessons for the same words, in the same order") {
+  std::vector<Action> actions{{"play", "Play", "", request::PlayPause{}, {}}};
+  for (const GalleryEntry& entry : shelf())
+    actions.push_back({"open." + entry.name, "Open: " + entry.title, "", request::Open{entry.name}, {}});
+  const auto listed = [&](std::string_view query) {
+    std::vector<std::string> names;
+    for (const FuzzyFind& one : find_actions(query, actions, shelf()).list)
+      if (const auto* open = std::get_if<request::Open>(&actions[one.index].request)) names.push_back(open->scenario);
+    return names;
+  };
+  for (const Asked& asked : kAsked) {
+    INFO(asked.query);
+    CHECK(listed(asked.query) == found(asked.query));
+  }
+  CHECK(listed("open figure 8").front() == "raft/figure_8");
+  CHECK(find_actions("pulsar", actions, shelf()).missing == "Pulsar");
+}
+
+TEST_CASE("in the palette, a lesson is opened by what people call it") {
+  Desk desk;
+  desk.app->open_first();
+  desk.rest();
+  desk.press({ImGuiMod_Ctrl, ImGuiKey_K});
+  desk.type("thundering herd");
+  desk.press(ImGuiKey_Enter);
+  desk.rest();
+  CHECK(desk.state("scenario") == "cdn/stampede");
+}
+
+TEST_CASE("what isn't there yet says so, and what is nearest") {
+  const auto nearest = [](std::string_view query, std::string_view missing, std::string_view lesson) {
+    INFO(query);
+    CHECK(look_up(shelf(), query).missing == missing);
+    REQUIRE_FALSE(found(query).empty());
+    CHECK(found(query).front() == lesson);
+  };
+  nearest("Pulsar", "Pulsar", "kafka/where_does_it_go");
+  nearest("nomad", "Nomad", "kubernetes/yaml_to_pod");
+  nearest("how does etcd work", "etcd", "raft/steady_state");
+  nearest("tidb", "TiDB", "databases/hot_range");
+  const auto sections = find_entries(shelf(), "pulsar", "");
+  REQUIRE(sections.size() == 1);
+  CHECK(sections[0].topic == "No lesson on Pulsar yet. The closest ones:");
+  CHECK(look_up(shelf(), "split brain").missing.empty());
+  for (const char* there : {"kubernetes", "spanner", "aurora", "cockroachdb"})
+    CHECK(look_up(shelf(), there).missing.empty());
+}
+
+TEST_CASE("each lesson that a term names is there, and no term stands twice") {
+  std::string all = "|";
+  for (const SearchTerm& term : search_terms()) {
+    std::string_view lessons = term.lessons;
+    while (!lessons.empty()) {
+      const std::string_view name = lessons.substr(0, lessons.find(' '));
+      lessons.remove_prefix(std::min(lessons.size(), name.size() + 1));
+      INFO(name);
+      CHECK(find_entry(shelf(), name));
+    }
+    std::string_view names = term.asked;
+    while (!names.empty()) {
+      const std::string name = std::string(names.substr(0, names.find('|'))) + '|';
+      names.remove_prefix(std::min(names.size(), name.size()));
+      INFO(name);
+      CHECK(all.find('|' + name) == std::string::npos);
+      all += name;
+    }
+  }
+}
+
+TEST_CASE("nonsense finds nothing, and nothing typed finds all") {
+  CHECK(found("xyzzy plugh").empty());
+  CHECK(found("%%%").size() == shelf().size());
+  CHECK(found("").size() == shelf().size());
+}
+
+}  // namespace netsplit::search_test

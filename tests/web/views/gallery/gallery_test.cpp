@@ -1,0 +1,285 @@
+#include "web/views/gallery/gallery.h"
+
+#include <catch2/catch_test_macros.hpp>
+
+#include "tests/web/app/desk.h"
+
+namespace netsplit::gallery_test {
+
+namespace {
+
+/// The cards that are to be seen, in the order of their names.
+std::vector<std::string> cards(const Desk& desk) {
+  constexpr std::string_view kMark = "gallery.raft/";
+  std::vector<std::string> out;
+  for (const auto& [id, box] : desk.widgets(std::string(kMark))) out.push_back(id.substr(kMark.size()));
+  return out;
+}
+
+bool has_picture(const Desk& desk, const std::string& name) { return desk.has_widget("gallery.picture.raft/" + name); }
+
+/// Draws until all pictures that are to be seen are made.
+void wait_for_pictures(Desk& desk) {
+  desk.rest();
+  for (int i = 0; i < 500 && desk.state("resting") != "true"; ++i) desk.frame();
+  REQUIRE(desk.state("resting") == "true");
+}
+
+/// Types slowly enough for the cards to follow.
+void type(Desk& desk, const char* text) {
+  desk.type(text);
+  desk.rest();
+}
+
+void open_gallery(Desk& desk) {
+  desk.app->open_named("raft/steady_state");
+  desk.app->show("gallery");
+  desk.pause();
+}
+
+}  // namespace
+
+TEST_CASE("who asks for nothing meets the gallery over a system that moves") {
+  Desk desk;
+  desk.app->set_reduced_motion(false);
+  desk.app->open_start();
+  desk.rest();
+  CHECK(desk.state("sheet") == "1");
+  CHECK(desk.state("playing") == "true");
+  const std::string before = desk.state("time_ns");
+  desk.rest(10);
+  CHECK(desk.state("time_ns") != before);
+  CHECK(has_picture(desk, "leader_crash"));
+}
+
+TEST_CASE("what the run does under the gallery is not read out") {
+  Desk desk;
+  desk.app->set_reduced_motion(false);
+  desk.app->open_start();
+  desk.rest();
+  const std::string told = desk.page.status;
+  for (int i = 0; i < 400; ++i) desk.frame();
+  CHECK(std::stoll(desk.state("time_ns")) > 300'000'000);
+  CHECK(desk.page.status == told);
+}
+
+TEST_CASE("the gallery has a card for each scenario and a picture of each that is seen, and then rests") {
+  Desk desk({}, nullptr, {1280, 6000});
+  desk.app->open_named("raft/steady_state");
+  desk.rest();
+  desk.pause();
+  desk.app->show("gallery");
+  wait_for_pictures(desk);
+  CHECK(cards(desk).size() >= 17);
+  for (const std::string& name : cards(desk)) {
+    INFO(name);
+    CHECK(has_picture(desk, name));
+  }
+}
+
+TEST_CASE("a topic shows its lessons alone, and Raft comes before what stands on it") {
+  Desk desk;
+  open_gallery(desk);
+  CHECK(desk.widget("gallery.topic.raft").max.x < desk.widget("gallery.topic.correctness").min.x);
+  desk.click("gallery.topic.correctness");
+  desk.rest();
+  CHECK(cards(desk).empty());
+  CHECK(desk.has_widget("gallery.correctness/what_linearizable_means"));
+  desk.click("gallery.topic.raft");
+  desk.rest();
+  CHECK(cards(desk).size() >= 3);
+  CHECK_FALSE(desk.has_widget("gallery.correctness/what_linearizable_means"));
+}
+
+TEST_CASE("what is typed is looked for in titles and lessons, in capitals or not, and drives nothing else") {
+  Desk desk;
+  open_gallery(desk);
+  type(desk, "CLOCK stretches");
+  CHECK(cards(desk) == std::vector<std::string>{"stale_lease_read"});
+  type(desk, " xyzzy plugh");
+  CHECK(cards(desk).empty());
+  desk.click("gallery.clear");
+  CHECK(cards(desk).size() > 1);
+  CHECK(desk.state("commands") == "0");
+  type(desk, "small side");
+  CHECK(desk.page.status.starts_with("The leader is on the small side."));
+  desk.press(ImGuiKey_Enter);
+  desk.rest();
+  CHECK(desk.state("sheet") == "0");
+  CHECK(desk.state("scenario") == "raft/majority_partition");
+}
+
+TEST_CASE("what was typed is taken back letter by letter, and nothing found says how to see all") {
+  Desk desk;
+  open_gallery(desk);
+  type(desk, "stretchesx");
+  CHECK(cards(desk).empty());
+  CHECK(desk.has_widget("gallery.all"));
+  desk.press(ImGuiKey_Backspace);
+  desk.rest();
+  CHECK(cards(desk) == std::vector<std::string>{"stale_lease_read"});
+}
+
+TEST_CASE("arrows walk over the cards, each is told, Escape leaves and Enter opens") {
+  Desk desk;
+  desk.app->open_named("raft/steady_state");
+  desk.rest();
+  desk.pause();
+  const auto walk = [&] {
+    desk.click("top.title");
+    wait_for_pictures(desk);
+    desk.press(ImGuiKey_DownArrow);
+    CHECK(desk.page.status.starts_with("Start here: A quiet cluster. 5 minutes"));
+    // Paths and topics lie between, in as many rows as they need.
+    const auto on_card = [&] { return desk.page.status.find("minutes") != std::string::npos; };
+    desk.press(ImGuiKey_DownArrow);
+    desk.rest();
+    CHECK(!on_card());
+    for (int row = 0; row < 6 && !on_card(); ++row) {
+      desk.press(ImGuiKey_DownArrow);
+      desk.rest();
+    }
+    desk.press(ImGuiKey_RightArrow);
+    desk.rest();
+    return desk.page.status;
+  };
+  const std::string told = walk();
+  CHECK(told.find("minutes") != std::string::npos);
+  desk.press(ImGuiKey_Escape);
+  desk.rest();
+  CHECK(desk.state("sheet") == "0");
+  CHECK(desk.state("scenario") == "raft/steady_state");
+  CHECK(walk() == told);
+  desk.press(ImGuiKey_Enter);
+  desk.rest();
+  CHECK(desk.state("sheet") == "0");
+  INFO(told << " and " << desk.page.title);
+  CHECK(told.starts_with(desk.page.title.substr(0, desk.page.title.find(" \xe2\x80\x93 "))));
+}
+
+TEST_CASE("a lesson that was begun comes first on the next visit, and goes on where it was left") {
+  Page page;
+  {
+    Desk desk({}, &page);
+    desk.app->open_start();
+    desk.rest();
+    desk.click("gallery.begin");
+    desk.rest();
+    CHECK(page.lesson.find("Step 1 of 5") != std::string::npos);
+    desk.click("lesson.next");
+    desk.rest();
+    CHECK(page.lesson.find("Step 2 of 5") != std::string::npos);
+  }
+  page.lesson.clear();
+  Desk again({}, &page);
+  again.app->open_start();
+  again.rest();
+  again.click("gallery.begin");
+  again.rest();
+  CHECK(again.state("sheet") == "0");
+  CHECK(page.lesson.find("Step 2 of 5") != std::string::npos);
+}
+
+TEST_CASE("what somebody wrote is the first thing in the gallery on the next visit, with a picture, and opens again") {
+  constexpr const char* kShop =
+      R"({"version": 1, "title": "My shop", "until": "20s", "nodes": [{"name": "s1..s3", "role": "raft.server"}]})";
+  Page page;
+  {
+    Desk desk({}, &page);
+    page.notes["mine/"] = "yes";
+    REQUIRE(desk.app->open_text(kShop, "shop"));
+    CHECK(page.notes["mine/shop"] == kShop);
+  }
+  page.notes["mine"] = "shop\tMy shop\nold\tBroken since\n";
+  page.notes["mine/old"] = "{";
+  Desk again({}, &page);
+  again.app->open_start();
+  wait_for_pictures(again);
+  CHECK(again.has_widget("gallery.picture.mine/shop"));
+  CHECK(again.widget("gallery.mine/shop").min.y < again.widget("gallery.topic.raft").max.y + 100);
+  CHECK(again.app->probe("gallery").find(R"("title":"My scenarios")") != std::string::npos);
+  again.click("gallery.manage");
+  again.rest();
+  CHECK(page.browsed == "mine/");
+  again.click("gallery.mine/shop");
+  again.rest();
+  CHECK(again.state("scenario") == "shop");
+  CHECK_FALSE(again.app->open_named("mine/gone"));
+  CHECK(again.state("notice").find("this browser has no scenario of that name") != std::string::npos);
+}
+
+TEST_CASE("a path is shown chapter by chapter, is remembered, and its next lesson stands at the end of each") {
+  Page page;
+  Desk desk({}, &page);
+  open_gallery(desk);
+  desk.click("gallery.path.on_call");
+  desk.rest();
+  CHECK(page.notes["path"] == "on_call");
+  CHECK(desk.has_widget("gallery.services/retry_storm"));
+  CHECK(desk.app->probe("gallery").find("The database failed over") != std::string::npos);
+  desk.click("gallery.begin");
+  desk.rest();
+  CHECK(desk.state("scenario") == "services/retry_storm");
+  desk.app->learn("go.99", {});
+  desk.rest();
+  CHECK(page.lesson.find("Next lesson: The retry storm that never came") != std::string::npos);
+  desk.click("lesson.on");
+  desk.rest();
+  CHECK(desk.state("scenario") == "services/retry_storm_cured");
+}
+
+TEST_CASE("the list beside the picture leads the keyboard to its cards, without being read out twice") {
+  Page page;
+  Desk desk({}, &page);
+  open_gallery(desk);
+  desk.rest();
+  page.status.clear();
+  desk.app->ask("point.time/two_holders");
+  desk.rest(6);
+  const Rect card = desk.widget("gallery.time/two_holders");
+  CHECK(card.min.y > 0);
+  CHECK(card.max.y < 800);
+  CHECK(page.status.empty());
+  desk.press(ImGuiKey_Enter);
+  desk.rest();
+  CHECK(desk.state("scenario") == "time/two_holders");
+  CHECK(desk.app->probe("gallery").empty());
+}
+
+TEST_CASE("on a phone the cards are rows, pushing them opens nothing, and a tap does") {
+  Desk desk({}, nullptr, {390, 844});
+  ImGui::GetIO().AddMouseSourceEvent(ImGuiMouseSource_TouchScreen);
+  desk.app->open_start();
+  desk.rest();
+  const Rect before = desk.widget("gallery.raft/steady_state");
+  CHECK(before.width() > 300);
+  CHECK(before.height() >= 40);
+  desk.drag({195, 700}, {195, 400});
+  const Rect after = desk.widget("gallery.raft/steady_state");
+  CHECK(after.min.y < before.min.y - 150);
+  CHECK(desk.state("sheet") == "1");
+  desk.click("gallery.raft/leader_crash");
+  CHECK(desk.state("scenario") == "raft/leader_crash");
+  CHECK(desk.state("sheet") == "0");
+}
+
+TEST_CASE("on a phone the topics are one row, which a finger pushes to the side without choosing one") {
+  Desk desk({}, nullptr, {390, 844});
+  ImGui::GetIO().AddMouseSourceEvent(ImGuiMouseSource_TouchScreen);
+  desk.app->open_start();
+  desk.rest();
+  const Rect raft = desk.widget("gallery.topic.raft");
+  const auto topics = desk.widgets("gallery.topic.");
+  REQUIRE(topics.size() >= 3);
+  for (const auto& [id, box] : topics) CHECK(box.min.y == raft.min.y);
+  const float y = (raft.min.y + raft.max.y) / 2;
+  desk.drag({300, y}, {60, y});
+  CHECK(desk.widget("gallery.topic.raft").min.x < raft.min.x - 150);
+  CHECK(desk.has_widget("gallery.raft/steady_state"));  // still all of them
+  desk.drag({60, y}, {300, y});
+  desk.click("gallery.topic.raft");
+  desk.rest();
+  CHECK_FALSE(desk.has_widget("gallery.begin"));
+}
+
+}  // namespace netsplit::gallery_test

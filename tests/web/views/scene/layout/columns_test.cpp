@@ -1,0 +1,77 @@
+#include "web/views/scene/layout/columns.h"
+
+#include <catch2/catch_test_macros.hpp>
+#include <string>
+
+#include "tests/web/views/scene/running_system.h"
+#include "web/views/scene/paint/frame.h"
+
+namespace netsplit::columns_test {
+namespace {
+
+struct Laid {
+  RunningSystem system;
+  Layout layout;
+  explicit Laid(const std::string& nodes, float aspect = 1.5f)
+      : system((R"({"version": 1, "seed": 3, "until": "20s", "nodes": [)" + nodes + "]}").c_str()),
+        layout(lay_out_system(system.timeline->world(), system.scenario, aspect)) {}
+  Point at(std::string_view name) const { return layout.nodes[index_of(system.node(name))]; }
+};
+
+constexpr const char* kShop = R"({"name": "db1..db3", "role": "raft.server"},
+  {"name": "worker1..worker3", "role": "queue.consumer", "config": {"servers": "jobs", "steps": [{"do": "write", "to": "db1..db3"}]}},
+  {"name": "jobs", "role": "queue.broker"},
+  {"name": "api1..api2", "role": "service", "config": {"steps": [{"do": "publish", "to": "jobs"}]}},
+  {"name": "front", "role": "load_balancer", "config": {"backends": "api1..api2"}},
+  {"name": "people", "role": "service.client", "config": {"servers": "front"}})";
+
+}  // namespace
+
+TEST_CASE("Requests go from the left to the right, in whatever order the nodes are written") {
+  const Laid shop(kShop);
+  const char* way[] = {"people", "front", "api1", "jobs", "worker1", "db1"};
+  for (std::size_t i = 1; i < std::size(way); ++i) {
+    INFO(way[i]);
+    CHECK(shop.at(way[i]).x > shop.at(way[i - 1]).x + Layout::kNodeRadius * 2);
+  }
+  CHECK(shop.at("api1").x == shop.at("api2").x);
+  CHECK(shop.at("worker1").x == shop.at("worker3").x);
+}
+
+TEST_CASE("A tall pane has them from the top down") {
+  const Laid shop(kShop, 0.5f);
+  CHECK(shop.at("front").y > shop.at("people").y);
+  CHECK(shop.at("db1").y > shop.at("jobs").y);
+  CHECK(shop.at("api1").y == shop.at("api2").y);
+}
+
+TEST_CASE("Workers are as large as other servers, and only clients are small") {
+  const Laid shop(kShop);
+  const auto is_client = [&](std::string_view name) { return shop.layout.is_client(index_of(shop.system.node(name))); };
+  CHECK(is_client("people"));
+  CHECK_FALSE(is_client("worker1"));
+  CHECK_FALSE(is_client("jobs"));
+}
+
+TEST_CASE("Services that ask one another in a circle have places, too") {
+  const Laid circle(R"({"name": "people", "role": "service.client", "config": {"servers": "a"}},
+    {"name": "a", "role": "service", "config": {"depth": 3, "steps": [{"do": "call", "to": "b"}]}},
+    {"name": "b", "role": "service", "config": {"depth": 3, "steps": [{"do": "call", "to": "a"}]}})");
+  CHECK(circle.at("people").x < circle.at("a").x);
+  CHECK(circle.at("a").x < circle.at("b").x);
+}
+
+TEST_CASE("Servers and their clients alone, and nodes in regions, stand as ever") {
+  for (const char* nodes : {R"({"name": "s1..s5", "role": "raft.server"}, {"name": "c1..c2", "role": "kv.client"})",
+                            R"({"name": "people", "role": "service.client", "region": "eu", "config": {"servers": "a"}},
+           {"name": "a", "role": "service", "region": "eu", "config": {"steps": [{"do": "call", "to": "b"}]}},
+           {"name": "b", "role": "service", "region": "us"})"}) {
+    const Laid laid(nodes);
+    std::vector<LayoutNode> plain;
+    for (const HostSpec& h : laid.system.timeline->world().hosts())
+      plain.push_back({h.name, h.region, h.zone, h.role_name, h.role_name.ends_with("client")});
+    CHECK(laid.layout.nodes == lay_out(plain, Arrangement::region, 1.5f).nodes);
+  }
+}
+
+}  // namespace netsplit::columns_test

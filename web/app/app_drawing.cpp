@@ -1,0 +1,146 @@
+// Systems of the reader's own: each change of one makes the run anew.
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <cctype>
+
+#include "core/base/leading_number.h"
+#include "core/scenario/compare/side_by_side.h"
+#include "core/text/json_edit.h"
+#include "web/app/app.h"
+#include "web/base/built_in.h"
+#include "web/base/words.h"
+#include "web/model/draw/templates.h"
+
+namespace netsplit {
+namespace {
+
+constexpr std::string_view kPlaceOfNames = "drawn/";  ///< how many of a name there were
+
+/// "API with a database" as "api_with_a_database".
+std::string name_of(std::string_view title) {
+  std::string name;
+  for (const char c : title) {
+    const bool plain = (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || (c >= '0' && c <= '9');
+    if (plain) name += static_cast<char>(std::tolower(static_cast<unsigned char>(c)));
+    if (!plain && !name.empty() && name.back() != '_') name += '_';
+  }
+  while (!name.empty() && name.back() == '_') name.pop_back();
+  return name.substr(0, 40);
+}
+
+/// What belongs to the lesson is left out of a system of one's own.
+std::string own_text(std::string_view text, std::string_view title) {
+  std::string own(text);
+  for (const char* field : {"/lesson", "/expect", "/topic", "/hint", "/summary"}) own = without_json(own, field);
+  return with_json(own, "/title", '"' + std::string(title) + '"');
+}
+
+}  // namespace
+
+/// Another one than before, so that each system keeps its place among those of the reader.
+std::string App::fresh_title(std::string_view title) {
+  const std::string place = std::string(kPlaceOfNames) + name_of(title);
+  const int number = leading_number(platform_.kept(place)) + 1;
+  platform_.keep(place, fmt::to_string(number));
+  return number == 1 ? std::string(title) : fmt::format("{} {}", title, number);
+}
+
+bool App::new_system(const std::string& of) {
+  const auto all = templates();
+  const auto chosen = std::find_if(all.begin(), all.end(), [&](const Template& t) { return t.scenario == of; });
+  if (chosen == all.end()) return false;
+  if (put_off(of, [this, of] { return new_system(of); })) return true;
+  const EmbeddedScenario* embedded = of.empty() ? nullptr : find_embedded(of);
+  if (embedded && embedded->text.front() == '\0') platform_.need_all();
+  const std::string title = fresh_title(embedded ? tr(chosen->title) : tr("My system"));
+  platform_.set_address_hash({});
+  if (!open_text(embedded ? own_text(embedded->text, title) : empty_draft(title), name_of(title))) return false;
+  begin_drawing();
+  return true;
+}
+
+void App::begin_drawing() {
+  // Only nodes that stand in the text can be drawn.
+  if (side_by_side_in(run_.scenario().text)) {
+    const std::string title = fresh_title(tr("My system"));
+    if (!open_text(own_text(written_out(run_.scenario().text), title), name_of(title))) return;
+  }
+  drawing_.follow(run_.scenario().text);
+  drawing_.begin();
+  if (workbench_.phone()) workbench_.open_view("draw");
+  constexpr float kRoomForText = 1200;
+  platform_.follow_text(run_.scenario().name, run_.scenario().text, ImGui::GetIO().DisplaySize.x >= kRoomForText);
+}
+
+void App::draw_system(const request::Draw& asked) {
+  using What = request::Draw::What;
+  if (asked.what == What::begin) return begin_drawing();
+  if (asked.what == What::end) return drawing_.end();
+  drawing_.follow(run_.scenario().text);
+  auto change = drawing_.change(asked);
+  if (const auto* error = std::get_if<InputError>(&change))
+    return notifier_.tell({Tone::waiting, tr("This can't be drawn"), error->path, error->message}, Notifier::kLong);
+  const auto& next = std::get<Drawing::Change>(change);
+  if (next.text == run_.scenario().text || !redraw(next)) return;
+  drawing_.made({run_.scenario().text, next.what, next.chosen});
+}
+
+bool App::write(std::string_view text) {
+  if (!drawing_.on()) return false;
+  draw_system({.what = request::Draw::What::write, .text = std::string(text)});
+  frames_.need();
+  return run_.scenario().text == text;
+}
+
+/// The same moment of another run, as far as there is one: whoever watches sees what the change does.
+bool App::redraw(const Drawing::Change& change) {
+  const Scenario& before = run_.scenario();
+  const EmbeddedScenario* embedded = find_embedded(before.name);
+  const std::string title = embedded ? fresh_title(before.title) : std::string();
+  const std::string name = embedded ? name_of(title) : before.name;
+  const std::string text = embedded ? own_text(change.text, title) : change.text;
+  const bool begins = run_.world().nodes() == 0 || run_.timeline().finished();
+  const Time looked_at = run_.world().now();
+  const Playback playback = run_.playback();
+  const auto* node = std::get_if<NodeId>(&run_.selection().what);
+  const std::string chosen = !change.chosen.empty() ? change.chosen : node ? run_.world().host(*node).name : "";
+  if (!open_text(text, name)) return false;
+  notifier_.say(change.what);
+  platform_.follow_text(name, text, false);
+  for (std::size_t i = 0; i < run_.world().nodes(); ++i)
+    if (run_.world().host(node_id(i)).name == chosen) run_.selection().node(node_id(i));
+  if (begins) return true;
+  run_.playback() = playback;
+  if (looked_at > run_.world().now()) run_.go_to(looked_at);
+  return true;
+}
+
+void App::undo() {
+  futures_.stop_making();
+  if (!run_.timeline().commands().empty() || !drawing_.on() || !drawing_.can_undo()) return run_.undo();
+  take_up(drawing_.undo());
+}
+
+void App::redo() {
+  futures_.stop_making();
+  if (!run_.timeline().commands().empty() || !drawing_.on() || !drawing_.can_redo()) return run_.redo();
+  take_up(drawing_.redo());
+}
+
+void App::take_up(const Drawing::Change& version) {
+  redraw(version);
+  notifier_.tell({Tone::active, version.what, {}, {}}, Notifier::kShort);
+}
+
+/// A little before it, so that it is seen to happen.
+void App::to_first_fault() {
+  const auto& script = run_.scenario().spec.script;
+  if (script.empty()) return;
+  const double seconds_before = run_.playback().unlimited() ? 0 : run_.playback().speed() * 1.5;
+  const Time at = script.front().at - Duration{static_cast<std::int64_t>(seconds_before * 1e9)};
+  run_.seek(std::max(Time{}, at));
+  run_.playback().play();
+}
+
+}  // namespace netsplit

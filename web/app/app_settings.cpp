@@ -1,0 +1,68 @@
+// A setting of the scenario is turned, and another future comes on the screen.
+#include <algorithm>
+#include <utility>
+
+#include "core/text/in_place.h"
+#include "web/app/app.h"
+#include "web/base/own_scenarios.h"
+#include "web/base/words.h"
+
+namespace netsplit {
+namespace {
+
+bool have_the_same_nodes(const Scenario& a, const Scenario& b) {
+  return std::equal(a.spec.hosts.begin(), a.spec.hosts.end(), b.spec.hosts.begin(), b.spec.hosts.end(),
+                    [](const HostSpec& x, const HostSpec& y) { return x.name == y.name; });
+}
+
+/// A scenario of the reader's own is kept as it is now.
+void keep_if_own(Platform& platform, const Scenario& scenario) {
+  const std::string own = std::string(kOwnScenarios) + scenario.name;
+  if (platform.kept(kPlace) == own) platform.keep(own, scenario.text);
+}
+
+}  // namespace
+
+void App::turn(const request::Turn& asked) {
+  const OpenedScenario& latest = futures_.latest();
+  LoadOptions how = latest.how;
+  if (asked.path == "/seed") how.seed.reset();  // From now on the text has it.
+  const auto text = with_value_at(latest.scenario.text, asked.path, asked.value);
+  if (!text) return;
+  auto loaded = load_scenario(*text, latest.scenario.name, how);
+  if (const auto* error = std::get_if<InputError>(&loaded))
+    return notifier_.tell({.tone = Tone::waiting,
+                           .title = trf("{} cannot be {} here", asked.name, asked.to),
+                           .path = error->path,
+                           .text = error->message},
+                          Notifier::kLong);
+  if (!asked.held) notifier_.say(asked.name + " " + asked.to);
+  if (!have_the_same_nodes(std::get<Scenario>(loaded), latest.scenario)) {
+    // That is no other future of this run: what was done by hand would hit other nodes.
+    const Time looked_at = run_.world().now();
+    const Playback playback = run_.playback();
+    begin_run(std::get<Scenario>(std::move(loaded)), how);
+    keep_if_own(platform_, run_.scenario());
+    tutor_.take_up();
+    run_.playback() = playback;
+    return run_.go_to(looked_at);
+  }
+  futures_.turn({std::get<Scenario>(std::move(loaded)), std::move(how)},
+                {asked.name, asked.from, asked.to, asked.hold, asked.held});
+}
+
+void App::go_on_with_futures() {
+  futures_.advance();
+  if (std::exchange(taken_up_, run_.replaced()) == run_.replaced()) return;
+  const Scenario& now = run_.scenario();
+  // In a system of one's own it is one more change, which is kept as the others are.
+  if (drawing_.on() && !drawing_.shows(now.text)) drawing_.made({now.text, tr("A setting was changed."), {}});
+  keep_if_own(platform_, now);
+  shrinking_.forget();
+  sweeper_.follow(run_.scenario());
+  cures_.follow(run_.scenario());
+  tutor_.take_up();
+  frames_.need(2);
+}
+
+}  // namespace netsplit

@@ -1,0 +1,107 @@
+// What runs in workers: the sweep and the search for a cure, each begun and ended by the reader alone, and their runs, opened one at
+// a time. The workers do one of the two; whichever begins stops the other, which can go on later.
+#include <algorithm>
+
+#include "core/edit/script_edit.h"
+#include "core/search/cure/cure_words.h"
+#include "core/search/shrink/attempt.h"
+#include "web/app/app.h"
+#include "web/base/format.h"
+#include "web/base/words.h"
+
+namespace netsplit {
+namespace {
+
+/// The open run as a scenario. What was done by hand belongs to it, as long as it isn't about a single message, and so does a mistake that
+/// isn't in its text.
+Scenario to_be_cured(const OpenRun& run) {
+  const Scenario& scenario = run.scenario();
+  const auto& commands = run.timeline().commands();
+  const auto names_message = [](const PlacedCommand& c) { return search::message_of(c.command) != kNoRecord; };
+  const bool can_be_written = std::none_of(commands.begin(), commands.end(), names_message);
+  LoadOptions how{.seed = scenario.seed};
+  if (run.how().mutation) how.settings = {{"/mutation", *run.how().mutation}};
+  auto loaded = load_scenario(can_be_written ? with_scripted(scenario, commands) : scenario.text, scenario.name, how);
+  return std::holds_alternative<Scenario>(loaded) ? std::get<Scenario>(std::move(loaded)) : scenario;
+}
+
+}  // namespace
+
+void App::sweep(const request::Sweep& asked) {
+  using What = request::Sweep::What;
+  if (asked.what != What::stop) cures_.stop();
+  switch (asked.what) {
+    case What::begin:
+      if (sweeper_.begin(run_.scenario(), run_.how(), asked.choice, now_))
+        notifier_.say(trf("The sweep begins: {} runs.", format_count(sweeper_.all())));
+      else
+        notifier_.say(sweeper_.complaint());
+      return;
+    case What::stop: sweeper_.stop(); return notifier_.say(tr("The sweep has stopped."));
+    case What::go_on: return sweeper_.go_on(now_);
+  }
+}
+
+void App::swept(unsigned worker, std::string_view lines, double real_seconds) {
+  if (cures_.running()) {
+    if (cures_.take(worker, lines)) return tell_of_cures();
+    if (!cures_.running()) frames_.need();  // It cannot go on, and says why.
+    return;
+  }
+  if (!sweeper_.take(worker, lines, real_seconds)) return;
+  notifier_.say(trf("The sweep is over: {} runs.", format_count(sweeper_.all())));
+}
+
+void App::sweep_failed(std::string_view why) {
+  if (!cures_.running()) return sweeper_.fail(why);
+  cures_.fail(why);
+  notifier_.say(cures_.complaint());
+}
+
+void App::cure(const request::Cure& asked) {
+  using What = request::Cure::What;
+  switch (asked.what) {
+    case What::begin: {
+      sweeper_.stop();
+      cures_.begin(to_be_cured(run_), run_.scenario());
+      return notifier_.say(tr("Trying the usual cures on this run and on others like it."));
+    }
+    case What::stop: return cures_.stop();
+    case What::go_on: sweeper_.stop(); return cures_.go_on();
+  }
+}
+
+void App::tell_of_cures() {
+  frames_.need(2);
+  notifier_.say(cures_.lines().front());
+}
+
+/// It stands at its end, where one sees that it went well.
+void App::open_cured(std::size_t cure) {
+  if (cure < cures_.best().size()) open_link(search::link_to(*cures_.search(), *cures_.best()[cure].cure));
+}
+
+/// It stands where it broke a claim, or at its end, and is compared with what the worker had.
+void App::open_trial(std::uint64_t trial) {
+  const auto result = sweeper_.result(trial);
+  if (!result) return;
+  const search::SweepPlan& plan = sweeper_.header().plan;
+  const std::string text = std::get<std::string>(plan.text_of(plan.variant_of(trial)));
+  const LoadOptions options{.seed = result->seed};
+  auto loaded = load_scenario(text, plan.name, options);
+  if (const auto* error = std::get_if<InputError>(&loaded)) return fail(*error);
+  notifier_.dismiss();
+  start(std::get<Scenario>(std::move(loaded)), options);
+  Link link;
+  link.at = result->broken.empty() ? result->reached : result->broken.front().at;
+  link.reached = result->reached;
+  link.hash = result->hash;
+  const std::string label = sweeper_.label_of(plan.variant_of(trial));
+  run_.replay(link, {.tone = Tone::good,
+                     .title = trf("The sweep's run with seed {}", result->seed),
+                     .text = label.empty() ? std::string(tr("Its hash matches the sweep."))
+                                           : trf("With {}. Its hash matches the sweep.", label),
+                     .lasts = Notifier::kShort});
+}
+
+}  // namespace netsplit

@@ -1,0 +1,119 @@
+// What the reader asked for is done here, between two frames.
+#include "core/search/why/postmortem.h"
+#include "web/app/app.h"
+
+namespace netsplit {
+namespace {
+
+template <class... F>
+struct Overloaded : F... {
+  using F::operator()...;
+};
+template <class... F>
+Overloaded(F...) -> Overloaded<F...>;
+
+}  // namespace
+
+void App::show(std::string_view sheet) {
+  if (const Sheet named = Sheets::called(sheet); named != Sheet::none) requests_.push_back(request::Show{named});
+}
+
+void App::handle() {
+  // A request may replace the run, so each list is taken first.
+  const std::vector<Command> commands = std::move(stage_commands_);
+  const std::vector<Request> requests = std::move(requests_);
+  stage_commands_.clear();
+  requests_.clear();
+  for (const Command& command : commands) do_guarded([&] { run_.act(command); });
+  for (const Request& request : requests) {
+    if (awaited_ && awaited_->frame == drawn_)
+      awaited_->then.push_back(request);
+    else
+      do_guarded([&] { handle(request); });
+  }
+  if (!commands.empty() || !requests.empty()) frames_.need(2);
+}
+
+void App::handle(const Request& asked) {
+  using namespace request;
+  std::visit(
+      Overloaded{
+          [&](const PlayPause&) { run_.play_pause(); },
+          [&](const Seek& r) { run_.seek(r.at); },
+          [&](const SeekRecord& r) { run_.seek_record(r.id); },
+          [&](const Step& r) { run_.step(r.direction); },
+          [&](const ToStart&) { run_.seek_start(); },
+          [&](const ToLiveEdge&) { run_.seek_live_edge(); },
+          [&](const Slider& r) { run_.playback().set_slider(r.position); },
+          [&](const Faster&) { run_.playback().faster(); },
+          [&](const Slower&) { run_.playback().slower(); },
+          [&](const Act& r) { run_.act(r.command); },
+          [&](const SelectNode& r) { run_.selection().node(r.node); },
+          [&](const FollowMessage& r) { follower_.follow(r.message); },
+          [&](const SwitchBranch& r) { run_.switch_branch(r.branch); },
+          [&](const Open& r) { r.scenario.starts_with('#') ? open_link(r.scenario) : open_chosen(r.scenario); },
+          [&](const OpenFile&) { platform_.choose_file(); },
+          [&](const SaveFile&) {
+            const std::string& name = run_.scenario().name;
+            platform_.save_file(name.substr(name.rfind('/') + 1) + ".json", run_.scenario().text);
+          },
+          [&](const Work&) {},  // any request brings another frame
+          [&](const SaveText& r) { platform_.save_file(r.name, search::with_page(r.text, platform_.base_address())); },
+          [&](const Share& r) { sharer_.choose(r.choice); },
+          [&](const Export& r) {
+            exporter_.choose(r.choice);
+            if (!r.save) return;
+            exporter_.begin();
+            sheets_.close();
+          },
+          [&](const NewSeed&) { run_again(run_.scenario().seed + 1); },
+          [&](const RunAgain&) { run_again(run_.how().seed); },
+          [&](const Copy& r) { sharer_.copy(r); },
+          [&](const Browse& r) { platform_.browse(r.address.empty() ? sharer_.address() : r.address); },
+          [&](const Show& r) { sheets_.show(r.sheet); },
+          [&](const TogglePane& r) { workbench_.toggle(r.pane); },
+          [&](const ShowView& r) { workbench_.open_view(r.id); },
+          [&](const Compare& r) { workbench_.tell_view("state", r.with); },
+          [&](const Turn& r) { turn(r); },
+          [&](const LayBeside& r) { futures_.lay_beside(r.id); },
+          [&](const GoOver&) { futures_.go_over(); },
+          [&](const ResizeLower& r) { workbench_.resize_lower(r.height); },
+          [&](const Learn& r) { learn(r); },
+          [&](const Shrink& r) { shrink(r.what); },
+          [&](const request::Sweep& r) { sweep(r); },
+          [&](const request::Cure& r) { cure(r); },
+          [&](const OpenCured& r) { open_cured(r.cure); },
+          [&](const OpenTrial& r) { open_trial(r.trial); },
+          [&](const NewSystem& r) { new_system(r.of); },
+          [&](const Draw& r) { draw_system(r); },
+          [&](const ToFirstFault&) { to_first_fault(); },
+          [&](const Undo&) { undo(); },
+          [&](const Redo&) { redo(); },
+          [&](const ToggleTheme&) { set_dark(!theme_.dark); },
+          [&](const TextSize& r) {
+            set_text_size(r.percent);
+            platform_.keep(kTextSizePlace, std::to_string(theme_.text_percent));
+          },
+          [&](const DismissNotice&) { notifier_.dismiss(); },
+          [&](const DismissFirstSteps&) { tutor_.end_first_steps(); },
+      },
+      asked);
+}
+
+void App::learn(const request::Learn& asked) {
+  if (auto another = tutor_.run_for(asked)) {
+    if (const auto* error = std::get_if<InputError>(&*another)) return fail(*error);
+    const Time looked_at = run_.world().now();
+    begin_run(std::get<Scenario>(*std::move(another)), LoadOptions(run_.how()));
+    run_.go_to(looked_at);
+    tutor_.take_up();
+  }
+  tutor_.handle(asked);
+}
+
+void App::learn(std::string_view action, std::string_view text) {
+  if (auto request = tutor_.request_for(action, text)) requests_.push_back(std::move(*request));
+  frames_.need();
+}
+
+}  // namespace netsplit

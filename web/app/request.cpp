@@ -1,8 +1,0 @@
-#include "web/app/request.h"
-
-namespace netsplit {
-
-Request::Request() = default;
-NETSPLIT_DEFINE_COPIES(Request);
-
-}  // namespace netsplit

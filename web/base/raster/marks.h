@@ -1,0 +1,10 @@
+#pragma once
+#include "web/base/raster/surface.h"
+#include "web/base/render/painter.h"
+
+namespace netsplit::raster {
+
+/// Paints what the shaders would, at `pixel` device pixels a unit. tests/browser/raster.test.mjs holds the two together.
+void paint_marks(const Surface& surface, const Painter& painter, float pixel);
+
+}  // namespace netsplit::raster

@@ -1,0 +1,48 @@
+// The same as the panel and the picture offer, for the palette and those who only listen.
+#include <fmt/format.h>
+
+#include "core/edit/parts.h"
+#include "core/protocols/catalog.h"
+#include "icons.h"
+#include "web/base/widgets/glyphs.h"
+#include "web/base/words.h"
+#include "web/model/actions/actions.h"
+#include "web/model/draw/drawing.h"
+#include "web/model/draw/templates.h"
+
+namespace netsplit {
+
+std::vector<Action> drawing_actions(const Here& here) {
+  using What = request::Draw::What;
+  constexpr std::size_t kNone = Drawing::kNone;
+  std::vector<Action> out;
+  const auto add = [&](std::string id, std::string words, const char* icon, Request request) {
+    out.push_back({std::move(id), std::move(words), icon, std::move(request), {}});
+  };
+  if (here.drawing && here.drawing->on()) {
+    const Drawing& drawing = *here.drawing;
+    const auto* node = std::get_if<NodeId>(&here.selection.what);
+    const std::size_t part = node && *node != kNobody ? drawing.part_of(index_of(*node)) : kNone;
+    for (const PartKind& kind : part_kinds())
+      add(fmt::format("draw.add.{}", kind.id), trf("Add: {}", tr(kind.label)),
+          node_glyph({}, find_role(kind.role)->glyph), request::Draw{What::add, part, kNone, 0, std::string(kind.id)});
+    if (part != kNone) {
+      const std::string& name = drawing.parts()[part].name;
+      for (const std::size_t to : drawing.targets_of(part))
+        add(fmt::format("draw.connect.{}", drawing.parts()[to].name),
+            trf("Connect {} and {}", name, drawing.parts()[to].name), ICON_ROUTE,
+            request::Draw{What::connect, part, to, 0, {}});
+      add("draw.remove", trf("Remove {} from the system", name), ICON_TRASH_2,
+          request::Draw{What::remove, part, kNone, 0, {}});
+    }
+    add("draw.end", tr("Finish drawing"), ICON_CHECK, request::Draw{What::end});
+  } else {
+    add("draw.begin", tr("Change this system"), ICON_ROUTE, request::Draw{What::begin});
+  }
+  for (const Template& t : templates())
+    add("new." + std::string(t.scenario.empty() ? "empty" : t.scenario.substr(t.scenario.find('/') + 1)),
+        trf("New: {}", tr(t.title)), ICON_PLUS, request::NewSystem{std::string(t.scenario)});
+  return out;
+}
+
+}  // namespace netsplit

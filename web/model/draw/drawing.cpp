@@ -1,0 +1,148 @@
+#include "web/model/draw/drawing.h"
+
+#include <algorithm>
+#include <cassert>
+#include <utility>
+
+#include "core/edit/draft_insert.h"
+#include "core/edit/parts.h"
+#include "core/text/json_edit.h"
+#include "core/text/json_text.h"
+#include "web/base/words.h"
+
+namespace netsplit {
+namespace {
+
+constexpr std::size_t kMostVersions = 500;
+
+const LineKind* kind_of_step(const DraftLine& line, std::string_view action) {
+  const auto kinds = line_kinds();
+  const auto found = std::find_if(kinds.begin(), kinds.end(), [&](const LineKind& k) {
+    return k.from == line.kind->from && k.to == line.kind->to && k.action == action;
+  });
+  return found == kinds.end() ? nullptr : &*found;
+}
+
+}  // namespace
+
+void Drawing::end() {
+  on_ = false;
+  line_from = kNone;
+}
+
+void Drawing::follow(std::string_view text) {
+  if (shows(text)) return;
+  line_from = kNone;
+  versions_ = {{std::string(text), {}, {}}};
+  open(0);
+}
+
+void Drawing::open(std::size_t version) {
+  at_ = version;
+  auto read = drawn_parts(versions_[at_].text);
+  parts_ = std::holds_alternative<InputError>(read) ? std::vector<DraftPart>() : std::get<0>(std::move(read));
+}
+
+std::size_t Drawing::part_of(std::size_t node) const {
+  for (std::size_t part = 0; part < parts_.size(); ++part) {
+    if (node < parts_[part].nodes.size()) return part;
+    node -= parts_[part].nodes.size();
+  }
+  return kNone;
+}
+
+std::vector<std::size_t> Drawing::targets_of(std::size_t part) const {
+  std::vector<std::size_t> targets;
+  for (std::size_t to = 0; to < parts_.size(); ++to)
+    if (can_connect(parts_, part, to)) targets.push_back(to);
+  return targets;
+}
+
+Expected<Drawing::Change> Drawing::change(const request::Draw& asked) const {
+  using What = request::Draw::What;
+  const std::string& text = versions_[at_].text;
+  if (asked.what == What::add) return added(asked);
+  if (asked.what == What::write) return Change{asked.text, tr("The text was changed."), {}};
+  if (asked.what == What::title)
+    return Change{with_json(text, "/title", std::move(JsonText().put({}, asked.text)).take()),
+                  trf("The system is now called {}.", asked.text),
+                  {}};
+  if (asked.part >= parts_.size()) return InputError{"", tr("found no such part, expected one of this system")};
+  const DraftPart& part = parts_[asked.part];
+  Expected<std::string> next = text;
+  std::string what;
+  std::string chosen;
+  if (asked.what == What::remove) {
+    next = without_part(text, asked.part);
+    what = trf("{} was removed.", part.name);
+  } else if (asked.what == What::rename) {
+    next = renamed(text, asked.part, asked.text);
+    what = trf("{} is now called {}.", part.name, asked.text);
+    chosen = asked.text + (part.nodes.size() > 1 ? "1" : "");
+  } else if (asked.what == What::count) {
+    next = with_count(text, asked.part, static_cast<int>(asked.amount));
+    what = trf("Number of {}: {}.", stem_of_part(part.name), asked.amount);
+  } else if (asked.what == What::connect) {
+    next = connected(text, asked.part, asked.other);
+    if (asked.other < parts_.size()) what = trf("{} and {} are now connected.", part.name, parts_[asked.other].name);
+  } else {
+    return line_changed(asked);
+  }
+  if (const auto* error = std::get_if<InputError>(&next)) return *error;
+  return Change{std::get<std::string>(std::move(next)), std::move(what), std::move(chosen)};
+}
+
+Expected<Drawing::Change> Drawing::added(const request::Draw& asked) const {
+  const PartKind* kind = find_part_kind(asked.text);
+  if (!kind) return InputError{"", tr("found no such part, expected one of this system")};
+  auto next = with_part_beside(versions_[at_].text, *kind, asked.part);
+  if (const auto* error = std::get_if<InputError>(&next)) return *error;
+  auto& [text, name] = std::get<NewPart>(next);
+  std::string first = name.substr(0, name.find(".."));
+  return Change{std::move(text), trf("Added: {}.", name), std::move(first)};
+}
+
+Expected<Drawing::Change> Drawing::line_changed(const request::Draw& asked) const {
+  using What = request::Draw::What;
+  const std::string& text = versions_[at_].text;
+  const DraftPart& part = parts_[asked.part];
+  if (asked.other >= part.lines.size())
+    return InputError{"", tr("found no such connection, expected one of this system")};
+  const DraftLine& line = part.lines[asked.other];
+  const std::string& to = parts_[line.to].name;
+  if (asked.what == What::timeout)
+    return Change{
+        with_timeout(text, line, Duration{asked.amount}), trf("{} has a new timeout for {}.", part.name, to), {}};
+  if (asked.what == What::attempts)
+    return Change{with_attempts(text, line, static_cast<int>(asked.amount)),
+                  trf("{} asks {} at most {} times.", part.name, to, asked.amount),
+                  {}};
+  if (const LineKind* kind = asked.what == What::action ? kind_of_step(line, asked.text) : nullptr)
+    return Change{with_kind(text, line, *kind), trf("{} {} {}.", part.name, tr(kind->verb), to), {}};
+  auto next = disconnected(text, line);
+  if (const auto* error = std::get_if<InputError>(&next)) return *error;
+  return Change{std::get<std::string>(std::move(next)), trf("{} and {} are no longer connected.", part.name, to), {}};
+}
+
+void Drawing::made(const Change& change) {
+  if (versions_[at_].text == change.text) return;
+  versions_.resize(at_ + 1);
+  versions_.push_back(change);
+  if (versions_.size() > kMostVersions) versions_.erase(versions_.begin());
+  open(versions_.size() - 1);
+}
+
+Drawing::Change Drawing::undo() {
+  assert(at_ > 0);
+  const std::string what = versions_[at_].what;
+  open(at_ - 1);
+  return {versions_[at_].text, trf("Undone: {}", what), {}};
+}
+
+Drawing::Change Drawing::redo() {
+  assert(at_ + 1 < versions_.size());
+  open(at_ + 1);
+  return {versions_[at_].text, trf("Redone: {}", versions_[at_].what), versions_[at_].chosen};
+}
+
+}  // namespace netsplit

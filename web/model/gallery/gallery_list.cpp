@@ -1,0 +1,75 @@
+#include "web/model/gallery/gallery_list.h"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+
+#include "web/app/mirror.h"
+#include "web/base/format.h"
+#include "web/base/own_scenarios.h"
+#include "web/base/words.h"
+
+namespace netsplit {
+namespace {
+
+void join(std::string& list, const std::string& one) { list += (list.empty() ? "" : ",") + one; }
+
+std::string link_json(const GalleryEntry& entry) {
+  const std::string words = facts_told(entry) + (entry.error.empty() ? entry.summary : entry.error);
+  return fmt::format(R"({{"name":{},"title":{},"words":{}}})", json_string(entry.name), json_string(entry.title),
+                     json_string(words));
+}
+
+}  // namespace
+
+std::string heading_of(const GallerySection& section) {
+  const std::string& topic = section.topic;
+  if (topic == kOwnTopic) return tr("My scenarios");
+  if (topic.empty()) return tr("Others");
+  return topic.find(' ') == std::string::npos ? title_case(topic) : topic;
+}
+
+std::string_view why_words(Recommendation::Why why) {
+  switch (why) {
+    case Recommendation::Why::start: return tr("Start here");
+    case Recommendation::Why::go_on: return tr("Continue with");
+    case Recommendation::Why::next: break;
+  }
+  return tr("Next for you");
+}
+
+std::string path_words(const PathProgress& way) {
+  return way.done == 0 ? trf("{} lessons", way.lessons) : trf("{} of {} lessons done", way.done, way.lessons);
+}
+
+std::string facts_told(const GalleryEntry& entry) {
+  std::string words;
+  if (entry.has_lesson())
+    words = trf("{} minutes, {} {}. ", entry.minutes, entry.questions, entry.questions == 1 ? "question" : "questions");
+  return words + (entry.finished() ? tr("Done. ") : entry.begun() ? tr("Started. ") : "");
+}
+
+std::string told_of(const GalleryEntry& entry) { return entry.title + ". " + facts_told(entry) + entry.summary; }
+
+std::string gallery_json(std::span<const GalleryEntry> entries, const GalleryList& list) {
+  std::string sections;
+  for (const GallerySection& section : list.sections) {
+    std::string links;
+    for (const std::size_t i : section.entries) join(links, link_json(entries[i]));
+    join(sections, fmt::format(R"({{"title":{},"links":[{}]}})", json_string(heading_of(section)), links));
+  }
+  std::string paths;
+  for (const PathProgress& way : list.ways)
+    join(paths, fmt::format(R"({{"id":{},"title":{},"words":{},"chosen":{}}})", json_string(way.path->id),
+                            json_string(tr(way.path->title)), json_string(path_words(way)), way.path == list.path));
+  std::string lead = "null";
+  if (list.lead) {
+    const GalleryEntry& e = entries[list.lead->entry];
+    lead = fmt::format(R"({{"name":{},"title":{},"why":{},"step":{}}})", json_string(e.name), json_string(e.title),
+                       json_string(why_words(list.lead->why)), std::max(0, e.step));
+  }
+  return fmt::format(R"({{"query":{},"lead":{},"paths":[{}],"sections":[{}]}})", json_string(list.query), lead, paths,
+                     sections);
+}
+
+}  // namespace netsplit

@@ -1,0 +1,145 @@
+#include "web/model/gallery/search.h"
+
+#include <algorithm>
+#include <array>
+#include <utility>
+
+#include "core/base/sort_stably.h"
+#include "web/base/words.h"
+
+namespace netsplit {
+namespace {
+
+// What a word counts for where it stands, and a lesson that is known by what was asked.
+constexpr int kInTitle = 60;
+constexpr int kInName = 30;
+constexpr int kInSummary = 25;
+constexpr int kInText = 6;
+constexpr int kCalledThat = 1000;
+constexpr int kPerWordOfTerm = 100;
+constexpr int kPerPlaceInTerm = 150;
+constexpr std::size_t kShortestPrefix = 3;
+
+constexpr std::array<std::string_view, 35> kSmallWords{
+    "a",    "an",  "and", "are", "at", "be",   "by",   "can", "do",   "does", "for", "from",
+    "how",  "i",   "in",  "is",  "it", "my",   "not",  "of",  "on",   "open", "or",  "so",
+    "that", "the", "to",  "was", "we", "what", "when", "why", "will", "with", "you"};
+
+/// Small letters and digits, with one space before, between and after the words.
+std::string plain(std::string_view text) {
+  std::string out = " ";
+  for (const char c : text) {
+    const bool capital = c >= 'A' && c <= 'Z';
+    const bool letter =
+        capital || (c >= 'a' && c <= 'z') || (c >= '0' && c <= '9') || static_cast<unsigned char>(c) > 0x7f;
+    if (letter)
+      out += capital ? static_cast<char>(c - 'A' + 'a') : c;
+    else if (out.back() != ' ')
+      out += ' ';
+  }
+  if (out.back() != ' ') out += ' ';
+  return out;
+}
+
+template <class Take>
+void each_part(std::string_view text, char between, const Take& take) {
+  while (!text.empty()) {
+    const std::string_view part = text.substr(0, text.find(between));
+    text.remove_prefix(std::min(text.size(), part.size() + 1));
+    if (!part.empty()) take(part);
+  }
+}
+
+/// Without the ending that it has in one text and not in another.
+std::string_view stem(std::string_view word) {
+  constexpr std::size_t kLeast = 4;
+  for (const std::string_view ending : {"ing", "ed", "es", "s", "e"})
+    if (word.ends_with(ending) && word.size() >= kLeast + ending.size())
+      return word.substr(0, word.size() - ending.size());
+  return word;
+}
+
+std::vector<std::string> asked_words(std::string_view query) {
+  std::vector<std::string> all;
+  std::vector<std::string> telling;
+  each_part(query, ' ', [&](std::string_view word) {
+    all.emplace_back(stem(word));
+    if (std::find(kSmallWords.begin(), kSmallWords.end(), word) == kSmallWords.end()) telling.push_back(all.back());
+  });
+  return telling.empty() ? all : telling;
+}
+
+/// The texts of an entry, plain, with what a word in them counts.
+std::vector<std::pair<int, std::string>> texts_of(const GalleryEntry& entry) {
+  std::string summary = entry.summary;
+  for (const std::string& what : entry.teaches) summary += ' ' + what;
+  return {{kInTitle, plain(entry.title)},
+          {kInName, plain(entry.name)},
+          {kInSummary, plain(summary)},
+          {kInText, plain(entry.words)}};
+}
+
+/// What the words count together; 0 when too few of them are there. Of a long question more than half is enough.
+int fit(const GalleryEntry& entry, std::span<const std::string> words) {
+  const auto texts = texts_of(entry);
+  int sum = 1;
+  std::size_t found = 0;
+  for (const std::string& word : words) {
+    const auto has = [&](const auto& text) { return text.second.find(' ' + word) != std::string::npos; };
+    const auto place = std::find_if(texts.begin(), texts.end(), has);
+    if (place == texts.end()) continue;
+    ++found;
+    const bool whole = place->second.find(' ' + word + ' ') != std::string::npos;
+    sum += place->first * 2 + (whole ? place->first / 3 : 0);
+  }
+  if (found == words.size()) return sum;
+  return words.size() > 2 && found * 2 > words.size() ? sum / 4 : 0;
+}
+
+/// How well a term names what was asked, 0 when it doesn't: all of its words are in it, or it is still being typed.
+int naming(std::string_view term, std::string_view query) {
+  int best = 0;
+  each_part(term, '|', [&](std::string_view name) {
+    const std::string phrase = plain(name);
+    const int words = static_cast<int>(std::count(phrase.begin(), phrase.end(), ' ')) - 1;
+    const std::string_view typed = query.substr(0, query.size() - 1);
+    if (query.find(phrase) != std::string_view::npos)
+      best = std::max(best, kCalledThat + kPerWordOfTerm * words);
+    else if (typed.size() > kShortestPrefix && phrase.starts_with(typed))
+      best = std::max(best, kCalledThat / 2);
+  });
+  return best;
+}
+
+}  // namespace
+
+std::string words_for_missing(std::string_view missing) {
+  return trf("No lesson on {} yet. The closest ones:", missing);
+}
+
+Findings look_up(std::span<const GalleryEntry> entries, std::string_view asked) {
+  const std::string query = plain(asked);
+  const std::vector<std::string> words = asked_words(query);
+  std::vector<std::pair<int, std::size_t>> ranks;
+  for (std::size_t i = 0; i < entries.size(); ++i) ranks.emplace_back(words.empty() ? 1 : fit(entries[i], words), i);
+  Findings out;
+  int best = 0;
+  for (const SearchTerm& term : search_terms()) {
+    const int named = naming(term.asked, query);
+    if (named == 0) continue;
+    if (named > best) out.missing = term.missing;
+    best = std::max(best, named);
+    int worth = named;
+    each_part(term.lessons, ' ', [&](std::string_view lesson) {
+      for (auto& [rank, i] : ranks)
+        if (entries[i].name == lesson) rank += worth;
+      worth -= kPerPlaceInTerm;
+    });
+  }
+  sort_stably(ranks, [](const auto& a, const auto& b) { return a.first > b.first; });
+  for (const auto& [rank, i] : ranks)
+    if (rank > 0) out.entries.push_back(i);
+  return out;
+}
+
+}  // namespace netsplit

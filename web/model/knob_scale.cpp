@@ -1,0 +1,193 @@
+#include "web/model/knob_scale.h"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <array>
+#include <charconv>
+#include <cmath>
+
+#include "core/text/plain_text.h"
+#include "web/base/format.h"
+#include "web/base/words.h"
+
+namespace netsplit {
+namespace {
+
+using Kind = Knob::Kind;
+
+constexpr std::int64_t kPercent = Ratio::kOne / 100;
+constexpr std::int64_t kFew = 10;
+constexpr std::int64_t kSmall = 20;         ///< up to there every whole number is a stop
+constexpr std::int64_t kReach = 20;         ///< a slider goes from a twentieth of the value to twenty times as much,
+constexpr std::int64_t kReachOfCounts = 5;  ///< or five times as much where things are counted
+constexpr std::int64_t kEvenStops = 120;
+
+struct Unit {
+  const char* name;
+  std::int64_t size;
+};
+constexpr std::array<Unit, 4> kBits{
+    {{"Gbit/s", 1'000'000'000}, {"Mbit/s", 1'000'000}, {"kbit/s", 1'000}, {"bit/s", 1}}};
+constexpr std::array<Unit, 4> kBytes{{{"GB", 1'000'000'000}, {"MB", 1'000'000}, {"kB", 1'000}, {"B", 1}}};
+
+/// In the largest unit that leaves a whole number.
+std::string with_unit(const std::array<Unit, 4>& units, std::int64_t value, const char* between) {
+  const auto unit = std::find_if(units.begin(), units.end(), [&](const Unit& u) { return value % u.size == 0; });
+  return fmt::format("{}{}{}", value / unit->size, between, unit->name);
+}
+
+/// "400ms" as "400 ms".
+std::string apart(std::string text) {
+  const auto unit = text.find_first_not_of("-.0123456789");
+  if (unit != std::string::npos) text.insert(unit, " ");
+  return text;
+}
+
+std::string ratio_text(std::int64_t ppb) { return format_ratio(Ratio{static_cast<std::uint64_t>(ppb)}); }
+
+/// What the slider reaches when nothing, or a 0, is there.
+std::int64_t usual_of(Kind kind) {
+  switch (kind) {
+    case Kind::duration: return 100'000'000;
+    case Kind::factor: return Ratio::kOne;
+    case Kind::bandwidth: return 10'000'000;
+    case Kind::bytes: return 64'000;
+    default: return 10;
+  }
+}
+
+void add_round_values(const Knob& knob, std::vector<std::int64_t>& stops) {
+  constexpr std::array<std::int64_t, 10> kRound{10, 12, 15, 20, 25, 30, 40, 50, 60, 80};
+  const std::int64_t middle = knob.value == 0 ? usual_of(knob.kind) : std::abs(knob.value);
+  const std::int64_t reach = knob.kind == Kind::whole ? kReachOfCounts : kReach;
+  const std::int64_t high = middle > knob.at_most / reach ? knob.at_most : middle * reach;
+  for (std::int64_t decade = 1; decade <= high / 10; decade *= 10)
+    for (const std::int64_t round : kRound)
+      if (round * decade >= middle / kReach && round * decade <= high) stops.push_back(round * decade);
+}
+
+/// A moment of the run lies anywhere in it.
+void add_even_values(const Knob& knob, std::vector<std::int64_t>& stops) {
+  constexpr std::array<std::int64_t, 3> kRound{1, 2, 5};
+  const std::int64_t most = knob.kind == Kind::whole ? std::min(knob.at_most, kEvenStops) : knob.at_most;
+  const std::int64_t wanted = (most - knob.at_least) / kEvenStops;
+  std::int64_t step = 1;
+  for (std::size_t i = 0; step < wanted; ++i) {
+    step = kRound[i % 3];
+    for (std::size_t decade = 0; decade < i / 3; ++decade) step *= 10;
+  }
+  for (std::int64_t value = knob.at_least; value <= most; value += step) stops.push_back(value);
+}
+
+}  // namespace
+
+std::string knob_name(const Knob& knob) {
+  return knob.name.find('.') == std::string::npos ? humanize(knob.name) : knob.name;
+}
+std::string knob_title(const Knob& knob) {
+  return knob.name.find('.') == std::string::npos ? title_case(knob.name) : knob.name;
+}
+
+std::string knob_words(const Knob& knob, std::int64_t value) {
+  switch (knob.kind) {
+    case Kind::duration: return apart(format_duration(Duration{value}));
+    case Kind::share: return ratio_text(value * 100) + " %";
+    case Kind::factor: return ratio_text(value);
+    case Kind::bandwidth: return value == 0 ? tr("unlimited") : with_unit(kBits, value, " ");
+    case Kind::bytes: return value == 0 ? tr("unlimited") : with_unit(kBytes, value, " ");
+    case Kind::flag: return value ? tr("on") : tr("off");
+    case Kind::choice: return humanize(knob.words[static_cast<std::size_t>(value)]);
+    default: return fmt::to_string(value);
+  }
+}
+
+std::string knob_json(const Knob& knob, std::int64_t value) {
+  switch (knob.kind) {
+    case Kind::duration: return fmt::format("\"{}\"", format_duration(Duration{value}));
+    case Kind::share:
+    case Kind::factor: return ratio_text(value);
+    case Kind::bandwidth: return value == 0 ? "\"unlimited\"" : fmt::format("\"{}\"", with_unit(kBits, value, ""));
+    case Kind::bytes: return value == 0 ? "\"unlimited\"" : fmt::format("\"{}\"", with_unit(kBytes, value, ""));
+    case Kind::flag: return value ? "true" : "false";
+    case Kind::choice: return fmt::format("\"{}\"", knob.words[static_cast<std::size_t>(value)]);
+    default: return fmt::to_string(value);
+  }
+}
+
+std::optional<std::int64_t> typed_value(const Knob& knob, std::string_view typed) {
+  while (typed.ends_with(' ')) typed.remove_suffix(1);
+  while (typed.starts_with(' ')) typed.remove_prefix(1);
+  if (typed.empty()) return std::nullopt;
+  const bool bare = typed.find_first_not_of("-.0123456789") == typed.npos;
+  const std::string there = knob_words(knob, knob.value == 0 ? usual_of(knob.kind) : knob.value);
+  const auto space = there.find(' ');
+  const std::string whole = std::string(typed) + (bare && space != there.npos ? there.substr(space) : "");
+  const auto plain = [&](std::string text) {
+    std::erase(text, ' ');
+    return text;
+  };
+  std::optional<std::int64_t> value;
+  const auto take = [&](const auto& parsed, auto count_of) {
+    if (parsed) value = static_cast<std::int64_t>(count_of(*parsed));
+  };
+  const auto itself = [](std::uint64_t n) { return n; };
+  const auto ppb = [](Ratio r) { return r.ppb; };
+  constexpr std::uint64_t kMost = std::uint64_t{1} << 60;
+  switch (knob.kind) {
+    case Kind::duration: take(parse_duration(whole), [](Duration d) { return d.count(); }); break;
+    case Kind::share:
+      take(parse_ratio(plain(whole).substr(0, plain(whole).find('%')), 100 * Ratio::kOne),
+           [](Ratio r) { return r.ppb / 100; });
+      break;
+    case Kind::factor: take(parse_ratio(typed, kMost), ppb); break;
+    case Kind::bandwidth: take(parse_bandwidth(plain(whole)), itself); break;
+    case Kind::bytes: take(parse_size(plain(whole)), itself); break;
+    default: {
+      std::int64_t whole_number = 0;
+      const auto [end, error] = std::from_chars(typed.data(), typed.data() + typed.size(), whole_number);
+      if (error == std::errc{} && end == typed.data() + typed.size()) value = whole_number;
+    }
+  }
+  return value && *value >= knob.at_least && *value <= knob.at_most ? value : std::nullopt;
+}
+
+std::vector<std::int64_t> knob_stops(const Knob& knob) {
+  std::vector<std::int64_t> stops{knob.value};
+  if (knob.kind == Kind::flag || knob.kind == Kind::choice) {
+    for (std::int64_t v = knob.at_least; v <= knob.at_most; ++v) stops.push_back(v);
+  } else if (knob.even) {
+    add_even_values(knob, stops);
+  } else if (knob.kind == Kind::share) {
+    for (const std::int64_t tenths : {1, 2, 5}) stops.push_back(tenths * kPercent / 10);
+    for (std::int64_t percent = 0; percent <= 100; percent += percent < 10 ? 1 : 5) stops.push_back(percent * kPercent);
+  } else {
+    if (knob.kind == Kind::whole)
+      for (std::int64_t v = std::max<std::int64_t>(knob.at_least, 0); v <= std::min(knob.at_most, kSmall); ++v)
+        if (v <= std::max(kFew, knob.value * kReachOfCounts)) stops.push_back(v);
+    add_round_values(knob, stops);
+    if (knob.at_least <= 0) stops.push_back(0);
+  }
+  if (knob.at_least < 0 && !knob.even)
+    for (std::size_t i = stops.size(); i > 0; --i) stops.push_back(-stops[i - 1]);
+  std::erase_if(stops, [&](std::int64_t v) { return v < knob.at_least || v > knob.at_most; });
+  std::sort(stops.begin(), stops.end());
+  stops.erase(std::unique(stops.begin(), stops.end()), stops.end());
+  return stops;
+}
+
+std::int64_t next_stop(const std::vector<std::int64_t>& stops, std::int64_t value, int direction) {
+  if (direction > 0) {
+    const auto next = std::upper_bound(stops.begin(), stops.end(), value);
+    return next == stops.end() ? value : *next;
+  }
+  const auto here = std::lower_bound(stops.begin(), stops.end(), value);
+  return here == stops.begin() ? value : *std::prev(here);
+}
+
+std::size_t stop_near(const std::vector<std::int64_t>& stops, std::int64_t value) {
+  const auto above = std::lower_bound(stops.begin(), stops.end(), value);
+  return std::min(static_cast<std::size_t>(above - stops.begin()), stops.size() - 1);
+}
+
+}  // namespace netsplit

@@ -1,0 +1,290 @@
+#include "web/model/lesson/lesson_guide.h"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <charconv>
+#include <cmath>
+#include <cstdlib>
+#include <utility>
+
+#include "core/base/label.h"
+
+namespace netsplit {
+namespace {
+
+constexpr std::size_t kLongestTyped = 16;
+constexpr std::string_view kFormat = "2";
+/// Its fingerprint was of the words, which have been edited since; the answers still belong to the questions.
+constexpr std::string_view kFirstFormat = "1";
+
+/// Changes whenever what was answered no longer belongs to what is asked: when other answers are right, not when words are better.
+std::uint64_t fingerprint(const Lesson& lesson) {
+  Hasher h;
+  for (const LessonStep& step : lesson.steps) {
+    h.add(step.goal ? 1 : 0);
+    h.add(step.question ? step.question->choices.size() + 1 : 0);
+    if (!step.question) continue;
+    h.add(fnv1a(step.question->unit));
+    for (const LessonQuestion::Choice& choice : step.question->choices) netsplit::hash_into(h, choice.right_if);
+  }
+  return h.value();
+}
+
+std::string_view word(std::string_view& text, char end) {
+  const std::string_view first = text.substr(0, text.find(end));
+  text.remove_prefix(std::min(text.size(), first.size() + 1));
+  return first;
+}
+
+template <class Number>
+bool read(std::string_view digits, Number& number, int base = 10) {
+  const char* end = digits.data() + digits.size();
+  const auto result = std::from_chars(digits.data(), end, number, base);
+  return result.ec == std::errc{} && result.ptr == end;
+}
+
+/// A number as people type it, kept short and harmless.
+std::string tidy_number(std::string_view typed) {
+  std::string kept;
+  for (const char c : typed.substr(0, kLongestTyped))
+    if ((c >= '0' && c <= '9') || c == '.' || c == ',' || c == '-') kept += c == ',' ? '.' : c;
+  return kept;
+}
+
+bool near(const Amount& typed, const Amount& answer, Ratio tolerance) {
+  if (typed.unit != answer.unit) return false;
+  const double share = static_cast<double>(tolerance.ppb) / static_cast<double>(Ratio::kOne);
+  const double slack = std::abs(static_cast<double>(answer.number)) * share;
+  return std::abs(static_cast<double>(typed.number - answer.number)) <= slack;
+}
+
+const LessonGuide::Told* find(const std::vector<LessonGuide::Told>& all, std::string_view name) {
+  const auto found =
+      std::find_if(all.begin(), all.end(), [&](const LessonGuide::Told& t) { return t.of.name == name; });
+  return found == all.end() ? nullptr : &*found;
+}
+
+}  // namespace
+
+std::string LessonProgress::to_text(const Lesson& lesson) const {
+  std::string text = fmt::format("{} {:x} {} {}", kFormat, fingerprint(lesson), step, furthest);
+  for (const Step& s : steps) text += fmt::format(" {};{};{}", s.choice, s.reached ? 1 : 0, s.typed);
+  return text;
+}
+
+LessonProgress LessonProgress::from_text(std::string_view text, const Lesson& lesson) {
+  const int last = static_cast<int>(lesson.steps.size());
+  LessonProgress none;
+  none.steps.resize(lesson.steps.size());
+  LessonProgress kept = none;
+  std::uint64_t of = 0;
+  const std::string_view format = word(text, ' ');
+  if ((format != kFormat && format != kFirstFormat) || !read(word(text, ' '), of, 16)) return none;
+  if (format == kFormat && of != fingerprint(lesson)) return none;
+  if (!read(word(text, ' '), kept.step) || !read(word(text, ' '), kept.furthest)) return none;
+  if (kept.step < kNotBegun || kept.step > last || kept.furthest < kept.step || kept.furthest > last) return none;
+  for (std::size_t i = 0; i < kept.steps.size(); ++i) {
+    std::string_view line = word(text, ' ');
+    Step& s = kept.steps[i];
+    int reached = 0;
+    if (!read(word(line, ';'), s.choice) || !read(word(line, ';'), reached)) return none;
+    const auto& question = lesson.steps[i].question;
+    if (s.choice < -1 || s.choice >= static_cast<int>(question ? question->choices.size() : 0)) return none;
+    s.reached = reached == 1;
+    s.typed = tidy_number(line);
+  }
+  return kept;
+}
+
+std::optional<Amount> typed_amount(std::string_view typed, std::string_view unit) {
+  const std::string digits = tidy_number(typed);
+  if (digits.empty() || digits.find_first_of("0123456789") == std::string::npos) return std::nullopt;
+  char* end = nullptr;
+  const double value = std::strtod(digits.c_str(), &end);
+  if (*end != '\0') return std::nullopt;
+  constexpr std::pair<std::string_view, double> kUnits[] = {{"us", 1e3}, {"ms", 1e6}, {"s", 1e9}, {"min", 6e10}};
+  for (const auto& [name, ns] : kUnits)
+    if (name == unit) {
+      if (std::abs(value) * ns > 9e18) return std::nullopt;
+      return Amount{Amount::Unit::duration, static_cast<std::int64_t>(std::llround(value * ns)), {}};
+    }
+  if (std::abs(value) > 9e15 || value != std::round(value)) return std::nullopt;
+  return Amount{Amount::Unit::number, static_cast<std::int64_t>(value), {}};
+}
+
+void LessonGuide::open(const Scenario& scenario, std::string_view kept) {
+  *this = LessonGuide();
+  scenario_ = &scenario;
+  lesson_ = scenario.lesson;
+  if (lesson_) progress_ = LessonProgress::from_text(kept, *lesson_);
+}
+
+void LessonGuide::take_up(const Scenario& scenario) {
+  scenario_ = &scenario;
+  lesson_ = scenario.lesson;
+  watch();
+}
+
+const LessonSlider* LessonGuide::slider(int number) const {
+  if (!active_ || at_verdict() || number < 0 || number >= static_cast<int>(step().sliders.size())) return nullptr;
+  return &step().sliders[static_cast<std::size_t>(number)];
+}
+
+void LessonGuide::go(int step) {
+  if (!lesson_) return;
+  active_ = true;
+  progress_.step = std::clamp(step, 0, steps());
+  progress_.furthest = std::max(progress_.furthest, progress_.step);
+  hint_shown_ = false;
+  watch();
+}
+
+void LessonGuide::start_again() {
+  if (!lesson_) return;
+  progress_ = LessonProgress();
+  progress_.steps.resize(lesson_->steps.size());
+  go(0);
+}
+
+LessonProgress::Step* LessonGuide::changed_step() {
+  if (!active_ || at_verdict()) return nullptr;
+  return &progress_.steps[static_cast<std::size_t>(progress_.step)];
+}
+
+void LessonGuide::choose(int choice) {
+  LessonProgress::Step* at = changed_step();
+  if (!at || !step().question || answered(progress_.step)) return;
+  if (choice >= 0 && choice < static_cast<int>(step().question->choices.size())) at->choice = choice;
+}
+
+void LessonGuide::type(std::string_view number) {
+  LessonProgress::Step* at = changed_step();
+  if (!at || !step().question || answered(progress_.step)) return;
+  if (typed_amount(number, step().question->unit)) at->typed = tidy_number(number);
+}
+
+bool LessonGuide::answered(int step) const {
+  const LessonProgress::Step& s = progress_.steps[static_cast<std::size_t>(step)];
+  return s.choice >= 0 || !s.typed.empty();
+}
+
+std::optional<Amount> LessonGuide::answer(int step) const {
+  const auto found = answers_.find(step);
+  return found == answers_.end() ? std::nullopt : found->second;
+}
+
+bool LessonGuide::is_right(int step, int choice) const {
+  const auto amount = answer(step);
+  const auto& choices = lesson_->steps[static_cast<std::size_t>(step)].question->choices;
+  return amount && contains(choices[static_cast<std::size_t>(choice)].right_if, *amount);
+}
+
+LessonGuide::Mark LessonGuide::mark(int step) const {
+  const auto& question = lesson_->steps[static_cast<std::size_t>(step)].question;
+  if (!question || !answered(step)) return Mark::open;
+  if (!answers_.contains(step)) return Mark::working;
+  const LessonProgress::Step& s = progress_.steps[static_cast<std::size_t>(step)];
+  if (s.choice >= 0) return is_right(step, s.choice) ? Mark::right : Mark::wrong;
+  const auto amount = answer(step);
+  const auto typed = typed_amount(s.typed, question->unit);
+  return amount && typed && near(*typed, *amount, question->tolerance) ? Mark::right : Mark::wrong;
+}
+
+std::pair<int, int> LessonGuide::score() const {
+  std::pair<int, int> result;
+  for (int i = 0; i < steps(); ++i) {
+    if (!lesson_->steps[static_cast<std::size_t>(i)].question) continue;
+    ++result.second;
+    if (mark(i) == Mark::right) ++result.first;
+  }
+  return result;
+}
+
+std::pair<int, int> LessonGuide::goals() const {
+  std::pair<int, int> result;
+  for (std::size_t i = 0; i < static_cast<std::size_t>(steps()); ++i) {
+    if (!lesson_->steps[i].goal) continue;
+    ++result.second;
+    if (progress_.steps[i].reached) ++result.first;
+  }
+  return result;
+}
+
+void LessonGuide::watch() {
+  figures_.clear();
+  gauges_.clear();
+  if (active_ && !at_verdict())
+    for (const NamedMeasure& named : scenario_->measures)
+      if (names(step().text, named.name)) {
+        figures_.push_back({named, {}});
+        gauges_.emplace_back(named.measure);
+      }
+  goal_.reset();
+  if (!active_ || at_verdict() || !step().goal || step_progress().reached) return;
+  goal_.emplace(step().goal->when);
+}
+
+const LessonGuide::Told* LessonGuide::figure(std::string_view name) const { return find(figures_, name); }
+const LessonGuide::Told* LessonGuide::outcome(std::string_view name) const { return find(outcomes_, name); }
+
+void LessonGuide::run_changed() {
+  for (Gauge& gauge : gauges_) gauge.restart();
+  if (goal_) goal_->restart();
+}
+
+bool LessonGuide::follow(const Timeline& timeline) {
+  for (std::size_t i = 0; i < figures_.size(); ++i) {
+    gauges_[i].follow_shown(timeline);
+    figures_[i].amount = gauges_[i].read(timeline.world(), timeline.world().now());
+  }
+  // What the nodes are is looked at where the run grows; going back to look at something again changes nothing.
+  if (!goal_ || !timeline.at_live_edge()) return false;
+  if (!goal_->holds(timeline) || (!step().goal->alone && timeline.commands().empty())) return false;
+  changed_step()->reached = true;
+  goal_.reset();
+  return true;
+}
+
+/// The measures that are told as they come out in a run of the scenario.
+std::vector<NamedMeasure> LessonGuide::told() const {
+  std::vector<NamedMeasure> measures;
+  const std::vector<TellingText> texts = telling_texts(*lesson_);
+  for (const NamedMeasure& m : scenario_->measures)
+    if (std::any_of(texts.begin(), texts.end(),
+                    [&](const TellingText& t) { return !t.own_run && names(t.text, m.name); }))
+      measures.push_back(m);
+  return measures;
+}
+
+void LessonGuide::measure_anew() {
+  run_changed();
+  if (measured_) return;
+  measuring_.reset();
+  outcomes_.clear();
+}
+
+bool LessonGuide::measure(std::uint64_t events) {
+  if (!active_ || measured_) return false;
+  if (!measuring_) {
+    std::vector<Measure> measures;
+    for (const LessonStep& step : lesson_->steps)
+      if (step.question) measures.push_back(step.question->answer);
+    for (const NamedMeasure& m : told()) {
+      measures.push_back(m.measure);
+      outcomes_.push_back({m, {}});
+    }
+    if (measures.empty()) return false;
+    measuring_ = std::make_unique<Measurement>(*scenario_, measures);
+  }
+  if (!measuring_->advance(events)) return true;
+  std::size_t n = 0;
+  for (int i = 0; i < steps(); ++i)
+    if (lesson_->steps[static_cast<std::size_t>(i)].question) answers_[i] = measuring_->amount(n++);
+  for (Told& outcome : outcomes_) outcome.amount = measuring_->amount(n++);
+  measuring_.reset();
+  measured_ = true;
+  return true;
+}
+
+}  // namespace netsplit

@@ -1,0 +1,201 @@
+#include "web/model/lesson/lesson_words.h"
+
+#include <fmt/format.h>
+
+#include <utility>
+
+#include "core/timeline/bill.h"
+#include "web/app/mirror.h"
+#include "web/base/format.h"
+#include "web/base/markdown.h"
+#include "web/base/words.h"
+#include "web/model/gallery/paths.h"
+
+namespace netsplit {
+namespace {
+
+/// What was measured, beside what the lesson says is to be expected.
+std::string measured_words(const Measure& measure, const Amount& amount) {
+  if (measure.kind == Measure::Kind::bill) {
+    constexpr std::int64_t kCent = 10'000'000;
+    if (amount.number >= 100 * kCent) return money_text(amount.number);
+    const double cents = static_cast<double>(amount.number) / kCent;
+    return trf("{} cents", fmt::format("{:.{}f}", cents, cents < 1 ? 2 : 1));
+  }
+  if (amount.unit == Amount::Unit::duration) return short_duration(Duration{amount.number});
+  const bool long_number = amount.unit == Amount::Unit::number && amount.number >= 10'000;
+  return long_number ? format_count(static_cast<std::uint64_t>(amount.number)) : amount_text(amount);
+}
+
+/// A lesson's text with what its measures come to: `find` knows them by name.
+template <class Find>
+std::string told(std::string_view text, const Find& find) {
+  std::string words;
+  for (const TextPart& part : parts_of(text)) {
+    const auto* known = part.names_measure ? find(part.text) : nullptr;
+    if (!part.names_measure)
+      words += part.text;
+    else
+      words += known && known->amount ? measured_words(known->of.measure, *known->amount) : "\xe2\x80\x93";
+  }
+  return words;
+}
+
+std::string told_of_the_scenario(const LessonGuide& guide, std::string_view text) {
+  return told(text, [&](std::string_view name) { return guide.outcome(name); });
+}
+
+/// Collects elements.
+class Elements {
+ public:
+  void add(std::string_view is, std::string_view text, std::string_view id = {}, bool on = false) {
+    if (text.empty() && id.empty()) return;
+    json_ += fmt::format("{}{{\"is\":{},\"text\":{},\"id\":{},\"on\":{}}}", json_.empty() ? "" : ",", json_string(is),
+                         json_string(text), json_string(id), on);
+  }
+  void slider(const LessonSlider& s, std::size_t number) {
+    json_ +=
+        fmt::format(R"({}{{"is":"slider","text":{},"id":"slide.{}","on":false,"at_least":{},"at_most":{},"value":{}}})",
+                    json_.empty() ? "" : ",", json_string(s.name), number, s.at_least, s.at_most, s.value);
+  }
+  void prose(std::string_view markdown) {
+    std::string row;
+    for (const TextBlock& block : parse_markdown(markdown)) {
+      const bool cell = block.kind == TextBlock::Kind::cell;
+      if (block.column == 0) add("item", std::exchange(row, {}));
+      if (cell)
+        row += (row.empty() ? "" : "; ") + plain_text(block);
+      else
+        add(block.kind == TextBlock::Kind::heading ? "heading"
+            : block.marker.empty()                 ? "text"
+                                                   : "item",
+            plain_text(block));
+    }
+    add("item", row);
+  }
+  std::string done() const { return "[" + json_ + "]"; }
+
+ private:
+  std::string json_;
+};
+
+std::string go(int step) { return fmt::format("go.{}", step); }
+
+void add_question(Elements& out, const LessonGuide& guide) {
+  const LessonQuestion& question = *guide.step().question;
+  const int step = guide.progress().step;
+  const bool answered = guide.answered(step);
+  out.add("heading", tr("Question"));
+  out.prose(question.ask);
+  for (std::size_t i = 0; i < question.choices.size(); ++i) {
+    const bool right = answered && guide.is_right(step, static_cast<int>(i));
+    const std::string text = question.choices[i].text + (right ? tr(" (correct in this run)") : "");
+    out.add(answered ? "item" : "choice", text, answered ? std::string() : fmt::format("choose.{}", i),
+            guide.step_progress().choice == static_cast<int>(i));
+  }
+  if (question.choices.empty() && !answered)
+    out.add("number", question.unit.empty() ? tr("Your answer, as a number") : tr("Your answer, in ") + question.unit,
+            "type");
+  if (!answered) {
+    if (!question.hint.empty() && !guide.hint_shown()) out.add("button", tr("Show a hint"), "hint");
+    if (guide.hint_shown()) out.prose(question.hint);
+    return;
+  }
+  out.add("said", outcome_words(guide));
+  const int choice = guide.step_progress().choice;
+  if (choice >= 0) out.prose(question.choices[static_cast<std::size_t>(choice)].reply);
+  if (guide.mark(step) == LessonGuide::Mark::working) return;
+  out.prose(explanation_words(guide));
+  if (question.show) out.add("button", tr("Watch it happen"), "watch");
+}
+
+void add_goal(Elements& out, const LessonGuide& guide) {
+  const LessonGoal& goal = *guide.step().goal;
+  const bool reached = guide.step_progress().reached;
+  out.add("heading", reached ? tr("You did it") : tr("Your goal"));
+  out.prose(goal.say);
+  if (reached) return out.prose(goal.done);
+  out.add("button", tr("Try it from the start of this step"), go(guide.progress().step));
+  if (goal.hint.empty()) return;
+  guide.hint_shown() ? out.prose(goal.hint) : out.add("button", tr("Show a hint"), "hint");
+}
+
+}  // namespace
+
+std::string plain_lesson_text(std::string_view markdown) {
+  std::string text = plain_text(markdown);
+  for (char& c : text)
+    if (c == '\n') c = ' ';
+  while (text.ends_with(' ')) text.pop_back();
+  return text;
+}
+
+std::string step_words(const LessonGuide& guide) {
+  return told(guide.step().text, [&](std::string_view name) { return guide.figure(name); });
+}
+
+std::string explanation_words(const LessonGuide& guide) {
+  return guide.step().question ? told_of_the_scenario(guide, guide.step().question->explain) : std::string();
+}
+
+std::string verdict_words(const LessonGuide& guide) { return told_of_the_scenario(guide, guide.lesson()->verdict); }
+
+std::string outcome_words(const LessonGuide& guide) {
+  if (!guide.active() || guide.at_verdict() || !guide.step().question) return {};
+  const int step = guide.progress().step;
+  const LessonGuide::Mark mark = guide.mark(step);
+  if (mark == LessonGuide::Mark::open) return {};
+  if (mark == LessonGuide::Mark::working) return tr("Running it to find out \xe2\x80\xa6");
+  const auto amount = guide.answer(step);
+  if (!amount) return tr("This run has no answer");
+  const bool right = mark == LessonGuide::Mark::right;
+  const bool chosen = !guide.step().question->choices.empty();
+  std::string said = right ? tr("Right") : chosen ? tr("Not in this run") : tr("Not quite. In this run");
+  // A word, such as "broken", is what the choices say already.
+  if (chosen && amount->unit == Amount::Unit::word) return said;
+  return fmt::format("{}: {}", said, measured_words(guide.step().question->answer, *amount));
+}
+
+std::string result_words(const LessonGuide& guide) {
+  const auto [right, questions] = guide.score();
+  const auto [reached, goals] = guide.goals();
+  std::string text;
+  if (questions > 0) text = trf("You predicted {} of {}", right, questions);
+  if (goals > 0)
+    text += trf("{} {} of {} {}", text.empty() ? tr("You reached") : tr(" and reached"), reached, goals,
+                goals == 1 ? "goal" : "goals");
+  return text.empty() ? text : text + ".";
+}
+
+std::string lesson_json(const LessonGuide& guide) {
+  Elements out;
+  if (!guide.lesson()) return out.done();
+  const Lesson& lesson = *guide.lesson();
+  const int step = guide.progress().step;
+  if (!guide.active()) {
+    out.add("heading", trf("A lesson of {} minutes", lesson.minutes));
+    for (const std::string& what : lesson.teaches) out.add("item", what);
+    out.add("button", step > 0 ? tr("Continue the lesson") : tr("Begin the lesson"), go(std::max(0, step)));
+    if (step > 0) out.add("button", tr("Start again"), "again");
+    return out.done();
+  }
+  if (guide.at_verdict()) {
+    out.add("heading", tr("End of the lesson"));
+    out.prose(verdict_words(guide));
+    out.add("text", result_words(guide));
+    if (!lesson.next.empty()) out.add("button", tr("Next lesson: ") + title_of(lesson.next), "next");
+    out.add("button", tr("Start again"), "again");
+  } else {
+    out.add("heading", trf("Step {} of {}. {}", step + 1, guide.steps(), guide.step().title));
+    out.prose(step_words(guide));
+    for (std::size_t i = 0; i < guide.step().sliders.size(); ++i) out.slider(guide.step().sliders[i], i);
+    if (guide.step().question) add_question(out, guide);
+    if (guide.step().goal) add_goal(out, guide);
+    out.add("button", step + 1 == guide.steps() ? tr("Go to the end of the lesson") : tr("Next step"), go(step + 1));
+  }
+  if (step > 0) out.add("button", tr("Back"), go(step - 1));
+  out.add("button", tr("Leave the lesson"), "leave");
+  return out.done();
+}
+
+}  // namespace netsplit

@@ -1,0 +1,70 @@
+#include "web/model/nodes/answers.h"
+
+#include <algorithm>
+
+#include "web/base/format.h"
+#include "web/base/words.h"
+
+namespace netsplit {
+namespace {
+
+constexpr Duration kRecent = std::chrono::seconds{1};
+
+/// What roles call their sums.
+constexpr std::string_view kServed[] = {"ok", "known to be kept", "answered"};
+constexpr std::string_view kFailed[] = {"failed", "unknown", "given up"};
+constexpr std::string_view kRefused[] = {"turned away"};
+
+std::int64_t value_at(const FieldHistory::Field& field, std::size_t sample) {
+  const bool known = sample < field.values.size() && field.values[sample] != FieldHistory::kMissing;
+  return known ? field.values[sample] : 0;
+}
+
+/// A node that was restarted counts from nothing again.
+std::int64_t grown(const FieldHistory::Field& field, std::size_t from, std::size_t to) {
+  return std::max<std::int64_t>(0, value_at(field, to) - value_at(field, from));
+}
+
+}  // namespace
+
+void AnswerRings::follow(const Timeline& timeline, const RunIndex::Edition& edition) {
+  const FieldHistory& fields = timeline.fields();
+  answers_.resize(timeline.world().nodes());
+  if (fields.samples() == 0) return;
+  const auto now = static_cast<std::size_t>(timeline.world().now() / fields.every());
+  const std::size_t sample = std::min(now, fields.samples() - 1);
+  if (sample == sample_ && fields.samples() == samples_ && timeline.commands().size() == commands_ &&
+      edition == edition_)
+    return;
+  edition_ = edition;
+  sample_ = sample;
+  samples_ = fields.samples();
+  commands_ = timeline.commands().size();
+  const auto window = std::max<std::size_t>(1, static_cast<std::size_t>(kRecent / fields.every()));
+  const std::size_t from = sample - std::min(sample, window);
+  for (std::size_t i = 0; i < std::min(answers_.size(), fields.nodes()); ++i) {
+    answers_[i] = {};
+    for (const FieldHistory::Field& field : fields.fields(node_id(i))) {
+      const auto is_one_of = [&](const auto& names) {
+        return std::find(std::begin(names), std::end(names), field.path) != std::end(names);
+      };
+      if (is_one_of(kServed)) answers_[i].served += grown(field, from, sample);
+      if (is_one_of(kFailed)) answers_[i].failed += grown(field, from, sample);
+      if (is_one_of(kRefused)) answers_[i].refused += grown(field, from, sample);
+    }
+  }
+}
+
+std::string answer_words(const Answers& a) {
+  std::string words;
+  const auto add = [&](std::int64_t n, const char* what) {
+    if (n == 0) return;
+    words += (words.empty() ? "" : ", ") + format_count(static_cast<std::uint64_t>(n)) + " " + what;
+  };
+  add(a.served, tr("served"));
+  add(a.failed, tr("failed"));
+  add(a.refused, tr("refused"));
+  return words.empty() ? words : words + tr(" in the last second");
+}
+
+}  // namespace netsplit

@@ -1,0 +1,166 @@
+#include "web/model/run/run_index.h"
+
+#include <algorithm>
+#include <array>
+#include <string_view>
+#include <utility>
+
+namespace netsplit {
+namespace {
+
+void count(RunIndex::Bin& bin, const Recorder& recorder, const Record& r) {
+  ++bin.events;
+  bin.sent += r.kind == RecordKind::sent;
+  bin.dropped += r.kind == RecordKind::dropped;
+  if (r.kind != RecordKind::completed) return;
+  const Operation* op = find_operation(recorder, r.value);
+  if (!op) return;
+  bin.fail += op->outcome == Outcome::fail;
+  bin.unknown += op->outcome == Outcome::unknown;
+  if (op->outcome != Outcome::ok) return;
+  ++bin.ok;
+  bin.latency.add((r.time - op->invoked).count());
+}
+
+// Nodes that talk over connections, as those of a log do, have several times as many kinds of messages as there are hues, and the
+// first to appear matter least. So those that carry records come first, each with a hue of its own. TCP's come last, in grey.
+constexpr std::array<std::string_view, 4> kCarriers{"produce", "produce response", "fetch", "fetch response"};
+constexpr std::array<std::string_view, 5> kOfConnections{"connect", "connected", "connection reset", "tcp probe",
+                                                         "tcp gap"};
+constexpr std::size_t kGreyHue = 7;
+
+bool is_of_connections(const Label* kind) {
+  return std::find(kOfConnections.begin(), kOfConnections.end(), kind->name) != kOfConnections.end();
+}
+
+/// Which of the carriers it is; after them all others, and then those of connections.
+std::size_t rank_of_kind(const Label* kind) {
+  if (is_of_connections(kind)) return kCarriers.size() + 1;
+  return static_cast<std::size_t>(std::find(kCarriers.begin(), kCarriers.end(), kind->name) - kCarriers.begin());
+}
+
+bool over_connections(const std::vector<const Label*>& kinds) { return is_of_connections(kinds.back()); }
+
+void add_kind(std::vector<const Label*>& kinds, const Label* kind) {
+  const bool ranked = !kinds.empty() && over_connections(kinds);
+  const auto after = [&](const Label* other) { return rank_of_kind(other) > rank_of_kind(kind); };
+  kinds.insert(ranked ? std::find_if(kinds.begin(), kinds.end(), after) : kinds.end(), kind);
+}
+
+}  // namespace
+
+const Operation* find_operation(const Recorder& recorder, OpId id) {
+  const auto& all = recorder.operations();
+  const OpId first = recorder.first_operation();
+  return id < first || id - first >= all.size() ? nullptr : &all[id - first];
+}
+
+std::uint64_t run_stamp(const Timeline& timeline) {
+  Hasher h;
+  h.add(timeline.recorder().end());
+  h.add(static_cast<std::uint64_t>(timeline.furthest().count()));
+  h.add(timeline.fields().samples());
+  h.add(timeline.commands().size());
+  for (const Timeline::Branch& branch : timeline.branches()) h.add(branch.hash);
+  return h.value();
+}
+
+Served served(const RunIndex& index, Time from, Time to) {
+  const auto bins = index.bins();
+  const auto last = std::min(static_cast<std::size_t>(to / index.bin_width()), bins.size() - 1);
+  Served sum;
+  for (auto i = static_cast<std::size_t>(std::max(Time{}, from) / index.bin_width()); i <= last; ++i) {
+    sum.ok += bins[i].ok;
+    sum.bad += bins[i].fail + bins[i].unknown;
+  }
+  return sum;
+}
+
+void RunIndex::Bin::merge(const Bin& o) {
+  events += o.events;
+  sent += o.sent;
+  dropped += o.dropped;
+  ok += o.ok;
+  fail += o.fail;
+  unknown += o.unknown;
+  if (!o.latency.empty()) latency.merge(o.latency);
+}
+
+bool is_mark(RecordKind kind) {
+  switch (kind) {
+    case RecordKind::crashed:
+    case RecordKind::restarted:
+    case RecordKind::paused:
+    case RecordKind::resumed:
+    case RecordKind::created:
+    case RecordKind::removed:
+    case RecordKind::command:
+    case RecordKind::violated: return true;
+    default: return false;
+  }
+}
+
+void RunIndex::follow(const Recorder& recorder) {
+  recorder.for_each(seen_, recorder.end(), [&](RecordId id, const Record& r) {
+    take(recorder, id, r);
+    return true;
+  });
+  seen_ = recorder.end();
+}
+
+void RunIndex::clear() {
+  const std::uint32_t next = run_ + 1;
+  *this = RunIndex();
+  run_ = next;
+}
+
+RecordId RunIndex::same_until(const Edition& then) const {
+  if (then.run != run_) return 0;
+  RecordId until = kNoRecord;
+  for (std::size_t i = then.cuts; i < cuts_.size(); ++i) until = std::min(until, cuts_[i]);
+  return until;
+}
+
+void RunIndex::cut_off(const Recorder& recorder, RecordId from, Time at) {
+  cuts_.push_back(from);
+  const auto first = static_cast<std::size_t>(at / width_);
+  if (first >= kBins || from >= seen_) return;
+  std::fill(bins_.begin() + static_cast<std::ptrdiff_t>(first), bins_.end(), Bin{});
+  std::erase_if(marks_, [&](const Mark& m) { return m.record >= from; });
+  // The part of the bin that is still true is counted again.
+  recorder.for_each(recorder.first_at(width_ * static_cast<std::int64_t>(first)), from, [&](RecordId, const Record& r) {
+    count(bins_[first], recorder, r);
+    return true;
+  });
+  seen_ = from;
+}
+
+void RunIndex::take(const Recorder& recorder, RecordId id, const Record& r) {
+  while (r.time >= width_ * static_cast<std::int64_t>(kBins)) widen();
+  count(bins_[static_cast<std::size_t>(r.time / width_)], recorder, r);
+  if (is_mark(r.kind)) marks_.push_back({r.time, id, r.kind});
+  if (r.kind == RecordKind::sent && std::find(kinds_.begin(), kinds_.end(), r.label) == kinds_.end())
+    add_kind(kinds_, r.label);
+}
+
+void RunIndex::widen() {
+  for (std::size_t i = 0; i < kBins / 2; ++i) {
+    Bin both = std::move(bins_[2 * i]);
+    both.merge(bins_[2 * i + 1]);
+    bins_[i] = std::move(both);
+  }
+  std::fill(bins_.begin() + kBins / 2, bins_.end(), Bin{});
+  width_ *= 2;
+}
+
+std::uint64_t RunIndex::kind_number(const Label& kind) const {
+  const auto found = std::find(kinds_.begin(), kinds_.end(), &kind);
+  if (found == kinds_.end()) return 0;
+  if (!over_connections(kinds_)) return static_cast<std::uint64_t>(found - kinds_.begin());
+  const std::size_t rank = rank_of_kind(&kind);
+  if (rank != kCarriers.size()) return rank < kCarriers.size() ? rank : kGreyHue;
+  const auto first = std::find_if(kinds_.begin(), found, [&](const Label* k) { return rank_of_kind(k) == rank; });
+  return rank + static_cast<std::size_t>(found - first) % (kGreyHue - rank);
+}
+
+}  // namespace netsplit

@@ -1,0 +1,115 @@
+#include "web/model/sweep/cures.h"
+
+#include <algorithm>
+#include <chrono>
+
+#include "core/scenario/settings.h"
+#include "core/search/cure/cure_words.h"
+#include "web/base/words.h"
+
+namespace netsplit {
+namespace {
+
+constexpr std::uint64_t kEventsAtATime = 500;
+constexpr std::chrono::milliseconds kShareOfAFrame{12};
+
+}  // namespace
+
+void Cures::begin(const Scenario& scenario, const Scenario& opened) {
+  forget();
+  search_ = std::make_unique<search::CureSearch>(scenario, kSeeds);
+  texts_ = {scenario.text, opened.text};
+  running_ = true;
+  if (platform_.workers() == 0)
+    slices_ = std::make_unique<search::CureSlices>(*search_);
+  else
+    workers_.begin(*search_->round());
+}
+
+void Cures::stop() {
+  workers_.stop();
+  running_ = false;
+}
+
+void Cures::go_on() {
+  if (running_ || !search_ || finished()) return;
+  complaint_.clear();
+  running_ = true;
+  if (!slices_) workers_.go_on();
+}
+
+void Cures::forget() {
+  stop();
+  best_.clear();
+  texts_.clear();
+  slices_.reset();
+  search_.reset();
+  complaint_.clear();
+}
+
+void Cures::follow(const Scenario& scenario) {
+  if (std::find(texts_.begin(), texts_.end(), scenario.text) == texts_.end()) forget();
+}
+
+bool Cures::take(unsigned worker, std::string_view lines) {
+  const auto wrong = workers_.take(
+      worker, lines, [&](const std::string&, search::TrialResult result) { search_->take(std::move(result)); });
+  if (wrong) return fail(*wrong), false;
+  if (!workers_.running() || !workers_.finished()) return false;
+  if (search_->round())
+    workers_.begin(*search_->round());
+  else
+    workers_.stop();
+  return look();  // Another round may have moved what best() points to.
+}
+
+void Cures::shown(double now) {
+  if (!has_news(now)) return;
+  if (!slices_) look();
+  seen_.shown(search_->runs(), now);
+}
+
+void Cures::fail(std::string_view why) {
+  stop();
+  complaint_ = trf("The search for a cure cannot go on: {}", why);
+}
+
+bool Cures::advance() {
+  const auto begin = std::chrono::steady_clock::now();
+  while (std::chrono::steady_clock::now() - begin < kShareOfAFrame)
+    if (slices_->advance(kEventsAtATime)) break;
+  return look();
+}
+
+/// What is known by now. True when that is all.
+bool Cures::look() {
+  best_.clear();
+  for (const search::Tried* t : search_->best())
+    if (best_.size() < kMost) best_.push_back({t, search::measured_costs(*search_, *t)});
+  if (!finished()) return false;
+  running_ = false;
+  for (const Found& found : best_)
+    texts_.push_back(std::get<std::string>(with_settings(texts_.front(), found.cure->candidate.settings)));
+  return true;
+}
+
+std::vector<std::string> Cures::lines() const {
+  std::vector<std::string> lines;
+  if (!complaint_.empty()) lines.push_back(complaint_);
+  if (!search_) return lines;
+  if (!finished()) {
+    lines.push_back(trf("Trying cures: {} % done, {} runs", search_->permille() / 10, search_->runs()));
+  } else if (search_->nothing_to_cure()) {
+    lines.push_back(tr("Made anew, this run goes well: its claims hold, and clients are served."));
+  } else if (best_.empty()) {
+    lines.push_back(trf("None of the {} cures that were tried would have saved it.", search_->candidates()));
+  }
+  for (const Found& found : best_) {
+    const search::Tried& t = *found.cure;
+    lines.push_back(
+        trf("{}: saves {} of {} runs. It costs: {}.", t.candidate.name, t.saved, t.runs, t.candidate.costs));
+  }
+  return lines;
+}
+
+}  // namespace netsplit

@@ -1,0 +1,101 @@
+#include "web/views/common/log_marks.h"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+
+namespace netsplit {
+namespace {
+
+constexpr std::string_view kEndOfLog = "log end";
+
+LogMark::Kind kind_of_offset(std::string_view name) {
+  using Kind = LogMark::Kind;
+  if (name == "log start") return Kind::start;
+  if (name == kEndOfLog) return Kind::end;
+  if (name == "high watermark") return Kind::committed;
+  return name == "last stable offset" ? Kind::stable : Kind::reader;
+}
+
+}  // namespace
+
+bool is_offset(const Described& field) { return field.number && field.text.ends_with(" offset"); }
+
+bool has_offsets(const Described& group) {
+  return std::any_of(group.children.begin(), group.children.end(), is_offset);
+}
+
+std::vector<LogMark> marks_of(const Described& around) {
+  std::vector<LogMark> marks;
+  constexpr std::string_view kIndex = " index";
+  for (const Described& child : around.children) {
+    if (!child.number || *child.number < 0) continue;
+    const auto position = static_cast<std::uint64_t>(*child.number);
+    if (is_offset(child))
+      marks.push_back({child.name, position, kind_of_offset(child.name)});
+    else if (position > 0 && child.name.ends_with(kIndex) && child.name != "last index")  // Everybody sees the last.
+      marks.push_back({child.name.substr(0, child.name.size() - kIndex.size()), position});
+  }
+  return marks;
+}
+
+const Described& group_around(const Described& role, const Described& log) {
+  for (const Described& group : role.children)
+    for (const Described& item : group.children)
+      if (&item == &log && has_offsets(group)) return group;
+  return role;  // NOLINT(bugprone-return-const-ref-from-parameter): like its groups, it lives as long as the description
+}
+
+const Described* standing_in(const Described& group) {
+  if (group.children.empty()) return nullptr;
+  const Described& first = group.children.front();
+  return first.kind == Described::Kind::field && !first.number ? &first : nullptr;
+}
+
+std::size_t logs_left_out(const Described& role) {
+  for (const Described& item : role.children)
+    if (std::find(item.cells.begin(), item.cells.end(), kEndOfLog) != item.cells.end()) return item.children.size();
+  return 0;
+}
+
+std::string marks_in_words(const Described& group) {
+  const Described* standing = standing_in(group);
+  std::string out = standing ? standing->text : std::string();
+  for (const LogMark& mark : marks_of(group))
+    out += fmt::format("{}{} {}", out.empty() ? "" : ", ", mark.name, mark.position);
+  return out;
+}
+
+std::string logs_in_words(const Described& role) {
+  std::string out;
+  for (const Described& group : role.children)
+    if (has_offsets(group)) out += fmt::format("; {}: {}", group.name, marks_in_words(group));
+  return out;
+}
+
+void draw_offset(ImDrawList& out, const Theme& theme, LogMark::Kind kind, float x, float top, float bottom, float size,
+                 ImU32 reader) {
+  using Kind = LogMark::Kind;
+  const float half = size * 0.85f;
+  switch (kind) {
+    case Kind::entry: break;
+    case Kind::start:
+    case Kind::end: out.AddRectFilled({x - 1, top}, {x + 1, bottom}, theme.colours.muted); break;
+    case Kind::committed:
+      out.AddRectFilled({x - 1, top - size / 2}, {x + 1, bottom + size / 2}, theme.colours.text);
+      break;
+    case Kind::stable:
+      out.AddTriangleFilled({x - half, top - size}, {x + half, top - size}, {x, top + 1}, theme.tone(Tone::waiting));
+      break;
+    case Kind::reader:
+      out.AddTriangleFilled({x, bottom - 1}, {x + half, bottom + size}, {x - half, bottom + size}, reader);
+      break;
+  }
+}
+
+void draw_offset_key(ImDrawList& out, const Theme& theme, LogMark::Kind kind, ImVec2 centre, ImU32 reader) {
+  const float y = centre.y + (kind == LogMark::Kind::stable ? 6.0f : kind == LogMark::Kind::reader ? -6.0f : 0.0f);
+  draw_offset(out, theme, kind, centre.x, y - 4, y + 4, 5, reader);
+}
+
+}  // namespace netsplit

@@ -1,0 +1,50 @@
+#pragma once
+#include <cstdint>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "core/timeline/description.h"
+#include "web/base/widgets/theme.h"
+
+// The positions that a node names in a log. The stage, the inspector, the view of all logs and the text view read them here.
+namespace netsplit {
+
+/// Roles that answer this contract keep logs with offsets: only their scenarios are searched for such.
+inline constexpr std::string_view kLogContract = "log";
+
+struct LogMark {
+  /// An `entry` is named by its index: "commit index". All others are offsets, and stand before the cell of their position.
+  enum class Kind : std::uint8_t { entry, start, end, committed, stable, reader };
+  std::string name;
+  std::uint64_t position = 0;
+  Kind kind = Kind::entry;
+  bool operator==(const LogMark&) const = default;
+};
+
+/// Those among the fields of the group that a log is in.
+std::vector<LogMark> marks_of(const Described& around);
+/// A number whose unit is "offset".
+bool is_offset(const Described& field);
+/// A group with such fields: a replica of a partition.
+bool has_offsets(const Described& group);
+/// The group whose fields mark this log of the role.
+const Described& group_around(const Described& role, const Described& log);
+
+/// What a replica is, as its first field says it: "leader".
+const Described* standing_in(const Described& group);
+/// How many logs the role lists in a table only.
+std::size_t logs_left_out(const Described& role);
+
+/// "leader, log start 0, log end 57, high watermark 55"
+std::string marks_in_words(const Described& group);
+/// The same of each of its logs, after their names. Empty for a role that has none.
+std::string logs_in_words(const Described& role);
+
+/// The sign of an offset at `x`, on cells that reach from `top` to `bottom`. It stands out of them by `size`.
+void draw_offset(ImDrawList& out, const Theme& theme, LogMark::Kind kind, float x, float top, float bottom, float size,
+                 ImU32 reader);
+/// The same for a legend, around this point.
+void draw_offset_key(ImDrawList& out, const Theme& theme, LogMark::Kind kind, ImVec2 centre, ImU32 reader);
+
+}  // namespace netsplit

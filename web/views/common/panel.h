@@ -1,0 +1,53 @@
+#pragma once
+#include <vector>
+
+#include "core/scenario/scenario.h"
+#include "core/timeline/timeline.h"
+#include "web/base/fault_guard.h"
+#include "web/base/widgets/widgets.h"
+#include "web/model/futures/futures.h"
+#include "web/model/lesson/lesson_guide.h"
+#include "web/model/panes.h"
+#include "web/model/request.h"
+#include "web/model/run/playback.h"
+#include "web/model/run/previous_run.h"
+#include "web/model/run/run_index.h"
+#include "web/model/run/selection.h"
+#include "web/model/run/shrinking.h"
+#include "web/model/run/store_judge.h"
+#include "web/model/run/story.h"
+#include "web/model/sweep/cures.h"
+#include "web/model/sweep/sweeper.h"
+
+namespace netsplit {
+
+/// What a panel is drawn from, and where it says what the reader asked for.
+struct PanelContext {
+  Ui ui;
+  FaultGuard& faults;
+  const Timeline& timeline;
+  const Scenario& scenario;
+  const RunIndex& index;
+  const Playback& playback;
+  const RunVerdict& verdict;
+  const StoreJudge& judge;
+  const LessonGuide& lesson;
+  const Shrinking& shrinking;
+  const Sweeper& sweeper;
+  const Cures& cures;
+  const Futures& futures;
+  const PreviousRun* before;  ///< the run that was open before this one; null when this is the first
+  Selection& selection;
+  std::vector<Request>& requests;
+  PaneChoice panes;
+  bool phone = false;
+  bool seeking = false;  ///< on the way to a moment: what is shown is not yet it
+
+  const World& world() const { return timeline.world(); }
+  const Palette& colours() const { return ui.theme.colours; }
+  const Fonts& fonts() const { return ui.theme.fonts; }
+  /// Out of line: a list of requests takes half a second to compile.
+  void ask(Request&& request) const;
+};
+
+}  // namespace netsplit

@@ -1,0 +1,32 @@
+#pragma once
+#include <string>
+
+#include "web/model/draw/drawing.h"
+#include "web/views/common/panel.h"
+
+namespace netsplit {
+
+/// Beside the stage while a system is drawn: what can be added, and the chosen part with its name, its number and its lines. Each
+/// thing in it has a key, too.
+class DrawPanel {
+ public:
+  explicit DrawPanel(Drawing& drawing) : drawing_(drawing) {}
+  void draw(const PanelContext& context);
+
+ private:
+  void read_keys(const PanelContext& context);
+  void draw_title(const PanelContext& context);
+  void draw_kinds(const PanelContext& context);
+  void draw_part(const PanelContext& context, std::size_t part);
+  void draw_line(const PanelContext& context, std::size_t part, std::size_t line);
+  void draw_targets(const PanelContext& context);
+  std::size_t chosen(const PanelContext& context) const;
+
+  Drawing& drawing_;
+  std::string title_;  ///< as it is being typed
+  std::string title_of_;
+  std::string name_;
+  std::string name_of_;
+};
+
+}  // namespace netsplit

@@ -1,0 +1,47 @@
+#pragma once
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "core/edit/knobs.h"
+#include "web/views/common/panel.h"
+
+namespace netsplit {
+
+/// The settings of what is selected, as they are. A click on one opens its slider, and whoever turns it has the run made
+/// anew behind the picture.
+class KnobPanel {
+ public:
+  /// Draws into the current pane. Nothing where there is nothing to be set.
+  void draw_node(const PanelContext& context, NodeId id);
+  void draw_link(const PanelContext& context, NodeId from, NodeId to);
+  /// Of the run, its network and what happens in it.
+  void draw_run(const PanelContext& context);
+
+ private:
+  void follow(const PanelContext& context);
+  void draw_group(const PanelContext& context, const KnobGroup& group);
+  bool draw_chip(const PanelContext& context, const Knob& knob, float& used);
+  void draw_open(const PanelContext& context, const Knob& knob);
+  void draw_track(const PanelContext& context, const Knob& knob);
+  void draw_typed(const PanelContext& context, const Knob& knob);
+  void draw_before(const PanelContext& context) const;
+  void open(const PanelContext& context, const Knob& knob);
+  void turn(const PanelContext& context, const Knob& knob, std::int64_t value, bool held);
+  std::int64_t value_of(const Knob& knob) const {
+    return knob.path == open_ ? wanted_.value_or(knob.value) : knob.value;
+  }
+
+  std::string whole_;  ///< the group of which every setting is shown, by its title
+
+  std::string open_;        ///< the path of the one whose slider is open
+  std::uint64_t hold_ = 0;  ///< another number each time that one is opened
+  std::vector<std::int64_t> stops_;
+  std::optional<std::int64_t> wanted_;  ///< asked for, though the run on the screen may still have another value
+  std::string typed_;
+  bool typing_ = false;  ///< the keyboard is on its way to the text
+  bool dragging_ = false;
+};
+
+}  // namespace netsplit

@@ -1,0 +1,39 @@
+#pragma once
+#include <memory>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "core/search/why/why.h"
+#include "web/views/common/view.h"
+
+namespace netsplit {
+
+/// Why the open run went wrong, in sentences that lead to their moments; what would have saved it; and both as a page for a wiki.
+/// All of it is found out a little in each frame, from runs of its own.
+class WhyView final : public View {
+ public:
+  void draw(const PanelContext& context) override;
+  std::vector<std::string> lines() const override { return lines_; }
+  std::string probe() const override;
+
+ private:
+  void begin(const PanelContext& context);
+  bool is_about(const PanelContext& context) const;
+  void work(const PanelContext& context);
+  void tell(const Cures& cures);
+  void draw_explanations(const PanelContext& context);
+  void draw_buttons(const PanelContext& context);
+  void draw_cures(const PanelContext& context);
+
+  std::optional<Scenario> scenario_;  ///< of the run that was asked about
+  std::size_t commands_ = 0;          ///< of that run, by hand
+  Time until_{};
+  std::unique_ptr<search::Inquiry> inquiry_;  ///< `scenario_` outlives it
+  bool known_ = false;
+  bool tried_ = false;     ///< all cures
+  std::size_t cures_ = 0;  ///< that would have helped
+  std::vector<std::string> lines_;
+};
+
+}  // namespace netsplit

@@ -1,0 +1,68 @@
+#pragma once
+#include <array>
+#include <memory>
+#include <optional>
+#include <vector>
+
+#include "web/views/common/time_track.h"
+#include "web/views/common/view.h"
+#include "web/views/plots/chart.h"
+
+struct ImPlotContext;
+
+namespace netsplit {
+
+/// Plots of the run in one column, over one axis of time: what operations, messages and the fields that roles describe
+/// did. Their cursor is the run's moment.
+class PlotsView final : public View {
+ public:
+  explicit PlotsView(std::shared_ptr<TimeWindow> window);
+  ~PlotsView() override;
+
+  void draw(const PanelContext& context) override;
+  void draw_tools(const PanelContext& context, float right, float y) override;
+  ImVec2 padding() const override { return {0, 0}; }
+  std::optional<std::pair<Time, Time>> stretch() const override { return std::pair(window_->from(), window_->to()); }
+
+ private:
+  /// What was gathered for a plot last.
+  struct Gathered {
+    std::uint64_t stamp = 0;
+    Time from{};
+    Time to{};
+    std::size_t parts = 0;
+    ChartData data;
+  };
+  struct Chart {
+    ChartChoice choice;
+    Gathered own;
+    Gathered ghost;  ///< of the run whose curves lie behind those of this one
+  };
+  void follow(const PanelContext& context);
+  void show(const std::vector<ChartChoice>& choices);
+  bool shows(const ChartChoice& choice) const;
+  void toggle(const ChartChoice& choice);
+  void toggle_each(const std::string& path, const FieldHistory& fields);
+  void gather(Gathered& into, const ChartChoice& choice, const Timeline& timeline, const RunIndex& index,
+              std::uint64_t stamp, float width) const;
+  ChartAnswer draw_one(const PanelContext& context, Chart& chart, const TimeTrack& track, const std::string& id,
+                       Rect rect);
+  void draw_column(const PanelContext& context, const TimeTrack& track);
+  float draw_buttons(const PanelContext& context, float right, float y);
+  void draw_chooser(const PanelContext& context);
+  void draw_run_choices(const PanelContext& context);
+  void draw_field_choices(const PanelContext& context);
+
+  std::shared_ptr<TimeWindow> window_;
+  ImPlotContext* plots_ = nullptr;
+  std::vector<Chart> charts_;
+  bool chosen_ = false;  ///< by the reader, rather than by what the run has
+  std::string scenario_;
+  std::uint64_t stamp_ = 0;
+  std::uint64_t ghost_stamp_ = 0;
+  std::size_t usual_samples_ = 0;  ///< for how many samples the usual plots were found
+  std::optional<Time> hovered_;    ///< in one of the plots: all of them tell their values then
+  std::array<char, 64> search_{};
+};
+
+}  // namespace netsplit

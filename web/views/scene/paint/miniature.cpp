@@ -1,0 +1,180 @@
+#include "web/views/scene/paint/miniature.h"
+
+#include <algorithm>
+
+namespace netsplit {
+namespace {
+
+constexpr float kShare = 0.64f;                ///< of the room between nodes that names would need
+constexpr float kMargin = 12;                  ///< of its box, left free
+constexpr float kAspect = 1.7f;                ///< of every picture
+constexpr std::uint64_t kMostEvents = 60'000;  ///< a picture is not worth more
+constexpr Duration kPatience = ms(60);         ///< to see something on its way
+constexpr std::size_t kTelling = 2;            ///< so many messages on their way make a picture of something at work
+
+TimelineLimits small_limits(const Scenario& scenario) {
+  TimelineLimits limits{scenario.limits(scenario.until)};
+  limits.max_steps = std::min(limits.max_steps, kMostEvents);
+  limits.record_bytes = 1u << 20;
+  limits.history_bytes = 1u << 16;
+  limits.keyframe_bytes = 1u << 18;
+  return limits;
+}
+
+/// What a picture shows at a glance.
+bool is_loud(const Command& command) {
+  return std::holds_alternative<command::Crash>(command) || std::holds_alternative<command::Cut>(command);
+}
+
+bool is_fault(const Command& command) {
+  return is_loud(command) || std::holds_alternative<command::Pause>(command) ||
+         std::holds_alternative<command::Slow>(command) || std::holds_alternative<command::StepClock>(command) ||
+         std::holds_alternative<command::DriftClock>(command) || std::holds_alternative<command::Degrade>(command);
+}
+
+/// A slow machine is like any other at first: what that leads to is seen when it ends.
+Time seen_at(const std::vector<ScriptedCommand>& script, const ScriptedCommand& fault) {
+  const auto* slow = std::get_if<command::Slow>(&fault.command);
+  const auto ends = [&](const ScriptedCommand& s) {
+    const auto* other = std::get_if<command::Slow>(&s.command);
+    return slow && other && s.at > fault.at && other->node == slow->node && other->factor == Ratio::one();
+  };
+  const auto end = std::find_if(script.begin(), script.end(), ends);
+  return end == script.end() ? fault.at : end->at;
+}
+
+/// All that a picture is made of refers to one another.
+struct Drawn {
+  Drawn(const StageContext& c, const Layout& layout, const Standings& standings, const Traffic& traffic,
+        const Pick& hovered, const UsedLinks& used, const Box& pane)
+      : context(c),
+        camera(fitted(pane, layout)),
+        frame(compose(context, layout, camera, used, load)),
+        picture{context, layout, camera, frame, standings, traffic, load, follow, hovered, pane, {}} {}
+  Drawn(const Drawn&) = delete;
+  Drawn& operator=(const Drawn&) = delete;
+
+  static Camera fitted(const Box& pane, const Layout& layout) {
+    Camera camera;
+    camera.set_pane(pane, layout.box);
+    return camera;
+  }
+
+  StageContext context;
+  Camera camera;
+  LinkLoad load;  ///< none: so small a picture shows only what moves
+  Follow follow;
+  Frame frame;
+  Picture picture;
+};
+
+}  // namespace
+
+std::optional<Time> first_fault(const Scenario& scenario) {
+  const auto& script = scenario.spec.script;
+  for (const auto wanted : {is_loud, is_fault}) {
+    const auto found = std::find_if(script.begin(), script.end(), [&](const auto& s) { return wanted(s.command); });
+    if (found != script.end()) return seen_at(script, *found);
+  }
+  return std::nullopt;
+}
+
+Miniature::Miniature(std::shared_ptr<const Scenario> scenario)
+    : scenario_(std::move(scenario)),
+      timeline_(scenario_->spec, small_limits(*scenario_)),
+      layout_(compacted(lay_out_system(timeline_.world(), *scenario_, kAspect), kShare)),
+      target_(first_fault(*scenario_)) {
+  // A moment later, so that what was on its way is seen to be lost.
+  if (target_) *target_ += std::clamp(typical(scenario_->spec.network.fallback.latency), us(10), ms(10));
+}
+
+Miniature::~Miniature() = default;
+
+void Miniature::gather() {
+  used_.follow(timeline_.recorder(), timeline_.world().nodes());
+  index_.follow(timeline_.recorder());
+  standings_.follow(timeline_);
+  const World& world = timeline_.world();
+  std::size_t there = 0;
+  for (std::size_t i = 0; i < world.nodes(); ++i) there += world.state(node_id(i)) != HostState::absent;
+  if (there != layout_.seen()) layout_ = compacted(lay_out_system(world, *scenario_, kAspect), kShare);
+}
+
+bool Miniature::is_telling() const {
+  if (timeline_.world().packets_in_flight() < kTelling) return false;
+  if (target_) return true;
+  for (std::size_t i = 0; i < timeline_.world().nodes(); ++i)
+    if (standings_.of(node_id(i)).tone == Tone::good) return true;
+  return false;
+}
+
+bool Miniature::advance(std::uint64_t events) {
+  if (ready_) return true;
+  if (target_ && timeline_.world().now() < *target_) {
+    const bool arrived = timeline_.seek(*target_, events);
+    gather();
+    if (!arrived && !timeline_.finished()) return false;
+    return ready_ = is_telling() || timeline_.finished();
+  }
+  for (std::uint64_t i = 0; i < events; ++i) {
+    const bool over = !timeline_.step_forward() || (target_ && now() > *target_ + kPatience);
+    // Asking every node what it is costs more than an event.
+    if (i % 8 == 0) gather();
+    if (!over && !is_telling()) continue;
+    // Nothing is ever on its way, as when all have crashed: then it is the fault itself that is shown.
+    if (over && target_) timeline_.seek(*target_);
+    gather();
+    return ready_ = true;
+  }
+  return false;
+}
+
+void Miniature::play(double seconds) {
+  if (!ready_) return;
+  played_ = true;
+  const auto passed = static_cast<std::int64_t>(seconds * scenario_->view.speed * 1e9);
+  timeline_.seek(now() + Duration(passed), 2'000);
+  gather();
+}
+
+void paint_miniatures(std::span<PlacedMiniature> placed, const Ui& ui, Painter& painter, ImDrawList& list,
+                      FaultGuard& faults) {
+  painter.strokes.clear();
+  painter.lines.clear();
+  painter.packets.clear();
+  painter.nodes.clear();
+  std::vector<std::unique_ptr<Drawn>> drawn(placed.size());
+  const auto draw_each = [&](const auto& draw) {
+    for (std::size_t i = 0; i < placed.size(); ++i) {
+      const int clips = list._ClipRectStack.Size;
+      if (placed[i].fault.empty()) placed[i].fault = faults.attempt(placed[i].part, [&] { draw(i); }).value_or("");
+      while (list._ClipRectStack.Size > clips) list.PopClipRect();
+    }
+  };
+  draw_each([&](std::size_t i) {
+    Miniature& mini = *placed[i].picture;
+    mini.traffic_.follow(mini.timeline_);
+    const StageContext context{.timeline = mini.timeline_,
+                               .scenario = *mini.scenario_,
+                               .selection = mini.selection_,
+                               .ui = ui,
+                               .index = mini.index_,
+                               .reduced_motion = !mini.played_,
+                               .embed = true,
+                               .bare = true};
+    drawn[i] = std::make_unique<Drawn>(context, mini.layout_, mini.standings_, mini.traffic_, mini.hovered_, mini.used_,
+                                       placed[i].pane.grown(-kMargin));
+    paint_areas(drawn[i]->picture, list);
+    paint_area_names(drawn[i]->picture, list);
+    add_marks(drawn[i]->picture, painter);
+  });
+  painter.queue(list);
+  draw_each([&](std::size_t i) {
+    // The line of a cut goes on as far as the eye does.
+    list.PushClipRect(px(placed[i].pane.min), px(placed[i].pane.max), true);
+    paint_details(drawn[i]->picture, list);
+    paint_cuts(drawn[i]->picture, list);
+  });
+}
+
+}  // namespace netsplit

@@ -1,0 +1,97 @@
+#pragma once
+#include <algorithm>
+#include "web/base/render/painter.h"
+#include "web/model/nodes/follow.h"
+#include "web/model/nodes/standings.h"
+#include "web/model/nodes/traffic.h"
+#include "web/views/scene/paint/frame.h"
+#include "web/views/scene/paint/pick.h"
+
+namespace netsplit {
+
+inline ImVec2 px(Point p) { return {p.x, p.y}; }
+inline Point point(ImVec2 v) { return {v.x, v.y}; }
+
+/// All that painting a frame needs to know.
+struct Picture {
+  const StageContext& context;
+  const Layout& layout;
+  const Camera& camera;
+  const Frame& frame;
+  const Standings& standings;
+  const Traffic& traffic;
+  const LinkLoad& load;
+  const Follow& follow;
+  const Pick& hovered;
+  Box pane;
+  std::span<const Box> buttons;  ///< lie over the picture: no name goes under them
+
+  const World& world() const { return context.timeline.world(); }
+  const Theme& theme() const { return context.ui.theme; }
+  const Palette& colours() const { return context.ui.theme.colours; }
+  const Fonts& fonts() const { return context.ui.theme.fonts; }
+  bool selected(NodeId id) const { return context.selection.is_node(id); }
+};
+
+/// How a node looks: one place decides it for the disc, the glyph and the words.
+struct NodeLook {
+  Tone tone = Tone::plain;
+  std::string_view word;  ///< "leader", "crashed", "paused"
+  const char* glyph = nullptr;
+  bool down = false;
+  bool paused = false;
+  bool slow = false;
+  bool broke_a_claim = false;
+};
+NodeLook look_of(const Picture& picture, NodeId node);
+
+/// Regions and zones, at the very back.
+void paint_areas(const Picture& picture, ImDrawList& list);
+/// What they are called, in a corner of each; over the lines that cross it.
+void paint_area_names(const Picture& picture, ImDrawList& list);
+/// Where that stands; nothing when the area is too narrow for it.
+std::optional<Box> box_of_area_name(const Picture& picture, const LayoutArea& area);
+float area_corner(const Picture& picture, const LayoutArea& area);
+/// Lines, packets and discs, after what the painter holds already.
+void add_marks(const Picture& picture, Painter& painter);
+/// The same in place of it.
+void fill_painter(const Picture& picture, Painter& painter);
+/// Glyphs, badges, clocks, queues.
+void paint_details(const Picture& picture, ImDrawList& list);
+/// What waits at the nodes, how their requests ended lately, and clocks that are wrong.
+void paint_gauges(const Picture& picture, ImDrawList& list);
+/// The requests and tasks that wait at a node, as a pile beside it, and where that stands; nothing when there are none.
+void paint_pile(const Picture& picture, ImDrawList& list, NodeId node);
+std::optional<Box> box_of_pile(const Picture& picture, NodeId node);
+/// What its bricks mean, from this point on. Returns how wide that is; 0 when it needn't be told.
+float paint_pile_legend(const Picture& picture, ImDrawList& list, Point at);
+/// The node is in sight, and large enough for something beside it.
+bool has_gauges(const Picture& picture, NodeId node);
+/// Rings of nodes at which all requests of the last second were served.
+void add_whole_rings(const Picture& picture, Painter& painter);
+/// How requests ended there in the last second, as a ring around it, where some failed.
+void paint_answers(const Picture& picture, ImDrawList& list, NodeId node);
+/// How far outside of a disc that ring is. Names stand behind it.
+inline float ring_room(float disc) { return std::clamp(disc * 0.36f, 3.0f, 8.0f); }
+/// Requests that were asked again, on their way and where they wait.
+ImU32 colour_of_again(const Theme& theme);
+/// Where they stand.
+void add_gauges(const Picture& picture, std::vector<Box>& taken);
+/// Names and what they say; the lines of `under` are interrupted for them. Returns what must not be written over: discs and names.
+std::vector<Box> paint_names(const Picture& picture, Painter& under, ImDrawList& list);
+/// The followed message, over all others; its way so far goes into the painter.
+void paint_follow(const Picture& picture, ImDrawList& list);
+void add_trail(const Picture& picture, Painter& painter);
+/// Where the followed message is, on its way or with a node; nullopt when none is followed.
+std::optional<Point> followed_at(const Frame& frame, const Timeline& timeline, const Follow& follow);
+/// Its story, in a strip at the foot of the pane. Returns where the button is that ends it.
+Box paint_story(const Picture& picture, ImDrawList& list);
+float follow_height(const StageContext& context, float width);
+/// Why packets were dropped.
+void paint_reasons(const Picture& picture, std::span<const Box> taken, ImDrawList& list);
+/// The lines of the cuts, without their buttons.
+void paint_cuts(const Picture& picture, ImDrawList& list);
+
+void paint_dashed(ImDrawList& list, Point a, Point b, ImU32 colour, float width, float dash);
+
+}  // namespace netsplit

@@ -1,0 +1,279 @@
+#include "web/views/scene/stage.h"
+
+#include <algorithm>
+#include <optional>
+#include <utility>
+
+#include "core/protocols/console_of.h"
+#include "imgui_internal.h"
+#include "web/base/words.h"
+#include "web/model/nodes/node_actions.h"
+#include "web/views/scene/paint/tips.h"
+#include "web/views/scene/stage_scene.h"
+
+namespace netsplit {
+namespace {
+
+constexpr double kTipDelay = 0.35;  ///< seconds of rest before a node or a link tells about itself
+
+Box pane_of(ImVec2 min, ImVec2 max) { return {point(min), point(max)}; }
+
+/// Differs when anything differs that the layout depends on: also after a file was edited and read again.
+std::uint64_t fingerprint_of(const StageContext& context) {
+  Hasher h;
+  netsplit::hash_into(h, context.scenario.name);
+  netsplit::hash_into(h, context.scenario.view.layout);
+  for (const HostSpec& host : context.timeline.world().hosts())
+    for (const std::string* text : {&host.name, &host.region, &host.zone, &host.rack, &host.role_name})
+      h.add(fnv1a(*text));
+  return h.value();
+}
+
+/// Differs when other nodes are there.
+std::uint64_t presence_of(const World& world) {
+  Hasher h;
+  for (std::size_t i = 0; i < world.nodes(); ++i)
+    if (world.state(node_id(i)) == HostState::absent) h.add(i + 1);
+  return h.value();
+}
+
+}  // namespace
+
+void Stage::Scene::refresh(const StageContext& context) {
+  const World& world = context.timeline.world();
+  const float aspect = pane.size().x / std::max(1.0f, pane.size().y);
+  const int shape_now = aspect > 1.25f ? 1 : aspect < 0.8f ? -1 : 0;
+  const std::uint64_t fingerprint_now = fingerprint_of(context);
+  const bool another = fingerprint_now != fingerprint;
+  if (another) {
+    fingerprint = fingerprint_now;
+    if (!looks_there) camera.fit();
+    gestures = Gestures();
+    menus = Menus();
+    standings.clear();
+    shelves.reset();
+    const Console* console = console_of(world.hosts());
+    tenants = console ? std::make_unique<Tenants>(*console) : nullptr;
+    logs = 1;
+    traffic = Traffic();
+    used = UsedLinks();
+    load = LinkLoad();
+    follow.end();
+    hovered = Pick();
+  }
+  looks_there = false;
+  const std::uint64_t presence_now = presence_of(world);
+  if (another || shape_now != shape || presence_now != presence) {
+    layout = lay_out_system(world, context.scenario, aspect, logs);
+    frame = Frame();
+  }
+  shape = shape_now;
+  presence = presence_now;
+  standings.follow(context.timeline);
+  if (shelves || (!tenants && !layout.shelves.empty())) follow_logs(context, aspect);
+  traffic.follow(context.timeline, context.index.edition());
+  follow.step(context.timeline, context.index.edition(), context.selection);
+  used.follow(context.timeline.recorder(), world.nodes());
+  load.follow(context.timeline, load_window(context.scenario), context.index.edition());
+  const float margin = context.embed || shelves || tenants || pane.size().x < 420 ? 6.0f : 24.0f;
+  Box clear = pane;
+  clear.max.y -=
+      follow.on() && !context.bare ? follow_height(context, pane.size().x) : legend_height(context, pane.size().x);
+  if (shelves) shelves->place_legend(context, clear);
+  if (tenants) tenants->follow(context, layout, standings, clear);
+  place_tools(context, clear, margin);
+  camera.set_pane(overlay.picture, layout.box);
+}
+
+// Not inlined, as the next one: the first part of the program does without them.
+[[gnu::noinline]] void Stage::Scene::follow_logs(const StageContext& context, float aspect) {
+  if (!shelves) shelves = std::make_unique<Shelves>();
+  shelves->follow(context.timeline.world(), layout, standings);
+  if (shelves->most() <= logs) return;
+  logs = shelves->most();
+  layout = lay_out_system(context.timeline.world(), context.scenario, aspect, logs);
+  frame = Frame();
+}
+
+/// A shelf hides the links that pass under it.
+[[gnu::noinline]] void Stage::Scene::point_at_logs(const StageContext& context, bool inside) {
+  shelves->place(context.ui.theme, layout, camera);
+  const Point pointer = point(ImGui::GetIO().MousePos);
+  const bool on_shelf = inside && shelves->node_at(pointer) != kNobody;
+  if (on_shelf && hovered.kind == Pick::Kind::link) hovered = Pick();
+  const bool free = on_shelf && hovered.kind == Pick::Kind::nothing;
+  pointed_anew = shelves->point_at(free ? std::optional(pointer) : std::nullopt);
+}
+
+void Stage::Scene::point_at(const StageContext& context, bool inside) {
+  const Pick before = hovered;
+  const bool busy = gestures.dragging() || menus.is_open();
+  hovered = inside && !busy ? pick(frame, point(ImGui::GetIO().MousePos), gestures.slack()) : Pick();
+  if (shelves) point_at_logs(context, inside && !busy);
+  if (tenants) tenants->place(layout, camera, inside && !busy, hovered);
+  hover_changed = !(hovered == before);
+  if (hover_changed) hovered_since = context.real_seconds;
+  if (hovered.kind != Pick::Kind::nothing && !gestures.cutting()) ImGui::SetMouseCursor(ImGuiMouseCursor_Hand);
+}
+
+void Stage::Scene::act_on(const StageContext& context, const Gestures::Action& action, std::vector<Command>& commands) {
+  using Kind = Gestures::Action::Kind;
+  switch (action.kind) {
+    case Kind::none: break;
+    case Kind::click:
+      if (tenants && tenants->click(context, action.on)) break;
+      if (shelves && (action.on.kind == Pick::Kind::nothing || action.on.kind == Pick::Kind::link))
+        if (const NodeId keeper = shelves->node_at(point(ImGui::GetIO().MousePos)); keeper != kNobody) {
+          context.selection.node(keeper);
+          break;
+        }
+      if (action.on.kind == Pick::Kind::node) context.selection.node(action.on.node);
+      if (action.on.kind == Pick::Kind::packet) context.selection.record(action.on.packet);
+      if (action.on.kind == Pick::Kind::link) context.selection.link(action.on.node, action.on.peer);
+      if (action.on.kind == Pick::Kind::link) menus.open(action.on);
+      if (action.on.kind == Pick::Kind::nothing) context.selection.clear();
+      break;
+    case Kind::menu:
+      if (action.on.kind == Pick::Kind::node) context.selection.node(action.on.node);
+      if (action.on.kind != Pick::Kind::nothing) menus.open(action.on);
+      break;
+    case Kind::fit: camera.fit(); break;
+    case Kind::cut: {
+      command::Cut cut{fresh_cut_name(context.timeline.world()), {}, {}, false};
+      for (std::size_t i = 0; i < frame.stations.size(); ++i)
+        if (frame.stations[i].seen())
+          (is_left_of(action.stroke, frame.stations[i].centre) ? cut.from : cut.to).push_back(node_id(i));
+      if (!cut.from.empty() && !cut.to.empty()) commands.push_back(std::move(cut));
+      break;
+    }
+  }
+}
+
+/// A followed message that moves is kept in the pane; while time stands still the reader may look elsewhere.
+void Stage::Scene::go_along(const StageContext& context) {
+  const Time now = context.timeline.world().now();
+  const bool moves = std::exchange(followed_to, now) != now;
+  const auto at = followed_at(frame, context.timeline, follow);
+  if (!at || !moves || camera.fitted() || gestures.dragging()) return;
+  const Box room = overlay.picture.grown(-0.2f * std::min(overlay.picture.size().x, overlay.picture.size().y));
+  const Point wish{std::clamp(at->x, room.min.x, room.max.x), std::clamp(at->y, room.min.y, room.max.y)};
+  if (wish == *at) return;
+  camera.pan(wish - *at);
+  frame = compose(context, layout, camera, used, load, std::move(frame));
+}
+
+void Stage::Scene::paint(const StageContext& context) {
+  ImDrawList& list = *ImGui::GetWindowDrawList();
+  std::vector<Box> covered = buttons;
+  if (shelves) shelves->add_boxes(covered);
+  if (tenants) tenants->add_boxes(covered);
+  const Picture picture{context, layout, camera, frame, standings, traffic, load, follow, hovered, pane, covered};
+  paint_areas(picture, list);
+  fill_painter(picture, painter);
+  tenants ? tenants->paint(picture, painter, list) : painter.queue(list);
+  if (shelves) shelves->paint(picture, painter, list);
+  paint_details(picture, list);
+  paint_walk(picture, walk, list);
+  paint_follow(picture, list);
+  paint_cuts(picture, list);
+  paint_area_names(picture, list);
+  taken = paint_names(picture, painter, list);
+  paint_reasons(picture, taken, list);
+  if (shelves) shelves->paint_key(picture, list);
+  const bool telling = follow.on() && !context.bare;
+  if (telling)
+    end_follow = paint_story(picture, list);
+  else if (tenants)
+    tenants->paint_key(picture, list);
+  else
+    paint_legend(picture, list);
+  if (gestures.stroke()) paint_stroke(picture, *gestures.stroke(), list);
+  if (frame.stations.empty()) {
+    const std::string_view text = tr("This scenario has no nodes yet.");
+    const float width = text_width(picture.fonts().regular14, text);
+    draw_text(list, picture.fonts().regular14, px(pane.centre() - Point{width / 2, 8}), picture.colours().muted, text);
+  }
+  const bool at_rest = hovered.kind == Pick::Kind::packet || context.real_seconds - hovered_since > kTipDelay;
+  waits_for_tip = hovered.kind != Pick::Kind::nothing && !at_rest;
+  // Of the selected node the inspector tells more.
+  const bool told = hovered.kind == Pick::Kind::node && context.selection.is_node(hovered.node) && !context.embed;
+  if (at_rest && !told && !gestures.touching()) paint_tip(picture);
+  if (shelves && !gestures.touching()) shelves->paint_tip(picture);
+  if (tenants && !gestures.touching()) tenants->paint_tip(picture);
+}
+
+Stage::Stage() : scene_(std::make_unique<Scene>()) {}
+Stage::~Stage() = default;
+
+void Stage::draw(const StageContext& context, ImVec2 min, ImVec2 max, std::vector<Command>& commands) {
+  if (max.x - min.x < 8 || max.y - min.y < 8) return;
+  Scene& s = *scene_;
+  s.pane = pane_of(min, max);
+  s.refresh(context);
+  ImGui::PushClipRect(min, max, true);
+  ImGui::SetCursorScreenPos(min);
+  ImGui::SetNextItemAllowOverlap();
+  // The keyboard stops at the nodes, not at the ground between them.
+  ImGui::PushItemFlag(ImGuiItemFlags_NoNav | ImGuiItemFlags_NoTabStop, true);
+  ImGui::InvisibleButton(
+      "stage", {max.x - min.x, max.y - min.y},
+      ImGuiButtonFlags_MouseButtonLeft | ImGuiButtonFlags_MouseButtonRight | ImGuiButtonFlags_MouseButtonMiddle);
+  ImGui::PopItemFlag();
+  const bool inside = ImGui::IsItemHovered();
+  s.gestures.move_camera(s.camera, inside, ImGui::IsItemActive());
+  s.frame = compose(context, s.layout, s.camera, s.used, s.load, std::move(s.frame));
+  s.go_along(context);
+  s.point_at(context, inside);
+  const Gestures::Action action = s.gestures.read(s.frame, inside, context.real_seconds);
+  s.act_on(context, action, commands);
+  if (const auto node = s.walk.step(context, s.frame)) s.menus.open({Pick::Kind::node, *node, kNobody, kNoRecord});
+  s.place_buttons(context);
+  s.paint(context);
+  s.draw_buttons(context, commands);
+  s.menus.draw(context, s.load, commands);
+  if (const auto message = s.menus.take_followed()) {
+    context.selection.record(*message);
+    follow(*message);
+  }
+  ImGui::PopClipRect();
+}
+
+bool Stage::animating() const {
+  const Scene& s = *scene_;
+  if (s.shelves && (s.pointed_anew || !s.shelves->up_to_date())) return true;
+  if (s.tenants && s.tenants->animating()) return true;
+  return s.waits_for_tip || s.hover_changed || s.gestures.holding() || s.menus.is_moving() || !s.standings.up_to_date();
+}
+
+void Stage::follow(RecordId message) { scene_->follow.begin(message); }
+RecordId Stage::followed() const { return scene_->follow.on() ? scene_->follow.message() : kNoRecord; }
+
+void Stage::pinch(const TwoFingers::Move& move) {
+  scene_->gestures.cancel();
+  if (move.factor == 1 && move.by == Point{}) return;
+  if (!scene_->pane.contains(move.where)) return;
+  scene_->camera.zoom_at(move.where, move.factor);
+  scene_->camera.pan(move.by);
+}
+void Stage::walk() { scene_->walk.begin(); }
+void Stage::fit() { scene_->camera.fit(); }
+void Stage::on_context_lost() {
+  scene_->painter.forget();
+  if (scene_->shelves) scene_->shelves->forget_context();
+  if (scene_->tenants) scene_->tenants->forget_context();
+}
+void Stage::on_context_restored() { on_context_lost(); }
+std::string Stage::view() const { return scene_->camera.text(); }
+void Stage::set_view(std::string_view view) {
+  scene_->camera.set_text(view);
+  scene_->looks_there = true;
+}
+
+std::span<const Box> Stage::taken() const { return scene_->taken; }
+
+ImVec2 Stage::node_position(NodeId node) const {
+  const auto& stations = scene_->frame.stations;
+  return index_of(node) < stations.size() ? px(stations[index_of(node)].centre) : ImVec2{-1, -1};
+}
+
+}  // namespace netsplit

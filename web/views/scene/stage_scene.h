@@ -1,0 +1,72 @@
+#pragma once
+#include <cstdint>
+#include <memory>
+#include <vector>
+
+#include "web/views/scene/gestures.h"
+#include "web/views/scene/layout/overlay.h"
+#include "web/views/scene/menus.h"
+#include "web/views/scene/paint/shelves.h"
+#include "web/views/scene/paint/tenants.h"
+#include "web/views/scene/stage.h"
+#include "web/views/scene/walk.h"
+
+namespace netsplit {
+
+/// All that a stage keeps from one frame to the next. Only the stage's own sources include this.
+struct Stage::Scene {
+  // What the layout was made for.
+  std::uint64_t fingerprint = 0;
+  std::uint64_t presence = 0;
+  int shape = 0;
+  std::size_t logs = 1;
+
+  Layout layout;
+  Camera camera;
+  Box pane;
+  Overlay overlay;
+  Walk walk;
+  std::vector<Box> buttons;  ///< over the picture
+  Box end_follow;            ///< the button that ends following
+  Box badge;
+  std::vector<Box> taken;
+  Painter painter;
+  Standings standings;
+  std::unique_ptr<Shelves> shelves;  ///< null unless nodes keep logs
+  std::unique_ptr<Tenants> tenants;  ///< null unless there is a cluster with a console
+  Traffic traffic;
+  UsedLinks used;
+  LinkLoad load;
+  Follow follow;
+  Time followed_to{};        ///< the camera went along until then
+  bool looks_there = false;  ///< a link has said where to look
+  Frame frame;
+  Gestures gestures;
+  Menus menus;
+  Pick hovered;
+  double hovered_since = 0;
+  bool waits_for_tip = false;
+  bool hover_changed = false;
+  bool pointed_anew = false;  ///< at another log
+
+  // stage.cpp
+  void refresh(const StageContext& context);
+  void follow_logs(const StageContext& context, float aspect);
+  void point_at(const StageContext& context, bool inside);
+  void point_at_logs(const StageContext& context, bool inside);
+  void act_on(const StageContext& context, const Gestures::Action& action, std::vector<Command>& commands);
+  void go_along(const StageContext& context);
+  void paint(const StageContext& context);
+
+  // stage_buttons.cpp
+  void place_tools(const StageContext& context, const Box& clear, float margin);
+  void place_badge(const StageContext& context);
+  void place_buttons(const StageContext& context);
+  void draw_badge(const StageContext& context) const;
+  void draw_buttons(const StageContext& context, std::vector<Command>& commands);
+  void tool_buttons(const StageContext& context);
+  void heal_buttons(const StageContext& context, std::vector<Command>& commands);
+  const Station* chosen_station(const StageContext& context) const;
+};
+
+}  // namespace netsplit
