@@ -74,8 +74,8 @@ void Edge::timeout(Timer timer, Outbox& out) {
     lagging.erase(it);
     carry_out(due.purge, due.from, out);
   } else {
-    agenda.fired();
-    for (Agenda::Entry due; agenda.take(out.elapsed(), due);)
+    deadlines.fired();
+    for (DeadlineQueue::Entry due; deadlines.take(out.elapsed(), due);)
       if (fetches.slots[due.slot].busy && fetches.slots[due.slot].generation == due.serial) {
         ++given_up;
         failed(due.slot, service::Status::late, out);
@@ -85,7 +85,7 @@ void Edge::timeout(Timer timer, Outbox& out) {
 }
 
 void Edge::settle(Outbox& out) {
-  agenda.settle(kFetchGivenUp, out, [&](const Agenda::Entry& e) {
+  deadlines.settle(kFetchGivenUp, out, [&](const DeadlineQueue::Entry& e) {
     return fetches.slots[e.slot].busy && fetches.slots[e.slot].generation == e.serial;
   });
 }
@@ -152,7 +152,7 @@ void Edge::send_fetch(std::uint32_t slot, Outbox& out) {
   fetch.sent = out.elapsed();
   fetch.request.id = fetches.id_of(slot);
   fetch.request.patience = fetch.deadline - out.elapsed();
-  agenda.add({fetch.deadline, 0, slot, fetch.generation});
+  deadlines.add({fetch.deadline, 0, slot, fetch.generation});
   out.send(config.parent, fetch.request);
 }
 

@@ -6,7 +6,7 @@
 #include "core/protocols/cdn/fetches.h"
 #include "core/protocols/cdn/purge.h"
 #include "core/protocols/cdn/shelf.h"
-#include "core/protocols/parts/agenda.h"
+#include "core/protocols/parts/deadlines.h"
 #include "core/sim/role.h"
 
 namespace netsplit::cdn {
@@ -60,7 +60,7 @@ struct Edge {
   Config config;
   Shelf shelf;
   Fetches fetches;
-  Agenda agenda;  ///< when fetches are given up
+  DeadlineQueue deadlines;  ///< when fetches are given up
   PurgeSpread spread;
   std::vector<Lagging> lagging;
   Served served;

@@ -49,8 +49,8 @@ void Reader::timeout(Timer timer, Outbox& out) {
   if (timer.is(kArrive)) {
     arrive(out);
   } else {
-    agenda.fired();
-    for (Agenda::Entry due; agenda.take(out.elapsed(), due);) {
+    deadlines.fired();
+    for (DeadlineQueue::Entry due; deadlines.take(out.elapsed(), due);) {
       const Visit& visit = visits[due.slot];
       if (visit.serial != due.serial || visit.stage == Stage::idle) continue;
       service::Reply late;
@@ -62,7 +62,7 @@ void Reader::timeout(Timer timer, Outbox& out) {
 }
 
 void Reader::settle(Outbox& out) {
-  agenda.settle(kReadGivenUp, out, [&](const Agenda::Entry& e) {
+  deadlines.settle(kReadGivenUp, out, [&](const DeadlineQueue::Entry& e) {
     return visits[e.slot].stage != Stage::idle && visits[e.slot].serial == e.serial;
   });
 }
@@ -108,7 +108,7 @@ void Reader::ask(std::uint32_t index, Stage stage, NodeId whom, std::uint32_t ke
   request.key = key;
   request.patience = config.timeout;
   request.body = std::move(body);
-  agenda.add({out.elapsed() + config.timeout, 0, index, visit.serial});
+  deadlines.add({out.elapsed() + config.timeout, 0, index, visit.serial});
   out.send(whom, std::move(request));
 }
 

@@ -3,7 +3,7 @@
 #include <vector>
 
 #include "core/protocols/cdn/messages.h"
-#include "core/protocols/parts/agenda.h"
+#include "core/protocols/parts/deadlines.h"
 #include "core/sim/role.h"
 
 namespace netsplit::cdn {
@@ -46,7 +46,7 @@ struct Reader {
   AppendLog<std::uint64_t> zipf_table;
   std::vector<Visit> visits;
   std::uint32_t free_visit = 0;  ///< one more than its index; 0: none
-  Agenda agenda;                 ///< when visits are given up
+  DeadlineQueue deadlines;       ///< when visits are given up
   std::uint32_t life = 0;
   std::uint32_t next_server = 0;
   std::uint32_t in_flight = 0;

@@ -244,7 +244,7 @@ void Node::timeout(Timer timer, Outbox& out) {
   } else if (timer.is(kIdsReserved)) {
     ids_reserved = std::max(ids_reserved, timer.key);
   } else if (timer.is(kResendRequests)) {
-    router.agenda.fired();
+    router.deadlines.fired();
     while (const RequestId lost = router.retry(means(out))) finish(lost, {}, out);
   } else if (!on_range_timer(timer, out)) {
     Desk desk(*this, nullptr, out);

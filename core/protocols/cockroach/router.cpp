@@ -53,7 +53,7 @@ void Router::attempt(RequestId id, Call& call, const Means& means) {
 }
 
 void Router::wait(RequestId id, Call& call, Time until) {
-  agenda.add({until, 0, static_cast<std::uint32_t>(id - base), ++call.serial});
+  deadlines.add({until, 0, static_cast<std::uint32_t>(id - base), ++call.serial});
 }
 
 void Router::put_off(NodeId from, const rpc::Response& response, const Means& means) {
@@ -73,8 +73,8 @@ void Router::put_off(NodeId from, const rpc::Response& response, const Means& me
 }
 
 RequestId Router::retry(const Means& means) {
-  Agenda::Entry due;
-  while (agenda.take(means.out.elapsed(), due)) {
+  DeadlineQueue::Entry due;
+  while (deadlines.take(means.out.elapsed(), due)) {
     const auto found = calls.find(base + due.slot);
     if (found == calls.end() || found->second.serial != due.serial) continue;
     Call& call = found->second;
@@ -92,7 +92,7 @@ void Router::look_up(const std::string& key, std::uint64_t turn, const Means& me
 }
 
 void Router::settle(Timer timer, Outbox& out) {
-  agenda.settle(timer, out, [&](const Agenda::Entry& entry) {
+  deadlines.settle(timer, out, [&](const DeadlineQueue::Entry& entry) {
     // Asked after every event, and mostly about the oldest call or an older one.
     const RequestId id = base + entry.slot;
     const auto found = calls.empty() || id <= calls.begin()->first ? calls.begin() : calls.find(id);

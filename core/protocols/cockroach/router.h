@@ -4,8 +4,8 @@
 #include <string>
 
 #include "core/protocols/cockroach/cluster.h"
-#include "core/protocols/parts/agenda.h"
 #include "core/protocols/parts/btree.h"
+#include "core/protocols/parts/deadlines.h"
 
 // Gets a request to the range that has its key (CockroachDB's DistSender and its range cache).
 // Simplified: there are no meta ranges. A new leaseholder tells all nodes, and a node that is at a loss asks the others in turn.
@@ -44,7 +44,7 @@ struct Router {
     NodeId target = kNobody;  ///< kNobody: it backs off
     RangeId range = 0;
     raft::Index changed = 0;
-    std::uint32_t serial = 0;  ///< of its entry in the agenda
+    std::uint32_t serial = 0;  ///< of its entry in `deadlines`
     std::uint32_t misses = 0;
     bool operator==(const Call&) const = default;
   };
@@ -58,7 +58,7 @@ struct Router {
 
   RangeCache cache;
   std::map<RequestId, Call> calls;
-  Agenda agenda;
+  DeadlineQueue deadlines;
   RequestId base = 0;  ///< above those of earlier lives
   std::uint32_t made = 0;
 

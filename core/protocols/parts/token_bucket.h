@@ -1,0 +1,23 @@
+#pragma once
+#include <algorithm>
+#include <cstdint>
+
+#include "core/base/time.h"
+
+namespace netsplit {
+
+/// A rate limit: the bucket holds `burst` tokens and gains `per_second` a second, and each request takes one. It starts full.
+/// The state is a single time, as in the generic cell rate algorithm. REQUIRES: per_second > 0, burst > 0.
+struct TokenBucket {
+  Time full_at{};  ///< When the bucket will be full again.
+
+  /// The earliest time at which the bucket has a token.
+  Time next(std::int64_t per_second, std::int64_t burst) const {
+    return full_at - Duration{1s} / per_second * (burst - 1);
+  }
+  /// Takes a token. From an empty bucket it takes the next one to come, which reserves it.
+  void take(Time now, std::int64_t per_second) { full_at = std::max(full_at, now) + Duration{1s} / per_second; }
+  bool operator==(const TokenBucket&) const = default;
+};
+
+}  // namespace netsplit
