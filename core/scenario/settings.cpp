@@ -61,6 +61,8 @@ class PlaceSearch {
     if (!json.is(Json::Kind::object) && !json.is(Json::Kind::array)) return;
     std::size_t index = 0;
     json.for_each([&](Json child) {
+      // The gallery's `order` and `words` must not compete with the options of roles that have these names.
+      if (way_.empty() && child.key() == "gallery") return;
       way_.push_back({json, child, index});
       if (ends_so() && (!objects_only_ || child.is(Json::Kind::object))) add();
       look_into(child);

@@ -83,6 +83,8 @@ constexpr std::string_view kEverything = R"({
      "minus": {"quiet": {"outcome": "fail", "client": "c1", "from": "1s", "to": "5s"}}},
     {"name": "o", "bill": {"node": "s1", "at": "3s"}},
     {"name": "n", "standing": {"is": "leader", "at": "3s"}}],
+  "gallery": {"opens_first": false, "paths": [{"path": "on_call", "chapter": "c", "order": 10}],
+    "search": [{"words": ["a", "b"], "rank": 2, "instead_of": "c"}]},
   "lesson": {"minutes": 5, "teaches": ["a", "b"], "verdict": "v", "next": "raft/figure_8", "steps": [
     {"title": "t", "text": "x", "at": "1s", "to": "2s", "speed": 0.1, "view": "events", "focus": "s1",
      "sliders": [{"name": "n", "path": "/limits/events", "at_least": 900, "at_most": 1100}],

@@ -11,6 +11,7 @@
 #include "core/scenario/fields/domains.h"
 #include "core/scenario/fields/lesson_fields.h"
 #include "core/scenario/fields/measure_fields.h"
+#include "core/scenario/listing.h"
 #include "core/text/plain_text.h"
 
 namespace netsplit {
@@ -487,6 +488,10 @@ void scenario_fields(Fields& f, ScenarioDraft& d) {
   f.list(
       "faults", kMostFaults, [&](Fields& g) { fault_fields(g, d); }, "The script of the run: what happens when.");
   run_fields(f, d);
+  Listing listing;  // Only checked here; builtin_listings() reads it for the page.
+  f.object(
+      "gallery", [&](Fields& g) { listing_fields(g, listing); },
+      "Where the gallery lists a built-in scenario, and what finds it. It has no effect on the run.");
   const auto lesson = [&](Fields& g) {
     Lesson read;
     lesson_fields(g, read, d.context.directory);

@@ -170,7 +170,7 @@ bool SweepSummary::undecided() const {
 bool SweepSummary::is_builtin() const {
   const auto builtin = load_builtin(header_.plan.name);
   const auto* scenario = std::get_if<Scenario>(&builtin);
-  return scenario && scenario->text == header_.plan.text;
+  return scenario && make_the_same_runs(scenario->text, header_.plan.text);
 }
 
 std::string SweepSummary::what() const { return is_builtin() ? header_.plan.name : "FILE"; }

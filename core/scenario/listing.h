@@ -1,0 +1,42 @@
+#pragma once
+#include <cstdint>
+#include <span>
+#include <string>
+#include <string_view>
+#include <vector>
+
+namespace netsplit {
+
+class Fields;
+
+/// The field `gallery` of a scenario: where the page lists it, and what finds it. It has no effect on the run.
+struct Listing {
+  struct PathPosition {
+    std::string path;  ///< one of kLearningPaths
+    std::string chapter;
+    std::int64_t order = 0;
+  };
+  struct SearchWords {
+    std::vector<std::string> words;
+    std::int64_t rank = 1;
+    std::string instead_of;  ///< a subject that has no lesson yet; empty when this scenario is about the words
+  };
+  std::vector<PathPosition> paths;
+  std::vector<SearchWords> search;
+  bool opens_first = false;
+};
+
+inline constexpr std::string_view kLearningPaths[] = {"beginning", "on_call", "interview"};
+
+void listing_fields(Fields& f, Listing& listing);
+
+struct ListedScenario {
+  std::string_view name;
+  Listing listing;
+};
+/// Of all built-in scenarios, in the order of their names. A scenario that cannot be read has an empty listing.
+std::span<const ListedScenario> builtin_listings();
+/// The name of the built-in scenario with `opens_first`; empty when there is none.
+std::string_view default_scenario();
+
+}  // namespace netsplit
