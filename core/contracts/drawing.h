@@ -31,6 +31,7 @@ struct LineKind {
   int first_attempt = 0;  ///< 1 where the option counts only those after the first
   /// Who asks nobody yet takes on this role for it: people who ask a store.
   std::string_view becomes = {};
+  std::string_view becomes_with = {};  ///< a JSON object of options that are set together with the new role
 };
 
 }  // namespace netsplit

@@ -1,4 +1,5 @@
 #pragma once
+#include <optional>
 #include <span>
 #include <string_view>
 #include <vector>
@@ -30,7 +31,16 @@ struct GlossaryTerm {
 /// What a claim promises.
 constexpr GlossaryTerm term_of(const Label& claim) { return {claim.name, claim.meaning}; }
 
+/// What people may write for a role: the products that it stands for, and everyday words.
+struct RoleSynonyms {
+  std::string_view role;
+  std::string_view words;  ///< separated by spaces; each in lower case, without "-" and "_"
+};
+
+struct Console;
 struct Contender;
+struct Importer;
+struct NodeProblem;
 struct ManifestReader;
 struct PropertyNames;
 
@@ -50,6 +60,15 @@ struct Family {
   std::span<const LineKind> lines = {};
   /// Those of its protocols that can be named in a comparison (contracts/contender.h).
   std::span<const Contender> (*contenders)() = nullptr;
+  std::span<const RoleSynonyms> synonyms = {};
+  /// The role that a comparison takes as the client of all servers with the contract that this role asks.
+  std::string_view default_client = {};
+  /// The kinds of files that users can bring for it (importer.h).
+  std::span<const Importer* const> importers = {};
+  /// Completes its roles with what only the whole scenario tells, before they are checked. Other roles stay as they are.
+  std::optional<NodeProblem> (*complete_roles)(std::span<Role> roles, std::span<const HostSpec> hosts) = nullptr;
+  /// Its own command-line tool, which shows the state of a run (contracts/console.h).
+  const Console* console = nullptr;
   /// Its roles read .properties files (contracts/property_names.h).
   const PropertyNames* properties = nullptr;
   /// Its roles read manifests (contracts/manifests.h).

@@ -85,6 +85,10 @@ constexpr std::array kLines{
     LineKind{"cdn.edge", "service", told_as("fetches from"), "parent", {}, {}, "fetch_timeout"},
 };
 
+constexpr std::array kSynonyms{
+    RoleSynonyms{"cdn.edge", "cache redis memcached cdn"},
+};
+
 }  // namespace
 
 const Family& family() {
@@ -97,7 +101,8 @@ const Family& family() {
       .suspects = &list_suspects,
       .cures = kCures,
       .parts = kParts,
-      .lines = kLines};
+      .lines = kLines,
+      .synonyms = kSynonyms};
   return kFamily;
 }
 

@@ -90,6 +90,10 @@ constexpr Wire kComparedWires[] = {
     {"members"}, {"localities", {}, kWiredPlaces}, {"key_prefix", {}, kWiredKeyPrefix}, {"keys", {}, kWiredKeys}};
 constexpr Contender kContenders[] = {{"cockroach.node", "CockroachDB", "cockroach", kComparedWires}};
 
+constexpr std::array kSynonyms{
+    RoleSynonyms{"cockroach.node", "cockroachdb"},
+};
+
 }  // namespace
 
 const Family& family() {
@@ -99,7 +103,8 @@ const Family& family() {
       .roles = kRoles,
       .notes = kNotes,
       .terms = kTerms,
-      .contenders = [] { return std::span<const Contender>(kContenders); }};
+      .contenders = [] { return std::span<const Contender>(kContenders); },
+      .synonyms = kSynonyms};
   return kFamily;
 }
 

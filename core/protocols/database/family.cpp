@@ -35,7 +35,8 @@ const Family& family() {
                                       "transfers, doctors on call, carts and orders against any database, and the "
                                       "isolation level at which each of them goes wrong",
                                   .roles = kRoles,
-                                  .terms = kTerms};
+                                  .terms = kTerms,
+                                  .default_client = "database.client"};
   return kFamily;
 }
 

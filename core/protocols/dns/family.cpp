@@ -32,13 +32,18 @@ constexpr std::array kRoles{
               .naming = &naming_of},
 };
 
+constexpr std::array kSynonyms{
+    RoleSynonyms{"dns.resolver", "dns"},
+};
+
 }  // namespace
 
 const Family& family() {
   static constexpr Family kFamily{.title = "names",
                                   .about = "records that go stale, and lookups that nobody repeats",
                                   .corrected = told_as("a name server answers only what is on its disk"),
-                                  .roles = kRoles};
+                                  .roles = kRoles,
+                                  .synonyms = kSynonyms};
   return kFamily;
 }
 

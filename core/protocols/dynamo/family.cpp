@@ -87,6 +87,10 @@ constexpr std::array kCures{
 
 constexpr std::array kContenders{Contender{.role = "dynamo.server", .title = "Dynamo", .name = "dynamo"}};
 
+constexpr std::array kSynonyms{
+    RoleSynonyms{"dynamo.server", "cassandra dynamodb dynamo"},
+};
+
 }  // namespace
 
 const Family& family() {
@@ -98,7 +102,8 @@ const Family& family() {
       .notes = kNotes,
       .terms = kTerms,
       .cures = kCures,
-      .contenders = [] { return std::span<const Contender>(kContenders); }};
+      .contenders = [] { return std::span<const Contender>(kContenders); },
+      .synonyms = kSynonyms};
   return kFamily;
 }
 

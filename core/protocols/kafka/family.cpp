@@ -175,6 +175,10 @@ constexpr std::array kTerms{
                  told_as("Kafka's form of Raft, by which its controllers agree on brokers, topics and leaders.")},
 };
 
+constexpr std::array kSynonyms{
+    RoleSynonyms{"kafka.broker", "kafka"},
+};
+
 }  // namespace
 
 const Family& family() {
@@ -186,6 +190,7 @@ const Family& family() {
       .terms = kTerms,
       .suspects = &list_suspects,
       .cures = kCures,
+      .synonyms = kSynonyms,
       .properties = &kPropertyNames};
   return kFamily;
 }

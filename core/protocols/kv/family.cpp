@@ -83,7 +83,8 @@ const Family& family() {
                                   .roles = kRoles,
                                   .terms = kTerms,
                                   .cures = kCures,
-                                  .lines = kLines};
+                                  .lines = kLines,
+                                  .default_client = "kv.client"};
   return kFamily;
 }
 

@@ -97,6 +97,10 @@ constexpr std::array kFailover{
 constexpr std::array kContenders{
     Contender{.role = "primary.server", .title = "Primary and replicas", .name = "primary", .companions = kFailover}};
 
+constexpr std::array kSynonyms{
+    RoleSynonyms{"primary.server", "mongodb primary replica"},
+};
+
 }  // namespace
 
 const Family& family() {
@@ -111,7 +115,8 @@ const Family& family() {
       .notes = kNotes,
       .terms = kTerms,
       .cures = kCures,
-      .contenders = [] { return std::span<const Contender>(kContenders); }};
+      .contenders = [] { return std::span<const Contender>(kContenders); },
+      .synonyms = kSynonyms};
   return kFamily;
 }
 

@@ -113,11 +113,27 @@ constexpr std::array kLines{
     LineKind{"queue.producer", "queue", told_as("publishes to"), "servers", {}, {}, "timeout", "retries", 1},
     LineKind{
         "queue.producer", "service", told_as("asks"), "servers", {}, {}, "timeout", "attempts", 0, "service.client"},
-    LineKind{"queue.producer", "kv", told_as("asks"), "servers", {}, {}, "timeout", "retries", 1, "kv.client"},
+    LineKind{"queue.producer",
+             "kv",
+             told_as("asks"),
+             "servers",
+             {},
+             {},
+             "timeout",
+             "retries",
+             1,
+             "kv.client",
+             R"({"loop": "open"})"},
     LineKind{"queue.consumer", "queue", told_as("takes jobs from"), "servers"},
     LineKind{"queue.consumer", "service", told_as("calls"), "steps", "call", kCallOptions, "timeout", "attempts"},
     LineKind{"queue.consumer", "kv", told_as("writes to"), "steps", "write", kCallOptions, "timeout", "attempts"},
     LineKind{"queue.consumer", "kv", told_as("reads from"), "steps", "read", kCallOptions, "timeout", "attempts"},
+};
+
+constexpr std::array kSynonyms{
+    RoleSynonyms{"queue.consumer", "worker workers consumer subscriber"},
+    RoleSynonyms{"queue.broker", "queue jobqueue messagequeue broker rabbitmq sqs"},
+    RoleSynonyms{"queue.producer", "producer publisher"},
 };
 
 }  // namespace
@@ -133,7 +149,8 @@ const Family& family() {
       .suspects = &list_suspects,
       .cures = kCures,
       .parts = kParts,
-      .lines = kLines};
+      .lines = kLines,
+      .synonyms = kSynonyms};
   return kFamily;
 }
 

@@ -180,6 +180,10 @@ DecisionCost decision_cost(const Role&, std::int64_t n) { return {{"2(n-1)", 2 *
 constexpr std::array kContenders{
     Contender{.role = "raft.server", .title = "Raft", .name = "raft", .cost = &decision_cost}};
 
+constexpr std::array kSynonyms{
+    RoleSynonyms{"raft.server", "database db datastore store storage raft etcd consul"},
+};
+
 }  // namespace
 
 const Family& family() {
@@ -192,7 +196,8 @@ const Family& family() {
                                   .suspects = &list_suspects,
                                   .cures = kCures,
                                   .parts = kParts,
-                                  .contenders = [] { return std::span<const Contender>(kContenders); }};
+                                  .contenders = [] { return std::span<const Contender>(kContenders); },
+                                  .synonyms = kSynonyms};
   return kFamily;
 }
 

@@ -122,7 +122,17 @@ constexpr std::string_view kCallOptions = R"("timeout": "400ms", "attempts": 3)"
 constexpr std::array kLines{
     // from, to, verb, option, action, details, timeout, attempts, first attempt, becomes
     LineKind{"service.client", "service", told_as("asks"), "servers", {}, {}, "timeout", "attempts"},
-    LineKind{"service.client", "kv", told_as("asks"), "servers", {}, {}, "timeout", "retries", 1, "kv.client"},
+    LineKind{"service.client",
+             "kv",
+             told_as("asks"),
+             "servers",
+             {},
+             {},
+             "timeout",
+             "retries",
+             1,
+             "kv.client",
+             R"({"loop": "open"})"},
     LineKind{"service.client",
              "queue",
              told_as("publishes to"),
@@ -141,6 +151,12 @@ constexpr std::array kLines{
              "attempts"},
 };
 
+constexpr std::array kSynonyms{
+    RoleSynonyms{"service", "api app application backend frontend microservice server web webserver"},
+    RoleSynonyms{"load_balancer", "loadbalancer balancer lb elb gateway haproxy nginx proxy"},
+    RoleSynonyms{"service.client", "client clients customer user users browser"},
+};
+
 }  // namespace
 
 const Family& family() {
@@ -155,7 +171,8 @@ const Family& family() {
                                   .suspects = &list_suspects,
                                   .cures = kCures,
                                   .parts = kParts,
-                                  .lines = kLines};
+                                  .lines = kLines,
+                                  .synonyms = kSynonyms};
   return kFamily;
 }
 

@@ -72,6 +72,11 @@ constexpr std::array kTerms{
 
 constexpr Contender kContenders[] = {{"postgres.server", "PostgreSQL", "postgres"}, {"mysql.server", "MySQL", "mysql"}};
 
+constexpr std::array kSynonyms{
+    RoleSynonyms{"postgres.server", "postgres postgresql sql rds"},
+    RoleSynonyms{"mysql.server", "mysql"},
+};
+
 }  // namespace
 
 const Family& family() {
@@ -83,7 +88,8 @@ const Family& family() {
       .roles = kRoles,
       .notes = kNotes,
       .terms = kTerms,
-      .contenders = [] { return std::span<const Contender>(kContenders); }};
+      .contenders = [] { return std::span<const Contender>(kContenders); },
+      .synonyms = kSynonyms};
   return kFamily;
 }
 
