@@ -13,14 +13,20 @@ struct CureSetting {
 };
 
 struct CureEntry {
-  std::string_view part;  ///< a role; or kCallers: whoever calls somebody else, as a client or in a step
+  std::string_view part;  ///< a role; or kCallers
   std::string_view name;  ///< what people would say: "ask once, and not again"
   std::string_view costs;
   std::array<CureSetting, 3> settings;  ///< all of them together; those without a field are none
   int more = 0;                         ///< so many further nodes of each such part
 };
 
-/// Whoever has a policy for its calls, as services and their clients do.
+/// Stands for every call policy: that of a role with `has_call_policy`, and that of each request step which calls another node.
 inline constexpr std::string_view kCallers = "calls";
+
+/// The option in which a role lists its request steps, and the field in which a step names its action.
+inline constexpr std::string_view kStepsOption = "steps";
+inline constexpr std::string_view kStepActionField = "do";
+/// The actions that call another node.
+inline constexpr std::array<std::string_view, 4> kCallingActions{"call", "read", "write", "publish"};
 
 }  // namespace netsplit

@@ -19,4 +19,14 @@ std::optional<PendingRequest> pending_request_of(const Value& message) {
   return std::nullopt;
 }
 
+bool is_request(const Label& message) {
+  const std::string_view name = message.name;
+  return name == service::Request::kName || name == kv::Request::kName || name == queue::Publish::kName;
+}
+
+bool is_reply(const Label& message) {
+  const std::string_view name = message.name;
+  return name == service::Reply::kName || name == kv::Reply::kName || name == queue::Published::kName;
+}
+
 }  // namespace netsplit

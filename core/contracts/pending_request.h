@@ -20,6 +20,9 @@ struct PendingRequest {
 };
 /// Empty for a message that is neither a request nor a reply of a contract.
 std::optional<PendingRequest> pending_request_of(const Value& message);
+/// Whether a message with this label is a request of a contract, or a reply. For records, which keep only the label.
+bool is_request(const Label& message);
+bool is_reply(const Label& message);
 /// The `PendingRequest::id` of a request to a key-value store.
 std::uint64_t pending_request_id(const kv::RequestId& id);
 

@@ -7,8 +7,9 @@
 #include <optional>
 #include <vector>
 
+#include "core/contracts/recorded_calls.h"
 #include "core/formats/edn.h"
-#include "core/protocols/kv/recorded.h"
+#include "core/protocols/catalog.h"
 #include "core/scenario/fields/directory.h"
 #include "core/text/json_text.h"
 #include "core/text/plain_text.h"
@@ -144,7 +145,13 @@ Expected<std::string> scenario_of(const ReadHistory& read, std::string_view name
   const auto* operations = std::get_if<checkers::History>(&read.history);
   const auto* transactions = std::get_if<checkers::TransactionHistory>(&read.history);
   if (!operations && !transactions)
+    // tidy: allow family, because this is the name of Jepsen's workload, whose histories need no simulated broker
     return InputError{"", "found Kafka's sends and polls, which only the command line checks: netsplit check FILE"};
+  const auto roles = catalog();
+  const auto client =
+      std::find_if(roles.begin(), roles.end(), [](const RoleEntry& role) { return role.replays_calls; });
+  if (client == roles.end())
+    return InputError{"", "found a history, but this build has no role that replays one; try netsplit check FILE"};
   Expected<Clients> made = operations ? clients_of(*operations) : Expected<Clients>(clients_of(*transactions));
   if (const auto* error = std::get_if<InputError>(&made)) return *error;
   const auto& [clients, last] = std::get<Clients>(made);
@@ -165,8 +172,8 @@ Expected<std::string> scenario_of(const ReadHistory& read, std::string_view name
     const bool known = process != checkers::Transaction::kNoProcess;
     std::string node = known ? node_name(processes[process]) : "somebody";
     if (const int again = taken[node]++) node += fmt::format("_{}", again);
-    json.object().put("name", node).put("role", "kv.recorded").object("config");
-    json.put("calls", kv::write_calls(calls)).end().end();
+    json.object().put("name", node).put("role", client->name).object("config");
+    json.put(kv::kRecordedCallsOption, kv::write_calls(calls)).end().end();
   }
   json.end().object("view").put("layout", "grid").put("speed", 0.05).end().end();
   return std::move(json).take();

@@ -88,6 +88,10 @@ struct RoleEntry {
   bool (*passes_on)(std::span<const Role> roles, NodeId node, std::vector<NodeId>& to) = nullptr;
   /// What it has to do with names (parts/names.h). False for another role.
   bool (*naming)(const Role& role, Naming& naming) = nullptr;
+  /// Its own options are a call policy, so the cures for `kCallers` apply to it (contracts/cure.h).
+  bool has_call_policy = false;
+  /// It replays a client of a history that was recorded elsewhere (contracts/recorded_calls.h).
+  bool replays_calls = false;
 };
 
 /// The roles of all families (family.h), one after the other.

@@ -1,4 +1,5 @@
 #pragma once
+#include <array>
 #include <optional>
 #include <span>
 #include <string_view>
@@ -20,6 +21,13 @@ struct NoteWords {
   const char* words;   ///< what the node does, with a place for the number
   bool turn = false;   ///< the node takes another part in the whole
   bool asked = false;  ///< because nobody was heard for too long
+};
+
+/// The notes with which a node begins and ends its time as the one leader of a group. `why` uses them to find a deposed leader.
+struct LeaderNotes {
+  std::string_view title;                ///< "the leader"
+  std::string_view won;                  ///< its value is the term: a later leader has a higher one
+  std::array<std::string_view, 2> lost;  ///< unused entries are empty
 };
 
 /// A word of the trade and what it means, in one or two sentences.
@@ -50,6 +58,7 @@ struct Family {
   std::string_view corrected = {};  ///< a rule that was another one in the first release, whose links are still about
   std::span<const RoleEntry> roles;
   std::span<const NoteWords> notes = {};
+  const LeaderNotes* leader_notes = nullptr;
   std::span<const GlossaryTerm> terms = {};
   /// Settings that may be why a run went wrong.
   void (*suspects)(const WorldSpec&, std::vector<SuspectSetting>&) = nullptr;

@@ -9,7 +9,7 @@
 
 #include "core/checkers/linearizability.h"
 #include "core/checkers/store_watch.h"
-#include "core/protocols/kv/recorded.h"
+#include "core/contracts/recorded_calls.h"
 #include "core/scenario/run.h"
 
 namespace netsplit::history_scenario_test {

@@ -1,6 +1,7 @@
 #include <array>
 #include <string>
 
+#include "core/contracts/standard_names.h"
 #include "core/protocols/cdn/edge.h"
 
 namespace netsplit::cdn {
@@ -29,7 +30,7 @@ void Edge::describe(Describer& d) const {
   d.number("fetches", as_number(fetches.begun));
   d.number("bytes fetched", as_number(fetched_bytes), "B");
   d.number("fetches under way", fetches.under_way);
-  d.number("waiting", fetches.waiting);
+  d.number(standard::kWaiting, fetches.waiting);
   d.number("fetches given up", as_number(given_up), {}, given_up > 0 ? Tone::bad : Tone::plain);
   d.number("objects", as_number(shelf.size()));
   d.number("evictions", as_number(evictions));

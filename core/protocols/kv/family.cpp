@@ -48,7 +48,8 @@ constexpr std::array kRoles{
     RoleEntry{.name = "kv.recorded",
               .doc = "A client recorded in another system: it makes the same calls and gets the same answers again.",
               .glyph = "client",
-              .draft = &make_draft<Recorded>},
+              .draft = &make_draft<Recorded>,
+              .replays_calls = true},
 };
 
 constexpr std::array kTerms{

@@ -7,7 +7,7 @@
 #include "core/base/append_log.h"
 #include "core/base/describer.h"
 #include "core/base/options.h"
-#include "core/contracts/kv.h"
+#include "core/contracts/recorded_calls.h"
 #include "core/sim/role.h"
 
 // A client that somebody recorded elsewhere: it asks and is answered at the moments that were written down, by nobody in
@@ -21,23 +21,6 @@ struct Spoken {
   void describe(Describer& d) const { d.text("", text); }
   bool operator==(const Spoken&) const = default;
 };
-
-/// One operation as it was recorded. Times in milliseconds of the run.
-struct RecordedCall {
-  static constexpr std::uint32_t kNever = 0xffffffff;
-  std::uint32_t asked = 0;
-  std::uint32_t answered = kNever;
-  bool spoken = false;  ///< `op` has it in words, as its value; an answer that found nothing is a failure
-  Op op;
-  bool told = true;  ///< of an answer: what it said was written down, too
-  Result result;
-  bool operator==(const RecordedCall&) const = default;
-};
-
-/// A line a call: "3 7 get x % % 1 5", with %XX for what would end a word, and % alone for an empty one.
-std::string write_calls(const std::vector<RecordedCall>& calls);
-/// What is no such line is left out.
-std::vector<RecordedCall> read_calls(std::string_view text);
 
 struct RecordedConfig {
   std::string calls;

@@ -3,6 +3,7 @@
 #include <string>
 #include <vector>
 
+#include "core/contracts/standard_names.h"
 #include "core/protocols/primary_replica/mutations.h"
 #include "core/protocols/primary_replica/server.h"
 
@@ -48,7 +49,7 @@ void describe_slots(const Server& s, Describer& d) {
 void Server::Disk::describe(Describer& d) const {
   d.number("epoch", as_number(epoch));
   d.node("primary", primary);
-  d.number("last position", as_number(log.last_index()));
+  d.number(standard::kLastPosition, as_number(log.last_index()));
 }
 
 void Server::describe(Describer& d) const {
@@ -58,9 +59,9 @@ void Server::describe(Describer& d) const {
   describe_role(*this, d);
   d.number("epoch", as_number(disk.epoch));
   d.node("primary", disk.primary, disk.primary == kNobody ? Tone::waiting : Tone::plain);
-  d.number("last position", as_number(disk.log.last_index()));
+  d.number(standard::kLastPosition, as_number(disk.log.last_index()));
   d.number("on disk", as_number(safe.last), {}, safe.last < disk.log.last_index() ? Tone::waiting : Tone::plain);
-  d.number("applied", as_number(applied));
+  d.number(standard::kApplied, as_number(applied));
   d.number("log kept", as_number(log_bytes / 1000), "kB", full ? Tone::bad : Tone::plain);
   d.number("writes taken back", as_number(undone), {}, undone > 0 ? Tone::bad : Tone::plain);
   d.number("writes that the primary lacks", as_number(apart), {}, apart > 0 ? Tone::bad : Tone::plain);

@@ -61,6 +61,8 @@ constexpr std::array kNotes{
     NoteWords{"stays out", told_as("stays out, because it has {} writes that the primary lacks")},
 };
 
+constexpr LeaderNotes kLeaderNotes{"the primary", "became primary", {"was replaced"}};
+
 constexpr std::array kTerms{
     term_of(kNoWriteLost),
     term_of(kNoSplitBrain),
@@ -113,6 +115,7 @@ const Family& family() {
                            "that was promoted during a pause looks for no primary"),
       .roles = kRoles,
       .notes = kNotes,
+      .leader_notes = &kLeaderNotes,
       .terms = kTerms,
       .cures = kCures,
       .contenders = [] { return std::span<const Contender>(kContenders); },

@@ -2,6 +2,7 @@
 #include <array>
 #include <string>
 
+#include "core/contracts/standard_names.h"
 #include "core/protocols/queue/broker.h"
 
 // What a queue shows of itself.
@@ -36,14 +37,14 @@ void Broker::describe(Describer& d) const {
     d.standing("backlog", Tone::waiting);
   else
     d.standing("flowing", Tone::active);
-  d.number("waiting", as_number(waits), {}, waits > 0 ? Tone::waiting : Tone::plain);
+  d.number(standard::kWaiting, as_number(waits), {}, waits > 0 ? Tone::waiting : Tone::plain);
   d.number("in flight", as_number(in_flight), {}, in_flight > 0 ? Tone::active : Tone::plain);
   d.number("delayed", as_number(delayed));
   d.number("dead letters", as_number(disk.dead.size()), {}, disk.dead.empty() ? Tone::plain : Tone::bad);
   d.number("consumers that wait", as_number(waiting.size()));
-  d.number("published", as_number(published));
-  d.number("acknowledged", as_number(acknowledged), {}, Tone::good);
-  d.number("handed out again", as_number(redelivered), {}, redelivered > 0 ? Tone::waiting : Tone::plain);
+  d.number(standard::kPublished, as_number(published));
+  d.number(standard::kAcknowledged, as_number(acknowledged), {}, Tone::good);
+  d.number(standard::kRedelivered, as_number(redelivered), {}, redelivered > 0 ? Tone::waiting : Tone::plain);
   d.number("duplicates refused", as_number(duplicates));
   if (!d.fields_only()) describe_messages(d);
 }

@@ -49,6 +49,8 @@ constexpr std::array kNotes{
     NoteWords{"installed snapshot", told_as("installs a snapshot up to index {}")},
 };
 
+constexpr LeaderNotes kLeaderNotes{"the leader", "became leader", {"stepped down", "hears no majority"}};
+
 constexpr std::array kTerms{
     term_of(kElectionSafety),
     term_of(kLeaderAppendOnly),
@@ -192,6 +194,7 @@ const Family& family() {
                                   .corrected = told_as("servers that join or leave follow Raft's dissertation"),
                                   .roles = kRoles,
                                   .notes = kNotes,
+                                  .leader_notes = &kLeaderNotes,
                                   .terms = kTerms,
                                   .suspects = &list_suspects,
                                   .cures = kCures,

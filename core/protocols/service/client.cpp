@@ -5,6 +5,7 @@
 #include <array>
 #include <utility>
 
+#include "core/contracts/standard_names.h"
 #include "core/protocols/parts/zipf.h"
 
 namespace netsplit::service {
@@ -194,14 +195,14 @@ void Client::describe(Describer& d) const {
              : to_come     ? Tone::waiting
                            : Tone::plain);
   if (to_come) d.duration("comes at", config.start);
-  d.number("requests", number(begun));
-  d.number("ok", number(ok), {}, Tone::good);
+  d.number(standard::kRequests, number(begun));
+  d.number(standard::kOk, number(ok), {}, Tone::good);
   if (degraded > 0) d.number("with a substitute", number(degraded), {}, Tone::waiting);
   d.number("failed", number(failed), {}, failed > 0 ? Tone::bad : Tone::plain);
   d.number("unknown", number(unknown), {}, unknown > 0 ? Tone::waiting : Tone::plain);
   d.number("waits for", number(under_way));
   d.duration("latency, mean", ok > 0 ? latency_sum / number(ok) : Duration{});
-  d.duration("latency, median", Duration{latency.quantile_ppm(500'000)});
+  d.duration(standard::kMedianLatency, Duration{latency.quantile_ppm(500'000)});
   d.duration("latency, 99 %", Duration{latency.quantile_ppm(990'000)});
   d.text("last answer", begun == 0 ? "none" : name_of(last), last == Status::ok ? Tone::plain : Tone::waiting);
   d.begin("its calls");

@@ -42,7 +42,8 @@ constexpr std::array kRoles{
               .aims = kServiceClientAims,
               .asks = "service",
               .problem = &problem_of,
-              .pending_requests = &pending_requests_of<Client>},
+              .pending_requests = &pending_requests_of<Client>,
+              .has_call_policy = true},
     RoleEntry{.name = "load_balancer",
               .doc = "Passes each request on to one of several servers, and watches how they are doing.",
               .glyph = "balancer",
@@ -51,7 +52,8 @@ constexpr std::array kRoles{
               .requests = kLoadBalancerRequests,
               .problem = &problem_of,
               .pending_requests = &pending_requests_of<LoadBalancer>,
-              .passes_on = &passes_on},
+              .passes_on = &passes_on,
+              .has_call_policy = true},
 };
 
 constexpr std::array kTerms{

@@ -1,4 +1,5 @@
 #include "core/protocols/service/service.h"
+#include "core/contracts/standard_names.h"
 #include "core/protocols/service/mutations.h"
 
 #include <algorithm>
@@ -248,17 +249,17 @@ void Service::describe(Describer& d) const {
              : waiting > 0   ? Tone::waiting
              : present() > 0 ? Tone::active
                              : Tone::plain);
-  d.number("requests", number(came));
-  d.number("ok", number(ok), {}, Tone::good);
+  d.number(standard::kRequests, number(came));
+  d.number(standard::kOk, number(ok), {}, Tone::good);
   d.number("failed", number(failed), {}, failed > 0 ? Tone::bad : Tone::plain);
-  d.number("turned away", number(shed), {}, shed > 0 ? Tone::bad : Tone::plain);
+  d.number(standard::kTurnedAway, number(shed), {}, shed > 0 ? Tone::bad : Tone::plain);
   d.number("given up by callers", number(abandoned), {}, abandoned > 0 ? Tone::waiting : Tone::plain);
   d.number("in work", in_work);
-  d.number("waiting", waiting, {}, waiting > 0 ? Tone::waiting : Tone::plain);
+  d.number(standard::kWaiting, waiting, {}, waiting > 0 ? Tone::waiting : Tone::plain);
   const std::uint64_t time = std::max<std::uint64_t>(nanoseconds(handled), 1);
   d.duration("time here, mean", Duration{number(spent_sum / std::max<std::uint64_t>(left, 1))});
   d.number("requests here, mean", number((spent_sum + time * present() - came_sum + time / 2) / time));
-  d.duration("latency, median", Duration{latency.quantile_ppm(500'000)});
+  d.duration(standard::kMedianLatency, Duration{latency.quantile_ppm(500'000)});
   d.duration("latency, 99 %", Duration{latency.quantile_ppm(990'000)});
   flow.describe(config.steps, d);
 }

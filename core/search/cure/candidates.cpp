@@ -1,5 +1,7 @@
 #include "core/search/cure/candidates.h"
 
+#include <fmt/format.h>
+
 #include <algorithm>
 #include <charconv>
 #include <utility>
@@ -31,7 +33,7 @@ class DefaultFinder final : public Options {
     take(name, std::string(names[static_cast<std::size_t>(v)]));
   }
   void items(std::string_view name, std::size_t, const std::function<void(Options&)>& item, std::string_view) override {
-    if (name == "steps") item(*this);
+    if (name == kStepsOption) item(*this);
   }
   void text(std::string_view, std::string&, std::size_t, std::string_view) override {}
   void distribution(std::string_view, Distribution&, std::string_view) override {}
@@ -45,12 +47,13 @@ class DefaultFinder final : public Options {
   std::string_view field_;
 };
 
-/// A configuration in the text of a scenario.
-struct Place {
+/// The configuration of a node or of one of its request steps, in the text of a scenario.
+struct ConfigSite {
   std::string path;
   std::size_t node = 0;  ///< entry of "nodes"
   std::string role;
-  bool calls = false;
+  bool has_call_policy = false;
+  bool is_step = false;
 };
 
 std::string member(Json object, std::string_view name) {
@@ -61,24 +64,25 @@ std::string member(Json object, std::string_view name) {
   return text;
 }
 
-std::vector<Place> places_in(const JsonTree& tree) {
-  std::vector<Place> places;
+std::vector<ConfigSite> sites_in(const JsonTree& tree) {
+  std::vector<ConfigSite> sites;
   tree.root().for_each([&](Json nodes) {
     if (nodes.key() != "nodes" || !nodes.is(Json::Kind::array)) return;
     std::size_t index = 0;
     nodes.for_each([&](Json node) {
       const std::string role = member(node, "role");
       const std::string config = "/nodes/" + std::to_string(index) + "/config";
-      places.push_back({config, index, role, role == "service.client" || role == "load_balancer"});
+      const RoleEntry* entry = find_role(role);
+      sites.push_back({config, index, role, entry && entry->has_call_policy});
       node.for_each([&](Json c) {
         if (c.key() != "config" || !c.is(Json::Kind::object)) return;
         c.for_each([&](Json steps) {
-          if (steps.key() != "steps" || !steps.is(Json::Kind::array)) return;
+          if (steps.key() != kStepsOption || !steps.is(Json::Kind::array)) return;
           std::size_t step = 0;
           steps.for_each([&](Json s) {
-            const std::string does = member(s, "do");
-            const bool calls = does == "call" || does == "read" || does == "write" || does == "publish";
-            if (calls) places.push_back({config + "/steps/" + std::to_string(step), index, role, true});
+            const std::string action = member(s, kStepActionField);
+            if (std::find(kCallingActions.begin(), kCallingActions.end(), action) != kCallingActions.end())
+              sites.push_back({fmt::format("{}/{}/{}", config, kStepsOption, step), index, role, true, true});
             ++step;
           });
         });
@@ -86,7 +90,7 @@ std::vector<Place> places_in(const JsonTree& tree) {
       ++index;
     });
   });
-  return places;
+  return sites;
 }
 
 std::optional<std::string> scaled(const std::string& value, std::string_view by) {
@@ -105,17 +109,17 @@ std::optional<std::string> scaled(const std::string& value, std::string_view by)
   return format_duration(Duration{scale(duration->count())});
 }
 
-/// What this cure sets at this place; nothing when that is so already.
-std::vector<Setting> settings_at(const Scenario& scenario, const Place& place, const CureEntry& cure) {
-  if (cure.more > 0) return settings_for_more(scenario.text, place.node, cure.more);
+/// What this cure sets at this site; nothing when that is so already.
+std::vector<Setting> settings_at(const Scenario& scenario, const ConfigSite& site, const CureEntry& cure) {
+  if (cure.more > 0) return settings_for_more(scenario.text, site.node, cure.more);
   std::vector<Setting> settings;
   for (const CureSetting& s : cure.settings) {
     if (s.field.empty()) continue;
     const bool of_machine = s.field.starts_with("../");
-    const std::string path = of_machine ? place.path.substr(0, place.path.rfind('/')) + std::string(s.field.substr(2))
-                                        : place.path + "/" + std::string(s.field);
+    const std::string path = of_machine ? site.path.substr(0, site.path.rfind('/')) + std::string(s.field.substr(2))
+                                        : site.path + "/" + std::string(s.field);
     DefaultFinder usual(s.field);
-    if (const RoleEntry* role = find_role(place.role)) role->draft()->options(usual);
+    if (const RoleEntry* role = find_role(site.role)) role->draft()->options(usual);
     if (of_machine) usual.found = "1";
     const auto written = setting_at(scenario.text, path);
     const auto* said = std::get_if<std::string>(&written);
@@ -133,14 +137,12 @@ bool can_be_loaded(const Scenario& scenario, const std::vector<Setting>& setting
   return std::holds_alternative<Scenario>(load_scenario(scenario.text, scenario.name, {.settings = settings}));
 }
 
-std::optional<Candidate> candidate_of(const Scenario& scenario, const std::vector<Place>& places,
+std::optional<Candidate> candidate_of(const Scenario& scenario, const std::vector<ConfigSite>& sites,
                                       const CureEntry& cure) {
   Candidate candidate{std::string(cure.name), std::string(cure.costs), {}};
-  for (const Place& place : places) {
-    if (cure.part == kCallers ? !place.calls
-                              : place.role != cure.part || place.path.find("/steps/") != std::string::npos)
-      continue;
-    for (Setting& s : settings_at(scenario, place, cure)) candidate.settings.push_back(std::move(s));
+  for (const ConfigSite& site : sites) {
+    if (cure.part == kCallers ? !site.has_call_policy : site.role != cure.part || site.is_step) continue;
+    for (Setting& s : settings_at(scenario, site, cure)) candidate.settings.push_back(std::move(s));
   }
   if (candidate.settings.empty() || !can_be_loaded(scenario, candidate.settings)) return std::nullopt;
   return candidate;
@@ -162,10 +164,10 @@ std::vector<Candidate> candidates_for(const Scenario& scenario) {
   if (!scenario.mutation.empty())
     candidates.push_back(
         {"code without the mistake " + scenario.mutation, "what the mistake had saved", {{"/mutation", ""}}});
-  const std::vector<Place> places = places_in(*tree);
+  const std::vector<ConfigSite> sites = sites_in(*tree);
   for (const Family* family : families())
     for (const CureEntry& cure : family->cures)
-      if (auto candidate = candidate_of(scenario, places, cure)) candidates.push_back(std::move(*candidate));
+      if (auto candidate = candidate_of(scenario, sites, cure)) candidates.push_back(std::move(*candidate));
   return candidates;
 }
 

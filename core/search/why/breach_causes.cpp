@@ -5,6 +5,7 @@
 
 #include "core/checkers/transaction_claims.h"
 #include "core/contracts/kv.h"
+#include "core/contracts/standard_names.h"
 #include "core/scenario/amount_text.h"
 #include "core/search/shrink/story_play.h"
 #include "core/search/transaction_words.h"
@@ -19,15 +20,11 @@ namespace {
 
 /// `node`: how to call who was deposed.
 std::string told_deposed(const Evidence& e, const std::string& node, const Deposed& deposed) {
-  return fmt::format("{} did not know that {} had become {} at {}.", node, e.name(deposed.successor), deposed.office,
+  return fmt::format("{} did not know that {} had become {} at {}.", node, e.name(deposed.successor), deposed.title,
                      duration_text(e.recorder().find(deposed.elected)->time));
 }
 
 constexpr RecordId kMostReplayed = 400'000;  ///< records of a run of which each node is looked at after each event
-
-/// How a replica says how much of its log it has applied, and how much it has.
-constexpr std::string_view kApplied = "applied";
-constexpr std::string_view kReceived = "last position";
 
 /// Why whoever answered didn't have the newer value: another had taken its place, or the value had not come, or it was there and not
 /// applied.
@@ -53,8 +50,8 @@ void tell_source(const Evidence& e, const StaleRead& stale, std::vector<Sentence
     s.text += ", and no message that could tell of the newer value had reached it by then.";
     return sentences.push_back(std::move(s));
   }
-  const auto applied = field_at(e, stale.by, kApplied, then);
-  const auto received = field_at(e, stale.by, kReceived, then);
+  const auto applied = field_at(e, stale.by, standard::kApplied, then);
+  const auto received = field_at(e, stale.by, standard::kLastPosition, then);
   if (!applied || !received) return;  // not a store that applies a log
   if (applied->number() < received->number()) {
     s.text += fmt::format(", which had applied its log only up to entry {} of {} (replication lag).",

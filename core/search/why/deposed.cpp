@@ -1,43 +1,36 @@
 #include "core/search/why/deposed.h"
 
 #include <algorithm>
-#include <array>
 
+#include "core/protocols/family.h"
 #include "core/timeline/causality.h"
 
 namespace netsplit::search {
 namespace {
 
-/// A post that one of a group has at a time, by the notes of who gets it and who gives it up; the later one has the higher number.
-struct Office {
-  std::string_view won;
-  std::array<std::string_view, 2> left;
-  std::string_view name;
-};
-constexpr std::array<Office, 2> kOffices{{{"became leader", {"stepped down", "hears no majority"}, "the leader"},
-                                          {"became primary", {"was replaced", {}}, "the primary"}}};
-
-/// The last note up to this event that gave the node an office which it has not given up.
-const Office* office_of(const Recorder& recorder, NodeId node, RecordId event, std::uint32_t& term) {
-  const Office* office = nullptr;
+/// The leadership that the node had won by this event and not given up, and its term. Null if there is none.
+const LeaderNotes* leadership_of(const Recorder& recorder, NodeId node, RecordId event, std::uint32_t& term) {
+  const LeaderNotes* held = nullptr;
   recorder.for_each(0, event, [&](RecordId, const Record& r) {
     if (r.node != node) return true;
-    if (r.kind == RecordKind::crashed) office = nullptr;
+    if (r.kind == RecordKind::crashed) held = nullptr;
     if (r.kind != RecordKind::note) return true;
-    for (const Office& o : kOffices) {
-      if (r.label->name == o.won) {
-        office = &o;
+    for (const Family* family : families()) {
+      const LeaderNotes* kind = family->leader_notes;
+      if (!kind) continue;
+      if (r.label->name == kind->won) {
+        held = kind;
         term = r.value;
-      } else if (std::find(o.left.begin(), o.left.end(), r.label->name) != o.left.end()) {
-        office = nullptr;
+      } else if (std::find(kind->lost.begin(), kind->lost.end(), r.label->name) != kind->lost.end()) {
+        held = nullptr;
       }
     }
     return true;
   });
-  return office;
+  return held;
 }
 
-/// They have to do with each other.
+/// Whether a message went between the two nodes, which shows that they belong to one group.
 bool have_talked(const Recorder& recorder, NodeId a, NodeId b, RecordId until) {
   bool found = false;
   recorder.for_each(0, until, [&](RecordId, const Record& r) {
@@ -53,12 +46,12 @@ std::optional<Deposed> deposed_at(const Evidence& e, NodeId node, RecordId event
   if (node == kNobody || event == kNoRecord || !e.recorder().find(event)) return std::nullopt;
   const Recorder& recorder = e.recorder();
   std::uint32_t term = 0;
-  const Office* office = office_of(recorder, node, event, term);
-  if (!office) return std::nullopt;
+  const LeaderNotes* held = leadership_of(recorder, node, event, term);
+  if (!held) return std::nullopt;
   Deposed found;
   recorder.for_each(0, event, [&](RecordId id, const Record& r) {
-    if (r.kind == RecordKind::note && r.label->name == office->won && r.node != node && r.value > term)
-      found = {r.node, id, office->name};
+    if (r.kind == RecordKind::note && r.label->name == held->won && r.node != node && r.value > term)
+      found = {r.node, id, held->title};
     return true;
   });
   if (found.successor == kNobody || !have_talked(recorder, node, found.successor, event)) return std::nullopt;

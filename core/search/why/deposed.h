@@ -5,13 +5,13 @@
 
 namespace netsplit::search {
 
-/// Somebody took itself for the leader, when another had become that and no message had told it.
+/// A node acted as the leader after another was elected, because no message had told it so.
 struct Deposed {
   NodeId successor = kNobody;
-  RecordId elected = kNoRecord;  ///< the note that says so
-  std::string_view office;       ///< "the leader"
+  RecordId elected = kNoRecord;  ///< the successor's note of its election
+  std::string_view title;        ///< "the leader"
 };
-/// Nothing when this node didn't lead at that event, or knew of all who have led since.
+/// Empty if the node did not lead at that event, or knew of every later leader.
 std::optional<Deposed> deposed_at(const Evidence& e, NodeId node, RecordId event);
 
 }  // namespace netsplit::search

@@ -3,15 +3,12 @@
 #include <algorithm>
 #include <map>
 
+#include "core/contracts/pending_request.h"
+#include "core/contracts/standard_names.h"
 #include "core/search/why/causes.h"
-#include "core/search/why/load.h"
 
 namespace netsplit::search {
 namespace {
-
-/// How whoever calls several others says how unlike their shares are, and how long its requests took.
-constexpr std::string_view kSpread = "spread of load";
-constexpr std::string_view kLatency = "latency, ";
 
 /// Whose share of a node's requests was the largest, and whose the smallest.
 void tell_shares(const Evidence& e, NodeId node, Time by, std::vector<Sentence>& sentences) {
@@ -19,7 +16,7 @@ void tell_shares(const Evidence& e, NodeId node, Time by, std::vector<Sentence>&
   std::int64_t all = 0;
   e.recorder().for_each(0, e.recorder().end(), [&](RecordId, const Record& r) {
     if (r.time > by) return false;
-    if (r.kind != RecordKind::sent || r.node != node || !is_question(r)) return true;
+    if (r.kind != RecordKind::sent || r.node != node || !is_request(*r.label)) return true;
     ++asked[r.peer];
     ++all;
     return true;
@@ -42,8 +39,9 @@ void tell_figure(const Evidence& e, const Broken& broken, std::vector<Sentence>&
     const Measure& m = o.measure;
     if (o.claim != broken.claim || m.kind != Measure::Kind::field || m.node == kNobody) continue;
     const std::string_view name = std::string_view(m.name).substr(m.name.rfind('/') + 1);
-    if (name == kSpread) tell_shares(e, m.node, broken.at, sentences);
-    if (name.starts_with(kLatency) && o.range.at_most && o.range.at_most->unit == Amount::Unit::duration)
+    if (name == standard::kSpreadOfLoad) tell_shares(e, m.node, broken.at, sentences);
+    if (name.starts_with(standard::kLatencyPrefix) && o.range.at_most &&
+        o.range.at_most->unit == Amount::Unit::duration)
       tell_line(e, m.node, Duration{o.range.at_most->number}, broken.at, sentences);
   }
 }

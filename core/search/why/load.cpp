@@ -6,37 +6,30 @@
 #include <utility>
 
 #include "core/base/sort_stably.h"
+#include "core/contracts/pending_request.h"
+#include "core/contracts/standard_names.h"
 
 namespace netsplit::search {
 namespace {
 
-/// Fields that tell how much work waits, in the words in which roles and machines describe themselves.
-constexpr std::array<std::string_view, 2> kPiles{"waiting", "machine/tasks waiting"};
-constexpr std::int64_t kWorthTelling = 10;  ///< fewer wait in any run now and then
+/// Fields that count queued work: a role's, and its machine's.
+constexpr std::array<std::string_view, 2> kPiles{standard::kWaiting, "machine/tasks waiting"};
+constexpr std::int64_t kWorthTelling = 10;  ///< shorter queues occur in any run
 
-/// How roles count what they are asked for, what of it they have done and what they have refused.
+/// The fields in which a role counts the work that arrived, that it finished and that it refused.
 struct Counts {
   std::string_view what;
   std::string_view came;
   std::string_view done;
   std::string_view refused;
 };
-constexpr std::array<Counts, 2> kCounts{
-    {{"requests", "requests", "ok", "turned away"}, {"messages", "published", "acknowledged", {}}}};
+constexpr std::array<Counts, 2> kCounts{{{"requests", standard::kRequests, standard::kOk, standard::kTurnedAway},
+                                         {"messages", standard::kPublished, standard::kAcknowledged, {}}}};
 
-/// How often a queue has handed out what it had handed out before.
-constexpr std::string_view kAgain = "handed out again";
 constexpr std::int64_t kFewestCalls = 5;
 constexpr Duration kShortlyBefore = std::chrono::seconds{2};
 
-/// Messages by which one node asks another, by contract.
-constexpr std::array<std::string_view, 3> kQuestions{"request", "kv.request", "publish"};
-
-/// The fields of whoever calls others, in a group for each of these (service/caller.h).
-constexpr std::string_view kAttempts = "/attempts";
-constexpr std::string_view kRetries = "/retries";
-constexpr std::string_view kInTime = "/ok";
-constexpr std::string_view kTooLate = "/answers after the timeout";
+std::string path_in_group(const std::string& group, std::string_view field) { return group + '/' + std::string(field); }
 
 /// A group of fields is named after those whom it calls, by number: "calls to #2 #3".
 bool speaks_of(std::string_view group, NodeId node) {
@@ -50,7 +43,7 @@ std::map<std::pair<NodeId, NodeId>, std::uint64_t> calls_in(const Evidence& e, W
   std::map<std::pair<NodeId, NodeId>, std::uint64_t> calls;
   const Recorder& recorder = e.recorder();
   recorder.for_each(recorder.first_at(window.from), recorder.end(), [&](RecordId, const Record& r) {
-    if (r.kind == RecordKind::sent && is_question(r)) ++calls[{r.node, r.peer}];
+    if (r.kind == RecordKind::sent && is_request(*r.label)) ++calls[{r.node, r.peer}];
     return r.time <= window.to;
   });
   return calls;
@@ -58,9 +51,10 @@ std::map<std::pair<NodeId, NodeId>, std::uint64_t> calls_in(const Evidence& e, W
 
 /// The groups in which a node counts its calls.
 std::vector<std::string> groups_of(const Evidence& e, NodeId caller) {
+  const std::string attempts = path_in_group("", standard::kAttempts);
   std::vector<std::string> groups;
   for (const FieldHistory::Field& field : e.fields().fields(caller))
-    if (field.path.ends_with(kAttempts)) groups.push_back(field.path.substr(0, field.path.size() - kAttempts.size()));
+    if (field.path.ends_with(attempts)) groups.push_back(field.path.substr(0, field.path.size() - attempts.size()));
   return groups;
 }
 
@@ -87,10 +81,6 @@ std::vector<Pile> all_piles(const Evidence& e, Window window) {
 }
 
 }  // namespace
-
-bool is_question(const Record& r) {
-  return std::find(kQuestions.begin(), kQuestions.end(), r.label->name) != kQuestions.end();
-}
 
 std::optional<Pile> growing_pile(const Evidence& e, Window window) {
   const std::vector<Pile> piles = all_piles(e, window);
@@ -125,16 +115,16 @@ Calls calls_to(const Evidence& e, NodeId node, Window window) {
       // One that calls several has a group for each.
       if (group.find('#') != group.npos && !speaks_of(group, node)) continue;
       const auto add = [&](std::string_view field, std::int64_t& sum) {
-        auto figure = growth(e, ends.first, group + std::string(field), window);
+        auto figure = growth(e, ends.first, path_in_group(group, field), window);
         if (!figure) return;
         sum += figure->number();
         calls.figures.push_back(*std::move(figure));
       };
       calls.callers.push_back(ends.first);
-      add(kAttempts, calls.attempts);
-      add(kRetries, calls.retries);
-      add(kInTime, calls.in_time);
-      add(kTooLate, calls.too_late);
+      add(standard::kAttempts, calls.attempts);
+      add(standard::kRetries, calls.retries);
+      add(standard::kOk, calls.in_time);
+      add(standard::kLateAnswers, calls.too_late);
       break;
     }
   }
@@ -147,8 +137,8 @@ std::optional<DeadEnd> dead_end(const Evidence& e, Window window) {
   for (std::size_t i = 0; i < e.world().nodes(); ++i)
     for (const std::string& group : groups_of(e, node_id(i))) {
       if (group.find('#') == group.npos) continue;
-      const auto attempts = growth(e, node_id(i), group + std::string(kAttempts), window);
-      const auto ok = growth(e, node_id(i), group + std::string(kInTime), window);
+      const auto attempts = growth(e, node_id(i), path_in_group(group, standard::kAttempts), window);
+      const auto ok = growth(e, node_id(i), path_in_group(group, standard::kOk), window);
       if (attempts && ok && attempts->number() >= kFewestCalls && 4 * ok->number() < attempts->number())
         all.push_back({node_id(i), with_names(group, e.world()), *attempts, *ok});
     }
@@ -166,19 +156,18 @@ std::optional<DeadEnd> dead_end(const Evidence& e, Window window) {
 std::optional<Repeated> handed_out_again(const Evidence& e, Window window) {
   std::optional<Repeated> most;
   for (std::size_t i = 0; i < e.world().nodes(); ++i)
-    if (auto times = growth(e, node_id(i), kAgain, window); times && times->number() >= kFewestCalls)
+    if (auto times = growth(e, node_id(i), standard::kRedelivered, window); times && times->number() >= kFewestCalls)
       if (!most || times->number() > most->times.number()) most = Repeated{node_id(i), *std::move(times)};
   return most;
 }
 
 std::optional<Poison> poison_in(const Evidence& e, Window window) {
-  constexpr std::string_view kFailedNote = "failed";
   std::map<std::uint32_t, Poison> all;
   std::size_t failures = 0;
   const Recorder& recorder = e.recorder();
   recorder.for_each(recorder.first_at(window.from), recorder.end(), [&](RecordId id, const Record& r) {
     if (r.time > window.to) return false;
-    if (r.kind != RecordKind::note || r.label->name != kFailedNote) return true;
+    if (r.kind != RecordKind::note || r.label->name != standard::kHandlingFailed) return true;
     ++all.try_emplace(r.value, Poison{r.value, id, 0}).first->second.failures;
     ++failures;
     return true;

@@ -8,9 +8,6 @@
 // What queues and retries did in a stretch of a run, by what nodes count themselves and by the messages between them.
 namespace netsplit::search {
 
-/// A message by which one node asks another.
-bool is_question(const Record& r);
-
 /// Work that waits at a node, and more and more of it.
 struct Pile {
   NodeId node = kNobody;

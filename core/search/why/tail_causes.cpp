@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "core/contracts/standard_names.h"
 #include "core/scenario/amount_text.h"
 #include "core/search/why/causes.h"
 #include "core/search/why/waits.h"
@@ -13,7 +14,6 @@ namespace {
 constexpr std::size_t kMostLookedAt = 500;  ///< requests, the latest
 constexpr std::size_t kLatest = 20;         ///< of them, as many as the claim that clients are served looks at
 constexpr std::int64_t kUnusual = 4;        ///< times as long as usual
-constexpr std::string_view kMedian = "latency, median";  ///< how a service says how quick it mostly is
 
 /// In the order in which they were answered.
 std::vector<const Operation*> answered_by(const Evidence& e, NodeId client, Time by) {
@@ -57,7 +57,7 @@ std::optional<Waited> waited_for_slowest(const Evidence& e, const Operation& req
     const Stay& stay = stays[i];
     const Duration there = e.recorder().find(stay.answered)->time - e.recorder().find(stay.came)->time;
     if (stay.asked.size() < 2 || 2 * there <= lasted(request)) continue;
-    auto usual = field_at(e, stays[i + 1].at, kMedian, request.completed);
+    auto usual = field_at(e, stays[i + 1].at, standard::kMedianLatency, request.completed);
     if (!usual || there.count() < kUnusual * std::max<std::int64_t>(usual->number(), 1)) continue;
     return Waited{&request, &stay, stays[i + 1].at, there, *std::move(usual)};
   }

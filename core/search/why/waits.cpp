@@ -1,15 +1,11 @@
 #include "core/search/why/waits.h"
 
 #include <algorithm>
-#include <array>
 
-#include "core/search/why/load.h"
+#include "core/contracts/pending_request.h"
 
 namespace netsplit::search {
 namespace {
-
-/// Messages by which a node answers another, by contract.
-constexpr std::array<std::string_view, 3> kAnswers{"reply", "kv.reply", "published"};
 
 /// The event in which a node did this: when a timer fired, the one in which it had been armed, and for a write to the disk the
 /// one that asked for it. Nothing when it was a message or a start, which no event of this node led to.
@@ -54,8 +50,7 @@ RecordId arrival_of(const Recorder& recorder, RecordId sent, RecordId before) {
 bool has_answered(const Recorder& recorder, RecordId effect) {
   bool found = false;
   visit_effects(recorder, effect, [&](RecordId, const Record& r) {
-    const bool answers = std::find(kAnswers.begin(), kAnswers.end(), r.label->name) != kAnswers.end();
-    found = found || (r.kind == RecordKind::sent && answers);
+    found = found || (r.kind == RecordKind::sent && is_reply(*r.label));
   });
   return found;
 }
@@ -75,7 +70,7 @@ std::vector<Stay> stays_of(const Evidence& e, const Operation& request) {
     std::vector<NodeId> asked;
     std::vector<RecordId> questions;
     visit_effects(recorder, effect, [&](RecordId id, const Record& r) {
-      if (r.kind != RecordKind::sent || !is_question(r)) return;
+      if (r.kind != RecordKind::sent || !is_request(*r.label)) return;
       asked.push_back(r.peer);
       if (r.peer == answer->peer) questions.push_back(id);
     });
