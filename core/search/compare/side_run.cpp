@@ -8,7 +8,7 @@
 namespace netsplit::search {
 namespace {
 
-bool is_told(const Record& r) {
+bool is_notable(const Record& r) {
   switch (r.kind) {
     case RecordKind::crashed:
     case RecordKind::restarted:
@@ -28,14 +28,14 @@ bool is_told(const Record& r) {
 SideRun::SideRun(Scenario scenario, std::vector<PlacedCommand> commands, Time until, std::size_t record_bytes)
     : scenario_(std::move(scenario)),
       recorder_(record_bytes, record_bytes),
-      spells_(scenario_.spec.hosts.size()),
+      periods_(scenario_.spec.hosts.size()),
       trial_(scenario_, std::move(commands), until, this) {}
 
-/// One event at a time, so that each node's spells begin when they did.
+/// Steps one event at a time, so that each period gets its exact start.
 bool SideRun::advance_to(Time moment, std::uint64_t events) {
   for (; events > 0; --events) {
     const bool there = trial_.advance_to(moment, 1);
-    look();
+    update_periods();
     if (!there) continue;
     reached_ = std::max(reached_, std::min(moment, trial_.run().until()));
     // A budget ends a run before its time.
@@ -46,7 +46,7 @@ bool SideRun::advance_to(Time moment, std::uint64_t events) {
   return false;
 }
 
-void SideRun::look() {
+void SideRun::update_periods() {
   for (const NodeId id : touched_) {
     Standing now;
     switch (world().state(id)) {
@@ -54,16 +54,16 @@ void SideRun::look() {
       case HostState::paused: now = {"paused", Tone::waiting}; break;
       default: now = standing_of(world().role(id));
     }
-    auto& spells = spells_[index_of(id)];
-    if (spells.empty() || spells.back().standing != now) spells.push_back({world().now(), std::move(now)});
+    auto& periods = periods_[index_of(id)];
+    if (periods.empty() || periods.back().standing != now) periods.push_back({world().now(), std::move(now)});
   }
   touched_.clear();
 }
 
 void SideRun::record(RecordId id, const Record& r) {
   recorder_.record(id, r);
-  if (is_told(r)) told_.push_back(id);
-  if (index_of(r.node) < spells_.size() && std::find(touched_.begin(), touched_.end(), r.node) == touched_.end())
+  if (is_notable(r)) notable_.push_back(id);
+  if (index_of(r.node) < periods_.size() && std::find(touched_.begin(), touched_.end(), r.node) == touched_.end())
     touched_.push_back(r.node);
 }
 

@@ -9,48 +9,48 @@
 
 namespace netsplit::search {
 
-/// One of two runs that are laid side by side: played from its start, and remembered what a reader would be told of it.
+/// One of two compared runs. It is played from its start, and keeps its notable records and each node's standings.
 class SideRun final : public RecordSink {
  public:
-  /// It ends at `until`. A `record_bytes` that is too small thins out the oldest detail, and landmarks stay.
+  /// The run ends at `until`. Beyond `record_bytes`, the oldest detail is thinned out and landmarks stay.
   SideRun(Scenario scenario, std::vector<PlacedCommand> commands, Time until,
           std::size_t record_bytes = std::size_t{64} << 20);
 
-  /// Plays about so many more events, but not past `moment`; true when it stands there, or is over.
+  /// Plays at most `events` more events, but not past `moment`. Returns true at that moment, or at the end of the run.
   bool advance_to(Time moment, std::uint64_t events);
-  /// Its claims, once it has come to its end: goes on for a while; true when all that clients saw is judged.
+  /// After the end of the run, does a slice of the work of judging it. Returns true when all claims are judged.
   bool judge() { return trial_.advance(1); }
 
   const Scenario& scenario() const { return scenario_; }
   const Trial& trial() const { return trial_; }
   const World& world() const { return trial_.world(); }
   const Recorder& recorder() const { return recorder_; }
-  /// All that happened up to there is known.
+  /// The run has been played up to this time.
   Time reached() const { return reached_; }
-  /// Records that a reader wants to be told of: what was done to the system, what its nodes note and what broke.
-  const std::vector<RecordId>& told() const { return told_; }
+  /// The records that a reader cares about: faults and commands, notes, and broken claims.
+  const std::vector<RecordId>& notable() const { return notable_; }
 
-  /// What a node was from this moment on. "down" and "paused" come before what its role says.
-  struct Spell {
+  /// A period in which a node keeps one standing. "down" and "paused" override the standing of its role.
+  struct Period {
     Time from{};
     Standing standing;
   };
-  const std::vector<Spell>& spells(NodeId node) const { return spells_[index_of(node)]; }
+  const std::vector<Period>& periods(NodeId node) const { return periods_[index_of(node)]; }
 
   void record(RecordId id, const Record& r) override;
   void invoked(OpId op, RecordId id, NodeId client, Time at, const Value& operation) override;
   void completed(OpId op, RecordId id, Time at, Outcome outcome, const Value& result) override;
 
  private:
-  void look();
+  void update_periods();
 
   Scenario scenario_;
   Recorder recorder_;
-  std::vector<RecordId> told_;
-  std::vector<std::vector<Spell>> spells_;
-  std::vector<NodeId> touched_;  ///< by the events since the last look
+  std::vector<RecordId> notable_;
+  std::vector<std::vector<Period>> periods_;
+  std::vector<NodeId> touched_;  ///< nodes with records since the last update_periods
   Time reached_{};
-  Trial trial_;  ///< last: it records into what stands above
+  Trial trial_;  ///< declared last, because it records into the members above
 };
 
 }  // namespace netsplit::search

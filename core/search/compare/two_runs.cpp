@@ -25,7 +25,7 @@ std::optional<Step> step_of(const SideRun& run, RecordId id, const std::optional
   return Step{id, r->time, words_at(run, id, *r)};
 }
 
-/// What differs in two records that read alike.
+/// How two records differ whose words are the same.
 const char* inner_difference(const Record& left, const Record& right) {
   return left.cause != right.cause ? "for another reason" : "with another content";
 }
@@ -45,7 +45,7 @@ std::string parted_sentence(const TwoRuns& both, const FirstDifference& differen
                      left->what == right->what ? "the same" : right->what, later(*right));
 }
 
-/// The nodes that say other things of themselves, though nothing has happened differently.
+/// The nodes whose descriptions differ although all records are the same.
 std::string nodes_set_up_differently(const SideRun& left, const SideRun& right) {
   std::string names;
   for (std::size_t i = 0; i < left.world().nodes(); ++i) {
@@ -149,16 +149,16 @@ std::vector<TwoRuns::Node> nodes_of(const World& left, const World& right) {
 
 constexpr std::size_t kAll = SIZE_MAX;
 
-/// The things told of one run from a record on, one after the other.
-class StepTeller {
+/// Iterates over the notable records of one run, from `from` on.
+class StepCursor {
  public:
-  StepTeller(const SideRun& run, RecordId from, const TellRecord& tell) : run_(run), from_(from), tell_(tell) {
+  StepCursor(const SideRun& run, RecordId from, const TellRecord& tell) : run_(run), from_(from), tell_(tell) {
     next();
   }
   const std::optional<Step>& now() const { return now_; }
   void next() {
-    for (now_.reset(); i_ < run_.told().size() && !now_; ++i_) {
-      const RecordId id = run_.told()[i_];
+    for (now_.reset(); i_ < run_.notable().size() && !now_; ++i_) {
+      const RecordId id = run_.notable()[i_];
       const Record* r = id >= from_ ? run_.recorder().find(id) : nullptr;
       if (r) now_ = Step{id, r->time, tell_(run_, id, *r)};
     }
@@ -177,11 +177,11 @@ class StepTeller {
 std::vector<TwoRuns::Row> rows_of(const SideRun& left, const SideRun& right, RecordId from, const TellRecord& tell,
                                   std::size_t most) {
   std::vector<TwoRuns::Row> rows;
-  StepTeller left_teller(left, from, tell);
-  StepTeller right_teller(right, from, tell);
-  while (rows.size() < most && (left_teller.now() || right_teller.now())) {
-    const auto& a = left_teller.now();
-    const auto& b = right_teller.now();
+  StepCursor left_cursor(left, from, tell);
+  StepCursor right_cursor(right, from, tell);
+  while (rows.size() < most && (left_cursor.now() || right_cursor.now())) {
+    const auto& a = left_cursor.now();
+    const auto& b = right_cursor.now();
     const bool both = a && b && a->at == b->at && a->what == b->what;
     const bool takes_left = both || (a && (!b || a->at <= b->at));
     const bool takes_right = both || !takes_left;
@@ -189,8 +189,8 @@ std::vector<TwoRuns::Row> rows_of(const SideRun& left, const SideRun& right, Rec
     row.at = takes_left ? a->at : b->at;
     if (takes_left) row.left = a->what, row.left_record = a->record;
     if (takes_right) row.right = b->what, row.right_record = b->record;
-    if (takes_left) left_teller.next();
-    if (takes_right) right_teller.next();
+    if (takes_left) left_cursor.next();
+    if (takes_right) right_cursor.next();
   }
   return rows;
 }
@@ -244,7 +244,7 @@ constexpr std::size_t kMostRows = 40;
 constexpr std::size_t kNarrowest = 24;
 constexpr std::size_t kWidest = 60;
 
-/// Counts letters, not bytes.
+/// Counts characters, not bytes.
 std::size_t width_of(std::string_view text) {
   return static_cast<std::size_t>(
       std::count_if(text.begin(), text.end(), [](char c) { return (static_cast<unsigned char>(c) & 0xc0) != 0x80; }));

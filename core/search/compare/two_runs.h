@@ -11,21 +11,22 @@
 
 namespace netsplit::search {
 
-/// Two runs side by side: where they part, in words, and what came of each. A value: it needs neither of them any more.
+/// The comparison of two runs: their first difference in words, and the result of each. It holds no reference to the
+/// runs.
 struct TwoRuns {
   enum class How : std::uint8_t {
     same,          ///< the very same run
-    same_records,  ///< nothing went differently, but their nodes were set up differently
+    same_records,  ///< the same records, but the nodes were set up differently
     one_is_longer,
     parted,
   };
-  /// What one of them has at one record.
+  /// One record of one run, in words.
   struct Step {
     RecordId record = kNoRecord;
     Time at{};
     std::string what;
   };
-  /// What a reader wants to be told of, in order of time; what both have alike is in one row.
+  /// A notable record of one run, or the same one of both.
   struct Row {
     Time at{};
     std::string left;  ///< empty: nothing here
@@ -46,26 +47,26 @@ struct TwoRuns {
     std::string stopped;                        ///< the budget that ended it, in a clause; empty when none did
     std::array<std::uint64_t, 4> operations{};  ///< by Outcome
   };
-  /// What a node is at the end of each; "-" where there is no such node.
+  /// A node's standing at the end of each run; "-" if that run has no such node.
   struct Node {
     std::string name;
     std::array<std::string, 2> standing;
   };
 
   How how = How::same;
-  std::optional<Step> last;                  ///< of the common ones
-  std::array<std::optional<Step>, 2> first;  ///< of those that differ; nothing where that run is over
-  bool whole = true;                         ///< false when they may have parted earlier, in what was thinned out
+  std::optional<Step> last;                  ///< the last common record
+  std::array<std::optional<Step>, 2> first;  ///< the first records that differ; empty if that run has ended
+  bool whole = true;                         ///< false if thinned-out records may hide an earlier difference
   std::string sentence;
-  std::vector<Row> rows;  ///< from where they part on
+  std::vector<Row> rows;  ///< from the first difference on
   std::vector<Claim> claims;
   std::vector<Node> nodes;
   std::array<Side, 2> sides;
 };
 
 using TellRecord = std::function<std::string(const SideRun&, RecordId, const Record&)>;
-/// What is told of each from this record on, side by side: in order of time, and at one moment in the order of each. What
-/// both have at one moment in the same words is one row. So many rows at most.
+/// At most `most` rows of notable records from `from` on, by time and then in each run's own order. Records with the
+/// same time and words share a row.
 std::vector<TwoRuns::Row> rows_of(const SideRun& left, const SideRun& right, RecordId from, const TellRecord& tell,
                                   std::size_t most);
 
@@ -75,9 +76,9 @@ class RunComparison {
   RunComparison(Scenario left, std::vector<PlacedCommand> left_commands, Time left_until, Scenario right,
                 std::vector<PlacedCommand> right_commands, Time right_until);
 
-  /// Plays about so many more events of each; true when both are over and judged.
+  /// Plays about `events` more events of each run. Returns true when both have ended and are judged.
   bool advance(std::uint64_t events);
-  /// How far both have come.
+  /// The time that both runs have reached.
   Time reached() const { return std::min(left_.reached(), right_.reached()); }
   Time until() const { return std::max(left_.trial().run().until(), right_.trial().run().until()); }
   /// REQUIRES: advance has returned true.

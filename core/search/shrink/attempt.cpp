@@ -6,10 +6,10 @@
 namespace netsplit::search {
 namespace {
 
-constexpr std::uint64_t kSlice = 256;          ///< events between two looks at the claims
-constexpr std::uint64_t kCostOfJudging = 100;  ///< of a run, as if it had been events
+constexpr std::uint64_t kSlice = 256;          ///< events between two checks of the claims
+constexpr std::uint64_t kCostOfJudging = 100;  ///< events charged for judging a run
 
-/// The first whole millisecond by which what happens at `at` is over. Deadlines are asked before the run ends.
+/// The first whole millisecond after `at`. Deadlines are checked before the run ends.
 Time right_after(Time at) { return std::chrono::ceil<std::chrono::milliseconds>(at + us(1)); }
 
 Command command_for(const Decision& decision, RecordId message) {
@@ -20,8 +20,8 @@ Command command_for(const Decision& decision, RecordId message) {
   }
 }
 
-/// Whether the command would do anything to this world: what can't be done leaves no record.
-bool does_something(const Command& command, World world) {
+/// Whether the command has an effect on this world. A command without one leaves no record.
+bool has_effect(const Command& command, World world) {
   const RecordId before = world.records();
   world.apply(command);
   return world.records() != before;
@@ -64,18 +64,18 @@ void Attempt::start(Time until) {
   until_ = until;
   messages_ = {};
   placed_.assign(draft_.decisions.size(), false);
-  looked_at_ = next_deed_ = violations_seen_ = 0;
-  last_deed_ = {};
+  looked_at_ = next_manual_step_ = violations_seen_ = 0;
+  last_manual_step_ = {};
   done_.clear();
   trial_ = std::make_unique<Trial>(*scenario_, given_, until, this);
 }
 
 bool Attempt::advance() {
   if (!trial_) return true;
-  if (broken_) return leave_alone();
+  if (broken_) return advance_fault_free();
   bool over = false;
   const std::uint64_t steps_before = trial_->world().steps();
-  if (draft_.decisions.empty() && draft_.deeds.empty()) {
+  if (draft_.decisions.empty() && draft_.manual_steps.empty()) {
     over = trial_->advance(kSlice);
   } else {
     for (std::uint64_t i = 0; i < kSlice && !over; ++i) {
@@ -86,41 +86,41 @@ bool Attempt::advance() {
   // Judging makes no steps, but takes time.
   spent_ += std::max<std::uint64_t>(trial_->world().steps() - steps_before, over ? kCostOfJudging : 1);
   const bool decided = found_by_monitor() || (over && finish());
-  return decided && (!broken_ || leave_alone());
+  return decided && (!broken_ || advance_fault_free());
 }
 
-/// Plays the scenario without its script and without choices, if the run is in a deadlock, until the aim has come to be or
-/// its deadline has passed. True when there is nothing more to know.
-bool Attempt::leave_alone() {
+/// If the run is in a deadlock, plays the scenario without script and choices until it reaches the aim or the deadline.
+/// Returns true when that is decided, or not needed.
+bool Attempt::advance_fault_free() {
   const auto aims = [&](const World& world, auto visit) {
     for (const Monitor& m : world.monitors())
       if (m.is_aim() && m.claims().front()->name == claim_) visit(m);
   };
-  if (!alone_) {
+  if (!fault_free_run_) {
     if (!trial_->world().taken_over()) return true;
     Time deadline{};
     aims(trial_->world(), [&](const Monitor& m) { deadline = std::max(deadline, m.deadline()); });
     if (deadline == Time{}) return true;
-    Scenario alone = *scenario_;
-    alone.spec.script.clear();
-    alone_ = std::make_unique<ScenarioRun>(alone, std::vector<PlacedCommand>(), deadline);
+    Scenario fault_free = *scenario_;
+    fault_free.spec.script.clear();
+    fault_free_run_ = std::make_unique<ScenarioRun>(fault_free, std::vector<PlacedCommand>(), deadline);
   }
-  const std::uint64_t steps_before = alone_->world().steps();
-  const bool over = alone_->advance(kSlice);
-  spent_ += std::max<std::uint64_t>(alone_->world().steps() - steps_before, 1);
+  const std::uint64_t steps_before = fault_free_run_->world().steps();
+  const bool over = fault_free_run_->advance(kSlice);
+  spent_ += std::max<std::uint64_t>(fault_free_run_->world().steps() - steps_before, 1);
   bool waits = false;
-  aims(alone_->world(), [&](const Monitor& m) { waits = waits || m.waits(); });
-  left_alone_ = waits ? LeftAlone::never_comes : LeftAlone::comes_to_it;
+  aims(fault_free_run_->world(), [&](const Monitor& m) { waits = waits || m.waits(); });
+  fault_free_ = waits ? FaultFree::misses_aim : FaultFree::reaches_aim;
   return over || !waits;
 }
 
 bool Attempt::step() {
   bool over = false;
-  const bool at_once = draft_.from_the_start && trial_->world().records() == 0 && next_deed_ == 0;
-  if (next_deed_ == draft_.deeds.size() || next_deed_due() > until_)
+  const bool at_once = draft_.from_the_start && trial_->world().records() == 0 && next_manual_step_ == 0;
+  if (next_manual_step_ == draft_.manual_steps.size() || next_manual_step_due() > until_)
     over = trial_->advance(1);
-  else if ((at_once && next_deed_due() == Time{}) || trial_->advance_to(next_deed_due(), 1))
-    do_next_deed();
+  else if ((at_once && next_manual_step_due() == Time{}) || trial_->advance_to(next_manual_step_due(), 1))
+    do_next_manual_step();
   place_decisions();
   return over;
 }
@@ -136,27 +136,27 @@ void Attempt::place_decisions() {
   }
 }
 
-Time Attempt::next_deed_due() const {
-  return std::max(last_deed_ + draft_.deeds[next_deed_].wait, trial_->world().now());
+Time Attempt::next_manual_step_due() const {
+  return std::max(last_manual_step_ + draft_.manual_steps[next_manual_step_].wait, trial_->world().now());
 }
 
-void Attempt::do_next_deed() {
-  const Time due = next_deed_due();
-  Deed deed = draft_.deeds[next_deed_++];
-  if (deed.message) {
-    const MessageLog::Message* message = on_its_way(*deed.message);
+void Attempt::do_next_manual_step() {
+  const Time due = next_manual_step_due();
+  ManualStep manual = draft_.manual_steps[next_manual_step_++];
+  if (manual.message) {
+    const MessageLog::Message* message = in_flight(*manual.message);
     if (!message) return;
-    deed.message = name_of(*message, hosts());
-    name_message(deed.command, message->sent);
+    manual.message = name_of(*message, hosts());
+    name_message(manual.command, message->sent);
   }
-  if (!does_something(deed.command, trial_->world())) return;
-  trial_->place(deed.command, due);
-  deed.wait = due - std::exchange(last_deed_, due);
-  done_.push_back(std::move(deed));
+  if (!has_effect(manual.command, trial_->world())) return;
+  trial_->place(manual.command, due);
+  manual.wait = due - std::exchange(last_manual_step_, due);
+  done_.push_back(std::move(manual));
 }
 
-/// The message itself or, if the draft allows that, the one of its type from there to there whose number is nearest.
-const MessageLog::Message* Attempt::on_its_way(const MessageName& wanted) const {
+/// The wanted message or, if the draft allows it, the one of the same type and ends with the nearest number.
+const MessageLog::Message* Attempt::in_flight(const MessageName& wanted) const {
   const World& world = trial_->world();
   const MessageLog::Message* best = nullptr;
   const auto distance = [&](const MessageLog::Message& m) {
@@ -166,7 +166,7 @@ const MessageLog::Message* Attempt::on_its_way(const MessageName& wanted) const 
     if (p.message->name() != wanted.label || index_of(p.from) >= world.nodes()) return;
     if (world.host(p.from).name != wanted.from || world.host(p.to).name != wanted.to) return;
     const MessageLog::Message* m = messages_.find(p.id);
-    if (!m || (m->nth != wanted.nth && !draft_.most_alike)) return;
+    if (!m || (m->nth != wanted.nth && !draft_.nearest_message)) return;
     if (!best || distance(*m) < distance(*best)) best = m;
   });
   return best;
@@ -184,15 +184,15 @@ bool Attempt::found_by_monitor() {
   return false;
 }
 
-/// The run is over and judged by what its clients saw. That is judged once more for a run that ends right after it, since
-/// an operation without an answer says less than one with it.
+/// Judges the finished run by what its clients saw. If that breaks the claim, the run is played again and cut right
+/// after that moment, because an operation without an answer proves less than one with an answer.
 bool Attempt::finish() {
   std::optional<Broken> found;
   for (Broken& b : trial_->broken())
     if (b.claim == claim_) found = std::move(b);
-  if (loose_) {
-    broken_ = found ? found : loose_;
-    if (!found) until_ = loose_until_;
+  if (first_finding_) {
+    broken_ = found ? found : first_finding_;
+    if (!found) until_ = first_until_;
     return true;
   }
   if (!found) return true;
@@ -201,13 +201,13 @@ bool Attempt::finish() {
     broken_ = std::move(found);
     return true;
   }
-  loose_ = std::move(found);
-  loose_until_ = until_;
+  first_finding_ = std::move(found);
+  first_until_ = until_;
   start(tight);
   return false;
 }
 
-Draft Attempt::realised() const {
+Draft Attempt::effective_draft() const {
   Draft draft{draft_.text, {}, done_, false, draft_.from_the_start};
   for (std::size_t i = 0; i < placed_.size(); ++i)
     if (placed_[i]) draft.decisions.push_back(draft_.decisions[i]);

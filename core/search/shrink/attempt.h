@@ -12,33 +12,33 @@
 
 namespace netsplit::search {
 
-/// One candidate of a search for smaller runs: played until the claim is broken, or to its end.
+/// One candidate of the shrinker, played until the claim is broken or the run ends.
 class Attempt final : public RecordSink {
  public:
-  /// A run as it was given.
+  /// The original run.
   Attempt(const Scenario& scenario, std::vector<PlacedCommand> commands, Time until, std::string_view claim);
-  /// A draft, given a little longer than its text says. What can't be loaded breaks nothing.
+  /// A draft, played up to `horizon`, which is a little past its end. A draft that fails to load breaks no claim.
   Attempt(Draft draft, std::string_view claim, Time horizon);
 
-  /// Plays on for a while; true when it is known whether the claim is broken.
+  /// Plays a slice of events. Returns true once it is known whether the claim is broken.
   bool advance();
   std::uint64_t spent() const { return spent_; }  ///< events
   const std::optional<Broken>& broken() const { return broken_; }
-  /// The run is in a deadlock (deadlock.h), and comes to its aim when nothing is done to it: what was done is to blame.
-  /// Without this the smallest run that never comes to it would have nobody in it who could. REQUIRES: broken().
-  bool blames_deeds() const {
+  /// The run is in a deadlock (deadlock.h), but reaches its aim without faults and choices, so those are to blame.
+  /// Without this test, the shrinker would remove the nodes that could reach the aim. REQUIRES: broken().
+  bool blames_commands() const {
     assert(broken_);
-    return left_alone_ == LeftAlone::comes_to_it;
+    return fault_free_ == FaultFree::reaches_aim;
   }
-  /// Where the run may end: right after what shows the broken claim. REQUIRES: broken().
+  /// The earliest end of the run: right after the record that shows the broken claim. REQUIRES: broken().
   Time until() const {
     assert(broken_);
     return until_;
   }
   std::uint64_t operations() const { return trial_->world().operations(); }
-  /// The draft, without what came to nothing: decisions on messages that were never sent, deeds that could not be done.
-  Draft realised() const;
-  /// What was done to the run.
+  /// The draft without what had no effect: decisions on messages that were never sent, and impossible manual steps.
+  Draft effective_draft() const;
+  /// The commands that were applied to the run.
   const std::vector<PlacedCommand>& commands() const { return trial_->run().commands(); }
   const MessageLog& messages() const { return messages_; }
   const std::vector<HostSpec>& hosts() const { return trial_->world().hosts(); }
@@ -51,12 +51,12 @@ class Attempt final : public RecordSink {
   void start(Time until);
   bool step();
   void place_decisions();
-  void do_next_deed();
-  Time next_deed_due() const;
-  const MessageLog::Message* on_its_way(const MessageName& wanted) const;
+  void do_next_manual_step();
+  Time next_manual_step_due() const;
+  const MessageLog::Message* in_flight(const MessageName& wanted) const;
   bool found_by_monitor();
   bool finish();
-  bool leave_alone();
+  bool advance_fault_free();
 
   std::string claim_;
   Draft draft_;
@@ -64,21 +64,21 @@ class Attempt final : public RecordSink {
   std::vector<PlacedCommand> given_;
   std::unique_ptr<Trial> trial_;
   MessageLog messages_;
-  std::multimap<MessageName, std::size_t> decided_;  ///< decisions of the draft
-  std::vector<bool> placed_;                         ///< which of them were
-  std::size_t looked_at_ = 0;                        ///< messages
-  std::size_t next_deed_ = 0;
-  Time last_deed_{};
-  std::vector<Deed> done_;
+  std::multimap<MessageName, std::size_t> decided_;  ///< indexes into the draft's decisions
+  std::vector<bool> placed_;                         ///< by decision: its message was sent
+  std::size_t looked_at_ = 0;                        ///< messages that were checked for decisions
+  std::size_t next_manual_step_ = 0;
+  Time last_manual_step_{};
+  std::vector<ManualStep> done_;
   std::size_t violations_seen_ = 0;
   std::uint64_t spent_ = 0;
   Time until_{};
-  std::optional<Broken> loose_;  ///< found in the first trial
-  Time loose_until_{};
+  std::optional<Broken> first_finding_;  ///< of the first trial, before the run was cut short
+  Time first_until_{};
   std::optional<Broken> broken_;
-  enum class LeftAlone : std::uint8_t { not_tried, never_comes, comes_to_it };
-  LeftAlone left_alone_ = LeftAlone::not_tried;
-  std::unique_ptr<ScenarioRun> alone_;  ///< the scenario, with nothing done to it
+  enum class FaultFree : std::uint8_t { not_tried, misses_aim, reaches_aim };
+  FaultFree fault_free_ = FaultFree::not_tried;
+  std::unique_ptr<ScenarioRun> fault_free_run_;  ///< the scenario without script and choices
 };
 
 /// Puts the number of a message into a command that names one.

@@ -2,41 +2,41 @@
 #include <utility>
 
 #include "core/edit/reduction.h"
+#include "core/search/shrink/chunks.h"
 #include "core/search/shrink/reductions.h"
-#include "core/search/shrink/stretches.h"
 
-// What is done by somebody who has taken over: fewer choices, and at an even pace.
+// Reductions of manual steps: fewer of them, and at an even pace.
 namespace netsplit::search {
 namespace {
 
 class Choices final : public Reduction {
  public:
   std::string_view name() const override { return "choices"; }
-  void begin(const Kept& best) override { stretches_.begin(best.draft.deeds.size()); }
-  std::optional<Draft> next(const Kept& best) override {
-    const auto stretch = stretches_.next(best.draft.deeds.size());
-    if (!stretch) return std::nullopt;
+  void begin(const BestRun& best) override { chunks_.begin(best.draft.manual_steps.size()); }
+  std::optional<Draft> next(const BestRun& best) override {
+    const auto chunk = chunks_.next(best.draft.manual_steps.size());
+    if (!chunk) return std::nullopt;
     Draft draft = best.draft;
-    const auto first = draft.deeds.begin() + static_cast<std::ptrdiff_t>(stretch->first);
-    draft.deeds.erase(first, first + static_cast<std::ptrdiff_t>(stretch->count));
+    const auto first = draft.manual_steps.begin() + static_cast<std::ptrdiff_t>(chunk->first);
+    draft.manual_steps.erase(first, first + static_cast<std::ptrdiff_t>(chunk->count));
     return draft;
   }
-  void tried(bool, bool) override { stretches_.passed(); }
+  void tried(bool, bool) override { chunks_.passed(); }
 
  private:
-  Stretches stretches_;
+  Chunks chunks_;
 };
 
-/// What is of no use without something else that comes much earlier: a cut and its end, two halves of an election.
+/// Removes two steps at once, for steps that only make sense together: a cut and its repair, two halves of an election.
 class PairsOfChoices final : public Reduction {
  public:
   std::string_view name() const override { return "pairs of choices"; }
-  void begin(const Kept& best) override {
-    later_ = best.draft.deeds.size();
+  void begin(const BestRun& best) override {
+    later_ = best.draft.manual_steps.size();
     earlier_ = 0;
   }
-  std::optional<Draft> next(const Kept& best) override {
-    const std::size_t count = best.draft.deeds.size();
+  std::optional<Draft> next(const BestRun& best) override {
+    const std::size_t count = best.draft.manual_steps.size();
     if (!harder_ || count > kMost) return std::nullopt;
     if (later_ >= count) {
       later_ = count - std::min<std::size_t>(count, 1);
@@ -45,8 +45,8 @@ class PairsOfChoices final : public Reduction {
     while (earlier_ == 0 && later_ > 0) earlier_ = --later_;
     if (earlier_ == 0) return std::nullopt;
     Draft draft = best.draft;
-    draft.deeds.erase(draft.deeds.begin() + static_cast<std::ptrdiff_t>(later_));
-    draft.deeds.erase(draft.deeds.begin() + static_cast<std::ptrdiff_t>(earlier_ - 1));
+    draft.manual_steps.erase(draft.manual_steps.begin() + static_cast<std::ptrdiff_t>(later_));
+    draft.manual_steps.erase(draft.manual_steps.begin() + static_cast<std::ptrdiff_t>(earlier_ - 1));
     return draft;
   }
   void tried(bool, bool) override { --earlier_; }
@@ -56,28 +56,29 @@ class PairsOfChoices final : public Reduction {
   static constexpr std::size_t kMost = 60;
   bool harder_ = false;
   std::size_t later_ = 0;
-  std::size_t earlier_ = 0;  ///< one more than its place
+  std::size_t earlier_ = 0;  ///< its index plus one
 };
 
-/// One choice a millisecond after the first; where that would not do, each as soon as it may be.
+/// Tries one step every millisecond after the first. If that fails, shortens each wait alone.
 class Pace final : public Reduction {
  public:
   std::string_view name() const override { return "pace"; }
-  void begin(const Kept&) override {
+  void begin(const BestRun&) override {
     all_tried_ = false;
-    deed_ = try_ = 0;
+    step_ = try_ = 0;
   }
-  std::optional<Draft> next(const Kept& best) override {
+  std::optional<Draft> next(const BestRun& best) override {
     Draft draft = best.draft;
     if (!all_tried_) {
-      for (std::size_t i = 1; i < draft.deeds.size(); ++i) draft.deeds[i].wait = std::min(draft.deeds[i].wait, kPace);
+      for (std::size_t i = 1; i < draft.manual_steps.size(); ++i)
+        draft.manual_steps[i].wait = std::min(draft.manual_steps[i].wait, kPace);
       return draft;
     }
-    for (; deed_ < draft.deeds.size(); ++deed_, try_ = 0) {
-      Deed& deed = draft.deeds[deed_];
-      const auto sooner = shorter(deed.wait);
+    for (; step_ < draft.manual_steps.size(); ++step_, try_ = 0) {
+      ManualStep& manual = draft.manual_steps[step_];
+      const auto sooner = shorter(manual.wait);
       if (try_ >= sooner.size()) continue;
-      deed.wait = sooner[try_];
+      manual.wait = sooner[try_];
       return draft;
     }
     return std::nullopt;
@@ -99,49 +100,51 @@ class Pace final : public Reduction {
     return all;
   }
   bool all_tried_ = false;
-  std::size_t deed_ = 0;
+  std::size_t step_ = 0;
   std::size_t try_ = 0;
 };
 
-/// Drafts that leave out what is about a message that isn't there break nothing where its like would have done: they are
-/// tried again that way.
-class MostAlike final : public Reduction {
+/// A draft skips a step whose message is missing, although a similar message might break the claim. This reduction
+/// retries such drafts with the nearest message.
+class NearestMessage final : public Reduction {
  public:
-  explicit MostAlike(std::unique_ptr<Reduction> of) : of_(std::move(of)) {}
-  std::string_view name() const override { return of_->name(); }
-  void begin(const Kept& best) override {
-    of_->begin(best);
+  explicit NearestMessage(std::unique_ptr<Reduction> inner) : inner_(std::move(inner)) {}
+  std::string_view name() const override { return inner_->name(); }
+  void begin(const BestRun& best) override {
+    inner_->begin(best);
     draft_.reset();
   }
-  std::optional<Draft> next(const Kept& best) override {
-    if (!draft_) return draft_ = of_->next(best);
-    draft_->most_alike = true;
+  std::optional<Draft> next(const BestRun& best) override {
+    if (!draft_) return draft_ = inner_->next(best);
+    draft_->nearest_message = true;
     return draft_;
   }
   void tried(bool broke, bool kept) override {
-    const auto names_message = [](const Deed& deed) { return deed.message.has_value(); };
-    if (!kept && !draft_->most_alike && std::any_of(draft_->deeds.begin(), draft_->deeds.end(), names_message)) return;
+    const auto names_message = [](const ManualStep& manual) { return manual.message.has_value(); };
+    if (!kept && !draft_->nearest_message &&
+        std::any_of(draft_->manual_steps.begin(), draft_->manual_steps.end(), names_message))
+      return;
     draft_.reset();
-    of_->tried(broke, kept);
+    inner_->tried(broke, kept);
   }
-  void try_harder() override { of_->try_harder(); }
-  bool comes_last() const override { return of_->comes_last(); }
+  void try_harder() override { inner_->try_harder(); }
+  bool comes_last() const override { return inner_->comes_last(); }
 
  private:
-  std::unique_ptr<Reduction> of_;
+  std::unique_ptr<Reduction> inner_;
   std::optional<Draft> draft_;
 };
 
 }  // namespace
 
-std::unique_ptr<Reduction> with_most_alike(std::unique_ptr<Reduction> of) {
-  return std::make_unique<MostAlike>(std::move(of));
+std::unique_ptr<Reduction> with_nearest_message(std::unique_ptr<Reduction> inner) {
+  return std::make_unique<NearestMessage>(std::move(inner));
 }
 
-std::vector<std::unique_ptr<Reduction>> deed_reductions() {
+std::vector<std::unique_ptr<Reduction>> manual_step_reductions() {
   std::vector<std::unique_ptr<Reduction>> all;
-  all.push_back(with_most_alike(std::make_unique<Choices>()));
-  all.push_back(with_most_alike(std::make_unique<PairsOfChoices>()));
+  all.push_back(with_nearest_message(std::make_unique<Choices>()));
+  all.push_back(with_nearest_message(std::make_unique<PairsOfChoices>()));
   all.push_back(std::make_unique<Pace>());
   return all;
 }

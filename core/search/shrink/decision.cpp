@@ -7,7 +7,7 @@
 namespace netsplit::search {
 namespace {
 
-/// Numbers nodes anew in whatever names them; `empty` when nobody is left of whom it is about.
+/// Renumbers nodes after some were removed. `empty` is set if the command lost its node, or all nodes of a list.
 class Renumbering final : public Options {
  public:
   Renumbering(std::size_t first, std::size_t count) : first_(first), count_(count) {}
@@ -44,7 +44,7 @@ class Renumbering final : public Options {
   std::size_t count_;
 };
 
-/// A request is written and read by those that know its type.
+/// Only the catalog's entry for a request can read and rebuild it.
 void renumber_request(Value& request, Renumbering& renumbering) {
   for (const RoleEntry& role : catalog())
     for (const RequestEntry& entry : role.requests) {
@@ -58,16 +58,17 @@ void renumber_request(Value& request, Renumbering& renumbering) {
 
 }  // namespace
 
-std::vector<Deed> deeds_without(const std::vector<Deed>& deeds, std::size_t first, std::size_t count) {
-  std::vector<Deed> left;
-  for (Deed deed : deeds) {
+std::vector<ManualStep> manual_steps_without(const std::vector<ManualStep>& manual_steps, std::size_t first,
+                                             std::size_t count) {
+  std::vector<ManualStep> left;
+  for (ManualStep manual : manual_steps) {
     Renumbering renumbering(first, count);
     for_each_node(
-        deed.command, [&](NodeId& node) { renumbering.one(node); },
+        manual.command, [&](NodeId& node) { renumbering.one(node); },
         [&](std::vector<NodeId>& side) { renumbering.all(side); });
-    for (Post& post : deed.command.posts) renumbering.all(post.among);
-    if (auto* tell = std::get_if<command::Tell>(&deed.command)) renumber_request(tell->request, renumbering);
-    if (!renumbering.empty) left.push_back(std::move(deed));
+    for (Post& post : manual.command.posts) renumbering.all(post.among);
+    if (auto* tell = std::get_if<command::Tell>(&manual.command)) renumber_request(tell->request, renumbering);
+    if (!renumbering.empty) left.push_back(std::move(manual));
   }
   return left;
 }

@@ -16,10 +16,10 @@ auto at_or_after(Messages& messages, RecordId sent) {
 }
 
 Fate fate_of(const Record& r, Time sent) {
-  if (r.kind == RecordKind::delivered) return Fate::came;
+  if (r.kind == RecordKind::delivered) return Fate::arrived;
   if (r.reason == DropReason::lost) return Fate::lost;
   if (r.reason == DropReason::by_command) return Fate::dropped;
-  return r.time == sent ? Fate::stopped : Fate::came;
+  return r.time == sent ? Fate::stopped : Fate::arrived;
 }
 
 }  // namespace
@@ -30,9 +30,9 @@ void MessageLog::record(RecordId id, const Record& r) {
   if (r.kind != RecordKind::delivered && r.kind != RecordKind::dropped) return;
   const auto found = at_or_after(messages_, r.cause);
   if (found == messages_.end() || found->sent != r.cause) return;
-  found->repeated = found->repeated || found->fate == Fate::came;
-  if (found->fate != Fate::on_its_way) return;
-  found->came = r.time;
+  found->repeated = found->repeated || found->fate == Fate::arrived;
+  if (found->fate != Fate::in_flight) return;
+  found->arrived = r.time;
   found->fate = fate_of(r, found->at);
 }
 

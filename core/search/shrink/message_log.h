@@ -11,12 +11,12 @@
 
 namespace netsplit::search {
 
-/// All messages of a run, as decisions name them, and what came of each.
+/// All messages of a run, with the names that decisions use and the fate of each.
 class MessageLog {
  public:
   enum class Fate : std::uint8_t {
-    on_its_way,
-    came,     ///< where it was sent to, though perhaps in vain
+    in_flight,
+    arrived,  ///< at its receiver, which may still have dropped it
     lost,     ///< by chance
     dropped,  ///< by a command
     stopped,  ///< it never left: the link was cut
@@ -26,11 +26,11 @@ class MessageLog {
     NodeId from = kNobody;
     NodeId to = kNobody;
     const Label* label = nullptr;
-    std::uint32_t nth = 0;  ///< of those of its type from there to there, from 1 on
+    std::uint32_t nth = 0;  ///< among messages of its type from `from` to `to`, counted from 1
     Time at{};              ///< when it was sent
-    Time came{};            ///< when it came, for the first time
-    Fate fate = Fate::on_its_way;
-    bool repeated = false;  ///< and came again
+    Time arrived{};         ///< its first arrival
+    Fate fate = Fate::in_flight;
+    bool repeated = false;  ///< it arrived more than once
   };
 
   void record(RecordId id, const Record& r);

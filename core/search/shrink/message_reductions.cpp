@@ -2,10 +2,11 @@
 #include <utility>
 
 #include "core/edit/reduction.h"
+#include "core/search/shrink/chunks.h"
 #include "core/search/shrink/reductions.h"
-#include "core/search/shrink/stretches.h"
 
-// What becomes of single messages: chance is made certain, and then as little of it is kept as will do.
+// Reductions for single messages: random faults become explicit decisions, and then as many of those as possible are
+// removed.
 namespace netsplit::search {
 namespace {
 
@@ -14,29 +15,28 @@ using Fate = MessageLog::Fate;
 using Message = MessageLog::Message;
 
 /// A run in which chance has been replaced by decisions.
-struct Certain {
+struct Derandomised {
   Draft draft;
-  std::size_t own = 0;  ///< the first of its decisions, which it had before
+  std::size_t inherited = 0;  ///< how many of its first decisions the draft had before
 };
 
-/// Messages lost by chance are messages that are lost for certain.
-std::vector<Certain> certain_losses(const Kept& best) {
-  Certain certain{best.draft, best.draft.decisions.size()};
-  certain.draft.text = without_losses(best.draft.text);
+/// Turns each random loss into a decision.
+std::vector<Derandomised> explicit_losses(const BestRun& best) {
+  Derandomised derandomised{best.draft, best.draft.decisions.size()};
+  derandomised.draft.text = without_losses(best.draft.text);
   for (const Message& m : best.messages)
-    if (m.fate == Fate::lost) certain.draft.decisions.push_back({name_of(m, best.hosts), What::drop, {}});
-  if (certain.draft.decisions.size() == certain.own) return {};
-  return {std::move(certain)};
+    if (m.fate == Fate::lost) derandomised.draft.decisions.push_back({name_of(m, best.hosts), What::drop, {}});
+  if (derandomised.draft.decisions.size() == derandomised.inherited) return {};
+  return {std::move(derandomised)};
 }
 
 bool travels(const Message& m) { return m.fate != Fate::stopped && m.from != m.to && m.from != kNobody; }
 
-/// How long messages took: the shortest time, and what a quarter, half and three quarters of them took at most. In whole
-/// milliseconds, where it is one at least.
-std::vector<Duration> typical_latencies(const Kept& best) {
+/// The shortest latency and the three quartiles, rounded down to whole milliseconds from 1 ms on.
+std::vector<Duration> typical_latencies(const BestRun& best) {
   std::vector<Duration> all;
   for (const Message& m : best.messages)
-    if (travels(m) && m.fate == Fate::came) all.push_back(m.came - m.at);
+    if (travels(m) && m.fate == Fate::arrived) all.push_back(m.arrived - m.at);
   std::sort(all.begin(), all.end());
   std::vector<Duration> typical;
   for (std::size_t quarter = 0; quarter < 4 && !all.empty(); ++quarter) {
@@ -47,13 +47,13 @@ std::vector<Duration> typical_latencies(const Kept& best) {
   return typical;
 }
 
-/// Every message takes this long but for those of which something else is told one by one: that they took longer, came
-/// twice, or did not come. Where some took less, this may be another run.
-std::optional<Certain> certain_latency(const Kept& best, Duration latency) {
+/// Gives all messages this latency, with a decision for each one that took longer, arrived twice or was lost. If some
+/// message was faster, the result may be a different run.
+std::optional<Derandomised> explicit_latency(const BestRun& best, Duration latency) {
   auto text = with_constant_latency(best.draft.text, latency);
   if (!text) return std::nullopt;
-  Certain certain{best.saying(*std::move(text)), 0};
-  auto& decisions = certain.draft.decisions;
+  Derandomised derandomised{best.with_text(*std::move(text)), 0};
+  auto& decisions = derandomised.draft.decisions;
   decisions.clear();
   for (const Message& m : best.messages) {
     if (!travels(m)) continue;
@@ -62,84 +62,86 @@ std::optional<Certain> certain_latency(const Kept& best, Duration latency) {
       decisions.push_back({name, What::drop, {}});
       continue;
     }
-    const Time came = m.fate == Fate::came ? m.came : best.until + ms(1);
-    const Duration late = came - m.at - latency;
+    const Time arrived = m.fate == Fate::arrived ? m.arrived : best.until + ms(1);
+    const Duration late = arrived - m.at - latency;
     if (late > Duration::zero()) decisions.push_back({name, What::delay, late});
     if (m.repeated) decisions.push_back({name, What::duplicate, {}});
   }
-  return certain;
+  return derandomised;
 }
 
-std::vector<Certain> certain_latencies(const Kept& best) {
-  std::vector<Certain> all;
+std::vector<Derandomised> explicit_latencies(const BestRun& best) {
+  std::vector<Derandomised> all;
   for (const Duration latency : typical_latencies(best))
-    if (auto certain = certain_latency(best, latency)) all.push_back(*std::move(certain));
+    if (auto derandomised = explicit_latency(best, latency)) all.push_back(*std::move(derandomised));
   return all;
 }
 
-/// All of chance for certain, in each of some ways, and then as little of that as will do.
+/// Tries each variant from `source` with all its decisions. If it breaks the claim, removes as many decisions as
+/// possible.
 class OneByOne final : public Reduction {
  public:
-  using Source = std::vector<Certain> (*)(const Kept&);
+  using Source = std::vector<Derandomised> (*)(const BestRun&);
   OneByOne(std::string_view name, Source source) : name_(name), source_(source) {}
   std::string_view name() const override { return name_; }
-  void begin(const Kept& best) override {
-    ways_ = source_(best);
-    std::erase_if(ways_, [](const Certain& way) { return way.draft.decisions.size() > kMostDecisions; });
-    std::reverse(ways_.begin(), ways_.end());
+  void begin(const BestRun& best) override {
+    variants_ = source_(best);
+    std::erase_if(variants_,
+                  [](const Derandomised& variant) { return variant.draft.decisions.size() > kMostDecisions; });
+    std::reverse(variants_.begin(), variants_.end());
     tries_ = 0;
     all_ = true;
   }
-  std::optional<Draft> next(const Kept&) override {
-    while (!ways_.empty() && tries_ < kMostTries) {
-      const Certain& way = ways_.back();
-      if (all_) return way.draft;
-      if (const auto stretch = stretches_.next(way.draft.decisions.size() - way.own)) {
-        fewer_ = way.draft;
-        const auto first = fewer_.decisions.begin() + static_cast<std::ptrdiff_t>(way.own + stretch->first);
-        fewer_.decisions.erase(first, first + static_cast<std::ptrdiff_t>(stretch->count));
+  std::optional<Draft> next(const BestRun&) override {
+    while (!variants_.empty() && tries_ < kMostTries) {
+      const Derandomised& variant = variants_.back();
+      if (all_) return variant.draft;
+      if (const auto chunk = chunks_.next(variant.draft.decisions.size() - variant.inherited)) {
+        fewer_ = variant.draft;
+        const auto first = fewer_.decisions.begin() + static_cast<std::ptrdiff_t>(variant.inherited + chunk->first);
+        fewer_.decisions.erase(first, first + static_cast<std::ptrdiff_t>(chunk->count));
         return fewer_;
       }
-      next_way();
+      next_variant();
     }
     return std::nullopt;
   }
   void tried(bool broke, bool) override {
     ++tries_;
-    Certain& way = ways_.back();
+    Derandomised& variant = variants_.back();
     if (all_) {
-      stretches_.begin(way.draft.decisions.size() - way.own);
+      chunks_.begin(variant.draft.decisions.size() - variant.inherited);
       all_ = false;
-      if (!broke) next_way();
+      if (!broke) next_variant();
       return;
     }
-    if (broke) way.draft = fewer_;
-    stretches_.passed();
+    if (broke) variant.draft = fewer_;
+    chunks_.passed();
   }
 
  private:
   static constexpr std::size_t kMostDecisions = 2'000;
-  static constexpr std::size_t kMostTries = 500;  ///< for each way
-  void next_way() {
-    ways_.pop_back();
+  static constexpr std::size_t kMostTries = 500;  ///< for each variant
+  void next_variant() {
+    variants_.pop_back();
     tries_ = 0;
     all_ = true;
   }
   std::string_view name_;
   Source source_;
-  std::vector<Certain> ways_;  ///< the last one is tried; what is left of it breaks the claim
-  bool all_ = true;            ///< none of its decisions has been taken out yet
+  std::vector<Derandomised> variants_;  ///< the last one is in work; its remaining decisions break the claim
+  bool all_ = true;                     ///< none of its decisions has been taken out yet
   Draft fewer_;
   std::size_t tries_ = 0;
-  Stretches stretches_;
+  Chunks chunks_;
 };
 
-/// Delays in rounder numbers.
+/// Rounds the delays of messages.
 class Delays final : public Reduction {
  public:
   std::string_view name() const override { return "delays"; }
-  void begin(const Kept&) override { decision_ = try_ = 0; }
-  std::optional<Draft> next(const Kept& best) override {
+  void begin(const BestRun&) override { decision_ = try_ = 0; }
+  std::optional<Draft> next(const BestRun& best) override {
     for (; decision_ < best.draft.decisions.size(); ++decision_, try_ = 0) {
       const Decision& d = best.draft.decisions[decision_];
       const auto simpler = d.what == What::delay ? rounder(d.by) : std::vector<Duration>{};
@@ -163,15 +165,15 @@ class IntoScript final : public Reduction {
  public:
   std::string_view name() const override { return "messages into the script"; }
   bool comes_last() const override { return true; }
-  void begin(const Kept&) override { try_ = 0; }
-  std::optional<Draft> next(const Kept& best) override {
-    if (!best.draft.deeds.empty()) return std::nullopt;  // the link has what is done by hand in any case
-    // Which of the decisions came to be placed first isn't known: each is tried as the one.
+  void begin(const BestRun&) override { try_ = 0; }
+  std::optional<Draft> next(const BestRun& best) override {
+    if (!best.draft.manual_steps.empty()) return std::nullopt;  // manual steps need a link in any case
+    // It is unknown which decision made the first command, so each is tried.
     if (best.placed.empty() || try_ >= 2 * best.draft.decisions.size()) return std::nullopt;
     const PlacedCommand& first = best.placed.front();
     const Time soon = first.at + us(1);
     const Time at = try_ % 2 == 0 ? Time(std::chrono::ceil<std::chrono::milliseconds>(soon)) : soon;
-    Draft draft = best.saying(with_command(best.draft.text, at, first.command));
+    Draft draft = best.with_text(with_command(best.draft.text, at, first.command));
     draft.decisions.erase(draft.decisions.begin() + static_cast<std::ptrdiff_t>(try_ / 2));
     return draft;
   }
@@ -185,8 +187,8 @@ class IntoScript final : public Reduction {
 
 std::vector<std::unique_ptr<Reduction>> message_reductions() {
   std::vector<std::unique_ptr<Reduction>> all;
-  all.push_back(std::make_unique<OneByOne>("losses one by one", certain_losses));
-  all.push_back(std::make_unique<OneByOne>("latencies one by one", certain_latencies));
+  all.push_back(std::make_unique<OneByOne>("losses one by one", explicit_losses));
+  all.push_back(std::make_unique<OneByOne>("latencies one by one", explicit_latencies));
   all.push_back(std::make_unique<Delays>());
   all.push_back(std::make_unique<IntoScript>());
   return all;

@@ -12,46 +12,46 @@
 
 namespace netsplit::search {
 
-/// The smallest run known, as far as reductions need it.
-struct Kept {
+/// What reductions need to know of the smallest run so far.
+struct BestRun {
   Draft draft;
-  std::vector<PlacedCommand> placed;  ///< what became of the draft's decisions and deeds
+  std::vector<PlacedCommand> placed;  ///< the commands made from the draft's decisions and manual steps
   std::vector<MessageLog::Message> messages;
   std::vector<HostSpec> hosts;
   Time until{};
 
   /// The draft with another text.
-  Draft saying(std::string text) const {
+  Draft with_text(std::string text) const {
     Draft same = draft;
     same.text = std::move(text);
     return same;
   }
 };
 
-/// One way of making runs smaller: proposes drafts one by one and learns what became of each.
+/// One way to make runs smaller. It proposes drafts one by one and is told the result of each.
 class Reduction {
  public:
   virtual ~Reduction() = default;
   virtual std::string_view name() const = 0;
-  /// Begins anew.
-  virtual void begin(const Kept& best) = 0;
-  /// The next draft to try; nothing when there is no more. `best` may have changed only by what was kept.
-  virtual std::optional<Draft> next(const Kept& best) = 0;
-  /// What became of the last one: whether it broke the claim, and whether it weighed less and is now the best.
+  /// Starts a new pass.
+  virtual void begin(const BestRun& best) = 0;
+  /// The next draft to try, or nothing at the end of the pass. Only a kept draft may have changed `best`.
+  virtual std::optional<Draft> next(const BestRun& best) = 0;
+  /// The result of the last draft: whether it broke the claim, and whether it was smaller and became the best run.
   virtual void tried(bool broke, bool kept) = 0;
-  /// Nothing has helped for a round: what depends on luck takes more trials from now on.
+  /// Called after a round without progress. From then on, the reduction may spend more trials.
   virtual void try_harder() {}
-  /// Stands in the way of others, so that its turn is when they are done.
+  /// True if its results would hinder other reductions, so it runs after they have finished.
   virtual bool comes_last() const { return false; }
 };
 
-/// Those that are about single messages, in the order in which they are best tried; the last one comes last.
+/// The reductions of decisions on single messages, most promising first. The last one has `comes_last`.
 std::vector<std::unique_ptr<Reduction>> message_reductions();
-/// Those that are about what is done by somebody who has taken over.
-std::vector<std::unique_ptr<Reduction>> deed_reductions();
-/// Where a draft has deeds about messages that its run doesn't have, it is tried once more with messages like them.
-std::unique_ptr<Reduction> with_most_alike(std::unique_ptr<Reduction> of);
-/// All there are, in the order in which they are best tried.
+/// The reductions of manual steps.
+std::vector<std::unique_ptr<Reduction>> manual_step_reductions();
+/// Retries each rejected draft whose manual steps name messages, with `Draft::nearest_message` set.
+std::unique_ptr<Reduction> with_nearest_message(std::unique_ptr<Reduction> inner);
+/// All reductions, most promising first.
 std::vector<std::unique_ptr<Reduction>> reductions();
 
 }  // namespace netsplit::search

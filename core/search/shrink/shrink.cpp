@@ -14,15 +14,15 @@
 namespace netsplit::search {
 namespace {
 
-constexpr int kHardest = 2;  ///< times to try harder
+constexpr int kMostEffortSteps = 2;  ///< times to try harder
 
-std::size_t letters_in(std::string_view text) {
+std::size_t characters_in(std::string_view text) {
   constexpr std::string_view kSpaces = " 0\n";
   return static_cast<std::size_t>(
       std::count_if(text.begin(), text.end(), [&](char c) { return kSpaces.find(c) == std::string_view::npos; }));
 }
 
-/// To take over and to hand back decides nothing yet.
+/// Taking over and handing back are not choices themselves.
 bool is_choice(const Command& command) {
   return !std::holds_alternative<command::TakeOver>(command) && !std::holds_alternative<command::HandBack>(command);
 }
@@ -37,8 +37,9 @@ std::uint64_t hash_of(const Draft& draft) {
   return hasher.value();
 }
 
-/// What a script can't say: its lines are put off by the first of these, or come too late to say what it is about.
-bool begins_deeds(const Command& c) {
+/// Commands that a script cannot express: taking over postpones its lines, and a line would come too late to name its
+/// event.
+bool needs_manual_step(const Command& c) {
   return std::holds_alternative<command::TakeOver>(c) || std::holds_alternative<command::Deliver>(c) ||
          std::holds_alternative<command::Fire>(c) || std::holds_alternative<command::FinishWrite>(c);
 }
@@ -59,25 +60,25 @@ std::optional<Decision> decision_of(const Command& command, MessageName message)
   return std::nullopt;
 }
 
-/// What was done by hand: as lines of the script, as decisions on messages and, from where that would not do, as deeds.
-/// What names a message by a number that no message has did nothing.
-Draft told_anew(const Scenario& scenario, const std::vector<PlacedCommand>& commands, const MessageLog& messages,
-                std::string_view claim) {
+/// Converts commands into lines of the script and decisions on messages, or into manual steps from the first command
+/// that needs one. A command that names a missing message has no effect, and is left out.
+Draft draft_of_run(const Scenario& scenario, const std::vector<PlacedCommand>& commands, const MessageLog& messages,
+                   std::string_view claim) {
   Draft draft;
   std::vector<PlacedCommand> lines;
   const Time taken_over = taken_over_by_script(scenario);
-  bool deeds = false;
+  bool by_hand = false;
   Time last{};
   for (const PlacedCommand& placed : commands) {
-    deeds = deeds || placed.at >= taken_over || begins_deeds(placed.command);
+    by_hand = by_hand || placed.at >= taken_over || needs_manual_step(placed.command);
     const RecordId id = message_of(placed.command);
     const MessageLog::Message* message = messages.find(id);
     if (id != kNoRecord && !message) continue;
     std::optional<MessageName> name;
     if (message) name = name_of(*message, scenario.spec.hosts);
-    if (deeds && draft.deeds.empty()) draft.from_the_start = placed.steps == 0;
-    if (deeds)
-      draft.deeds.push_back({placed.at - std::exchange(last, placed.at), placed.command, std::move(name)});
+    if (by_hand && draft.manual_steps.empty()) draft.from_the_start = placed.steps == 0;
+    if (by_hand)
+      draft.manual_steps.push_back({placed.at - std::exchange(last, placed.at), placed.command, std::move(name)});
     else if (name)
       draft.decisions.push_back(*decision_of(placed.command, *std::move(name)));
     else
@@ -91,7 +92,7 @@ Draft told_anew(const Scenario& scenario, const std::vector<PlacedCommand>& comm
 
 std::uint64_t Size::weight() const {
   return 1000 * nodes + 500 * (faults + choices) + 3000 * chances + 20 * settings + 20 * operations + events +
-         static_cast<std::uint64_t>(std::chrono::floor<std::chrono::milliseconds>(time).count()) / 10 + letters;
+         static_cast<std::uint64_t>(std::chrono::floor<std::chrono::milliseconds>(time).count()) / 10 + characters;
 }
 
 std::string size_text(const Size& size) {
@@ -109,7 +110,7 @@ Shrinker::Shrinker(const Scenario& scenario, std::vector<PlacedCommand> commands
       claim_(std::move(claim)),
       budget_(budget),
       attempt_(std::make_unique<Attempt>(scenario_, commands_, until_, claim_)),
-      kept_(std::make_unique<Kept>()),
+      best_run_(std::make_unique<BestRun>()),
       reductions_(reductions()) {
   for (const auto& reduction : reductions_) tried_.push_back({reduction->name(), 0, 0, 0});
 }
@@ -138,16 +139,16 @@ bool Shrinker::advance(std::uint64_t events) {
 }
 
 void Shrinker::take_result() {
-  const bool broke = attempt_->broken() && (!blames_deeds_ || attempt_->blames_deeds());
+  const bool broke = attempt_->broken() && (!blames_commands_ || attempt_->blames_commands());
   if (stage_ == Stage::original) return take_original();
   if (stage_ == Stage::spelled_out) {
     stage_ = Stage::passes;
-    if (!broke) {  // this run can't be told in another way: it stays as it is
+    if (!broke) {  // spelling the run out changed it, so it stays as it is
       stage_ = Stage::done;
       return;
     }
     keep(size_of(*attempt_, attempt_->until()));
-    reductions_.front()->begin(*kept_);
+    reductions_.front()->begin(*best_run_);
   } else {
     const Size size = broke ? size_of(*attempt_, attempt_->until()) : Size{};
     const bool smaller = broke && size.weight() < best_->size.weight();
@@ -168,19 +169,19 @@ void Shrinker::take_original() {
     stage_ = Stage::done;
     return;
   }
-  blames_deeds_ = attempt_->blames_deeds();
-  kept_->draft = told_anew(scenario_, commands_, attempt_->messages(), claim_);
+  blames_commands_ = attempt_->blames_commands();
+  best_run_->draft = draft_of_run(scenario_, commands_, attempt_->messages(), claim_);
   const Size size = size_of(*attempt_, until_);
   before_ = size;
   best_ = FailingRun{scenario_, commands_, until_, *attempt_->broken(), size};
   stage_ = Stage::spelled_out;
-  attempt_ = std::make_unique<Attempt>(kept_->draft, claim_, until_);
+  attempt_ = std::make_unique<Attempt>(best_run_->draft, claim_, until_);
 }
 
 /// False when there is nothing more to try.
 bool Shrinker::begin_candidate() {
   for (;;) {
-    while (auto draft = reductions_[current_]->next(*kept_)) {
+    while (auto draft = reductions_[current_]->next(*best_run_)) {
       if (!seen_.insert(hash_of(*draft)).second) {
         reductions_[current_]->tried(false, false);
         continue;
@@ -190,17 +191,17 @@ bool Shrinker::begin_candidate() {
       return true;
     }
     if (!next_reduction()) return false;
-    reductions_[current_]->begin(*kept_);
+    reductions_[current_]->begin(*best_run_);
   }
 }
 
-/// Round after round until none helps, however hard they try; then the turn of those that come last.
+/// Repeats rounds until none helps, even with more effort. Then the reductions with `comes_last` run.
 bool Shrinker::next_reduction() {
   while (++current_ < reductions_.size())
     if (reductions_[current_]->comes_last() == closing_) return true;
   if (closing_) return false;
   if (!std::exchange(helped_, false)) {
-    closing_ = ++harder_ > kHardest;
+    closing_ = ++harder_ > kMostEffortSteps;
     for (const auto& reduction : reductions_) reduction->try_harder();
   }
   current_ = 0;
@@ -210,36 +211,36 @@ bool Shrinker::next_reduction() {
 }
 
 Size Shrinker::size_of(const Attempt& attempt, Time until) const {
-  const Draft draft = stage_ == Stage::original ? kept_->draft : attempt.realised();
+  const Draft draft = stage_ == Stage::original ? best_run_->draft : attempt.effective_draft();
   const std::string text = with_end(draft.text, until);
   const Outline outline = outline_of(text);
   Size size;
   size.nodes = outline.nodes.size();
   size.faults = outline.faults + draft.decisions.size();
-  for (const Deed& deed : draft.deeds) size.choices += is_choice(deed.command);
+  for (const ManualStep& manual : draft.manual_steps) size.choices += is_choice(manual.command);
   size.chances = outline.chances;
-  // A message that a line of the script names is easier to pass on than one that is decided on besides.
+  // A line of the script is easier to share than a separate decision, so decisions weigh more.
   size.settings = outline.settings + 10 * draft.decisions.size();
   size.operations = attempt.operations();
   size.events = attempt.broken()->record;
   size.time = until;
-  size.letters = letters_in(text);
-  for (const Decision& d : draft.decisions) size.letters += letters_in(format_duration(d.by));
-  for (const Deed& d : draft.deeds) size.letters += letters_in(format_duration(d.wait));
+  size.characters = characters_in(text);
+  for (const Decision& d : draft.decisions) size.characters += characters_in(format_duration(d.by));
+  for (const ManualStep& d : draft.manual_steps) size.characters += characters_in(format_duration(d.wait));
   return size;
 }
 
 void Shrinker::keep(Size size) {
-  kept_->draft = attempt_->realised();
-  kept_->draft.text = with_end(kept_->draft.text, attempt_->until());
-  kept_->placed = attempt_->commands();
-  kept_->messages = attempt_->messages().messages();
-  kept_->hosts = attempt_->hosts();
-  kept_->until = attempt_->until();
+  best_run_->draft = attempt_->effective_draft();
+  best_run_->draft.text = with_end(best_run_->draft.text, attempt_->until());
+  best_run_->placed = attempt_->commands();
+  best_run_->messages = attempt_->messages().messages();
+  best_run_->hosts = attempt_->hosts();
+  best_run_->until = attempt_->until();
   const std::string title = "Smallest known: " + claim_ + " broken";
-  auto loaded = load_scenario(condensed(kept_->draft.text, title), "shrunk");
+  auto loaded = load_scenario(condensed(best_run_->draft.text, title), "shrunk");
   if (auto* scenario = std::get_if<Scenario>(&loaded))
-    best_ = FailingRun{std::move(*scenario), kept_->placed, attempt_->until(), *attempt_->broken(), size};
+    best_ = FailingRun{std::move(*scenario), best_run_->placed, attempt_->until(), *attempt_->broken(), size};
 }
 
 }  // namespace netsplit::search

@@ -12,19 +12,18 @@
 
 namespace netsplit::search {
 
-/// How large a failing run is. What a reader has to keep in mind weighs most: who takes part, what is done to them, and
-/// what was left to chance.
+/// The size of a failing run. What a reader must keep in mind weighs most: nodes, faults and random settings.
 struct Size {
   std::size_t nodes = 0;
   std::size_t faults = 0;        ///< lines of the script, and messages that are lost, late or repeated one by one
-  std::size_t choices = 0;       ///< made by hand by somebody who has taken over
+  std::size_t choices = 0;       ///< manual steps of a user who has taken over
   std::size_t chances = 0;       ///< settings that leave something to chance: losses, random times
-  std::size_t settings = 0;      ///< single values that the scenario says, each entry of nodes being one node
+  std::size_t settings = 0;      ///< values that the scenario sets; each entry of "nodes" is one node
   std::uint64_t operations = 0;  ///< of clients
   std::uint64_t events = 0;      ///< records of the run up to the one that shows the broken claim
   Duration time{};               ///< until the run ends, right after that
-  std::size_t letters = 0;       ///< of the scenario's text, zeros not counted: 150ms is simpler than 158ms
-  /// One number, so that a smaller one is a smaller run.
+  std::size_t characters = 0;    ///< of the scenario's text, zeros not counted: 150ms is simpler than 158ms
+  /// All of the above as one number, by which runs are compared.
   std::uint64_t weight() const;
 };
 /// "4 nodes, 2 faults, 12 operations, 345 events in 171 ms"; with choices, where there are any.
@@ -39,7 +38,7 @@ struct FailingRun {
   Size size;
 };
 
-/// What a kind of edit was good for.
+/// The statistics of one reduction.
 struct ShrinkPass {
   std::string_view name;
   std::uint64_t tried = 0;
@@ -49,11 +48,11 @@ struct ShrinkPass {
 
 class Attempt;
 class Reduction;
-struct Kept;
+struct BestRun;
 
 /// Looks for the smallest run that breaks the same claim, by delta debugging (Zeller, Hildebrandt: "Simplifying and
-/// isolating failure-inducing input", 2002) over nodes, lines of the script, what happens to single messages, and the
-/// choices of whoever has taken over; and by trying simpler words for every setting, section by section (Misherghi, Su:
+/// isolating failure-inducing input", 2002) over nodes, lines of the script, what happens to single messages, and
+/// manual steps; and by trying simpler values for every setting, section by section (Misherghi, Su:
 /// "HDD: hierarchical delta debugging", 2006). A candidate is kept if it breaks the claim, no matter when and where, and
 /// weighs less. All passes are repeated until none helps.
 ///
@@ -68,17 +67,17 @@ class Shrinker {
   Shrinker(const Shrinker&) = delete;
   Shrinker& operator=(const Shrinker&) = delete;
 
-  /// Goes on for about so many events; true when there is nothing more to try, or no budget.
+  /// Simulates about `events` more events. Returns true when nothing is left to try, or the budget is spent.
   bool advance(std::uint64_t events);
 
   /// The smallest run known. Null until the first has been replayed, and if that doesn't break the claim.
   const FailingRun* best() const { return best_ ? &*best_ : nullptr; }
-  /// The run that was given, as large as it was.
+  /// The size of the original run.
   const std::optional<Size>& before() const { return before_; }
   const std::vector<ShrinkPass>& passes() const { return tried_; }
   std::uint64_t spent() const { return spent_; }  ///< events
   std::uint64_t budget() const { return budget_; }
-  /// Nothing that it knows to try makes the run smaller: the budget was not what ended it.
+  /// True if the search ended because no reduction helps, not because of the budget.
   bool exhausted() const { return exhausted_; }
   std::string_view now_trying() const;
 
@@ -102,14 +101,14 @@ class Shrinker {
   std::unique_ptr<Attempt> attempt_;
   std::optional<FailingRun> best_;
   std::optional<Size> before_;
-  std::unique_ptr<Kept> kept_;  ///< best_ as the reductions see it
+  std::unique_ptr<BestRun> best_run_;  ///< best_ as the reductions see it
   std::vector<std::unique_ptr<Reduction>> reductions_;
   std::vector<ShrinkPass> tried_;
-  std::size_t current_ = 0;    ///< of reductions_
-  bool helped_ = false;        ///< in this round
-  int harder_ = 0;             ///< how often it was tried harder
-  bool closing_ = false;       ///< the last round, of what would stand in the way of others
-  bool blames_deeds_ = false;  ///< see Attempt; that is to stay so
+  std::size_t current_ = 0;       ///< of reductions_
+  bool helped_ = false;           ///< in this round
+  int harder_ = 0;                ///< calls of Reduction::try_harder
+  bool closing_ = false;          ///< the last round, for reductions with `comes_last`
+  bool blames_commands_ = false;  ///< of the original run; every candidate must keep it
   std::set<std::uint64_t> seen_;
   bool exhausted_ = false;
 };

@@ -7,7 +7,7 @@
 #include "core/contracts/kv.h"
 #include "core/contracts/standard_names.h"
 #include "core/scenario/amount_text.h"
-#include "core/search/shrink/story_play.h"
+#include "core/search/shrink/story_replay.h"
 #include "core/search/transaction_words.h"
 #include "core/search/why/causes.h"
 #include "core/search/why/deposed.h"
@@ -118,21 +118,21 @@ bool says_something(const std::string& value) { return !value.empty() && value !
 /// What a node had known before a crash, belongs on its disk, and was gone afterwards.
 void tell_forgotten(const Evidence& e, const Broken& broken, std::vector<Sentence>& sentences) {
   if (broken.record == kNoRecord || broken.record > kMostReplayed) return;
-  const Play play({e.scenario(), e.trial().run().commands(), broken.at + Duration{1}, broken, {}});
-  for (const Relapse& relapse : play.relapses()) {
-    if (relapse.restarted == kNoRecord) continue;
-    const Described disk = describe_value(e.world().durable(relapse.node), names_in(e.world()));
+  const StoryReplay replay({e.scenario(), e.trial().run().commands(), broken.at + Duration{1}, broken, {}});
+  for (const CrashRecovery& recovery : replay.recoveries()) {
+    if (recovery.restarted == kNoRecord) continue;
+    const Described disk = describe_value(e.world().durable(recovery.node), names_in(e.world()));
     std::string lost;
-    for (const Difference& d : relapse.lost)
+    for (const Difference& d : recovery.lost)
       if (disk.find(d.path) && says_something(d.left))
         lost += fmt::format("{}{} {}{}", lost.empty() ? "" : ", ", d.path, d.left,
                             says_something(d.right) ? fmt::format(" (back to {})", d.right) : "");
     if (lost.empty()) continue;
-    const Time at = play.recorder().find(relapse.restarted)->time;
+    const Time at = replay.recorder().find(recovery.restarted)->time;
     sentences.push_back({fmt::format("At {}, {} came back and had forgotten what was not on its disk: {}.",
-                                     duration_text(at), e.name(relapse.node), lost),
+                                     duration_text(at), e.name(recovery.node), lost),
                          at,
-                         relapse.restarted,
+                         recovery.restarted,
                          {}});
   }
 }

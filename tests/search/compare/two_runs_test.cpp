@@ -183,21 +183,22 @@ TEST_CASE("the comparison comes out the same however it is cut into pieces") {
   CHECK(to_text(compared(left, right)) == once);
 }
 
-TEST_CASE("a node's spells follow its standing, from one moment to the next") {
+TEST_CASE("a node's periods follow its standing, from one moment to the next") {
   SideRun run(builtin("raft/leader_crash"), {}, 13s);
   while (!run.advance_to(13s, 10'000)) {}
-  const auto& spells = run.spells(node_id(0));
-  REQUIRE(spells.size() > 3);
-  for (std::size_t i = 1; i < spells.size(); ++i) {
-    CHECK(spells[i - 1].from <= spells[i].from);
-    CHECK(spells[i - 1].standing != spells[i].standing);
+  const auto& periods = run.periods(node_id(0));
+  REQUIRE(periods.size() > 3);
+  for (std::size_t i = 1; i < periods.size(); ++i) {
+    CHECK(periods[i - 1].from <= periods[i].from);
+    CHECK(periods[i - 1].standing != periods[i].standing);
   }
-  const auto down = std::find_if(spells.begin(), spells.end(), [](const auto& s) { return s.standing.word == "down"; });
-  REQUIRE(down != spells.end());
+  const auto down =
+      std::find_if(periods.begin(), periods.end(), [](const auto& s) { return s.standing.word == "down"; });
+  REQUIRE(down != periods.end());
   CHECK(down->from == 5s);
-  REQUIRE(down != spells.begin());
+  REQUIRE(down != periods.begin());
   CHECK(std::prev(down)->standing.word == "leader");
-  REQUIRE(std::next(down) != spells.end());
+  REQUIRE(std::next(down) != periods.end());
   CHECK(std::next(down)->from == 12s);
   CHECK(std::next(down)->standing.word == "follower");
 }

@@ -133,13 +133,13 @@ TEST_CASE("choices that were made by hand in a scenario that takes over by itsel
 }
 
 TEST_CASE("commands that name nodes are told anew when nodes go") {
-  const Deed crash{ms(1), command::Crash{node_id(3), false}, {}};
-  const Deed cut{ms(1), command::Cut{"c", {node_id(0), node_id(1)}, {node_id(2), node_id(3)}, false}, {}};
-  const auto left = deeds_without({crash, cut, {ms(1), command::Restart{node_id(1)}, {}}}, 1, 2);
+  const ManualStep crash{ms(1), command::Crash{node_id(3), false}, {}};
+  const ManualStep cut{ms(1), command::Cut{"c", {node_id(0), node_id(1)}, {node_id(2), node_id(3)}, false}, {}};
+  const auto left = manual_steps_without({crash, cut, {ms(1), command::Restart{node_id(1)}, {}}}, 1, 2);
   REQUIRE(left.size() == 2);  // the restart was that of a node that is gone
   CHECK(left[0].command == Command(command::Crash{node_id(1), false}));
   CHECK(left[1].command == Command(command::Cut{"c", {node_id(0)}, {node_id(1)}, false}));
-  CHECK(deeds_without({cut}, 2, 2).empty());  // nobody is left on one of its sides
+  CHECK(manual_steps_without({cut}, 2, 2).empty());  // nobody is left on one of its sides
 }
 
 }  // namespace netsplit::command_reductions_test

@@ -36,7 +36,7 @@ void draw_plain(const PanelContext& context, float from, float to, float middle,
                                             faded(context.colours().muted, 0.45f * share), 1);
 }
 
-void draw_spell(const PanelContext& context, const Standing& standing, float from, float to, float top, float share) {
+void draw_period(const PanelContext& context, const Standing& standing, float from, float to, float top, float share) {
   ImDrawList& out = *ImGui::GetWindowDrawList();
   const float bottom = top + kBand;
   if (standing.tone == Tone::plain) return draw_plain(context, from, to, (top + bottom) / 2, share);
@@ -79,7 +79,8 @@ std::string tell_of(const SideRun& run, const Record& record) {
 /// The same nodes in both lanes: those of which something is told in either run, and among many those of which it is told
 /// after the two have parted.
 void RunLanes::choose_nodes(const Runs& runs) {
-  const std::size_t known = runs.left.told().size() + runs.right.told().size() + (runs.difference.found() ? 1 : 0);
+  const std::size_t known =
+      runs.left.notable().size() + runs.right.notable().size() + (runs.difference.found() ? 1 : 0);
   if (known == known_ && !nodes_.empty()) return;
   known_ = known;
   struct Candidate {
@@ -96,7 +97,7 @@ void RunLanes::choose_nodes(const Runs& runs) {
       places.push_back(static_cast<std::size_t>(at - all.begin()));
       if (at == all.end()) all.push_back({host.name});
     }
-    for (const RecordId id : run->told()) {
+    for (const RecordId id : run->notable()) {
       const Record* r = run->recorder().find(id);
       if (!r || index_of(r->node) >= places.size()) continue;
       Candidate& c = all[places[index_of(r->node)]];
@@ -117,39 +118,39 @@ void RunLanes::choose_nodes(const Runs& runs) {
 
 void RunLanes::draw_node(const PanelContext& context, const TimeTrack& track, const Lane& lane, NodeId node,
                          float top) {
-  const auto& spells = lane.run.spells(node);
+  const auto& periods = lane.run.periods(node);
   const float band = top + (kLaneRow - kBand) / 2;
   const auto in_sight = [&](Time t) { return std::clamp(track.x(t), track.left, track.right); };
   float drawn = track.left - 1;
-  for (std::size_t i = 0; i < spells.size(); ++i) {
-    const Time from = spells[i].from;
-    const Time to = i + 1 < spells.size() ? spells[i + 1].from : lane.run.reached();
+  for (std::size_t i = 0; i < periods.size(); ++i) {
+    const Time from = periods[i].from;
+    const Time to = i + 1 < periods.size() ? periods[i + 1].from : lane.run.reached();
     if (to < track.window.from() || from > track.window.to()) continue;
-    const float right = std::max(in_sight(to), in_sight(from) + (spells[i].standing.tone == Tone::plain ? 0 : 2));
+    const float right = std::max(in_sight(to), in_sight(from) + (periods[i].standing.tone == Tone::plain ? 0 : 2));
     if (right - drawn < 0.7f) continue;  // as many as there are columns of the screen
     drawn = right;
     // Up to where they part the second one is the first one again.
     const float middle = std::clamp(in_sight(lane.faded_until), in_sight(from), right);
-    if (middle > in_sight(from)) draw_spell(context, spells[i].standing, in_sight(from), middle, band, kFadedShare);
-    if (middle < right) draw_spell(context, spells[i].standing, middle, right, band, 1);
+    if (middle > in_sight(from)) draw_period(context, periods[i].standing, in_sight(from), middle, band, kFadedShare);
+    if (middle < right) draw_period(context, periods[i].standing, middle, right, band, 1);
   }
 }
 
 /// What a node is, written in its band beside the icons of its row.
 void RunLanes::draw_words(const PanelContext& context, const TimeTrack& track, const Lane& lane, NodeId node,
                           const std::vector<float>& icons, float top) {
-  const auto& spells = lane.run.spells(node);
+  const auto& periods = lane.run.periods(node);
   ImFont* font = context.fonts().regular12;
-  for (std::size_t i = 0; i < spells.size(); ++i) {
-    const Standing& standing = spells[i].standing;
-    const Time to = i + 1 < spells.size() ? spells[i + 1].from : lane.run.reached();
-    if (standing.tone == Tone::plain || to < track.window.from() || spells[i].from > track.window.to()) continue;
+  for (std::size_t i = 0; i < periods.size(); ++i) {
+    const Standing& standing = periods[i].standing;
+    const Time to = i + 1 < periods.size() ? periods[i + 1].from : lane.run.reached();
+    if (standing.tone == Tone::plain || to < track.window.from() || periods[i].from > track.window.to()) continue;
     const float width = text_width(font, standing.word);
-    float x = std::max(track.x(spells[i].from), track.left) + 6;
+    float x = std::max(track.x(periods[i].from), track.left) + 6;
     for (const float icon : icons)
       if (icon + kIconHalf > x && icon - kIconHalf < x + width) x = icon + kIconHalf;
     if (x + width + 6 > std::min(track.x(to), track.right)) continue;
-    const float share = spells[i].from < lane.faded_until ? kFadedShare : 1;
+    const float share = periods[i].from < lane.faded_until ? kFadedShare : 1;
     draw_text(*ImGui::GetWindowDrawList(), font, {x, top + (kLaneRow - kBand) / 2 - 1},
               faded(context.colours().text, 0.4f + 0.6f * share), standing.word);
   }
@@ -165,7 +166,7 @@ std::vector<std::vector<float>> RunLanes::draw_marks(const PanelContext& context
   };
   std::vector<Last> last(nodes_.size() + 1);
   std::vector<std::vector<float>> icons(nodes_.size() + 1);
-  const auto& told = lane.run.told();
+  const auto& told = lane.run.notable();
   const auto time_of = [&](RecordId id) {
     const Record* r = lane.run.recorder().find(id);
     return r ? r->time : Time{};

@@ -5,19 +5,19 @@
 
 namespace netsplit::search {
 
-/// Takes stretches out of a list: all of it, its halves, their halves, down to single items, from the last on. When one has
-/// gone, the next one is tried (Zeller and Hildebrandt's ddmin, complements only).
-class Stretches {
+/// Proposes chunks to remove from a list: all of it, its halves, their halves, down to single items, each size from the
+/// end of the list to its start (Zeller and Hildebrandt's ddmin, complements only).
+class Chunks {
  public:
   void begin(std::size_t count) {
     length_ = count;
     end_ = count;
   }
-  struct Stretch {
+  struct Chunk {
     std::size_t first;
     std::size_t count;
   };
-  std::optional<Stretch> next(std::size_t count) {
+  std::optional<Chunk> next(std::size_t count) {
     end_ = std::min(end_, count);
     if (end_ == 0) {
       if (length_ <= 1 || count == 0) return std::nullopt;
@@ -25,15 +25,15 @@ class Stretches {
       end_ = count;
     }
     const std::size_t length = std::min(length_, end_);
-    return last_ = Stretch{end_ - length, length};
+    return last_ = Chunk{end_ - length, length};
   }
-  /// Gone or not, what lies before it is next.
+  /// Moves on to the chunk before the last one, whether or not that was removed.
   void passed() { end_ = last_.first; }
 
  private:
   std::size_t length_ = 0;
   std::size_t end_ = 0;
-  Stretch last_{};
+  Chunk last_{};
 };
 
 }  // namespace netsplit::search
