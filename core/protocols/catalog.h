@@ -39,6 +39,9 @@ struct RequestEntry {
   std::string_view name;  ///< "transfer_leadership"
   std::string_view doc;
   std::unique_ptr<RequestDraft> (*draft)();
+  /// The role of the nodes that its options name. Empty when they may name any node: a form then offers all.
+  std::string_view node_role = {};
+  bool nodes_optional = false;  ///< An empty list of nodes has a meaning, so a form does not insist on a choice.
 };
 
 /// Something that may be expected of a group of nodes to come to be by a deadline.

@@ -1,5 +1,6 @@
 #pragma once
 #include <array>
+#include <cstdint>
 #include <optional>
 #include <span>
 #include <string_view>
@@ -28,6 +29,18 @@ struct LeaderNotes {
   std::string_view title;                ///< "the leader"
   std::string_view won;                  ///< its value is the term: a later leader has a higher one
   std::array<std::string_view, 2> lost;  ///< unused entries are empty
+};
+
+/// How pictures and legends treat a kind of message. Most kinds need no entry.
+struct MessageLook {
+  enum class Purpose : std::uint8_t {
+    other,
+    payload,    ///< carries the users' data, and gets a colour of its own before all others
+    transport,  ///< only keeps a connection going, and is grey
+  };
+  std::string_view label;
+  Purpose purpose = Purpose::other;
+  std::string_view shown = {};  ///< its name for people, where the label reads badly
 };
 
 /// A word of the trade and what it means, in one or two sentences.
@@ -59,6 +72,9 @@ struct Family {
   std::span<const RoleEntry> roles;
   std::span<const NoteWords> notes = {};
   const LeaderNotes* leader_notes = nullptr;
+  std::span<const MessageLook> messages = {};
+  /// Its claim that says only that clients are served by a deadline. The page reports a breach of it as an outage.
+  const Label* availability_claim = nullptr;
   std::span<const GlossaryTerm> terms = {};
   /// Settings that may be why a run went wrong.
   void (*suspects)(const WorldSpec&, std::vector<SuspectSetting>&) = nullptr;

@@ -13,8 +13,8 @@
 namespace netsplit::aurora {
 namespace {
 
-constexpr std::array kControlRequests{
-    RequestEntry{"failover", "Promotes a replica, although the writer is well.", &make_request<Failover>}};
+constexpr std::array kControlRequests{RequestEntry{"failover", "Promotes a replica, although the writer is well.",
+                                                   &make_request<Failover>, "aurora.instance"}};
 
 constexpr std::array kRoles{
     RoleEntry{

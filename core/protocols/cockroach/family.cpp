@@ -20,9 +20,10 @@ constexpr std::array kRequests{
     RequestEntry{"split_at", "Split a range at a key.", &make_request<rpc::SplitAt>},
     RequestEntry{"unsplit_at", "Merge the range that begins at a key into the one before it.",
                  &make_request<rpc::UnsplitAt>},
-    RequestEntry{"relocate_lease", "Move a range's lease to another of its voters.", &make_request<rpc::RelocateLease>},
+    RequestEntry{"relocate_lease", "Move a range's lease to another of its voters.", &make_request<rpc::RelocateLease>,
+                 "cockroach.node"},
     RequestEntry{"relocate_voter", "Move one of a range's voting replicas to another node.",
-                 &make_request<rpc::RelocateVoter>},
+                 &make_request<rpc::RelocateVoter>, "cockroach.node"},
     RequestEntry{"set_region", "Give a range another home region. Its voters and its lease move there.",
                  &make_request<rpc::SetRegion>},
 };

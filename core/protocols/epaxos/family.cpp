@@ -17,7 +17,7 @@ namespace {
 constexpr std::array kRequests{
     RequestEntry{StartRecovery::kName,
                  "Recovers an instance now, if the server knows that it exists and has not committed it.",
-                 &make_request<StartRecovery>},
+                 &make_request<StartRecovery>, "epaxos.server"},
 };
 
 constexpr std::array kAims{

@@ -24,7 +24,7 @@ constexpr std::array kBrokerRequests{
     RequestEntry{"stop", "End the broker's process for a while. The machine stays up.", &make_request<StopBroker>},
 };
 constexpr std::array kControllerRequests{
-    RequestEntry{"reassign", "Move a partition to other brokers.", &make_request<Reassign>},
+    RequestEntry{"reassign", "Move a partition to other brokers.", &make_request<Reassign>, "kafka.broker"},
     RequestEntry{"elect_leaders", "Hold elections for all partitions.", &make_request<ElectLeaders>},
 };
 constexpr std::array kProducerRequests{
@@ -131,6 +131,18 @@ constexpr std::array kNotes{
     NoteWords{"relayed", told_as("crosses {} off its outbox")},
 };
 
+constexpr std::array kMessageLooks{
+    MessageLook{"produce", MessageLook::Purpose::payload},
+    MessageLook{"produce response", MessageLook::Purpose::payload},
+    MessageLook{"fetch", MessageLook::Purpose::payload},
+    MessageLook{"fetch response", MessageLook::Purpose::payload},
+    MessageLook{"connect", MessageLook::Purpose::transport},
+    MessageLook{"connected", MessageLook::Purpose::transport},
+    MessageLook{"connection reset", MessageLook::Purpose::transport},
+    MessageLook{"tcp probe", MessageLook::Purpose::transport},
+    MessageLook{"tcp gap", MessageLook::Purpose::transport},
+};
+
 constexpr std::array kTerms{
     term_of(kNoRecordLost),
     term_of(kWrittenOnce),
@@ -187,6 +199,7 @@ const Family& family() {
       .about = "whether a message can be lost, seen twice or read out of order, with your settings",
       .roles = kRoles,
       .notes = kNotes,
+      .messages = kMessageLooks,
       .terms = kTerms,
       .suspects = &list_suspects,
       .cures = kCures,

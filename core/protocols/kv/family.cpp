@@ -82,6 +82,7 @@ const Family& family() {
                                       "linearizability, and how soon a write can be read is measured",
                                   .corrected = told_as("an operation that was answered does not time out as well"),
                                   .roles = kRoles,
+                                  .availability_claim = &kClientsAnswered,
                                   .terms = kTerms,
                                   .cures = kCures,
                                   .lines = kLines,

@@ -41,8 +41,10 @@ struct TellLie {
 
 /// For RoleEntry::requests.
 inline constexpr std::array kLieRequests{
-    RequestEntry{"equivocate", "Say different things to two halves.", &make_request<TellLie<Lie::equivocate>>},
-    RequestEntry{"stay_silent", "Send nothing to some nodes, or to all.", &make_request<TellLie<Lie::stay_silent>>},
+    RequestEntry{
+        "equivocate", "Say different things to two halves.", &make_request<TellLie<Lie::equivocate>>, {}, true},
+    RequestEntry{
+        "stay_silent", "Send nothing to some nodes, or to all.", &make_request<TellLie<Lie::stay_silent>>, {}, true},
     RequestEntry{"repeat_old_messages", "Send an old message again with each new one.",
                  &make_request<TellLie<Lie::repeat_old_messages>>},
     RequestEntry{"be_honest", "Stop lying.", &make_request<TellLie<Lie::none>>},

@@ -33,7 +33,7 @@ std::unique_ptr<RoleDraft> draft_agent() {
 constexpr std::array kProposerRequests{RequestEntry{"propose", "Begin a ballot now.", &make_request<Propose>}};
 constexpr std::array kServerRequests{
     RequestEntry{"reconfigure", "Change to other members, through a command in the log.",
-                 &make_request<multi::Reconfigure>},
+                 &make_request<multi::Reconfigure>, "paxos.server"},
 };
 constexpr std::array kLearnerAims{
     AimEntry{&kValueLearned, "Each proposer and learner knows the chosen value.", &ValueLearned::watch}};

@@ -18,7 +18,7 @@ namespace {
 constexpr std::array kPrimaryRequests{
     RequestEntry{"rejoin", "Take back the writes that the primary doesn't have, and follow the primary again.",
                  &make_request<RejoinNow>},
-    RequestEntry{"drop_slot", "Stop keeping the log for a replica.", &make_request<DropSlot>},
+    RequestEntry{"drop_slot", "Stop keeping the log for a replica.", &make_request<DropSlot>, "primary.server"},
 };
 
 constexpr std::array kPrimaryAims{aim_entry<ReplicasCaughtUp>()};

@@ -169,6 +169,7 @@ const Family& family() {
                                   .corrected = told_as("a cancelled attempt counts neither as a success nor as a "
                                                        "failure, and a service calls nobody before it has started"),
                                   .roles = kRoles,
+                                  .availability_claim = &kServiceRestored,
                                   .terms = kTerms,
                                   .suspects = &list_suspects,
                                   .cures = kCures,

@@ -9,7 +9,7 @@ namespace netsplit::snapshot {
 namespace {
 
 constexpr std::array kAccountRequests{
-    RequestEntry{"pay", "Send money to another account.", &make_request<Pay>},
+    RequestEntry{"pay", "Send money to another account.", &make_request<Pay>, "snapshot.account"},
     RequestEntry{"take_snapshot", "Find out how much money there is, in all accounts and on its way between them.",
                  &make_request<TakeSnapshot>},
 };

@@ -38,6 +38,8 @@ constexpr std::array kNotes{
     NoteWords{kMoveFailed.name, told_as("could not move directory {}")},
 };
 
+constexpr std::array kMessageLooks{MessageLook{.label = "raft.of_group", .shown = "raft message"}};
+
 constexpr std::array kTerms{
     term_of(kDisjointLeases),
     term_of(kExternalConsistency),
@@ -78,6 +80,7 @@ const Family& family() {
           "what a wrong clock breaks",
       .roles = kRoles,
       .notes = kNotes,
+      .messages = kMessageLooks,
       .terms = kTerms,
       .contenders = [] { return std::span<const Contender>(kContenders); }};
   return kFamily;
