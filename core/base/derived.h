@@ -1,7 +1,6 @@
 #pragma once
 #include <cstddef>
 
-#include "core/base/footprint.h"
 #include "core/base/hash.h"
 
 namespace netsplit {

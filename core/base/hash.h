@@ -1,6 +1,6 @@
 #pragma once
 #include <array>
-#include <boost/pfr/core.hpp>
+#include <cstddef>
 #include <cstdint>
 #include <map>
 #include <optional>
@@ -14,6 +14,7 @@
 
 #include "core/base/ids.h"
 #include "core/base/label.h"
+#include "core/base/struct_fields.h"
 #include "core/base/time.h"
 
 namespace netsplit {
@@ -30,6 +31,16 @@ class Hasher {
   constexpr explicit Hasher(const Renaming& names) : names_(&names) {}
   bool renames() const { return names_ != nullptr; }
   NodeId name(NodeId id) const { return names_ && index_of(id) < names_->size() ? (*names_)[index_of(id)] : id; }
+  /// Counts the memory that a value owns instead of hashing it. One walk over the fields serves both, because each walk
+  /// is compiled for every type of every family.
+  static Hasher measuring() {
+    Hasher h;
+    h.measures_ = true;
+    return h;
+  }
+  bool measures() const { return measures_; }
+  void count(std::size_t bytes) { bytes_ += bytes; }
+  std::size_t bytes() const { return bytes_; }
   /// A fresh one under the same names.
   Hasher fresh() const { return names_ ? Hasher(*names_) : Hasher(); }
 
@@ -46,6 +57,8 @@ class Hasher {
  private:
   std::uint64_t state_ = 0x243f6a8885a308d3u;
   const Renaming* names_ = nullptr;
+  bool measures_ = false;
+  std::size_t bytes_ = 0;
 };
 
 template <class T>
@@ -55,6 +68,10 @@ namespace detail {
 template <class T>
 concept HashesItself = requires(const T& v, Hasher& h) {
   v.hash_into(h);
+};
+template <class T>
+concept TellsFootprint = requires(const T& v) {
+  v.footprint();
 };
 template <class T>
 concept Range = requires(const T& v) {
@@ -72,6 +89,19 @@ template <class T>
 struct is_pair : std::false_type {};
 template <class A, class B>
 struct is_pair<std::pair<A, B>> : std::true_type {};
+struct BeginsWithNode {
+  template <class First, class... Rest>
+  std::is_same<First, NodeId> operator()(const First&, const Rest&...) const {
+    return {};
+  }
+};
+struct HashFields {
+  Hasher& h;
+  template <class... Field>
+  void operator()(const Field&... field) const {
+    (netsplit::hash_into(h, field), ...);
+  }
+};
 /// Nodes, and plain structs that begin with one.
 template <class T>
 constexpr bool is_of_node() {
@@ -80,7 +110,7 @@ constexpr bool is_of_node() {
   else if constexpr (is_pair<T>::value)
     return std::is_same_v<std::remove_cv_t<typename T::first_type>, NodeId>;
   else if constexpr (!HashesItself<T> && std::is_aggregate_v<T> && !std::is_empty_v<T> && !Range<T>)
-    return std::is_same_v<boost::pfr::tuple_element_t<0, T>, NodeId>;
+    return decltype(with_fields(std::declval<const T&>(), BeginsWithNode{}))::value;
   else
     return false;
 }
@@ -103,8 +133,11 @@ void hash_as_set(Hasher& h, const Set& set) {
 /// durations, ordered containers, optional, variant, types with a member `hash_into`, and plain structs of all these.
 template <class T>
 void hash_into(Hasher& h, const T& v) {
+  if constexpr (detail::TellsFootprint<T>) {
+    if (h.measures()) return h.count(v.footprint());
+  }
   if constexpr (detail::HashesItself<T>) {
-    v.hash_into(h);
+    if (!h.measures()) v.hash_into(h);
   } else if constexpr (std::is_same_v<T, NodeId>) {
     h.add(static_cast<std::uint64_t>(h.name(v)));
   } else if constexpr (std::is_enum_v<T> || std::is_integral_v<T>) {
@@ -112,7 +145,10 @@ void hash_into(Hasher& h, const T& v) {
   } else if constexpr (std::is_same_v<T, Duration>) {
     h.add(static_cast<std::uint64_t>(v.count()));
   } else if constexpr (std::is_convertible_v<const T&, std::string_view>) {
-    h.add(fnv1a(v));
+    if (!h.measures())
+      h.add(fnv1a(v));
+    else if constexpr (std::is_same_v<T, std::string>)
+      h.count(v.capacity() > std::string().capacity() ? v.capacity() : 0);  // A short string lies inside the object.
   } else if constexpr (std::is_same_v<T, const Label*>) {
     h.add(v ? v->hash : 0);
   } else if constexpr (detail::is_optional<T>::value) {
@@ -125,8 +161,13 @@ void hash_into(Hasher& h, const T& v) {
     hash_into(h, v.first);
     hash_into(h, v.second);
   } else if constexpr (detail::Range<T>) {
+    using Item = std::remove_cvref_t<decltype(*v.begin())>;
+    if (h.measures()) {
+      if constexpr (!std::is_aggregate_v<T>) h.count(v.size() * sizeof(Item));  // An array's items lie inside it.
+      if constexpr (std::is_trivially_copyable_v<Item>) return;
+    }
     h.add(v.size());
-    if constexpr (detail::is_of_node<std::remove_cvref_t<decltype(*v.begin())>>()) {
+    if constexpr (detail::is_of_node<Item>()) {
       if (h.renames()) return detail::hash_as_set(h, v);
     }
     for (const auto& x : v) hash_into(h, x);
@@ -134,7 +175,7 @@ void hash_into(Hasher& h, const T& v) {
     static_assert(!std::is_pointer_v<T> && !std::is_floating_point_v<T>,
                   "a state holds no pointers and no floating point");
     static_assert(std::is_aggregate_v<T>, "give this type a member hash_into(Hasher&) const");
-    if constexpr (!std::is_empty_v<T>) boost::pfr::for_each_field(v, [&](const auto& field) { hash_into(h, field); });
+    if constexpr (!std::is_empty_v<T>) with_fields(v, detail::HashFields{h});
   }
 }
 
@@ -143,6 +184,15 @@ std::uint64_t hash_of(const T& v) {
   Hasher h;
   hash_into(h, v);
   return h.value();
+}
+
+/// About how many bytes a copy of this value takes that it doesn't share with the original, for memory budgets. A type that
+/// shares its parts says by a member `footprint` what a copy costs. It decides nothing in a run, so it may differ between platforms.
+template <class T>
+std::size_t footprint_of(const T& v) {
+  Hasher h = Hasher::measuring();
+  hash_into(h, v);
+  return (detail::TellsFootprint<T> ? 0 : sizeof(T)) + h.bytes();
 }
 
 }  // namespace netsplit

@@ -2,7 +2,6 @@
 #include <cstddef>
 
 #include "core/base/cow.h"
-#include "core/base/footprint.h"
 #include "core/base/hash.h"
 
 namespace netsplit {

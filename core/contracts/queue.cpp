@@ -15,7 +15,7 @@ std::string name_of(MessageId id) {
 void Message::describe(Describer& d) const {
   d.text("message", name_of(id, d));
   if (group > 0) d.number("group", group);
-  if (subject.value.operation != 0) d.number("key", subject.value.key);
+  if (subject.operation != 0) d.number("key", subject.key);
   if (poison) d.flag("poison", true, Tone::bad);
   d.number("size", bytes, "B");
 }

@@ -4,7 +4,6 @@
 #include <string_view>
 #include <vector>
 
-#include "core/base/added.h"
 #include "core/base/describer.h"
 #include "core/base/ids.h"
 #include "core/base/time.h"
@@ -41,7 +40,7 @@ struct Message {
   std::uint32_t group = 0;  ///< those of one group have an order; 0: none
   std::uint32_t bytes = 200;
   bool poison = false;  ///< whoever works at it fails
-  Added<Subject> subject;
+  Subject subject{};
   void describe(Describer& d) const;
   std::uint32_t wire_bytes() const { return bytes; }
   bool operator==(const Message&) const = default;
@@ -94,7 +93,7 @@ struct Delivery {
   std::uint32_t worker = 0;
   std::uint32_t call = 0;
   std::vector<Item> items;
-  Added<bool> in_order;  ///< those of one group: of these none may be done before the ones in front of it
+  bool in_order = false;  ///< those of one group: of these none may be done before the ones in front of it
   void describe(Describer& d) const;
   std::uint32_t wire_bytes() const;
   bool operator==(const Delivery&) const = default;

@@ -106,7 +106,7 @@ bool goes_round(const std::vector<Moment>& moments) {
 bool shows(Monitor aim, const World& world) {
   std::vector<Finding> findings;
   for (std::size_t i = 0; i < world.nodes(); ++i)
-    aim.observe(node_id(i), world.role(node_id(i)), aim.deadline(), findings);
+    aim.observe(node_id(i), world.role(node_id(i)), {}, aim.deadline(), findings);
   return !aim.waits();
 }
 
@@ -114,7 +114,7 @@ bool shows(Monitor aim, const World& world) {
 std::string missing(Monitor aim, const World& world) {
   std::vector<Finding> findings;
   for (std::size_t i = 0; i < world.nodes(); ++i)
-    aim.observe(node_id(i), world.role(node_id(i)), aim.deadline(), findings);
+    aim.observe(node_id(i), world.role(node_id(i)), {}, aim.deadline(), findings);
   aim.expire(world, findings);
   return findings.empty() ? std::string() : with_names(findings.back().why, world);
 }

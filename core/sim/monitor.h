@@ -40,6 +40,8 @@ struct Violation {
 /// (who led which term) are the history variables of a proof. It must be cheap when nothing relevant changed.
 ///     static std::span<const Label* const> claims();
 ///     void observe(NodeId changed, const Role& role, Time now, std::vector<Finding>& findings);
+/// One that needs what the role emitted in this handling (Outbox::emit) declares this instead:
+///     void observe(NodeId changed, const Role& role, Emitted events, Time now, std::vector<Finding>& findings);
 /// One of whose claims some are made only at some settings says at which: what nobody has promised does not hold either.
 ///     static bool makes(const Label& claim, const Role& role);
 /// One that waits for something has a deadline besides, and is asked right after it:
@@ -73,8 +75,8 @@ class Monitor {
   void leave_out(const Label& claim);
   /// Those of its claims that somebody makes here.
   std::vector<const Label*> made() const;
-  void observe(NodeId changed, const Role& role, Time now, std::vector<Finding>& findings) {
-    model_->observe(changed, role, now, findings);
+  void observe(NodeId changed, const Role& role, Emitted events, Time now, std::vector<Finding>& findings) {
+    model_->observe(changed, role, events, now, findings);
   }
   bool listens() const { return model_->listens(); }
   void hear(const Record& r, Outcome ended) { model_->hear(r, ended); }
@@ -99,7 +101,7 @@ class Monitor {
     virtual std::unique_ptr<Concept> clone() const = 0;
     virtual std::span<const Label* const> claims() const = 0;
     virtual bool makes(const Label&, const Role&) const = 0;
-    virtual void observe(NodeId, const Role&, Time, std::vector<Finding>&) = 0;
+    virtual void observe(NodeId, const Role&, Emitted, Time, std::vector<Finding>&) = 0;
     virtual bool listens() const = 0;
     virtual void hear(const Record&, Outcome) = 0;
     virtual Time deadline() const = 0;
@@ -119,8 +121,12 @@ class Monitor {
       if constexpr (requires { M::makes(claim, role); }) return M::makes(claim, role);
       return true;
     }
-    void observe(NodeId n, const Role& role, Time now, std::vector<Finding>& findings) override {
-      monitor.observe(n, role, now, findings);
+    void observe(NodeId n, const Role& role, [[maybe_unused]] Emitted events, Time now,
+                 std::vector<Finding>& findings) override {
+      if constexpr (requires { monitor.observe(n, role, events, now, findings); })
+        monitor.observe(n, role, events, now, findings);
+      else
+        monitor.observe(n, role, now, findings);
     }
     bool listens() const override {
       if constexpr (kHears) return monitor.listens();

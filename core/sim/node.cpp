@@ -50,11 +50,12 @@ void Node::hash_into(Hasher& h) const {
   netsplit::hash_into(h, deferred);
   netsplit::hash_into(h, held);
   netsplit::hash_into(h, disk);
-  netsplit::hash_into(h, core_time);
+  if (core_time != CoreTime{}) netsplit::hash_into(h, core_time);
   if (meter != Meter{}) meter.hash_into(h);
   if (!channels.empty()) channels.hash_into(h);
   if (!contacts.empty()) netsplit::hash_into(h, contacts);
   if (certificate_until != kForever) netsplit::hash_into(h, certificate_until);
+  if (!emitted.empty()) netsplit::hash_into(h, emitted);
 }
 
 std::size_t Node::footprint() const {

@@ -2,7 +2,6 @@
 #include <cstdint>
 #include <vector>
 
-#include "core/base/added.h"
 #include "core/base/cow_queue.h"
 #include "core/sim/armed_timers.h"
 #include "core/sim/channel.h"
@@ -59,17 +58,19 @@ struct Node {
   std::uint32_t next_held = 0;
   std::vector<HeldEffects> held;
   DiskDevice disk;
-  Added<CoreTime> core_time;          ///< runs only where somebody goes by it
+  CoreTime core_time{};               ///< runs only where somebody goes by it
   Meter meter;                        ///< runs only where something has a price
   ChannelEnds channels;               ///< none where all channels are plain
   Contacts contacts;                  ///< none where there are no borders
   Time certificate_until = kForever;  ///< that of the scenario, until it is renewed
+  /// By the latest handling. Kept only under an adversary: exploration shows monitors states, not steps.
+  std::vector<Value> emitted;
 
   Node() = default;
   Node(const HostSpec& host, Role role, std::uint64_t seed);
   /// From now on so many cores are at work.
   void keep_busy(std::uint32_t cores_at_work, Time now) {
-    core_time.value.count(now, busy);
+    core_time.count(now, busy);
     busy = cores_at_work;
   }
   /// How long something takes that takes `d` on a host that isn't slowed down.

@@ -1,5 +1,6 @@
 #pragma once
 #include <cstdint>
+#include <span>
 #include <utility>
 #include <vector>
 
@@ -39,6 +40,9 @@ struct Effect {
 
   bool operator==(const Effect&) const = default;
 };
+
+/// The events that a role emitted while it handled one message or timer, in order.
+using Emitted = std::span<const Value>;
 
 /// Where a role's effects go while it handles one event. They take place in order, when the handling is over.
 class Outbox {
@@ -110,6 +114,14 @@ class Outbox {
     e.timer = Timer{what};
     e.number = static_cast<std::uint32_t>(value);
   }
+  /// Tells the monitors what has happened inside the role, so that the role keeps no list for them. It takes no time and
+  /// makes no record: a run is the same with and without it.
+  template <Describable E>
+  void emit(E event) {
+    emitted_.push_back(Value::of(std::move(event)));
+  }
+  /// What has been emitted so far in this handling.
+  Emitted emitted() const { return emitted_; }
 
   /// What an autoscaler or an orchestrator does with machines: as command::Create, Remove and MoveAddress.
   void create(NodeId node) { add(Effect::Kind::create).number = number_of(node); }
@@ -123,7 +135,7 @@ class Outbox {
   }
 
   /// For a role that runs other roles inside it, as a machine runs containers: nothing that `guest` asks of this outbox is done.
-  /// It is returned, for the host to change, to delay, or to `pass` on.
+  /// It is returned, for the host to change, to delay, or to `pass` on. What the guest emits counts as the host's.
   struct Intercepted {
     std::vector<Effect> effects;
     Duration work{};
@@ -157,6 +169,7 @@ class Outbox {
   Rng* rng_ = nullptr;
   OpId next_op_ = 0;
   std::vector<Effect> effects_;
+  std::vector<Value> emitted_;
 };
 
 }  // namespace netsplit

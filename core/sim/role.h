@@ -3,7 +3,6 @@
 #include <utility>
 
 #include "core/base/describer.h"
-#include "core/base/footprint.h"
 #include "core/base/hash.h"
 #include "core/base/value.h"
 #include "core/sim/outbox.h"

@@ -73,7 +73,7 @@ std::size_t World::footprint(const World& other) const {
 
 std::uint64_t World::hash() const {
   Hasher h;
-  h.add(story_.value());
+  h.add(records_hash_.value());
   h.add(static_cast<std::uint64_t>(now_.count()));
   for (const auto& n : nodes_) h.add(n->hash());
   network_.hash_into(h);

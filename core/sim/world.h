@@ -101,9 +101,10 @@ class World {
   /// When the next event is due; kForever if nothing will ever happen.
   Time next_event() const;
 
-  /// Hash of the story so far: of every record. Kept up to date as the run goes.
-  std::uint64_t story_hash() const { return story_.value(); }
-  /// Hash of the story and of the state of every node, the network and the messages in flight.
+  /// Hash of every record so far. It identifies a run: links and the recorded runs of the tests hold it.
+  std::uint64_t records_hash() const { return records_hash_.value(); }
+  /// Hash of the records and of the state of every node, the network and the messages in flight. It serves self-checks, and
+  /// may change with any refactoring.
   std::uint64_t hash() const;
   /// True while commands alone decide what happens next (command::TakeOver).
   bool taken_over() const { return adversary_.seated; }
@@ -248,7 +249,7 @@ class World {
   std::uint64_t in_flight_ = 0;
   RecordId next_record_ = 0;
   OpId next_op_ = 0;
-  Hasher story_;
+  Hasher records_hash_;
   SinkPointer sink_;
   Scratch scratch_;
 };

@@ -33,6 +33,7 @@ void World::halt(NodeId id, Node& n, RecordId cause, DropReason waited) {
   while (!n.backlog.empty())
     if (const Event e = n.backlog.take_front(); e.kind == Event::Kind::packet)
       record(RecordKind::dropped, e.message.label(), cause, e.peer, id, 0, waited);
+  n.emitted.clear();
   if (!n.channels.empty()) Tls(*this).close(id, n, cause);
   if (!addresses_.empty()) addresses_.lets_go(id);
   ++n.incarnation;  // events planned in this life are void

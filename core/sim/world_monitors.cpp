@@ -17,7 +17,7 @@ void World::tell_monitors(const Record& r, Outcome ended) {
 }
 
 void World::observe(NodeId id, const Role& role) {
-  for (Monitor& monitor : monitors_) monitor.observe(id, role, now_, scratch_.findings);
+  for (Monitor& monitor : monitors_) monitor.observe(id, role, scratch_.outbox.emitted_, now_, scratch_.findings);
   if (!scratch_.findings.empty()) report_findings(id);
 }
 

@@ -36,8 +36,8 @@ inline constexpr Label kStart{"start"};
   const std::uint64_t places = std::uint64_t{static_cast<std::uint8_t>(kind)} << 40 |
                                std::uint64_t{static_cast<std::uint8_t>(reason)} << 32 | index_of(node) << 16 |
                                index_of(peer);
-  story_.add(static_cast<std::uint64_t>(now_.count()) * 0x9e3779b97f4a7c15u + label.hash * 0xc2b2ae3d27d4eb4fu +
-             links * 0x165667b19e3779f9u + (places ^ places << 31) * 0x27d4eb2f165667c5u);
+  records_hash_.add(static_cast<std::uint64_t>(now_.count()) * 0x9e3779b97f4a7c15u + label.hash * 0xc2b2ae3d27d4eb4fu +
+                    links * 0x165667b19e3779f9u + (places ^ places << 31) * 0x27d4eb2f165667c5u);
   const RecordId id = next_record_++;
   if (Record* room = sink_.pointer && !heard_ ? sink_.pointer->room_for(id, kind) : nullptr)
     ::new (room) Record{now_, &label, cause, value, node, peer, kind, reason};
@@ -377,6 +377,8 @@ void World::run_role(NodeId id, Node& n, Event& event, bool holds_core) {
   }
   close_outbox(id, n, event.cause, holds_core);
   if (!monitors_.empty() && concerns_role) observe(id, n.role);
+  if (adversary_.seated) n.emitted = out.emitted_;
+  out.emitted_.clear();
 }
 
 /// A packet is on its way: it arrives when it is due, or when an adversary wants it to.

@@ -30,7 +30,7 @@ void World::change_topology(NodeId by, Node& n, const Effect& effect, RecordId c
 void World::measure(NodeId by, Node& n, NodeId machine, RecordId cause) {
   if (!exists(machine) || !is_there(machine)) return;
   Node& measured = touch(machine);
-  CoreTime& time = measured.core_time.value;
+  CoreTime& time = measured.core_time;
   if (!time.runs) time = {true, now_, {}};
   time.count(now_, measured.busy);
   send(by, n, by, Value::of(CpuTime{machine, measured.cores, time.worked}), cause);

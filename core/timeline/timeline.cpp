@@ -185,7 +185,7 @@ void Timeline::pass_keyframe() {
     keyframe_bytes_ += taken->bytes;
     keyframes_.push_back(std::move(taken));
     make_room();
-  } else if ((*at)->place.world.steps() == steps && (*at)->place.world.story_hash() != here_.world.story_hash()) {
+  } else if ((*at)->place.world.steps() == steps && (*at)->place.world.records_hash() != here_.world.records_hash()) {
     recorder_.note_divergence(here_.world.records());
   }
 }

@@ -4,7 +4,7 @@
 
 #include "core/base/append_log.h"
 #include "core/base/cow.h"
-#include "core/base/footprint.h"
+#include "core/base/hash.h"
 #include "core/base/rng.h"
 
 // Containers whose copies share memory: they must still behave as values.

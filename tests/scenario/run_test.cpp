@@ -110,7 +110,7 @@ TEST_CASE("a run that costs something says how much, by what for, by node and by
   ScenarioRun for_nothing(free, {}, free.until);
   play(for_nothing, 1'000'000'000);
   CHECK_FALSE(nlohmann::json::parse(run_json(free, for_nothing, for_nothing.verdicts())).contains("bill"));
-  CHECK(for_nothing.world().story_hash() == run.world().story_hash());
+  CHECK(for_nothing.world().records_hash() == run.world().records_hash());
 }
 
 TEST_CASE("a run stops cleanly at its budget of events") {

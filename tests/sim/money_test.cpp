@@ -149,7 +149,7 @@ TEST_CASE("a run is the same with and without prices, and its meters are part of
   World b(std::move(dear));
   a.run_until(1s);
   b.run_until(1s);
-  CHECK(a.story_hash() == b.story_hash());
+  CHECK(a.records_hash() == b.records_hash());
   CHECK(a.hash() != b.hash());
   CHECK_FALSE(a.prices().any());
   CHECK(a.bill().in_all() == 0);

@@ -234,7 +234,7 @@ TEST_CASE("copies of a world that take the same steps end alike") {
     CHECK_FALSE(copy.same_node(world, kFirst));
     for (int i = 0; i < 500; ++i) REQUIRE(copy.step());
     CHECK(copy.hash() == world.hash());
-    CHECK(copy.story_hash() == world.story_hash());
+    CHECK(copy.records_hash() == world.records_hash());
   }
 }
 
@@ -271,7 +271,7 @@ TEST_CASE("the hash of a run is the same on every platform") {
   World world(std::move(spec));
   world.run_until(1s);
   CHECK(world.steps() == 6759);
-  CHECK(world.story_hash() == 0x84aee74b7824a669u);
+  CHECK(world.records_hash() == 0x84aee74b7824a669u);
   CHECK(world.hash() == 0xa9571cd1564a1d3bu);
 }
 

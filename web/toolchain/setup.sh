@@ -16,7 +16,7 @@ NETSPLIT_CACHE="${XDG_CACHE_HOME:-$HOME/.cache}/netsplit"
 . "$NETSPLIT_ROOT/web/toolchain/versions.sh"
 
 NETSPLIT_PACKAGES_BASE="cmake ninja-build make ccache g++ python3 ca-certificates
-  nlohmann-json3-dev libfmt-dev libboost1.81-dev libcli11-dev libvalijson-dev
+  nlohmann-json3-dev libfmt-dev libcli11-dev libvalijson-dev
   libsdl2-dev libgl-dev fonts-inter fonts-jetbrains-mono fonttools"
 NETSPLIT_PACKAGES_PAGE="emscripten binaryen"
 NETSPLIT_PACKAGES_TESTS="clang-14 lld-14 libclang-rt-14-dev libc++-14-dev libc++abi-14-dev clang-format-14 chromium
@@ -153,8 +153,8 @@ setup_source() {
 setup_headers() {
   local target="$NETSPLIT_CACHE/headers-1" library
   if [ ! -f "$target/.complete" ]; then
-    rm -rf "$target"; mkdir -p "$target/boost"
-    for library in nlohmann fmt CLI valijson boost/pfr boost/pfr.hpp; do
+    rm -rf "$target"; mkdir -p "$target"
+    for library in nlohmann fmt CLI valijson; do
       [ -e "/usr/include/$library" ] || die "/usr/include/$library is missing: run web/toolchain/setup.sh packages"
       ln -s "/usr/include/$library" "$target/$library"
     done

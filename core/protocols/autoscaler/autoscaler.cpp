@@ -42,7 +42,7 @@ void Config::options(Options& o) {
   o.integer(
       "patience", patience, 0, 1000,
       "How many questions in a row a machine may leave unanswered before it is replaced; 0 means that it never is.");
-  measures.value.options(o);
+  measures.options(o);
   offer_mutations(o, mutation, kAutoscalerMutations);
 }
 
@@ -80,7 +80,7 @@ void Autoscaler::on_alive(NodeId from, const service::Alive& alive, Outbox& out)
     m.present = alive.present;
     m.places = alive.places;
   }
-  for (Memory::Length& length : memory.value.lengths) {
+  for (Memory::Length& length : memory.lengths) {
     if (length.queue != from || alive.number != round) continue;
     length.told = true;
     length.messages = alive.present;
@@ -90,16 +90,16 @@ void Autoscaler::on_alive(NodeId from, const service::Alive& alive, Outbox& out)
 /// A busy machine may answer late: that counts when it comes.
 void Autoscaler::on_usage(NodeId from, const service::Usage& now) {
   for (Machine& m : machines) {
-    if (m.node != from || now.number <= m.gauge.value.last.number) continue;
-    const service::Usage before = std::exchange(m.gauge.value.last, now);
-    m.gauge.value.load = load_between(config.measures.value, before, now);
+    if (m.node != from || now.number <= m.gauge.last.number) continue;
+    const service::Usage before = std::exchange(m.gauge.last, now);
+    m.gauge.load = load_between(config.measures, before, now);
   }
 }
 
 void Autoscaler::on_cpu_time(const CpuTime& cpu, Time now) {
   for (Machine& m : machines) {
     if (m.node != cpu.node) continue;
-    Gauge& gauge = m.gauge.value;
+    Gauge& gauge = m.gauge;
     const Duration worked = cpu.worked - std::exchange(gauge.cpu, cpu).worked;
     const Duration passed = now - std::exchange(gauge.cpu_at, now);
     if (passed == now) continue;  // that was the first time
@@ -147,9 +147,9 @@ void Autoscaler::timeout(Timer timer, Outbox& out) {
 
 void Autoscaler::put_to_use(Machine& m, Outbox& out) {
   m.state = State::in_use;
-  m.gauge.value = {};
-  if (const Duration warm_up = config.measures.value.warm_up; warm_up > Duration::zero())
-    m.gauge.value.warm_since = out.elapsed() + warm_up;
+  m.gauge = {};
+  if (const Duration warm_up = config.measures.warm_up; warm_up > Duration::zero())
+    m.gauge.warm_since = out.elapsed() + warm_up;
   if (config.names != kNobody) out.send(config.names, discovery::Register{config.name, m.node});
 }
 
@@ -157,16 +157,16 @@ void Autoscaler::ask(Outbox& out) {
   ++round;
   for (Machine& m : machines) {
     m.told = false;
-    m.gauge.value.load = {};
+    m.gauge.load = {};
     if (m.state != State::in_use) continue;
     ++m.unanswered;
     out.send(m.node, service::Probe{round});
-    if (config.measures.value.scrapes()) out.send(m.node, service::Scrape{round});
-    if (config.measures.value.by == Measures::By::cpu) out.measure(m.node);
+    if (config.measures.scrapes()) out.send(m.node, service::Scrape{round});
+    if (config.measures.by == Measures::By::cpu) out.measure(m.node);
   }
-  memory.value.lengths.clear();
-  for (const NodeId queue : config.measures.value.queues) {
-    memory.value.lengths.push_back({queue});
+  memory.lengths.clear();
+  for (const NodeId queue : config.measures.queues) {
+    memory.lengths.push_back({queue});
     out.send(queue, service::Probe{round});
   }
 }
@@ -178,20 +178,20 @@ std::size_t Autoscaler::count(State state) const {
 
 /// Machines whose work counts.
 std::size_t Autoscaler::counted(Time now) const {
-  const Measures& by = config.measures.value;
+  const Measures& by = config.measures;
   const bool by_gauge = by.scrapes() || by.by == Measures::By::cpu;
   return static_cast<std::size_t>(std::count_if(machines.begin(), machines.end(), [&](const Machine& m) {
-    const Gauge& gauge = m.gauge.value;
+    const Gauge& gauge = m.gauge;
     return m.state == State::in_use && now >= gauge.warm_since && (!by_gauge || gauge.load.aim > 0);
   }));
 }
 
 /// As those have told who were asked last.
 Load Autoscaler::load(Time now) const {
-  const Measures& by = config.measures.value;
+  const Measures& by = config.measures;
   Load all;
   if (by.by == Measures::By::queue) {
-    for (const Memory::Length& length : memory.value.lengths) {
+    for (const Memory::Length& length : memory.lengths) {
       if (!length.told) return {};
       all += {length.messages, 0};
     }
@@ -199,9 +199,9 @@ Load Autoscaler::load(Time now) const {
     return all;
   }
   for (const Machine& m : machines) {
-    if (now < m.gauge.value.warm_since) continue;
+    if (now < m.gauge.warm_since) continue;
     if (by.by != Measures::By::places)
-      all += m.gauge.value.load;
+      all += m.gauge.load;
     else if (m.told)
       all += Load{m.present, std::max(1u, m.places)};
   }
@@ -211,12 +211,12 @@ Load Autoscaler::load(Time now) const {
 /// False when nothing is known.
 bool Autoscaler::measure(Time now) {
   const Load told = load(now);
-  const Duration delay = config.measures.value.delay;
+  const Duration delay = config.measures.delay;
   if (delay == Duration::zero()) {
     if (told.aim > 0) usage = told.usage();
     return told.aim > 0;
   }
-  std::vector<Memory::Reading>& readings = memory.value.readings;
+  std::vector<Memory::Reading>& readings = memory.readings;
   if (told.aim > 0) readings.push_back({now, told.usage()});
   const auto on_its_way =
       std::find_if(readings.begin(), readings.end(), [&](const Memory::Reading& r) { return r.at + delay > now; });
@@ -227,9 +227,9 @@ bool Autoscaler::measure(Time now) {
 }
 
 std::size_t Autoscaler::kept_for_a_while(std::size_t wanted, Time now) {
-  const Duration window = config.measures.value.scale_down_after;
+  const Duration window = config.measures.scale_down_after;
   if (window == Duration::zero()) return wanted;
-  std::vector<Memory::Wish>& wishes = memory.value.wishes;
+  std::vector<Memory::Wish>& wishes = memory.wishes;
   std::erase_if(wishes, [&](const Memory::Wish& w) { return w.at + window < now; });
   wishes.push_back({now, static_cast<std::uint32_t>(wanted)});
   std::size_t most = 0;
@@ -239,14 +239,14 @@ std::size_t Autoscaler::kept_for_a_while(std::size_t wanted, Time now) {
 
 /// Of the other measures each machine is meant to have all of its share.
 Ratio Autoscaler::target() const {
-  const Measures::By by = config.measures.value.by;
+  const Measures::By by = config.measures.by;
   return by == Measures::By::places || by == Measures::By::cpu ? config.target : Ratio::one();
 }
 
 void Autoscaler::decide(Outbox& out) {
   if (!measure(out.elapsed())) return;
   const std::size_t now = size();
-  const bool by_queue = config.measures.value.by == Measures::By::queue;
+  const bool by_queue = config.measures.by == Measures::By::queue;
   const std::size_t measured = by_queue ? now : counted(out.elapsed());
   std::size_t wanted = Demand{now, measured, usage, target(), config.tolerance}.wanted();
   // Of those in use that weren't measured nobody knows that they aren't needed.
@@ -313,7 +313,7 @@ void Autoscaler::remove_one(Outbox& out) {
   it->state = State::draining;
   ++removed;
   if (config.names != kNobody) out.send(config.names, discovery::Unregister{config.name, it->node});
-  if (config.measures.value.by == Measures::By::queue) out.send(it->node, queue::Retire{});
+  if (config.measures.by == Measures::By::queue) out.send(it->node, queue::Retire{});
   out.arm({kDrained, static_cast<std::uint32_t>(machines.rend() - it - 1)}, config.drain);
 }
 

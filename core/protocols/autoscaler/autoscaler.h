@@ -4,7 +4,6 @@
 #include <string>
 #include <vector>
 
-#include "core/base/added.h"
 #include "core/base/label.h"
 #include "core/base/options.h"
 #include "core/protocols/autoscaler/demand.h"
@@ -42,7 +41,7 @@ struct Config {
   Duration drain = 30s;
   std::int64_t patience = 3;
   Mutation mutation = Mutation::none;
-  Added<Measures> measures;
+  Measures measures{};
   void options(Options& o);
   bool operator==(const Config&) const = default;
 };
@@ -91,7 +90,7 @@ struct Autoscaler {
     std::uint32_t unanswered = 0;  ///< questions since it answered last
     std::uint32_t present = 0;
     std::uint32_t places = 0;
-    Added<Gauge> gauge;
+    Gauge gauge{};
     bool operator==(const Machine&) const = default;
   };
 
@@ -105,7 +104,7 @@ struct Autoscaler {
   std::uint64_t added = 0;
   std::uint64_t removed = 0;
   std::uint64_t replaced = 0;
-  Added<Memory> memory;
+  Memory memory{};
 
   void start(Outbox& out);
   bool receive(NodeId from, const Value& message, Outbox& out);

@@ -10,7 +10,7 @@ namespace netsplit::autoscaler {
 std::optional<ConfigProblem> problem_of(std::span<const Role> roles, NodeId node) {
   const Config& config = roles[index_of(node)].as<Autoscaler>()->config;
   if (config.pool.empty()) return ConfigProblem{"pool", "found nobody, expected at least one machine"};
-  const Measures& measures = config.measures.value;
+  const Measures& measures = config.measures;
   if (measures.by == Measures::By::queue) {
     if (auto problem = problem_unless(roles, measures.queues, "queues", "queue.broker")) return problem;
     if (auto problem = problem_unless(roles, config.pool, "pool", "queue.consumer")) return problem;

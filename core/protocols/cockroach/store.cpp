@@ -4,7 +4,7 @@
 #include <cassert>
 #include <utility>
 
-#include "core/base/footprint.h"
+#include "core/base/hash.h"
 #include "core/base/prefetch_all.h"
 
 namespace netsplit::cockroach {

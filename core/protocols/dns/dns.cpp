@@ -55,8 +55,8 @@ void Server::start(Outbox& out) {
 }
 
 void Server::write(std::vector<Record> before, Outbox& out) {
-  if (unwritten.value.writes == 0) unwritten.value.before = std::move(before);
-  if (unwritten.value.writes < 2) ++unwritten.value.writes;
+  if (unwritten.writes == 0) unwritten.before = std::move(before);
+  if (unwritten.writes < 2) ++unwritten.writes;
   out.sync(disk, {kWritten});
 }
 
@@ -70,7 +70,7 @@ bool Server::receive(NodeId from, const Value& message, Outbox& out) {
       message,
       [&](const discovery::Lookup& lookup) {
         ++lookups;
-        const Record* record = find(unwritten.value.writes > 0 ? unwritten.value.before : disk.records, lookup.name);
+        const Record* record = find(unwritten.writes > 0 ? unwritten.before : disk.records, lookup.name);
         out.send(from, discovery::Addresses{lookup.id, lookup.name, record ? record->nodes : std::vector<NodeId>{},
                                             config.ttl});
       },
@@ -96,7 +96,7 @@ bool Server::receive(NodeId from, const Value& message, Outbox& out) {
 }
 
 void Server::timeout(Timer, Outbox&) {
-  if (--unwritten.value.writes == 0) unwritten.value = {};
+  if (--unwritten.writes == 0) unwritten = {};
 }
 
 void Server::describe(Describer& d) const {

@@ -3,7 +3,6 @@
 #include <string>
 #include <vector>
 
-#include "core/base/added.h"
 #include "core/base/options.h"
 #include "core/contracts/discovery.h"
 #include "core/sim/role.h"
@@ -62,7 +61,7 @@ struct Server {
   Config config;
   Disk disk;
   std::uint64_t lookups = 0;
-  Added<Unwritten> unwritten;
+  Unwritten unwritten{};
 
   void start(Outbox& out);
   bool receive(NodeId from, const Value& message, Outbox& out);

@@ -15,7 +15,7 @@ std::optional<Id> Core::next_instance() const {
 
 void Core::submit(const Value& command, Effects& fx) {
   const Number by_all = *std::min_element(executed_by.begin(), executed_by.end());
-  uninformed.value = all() & ~bit_of(self);
+  uninformed = all() & ~bit_of(self);
   pre_accept({*next_instance(), 0, {command, seen.conflicts_of(command)}, by_all}, fx);
   settle(fx);
 }

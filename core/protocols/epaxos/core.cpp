@@ -25,8 +25,8 @@ void Core::start(const Config& with, NodeId id, Log durable, Effects& fx) {
       if (instance.phase == Phase::committed) executor.add(at, instance.current.command);
     }
   // An empty disk doesn't prove that nothing has happened.
-  if (fx.elapsed() != Time{} || !last_instances().highest.empty()) unheard.value = all() & ~bit_of(self);
-  if (log.row(self).last() > 0) uninformed.value = unheard.value;
+  if (fx.elapsed() != Time{} || !last_instances().highest.empty()) unheard = all() & ~bit_of(self);
+  if (log.row(self).last() > 0) uninformed = unheard;
   settle(fx);
 }
 

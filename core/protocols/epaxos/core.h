@@ -5,7 +5,6 @@
 #include <set>
 #include <vector>
 
-#include "core/base/added.h"
 #include "core/protocols/epaxos/config.h"
 #include "core/protocols/epaxos/executor.h"
 #include "core/protocols/epaxos/messages.h"
@@ -53,7 +52,7 @@ struct Watch {
   Time grew{};           ///< when that changed
   std::uint8_t failures = 0;
   bool gave_way = false;  ///< to another's recovery, since it fired last
-  Added<bool> reminds;    ///< the row is committed, and the timer runs although `up_to` is 0
+  bool reminds = false;   ///< the row is committed, and the timer runs although `up_to` is 0
   bool operator==(const Watch&) const = default;
 };
 
@@ -68,8 +67,8 @@ struct Core {
   std::set<Id> widely_unchanged;    ///< uncommitted, and pre-accepted as proposed by more than n - f - e replicas
   std::vector<Watch> watches;       ///< by rank
   std::vector<Number> executed_by;  ///< by rank: how far each has executed the instances of this replica
-  Added<Members> uninformed;        ///< have not shown that they know of this replica's last instance
-  Added<Members> unheard;           ///< have not told it what it has missed while it was down
+  Members uninformed{};             ///< have not shown that they know of this replica's last instance
+  Members unheard{};                ///< have not told it what it has missed while it was down
   std::uint64_t fast_commits = 0;   ///< as coordinator, since the start
   std::uint64_t slow_commits = 0;
   std::uint64_t recoveries = 0;

@@ -25,9 +25,9 @@ void Core::watch(std::size_t rank, Effects& fx) {
   }
   if (row.committed() >= w.up_to) {
     const bool open = row.committed() < row.last();
-    const bool reminds = !open && log.members[rank] == self && (uninformed.value | unheard.value) != 0;
-    if (reminds && w.reminds.value) return;
-    const bool armed = w.up_to > 0 || w.reminds.value;
+    const bool reminds = !open && log.members[rank] == self && (uninformed | unheard) != 0;
+    if (reminds && w.reminds) return;
+    const bool armed = w.up_to > 0 || w.reminds;
     w = {.up_to = open ? row.last() : 0, .last = w.last, .grew = w.grew, .reminds = {reminds}};
     if (open || (reminds && !armed))
       arm_watch(rank, fx);
@@ -55,8 +55,8 @@ void Core::give_way(Id id, Effects& fx) {
 
 void Core::on_overdue(std::size_t rank, Effects& fx) {
   Watch& w = watches[rank];
-  if (w.reminds.value) {
-    send(uninformed.value | unheard.value, Value::of(Remind{last_instances()}), fx);
+  if (w.reminds) {
+    send(uninformed | unheard, Value::of(Remind{last_instances()}), fx);
     if (w.failures + 1 < kMostPatience) ++w.failures;
     return arm_watch(rank, fx);
   }
@@ -90,7 +90,7 @@ void Core::recover_some(std::size_t rank, Effects& fx) {
 
 /// That need not be on its disk: if it restarts, it asks.
 void Core::knows_of(NodeId replica, Id id) {
-  if (id.replica == self && id.number >= log.row(self).last()) uninformed.value &= ~bit_of(replica);
+  if (id.replica == self && id.number >= log.row(self).last()) uninformed &= ~bit_of(replica);
 }
 
 Deps Core::last_instances() const {
@@ -108,7 +108,7 @@ void Core::on_remind(NodeId from, const Remind& m, Effects& fx) {
 void Core::on_remind_ok(NodeId from, const RemindOk& m) {
   for (const Id id : m.last.highest) hear_of(id);
   knows_of(from, {self, m.last.of(self)});
-  unheard.value &= ~bit_of(from);
+  unheard &= ~bit_of(from);
 }
 
 }  // namespace netsplit::epaxos

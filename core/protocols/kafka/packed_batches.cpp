@@ -5,8 +5,7 @@
 namespace netsplit::kafka {
 namespace {
 
-static_assert(boost::pfr::tuple_size_v<Records> == 9 && boost::pfr::tuple_size_v<Batch> == 11 &&
-                  boost::pfr::tuple_size_v<Stored> == 4,
+static_assert(kFieldCount<Records> == 9 && kFieldCount<Batch> == 11 && kFieldCount<Stored> == 4,
               "a new field has to be packed, too");
 
 /// As words, whose sums and differences may wrap around. Those that differ most often come first, which keeps masks short.

@@ -1,7 +1,6 @@
 #pragma once
 #include <cstdint>
 
-#include "core/base/added.h"
 #include "core/base/options.h"
 
 // Which of a store's servers a client asks, and when it goes to another one. Drivers of real stores differ in that, and so do the
@@ -19,11 +18,11 @@ namespace netsplit::kv {
 
 struct Driver {
   enum class Change : std::uint8_t { leader, round_robin, in_order, ask };
-  Added<Change> change;
-  Added<NodeId, kNobody> directory;
-  Added<std::string> name;
-  Added<bool> spread_reads;
-  Added<bool, true> resend_writes;
+  Change change{};
+  NodeId directory = kNobody;
+  std::string name;
+  bool spread_reads = false;
+  bool resend_writes = true;
   void options(Options& o);
   bool operator==(const Driver&) const = default;
 };

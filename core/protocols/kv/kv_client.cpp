@@ -21,7 +21,7 @@ void Client::introduce(Outbox& out) {
   values_written =
       static_cast<std::uint32_t>(std::chrono::duration_cast<std::chrono::microseconds>(out.elapsed()).count());
   if (!config.servers.empty()) next_server = static_cast<std::uint32_t>(out.pick(config.servers.size()));
-  if (config.driver.change.value == Driver::Change::in_order) next_server = 0;
+  if (config.driver.change == Driver::Change::in_order) next_server = 0;
 }
 
 void Client::start(Outbox& out) {
@@ -111,7 +111,7 @@ void Client::attempt(std::uint32_t index, Outbox& out) {
   ++lane.attempts;
   lane.server = server_for(lane.request.as<Request>()->op, out);
   if (looks_up(lane))
-    out.send(lane.server, discovery::Lookup{index, config.driver.name.value});
+    out.send(lane.server, discovery::Lookup{index, config.driver.name});
   else
     out.send(lane.server, lane.request);
   out.arm({kTimeout, index}, config.timeout);
@@ -161,7 +161,7 @@ void Client::on_done(Lane& lane, const Result& result) {
 void Client::retry(std::uint32_t index, bool at_once, Outbox& out) {
   Lane& lane = lanes[index];
   const bool may_harm = lane.maybe_done && lane.request.as<Request>()->op.kind != OpKind::get;
-  if (lane.attempts > static_cast<std::uint64_t>(config.retries) || (may_harm && !config.driver.resend_writes.value))
+  if (lane.attempts > static_cast<std::uint64_t>(config.retries) || (may_harm && !config.driver.resend_writes))
     return finish(index, lane.maybe_done ? Outcome::unknown : Outcome::fail, {}, out);
   ++retried;
   if (at_once) return attempt(index, out);

@@ -27,7 +27,7 @@ struct ClientConfig {
   std::int64_t max_in_flight = 10'000;
   Distribution think_time = Distribution::constant(ms(10));
   std::int64_t keys = 10;
-  Added<std::string> key_prefix;
+  std::string key_prefix;
   Keys key_choice = Keys::uniform;
   Ratio zipf_exponent = Ratio::one();
   Ratio hot_share = Ratio::percent(90);
@@ -95,9 +95,7 @@ struct Client {
   void leave(NodeId server);
   bool refused(NodeId from, const Reply& reply);
   /// It has asked where to ask.
-  bool looks_up(const Lane& lane) const {
-    return lane.server != kNobody && lane.server == config.driver.directory.value;
-  }
+  bool looks_up(const Lane& lane) const { return lane.server != kNobody && lane.server == config.driver.directory; }
 
   // For kv_client.cpp and workload.cpp.
   Op make_op(std::size_t key, Outbox& out);

@@ -7,8 +7,8 @@ namespace netsplit::kv {
 
 std::optional<ConfigProblem> problem_of(std::span<const Role> roles, NodeId node) {
   const Driver& driver = roles[index_of(node)].as<Client>()->config.driver;
-  if (driver.change.value != Driver::Change::ask) return std::nullopt;
-  const NodeId directory = driver.directory.value;
+  if (driver.change != Driver::Change::ask) return std::nullopt;
+  const NodeId directory = driver.directory;
   if (directory == kNobody)
     return ConfigProblem{"directory", "found nobody, expected a primary.orchestrator, dns.server or dns.resolver"};
   if (entry_of(roles[index_of(directory)]).name == "primary.orchestrator") return std::nullopt;

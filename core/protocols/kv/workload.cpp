@@ -28,7 +28,7 @@ void ClientConfig::options(Options& o) {
             "`open`: how many operations may be under way at once; further ones are not begun.");
   o.distribution("think_time", think_time, "`closed`: the pause between an answer and the next operation.");
   o.integer("keys", keys, 1, 1'000'000, "How many keys there are.");
-  o.text("key_prefix", key_prefix.value, 16,
+  o.text("key_prefix", key_prefix, 16,
          "What the names of the keys begin with. Clients of two stores side by side need different prefixes, because a "
          "key of one name is judged as one key.");
   o.one_of("key_choice", key_choice, kKeyChoices,
@@ -64,7 +64,7 @@ std::size_t Client::pick_key(Outbox& out) const {
 }
 
 std::string Client::key_name(std::size_t key) const {
-  const std::string& prefix = config.key_prefix.value;
+  const std::string& prefix = config.key_prefix;
   if (config.keys <= 3) return prefix + static_cast<char>('x' + key);
   return prefix + "k" + std::to_string(key);
 }

@@ -28,9 +28,9 @@ void ClientConfig::options(Options& o) {
   o.duration("saving", saving, {}, kDay, "The time from its last look at the lease until the write goes out.");
   o.duration("retry", retry, ms(1), kDay,
              "How long it waits before it asks again, if it has no answer or somebody else has the lock.");
-  o.duration("renew", keeping.value.renew, {}, kDay,
+  o.duration("renew", keeping.renew, {}, kDay,
              "How often it renews its lease while it has the lock; if that fails, it stops work. 0 means never.");
-  o.flag("believes", keeping.value.believes,
+  o.flag("believes", keeping.believes,
          "Whether it never checks that it still has the lock, and carries on after it has lost it.");
   o.duration("start", start, {}, kLongest, "When it begins, on its own clock.");
   o.duration("stop", stop, {}, kLongest, "When it stops beginning new lines.");
@@ -97,43 +97,43 @@ void Client::begin_work(Duration lease, Outbox& out) {
   // Counted from the question: the server's lease began later than that.
   lease_until = asked_at + lease;
   work(Stage::reading, out);
-  if (config.keeping.value.renew == Duration::zero()) return;
-  out.arm({kRenew}, config.keeping.value.renew);
+  if (config.keeping.renew == Duration::zero()) return;
+  out.arm({kRenew}, config.keeping.renew);
   watch_lease(out);
 }
 
 void Client::renew(Outbox& out) {
   if (!has_lock()) return;
   out.send(config.lock, Renew{attempt, out.elapsed()});
-  out.arm({kRenew}, config.keeping.value.renew);
+  out.arm({kRenew}, config.keeping.renew);
 }
 
 void Client::on_renewed(const Renewed& renewed, Outbox& out) {
   if (!has_lock() || renewed.number != attempt) return;
-  ++renewals.value.had;
+  ++renewals.had;
   lease_until = std::max(lease_until, renewed.asked + renewed.lease);
   watch_lease(out);
 }
 
 void Client::on_lost(const Lost& lost, Outbox& out) {
   if (!has_lock() || lost.number != attempt) return;
-  ++renewals.value.failed;
+  ++renewals.failed;
   out.note(kLost, token);
   out.cancel({kRenew});
-  if (!config.keeping.value.believes) give_up(out);
+  if (!config.keeping.believes) give_up(out);
 }
 
 /// It stops at the end of its lease, whatever it is at, unless that is renewed before.
 void Client::watch_lease(Outbox& out) {
-  if (config.keeping.value.believes || !has_lock()) return;
+  if (config.keeping.believes || !has_lock()) return;
   if (out.elapsed() >= lease_until) return give_up(out);
   out.arm({kLeaseEnds}, lease_until - out.elapsed());
 }
 
 /// Its last look before it writes. It won't begin what it can't finish in time, unless it goes on renewing.
 void Client::look_at_lease(Outbox& out) {
-  const Duration ahead = config.keeping.value.renew > Duration::zero() ? Duration::zero() : config.saving;
-  if (config.keeping.value.believes || out.elapsed() + ahead <= lease_until) {
+  const Duration ahead = config.keeping.renew > Duration::zero() ? Duration::zero() : config.saving;
+  if (config.keeping.believes || out.elapsed() + ahead <= lease_until) {
     text.add_line(out.self());
     return work(Stage::saving, out);
   }
@@ -189,9 +189,9 @@ void Client::describe(Describer& d) const {
   d.number("lines added", as_number(written), {}, Tone::good);
   d.number("turned away", as_number(refused));
   d.number("given up in time", as_number(given_up));
-  if (config.keeping.value.renew == Duration::zero()) return;
-  d.number("leases renewed", as_number(renewals.value.had), {}, Tone::good);
-  d.number("locks lost", as_number(renewals.value.failed), {}, renewals.value.failed > 0 ? Tone::bad : Tone::plain);
+  if (config.keeping.renew == Duration::zero()) return;
+  d.number("leases renewed", as_number(renewals.had), {}, Tone::good);
+  d.number("locks lost", as_number(renewals.failed), {}, renewals.failed > 0 ? Tone::bad : Tone::plain);
 }
 
 }  // namespace netsplit::lock

@@ -1,7 +1,6 @@
 #pragma once
 #include <cstdint>
 
-#include "core/base/added.h"
 #include "core/base/options.h"
 #include "core/protocols/lock/messages.h"
 #include "core/sim/role.h"
@@ -24,7 +23,7 @@ struct ClientConfig {
   Duration retry = ms(100);
   Duration start{};
   Duration stop = kLongest;
-  Added<Keeping> keeping;
+  Keeping keeping{};
   void options(Options& o);
   bool operator==(const ClientConfig&) const = default;
 };
@@ -55,7 +54,7 @@ struct Client {
   std::uint64_t written = 0;   ///< lines that it was told are on the page
   std::uint64_t refused = 0;   ///< by a fence
   std::uint64_t given_up = 0;  ///< it noticed in time that its lease was over
-  Added<Renewals> renewals;
+  Renewals renewals{};
 
   void start(Outbox& out);
   bool receive(NodeId from, const Value& message, Outbox& out);

@@ -7,7 +7,6 @@
 
 #include "core/base/cow_vector.h"
 #include "core/base/describer.h"
-#include "core/base/footprint.h"
 #include "core/base/hash.h"
 #include "core/base/place_index.h"
 #include "core/base/shared.h"

@@ -22,7 +22,7 @@ void OrderMonitor::observe(NodeId changed, const Role& role, Time, std::vector<F
   } else if (const auto* customer = role.as<Customer>()) {
     agreed[changed] = customer->config.cents;
     if (!customer->purchases.empty())  // one at a time
-      for (const OrderId again : customer->purchases.back().repeats.value)
+      for (const OrderId again : customer->purchases.back().repeats)
         repeats.try_emplace(again, customer->purchases.back().order);
     if (customer->confirmed != 0) confirm(customer->confirmed, "the page", findings);
     if (customer->mailed != 0) confirm(customer->mailed, "a mail", findings);

@@ -46,7 +46,7 @@ void CustomerConfig::options(Options& o) {
   o.integer("cents", cents, 1, 1'000'000'000, "What an order costs, in cents.");
   o.duration("patience", patience, ms(1), kDay, "How long they wait for the page before they click again or go away.");
   o.integer("clicks", clicks, 1, 1000, "How many times they click in all before they go away.");
-  o.one_of("second_click", second_click.value, kSecondClicks,
+  o.one_of("second_click", second_click, kSecondClicks,
            "Whether another click sends the same order again, or a further order for the same thing.");
   o.duration("start", start, {}, kLongest, "When they begin, on their clock.");
   o.duration("stop", stop, {}, kLongest, "When they stop placing new orders.");
@@ -61,7 +61,7 @@ void Customer::start(Outbox& out) {
 
 Purchase* Customer::find(OrderId order) {
   const auto found = std::find_if(purchases.rbegin(), purchases.rend(), [&](const Purchase& p) {
-    const std::vector<OrderId>& others = p.repeats.value;
+    const std::vector<OrderId>& others = p.repeats;
     return p.order == order || std::find(others.begin(), others.end(), order) != others.end();
   });
   return found == purchases.rend() ? nullptr : &*found;
@@ -106,16 +106,16 @@ void Customer::place(Outbox& out) {
 }
 
 OrderId Customer::next_order(const Outbox& out) const {
-  return queue::message_id(out.self(), first_number + purchases.size() + repeated.value);
+  return queue::message_id(out.self(), first_number + purchases.size() + repeated);
 }
 
 void Customer::click(std::uint32_t index, Outbox& out) {
   Purchase& purchase = purchases[index];
   OrderId order = purchase.order;
-  if (purchase.clicks > 0 && config.second_click.value == Config::SecondClick::new_order) {
-    ++repeated.value;
+  if (purchase.clicks > 0 && config.second_click == Config::SecondClick::new_order) {
+    ++repeated;
     order = next_order(out);
-    purchase.repeats.value.push_back(order);
+    purchase.repeats.push_back(order);
   }
   out.send(config.servers[(index + purchase.clicks) % config.servers.size()], PlaceOrder{order, config.cents});
   ++purchase.clicks;

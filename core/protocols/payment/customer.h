@@ -3,7 +3,6 @@
 #include <string_view>
 #include <vector>
 
-#include "core/base/added.h"
 #include "core/base/options.h"
 #include "core/protocols/payment/messages.h"
 #include "core/sim/role.h"
@@ -20,8 +19,8 @@ struct Purchase {
   std::uint32_t mails = 0;
   std::uint32_t apologies = 0;
   OpId op = 0;
-  bool open = true;                     ///< the page has not come to an end
-  Added<std::vector<OrderId>> repeats;  ///< further orders for the same thing
+  bool open = true;              ///< the page has not come to an end
+  std::vector<OrderId> repeats;  ///< further orders for the same thing
   bool operator==(const Purchase&) const = default;
 };
 
@@ -42,7 +41,7 @@ struct CustomerConfig {
   std::int64_t clicks = 1;
   Duration start{};
   Duration stop = kLongest;
-  Added<SecondClick> second_click;
+  SecondClick second_click{};
   void options(Options& o);
   bool operator==(const CustomerConfig&) const = default;
 };
@@ -57,7 +56,7 @@ struct Customer {
   std::uint64_t first_number = 0;  ///< the orders of an earlier life had smaller ones
   OrderId confirmed = 0;           ///< by the latest event, on the page
   OrderId mailed = 0;              ///< by the latest event, in the mailbox
-  Added<std::uint64_t> repeated;   ///< orders for what was ordered before
+  std::uint64_t repeated = 0;      ///< orders for what was ordered before
 
   void start(Outbox& out);
   bool receive(NodeId from, const Value& message, Outbox& out);

@@ -30,7 +30,7 @@ inline void report_pending_requests(const Shop& shop, PendingRequestReader& read
 inline void report_pending_requests(const Customer& customer, PendingRequestReader& reader) {
   if (customer.purchases.empty() || !customer.purchases.back().open) return;
   const Purchase& purchase = customer.purchases.back();
-  const std::vector<OrderId>& repeats = purchase.repeats.value;
+  const std::vector<OrderId>& repeats = purchase.repeats;
   const std::vector<NodeId>& shops = customer.config.servers;
   const NodeId asked = shops[(customer.purchases.size() + purchase.clicks - 2) % shops.size()];
   reader.awaits(asked, repeats.empty() ? purchase.order : repeats.back(), purchase.clicks > 1);

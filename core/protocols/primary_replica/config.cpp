@@ -40,7 +40,7 @@ void Config::options(Options& o) {
   o.integer("room", room, 0, 1'000'000'000, "How many kB of log fit on the disk; 0 means no limit.");
   o.integer("max_sessions", max_sessions, 1, 10'000'000,
             "How many client sessions it remembers; beyond that, the least recently used one ends.");
-  o.one_of("after_restart", after_restart.value, kAfterRestart,
+  o.one_of("after_restart", after_restart, kAfterRestart,
            "What a primary that waits for replicas does, after a restart, with writes that no replica has confirmed: "
            "it answers nobody until they have them, or shows them at once, as PostgreSQL and MySQL do. Then a failover "
            "may take back what somebody has read.");

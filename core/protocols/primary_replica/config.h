@@ -4,7 +4,6 @@
 #include <string_view>
 #include <vector>
 
-#include "core/base/added.h"
 #include "core/base/describer.h"
 #include "core/base/options.h"
 
@@ -53,7 +52,7 @@ struct Config {
   std::int64_t slot_limit = 0;
   std::int64_t room = 0;
   std::int64_t max_sessions = 10'000;
-  Added<AfterRestart> after_restart;
+  AfterRestart after_restart{};
   Mutation mutation = Mutation::none;
   void options(Options& o);
   bool operator==(const Config&) const = default;

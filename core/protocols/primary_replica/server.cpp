@@ -19,7 +19,7 @@ void Server::start(Outbox& out) {
     return attach(false, out);
   }
   ready_at = disk.log.last_index();
-  if (config.after_restart.value == AfterRestart::show) show_until(safe.last);
+  if (config.after_restart == AfterRestart::show) show_until(safe.last);
   out.arm({kBeat}, {});
   commit(out);
 }

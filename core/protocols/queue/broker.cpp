@@ -243,7 +243,7 @@ void Broker::hand_out(Outbox& out) {
     waiters.value.erase(worker_name(first.consumer, first.asked));
     Delivery delivery{first.asked.worker, first.asked.call, {}};
     fill(delivery, first, out);
-    delivery.in_order.value = config.fifo && delivery.items.size() > 1;
+    delivery.in_order = config.fifo && delivery.items.size() > 1;
     out.send(first.consumer, std::move(delivery));
   }
   // Those without a deadline yet came last.

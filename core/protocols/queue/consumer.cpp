@@ -50,7 +50,7 @@ void ConsumerConfig::options(Options& o) {
       "What it does when the work on a message fails: give the message back, say nothing, or be down for a while.");
   o.duration("recovery", recovery, ms(1), kDay, "How long it is down then.");
   o.duration("start", start, {}, kLongest, "When it begins, on its own clock.");
-  o.list("steps", steps.value, 20,
+  o.list("steps", steps, 20,
          "What it does for a message, one step after the other, as a service does for a request. They take the place "
          "of `processing`, and if a step fails, so has the work.");
 }
@@ -72,7 +72,7 @@ void Consumer::start(Outbox& out) {
 }
 
 service::Workflow::Owner Consumer::owner(Outbox& out) {
-  return {config.steps.value, doing.value.last_message, latest,
+  return {config.steps, doing.last_message, latest,
           [this, &out](std::uint32_t worker, service::Workflow::End end) { steps_ended(worker, end, out); }};
 }
 
@@ -80,17 +80,17 @@ void Consumer::ready_steps(Outbox& out) {
   if (!in_steps()) return;
   // Numbers of an earlier life must not come again.
   const auto now = std::chrono::duration_cast<std::chrono::microseconds>(out.elapsed()).count();
-  doing.value.last_message = std::max(doing.value.last_message, static_cast<std::uint64_t>(now));
-  doing.value.flow.jobs.resize(workers.size());
-  doing.value.flow.start(owner(out), out);
+  doing.last_message = std::max(doing.last_message, static_cast<std::uint64_t>(now));
+  doing.flow.jobs.resize(workers.size());
+  doing.flow.start(owner(out), out);
 }
 
 void Consumer::settle(Outbox& out) {
   if (!in_steps()) return;
   if (recovers)
-    doing.value.flow.die();
+    doing.flow.die();
   else
-    doing.value.flow.settle(out);
+    doing.flow.settle(out);
 }
 
 void Consumer::begin(Outbox& out) {
@@ -115,20 +115,20 @@ bool Consumer::receive(NodeId from, const Value& message, Outbox& out) {
       match(
           message, [&](const Delivery& delivery) { on_delivery(delivery, out); },
           [&](const service::Probe& probe) { tell_how_busy(from, probe.number, out); },
-          [&](const Retire&) { retires.value = true; },
+          [&](const Retire&) { retires = true; },
           [&](const payment::Done<payment::DeedKind::mail>& sent) { on_mail_sent(sent.deed.subject, out); },
           [&](const Repair&) {
             disk.repaired = true;
             out.sync(disk, {kRepaired});
           }) ||
-      (in_steps() && doing.value.flow.receive(owner(out), from, message, out));
+      (in_steps() && doing.flow.receive(owner(out), from, message, out));
   settle(out);
   return understood;
 }
 
 void Consumer::timeout(Timer timer, Outbox& out) {
   latest.clear();
-  if (!in_steps() || !doing.value.flow.timeout(owner(out), timer, out)) on_timer(timer, out);
+  if (!in_steps() || !doing.flow.timeout(owner(out), timer, out)) on_timer(timer, out);
   settle(out);
 }
 
@@ -157,8 +157,8 @@ void Consumer::on_timer(Timer timer, Outbox& out) {
 
 void Consumer::ask(std::uint32_t index, Outbox& out) {
   Worker& worker = workers[index];
-  worker.step = retires.value ? Step::idle : Step::asking;
-  if (retires.value) return;
+  worker.step = retires ? Step::idle : Step::asking;
+  if (retires) return;
   worker.call = ++calls;
   worker.server = config.servers[next_server++ % config.servers.size()];
   out.send(worker.server, Receive{index, worker.call, static_cast<std::uint32_t>(config.batch), config.wait});
@@ -213,8 +213,8 @@ void Consumer::next_item(std::uint32_t index, Outbox& out) {
 /// A message that says nothing else is about its group, or about itself. Whoever is given it again does the same operation.
 void Consumer::take_steps(std::uint32_t index, Outbox& out) {
   const Message& message = workers[index].items.front().message;
-  const Subject& subject = message.subject.value;
-  service::Workflow::Job& job = doing.value.flow.jobs[index];
+  const Subject& subject = message.subject;
+  service::Workflow::Job& job = doing.flow.jobs[index];
   job.state = service::Workflow::Job::State::in_work;
   job.serial = ++calls;
   job.writes = true;
@@ -223,11 +223,11 @@ void Consumer::take_steps(std::uint32_t index, Outbox& out) {
             : message.group > 0    ? message.group
                                    : static_cast<std::uint32_t>(number_of(message.id));
   job.came = out.elapsed();
-  doing.value.flow.begin(owner(out), index, false, out);
+  doing.flow.begin(owner(out), index, false, out);
 }
 
 void Consumer::steps_ended(std::uint32_t index, service::Workflow::End end, Outbox& out) {
-  doing.value.flow.jobs[index] = {};
+  doing.flow.jobs[index] = {};
   if (end == service::Workflow::End::done) return do_it(index, out);
   if (end == service::Workflow::End::failed) fail(index, out);  // and not one that has died meanwhile
 }
@@ -305,7 +305,7 @@ void Consumer::give_up(std::uint32_t index, Outbox& out) {
   const bool has_it = config.acknowledge == Config::Acknowledge::after;
   if (has_it && config.on_failure == Config::Failure::give_back)
     out.send(worker.server, ChangeVisibility{item.receipt, item.message.id, {}});
-  if (has_it && worker.in_order.value) leave_followers(index, out);
+  if (has_it && worker.in_order) leave_followers(index, out);
   drop_item(index, out);
 }
 
@@ -338,7 +338,7 @@ void Consumer::die(Outbox& out) {
   }
   memory = {};
   recovers = true;
-  for (service::Workflow::Job& job : doing.value.flow.jobs) job.unwanted = true;
+  for (service::Workflow::Job& job : doing.flow.jobs) job.unwanted = true;
   out.arm({kRecovered}, config.recovery);
 }
 
@@ -359,7 +359,7 @@ void Consumer::describe(Describer& d) const {
   d.number("no answer from the mailer", number(unanswered), {}, unanswered > 0 ? Tone::waiting : Tone::plain);
   d.number("messages remembered", number(memory.size() + disk.done.size()));
   d.flag("repaired", disk.repaired);
-  doing.value.flow.describe(config.steps.value, d);
+  doing.flow.describe(config.steps, d);
   if (d.fields_only()) return;
   static constexpr std::array<std::string_view, 4> kColumns{"worker", "does", "message", "handed out"};
   d.table("workers", kColumns);

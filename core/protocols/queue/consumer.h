@@ -2,7 +2,6 @@
 #include <cstdint>
 #include <vector>
 
-#include "core/base/added.h"
 #include "core/base/options.h"
 #include "core/contracts/happening.h"
 #include "core/protocols/parts/known_ids.h"
@@ -38,7 +37,7 @@ struct ConsumerConfig {
   Failure on_failure = Failure::give_back;
   Duration recovery = 1s;
   Duration start{};
-  Added<std::vector<service::Step>> steps;
+  std::vector<service::Step> steps;
   void options(Options& o);
   bool operator==(const ConsumerConfig&) const = default;
 };
@@ -67,7 +66,7 @@ struct Consumer {
     NodeId server = kNobody;
     std::uint32_t call = 0;
     std::vector<Delivery::Item> items;  ///< the one that is worked at is in front
-    Added<bool> in_order;
+    bool in_order = false;
     bool operator==(const Worker&) const = default;
   };
 
@@ -83,7 +82,7 @@ struct Consumer {
   std::uint64_t known = 0;  ///< of those it had done itself
   std::uint64_t failed = 0;
   std::uint64_t unanswered = 0;  ///< by the mailer
-  Added<bool> retires;
+  bool retires = false;
   Happenings latest;
   /// Where the work is steps: each worker has the job of its number.
   struct Doing {
@@ -91,7 +90,7 @@ struct Consumer {
     std::uint64_t last_message = 0;
     bool operator==(const Doing&) const = default;
   };
-  Added<Doing> doing;
+  Doing doing{};
 
   void start(Outbox& out);
   bool receive(NodeId from, const Value& message, Outbox& out);
@@ -100,7 +99,7 @@ struct Consumer {
   bool operator==(const Consumer&) const = default;
 
  private:
-  bool in_steps() const { return !config.steps.value.empty(); }
+  bool in_steps() const { return !config.steps.empty(); }
   service::Workflow::Owner owner(Outbox& out);
   void ready_steps(Outbox& out);
   void take_steps(std::uint32_t worker, Outbox& out);

@@ -17,7 +17,7 @@ inline void report_pending_requests(const Producer& producer, PendingRequestRead
 }
 
 inline void report_pending_requests(const Consumer& consumer, PendingRequestReader& reader) {
-  service::report_pending_requests(consumer.doing.value.flow, reader);
+  service::report_pending_requests(consumer.doing.flow, reader);
 }
 
 }  // namespace netsplit::queue

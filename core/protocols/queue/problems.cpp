@@ -32,7 +32,7 @@ std::optional<ConfigProblem> problem_of(std::span<const Role> roles, NodeId node
   const NodeId mailer = consumer->config.mailer;
   if (mailer != kNobody && !roles[index_of(mailer)].as<payment::Provider>())
     return ConfigProblem{"mailer", found(mailer) + ", expected a payment.provider"};
-  const std::vector<service::Step>& steps = consumer->config.steps.value;
+  const std::vector<service::Step>& steps = consumer->config.steps;
   if (!steps.empty() && consumer->config.processing != ConsumerConfig{}.processing)
     return ConfigProblem{"processing",
                          "found \"steps\" beside it, expected one of the two: steps take their own time, and one may "

@@ -68,11 +68,11 @@ void Balancer::build(const BalancePolicy& policy) {
   for (Server& s : servers)
     for (const BalancePolicy::Weight& w : policy.weights)
       if (std::find(w.of.begin(), w.of.end(), s.node) != w.of.end()) s.weight = static_cast<std::uint32_t>(w.weight);
-  const std::vector<PriorityPolicy::Level>& named = policy.priorities.value.levels;
+  const std::vector<PriorityPolicy::Level>& named = policy.priorities.levels;
   for (std::uint32_t level = 0; level < named.size(); ++level)
     for (const NodeId id : named[level].of)
-      if (Server* s = find(id)) s->level.value = level;
-  next_in_level.value.resize(named.size(), next);
+      if (Server* s = find(id)) s->level = level;
+  next_in_level.resize(named.size(), next);
   std::vector<NodeId> nodes;
   for (const Server& s : servers) nodes.push_back(s.node);
   if (policy.balance == Balance::ring_hash) ring = hash_ring(nodes, static_cast<std::size_t>(policy.virtual_nodes));
@@ -88,11 +88,11 @@ Balancer::Server* Balancer::find(NodeId node) {
 }
 
 std::vector<PriorityLevel> Balancer::levels(const BalancePolicy& policy, Time now) const {
-  const PriorityPolicy& priorities = policy.priorities.value;
+  const PriorityPolicy& priorities = policy.priorities;
   std::vector<PriorityLevel> all(priorities.levels.size());
   for (const Server& s : servers) {
-    all[s.level.value].servers += s.draining ? 0 : 1;
-    all[s.level.value].healthy += fit(s, now) ? 1 : 0;
+    all[s.level].servers += s.draining ? 0 : 1;
+    all[s.level].healthy += fit(s, now) ? 1 : 0;
   }
   share_load(all, priorities.overprovisioning_factor, priorities.panic_threshold);
   return all;
@@ -131,12 +131,12 @@ std::size_t Balancer::pick_by_priority(const BalancePolicy& policy, std::uint64_
   const bool panic = all[level].panic;
   const bool alone = (panic ? all[level].servers : all[level].healthy) == 1;
   const auto usable = [&](const Server& s) {
-    return s.level.value == level && (panic ? !s.draining : fit(s, now)) && (alone || s.node != not_this);
+    return s.level == level && (panic ? !s.draining : fit(s, now)) && (alone || s.node != not_this);
   };
   if (panic) ++panics;
-  next = next_in_level.value[level];
+  next = next_in_level[level];
   const std::size_t chosen = panic ? pick_from(policy, key, out, usable) : pick_gently(policy, key, out, usable);
-  next_in_level.value[level] = next;
+  next_in_level[level] = next;
   return chosen;
 }
 
@@ -240,11 +240,11 @@ void Balancer::cancelled(NodeId node) {
   Server* s = find(node);
   if (!s) return;
   if (s->outstanding > 0) --s->outstanding;
-  ++s->cancelled.value;
+  ++s->cancelled;
 }
 
 std::uint64_t Balancer::spread_ppt() const {
-  const auto calls_of = [](const Server& s) { return s.answered + s.failed + s.cancelled.value; };
+  const auto calls_of = [](const Server& s) { return s.answered + s.failed + s.cancelled; };
   std::uint64_t calls = 0;
   for (const Server& s : servers) calls += calls_of(s);
   if (calls == 0) return 0;

@@ -4,7 +4,6 @@
 #include <utility>
 #include <vector>
 
-#include "core/base/added.h"
 #include "core/base/append_log.h"
 #include "core/contracts/hash_ring.h"
 #include "core/protocols/service/policy.h"
@@ -43,8 +42,8 @@ struct Balancer {
     Health health;
     std::uint64_t answered = 0;
     std::uint64_t failed = 0;
-    Added<std::uint64_t> cancelled;  ///< given up while they were under way
-    Added<std::uint32_t> level;      ///< of priority
+    std::uint64_t cancelled = 0;  ///< given up while they were under way
+    std::uint32_t level = 0;      ///< of priority
     bool operator==(const Server&) const = default;
   };
 
@@ -52,9 +51,9 @@ struct Balancer {
   std::uint32_t next = 0;  ///< round robin
   AppendLog<RingPoint> ring;
   AppendLog<std::uint16_t> maglev;
-  std::uint64_t panics = 0;  ///< picks made when too few were fit: anybody is better than nobody then
-  Time seen{};               ///< when it was used last
-  Added<std::vector<std::uint32_t>> next_in_level;  ///< each priority level has its own round robin
+  std::uint64_t panics = 0;                  ///< picks made when too few were fit: anybody is better than nobody then
+  Time seen{};                               ///< when it was used last
+  std::vector<std::uint32_t> next_in_level;  ///< each priority level has its own round robin
 
   /// Knows of so many servers that there are; who they are it has to be told by `meet` before the first pick.
   void start(std::size_t count, Outbox& out);

@@ -147,7 +147,7 @@ void Caller::ask_one(Policies p, std::uint32_t index, Agenda& agenda, Outbox& ou
   Try& t = s.tries[0].server == kNobody ? s.tries[0] : s.tries[1];
   Try& other = &t == &s.tries[0] ? s.tries[1] : s.tries[0];
   t = second && s.twin.server != kNobody ? s.twin : choose(p, s, other.server, out);
-  t.probe.value = breaker.probe();
+  t.probe = breaker.probe();
   balancer.called(t.server);
   if (s.attempts == 0 && tied(p, s)) s.twin = choose(p, s, t.server, out);
   ++attempts;
@@ -280,7 +280,7 @@ void Caller::cancel_others(Policies p, Slot& slot, Outbox& out) {
     if (t.server == kNobody) continue;
     if (p.contract == Contract::service) out.send(t.server, Cancel{attempt_id(link, index, t.serial)});
     balancer.cancelled(t.server);
-    breaker.cancelled(t.probe.value);
+    breaker.cancelled(t.probe);
     t.server = kNobody;
   }
 }

@@ -4,7 +4,6 @@
 #include <string>
 #include <vector>
 
-#include "core/base/added.h"
 #include "core/contracts/discovery.h"
 #include "core/contracts/service.h"
 #include "core/protocols/parts/agenda.h"
@@ -50,7 +49,7 @@ struct Caller {
   struct Try {
     NodeId server = kNobody;  ///< kNobody: not under way
     std::uint32_t serial = 0;
-    Added<std::uint32_t> probe;  ///< of the circuit breaker, which waits for its end
+    std::uint32_t probe = 0;  ///< of the circuit breaker, which waits for its end
     bool operator==(const Try&) const = default;
   };
   struct Slot {

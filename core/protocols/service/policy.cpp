@@ -75,7 +75,7 @@ void BalancePolicy::options(Options& o) {
          "The dns.server or dns.resolver that it asks who the servers are, instead of being told.");
   o.text("name", name, 60, "The name that it looks up there.");
   o.flag("resolve_once", resolve_once, "Whether it asks only once, and uses the answer for ever.");
-  priorities.value.options(o);
+  priorities.options(o);
 }
 
 }  // namespace netsplit::service

@@ -4,7 +4,6 @@
 #include <string_view>
 #include <vector>
 
-#include "core/base/added.h"
 #include "core/base/options.h"
 
 // How calls are made, and to which of many: what a scenario says about it.
@@ -69,8 +68,8 @@ struct BalancePolicy {
   NodeId resolver = kNobody;  ///< whom it asks who the servers are; nobody: they are told by name
   std::string name;           ///< under which they are known there
   bool resolve_once = false;  ///< and never asks again
-  Added<PriorityPolicy> priorities;
-  bool has_priorities() const { return !priorities.value.levels.empty(); }
+  PriorityPolicy priorities{};
+  bool has_priorities() const { return !priorities.levels.empty(); }
   void options(Options& o);
   bool operator==(const BalancePolicy&) const = default;
 };

@@ -94,8 +94,8 @@ std::optional<ConfigProblem> problem_of_servers(std::span<const Role> roles, con
     if (servers.empty()) return ConfigProblem{path, "found nobody, expected at least one node, or a resolver to ask"};
     if (auto problem = problem_of_asked(roles, servers, spoken, path)) return problem;
   }
-  if (how.priorities.value == PriorityPolicy{}) return std::nullopt;
-  return problem_of_priorities(how.priorities.value, asked_by(roles, servers, how), where);
+  if (how.priorities == PriorityPolicy{}) return std::nullopt;
+  return problem_of_priorities(how.priorities, asked_by(roles, servers, how), where);
 }
 
 std::optional<ConfigProblem> problem_of_step(std::span<const Role> roles, const Step& step, const std::string& path) {

@@ -23,9 +23,9 @@ void Step::options(Options& o) {
   o.flag(
       "dedup", dedup,
       "Whether messages that come from the same operation have the same id, by which a queue recognises duplicates.");
-  o.flag("with_key", with_key.value,
+  o.flag("with_key", with_key,
          "Whether the message carries the request's key, so that whoever works on it reads and writes the same key.");
-  o.text("key_prefix", key_prefix.value, 16,
+  o.text("key_prefix", key_prefix, 16,
          "What the names of its keys in a store begin with. Steps that ask two stores need different prefixes, so that "
          "each store is judged by its own keys.");
   call.options(o);

@@ -3,7 +3,6 @@
 #include <string>
 #include <vector>
 
-#include "core/base/added.h"
 #include "core/base/options.h"
 #include "core/protocols/service/caller.h"
 
@@ -26,8 +25,8 @@ struct Step {
   bool dedup = false;
   CallPolicy call;
   BalancePolicy balance;
-  Added<bool> with_key;           ///< publish: the message says what it is about
-  Added<std::string> key_prefix;  ///< read, write: of the keys' names
+  bool with_key = false;   ///< publish: the message says what it is about
+  std::string key_prefix;  ///< read, write: of the keys' names
   void options(Options& o);
   /// Somebody else is needed for it.
   bool asks() const { return action >= Do::call; }

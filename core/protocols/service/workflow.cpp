@@ -22,7 +22,7 @@ Value message_about(const Step& step, const Workflow::Job& job, std::size_t numb
   queue::Publish publish;
   publish.message.id = id;
   publish.message.bytes = static_cast<std::uint32_t>(step.bytes);
-  if (step.with_key.value) publish.message.subject.value = {job.key, job.operation};
+  if (step.with_key) publish.message.subject = {job.key, job.operation};
   if (!step.dedup) return Value::of(publish);
   // The same for a request that is made again, here or at another machine with the same steps.
   Hasher same;
@@ -34,7 +34,7 @@ Value message_about(const Step& step, const Workflow::Job& job, std::size_t numb
 
 Value operation_on(const Step& step, const Workflow::Job& job, std::size_t part) {
   kv::Op op;
-  op.key = step.key_prefix.value + "k" + std::to_string(job.key) + (part > 0 ? "." + std::to_string(part) : "");
+  op.key = step.key_prefix + "k" + std::to_string(job.key) + (part > 0 ? "." + std::to_string(part) : "");
   if (step.action == Step::Do::write) {
     op.kind = kv::OpKind::put;
     op.value = kv::session_name(job.operation);  // so that it does no harm to write it twice
@@ -85,7 +85,7 @@ bool Workflow::timeout(const Owner& owner, Timer timer, Outbox& out) {
     return true;
   }
   if (!timer.is(kWorked) && !timer.is(kWork)) return false;
-  const std::uint32_t index = timer.key - first.value;
+  const std::uint32_t index = timer.key - first;
   if (index >= jobs.size()) return true;  // of somebody who has died
   if (timer.is(kWorked))
     part_ended(owner, index, out);
@@ -101,9 +101,9 @@ void Workflow::settle(Outbox& out) {
 }
 
 void Workflow::die() {
-  const std::uint32_t next = first.value + static_cast<std::uint32_t>(jobs.size());
+  const std::uint32_t next = first + static_cast<std::uint32_t>(jobs.size());
   *this = {};
-  first.value = next;
+  first = next;
 }
 
 void Workflow::take_due(const Owner& owner, Outbox& out) {
@@ -135,7 +135,7 @@ void Workflow::advance(const Owner& owner, std::uint32_t index, bool silent, Out
       if (silent)
         work(index, out);
       else
-        out.arm({kWork, first.value + index}, Duration::zero());
+        out.arm({kWork, first + index}, Duration::zero());
     }
     take_done(owner, out);
     if (jobs[index].state == Job::State::free || jobs[index].pending > 0) return;
@@ -144,7 +144,7 @@ void Workflow::advance(const Owner& owner, std::uint32_t index, bool silent, Out
 
 void Workflow::work(std::uint32_t index, Outbox& out) {
   out.work(jobs[index].cpu);
-  out.arm({kWorked, first.value + index}, Duration::zero());
+  out.arm({kWorked, first + index}, Duration::zero());
 }
 
 /// False when something is sent, or is to happen at a moment that counts from now.

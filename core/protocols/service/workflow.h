@@ -48,7 +48,7 @@ struct Workflow {
   std::vector<Caller> callers;  ///< one for each step, used by those that ask somebody
   Agenda agenda;
   std::vector<Job> jobs;
-  Added<std::uint32_t> first;  ///< by which number timers know jobs[0]
+  std::uint32_t first = 0;  ///< by which number timers know jobs[0]
 
   void start(const Owner& owner, Outbox& out);
   /// Does a job's first step. `silent`: nothing was sent in this handling yet.

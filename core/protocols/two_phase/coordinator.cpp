@@ -18,7 +18,7 @@ void CoordinatorConfig::options(Options& o) {
   o.duration("decide", decide, 0s, 1h, "The time from the last vote to the decision.");
   o.duration("patience", patience, 0s, 24h, "How long it waits for all votes before it aborts.");
   o.duration("resend", resend, 0s, 1h, "How often it repeats its decision; 0 means that it says it once.");
-  o.flag("on_request", on_request.value,
+  o.flag("on_request", on_request,
          "Whether it waits for the first vote, and then asks the others to prepare. It then repeats only an abort.");
   offer_mutations(o, mutation, kCoordinatorMutations);
 }
@@ -26,7 +26,7 @@ void CoordinatorConfig::options(Options& o) {
 void Coordinator::start(Outbox& out) {
   standing = disk.standing;
   if (standing != Standing::working) return tell_all(out);
-  if (!config.on_request.value) out.arm({kPatience}, config.patience);
+  if (!config.on_request) out.arm({kPatience}, config.patience);
 }
 
 bool Coordinator::receive(NodeId from, const Value& message, Outbox& out) {
@@ -35,7 +35,7 @@ bool Coordinator::receive(NodeId from, const Value& message, Outbox& out) {
       [&](const Refused&) {
         if (disk.standing == Standing::working) decide(Standing::aborted, out);
       },
-      [&](const Done&) { transaction::add_to(done.value, from); });
+      [&](const Done&) { transaction::add_to(done, from); });
 }
 
 void Coordinator::on_prepared(NodeId from, Outbox& out) {
@@ -44,7 +44,7 @@ void Coordinator::on_prepared(NodeId from, Outbox& out) {
   if (standing != Standing::working) return tell(from, out);
   if (disk.standing != Standing::working) return;  // It will be told when the decision is on the disk.
   if (!transaction::add_to(prepared, from)) return;
-  if (config.on_request.value && prepared.size() == 1) ask_others(from, out);
+  if (config.on_request && prepared.size() == 1) ask_others(from, out);
   const std::size_t needed = all.size() - (config.mutation == Config::Mutation::miss_one && all.size() > 1 ? 1 : 0);
   if (prepared.size() == needed) out.arm({kDecide}, config.decide);
 }
@@ -83,11 +83,11 @@ void Coordinator::tell(NodeId participant, Outbox& out) const {
 void Coordinator::tell_all(Outbox& out) {
   bool told = false;
   for (const NodeId participant : config.participants) {
-    if (transaction::is_among(done.value, participant)) continue;
+    if (transaction::is_among(done, participant)) continue;
     tell(participant, out);
     told = true;
   }
-  const bool repeats = !config.on_request.value || (told && standing == Standing::aborted);
+  const bool repeats = !config.on_request || (told && standing == Standing::aborted);
   if (repeats && config.resend > Duration::zero()) out.arm({kResend}, config.resend);
 }
 

@@ -1,7 +1,6 @@
 #pragma once
 #include <vector>
 
-#include "core/base/added.h"
 #include "core/base/options.h"
 #include "core/protocols/two_phase/messages.h"
 #include "core/sim/role.h"
@@ -15,7 +14,7 @@ struct CoordinatorConfig {
   Duration patience = 1s;   ///< aborts what has not been decided by then
   Duration resend = 500ms;  ///< a decision that has not reached everybody's disk is told again; 0: never
   Mutation mutation = Mutation::none;
-  Added<bool> on_request;
+  bool on_request = false;
   void options(Options& o);
   bool operator==(const CoordinatorConfig&) const = default;
 };
@@ -31,7 +30,7 @@ struct Coordinator {
   Disk disk;
   Standing standing = Standing::working;  ///< as the disk has it; `disk` may be ahead of that
   std::vector<NodeId> prepared;           ///< sorted
-  Added<std::vector<NodeId>> done;        ///< on request: who has the abort on disk, sorted
+  std::vector<NodeId> done;               ///< on request: who has the abort on disk, sorted
 
   void start(Outbox& out);
   bool receive(NodeId from, const Value& message, Outbox& out);

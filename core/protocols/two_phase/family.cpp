@@ -18,10 +18,10 @@ constexpr std::array kParticipantAims{AimEntry{&transaction::kEverybodyDecided, 
 /// A participant that waits to be asked needs a coordinator that asks.
 std::optional<ConfigProblem> problem_of_participant(std::span<const Role> roles, NodeId node) {
   const ParticipantConfig& config = roles[index_of(node)].as<Participant>()->config;
-  if (!config.on_request.value) return std::nullopt;
+  if (!config.on_request) return std::nullopt;
   const auto* coordinator =
       config.coordinator == kNobody ? nullptr : roles[index_of(config.coordinator)].as<Coordinator>();
-  if (coordinator && coordinator->config.on_request.value) return std::nullopt;
+  if (coordinator && coordinator->config.on_request) return std::nullopt;
   return ConfigProblem{"on_request",
                        "found true, expected a coordinator that asks it to prepare: give the coordinator "
                        "\"on_request\": true as well"};

@@ -23,7 +23,7 @@ void ParticipantConfig::options(Options& o) {
              "How long it takes to prepare, at most, before it aborts on its own; 0 means no limit.");
   o.flag("tells", tells, "Whether it tells the coordinator that it has aborted on its own.");
   o.duration("resend", resend, 0s, 1h, "How often it asks for the decision again; 0 means never.");
-  o.flag("on_request", on_request.value,
+  o.flag("on_request", on_request,
          "Whether it waits until a client or the coordinator asks it to prepare. It then leaves it to the coordinator "
          "to keep a commit on disk.");
   offer_mutations(o, mutation, kParticipantMutations);
@@ -31,10 +31,10 @@ void ParticipantConfig::options(Options& o) {
 
 void Participant::start(Outbox& out) {
   standing = disk.standing;
-  transaction::tell_clients(clients.value, standing, out);
+  transaction::tell_clients(clients, standing, out);
   if (standing == Standing::prepared) return say_prepared(out);
   if (standing != Standing::working) return;
-  if (!config.on_request.value) out.arm({kPrepare}, config.prepare_min, config.prepare_max);
+  if (!config.on_request) out.arm({kPrepare}, config.prepare_min, config.prepare_max);
   if (config.refuse > Duration::zero()) out.arm({kRefuse}, config.refuse);
 }
 
@@ -48,28 +48,28 @@ bool Participant::receive(NodeId from, const Value& message, Outbox& out) {
         on_request(out);
       },
       [&](const transaction::Begin&) {
-        if (from != kNobody) transaction::add_to(clients.value, from);
-        transaction::tell_clients(clients.value, standing, out);
+        if (from != kNobody) transaction::add_to(clients, from);
+        transaction::tell_clients(clients, standing, out);
         on_request(out);
       });
 }
 
 void Participant::on_request(Outbox& out) {
-  if (!config.on_request.value || disk.standing != Standing::working || std::exchange(asked.value, true)) return;
+  if (!config.on_request || disk.standing != Standing::working || std::exchange(asked, true)) return;
   out.arm({kPrepare}, config.prepare_min, config.prepare_max);
 }
 
 void Participant::on_commit(Outbox& out) {
-  if (!config.on_request.value || disk.standing != Standing::prepared)
+  if (!config.on_request || disk.standing != Standing::prepared)
     return become(Standing::committed, {kOutcomeLogged}, out);
   // Not written, as in the paper's count of N + 1 writes: after a crash it is prepared again, and asks.
   standing = disk.standing = Standing::committed;
   out.cancel({kAskAgain});
-  transaction::tell_clients(clients.value, standing, out);
+  transaction::tell_clients(clients, standing, out);
 }
 
 void Participant::on_abort(Outbox& out) {
-  if (config.on_request.value && standing == Standing::aborted) out.send(config.coordinator, Done{});
+  if (config.on_request && standing == Standing::aborted) out.send(config.coordinator, Done{});
   become(Standing::aborted, {kOutcomeLogged}, out);
 }
 
@@ -82,7 +82,7 @@ void Participant::timeout(Timer timer, Outbox& out) {
   if (timer.is(kRefuse)) return is_bound ? void() : become(Standing::aborted, {kRefusalLogged}, out);
   if (timer.is(kPrepareLogged) && disk.standing != Standing::prepared) return;  // an outcome is being written already
   standing = disk.standing;
-  transaction::tell_clients(clients.value, standing, out);
+  transaction::tell_clients(clients, standing, out);
   if (standing == Standing::prepared) return say_prepared(out);
   if (timer.is(kRefusalLogged) && config.tells) out.send(config.coordinator, Refused{});
 }

@@ -1,7 +1,6 @@
 #pragma once
 #include <vector>
 
-#include "core/base/added.h"
 #include "core/base/options.h"
 #include "core/protocols/two_phase/messages.h"
 #include "core/sim/role.h"
@@ -17,7 +16,7 @@ struct ParticipantConfig {
   bool tells = true;        ///< says so then
   Duration resend = 500ms;  ///< asks for the decision again; 0: never
   Mutation mutation = Mutation::none;
-  Added<bool> on_request;
+  bool on_request = false;
   void options(Options& o);
   bool operator==(const ParticipantConfig&) const = default;
 };
@@ -32,8 +31,8 @@ struct Participant {
   Config config;
   Disk disk;
   Standing standing = Standing::working;  ///< as the disk has it; `disk` may be ahead of that
-  Added<bool> asked;                      ///< on request: it has begun its part
-  Added<std::vector<NodeId>> clients;     ///< that wait for the outcome, sorted
+  bool asked = false;                     ///< on request: it has begun its part
+  std::vector<NodeId> clients;            ///< that wait for the outcome, sorted
 
   void start(Outbox& out);
   bool receive(NodeId from, const Value& message, Outbox& out);

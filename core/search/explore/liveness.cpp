@@ -13,7 +13,7 @@ bool shows(Monitor& aim, Expander& expander, Words state) {
   std::vector<Finding> findings;
   for (std::size_t i = 0; i < expander.nodes(); ++i) {
     const LocalState& node = expander.local(state[i]);
-    aim.observe(node.at, node.node->role, aim.deadline(), findings);
+    aim.observe(node.at, node.node->role, {}, aim.deadline(), findings);
   }
   return !aim.waits();
 }

@@ -21,7 +21,7 @@ std::uint64_t hash_together(Hasher h, const Parts&... parts) {
 
 bool same_node(const Node& a, const Node& b) {
   return a.state == b.state && a.timers == b.timers && a.role == b.role && a.disk == b.disk &&
-         a.clock.ppm == b.clock.ppm && a.channels == b.channels && a.contacts == b.contacts;
+         a.clock.ppm == b.clock.ppm && a.channels == b.channels && a.contacts == b.contacts && a.emitted == b.emitted;
 }
 
 /// Whether messages fare alike that two nodes send or are sent: by their owners' rules, their versions, and who believes
@@ -224,7 +224,7 @@ const Observation* StateSpace::observe(MemoryId memory, LocalId node) {
   const LocalState& state = locals_.items[node];
   std::vector<Monitor> monitors = memories_.items[memory].monitors;
   std::vector<Finding> findings;
-  for (Monitor& monitor : monitors) monitor.observe(state.at, state.node->role, Time{}, findings);
+  for (Monitor& monitor : monitors) monitor.observe(state.at, state.node->role, state.node->emitted, Time{}, findings);
   Observation observation;
   observation.next = intern(std::move(monitors));
   observation.change = memories_.items[observation.next].hash - memories_.items[memory].hash;

@@ -140,7 +140,7 @@ TEST_CASE("steps of a worker go side by side, by chance, without one that may fa
           {"name": "broken", "role": "service", "config": {"errors": 1}}, {"name": "more", "role": "queue.broker"})"),
             5s, kCalm);
     CHECK(done(world) == 1);
-    return std::pair(worker(world, "w1").doing.value.flow.jobs.size(),
+    return std::pair(worker(world, "w1").doing.flow.jobs.size(),
                      world.role(world.find("more")).as<Broker>()->published);
   };
   CHECK(

@@ -95,7 +95,7 @@ struct Site {
   std::vector<double> calls() {
     const auto so_far = [&](std::size_t i) {
       const Balancer::Server& s = caller().balancer.servers[i];
-      return static_cast<double>(s.answered + s.failed + s.outstanding + s.cancelled.value);
+      return static_cast<double>(s.answered + s.failed + s.outstanding + s.cancelled);
     };
     world.run_until(world.now() + 1s);
     std::vector<double> counts(8);

@@ -70,8 +70,8 @@ Want Piles::want_of(const Packet& packet) const {
 }
 
 void Piles::follow(const World& world) {
-  if (story_ == world.story_hash() && steps_ == world.steps() && piles_.size() == world.nodes()) return;
-  story_ = world.story_hash();
+  if (story_ == world.records_hash() && steps_ == world.steps() && piles_.size() == world.nodes()) return;
+  story_ = world.records_hash();
   steps_ = world.steps();
   piles_.assign(world.nodes(), {});
   telling_.assign(world.nodes(), true);

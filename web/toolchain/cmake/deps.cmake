@@ -45,7 +45,7 @@ else()
   message(FATAL_ERROR "NETSPLIT_DEPS is '${NETSPLIT_DEPS}'; it must be debian or upstream.")
 endif()
 
-# Header-only: nlohmann/json, Boost.PFR, CLI11, valijson. And fmt, which is compiled once to spare every source that.
+# Header-only: nlohmann/json, CLI11, valijson. And fmt, which is compiled once to spare every source that.
 add_library(dep_headers INTERFACE)
 target_include_directories(dep_headers SYSTEM INTERFACE "${headers_dir}")
 add_library(dep_fmt STATIC "${PROJECT_SOURCE_DIR}/web/toolchain/fmt.cpp")

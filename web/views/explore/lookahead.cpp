@@ -21,8 +21,8 @@ bool stays(const World& world) {
 }  // namespace
 
 void Lookahead::follow(const World& world, const search::FaultBudget& faults) {
-  if (world_ && story_ == world.story_hash() && faults_ == faults) return;
-  story_ = world.story_hash();
+  if (world_ && story_ == world.records_hash() && faults_ == faults) return;
+  story_ = world.records_hash();
   faults_ = faults;
   world_ = world;
   world_->run_until(kForever);  // only what the processors were at is still due

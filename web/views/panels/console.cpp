@@ -71,7 +71,7 @@ void ConsoleView::choose(std::string_view what) {
 void ConsoleView::follow(const PanelContext& context, const Console& console) {
   const World& world = context.world();
   Hasher h;
-  h.add(world.story_hash());
+  h.add(world.records_hash());
   h.add(context.index.edition().run);
   h.add(static_cast<std::uint64_t>(world.now() / 1s));
   if (h.value() == answered_) return;

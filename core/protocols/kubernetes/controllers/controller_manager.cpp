@@ -76,7 +76,7 @@ void ControllerManager::settle(Outbox& out) {
   if (!client.has_synced()) return;
   const std::vector<Change> changes = std::exchange(client.changes, {});
   Time wake = kForever;
-  boost::pfr::for_each_field(loops, [&](auto& loop) {
+  for_each_field(loops, [&](auto& loop) {
     Context c{config.controllers, client.cache, metrics_server.metrics, out, events, loop.queue, loop.controller.kName};
     loop.queue.doubted.clear();
     for (const Change& change : changes) loop.controller.notice(change, c);
@@ -103,7 +103,7 @@ void ControllerManager::describe(Describer& d) const {
   static constexpr std::array<std::string_view, 6> kColumns{"controller", "queued", "at work",
                                                             "failing",    "syncs",  "writes"};
   d.table("controllers", kColumns);
-  boost::pfr::for_each_field(loops, [&](const auto& loop) {
+  for_each_field(loops, [&](const auto& loop) {
     const WorkQueue& q = loop.queue;
     const std::array<std::string, 6> cells{
         std::string(loop.controller.kName), std::to_string(q.dirty.size()), std::to_string(q.working.size()),
