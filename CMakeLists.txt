@@ -9,6 +9,7 @@ set(CMAKE_POSITION_INDEPENDENT_CODE OFF)
 option(NETSPLIT_ASAN "Address and undefined-behaviour sanitizers, asserts on" OFF)
 option(NETSPLIT_FUZZ "Build tests/fuzz with libFuzzer, too (clang only)" OFF)
 option(NETSPLIT_UI "Build the user interface" ${PROJECT_IS_TOP_LEVEL})
+set(NETSPLIT_TESTS "" CACHE STRING "Build only the tests whose path matches this regular expression, such as protocols/raft")
 set(NETSPLIT_DEPS "debian" CACHE STRING "Where dependencies come from: debian (tested) or upstream (FetchContent)")
 set_property(CACHE NETSPLIT_DEPS PROPERTY STRINGS debian upstream)
 
@@ -63,7 +64,7 @@ endif()
 if(NETSPLIT_FUZZ)
   # Inputs are led by what they reach in here. The tests run on the same objects.
   get_target_property(readers netsplit_engine SOURCES)
-  list(FILTER readers INCLUDE REGEX "core[/_](scenario|formats|protocols[/_]kubernetes)")
+  list(FILTER readers INCLUDE REGEX "core[/_](text|scenario|edit|link|formats|protocols[/_]kubernetes)")
   set_source_files_properties(${readers} PROPERTIES COMPILE_OPTIONS -fsanitize=fuzzer-no-link)
 endif()
 if(NOT EMSCRIPTEN)
@@ -113,22 +114,22 @@ endif()
 # netsplit_tests(TARGET LIBRARY SOURCE...): a program of Catch2 tests of that library.
 function(netsplit_tests target library)
   set(main "${PROJECT_SOURCE_DIR}/web/toolchain/test_main.cpp")
-  add_executable(${target} ${ARGN} "${main}")
+  add_executable(${target} EXCLUDE_FROM_ALL ${ARGN} "${main}")
   target_compile_definitions(${target} PRIVATE "NETSPLIT_SOURCE_DIR=\".\"")
   target_link_libraries(${target} PRIVATE netsplit_flags ${library} netsplit_scenarios dep_catch2)
-  # Tests ask much of the compiler and little of the machine.
-  if(NETSPLIT_ASAN)
-    # At -O0 Clang needs a third of the time. What headers of the core define is in both: the linker takes the first, so the
-    # core, which is optimised, comes before the tests.
-    target_compile_options(${target} PRIVATE -O0)
+  # Tests ask much of the compiler and little of the machine, so they are not optimised. What a header of the core defines is in
+  # both, and the linker keeps the first copy that it meets: the core comes before the tests.
+  target_compile_options(${target} PRIVATE -O0 -UNDEBUG)
+  if(CMAKE_SYSTEM_NAME STREQUAL "Linux")
     set(first netsplit_core ${library})
     list(REMOVE_DUPLICATES first)
     list(TRANSFORM first REPLACE "(.+)" "$<TARGET_FILE:\\1>")
     target_link_options(${target} PRIVATE -Wl,--whole-archive ${first} -Wl,--no-whole-archive)
-  else()
-    target_compile_options(${target} PRIVATE -O1 -UNDEBUG)
   endif()
   netsplit_unity(${target} "${main}")
+  if(NETSPLIT_TESTS)
+    netsplit_keep_bundles(${target} "${NETSPLIT_TESTS}")
+  endif()
   netsplit_node_program(${target})
 endfunction()
 
@@ -161,7 +162,7 @@ if(bench_sources)
   endif()
 endif()
 
-# What tests/run runs of this build, without the programs with a window.
+# What tests/run runs of this build.
 add_custom_target(checks)
 foreach(program netsplit netsplit-sweep-mpi netsplit-tests netsplit-ui-tests)
   if(TARGET ${program})

@@ -1,32 +1,19 @@
 #pragma once
 #include <catch2/catch_test_macros.hpp>
+#include <cstdlib>
 
 namespace netsplit {
 
-/// What a test that tries many cases may take: all of them natively, fewer of the same sequence where a build is many times
-/// slower (sanitizers, WebAssembly). Each case is still tried somewhere.
+/// How much a test that tries many cases takes on: `many` in the long pass (NETSPLIT_THOROUGH=1, which `tests/run long` sets), and
+/// `few` of the same sequence in the quick pass, under sanitizers and in WebAssembly.
 template <class T>
-constexpr T thorough(T natively, T slowly) {
-#if defined(__SANITIZE_ADDRESS__) || defined(__EMSCRIPTEN__)
-  (void)natively;
-  return slowly;
-#elif defined(__has_feature)
-#if __has_feature(address_sanitizer)
-  (void)natively;
-  return slowly;
-#else
-  (void)slowly;
-  return natively;
-#endif
-#else
-  (void)slowly;
-  return natively;
-#endif
+T thorough(T many, T few) {
+  static const bool is_long = std::getenv("NETSPLIT_THOROUGH") != nullptr || std::getenv("NETSPLIT_RECORD") != nullptr;
+  return is_long ? many : few;
 }
 
-/// Leaves the test out where a build is many times slower. For figures and tables that come from many or long runs: they are the
-/// same from every build, and what makes them is tested there by others.
-inline void natively_only(const char* why) {
+/// Skips the test except in the long pass. For figures and tables that need many or long runs.
+inline void long_pass_only(const char* why) {
   if (!thorough(true, false)) SKIP(why);
 }
 

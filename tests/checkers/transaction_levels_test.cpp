@@ -107,7 +107,7 @@ TEST_CASE("all histories of two small transactions have each level if and only i
 
 TEST_CASE(
     "all histories of three transactions with two steps each have each level if and only if its definition says so") {
-  natively_only("it is the same everywhere, and the small ones are tried there");
+  long_pass_only("it is the same everywhere, and the small ones are tried there");
   const Answers found = compare_all({.transactions = 3, .ends = 1, .always_as_many = true});
   CHECK(found.holds > 100'000);
   CHECK(found.broken > 100'000);

@@ -123,7 +123,7 @@ void check_row(const LevelsTable& table, std::size_t number, const Tallies& tall
 }  // namespace
 
 void check_some_runs(const LevelsTable& table) {
-  natively_only("many runs, which are the same from every build");
+  long_pass_only("many runs, which are the same from every build");
   const std::string kept = kept_table(table.file.c_str());
   CHECK(kept.starts_with(head_of(table)));
   CHECK(static_cast<std::size_t>(std::count(kept.begin(), kept.end(), '\n')) ==

@@ -109,7 +109,7 @@ std::string line_of(const RandomFamily& family, const RoleEntry& role, std::size
 }  // namespace
 
 void check_mutations(const RandomFamily& family) {
-  natively_only("the table is that of the native build");
+  long_pass_only("the table is that of the native build");
   std::string table =
       fmt::format(fmt::runtime(kLine), "role", "mutation", "claim that catches it",
                   fmt::format("by random faults, {} runs a trial", kSeedsOfATrial), "by an adversary", "by scenario");

@@ -195,7 +195,7 @@ TEST_CASE("whoever crashes with its disk at work has told nobody what it loses",
 }
 
 TEST_CASE("who answers before the disk has it is found out by a crash at that moment", "[property]") {
-  natively_only("it may take many runs");
+  long_pass_only("it may take many runs");
   for (const Family& family : families()) {
     if (family.hasty.empty()) continue;
     INFO(family.name);

@@ -10,14 +10,16 @@
 #include "core/scenario/run.h"
 #include "scenarios_embedded.h"
 #include "tests/scenario/ask_everything.h"
+#include "tests/scenario/recorded_run.h"
 
-// tests/scenario/golden/ holds what every scenario comes to, a file for each topic: name, hash, steps. All platforms must agree with it.
+// tests/scenario/records/ has a file for each topic and a line for each scenario: its name, the hash and the number of the records
+// of its run, and the same for a run with another seed and random faults. All platforms must agree with it.
 // NETSPLIT_RECORD=1 writes it anew; look at the difference before you keep it.
 namespace netsplit::golden_test {
 namespace {
 
 std::string golden_file(std::string_view topic) {
-  return fmt::format("{}/tests/scenario/golden/{}.txt", NETSPLIT_SOURCE_DIR, topic);
+  return fmt::format("{}/tests/scenario/records/{}.txt", NETSPLIT_SOURCE_DIR, topic);
 }
 std::string_view topic_of(std::string_view scenario) { return scenario.substr(0, scenario.find('/')); }
 
@@ -40,13 +42,9 @@ Scenario scenario_of(const EmbeddedScenario& embedded) {
   return std::get<Scenario>(std::move(loaded));
 }
 
-std::string outcome_of(const ScenarioRun& run) {
-  return fmt::format("{:016x} {}", run.world().hash(), run.world().steps());
-}
-
 }  // namespace
 
-TEST_CASE("every scenario comes to its golden hash and breaks exactly the claims that it means to break") {
+TEST_CASE("every scenario comes to its golden hash and breaks exactly the claims that it means to break", "[records]") {
   const bool record = std::getenv("NETSPLIT_RECORD") != nullptr;
   const auto golden = read_golden();
   std::map<std::string_view, std::string> recorded;  ///< by topic
@@ -70,10 +68,11 @@ TEST_CASE("every scenario comes to its golden hash and breaks exactly the claims
       if (v.answer == checkers::Answer::broken) broken.insert(v.claim);
     }
     CHECK(broken == std::set<std::string>(scenario.expected.broken.begin(), scenario.expected.broken.end()));
-    recorded[topic_of(embedded.name)] += fmt::format("{} {}\n", embedded.name, outcome_of(run));
+    const std::string records = records_of(run.world()) + ' ' + records_with_faults(scenario, run.world().steps());
+    recorded[topic_of(embedded.name)] += fmt::format("{} {}\n", embedded.name, records);
     if (!record) {
       REQUIRE(golden.contains(std::string(embedded.name)));
-      CHECK(golden.at(std::string(embedded.name)) == outcome_of(run));
+      CHECK(golden.at(std::string(embedded.name)) == records);
     }
   }
   if (record)

@@ -11,7 +11,7 @@
 namespace netsplit::search::split_votes_test {
 namespace {
 
-constexpr std::uint64_t kTrials = thorough(1000, 100);
+const std::uint64_t kTrials = thorough(1000, 100);
 constexpr std::int64_t kNever = std::numeric_limits<std::int64_t>::max();
 
 /// How long each run was without a leader, sorted.

@@ -33,7 +33,7 @@ TEST_CASE("the lesson's race shows with seed 3,794 and not with the one before, 
 }
 
 TEST_CASE("of 10,000 seeds four lose an addition, and the first 3,793 none, as the lesson says", "[property]") {
-  natively_only("it takes the native build's speed");
+  long_pass_only("it takes the native build's speed");
   const std::vector<std::uint64_t> found = failing(1, 10'000);
   CHECK(found.size() == 4);
   CHECK(std::find(found.begin(), found.end(), 5141) != found.end());

@@ -206,7 +206,7 @@ struct Arrivals {
 };
 
 TEST_CASE("an M/M/1 queue keeps a request for 1 / (mu - lambda) on average") {
-  natively_only("the figure is the same from every build");
+  long_pass_only("the figure is the same from every build");
   WorldSpec spec;
   add_node(spec, "server", test::Echo{});
   spec.hosts[0].service_time = Distribution::exponential(10ms);  // mu = 100 a second

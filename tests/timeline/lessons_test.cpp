@@ -267,7 +267,7 @@ TEST_CASE("each slider of a lesson can be moved to both of its ends") {
 }
 
 TEST_CASE("the shop of one server serves everybody in the end when every step of its lesson is taken, and only then") {
-  natively_only("the lesson's figures are the same from every build");
+  long_pass_only("the lesson's figures are the same from every build");
   const std::vector<Scenario> all = lessons();
   const auto shop =
       std::find_if(all.begin(), all.end(), [](const Scenario& s) { return s.name == "services/one_to_many"; });

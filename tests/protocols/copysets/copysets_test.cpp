@@ -45,7 +45,7 @@ TEST_CASE("the formula gives what is published: 99.99 %, 0.15 % and 0.78 %", "[c
 }
 
 TEST_CASE("5000 machines of which 1 % fail lose data as often as the formula says", "[copysets]") {
-  natively_only("a figure of many power cuts");
+  long_pass_only("a figure of many power cuts");
   const Cluster by_lot = played(R"("outages": 20)");
   CHECK(by_lot.with_loss == 20);
   const Cluster sets = played(R"("placing": "copysets", "outages": 50000)");

@@ -9,13 +9,13 @@ namespace netsplit::dynamo::figures_test {
 namespace {
 
 TEST_CASE("with R = W = 1 of 3 a read at once sees the write as often as at LinkedIn", "[dynamo]") {
-  natively_only("a figure of many runs");
+  long_pass_only("a figure of many runs");
   CHECK(std::abs(share_seen(kLnkdSsd, {0ms}, 4000)[0] - 0.974) < 0.01);
   CHECK(std::abs(share_seen(kLnkdDisk, {0ms}, 8000)[0] - 0.439) < 0.01);
 }
 
 TEST_CASE("99.9 % of reads see the write after the delays that the paper found at LinkedIn", "[dynamo]") {
-  natively_only("a figure of many runs");
+  long_pass_only("a figure of many runs");
   const auto delay = [](const Latencies& latencies, double step, const std::vector<Duration>& delays, int reads) {
     return first_delay_for(0.999, step, missing_line(delays, share_seen(latencies, delays, reads)));
   };
@@ -29,12 +29,12 @@ TEST_CASE("a majority of nodes that are up 99 % of the time answers as often as 
 }
 
 TEST_CASE("a crash is noticed after 1.58 periods in the mean", "[dynamo]") {
-  natively_only("a figure of many runs");
+  long_pass_only("a figure of many runs");
   CHECK(std::abs(periods_until_suspected(20, 100) - 1.58) < 0.25);
 }
 
 TEST_CASE("a rumour reaches a hundred members in about log2 n + ln n rounds", "[dynamo]") {
-  natively_only("a figure of many runs");
+  long_pass_only("a figure of many runs");
   CHECK(std::abs(rounds_of_gossip(100, 10) - (std::log2(100) + std::log(100))) < 2);
 }
 

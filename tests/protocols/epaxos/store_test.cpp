@@ -232,7 +232,7 @@ TEST_CASE("without faults EPaxos reminds nobody, even where Commit overtakes Pre
 }
 
 TEST_CASE("what a server of EPaxos keeps doesn't grow with the length of a run", "[epaxos]") {
-  natively_only("long runs");
+  long_pass_only("long runs");
   const auto most_bytes = [](std::string_view config, std::string_view faults) {
     World world(loaded(store_text("s1..s3", config, crowd("c1..c6", R"("keys": 5, "think_time": "5ms")"),
                                   R"({"exponential": {"mean": "2ms"}})", faults, "30s"))

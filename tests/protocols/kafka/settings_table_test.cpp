@@ -159,7 +159,7 @@ std::array<Kept, kHarms.size()> kept_row(const std::string& table, const Setting
 }
 
 TEST_CASE("the table of Kafka's settings says what is lost, doubled and reordered", "[kafka]") {
-  natively_only("the table is the same from every build");
+  long_pass_only("the table is the same from every build");
   const char* fewer = std::getenv("NETSPLIT_SEEDS");
   const std::string table = std::getenv("NETSPLIT_RECORD")
                                 ? kept_table(kPath, table_over(fewer ? std::strtoul(fewer, nullptr, 10) : 1000))
@@ -182,7 +182,7 @@ TEST_CASE("the table of Kafka's settings says what is lost, doubled and reordere
 }
 
 TEST_CASE("Kafka's reference page shows the table of settings", "[kafka]") {
-  natively_only("the table is the same from every build");
+  long_pass_only("the table is the same from every build");
   const std::string table = kept_table(kPath);
   const std::string page = kept_table("core/protocols/kafka/README.md");
   for (const Settings& s : all_settings()) {

@@ -66,7 +66,7 @@ TEST_CASE("Paxos with one acceptor has the 25 states of its specification, as a 
 }
 
 TEST_CASE("Paxos with three acceptors has the states and the counterexamples of its specification", "[paxos]") {
-  natively_only("the counts are the same from every build");
+  long_pass_only("the counts are the same from every build");
   constexpr std::string_view kIn10 = "One Value Chosen broken in 10 choices";
   constexpr std::string_view kIn12 = "One Value Chosen broken in 12 choices";
   check_model("`MCPaxosTiny`", {"3 acceptors, 2 values", "3,921 / 23,563 / 17", true});
@@ -83,12 +83,12 @@ TEST_CASE("Paxos with three acceptors has the states and the counterexamples of 
 }
 
 TEST_CASE("Paxos keeps its claims with as many acceptors and values as the model of Fast Paxos has", "[paxos]") {
-  natively_only("the counts are the same from every build");
+  long_pass_only("the counts are the same from every build");
   published::check_row("`FastPaxos`", as_synod({.name = "", .expected = "", .acceptors = 4, .values = 3}));
 }
 
 TEST_CASE("Multi-Paxos keeps its claims in every order of a small run", "[paxos]") {
-  natively_only("the counts are the same from every build");
+  long_pass_only("the counts are the same from every build");
   const std::string ours = counted(R"({"name": "s1..s3", "role": "paxos.server", "config": {"lease": "0s"}},
     {"name": "c", "role": "kv.client", "config": {"servers": "s1", "max_operations": 1, "reads": 0, "think_time": "0s"}})",
                                    "", {.faults = {.timeout = 2}});

@@ -227,7 +227,7 @@ TEST_CASE("a log that begins again is noticed however long the first one was", "
 }
 
 TEST_CASE("a server that hears the leader but can't catch up stops collecting votes", "[paxos]") {
-  natively_only("it takes 34,000 commands");
+  long_pass_only("it takes 34,000 commands");
   const std::string text = scenario(
       servers(3) + R"(, {"name": "c", "role": "kv.client", "config": {"servers": "s1", "loop": "open", "rate": 10000,
                          "start": "300ms", "max_operations": 34000}})",

@@ -165,7 +165,7 @@ TEST_CASE("the participants reach exactly the states of the specification TCommi
 }
 
 TEST_CASE("the counts of two-phase and three-phase commit are those of the table", "[paxos_commit]") {
-  natively_only("the counts are the same from every build");
+  long_pass_only("the counts are the same from every build");
   check_row("`TwoPhase`, 3 RMs", explored(search::two_phase(3), as_a_set()));
   check_row("two-phase commit, 3 participants", explored(search::two_phase(3), as_a_set(1)), kFamilyPage);
   check_row("three-phase commit, 2 participants", explored(kThreePhase, as_a_set(1, 3)), kFamilyPage);
@@ -173,12 +173,12 @@ TEST_CASE("the counts of two-phase and three-phase commit are those of the table
 }
 
 TEST_CASE("Paxos Commit keeps its claims in all orders of events, with its leader on an acceptor", "[paxos_commit]") {
-  natively_only("it has many states");
+  long_pass_only("it has many states");
   check_row("Paxos Commit, leader on an acceptor", explored(file("on_an_acceptor.json"), as_a_set()), kFamilyPage);
 }
 
 TEST_CASE("two leaders keep the claims of Paxos Commit in all orders of events", "[paxos_commit]") {
-  natively_only("it has many states");
+  long_pass_only("it has many states");
   const std::string text = R"({"version": 1, "until": "1s", "nodes": [
       {"name": "a1..a3", "role": "paxos_commit.coordinator",
        "config": {"participants": "r", "leaders": "a1..a2", "on_request": false, "last_ballot": 2, "resend": "0s"}},
@@ -202,7 +202,7 @@ TEST_CASE("with fewer nodes, the roles and the model reach exactly the states of
 }
 
 TEST_CASE("the model of Paxos Commit has exactly the published states", "[paxos_commit]") {
-  natively_only("it has many states");
+  long_pass_only("it has many states");
   check_row("`PaxosCommit`, 2 RMs, 3 acceptors, ballots 0 and 1", explored(file("specification.json"), as_a_set()));
 }
 

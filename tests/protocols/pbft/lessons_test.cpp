@@ -84,7 +84,7 @@ TEST_CASE("without the third phase a new view gives a number away again, and wit
 }
 
 TEST_CASE("in no order of messages does one write through a lying primary split four replicas", "[pbft]") {
-  natively_only("the count is the same from every build");
+  long_pass_only("the count is the same from every build");
   const std::string text = R"({"version": 1, "nodes": [
     {"name": "s1", "role": "pbft.server", "config": {"lie": "equivocate"}}, {"name": "s2..s4", "role": "pbft.server"},
     {"name": "c", "role": "kv.client", "config": {"servers": "s1", "keys": 1, "reads": 0, "max_operations": 1}}]})";

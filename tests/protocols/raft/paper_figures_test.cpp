@@ -13,7 +13,7 @@
 namespace netsplit::raft::paper_figures_test {
 namespace {
 
-constexpr std::uint64_t kTrials = thorough(1000, 100);
+const std::uint64_t kTrials = thorough(1000, 100);
 constexpr Duration kGiveUp = std::chrono::seconds(10);
 
 WorldSpec trial_spec(std::uint64_t seed, Duration longest) {

@@ -8,7 +8,7 @@
 namespace netsplit::raft::random_faults_test {
 namespace {
 
-constexpr std::uint64_t kSeeds = thorough(1000, 100);
+const std::uint64_t kSeeds = thorough(1000, 100);
 
 /// How many seeds, up to a limit, until this claim is broken; 0 if it isn't.
 std::uint64_t seeds_until_broken(Mutation mutation, const Label& claim, std::uint64_t limit) {

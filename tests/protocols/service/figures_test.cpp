@@ -34,20 +34,20 @@ double erlang_c(int servers, double load) {
 }
 
 TEST_CASE("an M/M/1 queue takes 1/(mu - lambda) on average, within 2 %") {
-  natively_only("a figure of many runs");
+  long_pass_only("a figure of many runs");
   const double measured = time_in_system(50, 1, 6000s);
   CHECK(std::abs(measured / 20.0 - 1) < 0.02);
 }
 
 TEST_CASE("an M/M/c queue takes what Erlang's formula C says, within 2 %") {
-  natively_only("a figure of many runs");
+  long_pass_only("a figure of many runs");
   const double load = 2.0;
   const double expected = 10.0 + erlang_c(3, load) * 1000.0 / (300.0 - 200.0);
   CHECK(std::abs(time_in_system(200, 3, 2000s) / expected - 1) < 0.02);
 }
 
 TEST_CASE("with 1 % slow leaves and a fan-out of 100, 63.4 % of requests are slow") {
-  natively_only("a figure of many runs");
+  long_pass_only("a figure of many runs");
   // Dean and Barroso, "The tail at scale", CACM 2013: 1 - 0.99^100.
   const World world = run(
       R"({"name": "c", "role": "service.client", "config": {"servers": ["root"], "rate": 20, "patience": "1h", "timeout": "1h"}},
@@ -92,7 +92,7 @@ std::uint32_t fullest(const char* balance, std::uint64_t seed) {
 }
 
 TEST_CASE("two choices make the fullest of n bins hold ln ln n / ln 2, one choice ln n / ln ln n") {
-  natively_only("a figure of many runs");
+  long_pass_only("a figure of many runs");
   // Mitzenmacher, "The power of two choices in randomized load balancing", TPDS 2001; n = 900: 3.5 and 2.8, plus O(1).
   double one = 0;
   double two = 0;

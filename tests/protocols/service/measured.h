@@ -18,7 +18,7 @@ inline Scenario built_in(std::string_view name) {
 class Measured {
  public:
   explicit Measured(std::string_view scenario) : scenario_(built_in(scenario)), measurement_(scenario_, measures()) {
-    natively_only("every build has the hash of this run, so the same figures");
+    long_pass_only("every build has the hash of this run, so the same figures");
     while (!measurement_.advance(1'000'000)) {}
   }
   std::int64_t operator[](std::string_view name) const { return amount(name).number; }

@@ -135,7 +135,7 @@ search::Explorer::End searched(search::Semantics semantics, std::string_view mut
 }
 
 TEST_CASE("in whatever order things happen a snapshot finds all money, if no message overtakes another") {
-  natively_only("a search of many states");
+  long_pass_only("a search of many states");
   CHECK(searched(search::Semantics::ordered) == search::Explorer::End::whole);
   CHECK(searched(search::Semantics::unordered) == search::Explorer::End::broken);
   CHECK(searched(search::Semantics::ordered, "forget_channels") == search::Explorer::End::broken);

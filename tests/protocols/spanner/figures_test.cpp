@@ -131,7 +131,7 @@ TEST_CASE("two-phase commit costs one more round, little more up to 50 groups, a
 
 TEST_CASE("one kind of machine gives table 3's writes within 1 ms, and table 4's means within 12 % (C2) (C3)",
           "[spanner]") {
-  natively_only("it takes 36 runs, most of them with 75 servers");
+  long_pass_only("it takes 36 runs, most of them with 75 servers");
   CHECK(std::abs(on_fitted_machines(1, 1, 1, false) - 9.4) < 0.6);
   for (const auto& [replicas, paper] : {std::pair{1, 14.4}, {3, 13.9}, {5, 14.4}}) {
     const double here = on_fitted_machines(replicas, 1, 1);

@@ -40,7 +40,7 @@ TEST_CASE("two-phase commit with a backup has exactly the published states", "[t
 }
 
 TEST_CASE("blocking atomic commitment has exactly the published states", "[two_phase]") {
-  natively_only("it has many states");
+  long_pass_only("it has many states");
   check_count("`ACP_SB_TLC`", model_text("ACP_SB", 3), "54,944");
 }
 

@@ -140,7 +140,7 @@ TEST_CASE("a group of four comes back from two lost memories, unless one was the
 }
 
 TEST_CASE("the log of a primary without a quorum stops growing", "[view_stamped]") {
-  natively_only("it takes 100,000 requests");
+  long_pass_only("it takes 100,000 requests");
   const World world =
       Group{.client = R"("servers": "s1", "loop": "open", "rate": 60000, "timeout": "20ms", "retries": 0)",
             .faults = R"({"at": "0s", "do": "crash", "node": "s2..s3"})"}
@@ -176,7 +176,7 @@ TEST_CASE("a new primary that is far behind starts its view from a checkpoint", 
 }
 
 TEST_CASE("within 100,000 states, an adversary finds the early vote, and nothing without it", "[view_stamped]") {
-  natively_only("it takes many states");
+  long_pass_only("it takes many states");
   const auto breaks_a_claim = [](const char* mutation) {
     const Group group{.client = one_write_at(0ms) + R"(, "retries": 0)", .mutation = mutation};
     search::ExploreOptions options;

@@ -307,7 +307,7 @@ TEST_CASE("every way that is found in Raft with faults is one that the engine ta
 }
 
 TEST_CASE("exploring Raft's real role finds the vote that was not written down") {
-  natively_only("half a million states");
+  long_pass_only("half a million states");
   const World world = taken_over(raft("forget_vote_sync"));
   ExploreOptions options;
   options.faults.crash = 1;

@@ -179,7 +179,7 @@ std::string line_of(const MutationEntry& mutation, const Runs& runs) {
 
 /// `roles`: what the names of this family's roles begin with.
 void check_table(std::string_view family, std::string_view roles) {
-  natively_only("the table is that of the native build");
+  long_pass_only("the table is that of the native build");
   std::string table =
       fmt::format("Median sizes of {} failing runs, before and after {} events of shrinking.\n", kRuns, kBudget);
   table += fmt::format("{:26} {:20} {:36} {} | {}\n", "mutation", "claim", "runs", kColumns, kColumns);

@@ -76,7 +76,7 @@ TEST_CASE("a run in which nothing is wrong needs no explanation") {
 }
 
 TEST_CASE("every broken claim of the built-in scenarios is explained, and each figure agrees with its measure") {
-  natively_only("it plays every scenario that goes wrong several times");
+  long_pass_only("it plays every scenario that goes wrong several times");
   for (const EmbeddedScenario& one : embedded_scenarios()) {
     const Scenario scenario = builtin(one.name);
     if (scenario.expected.broken.empty() || scenario.until > std::chrono::minutes{10}) continue;

@@ -4,9 +4,15 @@
 set(CMAKE_C_FLAGS_RELEASE "-O2")
 set(CMAKE_CXX_FLAGS_RELEASE "-O2")
 
-# Added where size matters more than speed: in the page, for what is not the engine.
+# The build of tests/run has assertions. -O1 compiles in two thirds of the time of -O2.
+set(CMAKE_C_FLAGS_DEV "-O1")
+set(CMAKE_CXX_FLAGS_DEV "-O1")
+
+# Added for what is not the engine: in the page size matters more than speed there, and for tests the compiler's time does.
 set(NETSPLIT_SMALL "")
-if(EMSCRIPTEN)
+if(CMAKE_BUILD_TYPE STREQUAL "Dev")
+  set(NETSPLIT_SMALL -Og)
+elseif(EMSCRIPTEN)
   # With -Oz Emscripten 3.1.6 forbids all inlining, also where -O2 follows, and also where it makes code smaller.
   set(NETSPLIT_SMALL -Oz -finline-functions)
 endif()
@@ -30,7 +36,11 @@ if(NETSPLIT_ASAN)
     add_compile_definitions(_GLIBCXX_ASSERTIONS)
   endif()
 else()
-  add_compile_definitions($<$<NOT:$<CONFIG:Debug>>:NDEBUG>)
+  add_compile_definitions($<$<NOT:$<CONFIG:Debug,Dev>>:NDEBUG>)
+endif()
+
+if(CMAKE_BUILD_TYPE STREQUAL "Dev" AND CMAKE_SYSTEM_NAME STREQUAL "Linux")
+  add_link_options(-fuse-ld=gold) # The default linker needs several times as long for the tests.
 endif()
 
 if(EMSCRIPTEN)

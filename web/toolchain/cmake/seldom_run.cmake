@@ -1,5 +1,6 @@
 # seldom_run: the sources of the core that are compiled to be small as WebAssembly. All others are compiled to be fast.
-netsplit_sources(seldom_run IN core/scenario/*.cpp core/formats/*.cpp core/checkers/*.cpp core/search/*.cpp
+netsplit_sources(seldom_run IN core/text/*.cpp core/scenario/*.cpp core/edit/*.cpp core/link/*.cpp
+  core/formats/*.cpp core/checkers/*.cpp core/search/*.cpp
   core/protocols/*.cpp core/contracts/*.cpp core/timeline/description.cpp core/timeline/comparison.cpp
   core/timeline/trace.cpp core/timeline/causal_chain.cpp core/timeline/bill.cpp
   core/timeline/first_difference.cpp core/timeline/standing.cpp core/timeline/wire.cpp core/sim/world_commands.cpp

@@ -1,24 +1,27 @@
-# Sources are compiled in bundles: much of a compiler's time goes into headers and templates that they share, so a build from
-# nothing takes half as long. -DNETSPLIT_UNITY=OFF compiles each alone.
+# Sources are compiled in bundles: most of a compiler's time goes into headers and templates that they share.
+# -DNETSPLIT_UNITY=OFF compiles each alone.
 #
 # What this asks of sources: within a folder and those inside it, two of them do not give one name to two things in the same
-# (unnamed) namespace.
+# (unnamed) namespace. Each family has a namespace of its own, and so has each file of tests.
 
 option(NETSPLIT_UNITY "Compile sources in bundles" ON)
 
-# Large bundles take a third less time in all, small ones less after a change. People work with the native build and the page.
-if(NETSPLIT_ASAN)
-  set(NETSPLIT_BUNDLE 64)
-else()
-  set(NETSPLIT_BUNDLE 26)
-endif()
+# Larger bundles take less time in all, and more after a change.
+set(NETSPLIT_BUNDLE 40)
 
-# netsplit_unity(TARGET [SOURCE...]): each family is a bundle, so that a new or changed one disturbs no other. All else is bundled
-# by its upper two folders, in equal parts of at most NETSPLIT_BUNDLE. These sources stay alone, and so does one with options of
-# its own.
+# netsplit_bundle(LIST TARGET NAME SOURCE...): writes the file that includes these sources, and appends it to LIST.
 #
-# CMake's own bundles name their sources by the checkout's folder, so that in another checkout ccache would preprocess each
-# before it knew it again. These name them as everybody does, from the root.
+# CMake's own bundles name their sources by the checkout's folder, so ccache would not know them in another checkout.
+function(netsplit_bundle list target name)
+  list(TRANSFORM ARGN REPLACE "(.+)" "#include \"\\1\"\n" OUTPUT_VARIABLE lines)
+  string(JOIN "" text ${lines})
+  set(file "${PROJECT_BINARY_DIR}/bundles/${target}/${name}.cpp")
+  file(CONFIGURE OUTPUT "${file}" CONTENT "${text}" @ONLY)
+  set(${list} ${${list}} "${file}" PARENT_SCOPE)
+endfunction()
+
+# netsplit_unity(TARGET [SOURCE...]): bundles sources by family, by view, or by their upper two folders, in equal parts of at most
+# NETSPLIT_BUNDLE. Small families share a bundle. The given sources stay alone, and so does one with options of its own.
 function(netsplit_unity target)
   if(NOT NETSPLIT_UNITY)
     return()
@@ -35,22 +38,55 @@ function(netsplit_unity target)
     endif()
     string(REPLACE "/" "_" group "${CMAKE_MATCH_1}")
     list(APPEND groups "${group}")
-    list(APPEND in_${group} "#include \"${name}\"\n")
+    list(APPEND in_${group} "${name}")
   endforeach()
   list(REMOVE_DUPLICATES groups)
+
+  set(shared "")
   foreach(group IN LISTS groups)
     list(LENGTH in_${group} count)
+    math(EXPR twice "2 * ${count}")
+    if(group MATCHES "_protocols_" AND twice LESS NETSPLIT_BUNDLE)
+      list(LENGTH shared taken)
+      math(EXPR together "${taken} + ${count}")
+      if(together GREATER NETSPLIT_BUNDLE)
+        netsplit_bundle(compiled ${target} ${shared_name} ${shared})
+        set(shared "")
+      endif()
+      if(NOT shared)
+        set(shared_name "${group}_and_more")
+      endif()
+      list(APPEND shared ${in_${group}})
+      continue()
+    endif()
     math(EXPR parts "(${count} - 1) / ${NETSPLIT_BUNDLE} + 1")
     foreach(part RANGE 1 ${parts})
       math(EXPR first "(${part} - 1) * ${count} / ${parts}")
       math(EXPR length "${part} * ${count} / ${parts} - ${first}")
-      list(SUBLIST in_${group} ${first} ${length} lines)
-      string(JOIN "" text ${lines})
-      set(file "${PROJECT_BINARY_DIR}/bundles/${target}/${group}_${part}.cpp")
-      file(CONFIGURE OUTPUT "${file}" CONTENT "${text}" @ONLY)
-      list(APPEND compiled "${file}")
+      list(SUBLIST in_${group} ${first} ${length} names)
+      netsplit_bundle(compiled ${target} ${group}_${part} ${names})
     endforeach()
   endforeach()
+  if(shared)
+    netsplit_bundle(compiled ${target} ${shared_name} ${shared})
+  endif()
   set_target_properties(${target} PROPERTIES SOURCES "${compiled}")
   target_include_directories(${target} PRIVATE "${PROJECT_SOURCE_DIR}")
+endfunction()
+
+# netsplit_keep_bundles(TARGET REGEX): drops the bundles without a source whose path matches. The others stay whole, so that ccache
+# still knows them.
+function(netsplit_keep_bundles target pattern)
+  get_target_property(sources ${target} SOURCES)
+  set(kept "")
+  foreach(source IN LISTS sources)
+    set(matching "all")
+    if(source MATCHES "/bundles/")
+      file(STRINGS "${source}" matching REGEX "${pattern}")
+    endif()
+    if(matching)
+      list(APPEND kept "${source}")
+    endif()
+  endforeach()
+  set_target_properties(${target} PROPERTIES SOURCES "${kept}")
 endfunction()
