@@ -46,6 +46,8 @@ seq {shards} | SHELL="$BASH" parallel shard {{}}
 netsplit merge parts/*.jsonl --out results.jsonl
 )";
 
+// tidy: allow family, because this is a real cluster that runs sweeps, not the simulated one
+constexpr std::string_view kKubernetesName = "kubernetes";
 constexpr std::string_view kKubernetes =
     R"(# An Indexed Job: a pod for each shard. The image has the netsplit program; the claim netsplit-parts is a volume that many
 # pods may write. {scenario_note}
@@ -113,10 +115,10 @@ std::string kubernetes(const SweepRequest& request) {
 
 }  // namespace
 
-std::vector<std::string> recipes() { return {"slurm", "parallel", "kubernetes"}; }
+std::vector<std::string> recipes() { return {"slurm", "parallel", std::string(kKubernetesName)}; }
 
 std::string recipe_text(const SweepRequest& request) {
-  if (request.recipe == "kubernetes") return kubernetes(request);
+  if (request.recipe == kKubernetesName) return kubernetes(request);
   const std::uint64_t shards = request.shards.value_or(SweepRequest::kShards);
   return fmt::format(fmt::runtime(request.recipe == "slurm" ? kSlurm : kParallel), fmt::arg("shards", shards),
                      fmt::arg("tasks", std::min(shards, kMostTasks)),

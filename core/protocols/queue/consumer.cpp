@@ -5,6 +5,7 @@
 #include <string>
 
 #include "core/contracts/service.h"
+#include "core/contracts/standard_names.h"
 
 namespace netsplit::queue {
 namespace {
@@ -19,7 +20,7 @@ constexpr Label kRepaired{"repaired"};
 constexpr Label kRecovered{"recovered"};
 constexpr Label kDid{"did the work"};
 constexpr Label kKnew{"had done it before"};
-constexpr Label kFailed{"failed"};
+constexpr Label kFailed{standard::kHandlingFailed};
 constexpr Label kDied{"died of it"};
 constexpr std::array<std::string_view, 2> kAcknowledge{"before", "after"};
 constexpr std::array<std::string_view, 3> kMemories{"nothing", "memory", "disk"};

@@ -1,4 +1,5 @@
 #include "core/protocols/service/balancer.h"
+#include "core/contracts/standard_names.h"
 
 #include <algorithm>
 #include <array>
@@ -261,7 +262,7 @@ void Balancer::describe(Describer& d) const {
     const auto fullest = std::max_element(
         servers.begin(), servers.end(), [](const Server& a, const Server& b) { return a.outstanding < b.outstanding; });
     d.number("most at one server", fullest->outstanding);
-    d.number("spread of load", as_number(spread_ppt()), "\xe2\x80\xb0");
+    d.number(standard::kSpreadOfLoad, as_number(spread_ppt()), "\xe2\x80\xb0");
   }
   if (d.fields_only() || servers.empty()) return;
   static constexpr std::array<std::string_view, 5> kColumns{"server", "state", "under way", "answered", "failed"};

@@ -4,6 +4,7 @@
 #include <cassert>
 #include <utility>
 
+#include "core/contracts/standard_names.h"
 #include "core/protocols/service/attempt_id.h"
 
 namespace netsplit::service {
@@ -318,13 +319,13 @@ void Caller::describe(Policies p, Describer& d) const {
   const CallPolicy& policy = p.call;
   const auto number = [](std::uint64_t n) { return static_cast<std::int64_t>(n); };
   d.number("calls", number(calls));
-  d.number("ok", number(ok), {}, Tone::good);
+  d.number(standard::kOk, number(ok), {}, Tone::good);
   d.number("failed", number(failed), {}, failed > 0 ? Tone::bad : Tone::plain);
   d.number("under way", number(busy));
-  d.number("attempts", number(attempts));
-  d.number("retries", number(retries), {}, retries > 0 ? Tone::waiting : Tone::plain);
+  d.number(standard::kAttempts, number(attempts));
+  d.number(standard::kRetries, number(retries), {}, retries > 0 ? Tone::waiting : Tone::plain);
   d.number("timeouts", number(timeouts), {}, timeouts > 0 ? Tone::waiting : Tone::plain);
-  if (too_late > 0) d.number("answers after the timeout", number(too_late), {}, Tone::waiting);
+  if (too_late > 0) d.number(standard::kLateAnswers, number(too_late), {}, Tone::waiting);
   if (policy.hedge_after > Duration::zero()) d.number("hedges", number(hedges));
   if (p.contract == Contract::store) {
     d.node("believed leader", wire.leader.believed);
