@@ -11,6 +11,7 @@ families, roles, messages, timers, notes and claims from the families' sources, 
 Names that a contract declares (`kv`, `queue`, "kv.request") belong to everybody. A finding may stand with the comment
 `// tidy: allow family, because REASON`, on its own line or at the end of a line of the statement.
 """
+import bisect
 import re
 import subprocess
 import sys
@@ -23,7 +24,7 @@ PROTOCOLS = "core/protocols/"
 PARTS = PROTOCOLS + "parts/"
 
 # Names of families, and labels of several words, that the middle also uses as ordinary English.
-ORDINARY = {"lock", "snapshot", "no answer", "turned away"}
+ORDINARY = {"chain", "lock", "snapshot", "no answer", "turned away"}
 
 COMMENT = r"//[^\n]*|/\*.*?\*/"
 QUOTED = r'"(?P<double>(?:\\.|[^"\\\n])*)"'
@@ -34,6 +35,7 @@ JS_TOKEN = re.compile(rf"{COMMENT}|{QUOTED}|'(?P<single>(?:\\.|[^'\\\n])*)'|`(?P
 # A Label, the kName of a message, or the kNames from which a template takes its kName.
 LABEL = re.compile(r'\bLabel \w+\{\s*("[^"]+")|\bkName =([^;]*);|\bkNames\{([^;]*);\s*static constexpr \S+ kName\b')
 READS_LABELS = re.compile(r"\blabel(->|\.|\(\)\.)name\b")
+STATEMENT_END = re.compile(r"(?:;|\{|\},?) *\n")  # a row of a table counts as a statement
 ALLOWED = re.compile(r"//\s*tidy: allow family, because \S")
 
 
@@ -71,7 +73,7 @@ def names_in(sources: dict[str, str], families: list[str]) -> Names:
         for role in re.findall(r'(?:RoleEntry\{\s*\.name = |_entry<\w+>\()"([^"]+)"', text):
             names.roles[role] = family
         for word in re.findall(r"\b[A-Z][a-zA-Z]+", " ".join(re.findall(r'\.title =\s*"([^"]+)"', text))):
-            if word.lower().startswith(family) and not word.isupper():
+            if word.lower().startswith(family) and not word.isupper() and word.lower() not in ORDINARY:
                 names.proper_names[word] = family
     for label in labels_in(shared):
         names.labels.pop(label, None)
@@ -104,12 +106,12 @@ def findings_in(name: str, text: str, names: Names) -> Iterator[str]:
     code = tokens.sub(lambda token: re.sub(r"[^\n]", " ", token[0]), text)
     in_parts = name.startswith(PARTS)
     reads_labels = READS_LABELS.search(code) is not None
+    ends = [0, *(end.end() for end in STATEMENT_END.finditer(code)), len(code)]
 
     def statement(at: int) -> slice:
         """From the line after the one on which the previous statement ends, to the end of this statement's last line."""
-        before = max(code.rfind(end, 0, code.rfind("\n", 0, at) + 1) for end in (";\n", "; ", "{\n", "}\n", "},\n"))
-        after = re.compile(r"(;|\{|\},?) *\n|\Z").search(code, at)
-        return slice(code.find("\n", before) + 1 if before >= 0 else 0, after.end() if after else len(code))
+        index = bisect.bisect_right(ends, at)
+        return slice(ends[index - 1], ends[index])
 
     found: list[tuple[int, str]] = []
     for token in tokens.finditer(text):
@@ -149,8 +151,8 @@ def check_middle(all_files: list[str]) -> Iterator[str]:
 
 
 def main() -> None:
-    listed = subprocess.run(["git", "ls-files", "-co", "--exclude-standard"], cwd=ROOT, capture_output=True, text=True, check=True)
-    all_files = [name for name in listed.stdout.splitlines() if (ROOT / name).is_file()]
+    listed = subprocess.check_output(["git", "ls-files", "-co", "--exclude-standard"], cwd=ROOT, text=True)
+    all_files = [name for name in listed.splitlines() if (ROOT / name).is_file()]
     found = [line for line in check_middle(all_files) if line.startswith(tuple(sys.argv[1:]) or "")]
     print(*found, f"{len(found)} findings", sep="\n")
     sys.exit(1 if found else 0)
