@@ -1,6 +1,6 @@
 # What every test of the command line starts from, sourced by the scripts beside it: a folder of its own in $work, and words
 # for what is expected. `exit "$failures"` ends such a script.
-: "${NETSPLIT:=build/native/netsplit}"
+: "${NETSPLIT:=build/dev/netsplit}"
 cd "$(dirname "${BASH_SOURCE[0]}")/../.." || exit
 work="$(mktemp -d)"
 trap 'rm -rf "$work"' EXIT

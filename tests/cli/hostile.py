@@ -10,7 +10,7 @@ import sys
 import tempfile
 import zlib
 
-NETSPLIT = os.environ.get("NETSPLIT", "build/native/netsplit")
+NETSPLIT = os.environ.get("NETSPLIT", "build/dev/netsplit")
 MILLISECONDS, MEBIBYTES = 50, 16
 
 

@@ -2,7 +2,7 @@
 # Input made to hurt: each is refused with status 2 and one line, in at most 16 MiB more than a command that reads nothing.
 # The CPU time is printed, not judged: that is for a quiet machine.
 set -u
-: "${NETSPLIT:=build/native/netsplit}"
+: "${NETSPLIT:=build/dev/netsplit}"
 cd "$(dirname "${BASH_SOURCE[0]}")/../.." || exit
 exec python3 - "$NETSPLIT" <<'PY'
 import base64, os, subprocess, sys, tempfile, zlib

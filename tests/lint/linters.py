@@ -21,9 +21,8 @@ ROOT = Path(__file__).resolve().parents[2]
 KEPT = Path(os.environ.get("XDG_CACHE_HOME") or Path.home() / ".cache") / "netsplit" / "tidy"
 KEPT_DAYS = 30
 
-# The folders of C++ that clang-tidy had nothing to say of, by their content. It is in the repository, because reading them
-# all takes as long as a build.
-CLEAN_CPP = ROOT / "tests/lint/clean_cpp.txt"
+# clang-tidy reads the C++ files that were added or changed since this commit. It had no findings in the others.
+LINTED_AT = "670d35ce"
 CLANG_TIDY = "clang-tidy-22"
 
 # Rules of shellcheck that are off:
@@ -143,29 +142,35 @@ def check_javascript_types(all_files: list[str]) -> Iterator[str]:
             yield f"{name}:1: web/toolchain/types has no place for it"
 
 
-def cpp_folders(all_files: list[str]) -> dict[str, list[str]]:
-    """Sources and headers by family, or by their upper two folders: as they are bundled (web/toolchain/cmake/unity.cmake)."""
-    folders: dict[str, list[str]] = {}
-    for name in (n for n in all_files if n.endswith((".h", ".cpp"))):
-        folders.setdefault(re.match(r"[a-z]+(/protocols)?(/\w+(?=/))?", name)[0], []).append(name)
-    return folders
+def changed_cpp(all_files: list[str]) -> list[str]:
+    """Since LINTED_AT; all of them in a clone that lacks that commit."""
+    def listed(*arguments: str) -> subprocess.CompletedProcess[str]:
+        return subprocess.run(["git", *arguments], cwd=ROOT, capture_output=True, text=True, check=False)
+
+    before = set(listed("ls-tree", "-r", "--name-only", LINTED_AT).stdout.splitlines())
+    changed = set(listed("diff", "--name-only", "--no-renames", LINTED_AT).stdout.splitlines())
+    return [name for name in all_files if name.endswith((".h", ".cpp")) and (name in changed or name not in before)]
 
 
-def content_of(names: list[str]) -> str:
-    told = hashlib.sha256(CLANG_TIDY.encode())
-    for name in (".clang-tidy", *names):
-        told.update(hashlib.sha256((ROOT / name).read_bytes()).digest())
-    return told.hexdigest()[:16]
-
-
-def native_bundles() -> dict[str, str]:
-    """For each source the bundle in which build/native compiles it."""
-    for command in (["--preset", "native"], ["--build", "--preset", "native", "--target", "netsplit_fonts_headers",
-                                            "netsplit_shaders_header"]):
+def dev_bundles() -> dict[str, Path]:
+    """For each source, the bundle in which build/dev compiles it."""
+    for command in (["--preset", "dev"], ["--build", "build/dev", "--target", "netsplit_fonts_headers", "netsplit_shaders_header"]):
         subprocess.run(["cmake", *command], cwd=ROOT, stdin=subprocess.DEVNULL, stdout=subprocess.DEVNULL, check=True)
-    compiled = [one["file"] for one in json.loads((ROOT / "build/native/compile_commands.json").read_text())]
-    return {source: os.path.relpath(bundle, ROOT) for bundle in compiled if "/bundles/" in bundle
-            for source in re.findall(r'^#include "(.*\.cpp)"$', Path(bundle).read_text(), re.M)}
+    compiled = [Path(one["file"]) for one in json.loads((ROOT / "build/dev/compile_commands.json").read_text())]
+    return {source: bundle for bundle in compiled if "bundles" in bundle.parts
+            for source in re.findall(r'^#include "(.*\.cpp)"$', bundle.read_text(), re.M)}
+
+
+def source_that_includes(header: str, sources: list[str]) -> str | None:
+    """Of those that include the header directly, the first in the nearest folder."""
+    line = f'#include "{header}"'
+    users = [name for name in sources if line in text_of(name)]
+    return max(users, key=lambda name: len(os.path.commonprefix([name, header])), default=None)
+
+
+@functools.cache
+def text_of(name: str) -> str:
+    return (ROOT / name).read_text()
 
 
 def cpp_findings(unit: str, read: list[str]) -> list[str]:
@@ -174,31 +179,31 @@ def cpp_findings(unit: str, read: list[str]) -> list[str]:
     off = "-bugprone-suspicious-include" + (",-readability-container-size-empty" if read[0].startswith("tests/") else "")
     imgui = [folder / inside for folder in sorted(KEPT.parent.glob("src/imgui-*")) for inside in ("", "backends")]
     headers = ["/usr/include/SDL2", "/usr/share/emscripten/cache/sysroot/include", *imgui]
-    options = ["-p=build/native", "--quiet", f"--checks={off}", "--extra-arg=-w",
+    options = ["-p=build/dev", "--quiet", f"--checks={off}", "--extra-arg=-w",
                *(f"--extra-arg=-idirafter{folder}" for folder in headers)]
     return findings(CLANG_TIDY, [*options, unit], [".clang-tidy", *read], r"(?!\S+:\d+: (warning|error): )")
 
 
 def check_cpp(all_files: list[str]) -> Iterator[str]:
-    """A folder is read again when one of its files has changed; not for what changes further away, which would be nearly
-    everything after most changes. With --fix, those without findings are recorded in CLEAN_CPP."""
-    folders = cpp_folders(all_files)
-    contents = {folder: content_of(names) for folder, names in folders.items()}
-    recorded = dict(line.split() for line in CLEAN_CPP.read_text().splitlines() if not line.startswith("#"))
-    changed = [folder for folder in folders if recorded.get(folder) != contents[folder]]
-    bundles = native_bundles() if changed else {}
-    units: dict[tuple[str, str], list[str]] = {}
-    for folder in changed:
-        for source in (name for name in folders[folder] if name.endswith(".cpp")):
-            units.setdefault((folder, bundles.get(source, source)), []).append(source)
+    """The changed files of a bundle are read together, and again when one of them changes."""
+    changed = changed_cpp(all_files)
+    bundles = dev_bundles() if changed else {}
+    sources = [name for name in all_files if name.endswith(".cpp")]
+    units: dict[Path, list[str]] = {}
+    for name in changed:
+        source = name
+        if name.endswith(".h"):
+            nearest = max(sources, key=lambda other: len(os.path.commonprefix([other, name])))
+            source = source_that_includes(name, sources) or nearest
+        units.setdefault(bundles.get(source, ROOT / source), []).append(name)
 
-    def read(folder: str, unit: str) -> list[str]:
-        return cpp_findings(unit, units[folder, unit] + [name for name in folders[folder] if name.endswith(".h")])
+    def read(unit: Path) -> list[str]:
+        names = units[unit]
+        if "bundles" in unit.parts:
+            # clang-tidy takes the flags of the bundle beside it.
+            unit = unit.with_name(f"{unit.stem}_changed.cpp")
+            unit.write_text("".join(f'#include "{name}"\n' for name in sorted(names, key=lambda name: name.endswith(".cpp"))))
+        return cpp_findings(os.path.relpath(unit, ROOT), names)
 
     with ThreadPoolExecutor(os.cpu_count()) as pool:
-        found = dict(zip(units, pool.map(lambda key: read(*key), units), strict=True))
-    if "--fix" in sys.argv:
-        faulty = {folder for (folder, _), lines in found.items() if lines}
-        CLEAN_CPP.write_text("# Folders in which clang-tidy found nothing, by content. Recorded by tests/tidy --fix cpp\n" +
-                             "".join(f"{folder} {contents[folder]}\n" for folder in sorted(set(folders) - faulty)))
-    yield from sorted({line for lines in found.values() for line in lines})
+        yield from sorted({line for lines in pool.map(read, units) for line in lines})

@@ -10,7 +10,7 @@
 #include "tests/protocols/levels_table.h"
 
 // Which level of consistency a store keeps, at each setting: the same clients, faults and checkers for all of them. The table of each
-// family is kept in tests/protocols/levels. NETSPLIT_RECORD=1 build/native/netsplit-tests "[levels]" makes all runs again and writes
+// family is kept in tests/protocols/levels. NETSPLIT_RECORD=1 build/dev/netsplit-tests "[levels]" makes all runs again and writes
 // them anew.
 namespace netsplit {
 

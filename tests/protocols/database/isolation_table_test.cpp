@@ -1,5 +1,5 @@
 // Levels against anomalies. One small run has a few clients for each anomaly, with keys of their own, who try to bring it about.
-// NETSPLIT_RECORD=1 build/native/netsplit-tests "the table of isolation*" makes all runs again, and writes isolation_table.txt.
+// NETSPLIT_RECORD=1 build/dev/netsplit-tests "the table of isolation*" makes all runs again, and writes isolation_table.txt.
 #include <fmt/format.h>
 
 #include <algorithm>

@@ -47,7 +47,7 @@ TEST_CASE("Kafka with safe settings delivers each record once and in order in ra
   check_safe_runs(1, thorough(200u, 10u));
 }
 
-TEST_CASE("Kafka with safe settings does so in many more random runs", "[.][kafka_long]") {
+TEST_CASE("Kafka with safe settings does so in many more random runs", "[.][soak]") {
   check_safe_runs(201, 2000);
 }
 

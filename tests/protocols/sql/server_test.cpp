@@ -91,7 +91,7 @@ TEST_CASE("whatever happens, SQL servers keep the level that they promise, and s
   for (std::uint64_t seed = 1; seed <= thorough(60u, 10u); ++seed) check_random_run(seed);
 }
 
-TEST_CASE("the same in many more runs of SQL servers", "[.][sql-long]") {
+TEST_CASE("the same in many more runs of SQL servers", "[.][soak]") {
   for (std::uint64_t seed = 100; seed < 2100; ++seed) check_random_run(seed);
 }
 
