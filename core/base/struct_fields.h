@@ -14,7 +14,7 @@ inline constexpr std::size_t kMostFields = 80;
 template <std::size_t>
 struct AnyField {
   template <class T>
-  operator T&() const&&;
+  operator T&() const;
 };
 
 template <class T, std::size_t... I>
