@@ -3,6 +3,7 @@
 # manual, the completion, a project of somebody else's that uses the library, and the packages.
 set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")/../.."
+root="$PWD"
 work="$(mktemp -d)"
 trap 'rm -rf "$work"' EXIT
 
@@ -36,8 +37,9 @@ timeout 60 example/build/example >example/said
 grep -q "ben caught the ball 500 times" example/said
 grep -q "Election Safety holds" example/said
 
-(cd "$OLDPWD/build/native" && cpack -B "$work/packages" >/dev/null)
+(cd "$root/build/native" && cpack -B "$work/packages" >/dev/null)
 tar -tzf packages/*.tar.gz >packages/files
 grep -q '/bin/netsplit$' packages/files
 dpkg-deb -x packages/*.deb from_deb
 from_deb/usr/bin/netsplit run raft/leader_crash >/dev/null
+"$root/tests/install/notices.py" netsplit/share/doc from_deb/usr/share/doc packages/*.tar.gz

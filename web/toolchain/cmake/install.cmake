@@ -13,6 +13,8 @@ endif()
 install(DIRECTORY "${PROJECT_SOURCE_DIR}/scenarios/" DESTINATION "${shared}/scenarios" FILES_MATCHING PATTERN "*.json")
 # Another compiler builds the page; where that was not done, there is none.
 install(DIRECTORY "${PROJECT_SOURCE_DIR}/build/web/" DESTINATION "${shared}/page" OPTIONAL)
+install(FILES "${PROJECT_SOURCE_DIR}/LICENSE" "${PROJECT_SOURCE_DIR}/THIRD_PARTY_NOTICES.txt"
+  DESTINATION "${CMAKE_INSTALL_DOCDIR}")
 install(FILES "${installing}/netsplit.1" DESTINATION "${CMAKE_INSTALL_MANDIR}/man1")
 install(FILES "${installing}/completion.bash" DESTINATION "${CMAKE_INSTALL_DATADIR}/bash-completion/completions"
   RENAME netsplit)

@@ -1,0 +1,56 @@
+#!/usr/bin/env python3
+"""THIRD_PARTY_NOTICES.txt names all that is built into a program, and each package carries it and LICENSE.
+
+    notices.py [PACKAGE...]     a folder, a .zip, a .tar.gz or a .tgz
+"""
+import json
+import re
+import sys
+import tarfile
+import zipfile
+from pathlib import Path
+
+ROOT = Path(__file__).resolve().parents[2]
+NOT_SHIPPED = ("catch2", "valijson", "esbuild", "@esbuild/")
+HEADERS = {"nlohmann": "nlohmann/json", "fmt": "{fmt}", "CLI": "CLI11"}
+
+
+def dependencies():
+    """As the build names them: pinned sources with their versions, header-only libraries, fonts and npm packages."""
+    toolchain = ROOT / "web/toolchain"
+    sources = re.findall(r"(?m)^(\S+) +(\S+) .* [0-9a-f]{64}$", (toolchain / "versions.sh").read_text())
+    headers = re.search(r"for library in (.*); do", (toolchain / "setup.sh").read_text())[1].split()
+    fonts = re.findall(r"fonts-([a-z-]+)", (toolchain / "setup.sh").read_text())
+    locked = json.loads((toolchain / "npm/package-lock.json").read_text())["packages"]
+    assert sources and headers and fonts and locked
+    names = [f"{name} {version}" for name, version in sources] + [HEADERS.get(name, name) for name in headers]
+    names += [name.replace("-", " ") for name in fonts] + [path.removeprefix("node_modules/") for path in locked if path]
+    return [name for name in names if not name.startswith(NOT_SHIPPED)]
+
+
+def licence_files(package):
+    """The contents of the package's files whose names say that they hold licences."""
+    wanted = re.compile(r"(LICENSE|licenses\.txt|THIRD_PARTY_NOTICES\.txt|copyright)$").search
+    if package.is_dir():
+        return [path.read_bytes() for path in package.rglob("*") if wanted(path.name)]
+    if package.suffix == ".zip":
+        with zipfile.ZipFile(package) as packed:
+            return [packed.read(name) for name in packed.namelist() if wanted(name)]
+    with tarfile.open(package) as packed:
+        return [packed.extractfile(member).read() for member in packed if wanted(member.name)]
+
+
+def problems(packages):
+    notices = (ROOT / "THIRD_PARTY_NOTICES.txt").read_text(encoding="utf-8").lower()
+    for name in dependencies():
+        if name.lower() not in notices:
+            yield f"THIRD_PARTY_NOTICES.txt lacks {name}"
+    for package in packages:
+        found = licence_files(package)
+        for name in ("LICENSE", "THIRD_PARTY_NOTICES.txt"):
+            if not any((ROOT / name).read_bytes() in text for text in found):
+                yield f"{package} lacks {name}"
+
+
+if __name__ == "__main__":
+    sys.exit("\n".join(problems(map(Path, sys.argv[1:]))) or 0)
