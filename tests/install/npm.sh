@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
-# Installs the npm package into empty folders outside the checkout, from its file and from a Git repository, with nothing but Node.js and
-# Git at hand, and does the main job from there.
+# Installs the npm package into empty folders outside the checkout, and does the main job from there: from a clone of the
+# sources, which builds it, and with nothing but Node.js and Git at hand from its file and from a branch that holds it built.
 set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")/../.."
 root="$PWD"
@@ -21,12 +21,25 @@ git init -q --bare --initial-branch=main "$repository"
 git -C "$repository" update-ref refs/heads/main "$(git -C "$repository" commit-tree -m Sources "$(git -C "$repository" mktree </dev/null)")"
 web/toolchain/npm_branch.sh "$repository"
 
-for from in "$root"/build/netsplit-*.tgz "git+file://$repository#npm"; do
+# The recipe for a static host: from a clone, twice, and never over the sources.
+git clone -q "$repository" "$work/clone"
+for _ in 1 2; do (cd "$work/clone" && "$root/web/toolchain/publish.sh" "$root/build/web" origin gh-pages); done
+[ "$(git -C "$repository" rev-list --count gh-pages)" = 2 ]
+git clone -q --branch gh-pages "$repository" "$work/host"
+diff -r --exclude=.git build/web "$work/host"
+(cd "$work/clone" && touch CMakeLists.txt && git add . && git commit -qm Sources && git push -q origin main &&
+  status 2 "$root/web/toolchain/publish.sh" "$root/build/web" origin main)
+
+for from in "git+file://$root" "$root"/build/netsplit-*.tgz "git+file://$repository#npm"; do
   rm -rf "$work/project"
   mkdir "$work/project"
   cd "$work/project"
   bare npm init -y >/dev/null
-  bare npm install --offline "$from" >"$work/log" 2>&1 || { cat "$work/log"; exit 1; }
+  # Only the sources need the compilers. Their caches hold this commit's objects and links already.
+  if [ "$from" = "git+file://$root" ]; then with=(env "npm_config_cache=$work/cache"); else with=(bare); fi
+  "${with[@]}" npm install --offline --no-audit "$from" >"$work/log" 2>&1 || { cat "$work/log"; exit 1; }
+  "$root/tests/install/notices.py" node_modules/netsplit
+  bare node --input-type=module -e 'import { page } from "netsplit"; import { statSync } from "node:fs"; statSync(page + "index.html");'
   bare npx netsplit run raft/leader_crash >"$work/said"
   grep -q "holds     Election Safety" "$work/said"
   status 1 bare npx netsplit run raft/figure_8_broken

@@ -15,9 +15,9 @@ NETSPLIT_CACHE="${XDG_CACHE_HOME:-$HOME/.cache}/netsplit"
 # shellcheck source=versions.sh
 . "$NETSPLIT_ROOT/web/toolchain/versions.sh"
 
-NETSPLIT_PACKAGES_BASE="cmake ninja-build make ccache g++ python3 ca-certificates
-  nlohmann-json3-dev libfmt-dev libcli11-dev libvalijson-dev
-  libsdl2-dev libgl-dev fonts-inter fonts-jetbrains-mono fonttools"
+NETSPLIT_PACKAGES_BASE="cmake ninja-build ccache python3 ca-certificates
+  nlohmann-json3-dev libfmt-dev libcli11-dev libvalijson-dev fonts-inter fonts-jetbrains-mono fonttools"
+NETSPLIT_PACKAGES_NATIVE="make g++ libsdl2-dev libgl-dev"
 NETSPLIT_PACKAGES_PAGE="emscripten binaryen"
 NETSPLIT_PACKAGES_TESTS="clang-14 lld-14 libclang-rt-14-dev libc++-14-dev libc++abi-14-dev clang-format-14 chromium
   chromium-headless-shell brotli firefox-esr xvfb libgl1-mesa-dri libopenmpi-dev openmpi-bin python3-yaml
@@ -51,10 +51,10 @@ with_lock() {
 setup_packages() {
   local want="$NETSPLIT_PACKAGES_BASE" missing="" package
   case "${1:-tests}" in
-    native) ;;
+    native) want="$want $NETSPLIT_PACKAGES_NATIVE" ;;
     page) want="$want $NETSPLIT_PACKAGES_PAGE" ;;
-    tests) want="$want $NETSPLIT_PACKAGES_PAGE $NETSPLIT_PACKAGES_TESTS" ;;
-    *) die "packages: page or tests, not '$1'" ;;
+    tests) want="$want $NETSPLIT_PACKAGES_NATIVE $NETSPLIT_PACKAGES_PAGE $NETSPLIT_PACKAGES_TESTS" ;;
+    *) die "packages: native, page or tests, not '$1'" ;;
   esac
   if ! command -v dpkg-query >/dev/null; then
     say "this is no Debian system: see web/toolchain/README.md for what to install by hand"

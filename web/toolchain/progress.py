@@ -1,0 +1,92 @@
+#!/usr/bin/env python3
+"""Builds with Ninja and shows how far it is and how long the rest will take: progress.py BUILD_FOLDER TARGET
+
+Ninja counts steps, but a bundle of C++ takes fifty times as long as a small C file. So each step is weighed by its sources, and the
+time for what is left is estimated from this machine's pace so far. Messages of the compiler pass through.
+"""
+import os
+import re
+import shlex
+import subprocess
+import sys
+import time
+from pathlib import Path
+
+ROOT = Path(__file__).resolve().parents[2]
+# Processor seconds on the machine of tests/bench/README.md. Only their ratios matter.
+C_FILE = 0.3
+CPP_FILE = 1.5
+CPP_BYTE = 5e-5
+LINK = 30.0
+
+
+def cost_of(source: Path) -> float:
+    if source.suffix == ".c" or not source.is_file() or "generated" in source.parts:
+        return C_FILE
+    parts = re.findall(r'(?m)^#include "(.*\.cpp)"', source.read_text(encoding="utf-8"))
+    return CPP_FILE + CPP_BYTE * sum((ROOT / part).stat().st_size for part in parts or [source])
+
+
+def compile_steps(folder: Path, target: str) -> dict[str, float]:
+    """The cost of each object file that the target needs."""
+    commands = subprocess.run(["ninja", "-C", folder, "-t", "commands", target], capture_output=True, text=True, check=False)
+    found = re.findall(r"(?m) -o (\S+\.o) -c (.+)$", commands.stdout)
+    return {made: cost_of(folder / shlex.split(source)[0]) for made, source in found}
+
+
+def in_words(seconds: float) -> str:
+    if seconds < 50:
+        return "less than a minute left"
+    minutes = max(1, round(seconds / 60))
+    return f"about {minutes} minute{'s' if minutes > 1 else ''} left"
+
+
+class Estimate:
+    def __init__(self, steps: dict[str, float], jobs: int) -> None:
+        self.open = dict(steps)
+        self.done = 0.0
+        self.link = LINK * jobs  # The other processors wait meanwhile.
+
+    def after(self, made: str, steps_left: int, seconds: float) -> str:
+        """What to say when `made` is built, Ninja has so many steps left, and so many seconds have passed."""
+        self.done += self.open.pop(made, 0)
+        if not self.open:
+            return "linking, the last long step"
+        # After a change only some of the open steps run, and Ninja does not say which.
+        left = sum(self.open.values()) * min(1, steps_left / len(self.open)) + self.link
+        share = self.done / (self.done + left)
+        known = seconds >= 15 and share >= 0.04
+        return f"{share:.0%}, {in_words(left * seconds / self.done) if known else 'estimating the time left'}"
+
+
+def main(folder: Path, target: str) -> int:
+    jobs = len(os.sched_getaffinity(0)) if hasattr(os, "sched_getaffinity") else os.cpu_count() or 1
+    estimate = Estimate(compile_steps(folder, target), jobs)
+    terminal = sys.stderr.isatty()
+    clear = "\r\033[K" if terminal else ""
+    began = told = time.monotonic()
+    with subprocess.Popen(["ninja", "-C", folder, f"-j{jobs}", target], env=os.environ | {"NINJA_STATUS": "[%f/%t] "},
+                          stdout=subprocess.PIPE, text=True, errors="replace") as ninja:
+        for line in ninja.stdout or []:
+            step = re.match(r"\[(\d+)/(\d+)\] .*?(\S+)$", line)
+            if not step:
+                if not line.startswith(("ninja: Entering", "ninja: no work")):
+                    print(clear + line, end="", file=sys.stderr)
+                continue
+            now = time.monotonic()
+            words = estimate.after(step[3], int(step[2]) - int(step[1]), now - began)
+            if terminal or now - told >= 20:  # A log gets a line now and then.
+                told = now
+                minutes, seconds = divmod(int(now - began), 60)
+                print(f"{clear}netsplit: {minutes}:{seconds:02} {words}", end="" if terminal else "\n", file=sys.stderr, flush=True)
+    print(clear, end="", file=sys.stderr)
+    return ninja.returncode
+
+
+if __name__ == "__main__":
+    if len(sys.argv) != 3:
+        sys.exit(__doc__)
+    try:
+        sys.exit(main(Path(sys.argv[1]), sys.argv[2]))
+    except KeyboardInterrupt:
+        sys.exit(130)
