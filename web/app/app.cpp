@@ -146,7 +146,7 @@ void App::draw() {
     drawing_.end();
     platform_.text_runs(run_.scenario().text);
   }
-  workbench_.make_room_to_read(tutor_.lesson().active());
+  workbench_.make_room_to_read(static_cast<bool>(tutor_.lesson().lesson()), tutor_.lesson().active());
   workbench_.make_room_for_futures(
       options_.embed ? 0 : future_lanes(run_.timeline(), futures_, workbench_.phone() ? 1 : kMostFutureLanes).size());
   const Panes panes = workbench_.panes();

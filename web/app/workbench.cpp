@@ -65,12 +65,27 @@ void Workbench::toggle(request::Pane pane) {
   shown = !shown;
 }
 
+/// An embed whose address asks for the lesson always shows its text; any other does while the lesson is chosen or under way.
+void Workbench::make_room_to_read(bool has_lesson, bool reading) {
+  choice_.reading = reading;
+  choice_.step_view = choice_.step_view && reading;
+  choice_.embedded_lesson =
+      options_.embed && has_lesson && (reading || options_.view == kLesson || shown_view() == kLesson);
+}
+
+/// Depends on the width and the text, never on the height: the page around an embed sets the height from it.
 float Workbench::liked_height() const {
   constexpr float kLeast = 240;
   constexpr float kMost = 4000;
+  constexpr float kLeastLessonPicture = 400;
   const float width = ImGui::GetIO().DisplaySize.x;
-  const float around = 600 - arrange_panes({width, 600}, choice_).stage.height();
-  const float inside = shown_view() == kLesson && lesson_height_ > 0 ? lesson_height_ + 12 : width * 0.56f;
+  PaneChoice picture_alone = choice_;
+  picture_alone.embedded_lesson = false;
+  const float around = 600 - arrange_panes({width, 600}, picture_alone).stage.height();
+  const float text = lesson_height_ + 16;
+  float inside = shown_view() == kLesson && lesson_height_ > 0 ? text : width * 0.56f;
+  if (choice_.embedded_lesson)
+    inside = width >= kWideEmbed ? std::max(text, kLeastLessonPicture) : text + width * kLessonPictureShape;
   return std::clamp(std::ceil(inside + around), kLeast, kMost);
 }
 
@@ -86,12 +101,16 @@ void Workbench::choose(std::string_view id) {
 void Workbench::open_view(std::string_view id) {
   choose(id);
   if (options_.embed) choice_.large = id != kStage;
+  choice_.step_view = false;
   choice_.lower = true;
 }
 
 void Workbench::lead_to(std::string_view id) {
   choose(id);
   if (id != kStage) choice_.lower = true;
+  if (!options_.embed) return;
+  choice_.large = false;  // A step may ask for a click on a node, so the stage stays.
+  choice_.step_view = id != kStage && chosen_view() != nullptr;
 }
 
 void Workbench::tell_view(std::string_view id, std::string_view what) {
@@ -159,7 +178,8 @@ void Workbench::draw(const PanelContext& context, Panes panes, const Frame& fram
   const ImVec2 size = notice ? notice_size(context, *notice, panes.stage.width() - 16) : ImVec2{};
   // The hint has a strip of its own: it never lies over a node.
   if (frame.hint) panes.stage.max.y -= kFirstSteps;
-  const bool large = choice_.large && (options_.embed || !panes.phone);
+  const bool lesson_has_pane = choice_.embedded_lesson && !chosen_view();
+  const bool large = choice_.large && (options_.embed || !panes.phone) && !lesson_has_pane;
   const View* view = large || !panes.lower.empty() ? chosen_view() : nullptr;
   const std::span<const Box> in_view = notice && view ? view->taken() : std::span<const Box>();
   const Rect place = notice ? place_notice(size, panes, large ? in_view : stage_.taken(), in_view) : Rect{};
@@ -171,6 +191,7 @@ void Workbench::draw(const PanelContext& context, Panes panes, const Frame& fram
     draw_large(context, panes.stage);
   else
     part(tr("The stage"), panes.stage, [&] { draw_stage(context, panes.stage, frame, commands); });
+  part(tr("The lower panel"), panes.step_view, [&] { draw_step_view(context, panes.step_view); });
   if (notice) draw_notice(context, *notice, place);
   part(tr("The top bar"), panes.top, [&] { draw_top_bar(context, panes.top); });
   part(tr("The lesson"), panes.lesson, [&] { draw_side(context, "lesson", panes.lesson); });
@@ -221,11 +242,16 @@ void Workbench::draw_side(const PanelContext& context, const char* id, Rect rect
   if (begin_pane(context.ui, id, rect.min, rect.max, context.colours().surface, {16, 14}, true)) {
     const float hairline = context.ui.theme.hairline();
     const float x = left ? rect.max.x - hairline : rect.min.x;
-    ImGui::GetWindowDrawList()->AddRectFilled({x, rect.min.y}, {x + hairline, rect.max.y}, context.colours().hairline);
-    if (left)
+    const bool below_picture = rect.width() >= ImGui::GetIO().DisplaySize.x;
+    const Rect edge = below_picture ? Rect{rect.min, {rect.max.x, rect.min.y + hairline}}
+                                    : Rect{{x, rect.min.y}, {x + hairline, rect.max.y}};
+    ImGui::GetWindowDrawList()->AddRectFilled(edge.min, edge.max, context.colours().hairline);
+    if (left) {
       drawing_.on() ? draw_panel_.draw(context) : lesson_.draw(context);
-    else
+      lesson_height_ = lesson_.height();
+    } else {
       inspector_.draw(context);
+    }
   }
   end_pane();
 }

@@ -32,7 +32,8 @@ class Workbench {
   bool phone() const { return panes().phone; }
   void toggle(request::Pane pane);
   void resize_lower(float height) { choice_.lower_height = height; }
-  void make_room_to_read(bool reading) { choice_.reading = reading; }
+  /// Once a frame: whether the scenario has a lesson, and whether that is under way.
+  void make_room_to_read(bool has_lesson, bool reading);
   void make_room_for_futures(std::size_t lanes) { choice_.futures = lanes; }
   /// By itself the lesson is there where it leaves the stage enough room.
   void fit(float width) { choice_.lesson = width >= kNarrowWidth; }
@@ -80,6 +81,7 @@ class Workbench {
   void choose(std::string_view id);
   void draw_stage(const PanelContext& context, Rect rect, const Frame& frame, std::vector<Command>& commands);
   void draw_large(const PanelContext& context, Rect rect);
+  void draw_step_view(const PanelContext& context, Rect rect);
   void draw_side(const PanelContext& context, const char* id, Rect rect);
   void draw_lower(const PanelContext& context, Rect rect);
   void draw_tabs(const PanelContext& context, Rect rect);
@@ -100,7 +102,7 @@ class Workbench {
   DrawLayer draw_layer_;
   int tab_ = 0;  ///< of views_; on a phone the inspector and the lesson come after them
   bool had_console_ = false;
-  float lesson_height_ = 0;  ///< of all of it, when it was last drawn in place of the stage
+  float lesson_height_ = 0;  ///< of all of it, when it was last drawn
 };
 
 }  // namespace netsplit

@@ -55,6 +55,14 @@ void Workbench::draw_lower(const PanelContext& context, Rect rect) {
   end_pane();
 }
 
+void Workbench::draw_step_view(const PanelContext& context, Rect rect) {
+  if (begin_pane(context.ui, "step_view", rect.min, rect.max, context.colours().surface, {0, 0}, false)) {
+    draw_edge(context, rect);
+    draw_tab(context, {{rect.min.x, rect.min.y + kHandle}, rect.max});
+  }
+  end_pane();
+}
+
 void Workbench::draw_tabs(const PanelContext& context, Rect rect) {
   if (!context.phone && !choice_.large) draw_handle(context, rect);
   const int views = static_cast<int>(views_.size());

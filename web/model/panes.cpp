@@ -1,6 +1,7 @@
 #include "web/model/panes.h"
 
 #include <algorithm>
+#include <cmath>
 
 namespace netsplit {
 namespace {
@@ -18,9 +19,34 @@ constexpr float kInspector = 304;
 constexpr float kLeastStage = 160;
 constexpr float kLeastLower = 96;
 
+/// Puts the text on the left of the picture, and the step's view below the picture if both stay readable.
+void add_lesson_beside(Panes& panes, bool step_view) {
+  constexpr float kLeastText = 208;
+  constexpr float kMostText = 360;
+  constexpr float kLeastForBoth = 320;
+  const Rect all = panes.stage;
+  panes.lesson = {all.min, {std::clamp(std::round(all.width() * 0.44f), kLeastText, kMostText), all.max.y}};
+  panes.stage.min.x = panes.lesson.max.x;
+  if (!step_view || all.height() < kLeastForBoth) return;
+  panes.stage.max.y = std::round(all.height() * 0.58f);
+  panes.step_view = {{panes.stage.min.x, panes.stage.max.y}, all.max};
+}
+
+/// One column, as on a phone: picture, transport, text.
+void add_lesson_below(Panes& panes) {
+  const Rect all = panes.stage;
+  const float picture = std::round(std::min(all.height() * 0.42f, all.width() * kLessonPictureShape));
+  const float end = panes.transport.max.y;
+  const float text = picture + panes.transport.height();
+  panes.stage.max.y = picture;
+  panes.transport = {{0, picture}, {all.max.x, text}};
+  panes.lesson = {{0, text}, {all.max.x, end}};
+}
+
 /// The picture comes first: where there is little height, a full embed has no more than a small one.
-Panes embedded(ImVec2 size, EmbedControls controls) {
+Panes embedded(ImVec2 size, const PaneChoice& choice) {
   Panes out;
+  const EmbedControls controls = choice.controls;
   const bool full = controls == EmbedControls::full && size.y >= kLeastFullEmbed;
   out.phone = size.x < (full ? kPhoneWidth : kNarrowEmbed);
   const float transport = controls == EmbedControls::none ? 0
@@ -32,6 +58,11 @@ Panes embedded(ImVec2 size, EmbedControls controls) {
   out.stage = {{0, 0}, {size.x, y}};
   out.transport = {{0, y}, {size.x, y + transport}};
   if (full) out.lower = {{0, y + transport}, size};
+  if (!choice.embedded_lesson) return out;
+  if (size.x >= kWideEmbed || size.x > 1.3f * y)
+    add_lesson_beside(out, choice.step_view);
+  else
+    add_lesson_below(out);
   return out;
 }
 
@@ -51,7 +82,7 @@ Panes stacked(ImVec2 size, bool reading, bool futures) {
 }  // namespace
 
 Panes arrange_panes(ImVec2 size, const PaneChoice& choice) {
-  if (choice.embed) return embedded(size, choice.controls);
+  if (choice.embed) return embedded(size, choice);
   if (size.x < kPhoneWidth) return stacked(size, choice.reading, choice.futures > 0);
   Panes out;
   const float transport = kTransport + kFutureLane * static_cast<float>(choice.futures);

@@ -26,6 +26,8 @@ struct PaneChoice {
   std::size_t futures = 0;  ///< lines below the scrubber, one for each future that parts from this run
   bool embed = false;
   EmbedControls controls = EmbedControls::min;  ///< of an embed
+  bool embedded_lesson = false;                 ///< an embed shows a lesson's text together with the picture
+  bool step_view = false;                       ///< and the view that the lesson's step refers to, where there is room
 };
 
 /// Where everything goes. An empty rectangle is not drawn.
@@ -34,6 +36,7 @@ struct Panes {
   Rect top;
   Rect lesson;
   Rect stage;
+  Rect step_view;  ///< below the stage of an embedded lesson
   Rect inspector;
   Rect transport;
   Rect lower;
@@ -46,6 +49,10 @@ inline constexpr float kFutureLanePhone = 40;
 inline constexpr float kPhoneWidth = 760;
 /// Below this the lesson makes room for the stage unless asked for.
 inline constexpr float kNarrowWidth = 1060;
+/// From this width on, an embedded lesson has its text beside the picture at any height.
+inline constexpr float kWideEmbed = 600;
+/// The greatest height of the picture above an embedded lesson's text, as a share of its width.
+inline constexpr float kLessonPictureShape = 0.7f;
 
 Panes arrange_panes(ImVec2 size, const PaneChoice& choice);
 

@@ -62,7 +62,7 @@ TEST_CASE("an embed without controls is only a picture and a mark, at every size
       Desk desk(embed(view, "none"), nullptr, size);
       REQUIRE(desk.app->open_named("raft/steady_state"));
       desk.rest();
-      const bool stage = view == std::string_view("stage");
+      const bool stage = view == std::string_view("stage") || view == std::string_view("lesson");
       CHECK(desk.has_widget(stage ? "pane.stage" : "pane.large"));
       CHECK_FALSE(desk.has_widget(stage ? "pane.large" : "pane.stage"));
       CHECK(desk.has_widget("embed.open"));
@@ -83,7 +83,7 @@ TEST_CASE("an embed with small controls has the transport and no tabs, at every 
       desk.rest();
       CHECK(desk.has_widget("transport.play"));
       CHECK(desk.has_widget("scrubber"));
-      CHECK(desk.has_widget(*view ? "pane.large" : "pane.stage"));
+      CHECK(desk.has_widget(view == std::string_view("events") ? "pane.large" : "pane.stage"));
       CHECK_FALSE(desk.has_widget("tabs.Events"));
       check_inside(desk, size);
     }
@@ -105,6 +105,39 @@ TEST_CASE("an embed with all controls has speed and tabs where there is room, an
   REQUIRE(large.app->open_named("raft/steady_state"));
   large.rest();
   CHECK(large.has_widget("transport.speed"));
+}
+
+TEST_CASE("an embedded lesson keeps its text and its picture together through every step, at every size") {
+  for (const char* controls : {"min", "full"})
+    for (const ImVec2 size : kSizes) {
+      Desk desk(embed("lesson", controls), nullptr, size);
+      REQUIRE(desk.app->open_named("raft/leader_crash"));
+      desk.rest();
+      for (const char* button :
+           {"lesson.begin", "lesson.forward", "lesson.forward", "lesson.forward", "lesson.forward", "lesson.leave"}) {
+        INFO(controls << " at " << size.x << " by " << size.y << ", after " << button);
+        desk.click(button);
+        desk.rest();
+        REQUIRE(desk.has_widget("lesson.page"));
+        REQUIRE(desk.has_widget("pane.stage"));
+        const Rect text = desk.widget("pane.lesson");
+        const Rect stage = desk.widget("pane.stage");
+        CHECK((text.max.x <= stage.min.x || text.min.y >= stage.max.y));
+        CHECK(text.max.y <= size.y);
+        CHECK(std::min(stage.width(), stage.height()) >= 110);
+      }
+    }
+}
+
+TEST_CASE("the view that an embedded lesson's step refers to stands below the stage, until another step needs none") {
+  Desk desk(embed("lesson", "min"), nullptr, {960, 600});
+  REQUIRE(desk.app->open_named("raft/leader_crash"));
+  desk.app->learn("go.2", {});
+  desk.rest();
+  CHECK(desk.widget("pane.step_view").min.y == desk.widget("pane.stage").max.y);
+  desk.app->learn("go.3", {});
+  desk.rest();
+  CHECK_FALSE(desk.has_widget("pane.step_view"));
 }
 
 TEST_CASE("what an address asks for in vain is said in one line that fits, at every size") {
