@@ -2,9 +2,10 @@
 //
 // Environment: NETSPLIT_PAGE (folder of the page), CHROMIUM (the program, for every test), NETSPLIT_NODE_MODULES (where
 // playwright-core is), NETSPLIT_SCALE (device pixels per CSS pixel where a test doesn't say: 0.5, because without a graphics card the time goes
-// into pixels; 1 makes pictures to look at).
+// into pixels; 1 makes pictures to look at), NETSPLIT_SCREENSHOTS (1: keep the pictures that tests offer, in build/screenshots).
 import { execFileSync } from "node:child_process";
-import { existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
+import { createHash } from "node:crypto";
+import { existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { createRequire } from "node:module";
 import { dirname, join, resolve } from "node:path";
 import { fileURLToPath } from "node:url";
@@ -182,11 +183,17 @@ export async function picture(page, clip) {
   return (await watching(page, () => devtools.send("Page.captureScreenshot", options))).data;
 }
 
-// Keeps a picture in build/screenshots/ for people to look at.
-export async function screenshot(page, name) {
+// Writes a PNG, given as bytes or in base64, into build/screenshots/.
+export function keepPicture(name, png) {
   const folder = join(root, "build/screenshots");
   mkdirSync(folder, { recursive: true });
-  writeFileSync(join(folder, name + ".png"), await picture(page), "base64");
+  writeFileSync(join(folder, name + ".png"), png, "base64");
+}
+
+// Keeps a picture for people to look at, if NETSPLIT_SCREENSHOTS is set. No test reads it, and without a graphics card it takes a second.
+export async function screenshot(page, name) {
+  if (process.env.NETSPLIT_SCREENSHOTS) return keepPicture(name, await picture(page));
+  await page.evaluate(() => new Promise((done) => requestAnimationFrame(() => requestAnimationFrame(done))));
 }
 
 // What a screenshot holds: { width, height, colours (distinct), dominant (share of the commonest colour, 0 to 1) }.
@@ -214,24 +221,22 @@ export async function look(page, clip) {
   }
 }
 
-// The names of the files that a page has loaded by itself: { first, after }. What comes `first` was asked for before the first
-// frame was drawn, which didn't wait for what came `after` it.
-export async function loaded(page) {
-  const asked = await page.evaluate(() => {
-    const [{ startTime: drawn }] = performance.getEntriesByName("netsplit-first-frame");
-    return performance.getEntriesByType("resource").map(({ name, startTime }) => [new URL(name).pathname, startTime < drawn]);
-  });
-  const names = (wanted) => [...new Set(asked.filter(([, first]) => first === wanted).map(([path]) => path.replace(/^\/some\/place\//, "")))]
-    .filter((name) => existsSync(join(pageFolder, name)));
-  return { first: ["index.html", ...names(true)], after: names(false) };
+// All code that the page can load, by file name. The program holds the built-in scenarios.
+export const allCode = () => readdirSync(pageFolder).filter((name) => /\.(wasm|m?js|css|html)$/.test(name));
+
+// Brotli at its best quality, as a static host keeps a file. That takes most of a minute for the program, so results are kept in
+// build/brotli by the hash of their input.
+export function compressed(bytes) {
+  const kept = join(root, "build/brotli", createHash("sha256").update(bytes).digest("hex"));
+  if (!existsSync(kept)) {
+    mkdirSync(dirname(kept), { recursive: true });
+    writeFileSync(kept, brotliCompressSync(bytes, { params: { [constants.BROTLI_PARAM_LGWIN]: 24 } }));
+  }
+  return readFileSync(kept);
 }
 
-// The size of these files of the page with brotli. The best quality, 11, is what a static host keeps; 5 is what servers use on
-// the fly, an eighth more in a twentieth of the time.
-export function weigh(names, quality = 11) {
-  const params = { [constants.BROTLI_PARAM_QUALITY]: quality };
-  return names.reduce((sum, name) => sum + brotliCompressSync(readFileSync(join(pageFolder, name)), { params }).length, 0);
-}
+// The size of these files of the page in brotli.
+export const weigh = (names) => names.reduce((sum, name) => sum + compressed(readFileSync(join(pageFolder, name))).length, 0);
 
 // Ends all that was started.
 export async function close() {

@@ -65,7 +65,7 @@ async function loads(page) {
   assert.match(await refused(page, { name: "load", argument: { scenario: "no/such" } }), /none called/);
   assert.match(await refused(page, { name: "load", argument: { text: '{"version": 1, "nodes": [{"name": "a", "role": "raft.sever"}]}' } }), /raft\.server/);
   assert.equal((await page.evaluate(() => sim.state())).hash, hash, "the run stays");
-  // This lesson has to be fetched first.
+  // Requests are done in order.
   const [, sought] = await page.evaluate(() => Promise.all([sim.load({ scenario: "raft/minority_partition" }), sim.seek(1500)]));
   assert.deepEqual([sought.scenario, sought.time_ms], ["raft/minority_partition", 1500]);
 }

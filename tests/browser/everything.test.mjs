@@ -43,7 +43,7 @@ test("every scenario can be opened, looked at before its first event, and learnt
       const draw = async (frames) => {
         for (const end = netsplitPage.frames + frames; netsplitPage.frames < end;) await new Promise(requestAnimationFrame);
       };
-      if (!await netsplitPage.opens("netsplit_named", scenario)) throw new Error(`${scenario} was not opened`);
+      if (!netsplitPage.call("netsplit_named", scenario)) throw new Error(`${scenario} was not opened`);
       await draw(1);
       netsplitPage.call("netsplit_ask", "start");
       await draw(1);

@@ -1,11 +1,12 @@
 // How large, how early and how quick the page is, each figure beside its target: tests/run figures, or
-//   node tests/browser/figures.mjs [size] [first] [seek] [frame] [text] [services] [cluster] [turn] [cures] [spacetime] [idle] [memory]
+//   node tests/browser/figures.mjs [size] [network] [first] [seek] [frame] [text] [services] [cluster] [turn] [cures] [spacetime] [idle] [memory]
 // after `cmake --build --preset web-browser`. A person reads this on a machine with nothing else to do; nothing here is a
 // test. Rendering is by software, which costs what a real graphics card would not.
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { close, loaded, open, pageFolder, paintForNobody, pretendGraphicsCard, root, weigh } from "./browser.mjs";
+import { allCode, close, open, pageFolder, paintForNobody, pretendGraphicsCard, root, weigh } from "./browser.mjs";
 import { click, drop, pause, probe, scrubTo, state, textFile, until, widget } from "./hands.mjs";
+import { firstVisits } from "./slow_network.mjs";
 
 const wanted = process.argv.slice(2);
 const median = (values) => [...values].sort((a, b) => a - b)[Math.floor(values.length / 2)];
@@ -143,15 +144,18 @@ async function frames(page, count) {
 const withCard = { init: pretendGraphicsCard };
 
 const figures = {
-  async size() {
-    await withPage({ start: true }, async (page) => {
-      await page.waitForTimeout(2000);
-      const { first, after } = await loaded(page);
-      report("all that is loaded until the first view is drawn, brotli", weigh(first) / 1000, "KB", 800);
-      report("  compressed on the fly", weigh(first, 5) / 1000, "KB", 1200);
-      report("what then comes by itself, brotli", weigh(after) / 1000, "KB");
-      console.log(`  first: ${first.join(" ")}\n  then: ${after.join(" ")}`);
-    });
+  size() {
+    report("all code that the page can load, brotli", weigh(allCode()) / 1000, "KB", 3000);
+    report("  of this the program, with all scenarios and lessons", weigh(["netsplit.wasm"]) / 1000, "KB");
+  },
+
+  async network() {
+    for (const [name, query] of [["the start page", ""], ["a lesson", "?scenario=raft/leader_crash"]]) {
+      const visits = await firstVisits(query, 3);
+      report(`${name} at 10 Mbit/s: first frame, median of 3`, median(visits.map((one) => one.frame)), "ms");
+      report("  plain page painted", median(visits.map((one) => one.painted)), "ms");
+      report("  takes input", median(visits.map((one) => one.usable)), "ms");
+    }
   },
 
   async first() {

@@ -5,7 +5,7 @@ import assert from "node:assert/strict";
 import { execFileSync, spawn } from "node:child_process";
 import { once } from "node:events";
 import { join } from "node:path";
-import { address, paintForNobody, root, tool } from "./harness.mjs";
+import { address, keepPicture, paintForNobody, root, tool } from "./harness.mjs";
 import { click, leader, pause, press, probe, scrubTo, settle, until, widget, withLeader } from "./hands.mjs";
 
 // A screen of its own, on the first free number.
@@ -45,7 +45,8 @@ async function openInFirefox(t, query) {
 // It is seen: a picture of one colour takes a few kilobytes.
 async function isDrawn(page) {
   await page.evaluate(() => window.watchPage(true));
-  const png = await page.screenshot({ path: join(root, "build/screenshots/firefox.png") });
+  const png = await page.screenshot();
+  keepPicture("firefox", png);
   await page.evaluate(() => window.watchPage(false));
   return png.length > 20_000;
 }

@@ -9,7 +9,7 @@ import { existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { deflateRawSync } from "node:zlib";
 import { settle, until } from "./hands.mjs";
-import { open, root, screenshot } from "./harness.mjs";
+import { keepPicture, open, picture, root } from "./harness.mjs";
 
 const folder = join(root, "tests/browser/looks");
 const anew = process.env.NETSPLIT_LOOKS === "new";
@@ -88,8 +88,9 @@ async function change(page, blank, name, shrink = 4) {
   const file = join(folder, `${name}.png`);
   const reference = !anew && existsSync(file) ? readFileSync(file).toString("base64") : "";
   const look = async () => {
-    await screenshot(page, `look_${name}`);
-    return compare(blank, readFileSync(join(root, "build/screenshots", `look_${name}.png`)).toString("base64"), reference, shrink);
+    const png = await picture(page);
+    keepPicture(`look_${name}`, png);
+    return compare(blank, png, reference, shrink);
   };
   const isSame = ({ size, changed }) => !size && changed <= mostBlocks;
   let found = await look();

@@ -47,7 +47,7 @@ const kept = (page) => page.evaluate(async () => {
 });
 const version = (page) => page.evaluate(() => document.querySelector("script[data-version]").dataset.version);
 
-test("the second visit works with the server gone, with a link and as an embed too", async (t) => {
+test("the second visit works with the server gone, with a sweep and as an embed too", async (t) => {
   const { server, context, base } = await place(t);
   const page = await context.newPage();
   await page.goto(base);
@@ -64,31 +64,16 @@ test("the second visit works with the server gone, with a link and as an embed t
   await embed.goto(`${base}?embed=1&scenario=raft/leader_crash`);
   await ready(embed);
   assert.equal((await state(embed)).scenario, "raft/leader_crash");
-  await page.goto(base + "course.html");
-  await page.waitForFunction(() => document.documentElement.dataset.ready, null, { timeout: 120000 });
-});
-
-test("a sweep works with the server gone, once there was one with it", async (t) => {
-  const { server, context, base } = await place(t);
-  const page = await context.newPage();
-  const sweep = async () => {
-    await ready(page);
-    await pause(page);
-    await click(page, "sweep.seeds.100");
-    await click(page, "sweep.begin");
-    let view;
-    for (const end = Date.now() + 60000; Date.now() < end && view?.state !== "finished"; await pass(50)) view = await probe(page, "view");
-    assert.equal(view.state, "finished");
-    assert.equal(view.runs, 100);
-  };
+  await embed.close();
   await page.goto(base + "?scenario=raft/split_votes&view=sweep");
   await ready(page);
-  await kept(page);
-  await page.reload(); // from here on the page is the kept one, and what it asks for later is kept, too
-  await sweep();
-  await server.close();
-  await page.reload();
-  await sweep();
+  await pause(page);
+  await click(page, "sweep.seeds.100");
+  await click(page, "sweep.begin");
+  await page.waitForFunction(() => netsplitPage.probe("view").state === "finished", null, { timeout: 60000, polling: 100 });
+  assert.equal((await probe(page, "view")).runs, 100);
+  await page.goto(base + "course.html");
+  await page.waitForFunction(() => document.documentElement.dataset.ready, null, { timeout: 120000 });
 });
 
 test("a newer version is offered, keeps the run, and takes over when it is agreed to", async (t) => {
@@ -148,11 +133,12 @@ test("half a new version is never kept: a file that does not belong to it leaves
   assert.equal(await version(page), first);
 });
 
-test("the zip for a class holds a page that runs when it is opened as a file", async (t) => {
+test("the zip for a class holds the licences, and a page that runs when it is opened as a file", async (t) => {
   const folder = await mkdtemp(join(tmpdir(), "netsplit-"));
   t.after(() => rm(folder, { recursive: true }));
   const zip = join(folder, "netsplit.zip");
   execFileSync("python3", [join(root, "web/toolchain/page_zip.py"), pageFolder, zip]);
+  execFileSync("python3", [join(root, "tests/install/notices.py"), pageFolder, zip]);
   execFileSync("python3", ["-m", "zipfile", "-e", zip, folder]);
   const context = await (await browser()).newContext({ permissions: ["clipboard-read", "clipboard-write"] });
   t.after(() => context.close());
@@ -167,7 +153,7 @@ test("the zip for a class holds a page that runs when it is opened as a file", a
   await click(page, "share.copy");
   await until(page, (s) => s.notice.includes("Link copied"), "the link");
   assert.match(page.url(), /^file:.*index\.html\S*#v1\./);
-  assert.ok(await page.evaluate(() => netsplitPage.opens("netsplit_named", "raft/leader_crash")), "a lesson opens without a server");
+  assert.ok(await page.evaluate(() => netsplitPage.call("netsplit_named", "raft/leader_crash")), "a lesson opens without a server");
 });
 
 test("an embed registers nothing that stays", async (t) => {

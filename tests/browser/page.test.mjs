@@ -3,29 +3,16 @@ import { test } from "node:test";
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
-import { earlyCalls } from "./first_view.mjs";
 import { settle } from "./hands.mjs";
-import { loaded, look, open, pageFolder, screenshot, weigh } from "./harness.mjs";
+import { look, open, pageFolder, screenshot } from "./harness.mjs";
 
 const sizes = (page) => page.evaluate(() => {
   const canvas = document.getElementById("canvas");
   return [canvas.clientWidth, canvas.clientHeight, canvas.width, canvas.height];
 });
 
-test("the page loads little, draws at the device's own resolution, and keeps foreign and inline code out", async (t) => {
+test("the page draws at the device's own resolution, and keeps foreign and inline code out", async (t) => {
   const { page, errors, violations } = await open(t, { start: true, width: 900, height: 600, scale: 2, reduced: true });
-  const { first, after } = await loaded(page);
-  assert.ok(first.includes("netsplit.wasm"));
-  assert.ok(after.includes("netsplit-rest.wasm"));
-  // What somebody waits for is compressed as well as brotli can, as a static host keeps it; the rest quickly, which makes it an eighth larger.
-  const bytes = weigh(first);
-  const whole = bytes + weigh(after, 5);
-  const told = (size) => `${(size / 1000).toFixed(0)} KB`;
-  t.diagnostic(`${told(bytes)} until the first view (${first.join(" ")}), ${told(whole)} with ${after.join(" ")}`);
-  assert.ok(bytes < 800_000, `the first view loads ${bytes} bytes with brotli`);
-  // The rest comes behind it in one piece. A family of protocols brings some 20 KB; past this limit it is to be cut by family.
-  assert.ok(whole - bytes < 1_600_000, `the page loads ${whole - bytes} bytes more by itself with brotli`);
-  assert.equal(await earlyCalls(page), "", "the first view runs what is loaded after it: record it anew, see parts.test.mjs");
   assert.deepEqual(await sizes(page), [900, 600, 1800, 1200]);
   await page.setViewportSize({ width: 700, height: 500 });
   await page.waitForFunction(() => document.getElementById("canvas").width === 1400);
@@ -69,7 +56,7 @@ test("without WebGL2 the page says so and offers the scenarios as text", async (
 });
 
 test("no machine's folder is named in what is published", () => {
-  for (const name of ["netsplit.wasm", "netsplit-rest.wasm", "netsplit.js", "index.html", "page.js"]) {
+  for (const name of ["netsplit.wasm", "netsplit.js", "index.html", "page.js"]) {
     const text = readFileSync(join(pageFolder, name), "latin1");
     // Emscripten's own in-memory file system has a /home/web_user.
     const found = text.match(/\/(root|home|work|tmp|usr)\/(?!web_user)[a-z.]{2,40}/g) ?? [];

@@ -3,7 +3,7 @@ import { test } from "node:test";
 import assert from "node:assert/strict";
 import { readFile } from "node:fs/promises";
 import { paste } from "./hands.mjs";
-import { address, browser, watchPolicy } from "./harness.mjs";
+import { address, browser, ready, watchPolicy } from "./harness.mjs";
 
 // Stands for netsplit.js: remembers every call of the page, decoded from its memory, and what was not freed.
 const standIn = `
@@ -20,6 +20,7 @@ const standIn = `
     module.callMain = () => { netsplitPage.ready(); return 0; };
     return module;
   };`;
+const emptyModule = Buffer.from("\0asm\x01\0\0\0");
 
 async function shell(t, { hash = "", script = standIn, permissions = ["clipboard-read", "clipboard-write"] } = {}) {
   const context = await (await browser()).newContext({ permissions, acceptDownloads: true, serviceWorkers: "block" });
@@ -27,7 +28,9 @@ async function shell(t, { hash = "", script = standIn, permissions = ["clipboard
   await watchPolicy(t, context);
   const page = await context.newPage();
   await page.route("**/netsplit.js*", (route) => route.fulfill({ contentType: "text/javascript", body: script }));
+  await page.route("**/netsplit.wasm*", (route) => route.fulfill({ contentType: "application/wasm", body: emptyModule }));
   await page.goto(await address() + hash);
+  if (script === standIn) await ready(page);
   return page;
 }
 const calls = (page) => page.evaluate(() => window.calls);
@@ -91,25 +94,17 @@ test("files and fragments reach the program, and text, downloads and words leave
   assert.deepEqual(await calls(page), [["theme", 1], ["theme", 0]]);
 });
 
-test("what comes while the rest of the program is on its way is told it once it is there, in order", async (t) => {
-  const page = await shell(t, { script: standIn.replace("window.program = module;", `window.program = module;
-    module.loadRest = () => window.luck ? Promise.resolve() : Promise.reject(new Error("no luck"));`) });
-  await page.waitForSelector("#rest-again:not([hidden])");
-  assert.match(await page.textContent("#rest-text"), /could not be loaded \(no luck\)/);
+test("what comes before the first frame is told to the program after it, in order", async (t) => {
+  const page = await shell(t, { script: standIn.replace("netsplitPage.ready(); ", "") });
+  await page.waitForFunction(() => window.program);
   await paste(page, "hello");
   await page.evaluate(() => new Promise((done) => {
     addEventListener("hashchange", done);
     location.hash = "v1.pasted";
   }));
   assert.deepEqual(await calls(page), []);
-  await page.waitForSelector("#rest-again:not([hidden])");
-  await page.evaluate(() => { window.luck = true; });
-  await page.click("#rest-again");
-  await page.waitForFunction(() => netsplitPage.whole());
-  assert.equal(await page.getAttribute("html", "data-ready"), null, "the program hasn't noticed yet");
-  await page.evaluate(() => netsplitPage.usable());
+  await page.evaluate(() => netsplitPage.ready());
   assert.deepEqual(await calls(page), [["paste", "hello"], ["hash", "v1.pasted"]]);
-  assert.equal(await page.isHidden("#rest"), true);
 });
 
 test("status and mirror are there for screen readers and not to be seen, and a trap is told to everybody", async (t) => {
@@ -127,7 +122,7 @@ test("status and mirror are there for screen readers and not to be seen, and a t
   const trap = () => page.evaluate(() => { setTimeout(() => { throw new WebAssembly.RuntimeError("unreachable"); }); });
   for (let times = 0; times < 2; times++) {
     await Promise.all([page.waitForNavigation(), trap()]);
-    await page.waitForFunction(() => window.program && netsplitPage);
+    await ready(page);
   }
   await trap();
   await page.waitForSelector("#fallback:not([hidden])");

@@ -48,6 +48,8 @@ test("two workers sweep two variants, their lines are those of the command line,
   await screenshot(page, "sweep_invitation");
   const workers = [];
   page.on("worker", (worker) => workers.push(worker.url()));
+  const fetched = [];
+  page.on("request", (request) => fetched.push(request.url()));
   await begin(page, 1000, vary);
   const during = await sweeps(page, (v) => v.curves.length === 2 && v.runs > 10, "curves that grow");
   assert.equal(during.all, 2000);
@@ -61,6 +63,7 @@ test("two workers sweep two variants, their lines are those of the command line,
   const after = await sweeps(page, (v) => v.state === "finished", "the end");
   assert.equal(after.runs, 2000);
   assert.equal(workers.length, 2);
+  assert.deepEqual(fetched.filter((url) => url.includes(".wasm")), [], "workers run the module that the page has compiled");
   await settle(page);
   await screenshot(page, "sweep");
 

@@ -6,11 +6,6 @@ const { configs } = packages("@eslint/js");
 const globals = packages("globals");
 
 const inPage = { ...globals.browser, netsplitPage: "readonly" };
-// Those of Emscripten, whose output these scripts become a part of.
-const inProgram = {
-  ...inPage, Module: "readonly", UTF8ToString: "readonly", _free: "readonly", _run_to_end: "readonly", _sweep_begin: "readonly", _sweep_next: "readonly",
-  allocateUTF8: "readonly", readyPromiseReject: "readonly",
-};
 
 export default [
   configs.recommended,
@@ -37,7 +32,7 @@ export default [
   { files: ["web/page/*.js"], languageOptions: { sourceType: "script" } },
   { files: ["web/page/page.js"], languageOptions: { globals: { netsplitPage: "off", createNetsplit: "readonly" } } },
   { files: ["web/page/sw.js"], languageOptions: { globals: globals.serviceworker } },
-  { files: ["web/platform/**"], languageOptions: { sourceType: "script", globals: inProgram } },
+  { files: ["web/page/netsplit-worker.js"], languageOptions: { globals: { ...globals.worker, createNetsplit: "readonly" } } },
   { files: ["web/npm/browser.mjs"], languageOptions: { globals: globals.browser } },
   { files: ["web/npm/index.mjs", "web/npm/program.mjs", "web/toolchain/*", "tests/**"], languageOptions: { globals: globals.nodeBuiltin } },
   {

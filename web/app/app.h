@@ -36,7 +36,7 @@ class App {
 
   /// What somebody meets who asked for nothing: the gallery, over a system that moves.
   void open_start();
-  /// Each replaces the run, or leaves it as it was and says why. One whose lesson has to be fetched returns true, and opens later.
+  /// Each replaces the run, or leaves it as it was and says why.
   void open_first();
   bool open_named(std::string_view name);
   bool open_text(std::string_view text, std::string_view name);
@@ -49,11 +49,6 @@ class App {
   bool reopen(std::string_view text, std::string_view name);
   /// Something could not even be read: says so, and the run stays.
   void refuse(std::string_view what, std::string_view why);
-  /// The ends of Platform::fetch_lesson. True when the run that waited for this lesson is open.
-  bool lesson_came(std::string_view scenario);
-  void lesson_missing(std::string_view scenario, std::string_view why);
-  /// The very first run waits for its lesson: there is nothing to draw.
-  bool waits_for_first_run() const { return awaited_ && !run_.is_open(); }
 
   /// What the page around an embed may ask for: a moment, and whether time runs. It can do nothing that a link could not.
   void seek_to(Time at);
@@ -125,15 +120,6 @@ class App {
   std::string probe(std::string_view what) const;
 
  private:
-  /// What goes on when a lesson is there.
-  struct Awaited {
-    std::string scenario;
-    std::function<bool()> open;
-    std::uint64_t frame = 0;    ///< in which it was asked for
-    std::vector<Request> then;  ///< later requests of that frame: they are meant for the new run
-  };
-
-  bool put_off(std::string_view scenario, std::function<bool()> open);
   bool open_chosen(const std::string& name);
   bool open_manifests(std::string_view text, std::string_view name);
   bool open_history(std::string_view text, std::string_view name);
@@ -201,7 +187,6 @@ class App {
   Publisher publisher_{platform_, notifier_};
 
   std::string embed_trouble_;  ///< what the address of this embed asks for and is not there; told once
-  std::optional<Awaited> awaited_;
   std::vector<Request> requests_;
   std::vector<Command> stage_commands_;
   double now_ = 0;

@@ -50,9 +50,7 @@ bool App::new_system(const std::string& of) {
   const auto all = templates();
   const auto chosen = std::find_if(all.begin(), all.end(), [&](const Template& t) { return t.scenario == of; });
   if (chosen == all.end()) return false;
-  if (put_off(of, [this, of] { return new_system(of); })) return true;
   const EmbeddedScenario* embedded = of.empty() ? nullptr : find_embedded(of);
-  if (embedded && embedded->text.front() == '\0') platform_.need_all();
   const std::string title = fresh_title(embedded ? tr(chosen->title) : tr("My system"));
   platform_.set_address_hash({});
   if (!open_text(embedded ? own_text(embedded->text, title) : empty_draft(title), name_of(title))) return false;

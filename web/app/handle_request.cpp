@@ -25,12 +25,7 @@ void App::handle() {
   stage_commands_.clear();
   requests_.clear();
   for (const Command& command : commands) do_guarded([&] { run_.act(command); });
-  for (const Request& request : requests) {
-    if (awaited_ && awaited_->frame == drawn_)
-      awaited_->then.push_back(request);
-    else
-      do_guarded([&] { handle(request); });
-  }
+  for (const Request& request : requests) do_guarded([&] { handle(request); });
   if (!commands.empty() || !requests.empty()) frames_.need(2);
 }
 

@@ -60,9 +60,8 @@ std::string stem_of(std::string_view file) {
   return std::string(file);
 }
 
-std::string_view whole_text_of(std::string_view built_in, Platform& platform) {
-  const EmbeddedScenario* embedded = find_embedded(built_in);
-  if (embedded && embedded->text.front() == '\0') platform.need_all();
+std::string_view built_in_text(std::string_view name) {
+  const EmbeddedScenario* embedded = find_embedded(name);
   return embedded ? embedded->text : std::string_view();
 }
 
@@ -119,40 +118,15 @@ void App::open_first() {
   start(std::move(empty), {});
 }
 
-/// True when the scenario's lesson has to be fetched first: `open` is called then, unless something else is opened before.
-bool App::put_off(std::string_view scenario, std::function<bool()> open) {
-  if (!platform_.is_abridged(scenario)) return false;
-  awaited_ = Awaited{std::string(scenario), std::move(open), drawn_, {}};
-  platform_.fetch_lesson(std::string(scenario));
-  return true;
-}
-
-bool App::lesson_came(std::string_view scenario) {
-  frames_.need();
-  if (scenario.empty()) sheets_.search_again();
-  if (!awaited_ || awaited_->scenario != scenario) return false;
-  const Awaited awaited = *std::exchange(awaited_, std::nullopt);
-  if (!awaited.open()) return false;
-  requests_.insert(requests_.begin(), awaited.then.begin(), awaited.then.end());
-  return true;
-}
-
-void App::lesson_missing(std::string_view scenario, std::string_view why) {
-  if (awaited_ && awaited_->scenario == scenario) fail({std::string(scenario), std::string(why)});
-}
-
 /// What the reader chose in the picture. A link in the address stays until the other run is there, so that Back leads to it.
 bool App::open_chosen(const std::string& name) {
-  if (put_off(name, [this, name] { return open_chosen(name); })) return true;
   if (!open_named(name)) return false;
   platform_.set_address_hash({});
   return true;
 }
 
 bool App::open_named(std::string_view name) {
-  if (put_off(name, [this, kept = std::string(name)] { return open_named(kept); })) return true;
   const EmbeddedScenario* embedded = find_embedded(name);
-  if (embedded && embedded->text.front() == '\0') platform_.need_all();
   if (embedded) return open_text(embedded->text, embedded->name);
   if (name.starts_with(kOwnScenarios)) {
     if (const std::string own = platform_.kept(std::string(name)); !own.empty()) return open_text(own, name);
@@ -208,9 +182,7 @@ bool App::open_anything(std::string_view bytes, std::string_view name) {
   if (looks_like_properties(text)) {
     const bool here = run_.is_open() && takes_properties(run_.scenario().text);
     const std::string into = here ? run_.scenario().name : std::string(scenario_for_properties());
-    const auto again = [this, kept = std::string(text), from = std::string(name)] { return open_anything(kept, from); };
-    if (!here && put_off(into, again)) return true;
-    const auto result = paste_properties(here ? run_.scenario().text : whole_text_of(into, platform_), text);
+    const auto result = paste_properties(here ? run_.scenario().text : built_in_text(into), text);
     if (const auto* error = std::get_if<InputError>(&result)) {
       fail({one_line(name, 80) + ", " + error->path, error->message});
       return false;
@@ -231,9 +203,7 @@ bool App::open_anything(std::string_view bytes, std::string_view name) {
 bool App::open_manifests(std::string_view text, std::string_view name) {
   const bool here = run_.is_open() && takes_manifests(run_.scenario().text);
   const std::string into = here ? run_.scenario().name : std::string(scenario_for_manifests());
-  const auto again = [this, kept = std::string(text), from = std::string(name)] { return open_manifests(kept, from); };
-  if (!here && put_off(into, again)) return true;
-  const auto result = paste_manifests(here ? run_.scenario().text : whole_text_of(into, platform_), text);
+  const auto result = paste_manifests(here ? run_.scenario().text : built_in_text(into), text);
   if (const auto* error = std::get_if<InputError>(&result)) {
     fail({one_line(name, 80) + ", " + error->path, error->message});
     return false;
@@ -284,7 +254,6 @@ bool App::open_link(std::string_view link) {
     return false;
   }
   auto& opened = std::get<OpenedLink>(decoded);
-  if (put_off(opened.link.scenario_name, [this, kept = std::string(link)] { return open_link(kept); })) return true;
   // The way back to a scenario of one's own, which is open: it is still that one.
   if (run_.is_open() && opened.scenario.text == run_.scenario().text) opened.scenario.name = run_.scenario().name;
   start(std::move(opened.scenario), {opened.link.seed, opened.link.mutation});
@@ -304,7 +273,6 @@ void App::run_again(std::optional<std::uint64_t> seed) {
 }
 
 void App::start(Scenario scenario, const LoadOptions& options) {
-  awaited_.reset();
   begin_run(std::move(scenario), options);
   tutor_.open();
 }
@@ -335,7 +303,6 @@ void App::provoke(const std::string& part, const std::string& how) {
 }
 
 void App::fail(const InputError& error) {
-  awaited_.reset();
   sheets_.close();  // it would lie over what is said now
   const bool stays = run_.is_open();
   if (!stays) open_first();

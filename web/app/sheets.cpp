@@ -30,7 +30,6 @@ void Sheets::show(Sheet sheet) {
   // Where there is an editor, a scenario's text is looked at in it.
   if (sheet == Sheet::source && platform_.edit(run_.scenario().name, run_.scenario().text)) return;
   shown_ = sheet;
-  lessons_asked_for_ = false;
   if (sheet == Sheet::gallery || (sheet == Sheet::palette && !options_.embed)) open_gallery();
   if (sheet == Sheet::palette) {
     gallery_.refresh();
@@ -57,10 +56,6 @@ void Sheets::draw(const PanelContext& context, const Here& here) {
     case Sheet::fresh: draw_new(context, open); break;
     case Sheet::palette: palette_.draw(context, all_actions(here), here.scenarios, open); break;
   }
-  const bool searches =
-      shown_ == Sheet::gallery ? gallery_.searches() : shown_ == Sheet::palette && palette_.searches();
-  // A lesson is found by any of its words.
-  if (searches && !options_.embed && !std::exchange(lessons_asked_for_, true)) platform_.fetch_lesson({});
   if (!open) close();
 }
 

@@ -41,11 +41,6 @@ class Sheets {
   std::optional<std::string> news();
   /// What was done in that list; see Gallery::follow_list.
   void follow_list(std::string_view what) { gallery_.follow_list(what); }
-  /// Lessons have more words than when they were searched last.
-  void search_again() {
-    gallery_.read_again();
-    palette_.find_again();
-  }
   /// The next frames are needed.
   bool working() const { return shown_ == Sheet::gallery && gallery_.working(); }
   /// The WebGL context is gone with all that lay in it.
@@ -61,7 +56,6 @@ class Sheets {
   Sharer& sharer_;
   const Exporter& exporter_;
   Sheet shown_ = Sheet::none;
-  bool lessons_asked_for_ = false;  ///< since the sheet was shown
   Gallery gallery_;
   PalettePanel palette_;
 };

@@ -71,12 +71,6 @@ class Platform {
   virtual void end_sweep() {}
   /// The keyboard goes on to what comes after (1) or before (-1) the picture; false where there is nothing.
   virtual bool leave(int direction) { return static_cast<void>(direction), false; }
-  /// Returns once all of the program and of its texts is there, where it comes in parts.
-  virtual void need_all() {}
-  /// True while this built-in scenario is here without the prose of its lesson: enough for the gallery, not to be opened.
-  virtual bool is_abridged(std::string_view scenario) const { return static_cast<void>(scenario), false; }
-  /// Brings all of it; without a name, all of every one. App::lesson_came or App::lesson_missing tells how that went.
-  virtual void fetch_lesson(const std::string& scenario) { static_cast<void>(scenario); }
   /// Does this, and comes back even when it fails half-way; then says on what, as the end of a sentence. Only where a program
   /// outlives a division by zero does this bring one back.
   virtual std::optional<std::string> attempt(const std::function<void()>& work);

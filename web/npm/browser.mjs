@@ -5,9 +5,10 @@ export { embed } from "../page/netsplit-embed.mjs";
 export function run(what, { seed, until, mutation, set = {} } = {}) {
   const settings = Object.entries(set).map(([path, value]) => `${path}=${typeof value === "string" ? value : JSON.stringify(value)}`);
   return new Promise((done, failed) => {
-    // Bundlers recognize both addresses in this form. The worker learns by its name where its program is.
-    const program = new URL("../page/netsplit-worker.wasm", import.meta.url);
-    const worker = new Worker(new URL("../page/netsplit-worker.js", import.meta.url), { name: program.href });
+    // Bundlers recognize addresses in this form.
+    const program = new URL("../page/netsplit.wasm", import.meta.url).href;
+    const script = new URL("../page/netsplit.js", import.meta.url).href;
+    const worker = new Worker(new URL("../page/netsplit-worker.js", import.meta.url));
     worker.onmessage = ({ data }) => {
       worker.terminate();
       if (data.failed) failed(new Error(data.failed));
@@ -15,9 +16,10 @@ export function run(what, { seed, until, mutation, set = {} } = {}) {
     };
     worker.onerror = (event) => {
       worker.terminate();
-      failed(new Error(event.message || `netsplit: ${program.href} could not be loaded`));
+      failed(new Error(event.message || "netsplit: page/netsplit-worker.js could not be loaded"));
     };
-    worker.postMessage({ run: [typeof what === "object" ? JSON.stringify(what) : what, `${seed ?? ""}`, until ?? "", mutation ?? "", settings.join("\n")] });
+    const text = typeof what === "object" ? JSON.stringify(what) : what;
+    worker.postMessage({ script, program, run: [text, `${seed ?? ""}`, until ?? "", mutation ?? "", settings.join("\n")] });
   });
 }
 

@@ -21,7 +21,7 @@
   const isMoment = (/** @type {unknown} */ value) => typeof value === "number" && value >= 0 && value <= latestMoment;
 
   // What may be asked: the fields each needs, and what it does. An answer of text is the reason why it could not be done.
-  /** @typedef {{ fields: Record<string, (value: unknown) => boolean>, one?: boolean, run: (message: any) => Promise<string | undefined> | void }} Request */
+  /** @typedef {{ fields: Record<string, (value: unknown) => boolean>, one?: boolean, run: (message: any) => string | void }} Request */
   /** @type {Record<string, Request>} */
   const requests = {
     state: { fields: {}, run: () => {} },
@@ -38,8 +38,8 @@
       },
     },
   };
-  /** @type {(name: string, ...values: Value[]) => Promise<string | undefined>} */
-  const open = async (name, ...values) => await netsplitPage.opens(name, ...values) ? undefined : read().notice || "it could not be opened";
+  /** @type {(name: string, ...values: Value[]) => string | undefined} */
+  const open = (name, ...values) => netsplitPage.call(name, ...values) ? undefined : read().notice || "it could not be opened";
 
   function read() {
     return netsplitPage.probe("host");
@@ -108,10 +108,10 @@
     settle(read());
   }
 
-  /** @type {(message: Record<string, any>, origin: string) => Promise<void>} */
-  async function obey(message, origin) {
+  /** @type {(message: Record<string, any>, origin: string) => void} */
+  function obey(message, origin) {
     const id = Number.isSafeInteger(message.id) ? message.id : null;
-    const wrong = fault(message) ?? await requests[message.do].run(message);
+    const wrong = fault(message) ?? requests[message.do].run(message);
     if (wrong !== undefined) {
       reply(origin, id, { ok: false, error: wrong });
       return;
@@ -120,11 +120,10 @@
     settle(read());
   }
 
-  let obeyed = Promise.resolve(); // One after the other: a seek that was sent behind a load is meant for the new run.
   addEventListener("message", (event) => {
     const message = event.data;
     if (event.source !== host || typeof message !== "object" || message === null || message.netsplit !== version) return;
-    if ("do" in message) obeyed = obeyed.then(() => obey(message, event.origin)).catch((error) => console.error(error));
+    if ("do" in message) obey(message, event.origin);
   });
 
   netsplitPage.drawn = look;

@@ -42,7 +42,7 @@
     return one;
   }
 
-  netsplitPage.showFields = (fields) => {
+  netsplitPage.setFields = (fields) => {
     const gone = new Map(shown);
     for (const field of fields) {
       gone.delete(field.id);
@@ -63,5 +63,4 @@
       if (had) canvas.focus({ preventScroll: true });
     }
   };
-  if (netsplitPage.fields) netsplitPage.showFields(netsplitPage.fields);
 })();

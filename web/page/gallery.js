@@ -25,14 +25,15 @@
    */
   const linkTo = (/** @type {Link} */ { name, title, words }) => make("li", {}, make("a", { href: netsplitPage.addressOf(name), textContent: title }), ` ${words}`);
 
-  /** @type {(name: string, step?: number) => Promise<void>} */
-  async function open(name, step) {
-    if (!await netsplitPage.opens("netsplit_named", name) || step === undefined) return;
+  /** @type {(name: string, step?: number) => void} */
+  function open(name, step) {
+    if (!call("netsplit_named", name) || step === undefined) return;
     call("netsplit_learn", `go.${step}`, "");
     document.getElementById("lesson").focus();
   }
 
-  netsplitPage.showGallery = (json) => {
+  netsplitPage.setGallery = (json) => {
+    netsplitPage.gallery = json;
     const focused = /** @type {HTMLElement} */ (document.activeElement);
     const inside = section.contains(focused) ? focused.getAttribute("href") ?? focused.dataset.path : null;
     section.hidden = !json;
@@ -80,5 +81,4 @@
     open(nameOf(link));
     document.getElementById("lesson").focus();
   });
-  if (netsplitPage.gallery) netsplitPage.showGallery(netsplitPage.gallery);
 })();

@@ -1,5 +1,4 @@
-// What a page can do and the program cannot: fetch lessons, copy, save files, show an editor, make films, run workers. page.js loads this
-// with the rest of the program, which asks for none of it before.
+// What a page can do and the program cannot: copy, save files, show an editor, make films, run workers.
 "use strict";
 
 (() => {
@@ -7,75 +6,14 @@
   const { version } = document.querySelector("script[data-version]").dataset;
   const canvas = document.getElementById("canvas");
   const pixels = document.getElementById("pixels");
-  /** @type {boolean | undefined} */
-  let emulated;
   const encoder = new TextEncoder();
-
-  /**
-   * Whole texts by name: of one built-in scenario, or without a name of all that have a lesson.
-   * @type {(scenario: string) => Promise<Record<string, string>>}
-   */
-  async function textsOf(scenario) {
-    if (window.netsplitLessons) return window.netsplitLessons;
-    const answer = await fetch(`${scenario ? `scenarios/${scenario}` : "lessons"}.json?v=${version}`);
-    if (!answer.ok) throw new Error(`status ${answer.status}`);
-    return scenario ? { [scenario]: await answer.text() } : answer.json();
-  }
-
-  /**
-   * Hands them to the program. Result: what went wrong, in words; empty when nothing did.
-   * @type {(scenario: string) => Promise<string>}
-   */
-  async function bring(scenario) {
-    try {
-      // The program opens a whole text without asking again, so its families come first.
-      const { families } = netsplitPage;
-      const [texts] = await Promise.all([textsOf(scenario), scenario ? families?.bring(scenario) : families?.bringAll().catch(() => {})]);
-      const taken = Object.entries(texts).filter(([name, text]) => !families?.lacking(name).length && call("netsplit_whole", name, text));
-      if (taken.some(([name]) => !scenario || name === scenario)) return "";
-      return tr("found the lesson of another version of Netsplit; load the page again");
-    } catch (error) {
-      return trf("its lesson could not be loaded ({}); check the connection, and open it again", /** @type {Error} */ (error).message);
-    }
-  }
-
-  const patience = 400; // Milliseconds that a lesson may take without a word.
-  let opening = Promise.resolve(false); // What came of the last run that waited for its lesson.
-  let searchable = false; // All lessons are there, or on their way.
 
   /** @type {Lent} */
   const lent = {
-    // Calls an export that opens a run, and waits for its families and its lesson if the run does. Result: whether it is open.
-    opens: async (name, ...values) => Boolean(await netsplitPage.prepared([name, ...values], () => {
-      const before = opening;
-      return call(name, ...values) === 1 && (opening === before || opening);
-    })),
-    // The program has built-in scenarios without the prose of their lessons. Without a name all are fetched, to be searched.
-    async fetchLesson(scenario) {
-      if (!scenario) {
-        if (searchable) return;
-        searchable = true;
-        if (await bring("")) searchable = false;
-        else call("netsplit_fetched", "", "");
-        return;
-      }
-      const line = document.getElementById("lesson-coming");
-      const slow = setTimeout(() => { if (opening === mine) line.hidden = false; }, patience);
-      const mine = bring(scenario).then((trouble) => {
-        clearTimeout(slow);
-        if (opening === mine) line.hidden = true;
-        return call("netsplit_fetched", scenario, trouble) === 1;
-      });
-      opening = mine;
-    },
-    // Asked once, because the answer comes from another process.
     lacksGraphicsCard() {
-      if (emulated === undefined) {
-        const gl = canvas.getContext("webgl2");
-        const about = gl?.getExtension("WEBGL_debug_renderer_info");
-        emulated = /SwiftShader/.test(about && gl?.getParameter(about.UNMASKED_RENDERER_WEBGL));
-      }
-      return emulated;
+      const gl = canvas.getContext("webgl2");
+      const about = gl?.getExtension("WEBGL_debug_renderer_info");
+      return /SwiftShader/.test(about && gl?.getParameter(about.UNMASKED_RENDERER_WEBGL));
     },
     showPixels(frame) {
       const { width, height } = frame;
@@ -156,7 +94,8 @@
       netsplitPage.shares = shares;
       try {
         await (netsplitPage.sweeps || load("sweep.js"));
-        if (netsplitPage.shares === shares) netsplitPage.sweeps?.begin(shares);
+        const program = await window.netsplitProgram;
+        if (netsplitPage.shares === shares) netsplitPage.sweeps?.begin(shares, program);
       } catch (error) {
         call("netsplit_sweep_failed", /** @type {Error} */ (error).message);
       }

@@ -57,6 +57,5 @@
     (again || section).focus();
   }
 
-  netsplitPage.showLesson = showLesson;
-  if (netsplitPage.lesson?.length) showLesson(netsplitPage.lesson);
+  netsplitPage.setLesson = showLesson;
 })();

@@ -158,7 +158,8 @@
     });
   }
 
-  netsplitPage.showMirror = (scene) => {
+  netsplitPage.setMirror = (scene) => {
+    netsplitPage.scene = scene;
     mirror.hidden = false;
     say(title, scene.title || tr("A scenario without a title"));
     say(summary, scene.summary);
@@ -192,5 +193,4 @@
   });
   back.addEventListener("click", () => canvas.focus({ preventScroll: true }));
   time.addEventListener("input", () => call("netsplit_ask", `seek.${Math.round((Number(time.value) / 200) * span)}`));
-  if (netsplitPage.scene) netsplitPage.showMirror(netsplitPage.scene);
 })();

@@ -16,17 +16,13 @@
 //   netsplit_walk(direction)             the keyboard came into the picture by Tab (1) or Shift and Tab (-1)
 //   netsplit_copied(ok)                  what copyText came to
 //   netsplit_named(name)                 the address names another scenario
-//   netsplit_whole(scenario, text)       the whole text of a built-in scenario; 0 when it is not the one that the program knows
-//   netsplit_fetched(scenario, trouble)  what fetchLesson came to; 1 when the run that waited for it is open
 //   netsplit_start()                     the address names none
 //   netsplit_typed(field, text)          what stands in a text field that lies over the picture
 //   netsplit_theme(dark)                 the preferred colour scheme changed
 //   netsplit_motion(reduced)             the preference for less motion changed
 //   netsplit_anew(reason, back)          the program had to begin anew; `back`: with the run that was open
-// Texts are UTF-8 ending in zero; all are freed when the call returns. All other scripts are loaded after the first frame, and only
-// where they are of use: lend.js (what only a page can do), families.js (parts of the program),
-// places.js (addresses and history), mine.js (one's own scenarios), fields.js (text fields over the picture),
-// gallery.js, lesson.js and mirror.js (what the picture shows, as elements), embed.js and offline.js.
+// Texts are UTF-8 ending in zero; all are freed when the call returns. loading.js fetches the program. The other scripts add to
+// `netsplitPage`; web/toolchain/README.md lists them.
 "use strict";
 
 (() => {
@@ -40,7 +36,6 @@
   const encoder = new TextEncoder();
   let program = /** @type {Program} */ (/** @type {unknown} */ (null)); // The running module, once it runs.
   let drawn = false;
-  let usable = false;
   let failed = false;
   let lastHash = location.hash.slice(1);
 
@@ -79,18 +74,17 @@
   }
 
   /** @type {[string, ...Value[]][]} */
-  const asked = []; // What was to be done before the rest of the program was there.
+  const asked = []; // Calls that came before the first frame.
 
   /** @type {NetsplitPage["call"]} */
   function call(name, ...values) {
-    const exported = program && program[/** @type {`_netsplit_${string}`} */ ("_" + name)];
-    if (!exported || failed) return undefined;
-    // The first frame may wait for a lesson.
-    if (!usable && name !== "netsplit_whole" && name !== "netsplit_fetched") {
+    if (failed) return undefined;
+    if (!drawn) {
       asked.push([name, ...values]);
-      if (drawn && name !== "netsplit_theme" && name !== "netsplit_motion") tellThatItComes();
       return undefined;
     }
+    const exported = program[/** @type {`_netsplit_${string}`} */ ("_" + name)];
+    if (!exported) return undefined;
     /** @type {number[]} */
     const held = [];
     const plain = values.map((value) => {
@@ -109,11 +103,7 @@
     }
   }
 
-  // A call that may open a run, and may have to wait for a family of it. `make` makes the call.
-  /** @type {NetsplitPage["prepared"]} */
-  const prepared = (values, make = () => call(...values)) =>
-    usable && netsplitPage.families ? netsplitPage.families.before(values, make) : Promise.resolve(make());
-  const arrive = (/** @type {[string, ...Value[]]} */ ...values) => prepared(values, () => netsplitPage.arriving(() => call(...values)));
+  const arrive = (/** @type {[string, ...Value[]]} */ ...values) => netsplitPage.arriving(() => call(...values));
 
   // ---- faults ----
 
@@ -202,12 +192,12 @@
       return;
     }
     const text = transfer.getData("text/plain");
-    if (text && !netsplitPage.follow?.(text)) arrive("netsplit_paste", text);
+    if (text && !(drawn && netsplitPage.follow?.(text))) arrive("netsplit_paste", text);
   }
 
   // ---- what the program may ask for ----
 
-  /** @type {Omit<NetsplitPage, keyof Lent>} */
+  /** @type {Omit<NetsplitPage, keyof Lent | keyof Shown>} */
   const ofPage = {
     words: "", // The table as text; empty in English.
     tr,
@@ -216,11 +206,6 @@
     setStatus(text) {
       if (byId("status").textContent !== text) byId("status").textContent = text;
     },
-    // The whole scene as text, for screen readers and keyboards: mirror.js makes elements of it.
-    setMirror(scene) {
-      netsplitPage.scene = scene;
-      if (netsplitPage.showMirror) netsplitPage.showMirror(scene);
-    },
     // The keyboard goes on to what comes after the picture, or back to what comes before it.
     leave(direction) {
       const after = [byId("lesson"), byId("mirror")].find((section) => !section.hidden);
@@ -228,28 +213,15 @@
       else if (after) (/** @type {HTMLElement | null} */ (after.querySelector("button, input")) || after).focus();
       else canvas.blur();
     },
-    // The lesson's step: lesson.js makes elements of it.
-    setLesson(elements) {
-      netsplitPage.lesson = elements;
-      netsplitPage.showLesson?.(elements);
-    },
-    // The gallery as JSON, empty while it isn't shown: gallery.js makes links of it.
-    setGallery(list) {
-      netsplitPage.gallery = list;
-      netsplitPage.showGallery?.(list);
-    },
-    // The text fields of this frame: fields.js lays elements over them.
-    setFields(fields) {
-      netsplitPage.fields = fields;
-      netsplitPage.showFields?.(fields);
-    },
+    // gallery.js replaces it, except in an embed.
+    setGallery() {},
     // Names, files and the bin of one's own scenarios. False where none are kept.
     manageOwn: () => netsplitPage.mine?.manage() ?? false,
     // What is to be remembered until the next visit. Where there is no storage, nothing is. The scenario that is open, and those of
     // one's own, have places of their own (web/base/own_scenarios.h).
     keep(name, text) {
       if (/^(place$|mine\/)/.test(name)) {
-        if (usable) netsplitPage.step?.(name, text); // What the page opens with has its address already.
+        if (drawn) netsplitPage.step?.(name, text); // What the page opens with has its address already.
         return;
       }
       try {
@@ -265,7 +237,6 @@
       }
     },
     setTitle(text) {
-      netsplitPage.families?.overtake(); // Another run has begun.
       netsplitPage.title = text;
       if (!netsplitPage.gallery) document.title = text;
     },
@@ -275,19 +246,9 @@
       byId("loading").hidden = true;
       performance.mark("netsplit-first-frame");
       drawn = true;
-      if (whole) netsplitPage.usable();
-      else loadRest();
-    },
-    early: [], // For tests: the slots of what was called before it was there.
-    // All of the program is there, and not only what the first view runs.
-    whole: () => whole,
-    // All of the program is in use from now on.
-    usable() {
-      if (usable || failed) return;
-      usable = true;
-      byId("rest").hidden = true;
       document.documentElement.dataset.ready = "true";
-      loadWhatElseIsOfUse();
+      const last = isEmbed ? window.parent !== window && "embed.js" : window.isSecureContext && navigator.serviceWorker && "offline.js";
+      if (last) load(`${last}?v=${version}`).catch((error) => console.error(error));
       for (const values of asked.splice(0)) arrive(...values);
       comeBack();
     },
@@ -309,7 +270,7 @@
       const hash = location.hash.slice(1);
       if (hash === lastHash) return;
       lastHash = hash;
-      prepared(["netsplit_hash", hash]);
+      call("netsplit_hash", hash);
     },
     // Another address: a step in the browser's history.
     goTo(address, state) {
@@ -328,8 +289,6 @@
     query: () => location.search.slice(1),
     // For embed.js and offline.js: calls an export, or reads the text that one answers with.
     call,
-    prepared,
-    parts: () => program, // For families.js.
     // Another script of the page, by its name.
     load: (name) => load(`${name}?v=${version}`),
     text: (name, ...values) => program.UTF8ToString(call(name, ...values)),
@@ -347,7 +306,7 @@
     if (failed) return;
     failed = true;
     byId("loading").hidden = true;
-    for (const id of /** @type {const} */ (["canvas", "pixels", "skip", "gallery", "lesson", "mirror", "rest"])) byId(id).hidden = true;
+    for (const id of /** @type {const} */ (["canvas", "pixels", "skip", "gallery", "lesson", "mirror"])) byId(id).hidden = true;
     byId("fallback-reason").textContent = reason;
     byId("fallback").hidden = false;
     netsplitPage.setStatus(reason);
@@ -376,92 +335,38 @@
   }
 
   const isEmbed = new URLSearchParams(location.search).get("embed") === "1";
-  const loadPart = (/** @type {string} */ name) => load(`${name}?v=${version}`).catch((error) => console.error(error));
-  function loadWhatElseIsOfUse() {
-    for (const name of ["fields.js", "lesson.js", "mirror.js"]) loadPart(name);
-    if (!isEmbed) loadPart("gallery.js");
-    const name = isEmbed ? window.parent !== window && "embed.js" : window.isSecureContext && navigator.serviceWorker && "offline.js";
-    if (name) loadPart(name);
-  }
 
-  // What the program may ask for as soon as somebody can touch it: what only a page can do, an address for what is opened, and a place
-  // where it is kept.
-  async function loadRestOfPage() {
-    const own = isEmbed ? [] : ["places.js", "mine.js"];
-    await Promise.all([load(`lend.js?v=${version}`), ...["families.js", ...own].map(loadPart)]);
+  async function loadScripts() {
+    const names = ["netsplit.js", "lend.js", "fields.js", "lesson.js", "mirror.js", ...isEmbed ? [] : ["gallery.js", "places.js", "mine.js"]];
+    await Promise.all(names.map(netsplitPage.load));
     await netsplitPage.mine?.ready;
   }
 
-  // A page that was opened as a file may load scripts only, so the zip for a class holds the program as one, in base64.
-  async function programOfFile() {
-    if (location.protocol !== "file:") return {};
-    await load("netsplit-wasm.js");
-    const bytes = (/** @type {string | undefined} */ text) => text && Uint8Array.from(atob(text), (c) => c.charCodeAt(0));
-    const familyBinary = (/** @type {string} */ name) => bytes(window.netsplitFamilies?.[name]);
-    return { wasmBinary: bytes(window.netsplitWasm), restBinary: bytes(window.netsplitRest), familyBinary };
-  }
-
-  // ---- the rest of the program ----
-
-  // Who asked for nothing in particular sees the first view before the rest of the program is there, but cannot touch it yet; a
-  // run that the address names may be of any kind.
-  const atOnce = location.protocol === "file:" || location.hash.length > 1 || /[?&](scenario|embed)=/.test(location.search);
-  let whole = false;
-  let missing = false; // It could not be loaded.
-
-  function tellOfRest(/** @type {string} */ text) {
-    byId("rest-text").textContent = text;
-    byId("rest-again").hidden = !missing;
-    byId("rest").hidden = false;
-  }
-  function tellThatItComes() {
-    if (!usable && !failed && !missing) tellOfRest(tr("Loading the rest of Netsplit …"));
-  }
-
-  async function loadRest() {
-    missing = false;
-    const slow = setTimeout(tellThatItComes, 2000);
-    try {
-      await Promise.all([program.loadRest?.(), loadRestOfPage()]);
-      whole = true; // The program notices before its next frame.
-    } catch (error) {
-      missing = true;
-      if (!failed) tellOfRest(trf("The rest of Netsplit could not be loaded ({}). The run goes on, but you need a connection to do more with it.", /** @type {Error} */ (error).message));
-    }
-    clearTimeout(slow);
-  }
-
-  // Whoever touches the picture before is told why nothing comes of it.
-  for (const kind of ["pointerdown", "pointermove", "mousedown", "mousemove", "touchstart", "touchmove", "wheel", "keydown", "keypress"]) {
-    addEventListener(kind, (event) => {
-      if (usable || failed || (event.target !== canvas && event.target !== document.body)) return;
-      event.stopImmediatePropagation();
-      if (drawn && !/move$/.test(kind)) tellThatItComes();
-    }, true);
-  }
-
-  async function loadAllForAddress() {
-    await loadRestOfPage();
-    const name = new URLSearchParams(location.search).get("scenario") ?? "";
-    await netsplitPage.families?.bring(location.hash.startsWith("#v1.") ? location.hash : netsplitPage.families.textOf(name));
-  }
-
-  async function run() {
-    program = await createNetsplit({
-      ...await programOfFile(),
-      atOnce,
+  /** @type {(module: WebAssembly.Module) => Promise<Program>} */
+  const instantiate = (module) => new Promise((done, failure) => {
+    createNetsplit({
       canvas,
       noInitialRun: true, // Left to itself, the runtime would keep quiet about what main throws.
-      locateFile: (/** @type {string} */ name) => `${name}?v=${version}`,
+      instantiateWasm(/** @type {WebAssembly.Imports} */ imports, /** @type {(instance: WebAssembly.Instance) => void} */ receive) {
+        WebAssembly.instantiate(module, imports).then(receive).catch(failure);
+        return {};
+      },
       print: (/** @type {string} */ text) => console.log(text),
       printErr: (/** @type {string} */ text) => console.error(text),
-      onMissing: (/** @type {string} */ what) => fallback(trf("Netsplit stopped: {}", what)),
-    });
-    // Of one part, where the tool that parts it was missing.
-    if (atOnce || !program.loadRest) await Promise.all([program.loadRest?.(), loadAllForAddress()]);
-    whole = atOnce || !program.loadRest;
-    const status = program.callMain([]);
-    if (status) fallback(trf("Netsplit could not start: it ended with status {}.", status));
+    }).then(done, failure);
+  });
+
+  // Following a link of the plain page would start the download again. So only the address changes, which main() reads.
+  function chooseLesson(/** @type {MouseEvent} */ event) {
+    const link = /** @type {HTMLElement} */ (event.target).closest("a");
+    if (!link || program || location.protocol === "file:" || event.ctrlKey || event.metaKey || event.shiftKey) return;
+    event.preventDefault();
+    const query = new URLSearchParams(location.search);
+    query.delete("scenario");
+    history.replaceState(history.state, "", link.search + `&${query}`.replace(/&$/, ""));
+    lastHash = "";
+    for (const other of byId("loading-lessons").querySelectorAll("a")) other.ariaCurrent = other === link ? "true" : null;
+    byId("loading-text").textContent = trf("Loading “{}” …", link.textContent);
   }
 
   async function start() {
@@ -469,8 +374,10 @@
     const lacking = whatIsMissing();
     if (lacking) return fallback(lacking);
     try {
-      await load(`netsplit.js?v=${version}`);
-      await run();
+      const [module] = await Promise.all([window.netsplitProgram, loadScripts()]);
+      program = await instantiate(module);
+      const status = program.callMain([]);
+      if (status) fallback(trf("Netsplit could not start: it ended with status {}.", status));
     } catch (error) {
       if (error === "unwind") return; // The loop has taken over from main.
       console.error(error);
@@ -531,7 +438,7 @@
     byId("editor").addEventListener(kind, (event) => event.stopPropagation());
     byId("lesson").addEventListener(kind, (event) => { if (event.target instanceof HTMLInputElement) event.stopPropagation(); });
   }
-  byId("rest-again").addEventListener("click", loadRest);
+  byId("loading-lessons").addEventListener("click", chooseLesson);
   byId("file").addEventListener("change", () => give([...byId("file").files ?? []]));
   addEventListener("dragover", (event) => event.preventDefault());
   addEventListener("drop", (event) => {

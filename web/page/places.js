@@ -42,7 +42,7 @@
   // A link that was pasted or dropped is followed like one that was clicked. False when the text is something else.
   netsplitPage.follow = (text) => {
     const link = /^\s*\S*#(v1\.[\w-]+)\s*$/.exec(text)?.[1];
-    if (link) netsplitPage.prepared(["netsplit_hash", link], () => call("netsplit_hash", link) && stepTo(`${addressOf("")}#${link}`));
+    if (link && call("netsplit_hash", link)) stepTo(`${addressOf("")}#${link}`);
     return Boolean(link);
   };
 

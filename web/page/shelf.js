@@ -27,7 +27,7 @@
 
   function open(/** @type {string} */ place) {
     dialog.close();
-    netsplitPage.prepared(["netsplit_named", place]);
+    call("netsplit_named", place);
   }
 
   /** @type {(name: HTMLElement, words: string, ...buttons: HTMLButtonElement[]) => HTMLLIElement} */

@@ -5,8 +5,6 @@
 const version = "@VERSION@";
 /** @type {Record<string, string>} */
 const files = {/*@FILES@*/}; // The hash of each: SHA-256 in hexadecimal.
-/** @type {Record<string, string>} */
-const later = {/*@LATER@*/}; // Kept once they were asked for.
 const worker = /** @type {ServiceWorkerGlobalScope} */ (/** @type {unknown} */ (self));
 const scope = new URL(worker.registration.scope);
 const mine = `netsplit ${scope.pathname} `; // Another copy of the page may be in another folder of this origin.
@@ -44,12 +42,7 @@ async function answer(request, path) {
     const cache = await caches.open(current);
     const kept = await cache.match(path);
     if (kept) return kept;
-    if (Object.hasOwn(later, path)) {
-      await keepOne(cache, path, later[path]);
-      const fresh = await cache.match(path);
-      if (fresh) return fresh;
-    }
-  } catch { /* What cannot be kept comes from the network each time. */ }
+  } catch { /* Without storage it comes from the network. */ }
   return fetch(request);
 }
 
@@ -62,6 +55,6 @@ worker.addEventListener("fetch", (event) => {
   if (event.request.method !== "GET" || address.origin !== scope.origin || !address.pathname.startsWith(scope.pathname)) return;
   const path = address.pathname.slice(scope.pathname.length) || "index.html";
   const wanted = address.searchParams.get("v");
-  if (!(Object.hasOwn(files, path) || Object.hasOwn(later, path)) || (wanted && wanted !== version)) return;
+  if (!Object.hasOwn(files, path) || (wanted && wanted !== version)) return;
   event.respondWith(answer(event.request, path));
 });

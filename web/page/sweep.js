@@ -1,4 +1,4 @@
-// The workers of a sweep. page.js loads this when the first one begins.
+// The workers of a sweep, which run the module that the page has compiled. lend.js loads this when the first sweep begins.
 "use strict";
 
 (() => {
@@ -32,14 +32,15 @@
     return hired;
   }
 
-  // The search for a cure has one sweep after the other. A new worker would have to load the program, and run it slowly until the
-  // browser has compiled it well, so one with nothing left to do takes the next share.
-  function begin(/** @type {SweepShare[]} */ shares) {
+  // The search for a cure has one sweep after the other. A new worker would have to set up its memory again, so one with nothing
+  // left to do takes the next share.
+  /** @type {(shares: SweepShare[], program: WebAssembly.Module) => void} */
+  function begin(shares, program) {
     if (workers.length !== shares.length || workers.some(({ busy }) => busy)) end();
     if (workers.length === 0) workers = shares.map((_, number) => hire(number));
     workers.forEach((each, number) => {
       each.busy = true;
-      each.worker.postMessage(shares[number]);
+      each.worker.postMessage({ ...shares[number], script: `netsplit.js?v=${version}`, program });
     });
   }
 

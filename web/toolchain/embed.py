@@ -2,7 +2,6 @@
 """Writes files into C++ sources.
 
     embed.py scenarios OUT.cpp ROOT FILE...      every scenarios/<topic>/<lesson>.json
-    embed.py abridged OUT.cpp ROOT FILE...       the same for the page, without the prose of lessons
     embed.py shaders OUT.h FILE...               every shaders/<name>.glsl
     embed.py bytes OUT.cpp HEADER NAMESPACE NAME=FILE...   binary files as arrays
     embed.py icons OUT.h NAMES.txt LUCIDE_CODEPOINTS.json OUT_CODEPOINTS.txt
@@ -49,67 +48,15 @@ def named_scenarios(root: str, files: list[str]) -> dict[str, str]:
     return {os.path.splitext(path)[0].replace(os.sep, "/"): text_of(os.path.join(root, path)) for path in paths}
 
 
-def scenario_table(texts: dict[str, str], kind: str, places: dict[str, str]) -> str:
-    """C++ for an array `all`. `places`: attributes of some of the texts."""
-    defined = "".join(f"{places.get(name, '')}constexpr char text_{number}[] =\n{text_literal(text, name)};\n"
+def scenarios(out: str, root: str, files: list[str]) -> None:
+    texts = named_scenarios(root, files)
+    defined = "".join(f"constexpr char text_{number}[] =\n{text_literal(text, name)};\n"
                       for number, (name, text) in enumerate(texts.items()))
     rows = "".join(f'    {{"{name}", {{text_{number}, sizeof text_{number} - 1}}}},\n' for number, name in enumerate(texts))
-    return f"namespace {{\n{defined}{kind} std::array<EmbeddedScenario, {len(texts)}> all{{{{\n{rows}}}}};\n}} // namespace\n"
-
-
-def write_scenarios(out: str, header: str, body: str) -> None:
-    write(out, f'// Generated from scenarios/; do not edit.\n#include "{header}"\n#include <array>\n\n'
-               f"namespace netsplit {{\n{body}\n"
+    write(out, '// Generated from scenarios/; do not edit.\n#include "scenarios_embedded.h"\n#include <array>\n\n'
+               f"namespace netsplit {{\nnamespace {{\n{defined}"
+               f"constexpr std::array<EmbeddedScenario, {len(texts)}> all{{{{\n{rows}}}}};\n}} // namespace\n\n"
                "std::span<const EmbeddedScenario> embedded_scenarios() { return all; }\n} // namespace netsplit\n")
-
-
-def scenarios(out: str, root: str, files: list[str]) -> None:
-    write_scenarios(out, "scenarios_embedded.h", scenario_table(named_scenarios(root, files), "constexpr", {}))
-
-
-# What the page opens with (web/app/open.cpp). The others come with the rest of its program: web/toolchain/split.py finds them.
-FIRST_SEEN = ("raft/steady_state",)
-# Fields of a lesson that only its reader needs. The gallery needs the others: what it teaches, which answers are right.
-PROSE = ("title", "text", "ask", "reply", "hint", "explain", "say", "done", "verdict")
-
-
-def without_prose(value: object) -> object:
-    if isinstance(value, list):
-        return [without_prose(item) for item in value]
-    if not isinstance(value, dict):
-        return value
-    # Names in braces stay: a measure that gives a word is allowed only where a lesson tells it.
-    return {key: "-" + "".join(re.findall(r"\{.*?\}", item)) if key in PROSE and isinstance(item, str) else without_prose(item)
-            for key, item in value.items()}
-
-
-def fnv1a(text: str) -> int:
-    """As in core/base/label.h."""
-    state = 0xCBF29CE484222325
-    for byte in text.encode():
-        state = (state ^ byte) * 0x100000001B3 & 0xFFFFFFFFFFFFFFFF
-    return state
-
-
-def abridged(out: str, root: str, files: list[str]) -> None:
-    texts = named_scenarios(root, files)
-    lacking = []
-    for name, text in texts.items():
-        try:
-            scenario = json.loads(text)
-        except ValueError:  # The gallery says what is wrong with it.
-            scenario = None
-        if name in FIRST_SEEN or not isinstance(scenario, dict) or "lesson" not in scenario:
-            lacking.append("0")
-            continue
-        scenario["lesson"] = without_prose(scenario["lesson"])
-        texts[name] = json.dumps(scenario, separators=(",", ":"), ensure_ascii=False)
-        lacking.append(f"{fnv1a(text):#x}u")
-    later = {name: '__attribute__((section("later"))) ' for name in texts if name not in FIRST_SEEN}
-    write_scenarios(out, "web/platform/browser/lessons.h", scenario_table(texts, "constinit", later) +
-                    "std::span<EmbeddedScenario> page::scenario_table() { return all; }\n"
-                    "std::span<std::uint64_t> page::lacking_texts() {\n"
-                    f'  static std::uint64_t hashes[] = {{{", ".join(lacking)}}};\n  return hashes;\n}}\n')
 
 
 def shaders(out: str, files: list[str]) -> None:
@@ -176,8 +123,6 @@ def main(arguments: list[str]) -> None:
     what, rest = arguments[0], arguments[1:]
     if what == "scenarios":
         scenarios(rest[0], rest[1], rest[2:])
-    elif what == "abridged":
-        abridged(rest[0], rest[1], rest[2:])
     elif what == "shaders":
         shaders(rest[0], rest[1:])
     elif what == "bytes":

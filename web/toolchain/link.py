@@ -5,7 +5,6 @@
 
 The same objects, libraries, scripts and flags give the same program, in any checkout. It is kept in
 ${XDG_CACHE_HOME:-~/.cache}/netsplit/links, the latest 24 of them; deleting that folder is safe.
-With -Wl,--print-map, what the map says of data is written beside the program.
 """
 import hashlib
 import os
@@ -45,13 +44,7 @@ def main(arguments: list[str]) -> int:
             shutil.copy(file, target.parent / file.name)
         os.utime(kept)
         return 0
-    if "-Wl,--print-map" in arguments:
-        made.append(target.with_suffix(".map"))
-        linked = subprocess.run(arguments, stdout=subprocess.PIPE, check=False)
-        made[-1].write_bytes(b"".join(linked.stdout.partition(b" DATA\n")[1:]))
-        status = linked.returncode
-    else:
-        status = subprocess.call(arguments)
+    status = subprocess.call(arguments)
     if status != 0 or not all(file.is_file() for file in made):
         return status
     being_kept = links / f"{kept.name}.{os.getpid()}"

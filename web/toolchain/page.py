@@ -1,11 +1,8 @@
 #!/usr/bin/env python3
-"""Lays out the page as a static folder: page.py PAGE_FOLDER CHECKOUT PROGRAM_FOLDER ESBUILD SCHEMA [NAME=LICENCE_FILE...]
+"""Lays out the page as a static folder: page.py PAGE_FOLDER CHECKOUT PROGRAM_FOLDER ESBUILD
 
-SCHEMA is `NODE;PROGRAM`, the command line program to ask for the schema of scenarios, or - for none.
-
-What a first visit loads is minified. The folder then holds the shell of web/page, netsplit.js and the two parts of its program,
-those of a sweep's workers, the editor, the scenarios with an index, all lessons in one file, the licences of what it is made
-of, and nothing else.
+The folder then holds the shell of web/page, netsplit.js and netsplit.wasm, the editor, the scenarios with an index and their schema,
+the licences, and nothing else. What every visit loads is minified.
 Addresses in index.html end in ?v=<hash of the content>, so that a cache never mixes two versions.
 """
 import hashlib
@@ -13,7 +10,6 @@ import json
 import os
 import subprocess
 import sys
-from pathlib import Path
 
 
 def read(path: str) -> bytes:
@@ -21,31 +17,8 @@ def read(path: str) -> bytes:
         return source.read()
 
 
-def licence(path: str) -> str:
-    """The licence in a file, or in the comment that opens a source."""
-    text = read(path).decode("utf-8")
-    if path.endswith(".h"):
-        lines = [line[2:].strip() for line in text.split("\n\n#")[0].splitlines() if line.startswith("//")]
-        text = "\n".join(lines[:24])
-    return text.strip()
-
-
-def schema(command: str) -> bytes:
-    """What `netsplit schema` prints, which must be JSON."""
-    node, netsplit = command.split(";")
-    printed = subprocess.run([node, "--no-experimental-fetch", netsplit, "schema"], capture_output=True,
-                             stdin=subprocess.DEVNULL, check=False)
-    if printed.returncode != 0:
-        sys.exit(f"`netsplit schema` failed with status {printed.returncode}: {printed.stderr.decode()}")
-    json.loads(printed.stdout)
-    return printed.stdout
-
-
-# Loaded and kept for use without a network only when a sweep begins.
-LATER = ("netsplit-worker.js", "netsplit-worker.wasm")
-
-MINIFIED = ("netsplit-worker.js", "netsplit.js", "page.js", "lend.js", "families.js", "places.js", "mine.js", "fields.js",
-            "gallery.js", "lesson.js", "mirror.js", "offline.js", "page.css")
+MINIFIED = ("loading.js", "netsplit.js", "page.js", "lend.js", "places.js", "mine.js", "fields.js", "gallery.js", "lesson.js",
+            "mirror.js", "offline.js", "page.css")
 
 
 def minified(esbuild: str, name: str, data: bytes) -> bytes:
@@ -56,31 +29,18 @@ def minified(esbuild: str, name: str, data: bytes) -> bytes:
     return made.stdout
 
 
-def users_of(parts: list[str], checkout: str) -> dict[str, list[str]]:
-    """For the family of each part, the built-in scenarios that have its roles."""
-    folder = Path(checkout, "scenarios")
-    texts = {path.relative_to(folder).with_suffix("").as_posix(): path.read_bytes() for path in sorted(folder.glob("*/*.json"))}
-    families = (part.removeprefix("netsplit-family-").removesuffix(".wasm") for part in parts)
-    return {family: [name for name, text in texts.items() if f'"{family}.'.encode() in text] for family in families}
-
-
-def main(page: str, checkout: str, program: str, esbuild: str, schema_command: str, *licences: str) -> None:
+def main(page: str, checkout: str, program: str, esbuild: str) -> None:
     shell = os.path.join(checkout, "web", "page")
     files = {name: read(os.path.join(program, name)) for name in ("netsplit.js", "netsplit.wasm")}
-    families = sorted(name for name in os.listdir(program) if name.startswith("netsplit-family-"))
-    for name in ("netsplit-rest.wasm", "editor.js", *families, *LATER):
+    for name in ("editor.js", "schema.json"):  # The empty page of the figures has neither.
         if os.path.exists(os.path.join(program, name)):
             files[name] = read(os.path.join(program, name))
     for name in sorted(os.listdir(shell)):
         if not name.endswith(".md"):
             files[name] = read(os.path.join(shell, name))
 
-    files["families.js"] = files["families.js"].replace(b"/*@USERS@*/", json.dumps(users_of(families, checkout))[1:-1].encode())
-    for name in (n for n in MINIFIED if n in files):
+    for name in MINIFIED:
         files[name] = minified(esbuild, name, files[name])
-
-    if schema_command != "-":
-        files["schema.json"] = schema(schema_command)
 
     words = os.path.join(checkout, "web", "words")
     for name in sorted(os.listdir(words)):
@@ -89,7 +49,6 @@ def main(page: str, checkout: str, program: str, esbuild: str, schema_command: s
 
     scenarios = os.path.join(checkout, "scenarios")
     index = []
-    lessons = {}
     for folder, _, names in sorted(os.walk(scenarios)):
         for name in sorted(names):
             path = os.path.relpath(os.path.join(folder, name), scenarios).replace(os.sep, "/")
@@ -99,18 +58,13 @@ def main(page: str, checkout: str, program: str, esbuild: str, schema_command: s
             if path.count("/") == 0:
                 continue
             try:
-                scenario = json.loads(files["scenarios/" + path])
-                title = scenario.get("title")
-                if "lesson" in scenario:
-                    lessons[path[:-len(".json")]] = files["scenarios/" + path].decode()
+                title = json.loads(files["scenarios/" + path]).get("title")
             except (ValueError, AttributeError):
                 title = None
             index.append({"name": path[:-len(".json")], "title": title if isinstance(title, str) else path})
     files["scenarios/index.json"] = json.dumps(index, indent=1, ensure_ascii=False).encode() + b"\n"
-    files["lessons.json"] = json.dumps(lessons).encode()  # In one piece, for who searches them.
-
-    parts = [f"{part.split('=', 1)[0]}\n{'=' * 72}\n{licence(part.split('=', 1)[1])}\n" for part in licences]
-    files["licenses.txt"] = ("Netsplit's page is built from these works of others.\n\n" + "\n\n".join(parts)).encode()
+    files["licenses.txt"] = b"\n\n".join(read(os.path.join(checkout, name)) for name in ("LICENSE", "THIRD_PARTY_NOTICES.txt"))
+    files["index.html"] = files["index.html"].replace(b"@BYTES@", b"%d" % len(files["netsplit.wasm"]))
 
     version = hashlib.sha256(b"".join(hashlib.sha256(files[n]).digest() for n in sorted(files))).hexdigest()[:12]
     for name in ("index.html", "course.html", "sw.js"):
@@ -118,9 +72,7 @@ def main(page: str, checkout: str, program: str, esbuild: str, schema_command: s
     # All that a page without a network is made of; pictures for a README are not.
     kept = {name: hashlib.sha256(data).hexdigest() for name, data in sorted(files.items())
             if name not in ("sw.js", "screenshot.png")}
-    later = {name: kept.pop(name) for name in LATER if name in kept}
-    for place, hashes in ((b"/*@FILES@*/", kept), (b"/*@LATER@*/", later)):
-        files["sw.js"] = files["sw.js"].replace(place, json.dumps(hashes)[1:-1].encode())
+    files["sw.js"] = files["sw.js"].replace(b"/*@FILES@*/", json.dumps(kept)[1:-1].encode())
 
     for folder, _, names in os.walk(page, topdown=False):
         for name in names:
@@ -139,6 +91,6 @@ def main(page: str, checkout: str, program: str, esbuild: str, schema_command: s
 
 
 if __name__ == "__main__":
-    if len(sys.argv) < 6:
+    if len(sys.argv) != 5:
         sys.exit(__doc__)
     main(*sys.argv[1:])

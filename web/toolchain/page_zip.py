@@ -2,10 +2,9 @@
 """Packs the page for people without internet: page_zip.py PAGE_FOLDER OUT.zip
 
 The same page gives the same bytes. In the zip is one folder, netsplit/, with a note on how to open it, and with the program
-and the lessons as a script too, because a page that was opened as a file may load nothing else.
+as a script too, because a page that was opened as a file may load nothing else.
 """
 import base64
-import json
 import os
 import sys
 import zipfile
@@ -29,14 +28,7 @@ def main(page: str, out: str) -> None:
             path = os.path.join(folder, name)
             with open(path, "rb") as source:
                 files[os.path.relpath(path, page).replace(os.sep, "/")] = source.read()
-    script = ""
-    for name, part in (("netsplitWasm", "netsplit.wasm"), ("netsplitRest", "netsplit-rest.wasm")):
-        if part in files:
-            script += f'window.{name} = "{base64.b64encode(files[part]).decode()}";\n'
-    families = {name: base64.b64encode(data).decode() for name, data in files.items() if name.startswith("netsplit-family-")}
-    script += f"window.netsplitFamilies = {json.dumps(families, sort_keys=True)};\n"
-    script += f'window.netsplitLessons = {files["lessons.json"].decode()};\n'
-    files["netsplit-wasm.js"] = script.encode()
+    files["netsplit-wasm.js"] = b'window.netsplitWasm = "%s";\n' % base64.b64encode(files["netsplit.wasm"])
     with zipfile.ZipFile(out + ".new", "w", zipfile.ZIP_DEFLATED, compresslevel=9) as packed:
         for name in sorted(files):
             entry = zipfile.ZipInfo("netsplit/" + name, (2000, 1, 1, 0, 0, 0))

@@ -18,7 +18,6 @@
 #include "web/base/raster/raster.h"
 #include "web/base/widgets/text_fields.h"
 #include "web/base/words.h"
-#include "web/platform/browser/lessons.h"
 #include "web/platform/browser/page.h"
 
 namespace netsplit {
@@ -47,8 +46,6 @@ struct Program {
   void (*paint)(int width, int height, ImU32 ground) = paint_by_card;
   TwoFingers fingers;
   bool context_lost = false;
-  bool announced = false;
-  bool usable = false;        ///< all of the program is there
   bool theme_chosen = false;  ///< by the address: the system's preference doesn't matter then
   int frames = 0;
 };
@@ -115,25 +112,15 @@ void draw() {
 
 /// Once an animation frame; draws only when something changes.
 void one_frame() {
-  if (program->app->waits_for_first_run()) return;
   const double began = seconds();
-  const bool comes = !program->usable && program->announced && !program->context_lost && page::whole();
-  if (comes) program->app->show("gallery");
   take_events();
-  if (program->context_lost || (!comes && !program->app->wants_frame(began))) return;
-  if (program->usable) program->paint = page::lacks_graphics_card() ? paint_by_processor : paint_by_card;
+  if (program->context_lost || !program->app->wants_frame(began)) return;
   draw();
   page::count_frame(++program->frames, (seconds() - began) * 1e3);
-  if (!program->announced) page::ready();
-  program->announced = true;
-  if (comes) {
-    program->usable = true;
-    page::usable();  // Whatever waited for this comes after the gallery, and over it.
-  }
-  if (!program->usable) return;
   page::show_fields(take_placed_fields(), program->app->text_scale());
   page::show_gallery(program->app->probe("gallery"));
   if (const auto link = program->app->link_to_keep()) page::keep_run(*link);
+  if (program->frames == 1) page::ready();
 }
 
 /// The app keeps faults in its parts apart. What fails beside them ends the program.
@@ -174,10 +161,8 @@ void open_what_the_address_says() {
     app.open_link(fragment);
   } else if (!name.empty()) {
     app.open_named(name);
-  } else if (page::whole()) {
-    app.open_start();
   } else {
-    app.open_first();
+    app.open_start();
   }
 }
 
@@ -228,19 +213,6 @@ EMSCRIPTEN_KEEPALIVE int netsplit_hash(const char* text) {
 EMSCRIPTEN_KEEPALIVE int netsplit_named(const char* name) {
   bool opened = false;
   obey([&] { opened = program->app->open_named(name); });
-  return opened ? 1 : 0;
-}
-EMSCRIPTEN_KEEPALIVE int netsplit_whole(const char* scenario, const char* text) {
-  return netsplit::page::make_whole(scenario, text) ? 1 : 0;
-}
-EMSCRIPTEN_KEEPALIVE int netsplit_fetched(const char* scenario, const char* trouble) {
-  bool opened = false;
-  obey([&] {
-    if (*trouble)
-      program->app->lesson_missing(scenario, trouble);
-    else
-      opened = program->app->lesson_came(scenario);
-  });
   return opened ? 1 : 0;
 }
 EMSCRIPTEN_KEEPALIVE void netsplit_start() {
@@ -340,7 +312,7 @@ int main() {
                                      .autoplay = netsplit::page::query_field("autoplay") == "1"};
   netsplit::take_words(netsplit::page::words());
   netsplit::use_platform_fields(true);
-  program->usable = netsplit::page::whole();
+  if (netsplit::page::lacks_graphics_card()) program->paint = netsplit::paint_by_processor;
   program->app = std::make_unique<netsplit::App>(program->platform, options);
   program->app->do_guarded(netsplit::open_what_the_address_says);
   netsplit::page::install_probe();

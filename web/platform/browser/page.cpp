@@ -10,19 +10,14 @@
 
 #include "web/app/mirror.h"
 #include "web/base/own_scenarios.h"
-#include "web/platform/browser/lessons.h"
 
 // EM_JS bodies are JavaScript: the formatter must not touch them.
 // clang-format off
 EM_JS(void, page_ready, (), { netsplitPage.ready(); });
-EM_JS(int, page_whole, (), { return netsplitPage.whole() ? 1 : 0; });
 EM_JS(int, page_lacks_graphics_card, (), { return netsplitPage.lacksGraphicsCard() ? 1 : 0; });
 EM_JS(void, page_show_pixels, (const void* pixels, int width, int height), {
   netsplitPage.showPixels(new ImageData(new Uint8ClampedArray(HEAPU8.buffer, pixels, 4 * width * height), width));
 });
-EM_JS(void, page_usable, (), { netsplitPage.usable(); });
-EM_JS(void, page_need_all, (), { if (Module["needRest"]) Module["needRest"]("a text of the rest"); });
-EM_JS(void, page_fetch_lesson, (const char* scenario), { netsplitPage.fetchLesson(UTF8ToString(scenario)); });
 EM_JS(void, page_count_frame, (int frames, double milliseconds), {
   netsplitPage.frames = frames;
   netsplitPage.frameMilliseconds = milliseconds;
@@ -159,10 +154,8 @@ const char* kind_of_file(std::string_view name) {
 }  // namespace
 
 void ready() { page_ready(); }
-bool whole() { return page_whole() != 0; }
 bool lacks_graphics_card() { return page_lacks_graphics_card() != 0; }
 void show_pixels(const void* pixels, int width, int height) { page_show_pixels(pixels, width, height); }
-void usable() { page_usable(); }
 void count_frame(int frames, double milliseconds) { page_count_frame(frames, milliseconds); }
 void keep_run(const std::string& link) { page_keep_run(link.c_str()); }
 void begin_anew(const std::string& reason) { page_begin_anew(reason.c_str()); }
@@ -247,9 +240,6 @@ bool BrowserPlatform::leave(int direction) {
   page_leave(direction);
   return true;
 }
-void BrowserPlatform::need_all() { page_need_all(); }
-bool BrowserPlatform::is_abridged(std::string_view scenario) const { return page::is_abridged(scenario); }
-void BrowserPlatform::fetch_lesson(const std::string& scenario) { page_fetch_lesson(scenario.c_str()); }
 std::optional<std::string> BrowserPlatform::attempt(const std::function<void()>& work) {
   Attempt attempt{this, &work, {}};
   char* trapped = page_attempt(&attempt);

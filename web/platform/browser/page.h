@@ -9,13 +9,9 @@ namespace netsplit::page {
 
 /// The first frame is on the canvas.
 void ready();
-/// The rest of the program is there, too; until then only what the first view runs may be called.
-bool whole();
-/// All of the program is in use from now on, and what waited for it comes.
-void usable();
-/// The browser only emulates one. REQUIRES: whole().
+/// The browser only emulates one.
 bool lacks_graphics_card();
-/// Shows this frame, in device pixels of red, green, blue and alpha, in place of the canvas from now on. REQUIRES: whole().
+/// Shows this frame, in device pixels of red, green, blue and alpha, in place of the canvas from now on.
 void show_pixels(const void* pixels, int width, int height);
 /// How many frames were drawn so far (a paused page draws none), and the milliseconds that the last one took.
 void count_frame(int frames, double milliseconds);
@@ -65,9 +61,6 @@ class BrowserPlatform final : public Platform {
   void begin_sweep(const std::vector<SweepShare>& shares) override;
   void end_sweep() override;
   bool leave(int direction) override;
-  void need_all() override;
-  bool is_abridged(std::string_view scenario) const override;
-  void fetch_lesson(const std::string& scenario) override;
   std::optional<std::string> attempt(const std::function<void()>& work) override;
 };
 

@@ -63,8 +63,8 @@ Expected<std::string> play(const Request& request) {
 }  // namespace netsplit::search
 
 /// The report, which begins with a brace, or a line that says what is wrong. Valid until the next call.
-extern "C" EMSCRIPTEN_KEEPALIVE const char* run_to_end(const char* what, const char* seed, const char* until,
-                                                       const char* mutation, const char* settings) {
+extern "C" EMSCRIPTEN_KEEPALIVE const char* netsplit_run_to_end(const char* what, const char* seed, const char* until,
+                                                                const char* mutation, const char* settings) {
   using namespace netsplit;
   static std::string answer;
   const auto request = search::read_request(what, seed, until, mutation, settings);

@@ -1,5 +1,5 @@
-// The program of a sweep's worker: it runs trials, one after the other, and knows nothing of pictures. worker.js, which
-// becomes its first lines, speaks with the page.
+// What a sweep's worker calls in its instance of the page's module: it runs trials one after the other. main() never runs there.
+// web/page/netsplit-worker.js is the caller.
 #include <emscripten.h>
 
 #include <memory>
@@ -28,7 +28,7 @@ using netsplit::search::work;
 
 /// Takes the header of a shard, of which the trials before `from` are done. What is wrong with it, in a line; empty when
 /// nothing is. Valid until the next call.
-EMSCRIPTEN_KEEPALIVE const char* sweep_begin(const char* header, double from) {
+EMSCRIPTEN_KEEPALIVE const char* netsplit_sweep_begin(const char* header, double from) {
   auto read = netsplit::search::read_header(header);
   if (const auto* error = std::get_if<netsplit::InputError>(&read)) return (answer = error->line()).c_str();
   work = std::make_unique<netsplit::search::Work>(std::get<netsplit::search::SweepHeader>(std::move(read)),
@@ -37,7 +37,7 @@ EMSCRIPTEN_KEEPALIVE const char* sweep_begin(const char* header, double from) {
 }
 
 /// The line of the next trial; empty when there is none. Valid until the next call.
-EMSCRIPTEN_KEEPALIVE const char* sweep_next() {
+EMSCRIPTEN_KEEPALIVE const char* netsplit_sweep_next() {
   const auto& header = work->header;
   if (work->next >= header.plan.trials_of(header.shard)) return "";
   const auto result = work->runner.run(header.plan.trial_at(header.shard, work->next++));

@@ -25,12 +25,10 @@ std::span<const EmbeddedScenario> embedded_scenarios();
   # The list is a file, so that a scenario removed also rebuilds this.
   string(JOIN "\n" list ${files})
   file(CONFIGURE OUTPUT "${folder}/files.txt" CONTENT "${list}\n" @ONLY)
-  foreach(form scenarios abridged)
-    add_custom_command(OUTPUT "${folder}/${form}.cpp"
-      COMMAND "${Python3_EXECUTABLE}" "${NETSPLIT_EMBED}" ${form} "${folder}/${form}.cpp" "${PROJECT_SOURCE_DIR}/scenarios"
-        ${files}
-      DEPENDS "${NETSPLIT_EMBED}" "${folder}/files.txt" ${files} VERBATIM)
-  endforeach()
+  add_custom_command(OUTPUT "${folder}/scenarios.cpp"
+    COMMAND "${Python3_EXECUTABLE}" "${NETSPLIT_EMBED}" scenarios "${folder}/scenarios.cpp" "${PROJECT_SOURCE_DIR}/scenarios"
+      ${files}
+    DEPENDS "${NETSPLIT_EMBED}" "${folder}/files.txt" ${files} VERBATIM)
   add_library(${target} STATIC "${folder}/scenarios.cpp")
   target_include_directories(${target} PUBLIC "${folder}")
 endfunction()

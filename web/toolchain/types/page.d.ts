@@ -123,7 +123,7 @@ interface HostState {
   answers: { step: number; given: string; right: boolean }[];
 }
 
-/** What a sweep's worker is told: web/platform/worker/worker.js. */
+/** What a sweep's worker is told: web/page/netsplit-worker.js. */
 interface SweepShare {
   header: string;
   from: number;
@@ -137,24 +137,15 @@ interface OpenEditor {
   runs(text: string): void;
 }
 
-/** What families.js offers. A text is that of a scenario, a link, or the name of a built-in scenario. */
-interface Families {
-  /** Those that the text has and that are not there yet. Not for links. */
-  lacking(text: string): string[];
-  /** The text for a name as it stands in an address. */
-  textOf(name: string): string;
-  bring(text: string): Promise<void>;
-  bringAll(): Promise<void>;
-  /** Calls `open` when the families are there that this call of an export needs; at once if they are. */
-  before(call: [string, ...Value[]], open: () => unknown): Promise<unknown>;
-  /** What waits for a family is not opened after all. */
-  overtake(): void;
+/** What mirror.js, lesson.js and fields.js add: each makes elements of what the picture shows. */
+interface Shown {
+  setMirror(scene: Scene): void;
+  setLesson(elements: LessonElement[]): void;
+  setFields(fields: PictureField[]): void;
 }
 
-/** What lend.js adds. The program asks for none of it before it is usable. */
+/** What lend.js adds. */
 interface Lent {
-  opens(name: string, ...values: Value[]): Promise<boolean>;
-  fetchLesson(scenario: string): Promise<void>;
   copyText(text: string): Promise<void>;
   edit(name: string, text: string, quiet?: boolean): boolean;
   followText(name: string, text: string, open: boolean): void;
@@ -171,24 +162,18 @@ interface Lent {
   endSweep(): void;
 }
 
-interface NetsplitPage extends Lent {
+interface NetsplitPage extends Lent, Shown {
   words: string;
   tr(english: string): string;
   trf(english: string, ...values: unknown[]): string;
   setStatus(text: string): void;
-  setMirror(scene: Scene): void;
   leave(direction: number): void;
-  setLesson(elements: LessonElement[]): void;
   setGallery(list: string): void;
-  setFields(fields: PictureField[]): void;
   manageOwn(): boolean;
   keep(name: string, text: string): void;
   kept(name: string): string;
   setTitle(text: string): void;
   ready(): void;
-  early: (string | symbol)[];
-  whole(): boolean;
-  usable(): void;
   run: string;
   edited: { name: string; text: string } | null;
   editor: OpenEditor | null;
@@ -198,9 +183,6 @@ interface NetsplitPage extends Lent {
   setHash(fragment: string): void;
   readHash(): void;
   goTo(address: string, state: unknown): void;
-  prepared(call: [string, ...Value[]], make?: () => unknown): Promise<unknown>;
-  parts(): Program;
-  families?: Families;
   arriving(open: () => void): void;
   hash(): string;
   baseUrl(): string;
@@ -215,8 +197,6 @@ interface NetsplitPage extends Lent {
   // What was told last.
   scene?: Scene;
   gallery?: string;
-  lesson?: LessonElement[];
-  fields?: PictureField[];
   title?: string;
   arrives?: boolean;
   shares?: SweepShare[] | null;
@@ -225,10 +205,6 @@ interface NetsplitPage extends Lent {
   probe?: { (what: "host"): HostState; (what: string): any };
 
   // From other scripts.
-  showMirror?(scene: Scene): void; // mirror.js
-  showLesson?(elements: LessonElement[]): void; // lesson.js
-  showGallery?(list: string): void; // gallery.js
-  showFields?(fields: PictureField[]): void; // fields.js
   showShelf?(): void; // shelf.js
   mine?: Mine; // mine.js
   film?: {
@@ -236,7 +212,7 @@ interface NetsplitPage extends Lent {
     frame(share: number, x: number, y: number, width: number, height: number): void;
     end(keep: boolean): void;
   }; // export.js
-  sweeps?: { begin(shares: SweepShare[]): void; end(): void }; // sweep.js
+  sweeps?: { begin(shares: SweepShare[], program: WebAssembly.Module): void; end(): void }; // sweep.js
   follow?(text: string): boolean; // places.js
   step?(name: string, text: string): void;
   keptHere?(name: string): string;
@@ -267,12 +243,10 @@ interface ElementsOfPage {
   "gallery-found": HTMLElement;
   "gallery-list": HTMLElement;
   lesson: HTMLElement;
-  "lesson-coming": HTMLElement;
   loading: HTMLElement;
+  "loading-lessons": HTMLElement;
+  "loading-text": HTMLElement;
   mirror: HTMLElement;
-  rest: HTMLElement;
-  "rest-again": HTMLElement;
-  "rest-text": HTMLElement;
   skip: HTMLElement;
   status: HTMLElement;
   update: HTMLElement;
@@ -302,10 +276,8 @@ declare module "*.css" {
 
 interface Window {
   netsplitPage: NetsplitPage;
-  /** The program's two parts in base64, where the page was opened as a file. */
-  netsplitWasm?: string;
-  netsplitRest?: string;
-  netsplitFamilies?: Record<string, string>;
-  /** There, too: what lessons.json has. */
-  netsplitLessons?: Record<string, string>;
+  /** The compiled program, from loading.js. */
+  netsplitProgram: Promise<WebAssembly.Module>;
+  /** The program in base64, where the page was opened as a file. */
+  netsplitWasm: string;
 }

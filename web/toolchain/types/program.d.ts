@@ -1,29 +1,19 @@
-// What Emscripten lends to the scripts of web/platform, which become a part of what it writes.
+// What netsplit.js, which Emscripten writes, offers to the page and to workers.
 
 /** An address in the program's memory. */
 type Address = number;
 
-declare const Module: Record<string, any>;
-declare function readyPromiseReject(reason: unknown): void;
-declare function UTF8ToString(text: Address): string;
-declare function allocateUTF8(text: string): Address;
-declare function _free(memory: Address): void;
-declare function _sweep_begin(header: Address, from: number): Address;
-declare function _sweep_next(): Address;
-declare function _run_to_end(what: Address, seed: Address, until: Address, mutation: Address, settings: Address): Address;
-
-/** The program of the page, as it runs. */
+/** An instance of the program. */
 interface Program {
   HEAPU8: Uint8Array;
   UTF8ToString(text: Address | undefined): string;
+  allocateUTF8(text: string): Address;
   callMain(words: string[]): number;
-  /** Missing where the program is of one part. */
-  loadRest?(): Promise<void>;
-  /** The families that are parts of their own, and not there yet. */
-  familiesApart?(): string[];
-  loadFamily?(family: string): Promise<void>;
   _malloc(bytes: number): Address;
   _free(memory: Address): void;
+  _netsplit_sweep_begin(header: Address, from: number): Address;
+  _netsplit_sweep_next(): Address;
+  _netsplit_run_to_end(...texts: Address[]): Address;
   [exported: `_netsplit_${string}`]: ((...values: number[]) => number | undefined) | undefined;
 }
 declare function createNetsplit(options: object): Promise<Program>;

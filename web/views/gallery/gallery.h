@@ -30,12 +30,6 @@ class Gallery {
   void refresh() {
     if (stale_) read();
   }
-  /// The same at once, when built-in scenarios have changed. What is typed and shown stays.
-  void read_again() {
-    entries_.clear();
-    if (kept_) read();
-  }
-  bool searches() const { return !query_.empty(); }
   /// What was read so far.
   std::span<const GalleryEntry> entries() const { return entries_; }
   /// Clears `open` when it is closed. Without motion no picture plays.

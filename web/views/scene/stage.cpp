@@ -85,8 +85,7 @@ void Stage::Scene::refresh(const StageContext& context) {
   camera.set_pane(overlay.picture, layout.box);
 }
 
-// Not inlined, as the next one: the first part of the program does without them.
-[[gnu::noinline]] void Stage::Scene::follow_logs(const StageContext& context, float aspect) {
+void Stage::Scene::follow_logs(const StageContext& context, float aspect) {
   if (!shelves) shelves = std::make_unique<Shelves>();
   shelves->follow(context.timeline.world(), layout, standings);
   if (shelves->most() <= logs) return;
@@ -96,7 +95,7 @@ void Stage::Scene::refresh(const StageContext& context) {
 }
 
 /// A shelf hides the links that pass under it.
-[[gnu::noinline]] void Stage::Scene::point_at_logs(const StageContext& context, bool inside) {
+void Stage::Scene::point_at_logs(const StageContext& context, bool inside) {
   shelves->place(context.ui.theme, layout, camera);
   const Point pointer = point(ImGui::GetIO().MousePos);
   const bool on_shelf = inside && shelves->node_at(pointer) != kNobody;

@@ -13,9 +13,6 @@ class PalettePanel {
  public:
   /// With nothing typed and the first line chosen.
   void begin() { *this = PalettePanel(true); }
-  bool searches() const { return !typed_.empty(); }
-  /// What was found is found anew in the next frame.
-  void find_again() { texts_.clear(); }
   /// Clears `open` when it is closed, or something was chosen.
   void draw(const PanelContext& context, std::span<const Action> actions, std::span<const GalleryEntry> scenarios,
             bool& open);

@@ -60,8 +60,8 @@ void draw_about(const PanelContext& context, bool& open) {
   ImGui::PopStyleVar();
   heading(context.ui, tr("Made with"));
   paragraph(context.ui, context.fonts().regular12, context.colours().muted,
-            tr("Dear ImGui, SDL, zlib, LibYAML, nlohmann/json, fmt and Boost.PFR, the fonts Inter and JetBrains Mono, "
-               "and icons by Lucide. Their licences come with the program."));
+            tr("Dear ImGui, ImPlot, SDL, md4c, zlib, LibYAML, nlohmann/json, fmt and CodeMirror, the fonts "
+               "Inter and JetBrains Mono, and icons by Lucide. Their licences come with the program."));
   end_sheet();
 }
 

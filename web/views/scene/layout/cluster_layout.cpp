@@ -113,8 +113,7 @@ Block machine_block(std::span<const LayoutNode> nodes, const ClusterParts& parts
 
 }  // namespace
 
-[[gnu::noinline]] Layout lay_out_cluster(std::span<const LayoutNode> nodes, std::string_view machine, float aspect,
-                                         bool shelved) {
+Layout lay_out_cluster(std::span<const LayoutNode> nodes, std::string_view machine, float aspect, bool shelved) {
   const ClusterParts parts = cluster_parts(nodes, machine);
   const bool wide = aspect > 1.25f;
   const Berth berth = berth_for(parts.machines, wide, shelved);

@@ -214,7 +214,7 @@ void Tenants::paint_machine(const Picture& p, ImDrawList& list, const Machine& m
   }
 }
 
-[[gnu::noinline]] void Tenants::paint(const Picture& p, Painter& under, ImDrawList& list) {
+void Tenants::paint(const Picture& p, Painter& under, ImDrawList& list) {
   mark_loop(p, under);
   under.queue(list);
   const auto seen = [&](const Machine& m) { return m.shape.box.size().y >= 5 && m.shape.box.overlaps(p.pane); };
@@ -227,7 +227,7 @@ void Tenants::paint_machine(const Picture& p, ImDrawList& list, const Machine& m
   over_.queue(list);
 }
 
-[[gnu::noinline]] void Tenants::paint_key(const Picture& p, ImDrawList& list) const {
+void Tenants::paint_key(const Picture& p, ImDrawList& list) const {
   if (legend_.size().y <= 0) return;
   if (!p.camera.fitted())
     list.AddRectFilled({p.pane.min.x, legend_.min.y}, px(p.pane.max), faded(p.colours().background, 0.9f));
@@ -260,7 +260,7 @@ void Tenants::paint_machine(const Picture& p, ImDrawList& list, const Machine& m
   state(tr("Terminating"), Tone::waiting, true);
 }
 
-[[gnu::noinline]] void Tenants::paint_tip(const Picture& p) const {
+void Tenants::paint_tip(const Picture& p) const {
   if (!pointed_) return;
   const Machine& m = machines_[pointed_->machine];
   const Ui& ui = p.context.ui;

@@ -6,7 +6,6 @@
 
 #include "web/views/scene/paint/tips.h"
 
-// Nothing here is inlined: the first part of the program does without it.
 namespace netsplit {
 namespace {
 
@@ -46,8 +45,8 @@ TenantShape tenant_shape(const Box& room, std::size_t tenants) {
   return s;
 }
 
-[[gnu::noinline]] Tenants::Tenants(const Console& console) : console_(console) {}
-[[gnu::noinline]] Tenants::~Tenants() = default;
+Tenants::Tenants(const Console& console) : console_(console) {}
+Tenants::~Tenants() = default;
 
 void Tenants::look_at(const World& world, Machine& machine) {
   for (const std::size_t group : machine.groups) --groups_[group].tenants;
@@ -64,8 +63,7 @@ void Tenants::look_at(const World& world, Machine& machine) {
   }
 }
 
-[[gnu::noinline]] void Tenants::follow(const StageContext& context, const Layout& layout, const Standings& standings,
-                                       Box& clear) {
+void Tenants::follow(const StageContext& context, const Layout& layout, const Standings& standings, Box& clear) {
   const World& world = context.timeline.world();
   for (; machines_.size() > layout.shelves.size(); machines_.pop_back())
     for (const std::size_t group : machines_.back().groups) --groups_[group].tenants;
@@ -110,7 +108,7 @@ std::optional<Tenants::Spot> Tenants::spot_at(Point at, float slack) const {
   return std::nullopt;
 }
 
-[[gnu::noinline]] void Tenants::place(const Layout& layout, const Camera& camera, bool pointing, Pick& hovered) {
+void Tenants::place(const Layout& layout, const Camera& camera, bool pointing, Pick& hovered) {
   for (std::size_t i = 0; i < machines_.size(); ++i) {
     const Box& room = layout.shelves[i].box;
     const bool known = machines_[i].node == node_id(layout.shelves[i].node);
@@ -125,7 +123,7 @@ std::optional<Tenants::Spot> Tenants::spot_at(Point at, float slack) const {
   pointed_anew_ = std::exchange(pointed_, spot) != spot;
 }
 
-[[gnu::noinline]] bool Tenants::click(const StageContext& context, const Pick& on) const {
+bool Tenants::click(const StageContext& context, const Pick& on) const {
   if (on.kind == Pick::Kind::packet) return false;
   const std::optional<Spot> spot = spot_at(point(ImGui::GetIO().MousePos), context.ui.touch ? 12 : 0);
   if (!spot) return false;
@@ -135,7 +133,7 @@ std::optional<Tenants::Spot> Tenants::spot_at(Point at, float slack) const {
   return true;
 }
 
-[[gnu::noinline]] void Tenants::add_boxes(std::vector<Box>& taken) const {
+void Tenants::add_boxes(std::vector<Box>& taken) const {
   for (const Machine& m : machines_) taken.push_back(m.shape.box);
   if (legend_.size().y > 0) taken.push_back(legend_);
 }

@@ -1,0 +1,59 @@
+// A worker with its own instance of the page's program. Its first message has `script`, the address of netsplit.js, and `program`: the
+// module that the page has compiled, or the address of netsplit.wasm.
+//
+// For a sweep it is told { header, from }, and answers with { lines, done } about ten times a second, or with { failed }; once done, it
+// may be told the next share. The page ends it by terminating it, so every message holds whole lines.
+//
+// The npm package asks for one run instead: { run: [what, seed, until, mutation, settings] }, and hears { report } or { failed }.
+"use strict";
+
+const everyMilliseconds = 100;
+/** @type {Promise<Program> | null} */
+let starting = null;
+
+/** @type {(script: string, program: WebAssembly.Module | string) => Promise<Program>} */
+async function start(script, program) {
+  importScripts(script);
+  const source = typeof program === "string" ? { locateFile: () => program } : {
+    instantiateWasm: (/** @type {WebAssembly.Imports} */ imports, /** @type {(instance: WebAssembly.Instance) => void} */ receive) => {
+      WebAssembly.instantiate(program, imports).then(receive).catch(fail);
+      return {};
+    },
+  };
+  return await createNetsplit({ ...source, noInitialRun: true, printErr: console.warn, onAbort: fail });
+}
+
+function fail(/** @type {unknown} */ why) {
+  postMessage({ failed: String(why) });
+}
+
+function runTrials(/** @type {Program} */ program) {
+  const lines = [];
+  let done = false;
+  for (const end = performance.now() + everyMilliseconds; !done && performance.now() < end;) {
+    const line = program.UTF8ToString(program._netsplit_sweep_next());
+    if (line) lines.push(line);
+    else done = true;
+  }
+  postMessage({ lines: lines.join("\n"), done });
+  if (!done) setTimeout(() => runTrials(program));
+}
+
+/** @type {(program: Program, task: { header: string, from: number } | { run: string[] }) => void} */
+function begin(program, task) {
+  if ("run" in task) {
+    const answer = program.UTF8ToString(program._netsplit_run_to_end(...task.run.map((text) => program.allocateUTF8(text))));
+    return postMessage(answer.startsWith("{") ? { report: answer } : { failed: answer });
+  }
+  const header = program.allocateUTF8(task.header);
+  const wrong = program.UTF8ToString(program._netsplit_sweep_begin(header, task.from));
+  program._free(header);
+  if (wrong) fail(wrong);
+  else runTrials(program);
+}
+
+addEventListener("message", ({ data }) => {
+  starting ??= start(data.script, data.program);
+  // Outside the promise, so that a trap reaches the page as the worker's `error` event.
+  starting.then((program) => setTimeout(() => begin(program, data)), fail);
+});
