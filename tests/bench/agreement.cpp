@@ -29,12 +29,16 @@ void bench_agreement(const Options& options, Report& report) {
     for (const std::string_view family : {"paxos", "view_stamped", "zab", "epaxos", "pbft", "hotstuff"}) {
       double raft = 0;
       double other = 0;
-      for (int turn = 0; turn < 3; ++turn) {
+      for (int turn = 0; turn < options.rounds(3); ++turn) {
         raft = std::max(raft, operations_a_second("raft.server", rate, operations));
         other = std::max(other, operations_a_second(fmt::format("{}.server", family), rate, operations));
       }
       const std::string name = fmt::format("{} / raft, {} requests/s, half of them reads", family, rate);
-      report.at_least("agreement", name, other / raft, "", family == "paxos" ? 0.5 : 0);
+      const std::string peer = "Raft: " + figure_text(raft, "operations/s");
+      if (family == "paxos")
+        report.at_least("agreement", name, other / raft, "", 0.5, peer);
+      else
+        report.add("agreement", name, other / raft, "", peer);
     }
 }
 

@@ -6,66 +6,28 @@
 #include <string>
 #include <vector>
 
+#include "tests/bench/report.h"
+
 // What the groups of the benchmark share. Times are of the processor, so that a busy machine disturbs less.
 namespace netsplit::bench {
 
 struct Options {
-  bool quick = false;  ///< a tenth of the work: for continuous integration
-  std::string only;    ///< of `growth` and `kafka`, the lines with these words
+  bool quick = false;   ///< a tenth of the work
+  bool record = false;  ///< for the README's table: the full sizes, in a run of a few minutes
+  std::string only;     ///< of `growth` and `kafka`, the lines with these words
+
+  /// How often to repeat a measurement that a full run repeats so often.
+  int rounds(int full) const { return quick || record ? std::min(full, 2) : full; }
 };
 
-class Report {
- public:
-  enum class Bound { at_least, at_most, exactly };
-  struct Line {
-    std::string group;
-    std::string name;
-    double value = 0;
-    std::string unit;
-    double target = 0;  ///< 0: none
-    Bound bound = Bound::at_least;
-    bool met() const {
-      switch (bound) {
-        case Bound::at_least: return target == 0 || value >= target;
-        case Bound::at_most: return target == 0 || value <= target;
-        case Bound::exactly: return value == target;
-      }
-      return false;
-    }
-  };
+/// The limits that several targets come from.
+inline constexpr const char* kRealTime = "real time: 1";
+inline constexpr const char* kOneFrame = "a frame at 60 Hz: 16.7 ms";
+inline constexpr const char* kConstantCost = "constant cost: 1";
+inline constexpr const char* kLinearCost = "linear cost: 10";
 
-  void add(std::string group, std::string name, double value, std::string unit) {
-    lines_.push_back({std::move(group), std::move(name), value, std::move(unit), 0, Bound::at_least});
-    print(lines_.back());
-  }
-  void at_least(std::string group, std::string name, double value, std::string unit, double target) {
-    lines_.push_back({std::move(group), std::move(name), value, std::move(unit), target, Bound::at_least});
-    print(lines_.back());
-  }
-  void at_most(std::string group, std::string name, double value, std::string unit, double target) {
-    lines_.push_back({std::move(group), std::move(name), value, std::move(unit), target, Bound::at_most});
-    print(lines_.back());
-  }
-  /// A count that doesn't depend on the machine.
-  void exactly(std::string group, std::string name, double value, std::string unit, double target) {
-    lines_.push_back({std::move(group), std::move(name), value, std::move(unit), target, Bound::exactly});
-    print(lines_.back());
-  }
-  /// A measured figure beside the published one.
-  void compare(const std::string& group, const std::string& name, double measured, double expected, double tolerance,
-               const std::string& unit) {
-    add(group, name + ": expected", expected, unit);
-    add(group, name + ": measured", measured, unit);
-    at_most(group, name + ": off by", std::abs(measured - expected), unit, tolerance);
-  }
-  const std::vector<Line>& lines() const { return lines_; }
-  bool quiet = false;
-
- private:
-  void print(const Line& line) const;
-  std::vector<Line> lines_;
-};
-
+/// "AMD EPYC, 2 cores; g++ 12.2, assertions off"
+std::string machine_and_build();
 double cpu_seconds();
 /// Three times at least, and until half a second has gone by: an engine of WebAssembly compiles well only what has run for
 /// a while.
@@ -82,10 +44,8 @@ double best_milliseconds(Work work) {
   }
   return best;
 }
-/// Resident memory of this program; 0 where that can't be read.
+/// Resident memory of this program; 0 where that can't be read. A run's memory is what this grows by, in a new process.
 double resident_mib();
-/// The same before a run whose memory is to be measured.
-double baseline_mib();
 
 /// Runs `work(n)` several times and returns the most that it did in a second: the least disturbed of them.
 template <class Work>

@@ -93,7 +93,8 @@ void bench_transactions(bool lists, const Options& options, Report& report) {
   const double few = milliseconds(checkers::serial_transactions({.lists = lists, .transactions = many / 10}, 4));
   const double all = milliseconds(checkers::serial_transactions({.lists = lists, .transactions = many}, 4));
   report.at_most("checkers", std::to_string(many) + of, all, "ms", static_cast<double>(many) / 50);
-  report.at_most("checkers", std::to_string(many) + of + " / ten times a tenth", all / few / 10, "", 2);
+  report.at_most("checkers", std::to_string(many) + of + " / ten times a tenth", all / few / 10, "", 2,
+                 "linear cost: 1");
 }
 
 /// From what the watch has gathered to the verdict on what the server promised.
@@ -133,6 +134,7 @@ void bench_streams(const Options& options, Report& report) {
 }  // namespace
 
 void bench_checkers(const Options& options, Report& report) {
+  const std::string porcupine = "Porcupine*: three times the target";
   std::vector<History> registers;
   for (std::uint64_t seed = 0; seed < 102; ++seed)
     registers.push_back(checkers::random_history({.model = "cas_register",
@@ -142,13 +144,16 @@ void bench_checkers(const Options& options, Report& report) {
                                                   .unknown_in = 5,
                                                   .wrong_in = seed % 3 == 0 ? 80u : 0u},
                                                  seed));
-  report.at_most("checkers", "102 registers of 80 operations, a fifth unknown", milliseconds(registers), "ms", 128);
+  report.at_most("checkers", "102 registers of 80 operations, a fifth unknown", milliseconds(registers), "ms", 128,
+                 porcupine);
   const RandomHistory kv{.model = "kv", .processes = 6, .calls = 170, .values = 50, .unknown_in = 1'000'000};
-  report.at_most("checkers", "1,700 operations, 6 at once on each of 10 keys", milliseconds(one(kv, 10, 1)), "ms", 54);
+  report.at_most("checkers", "1,700 operations, 6 at once on each of 10 keys", milliseconds(one(kv, 10, 1)), "ms", 54,
+                 porcupine);
   RandomHistory wrong = kv;
   wrong.calls = 200;
   wrong.wrong_in = 400;
-  report.at_most("checkers", "2,000 operations, some answers wrong", milliseconds(one(wrong, 10, 2)), "ms", 7);
+  report.at_most("checkers", "2,000 operations, some answers wrong", milliseconds(one(wrong, 10, 2)), "ms", 7,
+                 porcupine);
   RandomHistory crowd = kv;
   crowd.processes = 25;
   report.add("checkers", "1,700 operations, 25 at once on each of 10 keys", milliseconds(one(crowd, 10, 1)), "ms");
@@ -156,7 +161,7 @@ void bench_checkers(const Options& options, Report& report) {
   const RandomHistory many{.model = "kv", .processes = 5, .calls = 100, .values = 20, .unknown_in = 200};
   report.at_most("checkers", "100 operations on each of " + std::to_string(keys) + " keys",
                  milliseconds(one(many, keys, 3)), "ms", static_cast<double>(keys));
-  bench_levels(options, report);
+  if (!options.record) bench_levels(options, report);
   for (const bool lists : {true, false}) bench_transactions(lists, options, report);
   bench_database(options, report);
   bench_streams(options, report);

@@ -27,7 +27,7 @@ void bench_ranges(const std::string& name, const std::string& workload, bool tel
     return cpu_seconds() - start;
   };
   const double idle = cpu_until(10s);
-  if (tells_idle) report.at_least("cockroach", "1,000 idle ranges on 9 nodes", 10 / idle, "virtual s/s", 20);
+  if (tells_idle) report.at_least("cockroach", "1,000 idle ranges on 9 nodes", 10 / idle, "virtual s/s", 20, kRealTime);
   const int seconds = options.quick ? 1 : 10;
   const std::uint64_t idle_steps = run.world().steps();
   const double busy = cpu_until(10s + seconds * 1s);
@@ -40,21 +40,25 @@ void bench_ranges(const std::string& name, const std::string& workload, bool tel
   const double judging = cpu_seconds() - before_verdict;
   const double best = best_milliseconds(judge);
   const auto committed = static_cast<double>(run.operations(Outcome::ok));
-  report.at_least("cockroach", "with 10,000 " + name + " a second", seconds / (busy + judging), "virtual s/s", 1);
-  report.at_least("cockroach", "committed", committed / seconds, "a virtual s", 9'500);
-  report.add("cockroach", "events", static_cast<double>(run.world().steps() - idle_steps) / committed, "a transaction");
-  report.add("cockroach", "the verdict, in fresh memory", judging * 1000, "ms");
-  report.at_most("cockroach", "the verdict, at best", holds ? best : 1e9, "ms", 20.0 * seconds);
-  report.exactly("cockroach", "claims broken", static_cast<double>(run.world().violations().size()), "", 0);
+  report.at_least("cockroach", "with 10,000 " + name + " a second", seconds / (busy + judging), "virtual s/s", 1,
+                  kRealTime);
+  report.at_least("cockroach", name + ": committed", committed / seconds, "a virtual s", 9'500, "offered: 10,000");
+  report.add("cockroach", name + ": events", static_cast<double>(run.world().steps() - idle_steps) / committed,
+             "a transaction");
+  report.add("cockroach", name + ": the verdict, in fresh memory", judging * 1000, "ms");
+  report.at_most("cockroach", name + ": the verdict, at best", holds ? best : 1e9, "ms", 20.0 * seconds);
+  report.exactly("cockroach", name + ": claims broken", static_cast<double>(run.world().violations().size()), "", 0);
 }
 
 }  // namespace
 
 void bench_cockroach(const Options& options, Report& report) {
-  bench_ranges("transfers", R"("reads": 0)", true, options, report);
-  bench_ranges("transfers by two updates", R"("reads": 0, "update": "add")", false, options, report);
-  bench_ranges("updates of one row", R"("workload": "steps", "steps": [{"do": "add", "number": 1}])", false, options,
-               report);
+  const auto measure = [&](const char* name, const char* workload, bool tells_idle) {
+    report.in_new_process([&](Report& part) { bench_ranges(name, workload, tells_idle, options, part); });
+  };
+  measure("transfers", R"("reads": 0)", true);
+  measure("transfers by two updates", R"("reads": 0, "update": "add")", false);
+  measure("updates of one row", R"("workload": "steps", "steps": [{"do": "add", "number": 1}])", false);
 }
 
 }  // namespace netsplit::bench

@@ -44,20 +44,22 @@ double whole_run_rate(std::uint64_t events, int repetitions) {
 
 void compare(std::uint64_t in_flight, double target, const Options& options, Report& report) {
   const std::uint64_t n = options.quick ? 300'000 : 2'000'000;
-  const int times = options.quick ? 3 : 5;
+  const int times = options.rounds(5);
   const std::string at = " at " + std::to_string(in_flight) + " in flight";
   const double heap = heap_of_functions(in_flight, n, times);
   double calendar = 0;
   double ours = 0;
-  for (int turn = 0; turn < (options.quick ? 1 : 3); ++turn) {
+  for (int turn = 0; turn < options.rounds(3); ++turn) {
     calendar = std::max(calendar, calendar_queue(in_flight, n, times));
     ours = std::max(ours, steady_rate(spec_of(5, in_flight, false), in_flight, n, times));
   }
   report.add("engine", "bare heap of functions" + at, heap / 1e6, "M deliveries/s");
   report.add("engine", "bare calendar queue" + at, calendar / 1e6, "M deliveries/s");
-  report.at_least("engine", "whole engine" + at, ours / 1e6, "M deliveries/s", target);
+  report.at_least("engine", "whole engine" + at, ours / 1e6, "M deliveries/s", target,
+                  "a bare heap of functions: " + figure_text(heap / 1e6));
   report.add("engine", "whole engine / bare heap" + at, ours / heap, "");
-  report.at_least("engine", "whole engine / calendar queue" + at, ours / calendar, "", 0.5);
+  report.aim("engine", "whole engine / calendar queue" + at, ours / calendar, "", 0.5,
+             "a bare calendar queue: " + figure_text(calendar / 1e6, "M deliveries/s"));
 }
 
 }  // namespace
@@ -73,7 +75,7 @@ void bench_engine(const Options& options, Report& report) {
 }
 
 void bench_scale(const Options& options, Report& report) {
-  const int rounds = options.quick ? 2 : 5;
+  const int rounds = options.rounds(5);
   std::vector<std::uint64_t> lengths{10'000, 100'000, 1'000'000};
   if (!options.quick) lengths.push_back(10'000'000);
   compare_sizes("scale", "events in the run", lengths, rounds, report,

@@ -54,7 +54,7 @@ void bench_explore(const Options& options, Report& report) {
   const bool threads = true;
 #endif
   // The ratio of two best times needs more rounds than a time does.
-  for (int round = 0; round < 7; ++round) {
+  for (int round = 0; round < options.rounds(7); ++round) {
     const Explored one = explore(text, set, 1);
     if (alone.seconds == 0 || one.seconds < alone.seconds) alone = one;
     if (!threads) continue;
@@ -68,16 +68,22 @@ void bench_explore(const Options& options, Report& report) {
   if (threads)
     report.exactly("explore", name + ", distinct states, 2 threads", static_cast<double>(together.counts.distinct), "",
                    states);
-  report.at_most("explore", name, alone.seconds, "s", 8);
-  report.at_most("explore", name + ", memory for states", static_cast<double>(alone.bytes) / (1 << 20), "MiB", 400);
+  const auto tlc = [&](const char* figure) { return options.quick ? "" : std::string("TLC*: ") + figure; };
+  report.at_most("explore", name, alone.seconds, "s", 8, tlc("36 s"));
+  report.at_most("explore", name + ", memory for states", static_cast<double>(alone.bytes) / (1 << 20), "MiB", 400,
+                 tlc("3.1 GB"));
   report.add("explore", name + ", generated", static_cast<double>(alone.counts.generated) / alone.seconds, "states/s");
-  if (threads) report.at_least("explore", name + ", 2 threads / 1", alone.seconds / together.seconds, "", 1.9);
+  if (threads)
+    report.at_least("explore", name + ", 2 threads / 1", alone.seconds / together.seconds, "", 1.9, "threads: 2");
   BareSearch bare;
-  const double bare_seconds = 1 / best_rate(1, 3, [&](std::uint64_t) { bare = bare_two_phase(participants); });
+  const double bare_seconds =
+      1 / best_rate(1, options.rounds(3), [&](std::uint64_t) { bare = bare_two_phase(participants); });
   report.exactly("explore", "bare search, distinct states", static_cast<double>(bare.states), "", states);
-  report.at_most("explore", "time / that of the bare search", alone.seconds / bare_seconds, "", 2);
+  report.at_most("explore", "time / that of the bare search", alone.seconds / bare_seconds, "", 2,
+                 "a search written for this model: " + figure_text(bare_seconds, "s"));
   report.at_most("explore", "memory / that of the bare search",
-                 static_cast<double>(alone.bytes) / static_cast<double>(bare.bytes), "", 2);
+                 static_cast<double>(alone.bytes) / static_cast<double>(bare.bytes), "", 2,
+                 "a search written for this model: " + figure_text(static_cast<double>(bare.bytes) / (1 << 20), "MiB"));
 
   const std::string raft = R"({"version": 1, "nodes": [{"name": "s1..s3", "role": "raft.server",
       "config": {"prevote": false, "check_quorum": false}, "disk": {"sync": "1ms"}}]})";
@@ -85,12 +91,12 @@ void bench_explore(const Options& options, Report& report) {
   bounded.faults.timeout = 3;
   bounded.states = options.quick ? 300'000 : 3'000'000;
   Explored best;
-  for (int round = 0; round < 3; ++round) {
+  for (int round = 0; round < (options.record ? 1 : 3); ++round) {
     const Explored one = explore(raft, bounded, 1);
     if (best.seconds == 0 || one.seconds < best.seconds) best = one;
   }
   report.at_least("explore", "3-server Raft, generated", static_cast<double>(best.counts.generated) / best.seconds,
-                  "states/s", 1e6);
+                  "states/s", 1e6, "TLC* on models of Raft: 70,000 to 130,000");
 }
 
 }  // namespace netsplit::bench

@@ -40,7 +40,7 @@ void bench_growth(const Options& options, Report& report) {
   for (const Family* family : families())
     for (const test::Growth& growth : test::growth_of(name_of(*family))) {
       if (growth.name.find(options.only) == std::string::npos) continue;
-      report.at_most("growth", growth.name, growth_of_cost(growth, options.quick ? 1 : 7), "times", 12);
+      report.at_most("growth", growth.name, growth_of_cost(growth, options.quick ? 1 : 7), "times", 12, kLinearCost);
     }
 }
 

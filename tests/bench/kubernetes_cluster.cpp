@@ -43,7 +43,7 @@ void run_until_rolled_out(World& world) {
 void bench_kubernetes(const Options& options, Report& report) {
   const int nodes = options.quick ? 100 : 1000;
   const std::string name = fmt::format("{} nodes, {} pods: ", nodes, nodes * 30);
-  const double before = baseline_mib();
+  const double before = resident_mib();
   double start = cpu_seconds();
   World world(large_cluster(nodes).spec);
   run_until_rolled_out(world);

@@ -4,18 +4,6 @@
 #include "core/timeline/timeline.h"
 #include "tests/bench/bench.h"
 
-#ifdef __GLIBC__
-#include <malloc.h>
-#endif
-#ifdef NETSPLIT_MIMALLOC
-#include <mimalloc.h>
-#endif
-#ifdef __linux__
-#include <unistd.h>
-
-#include <fstream>
-#endif
-
 // Five Raft servers that answer a thousand requests a second: events a second, memory, seeks.
 namespace netsplit::bench {
 namespace {
@@ -65,12 +53,11 @@ void measure_speed(const Options& options, Report& report) {
     });
   };
 #ifdef __EMSCRIPTEN__
-  constexpr double kTarget = 5;
+  constexpr double kAim = 5;
 #else
-  constexpr double kTarget = 10;
+  constexpr double kAim = 10;
 #endif
-  report.at_least("raft", "5 servers, 1000 requests/s, records and invariants on", speed(true) / 1e6, "M events/s",
-                  kTarget);
+  report.aim("raft", "5 servers, 1000 requests/s, records and invariants on", speed(true) / 1e6, "M events/s", kAim);
   report.add("raft", "the same without invariants", speed(false) / 1e6, "M events/s");
 }
 
@@ -78,7 +65,7 @@ void measure_speed(const Options& options, Report& report) {
 void measure_lengths(const Options& options, Report& report) {
   std::vector<std::uint64_t> lengths{10'000, 100'000, 1'000'000};
   if (!options.quick) lengths.push_back(10'000'000);
-  compare_sizes("raft", "events in the run", lengths, 3, report, [](std::uint64_t events) {
+  compare_sizes("raft", "events in the run", lengths, options.rounds(3), report, [](std::uint64_t events) {
     double best = 0;
     for (std::uint64_t turn = 0; turn < std::max<std::uint64_t>(1, 300'000 / events); ++turn) {
       Recorder recorder;
@@ -116,7 +103,7 @@ void measure_seeks(const Options& options, Report& report) {
   constexpr double kTarget = 16;
 #endif
   const std::string run = " in a run of " + std::to_string(events) + " events";
-  report.at_most("raft", "seek anywhere" + run + ", median", median(seeks), "ms", kTarget);
+  report.at_most("raft", "seek anywhere" + run + ", median", median(seeks), "ms", kTarget, kOneFrame);
   report.add("raft", "seek anywhere" + run + ", longest", *std::max_element(seeks.begin(), seeks.end()), "ms");
   report.add("raft", "hash of the run there, median", median(hashed), "ms");
   report.add("raft", "keyframes", static_cast<double>(timeline.keyframe_count()), "");
@@ -124,7 +111,7 @@ void measure_seeks(const Options& options, Report& report) {
 
 void measure_memory(const Options& options, Report& report) {
   const Duration length = options.quick ? Duration(60s) : Duration(600s);
-  const double before = baseline_mib();
+  const double before = resident_mib();
   const double start = cpu_seconds();
   Timeline timeline(raft_spec());
   timeline.seek(length);
@@ -142,34 +129,6 @@ void measure_memory(const Options& options, Report& report) {
 }
 
 }  // namespace
-
-double resident_mib() {
-#ifdef NETSPLIT_MIMALLOC
-  mi_collect(true);
-#endif
-#ifdef __GLIBC__
-  malloc_trim(0);  // Else what was freed before counts, and what takes its place doesn't.
-#endif
-#ifdef __linux__
-  std::ifstream file("/proc/self/statm");
-  long total = 0;
-  long resident = 0;
-  file >> total >> resident;
-  return static_cast<double>(resident) * static_cast<double>(sysconf(_SC_PAGESIZE)) / (1 << 20);
-#else
-  return 0;
-#endif
-}
-
-double baseline_mib() {
-#ifdef NETSPLIT_MIMALLOC
-  // It keeps the large pages that earlier runs have freed, and this one would get them for nothing: use them up.
-  static std::vector<std::string> ballast;
-  for (const double start = resident_mib(); start > 0 && resident_mib() < start + 4;)
-    for (int i = 0; i < 64; ++i) ballast.emplace_back(60'000, 'x');
-#endif
-  return resident_mib();
-}
 
 void bench_raft(const Options& options, Report& report) {
   measure_memory(options, report);

@@ -75,13 +75,11 @@ void large_ring(const Options& options, Report& report) {
   const int seconds = options.quick ? 5 : 30;
   world.run_until(2s + std::chrono::seconds(seconds));
   const double took = cpu_seconds() - start;
-  report.at_least("rings", "1000 nodes with gossip", seconds / took, "virtual s/s", 1);
+  report.at_least("rings", "1000 nodes with gossip", seconds / took, "virtual s/s", 1, kRealTime);
   report.add("rings", "their events", static_cast<double>(world.events() - before) / seconds, "/virtual s");
 }
 
-}  // namespace
-
-void bench_rings(const Options& options, Report& report) {
+void published_figures(const Options& options, Report& report) {
   staleness(options, report);
   report.compare("rings", "a majority of 3 nodes that are up 99 %", dynamo::availability(3, 0.99), 0.999702, 1e-6, "");
   report.compare("rings", "a majority of 5 nodes that are up 99 %", dynamo::availability(5, 0.99), 0.99999015, 1e-8,
@@ -89,6 +87,12 @@ void bench_rings(const Options& options, Report& report) {
   report.compare("rings", "spread of load, 100 points each", 100 * ring_spread(100), 10, 2, "%");
   report.compare("rings", "spread of load, 1000 points each", 100 * ring_spread(1000), 3.2, 0.6, "%");
   gossip(options, report);
+}
+
+}  // namespace
+
+void bench_rings(const Options& options, Report& report) {
+  if (!options.record) published_figures(options, report);
   repair(options, report);
   large_ring(options, report);
 }

@@ -49,10 +49,11 @@ void bench_services(const Options& options, Report& report) {
   constexpr double kTarget = 20;
 #endif
   report.at_least("services", "100 services, 10,000 requests/s through 3 of them", median(rates), "virtual s/s",
-                  kTarget);
+                  kTarget, kRealTime);
   report.add("services", "their events", events / took / 1e6, "M events/s");
   report.add("services", "events of a request", events / (5 * stretches * kRequestsASecond), "");
-  report.at_most("services", "cost of a request at the end / at the beginning", rates.front() / rates.back(), "", 1.2);
+  report.at_most("services", "cost of a request at the end / at the beginning", rates.front() / rates.back(), "", 1.2,
+                 kConstantCost);
 }
 
 }  // namespace netsplit::bench

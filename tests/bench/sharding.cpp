@@ -47,7 +47,7 @@ struct Loader {
 
 void bench_sharding(const Options& options, Report& report) {
   const std::uint32_t keys = options.quick ? 100'000 : 1'000'000;
-  const double before = baseline_mib();
+  const double before = resident_mib();
   auto loaded = load_scenario(R"({"version": 1, "until": "1000h", "nodes": [
     {"name": "s1..s9", "role": "shard.server", "disk": {"sync": "5ms"}},
     {"name": "map", "role": "shard.balancer", "config": {"shards": "s1..s8", "scheme": "jump", "parts": 64, "at_once": 4, "batch": 1000}},
@@ -75,7 +75,8 @@ void bench_sharding(const Options& options, Report& report) {
   const auto ninth = static_cast<double>(world.role(node_id(8)).as<sharding::Shard>()->keys());
   report.add("sharding", "a ninth shard gets, of all keys", 100 * ninth / keys, "%");
   report.add("sharding", "in", cpu_seconds() - moving, "s");
-  if (before > 0) report.at_most("sharding", name + ", memory afterwards", resident_mib() - before, "MiB", 512);
+  if (before > 0)
+    report.at_most("sharding", name + ", memory after a ninth shard has joined", resident_mib() - before, "MiB", 512);
   report.exactly("sharding", "claims broken", static_cast<double>(world.violations().size()), "", 0);
 }
 

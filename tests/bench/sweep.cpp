@@ -40,12 +40,14 @@ void compare_jobs(std::string_view scenario, std::uint64_t seeds, const Options&
   while (jobs.back() * 2 <= cores) jobs.push_back(jobs.back() * 2);
   // In turns, so that what disturbs one disturbs all.
   std::vector<double> best(jobs.size());
-  for (int round = 0; round < 3; ++round)
+  for (int round = 0; round < options.rounds(3); ++round)
     for (std::size_t i = 0; i < jobs.size(); ++i) best[i] = std::max(best[i], runs_a_second(header, jobs[i]));
   for (std::size_t i = 0; i < jobs.size(); ++i) {
     const std::string name = std::string(scenario) + ", " + std::to_string(jobs[i]) + " jobs";
     report.add("sweep", name, best[i], "runs/s");
-    if (i > 0) report.at_least("sweep", name + " / 1", best[i] / best[0], "", 0.75 * jobs[i]);
+    if (i > 0)
+      report.at_least("sweep", name + " / 1", best[i] / best[0], "", 0.75 * jobs[i],
+                      "one job: " + figure_text(best[0], "runs/s"));
   }
 }
 

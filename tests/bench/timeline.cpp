@@ -42,13 +42,14 @@ void bench_timeline(const Options& options, Report& report) {
     timeline.step_back();
     steps.push_back((cpu_seconds() - start) * 1e3);
   }
-  report.at_most("timeline", "seek anywhere in 10^6 events, 1000 in flight, median", median(seeks), "ms", 16);
-  report.at_most("timeline", "step one event back, median", median(steps), "ms", 16);
+  report.at_most("timeline", "seek anywhere in 10^6 events, 1000 in flight, median", median(seeks), "ms", 16,
+                 kOneFrame);
+  report.at_most("timeline", "step one event back, median", median(steps), "ms", 16, kOneFrame);
   report.add("timeline", "keyframes", static_cast<double>(timeline.keyframe_count()), "");
   for (const char* name : {"perfetto", "otlp", "shiviz"}) {
     const FormatEntry& format = *find_export_format(name);
     report.at_most("timeline", std::string("export of ten times as long an overload as ") + name,
-                   10 * cost_of_export(format, 2s) / cost_of_export(format, 200ms), "times", 12);
+                   10 * cost_of_export(format, 2s) / cost_of_export(format, 200ms), "times", 12, kLinearCost);
   }
 }
 
