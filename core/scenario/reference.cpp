@@ -11,12 +11,11 @@
 #include "core/scenario/fields/read_fields.h"
 #include "core/scenario/fields/scenario_fields.h"
 #include "core/scenario/properties.h"
+#include "core/scenario/reference_writer.h"
 #include "core/text/plain_text.h"
 
 namespace netsplit {
 namespace {
-
-constexpr std::string_view kHead = "| field | what | default | meaning |\n| --- | --- | --- | --- |\n";
 
 std::string code(std::string_view text) { return fmt::format("`{}`", text); }
 std::string words_of(std::span<const std::string_view> words) {
@@ -33,14 +32,19 @@ std::string distribution_text(const Distribution& d) {
   return "a distribution";
 }
 
-/// Writes a row of a table for each field, and the rows of what lies inside below it.
+/// The parts of the format that have headings of their own.
+struct ReferenceSections {
+  std::string aside_kind;  ///< An object that comes up in many places, such as "measure".
+  std::vector<ReferenceRow> aside;
+  std::vector<std::pair<std::string_view, std::vector<ReferenceRow>>> commands;  ///< by verb
+};
+
+/// Makes a row of each field that it visits.
 class ReferenceRows final : public Fields {
  public:
-  explicit ReferenceRows(std::string prefix = {}) : prefix_(std::move(prefix)) {}
+  explicit ReferenceRows(ReferenceSections& sections) : sections_(sections) {}
 
-  std::string rows;
-  std::string commands;  ///< rows of each verb, under its heading
-  std::string asides;    ///< the kind that comes up in many places, under its heading
+  std::vector<ReferenceRow> rows;
 
   void duration(std::string_view n, Duration& v, Duration lo, Duration hi, std::string_view doc) override {
     row(n, fmt::format("duration, {} to {}", format_duration(lo), format_duration(hi)), code(format_duration(v)), doc);
@@ -68,11 +72,11 @@ class ReferenceRows final : public Fields {
   void required(std::string_view n) override { required_.push_back(n); }
   void object(std::string_view n, const Visit& members, std::string_view doc) override {
     row(n, "object", "", doc);
-    inside(fmt::format("{}{}.", prefix_, n), members);
+    inside(".", members);
   }
   void list(std::string_view n, std::size_t longest, const Visit& item, std::string_view doc) override {
     row(n, fmt::format("array of objects, up to {}", longest), "", doc);
-    inside(fmt::format("{}{}[].", prefix_, n), item);
+    inside("[].", item);
   }
   void whole(std::string_view n, std::uint64_t& v, std::uint64_t lo, std::uint64_t hi, std::string_view doc) override {
     const bool needed = std::find(required_.begin(), required_.end(), n) != required_.end();
@@ -91,12 +95,13 @@ class ReferenceRows final : public Fields {
   void word(std::string_view n, std::string&, std::span<const std::string_view> words, std::string_view doc) override {
     row(n, words_of(words), "", doc);
   }
-  void aside(std::string_view kind, const Visit& members, std::string_view doc) override {
-    row("\xe2\x80\xa6", fmt::format("a {}", kind), "", doc);
-    if (!asides.empty()) return;
-    ReferenceRows inner;
+  void aside(std::string_view kind, const Visit& members, std::string_view) override {
+    has_aside_ = true;
+    if (!sections_.aside_kind.empty()) return;
+    sections_.aside_kind = kind;
+    ReferenceRows inner(sections_);
     members(inner);
-    asides = fmt::format("\n### A {}\n\n{}{}", kind, kHead, inner.rows);
+    sections_.aside = std::move(inner.rows);
   }
   void moment(std::string_view n, std::optional<Time>&, std::string_view doc) override { row(n, "moment", "", doc); }
   void amount(std::string_view n, std::optional<Amount>&, std::optional<Amount::Unit>, std::string_view doc) override {
@@ -124,71 +129,107 @@ class ReferenceRows final : public Fields {
     required_.push_back("do");
     row("do", words_of(command_verbs()), "", "What happens; see below.");
     for (const std::string_view verb : command_verbs()) {
-      ReferenceRows fields;
+      ReferenceRows fields(sections_);
       CommandDraft draft;
       command_fields(fields, draft, verb);
       more(fields, verb);
-      commands += fmt::format("\n#### `\"do\": \"{}\"`\n\n{}\n", verb, command_doc(verb));
-      if (!fields.rows.empty()) commands += fmt::format("\n{}{}", kHead, fields.rows);
+      sections_.commands.emplace_back(verb, std::move(fields.rows));
     }
   }
 
  private:
   void row(std::string_view name, std::string_view what, std::string_view standard, std::string_view doc) {
     const bool needed = std::find(required_.begin(), required_.end(), name) != required_.end();
-    rows += fmt::format("| `{}{}` | {} | {} | {} |\n", prefix_, name, what, needed ? "**required**" : standard, doc);
+    rows.push_back({.name = std::string(name),
+                    .cells = {std::string(what), std::string(needed ? "**required**" : standard), std::string(doc)},
+                    .required = needed});
   }
-  void inside(std::string prefix, const Visit& members) {
-    ReferenceRows inner(std::move(prefix));
+  /// Gives the last row its members.
+  void inside(std::string_view separator, const Visit& members) {
+    ReferenceRows inner(sections_);
     members(inner);
-    rows += inner.rows;
-    commands += inner.commands;
-    if (asides.empty()) asides = inner.asides;
+    ReferenceRow& parent = rows.back();
+    parent.separator = separator;
+    parent.members = std::move(inner.rows);
+    if (inner.has_aside_)
+      parent.cells.back() +=
+          fmt::format(" It holds [a {}]({}).", sections_.aside_kind, anchor_of_heading("A " + sections_.aside_kind));
   }
 
-  std::string prefix_;
+  ReferenceSections& sections_;
   std::vector<std::string_view> required_;
+  bool has_aside_ = false;
 };
 
-std::string options_table(const std::function<void(Options&)>& visit) {
-  ReferenceRows fields;
+std::string options_table(ReferenceWriter& writer, std::string_view request,
+                          const std::function<void(Options&)>& visit) {
+  ReferenceSections sections;
+  ReferenceRows fields(sections);
   visit(fields);
-  return fields.rows.empty() ? "It has no options.\n" : fmt::format("{}{}", kHead, fields.rows);
+  return fields.rows.empty() ? "\nIt has no options.\n" : writer.fields(fields.rows, request);
 }
 
 /// `level`: of its heading, as Markdown writes it.
-std::string role_reference(const RoleEntry& role, std::string_view level) {
+std::string role_reference(ReferenceWriter& writer, const RoleEntry& role, std::string_view level) {
   const auto draft = role.draft();
-  std::string text = fmt::format("\n{} Role `{}`\n\n{}\n\n{}", level, role.name, role.doc,
-                                 options_table([&](Options& o) { visit_config(role.name, *draft, {}, o); }));
+  std::string text = writer.begin_section(level, "Role " + code(role.name), code(role.name));
+  text += fmt::format("\n{}\n", role.doc);
+  text += options_table(writer, {}, [&](Options& o) { visit_config(role.name, *draft, {}, o); });
   std::vector<std::string> posts;
   for (const ToldPost& post : posts_of_role(role.name))
     posts.push_back(fmt::format("`{}{}{}`", post.name, post.of.empty() ? "" : " of ", post.of));
   if (!posts.empty()) text += fmt::format("\nPosts to aim at: {}.\n", fmt::join(posts, ", "));
   for (const RequestEntry& entry : role.requests) {
     const auto request = entry.draft();
-    text += fmt::format("\nRequest `{}`: {}\n\n{}", entry.name, entry.doc,
-                        options_table([&](Options& o) { request->options(o); }));
+    text += fmt::format("\nRequest `{}`: {}\n", entry.name, entry.doc);
+    text += options_table(writer, entry.name, [&](Options& o) { request->options(o); });
   }
-  if (role.mutations.empty()) return text;
-  text += "\n| mutation | what it does wrong | caught by |\n| --- | --- | --- |\n";
-  for (const MutationEntry& m : role.mutations) text += fmt::format("| `{}` | {} | {} |\n", m.name, m.doc, m.caught_by);
-  return text;
+  std::vector<ReferenceRow> mutations;
+  for (const MutationEntry& m : role.mutations) {
+    ReferenceRow& row = mutations.emplace_back();
+    row.name = m.name;
+    row.cells = {std::string(m.doc), std::string(m.caught_by)};
+  }
+  return text + writer.mutations(mutations);
 }
 
 }  // namespace
 
 std::string fields_reference() {
   ScenarioDraft draft;
-  ReferenceRows fields;
+  ReferenceSections sections;
+  ReferenceRows fields(sections);
   scenario_fields(fields, draft);
-  return fmt::format("### Fields\n\n{}{}{}\n### Commands\n{}", kHead, fields.rows, fields.asides, fields.commands);
+  ReferenceWriter writer;
+  std::string text = writer.begin_section("###", "Fields", "the scenario").substr(1);
+  text += writer.fields(fields.rows);
+  text += writer.begin_section("###", "A " + sections.aside_kind, "a " + sections.aside_kind);
+  text += writer.fields(sections.aside);
+  text += "\n### Commands\n";
+  for (const auto& [verb, rows] : sections.commands) {
+    text += writer.begin_section("####", fmt::format("`\"do\": \"{}\"`", verb), code(verb));
+    text += fmt::format("\n{}\n", command_doc(verb));
+    text += writer.fields(rows);
+  }
+  return text;
 }
 
-std::string family_reference(const Family& family) {
-  std::string text;
-  for (const RoleEntry& role : family.roles) text += role_reference(role, "##");
-  return text;
+std::vector<std::string> family_references() {
+  ReferenceWriter writer;
+  std::vector<std::string> pages;
+  for (const Family* family : families()) {
+    writer.begin_page(fmt::format("../{}/reference.md", name_of(*family)));
+    std::string page = fmt::format(
+        "# Reference: {}\n\nThe roles of [this family](README.md), with their options, requests and mutations "
+        "(deliberate "
+        "mistakes).\nThis page is generated. [Fields and commands](../../../scenarios/fields.md) has what all "
+        "scenarios "
+        "share.\n",
+        family->title);
+    for (const RoleEntry& role : family->roles) page += role_reference(writer, role, "##");
+    pages.push_back(std::move(page));
+  }
+  return pages;
 }
 
 std::string families_table() {
@@ -204,7 +245,11 @@ std::string families_table() {
 
 std::string scenario_reference() {
   std::string text = fields_reference() + "\n### Roles\n";
-  for (const RoleEntry& role : catalog()) text += role_reference(role, "####");
+  ReferenceWriter writer;
+  for (const Family* family : families()) {
+    writer.begin_page({});
+    for (const RoleEntry& role : family->roles) text += role_reference(writer, role, "####");
+  }
   return text;
 }
 

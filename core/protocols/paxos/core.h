@@ -13,7 +13,7 @@
 // Multi-Paxos: a decree for each slot of a log (Lamport, "Paxos made simple", 2001, section 3). A leader runs phase 1 once for all
 // open slots, proposes again what it hears of, fills the gaps with no-ops, and from then on needs only phase 2. Slots are chosen in
 // any order and applied in the order of the log. Members that are named in slot i are the acceptors from slot i + window on.
-// The paper leaves elections, leases, snapshots and catching up open; README.md says how they are done here.
+// The paper leaves elections, leases, snapshots and catching up open; details.md says how they are done here.
 // Simplified: a snapshot travels in one message, and a server that has lost its disk comes back as if it had never voted.
 namespace netsplit::paxos::multi {
 

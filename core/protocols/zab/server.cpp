@@ -40,7 +40,7 @@ void Server::on_request(NodeId from, const kv::Request& request, const Value& me
     return out.send(from, kv::Reply{request.id, kv::Status::not_leader, core.leader(), {}});
   // A ZooKeeper client tells a new server the latest zxid that it has seen, so that it never goes back in time. A key-value request
   // has no place for that. So a client whose previous request was not answered here has this one broadcast, even if it is a read.
-  // That can't help a client that took another server's answer to that request (README.md).
+  // That can't help a client that took another server's answer to that request (details.md).
   const auto known = regulars.find(request.id.session);
   const bool stayed = known != regulars.end() && known->second + 1 == request.id.number;
   if (request.op.kind != kv::OpKind::get || !stayed) return submit(from, message, out);

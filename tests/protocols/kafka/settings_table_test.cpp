@@ -181,10 +181,10 @@ TEST_CASE("the table of Kafka's settings says what is lost, doubled and reordere
     }
 }
 
-TEST_CASE("Kafka's reference page shows the table of settings", "[kafka]") {
+TEST_CASE("Kafka's details.md shows the table of settings", "[kafka]") {
   long_pass_only("the table is the same from every build");
   const std::string table = kept_table(kPath);
-  const std::string page = kept_table("core/protocols/kafka/README.md");
+  const std::string page = kept_table("core/protocols/kafka/details.md");
   for (const Settings& s : all_settings()) {
     std::string line = s.cells();
     for (const Trouble& trouble : kTroubles) {
