@@ -4,11 +4,13 @@
 #include <cstdint>
 #include <span>
 #include <string>
+#include <string_view>
 #include <vector>
 
 #include "core/base/derived.h"
 #include "core/base/label.h"
 #include "core/contracts/update_log.h"
+#include "core/sim/emitted.h"
 #include "core/sim/monitor.h"
 
 // What copies promise that take updates by themselves and tell one another later, whatever they are copies of. A `Store` has a
@@ -54,9 +56,16 @@ class ReplicasAgree {
   std::vector<Seen> replicas_;
 };
 
+/// Emitted by a `Store` when another image of its disk has become durable.
+struct ImageSaved {
+  static constexpr std::string_view kName = "image saved";
+  void describe(Describer&) const {}
+  bool operator==(const ImageSaved&) const = default;
+};
+
 /// Replicas that have the same updates show the same, in whatever order these came (Shapiro et al., "Conflict-free replicated
-/// data types", 2011, definition 2.3). Looked at is what is on their disks: a `Store` has it in `saved`, and says with `renewed`
-/// that there is something else now.
+/// data types", 2011, definition 2.3). It compares what is on their disks: a `Store` has that in `saved`, and emits
+/// ImageSaved when it changes.
 template <class Store>
 struct StrongConvergence {
   struct Seen {
@@ -76,10 +85,10 @@ struct StrongConvergence {
     static constexpr std::array<const Label*, 1> kClaims{&kStrongConvergence};
     return kClaims;
   }
-  void observe(NodeId changed, const Role& role, Time, std::vector<Finding>& findings) {
+  void observe(NodeId changed, const Role& role, Emitted events, Time, std::vector<Finding>& findings) {
     const auto* store = role.as<Store>();
     const auto at = std::find_if(replicas.begin(), replicas.end(), [&](const Seen& s) { return s.id == changed; });
-    if (!store || !store->renewed || at == replicas.end()) return;
+    if (!store || !has_event<ImageSaved>(events) || at == replicas.end()) return;
     *at = {changed, store->saved.disk.log.had_by(changed), Store::reading_of(store->saved.disk)};
     for (const auto& [replica, count] : at->has.counts) at->updates.value += count;
     for (const Seen& other : replicas)

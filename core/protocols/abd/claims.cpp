@@ -5,6 +5,7 @@
 
 #include "core/protocols/abd/server.h"
 #include "core/protocols/parts/find_by_id.h"
+#include "core/sim/emitted.h"
 
 namespace netsplit::abd {
 
@@ -19,32 +20,32 @@ std::span<const Label* const> PromiseMonitor::claims() {
   return kClaims;
 }
 
-void PromiseMonitor::observe(NodeId changed, const Role& role, Time, std::vector<Finding>& findings) {
+void PromiseMonitor::observe(NodeId changed, const Role& role, Emitted events, Time, std::vector<Finding>& findings) {
   const auto* server = role.as<Server>();
   const auto copy = find_in_group(copies, changed, &Copy::id);
   if (!server || copy == copies.end()) return;
-  watch_disk(*copy, *server, findings);
-  watch_tasks(changed, *server, findings);
+  watch_disk(*copy, *server, events, findings);
+  watch_tasks(changed, events, findings);
 }
 
-void PromiseMonitor::watch_tasks(NodeId changed, const Server& server, std::vector<Finding>& findings) {
-  for (const Server::Seen& s : server.begun) when_begun[{changed, s.task}] = told[s.key];
-  for (const Server::Seen& s : server.given_up) when_begun.erase({changed, s.task});
-  for (const Server::Seen& s : server.ended) {
-    const auto at_begin = when_begun.extract({changed, s.task});
+void PromiseMonitor::watch_tasks(NodeId changed, Emitted events, std::vector<Finding>& findings) {
+  for_each_event(events, [&](const OperationBegan& event) { when_begun[{changed, event.task}] = told[event.key]; });
+  for_each_event(events, [&](const OperationEnded& event) {
+    const auto at_begin = when_begun.extract({changed, event.task});
+    if (!event.checked) return;
     const Tag floor = at_begin ? at_begin.mapped() : Tag{};
-    if (s.writes ? s.tag <= floor : s.tag < floor)
+    if (event.writes ? event.tag <= floor : event.tag < floor)
       findings.push_back({&kNoNewThenOld, "#" + std::to_string(index_of(changed)) +
-                                              (s.writes ? " wrote version " : " read version ") +
-                                              std::to_string(s.tag.number) + " of " + s.key + ", but version " +
+                                              (event.writes ? " wrote version " : " read version ") +
+                                              std::to_string(event.tag.number) + " of " + event.key + ", but version " +
                                               std::to_string(floor.number) + " was known before that " +
-                                              (s.writes ? "write" : "read") + " began"});
-    Tag& newest = told[s.key];
-    newest = std::max(newest, s.tag);
-  }
+                                              (event.writes ? "write" : "read") + " began"});
+    Tag& newest = told[event.key];
+    newest = std::max(newest, event.tag);
+  });
 }
 
-void PromiseMonitor::watch_disk(Copy& copy, const Server& server, std::vector<Finding>& findings) {
+void PromiseMonitor::watch_disk(Copy& copy, const Server& server, Emitted events, std::vector<Finding>& findings) {
   if (server.syncs < copy.syncs) {
     for (const auto& [key, tag] : copy.confirmed) {
       const Register* kept = server.disk.registers.find(key);
@@ -56,8 +57,9 @@ void PromiseMonitor::watch_disk(Copy& copy, const Server& server, std::vector<Fi
     copy.confirmed.clear();
   }
   copy.syncs = server.syncs;
-  for (const Server::Seen& s : server.confirmed)
-    if (s.tag.number > 0) copy.confirmed[s.key] = s.tag;
+  for_each_event(events, [&](const VersionConfirmed& event) {
+    if (event.tag.number > 0) copy.confirmed[event.key] = event.tag;
+  });
 }
 
 }  // namespace netsplit::abd

@@ -37,11 +37,11 @@ struct PromiseMonitor {
 
   static std::vector<Monitor> monitors(std::span<const NodeId> group);
   static std::span<const Label* const> claims();
-  void observe(NodeId changed, const Role& role, Time now, std::vector<Finding>& findings);
+  void observe(NodeId changed, const Role& role, Emitted events, Time now, std::vector<Finding>& findings);
 
  private:
-  void watch_tasks(NodeId changed, const Server& server, std::vector<Finding>& findings);
-  static void watch_disk(Copy& copy, const Server& server, std::vector<Finding>& findings);
+  void watch_tasks(NodeId changed, Emitted events, std::vector<Finding>& findings);
+  static void watch_disk(Copy& copy, const Server& server, Emitted events, std::vector<Finding>& findings);
 };
 
 }  // namespace netsplit::abd

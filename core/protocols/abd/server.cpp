@@ -33,14 +33,10 @@ void ServerConfig::options(Options& o) {
   offer_mutations(o, mutation, kAbdMutations);
 }
 
-void Server::begin_event() {
-  // After a restart. Not in start: a message may be earlier.
+/// Not part of `start`, because a message may arrive before it.
+void Server::index_writes_after_restart() {
   if (writers.value.size() == 0)
     for (std::size_t place = 0; place < disk.writes.size(); ++place) index_write(place);
-  begun.clear();
-  ended.clear();
-  given_up.clear();
-  confirmed.clear();
 }
 
 void Server::end_event(Outbox& out) {
@@ -52,7 +48,7 @@ void Server::end_event(Outbox& out) {
 void Server::start(Outbox& out) { last_task = static_cast<std::uint64_t>(out.elapsed().count()); }
 
 bool Server::receive(NodeId from, const Value& message, Outbox& out) {
-  begin_event();
+  index_writes_after_restart();
   const bool understood = match(
       message, [&](const kv::Request& m) { on_request(from, m, out); },
       [&](const Query& m) { on_query(from, m, out); },  //
@@ -64,7 +60,7 @@ bool Server::receive(NodeId from, const Value& message, Outbox& out) {
 }
 
 void Server::timeout(Timer timer, Outbox& out) {
-  begin_event();
+  index_writes_after_restart();
   if (timer.is(kSaved)) {
     saved = timer.key;
     const auto later = std::find_if(unsaid.begin(), unsaid.end(), [&](const Unsaid& u) { return u.after > saved; });
@@ -79,14 +75,14 @@ void Server::timeout(Timer timer, Outbox& out) {
 }
 
 /// Says nothing that a crash would undo.
-void Server::say(NodeId to, Value message, Seen about, Outbox& out) {
+void Server::say(NodeId to, Value message, VersionConfirmed about, Outbox& out) {
   Unsaid said{syncs, to, std::move(message), std::move(about)};
   if (saved == syncs || config.mutation == Mutation::ack_before_sync) return say_now(said, out);
   unsaid.push_back(std::move(said));
 }
 
 void Server::say_now(Unsaid& said, Outbox& out) {
-  confirmed.push_back(std::move(said.about));
+  out.emit(std::move(said.about));
   out.send(said.to, std::move(said.message));
 }
 
@@ -116,7 +112,7 @@ void Server::on_query(NodeId from, const Query& m, Outbox& out) {
   const Register* kept = disk.registers.find(m.key);
   const Register mine = kept ? *kept : Register{};
   const Tag before = m.writer == kv::RequestId{} ? Tag{} : written_by(m.writer);
-  say(from, Value::of(Has{m.task, mine, before}), {m.task, m.key, mine.tag, false}, out);
+  say(from, Value::of(Has{m.task, mine, before}), {m.key, mine.tag}, out);
 }
 
 void Server::on_store(NodeId from, const Store& m, Outbox& out) {
@@ -126,7 +122,7 @@ void Server::on_store(NodeId from, const Store& m, Outbox& out) {
   if (newer) mine = m.content;
   if (unheard) remember(m.content.tag);
   if (newer || unheard) out.sync(disk, {kSaved, ++syncs});
-  say(from, Value::of(Stored{m.task}), {m.task, m.key, mine.tag, true}, out);
+  say(from, Value::of(Stored{m.task}), {m.key, mine.tag}, out);
 }
 
 std::size_t Server::majority() const {
@@ -143,7 +139,7 @@ void Server::on_request(NodeId client, const kv::Request& request, Outbox& out) 
   task.client = client;
   task.request = request;
   task.began = out.elapsed();
-  begun.push_back({number, request.op.key, {}, !task.reads()});
+  out.emit(OperationBegan{number, request.op.key});
   if (config.mutation == Mutation::no_query && !task.reads()) {
     task.latest = disk.registers[request.op.key];
     return store(number, task, out);
@@ -209,8 +205,8 @@ void Server::finish(std::uint64_t number, kv::Status status, Outbox& out) {
     reply.result = {!task.reads() || task.latest.tag.number > 0, task.reads() ? task.latest.value : std::string()};
   ++(!ok ? without_majority : task.reads() ? reads_done : writes_done);
   // What was written before may have been overwritten since: that says nothing about now.
-  const bool tells = ok && task.before.number == 0;
-  (tells ? ended : given_up).push_back({number, task.request.op.key, task.latest.tag, !task.reads()});
+  const bool checked = ok && task.before.number == 0;
+  out.emit(OperationEnded{number, task.request.op.key, task.latest.tag, !task.reads(), checked});
   out.send(task.client, std::move(reply));
   tasks.erase(at);
 }

@@ -10,7 +10,7 @@
 #include "core/base/options.h"
 #include "core/base/place_index.h"
 #include "core/contracts/kv.h"
-#include "core/protocols/abd/messages.h"
+#include "core/protocols/abd/events.h"
 #include "core/protocols/parts/cow_map.h"
 #include "core/sim/role.h"
 
@@ -60,18 +60,11 @@ struct Server {
     bool reads() const { return request.op.kind == kv::OpKind::get; }
     bool operator==(const Task&) const = default;
   };
-  struct Seen {
-    std::uint64_t task = 0;
-    std::string key;
-    Tag tag;
-    bool writes = false;
-    bool operator==(const Seen&) const = default;
-  };
   struct Unsaid {
     std::uint32_t after = 0;  ///< the write to the disk that has to be done before
     NodeId to = kNobody;
     Value message;
-    Seen about;
+    VersionConfirmed about;
     bool operator==(const Unsaid&) const = default;
   };
 
@@ -90,12 +83,6 @@ struct Server {
   std::uint64_t written_back = 0;
   std::uint64_t without_majority = 0;
 
-  // What the latest event did: for monitors.
-  std::vector<Seen> begun;
-  std::vector<Seen> ended;
-  std::vector<Seen> given_up;
-  std::vector<Seen> confirmed;  ///< said to be on its disk
-
   void start(Outbox& out);
   bool receive(NodeId from, const Value& message, Outbox& out);
   void timeout(Timer timer, Outbox& out);
@@ -103,10 +90,10 @@ struct Server {
   bool operator==(const Server&) const = default;
 
  private:
-  void begin_event();
+  void index_writes_after_restart();
   void end_event(Outbox& out);
   // As a copy.
-  void say(NodeId to, Value message, Seen about, Outbox& out);
+  void say(NodeId to, Value message, VersionConfirmed about, Outbox& out);
   void say_now(Unsaid& said, Outbox& out);
   void on_query(NodeId from, const Query& m, Outbox& out);
   void on_store(NodeId from, const Store& m, Outbox& out);

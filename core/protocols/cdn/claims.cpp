@@ -5,6 +5,7 @@
 #include <string>
 
 #include "core/protocols/cdn/origin.h"
+#include "core/sim/emitted.h"
 
 namespace netsplit::cdn {
 namespace {
@@ -26,10 +27,11 @@ std::span<const Label* const> PromiseMonitor::claims() {
   return kClaims;
 }
 
-void PromiseMonitor::observe(NodeId changed, const Role& role, Time now, std::vector<Finding>& findings) {
+void PromiseMonitor::observe(NodeId changed, const Role& role, Emitted events, Time now,
+                             std::vector<Finding>& findings) {
   if (const auto* edge = role.as<Edge>()) {
     for (Seen& seen : edges)
-      if (seen.id == changed) return watch(seen, *edge, now, findings);
+      if (seen.id == changed) return watch(seen, *edge, events, now, findings);
   } else if (const auto* origin = role.as<Origin>()) {
     for (Truth& truth : origins)
       if (truth.id == changed) return watch(truth, *origin, now);
@@ -51,7 +53,8 @@ void PromiseMonitor::watch(Truth& truth, const Origin& origin, Time now) const {
   while (pages.size() < origin.published) pages.push_back(now);
 }
 
-void PromiseMonitor::watch(Seen& seen, const Edge& edge, Time now, std::vector<Finding>& findings) const {
+void PromiseMonitor::watch(Seen& seen, const Edge& edge, Emitted events, Time now,
+                           std::vector<Finding>& findings) const {
   seen.parent = edge.config.parent;
   seen.caching = edge.config.caching;
   seen.fetch_timeout = edge.config.fetch_timeout;
@@ -59,11 +62,10 @@ void PromiseMonitor::watch(Seen& seen, const Edge& edge, Time now, std::vector<F
     findings.push_back({&kWithinCapacity, name(seen.id) + " keeps " + std::to_string(edge.shelf.size()) +
                                               " objects, but has room for only " +
                                               std::to_string(edge.config.capacity)});
-  if (edge.purged != seen.purged && edge.purged > 0) {
-    auto& oldest = seen.purged_below[edge.last_purge.key];
-    oldest = std::max(oldest, edge.last_purge.version);
-  }
-  seen.purged = edge.purged;
+  for_each_event(events, [&](const Purge& purge) {
+    auto& oldest = seen.purged_below[purge.key];
+    oldest = std::max(oldest, purge.version);
+  });
   if (edge.fetches.begun != seen.fetches)
     for (std::size_t slot = 0; slot < edge.fetches.slots.size(); ++slot) {
       const Fetches::Fetch& fetch = edge.fetches.slots[slot];
@@ -73,13 +75,13 @@ void PromiseMonitor::watch(Seen& seen, const Edge& edge, Time now, std::vector<F
           {&kAtMostOneFetch, name(seen.id) + " fetches object " + name_text(fetch.name) + " twice at once"});
     }
   seen.fetches = edge.fetches.begun;
-  if (edge.served.count != seen.served && edge.served.count > 0 && edge.served.status == service::Status::ok)
-    judge(seen, edge, now, findings);
-  seen.served = edge.served.count;
+  for_each_event(events, [&](const Edge::Served& served) {
+    if (served.status == service::Status::ok) judge(seen, served, now, findings);
+  });
 }
 
-void PromiseMonitor::judge(const Seen& seen, const Edge& edge, Time now, std::vector<Finding>& findings) const {
-  const Edge::Served& served = edge.served;
+void PromiseMonitor::judge(const Seen& seen, const Edge::Served& served, Time now,
+                           std::vector<Finding>& findings) const {
   const std::uint32_t key = key_of(served.name);
   const std::string what = name(seen.id) + " answers with version " + std::to_string(served.version) + " of object " +
                            name_text(served.name);

@@ -48,8 +48,6 @@ struct PromiseMonitor {
     NodeId parent = kNobody;
     Caching caching;  ///< as configured
     Duration fetch_timeout{};
-    std::uint64_t served = 0;
-    std::uint64_t purged = 0;
     std::uint64_t fetches = 0;
     std::map<std::uint32_t, std::uint32_t> purged_below;  ///< key -> no older version than this
   };
@@ -65,12 +63,12 @@ struct PromiseMonitor {
 
   static std::vector<Monitor> monitors(std::span<const NodeId> group);
   static std::span<const Label* const> claims();
-  void observe(NodeId changed, const Role& role, Time now, std::vector<Finding>& findings);
+  void observe(NodeId changed, const Role& role, Emitted events, Time now, std::vector<Finding>& findings);
 
  private:
   void watch(Truth& truth, const Origin& origin, Time now) const;
-  void watch(Seen& seen, const Edge& edge, Time now, std::vector<Finding>& findings) const;
-  void judge(const Seen& seen, const Edge& edge, Time now, std::vector<Finding>& findings) const;
+  void watch(Seen& seen, const Edge& edge, Emitted events, Time now, std::vector<Finding>& findings) const;
+  void judge(const Seen& seen, const Edge::Served& served, Time now, std::vector<Finding>& findings) const;
   const Seen* edge_of(NodeId id) const;
   const Truth* origin_of(const Seen& edge) const;
   Caching limits(const Seen& edge, const Truth& origin, std::uint32_t key) const;

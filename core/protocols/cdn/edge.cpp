@@ -228,7 +228,8 @@ void Edge::answer(NodeId from, const service::Request& request, const Shelf::Cop
 
 void Edge::tell(const Fetches::Waiter& reader, service::Reply reply, Why why, Outbox& out) {
   reply.id = reader.id;
-  served = {served.count + 1, reader.name, reply.version, why, reply.degraded, reply.status};
+  last_answer = why;
+  out.emit(Served{reader.name, reply.version, why, reply.degraded, reply.status});
   out.send(reader.from, std::move(reply));
 }
 
@@ -254,7 +255,7 @@ void Edge::carry_out(const Purge& purge, NodeId from, Outbox& out) {
     send_fetch(slot, out);
   }
   ++purged;
-  last_purge = purge;
+  out.emit(purge);
   out.note(kPurged, purge.key);
   spread.begin(purge, from, config.below, config.purge_again, out);
 }

@@ -40,14 +40,15 @@ struct Edge {
     failing,       ///< one past its time, because no new one can be had
     fetched,       ///< just fetched for this reader
   };
-  /// What it answered last.
+  /// Emitted for each answer to a reader.
   struct Served {
-    std::uint64_t count = 0;
+    static constexpr std::string_view kName = "cdn.served";
     std::uint64_t name = 0;  ///< that was asked for
     std::uint64_t version = 0;
     Why why = Why::fresh;
     bool degraded = false;
     service::Status status = service::Status::ok;
+    void describe(Describer& d) const { d.number("version", as_number(version)); }
     bool operator==(const Served&) const = default;
   };
   /// A purge that has arrived and is yet to be carried out.
@@ -63,9 +64,8 @@ struct Edge {
   DeadlineQueue deadlines;  ///< when fetches are given up
   PurgeSpread spread;
   std::vector<Lagging> lagging;
-  Served served;
-  std::uint64_t purged = 0;
-  Purge last_purge;
+  Why last_answer = Why::fresh;
+  std::uint64_t purged = 0;  ///< how many Purges it has carried out; it emits each of them
 
   std::uint64_t asked = 0;
   std::uint64_t hits = 0;

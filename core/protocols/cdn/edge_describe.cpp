@@ -12,7 +12,7 @@ constexpr std::size_t kCopiesShown = 10;
 }  // namespace
 
 void Edge::describe(Describer& d) const {
-  const bool past_its_time = served.why == Why::revalidating || served.why == Why::failing;
+  const bool past_its_time = last_answer == Why::revalidating || last_answer == Why::failing;
   if (parent_fails)
     d.standing("error", Tone::bad);
   else if (shelf.size() == 0)

@@ -6,6 +6,7 @@
 #include "core/protocols/chain/master.h"
 #include "core/protocols/chain/server.h"
 #include "core/protocols/parts/find_by_id.h"
+#include "core/sim/emitted.h"
 
 namespace netsplit::chain {
 namespace {
@@ -32,14 +33,14 @@ std::span<const Label* const> PromiseMonitor::claims() {
   return kClaims;
 }
 
-void PromiseMonitor::observe(NodeId changed, const Role& role, Time, std::vector<Finding>& findings) {
+void PromiseMonitor::observe(NodeId changed, const Role& role, Emitted events, Time, std::vector<Finding>& findings) {
   const auto* server = role.as<Server>();
   const auto at = find_in_group(servers, changed, &Seen::id);
   if (!server || at == servers.end()) return;
   if (server->life != at->life) *at = {changed, server->life, 0, {}};
   at->holds = server->holds;
-  watch_history(*at, *server, findings);
-  watch_answers(*at, *server, findings);
+  watch_history(*at, *server, events, findings);
+  watch_answers(*at, *server, events, findings);
 }
 
 /// Null for one that is about to copy what it has, or that has crashed since and forgotten it.
@@ -61,18 +62,19 @@ AppendLog<kv::RequestId> PromiseMonitor::copied(const Server& server, Position k
   return forgotten;
 }
 
-void PromiseMonitor::watch_history(Seen& changed, const Server& server, std::vector<Finding>& findings) const {
+void PromiseMonitor::watch_history(Seen& changed, const Server& server, Emitted events,
+                                   std::vector<Finding>& findings) const {
   const Member* before = server.chain.find(server.chain.before(changed.id));
   const Seen* source = before ? seen(*before) : nullptr;
-  if (server.copied) changed.history = copied(server, server.last - server.taken.size());
-  for (const kv::RequestId& id : server.taken) {
-    changed.history.push_back(id);
+  for_each_event(events, [&](const StateCopied& copy) { changed.history = copied(server, copy.position); });
+  for_each_event(events, [&](const UpdateApplied& update) {
+    changed.history.push_back(update.id);
     const Position position = changed.history.size();
-    if (!source || has(source->history, position, id)) continue;
+    if (!source || has(source->history, position, update.id)) return;
     findings.push_back({&kUpdatePropagation, "update " + std::to_string(position) + " of " + called(changed.id) +
                                                  " is not the same as that of " + called(source->id) +
                                                  ", the server before it in the chain"});
-  }
+  });
 }
 
 /// A server of the chain that does not have what `who` has there; nobody when all have it.
@@ -84,26 +86,27 @@ NodeId PromiseMonitor::lacks(const Chain& chain, const Seen& who, Position posit
   return kNobody;
 }
 
-void PromiseMonitor::watch_answers(const Seen& changed, const Server& server, std::vector<Finding>& findings) {
-  for (const Server::Shown& shown : server.shown) {
-    const auto newest = told.find(shown.key);
-    if (newest != told.end() && shown.as_of < newest->second)
-      findings.push_back({&kNoOutdatedRead, called(changed.id) + " answers a read of " + shown.key + " as of update " +
-                                                std::to_string(shown.as_of) + ", but update " +
+void PromiseMonitor::watch_answers(const Seen& changed, const Server& server, Emitted events,
+                                   std::vector<Finding>& findings) {
+  for_each_event(events, [&](const ReadServed& read) {
+    const auto newest = told.find(read.key);
+    if (newest != told.end() && read.as_of < newest->second)
+      findings.push_back({&kNoOutdatedRead, called(changed.id) + " answers a read of " + read.key + " as of update " +
+                                                std::to_string(read.as_of) + ", but update " +
                                                 std::to_string(newest->second) + " of it was already confirmed"});
-    const NodeId without = shown.unsettled > 0 ? lacks(server.chain, changed, shown.unsettled) : kNobody;
+    const NodeId without = read.unsettled > 0 ? lacks(server.chain, changed, read.unsettled) : kNobody;
     if (without != kNobody)
-      findings.push_back({&kNoDirtyRead, called(changed.id) + " shows update " + std::to_string(shown.unsettled) +
-                                             " of " + shown.key + ", but " + called(without) + " doesn't have it yet"});
-  }
-  for (const Server::Told& t : server.told) {
-    Position& newest = told[t.key];
-    newest = std::max(newest, t.position);
-    const NodeId without = lacks(server.chain, changed, t.position);
+      findings.push_back({&kNoDirtyRead, called(changed.id) + " shows update " + std::to_string(read.unsettled) +
+                                             " of " + read.key + ", but " + called(without) + " doesn't have it yet"});
+  });
+  for_each_event(events, [&](const UpdateAcknowledged& done) {
+    Position& newest = told[done.key];
+    newest = std::max(newest, done.position);
+    const NodeId without = lacks(server.chain, changed, done.position);
     if (without != kNobody)
-      findings.push_back({&kToldWhenAllHave, called(changed.id) + " says that update " + std::to_string(t.position) +
+      findings.push_back({&kToldWhenAllHave, called(changed.id) + " says that update " + std::to_string(done.position) +
                                                  " is done, but " + called(without) + " doesn't have it yet"});
-  }
+  });
 }
 
 std::vector<Monitor> DecisionMonitor::monitors(std::span<const NodeId> group) {

@@ -49,14 +49,14 @@ struct PromiseMonitor {
 
   static std::vector<Monitor> monitors(std::span<const NodeId> group);
   static std::span<const Label* const> claims();
-  void observe(NodeId changed, const Role& role, Time now, std::vector<Finding>& findings);
+  void observe(NodeId changed, const Role& role, Emitted events, Time now, std::vector<Finding>& findings);
 
  private:
   const Seen* seen(const Member& member) const;
   AppendLog<kv::RequestId> copied(const Server& server, Position known) const;
-  void watch_history(Seen& changed, const Server& server, std::vector<Finding>& findings) const;
+  void watch_history(Seen& changed, const Server& server, Emitted events, std::vector<Finding>& findings) const;
   NodeId lacks(const Chain& chain, const Seen& who, Position position) const;
-  void watch_answers(const Seen& changed, const Server& server, std::vector<Finding>& findings);
+  void watch_answers(const Seen& changed, const Server& server, Emitted events, std::vector<Finding>& findings);
 };
 
 /// A master tells two chains never under one epoch, whatever it forgets in a crash.

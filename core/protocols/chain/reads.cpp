@@ -18,7 +18,7 @@ void Server::read(NodeId client, const kv::Request& request, Outbox& out) {
     ++asked_tail;
     return out.send(chain.tail(), VersionQuery{client, request.id, key});
   }
-  if (config.reads != Reads::eventual) shown.push_back({key, last, pending_on(key)});
+  if (config.reads != Reads::eventual) out.emit(ReadServed{key, last, pending_on(key)});
   show(client, request.id, version(key, last), out);
 }
 
@@ -43,7 +43,7 @@ std::optional<std::string> Server::version(const std::string& key, Position as_o
 
 void Server::on_query(NodeId from, const VersionQuery& m, Outbox& out) {
   if (!is_tail() || !may_show(out)) return refuse(m.client, m.id, out);
-  shown.push_back({m.key, clean, 0});
+  out.emit(ReadServed{m.key, clean, 0});
   out.send(from, Version{m, clean});
 }
 

@@ -28,13 +28,6 @@ bool Server::ready() const {
   return me && me->life == life && holds == me->since;
 }
 
-void Server::begin_event() {
-  taken.clear();
-  told.clear();
-  shown.clear();
-  copied = false;
-}
-
 void Server::end_event(Outbox& out) {
   const Member* me = chain.find(self);
   const bool waits = me && me->life == life && (holds != me->since || !sent.empty());
@@ -49,7 +42,6 @@ void Server::start(Outbox& out) {
 }
 
 bool Server::receive(NodeId from, const Value& message, Outbox& out) {
-  begin_event();
   // Whoever knows a later chain tells it. Only who is in the same one is listened to.
   const auto together = [&](const Chain& theirs) {
     adopt(theirs, out);
@@ -83,7 +75,6 @@ bool Server::receive(NodeId from, const Value& message, Outbox& out) {
 }
 
 void Server::timeout(Timer, Outbox& out) {
-  begin_event();
   resending = false;
   ready() ? send_again(due, out) : fetch(out);
   due = last;

@@ -9,7 +9,7 @@
 
 #include "core/base/append_log.h"
 #include "core/base/options.h"
-#include "core/protocols/chain/messages.h"
+#include "core/protocols/chain/events.h"
 #include "core/sim/role.h"
 
 // A key-value store whose servers stand in a row: updates go in at the head and down the chain, and are done when they come to the
@@ -43,18 +43,6 @@ struct Server {
     std::optional<std::string> before;  ///< the version that it replaces
     bool operator==(const Pending&) const = default;
   };
-  struct Told {
-    Position position = 0;
-    std::string key;
-    bool operator==(const Told&) const = default;
-  };
-  /// A promise that a value may be shown.
-  struct Shown {
-    std::string key;
-    Position as_of = 0;
-    Position unsettled = 0;  ///< an update that is in it, and that the tail may not have; 0: none
-    bool operator==(const Shown&) const = default;
-  };
 
   Config config;
   NodeId self = kNobody;
@@ -73,12 +61,6 @@ struct Server {
   std::uint64_t asked_tail = 0;      ///< of these, with a question to the tail
   std::uint64_t sent_again = 0;      ///< to somebody else than before, because a server between them is gone
 
-  // What the latest event did: for monitors.
-  std::vector<kv::RequestId> taken;  ///< the newest updates
-  std::vector<Told> told;            ///< whose clients have their answer now
-  std::vector<Shown> shown;
-  bool copied = false;
-
   void start(Outbox& out);
   bool receive(NodeId from, const Value& message, Outbox& out);
   void timeout(Timer timer, Outbox& out);
@@ -90,7 +72,6 @@ struct Server {
   bool is_tail() const { return chain.tail() == self; }
 
  private:
-  void begin_event();
   void end_event(Outbox& out);
   void adopt(const Chain& next, Outbox& out);
   void on_request(NodeId client, const kv::Request& request, Outbox& out);

@@ -20,7 +20,7 @@ void Server::take(const Update& update, Outbox& out) {
   ++last;
   Pending pending{update, {}, value_in(store, update.request.op.key)};
   pending.reply = store.apply(update.request, last, static_cast<std::size_t>(config.max_sessions));
-  taken.push_back(update.request.id);
+  out.emit(UpdateApplied{update.request.id});
   if (const NodeId next = chain.behind(self); next != kNobody) out.send(next, Forward{chain, last, update});
   if (config.mutation == Mutation::answer_at_head && chain.head() == self) tell(last, pending, out);
   sent.push_back(std::move(pending));
@@ -64,7 +64,7 @@ void Server::settle(Position until, Outbox& out) {
 }
 
 void Server::tell(Position position, const Pending& pending, Outbox& out) {
-  told.push_back({position, pending.update.request.op.key});
+  out.emit(UpdateAcknowledged{position, pending.update.request.op.key});
   out.send(pending.update.client, pending.reply);
 }
 
@@ -94,7 +94,7 @@ void Server::on_copy(const Copy& m, Outbox& out) {
   last = clean = m.position;
   sent.clear();
   holds = chain.find(self)->since;
-  copied = true;
+  out.emit(StateCopied{last});
   out.note(kCopied, last);
   take_early(out);
   settle(last, out);

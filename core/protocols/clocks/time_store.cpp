@@ -26,12 +26,6 @@ void TimeStoreConfig::options(Options& o) {
   offer_mutations(o, mutation, kTimeStoreMutations);
 }
 
-void TimeStore::begin_event() {
-  accepted.clear();
-  confirmed.clear();
-  losses.clear();
-}
-
 void TimeStore::end_event(Outbox& out) {
   if (keeper.knows()) reading = {true, keeper.now(out), keeper.uncertainty(config.time, out)};
   if (repairing || disk.log.empty()) return;
@@ -47,7 +41,6 @@ void TimeStore::start(Outbox& out) {
 }
 
 bool TimeStore::receive(NodeId from, const Value& message, Outbox& out) {
-  begin_event();
   const bool understood =
       match(
           message,
@@ -64,7 +57,6 @@ bool TimeStore::receive(NodeId from, const Value& message, Outbox& out) {
 }
 
 void TimeStore::timeout(Timer timer, Outbox& out) {
-  begin_event();
   if (timer.is(kSaved)) {
     saved(timer.key, out);
   } else if (timer.is(kRepair)) {
@@ -118,7 +110,7 @@ void TimeStore::take(Question question, Outbox& out) {
   write.stamp.seen = disk.past;
   write.stamp.seen.merge(disk.known.of(out.self()));
   write.stamp.seen.raise(out.self(), disk.known.of(out.self()).of(out.self()) + 1);
-  accepted.push_back(write.stamp);
+  out.emit(WriteAccepted{write.stamp});
   ++taken;
   if (!bounded || config.mutation == Config::Mutation::no_commit_wait) return commit(question, result, write, out);
   waiting = Waiting{std::move(question), std::move(result), std::move(write), out.elapsed()};
@@ -191,13 +183,13 @@ void TimeStore::apply(const Write& write, Outbox& out) {
     return config.order_by == OrderBy::vector ? k.stamp.knows(write.stamp) : !is_later(write.stamp, k.stamp);
   };
   if (const auto better = std::find_if(kept.begin(), kept.end(), is_better); better != kept.end()) {
-    losses.push_back({write.stamp, better->stamp});
+    out.emit(WriteLost{write.stamp, better->stamp});
     ++passed_over;
     return out.note(kPassedOver, write.stamp.number());
   }
   const auto is_older = [&](const Write& k) { return is_later(write.stamp, k.stamp); };
   for (const Write& k : kept)
-    if (is_older(k)) losses.push_back({k.stamp, write.stamp});
+    if (is_older(k)) out.emit(WriteLost{k.stamp, write.stamp});
   kept.erase(std::remove_if(kept.begin(), kept.end(), is_older), kept.end());
   const auto by_place = [](const Write& a, const Write& b) { return a.stamp.replica < b.stamp.replica; };
   kept.insert(std::upper_bound(kept.begin(), kept.end(), write, by_place), write);
@@ -266,7 +258,7 @@ void TimeStore::saved(std::uint32_t sync, Outbox& out) {
   std::size_t sent = 0;
   for (; sent < answers.size() && answers[sent].after <= sync; ++sent) {
     Answer& a = answers[sent];
-    if (a.confirms) confirmed.push_back(std::move(*a.confirms));
+    if (a.confirms) out.emit(WriteConfirmed{std::move(*a.confirms)});
     if (a.informed)
       out.send(a.to, InformedReply{std::move(a.reply), heard()});
     else

@@ -8,6 +8,7 @@
 
 #include "core/base/append_log.h"
 #include "core/base/options.h"
+#include "core/protocols/clocks/events.h"
 #include "core/protocols/clocks/stamp.h"
 #include "core/protocols/clocks/time_client.h"
 #include "core/protocols/parts/cow_map.h"
@@ -73,11 +74,6 @@ struct TimeStore {
     Time since{};
     bool operator==(const Waiting&) const = default;
   };
-  struct Loss {
-    Stamp loser;
-    Stamp winner;
-    bool operator==(const Loss&) const = default;
-  };
 
   Config config;
   Disk disk;
@@ -96,11 +92,6 @@ struct TimeStore {
   Duration commit_wait{};         ///< the last one
   Reading reading;                ///< truetime: what its clock showed last
 
-  // What the latest event did: for monitors.
-  std::vector<Stamp> accepted;
-  std::vector<Stamp> confirmed;
-  std::vector<Loss> losses;
-
   void start(Outbox& out);
   bool receive(NodeId from, const Value& message, Outbox& out);
   void timeout(Timer timer, Outbox& out);
@@ -112,7 +103,6 @@ struct TimeStore {
   bool settled(NodeId) const { return disk.log.empty() && !disk.values.empty() && !waiting; }
 
  private:
-  void begin_event();
   void end_event(Outbox& out);
   void ask(Question question, Outbox& out);
   void take(Question question, Outbox& out);

@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <array>
 
+#include "core/sim/emitted.h"
+
 namespace netsplit::clocks {
 namespace {
 
@@ -36,16 +38,16 @@ const TimeOrderMonitor::Replica* TimeOrderMonitor::find(NodeId id) const {
   return at == replicas.end() ? nullptr : &*at;
 }
 
-void TimeOrderMonitor::observe(NodeId changed, const Role& role, Time, std::vector<Finding>& findings) {
+void TimeOrderMonitor::observe(NodeId changed, const Role& role, Emitted events, Time, std::vector<Finding>& findings) {
   const auto* store = find(changed) ? role.as<TimeStore>() : nullptr;
   if (!store) return;
   // What is confirmed at this very moment was not confirmed before what is accepted now.
-  for (const Stamp& stamp : store->accepted) accept(stamp, store->config.order_by, findings);
-  for (const TimeStore::Loss& loss : store->losses) lose(loss, findings);
-  for (const Stamp& stamp : store->confirmed) {
-    confirmed.raise(stamp.replica, stamp.number());
-    if (!latest_confirmed || earlier(*latest_confirmed, stamp)) latest_confirmed = stamp;
-  }
+  for_each_event(events, [&](const WriteAccepted& write) { accept(write.stamp, store->config.order_by, findings); });
+  for_each_event(events, [&](const WriteLost& loss) { lose(loss, findings); });
+  for_each_event(events, [&](const WriteConfirmed& write) {
+    confirmed.raise(write.stamp.replica, write.stamp.number());
+    if (!latest_confirmed || earlier(*latest_confirmed, write.stamp)) latest_confirmed = write.stamp;
+  });
 }
 
 void TimeOrderMonitor::accept(const Stamp& stamp, OrderBy order, std::vector<Finding>& findings) {
@@ -79,7 +81,7 @@ void TimeOrderMonitor::accept(const Stamp& stamp, OrderBy order, std::vector<Fin
   }
 }
 
-void TimeOrderMonitor::lose(const TimeStore::Loss& loss, std::vector<Finding>& findings) const {
+void TimeOrderMonitor::lose(const WriteLost& loss, std::vector<Finding>& findings) const {
   const Replica* taker = find(loss.loser.replica);
   const std::uint64_t number = loss.loser.number();
   if (!taker || number == 0 || number > taker->confirmed.size()) return;

@@ -40,11 +40,11 @@ struct TimeOrderMonitor {
   static std::vector<Monitor> monitors(std::span<const NodeId> group);
   static std::span<const Label* const> claims();
   static bool makes(const Label& claim, const Role& role);
-  void observe(NodeId changed, const Role& role, Time now, std::vector<Finding>& findings);
+  void observe(NodeId changed, const Role& role, Emitted events, Time now, std::vector<Finding>& findings);
 
  private:
   void accept(const Stamp& stamp, OrderBy order, std::vector<Finding>& findings);
-  void lose(const TimeStore::Loss& loss, std::vector<Finding>& findings) const;
+  void lose(const WriteLost& loss, std::vector<Finding>& findings) const;
   const Replica* find(NodeId id) const;
 };
 

@@ -6,6 +6,7 @@
 
 #include "core/protocols/crdt/characters.h"
 #include "core/protocols/parts/find_by_id.h"
+#include "core/sim/emitted.h"
 
 namespace netsplit::crdt {
 namespace {
@@ -34,12 +35,12 @@ const IntentMonitor::Seen* IntentMonitor::find(NodeId id) const {
   return at == replicas.end() ? nullptr : &*at;
 }
 
-void IntentMonitor::observe(NodeId changed, const Role& role, Time, std::vector<Finding>& findings) {
+void IntentMonitor::observe(NodeId changed, const Role& role, Emitted events, Time, std::vector<Finding>& findings) {
   const auto* replica = role.as<Replica>();
   const auto seen = find_in_group(replicas, changed, &Seen::id);
-  if (!replica || !replica->renewed || seen == replicas.end()) return;
+  if (!replica || !has_event<ImageSaved>(events) || seen == replicas.end()) return;
   const Type type = replica->config.type;
-  for (const Taken& taken : replica->published) learn(taken, type);
+  for_each_event(events, [&](const LocalEdit& taken) { learn(taken, type); });
   const Object& object = replica->saved.disk.object;
   const VectorClock has = replica->saved.disk.log.had_by(changed);
   // Somebody may have been told of what is on nobody's disk, by mistake: that has no place in any specification.
@@ -70,7 +71,7 @@ void IntentMonitor::observe(NodeId changed, const Role& role, Time, std::vector<
   }
 }
 
-void IntentMonitor::learn(const Taken& taken, Type type) {
+void IntentMonitor::learn(const LocalEdit& taken, Type type) {
   const auto by =
       std::find_if(replicas.begin(), replicas.end(), [&](const Seen& s) { return s.id == taken.dot.replica; });
   if (by == replicas.end()) return;

@@ -43,13 +43,13 @@ struct IntentMonitor {
 
   static std::vector<Monitor> monitors(std::span<const NodeId> group);
   static std::span<const Label* const> claims();
-  void observe(NodeId changed, const Role& role, Time now, std::vector<Finding>& findings);
+  void observe(NodeId changed, const Role& role, Emitted events, Time now, std::vector<Finding>& findings);
 
  private:
   const Seen* find(NodeId id) const;
   const Event& event(const Dot& dot) const { return find(dot.replica)->events[dot.number - 1]; }
   bool knows_all(const VectorClock& has) const;
-  void learn(const Taken& taken, Type type);
+  void learn(const LocalEdit& taken, Type type);
   std::string sum(const VectorClock& has) const;
   Values last(const std::string& key, const VectorClock& has) const;
   std::string intruder(const Text& text, const Dot& update) const;

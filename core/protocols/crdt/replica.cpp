@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "core/contracts/convergence.h"
 #include "core/protocols/crdt/mistakes.h"
 #include "core/protocols/crdt/random_edit.h"
 
@@ -48,11 +49,6 @@ std::uint64_t Replica::reading_of(const Disk& image) {
   return text ? text->fingerprint() : fnv1a(text_of(image.object));
 }
 
-void Replica::begin_event() {
-  renewed = false;
-  published.clear();
-}
-
 void Replica::end_event(Outbox& out) {
   heard_of = 0;
   for (const auto& [replica, count] : disk.log.had_by(out.self()).counts) heard_of += count;
@@ -83,7 +79,6 @@ void Replica::arm_next(Outbox& out) {
 }
 
 bool Replica::receive(NodeId from, const Value& message, Outbox& out) {
-  begin_event();
   const bool understood = match(
       message, [&](const WholeState& state) { hear(from, state, out); },
       [&](const Deltas& deltas) { hear(from, deltas, out); },
@@ -102,7 +97,6 @@ bool Replica::receive(NodeId from, const Value& message, Outbox& out) {
 }
 
 void Replica::timeout(Timer timer, Outbox& out) {
-  begin_event();
   if (timer.is(kSaved)) {
     written(out);
   } else if (timer.is(kNextStep)) {
@@ -213,10 +207,10 @@ void Replica::hear_early_ones(NodeId self) {
 
 void Replica::written(Outbox& out) {
   saved.written(disk, {kSaved}, out);
-  renewed = true;
+  out.emit(ImageSaved{});
   const std::uint64_t safe = saved.disk.log.had_by(out.self()).of(out.self());
-  const auto later = std::find_if(taken.begin(), taken.end(), [&](const Taken& t) { return t.dot.number > safe; });
-  published.assign(taken.begin(), later);
+  const auto later = std::find_if(taken.begin(), taken.end(), [&](const LocalEdit& t) { return t.dot.number > safe; });
+  for (auto durable = taken.begin(); durable != later; ++durable) out.emit(std::move(*durable));
   taken.erase(taken.begin(), later);
   tell_news(out);
 }

@@ -57,12 +57,14 @@ struct ReplicaDisk {
   bool operator==(const ReplicaDisk&) const = default;
 };
 
-/// What somebody did here, and what this replica had when they did it.
-struct Taken {
+/// An edit made at this replica, with the updates that the replica had at that time. Emitted once the edit is durable.
+struct LocalEdit {
+  static constexpr std::string_view kName = "crdt.local_edit";
   Dot dot;
   VectorClock knows;
   Edit edit;
-  bool operator==(const Taken&) const = default;
+  void describe(Describer& d) const { edit.describe(d); }
+  bool operator==(const LocalEdit&) const = default;
 };
 
 struct Replica {
@@ -72,19 +74,15 @@ struct Replica {
   Config config;
   Disk disk;
   Saved<Disk> saved;
-  VectorClock told;            ///< up to here the others have been told once
-  VectorClock due;             ///< and so much of that a while ago
-  std::vector<Deltas> early;   ///< what came before something that it builds on
-  std::vector<Taken> taken;    ///< not on the disk yet
-  bool repairing = false;      ///< the timer is armed
-  std::uint64_t heard_of = 0;  ///< updates
-  std::uint64_t refused = 0;   ///< edits that this type of object doesn't know
-  std::uint64_t repeated = 0;  ///< what came again
+  VectorClock told;              ///< up to here the others have been told once
+  VectorClock due;               ///< and so much of that a while ago
+  std::vector<Deltas> early;     ///< what came before something that it builds on
+  std::vector<LocalEdit> taken;  ///< not on the disk yet
+  bool repairing = false;        ///< the timer is armed
+  std::uint64_t heard_of = 0;    ///< updates
+  std::uint64_t refused = 0;     ///< edits that this type of object doesn't know
+  std::uint64_t repeated = 0;    ///< what came again
   std::uint64_t bytes_told = 0;
-
-  // What the latest event did: for monitors.
-  bool renewed = false;          ///< there is another image on the disk
-  std::vector<Taken> published;  ///< on it for the first time
 
   void start(Outbox& out);
   bool receive(NodeId from, const Value& message, Outbox& out);
@@ -98,7 +96,6 @@ struct Replica {
   bool settled(NodeId self) const;
 
  private:
-  void begin_event();
   void end_event(Outbox& out);
   void arm_next(Outbox& out);
   void take(const Edit& edit, Outbox& out);

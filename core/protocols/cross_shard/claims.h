@@ -23,14 +23,14 @@ inline constexpr Label kOneSuccessor{
 
 /// Goes by what the stores have answered to the gateways.
 struct CommitMonitor {
-  /// Of the latest transactions: a bit for each kind of Fact that was seen.
+  /// Of the latest transactions: a bit for each kind of TxnEvent that was seen.
   std::map<database::TxnId, std::uint8_t> seen;
   /// By the hash of a database and a key: the latest version that was replaced, and by whom.
   std::map<std::uint64_t, std::pair<std::uint64_t, database::TxnId>> replaced;
 
   static std::vector<Monitor> monitors(std::span<const NodeId> group);
   static std::span<const Label* const> claims();
-  void observe(NodeId changed, const Role& role, Time now, std::vector<Finding>& findings);
+  void observe(NodeId changed, const Role& role, Emitted events, Time now, std::vector<Finding>& findings);
 };
 
 }  // namespace netsplit::cross_shard

@@ -45,7 +45,6 @@ void Gateway::start(Outbox& out) {
 }
 
 bool Gateway::receive(NodeId from, const Value& message, Outbox& out) {
-  facts.clear();
   return match(
       message, [&](const database::Request& request) { on_request(from, request, out); },
       [&](const kv::Request& request) { serve_record(from, request, out); },
@@ -59,7 +58,6 @@ bool Gateway::receive(NodeId from, const Value& message, Outbox& out) {
 }
 
 void Gateway::timeout(Timer timer, Outbox& out) {
-  facts.clear();
   if (timer.is(kDeadline)) return on_deadline(timer.key, out);
   if (timer.is(kRecordSynced)) return on_synced(timer.key, out);
   if (stores.timeout(config, timer, out) || on_wait_over(timer, out)) return;
@@ -216,9 +214,9 @@ void Gateway::commit(TxnId id, Outbox& out) {
   out.cancel({kDeadline, id});
   connections.committed(id, {}, out);
   if (!txn.slot) return;
-  facts.push_back({Fact::Kind::committed, id});
+  out.emit(TxnEvent{TxnEvent::Kind::committed, id});
   for (const auto& [key, row] : txn.rows)
-    if (row.locked) facts.push_back({Fact::Kind::row_replaced, id, key, row.version});
+    if (row.locked) out.emit(TxnEvent{TxnEvent::Kind::row_replaced, id, key, row.version});
   if (config.mutation == Mutation::reuse_record_early) {
     free_slots.push_back(*txn.slot);
     txn.slot.reset();
@@ -241,7 +239,7 @@ void Gateway::abort(TxnId id, Status status, std::string error, Outbox& out) {
       end_task(task, out);
   }
   if (!txn.slot) return;
-  facts.push_back({Fact::Kind::aborted, id});
+  out.emit(TxnEvent{TxnEvent::Kind::aborted, id});
   txn.deadline = out.elapsed() + config.statement_timeout;
   out.arm({kDeadline, id}, config.statement_timeout);
   release(id, out);

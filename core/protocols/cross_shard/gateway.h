@@ -57,7 +57,6 @@ struct Gateway {
   std::vector<std::uint32_t> free_slots;
   std::map<IndexRow, std::uint32_t> full_pages;  ///< that it knows of
   Counts counts;
-  std::vector<Fact> facts;  ///< of the latest event
 
   void start(Outbox& out);
   bool receive(NodeId from, const Value& message, Outbox& out);

@@ -59,7 +59,7 @@ void Gateway::on_answer(Stores::Answer got, Outbox& out) {
   if (task.step == Step::consult || task.step == Step::abort_holder) return on_record(id, seen, out);
   if (got.matched && (task.step == Step::roll_forward || task.step == Step::roll_back)) {
     const bool forward = task.step == Step::roll_forward;
-    facts.push_back({forward ? Fact::Kind::row_kept : Fact::Kind::row_dropped, task.holder, task.key});
+    out.emit(TxnEvent{forward ? TxnEvent::Kind::row_kept : TxnEvent::Kind::row_dropped, task.holder, task.key});
     if (task.holder != task.txn) ++(forward ? counts.rolled_forward : counts.rolled_back);
   }
   task.step = Step::look;
@@ -174,7 +174,7 @@ void Gateway::unlock(TaskId id, Outbox& out) {
   const std::optional<StoredRow> row = row_in(task.row.value);
   if (row && row->lock && row->lock->txn == task.txn) return settle(id, *row, committed, out);
   if (committed && row && row->version <= txn.rows.at(task.key).version)
-    facts.push_back({Fact::Kind::row_dropped, task.txn, task.key});
+    out.emit(TxnEvent{TxnEvent::Kind::row_dropped, task.txn, task.key});
   end_task(id, out);
 }
 
@@ -194,7 +194,7 @@ void Gateway::on_record(TaskId id, const Seen& record, Outbox& out) {
   // A lock from the future is old, too: a clock that is far ahead must not block a row for long.
   const bool old = std::chrono::abs(out.now() - held.since) >= config.lock_timeout;
   if (decision->turn == held.turn) {
-    facts.push_back({decision->committed ? Fact::Kind::committed : Fact::Kind::aborted, held.txn});
+    out.emit(TxnEvent{decision->committed ? TxnEvent::Kind::committed : TxnEvent::Kind::aborted, held.txn});
     if (old && decision->committed) out.note(kFinishesCommit, held.txn);
     return settle(id, *row, decision->committed, out);
   }

@@ -83,14 +83,16 @@ struct Slot {
   bool operator==(const Slot&) const = default;
 };
 
-/// What an event has shown, for the monitor.
-struct Fact {
+/// Emitted when a gateway learns a transaction's decision, or what has become of one of its rows.
+struct TxnEvent {
+  static constexpr std::string_view kName = "cross_shard.txn_event";
   enum class Kind : std::uint8_t { committed, aborted, row_kept, row_dropped, row_replaced };
   Kind kind = Kind::committed;
   database::TxnId txn = 0;
   std::string key = {};
   std::uint64_t version = 0;  ///< row_replaced: the one that the commit replaces
-  bool operator==(const Fact&) const = default;
+  void describe(Describer& d) const { d.number("transaction", txn); }
+  bool operator==(const TxnEvent&) const = default;
 };
 
 }  // namespace netsplit::cross_shard

@@ -4,6 +4,7 @@
 #include <iterator>
 
 #include "core/protocols/database/client.h"
+#include "core/sim/emitted.h"
 
 namespace netsplit::database {
 
@@ -41,13 +42,12 @@ bool WorkloadMonitor::take(const std::string& district, std::int64_t number) {
   return true;
 }
 
-void WorkloadMonitor::observe(NodeId changed, const Role& role, Time, std::vector<Finding>& findings) {
-  using Kind = Sighting::Kind;
-  const auto* client = role.as<Client>();
-  if (!client || client->sighting.kind == Kind::nothing) return;
-  const Sighting& seen = client->sighting;
-  const auto [latest, is_first] = judged.try_emplace(changed, seen.txn);
-  if (std::exchange(latest->second, seen.txn) == seen.txn && !is_first) return;
+void WorkloadMonitor::observe(NodeId changed, const Role&, Emitted events, Time, std::vector<Finding>& findings) {
+  for_each_event(events, [&](const CommittedRead& seen) { check(changed, seen, findings); });
+}
+
+void WorkloadMonitor::check(NodeId changed, const CommittedRead& seen, std::vector<Finding>& findings) {
+  using Kind = CommittedRead::Kind;
   const auto find = [&](const Label& claim, const std::string& what) {
     findings.push_back({&claim, "transaction " + std::to_string(seen.txn) + " of " + called(changed) + " " + what});
   };

@@ -25,15 +25,17 @@ inline constexpr Label kUniqueOrderNumbers{"Unique Order Numbers", "Two orders g
 inline constexpr Label kClientsCommit{"Clients Commit", "A client committed nothing",
                                       told_as("By a deadline, every client has committed a transaction.")};
 
+struct CommittedRead;
+
 struct WorkloadMonitor {
   static std::vector<Monitor> monitors(std::span<const NodeId> group);
   static std::span<const Label* const> claims();
   static bool makes(const Label& claim, const Role& role);
-  void observe(NodeId changed, const Role& role, Time now, std::vector<Finding>& findings);
+  void observe(NodeId changed, const Role& role, Emitted events, Time now, std::vector<Finding>& findings);
+  void check(NodeId changed, const CommittedRead& seen, std::vector<Finding>& findings);
   /// False if it was taken before.
   bool take(const std::string& district, std::int64_t number);
 
-  std::map<NodeId, TxnId> judged;  ///< each client's latest sighting
   /// Runs of order numbers without a gap: from the district and the first number to the last one.
   std::map<std::pair<std::string, std::int64_t>, std::int64_t> taken;
 };

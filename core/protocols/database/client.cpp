@@ -218,9 +218,11 @@ void Client::on_committed(std::uint32_t index, Time timestamp, Outbox& out) {
   (lane.plan.read_only ? reading : writing).add(last_latency);
   const auto wrote = [](const Trace::Step& step) { return writes(step.statement.verb); };
   if (std::any_of(lane.trace.steps.begin(), lane.trace.steps.end(), wrote)) committing.add(out.elapsed() - lane.asked);
-  if (Sighting seen = planner.committed(config, lane.plan, lane.trace); seen.kind != Sighting::Kind::nothing) {
-    sighting = std::move(seen);
-    sighting.txn = lane.txn;
+  if (CommittedRead seen = planner.committed(config, lane.plan, lane.trace);
+      seen.kind != CommittedRead::Kind::nothing) {
+    if (seen.kind == CommittedRead::Kind::money) last_audit = seen.found;
+    seen.txn = lane.txn;
+    out.emit(std::move(seen));
   }
   out.complete(lane.txn, Outcome::ok, Value::of(std::exchange(lane.trace, {})));
   finish(index, out);
@@ -277,7 +279,7 @@ void Client::describe(Describer& d) const {
   d.duration("last latency", last_latency);
   d.text("last rows", rows_read(last_read));
   d.number("last number", number_read(last_read));
-  if (config.workload == Workload::transfers) d.number("last audit", sighting.found);
+  if (config.workload == Workload::transfers) d.number("last audit", last_audit);
   d.text("last error", last_error.empty() ? "none" : last_error, last_error.empty() ? Tone::plain : Tone::waiting);
   if (d.fields_only()) return;
   static constexpr std::array<std::string_view, 5> kColumns{"transaction", "purpose", "at", "server", "attempt"};

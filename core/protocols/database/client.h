@@ -73,7 +73,7 @@ struct Client {
   Duration last_latency{};
   Trace::Step last_read;
   std::string last_error;
-  Sighting sighting;  ///< the latest
+  std::int64_t last_audit = 0;  ///< transfers: the total that the latest audit found
 
   void start(Outbox& out);
   bool receive(NodeId from, const Value& message, Outbox& out);

@@ -114,9 +114,9 @@ void conclude_order(const ClientConfig& c, Plan& plan, const Trace& trace, Outbo
   for (const auto& [item, count] : wanted) add_move(plan, Verb::add, key_name(c, item) + "/stock", -count, 1'000'000);
 }
 
-Sighting audited(const ClientConfig& c, const Plan& plan, const Trace& trace) {
+CommittedRead audited(const ClientConfig& c, const Plan& plan, const Trace& trace) {
   const Trace::Step& first = trace.steps.front();
-  Sighting seen{Sighting::Kind::money, 0, first.statement.key};
+  CommittedRead seen{CommittedRead::Kind::money, 0, first.statement.key};
   const bool scanned = first.statement.verb == Verb::scan;
   seen.expected = c.balance * (scanned ? c.keys : std::int64_t{plan.fixed});
   seen.found = scanned ? seen.expected : sum_read(plan, trace);
@@ -247,18 +247,18 @@ void Planner::conclude(const ClientConfig& c, Plan& plan, const Trace& trace, Tx
   add_move(plan, Verb::commit, {}, 0, 0);
 }
 
-Sighting Planner::committed(const ClientConfig& c, const Plan& plan, const Trace& trace) {
+CommittedRead Planner::committed(const ClientConfig& c, const Plan& plan, const Trace& trace) {
   if (c.workload == Workload::steps) return {};
   const Trace::Step& first = trace.steps.front();
   const std::string& key = first.statement.key;
-  if (c.workload == Workload::transfers) return plan.read_only ? audited(c, plan, trace) : Sighting{};
-  if (c.workload == Workload::on_call) return {Sighting::Kind::doctors, 0, key, sum_read(plan, trace), plan.fixed};
+  if (c.workload == Workload::transfers) return plan.read_only ? audited(c, plan, trace) : CommittedRead{};
+  if (c.workload == Workload::on_call) return {CommittedRead::Kind::doctors, 0, key, sum_read(plan, trace), plan.fixed};
   if (c.workload == Workload::orders)
-    return plan.read_only ? Sighting{} : Sighting{Sighting::Kind::order, 0, key, number_read(first)};
+    return plan.read_only ? CommittedRead{} : CommittedRead{CommittedRead::Kind::order, 0, key, number_read(first)};
   if (c.workload == Workload::cart) {
     const std::int64_t items = as_number(first.rows.size());
     if (items >= c.cart_limit && key == current_name(c, plan.key) + "/") ++fills[plan.key].generation;
-    return {Sighting::Kind::items, 0, key, items, c.cart_limit};
+    return {CommittedRead::Kind::items, 0, key, items, c.cart_limit};
   }
   for (std::size_t i = 0; i < plan.used.size(); ++i) {
     const Trace::Step& step = trace.steps[i];

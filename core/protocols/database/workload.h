@@ -28,15 +28,17 @@ struct Plan {
   bool operator==(const Plan&) const = default;
 };
 
-/// What a committed transaction has found, for the claims.
-struct Sighting {
+/// What a committed transaction has read. The client emits it, and the monitor checks the workload's invariant on it.
+struct CommittedRead {
+  static constexpr std::string_view kName = "database.committed_read";
   enum class Kind : std::uint8_t { nothing, money, doctors, items, order };
   Kind kind = Kind::nothing;
   TxnId txn = 0;
   std::string key;  ///< the first that it read
   std::int64_t found = 0;
   std::int64_t expected = 0;
-  bool operator==(const Sighting&) const = default;
+  void describe(Describer& d) const { d.number("found", found); }
+  bool operator==(const CommittedRead&) const = default;
 };
 
 /// The number that a statement has read: a list's last, the sum of a scan's rows.
@@ -56,7 +58,7 @@ struct Planner {
   Plan plan(const ClientConfig& c, Outbox& out) const;
   /// Adds the rest of the moves, up to the commit. REQUIRES: all that it has are answered.
   void conclude(const ClientConfig& c, Plan& plan, const Trace& trace, TxnId txn, Outbox& out) const;
-  Sighting committed(const ClientConfig& c, const Plan& plan, const Trace& trace);
+  CommittedRead committed(const ClientConfig& c, const Plan& plan, const Trace& trace);
   std::uint32_t pick_key(const ClientConfig& c, Outbox& out) const;
   bool operator==(const Planner&) const = default;
 

@@ -6,6 +6,7 @@
 
 #include "core/protocols/dynamo/server.h"
 #include "core/protocols/parts/find_by_id.h"
+#include "core/sim/emitted.h"
 
 namespace netsplit::dynamo {
 namespace {
@@ -33,87 +34,87 @@ bool PromiseMonitor::makes(const Label& claim, const Role& role) {
   return &claim != &kReadsWrittenBack || !server || server->config.read_repair == ReadRepair::before_answer;
 }
 
-void PromiseMonitor::observe(NodeId changed, const Role& role, Time, std::vector<Finding>& findings) {
+void PromiseMonitor::observe(NodeId changed, const Role& role, Emitted events, Time, std::vector<Finding>& findings) {
   const auto* server = role.as<Server>();
   const auto member = find_in_group(members, changed, &Member::id);
   if (!server || member == members.end()) return;
   if (server->syncs < member->syncs) watch_disk(*member, *server, findings);
   member->syncs = server->syncs;
-  for (const Server::Seen& s : server->confirmed) member->confirmed[s.key].merge(s.seen);
-  watch_versions(changed, *server, findings);
-  if (server->config.conflicts == Conflicts::last_writer_wins) watch_order(*member, *server, findings);
-  watch_answers(*server, findings);
-  watch_reads(*server, findings);
-  for (const Membership::Change& c : server->membership.changes) {
-    if (c.after.newer_than(c.before)) continue;
+  for_each_event(events, [&](const CopyConfirmed& event) { member->confirmed[event.key].merge(event.seen); });
+  watch_versions(changed, events, findings);
+  if (server->config.conflicts == Conflicts::last_writer_wins) watch_order(*member, *server, events, findings);
+  watch_answers(*server, events, findings);
+  watch_reads(*server, events, findings);
+  for_each_event(events, [&](const BeliefChanged& change) {
+    if (change.after.newer_than(change.before)) return;
     findings.push_back({&kNewsMovesForward, numbered(changed) + " believes an old report about " +
-                                                numbered(c.after.node) +
+                                                numbered(change.after.node) +
                                                 ", from before that one said that it is alive"});
-  }
+  });
 }
 
 /// A write that is older by the clock than what was done before it began is done, and nobody will ever read it.
-void PromiseMonitor::watch_order(Member& member, const Server& server, std::vector<Finding>& findings) {
+void PromiseMonitor::watch_order(Member& member, const Server& server, Emitted events, std::vector<Finding>& findings) {
   if (std::exchange(member.made, server.disk.made) != server.disk.made)
     for (const auto& [number, task] : server.tasks)
       if (task.phase == Server::Task::Phase::writing && task.dot == Dot{member.id, member.made})
         member.begun[member.made] = keys[task.request.op.key].done;
   if (member.begun.size() > kMostBegun) member.begun.erase(member.begun.begin());  // nobody will be told of it
-  for (const Server::Seen& s : server.told) {
-    Dot& latest = keys[s.key].done;
-    latest = std::max(latest, s.dot);
-    const auto begun = member.begun.extract(s.dot.number);
-    if (begun && s.dot < begun.mapped())
-      findings.push_back({&kNoLaterWriteLost, numbered(member.id) + " says that a write of " + s.key +
+  for_each_event(events, [&](const WriteAcknowledged& event) {
+    Dot& latest = keys[event.key].done;
+    latest = std::max(latest, event.dot);
+    const auto begun = member.begun.extract(event.dot.number);
+    if (begun && event.dot < begun.mapped())
+      findings.push_back({&kNoLaterWriteLost, numbered(member.id) + " says that a write of " + event.key +
                                                   " is done, but it loses to a write of " +
                                                   numbered(begun.mapped().node) + " that was done before it began"});
-  }
+  });
 }
 
-void PromiseMonitor::watch_versions(NodeId changed, const Server& server, std::vector<Finding>& findings) {
-  for (const Server::Seen& s : server.made) {
-    Key& key = keys[s.key];
-    key.known.merge(s.seen);
-    key.made.insert(s.dot);
-  }
-  for (const Server::Seen& s : server.gone) {
-    Key& key = keys[s.key];
-    if (key.made.erase(s.dot) == 0 || key.known.of(s.dot.node) >= s.dot.number) continue;
-    findings.push_back({&kNoUnseenWriteLost, numbered(changed) + " gives up a version of " + s.key + " that " +
-                                                 numbered(s.dot.node) +
+void PromiseMonitor::watch_versions(NodeId changed, Emitted events, std::vector<Finding>& findings) {
+  for_each_event(events, [&](const VersionWritten& event) {
+    Key& key = keys[event.key];
+    key.known.merge(event.context);
+    key.made.insert(event.dot);
+  });
+  for_each_event(events, [&](const VersionDiscarded& event) {
+    Key& key = keys[event.key];
+    if (key.made.erase(event.dot) == 0 || key.known.of(event.dot.node) >= event.dot.number) return;
+    findings.push_back({&kNoUnseenWriteLost, numbered(changed) + " gives up a version of " + event.key + " that " +
+                                                 numbered(event.dot.node) +
                                                  " took, although nobody who had seen it has replaced it"});
-  }
+  });
 }
 
-void PromiseMonitor::watch_answers(const Server& server, std::vector<Finding>& findings) const {
-  for (const Server::Seen& s : server.told) {
+void PromiseMonitor::watch_answers(const Server& server, Emitted events, std::vector<Finding>& findings) const {
+  for_each_event(events, [&](const WriteAcknowledged& event) {
     const auto has = [&](const Member& m) {
-      const auto at = m.confirmed.find(s.key);
-      return at != m.confirmed.end() && at->second.of(s.dot.node) >= s.dot.number;
+      const auto at = m.confirmed.find(event.key);
+      return at != m.confirmed.end() && at->second.of(event.dot.node) >= event.dot.number;
     };
     const auto copies = std::count_if(members.begin(), members.end(), has);
-    if (copies >= server.config.write_quorum) continue;
-    findings.push_back({&kWriteQuorumKept, numbered(server.self) + " says that a write of " + s.key +
+    if (copies >= server.config.write_quorum) return;
+    findings.push_back({&kWriteQuorumKept, numbered(server.self) + " says that a write of " + event.key +
                                                " is done, but only " + std::to_string(copies) + " of the " +
                                                std::to_string(server.config.write_quorum) +
                                                " nodes that it takes have it on disk"});
-  }
+  });
 }
 
-void PromiseMonitor::watch_reads(const Server& server, std::vector<Finding>& findings) const {
+void PromiseMonitor::watch_reads(const Server& server, Emitted events, std::vector<Finding>& findings) const {
   const std::int64_t needed = server.config.copies - server.config.read_quorum + 1;
-  for (const Server::Seen& s : server.read) {
+  for_each_event(events, [&](const ReadAnswered& event) {
     const auto has = [&](const Member& m) {
-      const auto at = m.confirmed.find(s.key);
-      return at != m.confirmed.end() && at->second.covers(s.seen);
+      const auto at = m.confirmed.find(event.key);
+      return at != m.confirmed.end() && at->second.covers(event.seen);
     };
     const auto copies = std::count_if(members.begin(), members.end(), has);
-    if (copies >= needed || s.seen.counts.empty()) continue;
-    findings.push_back({&kReadsWrittenBack, numbered(server.self) + " answers a read of " + s.key +
+    if (copies >= needed || event.seen.counts.empty()) return;
+    findings.push_back({&kReadsWrittenBack, numbered(server.self) + " answers a read of " + event.key +
                                                 " with a value that only " + std::to_string(copies) + " of the " +
                                                 std::to_string(needed) +
                                                 " nodes that it takes have on disk, so a later read may miss it"});
-  }
+  });
 }
 
 /// It has been restarted, and has what its disk had.

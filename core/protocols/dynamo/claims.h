@@ -66,13 +66,13 @@ struct PromiseMonitor {
   static std::vector<Monitor> monitors(std::span<const NodeId> group);
   static std::span<const Label* const> claims();
   static bool makes(const Label& claim, const Role& role);
-  void observe(NodeId changed, const Role& role, Time now, std::vector<Finding>& findings);
+  void observe(NodeId changed, const Role& role, Emitted events, Time now, std::vector<Finding>& findings);
 
  private:
-  void watch_order(Member& member, const Server& server, std::vector<Finding>& findings);
-  void watch_versions(NodeId changed, const Server& server, std::vector<Finding>& findings);
-  void watch_answers(const Server& server, std::vector<Finding>& findings) const;
-  void watch_reads(const Server& server, std::vector<Finding>& findings) const;
+  void watch_order(Member& member, const Server& server, Emitted events, std::vector<Finding>& findings);
+  void watch_versions(NodeId changed, Emitted events, std::vector<Finding>& findings);
+  void watch_answers(const Server& server, Emitted events, std::vector<Finding>& findings) const;
+  void watch_reads(const Server& server, Emitted events, std::vector<Finding>& findings) const;
   static void watch_disk(Member& member, const Server& server, std::vector<Finding>& findings);
 };
 

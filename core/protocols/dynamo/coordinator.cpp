@@ -146,7 +146,7 @@ void Server::write(std::uint32_t number, Task& task, Version version, Outbox& ou
   const auto now = static_cast<std::uint64_t>(std::max<std::int64_t>(out.now().count(), 0));
   disk.made = by_clock ? std::max(disk.made + 1, now) : disk.made + 1;
   version.dot = task.dot = {self, disk.made};
-  if (!by_clock || task.caller.informed) made.push_back({key, task.dot, task.context});
+  if (!by_clock || task.caller.informed) out.emit(VersionWritten{key, task.dot, task.context});
   if (by_clock) {
     task.object = {};
     std::vector<Dot> none;
@@ -170,7 +170,7 @@ void Server::make_here(Task& task, Version version, Outbox& out) {
   object.merge(task.object, config.conflicts, replaced);
   if (config.mutation == Mutation::forget_dot) task.context.merge(object.seen);
   object.write(std::move(version), task.context, replaced);
-  for (const Dot& dot : replaced) gone.push_back({key, dot, {}});
+  for (const Dot& dot : replaced) out.emit(VersionDiscarded{key, dot});
   task.object = object;
   put(key, std::move(object), out);
   out.sync(disk, {kSaved, ++syncs});
@@ -198,9 +198,9 @@ void Server::answer(Task& task, kv::Status status, Outbox& out) {
   else
     ++(reads ? reads_done : writes_done);
   if (status == kv::Status::ok && task.phase == Task::Phase::writing)
-    told.push_back({task.request.op.key, task.dot, {}});
+    out.emit(WriteAcknowledged{task.request.op.key, task.dot});
   if (status == kv::Status::ok && reads && config.read_repair == ReadRepair::before_answer)
-    read.push_back({task.request.op.key, {}, task.object.seen});
+    out.emit(ReadAnswered{task.request.op.key, task.object.seen});
   kv::Reply reply{task.request.id, status, kNobody, status == kv::Status::ok ? task.result : kv::Result{}};
   Value message;
   if (task.caller.informed) {

@@ -166,7 +166,8 @@ void Membership::hear(const MembershipConfig& config, std::span<const Rumour> ru
 
 void Membership::believe(const MembershipConfig& config, const Rumour& rumour, Outbox& out) {
   Rumour& known = members[static_cast<std::size_t>(find(rumour.node) - members.data())];
-  changes.push_back({known, rumour});
+  const bool was_suspect = known.belief == Belief::suspect;
+  out.emit(BeliefChanged{known, rumour});
   known = rumour;
   spread(rumour);
   const auto key = static_cast<std::uint32_t>(index_of(rumour.node));
@@ -175,7 +176,7 @@ void Membership::believe(const MembershipConfig& config, const Rumour& rumour, O
     out.arm({kStillSuspect, key}, config.period * config.suspicion);
   } else {
     if (rumour.belief == Belief::dead) out.note(kTakesForDead, key);
-    if (changes.back().before.belief == Belief::suspect) out.cancel({kStillSuspect, key});
+    if (was_suspect) out.cancel({kStillSuspect, key});
   }
 }
 

@@ -75,16 +75,20 @@ struct Announce {
   bool operator==(const Announce&) const = default;
 };
 
+/// Emitted when a member replaces what it believes about another one.
+struct BeliefChanged {
+  static constexpr std::string_view kName = "dynamo.belief_changed";
+  Rumour before;
+  Rumour after;
+  void describe(Describer& d) const { d.node("about", after.node); }
+  bool operator==(const BeliefChanged&) const = default;
+};
+
 struct Membership {
   struct Told {
     Rumour rumour;
     std::uint32_t times = 0;
     bool operator==(const Told&) const = default;
-  };
-  struct Change {
-    Rumour before;
-    Rumour after;
-    bool operator==(const Change&) const = default;
   };
 
   std::vector<Rumour> members;  ///< what it believes, by node; empty: it takes no part
@@ -93,7 +97,6 @@ struct Membership {
   std::uint32_t next = 0;
   std::uint32_t number = 0;           ///< of this period
   NodeId pinged = kNobody;            ///< in this period, and has not answered
-  std::vector<Change> changes;        ///< of the latest event: for monitors
   bool ignores_incarnations = false;  ///< a mistake that is made on purpose
 
   void start(const MembershipConfig& config, std::span<const NodeId> all, Outbox& out);

@@ -19,17 +19,7 @@ void Server::start(Outbox& out) {
   out.arm({kHandOver}, config.hand_over);
 }
 
-void Server::forget_event() {
-  made.clear();
-  gone.clear();
-  confirmed.clear();
-  told.clear();
-  read.clear();
-  membership.changes.clear();
-}
-
 bool Server::receive(NodeId from, const Value& message, Outbox& out) {
-  forget_event();
   if (message.as<kv::Request>() || message.as<InformedRequest>()) {
     ask({from, kNobody, false}, message, out);
     return true;
@@ -56,7 +46,6 @@ bool Server::receive(NodeId from, const Value& message, Outbox& out) {
 }
 
 void Server::timeout(Timer timer, Outbox& out) {
-  forget_event();
   if (timer.is(kSaved)) return have_saved(timer.key, out);
   if (timer.is(kReplaceSilent)) return replace_silent(timer.key, out);
   if (timer.is(kGiveUp)) return give_up(timer.key, out);
@@ -87,7 +76,7 @@ bool Server::take_in(const std::string& key, const Object& object, Outbox& out) 
   Object now = old ? *old : Object{};
   std::vector<Dot> lost;
   const bool news = now.merge(object, config.conflicts, lost);
-  for (const Dot& dot : lost) gone.push_back({key, dot, {}});
+  for (const Dot& dot : lost) out.emit(VersionDiscarded{key, dot});
   if (news) put(key, std::move(now), out);
   return news;
 }
@@ -112,9 +101,9 @@ void Server::say(NodeId to, Value message, Outbox& out) {
 }
 
 void Server::say_now(NodeId to, Value message, Outbox& out) {
-  if (const auto* stored = message.as<Stored>()) confirmed.push_back({stored->key, {}, stored->seen});
+  if (const auto* stored = message.as<Stored>()) out.emit(CopyConfirmed{stored->key, stored->seen});
   const auto* fetched = config.read_repair == ReadRepair::before_answer ? message.as<Fetched>() : nullptr;
-  if (fetched) confirmed.push_back({fetched->key, {}, fetched->object.seen});
+  if (fetched) out.emit(CopyConfirmed{fetched->key, fetched->object.seen});
   out.send(to, std::move(message));
 }
 

@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "core/protocols/dynamo/config.h"
+#include "core/protocols/dynamo/events.h"
 #include "core/protocols/dynamo/merkle_tree.h"
 #include "core/protocols/dynamo/messages.h"
 #include "core/protocols/dynamo/placement.h"
@@ -72,12 +73,6 @@ struct Server {
     Value message;
     bool operator==(const Unsaid&) const = default;
   };
-  struct Seen {
-    std::string key;
-    Dot dot;
-    VectorClock seen;
-    bool operator==(const Seen&) const = default;
-  };
 
   Config config;
   Disk disk;
@@ -97,13 +92,6 @@ struct Server {
   std::uint64_t handed_over = 0;
   std::uint64_t compared = 0;   ///< branches of trees
   std::uint64_t exchanged = 0;  ///< keys that were sent because trees differed
-
-  // What the latest event did: for monitors.
-  std::vector<Seen> made;       ///< with what its writer knew, where that was said
-  std::vector<Seen> gone;       ///< versions that were not kept
-  std::vector<Seen> confirmed;  ///< said to be on its disk
-  std::vector<Seen> told;       ///< writes that a client was told are done
-  std::vector<Seen> read;       ///< what a client was answered, where reads write back first
 
   void start(Outbox& out);
   bool receive(NodeId from, const Value& message, Outbox& out);
@@ -133,7 +121,6 @@ struct Server {
   void give_up(std::uint32_t number, Outbox& out);
   void end(std::uint32_t number, Outbox& out);
   // server.cpp
-  void forget_event();
   bool take_in(const std::string& key, const Object& object, Outbox& out);
   void put(const std::string& key, Object object, Outbox& out);
   void on_store(NodeId from, const Store& m, Outbox& out);

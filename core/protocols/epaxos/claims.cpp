@@ -4,6 +4,7 @@
 #include <array>
 
 #include "core/protocols/epaxos/server.h"
+#include "core/sim/emitted.h"
 
 namespace netsplit::epaxos {
 namespace {
@@ -37,20 +38,18 @@ std::span<const Label* const> DependencyMonitor::claims() {
   return kClaims;
 }
 
-void DependencyMonitor::observe(NodeId changed, const Role& role, Time, std::vector<Finding>& findings) {
+void DependencyMonitor::observe(NodeId changed, const Role& role, Emitted events, Time,
+                                std::vector<Finding>& findings) {
   const auto* server = role.as<Server>();
-  if (!server || server->facts.empty() || !std::binary_search(group.begin(), group.end(), changed)) return;
-  for (const Server::Fact& fact : server->facts) {
-    if (let_go.covers(fact.id)) continue;
-    if (!fact.is_commit()) {
-      on_execution(changed, fact.id, fact.after, findings);
-      continue;
-    }
-    on_commit(changed, fact.id, fact.instance->current, findings);
-    const Number forgotten = server->core.log.row(fact.id.replica).forgotten();
-    if (forgotten > kKeptLonger) let_go_up_to({fact.id.replica, forgotten - kKeptLonger});
-    if (fact.id.number > kKeptAtMost) let_go_up_to({fact.id.replica, fact.id.number - kKeptAtMost});
-  }
+  if (!server || events.empty() || !std::binary_search(group.begin(), group.end(), changed)) return;
+  for_each_event(events, [&](const Server::InstanceEvent& event) {
+    if (let_go.covers(event.id)) return;
+    if (!event.is_commit()) return on_execution(changed, event.id, event.after, findings);
+    on_commit(changed, event.id, event.instance->current, findings);
+    const Number forgotten = server->core.log.row(event.id.replica).forgotten();
+    if (forgotten > kKeptLonger) let_go_up_to({event.id.replica, forgotten - kKeptLonger});
+    if (event.id.number > kKeptAtMost) let_go_up_to({event.id.replica, event.id.number - kKeptAtMost});
+  });
 }
 
 void DependencyMonitor::on_commit(NodeId at, Id id, const Decision& decision, std::vector<Finding>& findings) {

@@ -39,7 +39,7 @@ struct DependencyMonitor {
 
   static std::vector<Monitor> monitors(std::span<const NodeId> group);
   static std::span<const Label* const> claims();
-  void observe(NodeId changed, const Role& role, Time now, std::vector<Finding>& findings);
+  void observe(NodeId changed, const Role& role, Emitted events, Time now, std::vector<Finding>& findings);
 
  private:
   void on_commit(NodeId at, Id id, const Decision& decision, std::vector<Finding>& findings);

@@ -20,7 +20,7 @@ kv::Reply apply_write(parts::Store& store, Id id, const kv::Request& request) {
 /// One event of a server. All that it sends waits, in order, until what was to be written by the end of the event is durable.
 class Handling final : public Effects {
  public:
-  Handling(Server& server, Outbox& out) : s_(server), out_(out), first_(server.held.size()) { s_.facts.clear(); }
+  Handling(Server& server, Outbox& out) : s_(server), out_(out), first_(server.held.size()) {}
 
   Time elapsed() const override { return out_.elapsed(); }
   void persist() override { s_.unwritten = true; }
@@ -28,7 +28,7 @@ class Handling final : public Effects {
   void arm(Timer timer, Duration lo, Duration hi) override { out_.arm(timer, lo, hi); }
   void cancel(Timer timer) override { out_.cancel(timer); }
   void note(const Label& what, std::uint64_t value) override { out_.note(what, value); }
-  void committed(Id id, const Shared<Instance>& instance) override { s_.held.push_back({.fact = {id, instance}}); }
+  void committed(Id id, const Shared<Instance>& instance) override { s_.held.push_back({.event = {id, instance}}); }
 
   void execute(Id id, const Value& command, Id after) override {
     if (s_.latest.size() == kExecutionsShown) s_.latest.erase(s_.latest.begin());
@@ -36,7 +36,7 @@ class Handling final : public Effects {
     s_.disk.since.push_back({id, command});
     ++s_.executions;
     const auto* request = command.as<kv::Request>();
-    if (request) s_.held.push_back({.fact = {.id = id, .after = after}});
+    if (request) s_.held.push_back({.event = {.id = id, .after = after}});
     const bool own = id.replica == out_.self();
     kv::Reply reply;
     if (request && is_write(*request))
@@ -70,7 +70,7 @@ class Handling final : public Effects {
       if (at->message)
         out_.send(at->to, std::move(at->message));
       else
-        s_.facts.push_back(std::move(at->fact));
+        out_.emit(std::move(at->event));
     }
     s_.held.erase(s_.held.begin(), at);
   }

@@ -44,20 +44,22 @@ struct Server {
     kv::RequestId id;
     bool operator==(const Client&) const = default;
   };
-  /// A commit or an execution, as claims see it.
-  struct Fact {
+  /// A commit or an execution. It is emitted once a crash can no longer undo it.
+  struct InstanceEvent {
+    static constexpr std::string_view kName = "epaxos.instance_event";
     Id id;
     Shared<Instance> instance;  ///< of a commit
     Id after;                   ///< of an execution: the write of its key before it
     bool is_commit() const { return instance->is_decided(); }
-    bool operator==(const Fact&) const = default;
+    void describe(Describer& d) const { d.number(is_commit() ? "committed" : "executed", as_number(id.number)); }
+    bool operator==(const InstanceEvent&) const = default;
   };
-  /// A message, or else a fact, that a crash could still take back.
+  /// A message, or else an event, that a crash could still take back.
   struct Held {
     std::uint32_t write = 0;  ///< that it waits for
     NodeId to = kNobody;
     Value message;
-    Fact fact;
+    InstanceEvent event;
     bool operator==(const Held&) const = default;
   };
 
@@ -70,7 +72,6 @@ struct Server {
   std::uint32_t writes_done = 0;
   bool unwritten = false;  ///< there is something for the next write
   std::vector<Held> held;
-  std::vector<Fact> facts;       ///< that have become final in the last event
   std::vector<Executed> latest;  ///< to be shown, oldest first
   std::uint64_t executions = 0;  ///< since the start
 

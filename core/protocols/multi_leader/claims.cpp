@@ -4,6 +4,8 @@
 #include <array>
 #include <string>
 
+#include "core/sim/emitted.h"
+
 namespace netsplit::multi_leader {
 namespace {
 
@@ -23,16 +25,15 @@ std::span<const Label* const> LossMonitor::claims() {
   return kClaims;
 }
 
-void LossMonitor::observe(NodeId changed, const Role& role, Time, std::vector<Finding>& findings) const {
-  const auto* server = role.as<Server>();
-  if (!server || std::find(leaders.begin(), leaders.end(), changed) == leaders.end()) return;
-  for (const Server::Loss& loss : server->losses) {
+void LossMonitor::observe(NodeId changed, const Role&, Emitted events, Time, std::vector<Finding>& findings) const {
+  if (events.empty() || std::find(leaders.begin(), leaders.end(), changed) == leaders.end()) return;
+  for_each_event(events, [&](const WriteLost& loss) {
     findings.push_back({&kNoUnseenWriteLost, called(loss.loser) + " gives way to " + called(loss.winner) +
                                                  ", whose writer had not seen it"});
     if (loss.loser.knows_of(loss.winner))
       findings.push_back({&kNoReplacementUndone,
                           called(loss.loser) + " had replaced " + called(loss.winner) + ", but loses to it now"});
-  }
+  });
 }
 
 }  // namespace netsplit::multi_leader

@@ -20,7 +20,7 @@ struct LossMonitor {
 
   static std::vector<Monitor> monitors(std::span<const NodeId> group);
   static std::span<const Label* const> claims();
-  void observe(NodeId changed, const Role& role, Time now, std::vector<Finding>& findings) const;
+  void observe(NodeId changed, const Role& role, Emitted events, Time now, std::vector<Finding>& findings) const;
 };
 
 }  // namespace netsplit::multi_leader

@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "core/contracts/convergence.h"
 #include "core/contracts/kv_entry.h"
 
 namespace netsplit::multi_leader {
@@ -42,11 +43,6 @@ std::vector<NodeId> Server::neighbours(NodeId self) const {
   return others;
 }
 
-void Server::begin_event() {
-  renewed = false;
-  losses.clear();
-}
-
 void Server::end_event(Outbox& out) {
   disk.log.forget_what_all_have(neighbours(out.self()));
   if (repairing || disk.log.updates.empty()) return;
@@ -67,7 +63,6 @@ void Server::start(Outbox& out) {
 }
 
 bool Server::receive(NodeId from, const Value& message, Outbox& out) {
-  begin_event();
   const bool understood = match(
       message, [&](const kv::Request& request) { ask(from, request, out); },
       [&](const Writes& writes) { hear(from, writes, out); },
@@ -77,7 +72,6 @@ bool Server::receive(NodeId from, const Value& message, Outbox& out) {
 }
 
 void Server::timeout(Timer timer, Outbox& out) {
-  begin_event();
   if (timer.is(kSaved)) {
     written(out);
   } else if (timer.is(kRepair)) {
@@ -157,14 +151,16 @@ void Server::apply(const Write& write, Outbox& out) {
     ++conflicts;
     out.note(kConflict, write.dot.number);
   }
-  const std::size_t before = losses.size();
-  replace(kept, write);
-  if (losses.size() == before) return;
-  given_up += losses.size() - before;
+  const std::vector<WriteLost> losses = replace(kept, write);
+  if (losses.empty()) return;
+  given_up += losses.size();
   out.note(kGivenUp, losses.back().loser.dot.number);
+  for (const WriteLost& loss : losses) out.emit(loss);
 }
 
-void Server::replace(std::vector<Write>& kept, const Write& write) {
+/// Adds the write to a key's versions unless one of them wins. Returns the writes that were lost without having been seen.
+std::vector<WriteLost> Server::replace(std::vector<Write>& kept, const Write& write) const {
+  std::vector<WriteLost> losses;
   const auto give_up = [&](const Write& loser, const Write& winner) {
     if (!winner.knows_of(loser)) losses.push_back({loser, winner});
   };
@@ -175,18 +171,21 @@ void Server::replace(std::vector<Write>& kept, const Write& write) {
     return one_wins ? wins(write, k) : write.knows_of(k);
   };
   const auto is_newer = [&](const Write& k) { return one_wins ? !is_older(k) : k.knows_of(write); };
-  if (const auto newer = std::find_if(kept.begin(), kept.end(), is_newer); newer != kept.end())
-    return give_up(write, *newer);
+  if (const auto newer = std::find_if(kept.begin(), kept.end(), is_newer); newer != kept.end()) {
+    give_up(write, *newer);
+    return losses;
+  }
   for (const Write& k : kept)
     if (is_older(k)) give_up(k, write);
   kept.erase(std::remove_if(kept.begin(), kept.end(), is_older), kept.end());
   const auto by_name = [](const Write& a, const Write& b) { return a.dot < b.dot; };
   kept.insert(std::upper_bound(kept.begin(), kept.end(), write, by_name), write);
+  return losses;
 }
 
 void Server::written(Outbox& out) {
   saved.written(disk, {kSaved}, out);
-  renewed = true;
+  out.emit(ImageSaved{});
   const VectorClock& has = saved.disk.log.had_by(out.self());
   const auto later =
       std::find_if(answers.begin(), answers.end(), [&](const Answer& a) { return a.after > has.of(out.self()); });

@@ -37,6 +37,15 @@ struct ServerDisk {
   bool operator==(const ServerDisk&) const = default;
 };
 
+/// Emitted when a write is discarded in favour of one whose leader had not seen it.
+struct WriteLost {
+  static constexpr std::string_view kName = "multi_leader.write_lost";
+  Write loser;
+  Write winner;
+  void describe(Describer& d) const { d.text("key", loser.key); }
+  bool operator==(const WriteLost&) const = default;
+};
+
 struct Server {
   using Config = ServerConfig;
   using Disk = ServerDisk;
@@ -45,11 +54,6 @@ struct Server {
     NodeId to = kNobody;
     kv::Reply reply;
     bool operator==(const Answer&) const = default;
-  };
-  struct Loss {
-    Write loser;
-    Write winner;
-    bool operator==(const Loss&) const = default;
   };
 
   Config config;
@@ -65,10 +69,6 @@ struct Server {
   std::uint64_t conflicts = 0;  ///< writes that came in, and of which one that was there knew as little as they of it
   std::uint64_t given_up = 0;   ///< in such a conflict
 
-  // What the latest event did: for monitors.
-  bool renewed = false;  ///< there is another image on the disk
-  std::vector<Loss> losses;
-
   void start(Outbox& out);
   bool receive(NodeId from, const Value& message, Outbox& out);
   void timeout(Timer timer, Outbox& out);
@@ -81,13 +81,12 @@ struct Server {
 
  private:
   std::vector<NodeId> neighbours(NodeId self) const;
-  void begin_event();
   void end_event(Outbox& out);
   void ask(NodeId from, const kv::Request& request, Outbox& out);
   void hear(NodeId from, const Writes& message, Outbox& out);
   bool take_what_follows(Outbox& out);
   void apply(const Write& write, Outbox& out);
-  void replace(std::vector<Write>& kept, const Write& write);
+  std::vector<WriteLost> replace(std::vector<Write>& kept, const Write& write) const;
   void written(Outbox& out);
   void tell_news(Outbox& out);
   void tell_again(Outbox& out);

@@ -6,6 +6,7 @@
 #include "core/protocols/parts/find_by_id.h"
 #include "core/protocols/sharding/balancer.h"
 #include "core/protocols/sharding/router.h"
+#include "core/sim/emitted.h"
 
 namespace netsplit::sharding {
 namespace {
@@ -48,15 +49,16 @@ std::span<const Label* const> OwnershipMonitor::claims() {
   return kClaims;
 }
 
-void OwnershipMonitor::observe(NodeId changed, const Role& role, Time, std::vector<Finding>& findings) {
+void OwnershipMonitor::observe(NodeId changed, const Role& role, Emitted events, Time, std::vector<Finding>& findings) {
   const auto* shard = role.as<Shard>();
   const auto seen = find_in_group(shards, changed, &Seen::id);
   if (!shard || seen == shards.end()) return;
-  if (!shard->astray.empty() && !seen->astray) {
-    seen->astray = true;
-    findings.push_back({&kAnsweredByOwner,
-                        numbered(changed) + " answers a request for " + shard->astray + ", which it has given away"});
-  }
+  for_each_event(events, [&](const Shard::AnsweredForNewOwner& answer) {
+    if (seen->reported) return;
+    seen->reported = true;
+    findings.push_back(
+        {&kAnsweredByOwner, numbered(changed) + " answers a request for " + answer.key + ", which it has given away"});
+  });
   if (seen->turns == shard->disk.turns) return;
   see_owner(*seen, *shard, findings);
 }

@@ -40,7 +40,7 @@ struct OwnershipMonitor {
     NodeId balancer = kNobody;
     std::uint64_t turns = 0;
     std::vector<Owned> owns;
-    bool astray = false;  ///< and that was said
+    bool reported = false;  ///< for answering a request that belongs to another shard
   };
   /// What a part was when its owner gave it away.
   struct Given {
@@ -55,7 +55,7 @@ struct OwnershipMonitor {
 
   static std::vector<Monitor> monitors(std::span<const NodeId> group);
   static std::span<const Label* const> claims();
-  void observe(NodeId changed, const Role& role, Time now, std::vector<Finding>& findings);
+  void observe(NodeId changed, const Role& role, Emitted events, Time now, std::vector<Finding>& findings);
 
  private:
   void see_owner(Seen& seen, const Shard& shard, std::vector<Finding>& findings);

@@ -78,7 +78,6 @@ void Shard::start(Outbox& out) {
 }
 
 bool Shard::receive(NodeId from, const Value& message, Outbox& out) {
-  astray.clear();
   return match(
       message, [&](const Ask& ask) { on_ask(from, ask, out); }, [&](const Find& find) { on_find(from, find, out); },
       [&](const Begin& m) { begin(from, m, out); }, [&](const Move& m) { on_move(m, out); },
@@ -87,7 +86,6 @@ bool Shard::receive(NodeId from, const Value& message, Outbox& out) {
 }
 
 void Shard::timeout(Timer timer, Outbox& out) {
-  astray.clear();
   if (timer.is(kShardSaved)) return written(out);
   if (timer.is(kReportNow)) {
     report(true, out);
@@ -118,7 +116,7 @@ void Shard::on_ask(NodeId from, const Ask& ask, Outbox& out) {
     ++refused;
     return out.send(from, Told{ask.client, ask.errand, {ask.request.id, kv::Status::not_leader, kNobody, {}}, {}});
   }
-  if (is_given) astray = ask.request.op.key;
+  if (is_given) out.emit(AnsweredForNewOwner{ask.request.op.key});
   ++answered;
   count(*part, std::move(place));
   if (ask.request.op.kind == kv::OpKind::get) return read(from, *part, ask, out);

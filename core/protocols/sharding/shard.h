@@ -42,6 +42,14 @@ struct Holding {
 };
 
 struct Shard {
+  /// Emitted when it answers a request for a key that it has given away.
+  struct AnsweredForNewOwner {
+    static constexpr std::string_view kName = "sharding.answered_for_new_owner";
+    std::string key;
+    void describe(Describer& d) const { d.text("key", key); }
+    bool operator==(const AnsweredForNewOwner&) const = default;
+  };
+
   using Config = ShardConfig;
   /// A part that is on its way here.
   struct Arriving {
@@ -98,8 +106,6 @@ struct Shard {
   std::uint64_t answered = 0;
   std::uint64_t refused = 0;  ///< what did not belong here
   std::uint64_t keys_given = 0;
-  /// For monitors: a key for which the latest event gave an answer that was somebody else's to give.
-  std::string astray;
 
   void start(Outbox& out);
   bool receive(NodeId from, const Value& message, Outbox& out);

@@ -3,7 +3,8 @@
 #include <algorithm>
 #include <array>
 
-#include "core/protocols/spanner/server.h"
+#include "core/protocols/spanner/site.h"
+#include "core/sim/emitted.h"
 
 namespace netsplit::spanner {
 namespace {
@@ -32,81 +33,80 @@ std::span<const Label* const> TimestampMonitor::claims() {
   return kClaims;
 }
 
-void TimestampMonitor::observe(NodeId changed, const Role& role, Time, std::vector<Finding>& findings) {
-  const auto* server = role.as<Server>();
-  if (!server || server->known.facts.empty() || !std::binary_search(members.begin(), members.end(), changed)) return;
-  bool news = false;  // of a record: no replica has applied it before
-  for (const Fact& fact : server->known.facts) {
-    switch (fact.kind) {
-      case Fact::Kind::used_lease:
-      case Fact::Kind::assigned: check_lease(changed, fact, findings); break;
-      case Fact::Kind::told: check_outcome(changed, fact, findings); [[fallthrough]];
-      case Fact::Kind::began:
-      case Fact::Kind::began_to_read: check_order(fact, findings); break;
-      case Fact::Kind::ended:
-        news = fact.number > groups[fact.group].applied;
-        if (!news) break;
-        groups[fact.group].applied = fact.number;
-        check_outcome(changed, fact, findings);
+void TimestampMonitor::observe(NodeId changed, const Role&, Emitted events, Time, std::vector<Finding>& findings) {
+  if (events.empty() || !std::binary_search(members.begin(), members.end(), changed)) return;
+  bool first_to_apply = false;  // no replica has applied the latest log record before
+  for_each_event(events, [&](const TimestampEvent& event) {
+    switch (event.kind) {
+      case TimestampEvent::Kind::used_lease:
+      case TimestampEvent::Kind::assigned: check_lease(changed, event, findings); break;
+      case TimestampEvent::Kind::acknowledged: check_outcome(changed, event, findings); [[fallthrough]];
+      case TimestampEvent::Kind::began:
+      case TimestampEvent::Kind::began_to_read: check_order(event, findings); break;
+      case TimestampEvent::Kind::ended:
+        first_to_apply = event.number > groups[event.group].applied;
+        if (!first_to_apply) break;
+        groups[event.group].applied = event.number;
+        check_outcome(changed, event, findings);
         break;
-      case Fact::Kind::wrote:
-      case Fact::Kind::read_at:
-        if (news || fact.kind == Fact::Kind::read_at) check_key(fact, findings);
+      case TimestampEvent::Kind::wrote:
+      case TimestampEvent::Kind::read_at:
+        if (first_to_apply || event.kind == TimestampEvent::Kind::read_at) check_key(event, findings);
         break;
     }
-  }
+  });
 }
 
-void TimestampMonitor::check_lease(NodeId node, const Fact& fact, std::vector<Finding>& findings) {
-  Group& group = groups[fact.group];
-  if (fact.number > group.lease) {
-    group.lease = fact.number;
+void TimestampMonitor::check_lease(NodeId node, const TimestampEvent& event, std::vector<Finding>& findings) {
+  Group& group = groups[event.group];
+  if (event.number > group.lease) {
+    group.lease = event.number;
     group.s_max_before = group.s_max;
   }
-  if (fact.number < group.lease)
-    findings.push_back({&kDisjointLeases, called(node) + " acts as the leader of group " + std::to_string(fact.group) +
+  if (event.number < group.lease)
+    findings.push_back({&kDisjointLeases, called(node) + " acts as the leader of group " + std::to_string(event.group) +
                                               " after its successor has begun"});
-  else if (fact.kind == Fact::Kind::assigned && fact.at <= group.s_max_before)
-    findings.push_back({&kDisjointLeases, called(node) + " assigns " + stamp_text(fact.at) + " in group " +
-                                              std::to_string(fact.group) + ", where an earlier leader has used " +
+  else if (event.kind == TimestampEvent::Kind::assigned && event.at <= group.s_max_before)
+    findings.push_back({&kDisjointLeases, called(node) + " assigns " + stamp_text(event.at) + " in group " +
+                                              std::to_string(event.group) + ", where an earlier leader has used " +
                                               stamp_text(group.s_max_before)});
-  group.s_max = std::max(group.s_max, fact.at);
+  group.s_max = std::max(group.s_max, event.at);
 }
 
-void TimestampMonitor::check_order(const Fact& fact, std::vector<Finding>& findings) {
-  if (fact.kind == Fact::Kind::began) {
-    floors[fact.txn] = committed;
+void TimestampMonitor::check_order(const TimestampEvent& event, std::vector<Finding>& findings) {
+  if (event.kind == TimestampEvent::Kind::began) {
+    floors[event.txn] = committed;
     if (floors.size() > kRemembered) floors.erase(floors.begin());
     return;
   }
   Time floor = committed;
-  if (fact.kind == Fact::Kind::told) {
-    committed = std::max(committed, fact.at);
-    const auto began = floors.extract(fact.txn);
-    if (began.empty() || fact.at == Time{}) return;
+  if (event.kind == TimestampEvent::Kind::acknowledged) {
+    committed = std::max(committed, event.at);
+    const auto began = floors.extract(event.txn);
+    if (began.empty() || event.at == Time{}) return;
     floor = began.mapped();
   }
-  if (floor != Time{} && fact.at < floor)
-    findings.push_back({&kExternalConsistency, "transaction " + std::to_string(fact.txn) + " has the timestamp " +
-                                                   stamp_text(fact.at) + ", but began after one had committed at " +
+  if (floor != Time{} && event.at < floor)
+    findings.push_back({&kExternalConsistency, "transaction " + std::to_string(event.txn) + " has the timestamp " +
+                                                   stamp_text(event.at) + ", but began after one had committed at " +
                                                    stamp_text(floor)});
 }
 
-void TimestampMonitor::check_outcome(NodeId node, const Fact& fact, std::vector<Finding>& findings) {
-  const Time first = outcomes.try_emplace(fact.txn, fact.at).first->second;
-  if (first != fact.at)
-    findings.push_back({&kOneOutcome, "transaction " + std::to_string(fact.txn) + " has " + outcome_text(fact.at) +
+void TimestampMonitor::check_outcome(NodeId node, const TimestampEvent& event, std::vector<Finding>& findings) {
+  const Time first = outcomes.try_emplace(event.txn, event.at).first->second;
+  if (first != event.at)
+    findings.push_back({&kOneOutcome, "transaction " + std::to_string(event.txn) + " has " + outcome_text(event.at) +
                                           " for " + called(node) + ", and has " + outcome_text(first) + " elsewhere"});
   if (outcomes.size() > kRemembered) outcomes.erase(outcomes.begin());
 }
 
-void TimestampMonitor::check_key(const Fact& fact, std::vector<Finding>& findings) {
-  Key& key = keys[fact.key];
-  const bool writes = fact.kind == Fact::Kind::wrote;
-  const Time written = writes ? fact.at : key.written;
-  const Time read = writes ? key.read : fact.at;
-  if (written <= read && written > fact.seen)
-    findings.push_back({&kSafeTime, "a read of " + fact.key + " at " + stamp_text(read) +
+void TimestampMonitor::check_key(const TimestampEvent& event, std::vector<Finding>& findings) {
+  Key& key = keys[event.key];
+  const bool writes = event.kind == TimestampEvent::Kind::wrote;
+  const Time written = writes ? event.at : key.written;
+  const Time read = writes ? key.read : event.at;
+  if (written <= read && written > event.seen)
+    findings.push_back({&kSafeTime, "a read of " + event.key + " at " + stamp_text(read) +
                                         " was answered without the write at " + stamp_text(written)});
   key = {std::max(key.written, written), std::max(key.read, read)};
 }

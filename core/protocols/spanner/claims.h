@@ -24,7 +24,7 @@ inline constexpr Label kSafeTime{
     "Safe Time", "A read missed a write",
     told_as("A read at a timestamp sees every write up to that timestamp: no replica answers too early.")};
 
-struct Fact;
+struct TimestampEvent;
 
 struct TimestampMonitor {
   struct Group {
@@ -46,13 +46,13 @@ struct TimestampMonitor {
 
   static std::vector<Monitor> monitors(std::span<const NodeId> group);
   static std::span<const Label* const> claims();
-  void observe(NodeId changed, const Role& role, Time now, std::vector<Finding>& findings);
+  void observe(NodeId changed, const Role& role, Emitted events, Time now, std::vector<Finding>& findings);
 
  private:
-  void check_lease(NodeId node, const Fact& fact, std::vector<Finding>& findings);
-  void check_order(const Fact& fact, std::vector<Finding>& findings);
-  void check_outcome(NodeId node, const Fact& fact, std::vector<Finding>& findings);
-  void check_key(const Fact& fact, std::vector<Finding>& findings);
+  void check_lease(NodeId node, const TimestampEvent& event, std::vector<Finding>& findings);
+  void check_order(const TimestampEvent& event, std::vector<Finding>& findings);
+  void check_outcome(NodeId node, const TimestampEvent& event, std::vector<Finding>& findings);
+  void check_key(const TimestampEvent& event, std::vector<Finding>& findings);
 };
 
 }  // namespace netsplit::spanner

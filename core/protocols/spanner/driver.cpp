@@ -48,7 +48,8 @@ void Driver::begin(const database::Request& request, Site& s) {
   t.read_only = mode.read_only;
   t.at = stale ? s.out.now() - mode.staleness : s.now.latest;
   if (!mode.read_only && mode.timestamp != Time{}) t.at = mode.timestamp;
-  if (!stale) s.tell({mode.read_only ? Fact::Kind::began_to_read : Fact::Kind::began, 0, request.txn, t.at});
+  if (!stale)
+    s.emit({mode.read_only ? TimestampEvent::Kind::began_to_read : TimestampEvent::Kind::began, 0, request.txn, t.at});
   connections.begun(request.txn, stale ? database::Promise::serializable : database::Promise::strict_serializable, t.at,
                     s.out);
 }
@@ -108,7 +109,7 @@ void Driver::on_answer(NodeId from, const Answer& a, Site& s) {
     if (a.kind == Kind::aborted) return fail(a.txn, Status::conflict, kAborted, s);
     if (a.kind == Kind::unknown) return fail(a.txn, Status::unknown, kDeadlineExceeded, s);
     if (a.kind != Kind::committed) return;
-    s.tell({Fact::Kind::told, 0, a.txn, a.at});
+    s.emit({TimestampEvent::Kind::acknowledged, 0, a.txn, a.at});
     transactions.erase(found);
     return is_move(a.txn) ? end_move(true, s) : connections.committed(a.txn, a.at, s.out);
   }
@@ -186,7 +187,7 @@ void Driver::send_commits(TxnId txn, Transaction& t, std::map<GroupId, Changes> 
 }
 
 void Driver::fail(TxnId txn, Status status, std::string error, Site& s) {
-  if (status != Status::unknown) s.tell({Fact::Kind::told, 0, txn});
+  if (status != Status::unknown) s.emit({TimestampEvent::Kind::acknowledged, 0, txn});
   drop(txn, s);
   if (is_move(txn))
     moves.front().txn.reset();

@@ -43,7 +43,7 @@ void Replica::on_read(const Read& m, const Value& message, Site& s) {
   h.age = m.at;
   h.heard = s.out.elapsed();
   if (!acquire(turn_of(m), {m.span}, message, s)) return;
-  s.tell({Fact::Kind::used_lease, group, txn, {}, office.lease});
+  s.emit({TimestampEvent::Kind::used_lease, group, txn, {}, office.lease});
   ++s.known.leader_reads;
   answer(m, Answer::Kind::rows, h.session, s);
 }
@@ -52,7 +52,7 @@ void Replica::on_read(const Read& m, const Value& message, Site& s) {
 void Replica::read_snapshot(const Read& m, const Value& message, Site& s) {
   if (m.at >= tablet.lease_end) return wait(turn_of(m), message, std::nullopt, s);
   office.s_max = std::max(office.s_max, m.at);
-  s.tell({Fact::Kind::used_lease, group, m.route.txn, m.at, office.lease});
+  s.emit({TimestampEvent::Kind::used_lease, group, m.route.txn, m.at, office.lease});
   std::vector<TxnId> writers;
   office.locks.find_conflicts(m.span, writers);
   for (const TxnId writer : writers) {
@@ -79,7 +79,7 @@ void Replica::answer(const Read& m, Answer::Kind kind, Session session, Site& s)
     a.kind = Answer::Kind::too_old;
   } else {
     const Time seen = tablet.read(m.span, m.at, a.rows);
-    if (!m.span.range) s.tell({Fact::Kind::read_at, group, m.route.txn, m.at, 0, m.span.key, seen});
+    if (!m.span.range) s.emit({TimestampEvent::Kind::read_at, group, m.route.txn, m.at, 0, m.span.key, seen});
   }
   s.out.send(m.route.origin, std::move(a));
 }

@@ -103,10 +103,10 @@ void Replica::apply(const Record& r, raft::Index index, Site& s) {
   const auto prepared = r.kind == Record::Kind::resolve ? tablet.prepared.find(r.txn) : tablet.prepared.end();
   const bool resolves = prepared != tablet.prepared.end();
   if (resolves || (r.kind == Record::Kind::decide && r.at <= r.deadline)) {
-    s.tell({Fact::Kind::ended, group, r.txn, r.committed.value_or(Time{}), index});
+    s.emit({TimestampEvent::Kind::ended, group, r.txn, r.committed.value_or(Time{}), index});
     if (r.committed)
       for (const Write& write : (resolves ? prepared->second : r).request.as<Commit>()->changes.writes)
-        s.tell({Fact::Kind::wrote, group, r.txn, *r.committed, index, write.row.key});
+        s.emit({TimestampEvent::Kind::wrote, group, r.txn, *r.committed, index, write.row.key});
   }
   tablet.apply(r, index, group, s.config.version_retention_period);
   if (r.lease != office.lease) return;
@@ -190,7 +190,7 @@ void Replica::renew(Site& s) {
 std::optional<Time> Replica::stamp(Time at_least, Site& s) {
   const Time at = std::max({at_least, office.s_max + Duration{1}, s.now.earliest});
   if (!serves(s.now) || at >= tablet.lease_end) return std::nullopt;
-  s.tell({Fact::Kind::assigned, group, 0, at, office.lease});
+  s.emit({TimestampEvent::Kind::assigned, group, 0, at, office.lease});
   return office.s_max = at;
 }
 

@@ -33,7 +33,6 @@ bool Site::drains(NodeId server) const {
 }
 
 Site Server::enter(Outbox& out) {
-  known.facts.clear();
   now = config.true_time.now(out.now(), out.elapsed() + poll_phase);
   return {config, layout, groups, known, out, now};
 }

@@ -17,17 +17,18 @@ inline constexpr Label kMoveBegan{"began to move directory"};
 inline constexpr Label kMoveDone{"moved directory"};
 inline constexpr Label kMoveFailed{"could not move directory"};
 
-/// Something that the latest event did. Only the monitor reads it.
-struct Fact {
+/// What a server emits for the monitor: a use of a lease, a step of a transaction, or an access to a key, with its timestamp.
+struct TimestampEvent {
+  static constexpr std::string_view kName = "spanner.timestamp_event";
   enum class Kind : std::uint8_t {
     used_lease,  ///< `number` is the lease; `at` was promised to a reader
     assigned,    ///< the same, and `at` was given to a write
     began,       ///< a read-write transaction
     began_to_read,
-    told,     ///< a client, of a commit at `at`; of an abort if that is 0
-    ended,    ///< a group has applied the same; `number` is the index in its log
-    wrote,    ///< `number` is the index
-    read_at,  ///< `seen` is the timestamp of the version
+    acknowledged,  ///< a client was told of a commit at `at`, or of an abort if that is 0
+    ended,         ///< a group has applied such an outcome; `number` is the index in its log
+    wrote,         ///< `number` is the index
+    read_at,       ///< `seen` is the timestamp of the version
   };
   Kind kind{};
   GroupId group = 0;
@@ -36,15 +37,15 @@ struct Fact {
   std::uint64_t number = 0;
   std::string key = {};
   Time seen{};
-  bool operator==(const Fact&) const = default;
+  void describe(Describer& d) const { d.duration("timestamp", at); }
+  bool operator==(const TimestampEvent&) const = default;
 };
 
 /// What a server has learned of the others, and what it has counted since it started.
 struct Knowledge {
   std::vector<NodeId> leaders;      ///< by group, as last heard
   std::map<NodeId, Time> draining;  ///< until when, by the monotonic clock
-  std::vector<Fact> facts;
-  std::int64_t commits = 0;  ///< that it has coordinated
+  std::int64_t commits = 0;         ///< that it has coordinated
   std::int64_t two_phase_commits = 0;
   Duration commit_waits{};
   std::int64_t wounds = 0;
@@ -69,7 +70,7 @@ struct Site {
   Route route(GroupId group, TxnId txn) const { return {group, out.self(), txn}; }
   bool drains(NodeId server) const;
   bool overdue(Time sent) const { return out.elapsed() - sent >= config.resend(); }
-  void tell(Fact fact) const { known.facts.push_back(std::move(fact)); }
+  void emit(TimestampEvent event) const { out.emit(std::move(event)); }
 };
 
 }  // namespace netsplit::spanner
