@@ -11,7 +11,7 @@
 #include "core/base/place_index.h"
 #include "core/contracts/kv.h"
 #include "core/protocols/abd/events.h"
-#include "core/protocols/parts/cow_map.h"
+#include "core/protocols/parts/btree_map.h"
 #include "core/sim/role.h"
 
 // Registers that several servers keep copies of, and that behave like one, without a leader and without an order of all writes: Attiya,
@@ -42,7 +42,7 @@ struct Server {
   using Config = ServerConfig;
   struct Disk {
     static constexpr std::string_view kName = "registers";
-    CowMap<Register> registers;
+    parts::BTreeMap<Register> registers;
     AppendLog<Tag> writes;  ///< the last ones that it has heard of
     void describe(Describer& d) const { d.number("keys", as_number(registers.size())); }
     bool operator==(const Disk&) const = default;

@@ -132,7 +132,7 @@ void Instance::on_pages(const PagesAt& m, Outbox& out) {
   engine.start(settings, out);
   std::vector<database::Row> rows;
   rows.reserve(m.pages.size());
-  for (const auto& page : m.pages) rows.push_back(*page.second);
+  for (const auto& page : m.pages) rows.push_back(*page.value);
   engine.apply(rows);
   stage = writes ? Stage::writer : Stage::replica;
   if (!writes) return;

@@ -8,7 +8,7 @@
 #include "core/base/append_log.h"
 #include "core/base/shared.h"
 #include "core/contracts/database.h"
-#include "core/protocols/parts/cow_map.h"
+#include "core/protocols/parts/btree_map.h"
 
 // What instances and storage nodes both know of a volume (Verbitski et al., SIGMOD 2017, section 4, and 2018, sections 2 and 4):
 // the redo log, the epochs, and who has the segments.
@@ -28,7 +28,7 @@ struct Redo {
   bool operator==(const Redo&) const = default;
 };
 using Records = AppendLog<Redo>;
-using Pages = CowMap<Shared<database::Row>>;
+using Pages = parts::BTreeMap<Shared<database::Row>>;
 std::uint32_t bytes_of(const Records& records);
 
 /// The LSNs in (after, through] are annulled.

@@ -11,7 +11,7 @@
 #include "core/protocols/clocks/events.h"
 #include "core/protocols/clocks/stamp.h"
 #include "core/protocols/clocks/time_client.h"
-#include "core/protocols/parts/cow_map.h"
+#include "core/protocols/parts/btree_map.h"
 #include "core/sim/role.h"
 
 // One replica of a key-value store in which each takes writes by itself, tells the others, and of two writes to one key all
@@ -38,10 +38,10 @@ struct TimeStoreConfig {
 
 struct TimeStoreDisk {
   static constexpr std::string_view kName = "time store's disk";
-  MatrixClock known;                  ///< who has which writes, as far as this one knows
-  VectorClock past;                   ///< what those knew of whom it has heard: it may not have all of that yet
-  std::vector<Write> log;             ///< those that somebody may lack
-  CowMap<std::vector<Write>> values;  ///< by key; several only where none is the latest
+  MatrixClock known;       ///< who has which writes, as far as this one knows
+  VectorClock past;        ///< what those knew of whom it has heard: it may not have all of that yet
+  std::vector<Write> log;  ///< those that somebody may lack
+  parts::BTreeMap<std::vector<Write>> values;  ///< by key; several only where none is the latest
   LamportClock lamport;
   HybridClock hybrid;
   Time last_stamp{};  ///< truetime: none is given twice

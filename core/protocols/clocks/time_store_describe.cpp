@@ -12,7 +12,7 @@ constexpr std::size_t kKeysShown = 20;
 
 void TimeStore::describe(Describer& d) const {
   const auto conflicts =
-      std::count_if(disk.values.begin(), disk.values.end(), [](const auto& item) { return item.second.size() > 1; });
+      std::count_if(disk.values.begin(), disk.values.end(), [](const auto& item) { return item.value.size() > 1; });
   if (waiting)
     d.standing("waits", Tone::waiting);
   else

@@ -3,7 +3,7 @@
 
 namespace netsplit::cockroach {
 
-Ask Gateway::end_txn(const Txn& txn, TxnStatus status) {
+TxnRequest Gateway::end_txn(const Txn& txn, TxnStatus status) {
   return {.method = Method::end_txn,
           .txn = txn.meta,
           .write_at = txn.write_at,
@@ -13,9 +13,9 @@ Ask Gateway::end_txn(const Txn& txn, TxnStatus status) {
 }
 
 void Gateway::commit(Txn& txn, Sender& sender) {
-  if (txn.read_at < txn.write_at) return refresh(txn, txn.write_at, Trouble::none, sender);
+  if (txn.read_at < txn.write_at) return refresh(txn, txn.write_at, TxnError::none, sender);
   if (txn.held.empty()) return acknowledge(txn, sender);
-  for (const Held& held : txn.held)
+  for (const LockedKey& held : txn.held)
     if (held.in_flight && sender.config().mutation != Mutation::commit_unproven)
       ask_for(txn, {.method = Method::query_intent, .key = held.key, .write_at = txn.write_at, .held = {held}}, sender);
   if (txn.asked.empty()) {
@@ -29,29 +29,29 @@ void Gateway::commit(Txn& txn, Sender& sender) {
   }
 }
 
-void Gateway::commit_answered(Txn& txn, const Ask& ask, const Told& told, Sender& sender) {
-  if (ask.method == Method::end_txn) txn.write_at.forward(told.write_at);
-  if (told.trouble == Trouble::pushed) {
+void Gateway::commit_answered(Txn& txn, const TxnRequest& args, const TxnResponse& response, Sender& sender) {
+  if (args.method == Method::end_txn) txn.write_at.forward(response.write_at);
+  if (response.error == TxnError::pushed) {
     // No leaseholder will ever take that attempt.
     cancel_requests(txn, sender);
     txn.phase = Phase::refreshing;
     return ++txn.pushes > kMostRefreshes ? restart(txn, "RETRY_SERIALIZABLE", sender) : commit(txn, sender);
   }
-  if (told.trouble != Trouble::none) {
+  if (response.error != TxnError::none) {
     // The intent was lost, or somebody has recovered the commit and resolved it. Only the record knows.
     cancel_requests(txn, sender);
     txn.phase = Phase::ending;
     return ask_for(txn, end_txn(txn, TxnStatus::aborted), sender);
   }
-  if (told.status == TxnStatus::gone) return give_up(txn, sender);
-  if (told.status == TxnStatus::committed) return acknowledge(txn, sender);
-  if (told.status == TxnStatus::aborted)
-    return restart(txn,
-                   ask.status == TxnStatus::aborted ? "RETRY_ASYNC_WRITE_FAILURE" : "ABORT_REASON_ABORTED_RECORD_FOUND",
-                   sender);
+  if (response.status == TxnStatus::gone) return give_up(txn, sender);
+  if (response.status == TxnStatus::committed) return acknowledge(txn, sender);
+  if (response.status == TxnStatus::aborted)
+    return restart(
+        txn, args.status == TxnStatus::aborted ? "RETRY_ASYNC_WRITE_FAILURE" : "ABORT_REASON_ABORTED_RECORD_FOUND",
+        sender);
   if (!txn.asked.empty()) return;
   if (txn.phase == Phase::proving) {
-    for (Held& held : txn.held) held.in_flight = false;
+    for (LockedKey& held : txn.held) held.in_flight = false;
     return commit(txn, sender);
   }
   // It is implicitly committed. The record is told, so that nobody else has to find that out.
@@ -63,7 +63,7 @@ void Gateway::commit_answered(Txn& txn, const Ask& ask, const Told& told, Sender
 /// Tells the client, once the clock has passed the commit: whoever begins after that finds it at least uncertain.
 void Gateway::acknowledge(Txn& txn, Sender& sender) {
   cancel_requests(txn, sender);
-  const bool wrote = std::any_of(txn.held.begin(), txn.held.end(), [](const Held& held) { return held.writes; });
+  const bool wrote = std::any_of(txn.held.begin(), txn.held.end(), [](const LockedKey& held) { return held.writes; });
   const Timestamp until =
       wrote && sender.config().linearizable ? txn.write_at + sender.config().max_offset : txn.write_at;
   Timestamp now = sender.now();
@@ -75,7 +75,7 @@ void Gateway::acknowledge(Txn& txn, Sender& sender) {
     return sender.out().arm({kCommitWait, txn.meta.id}, std::clamp<Duration>(left, us(1), 1s));
   }
   ++counts.commits;
-  if (wrote) sender.did({Deed::Kind::acknowledged, txn.meta.id, {}, txn.write_at});
+  if (wrote) sender.emit({TxnEvent::Kind::acknowledged, txn.meta.id, {}, txn.write_at});
   connections.committed(txn.meta.id, txn.write_at.wall, sender.out());
   forget(txn, sender);
 }

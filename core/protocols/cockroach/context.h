@@ -3,7 +3,7 @@
 
 #include "core/protocols/cockroach/node.h"
 
-// What a node lends, for one call, to the parts that it holds.
+// The node's side of the interfaces of its gateway, its evaluators and its Raft cores. Each object lives for one call.
 namespace netsplit::cockroach {
 
 inline constexpr Label kWakeEvaluator{"waiting requests"};
@@ -18,22 +18,21 @@ inline constexpr Label kMovedReplicas{"moved replicas"};
 inline constexpr Label kRequestFailed{"could not change a range"};
 inline constexpr Label kClockError{"clock synchronization error"};
 
-/// For the gateway, without a range; or for the evaluator of a range that `serves`.
-class Desk final : public Replica {
+/// For the gateway, `range` is null. For an evaluator, it is a range for which Node::serves holds.
+class NodeContext final : public Replica {
  public:
-  Desk(Node& node, Range* range, Outbox& out) : node_(node), range_(range), out_(out) {}
+  NodeContext(Node& node, Range* range, Outbox& out) : node_(node), range_(range), out_(out) {}
   const NodeConfig& config() const override { return node_.config; }
   Outbox& out() override { return out_; }
   Timestamp now() override { return node_.now(out_); }
   RequestId send(KvRequest request) override;
   void cancel(RequestId id) override { node_.router.calls.erase(id); }
   bool global() const override { return node_.config.table_locality == TableLocality::global; }
-  void did(Deed deed) override { node_.deeds.push_back(std::move(deed)); }
   const Span& span() const override { return range_->state.where.span; }
   const RangeData& data() const override { return *range_->state.data; }
   Timestamp lease_start() const override { return range_->state.lease.start; }
   bool covers(Timestamp timestamp) const override {
-    return timestamp < range_->tenure->expiration - config().max_offset;
+    return timestamp < range_->lease_state->expiration - config().max_offset;
   }
   Timestamp closed() const override;
   ProposalId propose(Value batch) override { return node_.propose(*range_, std::move(batch), out_); }
@@ -46,26 +45,16 @@ class Desk final : public Replica {
   Outbox& out_;
 };
 
-/// For calls of one range's Raft core. Its notes are dropped: a thousand ranges would drown the story.
-class ToRaft final : public raft::Effects {
+/// The effects of one range's Raft core. Like all messages between nodes, Raft's carry a timestamp of the hybrid clock.
+class ToRaft final : public raft::GroupEffects<Ranges> {
  public:
-  ToRaft(Node& node, RangeId range, Outbox& out) : node_(node), range_(range), out_(out) {}
-  Time elapsed() const override { return out_.elapsed(); }
+  ToRaft(Node& node, RangeId range, Outbox& out) : GroupEffects(node.ranges, range, out), node_(node) {}
   void send(NodeId to, Value message) override {
-    out_.send(to, rpc::Raft{node_.now(out_), range_, std::move(message)});
+    out_.send(to, rpc::Raft{node_.now(out_), group_, std::move(message)});
   }
-  void arm(Timer timer, Duration lo, Duration hi) override { out_.arm({*timer.label, range_}, lo, hi); }
-  void cancel(Timer timer) override { out_.cancel({*timer.label, range_}); }
-  void sync(const raft::Disk& disk, Timer done) override {
-    node_.writer.put(range_, disk);
-    out_.sync(node_.writer.image, {*done.label, range_});
-  }
-  void note(const Label&, std::uint64_t) override {}
 
  private:
   Node& node_;
-  RangeId range_;
-  Outbox& out_;
 };
 
 }  // namespace netsplit::cockroach

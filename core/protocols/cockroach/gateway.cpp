@@ -5,13 +5,13 @@ namespace {
 
 using database::Verb;
 
-std::string_view reason_for(Trouble trouble) {
-  switch (trouble) {
-    case Trouble::uncertain: return "ReadWithinUncertaintyIntervalError";
-    case Trouble::write_too_old: return "RETRY_WRITE_TOO_OLD";
-    case Trouble::write_lost: return "RETRY_ASYNC_WRITE_FAILURE";
-    case Trouble::abort_span: return "ABORT_REASON_ABORT_SPAN";
-    case Trouble::pusher_aborted: return "ABORT_REASON_PUSHER_ABORTED";
+std::string_view reason_for(TxnError error) {
+  switch (error) {
+    case TxnError::uncertain: return "ReadWithinUncertaintyIntervalError";
+    case TxnError::write_too_old: return "RETRY_WRITE_TOO_OLD";
+    case TxnError::write_lost: return "RETRY_ASYNC_WRITE_FAILURE";
+    case TxnError::abort_span: return "ABORT_REASON_ABORT_SPAN";
+    case TxnError::pusher_aborted: return "ABORT_REASON_PUSHER_ABORTED";
     default: return "RETRY_SERIALIZABLE";
   }
 }
@@ -20,8 +20,8 @@ std::string end_of(const database::Statement& statement) {
   return statement.verb == Verb::scan ? statement.end : key_after(statement.key);
 }
 
-Held& hold(std::vector<Held>& held, const std::string& key) {
-  for (Held& one : held)
+LockedKey& hold(std::vector<LockedKey>& held, const std::string& key) {
+  for (LockedKey& one : held)
     if (one.key == key) return one;
   held.push_back({key});
   return held.back();
@@ -93,17 +93,17 @@ void Gateway::execute(Txn& txn, const std::string& from, Sender& sender) {
   // No refresh would notice the loss of a lock under READ COMMITTED, so there it is replicated as an intent is.
   const bool lays_intent = writes(verb) || (verb == Verb::read_for_update && txn.meta.read_committed);
   const Method method = lays_intent ? Method::write : verb == Verb::read_for_update ? Method::lock : Method::read;
-  Ask ask{.method = method,
-          .key = from,
-          .end = end_of(txn.statement),
-          .read_at = txn.read_at,
-          .write_at = txn.write_at,
-          .sequence = txn.step};
-  for (const Held& held : txn.held)
-    if (held.sequence > 0 && ask.key <= held.key && held.key < ask.end) ask.held.push_back(held);
+  TxnRequest args{.method = method,
+                  .key = from,
+                  .end = end_of(txn.statement),
+                  .read_at = txn.read_at,
+                  .write_at = txn.write_at,
+                  .sequence = txn.step};
+  for (const LockedKey& held : txn.held)
+    if (held.sequence > 0 && args.key <= held.key && held.key < args.end) args.held.push_back(held);
   if (method == Method::read) {
-    ask.limit = txn.limit;
-    ask.observed = txn.observed;
+    args.limit = txn.limit;
+    args.observed = txn.observed;
   } else {
     if (!txn.meta.anchored()) {
       txn.meta.anchor = from;
@@ -111,22 +111,22 @@ void Gateway::execute(Txn& txn, const std::string& from, Sender& sender) {
       sender.out().arm({kHeartbeat, txn.meta.id}, kTxnHeartbeat);
     }
     hold(txn.held, from);
-    ask.statement = txn.statement;
-    for (const Seen& seen : txn.seen) ask.has_read = ask.has_read || (seen.key <= from && from < seen.end);
+    args.statement = txn.statement;
+    for (const Seen& seen : txn.seen) args.has_read = args.has_read || (seen.key <= from && from < seen.end);
   }
   txn.phase = Phase::asking;
-  ask_for(txn, std::move(ask), sender);
+  ask_for(txn, std::move(args), sender);
 }
 
-void Gateway::ask_for(Txn& txn, Ask&& ask, Sender& sender) {
-  ask.txn = txn.meta;
-  const bool reads = ask.method == Method::read || ask.method == Method::refresh;
-  KvRequest request = addressed(std::move(ask));
+void Gateway::ask_for(Txn& txn, TxnRequest&& args, Sender& sender) {
+  args.txn = txn.meta;
+  const bool reads = args.method == Method::read || args.method == Method::refresh;
+  KvRequest request = addressed(std::move(args));
   // A follower has to know of all that is uncertain, too.
   if (reads && txn.held.empty() && (txn.historical() || sender.global()))
     request.nearest = std::max(request.timestamp, txn.limit);
   Pending entry{txn.meta.id, request.body};
-  const bool awaited = entry.ask.as<Ask>()->method != Method::heartbeat;
+  const bool awaited = entry.args.as<TxnRequest>()->method != Method::heartbeat;
   const RequestId id = sender.send(std::move(request));
   pending[id] = std::move(entry);
   if (awaited) txn.asked.push_back(id);
@@ -137,36 +137,36 @@ void Gateway::answered(RequestId id, const KvAnswer& answer, Sender& sender) {
   const auto found = taken.empty() ? txns.end() : txns.find(taken.mapped().txn);
   if (found == txns.end()) return;
   Txn& txn = found->second;
-  const Ask& ask = *taken.mapped().ask.as<Ask>();
-  const Told* told = answer.body.as<Told>();
-  if (ask.method == Method::heartbeat) {
-    if (told && is_final(told->status) && txn.phase < Phase::staging)
+  const TxnRequest& args = *taken.mapped().args.as<TxnRequest>();
+  const TxnResponse* response = answer.body.as<TxnResponse>();
+  if (args.method == Method::heartbeat) {
+    if (response && is_final(response->status) && txn.phase < Phase::staging)
       restart(txn, "ABORT_REASON_CLIENT_REJECT", sender);
     return;
   }
   std::erase(txn.asked, id);
-  if (!told) return give_up(txn, sender);
-  if (txn.phase >= Phase::staging) return commit_answered(txn, ask, *told, sender);
-  if (told->observed.node != kNobody &&
+  if (!response) return give_up(txn, sender);
+  if (txn.phase >= Phase::staging) return commit_answered(txn, args, *response, sender);
+  if (response->observed.node != kNobody &&
       std::none_of(txn.observed.begin(), txn.observed.end(),
-                   [&](const Observed& earlier) { return earlier.node == told->observed.node; }))
-    txn.observed.push_back(told->observed);
+                   [&](const Observed& earlier) { return earlier.node == response->observed.node; }))
+    txn.observed.push_back(response->observed);
 
-  if (told->trouble == Trouble::uncertain) {
+  if (response->error == TxnError::uncertain) {
     ++counts.uncertain_reads;
-    refresh(txn, told->read_at, Trouble::uncertain, sender);
-  } else if (told->trouble == Trouble::collected) {
+    refresh(txn, response->read_at, TxnError::uncertain, sender);
+  } else if (response->error == TxnError::collected) {
     connections.fail(txn.meta.id, txn.historical() ? database::Status::refused : database::Status::unavailable,
                      "batch timestamp must be after replica GC threshold", sender.out());
     roll_back(txn, sender);
-  } else if (told->trouble != Trouble::none) {
-    restart(txn, reason_for(told->trouble == Trouble::changed ? txn.refresh_for : told->trouble), sender);
+  } else if (response->error != TxnError::none) {
+    restart(txn, reason_for(response->error == TxnError::changed ? txn.refresh_for : response->error), sender);
   } else if (txn.phase == Phase::asking) {
-    executed(txn, ask, *told, answer.span, sender);
+    executed(txn, args, *response, answer.span, sender);
   } else if (txn.phase == Phase::proving) {
-    commit_answered(txn, ask, *told, sender);
-  } else if (!answer.span.end.empty() && answer.span.end < ask.end) {
-    Ask rest = ask;
+    commit_answered(txn, args, *response, sender);
+  } else if (!answer.span.end.empty() && answer.span.end < args.end) {
+    TxnRequest rest = args;
     rest.key = answer.span.end;
     ask_for(txn, std::move(rest), sender);
   } else if (txn.asked.empty()) {
@@ -174,29 +174,30 @@ void Gateway::answered(RequestId id, const KvAnswer& answer, Sender& sender) {
   }
 }
 
-void Gateway::executed(Txn& txn, const Ask& ask, const Told& told, const Span& range, Sender& sender) {
+void Gateway::executed(Txn& txn, const TxnRequest& args, const TxnResponse& response, const Span& range,
+                       Sender& sender) {
   const Verb verb = txn.statement.verb;
-  const Timestamp read_at = std::max(txn.read_at, told.read_at);
-  if (told.observed.node == kNobody) ++counts.follower_reads;
-  for (const Found& row : told.rows) {
-    if (row.version != kLatest) sender.did({Deed::Kind::read, txn.meta.id, row.key, read_at, row.version});
+  const Timestamp read_at = std::max(txn.read_at, response.read_at);
+  if (response.observed.node == kNobody) ++counts.follower_reads;
+  for (const Found& row : response.rows) {
+    if (row.version != kLatest) sender.emit({TxnEvent::Kind::read, txn.meta.id, row.key, read_at, row.version});
     txn.rows.push_back({row.key, row.content});
   }
-  if (told.rows.empty() && verb != Verb::scan && verb != Verb::write && verb != Verb::append) {
-    sender.did({Deed::Kind::read, txn.meta.id, ask.key, read_at});
-    txn.rows.push_back({ask.key, {}});
+  if (response.rows.empty() && verb != Verb::scan && verb != Verb::write && verb != Verb::append) {
+    sender.emit({TxnEvent::Kind::read, txn.meta.id, args.key, read_at});
+    txn.rows.push_back({args.key, {}});
   }
-  for (Held& held : txn.held)
-    if (ask.key <= held.key && held.key < ask.end && range.contains(held.key)) held.in_flight = false;
-  if (verb == Verb::scan && !range.end.empty() && range.end < ask.end) return execute(txn, range.end, sender);
+  for (LockedKey& held : txn.held)
+    if (args.key <= held.key && held.key < args.end && range.contains(held.key)) held.in_flight = false;
+  if (verb == Verb::scan && !range.end.empty() && range.end < args.end) return execute(txn, range.end, sender);
 
-  txn.write_at.forward(told.write_at);
-  if (ask.method == Method::write) {
-    Held& held = hold(txn.held, ask.key);
-    held = {ask.key, ask.sequence, told.in_flight, held.writes || writes(verb), told.base};
+  txn.write_at.forward(response.write_at);
+  if (args.method == Method::write) {
+    LockedKey& held = hold(txn.held, args.key);
+    held = {args.key, args.sequence, response.in_flight, held.writes || writes(verb), response.base};
   }
-  if (verb != Verb::write && !ask.has_read) txn.seen.push_back({txn.statement.key, ask.end, read_at});
-  if (txn.read_at < read_at) return refresh(txn, read_at, Trouble::write_too_old, sender);
+  if (verb != Verb::write && !args.has_read) txn.seen.push_back({txn.statement.key, args.end, read_at});
+  if (txn.read_at < read_at) return refresh(txn, read_at, TxnError::write_too_old, sender);
   reply(txn, sender);
 }
 
@@ -206,7 +207,7 @@ void Gateway::reply(Txn& txn, Sender& sender) {
 }
 
 /// Moves the read timestamp. That is safe if nothing that it has read was written in between.
-void Gateway::refresh(Txn& txn, Timestamp to, Trouble reason, Sender& sender) {
+void Gateway::refresh(Txn& txn, Timestamp to, TxnError reason, Sender& sender) {
   txn.phase = Phase::refreshing;
   txn.refresh_for = reason;
   txn.read_at = to;
@@ -222,8 +223,8 @@ void Gateway::refresh(Txn& txn, Timestamp to, Trouble reason, Sender& sender) {
 }
 
 void Gateway::refreshed(Txn& txn, Sender& sender) {
-  if (txn.refresh_for == Trouble::none) return commit(txn, sender);
-  if (txn.refresh_for == Trouble::write_too_old) return reply(txn, sender);
+  if (txn.refresh_for == TxnError::none) return commit(txn, sender);
+  if (txn.refresh_for == TxnError::write_too_old) return reply(txn, sender);
   txn.rows.clear();
   execute(txn, txn.statement.key, sender);
 }

@@ -37,20 +37,20 @@ struct Gateway {
     Timestamp limit = kEarliest;  ///< of its uncertainty interval
     std::vector<Observed> observed = {};
     std::vector<Seen> seen = {};
-    std::vector<Held> held = {};
+    std::vector<LockedKey> held = {};
     Phase phase = Phase::idle;
     database::Statement statement = {};
     std::uint32_t step = 0;
     std::vector<database::Row> rows = {};  ///< of the statement, so far
     std::vector<RequestId> asked = {};
-    std::uint32_t pushes = 0;             ///< that its commit has met
-    Trouble refresh_for = Trouble::none;  ///< none: for the commit
+    std::uint32_t pushes = 0;               ///< that its commit has met
+    TxnError refresh_for = TxnError::none;  ///< none: for the commit
     bool historical() const { return mode.read_only && mode.staleness > Duration::zero(); }
     bool operator==(const Txn&) const = default;
   };
   struct Pending {
     TxnId txn = 0;
-    Value ask;
+    Value args;
     bool operator==(const Pending&) const = default;
   };
   struct Counts {
@@ -84,18 +84,18 @@ struct Gateway {
 
   void begin(const database::Request& request, Sender& sender);
   void execute(Txn& txn, const std::string& from, Sender& sender);
-  void executed(Txn& txn, const Ask& ask, const Told& told, const Span& range, Sender& sender);
-  void refresh(Txn& txn, Timestamp to, Trouble reason, Sender& sender);
+  void executed(Txn& txn, const TxnRequest& args, const TxnResponse& response, const Span& range, Sender& sender);
+  void refresh(Txn& txn, Timestamp to, TxnError reason, Sender& sender);
   void refreshed(Txn& txn, Sender& sender);
   void reply(Txn& txn, Sender& sender);
-  void ask_for(Txn& txn, Ask&& ask, Sender& sender);
+  void ask_for(Txn& txn, TxnRequest&& args, Sender& sender);
   void cancel_requests(Txn& txn, Sender& sender);
   void roll_back_abandoned(Sender& sender);
 
   void commit(Txn& txn, Sender& sender);
-  void commit_answered(Txn& txn, const Ask& ask, const Told& told, Sender& sender);
+  void commit_answered(Txn& txn, const TxnRequest& args, const TxnResponse& response, Sender& sender);
   void acknowledge(Txn& txn, Sender& sender);
-  static Ask end_txn(const Txn& txn, TxnStatus status);
+  static TxnRequest end_txn(const Txn& txn, TxnStatus status);
   /// These end the transaction. The first two REQUIRE that it can never commit.
   void restart(Txn& txn, std::string_view reason, Sender& sender);
   void roll_back(Txn& txn, Sender& sender);

@@ -9,17 +9,17 @@ std::string_view name_of(TxnStatus status) {
 
 std::string in_words(Timestamp timestamp) { return std::to_string(timestamp.wall / ms(1)) + " ms"; }
 
-KvRequest addressed(Ask&& ask) {
-  KvRequest request{.key = ask.method >= Method::heartbeat ? ask.txn.anchor : ask.key};
-  if (ask.method <= Method::write) request.timestamp = ask.read_at;
+KvRequest addressed(TxnRequest&& args) {
+  KvRequest request{.key = args.method >= Method::heartbeat ? args.txn.anchor : args.key};
+  if (args.method <= Method::write) request.timestamp = args.read_at;
   // "There is no such intent" is true only if no later leaseholder can have written it.
-  if (ask.method >= Method::refresh && ask.method <= Method::resolve_intent) request.timestamp = ask.write_at;
-  if (ask.method == Method::push_txn) request.timestamp = ask.write_at;
-  request.body = Value::of(std::move(ask));
+  if (args.method >= Method::refresh && args.method <= Method::resolve_intent) request.timestamp = args.write_at;
+  if (args.method == Method::push_txn) request.timestamp = args.write_at;
+  request.body = Value::of(std::move(args));
   return request;
 }
 
-void Ask::describe(Describer& d) const {
+void TxnRequest::describe(Describer& d) const {
   static constexpr std::string_view kNames[] = {"Get",         "Get for update", "Put",          "Refresh",
                                                 "QueryIntent", "ResolveIntent",  "HeartbeatTxn", "EndTxn",
                                                 "PushTxn",     "QueryTxn",       "RecoverTxn"};
@@ -32,11 +32,11 @@ void Ask::describe(Describer& d) const {
   if (status != TxnStatus::pending) d.text("status", name_of(status));
 }
 
-void Told::describe(Describer& d) const {
+void TxnResponse::describe(Describer& d) const {
   static constexpr std::string_view kNames[] = {
       "ok",      "uncertain",      "write too old",          "changed", "intent missing",
       "aborted", "pusher aborted", "below the GC threshold", "pushed"};
-  d.text("result", kNames[static_cast<std::size_t>(trouble)], trouble == Trouble::none ? Tone::plain : Tone::bad);
+  d.text("result", kNames[static_cast<std::size_t>(error)], error == TxnError::none ? Tone::plain : Tone::bad);
   if (!rows.empty()) d.number("rows", as_number(rows.size()));
   if (write_at != kEarliest) d.duration("write timestamp", write_at.wall);
   if (status != TxnStatus::pending) d.text("status", name_of(status));

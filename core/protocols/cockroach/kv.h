@@ -27,13 +27,13 @@ struct TxnMeta {
 };
 
 /// A key that a transaction has locked.
-struct Held {
+struct LockedKey {
   std::string key;
   std::uint32_t sequence = 0;  ///< the step that laid its latest intent there; 0 if it has none
   bool in_flight = false;      ///< nobody has seen yet that the write was replicated
   bool writes = false;         ///< it is more than a lock
   Timestamp base = kEarliest;  ///< the version that the intent lies on
-  bool operator==(const Held&) const = default;
+  bool operator==(const LockedKey&) const = default;
 };
 
 enum class TxnStatus : std::uint8_t {
@@ -68,7 +68,7 @@ enum class Method : std::uint8_t {
   recover_txn,
 };
 
-struct Ask {
+struct TxnRequest {
   static constexpr std::string_view kName = "cockroach.ask";
   Method method = Method::read;
   TxnMeta txn = {};
@@ -78,7 +78,7 @@ struct Ask {
   Timestamp write_at = kEarliest;  ///< the provisional or final commit timestamp; refresh, push_txn: where to
   Timestamp limit = kEarliest;     ///< read: the end of the uncertainty interval
   std::vector<Observed> observed = {};
-  std::vector<Held> held = {};  ///< its writes among the keys asked for; end_txn: all its keys
+  std::vector<LockedKey> held = {};  ///< its writes among the keys asked for; end_txn: all its keys
   database::Statement statement = {};
   std::uint32_t sequence = 0;
   bool has_read = false;                  ///< lock, write: it has read the key before, so a newer version is its end
@@ -87,12 +87,12 @@ struct Ask {
   bool force = false;                     ///< push_txn: to break a deadlock; end_txn: a later timestamp will do, too
 
   void describe(Describer& d) const;
-  bool operator==(const Ask&) const = default;
+  bool operator==(const TxnRequest&) const = default;
 };
 /// Addressed to its key or to its record, with the timestamp that the lease has to cover.
-KvRequest addressed(Ask&& ask);
+KvRequest addressed(TxnRequest&& args);
 
-enum class Trouble : std::uint8_t {
+enum class TxnError : std::uint8_t {
   none,
   uncertain,
   write_too_old,
@@ -111,9 +111,9 @@ struct Found {
   bool operator==(const Found&) const = default;
 };
 
-struct Told {
+struct TxnResponse {
   static constexpr std::string_view kName = "cockroach.told";
-  Trouble trouble = Trouble::none;
+  TxnError error = TxnError::none;
   std::vector<Found> rows = {};
   Timestamp read_at = kEarliest;   ///< where the transaction has to read from now on
   Timestamp write_at = kEarliest;  ///< of the intent, or of the record
@@ -124,7 +124,7 @@ struct Told {
   std::vector<TxnId> waiting = {};  ///< query_txn: all that wait for it
 
   void describe(Describer& d) const;
-  bool operator==(const Told&) const = default;
+  bool operator==(const TxnResponse&) const = default;
 };
 
 /// The least key after this one.

@@ -14,71 +14,72 @@ Lease Node::lease_for(NodeId holder, const Outbox& out) {
 
 /// To be asked before each call of the evaluator. In a lease's last `max_offset`, its stasis, another clock may be past its end.
 bool Node::serves(Range& range, Outbox& out) {
-  if (!range.tenure || !range.tenure->evaluator) return false;
-  if (now(out) >= range.tenure->expiration - config.max_offset) {
+  if (!range.lease_state || !range.lease_state->evaluator) return false;
+  if (now(out) >= range.lease_state->expiration - config.max_offset) {
     end_lease(range, {RangeChange::Kind::transfer}, out.self(), out);
     return false;
   }
-  close_timestamp(*range.tenure, out);
+  close_timestamp(*range.lease_state, out);
   return true;
 }
 
-void Node::close_timestamp(Tenure& tenure, const Outbox& out) {
+void Node::close_timestamp(LeaseState& lease_state, const Outbox& out) {
   const Time target = std::max(clock.latest.wall, out.now()) + closed_lead(config);
-  tenure.closed.forward({std::min(target, tenure.expiration.wall - config.max_offset)});
+  lease_state.closed.forward({std::min(target, lease_state.expiration.wall - config.max_offset)});
 }
 
 void Node::follow_lease(Range& range, Outbox& out) {
   const RangeState& state = range.state;
   const Lease& lease = state.lease;
-  if (range.tenure && range.tenure->sequence != lease.sequence) {
-    const bool just_lost = lease.holder != out.self() && lease.sequence == range.tenure->sequence + 1;
-    if (config.mutation == Mutation::serve_after_transfer && range.tenure->evaluator && just_lost) return;
+  if (range.lease_state && range.lease_state->sequence != lease.sequence) {
+    const bool just_lost = lease.holder != out.self() && lease.sequence == range.lease_state->sequence + 1;
+    if (config.mutation == Mutation::serve_after_transfer && range.lease_state->evaluator && just_lost) return;
     stop_serving(range, out);
-    range.tenure.reset();
+    range.lease_state.reset();
     --leases;
   }
   if (lease.holder != out.self() || lease.life != life || state.frozen || leased[state.where.id] >= lease.sequence)
     return;
   leased[state.where.id] = lease.sequence;
   ++leases;
-  Tenure& tenure = range.tenure.emplace(Tenure{});
-  tenure.sequence = lease.sequence;
-  tenure.expiration = lease.expiration;
-  tenure.closed = range.closed;
-  tenure.counted_from = out.elapsed();
-  tenure.evaluator.emplace(Evaluator{}).start(state.low_water);
+  LeaseState& lease_state = range.lease_state.emplace(LeaseState{});
+  lease_state.sequence = lease.sequence;
+  lease_state.expiration = lease.expiration;
+  lease_state.closed = range.closed;
+  lease_state.counted_from = out.elapsed();
+  lease_state.evaluator.emplace(Evaluator{}).start(state.low_water);
 }
 
 void Node::stop_serving(Range& range, Outbox& out) {
-  Tenure& tenure = *range.tenure;
-  tenure.evaluator.reset();
-  for (const Caller& caller : std::exchange(tenure.callers, {}))
+  LeaseState& lease_state = *range.lease_state;
+  lease_state.evaluator.reset();
+  for (const Caller& caller : std::exchange(lease_state.callers, {}))
     out.send(caller.node,
              rpc::Response{now(out), caller.id, rpc::Response::Kind::not_leaseholder, {}, {range.state.where}});
 }
 
 ProposalId Node::propose(Range& range, Value what, Outbox& out) {
-  Tenure& tenure = *range.tenure;
-  tenure.pending.push_back(
-      Value::of(RangeCommand::of(tenure.sequence, ++tenure.number, tenure.closed, std::move(what))));
+  LeaseState& lease_state = *range.lease_state;
+  lease_state.pending.push_back(
+      Value::of(RangeCommand::of(lease_state.sequence, ++lease_state.number, lease_state.closed, std::move(what))));
   flush(range, range.core, out);
-  return tenure.number;
+  return lease_state.number;
 }
 
 /// Commands wait until the leaseholder leads. In a new term all are proposed again, and their numbers keep them from counting twice.
 void Node::flush(Range& range, raft::Core& core, Outbox& out) {
-  Tenure& tenure = *range.tenure;
-  if (std::exchange(tenure.term, core.disk.term) != core.disk.term) tenure.in_log = 0;
+  LeaseState& lease_state = *range.lease_state;
+  if (std::exchange(lease_state.term, core.disk.term) != core.disk.term) lease_state.in_log = 0;
   ToRaft fx(*this, range.state.where.id, out);
-  while (tenure.in_log < tenure.pending.size() && core.propose(tenure.pending[tenure.in_log], fx)) ++tenure.in_log;
+  while (lease_state.in_log < lease_state.pending.size() && core.propose(lease_state.pending[lease_state.in_log], fx))
+    ++lease_state.in_log;
 }
 
 /// It serves nothing from now on, so that the change can say how far it has. REQUIRES: there is an evaluator.
 void Node::end_lease(Range& range, RangeChange change, NodeId next, Outbox& out) {
-  Tenure& tenure = *range.tenure;
+  LeaseState& lease_state = *range.lease_state;
   change.lease = lease_for(next, out);
-  change.low_water = std::max(tenure.evaluator->high_water(), tenure.closed);
+  change.low_water = std::max(lease_state.evaluator->high_water(), lease_state.closed);
   const bool goes_on = config.mutation == Mutation::serve_after_transfer && next != out.self() &&
                        change.kind == RangeChange::Kind::transfer;
   if (!goes_on) stop_serving(range, out);
@@ -94,18 +95,19 @@ void Node::tick(Outbox& out) {
     if (core.is_leader()) lead(range, core, out);
     if (core.is_leader() && range.state.frozen) ask_to_be_merged(range, out);
     if (!serves(range, out)) continue;
-    Tenure& tenure = *range.tenure;
-    if (tenure.pending.empty() && tenure.closed > range.closed) {
-      range.closed = tenure.closed;
-      range_deeds.push_back({RangeDeed::Kind::closed, id, core.applied, range.closed});
+    LeaseState& lease_state = *range.lease_state;
+    if (lease_state.pending.empty() && lease_state.closed > range.closed) {
+      range.closed = lease_state.closed;
+      out.emit(TimestampClosed{id, range.closed});
     }
     for (const auto* replicas : {&range.state.where.voters, &range.state.where.non_voters})
       for (const NodeId node : *replicas)
         if (node != out.self())
           updates[node].ranges.push_back({id, core.applied, core.disk.log.term_at(core.applied), range.closed});
-    const Duration left = tenure.expiration.wall - clock.latest.wall;
-    if (left <= config.lease_duration / 2 + config.side_transport_interval && tenure.extension <= range.state.number)
-      tenure.extension =
+    const Duration left = lease_state.expiration.wall - clock.latest.wall;
+    if (left <= config.lease_duration / 2 + config.side_transport_interval &&
+        lease_state.extension <= range.state.number)
+      lease_state.extension =
           propose(range, Value::of(RangeChange{RangeChange::Kind::extend, lease_for(out.self(), out)}), out);
   }
   for (auto& [node, update] : updates) {

@@ -18,28 +18,28 @@ constexpr std::size_t kRangesShown = 100;
 
 }  // namespace
 
-RequestId Desk::send(KvRequest request) {
+RequestId NodeContext::send(KvRequest request) {
   const Router::Origin origin =
-      range_ ? Router::Origin{range_->state.where.id, range_->tenure->sequence} : Router::Origin{};
+      range_ ? Router::Origin{range_->state.where.id, range_->lease_state->sequence} : Router::Origin{};
   return node_.router.send(std::move(request), origin, node_.means(out_));
 }
 
-Timestamp Desk::closed() const {
+Timestamp NodeContext::closed() const {
   if (config().mutation == Mutation::forget_closed) return kEarliest;
-  return std::max(range_->tenure->closed, range_->state.low_water);
+  return std::max(range_->lease_state->closed, range_->state.low_water);
 }
 
-void Desk::answer(Caller caller, Value body) {
-  range_->tenure->callers.erase(caller);
-  node_.range_deeds.push_back({RangeDeed::Kind::served, range_->state.where.id, range_->tenure->sequence});
+void NodeContext::answer(Caller caller, Value body) {
+  range_->lease_state->callers.erase(caller);
+  out_.emit(RequestServed{range_->state.where.id, range_->lease_state->sequence});
   out_.send(caller.node, rpc::Response{now(), caller.id, rpc::Response::Kind::answered, {std::move(body), span()}});
 }
 
 void Node::start(Outbox& out) {
   if (stage != Stage::fresh) return;
   life = out.elapsed();
-  writer.start(std::exchange(disk, {}));
-  ids_used = ids_reserved = writer.image.ids_reserved;
+  ranges.start(std::exchange(disk, {}));
+  ids_used = ids_reserved = ranges.image.ids_reserved;
   stage = Stage::waiting;
   if (std::count(config.members.begin(), config.members.end(), out.self()) == 0) return;
   // Its hybrid clock may have been so far ahead of the wall clock, and must not go back.
@@ -57,23 +57,22 @@ void Node::run(Outbox& out) {
     const RangeId id = range.where.id;
     first_free = id + 1;
     router.cache.known.put({range.where.span.key, range.where});
-    if (!range.where.has(out.self()) || writer.find(id)) continue;
+    if (!range.where.has(out.self()) || ranges.written(id)) continue;
     if (range.where.leaseholder == out.self()) to_lead.push_back(id);
     raft::Disk first{1, kNobody, {}, {}};
     first.log.reset(kFirstIndex, 1);
     first.snapshot = Value::of(raft::Snapshot{kFirstIndex, 1, range.membership, Value::of(range)});
-    writer.put(id, first);
+    ranges.write(id, first);
   }
   reserve_ids(out);
-  for (RangeId id = 1; id < writer.last.size(); ++id)
-    if (writer.find(id)) catch_up(id, open(id, out), out);
+  for (RangeId id = 1; id < ranges.written_end(); ++id)
+    if (ranges.written(id)) catch_up(id, open(id, out), out);
   for (const RangeId id : to_lead) {
     ToRaft fx(*this, id, out);
-    find(id)->core.become_candidate(true, fx);
-    find(id)->core.persist(fx);
+    find(id)->core.campaign(fx);
   }
-  Desk desk(*this, nullptr, out);
-  gateway.start(desk);
+  NodeContext context(*this, nullptr, out);
+  gateway.start(context);
   ping(out);
   out.arm({kSideTransport}, config.side_transport_interval);
 }
@@ -85,19 +84,16 @@ RangeId Node::next_id() const {
 }
 
 void Node::reserve_ids(Outbox& out) {
-  writer.image.ids_reserved = ids_used + kIdsAtOnce;
-  out.sync(writer.image, {kIdsReserved, writer.image.ids_reserved});
+  ranges.image.ids_reserved = ids_used + kIdsAtOnce;
+  out.sync(ranges.image, {kIdsReserved, ranges.image.ids_reserved});
 }
 
 bool Node::receive(NodeId from, const Value& message, Outbox& out) {
-  ++events;
-  range_deeds.clear();
-  deeds.clear();
   start(out);
   if (stage != Stage::running) return true;
-  Desk desk(*this, nullptr, out);
+  NodeContext context(*this, nullptr, out);
   const bool understood =
-      receive_rpc(from, message, out) || gateway.receive(from, message, desk) || on_operator(message, out);
+      receive_rpc(from, message, out) || gateway.receive(from, message, context) || on_operator(message, out);
   router.settle({kResendRequests}, out);
   return understood;
 }
@@ -153,7 +149,7 @@ void Node::on_request(NodeId from, const rpc::Request& m, Outbox& out) {
   const auto has_key = [&](const Range* r) {
     return r && r->state.where.id != 0 && r->state.where.span.contains(request.key);
   };
-  ranges.prefetch(m.range);
+  prefetch_range(ranges, m.range);
   Range* range = find(m.range);
   if (!has_key(range) || range->state.frozen) range = find(router.cache.at(request.key).id);
   if (!has_key(range)) return refuse();
@@ -166,21 +162,22 @@ void Node::on_request(NodeId from, const rpc::Request& m, Outbox& out) {
       return out.send(from, rpc::Response{now(out), m.id, Kind::answered, {std::move(body), where.span}});
     }
   }
-  Desk desk(*this, range, out);
-  if (!serves(*range, out) || !desk.covers(request.timestamp)) return refuse();
+  NodeContext context(*this, range, out);
+  if (!serves(*range, out) || !context.covers(request.timestamp)) return refuse();
   if (request.body.as<rpc::Wish>()) {
     if (!carry_out(*range, request.body.as<rpc::Wish>()->request, out)) return refuse();
     return out.send(from, rpc::Response{now(out), m.id, Kind::answered, {request.body, where.span}});
   }
-  Tenure& tenure = *range->tenure;
-  if (!tenure.callers.insert({from, m.id}).second) return out.send(from, rpc::Response{now(out), m.id, Kind::waiting});
+  LeaseState& lease_state = *range->lease_state;
+  if (!lease_state.callers.insert({from, m.id}).second)
+    return out.send(from, rpc::Response{now(out), m.id, Kind::waiting});
   ++served;
-  if (tenure.sample.size() < kKeysSampled)
-    tenure.sample.push_back(request.key);
+  if (lease_state.sample.size() < kKeysSampled)
+    lease_state.sample.push_back(request.key);
   else
-    tenure.sample[static_cast<std::size_t>(tenure.requests % kKeysSampled)] = request.key;
-  ++tenure.requests;
-  tenure.evaluator->evaluate({from, m.id}, request, desk);
+    lease_state.sample[static_cast<std::size_t>(lease_state.requests % kKeysSampled)] = request.key;
+  ++lease_state.requests;
+  lease_state.evaluator->evaluate({from, m.id}, request, context);
 }
 
 void Node::finish(RequestId id, const KvAnswer& answer, Outbox& out) {
@@ -193,10 +190,10 @@ void Node::finish(RequestId id, const KvAnswer& answer, Outbox& out) {
     return;
   }
   Range* range = find(origin.range);
-  Desk desk(*this, range, out);
-  if (origin.range == 0) return gateway.answered(id, answer, desk);
-  if (range && range->tenure && range->tenure->sequence == origin.sequence && serves(*range, out))
-    range->tenure->evaluator->answered(id, answer, desk);
+  NodeContext context(*this, range, out);
+  if (origin.range == 0) return gateway.answered(id, answer, context);
+  if (range && range->lease_state && range->lease_state->sequence == origin.sequence && serves(*range, out))
+    range->lease_state->evaluator->answered(id, answer, context);
 }
 
 void Node::on_ping(NodeId from, const rpc::Ping& m, Outbox& out) {
@@ -230,9 +227,6 @@ void Node::ping(Outbox& out) {
 }
 
 void Node::timeout(Timer timer, Outbox& out) {
-  ++events;
-  range_deeds.clear();
-  deeds.clear();
   if (stage == Stage::waiting && timer.is(kClockSettles)) {
     run(out);
   } else if (stage != Stage::running) {
@@ -247,8 +241,8 @@ void Node::timeout(Timer timer, Outbox& out) {
     router.deadlines.fired();
     while (const RequestId lost = router.retry(means(out))) finish(lost, {}, out);
   } else if (!on_range_timer(timer, out)) {
-    Desk desk(*this, nullptr, out);
-    gateway.timeout(timer, desk);
+    NodeContext context(*this, nullptr, out);
+    gateway.timeout(timer, context);
   }
   router.settle({kResendRequests}, out);
 }
@@ -260,8 +254,8 @@ void Node::describe(Describer& d) const {
     d.standing(stage == Stage::stopped ? "stopped" : "starting", stage == Stage::stopped ? Tone::bad : Tone::waiting);
   const std::string key(d.asked_for());
   const Range* asked = router.cache.known.size() == 0 ? nullptr : ranges.find(router.cache.at(key).id);
-  const bool holds = stage == Stage::running && asked && asked->tenure;
-  d.post("leaseholder", holds, holds ? asked->tenure->sequence : 0, "a key");
+  const bool holds = stage == Stage::running && asked && asked->lease_state;
+  d.post("leaseholder", holds, holds ? asked->lease_state->sequence : 0, "a key");
   d.number("ranges", as_number(router.cache.known.size()));
   d.number("replicas", as_number(ranges.ids().size()));
   d.number("leases", leases);
@@ -281,12 +275,12 @@ void Node::describe(Describer& d) const {
         "r" + std::to_string(range.id), span_text(range.span),
         d.node_name(range.leaseholder), d.node_names(range.voters),
         d.node_names(range.non_voters), closed ? std::to_string(own->closed.wall / ms(1)) + " ms" : ""};
-    d.row(cells, own && own->tenure ? Tone::active : Tone::plain);
+    d.row(cells, own && own->lease_state ? Tone::active : Tone::plain);
   }
   d.table("intents", RangeData::kIntentColumns);
   std::size_t room = kRangesShown;
   for (const RangeId id : ranges.ids())
-    if (const Range& range = *ranges.find(id); range.tenure) range.state.data->list_intents(d, room);
+    if (const Range& range = *ranges.find(id); range.lease_state) range.state.data->list_intents(d, room);
 }
 
 }  // namespace netsplit::cockroach

@@ -14,17 +14,6 @@
 // Simplified: all leases expire and are extended through the log, as with `kv.expiration_leases_only.enabled`. See README.md.
 namespace netsplit::cockroach {
 
-/// Something that the latest event did, for the claims.
-struct RangeDeed {
-  enum class Kind : std::uint8_t { served, closed, wrote, split, merged };
-  Kind kind = Kind::served;
-  RangeId range = 0;
-  std::uint64_t number = 0;  ///< served: the lease's sequence; else the index in the log
-  Timestamp timestamp = {};
-  std::vector<Descriptor> parts = {};  ///< the range as it is now, and the one that came or went
-  bool operator==(const RangeDeed&) const = default;
-};
-
 struct Node {
   using Config = NodeConfig;
   using Disk = StoreDisk;
@@ -38,8 +27,7 @@ struct Node {
   Cluster cluster;
   Router router;
   Gateway gateway;
-  DiskWriter writer;
-  RangeTable ranges;
+  Ranges ranges;
   std::map<RangeId, std::uint64_t> leased;  ///< the last lease that it has used: a log may be applied again
   RangeId first_free = 0;                   ///< the first number after those of the first ranges
   RangeId highest_id = 0;                   ///< that it has heard of
@@ -49,9 +37,6 @@ struct Node {
   std::uint32_t leases = 0;
   std::uint64_t served = 0;
   std::uint64_t follower_reads = 0;
-  std::uint64_t events = 0;
-  std::vector<RangeDeed> range_deeds;
-  std::vector<Deed> deeds;
 
   // node.cpp
   void start(Outbox& out);
@@ -95,7 +80,7 @@ struct Node {
   ProposalId propose(Range& range, Value what, Outbox& out);
   void flush(Range& range, raft::Core& core, Outbox& out);
   void end_lease(Range& range, RangeChange change, NodeId next, Outbox& out);
-  void close_timestamp(Tenure& tenure, const Outbox& out);
+  void close_timestamp(LeaseState& lease_state, const Outbox& out);
   void tick(Outbox& out);
   void on_closed(const rpc::Closed& m, Outbox& out);
 

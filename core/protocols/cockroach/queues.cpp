@@ -125,17 +125,17 @@ void Node::move_voters(Range& range, std::vector<NodeId> wanted, Outbox& out) {
 }
 
 void Node::consider_split(Range& range, Outbox& out) {
-  Tenure& tenure = *range.tenure;
-  const Duration window = out.elapsed() - tenure.counted_from;
+  LeaseState& lease_state = *range.lease_state;
+  const Duration window = out.elapsed() - lease_state.counted_from;
   if (window < 1s) return;
   const bool hot = config.load_qps_threshold > 0 &&
-                   as_number(tenure.requests) * 1000 / (window / ms(1)) >= config.load_qps_threshold;
-  tenure.hot_for = hot ? tenure.hot_for + window : Duration{};
-  tenure.counted_from = out.elapsed();
-  tenure.requests = 0;
-  const bool by_load = tenure.hot_for >= kHotBeforeSplit;
+                   as_number(lease_state.requests) * 1000 / (window / ms(1)) >= config.load_qps_threshold;
+  lease_state.hot_for = hot ? lease_state.hot_for + window : Duration{};
+  lease_state.counted_from = out.elapsed();
+  lease_state.requests = 0;
+  const bool by_load = lease_state.hot_for >= kHotBeforeSplit;
   if (!by_load && as_number(range.state.data->size()) <= config.range_max_keys) return;
-  const std::string key = middle_key(tenure.sample);
+  const std::string key = middle_key(lease_state.sample);
   if (key.empty()) return;
   const NodeId other = by_load ? heir(range, range.state.where.voters, out) : kNobody;
   const bool shares = other != kNobody && cluster.find(other)->leases <= leases &&
@@ -191,7 +191,7 @@ void Node::review_ranges(Outbox& out) {
     if (gone && core.durable == core.write) unwanted.push_back(id);
   }
   for (const RangeId id : unwanted) {
-    if (Range& range = *find(id); range.tenure) {
+    if (Range& range = *find(id); range.lease_state) {
       stop_serving(range, out);
       --leases;
     }

@@ -12,7 +12,6 @@
 // freezes for good, and the left one takes its state in.
 namespace netsplit::cockroach {
 
-using RangeId = std::uint32_t;
 /// Every log begins behind a snapshot, so that a replica that has nothing is sent one.
 inline constexpr raft::Index kFirstIndex = 10;
 
@@ -39,6 +38,17 @@ struct Descriptor {
   /// REQUIRES: they have a key in common.
   bool newer_than(const Descriptor& o) const;
   bool operator==(const Descriptor&) const = default;
+};
+
+/// Emitted when a replica has applied a split or a merge.
+struct RangeReshaped {
+  static constexpr std::string_view kName = "cockroach.range_reshaped";
+  bool split = false;
+  raft::Index index = 0;  ///< in the log of the left range
+  Descriptor left;        ///< as it is afterwards
+  Descriptor right;       ///< the range that was split off or absorbed
+  void describe(Describer& d) const { d.number("range", left.id); }
+  bool operator==(const RangeReshaped&) const = default;
 };
 
 struct RangeState {

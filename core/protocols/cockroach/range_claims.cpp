@@ -5,6 +5,7 @@
 #include <limits>
 
 #include "core/protocols/cockroach/node.h"
+#include "core/sim/emitted.h"
 
 namespace netsplit::cockroach {
 
@@ -13,54 +14,55 @@ std::span<const Label* const> RangeMonitor::claims() {
   return kClaims;
 }
 
-void RangeMonitor::observe(NodeId changed, const Role& role, Time, std::vector<Finding>& findings) {
-  const auto* node = role.as<Node>();
-  if (!node || node->range_deeds.empty()) return;
-  const std::pair event(node->life, node->events);
-  if (std::exchange(events[changed], event) == event) return;
+RangeMonitor::Seen& RangeMonitor::OfCluster::range(RangeId id) {
+  if (id >= ranges.size()) ranges.resize(id + 1);
+  return ranges[id];
+}
+
+void RangeMonitor::observe(NodeId changed, const Role& role, Emitted events, Time, std::vector<Finding>& findings) {
+  const auto* node = events.empty() ? nullptr : role.as<Node>();
+  if (!node) return;
   OfCluster& cluster = clusters[node->config.members.front()];
   if (cluster.ends.empty())
     for (const RangeState& range : first_ranges(node->config))
       cluster.ends[range.where.span.key] = range.where.span.end;
-  for (const RangeDeed& deed : node->range_deeds) {
-    const std::size_t highest = std::max(deed.range, deed.parts.empty() ? 0 : deed.parts.back().id);
-    if (highest >= cluster.ranges.size()) cluster.ranges.resize(highest + 1);
-    Seen& seen = cluster.ranges[deed.range];
-    const auto name = [&] { return "r" + std::to_string(deed.range); };
-    if (deed.kind == RangeDeed::Kind::served) {
-      if (deed.number < seen.sequence || (deed.number == seen.sequence && changed != seen.server)) {
-        findings.push_back({&kOneLeaseholder, called(changed) + " serves " + name() + " under lease " +
-                                                  std::to_string(deed.number) + ", after " + called(seen.server) +
-                                                  " has taken its keys over"});
-        continue;
-      }
-      seen.sequence = deed.number;
-      seen.server = changed;
-    } else if (deed.kind == RangeDeed::Kind::closed) {
-      seen.closed.forward(deed.timestamp);
-    } else if (deed.kind == RangeDeed::Kind::wrote) {
-      if (deed.number <= seen.written) continue;
-      seen.written = deed.number;
-      if (deed.timestamp <= seen.closed)
-        findings.push_back({&kClosedMeansClosed, called(changed) + " applies a write at " +
-                                                     std::to_string(deed.timestamp.wall / ms(1)) + " ms to " + name() +
-                                                     ", which has closed " + std::to_string(seen.closed.wall / ms(1)) +
-                                                     " ms"});
-    } else if (deed.number > seen.reshaped) {
-      seen.reshaped = deed.number;
-      reshape(cluster, deed, findings);
-    }
-  }
+  for_each_event(
+      events, [&](const RequestServed& served) { check_lease(changed, cluster.range(served.range), served, findings); },
+      [&](const TimestampClosed& closed) { cluster.range(closed.range).closed.forward(closed.timestamp); },
+      [&](const WriteApplied& write) { check_write(changed, cluster.range(write.range), write, findings); },
+      [&](const RangeReshaped& change) { reshape(cluster, change, findings); });
 }
 
-void RangeMonitor::reshape(OfCluster& cluster, const RangeDeed& deed, std::vector<Finding>& findings) {
-  const Descriptor& left = deed.parts.front();
-  const Descriptor& right = deed.parts.back();
-  Seen& stays = cluster.ranges[left.id];
-  Seen& other = cluster.ranges[right.id];
+void RangeMonitor::check_lease(NodeId node, Seen& seen, const RequestServed& served, std::vector<Finding>& findings) {
+  if (served.sequence < seen.sequence || (served.sequence == seen.sequence && node != seen.server))
+    return findings.push_back({&kOneLeaseholder, called(node) + " serves r" + std::to_string(served.range) +
+                                                     " under lease " + std::to_string(served.sequence) + ", after " +
+                                                     called(seen.server) + " has taken its keys over"});
+  seen.sequence = served.sequence;
+  seen.server = node;
+}
+
+void RangeMonitor::check_write(NodeId node, Seen& seen, const WriteApplied& write, std::vector<Finding>& findings) {
+  if (write.index <= seen.written) return;  // Another replica has applied it first.
+  seen.written = write.index;
+  if (write.timestamp <= seen.closed)
+    findings.push_back({&kClosedMeansClosed, called(node) + " applies a write at " +
+                                                 std::to_string(write.timestamp.wall / ms(1)) + " ms to r" +
+                                                 std::to_string(write.range) + ", which has closed " +
+                                                 std::to_string(seen.closed.wall / ms(1)) + " ms"});
+}
+
+void RangeMonitor::reshape(OfCluster& cluster, const RangeReshaped& change, std::vector<Finding>& findings) {
+  const Descriptor& left = change.left;
+  const Descriptor& right = change.right;
+  cluster.range(std::max(left.id, right.id));  // Keeps both references valid.
+  Seen& stays = cluster.range(left.id);
+  Seen& other = cluster.range(right.id);
+  if (change.index <= stays.reshaped) return;  // Another replica has applied it first.
+  stays.reshaped = change.index;
   auto& ends = cluster.ends;
   ends[left.span.key] = left.span.end;
-  if (deed.kind == RangeDeed::Kind::split) {
+  if (change.split) {
     ends[right.span.key] = right.span.end;
     other.closed.forward(stays.closed);
   } else {

@@ -3,10 +3,9 @@
 #include <map>
 #include <span>
 #include <string>
-#include <utility>
 #include <vector>
 
-#include "core/protocols/parts/hlc.h"
+#include "core/protocols/cockroach/event.h"
 #include "core/sim/monitor.h"
 
 namespace netsplit::cockroach {
@@ -21,7 +20,7 @@ inline constexpr Label kClosedMeansClosed{
     "Closed Means Closed", "A write landed at a closed timestamp",
     told_as("No new write to a range lands at or below a timestamp that the range has closed.")};
 
-struct RangeDeed;
+struct RangeReshaped;
 
 struct RangeMonitor {
   struct Seen {
@@ -34,15 +33,18 @@ struct RangeMonitor {
   struct OfCluster {
     std::vector<Seen> ranges;                 ///< by id
     std::map<std::string, std::string> ends;  ///< by first keys
+    /// Valid until the next call with a higher id.
+    Seen& range(RangeId id);
   };
-  std::map<NodeId, OfCluster> clusters;                     ///< by their first members
-  std::map<NodeId, std::pair<Time, std::uint64_t>> events;  ///< a node is also shown when it has done nothing new
+  std::map<NodeId, OfCluster> clusters;  ///< by their first members
 
   static std::span<const Label* const> claims();
-  void observe(NodeId changed, const Role& role, Time now, std::vector<Finding>& findings);
+  void observe(NodeId changed, const Role& role, Emitted events, Time now, std::vector<Finding>& findings);
 
  private:
-  static void reshape(OfCluster& cluster, const RangeDeed& deed, std::vector<Finding>& findings);
+  static void check_lease(NodeId node, Seen& seen, const RequestServed& served, std::vector<Finding>& findings);
+  static void check_write(NodeId node, Seen& seen, const WriteApplied& write, std::vector<Finding>& findings);
+  static void reshape(OfCluster& cluster, const RangeReshaped& change, std::vector<Finding>& findings);
 };
 
 }  // namespace netsplit::cockroach

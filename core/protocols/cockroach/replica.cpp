@@ -3,7 +3,7 @@
 
 #include "core/protocols/cockroach/context.h"
 
-// A replica and its Raft group. What a group once had on the disk stays there, so that no vote is ever forgotten.
+// A replica and its Raft group.
 namespace netsplit::cockroach {
 namespace {
 
@@ -35,11 +35,8 @@ raft::Core& Node::open(RangeId id, Outbox& out) {
   of_raft.election_timeout_max = 2 * config.election_timeout;
   of_raft.snapshot_keep = kEntriesKept;
   highest_id = std::max(highest_id, id);
-  const raft::Disk* written = writer.find(id);
-  raft::Core& core = ranges.open(id).core;
   ToRaft fx(*this, id, out);
-  core.start(of_raft, out.self(), written ? *written : raft::Disk{}, fx);
-  return core;
+  return ranges.open(id, of_raft, out.self(), fx).core;
 }
 
 /// The right half of a split. Its group may have been heard of before, and may have sent a snapshot.
@@ -47,7 +44,7 @@ void Node::found(const Value& state, Outbox& out) {
   const RangeState& right = *state.as<RangeState>();
   const RangeId id = right.where.id;
   router.cache.learn(right.where);
-  if (const raft::Disk* known = writer.find(id); known && known->snapshot) return;
+  if (const raft::Disk* known = ranges.written(id); known && known->snapshot) return;
   raft::Core& core = open(id, out);
   if (core.snapshot()) return;
   ToRaft fx(*this, id, out);
@@ -57,7 +54,7 @@ void Node::found(const Value& state, Outbox& out) {
   core.configs = {{kFirstIndex, right.membership}};
   core.commit = kFirstIndex;
   core.touch_log();
-  writer.put(id, core.disk);  // No image may have the left half compacted, and this one missing.
+  ranges.write(id, core.disk);  // No image may have the left half compacted, and this one missing.
   if (right.lease.holder == out.self() && core.leader == kNobody && right.membership.contains(out.self()))
     core.become_candidate(true, fx);
   core.persist(fx);
@@ -65,7 +62,7 @@ void Node::found(const Value& state, Outbox& out) {
 }
 
 void Node::on_raft(NodeId from, const rpc::Raft& m, Outbox& out) {
-  ranges.prefetch(m.range);
+  prefetch_range(ranges, m.range);
   raft::Core& core = open(m.range, out);
   ToRaft fx(*this, m.range, out);
   core.receive(from, m.message, fx);
@@ -75,8 +72,8 @@ void Node::on_raft(NodeId from, const rpc::Raft& m, Outbox& out) {
 bool Node::on_range_timer(Timer timer, Outbox& out) {
   Range* range = find(timer.key);
   if (timer.is(kWakeEvaluator)) {
-    Desk desk(*this, range, out);
-    if (range && serves(*range, out)) range->tenure->evaluator->wake(desk);
+    NodeContext context(*this, range, out);
+    if (range && serves(*range, out)) range->lease_state->evaluator->wake(context);
     return true;
   }
   ToRaft fx(*this, timer.key, out);
@@ -109,12 +106,13 @@ void Node::restore(Range& range, raft::Core& core, Outbox& out) {
   core.applied = core.snapshot()->last_index;
   range.closed.forward(range.state.closed);
   router.cache.learn(range.state.where);
-  if (range.tenure && range.tenure->sequence == range.state.lease.sequence) {
+  if (range.lease_state && range.lease_state->sequence == range.state.lease.sequence) {
     // The evaluator can't be told in turn of what the snapshot has applied.
-    Tenure& tenure = *range.tenure;
-    std::erase_if(tenure.pending, [&](const Value& c) { return c.as<RangeCommand>()->number <= range.state.number; });
-    tenure.in_log = 0;
-    if (tenure.evaluator) end_lease(range, {RangeChange::Kind::transfer}, out.self(), out);
+    LeaseState& lease_state = *range.lease_state;
+    std::erase_if(lease_state.pending,
+                  [&](const Value& c) { return c.as<RangeCommand>()->number <= range.state.number; });
+    lease_state.in_log = 0;
+    if (lease_state.evaluator) end_lease(range, {RangeChange::Kind::transfer}, out.self(), out);
   }
   follow_lease(range, out);
 }
@@ -127,38 +125,38 @@ void Node::apply_next(Range& range, raft::Core& core, Outbox& out) {
   const RangeId id = state.where.id;
   const Lease before = state.lease;
   const Applied did = apply_entry(state, index, entry, config.mutation);
-  if (did.lowest_write != kLatest) range_deeds.push_back({RangeDeed::Kind::wrote, id, index, did.lowest_write});
+  if (did.lowest_write != kLatest) out.emit(WriteApplied{id, index, did.lowest_write});
   if (state.closed > range.closed) {
     range.closed = state.closed;
-    range_deeds.push_back({RangeDeed::Kind::closed, id, index, state.closed});
+    out.emit(TimestampClosed{id, state.closed});
   }
-  const bool own = did.command && range.tenure && range.tenure->sequence == did.command->sequence;
-  if (own && !range.tenure->pending.empty()) {
-    Tenure& tenure = *range.tenure;
-    tenure.pending.erase(tenure.pending.begin());
-    tenure.in_log -= tenure.in_log > 0 ? 1 : 0;
-    tenure.expiration = state.lease.expiration;
-    Desk desk(*this, &range, out);
-    if (!did.change && serves(range, out)) tenure.evaluator->applied(did.command->number, desk);
+  const bool own = did.command && range.lease_state && range.lease_state->sequence == did.command->sequence;
+  if (own && !range.lease_state->pending.empty()) {
+    LeaseState& lease_state = *range.lease_state;
+    lease_state.pending.erase(lease_state.pending.begin());
+    lease_state.in_log -= lease_state.in_log > 0 ? 1 : 0;
+    lease_state.expiration = state.lease.expiration;
+    NodeContext context(*this, &range, out);
+    if (!did.change && serves(range, out)) lease_state.evaluator->applied(did.command->number, context);
   }
   if (const auto* right = did.split_off.as<RangeState>()) {
-    range_deeds.push_back({RangeDeed::Kind::split, id, index, {}, {state.where, right->where}});
+    out.emit(RangeReshaped{true, index, state.where, right->where});
     if (own) out.note(kSplitRange, id);
     if (core.is_leader()) publish(right->where, out);
     found(did.split_off, out);
   } else if (did.change && did.change->kind == Kind::merge) {
     const Descriptor& gone = did.change->frozen.as<RangeState>()->where;
-    range_deeds.push_back({RangeDeed::Kind::merged, id, index, {}, {state.where, gone}});
+    out.emit(RangeReshaped{false, index, state.where, gone});
     if (own) out.note(kMergedRange, gone.id);
   } else if (own && state.frozen) {
     ask_to_be_merged(range, out);
-  } else if (range.tenure && entry.as<raft::Membership>() && !state.membership.joint()) {
+  } else if (range.lease_state && entry.as<raft::Membership>() && !state.membership.joint()) {
     out.note(kMovedReplicas, id);
   }
   if (state.lease.sequence == before.sequence) return;
   if (own && state.lease.holder != out.self()) out.note(kGaveLease, id);
   follow_lease(range, out);
-  if (!did.command && range.tenure && before.holder != kNobody) out.note(kTookLease, id);
+  if (!did.command && range.lease_state && before.holder != kNobody) out.note(kTookLease, id);
 }
 
 /// The leader takes a lease that has expired, and leaves the lead to whoever holds one.
@@ -167,7 +165,7 @@ void Node::lead(Range& range, raft::Core& core, Outbox& out) {
   if (state.where.id == 0) return;
   if (!state.where.non_voters.empty() || core.peers.size() >= state.where.voters.size())
     add_non_voters(state.where.non_voters, core);
-  if (range.tenure && range.tenure->sequence == state.lease.sequence) return flush(range, core, out);
+  if (range.lease_state && range.lease_state->sequence == state.lease.sequence) return flush(range, core, out);
   if (state.frozen || core.applied < core.disk.log.last_index()) return;
   ToRaft fx(*this, state.where.id, out);
   const Lease& lease = state.lease;

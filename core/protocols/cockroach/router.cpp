@@ -23,7 +23,7 @@ void RangeCache::learn(const Descriptor& range) {
   for (const Known* one = known.last_up_to({span.key}); overlaps(one); one = known.after(*one))
     if (one->range.newer_than(range)) return;
   if (!span.end.empty()) known.put({span.end, at(span.end)});
-  for (const Known* one = nullptr; overlaps(one = known.first_from({span.key}));) known.erase(one->place());
+  for (const Known* one = nullptr; overlaps(one = known.first_from({span.key}));) known.erase(one->tree_key());
   known.put({span.key, range});
 }
 

@@ -16,10 +16,10 @@ struct RangeCache {
   struct Known {
     std::string from;  ///< the first key for which it is the latest that is known
     Descriptor range;
-    Place place() const { return {from}; }
+    parts::BTreeKey tree_key() const { return {from}; }
     bool operator==(const Known&) const = default;
   };
-  BTree<Known> known;
+  parts::BTree<Known> known;
 
   /// Valid until the cache learns something.
   const Descriptor& at(const std::string& key) const { return known.last_up_to({key})->range; }

@@ -4,7 +4,7 @@
 #include <array>
 
 #include "core/protocols/cockroach/kv.h"
-#include "core/protocols/cockroach/node.h"
+#include "core/sim/emitted.h"
 
 namespace netsplit::cockroach {
 
@@ -13,29 +13,27 @@ std::span<const Label* const> TxnMonitor::claims() {
   return kClaims;
 }
 
-void TxnMonitor::observe(NodeId, const Role& role, Time, std::vector<Finding>& findings) {
-  const auto* node = role.as<Node>();
-  if (!node) return;
-  for (const Deed& deed : node->deeds) {
-    if (deed.kind <= Deed::Kind::kept) check_versions(deed, findings);
-    if (deed.kind >= Deed::Kind::kept) check_story(deed, findings);
-  }
+void TxnMonitor::observe(NodeId, const Role&, Emitted events, Time, std::vector<Finding>& findings) {
+  for_each_event(events, [&](const TxnEvent& event) {
+    if (event.kind <= TxnEvent::Kind::kept) check_versions(event, findings);
+    if (event.kind >= TxnEvent::Kind::kept) check_outcome(event, findings);
+  });
 }
 
-void TxnMonitor::check_versions(const Deed& deed, std::vector<Finding>& findings) {
+void TxnMonitor::check_versions(const TxnEvent& event, std::vector<Finding>& findings) {
   static constexpr std::size_t kVersions = 16;
-  const Key* known = keys.find({deed.key});
-  Key key = known ? *known : Key{deed.key};
+  const Key* known = keys.find({event.key});
+  Key key = known ? *known : Key{event.key};
   std::vector<Seen>& versions = key.versions;
-  const bool reads = deed.kind == Deed::Kind::read;
-  const Timestamp version = reads ? deed.seen : deed.at;
+  const bool reads = event.kind == TxnEvent::Kind::read;
+  const Timestamp version = reads ? event.seen : event.at;
   auto at = std::find_if(versions.begin(), versions.end(), [&](const Seen& seen) { return version <= seen.version; });
   if (at == versions.end() || at->version != version) at = versions.insert(at, {version});
-  if (reads) at->read_until.forward(deed.at);
+  if (reads) at->read_until.forward(event.at);
   const auto check = [&](auto seen, auto missed) {
     // A transaction reads at the very timestamp at which it writes.
     if (missed->version < seen->read_until)
-      findings.push_back({&kNoWriteUnderARead, deed.key + " has a version at " + in_words(missed->version) +
+      findings.push_back({&kNoWriteUnderARead, event.key + " has a version at " + in_words(missed->version) +
                                                    ", which a read at " + in_words(seen->read_until) + " did not see"});
   };
   if (at != versions.begin()) check(std::prev(at), at);
@@ -44,21 +42,21 @@ void TxnMonitor::check_versions(const Deed& deed, std::vector<Finding>& findings
   keys.put(std::move(key));
 }
 
-void TxnMonitor::check_story(const Deed& deed, std::vector<Finding>& findings) {
-  static constexpr std::size_t kStories = 4096;
-  if (stories.size() > kStories) stories.erase(stories.begin());
-  Story& story = stories[deed.txn];
-  if (deed.kind == Deed::Kind::kept || deed.kind == Deed::Kind::acknowledged) story.committed = deed.at;
-  if (deed.kind == Deed::Kind::dropped) story.dropped = std::min(story.dropped, deed.at);
-  story.acknowledged = story.acknowledged || deed.kind == Deed::Kind::acknowledged;
-  story.aborted = story.aborted || deed.kind == Deed::Kind::aborted;
-  if (story.acknowledged && story.aborted)
-    findings.push_back({&kCommitIsFinal, "the client of transaction " + std::to_string(deed.txn) +
+void TxnMonitor::check_outcome(const TxnEvent& event, std::vector<Finding>& findings) {
+  static constexpr std::size_t kOutcomes = 4096;
+  if (outcomes.size() > kOutcomes) outcomes.erase(outcomes.begin());
+  TxnOutcome& outcome = outcomes[event.txn];
+  if (event.kind == TxnEvent::Kind::kept || event.kind == TxnEvent::Kind::acknowledged) outcome.committed = event.at;
+  if (event.kind == TxnEvent::Kind::dropped) outcome.dropped = std::min(outcome.dropped, event.at);
+  outcome.acknowledged = outcome.acknowledged || event.kind == TxnEvent::Kind::acknowledged;
+  outcome.aborted = outcome.aborted || event.kind == TxnEvent::Kind::aborted;
+  if (outcome.acknowledged && outcome.aborted)
+    findings.push_back({&kCommitIsFinal, "the client of transaction " + std::to_string(event.txn) +
                                              " was told of its commit, and its record says ABORTED"});
   // A late repetition of a write leaves an intent above the commit, which is rightly dropped.
-  else if (story.dropped <= story.committed)
-    findings.push_back({&kAllIntentsOrNone, "transaction " + std::to_string(deed.txn) + " committed at " +
-                                                in_words(story.committed) + " without one of its writes"});
+  else if (outcome.dropped <= outcome.committed)
+    findings.push_back({&kAllIntentsOrNone, "transaction " + std::to_string(event.txn) + " committed at " +
+                                                in_words(outcome.committed) + " without one of its writes"});
 }
 
 }  // namespace netsplit::cockroach

@@ -19,11 +19,11 @@ inline constexpr Label kNoWriteUnderARead{
 inline constexpr Label kCommitIsFinal{"Commit Is Final", "An acknowledged commit was aborted",
                                       told_as("A transaction whose client was told of its commit is never aborted.")};
 
-/// Judges deeds in whatever order nodes tell them. It remembers the latest transactions, and the latest versions of each key.
+/// Checks the events of transactions, in whatever order nodes emit them. It remembers the latest transactions, and the latest versions of each key.
 struct TxnMonitor {
-  struct Story {
+  struct TxnOutcome {
     Timestamp committed = kEarliest;
-    Timestamp dropped = kLatest;  ///< the lowest of its intents that was
+    Timestamp dropped = kLatest;  ///< of the lowest intent that was dropped
     bool acknowledged = false;
     bool aborted = false;
   };
@@ -34,17 +34,17 @@ struct TxnMonitor {
   struct Key {
     std::string name;
     std::vector<Seen> versions = {};  ///< in rising order
-    Place place() const { return {name}; }
+    parts::BTreeKey tree_key() const { return {name}; }
   };
-  std::map<OpId, Story> stories;
-  BTree<Key> keys;
+  std::map<OpId, TxnOutcome> outcomes;
+  parts::BTree<Key> keys;
 
   static std::span<const Label* const> claims();
-  void observe(NodeId changed, const Role& role, Time now, std::vector<Finding>& findings);
+  void observe(NodeId changed, const Role& role, Emitted events, Time now, std::vector<Finding>& findings);
 
  private:
-  void check_versions(const Deed& deed, std::vector<Finding>& findings);
-  void check_story(const Deed& deed, std::vector<Finding>& findings);
+  void check_versions(const TxnEvent& event, std::vector<Finding>& findings);
+  void check_outcome(const TxnEvent& event, std::vector<Finding>& findings);
 };
 
 }  // namespace netsplit::cockroach

@@ -13,7 +13,7 @@ constexpr std::size_t kKeysShown = 20;
 void Server::describe(Describer& d) const {
   d.post("leader", true);
   const auto several =
-      std::count_if(disk.values.begin(), disk.values.end(), [](const auto& item) { return item.second.size() > 1; });
+      std::count_if(disk.values.begin(), disk.values.end(), [](const auto& item) { return item.value.size() > 1; });
   d.standing(several > 0 ? "has both" : "ready", several > 0 ? Tone::waiting : Tone::good);
   d.text("conflicts are resolved by", kResolves[static_cast<std::size_t>(config.resolve)]);
   d.begin("value");

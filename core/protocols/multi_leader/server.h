@@ -7,7 +7,7 @@
 #include "core/base/options.h"
 #include "core/contracts/kv.h"
 #include "core/protocols/multi_leader/resolve.h"
-#include "core/protocols/parts/cow_map.h"
+#include "core/protocols/parts/btree_map.h"
 #include "core/sim/role.h"
 
 // One of several leaders of a key-value store. Each takes writes by itself, answers at once, and tells the others later: all of them,
@@ -31,7 +31,7 @@ struct ServerConfig {
 
 struct ServerDisk {
   static constexpr std::string_view kName = "leader's disk";
-  CowMap<std::vector<Write>> values;  ///< by key; several only in a conflict
+  parts::BTreeMap<std::vector<Write>> values;  ///< by key; several only in a conflict
   UpdateLog<Write> log;
   void describe(Describer& d) const { d.number("keys", as_number(values.size())); }
   bool operator==(const ServerDisk&) const = default;

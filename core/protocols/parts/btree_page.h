@@ -2,6 +2,7 @@
 #include <algorithm>
 #include <array>
 #include <cstdint>
+#include <iterator>
 #include <optional>
 #include <utility>
 #include <vector>
@@ -10,9 +11,9 @@
 #include "core/base/prefetch_all.h"
 #include "core/protocols/parts/btree_key.h"
 
-namespace netsplit::cockroach {
+namespace netsplit::parts {
 
-/// A page of a BTree. In an inner page, an item only says where the page below it begins, and the first one says nothing.
+/// A page of a BTree. In an inner page, items[i] only marks the lower bound of children[i], and items[0] is never compared.
 template <class Item>
 struct BTreePage {
   static constexpr std::size_t kWidth = 32;
@@ -24,60 +25,90 @@ struct BTreePage {
   bool leaf = true;
   std::size_t count = 0;
   mutable std::optional<std::uint64_t> digest = {};
-  std::vector<Cow<BTreePage>> below = std::vector<Cow<BTreePage>>(leaf ? 0 : kWidth);
+  std::vector<Cow<BTreePage>> children = std::vector<Cow<BTreePage>>(leaf ? 0 : kWidth);
   std::array<std::uint64_t, kWidth> abbreviations = {};
   std::array<Cow<Item>, kWidth> items = {};
 
-  /// The first slot that does not lie before that place.
-  std::size_t slot_of(const Place& place) const {
+  /// The first slot whose key is not less than `key`.
+  std::size_t slot_of(const BTreeKey& key) const {
     prefetch_all(abbreviations);
     if (leaf) prefetch_all(items);
-    for (std::size_t i = 0; i < below.size(); i += 8) prefetch(&below[i]);
+    for (std::size_t i = 0; i < children.size(); i += 8) prefetch(&children[i]);
     const std::size_t first = leaf ? 0 : 1;
     std::size_t slot = first;
-    for (std::size_t i = first; i < count; ++i) slot += abbreviations[i] < place.abbreviation ? 1 : 0;
-    // Among the versions of a key, and among long keys that begin alike.
+    for (std::size_t i = first; i < count; ++i) slot += abbreviations[i] < key.abbreviation ? 1 : 0;
+    // Abbreviations tie among the versions of a string, and among long strings with the same prefix.
     std::size_t end = slot;
-    while (end < count && abbreviations[end] == place.abbreviation) ++end;
-    const auto before = [&](const Cow<Item>& item) { return item->place() < place; };
+    while (end < count && abbreviations[end] == key.abbreviation) ++end;
+    const auto before = [&](const Cow<Item>& item) { return item->tree_key() < key; };
     return static_cast<std::size_t>(std::partition_point(items.data() + slot, items.data() + end, before) -
                                     items.data());
   }
-  /// Of an inner page: the slot below which that place lies.
-  std::size_t child_of(const Place& place) const { return slot_of(place.next()) - 1; }
-  /// REQUIRES: `slot` is slot_of(place).
-  bool has(std::size_t slot, const Place& place) const {
-    return slot < count && abbreviations[slot] == place.abbreviation && !(place < items[slot]->place());
+  /// The slot of the child that covers `key`. REQUIRES: this is an inner page.
+  std::size_t child_of(const BTreeKey& key) const { return slot_of(key.next()) - 1; }
+  /// REQUIRES: `slot` is slot_of(key).
+  bool has(std::size_t slot, const BTreeKey& key) const {
+    return slot < count && abbreviations[slot] == key.abbreviation && !(key < items[slot]->tree_key());
   }
   Slot at(std::size_t slot) const { return {&*items[slot], abbreviations[slot]}; }
 
-  /// Both REQUIRE that it is not full.
+  /// REQUIRES, like `adopt`: the page is not full.
   void insert(std::size_t slot, std::uint64_t abbreviation, Cow<Item> item) {
-    for (std::size_t i = count++; i > slot; --i) take(i, *this, i - 1);
+    for (std::size_t i = count++; i > slot; --i) move_slot(i, *this, i - 1);
     abbreviations[slot] = abbreviation;
     items[slot] = std::move(item);
   }
   void adopt(std::size_t slot, Cow<BTreePage> child) {
     insert(slot, child->abbreviations[0], child->items[0]);
-    below[slot] = std::move(child);
+    children[slot] = std::move(child);
   }
   void remove(std::size_t slot) {
     items[slot] = {};
-    if (!leaf) below[slot] = {};
-    for (--count; slot < count; ++slot) take(slot, *this, slot + 1);
+    if (!leaf) children[slot] = {};
+    for (--count; slot < count; ++slot) move_slot(slot, *this, slot + 1);
   }
-  /// Takes out the upper half.
+  /// Removes the upper half, and returns it as a new page.
   BTreePage split() {
     BTreePage right{.leaf = leaf, .count = count / 2};
     count -= right.count;
-    for (std::size_t i = 0; i < right.count; ++i) right.take(i, *this, count + i);
+    for (std::size_t i = 0; i < right.count; ++i) right.move_slot(i, *this, count + i);
     return right;
   }
-  void take(std::size_t slot, BTreePage& from, std::size_t its) {
-    abbreviations[slot] = from.abbreviations[its];
-    items[slot] = std::move(from.items[its]);
-    if (!leaf) below[slot] = std::move(from.below[its]);
+  void move_slot(std::size_t slot, BTreePage& from, std::size_t from_slot) {
+    abbreviations[slot] = from.abbreviations[from_slot];
+    items[slot] = std::move(from.items[from_slot]);
+    if (!leaf) children[slot] = std::move(from.children[from_slot]);
   }
 };
 
-}  // namespace netsplit::cockroach
+/// Visits the items of a BTree in order. Valid until the tree changes.
+template <class Item>
+class BTreeIterator {
+ public:
+  using iterator_category = std::input_iterator_tag;
+  using value_type = Item;
+  using difference_type = std::ptrdiff_t;
+  using pointer = const Item*;
+  using reference = const Item&;
+
+  BTreeIterator() = default;
+  /// REQUIRES: the tree is not empty.
+  explicit BTreeIterator(const BTreePage<Item>& root) { descend(&root); }
+  reference operator*() const { return *path_.back().first->items[path_.back().second]; }
+  BTreeIterator& operator++() {
+    while (!path_.empty() && ++path_.back().second == path_.back().first->count) path_.pop_back();
+    if (!path_.empty() && !path_.back().first->leaf) descend(&*path_.back().first->children[path_.back().second]);
+    return *this;
+  }
+  bool operator==(const BTreeIterator&) const = default;
+
+ private:
+  void descend(const BTreePage<Item>* page) {
+    for (; !page->leaf; page = &*page->children[0]) path_.emplace_back(page, 0);
+    path_.emplace_back(page, 0);
+  }
+  std::vector<std::pair<const BTreePage<Item>*, std::size_t>>
+      path_;  ///< the page and slot on each level, from the root down
+};
+
+}  // namespace netsplit::parts

@@ -78,7 +78,7 @@ void Replica::catch_up(raft::Core& core, Site& s) {
     if (const auto* saved = core.snapshot()->state.as<Tablet>()) tablet = *saved;
     core.applied = core.snapshot()->last_index;
   }
-  raft::ToGroup fx(s.groups, group, s.out);
+  ToGroup fx(s.groups, group, s.out);
   while (core.can_apply()) {
     const Value command = core.disk.log.at(core.applied + 1).command;
     const auto* record = command.as<Record>();
@@ -175,7 +175,7 @@ void Replica::abdicate(raft::Core& core, Site& s) {
   if (core.applied < core.disk.log.last_index()) return;
   if (!s.now.after(office.s_max)) return arm_until_after(office.s_max, {kLeaseWait, group}, s);
   log({.kind = Record::Kind::abdicate, .at = office.s_max}, s);
-  raft::ToGroup fx(s.groups, group, s.out);
+  ToGroup fx(s.groups, group, s.out);
   core.transfer_leadership(office.successor, fx);
   s.out.note(kAbdicated, group);
   leave_office();
@@ -199,7 +199,7 @@ void Replica::log(Record record, Site& s) {
   record.lease_end = record.kind == Record::Kind::abdicate ? office.s_max : s.now.earliest + s.config.lease;
   record.told = std::exchange(office.told, {});
   office.renew_at = s.out.elapsed() + renewal_interval(s.config);
-  raft::ToGroup fx(s.groups, group, s.out);
+  ToGroup fx(s.groups, group, s.out);
   s.groups.find(group)->propose(Value::of(std::move(record)), fx);
 }
 

@@ -44,7 +44,7 @@ Replica* Server::find(GroupId group) {
 
 void Server::start(Outbox& out) {
   layout = Layout::of(config);
-  groups.disk = std::exchange(disk, {});
+  groups.start(std::exchange(disk, {}));
   poll_phase = Duration{static_cast<std::int64_t>(out.pick(static_cast<std::uint64_t>(config.true_time.poll.count())))};
   driver.connections.start(config.transaction_timeout, out);
   Site s = enter(out);
@@ -52,8 +52,9 @@ void Server::start(Outbox& out) {
     const std::vector<NodeId> members = layout.replicas_of(group);
     known.leaders.push_back(members.front());
     if (std::find(members.begin(), members.end(), out.self()) == members.end()) continue;
-    const raft::Core& core = groups.open(group, raft_config(config, members), out);
-    if (core.disk.term == 0 && members.front() == out.self()) groups.campaign(group, out);
+    ToGroup fx(groups, group, out);
+    raft::Core& core = groups.open(group, raft_config(config, members), out.self(), fx);
+    if (core.disk.term == 0 && members.front() == out.self()) core.campaign(fx);
     replicas[group].group = group;
     replicas[group].settle(s);
   }
@@ -64,7 +65,9 @@ bool Server::receive(NodeId from, const Value& message, Outbox& out) {
   if (layout.areas.empty()) return true;  // It has not started yet.
   Site s = enter(out);
   if (const auto* m = message.as<raft::OfGroup>()) {
-    if (groups.receive(from, *m, out)) find(m->group)->settle(s);
+    raft::Core* core = groups.find(m->group);
+    ToGroup fx(groups, m->group, out);
+    if (core && core->receive(from, m->message, fx)) find(m->group)->settle(s);
     return true;
   }
   if (const Route* route = route_of(message)) {
@@ -98,7 +101,8 @@ void Server::timeout(Timer timer, Outbox& out) {
   if (driver.connections.timeout(timer, out)) return driver.drop_abandoned(s);
   Replica* replica = find(timer.key);
   if (!replica) return;
-  if (!groups.timeout(timer, out)) replica->timeout(timer, s);
+  ToGroup fx(groups, timer.key, out);
+  if (!groups.find(timer.key)->timeout(timer, fx)) replica->timeout(timer, s);
   replica->settle(s);
 }
 

@@ -19,7 +19,7 @@ struct Server {
   Config config;
   Disk disk;  ///< as found at the start; `groups` keeps it from then on
   Layout layout;
-  raft::Groups groups;
+  Groups groups;
   std::map<GroupId, Replica> replicas;
   Driver driver;
   Knowledge known;

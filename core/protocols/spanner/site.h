@@ -17,6 +17,15 @@ inline constexpr Label kMoveBegan{"began to move directory"};
 inline constexpr Label kMoveDone{"moved directory"};
 inline constexpr Label kMoveFailed{"could not move directory"};
 
+using Groups = raft::Groups<raft::Core, raft::GroupsDisk>;
+
+/// The effects of one group's Raft core.
+class ToGroup final : public raft::GroupEffects<Groups> {
+ public:
+  using GroupEffects::GroupEffects;
+  void send(NodeId to, Value message) override { out_.send(to, raft::OfGroup{group_, std::move(message)}); }
+};
+
 /// What a server emits for the monitor: a use of a lease, a step of a transaction, or an access to a key, with its timestamp.
 struct TimestampEvent {
   static constexpr std::string_view kName = "spanner.timestamp_event";
@@ -59,7 +68,7 @@ struct Knowledge {
 struct Site {
   const ServerConfig& config;
   const Layout& layout;
-  raft::Groups& groups;
+  Groups& groups;
   Knowledge& known;
   Outbox& out;
   Interval now;

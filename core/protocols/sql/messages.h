@@ -4,7 +4,7 @@
 #include <vector>
 
 #include "core/contracts/database.h"
-#include "core/protocols/parts/cow_map.h"
+#include "core/protocols/parts/btree_map.h"
 
 // What a primary and its standbys tell each other.
 namespace netsplit::sql {
@@ -22,7 +22,7 @@ struct LogRecord {
 struct Checkpoint {
   static constexpr std::string_view kName = "base backup";
   Lsn lsn = 0;
-  CowMap<database::Content> rows;
+  parts::BTreeMap<database::Content> rows;
   void describe(Describer& d) const { d.number("up to", as_number(lsn)); }
   std::uint32_t wire_bytes() const { return 32 + 32 * static_cast<std::uint32_t>(rows.size()); }
   bool operator==(const Checkpoint&) const = default;

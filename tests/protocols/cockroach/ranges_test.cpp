@@ -37,7 +37,7 @@ struct Played {
     for (std::size_t i = first; i < scenario.spec.roles.size(); ++i)
       if (const auto* n = world().role(node_id(i)).as<Node>())
         for (const RangeId id : n->ranges.ids())
-          if (const Range& range = *n->ranges.find(id); range.tenure && range.tenure->evaluator)
+          if (const Range& range = *n->ranges.find(id); range.lease_state && range.lease_state->evaluator)
             all[range.state.where.span.key] = range.state.where;
     return all;
   }

@@ -81,7 +81,7 @@ void check_random_run(std::uint64_t seed) {
     CHECK(server.engine.ssi.members.empty());
     CHECK(server.engine.table.overwritten.empty());
     CHECK(std::all_of(primary.disk.checkpoint.rows.begin(), primary.disk.checkpoint.rows.end(),
-                      [&](const auto& row) { return server.engine.table.latest(row.first) == row.second; }));
+                      [&](const auto& row) { return server.engine.table.latest(row.key) == row.value; }));
   }
 }
 

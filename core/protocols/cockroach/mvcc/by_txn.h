@@ -20,12 +20,12 @@ class ByTxn {
 
   /// Null if there is none. Valid until the next change.
   const T* find(database::TxnId txn) const {
-    const std::size_t place = place_of(txn);
-    return place < items_.size() && items_[place].first == txn ? &items_[place].second : nullptr;
+    const std::size_t index = index_for(txn);
+    return index < items_.size() && items_[index].first == txn ? &items_[index].second : nullptr;
   }
   /// Has no effect if there is one.
   void add(database::TxnId txn, T value) {
-    if (!find(txn)) items_.insert(items_.begin() + static_cast<std::ptrdiff_t>(place_of(txn)), {txn, value});
+    if (!find(txn)) items_.insert(items_.begin() + static_cast<std::ptrdiff_t>(index_for(txn)), {txn, value});
   }
   /// REQUIRES: it is not empty.
   void drop_first() {
@@ -35,7 +35,7 @@ class ByTxn {
   bool operator==(const ByTxn& o) const { return std::equal(begin(), end(), o.begin(), o.end()); }
 
  private:
-  std::size_t place_of(database::TxnId txn) const {
+  std::size_t index_for(database::TxnId txn) const {
     if (size() == 0 || items_.back().first < txn) return items_.size();
     const Item* found = std::partition_point(begin(), end(), [&](const Item& item) { return item.first < txn; });
     return static_cast<std::size_t>(found - items_.data());

@@ -30,21 +30,21 @@ struct Evaluator {
   /// A request, with the clock's reading when it came.
   struct Job {
     Caller caller;  ///< nobody, if it is the leaseholder's own
-    Value ask;
-    Timestamp came;
+    Value args;
+    Timestamp arrived;
     std::uint64_t turn = 0;
     std::vector<TxnId> pushed = {};  ///< above its read, so that their intents don't matter
     bool operator==(const Job&) const = default;
   };
   /// What a request has to wait for: a latch on the key, or that transaction's lock.
-  struct Obstacle {
+  struct Conflict {
     std::string key;
     std::optional<TxnMeta> holder = {};
-    bool operator==(const Obstacle&) const = default;
+    bool operator==(const Conflict&) const = default;
   };
   struct Waiter {
     Job job;
-    Obstacle obstacle;
+    Conflict conflict;
     Time push_at = kForever;  ///< kForever while a push is under way, and for a latch
     std::uint32_t pushes = 0;
     RequestId asking = 0;
@@ -54,26 +54,26 @@ struct Evaluator {
     Value batch;
     std::vector<std::string> latched;
     Caller caller;
-    Value told;
-    std::vector<Deed> deeds;
+    Value response;
+    std::vector<TxnEvent> events;
     bool operator==(const Proposal&) const = default;
   };
   /// A request of its own that is under way.
-  struct Errand {
-    Value ask;
+  struct OwnRequest {
+    Value args;
     std::uint64_t turn = 0;  ///< of the waiter that it pushes for
-    bool operator==(const Errand&) const = default;
+    bool operator==(const OwnRequest&) const = default;
   };
   /// The resolution of a record's intents, or the recovery of its status.
-  struct Chore {
+  struct Fanout {
     std::size_t left = 0;
     bool failed = false;
-    bool operator==(const Chore&) const = default;
+    bool operator==(const Fanout&) const = default;
   };
-  struct Fate {
+  struct FinalStatus {
     TxnStatus status = TxnStatus::aborted;
     Timestamp at = kEarliest;
-    bool operator==(const Fate&) const = default;
+    bool operator==(const FinalStatus&) const = default;
   };
 
   TimestampCache reads;
@@ -85,11 +85,11 @@ struct Evaluator {
   std::set<std::pair<std::string, std::uint64_t>> queues;
   std::set<std::pair<Time, std::uint64_t>> pushes_due;
   std::vector<std::string> released;  ///< keys whose waiters get their turn at the end of this call
-  std::map<RequestId, Errand> errands;
-  ByTxn<Fate> finished;                               ///< the latest that it has heard of
+  std::map<RequestId, OwnRequest> own_requests;
+  ByTxn<FinalStatus> finished;                        ///< the latest that it has heard of
   std::map<TxnId, std::map<TxnId, Time>> dependents;  ///< who waits for each, also through others; when last told
-  std::map<TxnId, Chore> cleanups;                    ///< stays when it is done, until the record is removed
-  std::map<TxnId, Chore> recoveries;
+  std::map<TxnId, Fanout> cleanups;                   ///< stays when it is done, until the record is removed
+  std::map<TxnId, Fanout> recoveries;
   std::pair<std::string, Timestamp> swept{{}, kEarliest};  ///< the record at which the sweep goes on
   Time sweep_at = kForever;
   Time wake_at = kForever;
@@ -104,37 +104,38 @@ struct Evaluator {
   bool operator==(const Evaluator&) const = default;
 
  private:
-  using Blocked = std::optional<Obstacle>;
+  using Blocked = std::optional<Conflict>;
 
   Blocked attempt(const Job& job, Replica& replica);
-  Blocked read(const Job& job, const Ask& ask, Replica& replica);
-  Blocked write(const Job& job, const Ask& ask, Replica& replica);
-  void lay_intent(const Job& job, const Ask& ask, Told told, Replica& replica);
-  Blocked query_intent(const Job& job, const Ask& ask, Replica& replica);
-  Blocked resolve(const Job& job, const Ask& ask, Replica& replica);
-  void add_resolution(const Held& held, TxnId txn, Fate fate, Batch& batch, Proposal& proposal, Replica& replica);
+  Blocked read(const Job& job, const TxnRequest& args, Replica& replica);
+  Blocked write(const Job& job, const TxnRequest& args, Replica& replica);
+  void write_intent(const Job& job, const TxnRequest& args, TxnResponse response, Replica& replica);
+  Blocked query_intent(const Job& job, const TxnRequest& args, Replica& replica);
+  Blocked resolve(const Job& job, const TxnRequest& args, Replica& replica);
+  void add_resolution(const LockedKey& held, TxnId txn, FinalStatus outcome, Batch& batch, Proposal& proposal,
+                      Replica& replica);
   void propose(Batch&& batch, Proposal&& proposal, Replica& replica);
-  static void tell(Caller caller, Told told, Replica& replica);
+  static void respond(Caller caller, TxnResponse response, Replica& replica);
 
   void run(Waiter waiter, Replica& replica);
-  void run_own(Ask ask, Replica& replica);
-  void clear_away(Obstacle obstacle, Replica& replica);
+  void run_own(TxnRequest args, Replica& replica);
+  void resolve_if_finished(Conflict conflict, Replica& replica);
   void retry(const std::string& key, Replica& replica);
   Waiter take_waiter(std::uint64_t turn);
   static bool pushes_timestamp(const Waiter& waiter);
   void plan_push(Waiter& waiter, Replica& replica);
   void push(Waiter& waiter, std::vector<TxnId> waiting, Replica& replica);
-  void pushed(Waiter& waiter, const Ask& ask, const Told* told, Replica& replica);
-  void remember(TxnId txn, Fate fate);
-  RequestId send(Ask&& ask, std::uint64_t turn, Replica& replica);
+  void pushed(Waiter& waiter, const TxnRequest& args, const TxnResponse* response, Replica& replica);
+  void remember(TxnId txn, FinalStatus outcome);
+  RequestId send(TxnRequest&& args, std::uint64_t turn, Replica& replica);
   void settle(Replica& replica);
 
-  Blocked on_record(const Job& job, const Ask& ask, Replica& replica);
-  bool push_aborts(const Ask& ask, const TxnRecord& record, Replica& replica);
+  Blocked on_record(const Job& job, const TxnRequest& args, Replica& replica);
+  bool push_aborts(const TxnRequest& args, const TxnRecord& record, Replica& replica);
   void store(TxnRecord record, Caller caller, Replica& replica);
   void clean_up(const TxnRecord& record, Replica& replica);
   void recover(const TxnRecord& record, Replica& replica);
-  void chore_answered(const Ask& ask, const Told* told, Replica& replica);
+  void fanout_answered(const TxnRequest& args, const TxnResponse* response, Replica& replica);
   void sweep(Replica& replica);
 };
 

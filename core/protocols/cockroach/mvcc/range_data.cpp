@@ -6,7 +6,7 @@ namespace {
 /// In `keys`: none of the key's versions was collected.
 constexpr Timestamp kWhole = kEarliest;
 
-Timestamp place_of(const TxnMeta& txn) { return {Time{txn.id}}; }
+Timestamp index_for(const TxnMeta& txn) { return {Time{txn.id}}; }
 
 }  // namespace
 
@@ -18,7 +18,7 @@ void Batch::describe(Describer& d) const {
 }
 
 void RangeData::apply(const Batch& batch) {
-  if (const auto* r = batch.record.as<TxnRecord>()) records.put({r->txn.anchor, place_of(r->txn), batch.record});
+  if (const auto* r = batch.record.as<TxnRecord>()) records.put({r->txn.anchor, index_for(r->txn), batch.record});
   for (const Batch::Resolution& resolution : batch.resolutions) {
     const Intent* found = intent(resolution.key);
     if (!found || found->txn.id != resolution.txn) continue;
@@ -26,7 +26,7 @@ void RangeData::apply(const Batch& batch) {
     intents.erase(resolution.key);
   }
   for (const TxnMeta& txn : batch.removed) {
-    records.erase(txn.anchor, place_of(txn));
+    records.erase(txn.anchor, index_for(txn));
     record_threshold.forward(txn.since);
   }
   if (batch.intent) intents.put({batch.key, {}, batch.intent});
@@ -65,7 +65,7 @@ const Intent* RangeData::intent(const std::string& key) const {
 }
 
 const TxnRecord* RangeData::record(const TxnMeta& txn) const {
-  const Tree::Item* item = records.find(txn.anchor, place_of(txn));
+  const Tree::Item* item = records.find(txn.anchor, index_for(txn));
   return item ? item->value.as<TxnRecord>() : nullptr;
 }
 

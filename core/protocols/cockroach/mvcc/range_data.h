@@ -26,8 +26,8 @@ struct Intent {
   TxnMeta txn;
   Timestamp at;
   std::uint32_t sequence = 0;
-  Value version;  ///< empty for a lock of READ COMMITTED
-  Value told;     ///< for a repetition of the request
+  Value version;   ///< empty for a lock of READ COMMITTED
+  Value response;  ///< for a repetition of the request
   void describe(Describer& d) const { d.number("transaction", txn.id); }
   bool operator==(const Intent&) const = default;
 };
@@ -38,7 +38,7 @@ struct TxnRecord {
   TxnStatus status = TxnStatus::pending;
   Timestamp at = kEarliest;  ///< of the commit
   Timestamp active;
-  std::vector<Held> held = {};
+  std::vector<LockedKey> held = {};
   void describe(Describer& d) const { d.text("status", name_of(status)); }
   bool operator==(const TxnRecord&) const = default;
 };

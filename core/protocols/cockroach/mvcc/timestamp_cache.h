@@ -20,11 +20,11 @@ struct TimestampCache {
   struct Step {
     std::string key;
     Mark mark;
-    Place place() const { return {key}; }
+    parts::BTreeKey tree_key() const { return {key}; }
     bool operator==(const Step&) const = default;
   };
   struct Page {
-    BTree<Step> steps;
+    parts::BTree<Step> steps;
     Timestamp highest = kEarliest;
     Mark of(const std::string& key) const;
     bool operator==(const Page&) const = default;

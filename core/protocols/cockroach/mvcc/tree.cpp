@@ -11,13 +11,13 @@ const Tree::Item* Tree::last_before(const std::string& key, Timestamp at) const 
 }
 
 const Tree::Item* Tree::first_in(const std::string& key, const std::string& end) const {
-  const Item* item = items_.first_from({key}, Place(end).abbreviation);
+  const Item* item = items_.first_from({key}, parts::BTreeKey(end).abbreviation);
   return item && item->key < end ? item : nullptr;
 }
 
 const Tree::Item* Tree::latest(const std::string& key, Timestamp at) const {
-  const Place place(key, at.next());
-  const Item* item = items_.last_before(place, place.abbreviation);
+  const parts::BTreeKey bound(key, at.next());
+  const Item* item = items_.last_before(bound, bound.abbreviation);
   return item && item->key == key ? item : nullptr;
 }
 
@@ -29,7 +29,7 @@ Tree Tree::split_off(const std::string& key) {
   Tree right;
   while (const Item* item = first_from(key)) {
     right.put(*item);
-    items_.erase(item->place());
+    items_.erase(item->tree_key());
   }
   return right;
 }

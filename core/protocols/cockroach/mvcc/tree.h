@@ -2,6 +2,7 @@
 #include <string>
 
 #include "core/base/value.h"
+#include "core/protocols/cockroach/timestamp.h"
 #include "core/protocols/parts/btree.h"
 
 namespace netsplit::cockroach {
@@ -14,7 +15,7 @@ class Tree {
     std::string key;
     Timestamp at;
     Value value;
-    Place place() const { return {key, at}; }
+    parts::BTreeKey tree_key() const { return {key, at}; }
     bool operator==(const Item&) const = default;
   };
 
@@ -40,7 +41,7 @@ class Tree {
   bool operator==(const Tree& o) const;
 
  private:
-  BTree<Item> items_;
+  parts::BTree<Item> items_;
 };
 
 }  // namespace netsplit::cockroach

@@ -12,91 +12,91 @@ constexpr Duration kWaitRemembered = 1s;
 std::string latch_of(const TxnMeta& txn) { return '\0' + std::to_string(txn.id); }
 
 /// As std::map::find. Most chores are looked for while they are the latest.
-auto find_recent(std::map<TxnId, Evaluator::Chore>& chores, TxnId txn) {
-  if (chores.empty()) return chores.end();
-  const auto last = std::prev(chores.end());
-  return last->first < txn ? chores.end() : last->first == txn ? last : chores.find(txn);
+auto find_recent(std::map<TxnId, Evaluator::Fanout>& fanouts, TxnId txn) {
+  if (fanouts.empty()) return fanouts.end();
+  const auto last = std::prev(fanouts.end());
+  return last->first < txn ? fanouts.end() : last->first == txn ? last : fanouts.find(txn);
 }
 
-Told status_of(const TxnRecord& record) { return {.write_at = record.at, .status = record.status}; }
+TxnResponse status_of(const TxnRecord& record) { return {.write_at = record.at, .status = record.status}; }
 
 bool has_expired(const TxnRecord& record, Timestamp now) { return record.active + kTxnLiveness < now; }
 
 }  // namespace
 
-Evaluator::Blocked Evaluator::on_record(const Job& job, const Ask& ask, Replica& replica) {
-  if (std::string latch = latch_of(ask.txn); latches.contains(latch)) return Obstacle{std::move(latch)};
-  const TxnRecord* stored = replica.data().record(ask.txn);
-  TxnRecord record = stored ? *stored : TxnRecord{.txn = ask.txn, .active = ask.txn.since};
-  if (!stored && ask.txn.since <= replica.data().record_threshold) record.status = TxnStatus::gone;
-  const bool coordinator = ask.method == Method::heartbeat || ask.method == Method::end_txn;
+Evaluator::Blocked Evaluator::on_record(const Job& job, const TxnRequest& args, Replica& replica) {
+  if (std::string latch = latch_of(args.txn); latches.contains(latch)) return Conflict{std::move(latch)};
+  const TxnRecord* stored = replica.data().record(args.txn);
+  TxnRecord record = stored ? *stored : TxnRecord{.txn = args.txn, .active = args.txn.since};
+  if (!stored && args.txn.since <= replica.data().record_threshold) record.status = TxnStatus::gone;
+  const bool coordinator = args.method == Method::heartbeat || args.method == Method::end_txn;
   if (coordinator && record.status == TxnStatus::aborted && replica.config().mutation == Mutation::revive_aborted)
     record.status = TxnStatus::pending;
 
   bool changed = !is_final(record.status);
   if (!changed) {
     // Whoever aborted it may not have known its keys.
-    if (ask.method == Method::end_txn && record.status != TxnStatus::committed) {
-      record.held = ask.held;
+    if (args.method == Method::end_txn && record.status != TxnStatus::committed) {
+      record.held = args.held;
       clean_up(record, replica);
     }
-  } else if (ask.method == Method::heartbeat) {
+  } else if (args.method == Method::heartbeat) {
     record.active.forward(replica.now());
-  } else if (ask.method == Method::end_txn) {
-    changed = record.status != ask.status;
-    const Timestamp lowest = reads.lowest_write(latch_of(ask.txn), ask.txn.id);
-    if (record.status == TxnStatus::pending && ask.status != TxnStatus::aborted && ask.write_at < lowest &&
-        !ask.force) {
-      tell(job.caller, {.trouble = Trouble::pushed, .write_at = lowest}, replica);
+  } else if (args.method == Method::end_txn) {
+    changed = record.status != args.status;
+    const Timestamp lowest = reads.lowest_write(latch_of(args.txn), args.txn.id);
+    if (record.status == TxnStatus::pending && args.status != TxnStatus::aborted && args.write_at < lowest &&
+        !args.force) {
+      respond(job.caller, {.error = TxnError::pushed, .write_at = lowest}, replica);
       return {};
     }
-    const Timestamp at = record.status == TxnStatus::staging ? record.at : std::max(ask.write_at, lowest);
-    record = {ask.txn, ask.status, at, replica.now(), ask.held};
-  } else if (ask.method == Method::recover_txn) {
-    record.status = ask.status;
-    replica.out().note(ask.status == TxnStatus::committed ? kRecoveredCommit : kRecoveredAbort, ask.txn.id);
+    const Timestamp at = record.status == TxnStatus::staging ? record.at : std::max(args.write_at, lowest);
+    record = {args.txn, args.status, at, replica.now(), args.held};
+  } else if (args.method == Method::recover_txn) {
+    record.status = args.status;
+    replica.out().note(args.status == TxnStatus::committed ? kRecoveredCommit : kRecoveredAbort, args.txn.id);
   } else {
-    changed = ask.method == Method::push_txn && push_aborts(ask, record, replica);
+    changed = args.method == Method::push_txn && push_aborts(args, record, replica);
     if (changed) record.status = TxnStatus::aborted;
   }
   if (changed) {
     store(std::move(record), job.caller, replica);
     return {};
   }
-  Told told = status_of(record);
-  if (const auto known = dependents.find(ask.txn.id); known != dependents.end() && ask.method == Method::query_txn)
+  TxnResponse response = status_of(record);
+  if (const auto known = dependents.find(args.txn.id); known != dependents.end() && args.method == Method::query_txn)
     for (const auto& [id, when] : known->second)
-      if (replica.out().elapsed() - when < kWaitRemembered) told.waiting.push_back(id);
-  tell(job.caller, std::move(told), replica);
+      if (replica.out().elapsed() - when < kWaitRemembered) response.waiting.push_back(id);
+  respond(job.caller, std::move(response), replica);
   return {};
 }
 
-bool Evaluator::push_aborts(const Ask& ask, const TxnRecord& record, Replica& replica) {
+bool Evaluator::push_aborts(const TxnRequest& args, const TxnRecord& record, Replica& replica) {
   const bool expired = has_expired(record, replica.now());
   if (record.status == TxnStatus::staging && replica.config().mutation != Mutation::abort_staging) {
     // It may be committed already, and its client may know.
     if (expired) recover(record, replica);
     return false;
   }
-  if (expired || ask.force) {
-    replica.out().note(expired ? kExpiredAborted : kDeadlockBroken, ask.txn.id);
+  if (expired || args.force) {
+    replica.out().note(expired ? kExpiredAborted : kDeadlockBroken, args.txn.id);
     return true;
   }
   // Its commit will find this mark, or the low-water mark of a later lease.
-  if (ask.write_at != kEarliest) reads.add(latch_of(ask.txn), key_after(latch_of(ask.txn)), {ask.write_at});
-  for (const TxnId id : ask.waiting)
-    if (id != ask.txn.id) dependents[ask.txn.id][id] = replica.out().elapsed();
+  if (args.write_at != kEarliest) reads.add(latch_of(args.txn), key_after(latch_of(args.txn)), {args.write_at});
+  for (const TxnId id : args.waiting)
+    if (id != args.txn.id) dependents[args.txn.id][id] = replica.out().elapsed();
   return false;
 }
 
 void Evaluator::store(TxnRecord record, Caller caller, Replica& replica) {
   Batch batch;
-  Proposal proposal{.latched = {latch_of(record.txn)}, .caller = caller, .told = Value::of(status_of(record))};
-  if (record.status == TxnStatus::aborted) proposal.deeds.push_back({Deed::Kind::aborted, record.txn.id});
+  Proposal proposal{.latched = {latch_of(record.txn)}, .caller = caller, .response = Value::of(status_of(record))};
+  if (record.status == TxnStatus::aborted) proposal.events.push_back({TxnEvent::Kind::aborted, record.txn.id});
   if (is_final(record.status)) {
     // Its intents in this range are resolved in the same round of consensus.
-    std::vector<Held> elsewhere;
-    for (Held& held : record.held) {
+    std::vector<LockedKey> elsewhere;
+    for (LockedKey& held : record.held) {
       const std::size_t before = batch.resolutions.size();
       if (replica.span().contains(held.key) && !latches.contains(held.key))
         add_resolution(held, record.txn.id, {record.status, record.at}, batch, proposal, replica);
@@ -113,9 +113,9 @@ void Evaluator::clean_up(const TxnRecord& record, Replica& replica) {
   const bool committed = record.status == TxnStatus::committed;
   if (committed && !record.held.empty()) {
     if (find_recent(cleanups, record.txn.id) != cleanups.end()) return;
-    cleanups.emplace_hint(cleanups.end(), record.txn.id, Chore{record.held.size()});
+    cleanups.emplace_hint(cleanups.end(), record.txn.id, Fanout{record.held.size()});
   }
-  for (const Held& held : record.held)
+  for (const LockedKey& held : record.held)
     send({.method = Method::resolve_intent,
           .txn = record.txn,
           .key = held.key,
@@ -127,30 +127,30 @@ void Evaluator::clean_up(const TxnRecord& record, Replica& replica) {
 
 /// It is committed if each write that was in flight is there. Asking for one that is not keeps it from ever counting.
 void Evaluator::recover(const TxnRecord& record, Replica& replica) {
-  const auto [chore, is_new] = recoveries.try_emplace(record.txn.id);
+  const auto [fanout, is_new] = recoveries.try_emplace(record.txn.id);
   if (!is_new) return;
-  for (const Held& held : record.held) {
+  for (const LockedKey& held : record.held) {
     if (!held.in_flight) continue;
-    ++chore->second.left;
+    ++fanout->second.left;
     send({.method = Method::query_intent, .txn = record.txn, .key = held.key, .write_at = record.at, .held = {held}}, 0,
          replica);
   }
 }
 
-void Evaluator::chore_answered(const Ask& ask, const Told* told, Replica& replica) {
-  const bool recovers = ask.method == Method::query_intent;
-  if (!recovers && ask.status != TxnStatus::committed) return;
-  std::map<TxnId, Chore>& chores = recovers ? recoveries : cleanups;
-  const auto found = find_recent(chores, ask.txn.id);
-  if (found == chores.end()) return;
-  Chore& chore = found->second;
-  const bool missing = told && told->trouble != Trouble::none;
-  chore.failed = chore.failed || !told || missing;
-  const bool last = --chore.left == 0;
-  const bool all = last && !chore.failed;
-  if (last && (recovers || chore.failed)) chores.erase(found);
+void Evaluator::fanout_answered(const TxnRequest& args, const TxnResponse* response, Replica& replica) {
+  const bool recovers = args.method == Method::query_intent;
+  if (!recovers && args.status != TxnStatus::committed) return;
+  std::map<TxnId, Fanout>& fanouts = recovers ? recoveries : cleanups;
+  const auto found = find_recent(fanouts, args.txn.id);
+  if (found == fanouts.end()) return;
+  Fanout& fanout = found->second;
+  const bool missing = response && response->error != TxnError::none;
+  fanout.failed = fanout.failed || !response || missing;
+  const bool last = --fanout.left == 0;
+  const bool all = last && !fanout.failed;
+  if (last && (recovers || fanout.failed)) fanouts.erase(found);
   if (recovers && (missing || all))
-    run_own({.method = Method::recover_txn, .txn = ask.txn, .status = all ? TxnStatus::committed : TxnStatus::aborted},
+    run_own({.method = Method::recover_txn, .txn = args.txn, .status = all ? TxnStatus::committed : TxnStatus::aborted},
             replica);
 }
 
@@ -168,9 +168,9 @@ void Evaluator::sweep(Replica& replica) {
       if (has_expired(record, now)) run_own({.method = Method::push_txn, .txn = record.txn}, replica);
       continue;
     }
-    const auto chore = cleanups.find(record.txn.id);
+    const auto fanout = cleanups.find(record.txn.id);
     const bool clean = record.status == TxnStatus::aborted || record.held.empty() ||
-                       (chore != cleanups.end() && chore->second.left == 0);
+                       (fanout != cleanups.end() && fanout->second.left == 0);
     if (!clean) clean_up(record, replica);
     if (!clean || now < record.active + kRecordKept || latches.contains(latch_of(record.txn))) continue;
     cleanups.erase(record.txn.id);

@@ -7,7 +7,7 @@ void Evaluator::run(Waiter waiter, Replica& replica) {
   const Blocked blocked = attempt(waiter.job, replica);
   if (!blocked) return;
   const std::uint64_t turn = waiter.job.turn;
-  if (blocked->holder && *blocked == waiter.obstacle) {
+  if (blocked->holder && *blocked == waiter.conflict) {
     if (waiter.push_at != kForever) pushes_due.emplace(waiter.push_at, turn);
   } else {
     waiter = {std::move(waiter.job), *blocked};
@@ -15,18 +15,20 @@ void Evaluator::run(Waiter waiter, Replica& replica) {
   }
   queues.emplace(blocked->key, turn);
   waiters[turn] = std::move(waiter);
-  if (blocked->holder) clear_away(*blocked, replica);
+  if (blocked->holder) resolve_if_finished(*blocked, replica);
 }
 
-void Evaluator::run_own(Ask ask, Replica& replica) { run({{{}, Value::of(std::move(ask)), {}, ++turns}}, replica); }
+void Evaluator::run_own(TxnRequest args, Replica& replica) {
+  run({{{}, Value::of(std::move(args)), {}, ++turns}}, replica);
+}
 
 /// Resolves the lock, if its transaction is known to be over.
-void Evaluator::clear_away(Obstacle obstacle, Replica& replica) {
-  const Fate* known = finished.find(obstacle.holder->id);
-  if (!known || latches.contains(obstacle.key)) return;
+void Evaluator::resolve_if_finished(Conflict conflict, Replica& replica) {
+  const FinalStatus* known = finished.find(conflict.holder->id);
+  if (!known || latches.contains(conflict.key)) return;
   run_own({.method = Method::resolve_intent,
-           .txn = std::move(*obstacle.holder),
-           .key = std::move(obstacle.key),
+           .txn = std::move(*conflict.holder),
+           .key = std::move(conflict.key),
            .write_at = known->at,
            .status = known->status},
           replica);
@@ -45,15 +47,15 @@ void Evaluator::retry(const std::string& key, Replica& replica) {
 
 Evaluator::Waiter Evaluator::take_waiter(std::uint64_t turn) {
   Waiter waiter = std::move(waiters.extract(turn).mapped());
-  queues.erase({waiter.obstacle.key, turn});
+  queues.erase({waiter.conflict.key, turn});
   pushes_due.erase({waiter.push_at, turn});
   return waiter;
 }
 
 /// Under READ COMMITTED a read waits for no writer, and a writer holds up no read.
 bool Evaluator::pushes_timestamp(const Waiter& waiter) {
-  const Ask& ask = *waiter.job.ask.as<Ask>();
-  return ask.method == Method::read && (ask.txn.read_committed || waiter.obstacle.holder->read_committed);
+  const TxnRequest& args = *waiter.job.args.as<TxnRequest>();
+  return args.method == Method::read && (args.txn.read_committed || waiter.conflict.holder->read_committed);
 }
 
 void Evaluator::plan_push(Waiter& waiter, Replica& replica) {
@@ -71,7 +73,7 @@ void Evaluator::wake(Replica& replica) {
     pushes_due.erase(pushes_due.begin());
     waiter.push_at = kForever;
     // One that holds locks itself first asks its own record who waits for it, and whether it is still alive.
-    const TxnMeta& pusher = waiter.job.ask.as<Ask>()->txn;
+    const TxnMeta& pusher = waiter.job.args.as<TxnRequest>()->txn;
     if (pusher.anchored() && !pushes_timestamp(waiter))
       waiter.asking = send({.method = Method::query_txn, .txn = pusher}, waiter.job.turn, replica);
     else
@@ -82,12 +84,12 @@ void Evaluator::wake(Replica& replica) {
 }
 
 void Evaluator::push(Waiter& waiter, std::vector<TxnId> waiting, Replica& replica) {
-  const TxnMeta& pusher = waiter.job.ask.as<Ask>()->txn;
-  const TxnMeta& holder = *waiter.obstacle.holder;
+  const TxnMeta& pusher = waiter.job.args.as<TxnRequest>()->txn;
+  const TxnMeta& holder = *waiter.conflict.holder;
   // Somewhere in every cycle an older transaction waits for a younger one.
   const bool older = pusher.began != holder.began ? pusher.began < holder.began : pusher.id < holder.id;
   const bool force = older && std::find(waiting.begin(), waiting.end(), holder.id) != waiting.end();
-  const Timestamp to = pushes_timestamp(waiter) ? waiter.job.ask.as<Ask>()->read_at.next() : kEarliest;
+  const Timestamp to = pushes_timestamp(waiter) ? waiter.job.args.as<TxnRequest>()->read_at.next() : kEarliest;
   if (pusher.anchored() && to == kEarliest) waiting.push_back(pusher.id);
   waiter.asking =
       send({.method = Method::push_txn, .txn = holder, .write_at = to, .waiting = std::move(waiting), .force = force},
@@ -95,46 +97,46 @@ void Evaluator::push(Waiter& waiter, std::vector<TxnId> waiting, Replica& replic
 }
 
 void Evaluator::answered(RequestId id, const KvAnswer& answer, Replica& replica) {
-  const auto taken = errands.extract(id);
+  const auto taken = own_requests.extract(id);
   if (taken.empty()) return;
-  const Ask& ask = *taken.mapped().ask.as<Ask>();
-  const Told* told = answer.body.as<Told>();
-  if (ask.method < Method::heartbeat)
-    chore_answered(ask, told, replica);
+  const TxnRequest& args = *taken.mapped().args.as<TxnRequest>();
+  const TxnResponse* response = answer.body.as<TxnResponse>();
+  if (args.method < Method::heartbeat)
+    fanout_answered(args, response, replica);
   else if (const auto waiter = waiters.find(taken.mapped().turn);
            waiter != waiters.end() && waiter->second.asking == id)
-    pushed(waiter->second, ask, told, replica);
+    pushed(waiter->second, args, response, replica);
   settle(replica);
 }
 
-void Evaluator::pushed(Waiter& waiter, const Ask& ask, const Told* told, Replica& replica) {
-  const bool over = told && is_final(told->status);
-  if (told && ask.method == Method::query_txn) {
-    if (over) return tell(take_waiter(waiter.job.turn).job.caller, {.trouble = Trouble::pusher_aborted}, replica);
-    return push(waiter, told->waiting, replica);
+void Evaluator::pushed(Waiter& waiter, const TxnRequest& args, const TxnResponse* response, Replica& replica) {
+  const bool over = response && is_final(response->status);
+  if (response && args.method == Method::query_txn) {
+    if (over) return respond(take_waiter(waiter.job.turn).job.caller, {.error = TxnError::pusher_aborted}, replica);
+    return push(waiter, response->waiting, replica);
   }
-  if (told && told->status == TxnStatus::pending && ask.write_at != kEarliest) {
-    waiter.job.pushed.push_back(ask.txn.id);
+  if (response && response->status == TxnStatus::pending && args.write_at != kEarliest) {
+    waiter.job.pushed.push_back(args.txn.id);
     return run({take_waiter(waiter.job.turn).job}, replica);
   }
   plan_push(waiter, replica);
   if (!over) return;
-  remember(ask.txn.id, {told->status, told->write_at});
-  clear_away(waiter.obstacle, replica);
+  remember(args.txn.id, {response->status, response->write_at});
+  resolve_if_finished(waiter.conflict, replica);
 }
 
-void Evaluator::remember(TxnId txn, Fate fate) {
+void Evaluator::remember(TxnId txn, FinalStatus outcome) {
   static constexpr std::size_t kRemembered = 256;
   if (finished.size() >= kRemembered && !finished.find(txn)) finished.drop_first();
-  finished.add(txn, fate);
+  finished.add(txn, outcome);
   dependents.erase(txn);
 }
 
-RequestId Evaluator::send(Ask&& ask, std::uint64_t turn, Replica& replica) {
-  KvRequest request = addressed(std::move(ask));
-  Errand errand{request.body, turn};
+RequestId Evaluator::send(TxnRequest&& args, std::uint64_t turn, Replica& replica) {
+  KvRequest request = addressed(std::move(args));
+  OwnRequest own_request{request.body, turn};
   const RequestId id = replica.send(std::move(request));
-  errands[id] = std::move(errand);
+  own_requests[id] = std::move(own_request);
   return id;
 }
 

@@ -54,6 +54,11 @@ bool Core::timeout(Timer timer, Effects& fx) {
   return true;
 }
 
+void Core::campaign(Effects& fx) {
+  become_candidate(true, fx);
+  persist(fx);
+}
+
 void Core::send(NodeId to, Value message, Effects& fx) {
   // A term that could be forgotten must not be seen by others: a server that comes back without it might vote twice.
   if (durable >= vote_write)

@@ -53,6 +53,8 @@ struct Core {
   bool receive(NodeId from, const Value& message, Effects& fx);
   bool timeout(Timer timer, Effects& fx);
   const Membership& membership() const { return configs.back().membership; }
+  /// Starts an election at once that also servers who hear a leader take part in, as for a new group.
+  void campaign(Effects& fx);
   bool is_leader() const { return standing == Standing::leader; }
   bool needs_restore() const { return disk.snapshot && applied < snapshot()->last_index; }
   bool can_apply() const { return applied < commit && disk.log.has(applied + 1); }

@@ -1,0 +1,11 @@
+#pragma once
+#include "core/protocols/parts/hlc.h"
+
+namespace netsplit::cockroach {
+
+using parts::Clock;
+using parts::kEarliest;
+using parts::kLatest;
+using parts::Timestamp;
+
+}  // namespace netsplit::cockroach
