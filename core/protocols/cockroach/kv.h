@@ -101,7 +101,7 @@ enum class TxnError : std::uint8_t {
   abort_span,
   pusher_aborted,
   collected,
-  pushed,  ///< a commit has to be at Told::write_at or later
+  pushed,  ///< a commit has to be at TxnResponse::write_at or later
 };
 
 struct Found {
@@ -117,7 +117,7 @@ struct TxnResponse {
   std::vector<Found> rows = {};
   Timestamp read_at = kEarliest;   ///< where the transaction has to read from now on
   Timestamp write_at = kEarliest;  ///< of the intent, or of the record
-  Timestamp base = kEarliest;      ///< as in Held
+  Timestamp base = kEarliest;      ///< as in LockedKey
   bool in_flight = false;
   Observed observed = {};  ///< of nobody, if a follower has answered
   TxnStatus status = TxnStatus::pending;

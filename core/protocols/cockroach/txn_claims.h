@@ -19,7 +19,8 @@ inline constexpr Label kNoWriteUnderARead{
 inline constexpr Label kCommitIsFinal{"Commit Is Final", "An acknowledged commit was aborted",
                                       told_as("A transaction whose client was told of its commit is never aborted.")};
 
-/// Checks the events of transactions, in whatever order nodes emit them. It remembers the latest transactions, and the latest versions of each key.
+/// Checks the events of transactions, in whatever order nodes emit them. It remembers the latest transactions, and the latest
+/// versions of each key.
 struct TxnMonitor {
   struct TxnOutcome {
     Timestamp committed = kEarliest;

@@ -7,8 +7,8 @@
 
 namespace netsplit::cockroach {
 
-/// Something of each of some transactions. They come in nearly the order of their numbers, so most are added, found and missed at
-/// the end. It hashes as a std::map with the same items does.
+/// A map from transaction ids, as a sorted vector. Ids arrive nearly in order, so most insertions and lookups touch only its end.
+/// It has the hash of a std::map with the same items.
 template <class T>
 class ByTxn {
  public:
@@ -18,12 +18,12 @@ class ByTxn {
   const Item* end() const { return items_.data() + items_.size(); }
   std::size_t size() const { return items_.size() - dropped_; }
 
-  /// Null if there is none. Valid until the next change.
+  /// Null if the transaction has no entry. Valid until the next change.
   const T* find(database::TxnId txn) const {
     const std::size_t index = index_for(txn);
     return index < items_.size() && items_[index].first == txn ? &items_[index].second : nullptr;
   }
-  /// Has no effect if there is one.
+  /// Has no effect if the transaction has an entry.
   void add(database::TxnId txn, T value) {
     if (!find(txn)) items_.insert(items_.begin() + static_cast<std::ptrdiff_t>(index_for(txn)), {txn, value});
   }

@@ -3,7 +3,7 @@
 namespace netsplit::cockroach {
 namespace {
 
-/// What a read or a refresh has come to, in a range's replicated data.
+/// The result of a read or a refresh on a range's replicated data.
 struct ReadResult {
   TxnResponse response;
   std::optional<Evaluator::Conflict> conflict = {};
@@ -13,7 +13,7 @@ const std::string& end_within(const Span& range, const TxnRequest& args) {
   return !range.end.empty() && range.end < args.end ? range.end : args.end;
 }
 
-/// Takes the place of the abort span: a transaction that misses one of its own writes must not go on.
+/// Replaces CockroachDB's abort span: a transaction that has lost one of its own writes must not continue.
 TxnError check_own_writes(const RangeData& data, const Span& range, const TxnRequest& args) {
   for (const LockedKey& held : args.held) {
     if (!range.contains(held.key)) continue;
@@ -27,8 +27,8 @@ TxnError check_own_writes(const RangeData& data, const Span& range, const TxnReq
   return TxnError::none;
 }
 
-/// A value above the read timestamp may have been committed before the reader began, by a faster clock. It can't have been
-/// if it is beyond the maximum offset, or if this node wrote it after the reader had first come by.
+/// A value above the read timestamp may have been committed before the reader began, on a node with a faster clock. That is
+/// impossible if it is beyond the maximum offset, or if this node wrote it after the reader's first visit.
 void read_key(const RangeData& data, const std::string& key, const TxnRequest& args, Timestamp local_limit,
               const std::vector<TxnId>& pushed, ReadResult& result) {
   TxnResponse& response = result.response;
@@ -110,7 +110,7 @@ Evaluator::Blocked Evaluator::attempt(const Job& job, Replica& replica) {
   }
   if (args.method >= Method::heartbeat) return on_record(job, args, replica);
   if (!replica.span().contains(args.key)) {
-    // The range has split under a waiter. Only this mistake keeps an evaluator for so long.
+    // The range has split under a waiter. Only this mutation keeps an evaluator across a split.
     assert(replica.config().mutation == Mutation::serve_after_transfer);
     if (job.caller.node != kNobody) replica.answer(job.caller, {});
     return {};
@@ -222,7 +222,7 @@ void Evaluator::write_intent(const Job& job, const TxnRequest& args, TxnResponse
 
 Evaluator::Blocked Evaluator::query_intent(const Job& job, const TxnRequest& args, Replica& replica) {
   const TxnError error = check_own_writes(replica.data(), replica.span(), args);
-  // If the write still comes, it lands too high to count. So the answer stays true.
+  // If the missing write arrives later, this pushes it above the commit timestamp. So the answer stays true.
   if (error != TxnError::none) reads.add(args.key, key_after(args.key), {args.write_at});
   respond(job.caller, {.error = error}, replica);
   return {};
@@ -272,7 +272,7 @@ void Evaluator::add_resolution(const LockedKey& held, TxnId txn, FinalStatus out
 }
 
 void Evaluator::propose(Batch&& batch, Proposal&& proposal, Replica& replica) {
-  // No read has to wait for these: an intent that is being resolved stops it as long as it matters.
+  // Reads need not wait for these latches: an intent that is being resolved blocks them for as long as it matters.
   for (const std::string& key : proposal.latched) latches[key] = kLatest;
   proposal.batch = Value::of(std::move(batch));
   const ProposalId id = replica.propose(proposal.batch);

@@ -14,8 +14,8 @@
 // What a leaseholder keeps in memory, and how it evaluates requests (Taft et al., SIGMOD 2020, 3.1.2, 3.2 to 3.4 and 4.2).
 // A proposal holds latches on what it changes until it is applied. A request that meets a latch or another transaction's lock
 // waits, and is evaluated again from its beginning when that key changes. Reads and writes are in evaluator.cpp, waiting and
-// pushing in waiting.cpp, and records with their recovery in records.cpp.
-// Simplified: all transactions have the same priority. A pusher asks again and again, where CockroachDB's waits at the record.
+// pushing in waiting.cpp, and records with their recovery in txn_records.cpp.
+// Simplified: all transactions have the same priority. A pusher polls, whereas CockroachDB's waits at the record.
 namespace netsplit::cockroach {
 
 inline constexpr Label kDeadlockBroken{"deadlock broken"};
@@ -27,13 +27,13 @@ struct Evaluator {
   static constexpr Duration kPushDelay = ms(100);  ///< kv.lock_table.deadlock_detection_push_delay
   static constexpr Duration kSweepInterval = 2s;
 
-  /// A request, with the clock's reading when it came.
+  /// A request, with the hybrid clock's time of its arrival.
   struct Job {
-    Caller caller;  ///< nobody, if it is the leaseholder's own
+    Caller caller;  ///< nobody for a request that the leaseholder made itself
     Value args;
     Timestamp arrived;
     std::uint64_t turn = 0;
-    std::vector<TxnId> pushed = {};  ///< above its read, so that their intents don't matter
+    std::vector<TxnId> pushed = {};  ///< transactions pushed above this read, whose intents it ignores
     bool operator==(const Job&) const = default;
   };
   /// What a request has to wait for: a latch on the key, or that transaction's lock.
@@ -58,13 +58,13 @@ struct Evaluator {
     std::vector<TxnEvent> events;
     bool operator==(const Proposal&) const = default;
   };
-  /// A request of its own that is under way.
+  /// A request that the leaseholder has sent, and that is not answered yet.
   struct OwnRequest {
     Value args;
     std::uint64_t turn = 0;  ///< of the waiter that it pushes for
     bool operator==(const OwnRequest&) const = default;
   };
-  /// The resolution of a record's intents, or the recovery of its status.
+  /// Counts the requests that resolve a record's intents, or that recover its status.
   struct Fanout {
     std::size_t left = 0;
     bool failed = false;
@@ -86,11 +86,11 @@ struct Evaluator {
   std::set<std::pair<Time, std::uint64_t>> pushes_due;
   std::vector<std::string> released;  ///< keys whose waiters get their turn at the end of this call
   std::map<RequestId, OwnRequest> own_requests;
-  ByTxn<FinalStatus> finished;                        ///< the latest that it has heard of
-  std::map<TxnId, std::map<TxnId, Time>> dependents;  ///< who waits for each, also through others; when last told
-  std::map<TxnId, Fanout> cleanups;                   ///< stays when it is done, until the record is removed
+  ByTxn<FinalStatus> finished;                        ///< the transactions that it last saw finish
+  std::map<TxnId, std::map<TxnId, Time>> dependents;  ///< direct and indirect waiters, and when each was last reported
+  std::map<TxnId, Fanout> cleanups;                   ///< a finished one stays until its record is removed
   std::map<TxnId, Fanout> recoveries;
-  std::pair<std::string, Timestamp> swept{{}, kEarliest};  ///< the record at which the sweep goes on
+  std::pair<std::string, Timestamp> swept{{}, kEarliest};  ///< the record at which the sweep resumes
   Time sweep_at = kForever;
   Time wake_at = kForever;
 

@@ -5,8 +5,8 @@
 
 namespace netsplit::cockroach {
 
-/// A range's data, to which batches are applied when somebody looks. On a follower that is seldom, and many batches in a row find its
-/// trees in the processor's cache. Nobody can tell the difference. A copy is a look, so that the work is not done twice.
+/// A range's data, to which batches are applied only when it is read. A follower seldom reads it, and applying many batches in a row
+/// keeps its trees in the processor's cache. The delay is not observable. Copying applies them too, so that no work is done twice.
 class LazyData {
  public:
   LazyData() = default;
@@ -15,7 +15,7 @@ class LazyData {
   LazyData& operator=(const LazyData& o) { return *this = LazyData(o); }
   LazyData& operator=(LazyData&&) = default;
 
-  /// Gives the timestamp of its new intent, or kLatest.
+  /// Queues the batch. Returns the timestamp of its new intent, or kLatest if it has none.
   Timestamp apply(const Value& batch);
   const RangeData& operator*() const { return applied(); }
   const RangeData* operator->() const { return &applied(); }

@@ -35,7 +35,7 @@ void RangeData::apply(const Batch& batch) {
 void RangeData::keep(const std::string& key, const Intent& intent, const Batch& batch) {
   versions.put({key, batch.commit_at, intent.version});
   if (!keys.latest(key)) return keys.put({key, kWhole, {}});
-  // A few for each new one, so that no event takes long.
+  // Each new version collects a few old ones, so that no event takes long.
   for (int i = 0; i < 4; ++i) {
     const Tree::Item& oldest = *versions.first_from(key);
     const Tree::Item* second = versions.after(oldest);

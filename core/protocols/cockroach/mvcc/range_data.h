@@ -8,14 +8,14 @@
 
 // What a range replicates: versions of keys, intents, and transaction records (Taft et al., SIGMOD 2020, 3.1 and 3.2).
 // Simplified: a key's old versions are collected when it gets a new one. A pusher writes the record of a transaction that it
-// aborts, and removing records raises a replicated threshold, where CockroachDB has marks in its timestamp cache for both.
+// aborts, and removing records raises a replicated threshold, whereas CockroachDB has marks in its timestamp cache for both.
 namespace netsplit::cockroach {
 
 struct Version {
   static constexpr std::string_view kName = "cockroach.version";
   TxnId txn = 0;
   database::Content content;
-  Timestamp local;  ///< no later than the leaseholder's clock when it wrote the intent
+  Timestamp local;  ///< at most the leaseholder's clock when it wrote the intent
   void describe(Describer& d) const { d.number("transaction", txn); }
   bool operator==(const Version&) const = default;
 };
@@ -27,7 +27,7 @@ struct Intent {
   Timestamp at;
   std::uint32_t sequence = 0;
   Value version;   ///< empty for a lock of READ COMMITTED
-  Value response;  ///< for a repetition of the request
+  Value response;  ///< returned again if the request is repeated
   void describe(Describer& d) const { d.number("transaction", txn.id); }
   bool operator==(const Intent&) const = default;
 };
@@ -65,26 +65,26 @@ struct Batch {
 };
 
 struct RangeData {
-  Tree keys;      ///< each that has a version: at kEarliest, or once some were collected, at the oldest that is left
-  Tree versions;  ///< at their commit timestamps
-  Tree intents;   ///< at 0
-  Tree records;   ///< by anchor, at the transaction's number
-  Timestamp record_threshold = kEarliest;  ///< a transaction that was anchored no later can't create its record
+  Tree keys;  ///< every key with a version: at kEarliest, or after garbage collection at its oldest remaining version
+  Tree versions;                           ///< at their commit timestamps
+  Tree intents;                            ///< at 0
+  Tree records;                            ///< by anchor, at the transaction's number
+  Timestamp record_threshold = kEarliest;  ///< a transaction anchored at or before this can't create its record
 
   void apply(const Batch& batch);
   RangeData split_off(const std::string& key);
   void absorb(const RangeData& right);
   std::size_t size() const { return keys.size(); }
 
-  /// Each gives null if there is none.
+  /// Lookups return null if there is no such item.
   const Intent* intent(const std::string& key) const;
   const TxnRecord* record(const TxnMeta& txn) const;
-  /// The newest version that is no later.
+  /// The newest version at or before `at`.
   const Tree::Item* version(const std::string& key, Timestamp at) const;
   /// Whether what the key held at that timestamp is no longer known.
   bool collected(const std::string& key, Timestamp at) const;
 
-  /// Rows of the table that was opened last, with the columns kIntentColumns. Counts `room` down.
+  /// `list_intents` adds at most `room` rows with these columns to the open table, and reduces `room` by their number.
   static constexpr std::string_view kIntentColumns[] = {"key", "transaction", "timestamp", "record at"};
   void list_intents(Describer& d, std::size_t& room) const;
   bool operator==(const RangeData&) const = default;

@@ -8,15 +8,15 @@
 namespace netsplit::cockroach {
 
 /// Up to which timestamp each key of a range may have been read. It has two pages. When the newer one is full, the older one
-/// is dropped and the low-water mark rises above all that it held.
+/// is dropped and the low-water mark rises to its highest timestamp.
 struct TimestampCache {
   struct Mark {
     Timestamp at = kEarliest;
-    std::optional<TxnId> reader = {};  ///< if there is only one
+    std::optional<TxnId> reader = {};  ///< set if only one transaction read at `at`
     void raise(const Mark& other);
     bool operator==(const Mark&) const = default;
   };
-  /// It holds up to the next one.
+  /// The mark applies from this key up to the next step's key.
   struct Step {
     std::string key;
     Mark mark;

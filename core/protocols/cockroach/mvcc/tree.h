@@ -19,21 +19,21 @@ class Tree {
     bool operator==(const Item&) const = default;
   };
 
-  /// Each gives null if there is none. Items are valid until the tree changes.
+  /// Searches return null if there is no such item. Items are valid until the tree changes.
   const Item* find(const std::string& key, Timestamp at = {}) const;
   const Item* first_from(const std::string& key, Timestamp at = kEarliest) const;
   const Item* last_before(const std::string& key, Timestamp at) const;
-  /// The first whose key is in [key, end).
+  /// The first item whose key is in [key, end).
   const Item* first_in(const std::string& key, const std::string& end) const;
-  /// The last of that key that is no later.
+  /// The key's newest item at or before `at`.
   const Item* latest(const std::string& key, Timestamp at = kLatest) const;
   const Item* after(const Item& item) const { return first_from(item.key, item.at.next()); }
 
   void put(Item item);
   void erase(const std::string& key, Timestamp at = {});
-  /// Takes out that key and all greater ones.
+  /// Removes that key and all greater ones, and returns them.
   Tree split_off(const std::string& key);
-  /// Its own items from the other's first key on are dropped.
+  /// Adds the items of `right`. Its own items from the first key of `right` on are dropped.
   void absorb(const Tree& right);
 
   std::size_t size() const { return items_.size(); }

@@ -4,14 +4,14 @@
 namespace netsplit::cockroach {
 namespace {
 
-/// So long a record stays at least, so that a repeated commit learns how it went.
+/// A record is kept at least this long, so that a retried commit can learn its outcome.
 constexpr Duration kRecordKept = 2 * kTxnLiveness;
 constexpr Duration kWaitRemembered = 1s;
 
-/// Stands for the record among latches, and in the timestamp cache.
+/// The key that represents a transaction's record among the latches and in the timestamp cache.
 std::string latch_of(const TxnMeta& txn) { return '\0' + std::to_string(txn.id); }
 
-/// As std::map::find. Most chores are looked for while they are the latest.
+/// Like std::map::find, but faster in the common case: most lookups are for the newest entry.
 auto find_recent(std::map<TxnId, Evaluator::Fanout>& fanouts, TxnId txn) {
   if (fanouts.empty()) return fanouts.end();
   const auto last = std::prev(fanouts.end());
@@ -35,7 +35,7 @@ Evaluator::Blocked Evaluator::on_record(const Job& job, const TxnRequest& args, 
 
   bool changed = !is_final(record.status);
   if (!changed) {
-    // Whoever aborted it may not have known its keys.
+    // The pusher that aborted the transaction may not have known its keys.
     if (args.method == Method::end_txn && record.status != TxnStatus::committed) {
       record.held = args.held;
       clean_up(record, replica);
@@ -125,7 +125,7 @@ void Evaluator::clean_up(const TxnRecord& record, Replica& replica) {
          0, replica);
 }
 
-/// It is committed if each write that was in flight is there. Asking for one that is not keeps it from ever counting.
+/// A STAGING transaction is committed if all its in-flight writes exist. Querying a missing write prevents it from ever succeeding.
 void Evaluator::recover(const TxnRecord& record, Replica& replica) {
   const auto [fanout, is_new] = recoveries.try_emplace(record.txn.id);
   if (!is_new) return;

@@ -39,7 +39,7 @@ void Evaluator::retry(const std::string& key, Replica& replica) {
   for (auto at = queues.lower_bound({key, 0}); at != queues.end() && at->first == key; ++at)
     queue.push_back(at->second);
   for (const std::uint64_t turn : queue) {
-    // The others have their turn when that latch is released.
+    // The remaining waiters are retried when that latch is released.
     if (latches.contains(key)) return;
     run(take_waiter(turn), replica);
   }
@@ -72,7 +72,7 @@ void Evaluator::wake(Replica& replica) {
     Waiter& waiter = waiters[pushes_due.begin()->second];
     pushes_due.erase(pushes_due.begin());
     waiter.push_at = kForever;
-    // One that holds locks itself first asks its own record who waits for it, and whether it is still alive.
+    // A pusher that holds locks first asks its own record who waits for it, and whether it is still alive.
     const TxnMeta& pusher = waiter.job.args.as<TxnRequest>()->txn;
     if (pusher.anchored() && !pushes_timestamp(waiter))
       waiter.asking = send({.method = Method::query_txn, .txn = pusher}, waiter.job.turn, replica);
@@ -147,7 +147,7 @@ void Evaluator::settle(Replica& replica) {
   if (sweep_at == kForever && (replica.data().records.size() > 0 || !dependents.empty()))
     sweep_at = now + kSweepInterval;
   const Time due = std::min(sweep_at, pushes_due.empty() ? kForever : pushes_due.begin()->first);
-  // An alarm is overdue if it has rung while the lease was not valid.
+  // `wake_at` lies in the past if the timer fired while the lease was not valid.
   if (due == kForever || (wake_at <= due && now <= wake_at)) return;
   wake_at = std::max(due, now);
   replica.wake_after(wake_at - now);

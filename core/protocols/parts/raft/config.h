@@ -19,7 +19,7 @@ enum class ReadMode : std::uint8_t {
 };
 inline constexpr std::array<std::string_view, 3> kReadModes{"log", "read_index", "lease"};
 
-/// Switches that break the algorithm on purpose. Names and what catches them: see kMutationTable in config.cpp.
+/// Switches that break the algorithm on purpose. Their names, and the claims that catch them, are in raft/mutations.h.
 enum class Mutation : std::uint8_t {
   none,
   vote_twice,
@@ -49,6 +49,7 @@ struct Config {
   std::int64_t max_sessions = 10'000;
   AllowList allow;
   Mutation mutation = Mutation::none;
+  /// The options of the role raft.server. Defined in its family, like those of the requests below.
   void options(Options& o);
   bool operator==(const Config&) const = default;
 };
@@ -56,7 +57,7 @@ struct Config {
 /// What an operator may ask of a server; a follower passes it on to the leader that it knows.
 struct TransferLeadership {
   static constexpr std::string_view kName = "raft.transfer_leadership";
-  NodeId to = kNobody;  ///< kNobody: whoever is most up to date
+  NodeId to = kNobody;  ///< kNobody: the follower with the longest log
   void options(Options& o);
   void describe(Describer& d) const;
   bool operator==(const TransferLeadership&) const = default;

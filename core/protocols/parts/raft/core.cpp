@@ -46,7 +46,7 @@ bool Core::timeout(Timer timer, Effects& fx) {
   } else if (timer.is(kQuorumCheck)) {
     on_quorum_check(fx);
   } else if (timer.is(kTransfer)) {
-    transfer_to = kNobody;  // It took too long: take commands again (dissertation, 3.10).
+    transfer_to = kNobody;  // The transfer took too long: accept commands again (dissertation, 3.10).
   } else {
     return false;
   }
@@ -74,7 +74,7 @@ void Core::send_when_durable(NodeId to, Value message, Effects& fx) {
     held.push_back({write, to, std::move(message)});
 }
 
-/// One write at a time; what comes up meanwhile goes into the next one (group commit).
+/// Only one write is in progress at a time. Changes made meanwhile go into the next one (group commit).
 void Core::persist(Effects& fx) {
   if (syncing != 0 || durable == write) return;
   syncing = write;
@@ -93,7 +93,7 @@ void Core::on_stable(Effects& fx) {
   durable = syncing;
   durable_index = std::max(durable_index, syncing_index);
   syncing = 0;
-  // They are in order of the writes that they wait for, but for answers that only waited for a vote.
+  // Held messages are not sorted by their writes: some wait only for an earlier write of the vote.
   std::vector<HeldMessage> still;
   for (HeldMessage& h : held) {
     if (h.write <= durable)

@@ -10,41 +10,41 @@
 
 namespace netsplit::raft {
 
-/// One server's part in Raft: a plain state machine over opaque entries. Messages and timeouts in, Effects out. Whoever
-/// holds it applies what is committed, in order: `applied` up to `commit`, and a snapshot first if `needs_restore()`.
+/// One server's part in Raft: a plain state machine over opaque entries. Messages and timeouts in, Effects out. The role
+/// that holds it applies the committed entries in order, from `applied` up to `commit`; a snapshot comes first if `needs_restore()`.
 /// Nothing that must outlive a crash is answered before it is durable: such messages wait in `held`.
 struct Core {
   Config config;
   NodeId self = kNobody;
-  Disk disk;  ///< as it shall be; what is durable lags behind
+  Disk disk;  ///< with all changes so far; the durable copy lags behind
   Standing standing = Standing::follower;
   NodeId leader = kNobody;  ///< of this term, as far as known
   Index commit = 0;
   Index applied = 0;
-  std::vector<ConfigAt> configs;  ///< of the snapshot and of the log, the last is in force
-  Time quiet_until{};             ///< a leader was heard: no votes before this
-  std::vector<NodeId> votes;      ///< candidates
+  std::vector<ConfigAt> configs;  ///< the snapshot's, then those in the log; the last one is in force
+  Time quiet_until{};             ///< it grants no vote before this, because it has heard from a leader
+  std::vector<NodeId> votes;      ///< candidates only: the servers that granted their vote
 
   std::uint64_t write = 0;       ///< counts changes of `disk`
-  std::uint64_t vote_write = 0;  ///< the last one of term or vote
-  std::uint64_t durable = 0;     ///< the last one that is durable
-  std::uint64_t syncing = 0;     ///< the one being written; 0: none
-  Index syncing_index = 0;       ///< the end of the log in it
+  std::uint64_t vote_write = 0;  ///< the last change of term or vote
+  std::uint64_t durable = 0;     ///< the last change that is durable
+  std::uint64_t syncing = 0;     ///< the change being written; 0: none
+  Index syncing_index = 0;       ///< the end of the log in that write
   Index durable_index = 0;       ///< the log is durable up to here
   std::vector<HeldMessage> held;
 
   // Leaders only.
   std::vector<Peer> peers;  ///< sorted by id
   Index term_start = 0;     ///< index of this term's first entry
-  std::uint64_t round = 0;  ///< the latest round of confirmation begun, and when
+  std::uint64_t round = 0;  ///< the latest round of leadership confirmation; it began at `round_began`
   std::uint64_t confirmed = 0;
   Time round_began{};
   Time lease_end{};
   bool lease_barred = false;  ///< a transfer was tried in this term: its target may campaign at any time
   std::vector<Read> waiting_reads;
   std::vector<Read> ready_reads;  ///< to be answered by the holder as soon as `applied` allows
-  std::vector<Read> lost_reads;   ///< to be refused by the holder: this leader isn't one any more
-  std::uint64_t reads_begun = 0;  ///< only watchers read it
+  std::vector<Read> lost_reads;   ///< to be refused by the holder: this server is no longer the leader
+  std::uint64_t reads_begun = 0;  ///< only the monitor reads it
   NodeId transfer_to = kNobody;
   std::optional<PendingChange> pending_change;
 
@@ -53,7 +53,7 @@ struct Core {
   bool receive(NodeId from, const Value& message, Effects& fx);
   bool timeout(Timer timer, Effects& fx);
   const Membership& membership() const { return configs.back().membership; }
-  /// Starts an election at once that also servers who hear a leader take part in, as for a new group.
+  /// Starts an election at once, as for a new group. Servers vote in it even if they have recently heard from a leader.
   void campaign(Effects& fx);
   bool is_leader() const { return standing == Standing::leader; }
   bool needs_restore() const { return disk.snapshot && applied < snapshot()->last_index; }
@@ -79,7 +79,7 @@ struct Core {
 
   bool operator==(const Core&) const = default;
 
-  // What follows is for the sources of this folder.
+  // The rest is internal.
   void send(NodeId to, Value message, Effects& fx);
   void send_when_durable(NodeId to, Value message, Effects& fx);
   void touch_vote() { vote_write = ++write; }
@@ -102,7 +102,7 @@ struct Core {
   void become_leader(Effects& fx);
   void stop_leading();
   void hear_leader(NodeId from, Effects& fx);
-  /// A leader hears itself. After a restart nobody knows what was heard before (dissertation, 6.4.1: leases count on it).
+  /// Also true for a leader, and right after a restart, when it may have forgotten one. Leases rely on this (dissertation, 6.4.1).
   bool hears_leader(const Effects& fx) const { return is_leader() || fx.elapsed() < quiet_until; }
   bool up_to_date(Index last_index, Term last_term) const;
   bool may_be_needed() const;
@@ -143,11 +143,11 @@ struct Core {
   void reset_peers();
   void forget_configs_after(Index last);
   void propose_change(Effects& fx);
-  void watch_change(Effects& fx);
+  void advance_change(Effects& fx);
   void give_up_change(Effects& fx);
   void on_membership_committed(Effects& fx);
   void on_timeout_now(NodeId from, const TimeoutNow& m, Effects& fx);
-  void watch_transfer(Effects& fx);
+  void advance_transfer(Effects& fx);
 };
 
 /// True when `yes` holds for a majority of the voters; of both configurations while they are joint.

@@ -18,7 +18,7 @@ class Effects {
   virtual void note(const Label& what, std::uint64_t value) = 0;
 };
 
-/// For a role that is one Raft server and nothing else: everything goes to its outbox as it is.
+/// For a role that is one Raft server and nothing else: every effect goes to its outbox unchanged.
 class ToOutbox final : public Effects {
  public:
   explicit ToOutbox(Outbox& out) : out_(out) {}

@@ -34,7 +34,7 @@ void Core::become_follower(Term term, NodeId new_leader, Effects& fx) {
     disk.term = term;
     disk.voted_for = kNobody;
     touch_vote();
-    held.clear();  // Promises of the old term were never given; by now they could be wrong.
+    held.clear();  // Unsent replies of the old term could be wrong by now.
   }
   standing = Standing::follower;
   leader = new_leader;
@@ -112,7 +112,7 @@ bool Core::up_to_date(Index last_index, Term last_term) const {
   return last_term > log.last_term() || (last_term == log.last_term() && last_index >= log.last_index());
 }
 
-/// As long as it doesn't know its removal to be committed, the others may not be able to go on without it (dissertation, 4.2.2).
+/// Until a server knows that its removal is committed, the others may need it to make progress (dissertation, 4.2.2).
 /// In elections it counts itself only if it is part of its latest configuration.
 bool Core::may_be_needed() const {
   for (auto c = configs.rbegin(); c != configs.rend(); ++c) {

@@ -54,8 +54,8 @@ bool Core::change_membership(std::vector<NodeId> voters, Effects& fx) {
   voters.erase(std::unique(voters.begin(), voters.end()), voters.end());
   const bool previous_committed = configs.back().index <= commit && !membership().joint();
   // Ongaro on raft-dev, 10 July 2015: with single-server changes a leader must first commit an entry of its own term.
-  const bool leads_surely = commit >= term_start || config.mutation == Mutation::membership_without_commit;
-  if (!is_leader() || voters.empty() || pending_change || !previous_committed || !leads_surely) return false;
+  const bool committed_own_term = commit >= term_start || config.mutation == Mutation::membership_without_commit;
+  if (!is_leader() || voters.empty() || pending_change || !previous_committed || !committed_own_term) return false;
   if (transfer_to != kNobody || voters == membership().voters) return false;
   PendingChange change;
   if (differences(voters, membership().voters) == 1)
@@ -67,15 +67,15 @@ bool Core::change_membership(std::vector<NodeId> voters, Effects& fx) {
   pending_change = std::move(change);
   fx.note(kChangeBegan, disk.log.last_index());
   reset_peers();
-  broadcast(true, fx);  // New servers answer how far behind they are.
-  watch_change(fx);
+  broadcast(true, fx);  // The replies of new servers show how far behind they are.
+  advance_change(fx);
   persist(fx);
   return true;
 }
 
-/// New servers catch up in rounds: each brings what had come to the log when it began. When a round took less than an
-/// election timeout they are close enough; who is not after ten of them never will be (dissertation, 4.2.1).
-void Core::watch_change(Effects& fx) {
+/// New servers catch up in rounds: each round replicates the log as it was when the round began. Once a round takes
+/// less than an election timeout, they are close enough. After ten slower rounds the change is given up (dissertation, 4.2.1).
+void Core::advance_change(Effects& fx) {
   if (!pending_change) return;
   PendingChange& change = *pending_change;
   const Duration lasts = fx.elapsed() - change.round_began;
@@ -111,7 +111,7 @@ void Core::on_membership_committed(Effects& fx) {
     fx.note(kChangeInLog, disk.log.last_index());
     return broadcast(false, fx);
   }
-  // A leader that manages a cluster without itself leads until then, and no longer (section 6).
+  // A leader that is not in the new configuration steps down once that is committed (section 6).
   if (!membership().contains(self)) become_follower(disk.term, kNobody, fx);
 }
 
@@ -131,13 +131,13 @@ bool Core::transfer_leadership(NodeId to, Effects& fx) {
   lease_end = {};
   fx.note(kTransferBegan, index_of(to));
   fx.arm(kTransfer, config.election_timeout_max, config.election_timeout_max);
-  watch_transfer(fx);
+  advance_transfer(fx);
   persist(fx);
   return true;
 }
 
-/// The target must have the whole log to win; no command comes in meanwhile.
-void Core::watch_transfer(Effects& fx) {
+/// The target must have the whole log to win; the leader accepts no commands meanwhile.
+void Core::advance_transfer(Effects& fx) {
   if (transfer_to == kNobody) return;
   Peer* p = peer(transfer_to);
   if (!p) return;

@@ -21,7 +21,7 @@ struct Peer {
   enum class Flow : std::uint8_t { probe, replicate, snapshot };
   NodeId id = kNobody;
   Flow flow = Flow::probe;
-  bool paused = false;  ///< probing: the answer is awaited
+  bool paused = false;  ///< a probe or a snapshot is awaiting its reply
   Index next = 1;
   Index match = 0;
   std::uint64_t round = 0;  ///< the latest round that it has answered
@@ -39,7 +39,7 @@ struct Read {
   bool operator==(const Read&) const = default;
 };
 
-/// A membership change on its way: the servers that are new catch up first (dissertation, 4.2.1).
+/// A membership change that is not in the log yet, because the new servers catch up first (dissertation, 4.2.1).
 struct PendingChange {
   Membership wanted;
   Index round_end = 0;
@@ -56,7 +56,7 @@ struct HeldMessage {
   bool operator==(const HeldMessage&) const = default;
 };
 
-/// The configuration that an entry of the log brought, in force from there on.
+/// A configuration, and the index of the log entry from which it is in force.
 struct ConfigAt {
   Index index = 0;
   Membership membership;

@@ -2,8 +2,8 @@
 
 #include "core/protocols/parts/raft/core.h"
 
-// Reads that don't go through the log (dissertation, 6.4). A round is a broadcast that a majority answers: whoever
-// answers had not heard of a later term when it did, so the leader still led after the round began.
+// Reads that don't go through the log (dissertation, 6.4). A round is a broadcast that a majority answers: a server that
+// answers has not heard of a later term, so the leader was still the leader after the round began.
 namespace netsplit::raft {
 
 bool Core::read(NodeId client, const Value& request, Effects& fx) {

@@ -38,7 +38,7 @@ void Core::append(Value command) {
 }
 
 void Core::broadcast(bool heartbeat, Effects& fx) {
-  Value shared;  // Followers that are equally far get the same message.
+  Value shared;  // Followers at the same index get the same message.
   for (Peer& p : peers) send_append(p, heartbeat, shared, fx);
 }
 
@@ -74,7 +74,7 @@ void Core::on_heartbeat(Effects& fx) {
   } else {
     broadcast(true, fx);
   }
-  watch_change(fx);
+  advance_change(fx);
 }
 
 void Core::on_append_entries(NodeId from, const AppendEntries& m, Effects& fx) {
@@ -97,7 +97,7 @@ void Core::on_append_entries(NodeId from, const AppendEntries& m, Effects& fx) {
 /// Steps 2 to 4 of figure 2. False when the log has no entry at prev_index with prev_term.
 bool Core::accept_entries(const AppendEntries& m) {
   Log& log = disk.log;
-  // What lies before the base is committed, so it is equal.
+  // Entries before the log's base are committed, so they match.
   if (m.prev_index > log.last_index()) return false;
   if (m.prev_index >= log.base && log.term_at(m.prev_index) != m.prev_term) return false;
   Index i = m.prev_index;
@@ -157,12 +157,12 @@ void Core::on_append_reply(NodeId from, const AppendReply& m, Effects& fx) {
   Value alone;
   p = peer(from);
   if (p && p->flow != Peer::Flow::snapshot && p->next <= disk.log.last_index()) send_append(*p, false, alone, fx);
-  watch_transfer(fx);
-  watch_change(fx);
+  advance_transfer(fx);
+  advance_change(fx);
 }
 
-/// Goes back to before the conflicting term in one step (end of section 5.3). Answers to messages that were overtaken
-/// say nothing new.
+/// Goes back to before the conflicting term in one step (end of section 5.3). Replies to outdated requests
+/// are ignored.
 void Core::back_up(Peer& p, const AppendReply& m, Effects& fx) {
   if (p.flow == Peer::Flow::snapshot || m.rejected <= p.match) return;
   if (p.flow == Peer::Flow::probe && m.rejected != p.next - 1) return;
@@ -176,7 +176,7 @@ void Core::back_up(Peer& p, const AppendReply& m, Effects& fx) {
   send_append(p, true, alone, fx);
 }
 
-/// The greatest index that so many of these servers hold durably.
+/// The greatest index that a majority of these servers hold durably.
 Index Core::majority_index(const std::vector<NodeId>& servers) const {
   const std::size_t needed = majority(servers.size());
   if (servers.empty()) return 0;
@@ -191,7 +191,7 @@ Index Core::majority_index(const std::vector<NodeId>& servers) const {
   return *nth;
 }
 
-/// Only entries of the leader's own term are committed by counting; earlier ones with them (section 5.4.2).
+/// Only entries of the leader's own term are committed by counting copies; earlier ones are committed with them (section 5.4.2).
 void Core::advance_commit(Effects& fx) {
   Index n = majority_index(membership().voters);
   if (membership().joint()) n = std::min(n, majority_index(membership().next));

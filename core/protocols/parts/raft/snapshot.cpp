@@ -34,7 +34,7 @@ void Core::send_snapshot(Peer& p, bool heartbeat, Effects& fx) {
     p.snapshot_sent = fx.elapsed();
     return send(p.id, Value::of(InstallSnapshot{disk.term, round, disk.snapshot}), fx);
   }
-  // Meanwhile it must know that there is a leader; every log begins alike.
+  // The follower needs heartbeats meanwhile. Index 0 matches every log.
   if (heartbeat) send(p.id, Value::of(AppendEntries{disk.term, 0, 0, 0, round, {}}), fx);
 }
 

@@ -7,7 +7,7 @@
 #include "core/base/value.h"
 #include "core/protocols/parts/log.h"
 
-// The words of Raft. Paper: Ongaro and Ousterhout, "In Search of an Understandable Consensus Algorithm (Extended
+// Raft's messages and persistent state. Paper: Ongaro and Ousterhout, "In Search of an Understandable Consensus Algorithm (Extended
 // Version)", 2014; dissertation: Ongaro, "Consensus: Bridging Theory and Practice", 2014. Messages are those of figure 2
 // and figure 13 of the paper, with the additions of the dissertation: PreVote (9.6), TimeoutNow (3.10), rounds for
 // ReadIndex (6.4). A heartbeat is an AppendEntries without entries.
@@ -70,7 +70,8 @@ struct RequestVote {
   Term term = 0;
   Index last_index = 0;
   Term last_term = 0;
-  bool transfer = false;  ///< the leader itself asked for this election: do not protect it (dissertation, 4.2.3)
+  bool transfer =
+      false;  ///< vote even if a leader was heard recently: it asked for this election (dissertation, 4.2.3)
   void describe(Describer& d) const;
   std::uint32_t wire_bytes() const { return 40; }
   bool operator==(const RequestVote&) const = default;
@@ -88,7 +89,7 @@ struct VoteReply {
 /// "Would you vote for me?" Changes nobody's term (dissertation, 9.6).
 struct PreVote {
   static constexpr std::string_view kName = "raft.pre_vote";
-  Term term = 0;  ///< the one that the election would have
+  Term term = 0;  ///< that the election would have
   Index last_index = 0;
   Term last_term = 0;
   void describe(Describer& d) const;
@@ -123,7 +124,7 @@ struct AppendReply {
   Term term = 0;
   bool success = false;
   Index match = 0;           ///< success: the logs are equal, and durable here, up to this
-  Index rejected = 0;        ///< otherwise: the prev_index that did not fit
+  Index rejected = 0;        ///< otherwise: the prev_index that did not match
   Term conflict_term = 0;    ///< term of the entry there; 0 when the log is too short
   Index conflict_index = 0;  ///< first index of that term, or one past the end
   std::uint64_t round = 0;

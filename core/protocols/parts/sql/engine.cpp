@@ -70,7 +70,7 @@ void Engine::stop(const std::string& error, Outbox& out) {
 
 void Engine::receive(NodeId from, const database::Request& request, Outbox& out) {
   const bool admitted = connections.admit(from, request, out);
-  settle(out);
+  resume_waiters(out);
   if (!admitted) return;
   if (request.statement.verb == Verb::begin) return begin(request, out);
   const auto found = transactions.find(request.txn);
@@ -80,11 +80,11 @@ void Engine::receive(NodeId from, const database::Request& request, Outbox& out)
     commit(found->second, out);
   else
     execute(found->second, out);
-  settle(out);
+  resume_waiters(out);
 }
 
-/// Rolls back what clients have left, and lets those go on that have got their locks.
-void Engine::settle(Outbox& out) {
+/// Rolls back abandoned transactions, and resumes those that were granted their locks.
+void Engine::resume_waiters(Outbox& out) {
   for (const TxnId id : connections.take_abandoned()) close(id, out);
   while (!woken.empty())
     for (const TxnId id : std::exchange(woken, {})) {
@@ -112,7 +112,7 @@ bool Engine::takes_shared_locks(const Transaction& txn) const {
   return !postgres() && !settings.replica && txn.level == Level::serializable;
 }
 
-/// Runs again from the top after each wait for a lock.
+/// Executes the current statement. It starts over after each wait for a lock.
 void Engine::execute(Transaction& txn, Outbox& out) {
   const database::Request& request = txn.request;
   const TxnId id = request.txn;
@@ -130,7 +130,7 @@ void Engine::execute(Transaction& txn, Outbox& out) {
       !table.after(request.statement.key, *txn.snapshot).empty())
     return fail_to_serialize(id, kConcurrentUpdate, out);
   if (!lock_for(txn)) return wait(txn, out);
-  std::vector<database::Row> rows = carry_out(txn);
+  std::vector<database::Row> rows = run_statement(txn);
   if (ssi.doomed(id)) return fail_to_serialize(id, kDependencies, out);
   connections.answer(id, std::move(rows), out);
 }
@@ -156,7 +156,7 @@ void Engine::wait(Transaction& txn, Outbox& out) {
   if (settings.lock_timeout > Duration::zero()) out.arm({kLockTimeout, txn.waits}, settings.lock_timeout);
   if (postgres()) return out.arm({kDeadlockCheck, txn.waits}, settings.deadlock_timeout);
   if (locks.count(id) == 1) return;  // It holds nothing, so nobody waits for it.
-  // InnoDB rolls back the one that has done less. A wait may close several cycles.
+  // InnoDB rolls back the transaction that has done less. A wait may close several cycles.
   const auto weight = [&](TxnId of) { return transactions.at(of).written.size() + locks.count(of); };
   while (const std::optional<TxnId> other = locks.deadlocked_with(id))
     break_deadlock(weight(*other) < weight(id) ? *other : id, out);
@@ -193,7 +193,7 @@ bool Engine::timeout(Timer timer, Outbox& out) {
       break_deadlock(id, out);
     }
   }
-  settle(out);
+  resume_waiters(out);
   return true;
 }
 
@@ -208,7 +208,7 @@ database::Content Engine::read(const Transaction& txn, const std::string& key) {
   return table.read(key, txn.snapshot.value_or(table.commits));
 }
 
-std::vector<database::Row> Engine::carry_out(Transaction& txn) {
+std::vector<database::Row> Engine::run_statement(Transaction& txn) {
   const database::Statement& statement = txn.request.statement;
   const std::string& key = statement.key;
   const TxnId id = txn.request.txn;
@@ -256,7 +256,7 @@ void Engine::durable(TxnId txn, Outbox& out) {
   if (found == transactions.end() || !found->second.committing) return;
   table.commit(txn, writes_of(found->second));
   finish(found->second, out);
-  settle(out);
+  resume_waiters(out);
 }
 
 void Engine::apply(const std::vector<database::Row>& rows) { table.commit(0, rows); }
@@ -279,7 +279,7 @@ void Engine::fail_to_serialize(TxnId txn, std::string_view reason, Outbox& out) 
   fail(txn, Status::conflict, std::string("ERROR 40001: could not serialize access due to ").append(reason), out);
 }
 
-/// What it has not committed is rolled back.
+/// Ends a transaction, and rolls back its uncommitted writes.
 void Engine::close(TxnId id, Outbox& out) {
   const auto found = transactions.find(id);
   if (found == transactions.end()) return;

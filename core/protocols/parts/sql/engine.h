@@ -18,7 +18,7 @@ namespace netsplit::sql {
 
 enum class Product : std::uint8_t { postgres, mysql };
 
-/// The engine commits the first two and the last one; the others are its holder's.
+/// The engine implements dirty_writes, no_range_locks and no_first_updater_check. The role that holds it implements the others.
 enum class Mutation : std::uint8_t {
   none,
   dirty_writes,
@@ -30,18 +30,18 @@ enum class Mutation : std::uint8_t {
 
 struct Settings {
   Product product = Product::postgres;
-  /// Of transactions that name none. as_default: the product's own.
+  /// For transactions that ask for no level. as_default: the product's default.
   database::Level default_isolation = database::Level::as_default;
-  /// It refuses writes, and its rows change by `apply` alone.
+  /// A replica refuses writes, and its rows change only through `apply`.
   bool replica = false;
   /// Every transaction runs at this level, whatever it asks for, as on a reader of Aurora MySQL.
   database::Level forced_isolation = database::Level::as_default;
-  /// No more is promised. The engine promises what holds of it alone, and a replica never promises strictness.
+  /// Caps the level promised to clients. The engine promises what holds on a single server; a replica never promises strictness.
   database::Promise promise_at_most = database::Promise::strict_serializable;
   Duration deadlock_timeout = std::chrono::seconds(1);  ///< PostgreSQL
   Duration lock_timeout{};                              ///< 0: for ever. InnoDB's default is 50 s
   Duration idle_limit = std::chrono::seconds(10);       ///< see Connections::start
-  std::int64_t max_connections = 0;                     ///< of open transactions; 0: any number
+  std::int64_t max_connections = 0;                     ///< the limit of open transactions; 0: no limit
   Mutation mutation = Mutation::none;
   bool operator==(const Settings&) const = default;
 };
@@ -49,11 +49,11 @@ struct Settings {
 /// A transaction that can no longer be rolled back. It keeps its locks, and only dirty reads see its writes.
 struct Commit {
   database::TxnId txn = 0;
-  std::vector<database::Row> writes;  ///< whole rows, in the order of their keys; never none
+  std::vector<database::Row> writes;  ///< whole rows, sorted by key; never empty
   bool operator==(const Commit&) const = default;
 };
 
-/// After `receive`, the holder logs what `take_commits` gives, in that order.
+/// After `receive`, the holder logs the commits that `take_commits` returns, in that order.
 struct Engine {
   struct Transaction {
     database::Level level = database::Level::as_default;
@@ -81,11 +81,11 @@ struct Engine {
   Locks locks;
   Ssi ssi;
   std::map<Locks::Ticket, TxnId> waiting;
-  std::vector<TxnId> woken;  ///< have got their locks in this event
+  std::vector<TxnId> woken;  ///< were granted a lock during this call, and resume at its end
   std::vector<Commit> commits;
   Counts counts;
 
-  /// Forgets everything. Until then, and after `stop`, requests are ignored.
+  /// Resets the engine. Requests are ignored before this, and after `stop`.
   void start(const Settings& with, Outbox& out);
   /// Ends every transaction: those that wait for `durable` as `unknown`, the others as `unavailable`.
   void stop(const std::string& error, Outbox& out);
@@ -93,15 +93,15 @@ struct Engine {
 
   /// Any request, as it comes from the network.
   void receive(NodeId from, const database::Request& request, Outbox& out);
-  /// False for another's timer.
+  /// False if the timer is not the engine's.
   bool timeout(Timer timer, Outbox& out);
   std::vector<Commit> take_commits() { return std::exchange(commits, {}); }
-  /// Shows its writes, frees its locks and answers its client. Ignored for one that does not wait for it.
+  /// Makes a commit's writes visible, frees its locks and answers its client. Ignored unless the transaction is committing.
   void durable(database::TxnId txn, Outbox& out);
   /// Makes rows visible at once and together: what is loaded after `start`, and each committed write set on a replica.
   void apply(const std::vector<database::Row>& rows);
 
-  /// Adds its numbers and its tables of transactions and locks.
+  /// Adds its counters and its tables of transactions and locks.
   void describe(Describer& d) const;
   bool operator==(const Engine&) const = default;
 
@@ -115,14 +115,14 @@ struct Engine {
   void stop_waiting(Transaction& txn, Outbox& out);
   void break_deadlock(TxnId victim, Outbox& out);
   database::Content read(const Transaction& txn, const std::string& key);
-  std::vector<database::Row> carry_out(Transaction& txn);
+  std::vector<database::Row> run_statement(Transaction& txn);
   std::vector<database::Row> writes_of(const Transaction& txn) const;
   void commit(Transaction& txn, Outbox& out);
   void finish(const Transaction& txn, Outbox& out);
   void fail(TxnId txn, database::Status status, std::string error, Outbox& out);
   void fail_to_serialize(TxnId txn, std::string_view reason, Outbox& out);
   void close(TxnId id, Outbox& out);
-  void settle(Outbox& out);
+  void resume_waiters(Outbox& out);
 };
 
 }  // namespace netsplit::sql

@@ -14,7 +14,7 @@ bool any_covers(const std::vector<Span>& spans, const std::string& key) {
 }  // namespace
 
 bool Locks::holds(TxnId txn, const std::string& key, bool exclusive) const {
-  if (const auto own = wishes.find(txn); own != wishes.end())
+  if (const auto own = requests_of.find(txn); own != requests_of.end())
     for (const auto& [row, ticket] : own->second)
       if (row == key && (!exclusive || queues.at(key).at(ticket).exclusive)) return true;
   const auto scanned = ranges.find(txn);
@@ -31,7 +31,7 @@ std::vector<TxnId> Locks::scanners_of(const std::string& key, TxnId except) cons
 bool Locks::lock(TxnId txn, const std::string& key, bool exclusive) {
   if (holds(txn, key, exclusive)) return true;
   queues[key][++last_ticket] = {txn, exclusive};
-  wishes[txn].emplace_back(key, last_ticket);
+  requests_of[txn].emplace_back(key, last_ticket);
   std::vector<TxnId> granted;
   grant(key, granted);
   return !granted.empty();
@@ -53,24 +53,24 @@ bool Locks::lock(TxnId txn, const Span& span) {
 }
 
 void Locks::grant(const std::string& key, std::vector<TxnId>& woken) {
-  std::map<Ticket, Wish>& queue = queues.at(key);
+  std::map<Ticket, LockRequest>& queue = queues.at(key);
   const TxnId first = queue.begin()->second.txn;
   bool several = false;
   bool exclusive = false;
-  for (auto& [ticket, wish] : queue) {
-    several = several || wish.txn != first;
-    if (!wish.granted) {
-      if (wish.exclusive ? several || !scanners_of(key, wish.txn).empty() : exclusive) return;
-      wish.granted = true;
-      woken.push_back(wish.txn);
+  for (auto& [ticket, request] : queue) {
+    several = several || request.txn != first;
+    if (!request.granted) {
+      if (request.exclusive ? several || !scanners_of(key, request.txn).empty() : exclusive) return;
+      request.granted = true;
+      woken.push_back(request.txn);
     }
-    exclusive = exclusive || wish.exclusive;
+    exclusive = exclusive || request.exclusive;
   }
 }
 
 void Locks::release(TxnId txn, std::vector<TxnId>& woken) {
   const auto scanned = ranges.extract(txn);
-  if (const auto own = wishes.extract(txn)) {
+  if (const auto own = requests_of.extract(txn)) {
     for (const auto& [key, ticket] : own.mapped()) {
       queues[key].erase(ticket);
       if (queues[key].empty()) queues.erase(key);
@@ -84,20 +84,22 @@ void Locks::release(TxnId txn, std::vector<TxnId>& woken) {
       grant(row->first, woken);
 }
 
-/// Leaves out most of those that the nearest writer ahead waits for, so that a long queue makes few edges.
+/// Omits most blockers that the nearest writer ahead in the queue waits for itself, so that a long queue adds few edges to the graph.
 std::vector<TxnId> Locks::blockers_of(TxnId txn) const {
-  const auto own = wishes.find(txn);
-  if (own == wishes.end()) return {};
+  const auto own = requests_of.find(txn);
+  if (own == requests_of.end()) return {};
   const auto& [key, ticket] = own->second.back();
-  const std::map<Ticket, Wish>& queue = queues.at(key);
+  const std::map<Ticket, LockRequest>& queue = queues.at(key);
   auto at = queue.find(ticket);
-  const Wish& wish = at->second;
-  if (wish.granted) return {};
-  const auto blocks = [&](const Wish& other) { return other.txn != txn && (other.exclusive || wish.exclusive); };
-  std::vector<TxnId> found = wish.exclusive ? scanners_of(key, txn) : std::vector<TxnId>{};
+  const LockRequest& request = at->second;
+  if (request.granted) return {};
+  const auto blocks = [&](const LockRequest& other) {
+    return other.txn != txn && (other.exclusive || request.exclusive);
+  };
+  std::vector<TxnId> found = request.exclusive ? scanners_of(key, txn) : std::vector<TxnId>{};
   if (blocks(queue.begin()->second)) found.push_back(queue.begin()->second.txn);
   while (at != queue.begin()) {
-    const Wish& ahead = (--at)->second;
+    const LockRequest& ahead = (--at)->second;
     if (blocks(ahead)) found.push_back(ahead.txn);
     if (ahead.exclusive) break;
   }
@@ -116,7 +118,8 @@ std::optional<TxnId> Locks::deadlocked_with(TxnId txn) const {
 }
 
 std::size_t Locks::count(TxnId txn) const {
-  return (wishes.contains(txn) ? wishes.at(txn).size() : 0) + (ranges.contains(txn) ? ranges.at(txn).size() : 0);
+  return (requests_of.contains(txn) ? requests_of.at(txn).size() : 0) +
+         (ranges.contains(txn) ? ranges.at(txn).size() : 0);
 }
 
 void Locks::describe(Describer& d) const {
@@ -124,11 +127,11 @@ void Locks::describe(Describer& d) const {
   d.table("locks", kColumns);
   std::size_t shown = 0;
   for (const auto& [key, queue] : queues)
-    for (const auto& [ticket, wish] : queue) {
+    for (const auto& [ticket, request] : queue) {
       if (++shown > kRowsShown) return;
-      d.row(std::array<std::string, 4>{key, std::to_string(wish.txn), wish.exclusive ? "exclusive" : "shared",
-                                       wish.granted ? "granted" : "waiting"},
-            wish.granted ? Tone::plain : Tone::waiting);
+      d.row(std::array<std::string, 4>{key, std::to_string(request.txn), request.exclusive ? "exclusive" : "shared",
+                                       request.granted ? "granted" : "waiting"},
+            request.granted ? Tone::plain : Tone::waiting);
     }
   for (const auto& [txn, spans] : ranges)
     for (const Span& span : spans) {

@@ -6,7 +6,7 @@ namespace netsplit::sql {
 namespace {
 
 /// `out` is when the last of the three was prepared. It may become visible at any moment from then on, so that counts as its commit.
-bool dangerous(const Ssi::Member& in, const Ssi::Member& pivot, Ssi::Moment out) {
+bool dangerous(const Ssi::Member& in, const Ssi::Member& pivot, Ssi::SeqNo out) {
   if (out == Ssi::kNever || in.doomed || pivot.doomed) return false;
   return out < pivot.committed && out < (in.read_only ? in.snapshot : in.committed);
 }
@@ -17,7 +17,7 @@ std::string stem_of(const Span& span) {
 
 }  // namespace
 
-std::map<Span, Ssi::Readers>& Ssi::locks_like(const Span& span) {
+std::map<Span, Ssi::Readers>& Ssi::lock_table_for(const Span& span) {
   return span.to.empty() ? rows : ranges[stem_of(span)];
 }
 
@@ -38,10 +38,10 @@ bool Ssi::doomed(TxnId txn) const {
 
 void Ssi::lock(TxnId reader, const Span& span) {
   Member* member = find(reader);
-  if (member && locks_like(span)[span].emplace(kNever, reader).second) member->read.push_back(span);
+  if (member && lock_table_for(span)[span].emplace(kNever, reader).second) member->read.push_back(span);
 }
 
-bool Ssi::has_dangerous_reader(const Member& pivot, Moment out) {
+bool Ssi::has_dangerous_reader(const Member& pivot, SeqNo out) {
   return std::any_of(pivot.in.begin(), pivot.in.end(), [&](TxnId txn) {
     const Member* in = find(txn);
     return in && dangerous(*in, pivot, out);
@@ -52,7 +52,7 @@ void Ssi::conflict(TxnId reader, TxnId writer) {
   Member* from = find(reader);
   Member* to = find(writer);
   if (!from || !to || from == to || from->doomed || to->doomed || !to->in.insert(reader).second) return;
-  // The pivot goes if it still can: its retry sees what `out` wrote, and so does not fail in the same way.
+  // The pivot is aborted if that is still possible: its retry sees what `out` wrote, and so does not fail in the same way.
   if (dangerous(*from, *to, to->first_out)) (to->prepared == kNever ? to : from)->doomed = true;
   if (to->prepared == kNever) return;
   from->first_out = std::min(from->first_out, to->prepared);
@@ -78,7 +78,7 @@ bool Ssi::prepare(TxnId txn) {
   Member* out = find(txn);
   if (!out) return true;
   if (out->doomed) return false;
-  const Moment now = ++clock;
+  const SeqNo now = ++clock;
   for (const TxnId reader : out->in) {
     const Member* pivot = find(reader);
     if (pivot && pivot->prepared != kNever && has_dangerous_reader(*pivot, now)) return false;
@@ -99,7 +99,7 @@ void Ssi::commit(TxnId txn, bool wrote) {
   member->committed = ++clock;
   member->read_only = !wrote;
   for (const Span& span : member->read) {
-    Readers& readers = locks_like(span)[span];
+    Readers& readers = lock_table_for(span)[span];
     readers.erase({kNever, txn});
     readers.emplace(clock, txn);
   }
@@ -118,7 +118,7 @@ void Ssi::roll_back(TxnId txn) {
 void Ssi::forget(TxnId txn) {
   const Member& member = members.at(txn);
   for (const Span& span : member.read) {
-    std::map<Span, Readers>& locks = locks_like(span);
+    std::map<Span, Readers>& locks = lock_table_for(span);
     locks[span].erase({member.committed, txn});
     if (locks[span].empty()) locks.erase(span);
     if (locks.empty() && !span.to.empty()) ranges.erase(stem_of(span));
@@ -135,7 +135,7 @@ std::size_t Ssi::count_locks() const {
 }
 
 void Ssi::collect() {
-  const Moment oldest = running.empty() ? kNever : running.begin()->first;
+  const SeqNo oldest = running.empty() ? kNever : running.begin()->first;
   while (!finished.empty() && finished.begin()->first < oldest) forget(finished.begin()->second);
 }
 

@@ -16,13 +16,13 @@ namespace netsplit::sql {
 
 struct Ssi {
   /// Orders snapshots, prepares and commits.
-  using Moment = std::uint64_t;
-  static constexpr Moment kNever = ~Moment{0};
+  using SeqNo = std::uint64_t;
+  static constexpr SeqNo kNever = ~SeqNo{0};
   struct Member {
-    Moment snapshot = 0;
-    Moment prepared = kNever;  ///< from here on it can't be rolled back
-    Moment committed = kNever;
-    Moment first_out = kNever;  ///< the earliest `prepared` of the writers that it has a conflict to
+    SeqNo snapshot = 0;
+    SeqNo prepared = kNever;  ///< from here on it can't be rolled back
+    SeqNo committed = kNever;
+    SeqNo first_out = kNever;  ///< the earliest `prepared` of the writers that it has a conflict to
     bool read_only = false;
     bool doomed = false;
     std::set<TxnId> in = {};      ///< readers with a conflict to it
@@ -30,36 +30,36 @@ struct Ssi {
     bool operator==(const Member&) const = default;
   };
   /// By Member::committed, so that a writer can skip those that are not concurrent.
-  using Readers = std::set<std::pair<Moment, TxnId>>;
+  using Readers = std::set<std::pair<SeqNo, TxnId>>;
 
-  Moment clock = 0;
+  SeqNo clock = 0;
   std::map<TxnId, Member> members;
   std::map<Span, Readers> rows;  ///< SIREAD locks
-  /// SIREAD locks on ranges, by what both ends begin with: so does every key between them.
+  /// SIREAD locks on ranges, by the common prefix of both ends, which every key between them has too.
   std::map<std::string, std::map<Span, Readers>> ranges;
-  std::map<Moment, TxnId> running;
-  std::map<Moment, TxnId> finished;  ///< kept while one runs that is concurrent
+  std::map<SeqNo, TxnId> running;
+  std::map<SeqNo, TxnId> finished;  ///< kept while a concurrent transaction is running
 
-  /// When it takes its snapshot. The others ignore transactions that have not joined.
+  /// Called when a transaction takes its snapshot. The other functions ignore transactions that have not joined.
   void join(TxnId txn, bool read_only);
   void lock(TxnId reader, const Span& span);
   void conflict(TxnId reader, TxnId writer);
   void write(TxnId writer, const std::string& key);
-  /// It has to be rolled back, at its next statement at the latest.
+  /// Whether the transaction must be rolled back, at its next statement at the latest.
   bool doomed(TxnId txn) const;
   /// False if it may not commit.
   bool prepare(TxnId txn);
   void commit(TxnId txn, bool wrote);
   /// Ignored after its commit.
   void roll_back(TxnId txn);
-  /// Rows and ranges that have a SIREAD lock.
+  /// How many rows and ranges have a SIREAD lock.
   std::size_t count_locks() const;
   bool operator==(const Ssi&) const = default;
 
  private:
   Member* find(TxnId txn);
-  std::map<Span, Readers>& locks_like(const Span& span);
-  bool has_dangerous_reader(const Member& pivot, Moment out);
+  std::map<Span, Readers>& lock_table_for(const Span& span);
+  bool has_dangerous_reader(const Member& pivot, SeqNo out);
   void forget(TxnId txn);
   void collect();
 };

@@ -34,17 +34,17 @@ struct Table {
   std::map<std::string, std::vector<Version>> rows;  ///< the oldest first
   std::map<std::string, Version> uncommitted;
   std::uint64_t commits = 0;
-  std::map<std::uint64_t, std::uint32_t> snapshots;             ///< how many read at each
-  std::set<std::pair<std::uint64_t, std::string>> overwritten;  ///< by which commit
+  std::map<std::uint64_t, std::uint32_t> snapshots;             ///< how many transactions use each snapshot
+  std::set<std::pair<std::uint64_t, std::string>> overwritten;  ///< (commit, key) of each overwrite that awaits vacuum
 
   std::uint64_t open_snapshot();
   void close_snapshot(std::uint64_t snapshot);
   database::Content read(const std::string& key, std::uint64_t snapshot) const;
-  /// Committed or not.
+  /// The newest version, committed or not.
   database::Content latest(const std::string& key) const;
   /// The committed versions that this snapshot doesn't show.
   std::span<const Version> after(const std::string& key, std::uint64_t snapshot) const;
-  /// Those with a version, committed or not, in order.
+  /// The keys that have a version, committed or not, in order.
   std::vector<std::string> keys_in(const Span& span) const;
   void commit(TxnId writer, const std::vector<database::Row>& writes);
   bool operator==(const Table&) const = default;
