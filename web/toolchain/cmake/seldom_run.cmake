@@ -14,7 +14,7 @@ netsplit_sources(searches IN core/checkers/linear_search.cpp core/checkers/visit
   core/search/explore/explorer.cpp core/search/explore/sleep_sets.cpp core/search/explore/state_space.cpp
   core/search/explore/visited.cpp core/search/explore/frontier.cpp)
 # Raft, and services, of which a hundred may have ten thousand requests a second: three times as fast as when they are small.
-netsplit_sources(busy_protocols IN core/protocols/raft/*.cpp core/protocols/service/*.cpp
+netsplit_sources(busy_protocols IN core/protocols/raft/*.cpp core/protocols/parts/raft/*.cpp core/protocols/service/*.cpp
   core/protocols/parts/deadlines.cpp core/protocols/parts/store.cpp core/contracts/kv.cpp)
 # Who hears of each event.
 netsplit_sources(listeners IN core/scenario/run.cpp core/search/trial.cpp core/search/figures.cpp
