@@ -64,6 +64,7 @@ void put_run(JsonText& json, const Side& side, const TwoRuns& both, std::size_t 
   json.put("what", title_of(side)).put("seed", side.source.scenario.seed);
   json.put("mutation", side.source.scenario.mutation).put("reached_ns", run.reached.count());
   json.put("events", run.events).put("records", run.records).put("hash", fmt::format("{:016x}", run.hash));
+  json.put("records_hash", fmt::format("{:016x}", run.records_hash));
   if (!run.stopped.empty()) json.put("stopped", run.stopped);
   put_step(json, "first_of_its_own", both.first[number]);
   json.object("operations");
@@ -84,6 +85,7 @@ void put_run(JsonText& json, const Side& side, const TwoRuns& both, std::size_t 
 std::string json_of(const Side& left, const Side& right, const TwoRuns& both) {
   JsonText json;
   json.object().put("how", name_of(both.how)).put("sentence", both.sentence);
+  json.put("rules", std::uint64_t{kRulesVersion});
   if (!both.whole) json.put("whole", false);
   put_step(json, "last_in_common", both.last);
   json.array("runs");
@@ -115,6 +117,8 @@ int compare(const CompareRequest& request) {
 
   const Side& a = std::get<Side>(left);
   const Side& b = std::get<Side>(right);
+  warn_of_other_rules(a.source);
+  if (other != request.what) warn_of_other_rules(b.source);
   search::RunComparison comparison(a.source.scenario, a.commands(), request.until.value_or(a.source.scenario.until),
                                    b.source.scenario, b.commands(), request.until.value_or(b.source.scenario.until));
   {

@@ -36,6 +36,7 @@ int ask_cluster(const ConsoleRequest& request) {
   const Console* console = console_of(scenario.spec.hosts);
   if (!console)
     return bad_input(request.what, {"", "found no cluster that runs manifests, expected a scenario with one"});
+  warn_of_other_rules(std::get<Source>(opened));
   const Time at = request.at.value_or(link && link->reached > Time::zero() ? link->reached : scenario.until);
   ScenarioRun run(scenario, link ? link->commands : std::vector<PlacedCommand>{}, at);
   {

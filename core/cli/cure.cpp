@@ -1,11 +1,10 @@
-#include <algorithm>
 #include <atomic>
-#include <thread>
 
 #include "core/cli/output.h"
 #include "core/cli/program.h"
 #include "core/cli/progress.h"
 #include "core/cli/stop.h"
+#include "core/cli/sweep_session.h"
 #include "core/search/cure/cure_words.h"
 #include "core/search/sweep/sweep.h"
 
@@ -18,11 +17,8 @@ int cure(const CureRequest& request) {
   if (source.link && !source.link->commands.empty())
     return bad_input(request.what,
                      {"", "found a run with commands by hand, expected one whose faults are in its scenario"});
-#ifdef __EMSCRIPTEN__
-  const unsigned jobs = 1;
-#else
-  const unsigned jobs = request.jobs > 0 ? request.jobs : std::max(1u, std::thread::hardware_concurrency());
-#endif
+  warn_of_other_rules(source);
+  const unsigned jobs = jobs_or_cores(request.jobs);
   const std::atomic<bool>& stop = stop_when_asked();
   search::CureSearch search(source.scenario, request.seeds);
   {

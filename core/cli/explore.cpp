@@ -229,7 +229,7 @@ void print_link(const Start& start, const Way& way) {
   link.at = link.reached = way.end;
   ScenarioRun run(source.scenario, link.commands, way.end);
   while (!run.advance(kStatesBetweenLooks)) {}
-  link.hash = run.world().hash();
+  link.identify(run.world());
   const std::string text = encode_link(link, source.scenario);
   if (!text.empty()) say("the link that opens it\n  {}\n", text);
 }
@@ -435,6 +435,7 @@ int explore(const ExploreRequest& request) {
   if (const auto error = unfit(std::get<Source>(opened).scenario, *faults)) return bad_input(request.what, *error);
   ExploreOptions options = request.options;
   options.faults = *faults;
+  warn_of_other_rules(std::get<Source>(opened));
   const Start start = begin(request, std::get<Source>(std::move(opened)));
   if (request.eventually) return explore_eventually(start, options);
   Explorer explorer(start.world, options);

@@ -41,6 +41,7 @@ int export_run(const ExportRequest& request) {
   auto opened = open_source(request.what, {});
   if (const auto* error = std::get_if<InputError>(&opened)) return bad_input(request.what, *error);
   const Source& source = std::get<Source>(opened);
+  warn_of_other_rules(source);
   if (request.format == kPostmortem) return write_postmortem(request, source);
   if (!request.page.empty()) return bad_input("--page", {"", "found it with another format, expected --as postmortem"});
   const FormatEntry& format = *find_export_format(request.format);

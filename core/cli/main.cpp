@@ -207,7 +207,7 @@ void describe(CLI::App& app, Arguments& a) {
   auto* schema = app.add_subcommand("schema", "Print the JSON Schema of scenarios");
   schema->add_flag("--markdown", a.markdown, "The format's reference as Markdown instead");
   auto* link = app.add_subcommand("link", "Print the link that opens a scenario in the page");
-  link->add_option("what", a.what, "A file, or the name of a built-in scenario")->required();
+  link->add_option("what", a.what, "A file, the name of a built-in scenario, or an old link to renew")->required();
   auto* open = app.add_subcommand("open", "Replay a link and check that it is the same run");
   open->add_option("link", a.what, "A link, the part of it from #v1. on, or a file that the page wrote")->required();
   describe_export(app, a);
@@ -375,7 +375,8 @@ int main(int argc, char** argv) {
       "as "
       "far as both go, 1 they part. A sweep's claims hold when no run broke one that its "
       "scenario doesn't mean to break.");
-  app.set_version_flag("--version", fmt::format("netsplit {}, engine {}", NETSPLIT_VERSION, netsplit::kEngineVersion));
+  app.set_version_flag("--version", fmt::format("netsplit {}, engine {}, rules {}", NETSPLIT_VERSION,
+                                                netsplit::kEngineVersion, netsplit::kRulesVersion));
   netsplit::cli::Arguments arguments;
   netsplit::cli::describe(app, arguments);
   return netsplit::cli::guarded([&] {

@@ -11,6 +11,7 @@
 #include "core/cli/program.h"
 #include "core/cli/result_file.h"
 #include "core/cli/sweep.h"
+#include "core/search/sweep/sweep_rules.h"
 #include "core/search/sweep/sweep_summary.h"
 #include "core/text/json_tree.h"
 #include "core/text/plain_text.h"
@@ -52,9 +53,10 @@ void open_many_files() {
 /// The parts of one sweep. Results stay in their files; only their places are held.
 class Parts {
  public:
-  explicit Parts(const std::vector<std::string>& names) : names_(names) {
+  explicit Parts(const std::vector<std::string>& names) : names_(names), versions_(names.size()) {
     for (std::uint32_t i = 0; i < names.size(); ++i) read(i);
     if (header_) name_missing();
+    if (good() && headers_.size() > 1) establish_rules();
   }
 
   bool good() const { return !complained_; }
@@ -86,6 +88,7 @@ class Parts {
     const auto header = search::read_header(first ? first->text : std::string());
     if (const auto* error = std::get_if<InputError>(&header)) return complain(part, "line 1", error->message);
     if (!accept(part, std::get<search::SweepHeader>(header))) return;
+    versions_[part] = version_of(std::get<search::SweepHeader>(header));
     std::uint64_t again = 0;
     std::string first_again;
     for (std::uint64_t offset = results.offset(); const auto line = results.next(); offset = results.offset()) {
@@ -134,6 +137,34 @@ class Parts {
     return other.empty();
   }
 
+  /// Index into headers_ of the version of Netsplit that wrote this header. The first two releases state no rules, but they
+  /// measure different figures.
+  std::size_t version_of(const search::SweepHeader& header) {
+    for (std::size_t i = 0; i < headers_.size(); ++i)
+      if (headers_[i].rules == header.rules && headers_[i].figures == header.figures) return i;
+    headers_.push_back(header);
+    return headers_.size() - 1;
+  }
+
+  /// Parts of several versions may be merged only if today's rules give all of their results.
+  void establish_rules() {
+    for (std::size_t version = 0; version < headers_.size() && good(); ++version) {
+      search::StoredResults stored(headers_[version]);
+      std::size_t trial = 0;
+      for_each([&](const std::string& line) {
+        if (versions_[places_[trial++].part] != version) return true;
+        const auto result = search::read_result(headers_[version], line);
+        if (const auto* read = std::get_if<search::TrialResult>(&result)) stored.add(*read);
+        return true;
+      });
+      if (const auto error = replay_stored(stored, 0)) {
+        complained_ = true;
+        bad_input("netsplit merge", *error);
+      }
+    }
+    header_->rules = kRulesVersion;
+  }
+
   /// One line for each shard that lacks results.
   void name_missing() {
     const search::SweepPlan& plan = header_->plan;
@@ -153,6 +184,8 @@ class Parts {
   }
 
   const std::vector<std::string>& names_;
+  std::vector<std::size_t> versions_;         ///< For each part, an index into headers_.
+  std::vector<search::SweepHeader> headers_;  ///< One for each version of Netsplit that wrote a part.
   std::vector<File> files_;
   std::optional<search::SweepHeader> header_;
   std::vector<Place> places_;  ///< of each trial
@@ -187,6 +220,7 @@ int merge(const MergeRequest& request) {
   if (!kept) return bad_input(request.out, {"", "found no way to write all of the results, expected room for them"});
   if (!read)
     return bad_input("netsplit merge", {"", "found a part that changed meanwhile, expected it to stay as it was"});
+  if (const std::string warning = search::rules_warning(header); !warning.empty()) complain(warning + '\n');
   say_lines(summary.text(summary.what()));
   return summary.broken() ? kClaimViolated : summary.undecided() ? kUndecided : kClaimsHold;
 }

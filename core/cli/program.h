@@ -31,6 +31,10 @@ Expected<Source> open_source(const std::string& what, const LoadOptions& options
 /// Adds what these files of manifests change in that scenario, one after the other. False, and said, when one is bad.
 bool read_manifests(const std::string& what, const std::vector<std::string>& files, std::vector<Setting>& settings);
 
+/// If `source` is a link whose run other rules change, or may change, says so in one line on standard error. Returns that line,
+/// or an empty one. Every command that takes a link calls it. It may replay the link.
+std::string warn_of_other_rules(const Source& source);
+
 enum class Format { text, json, transcript };
 struct RunRequest {
   std::string what;
@@ -39,7 +43,7 @@ struct RunRequest {
   Format format = Format::text;
 };
 int run(const RunRequest& request);
-/// Replays a link, or the one in a file, to where its hash was taken and compares.
+/// Replays a link, or the one in a file, to where its hash was taken, and verifies it.
 int open_link(const std::string& what);
 struct ExportRequest {
   std::string what;
@@ -123,7 +127,7 @@ struct ExploreRequest {
 /// Looks at all interleavings of what can happen from the start of a scenario.
 int explore(const ExploreRequest& request);
 int list();
-/// The link that holds this file or names this built-in scenario.
+/// Prints the link that holds this file or names this built-in scenario. Of a link, it prints one to the same run under today's rules.
 int print_link(const std::string& what);
 
 }  // namespace netsplit::cli

@@ -10,7 +10,7 @@
 #include "core/cli/output.h"
 #include "core/cli/program.h"
 #include "core/cli/progress.h"
-#include "core/protocols/family.h"
+#include "core/link/verification.h"
 #include "core/scenario/manifests.h"
 #include "core/scenario/properties.h"
 #include "core/scenario/reading.h"
@@ -61,6 +61,11 @@ class Transcript final : public RecordSink {
 void play(search::Trial& trial) {
   Progress progress;
   while (!trial.advance(kEventsBetweenLooks)) progress.show(trial.world().now(), trial.run().until());
+}
+
+void play(ScenarioRun& run) {
+  Progress progress;
+  while (!run.advance(kEventsBetweenLooks)) progress.show(run.world().now(), run.until());
 }
 
 constexpr std::string_view kMeant = " (this scenario means to show that)";
@@ -149,6 +154,7 @@ void print_report(const Scenario& scenario, const search::Trial& trial, Scoreboa
   say("seed {}{}{}, {} of virtual time, {} events, hash {:016x}\n", scenario.seed,
       scenario.mutation.empty() ? "" : ", mutation ", scenario.mutation, duration_text(world.now()), world.steps(),
       world.hash());
+  say("records hash {:016x}, rules version {}\n", world.records_hash(), kRulesVersion);
   if (run.stopped_because()) say("STOPPED: {}\n", *run.stopped_because());
   if (!scenario.conflicts.empty()) say("conflicts\n");
   for (const std::string& conflict : scenario.conflicts) say("  {}\n", conflict);
@@ -199,7 +205,37 @@ std::string with_ignored_manifests(const std::string& report, const Scenario& sc
   return with_value_at(report, "/ignored_in_manifests", std::move(json.end()).take()).value_or(report);
 }
 
+std::string with_warning(const std::string& report, const std::string& warning) {
+  if (warning.empty()) return report;
+  JsonText json;
+  json.put({}, warning);
+  return with_value_at(report, "/warning", std::move(json).take()).value_or(report);
+}
+
 int status_of(const search::Trial& trial) { return trial.broken().empty() ? kClaimsHold : kClaimViolated; }
+
+/// Where a link's replay ends. A link that has neither a moment nor a hash stands for the whole scenario.
+Time end_of(const Link& link, const Scenario& scenario) {
+  return link.reached > Time::zero() || link.has_hash() ? link.reached : scenario.until;
+}
+
+std::string verification_text(const Verification& verification, const Link& link, const World& world) {
+  const bool by_records = link.records_hash != 0;
+  const std::string_view kind = by_records ? "records hash" : "hash";
+  const std::uint64_t expected = by_records ? link.records_hash : link.hash;
+  const std::string at = duration_text(link.reached);
+  switch (verification.result) {
+    case Verification::Result::same:
+      return fmt::format("The same run: its {} at {} is the link's, {:016x}.", kind, at, expected);
+    case Verification::Result::different:
+      return fmt::format("ANOTHER RUN: the link expects the {} {:016x} at {}, and this build gives {:016x}.", kind,
+                         expected, at, by_records ? world.records_hash() : world.hash());
+    case Verification::Result::unverified:
+      return "The run could not be verified, because an earlier version of Netsplit made the link.";
+    case Verification::Result::no_hash: break;
+  }
+  return "The link has no hash to compare with.";
+}
 
 }  // namespace
 
@@ -208,6 +244,7 @@ int run(const RunRequest& request) {
   if (const auto* error = std::get_if<InputError>(&opened)) return bad_input(request.what, *error);
   const Source& source = std::get<Source>(opened);
   const Scenario& scenario = source.scenario;
+  const std::string warning = warn_of_other_rules(source);
   const bool lines = request.format == Format::transcript;
   Transcript transcript(scenario.spec.hosts);
   const auto board = scoreboard_of(scenario);
@@ -218,7 +255,9 @@ int run(const RunRequest& request) {
   if (request.format == Format::json) {
     const std::string json = with_ignored_manifests(
         with_unused_settings(run_json(scenario, trial.run(), trial.verdicts(), &trial.store()), scenario), scenario);
-    print(board ? with_value_at(json, "/compare", score_json(final_scores(*board, trial))).value_or(json) : json);
+    print(with_warning(
+        board ? with_value_at(json, "/compare", score_json(final_scores(*board, trial))).value_or(json) : json,
+        warning));
   } else if (!lines) {
     print_report(scenario, trial, board.get());
   }
@@ -226,37 +265,34 @@ int run(const RunRequest& request) {
   return status_of(trial);
 }
 
+std::string warn_of_other_rules(const Source& source) {
+  if (!source.link) return {};
+  const Link& link = *source.link;
+  Verification verification = before_replay(link, source.scenario.spec);
+  if (link.has_hash() && !rules_warning(verification).empty()) {
+    ScenarioRun run(source.scenario, link.commands, link.reached);
+    play(run);
+    verification = verify(link, source.scenario.spec, run.world());
+  }
+  std::string warning = rules_warning(verification);
+  if (!warning.empty()) complain(warning + '\n');
+  return warning;
+}
+
 int open_link(const std::string& what) {
   const auto file = read_file(what, 2 * kLongestText);
   auto decoded = decode_link(file.value_or(what));
   if (const auto* error = std::get_if<InputError>(&decoded)) return bad_input(file ? what : "netsplit", *error);
   const auto& [link, scenario] = std::get<OpenedLink>(decoded);
-  const Time reached = link.reached > Time::zero() ? link.reached : scenario.until;
   const auto board = scoreboard_of(scenario);
-  search::Trial trial(scenario, link.commands, reached, board.get());
+  search::Trial trial(scenario, link.commands, end_of(link, scenario), board.get());
   play(trial);
   print_report(scenario, trial, board.get());
   say("{} commands by hand\n", link.commands.size());
-  const World& world = trial.world();
-  const std::uint64_t hash = world.hash();
-  if (link.hash == 0) {
-    say("The link says no hash to compare with.\n");
-  } else if (link.hash == hash) {
-    say("The same run: its hash at {} is the link's, {:016x}.\n", duration_text(reached), hash);
-  } else {
-    say("ANOTHER RUN: the link expects the hash {:016x} at {}, and this build gives {:016x}.{}\n", link.hash,
-        duration_text(reached), hash,
-        link.engine == kEngineVersion
-            ? std::string()
-            : fmt::format(" It was made by engine {}; this is engine {}.", one_line(link.engine, 40), kEngineVersion));
-    const auto corrected = corrections_of(world.hosts());
-    if (!corrected.empty())
-      say("Rules of this system were corrected since the first release: {}. If the link is older, the run above is the "
-          "right one.\n",
-          fmt::format("{}", fmt::join(corrected, "; ")));
-    return kClaimViolated;
-  }
-  return status_of(trial);
+  const Verification verification = verify(link, scenario.spec, trial.world());
+  const std::string warning = rules_warning(verification);
+  say("{}{}{}\n", verification_text(verification, link, trial.world()), warning.empty() ? "" : " ", warning);
+  return verification.result == Verification::Result::different ? kClaimViolated : status_of(trial);
 }
 
 int list() {
@@ -271,17 +307,20 @@ int list() {
 int print_link(const std::string& what) {
   auto opened = open_source(what, {});
   if (const auto* error = std::get_if<InputError>(&opened)) return bad_input(what, *error);
-  const Scenario& scenario = std::get<Source>(opened).scenario;
+  const Source& source = std::get<Source>(opened);
+  const Scenario& scenario = source.scenario;
+  warn_of_other_rules(source);
   Link link;
-  const bool builtin = std::holds_alternative<Scenario>(load_builtin(what));
-  if (builtin)
+  if (source.link)
+    link = *source.link;
+  else if (std::holds_alternative<Scenario>(load_builtin(what)))
     link.scenario_name = what;
   else
     link.scenario_text = scenario.text;
-  ScenarioRun run(scenario, {}, scenario.until);
-  while (!run.advance(kEventsBetweenLooks)) {}
+  ScenarioRun run(scenario, link.commands, end_of(link, scenario));
+  play(run);
   link.reached = run.world().now();
-  link.hash = run.world().hash();
+  link.identify(run.world());
   const std::string text = encode_link(link, scenario);
   if (text.empty())
     return bad_input(what, {"", "found a scenario that is too long for a link, expected a shorter one"});

@@ -92,7 +92,7 @@ Expected<std::string> link_to(const search::FailingRun& run) {
   ScenarioRun replay(run.scenario, run.commands, run.until);
   while (!replay.advance(kEventsBetweenLooks)) {}
   link.reached = replay.world().now();
-  link.hash = replay.world().hash();
+  link.identify(replay.world());
   std::string text = encode_link(link, run.scenario);
   if (text.empty()) return InputError{"", "found a scenario that is too long for a link, expected a shorter one"};
   return text;
@@ -141,6 +141,7 @@ int shrink(const ShrinkRequest& request) {
   if (const auto* error = std::get_if<InputError>(&opened)) return bad_input(request.what, *error);
   if (!request.out.empty() && !can_write(request.out)) return not_writable(request.out);
   const Source& source = std::get<Source>(opened);
+  warn_of_other_rules(source);
   const std::vector<PlacedCommand> commands = source.link ? source.link->commands : std::vector<PlacedCommand>{};
   const Time until = std::max(source.scenario.until, source.link ? source.link->reached : Time{});
   const auto claim = choose_claim(broken_claims(source.scenario, commands, until), request.claim);

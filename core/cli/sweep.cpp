@@ -1,8 +1,6 @@
 #include "core/cli/sweep.h"
 
-#include <algorithm>
 #include <atomic>
-#include <thread>
 
 #include "core/cli/options.h"
 #include "core/cli/output.h"
@@ -69,11 +67,7 @@ int sweep(const SweepRequest& request) {
   auto opened = SweepSession::open(request);
   if (const auto* error = std::get_if<InputError>(&opened)) return bad_input(request.what, *error);
   SweepSession& session = *std::get<std::unique_ptr<SweepSession>>(opened);
-#ifdef __EMSCRIPTEN__
-  const unsigned jobs = 1;
-#else
-  const unsigned jobs = request.jobs > 0 ? request.jobs : std::max(1u, std::thread::hardware_concurrency());
-#endif
+  const unsigned jobs = jobs_or_cores(request.jobs);
   const std::atomic<bool>& stop = stop_when_asked();
   std::atomic<bool> full = false;
   const auto asked = [&] { return stop || full; };

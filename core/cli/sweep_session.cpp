@@ -5,8 +5,10 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
+#include <algorithm>
 #include <array>
 #include <cstdlib>
+#include <thread>
 #include <utility>
 
 #include "core/cli/output.h"
@@ -48,6 +50,21 @@ bool copy(std::FILE* from, std::uint64_t first, std::uint64_t end, std::FILE* to
 
 }  // namespace
 
+unsigned jobs_or_cores([[maybe_unused]] unsigned jobs) {
+#ifdef __EMSCRIPTEN__
+  return 1;
+#else
+  return jobs > 0 ? jobs : std::max(1u, std::thread::hardware_concurrency());
+#endif
+}
+
+std::optional<InputError> replay_stored(const search::StoredResults& stored, unsigned jobs) {
+  Progress progress;
+  return stored.replay(jobs_or_cores(jobs), [&](std::uint64_t done) {
+    progress.show(done, stored.to_replay(), "checking results of another version");
+  });
+}
+
 Expected<search::SweepPlan> plan_of(const SweepRequest& request) {
   search::SweepPlan plan;
   const auto seeds = search::parse_seeds(request.seeds);
@@ -81,7 +98,7 @@ SweepSession::SweepSession(SweepRequest request, search::SweepHeader header)
       header_(std::move(header)),
       summary_(header_),
       file_(nullptr, &std::fclose),
-      shorter_(nullptr, &std::fclose) {}
+      replaced_(nullptr, &std::fclose) {}
 
 Expected<std::unique_ptr<SweepSession>> SweepSession::open(const SweepRequest& request) {
   auto plan = plan_of(request);
@@ -122,12 +139,14 @@ std::optional<InputError> SweepSession::read_file() {
                                 (other.starts_with("seeds") ? "; a file goes on to later seeds only" : "")};
     // What an earlier version began is measured to its end as it was.
     header_.figures = found.figures;
+    header_.rules = found.rules;
     summary_.emplace(header_);
   } else if (line && !heading.starts_with(line->text)) {
     return InputError{"", "found no results of a sweep, expected a file that netsplit sweep wrote"};
   }
   const std::uint64_t first = line && line->whole ? results.offset() : 0;
   std::uint64_t end = first;
+  search::StoredResults stored(header_);
   while (line && line->whole && (line = results.next()) && line->whole) {
     const std::string place = fmt::format("line {}", results.line());
     auto result = search::read_result(header_, line->text);
@@ -137,10 +156,17 @@ std::optional<InputError> SweepSession::read_file() {
       return about(place, {"", fmt::format("found trial {} (seed {}), expected {}", read.trial, read.seed,
                                            done() >= all() ? "the end of the file" : "the one that comes next")});
     summary_->add(read);
+    stored.add(read);
     end = results.offset();
   }
   read_ = done();
-  if (shorter) return lengthen(first, end);
+  if (done() < all()) {
+    if (auto error = replay_stored(stored, request_.jobs)) return error;
+    header_.rules = kRulesVersion;
+    began_ = std::chrono::steady_clock::now();
+  }
+  // The new header states today's rules, which spares the next session the replay.
+  if (shorter || (done() < all() && stored.in_doubt())) return replace_header(first, end);
   // What follows was cut off while it was written.
   if (std::fseek(file_.get(), static_cast<long>(end), SEEK_SET) != 0 ||
       ftruncate(fileno(file_.get()), static_cast<off_t>(end)) != 0)
@@ -151,7 +177,7 @@ std::optional<InputError> SweepSession::read_file() {
 
 /// The results that are there, from `first` to `end`, under the header of this sweep: in a new file that takes the place of
 /// the old one when it is whole, so that neither a kill nor a full disk costs anything.
-std::optional<InputError> SweepSession::lengthen(std::uint64_t first, std::uint64_t end) {
+std::optional<InputError> SweepSession::replace_header(std::uint64_t first, std::uint64_t end) {
   const std::unique_ptr<char, decltype(&std::free)> place(realpath(request_.out.c_str(), nullptr), &std::free);
   std::string name = (place ? place.get() : request_.out) + ".XXXXXX";
   const int made = mkstemp(name.data());
@@ -162,9 +188,9 @@ std::optional<InputError> SweepSession::lengthen(std::uint64_t first, std::uint6
                      copy(file_.get(), first, end, longer.get()) && std::rename(name.c_str(), place.get()) == 0;
   if (!whole) {
     if (made >= 0) std::remove(name.c_str());
-    return InputError{"", "found no way to write a longer file beside it, expected room and a folder to write in"};
+    return InputError{"", "found no way to write a new file beside it, expected room and a folder to write in"};
   }
-  shorter_ = std::exchange(file_, std::move(longer));
+  replaced_ = std::exchange(file_, std::move(longer));
   return std::nullopt;
 }
 
@@ -185,6 +211,7 @@ bool SweepSession::take(const search::TrialResult& result) {
 
 int SweepSession::finish(const std::string& program) {
   progress_.clear();
+  if (const std::string warning = search::rules_warning(header_); !warning.empty()) complain(warning + '\n');
   say_lines(summary_->text(request_.what));
   std::fflush(stdout);
   if (!kept_) return bad_input(request_.out, {"", "found no way to write all of the results, expected room for them"});

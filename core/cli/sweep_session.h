@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "core/cli/progress.h"
+#include "core/search/sweep/sweep_rules.h"
 #include "core/search/sweep/sweep_summary.h"
 
 namespace netsplit::cli {
@@ -27,9 +28,15 @@ struct SweepRequest {
 /// The plan that is asked for; checked.
 Expected<search::SweepPlan> plan_of(const SweepRequest& request);
 
+/// How many threads to use when `jobs` were asked for; 0 asks for one for each core.
+unsigned jobs_or_cores(unsigned jobs);
+
+/// StoredResults::replay, with a progress bar.
+std::optional<InputError> replay_stored(const search::StoredResults& stored, unsigned jobs);
+
 /// A sweep that is under way: results come in order, are kept in the file at once, and are summed up in the end. A file
 /// that is there already is gone on with, if it is of this very sweep or of its first seeds: every line of it is checked,
-/// and a last one that was cut off in the middle is done anew.
+/// and a last one that was cut off in the middle is done anew. Results of other rules are continued only if today's rules give them, too.
 class SweepSession {
  public:
   static Expected<std::unique_ptr<SweepSession>> open(const SweepRequest& request);
@@ -50,14 +57,14 @@ class SweepSession {
   SweepSession(SweepRequest request, search::SweepHeader header);
   std::optional<InputError> open_file();
   std::optional<InputError> read_file();
-  std::optional<InputError> lengthen(std::uint64_t first, std::uint64_t end);
+  std::optional<InputError> replace_header(std::uint64_t first, std::uint64_t end);
   std::string pace() const;
 
   SweepRequest request_;
   search::SweepHeader header_;
   std::optional<search::SweepSummary> summary_;
   File file_;
-  File shorter_;      ///< whose place file_ took; open, because its lock keeps others from it
+  File replaced_;     ///< The file whose place file_ took. It stays open, so that its lock keeps other sweeps away.
   bool kept_ = true;  ///< all that was to be written was
   std::uint64_t read_ = 0;
   std::chrono::steady_clock::time_point began_ = std::chrono::steady_clock::now();

@@ -17,11 +17,13 @@ namespace {
 
 constexpr std::string_view kVersionMark = "v1.";
 constexpr std::string_view kWhere = "link";
+constexpr std::string_view kRulesKey = ";rules=";
+constexpr std::string_view kRecordsKey = ";records=";
 constexpr std::size_t kMostCommands = 10'000;
 constexpr std::size_t kLongestView = 8'000;
 constexpr std::uint64_t kMostSteps = (std::uint64_t{1} << 53) - 1;
 
-/// Node names of a scenario; its groups are not needed, since a link names every node.
+/// The node names of a scenario. A link names each node, so it needs no groups.
 Directory directory_of(const Scenario& scenario) {
   Directory directory;
   for (const HostSpec& host : scenario.spec.hosts) directory.add_node(host);
@@ -35,10 +37,48 @@ struct LinkDraft {
   std::uint64_t version = 1;
   std::uint64_t seed = 0;
   std::string mutation;
+  std::string engine;
   std::string hash;
 };
 
-void load_inner(LinkDraft& d) {
+/// "1;rules=2;records=0123456789abcdef". Released programs refuse a link with a field that they don't know, and call it another
+/// run when `hash` is not their state hash, but they accept any `engine` of up to 40 characters. So they replay such a link
+/// without verifying it.
+std::string engine_field(const Link& link) {
+  std::string text(kEngineVersion);
+  if (link.rules) text += fmt::format("{}{}", kRulesKey, *link.rules);
+  if (link.records_hash != 0) text += fmt::format("{}{:016x}", kRecordsKey, link.records_hash);
+  return text;
+}
+
+/// The value after `key` in an engine field, up to the next semicolon.
+std::optional<std::string_view> engine_value(std::string_view engine, std::string_view key) {
+  const auto at = engine.find(key);
+  if (at == std::string_view::npos) return std::nullopt;
+  engine.remove_prefix(at + key.size());
+  return engine.substr(0, engine.find(';'));
+}
+
+template <class Number>
+bool read_link_number(std::string_view text, Number& number, int base) {
+  const auto parsed = std::from_chars(text.data(), text.data() + text.size(), number, base);
+  return parsed.ec == std::errc{} && parsed.ptr == text.data() + text.size();
+}
+
+/// Reads the version of the rules and the hashes into the Link.
+void read_identity(Fields& f, LinkDraft& d) {
+  Link& link = d.opened.link;
+  if (!d.engine.empty()) link.rules.reset();  // Without that field it was written by hand, for today's rules.
+  if (const auto rules = engine_value(d.engine, kRulesKey))
+    f.check_that(read_link_number(*rules, link.rules.emplace(), 10),
+                 "found a version of the rules that is no number, expected one");
+  const auto records = engine_value(d.engine, kRecordsKey);
+  f.check_that((!records || read_link_number(*records, link.records_hash, 16)) &&
+                   (d.hash.empty() || read_link_number(d.hash, link.hash, 16)),
+               "found a hash that is no hexadecimal number, expected one");
+}
+
+void load_linked_scenario(LinkDraft& d) {
   Link& link = d.opened.link;
   if (link.scenario_name.empty() == link.scenario_text.empty())
     refuse(std::string(kWhere),
@@ -74,8 +114,8 @@ void placed_command_fields(Fields& f, LinkDraft& d) {
   commands.push_back(std::move(placed));
 }
 
-/// What is read here becomes the Link's own fields in `link_fields`; only then is the scenario known.
-void identity_fields(Fields& f, LinkDraft& d) {
+/// The fields that the scenario is loaded with. They come before the commands, which name its nodes.
+void linked_scenario_fields(Fields& f, LinkDraft& d) {
   Link& link = d.opened.link;
   f.required("v");
   f.whole("v", d.version, 1, 1, "Version.");
@@ -85,28 +125,25 @@ void identity_fields(Fields& f, LinkDraft& d) {
   d.seed = kUnset;
   f.whole("seed", d.seed, 0, kUnset - 1, "Instead of the scenario's.");
   if (d.seed != kUnset) link.seed = d.seed;
-  constexpr std::string_view kAsBefore = "?";
-  d.mutation = kAsBefore;
+  constexpr std::string_view kNotGiven = "?";
+  d.mutation = kNotGiven;
   f.text("mutation", d.mutation, 60, "Instead of the scenario's.");
-  if (d.mutation != kAsBefore) link.mutation = d.mutation;
+  if (d.mutation != kNotGiven) link.mutation = d.mutation;
 }
 
 void link_fields(Fields& f, LinkDraft& d) {
   Link& link = d.opened.link;
-  identity_fields(f, d);
-  f.text("engine", link.engine, 40, "What made it.");
+  linked_scenario_fields(f, d);
+  f.text("engine", d.engine, 200, "What made it, its rules, and the hash of the records.");
   f.duration("at", link.at, 0s, kLongest, "Where the reader was looking.");
   f.whole("left", link.left, 0, kMostSteps, "The events of that moment that had not happened yet.");
   f.duration("reached", link.reached, 0s, kLongest, "How far the run had gone.");
-  f.text("hash", d.hash, 16, "Of the run there, in hexadecimal.");
+  f.text("hash", d.hash, 16, "Of the state there, in hexadecimal.");
   f.text("view", link.view, kLongestView, "How it was looked at.");
-  if (f.reading()) load_inner(d);
+  if (f.reading()) load_linked_scenario(d);
   f.list(
       "commands", kMostCommands, [&](Fields& g) { placed_command_fields(g, d); }, "What was done by hand.");
-  if (d.hash.empty()) return;
-  const auto parsed = std::from_chars(d.hash.data(), d.hash.data() + d.hash.size(), link.hash, 16);
-  f.check_that(parsed.ec == std::errc{} && parsed.ptr == d.hash.data() + d.hash.size(),
-               "found a hash that is no hexadecimal number, expected one");
+  if (f.reading()) read_identity(f, d);
 }
 
 InputError link_error(std::string message) { return {std::string(kWhere), std::move(message)}; }
@@ -141,29 +178,35 @@ Expected<std::string> unpack_exactly(std::string_view part) {
   }
 }
 
-/// A link in a sentence has a full stop or a bracket behind it, and more words; in a mail it may have been broken into lines.
+/// Tolerates what happens to a pasted link: punctuation and more words after it, or line breaks and quoting marks from a mail.
 Expected<std::string> unpack(std::string_view text) {
   const auto found = packed_part(text);
   if (const auto* error = std::get_if<InputError>(&found)) return *error;
   const std::string_view part = std::get<std::string_view>(found);
-  const auto without_marks = [](std::string_view packed) {
+  const auto without_punctuation = [](std::string_view packed) {
     while (!packed.empty() && std::string_view(".,;:!?)]}>\"'*").find(packed.back()) != std::string_view::npos)
       packed.remove_suffix(1);
     return packed;
   };
   const auto word = std::find_if(part.begin(), part.end(), is_space);
-  auto first = unpack_exactly(without_marks(part.substr(0, static_cast<std::size_t>(word - part.begin()))));
+  auto first = unpack_exactly(without_punctuation(part.substr(0, static_cast<std::size_t>(word - part.begin()))));
   if (word == part.end() || std::holds_alternative<std::string>(first)) return first;
   std::string joined;
   std::copy_if(part.begin(), part.end(), std::back_inserter(joined), [](char c) { return !is_space(c) && c != '>'; });
-  auto whole = unpack_exactly(without_marks(joined));
+  auto whole = unpack_exactly(without_punctuation(joined));
   return std::holds_alternative<std::string>(whole) ? whole : first;
 }
 
 }  // namespace
 
+void Link::identify(const World& world) {
+  rules = kRulesVersion;
+  records_hash = world.records_hash();
+  hash = 0;
+}
+
 std::string encode_link(const Link& link, const Scenario& scenario) {
-  nlohmann::ordered_json json{{"v", 1}, {"engine", link.engine}};
+  nlohmann::ordered_json json{{"v", 1}, {"engine", engine_field(link)}};
   if (link.scenario_text.empty())
     json["scenario"] = link.scenario_name;
   else

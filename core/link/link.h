@@ -5,41 +5,47 @@
 #include <string_view>
 #include <vector>
 
+#include "core/protocols/corrections.h"
 #include "core/scenario/scenario.h"
 #include "core/sim/command.h"
 
 namespace netsplit {
 
+/// Written into links and sweep results. Released programs refuse a sweep with another value; kRulesVersion is the one that moves.
 inline constexpr std::string_view kEngineVersion = "1";
 
-/// What a link says: enough to run the very same run again.
+/// The content of a link: all that it takes to replay a run and to verify the replay.
 struct Link {
-  std::string scenario_name;  ///< a built-in one; empty when the text is inside
+  std::string scenario_name;  ///< Of a built-in scenario; empty when the link holds the text.
   std::string scenario_text;
-  std::optional<std::uint64_t> seed;  ///< when it differs from the scenario's
+  std::optional<std::uint64_t> seed;  ///< Replaces the scenario's.
   std::optional<std::string> mutation;
   std::vector<PlacedCommand> commands;
-  Time at{};               ///< where the reader was looking
-  std::uint64_t left = 0;  ///< and how many events of that moment had not happened yet
-  Time reached{};          ///< how far the run had gone: `hash` is of there
-  std::string view;        ///< opaque to core: the page's panels and camera
-  std::string engine{kEngineVersion};
-  std::uint64_t hash = 0;  ///< expected hash of the run at `reached`; 0 when unknown
+  Time at{};               ///< The moment that the author was looking at.
+  std::uint64_t left = 0;  ///< How many events of that moment had not happened yet.
+  Time reached{};          ///< How far the run had gone. The hashes are taken there.
+  std::string view;        ///< The page's panels and camera; opaque to core.
+  StatedRules rules = kRulesVersion;
+  std::uint64_t records_hash = 0;  ///< World::records_hash; 0 when unknown.
+  std::uint64_t hash = 0;          ///< World::hash, which the first two releases wrote instead; 0 when absent.
+
+  bool has_hash() const { return records_hash != 0 || hash != 0; }
+  /// Makes this a link to `world` under today's rules, whatever it identified before.
+  void identify(const World& world);
 };
 
-/// The fragment of a URL: "#v1." + base64url(raw deflate(JSON)). Node names, not indices, are written. Empty when a command
-/// can't be written, or when all of it is more than a reader would inflate.
+/// The fragment of a URL: "#v1." + base64url(raw deflate(JSON)). Nodes are written by name. Empty when a command can't be
+/// written, or when the JSON is longer than decode_link accepts.
 std::string encode_link(const Link& link, const Scenario& scenario);
 
-/// What a link may lead to: a run, or a stage as well on which nothing is drawn yet, which can be open but can't run.
+/// Whether a link to an empty stage is accepted. The page can open one, but it can't run.
 enum class LinkTo : std::uint8_t { run, run_or_empty_stage };
 
-/// Reads the fragment (with or without the URL before it). Inflates into at most 256 KiB. Never throws, whatever the text. Commands refer to the nodes of
-/// the scenario inside, which is loaded (with the link's seed and mutation) on the way.
 struct OpenedLink {
   Link link;
-  Scenario scenario;
+  Scenario scenario;  ///< Loaded with the link's seed and mutation. The link's commands refer to its nodes.
 };
+/// Reads a fragment, with or without the URL before it. Inflates at most 256 KiB. Never throws, whatever the text.
 Expected<OpenedLink> decode_link(std::string_view text, LinkTo to = LinkTo::run);
 
 }  // namespace netsplit

@@ -3,7 +3,7 @@
 #include <string>
 #include <string_view>
 
-// How a text becomes a short word that survives in a URL, and back.
+// Compression and URL-safe encoding of the text in a link.
 namespace netsplit {
 
 /// RFC 4648, section 5, without padding.
@@ -12,8 +12,8 @@ std::optional<std::string> base64url_decode(std::string_view text);
 
 /// Raw deflate (RFC 1951).
 std::string deflate_text(std::string_view text);
-/// The text, if it is a whole raw deflate stream and inflates to at most `most` bytes.
 enum class Inflated { whole, broken, too_long };
+/// Fills `text` and returns `whole` if `packed` is one complete raw deflate stream that inflates to at most `most` bytes.
 Inflated inflate_text(std::string_view packed, std::size_t most, std::string& text);
 
 }  // namespace netsplit

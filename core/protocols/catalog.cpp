@@ -57,22 +57,6 @@ const RoleEntry& entry_of(const Role& role) {
   return *found;
 }
 
-std::vector<std::string_view> corrections_of(std::span<const HostSpec> hosts) {
-  std::vector<std::string_view> all;
-  for (const Family* family : families()) {
-    const auto has = [&](const HostSpec& host) {
-      return std::any_of(family->roles.begin(), family->roles.end(),
-                         [&](const RoleEntry& role) { return role.name == host.role_name; });
-    };
-    const bool is_news =
-        !family->corrected.empty() && std::find(all.begin(), all.end(), family->corrected) == all.end();
-    if (is_news && std::any_of(hosts.begin(), hosts.end(), has)) all.push_back(family->corrected);
-  }
-  if (std::any_of(hosts.begin(), hosts.end(), [](const HostSpec& host) { return host.cores > 1; }))
-    all.emplace_back(told_as("on a machine with several cores, an older write to the disk never undoes a newer one"));
-  return all;
-}
-
 const NoteWords* find_note_words(const Label& label) {
   for (const Family* family : families())
     for (const NoteWords& note : family->notes)

@@ -7,6 +7,7 @@
 #include <utility>
 
 #include "core/checkers/level_claims.h"
+#include "core/protocols/corrections.h"
 #include "core/scenario/isolation.h"
 #include "core/scenario/json_describer.h"
 #include "core/text/plain_text.h"
@@ -214,6 +215,8 @@ std::string run_json(const Scenario& scenario, const ScenarioRun& run, const std
                               {"until", format_duration(run.until())},
                               {"reached", format_duration(world.now())},
                               {"hash", fmt::format("{:016x}", world.hash())},
+                              {"records_hash", fmt::format("{:016x}", world.records_hash())},
+                              {"rules", kRulesVersion},
                               {"steps", world.steps()}};
   if (run.stopped_because()) json["stopped"] = *run.stopped_because();
   for (int k = 0; k < kRecordKinds; ++k) {

@@ -79,7 +79,7 @@ std::vector<LevelVerdict> judge_levels(const Scenario& scenario, const checkers:
 /// A role knows the others by number: writes their names where its text says "#3".
 std::string with_names(std::string_view text, const World& world);
 
-/// The result of a run as one JSON document: hash, counts, verdicts, operations and the state of every node.
+/// The result of a run as one JSON document: hashes, counts, verdicts, operations and the state of every node.
 /// `verdicts`: the run's own, or what more is known of them. `store`: has followed what its clients saw; may be null.
 std::string run_json(const Scenario& scenario, const ScenarioRun& run, const std::vector<Verdict>& verdicts,
                      const checkers::StoreWatch* store = nullptr);

@@ -65,11 +65,11 @@ test("what comes as a link, as a file or as text is opened or refused in words, 
   const link = unpack(await page.evaluate(() => location.hash.slice(1)));
   await page.keyboard.press("Escape");
   const promised = "0123456789abcdef";
-  await page.evaluate((fragment) => { location.hash = fragment; }, pack({ ...link, hash: promised, engine: "0.9-elsewhere" }));
+  await page.evaluate((fragment) => { location.hash = fragment; }, pack({ ...link, engine: `1;rules=999;records=${promised}` }));
   const there = await until(page, compared, "the comparison");
   assert.match(there.notice, /This is not the same run/);
-  assert.match(there.notice, new RegExp(`${promised} expected, ${here.hash} found`));
-  assert.match(there.notice, /made by engine version 0\.9-elsewhere; this is version \d/);
+  assert.match(there.notice, new RegExp(`${promised} expected, ${here.records_hash} found`));
+  assert.match(there.notice, /A newer version of Netsplit, with other rules/);
   await settle(page);
   await screenshot(page, "link_another_run");
   assert.match(await page.getByRole("status").textContent(), /not the same run/);

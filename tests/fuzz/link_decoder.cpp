@@ -19,7 +19,9 @@ void check(const netsplit::Expected<netsplit::OpenedLink>& decoded) {
   if (text.empty()) return;
   const auto again = netsplit::decode_link(text);
   const auto* same = std::get_if<netsplit::OpenedLink>(&again);
-  if (!same || !(same->link.commands == link.commands) || same->link.hash != link.hash) std::abort();
+  if (!same || !(same->link.commands == link.commands) || same->link.hash != link.hash ||
+      same->link.records_hash != link.records_hash || same->link.rules != link.rules)
+    std::abort();
 }
 
 }  // namespace

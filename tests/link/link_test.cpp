@@ -6,6 +6,7 @@
 #include "core/edit/draft.h"
 #include "core/link/packing.h"
 #include "core/protocols/parts/raft/config.h"
+#include "core/text/json_tree.h"
 
 namespace netsplit::link_test {
 namespace {
@@ -103,6 +104,7 @@ TEST_CASE("a link gives back all that was put into it") {
   link.reached = ms(5000);
   link.view = "{\"panel\": \"log\"}";
   link.hash = 0x0123456789abcdef;
+  link.records_hash = 0x0fedcba987654321;
   const OpenedLink back = opened("https://example.org/netsplit/?embed=1" + encode_link(link, five_servers()));
   CHECK(back.link.scenario_text == link.scenario_text);
   CHECK(back.link.seed == link.seed);
@@ -112,10 +114,40 @@ TEST_CASE("a link gives back all that was put into it") {
   CHECK(back.link.reached == link.reached);
   CHECK(back.link.view == link.view);
   CHECK(back.link.hash == link.hash);
-  CHECK(back.link.engine == kEngineVersion);
+  CHECK(back.link.records_hash == link.records_hash);
+  CHECK(back.link.rules == kRulesVersion);
   CHECK(back.scenario.spec.hosts.size() == 5);
   CHECK(back.scenario.seed == link.seed);
   CHECK(back.scenario.mutation == "vote_twice");
+}
+
+TEST_CASE("a new link has only what the released programs accept, and no hash that they would compare") {
+  const Scenario scenario = five_servers();
+  Link link = simple_link();
+  link.hash = 1;
+  link.identify(World(scenario.spec));
+  std::string text;
+  REQUIRE(inflate_text(*base64url_decode(encode_link(link, scenario).substr(4)), 1000, text) == Inflated::whole);
+  const auto tree = std::get<JsonTree>(JsonTree::parse(text));
+  std::string keys;
+  tree.root().for_each([&](Json member) {
+    keys += std::string(member.key()) + ' ';
+    if (member.key() == "engine") CHECK(member.text().size() <= 40);
+  });
+  CHECK(keys == "v engine text at reached ");
+}
+
+TEST_CASE("the rules and the records hash are read from a link's engine field") {
+  const auto with_engine = [](const std::string& engine) {
+    return packed(R"({"v": 1, "scenario": "raft/steady_state", "engine": ")" + engine + "\"}");
+  };
+  CHECK_FALSE(opened(with_engine("1")).link.rules);
+  CHECK(opened(packed(R"({"v": 1, "scenario": "raft/steady_state"})")).link.rules == kRulesVersion);
+  const Link later = opened(with_engine("1;rules=7;unknown=x;records=00000000000000ff")).link;
+  CHECK(later.rules == 7u);
+  CHECK(later.records_hash == 255);
+  CHECK(contains(refusal(with_engine("1;rules=two")), "version of the rules that is no number"));
+  CHECK(contains(refusal(with_engine("1;rules=2;records=xyz")), "no hexadecimal number"));
 }
 
 TEST_CASE("a link to a built-in scenario holds only its name") {

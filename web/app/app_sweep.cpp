@@ -95,7 +95,7 @@ void App::open_trial(std::uint64_t trial) {
   Link link;
   link.at = result->broken.empty() ? result->reached : result->broken.front().at;
   link.reached = result->reached;
-  link.hash = result->hash;
+  link.records_hash = result->records_hash;
   const std::string label = sweeper_.label_of(plan.variant_of(trial));
   run_.replay(link, {.tone = Tone::good,
                      .title = trf("The sweep's run with seed {}", result->seed),

@@ -71,13 +71,13 @@ std::string App::probe(std::string_view what) const {
   }
   const Notice* notice = notifier_.notice();
   return fmt::format(
-      R"({{"scenario":{},"hash":"{}","time_ns":{},"furthest_ns":{},"steps":{},"frames":{},"playing":{},"seeking":{},"resting":{},"live":{},)"
+      R"({{"scenario":{},"hash":"{}","records_hash":"{}","time_ns":{},"furthest_ns":{},"steps":{},"frames":{},"playing":{},"seeking":{},"resting":{},"live":{},)"
       R"("finished":{},"commands":{},"branches":{},"in_flight":{},"stopped":{},"thinned":{},"selection":{},"verdict":{},"notice":{},"hint":{},"dark":{},"speed":{},"sheet":{},"making":{},"beside":{}}})",
-      json_string(run_.scenario().name), format_hash(t.hash()), t.world().now().count(), t.furthest().count(),
-      t.world().steps(), drawn_, run_.playback().playing(), run_.seeking(), !wants_frame(now_), t.at_live_edge(),
-      t.finished(), t.commands().size(), t.branches().size(), t.world().packets_in_flight(),
-      t.stopped_because().has_value(), t.recorder().detailed_from() > 0, run_.selection().what.index(),
-      json_string(run_.verdict().sentence),
+      json_string(run_.scenario().name), format_hash(t.hash()), format_hash(t.world().records_hash()),
+      t.world().now().count(), t.furthest().count(), t.world().steps(), drawn_, run_.playback().playing(),
+      run_.seeking(), !wants_frame(now_), t.at_live_edge(), t.finished(), t.commands().size(), t.branches().size(),
+      t.world().packets_in_flight(), t.stopped_because().has_value(), t.recorder().detailed_from() > 0,
+      run_.selection().what.index(), json_string(run_.verdict().sentence),
       json_string(notice ? notice->title + " " + notice->path + " " + notice->text : ""),
       json_string(tutor_.first_steps().words(reader())), theme_.dark, run_.playback().speed(),
       static_cast<int>(sheets_.shown()), futures_.progress().has_value(),

@@ -27,8 +27,11 @@ void Sharer::share() {
   const Link link = link_with_view();
   ShareChoice choice = shared_.choice;
   choice.view = workbench_.shown_view();
-  shared_ = {
-      .choice = choice, .hash = link.hash, .at = link.at, .reached = link.reached, .commands = link.commands.size()};
+  shared_ = {.choice = choice,
+             .records_hash = link.records_hash,
+             .at = link.at,
+             .reached = link.reached,
+             .commands = link.commands.size()};
   link_ = link;
   word();
 }

@@ -38,7 +38,7 @@ struct SharedRun {
   ShareChoice choice;
   std::string link;   ///< empty when the run does not fit into one
   std::string embed;  ///< HTML for somebody's page
-  std::uint64_t hash = 0;
+  std::uint64_t records_hash = 0;
   Time at{};
   Time reached{};
   std::size_t commands = 0;

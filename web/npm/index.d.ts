@@ -16,8 +16,14 @@ export interface Report {
   mutation: string;
   until: string;
   reached: string;
-  /** The same for the same run, on every machine. */
+  /** Of the final state. The same for the same run on every machine, but another version of Netsplit may give another. */
   hash: string;
+  /** Identifies the run, on every machine and in every version of Netsplit with the same `rules`. */
+  records_hash: string;
+  /** The version of the rules. */
+  rules: number;
+  /** Of a link made under other rules: which corrections change its run, or may. */
+  warning?: string;
   steps: number;
   records: Record<string, number>;
   operations: { ok: number; fail: number; unknown: number; pending: number };
@@ -60,8 +66,10 @@ export interface State {
   commands: number;
   verdict: Verdict;
   height: number;
-  /** Of `state()` alone, as is `link`. */
+  /** Of `state()` alone, as are `records_hash` and `link`. */
   hash?: string;
+  /** As in a Report, up to the moment that is shown. */
+  records_hash?: string;
   /** Opens the very same run. */
   link?: string;
 }

@@ -14,7 +14,7 @@
 //   answer { step, given, right }
 //   changed { scenario, title, commands }   size { height }
 // State: { scenario, title, time_ms, end_ms, playing, seeking, finished, commands, verdict, height }, and of sim.state()
-// also { hash, link }: the link opens the very same run.
+// also { hash, records_hash, link }: records_hash identifies the run up to this moment, and the link opens it.
 
 export const version = 1;
 
@@ -32,6 +32,7 @@ export const version = 1;
  * @property {Verdict} verdict
  * @property {number} height
  * @property {string} [hash]
+ * @property {string} [records_hash]
  * @property {string} [link]
  */
 /**

@@ -28,13 +28,10 @@ constexpr std::array kTerms{
 }  // namespace
 
 const Family& family() {
-  static constexpr Family kFamily{
-      .title = "autoscaling",
-      .about = "machines that come and go with the load, and come too late",
-      .corrected =
-          told_as("only machines whose work was measured count, and a machine that was refused is not put to use"),
-      .roles = kRoles,
-      .terms = kTerms};
+  static constexpr Family kFamily{.title = "autoscaling",
+                                  .about = "machines that come and go with the load, and come too late",
+                                  .roles = kRoles,
+                                  .terms = kTerms};
   return kFamily;
 }
 

@@ -92,17 +92,15 @@ constexpr std::array kSynonyms{
 }  // namespace
 
 const Family& family() {
-  static constexpr Family kFamily{
-      .title = "CDN",
-      .about = "caches by region in front of an origin: old copies, stampedes, purges",
-      .corrected = told_as("the claim At Most One Fetch is judged even where requests are not collapsed"),
-      .roles = kRoles,
-      .terms = kTerms,
-      .suspects = &list_suspects,
-      .cures = kCures,
-      .parts = kParts,
-      .lines = kLines,
-      .synonyms = kSynonyms};
+  static constexpr Family kFamily{.title = "CDN",
+                                  .about = "caches by region in front of an origin: old copies, stampedes, purges",
+                                  .roles = kRoles,
+                                  .terms = kTerms,
+                                  .suspects = &list_suspects,
+                                  .cures = kCures,
+                                  .parts = kParts,
+                                  .lines = kLines,
+                                  .synonyms = kSynonyms};
   return kFamily;
 }
 

@@ -85,7 +85,6 @@ const Family& family() {
                                   .about =
                                       "drift, steps and synchronization; writes ordered by wall, Lamport, vector or "
                                       "hybrid clocks, or as in Spanner",
-                                  .corrected = told_as("an operation that was answered does not time out as well"),
                                   .roles = kRoles,
                                   .terms = kTerms,
                                   .suspects = &list_suspects};

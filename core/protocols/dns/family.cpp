@@ -41,7 +41,6 @@ constexpr std::array kSynonyms{
 const Family& family() {
   static constexpr Family kFamily{.title = "names",
                                   .about = "records that go stale, and lookups that nobody repeats",
-                                  .corrected = told_as("a name server answers only what is on its disk"),
                                   .roles = kRoles,
                                   .synonyms = kSynonyms};
   return kFamily;

@@ -97,7 +97,6 @@ const Family& family() {
   static constexpr Family kFamily{
       .title = "Dynamo",
       .about = "quorums without a leader, hinted handoff, siblings, Merkle trees, gossip about who is gone",
-      .corrected = told_as("an operation that was answered does not time out as well"),
       .roles = kRoles,
       .notes = kNotes,
       .terms = kTerms,

@@ -77,7 +77,6 @@ const Family& family() {
                                   .about =
                                       "consensus without a leader; one round trip unless commands conflict; servers "
                                       "that execute in different orders and still agree",
-                                  .corrected = told_as("a server that has missed the last command is reminded of it"),
                                   .roles = kRoles,
                                   .notes = kNotes,
                                   .terms = kTerms,

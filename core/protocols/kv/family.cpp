@@ -80,7 +80,6 @@ const Family& family() {
                                   .about =
                                       "clients that change servers as real drivers do; what they saw is checked for "
                                       "linearizability, and how soon a write can be read is measured",
-                                  .corrected = told_as("an operation that was answered does not time out as well"),
                                   .roles = kRoles,
                                   .availability_claim = &kClientsAnswered,
                                   .terms = kTerms,

@@ -61,7 +61,6 @@ const Family& family() {
   static constexpr Family kFamily{
       .title = "locks",
       .about = "leases that run out, holders that pause and still believe in them, stores with and without fencing",
-      .corrected = told_as("a store refuses nobody for a token that a crash may make it forget"),
       .roles = kRoles,
       .notes = kNotes,
       .terms = kTerms,

@@ -36,7 +36,6 @@ const Family& family() {
   static constexpr Family kFamily{
       .title = "multi-leader",
       .about = "a ring, a star or all to all: conflicting writes, and who loses when the last writer wins",
-      .corrected = told_as("a leader answers only what is on its disk"),
       .roles = kRoles,
       .terms = kTerms,
       .suspects = &list_suspects};

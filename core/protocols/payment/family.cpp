@@ -73,7 +73,6 @@ const Family& family() {
                                   .about =
                                       "a shop between a bank and a mailer: dual write, saga, outbox, idempotency keys, "
                                       "a crash between any two steps",
-                                  .corrected = told_as("a second click is a new order"),
                                   .roles = kRoles,
                                   .terms = kTerms,
                                   .suspects = &list_suspects,

@@ -106,20 +106,17 @@ constexpr std::array kSynonyms{
 }  // namespace
 
 const Family& family() {
-  static constexpr Family kFamily{
-      .title = "primary and replicas",
-      .about =
-          "a log sent to replicas: stale reads, failover by an orchestrator, split brain "
-          "and fencing, replication slots that fill the disk",
-      .corrected = told_as("an orchestrator makes no second decision while the first is being written, and a server "
-                           "that was promoted during a pause looks for no primary"),
-      .roles = kRoles,
-      .notes = kNotes,
-      .leader_notes = &kLeaderNotes,
-      .terms = kTerms,
-      .cures = kCures,
-      .contenders = [] { return std::span<const Contender>(kContenders); },
-      .synonyms = kSynonyms};
+  static constexpr Family kFamily{.title = "primary and replicas",
+                                  .about =
+                                      "a log sent to replicas: stale reads, failover by an orchestrator, split brain "
+                                      "and fencing, replication slots that fill the disk",
+                                  .roles = kRoles,
+                                  .notes = kNotes,
+                                  .leader_notes = &kLeaderNotes,
+                                  .terms = kTerms,
+                                  .cures = kCures,
+                                  .contenders = [] { return std::span<const Contender>(kContenders); },
+                                  .synonyms = kSynonyms};
   return kFamily;
 }
 

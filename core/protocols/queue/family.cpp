@@ -142,8 +142,6 @@ const Family& family() {
   static constexpr Family kFamily{
       .title = "queues",
       .about = "visibility timeouts, redelivery, dead letters, message groups, deduplication",
-      .corrected = told_as("dead letters are handed out again only when the disk has them back, and a consumer that "
-                           "was paused drops no message"),
       .roles = kRoles,
       .terms = kTerms,
       .suspects = &list_suspects,

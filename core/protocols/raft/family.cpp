@@ -193,7 +193,6 @@ constexpr std::array kSynonyms{
 const Family& family() {
   static constexpr Family kFamily{.title = "Raft",
                                   .about = "a replicated store: elections, logs, membership changes, leases",
-                                  .corrected = told_as("servers that join or leave follow Raft's dissertation"),
                                   .roles = kRoles,
                                   .notes = kNotes,
                                   .leader_notes = &kLeaderNotes,

@@ -166,8 +166,6 @@ const Family& family() {
                                   .about =
                                       "timeouts, retries and their budgets, hedged and tied requests, circuit "
                                       "breakers, bulkheads, load shedding, seven ways to balance",
-                                  .corrected = told_as("a cancelled attempt counts neither as a success nor as a "
-                                                       "failure, and a service calls nobody before it has started"),
                                   .roles = kRoles,
                                   .availability_claim = &kServiceRestored,
                                   .terms = kTerms,

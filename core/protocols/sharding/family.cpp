@@ -100,8 +100,6 @@ const Family& family() {
                                   .about =
                                       "seven partitioning schemes, data that moves while in use, routers with old "
                                       "maps, hot ranges and hot keys, searches in all shards",
-                                  .corrected = told_as("a balancer acts only on orders that are on its disk, and a "
-                                                       "search that was answered does not time out as well"),
                                   .roles = kRoles,
                                   .notes = kNotes,
                                   .terms = kTerms,

@@ -85,13 +85,11 @@ constexpr std::array kContenders{Contender{.role = "two_phase.participant",
 }  // namespace
 
 const Family& family() {
-  static constexpr Family kFamily{
-      .title = "two-phase commit",
-      .about = "atomic commitment, and how it blocks",
-      .corrected = told_as("nobody is told of an outcome before it is on the disk, and a pause changes no decision"),
-      .roles = kRoles,
-      .terms = kTerms,
-      .contenders = [] { return std::span<const Contender>(kContenders); }};
+  static constexpr Family kFamily{.title = "two-phase commit",
+                                  .about = "atomic commitment, and how it blocks",
+                                  .roles = kRoles,
+                                  .terms = kTerms,
+                                  .contenders = [] { return std::span<const Contender>(kContenders); }};
   return kFamily;
 }
 

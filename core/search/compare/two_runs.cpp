@@ -87,6 +87,7 @@ TwoRuns::Side side_of(const SideRun& run) {
   side.events = run.world().steps();
   side.records = run.recorder().end();
   side.hash = run.world().hash();
+  side.records_hash = run.world().records_hash();
   side.stopped = played.stopped_because().value_or(std::string());
   for (const Outcome o : {Outcome::pending, Outcome::ok, Outcome::fail, Outcome::unknown})
     side.operations[static_cast<std::size_t>(o)] = played.operations(o);

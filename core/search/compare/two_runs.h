@@ -43,7 +43,8 @@ struct TwoRuns {
     Time reached{};
     std::uint64_t events = 0;
     std::uint64_t records = 0;
-    std::uint64_t hash = 0;
+    std::uint64_t hash = 0;  ///< World::hash: it also tells apart runs that were only set up differently.
+    std::uint64_t records_hash = 0;
     std::string stopped;                        ///< the budget that ended it, in a clause; empty when none did
     std::array<std::uint64_t, 4> operations{};  ///< by Outcome
   };

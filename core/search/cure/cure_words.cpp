@@ -74,7 +74,7 @@ std::string link_to(const CureSearch& search, const Tried& tried) {
   link.seed = cured.seed;
   if (run != tried.results.end()) {
     link.at = link.reached = run->reached;
-    link.hash = run->hash;
+    link.records_hash = run->records_hash;
   }
   return encode_link(link, cured);
 }

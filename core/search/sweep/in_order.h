@@ -18,7 +18,7 @@
 namespace netsplit::search {
 
 #ifndef __EMSCRIPTEN__
-/// Threads that are waited for at the end of a block.
+/// Threads that are joined at the end of the scope.
 struct JoinedThreads {
   std::vector<std::thread> threads;
   ~JoinedThreads() {
@@ -27,11 +27,10 @@ struct JoinedThreads {
 };
 #endif
 
-/// Does the pieces of work from `first` up to `last` with so many threads and hands what comes of them to `take`, on the
-/// calling thread and in order. `make_worker()` is called, used and given up on the thread that it works for, so a worker
-/// may hold what belongs to one thread. Once `stop()` is true, which any thread may ask, no further piece is begun; returns the first that was not
-/// done. Workers run only so far ahead of the slowest piece that what waits fits into memory. What a worker or `take`
-/// throws, such as std::bad_alloc, ends all work and is thrown here.
+/// Does the tasks [first, last) on `jobs` threads, and passes their results to `take` on the calling thread, in order. Each thread
+/// creates, uses and destroys its own `make_worker()`, so a worker may hold thread-confined state. Any thread may call `stop`; once
+/// it returns true, no further task begins. Returns the first task that was not done. Workers stay within a bounded distance of the
+/// slowest task, which bounds the memory. An exception in a worker or in `take`, such as std::bad_alloc, ends all work and is rethrown.
 template <class Result, class MakeWorker, class Take>
 std::uint64_t work_in_order(std::uint64_t first, std::uint64_t last, unsigned jobs, const MakeWorker& make_worker,
                             const Take& take, const std::function<bool()>& stop) {
@@ -44,8 +43,8 @@ std::uint64_t work_in_order(std::uint64_t first, std::uint64_t last, unsigned jo
   constexpr std::uint64_t kMostAhead = 4096;
   std::mutex mutex;
   std::condition_variable changed;
-  std::deque<std::optional<Result>> results;  // from the first that was not yet handed on
-  std::uint64_t next = first;                 // to be begun
+  std::deque<std::optional<Result>> results;  // Starts at `first`, the next to be delivered.
+  std::uint64_t next = first;                 // The next task to begin.
   unsigned working = 0;
   std::exception_ptr failure;
   const auto guarded = [&](const auto& part) {
@@ -63,13 +62,13 @@ std::uint64_t work_in_order(std::uint64_t first, std::uint64_t last, unsigned jo
     while (true) {
       changed.wait(lock, [&] { return failure || stop() || next >= last || next - first < kMostAhead; });
       if (failure || stop() || next >= last) break;
-      const std::uint64_t piece = next++;
+      const std::uint64_t task = next++;
       results.emplace_back();
       lock.unlock();
-      Result result = worker(piece);
+      Result result = worker(task);
       lock.lock();
-      results[static_cast<std::size_t>(piece - first)] = std::move(result);
-      if (piece == first) changed.notify_all();
+      results[static_cast<std::size_t>(task - first)] = std::move(result);
+      if (task == first) changed.notify_all();
     }
     if (--working == 0) changed.notify_all();
   };
@@ -78,7 +77,7 @@ std::uint64_t work_in_order(std::uint64_t first, std::uint64_t last, unsigned jo
   try {
     for (; working < std::max(1u, jobs); ++working) joined.threads.emplace_back(guarded, work);
   } catch (const std::system_error&) {
-    // The system allows for no more: those that there are do it.
+    // The system refuses more threads, so those already started do all the work.
     if (working == 0) throw;
   }
   while (true) {

@@ -18,29 +18,29 @@ namespace netsplit::search {
 namespace {
 
 constexpr std::uint64_t kFormat = 1;
-constexpr std::string_view kSeal = ",\"crc32\":\"";
-constexpr std::size_t kSealed = 8 + 2;  ///< what follows kSeal: digits, a quotation mark, a brace
+constexpr std::string_view kChecksumKey = ",\"crc32\":\"";
+constexpr std::size_t kAfterChecksumKey = 8 + 2;  ///< Eight digits, a quotation mark and a brace.
 constexpr JsonLimits kLimits{4u << 20, 100'000};
 
 std::string checksum(std::string_view text) {
   return fmt::format("{:08x}", crc32(0, reinterpret_cast<const Bytef*>(text.data()), static_cast<uInt>(text.size())));
 }
 
-/// Takes the brace off that ends the object, and adds the checksum of all before.
-std::string seal(std::string text) {
+/// Adds a last member to the JSON object: the checksum of all text before it.
+std::string with_checksum(std::string text) {
   text.pop_back();
   const std::string sum = checksum(text);
-  return std::move(text.append(kSeal).append(sum).append("\"}"));
+  return std::move(text.append(kChecksumKey).append(sum).append("\"}"));
 }
 
-bool is_sealed(std::string_view line) {
-  if (line.size() < kSeal.size() + kSealed) return false;
-  const std::string_view text = line.substr(0, line.size() - kSeal.size() - kSealed);
-  return line.substr(text.size()) == std::string(kSeal) + checksum(text) + "\"}";
+bool has_valid_checksum(std::string_view line) {
+  if (line.size() < kChecksumKey.size() + kAfterChecksumKey) return false;
+  const std::string_view text = line.substr(0, line.size() - kChecksumKey.size() - kAfterChecksumKey);
+  return line.substr(text.size()) == std::string(kChecksumKey) + checksum(text) + "\"}";
 }
 
-/// Members of an object by name. What isn't there or is of another kind makes the whole line bad: a line with the right
-/// checksum was written by this program.
+/// Reads the members of an object by name. One that is missing or of another kind invalidates the whole line. No detail is
+/// reported, since a line with a valid checksum was written by this program.
 class Members {
  public:
   explicit Members(Json json) : json_(json) {}
@@ -77,7 +77,7 @@ class Members {
     return j && j->text() == "true";
   }
   bool good() const { return good_; }
-  void spoil() { good_ = false; }
+  void invalidate() { good_ = false; }
 
   template <class T>
   static bool read(std::string_view text, T& value, int base = 10) {
@@ -107,7 +107,7 @@ FigureUnit figure_unit_named(std::string_view name) {
 }
 
 InputError damaged() { return {"", "found a line that was damaged or cut, expected one that fits its checksum"}; }
-InputError strange() { return {"", "found fields that no sweep writes, expected a line of its results"}; }
+InputError unexpected_fields() { return {"", "found fields that no sweep writes, expected a line of its results"}; }
 
 }  // namespace
 
@@ -166,8 +166,11 @@ std::string write_header(const SweepHeader& header) {
     if (f.event) json.put("event", true);
     json.end();
   }
-  json.end().put("text", plan.text).end();
-  return seal(std::move(json).take());
+  json.end().put("text", plan.text);
+  // Last, so that a header which an earlier release was killed in the middle of is a prefix of this one.
+  if (header.rules) json.put("rules", std::uint64_t{*header.rules});
+  json.end();
+  return with_checksum(std::move(json).take());
 }
 
 std::string write_result(const SweepHeader& header, const TrialResult& result) {
@@ -178,8 +181,9 @@ std::string write_result(const SweepHeader& header, const TrialResult& result) {
     for (const Setting& s : header.plan.settings_of(header.plan.variant_of(result.trial))) json.put(s.path, s.value);
     json.end();
   }
-  json.put("hash", fmt::format("{:016x}", result.hash)).put("events", result.events);
-  json.put("reached_ns", result.reached.count());
+  json.put("hash", fmt::format("{:016x}", result.hash));
+  if (result.records_hash != 0) json.put("records_hash", fmt::format("{:016x}", result.records_hash));
+  json.put("events", result.events).put("reached_ns", result.reached.count());
   if (!result.stopped.empty()) json.put("stopped", result.stopped);
   json.array("broken");
   for (const auto& b : result.broken) json.object().put("claim", b.claim).put("at_ns", b.at.count()).end();
@@ -193,7 +197,7 @@ std::string write_result(const SweepHeader& header, const TrialResult& result) {
   for (std::size_t i = 0; i < header.figures.size(); ++i)
     if (result.values[i]) json.put(header.figures[i].name, *result.values[i]);
   json.end().end();
-  return seal(std::move(json).take());
+  return with_checksum(std::move(json).take());
 }
 
 Expected<SweepHeader> read_header(std::string_view line) {
@@ -202,24 +206,28 @@ Expected<SweepHeader> read_header(std::string_view line) {
   const auto parsed = JsonTree::parse(line, kLimits);
   const auto* tree = std::get_if<JsonTree>(&parsed);
   if (!tree || !Members(tree->root()).find("netsplit_sweep", Json::Kind::integer))
-    return is_sealed(line) ? strange()
-                           : InputError{"", "found no results of a sweep, expected a file that netsplit sweep wrote"};
+    return has_valid_checksum(line)
+               ? unexpected_fields()
+               : InputError{"", "found no results of a sweep, expected a file that netsplit sweep wrote"};
   Members members(tree->root());
   if (const auto format = members.number<std::uint64_t>("netsplit_sweep"); format != kFormat)
     return InputError{"", fmt::format("found format {}, expected {}", format, kFormat)};
-  if (!is_sealed(line)) return damaged();
+  if (!has_valid_checksum(line)) return damaged();
   if (const std::string engine = members.text("engine"); engine != kEngineVersion)
     return InputError{"", fmt::format("found results of engine {}, expected those of {}", in_quotes(engine),
                                       in_quotes(kEngineVersion))};
   SweepHeader header;
   header.plan.name = members.text("scenario");
   header.plan.text = members.text("text");
+  header.rules.reset();
+  if (members.find("rules", Json::Kind::integer)) header.rules = members.number<std::uint32_t>("rules");
   std::vector<std::uint64_t> numbers;
   for (const std::string_view name : {"seeds", "shard"})
     members.each(name, Json::Kind::array, [&](Json j) {
-      if (!Members::read(j.text(), numbers.emplace_back())) members.spoil();
+      if (!Members::read(j.text(), numbers.emplace_back())) members.invalidate();
     });
-  if (numbers.size() != 4 || numbers[0] > numbers[1] || numbers[2] < 1 || numbers[2] > numbers[3]) return strange();
+  if (numbers.size() != 4 || numbers[0] > numbers[1] || numbers[2] < 1 || numbers[2] > numbers[3])
+    return unexpected_fields();
   header.plan.seeds = SeedRange{numbers[0], numbers[1]};
   header.shard = Shard{numbers[2], numbers[3]};
   members.each("vary", Json::Kind::array, [&](Json j) {
@@ -227,25 +235,25 @@ Expected<SweepHeader> read_header(std::string_view line) {
     Vary& v = header.plan.vary.emplace_back();
     v.path = vary.text("path");
     vary.each("values", Json::Kind::array, [&](Json value) { v.values.emplace_back(value.text()); });
-    if (!vary.good() || v.values.empty()) members.spoil();
+    if (!vary.good() || v.values.empty()) members.invalidate();
   });
   members.each("figures", Json::Kind::array, [&](Json j) {
     Members figure(j);
     header.figures.push_back({figure.text("name"), figure_unit_named(figure.text("unit")), figure.flag("event")});
-    if (!figure.good()) members.spoil();
+    if (!figure.good()) members.invalidate();
   });
   const auto hash = members.number<std::uint64_t>("plan", 16, Json::Kind::string);
-  if (!members.good() || hash != header.plan.hash()) return strange();
+  if (!members.good() || hash != header.plan.hash()) return unexpected_fields();
   if (auto problem = header.plan.problem()) return *std::move(problem);
   // An earlier version may have measured less.
   const std::vector<FigureSpec> known = header_of(header.plan, header.shard).figures;
   const auto is_known = [&](const FigureSpec& f) { return std::find(known.begin(), known.end(), f) != known.end(); };
   const bool all = !header.figures.empty() && std::all_of(header.figures.begin(), header.figures.end(), is_known);
-  return all ? Expected<SweepHeader>(std::move(header)) : strange();
+  return all ? Expected<SweepHeader>(std::move(header)) : unexpected_fields();
 }
 
 Expected<TrialResult> read_result(const SweepHeader& header, std::string_view line) {
-  if (!is_sealed(line)) return damaged();
+  if (!has_valid_checksum(line)) return damaged();
   const auto parsed = JsonTree::parse(line, kLimits);
   const auto* tree = std::get_if<JsonTree>(&parsed);
   if (!tree) return damaged();
@@ -254,13 +262,15 @@ Expected<TrialResult> read_result(const SweepHeader& header, std::string_view li
   result.trial = members.number<std::uint64_t>("trial");
   result.seed = members.number<std::uint64_t>("seed");
   result.hash = members.number<std::uint64_t>("hash", 16, Json::Kind::string);
+  if (members.find("records_hash", Json::Kind::string))
+    result.records_hash = members.number<std::uint64_t>("records_hash", 16, Json::Kind::string);
   result.events = members.number<std::uint64_t>("events");
   result.reached = Time{members.number<std::int64_t>("reached_ns")};
   if (members.find("stopped", Json::Kind::string)) result.stopped = members.text("stopped");
   members.each("broken", Json::Kind::array, [&](Json j) {
     Members broken(j);
     result.broken.push_back({broken.text("claim"), Time{broken.number<std::int64_t>("at_ns")}});
-    if (!broken.good()) members.spoil();
+    if (!broken.good()) members.invalidate();
   });
   if (members.find("undecided", Json::Kind::array))
     members.each("undecided", Json::Kind::array, [&](Json j) { result.undecided.emplace_back(j.text()); });
@@ -269,10 +279,10 @@ Expected<TrialResult> read_result(const SweepHeader& header, std::string_view li
     const auto found = std::find_if(header.figures.begin(), header.figures.end(),
                                     [&](const FigureSpec& f) { return f.name == j.key(); });
     std::int64_t value = 0;
-    if (found == header.figures.end() || !Members::read(j.text(), value)) return members.spoil();
+    if (found == header.figures.end() || !Members::read(j.text(), value)) return members.invalidate();
     result.values[static_cast<std::size_t>(found - header.figures.begin())] = value;
   });
-  if (!members.good()) return strange();
+  if (!members.good()) return unexpected_fields();
   if (result.trial >= header.plan.trials() || result.seed != header.plan.seed_of(result.trial))
     return InputError{
         "", fmt::format("found trial {} with seed {}, expected one of this sweep", result.trial, result.seed)};

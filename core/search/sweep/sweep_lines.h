@@ -5,14 +5,14 @@
 #include <string_view>
 #include <vector>
 
+#include "core/protocols/corrections.h"
 #include "core/search/figures.h"
 #include "core/search/sweep/sweep_plan.h"
 
-// The lines of a file of results: a header, then one line for each trial, in order. Each is a JSON object that ends with
-// a checksum of itself, so that what was damaged on the way is found where it is.
+// The lines of a results file: a header, then one line for each trial, in order. Each is a JSON object that ends with its own
+// checksum, so that damage can be traced to a line.
 namespace netsplit::search {
 
-/// What came of one trial.
 struct TrialResult {
   struct BrokenClaim {
     std::string claim;
@@ -21,13 +21,14 @@ struct TrialResult {
   };
   std::uint64_t trial = 0;
   std::uint64_t seed = 0;
-  std::uint64_t hash = 0;    ///< of the run
-  std::uint64_t events = 0;  ///< that it took
-  Time reached{};            ///< how far it came
-  std::string stopped;       ///< the budget that stopped it, in a clause; empty when none did
+  std::uint64_t hash = 0;          ///< World::hash at the end.
+  std::uint64_t records_hash = 0;  ///< Identifies the run. 0 in results of the first two releases.
+  std::uint64_t events = 0;
+  Time reached{};
+  std::string stopped;  ///< The budget that stopped the run, as a clause; empty when none did.
   std::vector<BrokenClaim> broken;
-  std::vector<std::string> undecided;               ///< claims that the checkers' budget did not suffice to judge
-  std::vector<std::optional<std::int64_t>> values;  ///< one for each figure of the header
+  std::vector<std::string> undecided;               ///< Claims that the checkers could not judge within their budget.
+  std::vector<std::optional<std::int64_t>> values;  ///< One for each figure of the header.
   bool operator==(const TrialResult&) const = default;
 };
 
@@ -35,25 +36,26 @@ struct SweepHeader {
   SweepPlan plan;
   Shard shard;
   std::vector<FigureSpec> figures;
+  StatedRules rules = kRulesVersion;
   bool operator==(const SweepHeader&) const = default;
 };
 
 /// The header of a sweep. The figures are those of all its variants. REQUIRES: the plan has no problem.
 SweepHeader header_of(SweepPlan plan, Shard shard);
 
-/// In what two sweeps, or two shards, differ first, in a clause: "seeds 1..9, and not 1..8". Empty when they are the same.
+/// The first difference between two sweeps or shards, as a clause: "seeds 1..9, and not 1..8". Empty when there is none.
+/// Figures and rules are not compared.
 std::string difference(const SweepHeader& found, const SweepHeader& expected);
-/// The first differs from the second only in that its seeds end earlier: then its results are those with which the second
-/// begins, line by line.
+/// Whether `found` differs from `of` only in that its seeds end earlier. Its results are then a prefix of the other's.
 bool is_beginning(const SweepHeader& found, const SweepHeader& of);
 
-/// Without the end of the line.
+/// Both return a line without its line feed.
 std::string write_header(const SweepHeader& header);
 std::string write_result(const SweepHeader& header, const TrialResult& result);
 
-/// Refuses what is damaged or of another version of format or engine.
+/// Refuses a damaged line, and another version of the format or the engine.
 Expected<SweepHeader> read_header(std::string_view line);
-/// Refuses what is damaged or of another sweep.
+/// Refuses a damaged line, and a result of another sweep.
 Expected<TrialResult> read_result(const SweepHeader& header, std::string_view line);
 
 }  // namespace netsplit::search

@@ -31,7 +31,7 @@ struct SeedRange {
 /// "1..1000", or one seed.
 Expected<SeedRange> parse_seeds(std::string_view typed);
 
-/// The share of a sweep that one machine runs: of every `count` seeds, the `number`th. From 1 on.
+/// The part of a sweep that one machine runs: every `count`th seed, starting with the `number`th (counted from 1).
 struct Shard {
   std::uint64_t number = 1;
   std::uint64_t count = 1;
@@ -40,7 +40,7 @@ struct Shard {
 /// "2/8".
 Expected<Shard> parse_shard(std::string_view typed);
 
-/// Everything that decides what a sweep comes to: a scenario, seeds, and what is varied. Each variant is run with each
+/// Everything that determines a sweep's results: a scenario, seeds, and what is varied. Each variant is run with each
 /// seed (common random numbers), so that two variants can be compared seed by seed. Trials are numbered from 0: seed by
 /// seed, and the variants of a seed one after the other.
 struct SweepPlan {
@@ -64,14 +64,14 @@ struct SweepPlan {
   Expected<std::string> text_of(std::size_t variant) const;
   Expected<Scenario> scenario_of(std::size_t variant) const;
 
-  /// What is wrong with it, if anything: a variant that is no scenario, a field varied twice, too many trials.
+  /// Why the plan can't run, if so: a variant that is no valid scenario, a field varied twice, too many trials.
   std::optional<InputError> problem() const;
-  /// Two plans that differ in anything have different ones, and so has another version of the engine.
+  /// Covers the whole plan and kEngineVersion. Results files hold it, so its value must never change.
   std::uint64_t hash() const;
   bool operator==(const SweepPlan&) const = default;
 };
 
-/// Whether two texts of a scenario make the same runs: they differ at most in what people read, and in how it is shown.
+/// Whether two scenario texts give the same runs: they differ at most in title, summary, lesson and view.
 bool make_the_same_runs(std::string_view text, std::string_view other);
 
 }  // namespace netsplit::search

@@ -21,7 +21,7 @@ using Values = std::vector<std::int64_t>;
 constexpr std::int64_t kNoAmount = SweepSummary::kNone;
 constexpr std::int64_t kNever = SweepSummary::kNever;
 constexpr std::size_t kSeedsNamed = 10;
-constexpr std::size_t kLongestLink = 8'000;  ///< where chats begin to cut them
+constexpr std::size_t kLongestLink = 8'000;  ///< Chat programs cut longer links.
 
 /// A table whose first column is aligned to the left and the others to the right.
 class Table {
@@ -85,23 +85,23 @@ Values sorted_values(const Values& values) {
 
 std::int64_t difference(std::int64_t a, std::int64_t b) {
   if (a == b) return 0;
-  if (a == kNever || b == kNever) return a == kNever ? kNever : SweepSummary::kCameToBe;
+  if (a == kNever || b == kNever) return a == kNever ? kNever : SweepSummary::kFromNever;
   return a - b;
 }
 
 std::string difference_text(const FigureSpec& figure, std::int64_t value) {
   if (value == kNever) return "never came to be, instead of in time";
-  if (value == SweepSummary::kCameToBe) return "came to be, instead of never";
+  if (value == SweepSummary::kFromNever) return "came to be, instead of never";
   return value_text(figure, value);
 }
 
-/// "3 ms (0 ns to 5 ms)". A difference from never has no size, so an end of the interval that is one bounds nothing.
+/// "3 ms (0 ns to 5 ms)". A difference to or from "never" has no size, so such an end of the interval is left open.
 std::string difference_text(const FigureSpec& figure, const FigureComparison& c) {
   std::string text = difference_text(figure, c.median);
   if (!c.interval) return text;
   const auto [low, high] = *c.interval;
-  const bool from = low != kNever && low != SweepSummary::kCameToBe;
-  const bool to = high != kNever && high != SweepSummary::kCameToBe;
+  const bool from = low != kNever && low != SweepSummary::kFromNever;
+  const bool to = high != kNever && high != SweepSummary::kFromNever;
   if (from && to) return text + fmt::format(" ({} to {})", value_text(figure, low), value_text(figure, high));
   if (from) return text + fmt::format(" ({} at least)", value_text(figure, low));
   if (to) return text + fmt::format(" ({} at most)", value_text(figure, high));
@@ -181,7 +181,7 @@ std::string SweepSummary::command_for(std::size_t variant, std::uint64_t seed, c
   return command + fmt::format(" --seed {}", seed);
 }
 
-/// Empty for a scenario that is too long.
+/// Empty when the scenario is too long for a link.
 std::string SweepSummary::link_to(std::size_t variant, const TrialResult& result) const {
   const SweepPlan& plan = header_.plan;
   Link link;
@@ -191,7 +191,9 @@ std::string SweepSummary::link_to(std::size_t variant, const TrialResult& result
     link.scenario_text = std::get<std::string>(plan.text_of(variant));
   link.seed = result.seed;
   link.reached = result.reached;
-  link.hash = result.hash;
+  link.rules = header_.rules;
+  link.records_hash = result.records_hash;
+  if (result.records_hash == 0) link.hash = result.hash;
   return encode_link(link, std::get<Scenario>(plan.scenario_of(variant)));
 }
 

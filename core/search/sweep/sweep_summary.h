@@ -9,29 +9,29 @@
 
 namespace netsplit::search {
 
-/// How a figure differs between two variants, seed by seed: a variant's amount less that of the first one. Amounts may be
-/// SweepSummary::kNever (it came to be only in the first), or kCameToBe (in the first it never did).
+/// How a figure differs between two variants, seed by seed: a variant's value minus that of the first variant. A difference may
+/// be SweepSummary::kNever (the event happened only in the first variant) or kFromNever (only in the other one).
 struct FigureComparison {
   struct Interval {
     std::int64_t low = 0;
     std::int64_t high = 0;
   };
-  std::uint64_t seeds = 0;  ///< that both have an amount for
+  std::uint64_t seeds = 0;  ///< For which both variants have a value.
   std::int64_t median = 0;
   std::optional<Interval> interval;  ///< of the median; nothing for fewer than six seeds
   std::uint64_t less = 0, equal = 0, more = 0;
   double p = 1;  ///< of the sign test
 };
 
-/// What a sweep came to, in words and numbers for people: of each variant how often each claim was broken and with which
+/// The readable summary of a sweep. For each variant: how often each claim was broken and with which
 /// seeds, how each figure is distributed, and how it differs from the first variant on common seeds. All intervals cover
 /// the truth in 95 of 100 cases and assume nothing about distributions. The same results give the same text everywhere.
 class SweepSummary {
  public:
   static constexpr std::int64_t kNone = std::numeric_limits<std::int64_t>::min();  ///< there was nothing to measure
   static constexpr std::int64_t kNever =
-      std::numeric_limits<std::int64_t>::max();       ///< it did not come to be: later than any
-  static constexpr std::int64_t kCameToBe = -kNever;  ///< a difference: from never
+      std::numeric_limits<std::int64_t>::max();        ///< The event did not happen; sorts after any time.
+  static constexpr std::int64_t kFromNever = -kNever;  ///< See FigureComparison.
   struct Claim {
     std::string name;
     bool meant = false;  ///< the scenario means to break it
@@ -47,7 +47,7 @@ class SweepSummary {
     std::vector<std::vector<std::int64_t>> values;  ///< of each figure, by run; kNone where there is none
   };
 
-  /// `header` outlives it.
+  /// `header` must outlive the summary.
   explicit SweepSummary(const SweepHeader& header);
 
   /// The next result, in order of trials.
@@ -56,7 +56,7 @@ class SweepSummary {
   std::uint64_t runs() const { return runs_; }
   /// In the order of the plan.
   const std::vector<Variant>& variants() const { return variants_; }
-  /// Of one of the header's figures. Nothing when no seed has an amount in both, or all have the same.
+  /// Of one of the header's figures. Nothing when no seed has a value in both variants, or no value differs.
   std::optional<FigureComparison> compare(std::size_t variant, std::size_t figure) const;
   /// A run broke a claim that its scenario doesn't mean to break.
   bool broken() const;
@@ -64,7 +64,7 @@ class SweepSummary {
   bool undecided() const;
   /// `what`: how to name the scenario on a command line.
   std::string text(const std::string& what) const;
-  /// How to name the scenario for who has only results of it: by its name when it is built in.
+  /// How to name the scenario when only its results are at hand: its name if it is built in, else "FILE".
   std::string what() const;
 
  private:

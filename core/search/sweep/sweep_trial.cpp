@@ -27,6 +27,7 @@ TrialResult SweepTrial::result() const {
   result.trial = number_;
   result.seed = scenario_.seed;
   result.hash = trial_.world().hash();
+  result.records_hash = trial_.world().records_hash();
   result.events = trial_.world().steps();
   result.reached = trial_.world().now();
   result.stopped = trial_.run().stopped_because().value_or("");

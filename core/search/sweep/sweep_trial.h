@@ -8,13 +8,13 @@
 
 namespace netsplit::search {
 
-/// One trial of a sweep, in slices.
+/// One trial of a sweep, which can be run a slice at a time.
 class SweepTrial {
  public:
-  /// `header` and `scenario`, which is that of the trial's variant and has its seed, outlive it.
+  /// `scenario` is the trial's variant with the trial's seed. It and `header` must outlive this object.
   SweepTrial(const SweepHeader& header, const Scenario& scenario, std::uint64_t number);
 
-  /// Goes on for about so many events; true when it is over and judged.
+  /// Runs about this many events. Returns true when the trial is over and judged.
   bool advance(std::uint64_t events);
   /// REQUIRES: advance has returned true.
   TrialResult result() const;
@@ -25,8 +25,8 @@ class SweepTrial {
   std::uint64_t number_;
   FigureWatch watch_;
   std::vector<Time> moments_;
-  std::size_t next_ = 0;  ///< of moments_
-  Trial trial_;           ///< last: it records into what stands above
+  std::size_t next_ = 0;  ///< Index into moments_.
+  Trial trial_;           ///< Declared last, because it records into watch_.
 };
 
 }  // namespace netsplit::search

@@ -44,7 +44,7 @@ std::string link_there(const Inquiry& inquiry) {
   link.commands = e.trial().run().commands();
   link.at = inquiry.explanations().empty() ? Time{} : inquiry.explanations().front().at;
   link.reached = e.world().now();
-  link.hash = e.world().hash();
+  link.identify(e.world());
   return encode_link(link, scenario);
 }
 

@@ -53,7 +53,7 @@ TEST_CASE("a retry storm would not have happened without retries, and the link l
   CHECK(broken_in(scenario).empty());
   ScenarioRun run(scenario, {}, link.reached);
   while (!run.advance(100'000)) {}
-  CHECK(run.world().hash() == link.hash);
+  CHECK(run.world().records_hash() == link.records_hash);
 }
 
 TEST_CASE("whoever has one of each would have been saved by another one beside it") {

@@ -20,6 +20,7 @@ TrialResult result() {
   r.trial = 5;
   r.seed = 2;
   r.hash = 0x0123456789abcdef;
+  r.records_hash = 0xfedcba9876543210;
   r.events = 1234;
   r.reached = std::chrono::seconds(3);
   r.stopped = "it has used its \"budget\"";
@@ -61,6 +62,17 @@ TEST_CASE("results of a version that measured less are read") {
   CHECK(std::get<SweepHeader>(read_header(write_header(old))) == old);
   old.figures[0].name = "what nobody measures";
   CHECK(!refusal(read_header(write_header(old))).empty());
+}
+
+TEST_CASE("lines of the first two releases, without rules and records hash, are read and written as they were") {
+  SweepHeader old = header();
+  old.rules.reset();
+  TrialResult r = result();
+  r.records_hash = 0;
+  CHECK(write_header(old).find("\"rules\"") == std::string::npos);
+  CHECK(write_result(old, r).find("records_hash") == std::string::npos);
+  CHECK(std::get<SweepHeader>(read_header(write_header(old))) == old);
+  CHECK(std::get<TrialResult>(read_result(old, write_result(old, r))) == r);
 }
 
 TEST_CASE("every single character that is flipped, lost or doubled is found") {

@@ -112,7 +112,7 @@ TEST_CASE("what a comparison says is what it was given, and what differs nowhere
   CHECK(c->seeds == 7);
   CHECK(c->median == 2);  // of -never, -1, 0, 2, 6, 20, 30
   REQUIRE(c->interval);
-  CHECK(c->interval->low == SweepSummary::kCameToBe);
+  CHECK(c->interval->low == SweepSummary::kFromNever);
   CHECK(c->interval->high == 30);
   CHECK((c->less == 2 && c->equal == 1 && c->more == 4));
   CHECK(c->p == sign_test(2, 4));

@@ -29,6 +29,7 @@ TEST_CASE("a trial of a sweep is the very run of that scenario with that seed") 
     ScenarioRun run(scenario, {}, scenario.until);
     while (!run.advance(1'000'000)) {}
     CHECK(run.world().hash() == result.hash);
+    CHECK(run.world().records_hash() == result.records_hash);
     CHECK(run.world().steps() == result.events);
     CHECK(run.world().now() == result.reached);
   }

@@ -15,23 +15,23 @@ namespace {
 
 bool has(const std::string& text, std::string_view words) { return text.find(words) != std::string::npos; }
 
-/// A link to a built-in run of two seconds with this hash and this maker in it.
-std::string link_with(std::uint64_t hash, const std::string& engine, const std::string& name = "raft/steady_state") {
-  const auto loaded = load_builtin(name);
+/// A link to a built-in run of two seconds that states these hashes and rules.
+std::string link_with(std::uint64_t records_hash, StatedRules rules = kRulesVersion, std::uint64_t state_hash = 0) {
   Link link;
-  link.scenario_name = name;
+  link.scenario_name = "raft/steady_state";
   link.reached = std::chrono::seconds{2};
   link.at = std::chrono::seconds{1};
-  link.hash = hash;
-  link.engine = engine;
-  return encode_link(link, std::get<Scenario>(loaded));
+  link.rules = rules;
+  link.records_hash = records_hash;
+  link.hash = state_hash;
+  return encode_link(link, std::get<Scenario>(load_builtin(link.scenario_name)));
 }
 
 std::uint64_t true_hash() {
   const auto loaded = load_builtin("raft/steady_state");
   Timeline timeline(std::get<Scenario>(loaded).spec);
   timeline.seek(std::chrono::seconds{2});
-  return timeline.hash();
+  return timeline.world().records_hash();
 }
 
 constexpr const char* kSmall =
@@ -162,7 +162,7 @@ TEST_CASE("the size of text is kept until the next visit, and an embed knows not
 
 TEST_CASE("a link with the hash of its run is said to be the very same run, for a while") {
   Desk desk;
-  REQUIRE(desk.app->open_link(link_with(true_hash(), std::string(kEngineVersion))));
+  REQUIRE(desk.app->open_link(link_with(true_hash())));
   desk.arrive();
   CHECK(has(desk.state("notice"), "Exactly the same run"));
   CHECK(has(desk.page.mirror, "Exactly the same run"));
@@ -174,7 +174,7 @@ TEST_CASE("a link with the hash of its run is said to be the very same run, for 
 
 TEST_CASE("a link from before a rule was corrected is said to give the corrected run") {
   Desk desk;
-  REQUIRE(desk.app->open_link(link_with(true_hash() ^ 1, std::string(kEngineVersion))));
+  REQUIRE(desk.app->open_link(link_with(true_hash() ^ 1, 1)));
   desk.arrive();
   CHECK(has(desk.state("notice"), "This is not the same run"));
   CHECK(has(desk.state("notice"), "servers that join or leave follow Raft's dissertation"));
@@ -182,11 +182,11 @@ TEST_CASE("a link from before a rule was corrected is said to give the corrected
 
 TEST_CASE("a link with another hash is said to give another run, until that is dismissed") {
   Desk desk;
-  REQUIRE(desk.app->open_link(link_with(true_hash() ^ 1, std::string(kEngineVersion), "correctness/one_at_a_time")));
+  REQUIRE(desk.app->open_link(link_with(true_hash() ^ 1)));
   desk.arrive();
   desk.rest(400);
   CHECK(has(desk.state("notice"), "This is not the same run"));
-  CHECK(has(desk.state("notice"), "the same as this one"));
+  CHECK(has(desk.state("notice"), "made under the same rules"));
   CHECK(has(desk.page.mirror, "This is not the same run"));
   CHECK(has(desk.page.status, "not what its author saw"));
   desk.click("notice.close");
@@ -195,23 +195,35 @@ TEST_CASE("a link with another hash is said to give another run, until that is d
   CHECK(desk.state("playing") == "true");
 }
 
-TEST_CASE("a link made by another engine names both versions") {
+TEST_CASE("a link made under newer rules says so") {
   Desk desk;
-  REQUIRE(desk.app->open_link(link_with(true_hash() ^ 1, "0.9 beta")));
+  REQUIRE(desk.app->open_link(link_with(true_hash() ^ 1, kRulesVersion + 1)));
   desk.arrive();
-  CHECK(has(desk.state("notice"), fmt::format("made by engine version 0.9 beta; this is version {}", kEngineVersion)));
+  CHECK(has(desk.state("notice"), "This is not the same run"));
+  CHECK(has(desk.state("notice"), "A newer version of Netsplit"));
 }
 
-TEST_CASE("a link that another engine made but that gives the same run is the same run") {
+TEST_CASE("a link from before a correction that gives the same records is the same run") {
   Desk desk;
-  REQUIRE(desk.app->open_link(link_with(true_hash(), "0.9 beta")));
+  REQUIRE(desk.app->open_link(link_with(true_hash(), 1)));
   desk.arrive();
   CHECK(has(desk.state("notice"), "Exactly the same run"));
 }
 
+TEST_CASE("an old link whose state hash differs could not be verified, and the notice goes away") {
+  Desk desk;
+  REQUIRE(desk.app->open_link(link_with(0, std::nullopt, 0x0123456789abcdef)));
+  desk.arrive();
+  CHECK(has(desk.state("notice"), "This run could not be verified"));
+  CHECK(has(desk.state("notice"), "If the link is from the first release"));
+  CHECK(desk.state("time_ns") == "1000000000");
+  desk.rest(400);
+  CHECK(desk.state("notice").empty());
+}
+
 TEST_CASE("a replay that somebody interrupts compares nothing and says so") {
   Desk desk;
-  REQUIRE(desk.app->open_link(link_with(true_hash() ^ 1, std::string(kEngineVersion))));
+  REQUIRE(desk.app->open_link(link_with(true_hash() ^ 1)));
   desk.press(ImGuiKey_Space);
   desk.rest();
   const std::string notice = desk.state("notice");
@@ -406,7 +418,7 @@ TEST_CASE("a link to the whole run begins at its start, one to this moment or th
   REQUIRE(desk.app->open_anything(kSmall, "small.json"));
   desk.run_to(0.9f);
   const std::string end = desk.state("furthest_ns");
-  const std::string hash = desk.state("hash");
+  const std::string hash = desk.state("records_hash");
   desk.scrub_to(0.4f);
   const std::string here = desk.state("time_ns");
   desk.app->show("share");
@@ -422,7 +434,7 @@ TEST_CASE("a link to the whole run begins at its start, one to this moment or th
     const Link& link = std::get<OpenedLink>(opened).link;
     CHECK(std::to_string(link.at.count()) == (scope == std::string("run") ? "0" : here));
     CHECK(std::to_string(link.reached.count()) == end);
-    CHECK(fmt::format("{:016x}", link.hash) == hash);
+    CHECK(fmt::format("{:016x}", link.records_hash) == hash);
     CHECK(link.view.empty() == (scope != std::string("view")));
     CHECK(desk.page.hash == desk.page.copied.substr(desk.page.copied.find('#') + 1));
   }

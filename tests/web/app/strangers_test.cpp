@@ -56,13 +56,13 @@ void check_stopped(const char* text, std::string_view why) {
 }
 
 /// A link to a built-in run whose promise nobody can keep.
-std::string broken_promise(const std::string& engine) {
+std::string broken_promise(std::uint32_t rules) {
   const auto loaded = load_builtin("raft/leader_crash");
   Link link;
   link.scenario_name = "raft/leader_crash";
   link.reached = link.at = std::chrono::seconds{1};
-  link.hash = 0x0123456789abcdef;
-  link.engine = engine;
+  link.records_hash = 0x0123456789abcdef;
+  link.rules = rules;
   return encode_link(link, std::get<Scenario>(loaded));
 }
 
@@ -98,18 +98,15 @@ TEST_CASE("the words about another run fit, from the smallest embed to a wide wi
   for (const Place& place : {Place{{.embed = true}, {320, 240}}, Place{{.embed = true, .controls = "none"}, {320, 240}},
                              Place{{.embed = true, .controls = "full"}, {640, 420}}, Place{{}, {390, 844}},
                              Place{{}, {900, 600}}, Place{{}, {1280, 800}}})
-    for (const std::string& engine : {std::string(kEngineVersion), std::string("0.9-elsewhere")}) {
-      INFO(place.size.x << " by " << place.size.y << ", engine " << engine);
+    for (const std::uint32_t rules : {1u, kRulesVersion}) {
+      INFO(place.size.x << " by " << place.size.y << ", rules " << rules);
       Desk desk(place.options, nullptr, place.size);
-      REQUIRE(desk.app->open_link(broken_promise(engine)));
+      REQUIRE(desk.app->open_link(broken_promise(rules)));
       desk.arrive();
       CHECK(has(desk.state("notice"), "This is not the same run"));
-      CHECK(has(desk.state("notice"), "0123456789abcdef expected, " + desk.state("hash") + " found"));
-      // Rules of Raft were corrected since the first release, whose links name the same engine.
-      CHECK(has(desk.state("notice"),
-                engine == kEngineVersion ? "its author saw another one" : "not what its author saw"));
-      CHECK(has(desk.state("notice"), "made by engine version 0.9-elsewhere; this is version") ==
-            (engine != kEngineVersion));
+      CHECK(has(desk.state("notice"), "0123456789abcdef expected, " + desk.state("records_hash") + " found"));
+      CHECK(has(desk.state("notice"), "not what its author saw"));
+      CHECK(has(desk.state("notice"), "corrected after the link was made") == (rules == 1));
       const Rect box = desk.widget("notice");
       CHECK(box.min.x >= 0);
       CHECK(box.min.y >= 0);

@@ -62,7 +62,7 @@ void OpenRun::begin_warm() {
 void OpenRun::replay(const Link& link, Notice arrived) {
   line().plan(link.commands);
   seeking_ = std::max(link.reached, link.at);
-  replay_ = Replay{link.reached, link.at, link.left, link.hash, link.engine, std::move(arrived)};
+  replay_ = Replay{link, std::move(arrived)};
   notifier_.tell({.tone = Tone::active, .title = tr("Replaying the run from this link"), .progress = 0});
 }
 
@@ -87,7 +87,7 @@ Link OpenRun::link() {
   Link link = plain_link();
   // The hash is of the whole run, so it is taken at its end; then back to where the reader looks.
   line().seek(link.reached);
-  link.hash = timeline().hash();
+  link.identify(world());
   line().seek(here.at);
   link.left = world().steps() - here.steps;
   stand_at(here);
@@ -158,7 +158,7 @@ void OpenRun::interrupt() {
   stop_at_.reset();
   if (!replay_) return;
   const bool compared = replay_->replayed;
-  const bool promised = replay_->hash != 0;
+  const bool promised = replay_->link.has_hash();
   replay_.reset();
   if (compared) return;
   notifier_.dismiss();
@@ -268,19 +268,16 @@ void OpenRun::arrive() {
   if (!replay_) return play_on();
   if (!replay_->replayed) {
     replay_->replayed = true;
-    if (replay_->hash != 0) {
-      const Notice notice = compared(*replay_, world());
-      notifier_.tell(notice, notice.lasts);
-    } else if (replay_->arrived.title.empty()) {
+    const Notice notice = replay_notice(*replay_, scenario().spec, world());
+    if (notice.title.empty())
       notifier_.dismiss();
-    } else {
-      const double lasts = replay_->arrived.lasts > 0 ? replay_->arrived.lasts : Notifier::kShort;
-      notifier_.tell(std::move(replay_->arrived), lasts);
-    }
-    if (replay_->at < replay_->reached) seeking_ = replay_->at;
+    else
+      notifier_.tell(notice, notice.lasts);
+    if (replay_->link.at < replay_->link.reached) seeking_ = replay_->link.at;
     if (seeking_) return;
   }
-  if (replay_->left > 0 && replay_->left <= world().steps()) line().seek_step(world().steps() - replay_->left);
+  const std::uint64_t left = replay_->link.left;
+  if (left > 0 && left <= world().steps()) line().seek_step(world().steps() - left);
   replay_.reset();
   if (options_.embed && options_.plays_by_itself()) playback_.play();
   play_on();

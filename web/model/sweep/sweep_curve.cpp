@@ -70,12 +70,12 @@ std::string median_words(const search::FigureSpec& figure, const SweepCurve& cur
 namespace {
 
 bool has_size(std::int64_t difference) {
-  return difference != SweepSummary::kNever && difference != SweepSummary::kCameToBe;
+  return difference != SweepSummary::kNever && difference != SweepSummary::kFromNever;
 }
 
 std::string difference_words(const search::FigureSpec& figure, std::int64_t value) {
   if (value == SweepSummary::kNever) return tr("never happened, instead of in time");
-  if (value == SweepSummary::kCameToBe) return tr("happened, instead of never");
+  if (value == SweepSummary::kFromNever) return tr("happened, instead of never");
   return (value > 0 ? "+" : "") + figure_text(figure, value);
 }
 

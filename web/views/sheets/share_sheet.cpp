@@ -146,9 +146,10 @@ void draw_share(const PanelContext& context, const SharedRun& shared, std::span<
   copy_box(context, shared, {"share.embed", tr("Embed code"), tr("Copy code")}, shared.embed);
   heading(context.ui, tr("How it is checked"));
   paragraph(context.ui, context.fonts().regular12, context.colours().muted,
-            trf("Opening the link replays the run up to {} and compares its hash with {}. Of its {} characters, those "
+            trf("Opening the link replays the run up to {} and compares the hash of its records with {}. Of its {} "
+                "characters, those "
                 "after the # hold the run, and browsers never send them to a server.",
-                format_moment(shared.reached), format_hash(shared.hash), format_count(shared.link.size())));
+                format_moment(shared.reached), format_hash(shared.records_hash), format_count(shared.link.size())));
   end_sheet();
 }
 

@@ -223,7 +223,7 @@ TEST_CASE("each run that can be laid beside this one can take its place, with a 
     const auto& [link, scenario] = std::get<OpenedLink>(opened);
     ScenarioRun run(scenario, link.commands, link.reached);
     while (!run.advance(100'000)) {}
-    CHECK(run.world().hash() == link.hash);
+    CHECK(run.world().records_hash() == link.records_hash);
 
     CHECK(desk.has_widget("future.before"));
     desk.click("beside.go_over");

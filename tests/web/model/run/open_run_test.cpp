@@ -93,7 +93,7 @@ TEST_CASE("the link of a run is replayed to the very same run, at the moment tha
 TEST_CASE("a link that promises another run is found out at its end, and one that is left early is not compared") {
   Reader author;
   Link link = crashed(author);
-  link.hash ^= 1;
+  link.records_hash ^= 1;
   Reader reader;
   reader.open(link);
   reader.arrive();

@@ -1,0 +1,113 @@
+#include "core/protocols/corrections.h"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <iterator>
+#include <variant>
+
+#include "core/base/label.h"
+
+namespace netsplit {
+namespace {
+
+bool has_several_cores(const WorldSpec& spec, std::span<const PlacedCommand>) {
+  return std::any_of(spec.hosts.begin(), spec.hosts.end(), [](const HostSpec& host) { return host.cores > 1; });
+}
+
+bool causes_duplicates(const Command& command) {
+  const AnyCommand& any = command;
+  if (const auto* degrade = std::get_if<command::Degrade>(&any)) return degrade->duplicate.ppb > 0;
+  if (const auto* tap = std::get_if<command::Tap>(&any)) return tap->replays.ppb > 0;
+  return std::holds_alternative<command::DuplicateMessage>(any);
+}
+
+bool can_duplicate_messages(const WorldSpec& spec, std::span<const PlacedCommand> commands) {
+  const auto by_rule = [](const LinkRule& rule) { return rule.profile.duplicate.ppb > 0; };
+  const auto by_command = [](const auto& entry) { return causes_duplicates(entry.command); };
+  return spec.network.fallback.duplicate.ppb > 0 ||
+         std::any_of(spec.network.rules.begin(), spec.network.rules.end(), by_rule) ||
+         std::any_of(spec.script.begin(), spec.script.end(), by_command) ||
+         std::any_of(commands.begin(), commands.end(), by_command);
+}
+
+constexpr auto kChangesRecords = Correction::Changes::records;
+constexpr auto kChangesVerdicts = Correction::Changes::verdicts;
+
+constexpr Correction kCorrections[] = {
+#include "core/protocols/corrections.def"
+};
+
+// tidy: allow family, because this is the history of the releases, which a new family does not add to
+constexpr std::string_view kRolesOfFirstRelease =
+    "abd autoscaler cdn chain chunks crdt dns dynamo kv load_balancer lock multi_leader payment primary queue raft "
+    "service shard snapshot third_party time two_phase";
+
+/// State hashes of the first release, at the end of those built-in scenarios whose runs version 2 of the rules changed.
+constexpr std::uint64_t kCorrectedRuns[] = {
+    0xdf433a188bb5029f,  // cdn/stampede
+    0xa41bf7d54988dc84,  // fallacies/all_eight
+    0x203b071e272802d7,  // fallacies/all_eight_cured
+    0xc4aee77b93cb8e98,  // fallacies/machine_quota
+    0x16c66ffcca9241d3,  // fallacies/machine_quota_cured
+    0x4d34de1b828ef4f5,  // fallacies/topology_cured
+    0x5f15b8bfc6001dfa,  // services/in_step
+    0x81c0a2f59a16934f,  // services/one_to_many
+    0x07d366677d02321f,  // services/tail_hedged
+    0x81230175fcca017c,  // services/tail_tied
+    0xb92fe4be1fad5f8b,  // services/too_late
+    0x57f5bf9313b98e2e,  // services/too_late_cured
+    0xe5df06ea1db6ac3a,  // sharding/moving_at_noon
+    0x1f9eed5fbb2cfd40,  // sharding/resharding_day
+    0xc98c5123b6165ef9,  // sharding/resharding_day_cured
+    0x76eedafd6829efc0,  // sharding/stale_router
+    0xd15c590ab2115c07,  // sharding/stale_router_cured
+};
+
+/// `roles` is written like Correction::roles.
+bool role_is_among(std::string_view role, std::string_view roles) {
+  for (std::size_t begin = 0; begin < roles.size();) {
+    const std::size_t end = std::min(roles.find(' ', begin), roles.size());
+    const std::string_view name = roles.substr(begin, end - begin);
+    if (role == name || role.substr(0, role.find('.')) == name) return true;
+    begin = end + 1;
+  }
+  return false;
+}
+
+/// For a run that states no version. A role that the first release lacked rules out version 1.
+std::uint32_t oldest_possible_rules(const WorldSpec& spec) {
+  const auto is_old = [](const HostSpec& host) { return role_is_among(host.role_name, kRolesOfFirstRelease); };
+  return std::all_of(spec.hosts.begin(), spec.hosts.end(), is_old) ? 1 : 2;
+}
+
+}  // namespace
+
+std::span<const Correction> corrections() { return kCorrections; }
+
+Corrections corrections_since(StatedRules rules, const WorldSpec& spec, std::span<const PlacedCommand> commands) {
+  const std::uint32_t version = rules ? *rules : oldest_possible_rules(spec);
+  Corrections found;
+  for (const Correction& correction : kCorrections) {
+    const auto has_role = [&](const HostSpec& host) { return role_is_among(host.role_name, correction.roles); };
+    if (correction.since > version &&
+        (correction.roles.empty() || std::any_of(spec.hosts.begin(), spec.hosts.end(), has_role)) &&
+        (!correction.applies || correction.applies(spec, commands)))
+      found.push_back(&correction);
+  }
+  return found;
+}
+
+bool is_corrected_run(std::uint64_t state_hash) {
+  return std::find(std::begin(kCorrectedRuns), std::end(kCorrectedRuns), state_hash) != std::end(kCorrectedRuns);
+}
+
+std::string corrections_text(const Corrections& listed, std::string_view (*translate)(std::string_view)) {
+  std::string text;
+  for (const Correction* correction : listed)
+    text += fmt::format("{}({}) {}", text.empty() ? "" : "; ", correction->number,
+                        translate ? translate(correction->rule) : correction->rule);
+  return text;
+}
+
+}  // namespace netsplit
