@@ -66,7 +66,7 @@ struct Response {
   Ref object;             ///< as it is stored; empty when it is gone
   Revision revision = 0;  ///< of its change; 0: nothing has changed
   std::string message;    ///< of a refusal, in the API server's words
-  std::uint64_t life = 0;
+  std::uint64_t incarnation = 0;
   void describe(Describer& d) const;
   std::uint32_t wire_bytes() const { return 100 + (object ? bytes_of(*object) : 0); }
   bool operator==(const Response&) const = default;
@@ -128,7 +128,7 @@ struct WatchEvents {
   End end = End::none;
   Revision revision = 0;  ///< with these, the watcher has all up to here
   std::vector<Change> changes;
-  std::uint64_t life = 0;
+  std::uint64_t incarnation = 0;
   void describe(Describer& d) const;
   std::uint32_t wire_bytes() const;
   bool operator==(const WatchEvents&) const = default;

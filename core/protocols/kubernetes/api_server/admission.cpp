@@ -9,11 +9,11 @@
 namespace netsplit::kubernetes {
 namespace {
 
-bool forbid(const Object& object, const std::string& why, Deciding& d) {
+bool forbid(const Object& object, const std::string& why, DecisionContext& d) {
   return d.refuse(Status::forbidden, qualified(object.key) + " is forbidden: " + why);
 }
 
-std::optional<PriorityClassSpec> priority_class_named(const std::string& name, Deciding& d) {
+std::optional<PriorityClassSpec> priority_class_named(const std::string& name, DecisionContext& d) {
   if (name == "system-cluster-critical") return PriorityClassSpec{2'000'000'000};
   if (name == "system-node-critical") return PriorityClassSpec{2'000'001'000};
   if (!name.empty()) {
@@ -55,7 +55,7 @@ std::string unspecified_in(const PodSpec& spec, const Quota& limited) {
 }
 
 /// Admission goes by a quota's status, so a new limit holds only once the controller has counted for it.
-bool charge_quota(const Object& pod, const Object& quota, Deciding& d) {
+bool charge_quota(const Object& pod, const Object& quota, DecisionContext& d) {
   Quota used = quota.status.as<Quota>();
   Quota limited = quota.spec.as<Quota>();
   std::erase_if(limited.amounts, [&](const auto& amount) { return !used.amounts.contains(amount.first); });
@@ -97,7 +97,7 @@ Quota quota_usage(const PodSpec& spec) {
            {"limits.memory", limits.memory}}};
 }
 
-bool complete_pod(Object& pod, Deciding& d) {
+bool complete_pod(Object& pod, DecisionContext& d) {
   PodSpec spec = pod_spec(pod);
   const auto priority = priority_class_named(spec.priority_class, d);
   if (!priority) return forbid(pod, "no PriorityClass with name " + spec.priority_class + " was found", d);
@@ -114,7 +114,7 @@ bool complete_pod(Object& pod, Deciding& d) {
   return true;
 }
 
-bool admit(Object& object, Deciding& d) {
+bool admit(Object& object, DecisionContext& d) {
   if (d.cache.find({Kind::name_space, {}, object.key.space})->is_terminating())
     return forbid(
         object, "unable to create new content in namespace " + object.key.space + " because it is being terminated", d);

@@ -2,6 +2,7 @@
 
 #include "core/protocols/kubernetes/client/client.h"
 #include "core/protocols/kubernetes/mutations.h"
+#include "core/protocols/kubernetes/client/incarnation.h"
 
 namespace netsplit::kubernetes {
 namespace {
@@ -35,7 +36,7 @@ void ApiServer::Config::options(Options& o) {
 
 void ApiServer::start(Outbox& out) {
   cache.indexed = true;
-  last_id = watchers.life = fresh_life(out);
+  last_id = watchers.incarnation = new_incarnation_id(out);
   etcd.open(config.etcd, out);
   reflector.filter.kinds = kAllKinds;
   reflector.start(etcd, out);
@@ -51,7 +52,7 @@ bool ApiServer::receive(NodeId from, const Value& message, Outbox& out) {
   if (message.as<Request>() || message.as<List>())
     on_request(from, message, out);
   else if (message.as<Watch>() || message.as<Ping>())
-    unread.push_back({cpu_free, from, message});
+    queued_watches.push_back({cpu_free, from, message});
   else
     known = match(
                 message,
@@ -71,14 +72,14 @@ bool ApiServer::receive(NodeId from, const Value& message, Outbox& out) {
 }
 
 void ApiServer::timeout(Timer timer, Outbox& out) {
-  if (!reflector.timeout(timer, etcd, out)) alarm.rang();
+  if (!reflector.timeout(timer, etcd, out)) deadline_timer.fired();
   settle(out);
 }
 
 void ApiServer::settle(Outbox& out) {
   const bool skips = config.registry.mutation == RegistryConfig::Mutation::skip_compacted;
-  for (; !unread.empty() && unread.front().due <= out.elapsed(); unread.pop_front())
-    watchers.receive(unread.front().client, unread.front().message, skips, out);
+  for (; !queued_watches.empty() && queued_watches.front().due <= out.elapsed(); queued_watches.pop_front())
+    watchers.receive(queued_watches.front().client, queued_watches.front().message, skips, out);
   reflector.follow(etcd, 0, out);
   take_updates(out);
   while (!catching_up.empty() && catching_up.begin()->first <= cache.revision)
@@ -94,9 +95,9 @@ void ApiServer::settle(Outbox& out) {
         more = true;
       }
   }
-  if (!deadlines.empty()) alarm.set(deadlines.begin()->first, {kRequestDue}, out);
-  if (!unread.empty()) alarm.set(unread.front().due, {kRequestDue}, out);
-  if (!lagging.empty()) alarm.set(std::max(lagging.front().first, stalled_until), {kRequestDue}, out);
+  if (!deadlines.empty()) deadline_timer.set(deadlines.begin()->first, {kRequestDue}, out);
+  if (!queued_watches.empty()) deadline_timer.set(queued_watches.front().due, {kRequestDue}, out);
+  if (!lagging.empty()) deadline_timer.set(std::max(lagging.front().first, stalled_until), {kRequestDue}, out);
 }
 
 void ApiServer::take_updates(Outbox& out) {

@@ -10,6 +10,7 @@
 #include "core/protocols/kubernetes/api_server/registry.h"
 #include "core/protocols/kubernetes/client/reflector.h"
 #include "core/protocols/kubernetes/objects/policies.h"
+#include "core/protocols/parts/deadlines.h"
 
 // The only one who talks to etcd. Lists and watches are served from its watch cache, which may lag; gets and writes never are.
 // A request waits for a seat, for the CPU, for each webhook, and for its transaction, in this order.
@@ -56,7 +57,7 @@ struct ApiServer {
     std::uint64_t call = 0;                                   ///< the id of its transaction
     NodeId member = kNobody;                                  ///< of etcd, that was asked
     Decision decision;
-    Objects fresher;
+    Objects read_from_etcd;
     Revision revision = 0;  ///< that a list waits for
     bool operator==(const Job&) const = default;
   };
@@ -69,11 +70,11 @@ struct ApiServer {
   };
 
   /// A Watch or a Ping. It needs no seat, but a server that is busy gets to it late.
-  struct Unread {
+  struct QueuedWatch {
     Time due{};
     NodeId client = kNobody;
     Value message;
-    bool operator==(const Unread&) const = default;
+    bool operator==(const QueuedWatch&) const = default;
   };
 
   Config config;
@@ -95,8 +96,8 @@ struct ApiServer {
   std::map<std::pair<NodeId, std::uint64_t>, KnownRequests> known_requests;  ///< by client and its life
   std::deque<Stanza> pod_specs;  ///< the latest that differ, for new pods to share
   Time cpu_free{};
-  std::deque<Unread> unread;
-  Alarm alarm;
+  std::deque<QueuedWatch> queued_watches;
+  DeadlineTimer deadline_timer;
   std::int64_t requests = 0;
   std::int64_t conflicts = 0;
   std::int64_t rejected = 0;

@@ -14,11 +14,11 @@ Txn::Op* op_on(Txn& txn, const Key& key) {
   return at == txn.ops.end() ? nullptr : &*at;
 }
 
-bool refuse_conflict(const Key& key, std::string_view why, Deciding& d) {
+bool refuse_conflict(const Key& key, std::string_view why, DecisionContext& d) {
   return d.refuse(Status::conflict, "Operation cannot be fulfilled on " + qualified(key) + ": " + std::string(why));
 }
 
-bool preconditions_hold(const Object& wanted, const Object& stored, Deciding& d) {
+bool preconditions_hold(const Object& wanted, const Object& stored, DecisionContext& d) {
   if (wanted.uid != 0 && wanted.uid != stored.uid)
     return refuse_conflict(wanted.key, "the object might have been deleted and then recreated", d);
   if (wanted.revision == 0 || wanted.revision == stored.revision ||
@@ -28,7 +28,7 @@ bool preconditions_hold(const Object& wanted, const Object& stored, Deciding& d)
       wanted.key, "the object has been modified; please apply your changes to the latest version and try again", d);
 }
 
-void create_object(Object object, Deciding& d) {
+void create_object(Object object, DecisionContext& d) {
   object.uid = object.revision = 0;
   object.generation = 1;
   object.created = d.now;
@@ -46,7 +46,7 @@ std::string_view immutable_field(const Object& stored, const Object& next) {
   return stored.key.kind == Kind::job && workload_spec(stored).pod != workload_spec(next).pod ? "spec.template" : "";
 }
 
-void store_changed(const Object& stored, Object next, Deciding& d) {
+void store_changed(const Object& stored, Object next, DecisionContext& d) {
   if (const std::string_view field = immutable_field(stored, next); !field.empty()) {
     d.refuse(Status::invalid, std::string(names_of(next.key.kind).kind) + " \"" + next.key.name +
                                   "\" is invalid: " + std::string(field) + ": Invalid value: field is immutable");
@@ -59,7 +59,7 @@ void store_changed(const Object& stored, Object next, Deciding& d) {
     d.put(std::move(next));
 }
 
-void update_object(Verb verb, const Object& wanted, const Object& stored, Deciding& d) {
+void update_object(Verb verb, const Object& wanted, const Object& stored, DecisionContext& d) {
   Object next = stored;
   if (verb == Verb::update_status) next.status = wanted.status;
   if (verb != Verb::update_status && wanted.replicas != Object::kUnsaid && is_scalable(next.key.kind))
@@ -83,7 +83,7 @@ void update_object(Verb verb, const Object& wanted, const Object& stored, Decidi
 }
 
 /// Client-side apply removes a field that the last apply had and this one lacks. The server then gives it its default.
-void apply_object(Object wanted, const Ref& stored, Deciding& d) {
+void apply_object(Object wanted, const Ref& stored, DecisionContext& d) {
   if (is_scalable(wanted.key.kind)) {
     WorkloadSpec spec = workload_spec(wanted);
     spec.applied_replicas = wanted.replicas != Object::kUnsaid;
@@ -97,7 +97,7 @@ void apply_object(Object wanted, const Ref& stored, Deciding& d) {
 }
 
 /// A pod on a node stays until its kubelet says that it has stopped. A later deletion can only shorten its grace period.
-void remove_object(const Request& request, const Object& stored, Deciding& d) {
+void remove_object(const Request& request, const Object& stored, DecisionContext& d) {
   Object next = stored;
   if (stored.key.kind == Kind::pod) {
     const bool runs = !stored.node.empty() && !is_finished(stored);
@@ -119,7 +119,7 @@ void remove_object(const Request& request, const Object& stored, Deciding& d) {
   store_changed(stored, std::move(next), d);
 }
 
-void bind_pod(const std::string& node, const Object& stored, Deciding& d) {
+void bind_pod(const std::string& node, const Object& stored, DecisionContext& d) {
   const std::string& name = stored.key.name;
   if (stored.is_terminating() || !stored.node.empty()) {
     d.refuse(Status::conflict, "Operation cannot be fulfilled on pods/binding \"" + name + "\": pod " + name +
@@ -134,7 +134,7 @@ void bind_pod(const std::string& node, const Object& stored, Deciding& d) {
 }
 
 /// The rules of the eviction subresource (pkg/registry/core/pod/storage/eviction.go).
-bool budget_allows(const Object& pod, Deciding& d) {
+bool budget_allows(const Object& pod, DecisionContext& d) {
   if (!is_active(pod) || pod_status(pod).phase == PodStatus::Phase::pending) return true;
   Ref budget;
   for (const auto& [key, cached] : d.cache.all(Kind::disruption_budget, pod.key.space)) {
@@ -163,35 +163,35 @@ bool budget_allows(const Object& pod, Deciding& d) {
 
 }  // namespace
 
-Ref Deciding::read(const Key& key) {
-  const auto at = fresher.find(key);
-  Ref object = at == fresher.end() ? cache.find(key) : at->second;
+Ref DecisionContext::read(const Key& key) {
+  const auto at = read_from_etcd.find(key);
+  Ref object = at == read_from_etcd.end() ? cache.find(key) : at->second;
   if (!op_on(decision.txn, key)) decision.txn.ops.push_back({key, object->revision});
   return object;
 }
 
-void Deciding::put(Object object) {
+void DecisionContext::put(Object object) {
   Txn::Op* op = op_on(decision.txn, object.key);
   assert(op);
   op->action = Txn::Op::Action::put;
   op->object = Ref(std::move(object));
 }
 
-void Deciding::erase(const Key& key) {
+void DecisionContext::erase(const Key& key) {
   Txn::Op* op = op_on(decision.txn, key);
   assert(op);
   op->action = Txn::Op::Action::erase;
 }
 
-bool Deciding::refuse(Status status, std::string message) {
+bool DecisionContext::refuse(Status status, std::string message) {
   decision.status = status;
   decision.message = std::move(message);
   for (Txn::Op& op : decision.txn.ops) op = {op.key, op.expected};
   return false;
 }
 
-Decision decide(const Request& request, Deciding deciding) {
-  Deciding& d = deciding;
+Decision decide(const Request& request, DecisionContext context) {
+  DecisionContext& d = context;
   const Object& wanted = *request.object;
   const Ref stored = d.read(wanted.key);
   d.decision.txn.purpose = {request.verb, wanted.revision, request.as_of};

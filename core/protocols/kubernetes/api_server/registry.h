@@ -24,10 +24,10 @@ struct Decision {
 };
 
 /// The making of one.
-struct Deciding {
+struct DecisionContext {
   const RegistryConfig& config;
   const Cache& cache;
-  const Objects& fresher;  ///< what the last attempt has found; an empty one is gone
+  const Objects& read_from_etcd;  ///< what the last attempt has found; an empty one is gone
   Time now;                ///< by the wall clock
   Decision decision;
 
@@ -40,12 +40,12 @@ struct Deciding {
   bool refuse(Status status, std::string message);
 };
 
-Decision decide(const Request& request, Deciding deciding);
+Decision decide(const Request& request, DecisionContext context);
 
 /// Completes a new object, and charges quotas for it. False when it is refused.
-bool admit(Object& object, Deciding& d);
+bool admit(Object& object, DecisionContext& d);
 /// What a pod gets from its priority class and from the server's defaults. False when it is refused.
-bool complete_pod(Object& pod, Deciding& d);
+bool complete_pod(Object& pod, DecisionContext& d);
 
 /// `deployments.apps "web"`, as messages name an object.
 std::string qualified(const Key& key);

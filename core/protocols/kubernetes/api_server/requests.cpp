@@ -140,9 +140,9 @@ void ApiServer::await_webhooks(std::uint64_t id, Outbox& out) {
 void ApiServer::store(std::uint64_t id, Outbox& out) {
   Job& job = jobs.at(id);
   // After a conflict etcd's word counts, even if the cache is further on: etcd may have lost its history.
-  if (job.stage == Job::Stage::blocked) job.fresher.clear();
+  if (job.stage == Job::Stage::blocked) job.read_from_etcd.clear();
   if (const auto* request = job.request.as<Request>())
-    job.decision = decide(*request, {config.registry, cache, job.fresher, out.now()});
+    job.decision = decide(*request, {config.registry, cache, job.read_from_etcd, out.now()});
   // Of many writes to one key, such as a quota, all but one would fail in each round.
   for (const Txn::Op& op : job.decision.txn.ops)
     if (const auto at = writing.find(op.key); is_write(op) && at != writing.end()) {
@@ -182,7 +182,7 @@ void ApiServer::on_stored(std::uint64_t id, const TxnResult& result, Outbox& out
   if (job.request.as<List>()) return serve_list(id, out);
   const std::vector<Txn::Op>& ops = job.decision.txn.ops;
   if (result.status == Status::conflict) {
-    for (std::size_t i = 0; i < ops.size(); ++i) job.fresher.insert_or_assign(ops[i].key, result.objects[i]);
+    for (std::size_t i = 0; i < ops.size(); ++i) job.read_from_etcd.insert_or_assign(ops[i].key, result.objects[i]);
     return store(id, out);
   }
   if (job.decision.status == Status::conflict) ++conflicts;
@@ -231,7 +231,7 @@ void ApiServer::on_deadline(std::uint64_t id, Outbox& out) {
 }
 
 void ApiServer::finish(std::uint64_t id, Response response, Outbox& out) {
-  response.life = watchers.life;
+  response.incarnation = watchers.incarnation;
   const Job& job = jobs.at(id);
   if (const auto* r = job.request.as<Request>(); r && r->verb == Verb::remove && r->object->key.kind == Kind::pod)
     pod_deletions.add((out.elapsed() - (job.ends - config.request_timeout)).count());

@@ -8,7 +8,7 @@ namespace {
 constexpr Duration kLongestWatch = 10min;  // Its client has asked for a new one by then, or is gone.
 constexpr Label kWatchExpired{"watch too old"};
 
-bool goes_by_node(const Filter& filter, Kind kind) {
+bool is_filtered_by_node(const Filter& filter, Kind kind) {
   return !filter.node.empty() && (kind == Kind::pod || kind == Kind::node);
 }
 
@@ -24,7 +24,7 @@ void offer_change(Watchers::Stream& stream, const Change& change) {
 void Watchers::reset(Revision at, Outbox& out) {
   for (const auto& [who, stream] : streams)
     out.send(who.first, WatchEvents{.id = stream.watch.id, .end = WatchEvents::End::closed});
-  *this = {.life = life, .compacted = at, .revision = at, .expired = expired};
+  *this = {.incarnation = incarnation, .compacted = at, .revision = at, .expired = expired};
 }
 
 void Watchers::publish(const Change& change, Time now) {
@@ -82,7 +82,7 @@ void Watchers::open(NodeId from, const Watch& watch, bool skip_compacted, Outbox
   }
   Stream& stream = streams[who] = {watch, out.elapsed()};
   for (std::size_t i = 0; i < kKinds; ++i)
-    if (const auto kind = static_cast<Kind>(i); (watch.filter.kinds & bit(kind)) && !goes_by_node(watch.filter, kind))
+    if (const auto kind = static_cast<Kind>(i); (watch.filter.kinds & bit(kind)) && !is_filtered_by_node(watch.filter, kind))
       by_kind.emplace(kind, who);
   if (!watch.filter.node.empty()) by_node.emplace(watch.filter.node, who);
   const auto known = [&](const Past& past) { return past.change.revision <= watch.after; };
@@ -97,18 +97,18 @@ void Watchers::close(Who who) {
   streams.erase(who);
 }
 
-bool tells_news(const std::vector<Change>& changes) {
+bool changes_non_lease(const std::vector<Change>& changes) {
   return std::any_of(changes.begin(), changes.end(),
                      [](const Change& c) { return c.object().key.kind != Kind::lease; });
 }
 
 void Watchers::send(Who who, Stream& stream, Outbox& out) {
-  if (tells_news(stream.unsent)) contacts.value[who.first].told = out.elapsed();
+  if (changes_non_lease(stream.unsent)) contacts.value[who.first].told = out.elapsed();
   out.send(who.first, WatchEvents{.id = stream.watch.id,
                                   .number = stream.sent++,
                                   .revision = std::max(revision, stream.watch.after),
                                   .changes = std::exchange(stream.unsent, {}),
-                                  .life = life});
+                                  .incarnation = incarnation});
 }
 
 Listed list_of(const Cache& cache, const List& list) {

@@ -28,12 +28,12 @@ struct Watchers {
   };
 
   /// When a client was last told news, and when it last wrote some.
-  struct LastNews {
+  struct LastActivity {
     Time told = kForever;
     Time wrote = kForever;
   };
 
-  std::uint64_t life = 0;
+  std::uint64_t incarnation = 0;
   Revision compacted = 0;  ///< the history has all changes after this one
   Revision revision = 0;
   AppendLog<Past> history;
@@ -42,7 +42,7 @@ struct Watchers {
   std::set<std::pair<std::string, Who>> by_node;  ///< those whose filter names one, for its pods and itself
   std::vector<Who> due;                           ///< have something unsent
   std::int64_t expired = 0;                       ///< watches that were answered with 410
-  Derived<std::map<NodeId, LastNews>> contacts;   ///< only the stage reads them
+  Derived<std::map<NodeId, LastActivity>> contacts;   ///< only the stage reads them
 
   /// The history begins anew at this revision, and all watches end.
   void reset(Revision at, Outbox& out);
@@ -61,7 +61,7 @@ struct Watchers {
 };
 
 /// They are not all about leases.
-bool tells_news(const std::vector<Change>& changes);
+bool changes_non_lease(const std::vector<Change>& changes);
 
 /// The answer to a list.
 Listed list_of(const Cache& cache, const List& list);

@@ -2,6 +2,8 @@
 
 #include <cassert>
 
+#include "core/protocols/kubernetes/client/incarnation.h"
+
 namespace netsplit::kubernetes {
 namespace {
 
@@ -13,7 +15,7 @@ void Client::start(const ConnectionConfig& config, User user, std::uint8_t lane,
   connection.open(config, out);
   reflector.user = user;
   reflector.lane = lane;
-  last_id = fresh_life(out);
+  last_id = new_incarnation_id(out);
 }
 
 void Client::watch(Filter filter, Outbox& out) {
@@ -29,7 +31,7 @@ std::uint64_t Client::send(Request request, Outbox& out) {
   const Pending& sent =
       pending[last_id] = {Value::of(std::move(request)), connection.server, out.elapsed() + connection.config.timeout};
   out.send(sent.server, sent.request);
-  alarm.set(sent.deadline, {kRequestTimeout, reflector.lane}, out);
+  deadline_timer.set(sent.deadline, {kRequestTimeout, reflector.lane}, out);
   return last_id;
 }
 
@@ -48,19 +50,19 @@ bool Client::receive(const Value& message, Outbox& out) {
   connection.heard = out.elapsed();
   // A load balancer takes out a server that has no store.
   if (response->status >= Status::unavailable) connection.failed(server, false, out);
-  reflector.follow(connection, response->life, out);
+  reflector.follow(connection, response->incarnation, out);
   return true;
 }
 
 bool Client::timeout(Timer timer, Outbox& out) {
   if (!timer.is(kRequestTimeout) || timer.key != reflector.lane) return reflector.timeout(timer, connection, out);
-  alarm.rang();
+  deadline_timer.fired();
   for (auto at = pending.begin(); at != pending.end() && at->second.deadline <= out.elapsed(); at = pending.erase(at)) {
     answers.push_back({*at->second.request.as<Request>(),
                        {.id = at->first, .status = Status::timeout, .message = "context deadline exceeded"}});
     connection.failed(at->second.server, true, out);
   }
-  if (!pending.empty()) alarm.set(pending.begin()->second.deadline, timer, out);
+  if (!pending.empty()) deadline_timer.set(pending.begin()->second.deadline, timer, out);
   reflector.follow(connection, 0, out);
   return true;
 }

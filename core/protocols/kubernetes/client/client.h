@@ -3,6 +3,7 @@
 #include <vector>
 
 #include "core/protocols/kubernetes/client/reflector.h"
+#include "core/protocols/parts/deadlines.h"
 
 namespace netsplit::kubernetes {
 
@@ -27,7 +28,7 @@ struct Client {
   Cache cache;
   std::uint64_t last_id = 0;
   std::map<std::uint64_t, Pending> pending;  ///< by id, which is the order of their deadlines
-  Alarm alarm;
+  DeadlineTimer deadline_timer;
   std::vector<Change> changes;  ///< of the cache, which has them all already
   std::vector<Answer> answers;
 

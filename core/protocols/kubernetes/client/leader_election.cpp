@@ -1,5 +1,7 @@
 #include "core/protocols/kubernetes/client/leader_election.h"
 
+#include "core/protocols/kubernetes/client/incarnation.h"
+
 namespace netsplit::kubernetes {
 namespace {
 
@@ -31,15 +33,15 @@ std::optional<ConfigProblem> ElectionConfig::problem() const {
 }
 
 void LeaderElection::start(const ElectionConfig& c, std::string lease, Client& client, Outbox& out) {
-  *this = {.config = c, .name = std::move(lease), .life = fresh_life(out)};
+  *this = {.config = c, .name = std::move(lease), .incarnation = new_incarnation_id(out)};
   ask(Verb::get, client, out);
 }
 
 void LeaderElection::ask(Verb verb, Client& client, Outbox& out) {
   Object lease = verb == Verb::update ? *observed : Object{.key = {Kind::lease, std::string(kSystemSpace), name}};
   const LeaseSpec& last = observed->spec.as<LeaseSpec>();
-  const std::int64_t transitions = last.transitions + (observed && last.life != life ? 1 : 0);
-  lease.spec = Stanza::of(LeaseSpec{out.self(), life, config.lease_duration, out.now(), transitions});
+  const std::int64_t transitions = last.transitions + (observed && last.incarnation != incarnation ? 1 : 0);
+  lease.spec = Stanza::of(LeaseSpec{out.self(), incarnation, config.lease_duration, out.now(), transitions});
   asking = client.send({.verb = verb, .object = Ref(std::move(lease)), .user = User::leader_election}, out);
 }
 
@@ -51,7 +53,7 @@ bool LeaderElection::on_answer(const Client::Answer& answer, Client& client, Out
   const LeaseSpec& lease = observed->spec.as<LeaseSpec>();
   if (answer.request.verb == Verb::get) {
     if (answer.response.status == Status::not_found) ask(Verb::create, client, out);
-    if (answer.ok() && (lease.life == life || out.elapsed() >= observed_at + lease.duration))
+    if (answer.ok() && (lease.incarnation == incarnation || out.elapsed() >= observed_at + lease.duration))
       ask(Verb::update, client, out);
   } else if (answer.ok()) {
     if (std::exchange(standing, Standing::leader) != Standing::leader) out.note(kAcquiredLease);
@@ -70,7 +72,7 @@ bool LeaderElection::timeout(Timer timer, Client& client, Outbox& out) {
     standing = Standing::lost;
     out.note(kLostLease);
   } else if (timer.is(kLeaseRetry) && asking == 0 && standing != Standing::lost) {
-    ask(leads() && observed->spec.as<LeaseSpec>().life == life ? Verb::update : Verb::get, client, out);
+    ask(leads() && observed->spec.as<LeaseSpec>().incarnation == incarnation ? Verb::update : Verb::get, client, out);
   }
   return true;
 }

@@ -23,7 +23,7 @@ struct LeaderElection {
   enum class Standing : std::uint8_t { candidate, leader, lost };
   ElectionConfig config;
   std::string name;  ///< of its lease in kube-system
-  std::uint64_t life = 0;
+  std::uint64_t incarnation = 0;
   Standing standing = Standing::candidate;  ///< lost: the process has to end, and its owner starts anew
   Ref observed;
   Time observed_at{};

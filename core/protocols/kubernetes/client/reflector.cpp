@@ -3,6 +3,9 @@
 #include <algorithm>
 #include <cassert>
 
+#include "core/protocols/kubernetes/client/backoff.h"
+#include "core/protocols/kubernetes/client/incarnation.h"
+
 namespace netsplit::kubernetes {
 namespace {
 
@@ -37,7 +40,7 @@ void Connection::failed(NodeId which, bool silent, const Outbox& out) {
 }
 
 void Reflector::start(Connection& connection, Outbox& out) {
-  id = fresh_life(out);
+  id = new_incarnation_id(out);
   ask(connection, out);
 }
 
@@ -58,13 +61,13 @@ void Reflector::enter(Phase next_phase, Duration lasts, Outbox& out) {
   phase = next_phase;
   deadline = out.elapsed() + lasts;
   if (phase == Phase::watching) deadline = std::min(deadline, watch_ends);
-  alarm.set(deadline, {kWatchTimer, lane}, out);
+  deadline_timer.set(deadline, {kWatchTimer, lane}, out);
 }
 
 void Reflector::back_off(Outbox& out) {
   if (out.elapsed() - failed_at > 2min) failures = 0;
   failed_at = out.elapsed();
-  const Duration wait = doubled(800ms, failures++, 30s);
+  const Duration wait = exponential_backoff(800ms, failures++, 30s);
   enter(Phase::backing_off, wait + Duration{out.pick(static_cast<std::uint64_t>(wait.count()))}, out);
 }
 
@@ -101,8 +104,8 @@ void Reflector::on_events(const Value& message, const Connection& connection, Ou
   for (; !early.empty() && early.begin()->first == next; early.erase(early.begin()), ++next) {
     const WatchEvents& first = *early.begin()->second.as<WatchEvents>();
     // A late copy of the watch may have reached the server's next process, which counts from 0 again.
-    if (next > 0 && first.life != server_life) return ask(connection, out);
-    server_life = first.life;
+    if (next > 0 && first.incarnation != server_incarnation) return ask(connection, out);
+    server_incarnation = first.incarnation;
     revision = first.revision;
     updates.push_back(early.begin()->second);
   }
@@ -114,10 +117,10 @@ void Reflector::on_events(const Value& message, const Connection& connection, Ou
 
 bool Reflector::timeout(Timer timer, Connection& connection, Outbox& out) {
   if (!timer.is(kWatchTimer) || timer.key != lane) return false;
-  alarm.rang();
+  deadline_timer.fired();
   if (phase == Phase::off) return true;
   if (out.elapsed() < deadline) {
-    alarm.set(deadline, timer, out);
+    deadline_timer.set(deadline, timer, out);
   } else if (phase == Phase::watching && out.elapsed() < watch_ends) {
     out.send(server, Ping{id, lane});
     enter(Phase::pinging, kPingTimeout, out);
@@ -130,8 +133,8 @@ bool Reflector::timeout(Timer timer, Connection& connection, Outbox& out) {
   return true;
 }
 
-void Reflector::follow(Connection& connection, std::uint64_t life, Outbox& out) {
-  const bool restarted = life != 0 && phase >= Phase::watching && life != server_life;
+void Reflector::follow(Connection& connection, std::uint64_t incarnation, Outbox& out) {
+  const bool restarted = incarnation != 0 && phase >= Phase::watching && incarnation != server_incarnation;
   if (phase > Phase::backing_off && (server != connection.server || restarted)) ask(connection, out);
 }
 

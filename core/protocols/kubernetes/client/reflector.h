@@ -3,8 +3,8 @@
 #include <vector>
 
 #include "core/base/options.h"
-#include "core/protocols/kubernetes/client/pacing.h"
 #include "core/protocols/kubernetes/messages.h"
+#include "core/protocols/parts/deadlines.h"
 
 // The asking end of a watch: list, then watch from there, and list again after 410 (client-go's reflector.go).
 // Simplified: one watch carries all kinds in the order of their revisions. There is no retransmission: a gap ends the watch.
@@ -41,7 +41,7 @@ struct Reflector {
   bool must_list = true;
   std::uint64_t id = 0;  ///< of the list or watch under way
   NodeId server = kNobody;
-  std::uint64_t server_life = 0;
+  std::uint64_t server_incarnation = 0;
   Revision revision = 0;
   std::uint64_t next = 0;                ///< the number of the events that it waits for
   std::map<std::uint64_t, Value> early;  ///< that have overtaken them
@@ -50,7 +50,7 @@ struct Reflector {
   std::int64_t failures = 0;
   Time failed_at{};
   std::int64_t lists = 0;
-  Alarm alarm;
+  DeadlineTimer deadline_timer;
   std::vector<Value> updates;  ///< each a Listed or a WatchEvents, in order: for its owner to take and `absorb`
 
   /// Goes by `filter`, `user` and `lane`.
@@ -59,7 +59,7 @@ struct Reflector {
   bool receive(const Value& message, Connection& connection, Outbox& out);
   bool timeout(Timer timer, Connection& connection, Outbox& out);
   /// Asks anew if the connection has moved, or its server has answered as another process than the one that was watched.
-  void follow(Connection& connection, std::uint64_t life, Outbox& out);
+  void follow(Connection& connection, std::uint64_t incarnation, Outbox& out);
   bool operator==(const Reflector&) const = default;
 
   // For reflector.cpp.

@@ -1,5 +1,7 @@
 #include "core/protocols/kubernetes/client/work_queue.h"
 
+#include "core/protocols/kubernetes/client/backoff.h"
+
 namespace netsplit::kubernetes {
 namespace {
 
@@ -25,7 +27,7 @@ std::optional<Key> WorkQueue::next(Context& c) {
   }
   std::erase_if(expected, [&](const auto& e) {
     const bool over = e.second.revision <= c.cache.revision || e.second.expires <= c.out.elapsed();
-    if (over && e.second.revision > c.cache.revision) doubted.push_back(e.first);
+    if (over && e.second.revision > c.cache.revision) c.out.emit(WriteUnconfirmed{std::string(c.source), e.first});
     if (over && dirty.contains(e.first)) ready.push_back(e.first);
     return over;
   });
@@ -55,7 +57,7 @@ void WorkQueue::advance(const Key& key, Context& c) {
   if (work.open > 0) return;
   const Time now = c.out.elapsed();
   if (work.failed) {
-    add_at(key, std::max(now + doubled(5ms, failures[key]++, 1000s), retries.next(10, 100)));
+    add_at(key, std::max(now + exponential_backoff(5ms, failures[key]++, 1000s), retries.next(10, 100)));
     retries.take(now, 10);
   } else {
     failures.erase(key);
@@ -80,7 +82,7 @@ bool WorkQueue::on_answer(const Client::Answer& answer, Context& c) {
   const Status status = answer.response.status;
   if (answer.request.verb != Verb::update_status &&
       (status >= Status::unavailable || status == Status::already_exists || status == Status::conflict))
-    doubted.push_back(done.key);
+    c.out.emit(WriteUnconfirmed{std::string(c.source), done.key});
   work.written = std::max(work.written, answer.response.revision);
   if (answer.ok() && !done.write.reason.empty()) c.record(done.key, false, done.write.reason, done.write.message);
   if (!answer.ok() && !moot && !done.write.failure.empty())

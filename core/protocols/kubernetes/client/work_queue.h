@@ -7,11 +7,24 @@
 
 #include "core/protocols/kubernetes/client/client.h"
 #include "core/protocols/kubernetes/controllers/controller.h"
+#include "core/protocols/parts/token_bucket.h"
 
 // A controller's work queue, its workers, and their client's rate limit (client-go's workqueue). A key is in it once, and one worker
 // at most has it. After a failure it comes again with a back-off.
 // Expectations, simplified: a key is not synced again until the cache has its last writes, or for five minutes.
 namespace netsplit::kubernetes {
+
+/// Emitted when a controller goes on with a key although it does not know whether one of its writes took effect.
+struct WriteUnconfirmed {
+  static constexpr std::string_view kName = "write unconfirmed";
+  std::string controller;
+  Key key;
+  void describe(Describer& d) const {
+    d.text("controller", controller);
+    d.text("object", key.text());
+  }
+  bool operator==(const WriteUnconfirmed&) const = default;
+};
 
 struct WorkQueue {
   static constexpr std::size_t kWorkers = 5;
@@ -43,14 +56,12 @@ struct WorkQueue {
   std::map<Key, Time> delayed;
   std::set<std::pair<Time, Key>> delays;
   std::map<Key, std::int64_t> failures;
-  RateLimit retries;
-  RateLimit limit;
+  TokenBucket retries;
+  TokenBucket limit;
   std::deque<Keyed> unsent;
   std::map<std::uint64_t, Keyed> sent;
   std::int64_t syncs = 0;
   std::int64_t writes = 0;
-  /// Those that it has gone on with in the latest event, without knowing what became of a write. Only watchers of claims read it.
-  std::vector<Key> doubted;
 
   void add(const Key& key);
   /// The earlier of two moments counts.

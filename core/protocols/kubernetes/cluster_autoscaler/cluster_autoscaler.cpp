@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <array>
 
+#include "core/protocols/kubernetes/client/backoff.h"
+
 namespace netsplit::kubernetes {
 namespace {
 
@@ -23,12 +25,12 @@ bool bears_taint(const Object& node, std::string_view key) {
 }
 
 /// Without those that should have stopped long ago, as on a dead node (IsPodLongTerminating).
-std::vector<Uid> pods_to_drain(const scheduling::Site& site, Time now) {
+std::vector<Uid> pods_to_drain(const scheduling::NodeInfo& info, Time now) {
   std::vector<Uid> pods;
-  for (const scheduling::Tenant& tenant : site.tenants) {
-    const Object& pod = *tenant.pod;
+  for (const scheduling::PodInfo& pod_info : info.pod_infos) {
+    const Object& pod = *pod_info.pod;
     if (!pod.is_terminating() || now <= pod.deletion + pod_spec(pod).termination_grace + kTerminationHeadroom)
-      pods.push_back(tenant.uid);
+      pods.push_back(pod_info.uid);
   }
   return pods;
 }
@@ -89,12 +91,12 @@ void ClusterAutoscaler::timeout(Timer timer, Outbox& out) {
     if (client.reflector.phase >= Reflector::Phase::watching) scan(out);
     out.arm(timer, config.scan_interval);
   } else {
-    alarm.rang();
+    deadline_timer.fired();
   }
   for (auto& [name, progress] : changing) {
     if (progress.stage != Stage::ordered) continue;
     if (out.elapsed() < progress.since + config.provision_time) {
-      alarm.set(progress.since + config.provision_time, {kMachinesArrive}, out);
+      deadline_timer.set(progress.since + config.provision_time, {kMachinesArrive}, out);
     } else {
       progress.stage = Stage::starting;
       out.create(progress.host);
@@ -108,7 +110,7 @@ void ClusterAutoscaler::take_changes() {
   for (const Change& change : std::exchange(client.changes, {})) {
     const Object& object = change.object();
     if (object.key.kind == Kind::pod && pod_spec(object).priority < config.expendable_below) continue;
-    fleet.value.notice(change);
+    node_index.value.notice(change);
     if (object.key.kind != Kind::pod) continue;
     if (change.after && object.node.empty() && pod_status(object).reason == "Unschedulable")
       unschedulable.try_emplace(object.key);
@@ -136,7 +138,7 @@ bool ClusterAutoscaler::advance(const std::string& name, Progress& progress, Out
     }
     if (out.elapsed() - progress.since < config.max_provision_time) return true;
     Failures& failures = backoff[progress.group];
-    if (failures.until <= out.elapsed()) failures.until = out.elapsed() + doubled(5min, failures.count++, 30min);
+    if (failures.until <= out.elapsed()) failures.until = out.elapsed() + exponential_backoff(5min, failures.count++, 30min);
     record(key, true, "ScaleUpTimedOut",
            "Nodes added to group " + config.groups[progress.group].name + " failed to register in time", out);
     progress.stage = Stage::removed;
@@ -150,27 +152,27 @@ bool ClusterAutoscaler::advance(const std::string& name, Progress& progress, Out
 
 bool ClusterAutoscaler::drain(const std::string& name, Progress& progress, Outbox& out) {
   const Key key{Kind::node, {}, name};
-  const scheduling::Site* site = fleet.value.find(name);
-  if (site && progress.stage == Stage::tainting && bears_taint(*site->node, kToBeDeletedTaint) &&
+  const scheduling::NodeInfo* info = node_index.value.find(name);
+  if (info && progress.stage == Stage::tainting && bears_taint(*info->node, kToBeDeletedTaint) &&
       out.elapsed() - progress.since >= kDelayAfterTaint)
-    progress = {Stage::draining, progress.host, progress.group, out.elapsed(), pods_to_drain(*site, out.now())};
+    progress = {Stage::draining, progress.host, progress.group, out.elapsed(), pods_to_drain(*info, out.now())};
   const Duration spent = out.elapsed() - progress.since;
   std::vector<Ref> staying;
   bool leaving = false;
   bool blocked = false;  // by a pod that came before the taint did, and that nobody would replace
-  if (site)
-    for (const scheduling::Tenant& tenant : site->tenants) {
-      if (!needs_eviction(*tenant.pod)) continue;
+  if (info)
+    for (const scheduling::PodInfo& pod_info : info->pod_infos) {
+      if (!needs_eviction(*pod_info.pod)) continue;
       // A replacement that tolerates the taint may come back to this node. It goes down with the machine.
       if (progress.stage == Stage::draining &&
-          !std::binary_search(progress.pods.begin(), progress.pods.end(), tenant.uid))
+          !std::binary_search(progress.pods.begin(), progress.pods.end(), pod_info.uid))
         continue;
-      leaving = leaving || tenant.pod->is_terminating();
-      if (tenant.pod->is_terminating()) continue;
-      staying.push_back(tenant.pod);
-      blocked = blocked || tenant.pod->owner.uid == 0;
+      leaving = leaving || pod_info.pod->is_terminating();
+      if (pod_info.pod->is_terminating()) continue;
+      staying.push_back(pod_info.pod);
+      blocked = blocked || pod_info.pod->owner.uid == 0;
     }
-  const bool tainting = site && progress.stage == Stage::tainting;
+  const bool tainting = info && progress.stage == Stage::tainting;
   if (blocked || ((tainting || !staying.empty()) && spent >= kMaxPodEvictionTime)) {
     record(key, true, "ScaleDownFailed", "failed to drain the node, aborting ScaleDown", out);
     no_scale_down_before = std::max(no_scale_down_before, out.elapsed() + config.delay_after_failure);
@@ -198,22 +200,22 @@ void ClusterAutoscaler::write_taints(Outbox& out) {
   for (const NodeGroup& group : config.groups)
     for (const NodeGroup::Member& member : *group.members) {
       const std::string& name = member.node->key.name;
-      const scheduling::Site* site = fleet.value.find(name);
-      if (!site) continue;
+      const scheduling::NodeInfo* info = node_index.value.find(name);
+      if (!info) continue;
       const auto progress = changing.find(name);
       const bool hard = progress != changing.end() && progress->second.stage >= Stage::tainting;
       const bool soft = unneeded.contains(name);
-      if (hard == bears_taint(*site->node, kToBeDeletedTaint) &&
-          (soft == bears_taint(*site->node, kDeletionCandidateTaint) || ++soft_writes > kSoftTaintsAtOnce))
+      if (hard == bears_taint(*info->node, kToBeDeletedTaint) &&
+          (soft == bears_taint(*info->node, kDeletionCandidateTaint) || ++soft_writes > kSoftTaintsAtOnce))
         continue;
-      NodeSpec spec = node_spec(*site->node);
+      NodeSpec spec = node_spec(*info->node);
       std::erase_if(spec.taints,
                     [](const Taint& t) { return t.key == kToBeDeletedTaint || t.key == kDeletionCandidateTaint; });
       if (hard || soft)
         spec.taints.push_back({std::string(hard ? kToBeDeletedTaint : kDeletionCandidateTaint),
                                std::to_string(out.now() / 1s),
                                hard ? Taint::Effect::no_schedule : Taint::Effect::prefer_no_schedule});
-      Object node = *site->node;
+      Object node = *info->node;
       node.spec = Stanza::of(std::move(spec));
       client.send({Verb::update, Ref(std::move(node))}, out);
     }
@@ -222,7 +224,7 @@ void ClusterAutoscaler::write_taints(Outbox& out) {
 std::int64_t ClusterAutoscaler::size_of(const NodeGroup& group) const {
   return std::count_if(group.members->begin(), group.members->end(), [&](const NodeGroup::Member& member) {
     const auto progress = changing.find(member.node->key.name);
-    return progress == changing.end() ? fleet.value.find(member.node->key.name) != nullptr
+    return progress == changing.end() ? node_index.value.find(member.node->key.name) != nullptr
                                       : progress->second.stage <= Stage::starting;
   });
 }

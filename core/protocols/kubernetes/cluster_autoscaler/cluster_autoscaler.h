@@ -8,6 +8,7 @@
 #include "core/protocols/kubernetes/client/client.h"
 #include "core/protocols/kubernetes/objects/events.h"
 #include "core/protocols/kubernetes/scheduler/cache.h"
+#include "core/protocols/parts/deadlines.h"
 
 // The Cluster Autoscaler (kubernetes/autoscaler's FAQ), and the cloud behind it. It orders machines for the pods that the scheduler
 // has given up on, and removes those whose pods fit elsewhere. It finds both out with the scheduler's filters, and goes by requests.
@@ -73,14 +74,14 @@ struct ClusterAutoscaler {
 
   Config config;
   Client client;
-  Derived<scheduling::Fleet> fleet;           ///< without expendable pods
+  Derived<scheduling::NodeIndex> node_index;           ///< without expendable pods
   std::map<Key, std::string> unschedulable;   ///< with what it has last said about each
   std::map<std::string, Progress> changing;   ///< by the name of the node, as are the next two
   std::map<std::string, Time> unneeded;       ///< since when
   std::map<std::string, Time> unremovable;    ///< until when it isn't looked at again
   std::map<std::uint32_t, Failures> backoff;  ///< by group
   Time no_scale_down_before{};
-  Alarm alarm;
+  DeadlineTimer deadline_timer;
   Events events;
   std::int64_t added = 0;
   std::int64_t removed = 0;

@@ -16,18 +16,18 @@ constexpr std::int64_t kNonEmptyCandidates = 30;
 constexpr std::int64_t kScaleDownParallelism = 10;
 constexpr Duration kUnremovableRecheck = 5min;
 
-bool is_ready_site(const scheduling::Site& site) { return node_status(*site.node).ready == NodeStatus::Ready::yes; }
+bool is_ready_node(const scheduling::NodeInfo& info) { return node_status(*info.node).ready == NodeStatus::Ready::yes; }
 
-bool has_pods_to_move(const scheduling::Site& site) {
-  return std::any_of(site.tenants.begin(), site.tenants.end(),
-                     [](const scheduling::Tenant& t) { return needs_eviction(*t.pod) && !t.pod->is_terminating(); });
+bool has_pods_to_move(const scheduling::NodeInfo& info) {
+  return std::any_of(info.pod_infos.begin(), info.pod_infos.end(),
+                     [](const scheduling::PodInfo& t) { return needs_eviction(*t.pod) && !t.pod->is_terminating(); });
 }
 
-bool is_underused(const scheduling::Site& site, Ratio threshold) {
+bool is_underused(const scheduling::NodeInfo& info, Ratio threshold) {
   const auto below = [&](std::int64_t part, std::int64_t whole) {
     return static_cast<Wide>(part) * Ratio::kOne < static_cast<Wide>(whole) * threshold.ppb;
   };
-  return below(site.requested.cpu, site.allocatable.cpu) && below(site.requested.memory, site.allocatable.memory);
+  return below(info.requested.cpu, info.allocatable.cpu) && below(info.requested.memory, info.allocatable.memory);
 }
 
 /// A pod keeps its node if nobody would replace it, or if its budget allows no eviction now.
@@ -56,10 +56,10 @@ void sort_largest_first(std::vector<Ref>& pods, const Resources& machine) {
 }
 
 /// `estimates`: one for each group; `barred`: how many groups were not asked, by reason.
-std::string why_no_scale_up(std::uint64_t likeness, const std::vector<scheduling::Estimate>& estimates,
+std::string why_no_scale_up(std::uint64_t equivalence_key, const std::vector<scheduling::Estimate>& estimates,
                             std::map<std::string, std::int64_t> barred) {
   for (const scheduling::Estimate& e : estimates)
-    if (const auto refusal = e.refusals.find(likeness); refusal != e.refusals.end())
+    if (const auto refusal = e.refusals.find(equivalence_key); refusal != e.refusals.end())
       for (const std::string& reason : refusal->second) ++barred[reason];
   std::string message = "pod didn't trigger scale-up:";
   for (const auto& [reason, groups] : barred) message += ' ' + std::to_string(groups) + ' ' + reason + ',';
@@ -75,7 +75,7 @@ std::vector<const NodeGroup::Member*> ClusterAutoscaler::spares_of(const NodeGro
   std::vector<const NodeGroup::Member*> spares;
   for (const NodeGroup::Member& member : *group.members)
     if (as_number(spares.size()) < room && !changing.contains(member.node->key.name) &&
-        !fleet.value.find(member.node->key.name))
+        !node_index.value.find(member.node->key.name))
       spares.push_back(&member);
   return spares;
 }
@@ -99,9 +99,9 @@ std::vector<Ref> ClusterAutoscaler::simulate_arrivals(scheduling::Simulation& si
         simulation.add_node(member.node);
   for (const auto& [name, progress] : changing)
     if (progress.stage >= Stage::tainting && simulation.now().find(name) && !simulation.remove_node(name))
-      simulation.fleet().set_node(name, {});
+      simulation.node_index().set_node(name, {});
   if (unschedulable.empty()) return {};
-  const std::vector<scheduling::Slot> nodes = simulation.fleet().order();
+  const std::vector<scheduling::Slot> nodes = simulation.node_index().order();
   std::vector<Ref> waiting;
   for (const auto& [key, said] : unschedulable) {
     const Ref pod = client.cache.find(key);
@@ -114,9 +114,9 @@ std::vector<Ref> ClusterAutoscaler::simulate_arrivals(scheduling::Simulation& si
   }
   std::set<std::uint64_t> hopeless;
   std::erase_if(waiting, [&](const Ref& pod) {
-    const std::uint64_t likeness = scheduling::likeness_of(*pod);
-    if (!hopeless.contains(likeness) && simulation.place(pod, nodes)) return true;
-    hopeless.insert(likeness);
+    const std::uint64_t equivalence_key = scheduling::equivalence_key_of(*pod);
+    if (!hopeless.contains(equivalence_key) && simulation.place(pod, nodes)) return true;
+    hopeless.insert(equivalence_key);
     return false;
   });
   return waiting;
@@ -126,7 +126,7 @@ std::vector<Ref> ClusterAutoscaler::simulate_arrivals(scheduling::Simulation& si
 bool ClusterAutoscaler::scale_up(scheduling::Simulation& simulation, std::vector<Ref> pods, Outbox& out) {
   const std::int64_t room = config.max_nodes_total == 0
                                 ? kMaxNodesPerScaleUp
-                                : config.max_nodes_total - as_number(simulation.fleet().order().size());
+                                : config.max_nodes_total - as_number(simulation.node_index().order().size());
   std::vector<scheduling::Estimate> estimates(config.groups.size());
   std::map<std::string, std::int64_t> barred;
   std::vector<std::uint32_t> best;
@@ -156,7 +156,7 @@ bool ClusterAutoscaler::scale_up(scheduling::Simulation& simulation, std::vector
   };
   if (best.empty()) {
     for (const Ref& pod : pods)
-      say(*pod, "NotTriggerScaleUp", why_no_scale_up(scheduling::likeness_of(*pod), estimates, barred));
+      say(*pod, "NotTriggerScaleUp", why_no_scale_up(scheduling::equivalence_key_of(*pod), estimates, barred));
     return false;
   }
   const std::uint32_t chosen = best[static_cast<std::size_t>(out.pick(best.size()))];
@@ -174,17 +174,17 @@ void ClusterAutoscaler::find_unneeded(scheduling::Simulation& simulation, const 
   const std::map<std::string, Time> before = std::exchange(unneeded, {});
   // A machine that is still coming has no room for an evicted pod.
   for (const auto& [name, progress] : changing)
-    if (progress.stage <= Stage::starting && simulation.now().find(name)) simulation.fleet().set_node(name, {});
+    if (progress.stage <= Stage::starting && simulation.now().find(name)) simulation.node_index().set_node(name, {});
   // Those that were unneeded keep their turn, and empty ones come before the others.
   std::map<std::pair<Time, std::string>, bool> candidates;
   for (const NodeGroup& group : config.groups) {
     if (size_of(group) <= group.min) continue;
     for (const NodeGroup::Member& member : *group.members) {
       const std::string& name = member.node->key.name;
-      const scheduling::Site* site = simulation.now().find(name);
-      if (!site || changing.contains(name) || unremovable.contains(name)) continue;
-      if (is_ready_site(*site) && !is_underused(*site, config.utilization_threshold)) continue;
-      const bool busy = has_pods_to_move(*site);
+      const scheduling::NodeInfo* info = simulation.now().find(name);
+      if (!info || changing.contains(name) || unremovable.contains(name)) continue;
+      if (is_ready_node(*info) && !is_underused(*info, config.utilization_threshold)) continue;
+      const bool busy = has_pods_to_move(*info);
       const auto known = before.find(name);
       candidates[{known != before.end() ? known->second : kForever - Duration{busy ? 0s : 1s}, name}] = busy;
     }
@@ -193,8 +193,8 @@ void ClusterAutoscaler::find_unneeded(scheduling::Simulation& simulation, const 
   for (const auto& [rank, busy] : candidates) {
     if (busy && ++busy_ones > kNonEmptyCandidates) continue;
     const std::string& name = rank.second;
-    const std::vector<scheduling::Tenant>& tenants = simulation.now().find(name)->tenants;
-    const bool kept = std::any_of(tenants.begin(), tenants.end(), [&](const scheduling::Tenant& t) {
+    const std::vector<scheduling::PodInfo>& pod_infos = simulation.now().find(name)->pod_infos;
+    const bool kept = std::any_of(pod_infos.begin(), pod_infos.end(), [&](const scheduling::PodInfo& t) {
       return keeps_its_node(*t.pod, client.cache, config.skip_system_pods);
     });
     if (!kept && simulation.remove_node(name))
@@ -211,8 +211,8 @@ void ClusterAutoscaler::scale_down(Outbox& out) {
   for (const auto& [name, progress] : changing) {
     if (progress.stage != Stage::tainting && progress.stage != Stage::draining) continue;
     ++going;
-    const scheduling::Site* site = fleet.value.find(name);
-    draining = draining || progress.stage == Stage::draining || (site && has_pods_to_move(*site));
+    const scheduling::NodeInfo* info = node_index.value.find(name);
+    draining = draining || progress.stage == Stage::draining || (info && has_pods_to_move(*info));
   }
   for (const bool busy : {false, true})
     for (std::uint32_t g = 0; g < config.groups.size(); ++g) {
@@ -221,9 +221,9 @@ void ClusterAutoscaler::scale_down(Outbox& out) {
         const Key& key = member.node->key;
         const auto since = unneeded.find(key.name);
         if (since == unneeded.end() || surplus <= 0 || going == kScaleDownParallelism || (busy && draining)) continue;
-        const scheduling::Site& site = *fleet.value.find(key.name);
-        const Duration wait = is_ready_site(site) ? config.unneeded_time : config.unready_time;
-        if (has_pods_to_move(site) != busy || out.elapsed() - since->second < wait) continue;
+        const scheduling::NodeInfo& info = *node_index.value.find(key.name);
+        const Duration wait = is_ready_node(info) ? config.unneeded_time : config.unready_time;
+        if (has_pods_to_move(info) != busy || out.elapsed() - since->second < wait) continue;
         unneeded.erase(since);
         changing[key.name] = {Stage::tainting, member.host, g, out.elapsed()};
         record(key, false, "ScaleDown", "marked the node as toBeDeleted/unschedulable", out);
@@ -237,16 +237,16 @@ void ClusterAutoscaler::scale_down(Outbox& out) {
 void ClusterAutoscaler::plan(Outbox& out) {
   std::int64_t nodes = 0;
   std::int64_t unready = 0;
-  for (const scheduling::Site& site : fleet.value.sites) {
-    nodes += site.node ? 1 : 0;
-    unready += site.node && !is_ready_site(site) && !changing.contains(*site.name) ? 1 : 0;
+  for (const scheduling::NodeInfo& info : node_index.value.node_infos) {
+    nodes += info.node ? 1 : 0;
+    unready += info.node && !is_ready_node(info) && !changing.contains(*info.name) ? 1 : 0;
   }
   // ok-total-unready-count and max-total-unready-percentage: such a cluster has troubles that machines won't cure.
   if (unready > 3 && unready * 100 > nodes * 45) return unneeded.clear();
   for (std::uint32_t g = 0; g < config.groups.size(); ++g)
     if (const std::int64_t missing = config.groups[g].min - size_of(config.groups[g]); missing > 0)
       order(g, static_cast<std::size_t>(missing), out);
-  scheduling::Simulation simulation{fleet.value, client.cache};
+  scheduling::Simulation simulation{node_index.value, client.cache};
   std::vector<Ref> pods = simulate_arrivals(simulation, out);
   if ((!pods.empty() && scale_up(simulation, std::move(pods), out)) || !config.scale_down) return;
   find_unneeded(simulation, out);

@@ -8,7 +8,7 @@
 
 namespace netsplit::kubernetes::scheduling {
 
-std::uint64_t likeness_of(const Object& pod) {
+std::uint64_t equivalence_key_of(const Object& pod) {
   Hasher h;
   hash_into(h, pod.key.space);
   hash_into(h, pod.labels);
@@ -18,15 +18,15 @@ std::uint64_t likeness_of(const Object& pod) {
 
 Slot Simulation::add_node(const Ref& node) {
   const std::string& name = node->key.name;
-  fleet().set_node(name, node);
+  node_index().set_node(name, node);
   const Slot slot = copy->slot_of(*copy->find(name));
   for (const auto& [key, set] : cache.all(Kind::daemon_set)) {
     const Uid owner = set->uid;
-    const std::vector<Tenant>& there = copy->sites[slot].tenants;
-    if (std::any_of(there.begin(), there.end(), [&](const Tenant& t) { return t.pod->owner.uid == owner; })) continue;
+    const std::vector<PodInfo>& there = copy->node_infos[slot].pod_infos;
+    if (std::any_of(there.begin(), there.end(), [&](const PodInfo& t) { return t.pod->owner.uid == owner; })) continue;
     const PodTemplate& pod = workload_spec(*set).pod;
     place(Ref(Object{.key = {Kind::pod, key.space, key.name},
-                     .uid = --last_made_up,
+                     .uid = --last_simulated_uid,
                      .labels = pod.labels,
                      .owner = set->as_owner(),
                      .spec = pod.spec}),
@@ -37,17 +37,17 @@ Slot Simulation::add_node(const Ref& node) {
 
 void Simulation::put(const Ref& pod, const std::string& node) {
   moves.push_back({pod->uid, node});
-  fleet().add(pod, node);
+  node_index().add(pod, node);
 }
 
 bool Simulation::place(const Ref& pod, std::span<const Slot> nodes) {
-  Filters filters(fleet(), pod);
-  std::size_t& last = last_fit[likeness_of(*pod)];
+  Filters filters(node_index(), pod);
+  std::size_t& last = last_fit[equivalence_key_of(*pod)];
   for (std::size_t i = 0; i < nodes.size(); ++i) {
     const std::size_t at = (last + i) % nodes.size();
     if (filters.check(nodes[at]) != 0) continue;
     last = at;
-    put(pod, *copy->sites[nodes[at]].name);
+    put(pod, *copy->node_infos[nodes[at]].name);
     return true;
   }
   return false;
@@ -58,42 +58,42 @@ void Simulation::undo(std::size_t kept) {
 }
 
 bool Simulation::remove_node(const std::string& name) {
-  const Site site = *fleet().find(name);
+  const NodeInfo info = *node_index().find(name);
   const std::size_t before = moves.size();
-  for (const Tenant& tenant : site.tenants) copy->remove(tenant.uid, name);
+  for (const PodInfo& pod_info : info.pod_infos) copy->remove(pod_info.uid, name);
   copy->set_node(name, {});
   std::vector<Slot> others;
-  const bool all_fit = std::all_of(site.tenants.begin(), site.tenants.end(), [&](const Tenant& t) {
+  const bool all_fit = std::all_of(info.pod_infos.begin(), info.pod_infos.end(), [&](const PodInfo& t) {
     if (!needs_eviction(*t.pod) || t.pod->is_terminating()) return true;
     if (others.empty()) others = copy->order();
     return place(t.pod, others);
   });
   if (all_fit) return true;
   undo(before);
-  copy->set_node(name, site.node);
-  for (const Tenant& tenant : site.tenants) copy->add(tenant.pod, name);
+  copy->set_node(name, info.node);
+  for (const PodInfo& pod_info : info.pod_infos) copy->add(pod_info.pod, name);
   return false;
 }
 
 Estimate estimate(Simulation& simulation, std::span<const Ref> pods, std::span<const Ref> spares) {
   Estimate e;
   const std::size_t before = simulation.moves.size();
-  Fleet& fleet = simulation.fleet();
+  NodeIndex& node_index = simulation.node_index();
   std::vector<Slot> added;
   Resources requested;
   for (const Ref& pod : pods) {
-    const std::uint64_t likeness = likeness_of(*pod);
-    if (e.refusals.contains(likeness)) continue;
+    const std::uint64_t equivalence_key = equivalence_key_of(*pod);
+    if (e.refusals.contains(equivalence_key)) continue;
     if (!simulation.place(pod, std::span(added).first(e.machines))) {
       if (e.machines == spares.size()) {
-        e.refusals[likeness] = {"max node group size reached"};
+        e.refusals[equivalence_key] = {"max node group size reached"};
         continue;
       }
       if (added.size() == e.machines) added.push_back(simulation.add_node(spares[e.machines]));
-      Filters filters(fleet, pod);
+      Filters filters(node_index, pod);
       if (const Unfit why = filters.check(added.back())) {
         Attempt attempt;
-        e.refusals[likeness] = attempt.reasons(examined(filters, added.back(), why, attempt));
+        e.refusals[equivalence_key] = attempt.reasons(examined(filters, added.back(), why, attempt));
         continue;
       }
       simulation.put(pod, spares[e.machines++]->key.name);
@@ -109,7 +109,7 @@ Estimate estimate(Simulation& simulation, std::span<const Ref> pods, std::span<c
   };
   e.waste = left(requested.cpu, all.cpu) + left(requested.memory, all.memory);
   simulation.undo(before);
-  for (std::size_t i = 0; i < added.size(); ++i) fleet.set_node(spares[i]->key.name, {});
+  for (std::size_t i = 0; i < added.size(); ++i) node_index.set_node(spares[i]->key.name, {});
   return e;
 }
 

@@ -9,7 +9,7 @@
 namespace netsplit::kubernetes::scheduling {
 
 /// Pods with the same number fit in the same places.
-std::uint64_t likeness_of(const Object& pod);
+std::uint64_t equivalence_key_of(const Object& pod);
 
 /// "What if", within one scan: a copy of the nodes and their pods, which is made when it is first changed.
 struct Simulation {
@@ -17,15 +17,15 @@ struct Simulation {
     Uid pod = 0;
     std::string node;
   };
-  const Fleet& real;
+  const NodeIndex& real;
   const Cache& cache;
-  std::optional<Fleet> copy;
+  std::optional<NodeIndex> copy;
   std::vector<Move> moves;
   std::map<std::uint64_t, std::size_t> last_fit;  ///< by likeness: where the next search begins
-  Uid last_made_up = 0;
+  Uid last_simulated_uid = 0;
 
-  const Fleet& now() const { return copy ? *copy : real; }
-  Fleet& fleet() { return copy ? *copy : copy.emplace(real); }
+  const NodeIndex& now() const { return copy ? *copy : real; }
+  NodeIndex& node_index() { return copy ? *copy : copy.emplace(real); }
   /// With the pods that DaemonSets will give it. These are moves, too.
   Slot add_node(const Ref& node);
   void put(const Ref& pod, const std::string& node);

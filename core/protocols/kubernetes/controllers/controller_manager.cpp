@@ -59,7 +59,7 @@ bool ControllerManager::receive(NodeId, const Value& message, Outbox& out) {
 
 void ControllerManager::timeout(Timer timer, Outbox& out) {
   if (timer.is(kWorkQueueDue))
-    alarm.rang();
+    deadline_timer.fired();
   else if (!client.timeout(timer, out) && !election.timeout(timer, client, out))
     metrics_server.timeout(timer, config.controllers, client.cache, out);
   settle(out);
@@ -78,7 +78,6 @@ void ControllerManager::settle(Outbox& out) {
   Time wake = kForever;
   for_each_field(loops, [&](auto& loop) {
     Context c{config.controllers, client.cache, metrics_server.metrics, out, events, loop.queue, loop.controller.kName};
-    loop.queue.doubted.clear();
     for (const Change& change : changes) loop.controller.notice(change, c);
     for (const Client::Answer& answer : answers) loop.queue.on_answer(answer, c);
     while (const std::optional<Key> key = loop.queue.next(c)) {
@@ -88,7 +87,7 @@ void ControllerManager::settle(Outbox& out) {
     wake = std::min(wake, loop.queue.send(client, c));
   });
   metrics_server.settle(config.controllers, client.cache, out);
-  alarm.set(wake, {kWorkQueueDue}, out);
+  deadline_timer.set(wake, {kWorkQueueDue}, out);
 }
 
 void ControllerManager::describe(Describer& d) const {

@@ -18,6 +18,7 @@
 #include "core/protocols/kubernetes/controllers/resource_quotas.h"
 #include "core/protocols/kubernetes/controllers/stateful_sets.h"
 #include "core/protocols/kubernetes/controllers/taint_eviction.h"
+#include "core/protocols/parts/deadlines.h"
 
 // kube-controller-manager: the copy that holds the lease runs all controllers over one shared cache.
 namespace netsplit::kubernetes {
@@ -63,7 +64,7 @@ struct ControllerManager {
   Loops loops;
   MetricsServer metrics_server;
   Events events;
-  Alarm alarm;
+  DeadlineTimer deadline_timer;
 
   void start(Outbox& out);
   bool receive(NodeId from, const Value& message, Outbox& out);

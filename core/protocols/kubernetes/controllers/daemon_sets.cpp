@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <array>
 
-#include "core/protocols/kubernetes/client/pacing.h"
+#include "core/protocols/kubernetes/client/backoff.h"
 #include "core/protocols/kubernetes/objects/cluster_objects.h"
 
 namespace netsplit::kubernetes {
@@ -29,7 +29,7 @@ Stanza with_daemon_tolerations(PodSpec spec) {
   return Stanza::of(std::move(spec));
 }
 
-void forget_if_void(DaemonLayout& layout, const std::string& node) {
+void forget_if_empty(DaemonLayout& layout, const std::string& node) {
   const DaemonSlot& slot = layout.slots[node];
   if (!slot.exists && slot.pods.empty()) layout.slots.erase(node);
 }
@@ -46,7 +46,7 @@ void lay_out_node(DaemonLayout& layout, const std::string& name, const Ref& node
     slot.should_run = false;
     if (taint.effect == Taint::Effect::no_execute) slot.may_stay = false;
   }
-  forget_if_void(layout, name);
+  forget_if_empty(layout, name);
 }
 
 void lay_out_pod(DaemonLayout& layout, const Ref& pod, bool there) {
@@ -54,7 +54,7 @@ void lay_out_pod(DaemonLayout& layout, const Ref& pod, bool there) {
   if (node.empty()) return;
   std::vector<Daemon>& pods = layout.slots[node].pods;
   std::erase_if(pods, [&](const Daemon& d) { return d.pod->uid == pod->uid; });
-  if (!there) return forget_if_void(layout, node);
+  if (!there) return forget_if_empty(layout, node);
   const auto later = std::find_if(pods.begin(), pods.end(), [&](const Daemon& d) {
     return std::pair(pod->node.empty(), pod->uid) < std::pair(d.pod->node.empty(), d.pod->uid);
   });
@@ -90,7 +90,7 @@ class DaemonSync {
     }
     if (soonest_ != kForever) c_.enqueue(set_.key, soonest_ + spec_.min_ready - c_.now());
     if (!set_.is_terminating()) {
-      if (rolls_ && outdated_ && needy_.empty() && doomed_.empty()) roll(status.desired);
+      if (rolls_ && outdated_ && nodes_needing_pod_.empty() && to_delete_.empty()) roll(status.desired);
       write();
     }
     c_.write_status(set_, Stanza::of(std::move(status)));
@@ -115,11 +115,11 @@ class DaemonSync {
 
   /// A kubelet that refuses the pod would otherwise be sent the next one at once, for ever.
   void remove_finished(const std::string& node, DaemonSlot& slot, const Daemon& d) {
-    if (doomed_.size() >= kDaemonBurst) return;
+    if (to_delete_.size() >= kDaemonBurst) return;
     if (pod_status(*d.pod).phase == PodStatus::Phase::failed) {
       const Duration since = c_.out.elapsed() - slot.last_failure;
       if (since > 2 * kLongestDaemonBackOff) slot.failures = 0;
-      const Duration pause = slot.failures == 0 ? Duration{} : doubled(1s, slot.failures - 1, kLongestDaemonBackOff);
+      const Duration pause = slot.failures == 0 ? Duration{} : exponential_backoff(1s, slot.failures - 1, kLongestDaemonBackOff);
       if (since < pause) return c_.enqueue(set_.key, pause - since);
       ++slot.failures;
       slot.last_failure = c_.out.elapsed();
@@ -127,7 +127,7 @@ class DaemonSync {
                 "Found failed daemon pod " + set_.key.space + '/' + d.pod->key.name + " on node " + node +
                     ", will try to kill it");
     }
-    doomed_.push_back(d.pod);
+    to_delete_.push_back(d.pod);
   }
 
   /// One pod on a node; while surging, an old and a new one.
@@ -143,13 +143,13 @@ class DaemonSync {
       if (slot.may_stay && d.finished)
         remove_finished(node, slot, d);
       else if (!slot.may_stay || kept)
-        doomed_.push_back(d.pod);
+        to_delete_.push_back(d.pod);
       else
         kept = &d;
     }
-    if (slot.should_run && !occupied) needy_.push_back(&node);
+    if (slot.should_run && !occupied) nodes_needing_pod_.push_back(&node);
     if (kept_new && kept_old && (kept_old->ready_since == kForever || is_available(*kept_new)))
-      doomed_.push_back(kept_old->pod);
+      to_delete_.push_back(kept_old->pod);
   }
 
   /// An old pod that is not available is replaced at once, and others as far as the limit allows.
@@ -158,9 +158,9 @@ class DaemonSync {
                                 : std::max<std::int64_t>(1, spec_.strategy.max_unavailable.up(desired));
     const auto replace = [&](const std::string& node, const Daemon& old) {
       if (surges_)
-        needy_.push_back(&node);
+        nodes_needing_pod_.push_back(&node);
       else
-        doomed_.push_back(old.pod);
+        to_delete_.push_back(old.pod);
     };
     std::vector<std::pair<const std::string*, const Daemon*>> candidates;
     for (const auto& [node, slot] : layout_.slots) {
@@ -182,15 +182,15 @@ class DaemonSync {
   }
 
   void write() {
-    needy_.resize(std::min(needy_.size(), kDaemonBurst));
-    doomed_.resize(std::min(doomed_.size(), kDaemonBurst));
-    for (const Ref& pod : doomed_) c_.write(pod_deletion(pod->key, pod->uid));
-    std::vector<Write> creations = pod_creations(set_, layout_.pod, std::ssize(needy_), c_);
+    nodes_needing_pod_.resize(std::min(nodes_needing_pod_.size(), kDaemonBurst));
+    to_delete_.resize(std::min(to_delete_.size(), kDaemonBurst));
+    for (const Ref& pod : to_delete_) c_.write(pod_deletion(pod->key, pod->uid));
+    std::vector<Write> creations = pod_creations(set_, layout_.pod, std::ssize(nodes_needing_pod_), c_);
     for (std::size_t i = 0; i < creations.size(); ++i) {
       Object pod = *creations[i].request.object;
       PodSpec spec = pod_spec(pod);
       spec.placement.required_nodes.clear();
-      spec.placement.only_node = *needy_[i];
+      spec.placement.only_node = *nodes_needing_pod_[i];
       pod.spec = Stanza::of(std::move(spec));
       creations[i].request.object = Ref(std::move(pod));
     }
@@ -215,8 +215,8 @@ class DaemonSync {
   bool surges_;
   bool outdated_ = false;
   Time soonest_ = kForever;  ///< since when the next pod to become available is ready
-  std::vector<const std::string*> needy_;
-  std::vector<Ref> doomed_;
+  std::vector<const std::string*> nodes_needing_pod_;
+  std::vector<Ref> to_delete_;
 };
 
 }  // namespace

@@ -93,21 +93,21 @@ void DisruptionController::sync(const Key& key, Context& c) {
   const bool by_scale = spec.max_unavailable || (spec.min_available && spec.min_available->percent);
   const ExpectedPods expected =
       by_scale ? scale_of_owners(tally, key.space, c.cache) : ExpectedPods{spec.min_available ? tally.pods : 0};
-  const std::string last_complaint = std::exchange(tally.complaint, {});
-  const auto complain = [&](bool warning, const char* reason, std::string message) {
-    tally.complaint = reason;
-    if (reason != last_complaint) c.record(key, warning, reason, std::move(message));
+  const std::string last_reason = std::exchange(tally.event_reason, {});
+  const auto record_once = [&](bool warning, const char* reason, std::string message) {
+    tally.event_reason = reason;
+    if (reason != last_reason) c.record(key, warning, reason, std::move(message));
   };
   if (!expected.error.empty()) {
-    complain(true, "CalculateExpectedPodCountFailed",
+    record_once(true, "CalculateExpectedPodCountFailed",
              "Failed to calculate the number of expected pods: " + expected.error);
     BudgetStatus closed = budget->status.as<BudgetStatus>();
     closed.allowed = 0;
     return c.write_status(*budget, Stanza::of(std::move(closed)));
   }
-  if (tally.pods == 0) complain(false, "NoPods", "No matching pods found");
+  if (tally.pods == 0) record_once(false, "NoPods", "No matching pods found");
   if (by_scale && tally.owners.contains(0))
-    complain(true, "UnmanagedPods", "Pods selected by this PodDisruptionBudget were found to be unmanaged");
+    record_once(true, "UnmanagedPods", "Pods selected by this PodDisruptionBudget were found to be unmanaged");
   BudgetStatus status{
       .observed_generation = budget->generation, .expected = expected.pods, .current_healthy = tally.healthy};
   // Both percentages are rounded up.

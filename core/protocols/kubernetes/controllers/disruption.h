@@ -22,7 +22,7 @@ struct DisruptionController {
     std::int64_t pods = 0;
     std::int64_t healthy = 0;
     std::map<Uid, Owned> owners;
-    std::string complaint;  ///< the reason of its last event
+    std::string event_reason;  ///< the reason of its last event
 
     /// `sign`: 1 or -1. False when the budget doesn't select it.
     bool count(const Ref& pod, std::int64_t sign);

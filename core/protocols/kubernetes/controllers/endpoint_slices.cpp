@@ -55,11 +55,11 @@ std::optional<Endpoint> endpoint_for(const Object& pod, const ServiceSpec& servi
 }
 
 /// Corrects the doubtful endpoints of a slice, and takes those that it keeps out of `wanted`. False when all were right.
-bool correct_slice(SliceDraft& draft, const std::set<std::string>& doubtful, WantedEndpoints& wanted,
+bool correct_slice(SliceDraft& draft, const std::set<std::string>& dirty, WantedEndpoints& wanted,
                    std::set<std::string>& wrong) {
   bool changed = false;
   for (const Endpoint& endpoint : endpoints_in(*draft.stored)) {
-    if (!doubtful.contains(endpoint.pod)) {
+    if (!dirty.contains(endpoint.pod)) {
       draft.endpoints.push_back(endpoint);
       continue;
     }
@@ -122,28 +122,28 @@ void EndpointSliceController::notice(const Change& change, Context& c) {
   } else if (key.kind == Kind::pod) {
     has_seen_pods = true;
     if (by_label.empty() || same_as_endpoint(*change.before, *change.after)) return;
-    if (has_pod_address(*change.before)) doubt(*change.before, c);
-    if (has_pod_address(*change.after)) doubt(*change.after, c);
+    if (has_pod_address(*change.before)) mark_dirty(*change.before, c);
+    if (has_pod_address(*change.after)) mark_dirty(*change.after, c);
   } else if (key.kind == Kind::node && (!change.before || !change.after ||
                                         node_status(*change.before).address != node_status(*change.after).address)) {
-    for (const auto& [name, pod] : c.cache.on_node(key.name)) doubt(*pod, c);
+    for (const auto& [name, pod] : c.cache.on_node(key.name)) mark_dirty(*pod, c);
   }
 }
 
-void EndpointSliceController::doubt(const Object& pod, Context& c) {
-  const auto doubt_in = [&](const std::string& label) {
+void EndpointSliceController::mark_dirty(const Object& pod, Context& c) {
+  const auto mark_dirty_in = [&](const std::string& label) {
     const auto filed = by_label.find(label);
     if (filed == by_label.end()) return;
     for (const std::string& name : filed->second) {
       const Ref service = c.cache.find({Kind::service, pod.key.space, name});
       // The cache is ahead of this change: an earlier selector is dealt with when its own change is noticed.
       if (!selects_pods(*service) || !matches(service->spec.as<ServiceSpec>().selector, *pod.labels)) continue;
-      services[service->uid].doubtful.insert(pod.key.name);
+      services[service->uid].dirty.insert(pod.key.name);
       c.enqueue(service->key);
     }
   };
-  doubt_in(pod.key.space);
-  for (const auto& [key, value] : *pod.labels) doubt_in(label_in_space(pod.key.space, key, value));
+  mark_dirty_in(pod.key.space);
+  for (const auto& [key, value] : *pod.labels) mark_dirty_in(label_in_space(pod.key.space, key, value));
 }
 
 void EndpointSliceController::notice_service(const Change& change, Context& c) {
@@ -159,10 +159,10 @@ void EndpointSliceController::notice_service(const Change& change, Context& c) {
   c.enqueue(key);
   if (change.before->uid == change.after->uid && change.before->spec == change.after->spec) return;
   Tracked& tracked = services[change.after->uid];
-  for (const auto& [pod, slice] : tracked.placed) tracked.doubtful.insert(pod);
+  for (const auto& [pod, slice] : tracked.placed) tracked.dirty.insert(pod);
   if (!has_seen_pods) return;  // A list has Services before pods, and each pod finds its own.
   for (const auto& [name, pod] : c.cache.all(Kind::pod, key.space))
-    if (matches(change.after->spec.as<ServiceSpec>().selector, *pod->labels)) tracked.doubtful.insert(name.name);
+    if (matches(change.after->spec.as<ServiceSpec>().selector, *pod->labels)) tracked.dirty.insert(name.name);
 }
 
 void EndpointSliceController::notice_slice(const Change& change, Context& c) {
@@ -181,7 +181,7 @@ void EndpointSliceController::notice_slice(const Change& change, Context& c) {
     Tracked& tracked = services[slice.owner.uid];
     const std::vector<Endpoint>& endpoints = is_after ? after : before;
     for (std::size_t i = head; i + tail < endpoints.size(); ++i) {
-      tracked.doubtful.insert(endpoints[i].pod);
+      tracked.dirty.insert(endpoints[i].pod);
       if (is_after)
         tracked.placed.emplace(endpoints[i].pod, slice.key.name);
       else
@@ -195,11 +195,11 @@ void EndpointSliceController::sync(const Key& key, Context& c) {
   const Ref service = c.cache.find(key);
   if (!service) return;  // The garbage collector takes its slices.
   Tracked& tracked = services[service->uid];
-  const std::set<std::string> doubtful = std::exchange(tracked.doubtful, {});
+  const std::set<std::string> dirty = std::exchange(tracked.dirty, {});
   if (!selects_pods(*service)) return;
   WantedEndpoints wanted;
   std::set<std::string> suspect;
-  for (const std::string& pod : doubtful) {
+  for (const std::string& pod : dirty) {
     if (auto e = endpoint_for(*c.cache.find({Kind::pod, key.space, pod}), service->spec.as<ServiceSpec>(), c.cache))
       wanted.emplace(pod, std::move(*e));
     for (auto at = tracked.placed.lower_bound({pod, {}}); at != tracked.placed.end() && at->first == pod; ++at)
@@ -212,12 +212,12 @@ void EndpointSliceController::sync(const Key& key, Context& c) {
     if (name.kind != Kind::endpoint_slice) continue;
     SliceDraft draft{slice, {}};
     if (endpoints_in(*slice).empty() ||
-        (suspect.contains(name.name) && correct_slice(draft, doubtful, wanted, tracked.doubtful)))
+        (suspect.contains(name.name) && correct_slice(draft, dirty, wanted, tracked.dirty)))
       drafts.push_back(std::move(draft));
     else
       untouched.push_back(slice);
   }
-  for (const auto& [pod, endpoint] : wanted) tracked.doubtful.insert(pod);
+  for (const auto& [pod, endpoint] : wanted) tracked.dirty.insert(pod);
   place_endpoints(std::move(wanted), drafts, untouched, static_cast<std::size_t>(c.config.max_endpoints_per_slice));
   // A Service without endpoints keeps one empty slice.
   bool placeholder = untouched.empty() &&

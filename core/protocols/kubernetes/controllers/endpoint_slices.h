@@ -14,7 +14,7 @@ namespace netsplit::kubernetes {
 struct EndpointSliceController {
   static constexpr std::string_view kName = "endpoint-slice-controller";
   struct Tracked {
-    std::set<std::string> doubtful;                        ///< pods whose endpoints may be wrong
+    std::set<std::string> dirty;                        ///< pods whose endpoints may be wrong
     std::set<std::pair<std::string, std::string>> placed;  ///< a pod, and a slice of the cache that has it
     bool operator==(const Tracked&) const = default;
   };
@@ -31,7 +31,7 @@ struct EndpointSliceController {
   // For endpoint_slices.cpp.
   void notice_service(const Change& change, Context& c);
   void notice_slice(const Change& change, Context& c);
-  void doubt(const Object& pod, Context& c);
+  void mark_dirty(const Object& pod, Context& c);
 };
 
 }  // namespace netsplit::kubernetes

@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "core/protocols/kubernetes/client/pacing.h"
+#include "core/protocols/kubernetes/client/backoff.h"
 
 namespace netsplit::kubernetes {
 namespace {
@@ -15,7 +15,7 @@ constexpr std::string_view kBackoffLimitExceeded = "BackoffLimitExceeded";
 constexpr Duration kJobBatchPeriod = 1s;
 
 /// From the stored status, so that a write that is repeated doesn't tell it twice.
-void tell_job_news(const Object& before, const Object& job, Context& c) {
+void record_job_events(const Object& before, const Object& job, Context& c) {
   const std::string& was = workload_status(before).reason;
   const std::string& reason = workload_status(job).reason;
   if (was != kJobSuspended && reason == kJobSuspended) c.record(job.key, false, "Suspended", "Job suspended");
@@ -42,7 +42,7 @@ class JobSync {
       status_.finished = c_.now();
     }
     const std::int64_t missing = job_.is_terminating() ? 0 : wanted() - std::ssize(active_);
-    const std::vector<Ref> doomed = take_surplus(std::clamp<std::int64_t>(-missing, 0, kBurstReplicas));
+    const std::vector<Ref> to_delete = take_surplus(std::clamp<std::int64_t>(-missing, 0, kBurstReplicas));
     status_.observed_generation = job_.generation;
     status_.replicas = std::ssize(active_);
     status_.ready =
@@ -51,12 +51,12 @@ class JobSync {
     for (const Ref& pod : active_) status_.uncounted.push_back(pod->uid);
     // The pods of a Job that has failed count as failed; those that it merely doesn't need count as nothing.
     if (is_decided())
-      for (const Ref& pod : doomed) status_.uncounted.push_back(pod->uid);
+      for (const Ref& pod : to_delete) status_.uncounted.push_back(pod->uid);
     std::sort(status_.uncounted.begin(), status_.uncounted.end());
     c_.write_status(job_, Stanza::of(status_));
     // So the status goes before the deletions.
-    if (!doomed.empty()) c_.plan.stages = {std::exchange(c_.plan.finally, {}), {}};
-    for (const Ref& pod : doomed) c_.write(pod_deletion(pod->key, pod->uid));
+    if (!to_delete.empty()) c_.plan.stages = {std::exchange(c_.plan.finally, {}), {}};
+    for (const Ref& pod : to_delete) c_.write(pod_deletion(pod->key, pod->uid));
     if (missing > 0) create(std::min(missing, kBurstReplicas));
   }
 
@@ -131,7 +131,7 @@ class JobSync {
 
   void create(std::int64_t count) {
     if (status_.failures_in_a_row > 0) {
-      const Time allowed = status_.last_failure + doubled(10s, status_.failures_in_a_row - 1, 10min);
+      const Time allowed = status_.last_failure + exponential_backoff(10s, status_.failures_in_a_row - 1, 10min);
       if (allowed > c_.now()) return c_.enqueue(job_.key, allowed - c_.now());
     }
     const PodTemplate pod = with_label(workload_spec(job_).pod, "batch.kubernetes.io/job-name", job_.key.name);
@@ -152,7 +152,7 @@ void JobController::notice(const Change& change, Context& c) {
   const Object& o = change.object();
   if (o.key.kind == Kind::job) {
     if (!change.after) attempts.erase(o.uid);
-    if (change.before && change.after) tell_job_news(*change.before, o, c);
+    if (change.before && change.after) record_job_events(*change.before, o, c);
     const bool urgent = change.before->generation != change.after->generation || is_job_finished(o);
     c.enqueue(o.key, urgent ? Duration{} : kJobBatchPeriod);
   }

@@ -25,17 +25,17 @@ std::int64_t scaling_limit(const ScalingRules& rules, std::int64_t sign, std::in
   return current + sign * std::max<std::int64_t>(0, chosen.value_or(0));
 }
 
-struct MetricsWish {
+struct MetricsRecommendation {
   std::optional<std::int64_t> replicas;
   std::string why;
 };
 
 /// A metric that fails forbids a step down, but no step up.
-MetricsWish wish_of_metrics(const Object& autoscaler, const Object& target, AutoscalerStatus& status, Context& c) {
+MetricsRecommendation recommend_from_metrics(const Object& autoscaler, const Object& target, AutoscalerStatus& status, Context& c) {
   std::vector<AutoscalerSpec::Metric> metrics = autoscaler.spec.as<AutoscalerSpec>().metrics;
   if (metrics.empty()) metrics.push_back({.utilization = 80});
   const std::vector<Ref> pods = pods_of_target(target, c.cache);
-  MetricsWish wish;
+  MetricsRecommendation recommendation;
   std::vector<std::string> errors;
   for (const AutoscalerSpec::Metric& metric : metrics) {
     const std::string name = metric.memory ? "memory" : "cpu";
@@ -45,22 +45,22 @@ MetricsWish wish_of_metrics(const Object& autoscaler, const Object& target, Auto
       errors.push_back("failed to get " + name + (metric.utilization > 0 ? " utilization: " : " usage: ") +
                        proposal.error);
       c.record(autoscaler.key, true, "FailedGetResourceMetric", errors.back());
-    } else if (!wish.replicas || proposal.replicas > *wish.replicas) {
-      wish = {proposal.replicas,
+    } else if (!recommendation.replicas || proposal.replicas > *recommendation.replicas) {
+      recommendation = {proposal.replicas,
               name + " resource" + (metric.utilization > 0 ? " utilization (percentage of request)" : "")};
     }
   }
-  const std::int64_t replicas = wish.replicas.value_or(-1);
+  const std::int64_t replicas = recommendation.replicas.value_or(-1);
   if (!errors.empty() && replicas < target.replicas) {
     c.record(autoscaler.key, true, "FailedComputeMetricsReplicas",
              "invalid metrics (" + std::to_string(errors.size()) + " invalid out of " + std::to_string(metrics.size()) +
                  "), first error is: " + errors.front());
     return {};
   }
-  wish.why = replicas > target.replicas   ? wish.why + " above target"
+  recommendation.why = replicas > target.replicas   ? recommendation.why + " above target"
              : replicas < target.replicas ? "All metrics below target"
                                           : "";
-  return wish;
+  return recommendation;
 }
 
 bool shares_its_target(const Object& autoscaler, const Cache& cache) {
@@ -72,7 +72,7 @@ bool shares_its_target(const Object& autoscaler, const Cache& cache) {
 }
 
 /// Fills in the status. Without replicas it could not decide.
-MetricsWish decide_replicas(const Object& autoscaler, const Object& target, ScalingHistory& history,
+MetricsRecommendation decide_replicas(const Object& autoscaler, const Object& target, ScalingHistory& history,
                             AutoscalerStatus& status, Context& c) {
   const AutoscalerSpec& spec = autoscaler.spec.as<AutoscalerSpec>();
   status.current_replicas = target.replicas;
@@ -93,31 +93,31 @@ MetricsWish decide_replicas(const Object& autoscaler, const Object& target, Scal
     c.record(autoscaler.key, true, status.reason, "pods of " + target.key.text() + " are controlled by multiple HPAs");
     return {};
   }
-  MetricsWish wish = wish_of_metrics(autoscaler, target, status, c);
+  MetricsRecommendation recommendation = recommend_from_metrics(autoscaler, target, status, c);
   status.reason = "FailedGetResourceMetric";
-  if (!wish.replicas) return {};
-  const ScalingHistory::Verdict verdict = history.normalize(spec, target.replicas, *wish.replicas, c.out.elapsed());
+  if (!recommendation.replicas) return {};
+  const ScalingHistory::Verdict verdict = history.normalize(spec, target.replicas, *recommendation.replicas, c.out.elapsed());
   status.reason = verdict.reason;
-  return {verdict.replicas, std::move(wish.why)};
+  return {verdict.replicas, std::move(recommendation.why)};
 }
 
 }  // namespace
 
-ScalingHistory::Verdict ScalingHistory::normalize(const AutoscalerSpec& spec, std::int64_t current, std::int64_t wish,
+ScalingHistory::Verdict ScalingHistory::normalize(const AutoscalerSpec& spec, std::int64_t current, std::int64_t recommendation,
                                                   Time now) {
   Duration longest{};
   for (const ScalingRules* rules : {&spec.up, &spec.down})
     for (const ScalingRules::Policy& policy : rules->policies) longest = std::max(longest, policy.period);
   std::erase_if(steps, [&](const Entry& step) { return step.at + longest <= now; });
   const Duration window = std::max(spec.up.stabilization, spec.down.stabilization);
-  std::erase_if(wishes, [&](const Entry& earlier) { return earlier.at + window <= now; });
-  std::int64_t lowest = wish;
-  std::int64_t highest = wish;
-  for (const Entry& earlier : wishes) {
+  std::erase_if(recommendations, [&](const Entry& earlier) { return earlier.at + window <= now; });
+  std::int64_t lowest = recommendation;
+  std::int64_t highest = recommendation;
+  for (const Entry& earlier : recommendations) {
     if (earlier.at + spec.up.stabilization > now) lowest = std::min(lowest, earlier.pods);
     if (earlier.at + spec.down.stabilization > now) highest = std::max(highest, earlier.pods);
   }
-  wishes.push_back({now, wish});
+  recommendations.push_back({now, recommendation});
 
   // Without a `behavior`, older rules hold: the highest recent wish even if it is above what there is, and at most twice as
   // many pods, or four.
@@ -131,7 +131,7 @@ ScalingHistory::Verdict ScalingHistory::normalize(const AutoscalerSpec& spec, st
     return most < spec.max_replicas ? Verdict{most, "ScaleUpLimit"} : Verdict{spec.max_replicas, "TooManyReplicas"};
   if (steady < std::max(least, spec.min_replicas))
     return least > spec.min_replicas ? Verdict{least, "ScaleDownLimit"} : Verdict{spec.min_replicas, "TooFewReplicas"};
-  return {steady, steady == wish ? "DesiredWithinRange" : steady > wish ? "ScaleDownStabilized" : "ScaleUpStabilized"};
+  return {steady, steady == recommendation ? "DesiredWithinRange" : steady > recommendation ? "ScaleDownStabilized" : "ScaleUpStabilized"};
 }
 
 void PodAutoscaler::notice(const Change& change, Context& c) {
@@ -169,8 +169,8 @@ void PodAutoscaler::sync(const Key& key, Context& c) {
     return c.write_status(*autoscaler, Stanza::of(std::move(status)));
   }
   // So a new leader, too, lets a whole window pass before it scales down.
-  if (scaler.history.wishes.empty()) scaler.history.wishes.push_back({now, target->replicas});
-  const MetricsWish decision = decide_replicas(*autoscaler, *target, scaler.history, status, c);
+  if (scaler.history.recommendations.empty()) scaler.history.recommendations.push_back({now, target->replicas});
+  const MetricsRecommendation decision = decide_replicas(*autoscaler, *target, scaler.history, status, c);
   status.desired_replicas = decision.replicas.value_or(status.desired_replicas);
   if (decision.replicas && *decision.replicas != target->replicas) {
     scaler.scaling = target->uid;

@@ -23,11 +23,11 @@ struct ScalingHistory {
     std::string_view reason;
   };
 
-  std::vector<Entry> wishes;
+  std::vector<Entry> recommendations;
   std::vector<Entry> steps;  ///< negative: down
 
   /// Notes the wish, and gives what may be done about it now. REQUIRES: `current` is within the spec's bounds.
-  Verdict normalize(const AutoscalerSpec& spec, std::int64_t current, std::int64_t wish, Time now);
+  Verdict normalize(const AutoscalerSpec& spec, std::int64_t current, std::int64_t recommendation, Time now);
   bool operator==(const ScalingHistory&) const = default;
 };
 

@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "core/protocols/kubernetes/client/pacing.h"
+#include "core/protocols/kubernetes/client/incarnation.h"
 
 namespace netsplit::kubernetes {
 namespace {
@@ -32,7 +32,7 @@ std::uint32_t Txn::wire_bytes() const {
   return bytes;
 }
 
-bool is_news(const Txn& txn) {
+bool writes_non_lease(const Txn& txn) {
   const auto news = [](const Txn::Op& op) {
     return op.action != Txn::Op::Action::compare && op.key.kind != Kind::lease;
   };
@@ -42,6 +42,11 @@ bool is_news(const Txn& txn) {
 void TxnResult::describe(Describer& d) const {
   d.text("status", name_of(status), status == Status::ok ? Tone::good : Tone::bad);
   d.number("revision", revision);
+}
+
+void ChangeApplied::describe(Describer& d) const {
+  d.text("object", change.object().key.text());
+  d.number("revision", change.revision);
 }
 
 void Etcd::Config::options(Options& o) {
@@ -63,15 +68,14 @@ void Etcd::start(Outbox& out) {
                               .snapshot_keep = config.snapshot_count / 10};
   raft::ToOutbox fx(out);
   core.start(settings, out.self(), std::exchange(disk, {}), fx);
-  watchers.life = fresh_life(out);
+  watchers.incarnation = new_incarnation_id(out);
   catch_up(out);
 }
 
 bool Etcd::receive(NodeId from, const Value& message, Outbox& out) {
-  latest.clear();
-  if (watchers.life == 0) return true;
+  if (watchers.incarnation == 0) return true;
   raft::ToOutbox fx(out);
-  if (const auto* txn = message.as<Txn>(); txn && is_news(*txn)) watchers.contacts.value[from].wrote = out.elapsed();
+  if (const auto* txn = message.as<Txn>(); txn && writes_non_lease(*txn)) watchers.contacts.value[from].wrote = out.elapsed();
   if (message.as<Txn>() || message.as<List>())
     propose({out.self(), from, message}, out);
   else if (message.as<Proposal>())
@@ -83,10 +87,9 @@ bool Etcd::receive(NodeId from, const Value& message, Outbox& out) {
 }
 
 void Etcd::timeout(Timer timer, Outbox& out) {
-  latest.clear();
   raft::ToOutbox fx(out);
   if (timer.is(kNoLeader))
-    for (const Proposal& proposal : std::exchange(unled, {})) refuse_proposal(proposal, out);
+    for (const Proposal& proposal : std::exchange(awaiting_leader, {})) refuse_proposal(proposal, out);
   else
     core.timeout(timer, fx);
   catch_up(out);
@@ -99,17 +102,17 @@ void Etcd::propose(Proposal proposal, Outbox& out) {
   } else if (core.leader != kNobody) {
     out.send(core.leader, std::move(proposal));
   } else {
-    if (unled.empty()) out.arm({kNoLeader}, config.election_timeout * 3);
-    unled.push_back(std::move(proposal));
+    if (awaiting_leader.empty()) out.arm({kNoLeader}, config.election_timeout * 3);
+    awaiting_leader.push_back(std::move(proposal));
   }
 }
 
 void Etcd::catch_up(Outbox& out) {
   if (core.leader != kNobody)
-    for (Proposal& proposal : std::exchange(unled, {})) propose(std::move(proposal), out);
+    for (Proposal& proposal : std::exchange(awaiting_leader, {})) propose(std::move(proposal), out);
   if (core.needs_restore()) {
     store = *core.snapshot()->state.as<Cache>();
-    census.value = Census::of(store);
+    pod_counts.value = PodCounts::of(store);
     core.applied = core.snapshot()->last_index;
     watchers.reset(store.revision, out);
   }
@@ -119,7 +122,7 @@ void Etcd::catch_up(Outbox& out) {
     if (!proposal) continue;
     const bool asked_here = proposal->member == out.self();
     if (const auto* txn = proposal->request.as<Txn>()) {
-      TxnResult result = apply(*txn, out.elapsed());
+      TxnResult result = apply(*txn, out);
       if (asked_here) answers.emplace_back(proposal->client, Value::of(std::move(result)));
     } else if (asked_here) {
       answers.emplace_back(proposal->client, Value::of(list_of(store, *proposal->request.as<List>())));
@@ -133,7 +136,7 @@ void Etcd::catch_up(Outbox& out) {
   core.compact(Value::of(store), fx);
 }
 
-TxnResult Etcd::apply(const Txn& txn, Time now) {
+TxnResult Etcd::apply(const Txn& txn, Outbox& out) {
   TxnResult result{.id = txn.id};
   for (const Txn::Op& op : txn.ops)
     if (result.objects.emplace_back(store.find(op.key))->revision != op.expected) result.status = Status::conflict;
@@ -148,10 +151,10 @@ TxnResult Etcd::apply(const Txn& txn, Time now) {
       change.after = Ref(std::move(stored));
     }
     change.before = store.put(op.key, result.objects[i] = change.after);
-    census.value.count(change.before, -1);
-    census.value.count(change.after, 1);
-    watchers.publish(change, now);
-    latest.push_back({i == 0 ? txn.purpose : Purpose{}, std::move(change)});
+    pod_counts.value.count(change.before, -1);
+    pod_counts.value.count(change.after, 1);
+    watchers.publish(change, out.elapsed());
+    out.emit(ChangeApplied{i == 0 ? txn.purpose : Purpose{}, std::move(change)});
   }
   result.revision = store.revision;
   return result;
@@ -170,7 +173,7 @@ void Etcd::describe(Describer& d) const {
   store.describe(d);
   d.number("compacted up to", watchers.compacted);
   d.number("watches", as_number(watchers.streams.size()));
-  census.value.describe(store, d);
+  pod_counts.value.describe(store, d);
 }
 
 }  // namespace netsplit::kubernetes

@@ -39,7 +39,7 @@ struct Txn {
 };
 
 /// It writes something other than a lease.
-bool is_news(const Txn& txn);
+bool writes_non_lease(const Txn& txn);
 
 struct TxnResult {
   static constexpr std::string_view kName = "txn result";
@@ -62,6 +62,15 @@ struct Proposal {
   bool operator==(const Proposal&) const = default;
 };
 
+/// Emitted by a member of etcd for each change that it applies to its store.
+struct ChangeApplied {
+  static constexpr std::string_view kName = "change applied";
+  Purpose purpose;  ///< Empty for a write to a quota or a budget that is a side effect of the request.
+  Change change;
+  void describe(Describer& d) const;
+  bool operator==(const ChangeApplied&) const = default;
+};
+
 struct Etcd {
   using Disk = raft::Disk;
   struct Config {
@@ -73,21 +82,14 @@ struct Etcd {
     void options(Options& o);
     bool operator==(const Config&) const = default;
   };
-  /// What the latest event has done to the store. Claims are judged by it; the protocol never reads it.
-  struct Applied {
-    Purpose purpose;  ///< none for a write to a quota or a budget that goes along
-    Change change;
-    bool operator==(const Applied&) const = default;
-  };
 
   Config config;
   Disk disk;  ///< what a start finds; from then on `core.disk` is the truth
   raft::Core core;
   Cache store;
-  Derived<Census> census;
+  Derived<PodCounts> pod_counts;
   Watchers watchers;
-  std::vector<Proposal> unled;  ///< wait for a leader
-  std::vector<Applied> latest;
+  std::vector<Proposal> awaiting_leader;  ///< wait for a leader
 
   void start(Outbox& out);
   bool receive(NodeId from, const Value& message, Outbox& out);
@@ -98,7 +100,7 @@ struct Etcd {
  private:
   void propose(Proposal proposal, Outbox& out);
   void catch_up(Outbox& out);
-  TxnResult apply(const Txn& txn, Time now);
+  TxnResult apply(const Txn& txn, Outbox& out);
 };
 
 }  // namespace netsplit::kubernetes

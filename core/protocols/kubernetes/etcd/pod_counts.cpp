@@ -26,13 +26,13 @@ void describe_workload(const Object& o, Describer& d) {
 
 }  // namespace
 
-Census Census::of(const Cache& store) {
-  Census census;
-  for (const auto& [key, pod] : store.all(Kind::pod)) census.count(pod, 1);
-  return census;
+PodCounts PodCounts::of(const Cache& store) {
+  PodCounts pod_counts;
+  for (const auto& [key, pod] : store.all(Kind::pod)) pod_counts.count(pod, 1);
+  return pod_counts;
 }
 
-void Census::count(const Ref& object, std::int64_t times) {
+void PodCounts::count(const Ref& object, std::int64_t times) {
   if (!object || object->key.kind != Kind::pod) return;
   const PodStatus& status = pod_status(*object);
   pods += times;
@@ -44,7 +44,7 @@ void Census::count(const Ref& object, std::int64_t times) {
   for (const ContainerStatus& c : status.containers) restarts += times * c.restarts;
 }
 
-void Census::describe(const Cache& store, Describer& d) const {
+void PodCounts::describe(const Cache& store, Describer& d) const {
   d.begin("pods");
   d.number("all", pods);
   d.number("ready", ready);

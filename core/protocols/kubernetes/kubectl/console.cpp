@@ -16,21 +16,21 @@ namespace netsplit::kubernetes {
 namespace {
 
 Printout answer_line(std::string_view line, std::span<const Role* const> roles, Time now, std::size_t most) {
-  Sight sight{.now = now, .most = most};
+  ClusterView view{.now = now, .most = most};
   for (const Role* role : roles) {
-    if (const auto* etcd = role->as<Etcd>(); etcd && (!sight.store || etcd->store.revision > sight.store->revision))
-      sight.store = &etcd->store;
+    if (const auto* etcd = role->as<Etcd>(); etcd && (!view.store || etcd->store.revision > view.store->revision))
+      view.store = &etcd->store;
     if (const auto* scheduler = role->as<Scheduler>()) {
-      sight.events.push_back(&scheduler->events);
-      sight.attempts.push_back(&scheduler->attempts);
+      view.events.push_back(&scheduler->events);
+      view.attempts.push_back(&scheduler->attempts);
     }
-    if (const auto* manager = role->as<ControllerManager>()) sight.events.push_back(&manager->events);
-    if (const auto* node = role->as<WorkerNode>()) sight.events.push_back(&node->events);
-    if (const auto* ingress = role->as<Ingress>()) sight.events.push_back(&ingress->events);
-    if (const auto* autoscaler = role->as<ClusterAutoscaler>()) sight.events.push_back(&autoscaler->events);
+    if (const auto* manager = role->as<ControllerManager>()) view.events.push_back(&manager->events);
+    if (const auto* node = role->as<WorkerNode>()) view.events.push_back(&node->events);
+    if (const auto* ingress = role->as<Ingress>()) view.events.push_back(&ingress->events);
+    if (const auto* autoscaler = role->as<ClusterAutoscaler>()) view.events.push_back(&autoscaler->events);
   }
-  if (!sight.store) return {{}, "found no kubernetes.etcd in this scenario, expected one to read from"};
-  return answer_query(line, sight);
+  if (!view.store) return {{}, "found no kubernetes.etcd in this scenario, expected one to read from"};
+  return answer_query(line, view);
 }
 
 /// The name of its Deployment or CronJob, as far as the pod itself tells.
@@ -62,11 +62,11 @@ LoopPart loop_part_of(const Value& message) {
     return key.kind == Kind::lease ? LoopPart::upkeep : part;
   };
   if (const auto* events = message.as<WatchEvents>())
-    return tells_news(events->changes) ? LoopPart::watch : LoopPart::upkeep;
+    return changes_non_lease(events->changes) ? LoopPart::watch : LoopPart::upkeep;
   if (const auto* request = message.as<Request>())
     return unless_lease(request->object->key, request->verb == Verb::get ? LoopPart::read : LoopPart::write);
   if (const auto* response = message.as<Response>()) return unless_lease(response->object->key, LoopPart::read);
-  if (const auto* txn = message.as<Txn>()) return is_news(*txn) ? LoopPart::write : LoopPart::upkeep;
+  if (const auto* txn = message.as<Txn>()) return writes_non_lease(*txn) ? LoopPart::write : LoopPart::upkeep;
   if (const auto* result = message.as<TxnResult>())
     return result->objects.empty() ? LoopPart::upkeep : unless_lease(result->objects[0]->key, LoopPart::read);
   if (const auto* proposal = message.as<Proposal>()) return loop_part_of(proposal->request);

@@ -62,7 +62,7 @@ class NodeTable final : public Describer {
 
 class Description {
  public:
-  Description(const Object& object, const Sight& sight, Printout& out) : o_(object), sight_(sight), out_(out) {}
+  Description(const Object& object, const ClusterView& view, Printout& out) : o_(object), view_(view), out_(out) {}
 
   void write(std::size_t attempt) {
     open({});
@@ -90,9 +90,9 @@ class Description {
   }
 
  private:
-  std::string age(Time since) const { return age_text(sight_.now - since); }
+  std::string age(Time since) const { return age_text(view_.now - since); }
   void open(std::string title, Cells columns = {}) { out_.blocks.push_back({std::move(title), std::move(columns)}); }
-  bool is_full() const { return out_.blocks.back().rows.size() >= sight_.most; }
+  bool is_full() const { return out_.blocks.back().rows.size() >= view_.most; }
   void add(Cells cells, Tone tone = Tone::plain, std::string opens = {}) {
     Printout::Block& block = out_.blocks.back();
     if (!block.columns.empty() && is_full())
@@ -116,7 +116,7 @@ class Description {
   /// For kinds of which `get` tells all.
   void as_columns() {
     const Cells columns = columns_of(o_.key.kind, true);
-    const Printout::Row row = row_of(o_, sight_.now, true);
+    const Printout::Row row = row_of(o_, view_.now, true);
     for (std::size_t i = 1; i < columns.size(); ++i) {
       std::string name = columns[i];
       for (std::size_t c = 1; c < name.size(); ++c)
@@ -189,7 +189,7 @@ class Description {
 
   void attempts(std::size_t chosen) {
     std::vector<const Attempt*> all;
-    for (const Attempts* of_one : sight_.attempts)
+    for (const Attempts* of_one : view_.attempts)
       for (const Frozen<Attempt>& a : of_one->latest)
         if (a->uid == o_.uid) all.push_back(&*a);
     sort_stably(all, [](const Attempt* a, const Attempt* b) { return a->at < b->at; });
@@ -215,7 +215,7 @@ class Description {
          std::to_string(a.nodes) + " examined)");
     Printout::Block& block = out_.blocks.back();
     NodeTable table(block);
-    a.describe_nodes(table, {}, sight_.most);
+    a.describe_nodes(table, {}, view_.most);
     block.left_out = a.examined.size() - block.rows.size();
     // Where nothing fits there are no scores.
     if (a.result == Attempt::Result::scheduled) return;
@@ -229,7 +229,7 @@ class Description {
     for (const Taint& t : node_spec(o_).taints) list_item(taints, taint_text(t.key, t.value, t.effect), ", ");
     field("Taints", or_none(taints), taints.empty() ? Tone::plain : Tone::waiting);
     field("Unschedulable", node_spec(o_).unschedulable ? "true" : "false");
-    if (const Ref lease = sight_.store->find({Kind::lease, std::string(kNodeLeaseSpace), o_.key.name}))
+    if (const Ref lease = view_.store->find({Kind::lease, std::string(kNodeLeaseSpace), o_.key.name}))
       field("Lease Renewed", age(lease->spec.as<LeaseSpec>().renewed) + " ago");
     field("Allocatable", resources_text(status.allocatable) + ", pods: " + std::to_string(status.most_pods));
     const bool unknown = status.ready == NodeStatus::Ready::unknown;
@@ -255,7 +255,7 @@ class Description {
          {"Namespace", "Name", "CPU Requests", "CPU Limits", "Memory Requests", "Memory Limits", "Age"});
     Resources requests;
     Resources limits;
-    for (const auto& [key, pod] : sight_.store->all(Kind::pod)) {
+    for (const auto& [key, pod] : view_.store->all(Kind::pod)) {
       if (pod->node != o_.key.name || is_finished(*pod)) continue;
       const Resources r = total_of(pod_spec(*pod));
       const Resources l = total_of(pod_spec(*pod), &Container::limits);
@@ -280,7 +280,7 @@ class Description {
     as_columns();
     if (o_.spec.as<ServiceSpec>().headless) field("IP", "None");
     endpoints();
-    for (const auto& [key, slice] : sight_.store->all(Kind::endpoint_slice, o_.key.space))
+    for (const auto& [key, slice] : view_.store->all(Kind::endpoint_slice, o_.key.space))
       if (const auto of = slice->labels->find(kServiceNameLabel);
           of != slice->labels->end() && of->second == o_.key.name)
         add_endpoints(*slice);
@@ -381,9 +381,9 @@ class Description {
     if (kind == Kind::controller_revision) return;
     const Kind made = kind == Kind::deployment ? Kind::replica_set : kind == Kind::cron_job ? Kind::job : Kind::pod;
     open(std::string(names_of(made).kind) + 's', columns_of(made, false));
-    for (const auto& [key, object] : sight_.store->all(made, o_.key.space)) {
+    for (const auto& [key, object] : view_.store->all(made, o_.key.space)) {
       if (object->owner.uid != o_.uid) continue;
-      Printout::Row row = is_full() ? Printout::Row{} : row_of(*object, sight_.now, false);
+      Printout::Row row = is_full() ? Printout::Row{} : row_of(*object, view_.now, false);
       add(std::move(row.cells), row.tone, std::move(row.opens));
     }
   }
@@ -391,18 +391,18 @@ class Description {
   void events() {
     // An earlier pod of the same name has had its own. A node's begin before it is registered.
     const std::vector<Series> all = series_of(
-        sight_, [&](const Event& e) { return e.about == o_.key && (e.at >= o_.created || o_.key.kind == Kind::node); });
+        view_, [&](const Event& e) { return e.about == o_.key && (e.at >= o_.created || o_.key.kind == Kind::node); });
     open("Events", {"Type", "Reason", "Age", "From", "Message"});
-    const std::size_t skipped = all.size() - std::min(all.size(), sight_.most);
+    const std::size_t skipped = all.size() - std::min(all.size(), view_.most);
     out_.blocks.back().left_out = skipped;
     out_.blocks.back().by_time = true;
     for (const Series& s : std::span(all).subspan(skipped))
-      add({s.last->warning ? "Warning" : "Normal", s.last->reason, s.age(sight_.now), s.last->source, s.last->message},
+      add({s.last->warning ? "Warning" : "Normal", s.last->reason, s.age(view_.now), s.last->source, s.last->message},
           s.last->warning ? Tone::bad : Tone::plain);
   }
 
   const Object& o_;
-  const Sight& sight_;
+  const ClusterView& view_;
   Printout& out_;
 };
 
@@ -413,14 +413,14 @@ std::string Series::age(Time now) const {
   return count == 1 ? text : text + " (x" + std::to_string(count) + " over " + age_text(now - first) + ')';
 }
 
-std::vector<Series> series_of(const Sight& sight, const std::function<bool(const Event&)>& wanted) {
+std::vector<Series> series_of(const ClusterView& view, const std::function<bool(const Event&)>& wanted) {
   const auto before = [](const Event* a, const Event* b) {
     if (a->about != b->about) return a->about < b->about;
     return std::tie(a->reason, a->message, a->source) < std::tie(b->reason, b->message, b->source);
   };
   std::map<const Event*, std::size_t, decltype(before)> places(before);
   std::vector<Series> all;
-  for (const Events* events : sight.events)
+  for (const Events* events : view.events)
     for (const Event& e : events->latest) {
       if (!wanted(e)) continue;
       const auto [place, fresh] = places.try_emplace(&e, all.size());
@@ -433,8 +433,8 @@ std::vector<Series> series_of(const Sight& sight, const std::function<bool(const
   return all;
 }
 
-void add_description(const Object& object, const Sight& sight, std::size_t attempt, Printout& out) {
-  Description(object, sight, out).write(attempt);
+void add_description(const Object& object, const ClusterView& view, std::size_t attempt, Printout& out) {
+  Description(object, view, out).write(attempt);
 }
 
 }  // namespace netsplit::kubernetes

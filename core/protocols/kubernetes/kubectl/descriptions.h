@@ -12,7 +12,7 @@
 namespace netsplit::kubernetes {
 
 /// All that can be looked at.
-struct Sight {
+struct ClusterView {
   const Cache* store = nullptr;
   std::vector<const Events*> events;
   std::vector<const Attempts*> attempts;
@@ -29,9 +29,9 @@ struct Series {
   std::string age(Time now) const;
 };
 /// The one that was seen last comes last.
-std::vector<Series> series_of(const Sight& sight, const std::function<bool(const Event&)>& wanted);
+std::vector<Series> series_of(const ClusterView& view, const std::function<bool(const Event&)>& wanted);
 
 /// `attempt`: of a pod, the one whose nodes are shown, from 1; 0: the last.
-void add_description(const Object& object, const Sight& sight, std::size_t attempt, Printout& out);
+void add_description(const Object& object, const ClusterView& view, std::size_t attempt, Printout& out);
 
 }  // namespace netsplit::kubernetes

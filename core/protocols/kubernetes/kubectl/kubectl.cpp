@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <array>
 
+#include "core/protocols/kubernetes/client/incarnation.h"
+
 namespace netsplit::kubernetes {
 namespace {
 
@@ -34,7 +36,7 @@ void Kubectl::Config::options(Options& o) {
 
 void Kubectl::start(Outbox& out) {
   client.start(config.api, User::admin, 0, out);
-  last_list = fresh_life(out);
+  last_list = new_incarnation_id(out);
   if (!disk.applied && !config.first.objects->empty()) begin({}, out);
 }
 

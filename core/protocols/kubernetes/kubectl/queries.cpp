@@ -176,7 +176,7 @@ std::vector<const Object*> objects_of(Query& q, const Cache& store) {
   return found;
 }
 
-void add_tables(const Query& q, const std::vector<const Object*>& objects, const Sight& sight, Printout& out) {
+void add_tables(const Query& q, const std::vector<const Object*>& objects, const ClusterView& view, Printout& out) {
   const Object* last = nullptr;
   for (const Object* o : objects) {
     const bool spaced = q.space.empty() && names_of(o->key.kind).namespaced;
@@ -189,11 +189,11 @@ void add_tables(const Query& q, const std::vector<const Object*>& objects, const
       out.blocks.push_back({{}, extended(columns_of(o->key.kind, q.wide), "NAMESPACE", "LABELS")});
     last = o;
     Printout::Block& block = out.blocks.back();
-    if (block.rows.size() >= sight.most) {
+    if (block.rows.size() >= view.most) {
       ++block.left_out;
       continue;
     }
-    Printout::Row& row = block.rows.emplace_back(row_of(*o, sight.now, q.wide));
+    Printout::Row& row = block.rows.emplace_back(row_of(*o, view.now, q.wide));
     if (q.kinds.size() > 1) {
       const std::string_view group = names_of(o->key.kind).group;
       row.cells[0] = o->key.text();
@@ -203,45 +203,45 @@ void add_tables(const Query& q, const std::vector<const Object*>& objects, const
   }
 }
 
-void add_event_table(const Query& q, const Sight& sight, Printout& out) {
+void add_event_table(const Query& q, const ClusterView& view, Printout& out) {
   // Those about nodes are in the default namespace.
   const auto space_of = [](const Event& e) { return e.about.space.empty() ? "default" : e.about.space.c_str(); };
   const std::vector<Series> all =
-      series_of(sight, [&](const Event& e) { return q.space.empty() || q.space == space_of(e); });
+      series_of(view, [&](const Event& e) { return q.space.empty() || q.space == space_of(e); });
   if (all.empty()) return;
   Printout::Block& block = out.blocks.emplace_back();
   block.columns = {"LAST SEEN", "TYPE", "REASON", "OBJECT", "MESSAGE"};
   if (q.wide) block.columns.insert(block.columns.end() - 1, "SOURCE");
   if (q.space.empty()) block.columns.insert(block.columns.begin(), "NAMESPACE");
   block.by_time = true;
-  block.left_out = all.size() - std::min(all.size(), sight.most);
+  block.left_out = all.size() - std::min(all.size(), view.most);
   for (const Series& s : std::span(all).subspan(block.left_out)) {
     const Event& e = *s.last;
-    Cells cells{s.age(sight.now), e.warning ? "Warning" : "Normal", e.reason, e.about.text(), e.message};
+    Cells cells{s.age(view.now), e.warning ? "Warning" : "Normal", e.reason, e.about.text(), e.message};
     if (q.wide) cells.insert(cells.end() - 1, e.source);
     if (q.space.empty()) cells.insert(cells.begin(), space_of(e));
     block.rows.push_back({std::move(cells), e.warning ? Tone::bad : Tone::plain,
-                          sight.store->find(e.about) ? describe_line(e.about) : ""});
+                          view.store->find(e.about) ? describe_line(e.about) : ""});
   }
 }
 
 }  // namespace
 
-Printout answer_query(std::string_view line, const Sight& sight) {
+Printout answer_query(std::string_view line, const ClusterView& view) {
   Query q = query_of(line);
   const std::vector<const Object*> objects =
-      q.error.empty() ? objects_of(q, *sight.store) : std::vector<const Object*>{};
+      q.error.empty() ? objects_of(q, *view.store) : std::vector<const Object*>{};
   Printout out{{}, q.error};
   const auto say = [&](std::string sentence) { out.blocks.emplace_back().rows.push_back({{std::move(sentence)}}); };
   if (q.describes) {
     for (std::size_t i = 0; i < std::min(objects.size(), kMostDescribed); ++i)
-      add_description(*objects[i], sight, q.attempt, out);
+      add_description(*objects[i], view, q.attempt, out);
     if (objects.size() > kMostDescribed)
       say(std::to_string(objects.size() - kMostDescribed) + " more are not described. Type more of the name.");
   } else {
-    add_tables(q, objects, sight, out);
+    add_tables(q, objects, view, out);
   }
-  if (q.events) add_event_table(q, sight, out);
+  if (q.events) add_event_table(q, view, out);
   if (out.blocks.empty()) {
     const bool everywhere = q.space.empty() || (q.kinds.size() == 1 && !names_of(q.kinds[0]).namespaced);
     say(everywhere ? "No resources found" : "No resources found in " + q.space + " namespace.");

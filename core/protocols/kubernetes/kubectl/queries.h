@@ -6,6 +6,6 @@
 // Typed lines that read: `get` and `describe`, with kubectl's words and its most usual flags.
 namespace netsplit::kubernetes {
 
-Printout answer_query(std::string_view line, const Sight& sight);
+Printout answer_query(std::string_view line, const ClusterView& view);
 
 }  // namespace netsplit::kubernetes

@@ -16,9 +16,9 @@ std::vector<Monitor> ClusterMonitor::monitors(std::span<const NodeId> group) {
   monitor.nodes.resize(index_of(*std::max_element(group.begin(), group.end())) + 1);
   for (const NodeId member : group) monitor.nodes[index_of(member)].belongs = true;
   std::vector<Monitor> all{Monitor::of(std::move(monitor))};
-  using About = StoreMonitor::About;
-  for (const About about : {About::budgets, About::rollouts, About::surplus}) {
-    StoreMonitor one{.about = about, .servers = {group.begin(), group.end()}};
+  using Claim = StoreMonitor::Claim;
+  for (const Claim claim : {Claim::budgets, Claim::rollouts, Claim::surplus}) {
+    StoreMonitor one{.claim = claim, .servers = {group.begin(), group.end()}};
     one.digests.push_back(0);
     all.push_back(Monitor::of(std::move(one)));
   }
@@ -36,7 +36,7 @@ bool ClusterMonitor::joins(NodeId node, const std::vector<NodeId>& servers) {
                    (!servers.empty() && index_of(servers[0]) < nodes.size() && nodes[index_of(servers[0])].belongs);
 }
 
-void ClusterMonitor::observe(NodeId changed, const Role& role, Time, std::vector<Finding>& findings) {
+void ClusterMonitor::observe(NodeId changed, const Role& role, Emitted events, Time, std::vector<Finding>& findings) {
   if (index_of(changed) >= nodes.size()) nodes.resize(index_of(changed) + 1);
   const auto check_client = [&](const Client& client) {
     if (!joins(changed, client.connection.config.servers)) return false;
@@ -44,9 +44,12 @@ void ClusterMonitor::observe(NodeId changed, const Role& role, Time, std::vector
     return true;
   };
   if (const auto* etcd = role.as<Etcd>(); etcd && nodes[index_of(changed)].belongs) {
-    for (const auto& [purpose, change] : etcd->latest) {
+    for (const Value& event : events) {
+      const auto* applied = event.as<ChangeApplied>();
+      if (!applied) continue;
+      const auto& [purpose, change] = *applied;
       if (!diverged && change.revision != followed + 1) continue;
-      if (!diverged) ledger.enter(change);
+      if (!diverged) history.record(change);
       followed = change.revision;
       if (purpose.precondition != 0 && change.before && purpose.precondition != change.before->revision)
         findings.push_back({&kNoLostUpdate, change.before->key.text() + " was overwritten at revision " +
@@ -76,30 +79,30 @@ void ClusterMonitor::hear(const Record& r, Outcome) {
 void ClusterMonitor::check_cache(NodeId node, const Cache& cache, const Filter& filter,
                                  std::vector<Finding>& findings) {
   if (diverged || std::exchange(nodes[index_of(node)].checked, cache.revision) == cache.revision) return;
-  if (cache.digest != ledger.digest_at(filter, cache.revision))
+  if (cache.digest != history.digest_at(filter, cache.revision))
     findings.push_back({&kCachesTellTheTruth, called(node) + " has other objects than the store had at revision " +
                                                   std::to_string(cache.revision)});
 }
 
 void ClusterMonitor::forget_identities(NodeId id) {
-  nodes[index_of(id)].turnover = 0;
+  nodes[index_of(id)].running_pods_version = 0;
   for (const Ref& pod : std::exchange(nodes[index_of(id)].identities, {})) {
-    const auto at = runners.find(pod->key);
+    const auto at = hosts_by_pod.find(pod->key);
     at->second.erase(std::find(at->second.begin(), at->second.end(), id));
-    if (at->second.empty()) runners.erase(at);
+    if (at->second.empty()) hosts_by_pod.erase(at);
   }
 }
 
 void ClusterMonitor::check_identities(NodeId id, const WorkerNode& node, std::vector<Finding>& findings) {
-  Watched& watched = nodes[index_of(id)];
-  if (watched.turnover == node.turnover) return;
+  NodeState& watched = nodes[index_of(id)];
+  if (watched.running_pods_version == node.running_pods_version) return;
   const std::vector<Ref> before = watched.identities;
   forget_identities(id);
-  watched.turnover = node.turnover;
+  watched.running_pods_version = node.running_pods_version;
   for (const Ref& pod : node.running_pods()) {
     if (pod->owner.uid == 0 || pod->owner.kind != Kind::stateful_set) continue;
     watched.identities.push_back(pod);
-    std::vector<NodeId>& hosts = runners[pod->key];
+    std::vector<NodeId>& hosts = hosts_by_pod[pod->key];
     const bool fresh =
         std::none_of(before.begin(), before.end(), [&](const Ref& known) { return known->uid == pod->uid; });
     if (fresh && !hosts.empty())

@@ -16,22 +16,22 @@ struct ControllerManager;
 struct WorkerNode;
 
 struct ClusterMonitor {
-  struct Watched {
+  struct NodeState {
     bool belongs = false;
     Revision checked = 0;
-    std::uint64_t turnover = 0;
+    std::uint64_t running_pods_version = 0;
     std::vector<Ref> identities;  ///< the pods of StatefulSets that run there
   };
 
-  std::vector<Watched> nodes;
+  std::vector<NodeState> nodes;
   Revision followed = 0;
-  Ledger ledger;
+  StoreHistory history;
   bool diverged = false;  ///< etcd has lost what it had committed: revisions mean nothing any more
-  std::map<Key, std::vector<NodeId>> runners;
+  std::map<Key, std::vector<NodeId>> hosts_by_pod;
 
   static std::vector<Monitor> monitors(std::span<const NodeId> group);
   static std::span<const Label* const> claims();
-  void observe(NodeId changed, const Role& role, Time now, std::vector<Finding>& findings);
+  void observe(NodeId changed, const Role& role, Emitted events, Time now, std::vector<Finding>& findings);
   bool listens() const { return true; }
   void hear(const Record& r, Outcome ended);
 
@@ -44,42 +44,42 @@ struct ClusterMonitor {
 
 /// Judges one claim by the changes of the store. Each has its own monitor, since the verdict "unknown" is a monitor's.
 struct StoreMonitor {
-  enum class About : std::uint8_t { budgets, rollouts, surplus };
+  enum class Claim : std::uint8_t { budgets, rollouts, surplus };
   struct Tally {
     std::int64_t active = 0;
     std::int64_t healthy = 0;
     std::int64_t most_healthy = 0;
-    Revision disturbed = 0;  ///< when its spec or its set of pods was last changed by somebody else
-    Revision doubt = 0;      ///< a controller with an older cache may miss a write that it cannot know of
+    Revision changed_externally = 0;  ///< when its spec or its set of pods was last changed by somebody else
+    Revision uncertain_before = 0;      ///< a controller with an older cache may miss a write that it cannot know of
   };
 
-  About about = About::budgets;
+  Claim claim = Claim::budgets;
   std::set<NodeId> servers;          ///< of etcd and of the API
   Cache store;                       ///< only the kinds that its claim needs
   AppendLog<std::uint64_t> digests;  ///< of the whole store, by revision
   bool diverged = false;
-  bool excused = false;          ///< it was broken by a write in doubt
+  bool inconclusive = false;          ///< it was broken by a write in doubt
   std::uint64_t holder = 0;      ///< the life of the controller manager that has the lease
-  Revision handover = 0;         ///< since when
+  Revision lease_changed_at = 0;         ///< since when
   std::map<Uid, Tally> tallies;  ///< of ReplicaSets and Deployments
   std::map<Uid, std::vector<Revision>>
       losses;  ///< of budgets: of healthy pods, not by eviction, that the status doesn't count yet
 
   std::span<const Label* const> claims() const;
-  void observe(NodeId changed, const Role& role, Time now, std::vector<Finding>& findings);
+  void observe(NodeId changed, const Role& role, Emitted events, Time now, std::vector<Finding>& findings);
   // To wait without a deadline is to say "unknown".
-  bool waits() const { return diverged || excused; }
+  bool waits() const { return diverged || inconclusive; }
   Time deadline() const { return kForever; }
   void judge(const World&, std::vector<Finding>&) {}
 
   // For monitor_store.cpp.
-  void see_doubts(const ControllerManager& manager);
-  bool is_in_doubt(Uid workload, const Etcd::Applied& applied);
-  void blame(bool in_doubt, std::string why, std::vector<Finding>& findings);
-  void follow(const Etcd::Applied& applied, std::vector<Finding>& findings);
-  void count_pod(const Etcd::Applied& applied, std::vector<Finding>& findings);
-  void check_budgets(const Etcd::Applied& applied, std::vector<Finding>& findings);
-  void check_rollout(const Etcd::Applied& applied, std::vector<Finding>& findings);
+  void note_unconfirmed_writes(const ControllerManager& manager, Emitted events);
+  bool may_have_missed_write(Uid workload, const ChangeApplied& applied);
+  void report(bool missed_write, std::string why, std::vector<Finding>& findings);
+  void follow(const ChangeApplied& applied, std::vector<Finding>& findings);
+  void count_pod(const ChangeApplied& applied, std::vector<Finding>& findings);
+  void check_budgets(const ChangeApplied& applied, std::vector<Finding>& findings);
+  void check_rollout(const ChangeApplied& applied, std::vector<Finding>& findings);
 };
 
 }  // namespace netsplit::kubernetes

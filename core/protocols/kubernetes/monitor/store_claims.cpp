@@ -30,61 +30,64 @@ std::int64_t least_available(const Object& deployment) {
 
 std::span<const Label* const> StoreMonitor::claims() const {
   static constexpr std::array kClaims{&kBudgetKept, &kRolloutKeepsAvailable, &kNoSurplusPods};
-  return {&kClaims[static_cast<std::size_t>(about)], 1};
+  return {&kClaims[static_cast<std::size_t>(claim)], 1};
 }
 
-void StoreMonitor::observe(NodeId changed, const Role& role, Time, std::vector<Finding>& findings) {
+void StoreMonitor::observe(NodeId changed, const Role& role, Emitted events, Time, std::vector<Finding>& findings) {
   if (diverged) return;
   const auto ours = [&](const ConnectionConfig& c) { return !c.servers.empty() && servers.contains(c.servers[0]); };
   if (const auto* etcd = role.as<Etcd>(); etcd && servers.contains(changed)) {
-    for (const Etcd::Applied& applied : etcd->latest)
-      if (applied.change.revision == store.revision + 1) follow(applied, findings);
+    for (const Value& event : events)
+      if (const auto* applied = event.as<ChangeApplied>(); applied && applied->change.revision == store.revision + 1)
+        follow(*applied, findings);
     diverged = etcd->store.revision > store.revision ||
                etcd->store.digest != digests[static_cast<std::size_t>(etcd->store.revision)];
   } else if (const auto* server = role.as<ApiServer>(); server && ours(server->config.etcd)) {
     servers.insert(changed);
   } else if (const auto* manager = role.as<ControllerManager>(); manager && ours(manager->config.api)) {
-    see_doubts(*manager);
+    note_unconfirmed_writes(*manager, events);
   }
 }
 
 /// No cache is ahead of the store. So all that has been decided about such a workload until now is in doubt.
-void StoreMonitor::see_doubts(const ControllerManager& manager) {
-  const WorkQueue& queue = about == About::surplus ? manager.loops.replica_sets.queue : manager.loops.deployments.queue;
-  const auto doubt = [&](const Key& key) {
-    if (const Ref workload = store.find(key)) tallies[workload->uid].doubt = store.revision + 1;
+void StoreMonitor::note_unconfirmed_writes(const ControllerManager& manager, Emitted events) {
+  const WorkQueue& queue = claim == Claim::surplus ? manager.loops.replica_sets.queue : manager.loops.deployments.queue;
+  const auto mark = [&](const Key& key) {
+    if (const Ref workload = store.find(key)) tallies[workload->uid].uncertain_before = store.revision + 1;
   };
-  for (const Key& key : queue.doubted) doubt(key);
+  const std::string_view controller = claim == Claim::surplus ? ReplicaSetController::kName : DeploymentController::kName;
+  for (const Value& event : events)
+    if (const auto* write = event.as<WriteUnconfirmed>(); write && write->controller == controller) mark(write->key);
   // Nothing fences a leader that has not yet noticed its successor.
-  if (manager.election.life != holder)
-    for (const auto& work : queue.working) doubt(work.first);
+  if (manager.election.incarnation != holder)
+    for (const auto& work : queue.working) mark(work.first);
 }
 
 /// Such a write may land at any time. So whoever has decided without seeing it is in doubt, too.
-bool StoreMonitor::is_in_doubt(Uid workload, const Etcd::Applied& applied) {
-  Revision& doubt = tallies[workload].doubt;
-  if (applied.purpose.as_of >= std::max(doubt, handover)) return false;
-  doubt = applied.change.revision;
+bool StoreMonitor::may_have_missed_write(Uid workload, const ChangeApplied& applied) {
+  Revision& uncertain_before = tallies[workload].uncertain_before;
+  if (applied.purpose.as_of >= std::max(uncertain_before, lease_changed_at)) return false;
+  uncertain_before = applied.change.revision;
   return true;
 }
 
-void StoreMonitor::blame(bool in_doubt, std::string why, std::vector<Finding>& findings) {
-  excused = excused || in_doubt;
-  if (!in_doubt) findings.push_back({claims().front(), std::move(why)});
+void StoreMonitor::report(bool missed_write, std::string why, std::vector<Finding>& findings) {
+  inconclusive = inconclusive || missed_write;
+  if (!missed_write) findings.push_back({claims().front(), std::move(why)});
 }
 
-void StoreMonitor::follow(const Etcd::Applied& applied, std::vector<Finding>& findings) {
+void StoreMonitor::follow(const ChangeApplied& applied, std::vector<Finding>& findings) {
   const Change& change = applied.change;
   const Object& object = change.object();
   const Kind kind = object.key.kind;
   store.revision = change.revision;
   digests.push_back(digests.back() + digest_of(change.after) - digest_of(change.before));
   if (kind == Kind::lease && object.key.name == "kube-controller-manager") {
-    const std::uint64_t life = change.after->spec.as<LeaseSpec>().life;
+    const std::uint64_t incarnation = change.after->spec.as<LeaseSpec>().incarnation;
     // The first holder of all has no predecessor.
-    if (std::exchange(holder, life) != life) handover = change.before || handover > 0 ? change.revision : 0;
+    if (std::exchange(holder, incarnation) != incarnation) lease_changed_at = change.before || lease_changed_at > 0 ? change.revision : 0;
   }
-  const bool budgets = about == About::budgets;
+  const bool budgets = claim == Claim::budgets;
   if (budgets ? kind == Kind::pod || kind == Kind::disruption_budget
               : kind == Kind::replica_set || kind == Kind::deployment)
     store.put(object.key, change.after);
@@ -98,12 +101,12 @@ void StoreMonitor::follow(const Etcd::Applied& applied, std::vector<Finding>& fi
   } else if (budgets && applied.purpose.verb == Verb::update_status) {
     std::erase_if(losses[object.uid], [&](Revision loss) { return loss <= applied.purpose.as_of; });
   } else if (!budgets && object.generation != change.before->generation) {
-    tallies[object.uid].disturbed = change.revision;
-    if (about == About::rollouts && kind == Kind::replica_set) check_rollout(applied, findings);
+    tallies[object.uid].changed_externally = change.revision;
+    if (claim == Claim::rollouts && kind == Kind::replica_set) check_rollout(applied, findings);
   }
 }
 
-void StoreMonitor::count_pod(const Etcd::Applied& applied, std::vector<Finding>& findings) {
+void StoreMonitor::count_pod(const ChangeApplied& applied, std::vector<Finding>& findings) {
   const Change& change = applied.change;
   const auto count = [&](const Ref& pod, std::int64_t sign) {
     const auto at = tallies.find(pod->owner.uid);
@@ -112,22 +115,22 @@ void StoreMonitor::count_pod(const Etcd::Applied& applied, std::vector<Finding>&
     tally.active += sign;
     tally.healthy += is_healthy(*pod) ? sign : 0;
     tally.most_healthy = std::max(tally.most_healthy, tally.healthy);
-    if (change.before && change.after && change.before->owner != change.after->owner) tally.disturbed = change.revision;
+    if (change.before && change.after && change.before->owner != change.after->owner) tally.changed_externally = change.revision;
   };
   count(change.before, -1);
   count(change.after, 1);
   const auto own = tallies.find(change.after->owner.uid);
-  if (about != About::surplus || change.before || own == tallies.end()) return;
-  const bool in_doubt = is_in_doubt(own->first, applied);
+  if (claim != Claim::surplus || change.before || own == tallies.end()) return;
+  const bool missed_write = may_have_missed_write(own->first, applied);
   const Ref set = store.find(change.after->owner_key());
-  if (own->second.disturbed <= applied.purpose.as_of && own->second.active > set->replicas)
-    blame(in_doubt,
+  if (own->second.changed_externally <= applied.purpose.as_of && own->second.active > set->replicas)
+    report(missed_write,
           set->key.text() + " wants " + std::to_string(set->replicas) + " pods, and " + change.after->key.name +
               " makes " + std::to_string(own->second.active),
           findings);
 }
 
-void StoreMonitor::check_budgets(const Etcd::Applied& applied, std::vector<Finding>& findings) {
+void StoreMonitor::check_budgets(const ChangeApplied& applied, std::vector<Finding>& findings) {
   const Change& change = applied.change;
   if (!change.before || !is_healthy(*change.before)) return;
   const Cache::Range pods = store.all(Kind::pod, change.before->key.space);
@@ -150,14 +153,14 @@ void StoreMonitor::check_budgets(const Etcd::Applied& applied, std::vector<Findi
 }
 
 /// Pods that fail by themselves are not the rollout's fault, so the new ReplicaSet counts with the most that it has had.
-void StoreMonitor::check_rollout(const Etcd::Applied& applied, std::vector<Finding>& findings) {
+void StoreMonitor::check_rollout(const ChangeApplied& applied, std::vector<Finding>& findings) {
   const Object& lowered = *applied.change.after;
   const Ref deployment = store.find(lowered.owner_key());
   if (!deployment || deployment->uid != lowered.owner.uid) return;
-  if (applied.purpose.as_of == 0) tallies[deployment->uid].disturbed = applied.change.revision;  // by hand
-  const bool in_doubt = is_in_doubt(deployment->uid, applied);
+  if (applied.purpose.as_of == 0) tallies[deployment->uid].changed_externally = applied.change.revision;  // by hand
+  const bool missed_write = may_have_missed_write(deployment->uid, applied);
   if (lowered.replicas >= applied.change.before->replicas ||
-      tallies[deployment->uid].disturbed > applied.purpose.as_of || has_template_of(lowered, *deployment) ||
+      tallies[deployment->uid].changed_externally > applied.purpose.as_of || has_template_of(lowered, *deployment) ||
       workload_spec(*deployment).strategy.type != UpdateStrategy::Type::rolling_update ||
       workload_spec(*deployment).strategy.paused ||
       workload_spec(*applied.change.before).desired_replicas != deployment->replicas)
@@ -170,7 +173,7 @@ void StoreMonitor::check_rollout(const Etcd::Applied& applied, std::vector<Findi
     left += has_template_of(*set, *deployment) ? tallies[set->uid].most_healthy : set->replicas;
   }
   if (left < least_available(*deployment))
-    blame(in_doubt,
+    report(missed_write,
           "scaling down " + lowered.key.name + " leaves at most " + std::to_string(left) + " available pods, and " +
               deployment->key.text() + " has to keep " + std::to_string(least_available(*deployment)),
           findings);

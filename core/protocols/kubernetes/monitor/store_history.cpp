@@ -5,11 +5,11 @@
 namespace netsplit::kubernetes {
 namespace {
 
-void add_digest(Ledger::Digests& digests, Revision revision, std::uint64_t difference) {
+void add_digest(StoreHistory::Digests& digests, Revision revision, std::uint64_t difference) {
   digests.push_back({revision, (digests.empty() ? 0 : digests.back().second) + difference});
 }
 
-std::uint64_t digest_in(const Ledger::Digests& digests, Revision revision) {
+std::uint64_t digest_in(const StoreHistory::Digests& digests, Revision revision) {
   if (!digests.empty() && digests.back().first <= revision) return digests.back().second;
   const auto* later =
       std::partition_point(digests.begin(), digests.end(), [&](const auto& d) { return d.first <= revision; });
@@ -18,7 +18,7 @@ std::uint64_t digest_in(const Ledger::Digests& digests, Revision revision) {
 
 }  // namespace
 
-void Ledger::enter(const Change& change) {
+void StoreHistory::record(const Change& change) {
   const Object& object = change.object();
   const Kind kind = object.key.kind;
   const std::uint64_t difference = digest_of(change.after) - digest_of(change.before);
@@ -29,7 +29,7 @@ void Ledger::enter(const Change& change) {
                change.before->node.empty() ? digest_of(change.after) : difference);
 }
 
-std::uint64_t Ledger::digest_at(const Filter& filter, Revision revision) const {
+std::uint64_t StoreHistory::digest_at(const Filter& filter, Revision revision) const {
   std::uint64_t sum = 0;
   for (std::size_t i = 0; i < kKinds; ++i) {
     const auto kind = static_cast<Kind>(i);

@@ -1,6 +1,7 @@
 #include "core/protocols/kubernetes/network/ingress.h"
 
 #include "core/protocols/kubernetes/network/pod_messages.h"
+#include "core/protocols/kubernetes/client/incarnation.h"
 
 namespace netsplit::kubernetes {
 namespace {
@@ -18,7 +19,7 @@ void Ingress::Config::options(Options& o) {
 }
 
 void Ingress::start(Outbox& out) {
-  last_id = fresh_life(out);
+  last_id = new_incarnation_id(out);
   proxy.start(config.api, {.delay = config.propagation}, {}, out);
 }
 
@@ -43,7 +44,7 @@ void Ingress::pass_on(NodeId from, service::Request request, Outbox& out) {
   const Time deadline = out.elapsed() + std::clamp(request.patience, Duration::zero(), config.request_timeout);
   passed[++last_id] = {from, request.id, deadline};
   deadlines.emplace(deadline, last_id);
-  alarm.set(deadline, {kPodTooSlow}, out);
+  deadline_timer.set(deadline, {kPodTooSlow}, out);
   request.id = last_id;
   request.hops = static_cast<std::uint8_t>(std::min(request.hops + 1, 255));
   request.twin = kNobody;
@@ -61,10 +62,10 @@ void Ingress::answer(service::Reply reply, Outbox& out) {
 
 void Ingress::timeout(Timer timer, Outbox& out) {
   if (proxy.timeout(timer, out)) return;
-  alarm.rang();
+  deadline_timer.fired();
   while (!deadlines.empty() && deadlines.begin()->first <= out.elapsed())
     answer({.id = deadlines.begin()->second, .status = service::Status::late}, out);
-  if (!deadlines.empty()) alarm.set(deadlines.begin()->first, {kPodTooSlow}, out);
+  if (!deadlines.empty()) deadline_timer.set(deadlines.begin()->first, {kPodTooSlow}, out);
 }
 
 void Ingress::describe(Describer& d) const {

@@ -7,6 +7,7 @@
 #include "core/contracts/service.h"
 #include "core/protocols/kubernetes/network/kube_proxy.h"
 #include "core/protocols/kubernetes/objects/events.h"
+#include "core/protocols/parts/deadlines.h"
 
 // A load balancer or ingress controller outside the nodes. It watches the endpoints of one Service, learns of changes late, and
 // sends each request straight to a pod.
@@ -36,7 +37,7 @@ struct Ingress {
   std::uint64_t last_id = 0;
   std::map<std::uint64_t, Passed> passed;
   std::set<std::pair<Time, std::uint64_t>> deadlines;
-  Alarm alarm;
+  DeadlineTimer deadline_timer;
   std::int64_t ok = 0;
   std::int64_t failed = 0;
   std::int64_t unrouted = 0;  ///< of those that failed: there was no endpoint

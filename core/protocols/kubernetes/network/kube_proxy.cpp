@@ -65,7 +65,7 @@ bool KubeProxy::receive(const Value& message, Outbox& out) {
 bool KubeProxy::timeout(Timer timer, Outbox& out) {
   if (!is_started()) return false;
   if (timer.is(kRulesDue))
-    alarm.rang();
+    deadline_timer.fired();
   else if (!client.timeout(timer, out))
     return false;
   settle(out);
@@ -87,7 +87,7 @@ void KubeProxy::settle(Outbox& out) {
   for (Change& change : changes) syncs.back().changes.push_back(std::move(change));
   for (; !syncs.empty() && syncs.front().begins + timing.delay <= now; syncs.pop_front())
     program(syncs.front().changes);
-  if (!syncs.empty()) alarm.set(syncs.front().begins + timing.delay, {kRulesDue}, out);
+  if (!syncs.empty()) deadline_timer.set(syncs.front().begins + timing.delay, {kRulesDue}, out);
 }
 
 void KubeProxy::program(const std::vector<Change>& changes) {

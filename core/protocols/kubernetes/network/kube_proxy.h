@@ -8,6 +8,7 @@
 
 #include "core/protocols/kubernetes/client/client.h"
 #include "core/protocols/kubernetes/objects/cluster_objects.h"
+#include "core/protocols/parts/deadlines.h"
 
 // Rules that lead from a Service to one of its pods. They follow a watched cache, and late: so requests reach pods that have
 // stopped. The choice is random among the ready endpoints, or else among those that terminate but still serve (pkg/proxy,
@@ -53,7 +54,7 @@ struct KubeProxy {
   Time next_sync{};           ///< the earliest
   Time heard{};               ///< when its watch last showed life
   std::int64_t synced = 0;
-  Alarm alarm;
+  DeadlineTimer deadline_timer;
 
   /// REQUIRES: there are servers.
   void start(const ConnectionConfig& api, Timing t, std::string on_node, Outbox& out);

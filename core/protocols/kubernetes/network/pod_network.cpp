@@ -1,6 +1,7 @@
 #include "core/protocols/kubernetes/network/pod_network.h"
 
 #include "core/protocols/kubernetes/network/pod_messages.h"
+#include "core/protocols/kubernetes/client/incarnation.h"
 
 namespace netsplit::kubernetes {
 namespace {
@@ -20,7 +21,7 @@ void NetworkConfig::options(Options& o) {
 
 void PodNetwork::start(const NetworkConfig& c, Outbox& out) {
   config = c;
-  life = fresh_life(out);
+  incarnation = new_incarnation_id(out);
   resolver.start(config.dns, out);
 }
 
@@ -31,7 +32,7 @@ void PodNetwork::need_proxy(const Machine& machine, Outbox& out) {
 
 /// A function of the two, because a tied request names its twin before that is sent.
 std::uint64_t PodNetwork::outer_id(std::uint32_t process, std::uint64_t id) const {
-  return hash_of(std::pair(life + process, id));
+  return hash_of(std::pair(incarnation + process, id));
 }
 
 void PodNetwork::call(std::uint32_t process, const Ref& pod, const service::Step& step, NodeId to,
@@ -96,8 +97,8 @@ void PodNetwork::ask_store(std::uint32_t process, NodeId to, kv::Request request
     lane.process = process;
     lane.inner = inner;
     // A lane outlives its processes. When its generations run out, it goes on under the next life.
-    const auto its_life = static_cast<std::uint32_t>(life >> 32) + (lane.outer.generation >> kSessionGenerationBits);
-    lane.outer.renew(out.self(), its_life & ((1u << kv::kLifeBits) - 1), index);
+    const auto session_incarnation = static_cast<std::uint32_t>(incarnation >> 32) + (lane.outer.generation >> kSessionGenerationBits);
+    lane.outer.renew(out.self(), session_incarnation & ((1u << kv::kLifeBits) - 1), index);
   }
   request.id.session = lane.outer.id;
   out.send(to, std::move(request));

@@ -50,7 +50,7 @@ struct PodNetwork {
   NetworkConfig config;
   KubeProxy proxy;
   Resolver resolver;
-  std::uint64_t life = 0;
+  std::uint64_t incarnation = 0;
   std::map<std::uint64_t, Call> calls;
   std::set<std::pair<Time, std::uint64_t>> expiries;
   /// Routers and proxies of stores keep one request for each lane of a node, so no two sessions share one.

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "core/protocols/kubernetes/network/pod_messages.h"
+#include "core/protocols/kubernetes/client/incarnation.h"
 
 namespace netsplit::kubernetes {
 namespace {
@@ -72,7 +73,7 @@ void DnsConfig::options(Options& o) {
 
 void Resolver::start(const DnsConfig& c, Outbox& out) {
   config = c;
-  last_id = fresh_life(out);
+  last_id = new_incarnation_id(out);
 }
 
 void Resolver::look_up(Lookup lookup, const KubeProxy& proxy, Outbox& out) {
@@ -88,7 +89,7 @@ void Resolver::resume(const KubeProxy& proxy, Outbox& out) {
 std::uint64_t Resolver::wait(Lookup lookup, Outbox& out) {
   lookup.answered = 0;
   lookup.deadline = out.elapsed() + config.timeout;
-  alarm.set(lookup.deadline, {kResolverTimeout}, out);
+  deadline_timer.set(lookup.deadline, {kResolverTimeout}, out);
   lookups[last_id += 2] = std::move(lookup);
   return last_id;
 }
@@ -174,12 +175,12 @@ void Resolver::on_answered(Lookup lookup, const KubeProxy& proxy, Outbox& out) {
 
 bool Resolver::timeout(Timer timer, const KubeProxy& proxy, Outbox& out) {
   if (!timer.is(kResolverTimeout)) return false;
-  alarm.rang();
+  deadline_timer.fired();
   while (!lookups.empty() && lookups.begin()->second.deadline <= out.elapsed()) {
     ++timeouts;
     on_silence(std::move(lookups.extract(lookups.begin()).mapped()), proxy, out);
   }
-  if (!lookups.empty()) alarm.set(lookups.begin()->second.deadline, timer, out);
+  if (!lookups.empty()) deadline_timer.set(lookups.begin()->second.deadline, timer, out);
   return true;
 }
 

@@ -6,6 +6,7 @@
 
 #include "core/contracts/service.h"
 #include "core/protocols/kubernetes/network/kube_proxy.h"
+#include "core/protocols/parts/deadlines.h"
 
 // How the containers of a node look up names: glibc's resolver with the search domains that the kubelet gives it (resolv.conf(5);
 // pkg/kubelet/network/dns), and NodeLocal DNSCache. Each query is a request to a pod of the Service kube-system/kube-dns. Without
@@ -59,7 +60,7 @@ struct Resolver {
   std::map<std::uint64_t, Lookup>
       lookups;                         ///< by the even id of the query for A, which is the order of their deadlines
   std::map<std::string, Time> cached;  ///< until when
-  Alarm alarm;
+  DeadlineTimer deadline_timer;
   std::vector<Result> results;  ///< for its owner to take
   std::int64_t begun = 0;
   std::int64_t queries = 0;

@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include "core/protocols/kubernetes/client/incarnation.h"
+
 namespace netsplit::kubernetes {
 namespace {
 
@@ -39,7 +41,7 @@ void Applications::start(const Machine& m, const NetworkConfig& config, Outbox& 
   machine = m;
   cores.millicores = m.allocatable.cpu;
   network.start(config, out);
-  last_list = fresh_life(out);
+  last_list = new_incarnation_id(out);
   // Numbers of an earlier life must not come again; no node publishes more than one message a microsecond.
   last_message = static_cast<std::uint64_t>(out.elapsed() / us(1));
 }
@@ -113,7 +115,7 @@ void Applications::end(ContainerId id, Outbox& out) {
 }
 
 void Applications::probe(ContainerId id, std::uint64_t ticket, Outbox& out) {
-  admit(id, kNobody, {.id = ticket, .operation = hash_of(std::pair(network.life, ticket))}, out);
+  admit(id, kNobody, {.id = ticket, .operation = hash_of(std::pair(network.incarnation, ticket))}, out);
 }
 
 std::int64_t Applications::present(ContainerId id) const {
@@ -181,7 +183,7 @@ void Applications::admit(ContainerId id, NodeId from, const service::Request& re
 }
 
 void Applications::answer(NodeId to, service::Reply reply, Outbox& out) {
-  if (to == kNobody) return probed.push_back({reply.id, reply.status == service::Status::ok});
+  if (to == kNobody) return probe_results.push_back({reply.id, reply.status == service::Status::ok});
   ++(reply.status == service::Status::ok ? ok : reply.status == service::Status::unavailable ? refused : failed);
   out.send(to, std::move(reply));
 }
@@ -214,11 +216,11 @@ void Applications::run(std::uint32_t number, const std::function<void(service::S
       std::erase_if(process.timers, [&](const Due& due) { return due.timer == effect.timer; });
       if (effect.kind == Effect::Kind::cancel) continue;
       process.timers.push_back({out.elapsed() + effect.lo, effect.timer});
-      process.alarm.set(process.timers.back().at, {kProcessDue, number}, out);
+      process.deadline_timer.set(process.timers.back().at, {kProcessDue, number}, out);
     }
   }
-  if (process.service.present() != before && (busied.empty() || busied.back() != process.container))
-    busied.push_back(process.container);
+  if (process.service.present() != before && (load_changed.empty() || load_changed.back() != process.container))
+    load_changed.push_back(process.container);
 }
 
 void Applications::send_for(std::uint32_t number, Effect effect, Outbox& out) {
@@ -260,7 +262,7 @@ void Applications::on_process_timer(std::uint32_t number, Outbox& out) {
   const auto at = processes.find(number);
   if (at == processes.end()) return;
   Process& process = at->second;
-  process.alarm.rang();
+  process.deadline_timer.fired();
   std::vector<Timer> fired;
   std::erase_if(process.timers, [&](const Due& due) {
     if (due.at <= out.elapsed()) fired.push_back(due.timer);
@@ -269,7 +271,7 @@ void Applications::on_process_timer(std::uint32_t number, Outbox& out) {
   for (const Timer timer : fired)
     run(
         number, [&](service::Service& s) { s.timeout(timer, out); }, out);
-  for (const Due& due : process.timers) process.alarm.set(due.at, {kProcessDue, number}, out);
+  for (const Due& due : process.timers) process.deadline_timer.set(due.at, {kProcessDue, number}, out);
 }
 
 void Applications::list_all(std::uint32_t process, Outbox& out) {

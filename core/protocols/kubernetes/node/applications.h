@@ -6,6 +6,7 @@
 #include "core/protocols/kubernetes/network/pod_messages.h"
 #include "core/protocols/kubernetes/network/pod_network.h"
 #include "core/protocols/kubernetes/node/node_cpu.h"
+#include "core/protocols/parts/deadlines.h"
 
 // Each container that listens runs a service::Service with the steps of its image. What that asks of its outbox is intercepted: its
 // work waits for the node's cores, and its calls go through the node's network.
@@ -21,10 +22,10 @@ struct ContainerId {
 
 /// The processes in a node's containers, and their network. The kubelet says when each begins and ends.
 struct Applications {
-  struct Probed {
+  struct ProbeResult {
     std::uint64_t ticket = 0;
     bool ok = false;
-    bool operator==(const Probed&) const = default;
+    bool operator==(const ProbeResult&) const = default;
   };
   struct Listener {
     Ref pod;
@@ -44,13 +45,13 @@ struct Applications {
     ContainerId container;
     service::Service service;
     std::vector<Due> timers;
-    Alarm alarm;
+    DeadlineTimer deadline_timer;
     bool operator==(const Process&) const = default;
   };
 
-  std::vector<Probed> probed;  ///< for the kubelet to take
+  std::vector<ProbeResult> probe_results;  ///< for the kubelet to take
   /// Containers whose `present` has changed, for the kubelet to take: it ends one that has drained or is out of memory.
-  std::vector<ContainerId> busied;
+  std::vector<ContainerId> load_changed;
   Machine machine;
   std::map<ContainerId, Listener> listeners;
   std::map<std::uint32_t, Process> processes;
@@ -74,7 +75,7 @@ struct Applications {
   void hang(ContainerId id);
   /// Its process is gone, and the requests that it had fail.
   void end(ContainerId id, Outbox& out);
-  /// Sends it a request that does all its steps. The result comes to `probed`, if ever.
+  /// Sends it a request that does all its steps. The result comes to `probe_results`, if ever.
   void probe(ContainerId id, std::uint64_t ticket, Outbox& out);
   /// Requests in work or waiting.
   std::int64_t present(ContainerId id) const;

@@ -4,9 +4,10 @@
 #include <string>
 #include <vector>
 
-#include "core/protocols/kubernetes/client/pacing.h"
 #include "core/protocols/kubernetes/node/applications.h"
 #include "core/protocols/kubernetes/objects/pod.h"
+#include "core/protocols/parts/deadlines.h"
+#include "core/protocols/parts/token_bucket.h"
 
 // What a node knows of its pods and their containers. Moments are on the clock that never jumps, except those in a status.
 namespace netsplit::kubernetes {
@@ -134,14 +135,14 @@ struct Kubelet {
   bool has_lease = false;
   bool reporting = false;
   Time report_due{};
-  Alarm status_alarm;
-  RateLimit limit;
+  DeadlineTimer status_timer;
+  TokenBucket limit;
   std::set<Uid> unsent;
-  Alarm limit_alarm;
+  DeadlineTimer rate_limit_timer;
   std::map<std::uint64_t, ContainerId> probing;  ///< by ticket
   bool memory_pressure = false;
   Time memory_was_low{};
-  Alarm eviction_alarm;
+  DeadlineTimer eviction_timer;
   bool operator==(const Kubelet&) const = default;
 };
 

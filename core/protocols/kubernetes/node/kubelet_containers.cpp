@@ -130,7 +130,7 @@ void WorkerNode::begin_process(PodWorker& w, std::size_t i, Outbox& out) {
        .cpu = c.cpu,
        .older = {now},
        .newer = {now}};
-  if (w.alive++ == 0) ++turnover;
+  if (w.alive++ == 0) ++running_pods_version;
   record(w.pod->key, false, "Created", "Created container: " + spec.name, out);
   record(w.pod->key, false, "Started", "Started container " + spec.name, out);
   begin_probes(w, i, out);
@@ -176,7 +176,7 @@ void WorkerNode::end_process(PodWorker& w, std::size_t i, const char* reason, Ou
   c.status.reason = reason;
   c.status.since = out.now();
   c.failed = c.unhealthy || c.status.reason != "Completed";
-  if (--w.alive == 0) ++turnover;
+  if (--w.alive == 0) ++running_pods_version;
 }
 
 /// The hook begins, and the grace period with it. A second call can only shorten that.

@@ -24,7 +24,7 @@ std::pair<std::string, Tone> state_on_node(const PodWorker& w, bool listed) {
 }
 
 /// 3: by its name; 2: by its workload's; 1: by the beginning of its name; 0: not at all. So web-1 is not taken for web-10.
-std::uint64_t how_well_asked_for(const Object& pod, std::string_view asked) {
+std::uint64_t pod_match_rank(const Object& pod, std::string_view asked) {
   asked = asked.substr(asked.rfind('/') + 1);
   const bool pattern = asked.ends_with('*');
   if (pattern) asked.remove_suffix(1);
@@ -65,7 +65,7 @@ void WorkerNode::describe(Describer& d) const {
   for (const Uid uid : active) {
     const PodWorker& w = pods.at(uid);
     ready += w.status.ready ? 1 : 0;
-    if (!d.asked_for().empty()) asked = std::max(asked, how_well_asked_for(*w.pod, d.asked_for()));
+    if (!d.asked_for().empty()) asked = std::max(asked, pod_match_rank(*w.pod, d.asked_for()));
   }
   d.post("host", asked > 0, asked, "a pod");
   if (booted && !kubelet.runs)

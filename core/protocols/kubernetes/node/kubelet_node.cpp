@@ -3,13 +3,14 @@
 
 #include "core/protocols/kubernetes/node/kubelet_timers.h"
 #include "core/protocols/kubernetes/node/worker_node.h"
+#include "core/protocols/kubernetes/client/backoff.h"
 
 namespace netsplit::kubernetes {
 namespace {
 
 constexpr std::size_t kMostReportedImages = 50;
 
-Duration heartbeat_retry(std::int64_t failures) { return doubled(200ms, failures, 7s); }
+Duration heartbeat_retry(std::int64_t failures) { return exponential_backoff(200ms, failures, 7s); }
 
 /// The labels that a kubelet keeps up. It sets the others only when it first registers.
 bool is_default_label(std::string_view key) {
@@ -125,7 +126,7 @@ void WorkerNode::check_node_status(Outbox& out) {
   if (!kubelet.registered || !kubelet.node || kubelet.reporting) return;
   const bool due = kubelet.report_due <= out.elapsed() || own_status(out) != node_status(*kubelet.node);
   const Time look = tick_from(kubelet.began, config.machine.kubelet.status_update, out.elapsed() + Duration{1});
-  kubelet.status_alarm.set(due ? look : kubelet.report_due, {kNodeStatusDue}, out);
+  kubelet.status_timer.set(due ? look : kubelet.report_due, {kNodeStatusDue}, out);
 }
 
 void WorkerNode::report_node_status(Outbox& out) {

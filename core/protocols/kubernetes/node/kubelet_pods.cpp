@@ -47,13 +47,13 @@ Rejection rejection_for(const Object& pod, const std::vector<const PodSpec*>& ot
   return {};
 }
 
-bool is_turned_away_by_pressure(const PodSpec& spec) {
+bool is_rejected_under_pressure(const PodSpec& spec) {
   return qos_of(spec) == Qos::best_effort && spec.priority < kNeverEvicted &&
          !spec.placement.tolerates({std::string(kMemoryPressureTaint), {}, Taint::Effect::no_schedule});
 }
 
 /// Goes on from the pod's status: after a crash of the node that is all that is known of its containers.
-void recall_container(PodWorker& w, std::size_t i, const Outbox& out) {
+void restore_container(PodWorker& w, std::size_t i, const Outbox& out) {
   using State = ContainerStatus::State;
   ContainerRun& c = w.containers[i];
   if (i < w.status.containers.size()) c.status = w.status.containers[i];
@@ -76,7 +76,7 @@ void recall_container(PodWorker& w, std::size_t i, const Outbox& out) {
 }
 
 /// By its restart policy, nothing but sidecars will run any more.
-bool has_run_out(const PodWorker& w) {
+bool has_finished_running(const PodWorker& w) {
   bool all = true;
   for (std::size_t i = 0; i < w.containers.size(); ++i) {
     const bool over = w.containers[i].stage == ContainerRun::Stage::exited && !w.restarts(i);
@@ -141,7 +141,7 @@ void WorkerNode::admit_pod(PodWorker& w, Outbox& out) {
     if (const PodWorker& other = pods.at(uid); !other.gone && !is_finished(*other.pod)) others.push_back(&other.spec());
   Rejection rejection;
   if (!w.pod->is_terminating())
-    rejection = kubelet.memory_pressure && is_turned_away_by_pressure(w.spec())
+    rejection = kubelet.memory_pressure && is_rejected_under_pressure(w.spec())
                     ? Rejection{"Evicted", "The node had condition: [MemoryPressure]."}
                     : rejection_for(*w.pod, others, kubelet.node ? *kubelet.node : initial_node(out), config.machine);
   if (rejection.reason) {
@@ -160,7 +160,7 @@ void WorkerNode::admit_pod(PodWorker& w, Outbox& out) {
   w.containers.resize(w.spec().init_containers.size() + w.spec().containers.size());
   const std::vector<Image>& images = *config.machine.images;
   for (std::size_t i = 0; i < w.containers.size(); ++i) {
-    recall_container(w, i, out);
+    restore_container(w, i, out);
     const Image& image = image_named(config.machine.images, w.container(i).image);
     for (std::size_t k = 0; k < images.size(); ++k)
       if (&images[k] == &image) w.containers[i].image = static_cast<std::int32_t>(k);
@@ -209,7 +209,7 @@ void WorkerNode::manage_pod(PodWorker& w, PodWorker::Wake& wake, Outbox& out) {
     for (std::size_t i = 0; i < w.containers.size(); ++i) run_probes(w, i, out);
     send_signals(w, out);
   }
-  const bool ending = unwanted || has_run_out(w);
+  const bool ending = unwanted || has_finished_running(w);
   if (ending) {
     const Duration grace = w.gone || w.evicted       ? kShortestGrace
                            : w.pod->is_terminating() ? w.pod->grace

@@ -81,7 +81,7 @@ void WorkerNode::plan_probes(ContainerRun& c, PodWorker::Wake& wake) {
   }
 }
 
-void WorkerNode::on_probed(const Applications::Probed& probed, Outbox& out) {
+void WorkerNode::on_probe_result(const Applications::ProbeResult& probed, Outbox& out) {
   const auto at = kubelet.probing.find(probed.ticket);
   if (at == kubelet.probing.end()) return;
   const ContainerId id = at->second;

@@ -85,7 +85,7 @@ PodUsage WorkerNode::usage(Time elapsed) const {
 /// A kubelet checks its memory periodically. Only a check before which use may have grown gets a timer.
 void WorkerNode::watch_memory(Outbox& out) {
   if (!kubelet.listed || config.machine.kubelet.eviction_below == 0) return;
-  kubelet.eviction_alarm.set(tick_from(kubelet.began, kEvictionPeriod, out.elapsed() + Duration{1}), {kEvictionCheck},
+  kubelet.eviction_timer.set(tick_from(kubelet.began, kEvictionPeriod, out.elapsed() + Duration{1}), {kEvictionCheck},
                              out);
 }
 
@@ -96,7 +96,7 @@ void WorkerNode::check_memory(Outbox& out) {
   bool leaks = false;
   for (const Uid uid : active) {
     const PodWorker& w = pods.at(uid);
-    if (w.evicted) return kubelet.eviction_alarm.set(now + kEvictedPodPolled, {kEvictionCheck}, out);
+    if (w.evicted) return kubelet.eviction_timer.set(now + kEvictedPodPolled, {kEvictionCheck}, out);
     available = std::max<std::int64_t>(0, available - memory_of(w, now));
     for (const ContainerRun& c : w.containers) leaks = leaks || (c.is_alive() && image_of(c).leak_ki_per_second > 0);
   }
@@ -137,7 +137,7 @@ void WorkerNode::evict_one(std::int64_t available, Outbox& out) {
   victim->evicted = true;
   victim->status.reason = "Evicted";
   victim->status.message = std::move(message);
-  kubelet.eviction_alarm.set(now + kEvictedPodPolled, {kEvictionCheck}, out);
+  kubelet.eviction_timer.set(now + kEvictedPodPolled, {kEvictionCheck}, out);
   sync_pod(victim->pod->uid, out);
 }
 

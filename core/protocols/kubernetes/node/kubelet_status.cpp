@@ -98,7 +98,7 @@ void WorkerNode::send_writes(Outbox& out) {
     if (at == pods.end() || !has_to_write(at->second)) continue;
     if (is_status_stored(at->second) && at->second.delete_at > out.elapsed()) continue;
     if (const Time next = kubelet.limit.next(settings.qps, settings.burst); next > out.elapsed())
-      return kubelet.limit_alarm.set(next, {kKubeletRateLimit}, out);
+      return kubelet.rate_limit_timer.set(next, {kKubeletRateLimit}, out);
     kubelet.limit.take(out.elapsed(), settings.qps);
     PodWorker& w = at->second;
     Object pod = *w.pod;

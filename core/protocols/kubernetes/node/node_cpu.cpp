@@ -22,7 +22,7 @@ void NodeCpu::add(std::uint32_t process, const Container& container, Duration wo
 
 bool NodeCpu::timeout(Timer timer, std::vector<Task>& ran, Outbox& out) {
   if (!timer.is(kSliceOver)) return false;
-  alarm.rang();
+  deadline_timer.fired();
   for (; !running.empty() && running.begin()->first <= out.elapsed(); running.erase(running.begin())) {
     const Task& task = running.begin()->second;
     const auto group = groups.find(task.process);
@@ -45,7 +45,7 @@ void NodeCpu::dispatch(Outbox& out) {
       if (group.waiting.empty()) continue;
       if (std::exchange(group.period, period) != period) group.used = {};
       if (group.quota > Duration::zero() && group.used >= group.quota)
-        alarm.set(period + kCfsPeriod, {kSliceOver}, out);
+        deadline_timer.set(period + kCfsPeriod, {kSliceOver}, out);
       else if (!next || group.virtual_time < next->virtual_time)
         next = &group;
     }
@@ -62,7 +62,7 @@ void NodeCpu::dispatch(Outbox& out) {
     // With a fraction of a core, all cores are a little slower.
     running.emplace(now + task.slice * (cores * 1000) / capacity, task);
   }
-  if (!running.empty()) alarm.set(running.begin()->first, {kSliceOver}, out);
+  if (!running.empty()) deadline_timer.set(running.begin()->first, {kSliceOver}, out);
 }
 
 }  // namespace netsplit::kubernetes

@@ -3,8 +3,8 @@
 #include <map>
 #include <vector>
 
-#include "core/protocols/kubernetes/client/pacing.h"
 #include "core/protocols/kubernetes/objects/pod.h"
+#include "core/protocols/parts/deadlines.h"
 
 // The cores of a node, as Linux shares them among containers: in proportion to their CPU requests (cpu.weight), and no more than
 // its limit for each in every 100 ms (cpu.max). Within a container, work is done in the order in which it came.
@@ -33,7 +33,7 @@ struct NodeCpu {
   std::map<std::uint32_t, Group> groups;  ///< by process
   std::multimap<Time, Task> running;      ///< by the end of the slice
   std::int64_t virtual_time = 0;
-  Alarm alarm;
+  DeadlineTimer deadline_timer;
 
   void add(std::uint32_t process, const Container& container, Duration work, Timer done, Outbox& out);
   /// What it has on a core still runs to the end of its slice.

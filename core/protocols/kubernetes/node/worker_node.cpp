@@ -24,7 +24,7 @@ std::optional<ConfigProblem> machine_problem(std::span<const Role> roles, NodeId
 
 void WorkerNode::start(Outbox& out) {
   booted = true;
-  turnover = static_cast<std::uint64_t>(out.elapsed().count());  // more than it was before a crash
+  running_pods_version = static_cast<std::uint64_t>(out.elapsed().count());  // more than it was before a crash
   applications.start(config.machine, config.network, out);
   start_kubelet(out);
 }
@@ -83,13 +83,13 @@ void WorkerNode::timeout(Timer timer, Outbox& out) {
   } else if (timer.is(kNodeHeartbeat)) {
     if (kubelet.runs) heartbeat(out);
   } else if (timer.is(kNodeStatusDue)) {
-    kubelet.status_alarm.rang();
+    kubelet.status_timer.fired();
     report_node_status(out);
   } else if (timer.is(kEvictionCheck)) {
-    kubelet.eviction_alarm.rang();
+    kubelet.eviction_timer.fired();
     if (kubelet.listed) check_memory(out);
   } else if (timer.is(kKubeletRateLimit)) {
-    kubelet.limit_alarm.rang();
+    kubelet.rate_limit_timer.fired();
   } else if (!client.timeout(timer, out)) {
     applications.timeout(timer, out);
   }
@@ -104,15 +104,15 @@ void WorkerNode::settle(Outbox& out) {
       on_node_answer(answer, out);
   }
   if (!client.changes.empty() || (client.has_synced() && !kubelet.listed)) take_changes(out);
-  while (!applications.busied.empty() || !applications.probed.empty()) {
-    for (const ContainerId id : std::exchange(applications.busied, {})) on_busied(id, out);
-    for (const Applications::Probed& probed : std::exchange(applications.probed, {})) on_probed(probed, out);
+  while (!applications.load_changed.empty() || !applications.probe_results.empty()) {
+    for (const ContainerId id : std::exchange(applications.load_changed, {})) on_load_changed(id, out);
+    for (const Applications::ProbeResult& probed : std::exchange(applications.probe_results, {})) on_probe_result(probed, out);
   }
   send_writes(out);
 }
 
 /// This is on the way of every request, so the pod is synced only when that can change something.
-void WorkerNode::on_busied(ContainerId id, Outbox& out) {
+void WorkerNode::on_load_changed(ContainerId id, Outbox& out) {
   const auto at = pods.find(id.pod);
   if (at == pods.end() || id.index >= at->second.containers.size()) return;
   ContainerRun& c = at->second.containers[id.index];

@@ -62,7 +62,7 @@ struct WorkerNode {
   std::set<Uid> active;               ///< those that were admitted, and are not done
   std::map<std::string, Time> pulls;  ///< when each ends
   std::uint64_t last_ticket = 0;
-  std::uint64_t turnover = 0;  ///< grows whenever `running_pods` changes, also through a crash
+  std::uint64_t running_pods_version = 0;  ///< grows whenever `running_pods` changes, also through a crash
   Counts counts;
   Events events;
 
@@ -82,7 +82,7 @@ struct WorkerNode {
   void start_kubelet(Outbox& out);
   void stop_kubelet(Duration lasts, Outbox& out);
   void settle(Outbox& out);
-  void on_busied(ContainerId id, Outbox& out);
+  void on_load_changed(ContainerId id, Outbox& out);
   void record(const Key& about, bool warning, const char* reason, std::string message, const Outbox& out);
   // kubelet_node.cpp
   Key node_key() const { return {Kind::node, {}, config.machine.name}; }
@@ -119,7 +119,7 @@ struct WorkerNode {
   void begin_probes(PodWorker& w, std::size_t i, const Outbox& out);
   void run_probes(PodWorker& w, std::size_t i, Outbox& out);
   void plan_probes(ContainerRun& c, PodWorker::Wake& wake);
-  void on_probed(const Applications::Probed& probed, Outbox& out);
+  void on_probe_result(const Applications::ProbeResult& probed, Outbox& out);
   void count_probe(PodWorker& w, std::size_t i, Prober& p, const char* failure, Outbox& out);
   // kubelet_resources.cpp
   std::int64_t memory_of(const PodWorker& w, std::size_t i, Time at) const;

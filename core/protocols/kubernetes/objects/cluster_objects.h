@@ -36,7 +36,7 @@ struct NodeStatus {
 
 struct LeaseSpec {
   NodeId holder = kNobody;
-  std::uint64_t life = 0;  ///< of the holder's process
+  std::uint64_t incarnation = 0;  ///< of the holder's process
   Duration duration{};
   Time renewed{};
   std::int64_t transitions = 0;

@@ -35,7 +35,7 @@ class OfContainer final : public Options {
 };
 
 /// 0: not at all.
-int how_well_named(std::string_view name, std::string_view image) {
+int name_match_rank(std::string_view name, std::string_view image) {
   const auto ends_in_it = [&](std::string_view text) {
     return text == name || (text.ends_with(name) && text[text.size() - name.size() - 1] == '/');
   };
@@ -85,7 +85,7 @@ const Image& image_named(const Images& images, std::string_view image) {
   const Image* best = &kOrdinary;
   int best_fit = 0;
   for (const Image& each : *images)
-    if (const int fit = how_well_named(each.name, image); fit > best_fit) {
+    if (const int fit = name_match_rank(each.name, image); fit > best_fit) {
       best = &each;
       best_fit = fit;
     }

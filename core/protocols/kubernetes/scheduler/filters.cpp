@@ -4,8 +4,8 @@
 
 namespace netsplit::kubernetes::scheduling {
 
-void Tally::add(const Cohort& cohort, std::int64_t each) {
-  for (const Cohort::Share& share : cohort.shares) add(share.slot, share.pods * each);
+void Tally::add(const PodClass& pod_class, std::int64_t each) {
+  for (const PodClass::Share& share : pod_class.shares) add(share.slot, share.pods * each);
 }
 
 Tally& tally_for(std::vector<Tally>& tallies, const Topology& topology) {
@@ -14,7 +14,7 @@ Tally& tally_for(std::vector<Tally>& tallies, const Topology& topology) {
   return tallies.emplace_back(topology);
 }
 
-bool is_about(const PodAffinityTerm& term, const Object& owner, const Object& other) {
+bool term_matches(const PodAffinityTerm& term, const Object& owner, const Object& other) {
   const bool in_space = term.spaces.empty()
                             ? owner.key.space == other.key.space
                             : std::find(term.spaces.begin(), term.spaces.end(), other.key.space) != term.spaces.end();
@@ -34,8 +34,8 @@ bool spread_counts(const Selector& selector, const Object& pod, const Object& ot
          matches(selector, *other.labels);
 }
 
-Filters::Filters(Fleet& of, const Ref& pod)
-    : fleet((of.trim(), of)), own(tenant_of(pod)), spec(pod_spec(*pod)), liking(of.liking(spec.placement)) {
+Filters::Filters(NodeIndex& of, const Ref& pod)
+    : node_index((of.trim(), of)), own(pod_info_of(pod)), spec(pod_spec(*pod)), affinity_scores(of.affinity_scores(spec.placement)) {
   prepare_spread();
   prepare_affinities();
 }
@@ -47,18 +47,18 @@ bool Filters::has_spread_labels(Slot slot) const {
 void Filters::prepare_spread() {
   for (const SpreadConstraint& c : spec.placement.spread) {
     if (!c.required) continue;
-    Spread& s = spreads_.emplace_back(Spread{Tally(fleet.topology(c.topology_key)), spread_selector(c, *own.pod)});
+    Spread& s = spreads_.emplace_back(Spread{Tally(node_index.topology(c.topology_key)), spread_selector(c, *own.pod)});
     s.slack = c.max_skew - (spread_counts(s.selector, *own.pod, *own.pod) ? 1 : 0);
   }
   if (spreads_.empty()) return;
-  std::vector<std::uint8_t> eligible(fleet.sites.size());
-  for (const Slot slot : fleet.order()) eligible[slot] = selects(slot) && has_spread_labels(slot);
+  std::vector<std::uint8_t> eligible(node_index.node_infos.size());
+  for (const Slot slot : node_index.order()) eligible[slot] = selects(slot) && has_spread_labels(slot);
   for (Spread& s : spreads_) {
-    for (const Cohort* cohort : fleet.selected(s.selector))
-      if (spread_counts(s.selector, *own.pod, *cohort->sample))
-        for (const Cohort::Share& share : cohort->shares) s.pods.add(share.slot, eligible[share.slot] ? share.pods : 0);
+    for (const PodClass* pod_class : node_index.selected(s.selector))
+      if (spread_counts(s.selector, *own.pod, *pod_class->sample))
+        for (const PodClass::Share& share : pod_class->shares) s.pods.add(share.slot, eligible[share.slot] ? share.pods : 0);
     // The two emptiest domains give the minimum, whatever is supposed of one node.
-    for (const Slot slot : fleet.order()) {
+    for (const Slot slot : node_index.order()) {
       const std::uint32_t domain = s.pods.topology->domain[slot];
       if (!eligible[slot] || domain == s.emptiest) continue;
       const std::int64_t pods = s.pods.at(slot);
@@ -70,71 +70,71 @@ void Filters::prepare_spread() {
 
 /// Only a pod that matches all terms satisfies any of them.
 bool Filters::is_wanted(const Object& other) const {
-  return std::all_of(wanted_.begin(), wanted_.end(), [&](const Term& t) { return is_about(*t.term, *own.pod, other); });
+  return std::all_of(affinity_.begin(), affinity_.end(), [&](const Term& t) { return term_matches(*t.term, *own.pod, other); });
 }
 
 void Filters::prepare_affinities() {
   for (const PodAffinityTerm& term : spec.placement.affinities)
-    if (term.weight == 0) (term.anti ? shunned_ : wanted_).push_back({&term, Tally(fleet.topology(term.topology_key))});
-  for (Term& t : wanted_) {
-    for (const Cohort* cohort : fleet.selected(t.term->selector))
-      if (is_wanted(*cohort->sample)) t.pods.add(*cohort, 1);
-    for (const std::int64_t pods : t.pods.by_domain) wanted_found_ += pods;
+    if (term.weight == 0) (term.anti ? anti_affinity_ : affinity_).push_back({&term, Tally(node_index.topology(term.topology_key))});
+  for (Term& t : affinity_) {
+    for (const PodClass* pod_class : node_index.selected(t.term->selector))
+      if (is_wanted(*pod_class->sample)) t.pods.add(*pod_class, 1);
+    for (const std::int64_t pods : t.pods.by_domain) affinity_matches_ += pods;
   }
-  for (Term& t : shunned_)
-    for (const Cohort* cohort : fleet.selected(t.term->selector))
-      if (is_about(*t.term, *own.pod, *cohort->sample)) t.pods.add(*cohort, 1);
-  for (const std::uint64_t id : fleet.with_affinities) {
-    const Cohort& cohort = fleet.cohorts.find(id)->second;
-    for (const PodAffinityTerm& term : pod_spec(*cohort.sample).placement.affinities)
-      if (term.anti && term.weight == 0 && is_about(term, *cohort.sample, *own.pod))
-        tally_for(shunning_, fleet.topology(term.topology_key)).add(cohort, 1);
+  for (Term& t : anti_affinity_)
+    for (const PodClass* pod_class : node_index.selected(t.term->selector))
+      if (term_matches(*t.term, *own.pod, *pod_class->sample)) t.pods.add(*pod_class, 1);
+  for (const std::uint64_t id : node_index.with_affinities) {
+    const PodClass& pod_class = node_index.pod_classes.find(id)->second;
+    for (const PodAffinityTerm& term : pod_spec(*pod_class.sample).placement.affinities)
+      if (term.anti && term.weight == 0 && term_matches(term, *pod_class.sample, *own.pod))
+        tally_for(existing_anti_affinity_, node_index.topology(term.topology_key)).add(pod_class, 1);
   }
 }
 
-std::int64_t Filters::clashes_with(const Tenant& other) const {
+std::int64_t Filters::clashes_with(const PodInfo& other) const {
   const std::vector<std::int64_t>& ports = pod_spec(*other.pod).host_ports;
   return std::find_first_of(ports.begin(), ports.end(), spec.host_ports.begin(), spec.host_ports.end()) != ports.end();
 }
 
-void Filters::suppose(const Tenant& other, Slot slot, int sign) {
+void Filters::assume_pod(const PodInfo& other, Slot slot, int sign) {
   const Object& pod = *other.pod;
   more_requested_ = sign > 0 ? more_requested_ + other.requests : more_requested_ - other.requests;
   more_pods_ += sign;
   more_clashes_ += sign * clashes_with(other);
   for (Spread& s : spreads_)
     if (spread_counts(s.selector, *own.pod, pod)) s.pods.add(slot, sign);
-  for (Term& t : wanted_)
-    if (t.pods.covers(slot) && is_wanted(pod)) t.pods.add(slot, sign), wanted_found_ += sign;
-  for (Term& t : shunned_)
-    if (is_about(*t.term, *own.pod, pod)) t.pods.add(slot, sign);
+  for (Term& t : affinity_)
+    if (t.pods.covers(slot) && is_wanted(pod)) t.pods.add(slot, sign), affinity_matches_ += sign;
+  for (Term& t : anti_affinity_)
+    if (term_matches(*t.term, *own.pod, pod)) t.pods.add(slot, sign);
   for (const PodAffinityTerm& term : pod_spec(pod).placement.affinities)
-    if (term.anti && term.weight == 0 && is_about(term, pod, *own.pod))
-      tally_for(shunning_, fleet.topology(term.topology_key)).add(slot, sign);
+    if (term.anti && term.weight == 0 && term_matches(term, pod, *own.pod))
+      tally_for(existing_anti_affinity_, node_index.topology(term.topology_key)).add(slot, sign);
 }
 
-const Taint* Filters::untolerated(const Site& site) const {
-  for (const Taint& taint : node_spec(*site.node).taints)
+const Taint* Filters::untolerated(const NodeInfo& info) const {
+  for (const Taint& taint : node_spec(*info.node).taints)
     if (taint.effect != Taint::Effect::prefer_no_schedule && !spec.placement.tolerates(taint)) return &taint;
   return nullptr;
 }
 
 Unfit Filters::check_alone(Slot slot) const {
-  const Site& site = fleet.sites[slot];
-  if (site.restricted) {
-    if (node_spec(*site.node).unschedulable && !spec.placement.tolerates({std::string(kUnschedulableTaint)}))
+  const NodeInfo& info = node_index.node_infos[slot];
+  if (info.restricted) {
+    if (node_spec(*info.node).unschedulable && !spec.placement.tolerates({std::string(kUnschedulableTaint)}))
       return unfit::kCordoned;
-    if (untolerated(site)) return unfit::kTaint;
+    if (untolerated(info)) return unfit::kTaint;
   }
   if (!selects(slot)) return unfit::kNodeAffinity;
   if (!spec.host_ports.empty()) {
     std::int64_t clashes = more_clashes_;
-    for (const Tenant& other : site.tenants) clashes += clashes_with(other);
+    for (const PodInfo& other : info.pod_infos) clashes += clashes_with(other);
     if (clashes > 0) return unfit::kPorts;
   }
-  const Resources room = site.allocatable - site.requested - more_requested_;
+  const Resources room = info.allocatable - info.requested - more_requested_;
   Unfit why = 0;
-  if (as_number(site.tenants.size()) + more_pods_ >= site.most_pods) why |= unfit::kPods;
+  if (as_number(info.pod_infos.size()) + more_pods_ >= info.most_pods) why |= unfit::kPods;
   if (own.requests.cpu > 0 && own.requests.cpu > room.cpu) why |= unfit::kCpu;
   if (own.requests.memory > 0 && own.requests.memory > room.memory) why |= unfit::kMemory;
   return why ? why : check_neighbours(slot);
@@ -147,22 +147,22 @@ Unfit Filters::check_neighbours(Slot slot) const {
     if (s.pods.at(slot) - elsewhere > s.slack) return unfit::kSpread;
   }
   // The first of a group that wants to be together may go anywhere.
-  for (const Term& t : wanted_)
-    if (!t.pods.covers(slot) || (t.pods.at(slot) <= 0 && (wanted_found_ > 0 || !is_wanted(*own.pod))))
+  for (const Term& t : affinity_)
+    if (!t.pods.covers(slot) || (t.pods.at(slot) <= 0 && (affinity_matches_ > 0 || !is_wanted(*own.pod))))
       return unfit::kPodAffinity;
-  for (const Term& t : shunned_)
+  for (const Term& t : anti_affinity_)
     if (t.pods.at(slot) > 0) return unfit::kAntiAffinity;
-  for (const Tally& pods : shunning_)
+  for (const Tally& pods : existing_anti_affinity_)
     if (pods.at(slot) > 0) return unfit::kOthersAntiAffinity;
   return 0;
 }
 
 Unfit Filters::check(Slot slot) {
-  const std::vector<Tenant>& nominees = fleet.sites[slot].nominees;
+  const std::vector<PodInfo>& nominees = node_index.node_infos[slot].nominees;
   if (nominees.empty()) return check_alone(slot);
   const auto suppose_nominees = [&](int sign) {
-    for (const Tenant& other : nominees)
-      if (other.priority >= own.priority && other.uid != own.uid) suppose(other, slot, sign);
+    for (const PodInfo& other : nominees)
+      if (other.priority >= own.priority && other.uid != own.uid) assume_pod(other, slot, sign);
   };
   suppose_nominees(1);
   const Unfit why = check_alone(slot);
@@ -171,15 +171,15 @@ Unfit Filters::check(Slot slot) {
 }
 
 bool Filters::is_resolvable(Slot slot, Unfit why) const {
-  if (why & unfit::kResources) return own.requests.fits_in(fleet.sites[slot].allocatable);
+  if (why & unfit::kResources) return own.requests.fits_in(node_index.node_infos[slot].allocatable);
   return why & (unfit::kPorts | unfit::kSpread | unfit::kAntiAffinity | unfit::kOthersAntiAffinity);
 }
 
 Attempt::Examined examined(const Filters& filters, Slot slot, Unfit why, Attempt& attempt) {
-  const Site& site = filters.fleet.sites[slot];
-  Attempt::Examined row{site.name, why};
+  const NodeInfo& info = filters.node_index.node_infos[slot];
+  Attempt::Examined row{info.name, why};
   if (why != unfit::kTaint) return row;
-  const Taint& taint = *filters.untolerated(site);
+  const Taint& taint = *filters.untolerated(info);
   const std::string text = '{' + taint.key + ": " + taint.value + '}';
   const auto known = std::find(attempt.taints.begin(), attempt.taints.end(), text);
   row.taint = static_cast<std::uint16_t>(known - attempt.taints.begin());

@@ -21,13 +21,13 @@ struct Tally {
   /// 0 for a node without the label.
   std::int64_t at(Slot slot) const { return by_domain[topology->domain[slot]]; }
   void add(Slot slot, std::int64_t n) { by_domain[topology->domain[slot]] += covers(slot) ? n : 0; }
-  void add(const Cohort& cohort, std::int64_t each);
+  void add(const PodClass& pod_class, std::int64_t each);
 };
 /// The one for that topology, which is added if there is none.
 Tally& tally_for(std::vector<Tally>& tallies, const Topology& topology);
 
 /// Whether a term of `owner` is about `other`.
-bool is_about(const PodAffinityTerm& term, const Object& owner, const Object& other);
+bool term_matches(const PodAffinityTerm& term, const Object& owner, const Object& other);
 /// With the pod's own values of matchLabelKeys.
 Selector spread_selector(const SpreadConstraint& constraint, const Object& pod);
 /// Whether a constraint of `pod` with this selector counts `other`.
@@ -36,25 +36,25 @@ bool spread_counts(const Selector& selector, const Object& pod, const Object& ot
 /// The filters. REQUIRES: the fleet doesn't change while it lives, and there is no other for the same fleet.
 class Filters {
  public:
-  Filters(Fleet& of, const Ref& pod);
+  Filters(NodeIndex& of, const Ref& pod);
   /// With the pods that are nominated for that node and don't rank lower, and without them.
   Unfit check(Slot slot);
   /// As if that pod came to the node (1) or left it (-1). REQUIRES: it is undone before another node is checked.
-  void suppose(const Tenant& other, Slot slot, int sign);
+  void assume_pod(const PodInfo& other, Slot slot, int sign);
   /// The first that keeps the pod out; null if none does.
-  const Taint* untolerated(const Site& site) const;
+  const Taint* untolerated(const NodeInfo& info) const;
   /// Whether the pod's selector and required node affinity allow that node.
   bool selects(Slot slot) const {
-    return liking[slot] >= 0 &&
-           (spec.placement.only_node.empty() || spec.placement.only_node == *fleet.sites[slot].name);
+    return affinity_scores[slot] >= 0 &&
+           (spec.placement.only_node.empty() || spec.placement.only_node == *node_index.node_infos[slot].name);
   }
   /// Whether removing pods could change that answer.
   bool is_resolvable(Slot slot, Unfit why) const;
 
-  Fleet& fleet;
-  const Tenant own;
+  NodeIndex& node_index;
+  const PodInfo own;
   const PodSpec& spec;
-  const Numbers& liking;
+  const Numbers& affinity_scores;
 
  private:
   struct Spread {
@@ -73,16 +73,16 @@ class Filters {
   void prepare_affinities();
   bool has_spread_labels(Slot slot) const;
   bool is_wanted(const Object& other) const;
-  std::int64_t clashes_with(const Tenant& other) const;
+  std::int64_t clashes_with(const PodInfo& other) const;
   Unfit check_alone(Slot slot) const;
   Unfit check_neighbours(Slot slot) const;
 
   std::vector<Spread> spreads_;
-  std::vector<Term> wanted_;
-  std::vector<Term> shunned_;
-  std::vector<Tally> shunning_;    ///< pods whose anti-affinity is about this one
-  std::int64_t wanted_found_ = 0;  ///< the sum of `wanted_`
-  // What `suppose` has changed.
+  std::vector<Term> affinity_;
+  std::vector<Term> anti_affinity_;
+  std::vector<Tally> existing_anti_affinity_;    ///< pods whose anti-affinity is about this one
+  std::int64_t affinity_matches_ = 0;  ///< the sum of `affinity_`
+  // What `assume_pod` has changed.
   Resources more_requested_;
   std::int64_t more_pods_ = 0;
   std::int64_t more_clashes_ = 0;

@@ -8,13 +8,13 @@ namespace {
 
 struct Candidate {
   Slot slot = 0;
-  std::vector<const Tenant*> victims;
+  std::vector<const PodInfo*> victims;
   std::int64_t violations = 0;  ///< of budgets
   Unfit unfit = 0;              ///< with all pods of lower priority gone
 };
 
 /// The one of higher priority, or else the one that has run longer.
-bool matters_more(const Tenant* a, const Tenant* b) {
+bool is_more_important(const PodInfo* a, const PodInfo* b) {
   if (a->priority != b->priority) return a->priority > b->priority;
   const Time first = pod_status(*a->pod).started;
   const Time second = pod_status(*b->pod).started;
@@ -22,7 +22,7 @@ bool matters_more(const Tenant* a, const Tenant* b) {
 }
 
 /// Which of these pods would break a budget, if they all went in this order.
-std::vector<bool> budget_breakers(const std::vector<const Tenant*>& pods, const Cache& cache) {
+std::vector<bool> violates_budget(const std::vector<const PodInfo*>& pods, const Cache& cache) {
   std::map<std::int64_t, std::int64_t> taken;
   std::vector<bool> breaks(pods.size());
   for (std::size_t i = 0; i < pods.size(); ++i) {
@@ -40,45 +40,45 @@ std::vector<bool> budget_breakers(const std::vector<const Tenant*>& pods, const 
 /// Takes all pods of lower priority away, and then reprieves as many as it can: first those that a budget guards.
 Candidate select_victims(Filters& f, const Cache& cache, Slot slot) {
   Candidate c{slot};
-  std::vector<const Tenant*> lower;
-  for (const Tenant& tenant : f.fleet.sites[slot].tenants)
-    if (tenant.priority < f.own.priority) lower.push_back(&tenant);
+  std::vector<const PodInfo*> lower;
+  for (const PodInfo& pod_info : f.node_index.node_infos[slot].pod_infos)
+    if (pod_info.priority < f.own.priority) lower.push_back(&pod_info);
   if (lower.empty()) return c;
-  for (const Tenant* tenant : lower) f.suppose(*tenant, slot, -1);
+  for (const PodInfo* pod_info : lower) f.assume_pod(*pod_info, slot, -1);
   c.unfit = f.check(slot);
   if (c.unfit) {
-    for (const Tenant* tenant : lower) f.suppose(*tenant, slot, 1);
+    for (const PodInfo* pod_info : lower) f.assume_pod(*pod_info, slot, 1);
     return c;
   }
-  std::sort(lower.begin(), lower.end(), matters_more);
-  const std::vector<bool> breaks = budget_breakers(lower, cache);
+  std::sort(lower.begin(), lower.end(), is_more_important);
+  const std::vector<bool> breaks = violates_budget(lower, cache);
   for (const bool guarded : {true, false})
     for (std::size_t i = 0; i < lower.size(); ++i) {
       if (breaks[i] != guarded) continue;
-      f.suppose(*lower[i], slot, 1);
+      f.assume_pod(*lower[i], slot, 1);
       if (!f.check(slot)) continue;
-      f.suppose(*lower[i], slot, -1);
+      f.assume_pod(*lower[i], slot, -1);
       c.victims.push_back(lower[i]);
       c.violations += guarded ? 1 : 0;
     }
-  for (const Tenant* tenant : c.victims) f.suppose(*tenant, slot, 1);
-  std::sort(c.victims.begin(), c.victims.end(), matters_more);
+  for (const PodInfo* pod_info : c.victims) f.assume_pod(*pod_info, slot, 1);
+  std::sort(c.victims.begin(), c.victims.end(), is_more_important);
   return c;
 }
 
 /// The least wins (pickOneNodeForPreemption). Priorities are summed from their minimum, so that one more victim never helps.
-std::array<std::int64_t, 5> harm_of(const Candidate& c) {
+std::array<std::int64_t, 5> preemption_cost(const Candidate& c) {
   std::int64_t sum = 0;
-  for (const Tenant* victim : c.victims) sum += victim->priority - std::int64_t{INT32_MIN};
-  const Tenant& first = *c.victims.front();
+  for (const PodInfo* victim : c.victims) sum += victim->priority - std::int64_t{INT32_MIN};
+  const PodInfo& first = *c.victims.front();
   return {c.violations, first.priority, sum, as_number(c.victims.size()), -pod_status(*first.pod).started.count()};
 }
 
 bool waits_for_victims(Filters& f, const std::string& nominated) {
-  const Site* site = f.fleet.find(nominated);
-  if (!site || !f.is_resolvable(f.fleet.slot_of(*site), f.check(f.fleet.slot_of(*site)))) return false;
-  return std::any_of(site->tenants.begin(), site->tenants.end(),
-                     [&](const Tenant& t) { return t.priority < f.own.priority && t.pod->is_terminating(); });
+  const NodeInfo* info = f.node_index.find(nominated);
+  if (!info || !f.is_resolvable(f.node_index.slot_of(*info), f.check(f.node_index.slot_of(*info)))) return false;
+  return std::any_of(info->pod_infos.begin(), info->pod_infos.end(),
+                     [&](const PodInfo& t) { return t.priority < f.own.priority && t.pod->is_terminating(); });
 }
 
 }  // namespace
@@ -91,7 +91,7 @@ Preemption preempt(Filters& filters, const Cache& cache, const Attempt& failed, 
   std::vector<Slot> helpful;
   for (std::size_t i = 0; i < slots.size(); ++i)
     if (filters.is_resolvable(slots[i], failed.examined[i].unfit)) helpful.push_back(slots[i]);
-  const auto& priorities = filters.fleet.priorities;
+  const auto& priorities = filters.node_index.priorities;
   const bool any_lower = !helpful.empty() && !priorities.empty() && priorities.begin()->first < filters.own.priority;
   const auto offset = static_cast<std::size_t>(any_lower ? out.pick(helpful.size()) : 0);
   const std::size_t enough = std::max<std::size_t>(100, helpful.size() / 10);
@@ -100,7 +100,7 @@ Preemption preempt(Filters& filters, const Cache& cache, const Attempt& failed, 
   for (std::size_t i = 0, found = 0; any_lower && i < helpful.size() && (found < enough || best.violations > 0); ++i) {
     Candidate c = select_victims(filters, cache, helpful[(offset + i) % helpful.size()]);
     if (c.unfit) dry_run.examined.push_back(examined(filters, c.slot, c.unfit, dry_run));
-    if (!c.victims.empty() && (found++ == 0 || harm_of(c) < harm_of(best))) best = std::move(c);
+    if (!c.victims.empty() && (found++ == 0 || preemption_cost(c) < preemption_cost(best))) best = std::move(c);
   }
   if (best.victims.empty()) {
     std::map<std::string, std::int64_t> reasons = count_reasons(dry_run);
@@ -108,8 +108,8 @@ Preemption preempt(Filters& filters, const Cache& cache, const Attempt& failed, 
     reasons["No preemption victims found for incoming pod"] = as_number(helpful.size() - dry_run.examined.size());
     return {{}, {}, unavailable_message(failed.nodes, reasons)};
   }
-  Preemption chosen{*filters.fleet.sites[best.slot].name};
-  for (const Tenant* victim : best.victims) chosen.victims.push_back(victim->pod);
+  Preemption chosen{*filters.node_index.node_infos[best.slot].name};
+  for (const PodInfo* victim : best.victims) chosen.victims.push_back(victim->pod);
   return chosen;
 }
 

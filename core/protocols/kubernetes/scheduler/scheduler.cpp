@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include "core/protocols/kubernetes/client/backoff.h"
+
 namespace netsplit::kubernetes {
 namespace {
 
@@ -19,7 +21,7 @@ constexpr Unfit kCuredByNeighbours = kCuredByArrival | unfit::kAntiAffinity | un
 constexpr Unfit kCuredByDeparture = kCuredByNeighbours | unfit::kResources | unfit::kPorts;
 
 /// The refusals that this change of a node may have ended. A heartbeat ends none.
-Unfit cured_by_node(const Change& change) {
+Unfit filters_affected_by_node(const Change& change) {
   if (!change.before) return unfit::kAny;
   if (!change.after) return kCuredByNeighbours;
   const NodeStatus& before = node_status(*change.before);
@@ -32,7 +34,7 @@ Unfit cured_by_node(const Change& change) {
   return cured;
 }
 
-Unfit cured_by_pod(const Change& change) {
+Unfit filters_affected_by_pod(const Change& change) {
   const auto takes_room = [](const Ref& pod) { return !pod->node.empty() && !is_finished(*pod); };
   if (!takes_room(change.before)) return takes_room(change.after) ? kCuredByArrival : 0;
   if (!takes_room(change.after)) return kCuredByDeparture;
@@ -97,7 +99,7 @@ bool Scheduler::receive(NodeId, const Value& message, Outbox& out) {
 
 void Scheduler::timeout(Timer timer, Outbox& out) {
   if (timer.is(kSchedulingQueueDue))
-    alarm.rang();
+    deadline_timer.fired();
   else if (!client.timeout(timer, out))
     election.timeout(timer, client, out);
   settle(out);
@@ -132,15 +134,15 @@ void Scheduler::settle(Outbox& out) {
     sent[client.send(std::move(unsent.front().request), out)] = unsent.front().pod;
     unsent.pop_front();
   }
-  alarm.set(wake, {kSchedulingQueueDue}, out);
+  deadline_timer.set(wake, {kSchedulingQueueDue}, out);
 }
 
 void Scheduler::notice(const Change& change, Outbox& out) {
   const Kind kind = change.object().key.kind;
   if (kind == Kind::pod) notice_pod(change, out);
-  fleet.value.notice(change);
+  node_index.value.notice(change);
   if (kind == Kind::pod || kind == Kind::node)
-    queue.wake_all(kind == Kind::pod ? cured_by_pod(change) : cured_by_node(change));
+    queue.wake_all(kind == Kind::pod ? filters_affected_by_pod(change) : filters_affected_by_node(change));
 }
 
 void Scheduler::notice_pod(const Change& change, Outbox& out) {
@@ -154,15 +156,15 @@ void Scheduler::notice_pod(const Change& change, Outbox& out) {
   } else if (entry && waits) {
     if (std::exchange(entry->pod, pod)->labels == pod->labels) return;
     queue.wake(*entry);
-    fleet.value.nominate(pod, entry->nominated, entry->nominated);
+    node_index.value.nominate(pod, entry->nominated, entry->nominated);
     if (entry->node.empty()) return;
-    fleet.value.remove(pod->uid, entry->node);
-    fleet.value.add(pod, entry->node);
+    node_index.value.remove(pod->uid, entry->node);
+    node_index.value.add(pod, entry->node);
   } else if (entry) {
     const Uid uid = entry->pod->uid;
     nominate(*entry, {});
     queue.move(*entry, scheduling::Queue::Stage::assumed);
-    fleet.value.remove(uid, entry->node);
+    node_index.value.remove(uid, entry->node);
     if (!entry->node.empty() && entry->node != pod->node) queue.wake_all(kCuredByDeparture);
     queue.entries.erase(uid);
   }
@@ -184,14 +186,14 @@ void Scheduler::on_answer(const Client::Answer& answer, Outbox& out) {
   // If it was done after all, the watch will say so.
   record(object.key, true, "FailedScheduling", "running Bind plugin \"DefaultBinder\": " + answer.response.message,
          out);
-  fleet.value.remove(object.uid, std::exchange(entry->node, {}));
+  node_index.value.remove(object.uid, std::exchange(entry->node, {}));
   queue.wake_all(kCuredByDeparture);
   back_off(*entry, out);
   queue.move(*entry, scheduling::Queue::Stage::backing_off, entry->backed_off);
 }
 
 std::vector<scheduling::Slot> Scheduler::search(scheduling::Filters& filters, const Entry& entry, Attempt& attempt) {
-  scheduling::Fleet& nodes = fleet.value;
+  scheduling::NodeIndex& nodes = node_index.value;
   std::vector<scheduling::Slot> slots;
   const auto examine = [&](scheduling::Slot slot) {
     const Unfit why = filters.check(slot);
@@ -200,7 +202,7 @@ std::vector<scheduling::Slot> Scheduler::search(scheduling::Filters& filters, co
     return why == 0;
   };
   const std::string& only = filters.spec.placement.only_node;
-  const scheduling::Site* first = nodes.find(only.empty() ? entry.nominated : only);
+  const scheduling::NodeInfo* first = nodes.find(only.empty() ? entry.nominated : only);
   if (first && (!only.empty() || filters.check(nodes.slot_of(*first)) == 0)) examine(nodes.slot_of(*first));
   const std::vector<scheduling::Slot>& order = nodes.order();
   if (!only.empty() || !slots.empty() || order.empty()) return slots;
@@ -217,8 +219,8 @@ std::vector<scheduling::Slot> Scheduler::search(scheduling::Filters& filters, co
 void Scheduler::schedule(Entry& entry, Outbox& out) {
   queue.move(entry, scheduling::Queue::Stage::assumed);
   Attempt attempt{.pod = entry.pod->key, .uid = entry.pod->uid, .at = out.now()};
-  attempt.nodes = as_number(fleet.value.order().size());
-  scheduling::Filters filters(fleet.value, entry.pod);
+  attempt.nodes = as_number(node_index.value.order().size());
+  scheduling::Filters filters(node_index.value, entry.pod);
   const std::vector<scheduling::Slot> slots = search(filters, entry, attempt);
   std::vector<scheduling::Feasible> feasible;
   feasible.reserve(slots.size());
@@ -231,7 +233,7 @@ void Scheduler::schedule(Entry& entry, Outbox& out) {
     entry.node = attempt.node = best_node(feasible, out);
     attempt.result = Attempt::Result::scheduled;
     attempt.message = "Successfully assigned " + attempt.pod.space + '/' + attempt.pod.name + " to " + attempt.node;
-    fleet.value.add(entry.pod, entry.node);
+    node_index.value.add(entry.pod, entry.node);
     nominate(entry, {});
     unsent.push_back(
         {{Verb::bind, Ref(Object{.key = attempt.pod, .uid = attempt.uid, .node = entry.node})}, attempt.uid});
@@ -258,7 +260,7 @@ void Scheduler::fail(Entry& entry, const scheduling::Preemption& preemption, Att
   if (!preemption.victims.empty()) {
     out.note(kPreemptsPods, preemption.victims.size());
     // A copy: those of lower priority lose their place, and have to look again.
-    for (const scheduling::Tenant& other : std::vector(fleet.value.find(attempt.node)->nominees))
+    for (const scheduling::PodInfo& other : std::vector(node_index.value.find(attempt.node)->nominees))
       if (other.priority < pod_spec(*entry.pod).priority) nominate(*queue.find(other.uid), {});
   } else if (entry.failures == 0) {
     out.note(kFindsNoNode);
@@ -276,13 +278,13 @@ void Scheduler::fail(Entry& entry, const scheduling::Preemption& preemption, Att
 
 void Scheduler::back_off(Entry& entry, Outbox& out) {
   entry.since = out.elapsed();
-  entry.backed_off = entry.since + doubled(config.initial_backoff, entry.failures++, config.max_backoff);
+  entry.backed_off = entry.since + exponential_backoff(config.initial_backoff, entry.failures++, config.max_backoff);
 }
 
 void Scheduler::nominate(Entry& entry, const std::string& node) {
   if (entry.nominated == node) return;
   if (!entry.nominated.empty() && entry.nominated != entry.node) queue.wake_all(kCuredByDeparture);
-  fleet.value.nominate(entry.pod, entry.nominated, node);
+  node_index.value.nominate(entry.pod, entry.nominated, node);
   entry.nominated = node;
 }
 

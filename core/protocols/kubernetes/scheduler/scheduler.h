@@ -8,6 +8,8 @@
 #include "core/protocols/kubernetes/objects/events.h"
 #include "core/protocols/kubernetes/scheduler/plugins.h"
 #include "core/protocols/kubernetes/scheduler/queue.h"
+#include "core/protocols/parts/deadlines.h"
+#include "core/protocols/parts/token_bucket.h"
 
 // kube-scheduler (pkg/scheduler/schedule_one.go): the copy that holds the lease takes one pod after another, filters the nodes,
 // scores those that are left, and binds the pod to the best. If none is left, it looks for pods of lower priority to preempt.
@@ -39,12 +41,12 @@ struct Scheduler {
   Client client;
   LeaderElection election;
   scheduling::Queue queue;
-  Derived<scheduling::Fleet> fleet;  ///< from the cache, and the queue's assumed and nominated pods
+  Derived<scheduling::NodeIndex> node_index;  ///< from the cache, and the queue's assumed and nominated pods
   std::uint64_t next_node = 0;       ///< where the next search begins
-  RateLimit limit;
+  TokenBucket limit;
   std::deque<Call> unsent;
   std::map<std::uint64_t, Uid> sent;
-  Alarm alarm;
+  DeadlineTimer deadline_timer;
   Events events;
   Attempts attempts;
   std::int64_t bound = 0;

@@ -20,9 +20,9 @@ void score_taints(const Filters& f, Nodes nodes) {
   Numbers raw(nodes.size());
   std::int64_t most = 0;
   for (std::size_t i = 0; i < nodes.size(); ++i) {
-    const Site& site = f.fleet.sites[nodes[i].slot];
-    if (!site.restricted) continue;
-    for (const Taint& taint : node_spec(*site.node).taints)
+    const NodeInfo& info = f.node_index.node_infos[nodes[i].slot];
+    if (!info.restricted) continue;
+    for (const Taint& taint : node_spec(*info.node).taints)
       if (taint.effect == Taint::Effect::prefer_no_schedule && !f.spec.placement.tolerates(taint))
         most = std::max(most, ++raw[i]);
   }
@@ -32,9 +32,9 @@ void score_taints(const Filters& f, Nodes nodes) {
 
 void score_node_affinity(const Filters& f, Nodes nodes) {
   std::int64_t most = 0;
-  for (const Feasible& node : nodes) most = std::max(most, f.liking[node.slot]);
+  for (const Feasible& node : nodes) most = std::max(most, f.affinity_scores[node.slot]);
   if (most == 0) return;
-  for (const Feasible& node : nodes) give(node, ScorePlugin::node_affinity, kBest * f.liking[node.slot] / most);
+  for (const Feasible& node : nodes) give(node, ScorePlugin::node_affinity, kBest * f.affinity_scores[node.slot] / most);
 }
 
 /// In 32.32 fixed point.
@@ -53,12 +53,12 @@ std::vector<SoftSpread> soft_spreads(const Filters& f, const Cache& cache) {
   std::vector<SoftSpread> spreads;
   const auto add = [&](std::string_view key, Selector selector, std::int64_t max_skew) {
     spreads.push_back(
-        {Tally(f.fleet.topology(std::string(key))), std::move(selector), max_skew, key == kHostnameLabel});
+        {Tally(f.node_index.topology(std::string(key))), std::move(selector), max_skew, key == kHostnameLabel});
   };
   for (const SpreadConstraint& c : f.spec.placement.spread)
     if (!c.required) add(c.topology_key, spread_selector(c, *f.own.pod), c.max_skew);
   if (!f.spec.placement.spread.empty()) return spreads;
-  if (const Selector selector = f.fleet.default_selector(*f.own.pod, cache); !selector.empty()) {
+  if (const Selector selector = f.node_index.default_selector(*f.own.pod, cache); !selector.empty()) {
     add(kHostnameLabel, selector, 3);
     add(kZoneLabel, selector, 5);
   }
@@ -81,9 +81,9 @@ void score_spread(const Filters& f, const Cache& cache, Nodes all) {
   Numbers raw(nodes.size());
   Numbers skews(nodes.size());
   for (SoftSpread& s : spreads) {
-    for (const Cohort* cohort : f.fleet.selected(s.selector))
-      if (spread_counts(s.selector, *f.own.pod, *cohort->sample))
-        for (const Cohort::Share& share : cohort->shares)
+    for (const PodClass* pod_class : f.node_index.selected(s.selector))
+      if (spread_counts(s.selector, *f.own.pod, *pod_class->sample))
+        for (const PodClass::Share& share : pod_class->shares)
           if (f.selects(share.slot) && is_labelled(share.slot)) s.pods.add(share.slot, share.pods);
     std::size_t domains = s.by_host ? nodes.size() : 0;
     std::vector<std::uint8_t> seen(s.pods.by_domain.size());
@@ -108,19 +108,19 @@ void score_spread(const Filters& f, const Cache& cache, Nodes all) {
 
 void score_pod_affinity(const Filters& f, Nodes nodes) {
   std::vector<Tally> tallies;
-  const auto credit = [&](const PodAffinityTerm& term, const Cohort& cohort) {
+  const auto credit = [&](const PodAffinityTerm& term, const PodClass& pod_class) {
     // A required affinity of a pod that is there counts 1: hardPodAffinityWeight.
     const std::int64_t weight = term.anti ? -term.weight : std::max<std::int64_t>(term.weight, 1);
-    if (weight != 0) tally_for(tallies, f.fleet.topology(term.topology_key)).add(cohort, weight);
+    if (weight != 0) tally_for(tallies, f.node_index.topology(term.topology_key)).add(pod_class, weight);
   };
   for (const PodAffinityTerm& term : f.spec.placement.affinities)
     if (term.weight != 0)
-      for (const Cohort* cohort : f.fleet.selected(term.selector))
-        if (is_about(term, *f.own.pod, *cohort->sample)) credit(term, *cohort);
-  for (const std::uint64_t id : f.fleet.with_affinities) {
-    const Cohort& cohort = f.fleet.cohorts.find(id)->second;
-    for (const PodAffinityTerm& term : pod_spec(*cohort.sample).placement.affinities)
-      if (is_about(term, *cohort.sample, *f.own.pod)) credit(term, cohort);
+      for (const PodClass* pod_class : f.node_index.selected(term.selector))
+        if (term_matches(term, *f.own.pod, *pod_class->sample)) credit(term, *pod_class);
+  for (const std::uint64_t id : f.node_index.with_affinities) {
+    const PodClass& pod_class = f.node_index.pod_classes.find(id)->second;
+    for (const PodAffinityTerm& term : pod_spec(*pod_class.sample).placement.affinities)
+      if (term_matches(term, *pod_class.sample, *f.own.pod)) credit(term, pod_class);
   }
   if (tallies.empty()) return;
   Numbers raw(nodes.size());
@@ -156,22 +156,22 @@ std::int64_t balance_score(Resources used, Resources all) {
 
 void score_resources(const Filters& f, const ScoringConfig& config, Nodes nodes) {
   for (const Feasible& node : nodes) {
-    const Site& site = f.fleet.sites[node.slot];
-    give(node, ScorePlugin::fit, allocation_score(site.non_zero + f.own.non_zero, site.allocatable, config.strategy));
+    const NodeInfo& info = f.node_index.node_infos[node.slot];
+    give(node, ScorePlugin::fit, allocation_score(info.non_zero + f.own.non_zero, info.allocatable, config.strategy));
     if (f.own.requests != Resources{})
-      give(node, ScorePlugin::balanced, balance_score(site.requested + f.own.requests, site.allocatable));
+      give(node, ScorePlugin::balanced, balance_score(info.requested + f.own.requests, info.allocatable));
   }
 }
 
 /// An image counts by the share of the nodes that have it, so that pods don't flock to the one node that does.
 void score_images(const Filters& f, Nodes nodes) {
   Numbers raw(nodes.size());
-  const std::int64_t all = as_number(f.fleet.order().size());
+  const std::int64_t all = as_number(f.node_index.order().size());
   for (const auto* containers : {&f.spec.init_containers, &f.spec.containers})
     for (const Container& c : *containers) {
-      const auto image = f.fleet.images.find(c.image);
-      if (image == f.fleet.images.end()) continue;
-      const Pulled& pulled = image->second;
+      const auto image = f.node_index.images.find(c.image);
+      if (image == f.node_index.images.end()) continue;
+      const ImageState& pulled = image->second;
       std::int64_t bytes = 0;
       std::int64_t scaled = 0;
       for (std::size_t i = 0; i < nodes.size(); ++i) {

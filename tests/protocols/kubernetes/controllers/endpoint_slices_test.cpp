@@ -64,7 +64,7 @@ struct Bench {
       told.changes.push_back(w.request.verb == Verb::remove ? change(w.request.object->key, {})
                                                             : put(*w.request.object));
     REQUIRE(plan().empty());
-    REQUIRE(controller.services.begin()->second.doubtful.empty());
+    REQUIRE(controller.services.begin()->second.dirty.empty());
     return told;
   }
   std::vector<std::size_t> sizes() const {

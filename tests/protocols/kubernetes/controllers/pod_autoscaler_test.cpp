@@ -82,9 +82,9 @@ TEST_CASE("five times the load takes six cycles when use is capped at the reques
   ScalingHistory history;
   for (Time now = 0s; now < 5min; now += 15s) {
     const std::int64_t pods = sizes.back();
-    const std::int64_t wish =
+    const std::int64_t recommendation =
         Measured(std::vector<std::int64_t>(pods, std::min<std::int64_t>(1000, load / pods))).at(75);
-    const std::int64_t next = history.normalize({.max_replicas = 1000}, pods, wish, now).replicas;
+    const std::int64_t next = history.normalize({.max_replicas = 1000}, pods, recommendation, now).replicas;
     if (next != pods) sizes.push_back(next);
   }
   CHECK(sizes == std::vector<std::int64_t>{100, 134, 179, 239, 319, 426, 500});
@@ -92,12 +92,12 @@ TEST_CASE("five times the load takes six cycles when use is capped at the reques
 
 /// The replicas after each of these wishes, which come 15 s apart.
 std::vector<std::int64_t> course(const AutoscalerSpec& spec, std::int64_t pods,
-                                 const std::vector<std::int64_t>& wishes) {
+                                 const std::vector<std::int64_t>& recommendations) {
   ScalingHistory history;
   std::vector<std::int64_t> sizes;
   Time now = 0s;
-  for (const std::int64_t wish : wishes) {
-    sizes.push_back(history.normalize(spec, pods, wish, now += 15s).replicas);
+  for (const std::int64_t recommendation : recommendations) {
+    sizes.push_back(history.normalize(spec, pods, recommendation, now += 15s).replicas);
     history.steps.push_back({now, sizes.back() - pods});
     pods = sizes.back();
   }

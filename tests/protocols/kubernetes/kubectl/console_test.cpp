@@ -176,7 +176,7 @@ TEST_CASE("etcd counts pods as they come and go", "[kubernetes]") {
   c.run_for(400s);
   CHECK(number("pods", "terminating") == 1);
   CHECK(number("pods", "ready") == 2);
-  CHECK(c.role<Etcd>("etcd").census.value == Census::of(c.store()));
+  CHECK(c.role<Etcd>("etcd").pod_counts.value == PodCounts::of(c.store()));
 }
 
 TEST_CASE("an idle cluster only keeps itself up, and a change is written and watched", "[kubernetes]") {

@@ -320,12 +320,12 @@ TEST_CASE("a pod that is deleted by force runs for 2 s more", "[kubernetes]") {
   c.add("p", pod_with("web"));
   c.run_until(10s);
   c.remove("p");
-  const std::uint64_t turnover = c.run_until(15s).role<WorkerNode>("n1").turnover;
+  const std::uint64_t running_pods_version = c.run_until(15s).role<WorkerNode>("n1").running_pods_version;
   c.remove("p", 0s);
   CHECK(!c.find(Kind::pod, "p"));
   CHECK(c.running_at(16900ms) == 1);
   CHECK(c.running_at(17100ms) == 0);
-  CHECK(c.node().turnover == turnover + 1);
+  CHECK(c.node().running_pods_version == running_pods_version + 1);
 }
 
 TEST_CASE("a status that could not be written is written later", "[kubernetes]") {
@@ -375,13 +375,13 @@ TEST_CASE("after a crash the pods start again, and their restarts count on", "[k
   c.add("p", with("web", [](PodSpec& s) { s.init_containers = {{.name = "init", .image = "web"}}; }));
   c.add("job", with("long", [](PodSpec& s) { s.restart = PodSpec::Restart::never; }));
   for (const std::int64_t restarts : {1, 2}) {
-    const std::uint64_t turnover = c.run_for(20s).role<WorkerNode>("n1").turnover;
+    const std::uint64_t running_pods_version = c.run_for(20s).role<WorkerNode>("n1").running_pods_version;
     c.reboot();
     const PodStatus status = c.status_at(c.world.now() + 5s);
     CHECK(status.ready);
     CHECK(status.containers.at(0).restarts == restarts);
     CHECK(status.containers.at(1).restarts == restarts);
-    CHECK(c.node().turnover > turnover);
+    CHECK(c.node().running_pods_version > running_pods_version);
     CHECK(c.when("Pulling").empty());
   }
   CHECK(c.status("job").phase == Phase::failed);

@@ -40,30 +40,30 @@ PodSpec ranked(std::int64_t priority, std::int64_t cpu) {
 
 /// The plugins alone. Answers come in the order in which the nodes were given.
 struct Bench {
-  scheduling::Fleet fleet;
+  scheduling::NodeIndex node_index;
   Cache cache;
   scheduling::ScoringConfig scoring;
   Uid last = 0;
 
   explicit Bench(const std::vector<Object>& nodes) {
-    for (const Object& n : nodes) fleet.set_node(n.key.name, Ref(n));
+    for (const Object& n : nodes) node_index.set_node(n.key.name, Ref(n));
   }
   Ref made(Object object) {
     object.uid = ++last;
     return Ref(std::move(object));
   }
   void run(const std::string& on, const PodSpec& spec, const Labels& labels = {}, std::int64_t count = 1) {
-    for (; count > 0; --count) fleet.add(made(pod("p", spec, labels)), on);
+    for (; count > 0; --count) node_index.add(made(pod("p", spec, labels)), on);
   }
   std::vector<Unfit> filter(const PodSpec& spec, const Labels& labels = {}) {
-    scheduling::Filters filters(fleet, made(pod("new", spec, labels)));
+    scheduling::Filters filters(node_index, made(pod("new", spec, labels)));
     std::vector<Unfit> answers;
-    for (scheduling::Slot slot = 0; slot < fleet.sites.size(); ++slot) answers.push_back(filters.check(slot));
+    for (scheduling::Slot slot = 0; slot < node_index.node_infos.size(); ++slot) answers.push_back(filters.check(slot));
     return answers;
   }
   Numbers score(ScorePlugin plugin, const PodSpec& spec, const Labels& labels = {}) {
-    const scheduling::Filters filters(fleet, made(pod("new", spec, labels)));
-    std::vector<Attempt::Examined> rows(fleet.sites.size());
+    const scheduling::Filters filters(node_index, made(pod("new", spec, labels)));
+    std::vector<Attempt::Examined> rows(node_index.node_infos.size());
     std::vector<scheduling::Feasible> nodes;
     for (scheduling::Slot slot = 0; slot < rows.size(); ++slot) nodes.push_back({slot, &rows[slot]});
     scheduling::score(filters, cache, scoring, nodes);
@@ -121,7 +121,7 @@ TEST_CASE("the pods of a service are spread over hosts and zones by default", "[
   const Ref service(
       Object{.key = {Kind::service, "default", "web"}, .spec = Stanza::of(ServiceSpec{selector_of(kWeb)})});
   b.cache.put(service->key, service);
-  b.fleet.notice({{}, service});
+  b.node_index.notice({{}, service});
   // 2 ln 5 + 2 + 2 ln 4 + 4 = 12; 2 + 2 ln 4 + 4 = 9; 2 + 4 = 6.
   CHECK(b.score(ScorePlugin::spread, pod_with("web"), kWeb) == Numbers{50, 75, 100});
 }
@@ -139,8 +139,8 @@ TEST_CASE("soft taints, preferred nodes and images are scored", "[kubernetes]") 
   CHECK(b.score(ScorePlugin::node_affinity, picky) == Numbers{0, 18, 100});
   // A third of the nodes has it: (500 - 23) / (1000 - 23).
   CHECK(b.score(ScorePlugin::images, pod_with("web")) == Numbers{0, 0, 48});
-  b.fleet.set_node("c", Ref(node("c")));
-  CHECK(b.fleet.images.empty());
+  b.node_index.set_node("c", Ref(node("c")));
+  CHECK(b.node_index.images.empty());
 }
 
 TEST_CASE("InterPodAffinity scores the pod's wishes and those of the pods that are there", "[kubernetes]") {
@@ -175,7 +175,7 @@ TEST_CASE("a required spread counts the domains that the pod may go to, and no t
   b.run("a1", pod_with("web"), kWeb);
   Object leaving = pod("leaving", pod_with("web"), kWeb);
   leaving.deletion = 30s;
-  b.fleet.add(b.made(leaving), "b1");
+  b.node_index.add(b.made(leaving), "b1");
   CHECK(b.filter(placed(spread), kWeb) == Answers{unfit::kSpread, unfit::kSpread, 0, unfit::kSpreadLabel});
   CHECK(b.filter(placed(spread), kDb) == Answers{0, 0, 0, unfit::kSpreadLabel});
   spread.spread[0].match_label_keys = {"version"};
@@ -204,18 +204,18 @@ TEST_CASE("a large cluster is searched in part, one node of each zone in turn", 
   CHECK(scheduling::enough_nodes(1000, 0) == 420);
   CHECK(scheduling::enough_nodes(6000, 0) == 300);
   CHECK(scheduling::enough_nodes(1000, 100) == 1000);
-  CHECK(two_zones().fleet.order() == std::vector<scheduling::Slot>{3, 0, 2, 1});
+  CHECK(two_zones().node_index.order() == std::vector<scheduling::Slot>{3, 0, 2, 1});
 }
 
 TEST_CASE("the scheduler's cache forgets what is gone", "[kubernetes]") {
   Bench b({node("a")});
   b.run("a", placed({.affinities = {{true, 0, selector_of(kWeb), {}, kHost}}}, {1, 1}), kDb, 2);
-  b.fleet.set_node("a", {});
-  CHECK(b.fleet.order().empty());
-  for (const Uid uid : {1, 2, 2}) b.fleet.remove(uid, "a");
-  CHECK(b.fleet.sites[0].requested == Resources{});
-  CHECK(b.fleet.slots.size() + b.fleet.cohorts.size() + b.fleet.labelled.size() + b.fleet.with_affinities.size() +
-            b.fleet.priorities.size() ==
+  b.node_index.set_node("a", {});
+  CHECK(b.node_index.order().empty());
+  for (const Uid uid : {1, 2, 2}) b.node_index.remove(uid, "a");
+  CHECK(b.node_index.node_infos[0].requested == Resources{});
+  CHECK(b.node_index.slots.size() + b.node_index.pod_classes.size() + b.node_index.labelled.size() + b.node_index.with_affinities.size() +
+            b.node_index.priorities.size() ==
         0);
 }
 
