@@ -7,21 +7,21 @@
 
 #include "core/protocols/kubernetes/client/cache.h"
 
-// What clients say to an API server, and its answers. Lists and watches are also what an API server says to etcd.
+// Requests to an API server, and its responses. An API server sends the same lists and watches to etcd.
 namespace netsplit::kubernetes {
 
-/// Who asks, as far as priority and fairness care.
+/// The sender of a request, as API Priority and Fairness classifies it.
 enum class User : std::uint8_t { admin, leader_election, node, controller, workload };
 
 enum class Verb : std::uint8_t {
   get,
   create,
-  apply,          ///< creates it, or sets its labels and spec; and its replicas, if they are said
-  update,         ///< labels, owner, finalizer, replicas and spec
-  update_status,  ///< the status alone
-  scale,          ///< the replicas alone
+  apply,          ///< creates the object, or sets its labels and spec, and its replicas if they are given
+  update,         ///< sets labels, owner, finalizer, replicas and spec
+  update_status,  ///< sets only the status
+  scale,          ///< sets only the replicas
   remove,
-  bind,   ///< a pod to `object->node`
+  bind,   ///< binds a pod to `object->node`
   evict,  ///< removes a pod if its disruption budget allows
 };
 
@@ -35,7 +35,7 @@ enum class Status : std::uint8_t {
   too_many_requests,
   internal_error,
   unavailable,
-  timeout,  ///< it may have been done, or may yet be
+  timeout,  ///< the request may have taken effect, or may still do so
 };
 /// "Conflict"
 std::string_view name_of(Status status);
@@ -45,27 +45,27 @@ struct Request {
   static constexpr std::string_view kName = "api request";
   Verb verb = Verb::get;
   Ref object;
-  std::optional<Duration> grace;  ///< remove, evict: in the place of the pod's own
+  std::optional<Duration> grace;  ///< For remove and evict: overrides the pod's grace period.
   Propagation propagation = Propagation::background;
   std::uint64_t id = 0;
   User user = User::controller;
-  Revision as_of = 0;  ///< of the cache by which a controller has decided it: only watchers of claims read it
+  Revision as_of = 0;  ///< The cache revision on which a controller decided this. Only monitors read it.
   void describe(Describer& d) const;
   std::uint32_t wire_bytes() const;
   bool operator==(const Request&) const = default;
 };
-/// About whatever object has this key.
+/// A request without preconditions, on whatever object has this key.
 Request request_for(Verb verb, Key key);
-/// About this object however it has changed since, but no other of its name.
+/// A request on this object at any revision, but not on another object with its name.
 Request patch(Verb verb, Object object);
 
 struct Response {
   static constexpr std::string_view kName = "api response";
   std::uint64_t id = 0;
   Status status = Status::ok;
-  Ref object;             ///< as it is stored; empty when it is gone
-  Revision revision = 0;  ///< of its change; 0: nothing has changed
-  std::string message;    ///< of a refusal, in the API server's words
+  Ref object;             ///< As stored; empty if it was deleted.
+  Revision revision = 0;  ///< The revision of the change; 0 if nothing changed.
+  std::string message;    ///< The API server's message for a refusal.
   std::uint64_t incarnation = 0;
   void describe(Describer& d) const;
   std::uint32_t wire_bytes() const { return 100 + (object ? bytes_of(*object) : 0); }
@@ -74,7 +74,7 @@ struct Response {
 
 struct Filter {
   Kinds kinds = 0;
-  std::string node;  ///< of pods and nodes, only those of this node
+  std::string node;  ///< If set, only this node and its pods pass; other kinds are not affected.
   bool passes(const Object& object) const;
   bool operator==(const Filter&) const = default;
 };
@@ -83,8 +83,8 @@ struct List {
   static constexpr std::string_view kName = "list";
   std::uint64_t id = 0;
   Filter filter;
-  Revision not_older_than = 0;  ///< 0: any, however stale
-  bool consistent = false;      ///< with all that was committed before
+  Revision not_older_than = 0;  ///< 0 accepts any revision, however stale.
+  bool consistent = false;      ///< The result must include everything committed before the request.
   User user = User::controller;
   void describe(Describer& d) const;
   bool operator==(const List&) const = default;
@@ -95,7 +95,7 @@ struct Listed {
   std::uint64_t id = 0;
   Status status = Status::ok;
   Revision revision = 0;
-  std::vector<Ref> objects;  ///< by key
+  std::vector<Ref> objects;  ///< Sorted by key.
   void describe(Describer& d) const;
   std::uint32_t wire_bytes() const;
   bool operator==(const Listed&) const = default;
@@ -104,7 +104,7 @@ struct Listed {
 struct Watch {
   static constexpr std::string_view kName = "watch";
   std::uint64_t id = 0;
-  std::uint8_t lane = 0;  ///< replaces its sender's last watch of the same lane
+  std::uint8_t lane = 0;  ///< A watch replaces its sender's previous watch on the same lane.
   Filter filter;
   Revision after = 0;
   void describe(Describer& d) const;
@@ -122,11 +122,11 @@ struct Ping {
 
 struct WatchEvents {
   static constexpr std::string_view kName = "watch events";
-  enum class End : std::uint8_t { none, closed, gone };  ///< gone: 410, the history doesn't reach back so far
+  enum class End : std::uint8_t { none, closed, gone };  ///< `gone` is 410: the history is too short.
   std::uint64_t id = 0;
-  std::uint64_t number = 0;  ///< counts them within the watch
+  std::uint64_t number = 0;  ///< Counts the messages of one watch.
   End end = End::none;
-  Revision revision = 0;  ///< with these, the watcher has all up to here
+  Revision revision = 0;  ///< With this message, the watcher has all changes up to this revision.
   std::vector<Change> changes;
   std::uint64_t incarnation = 0;
   void describe(Describer& d) const;

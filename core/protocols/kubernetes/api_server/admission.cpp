@@ -36,7 +36,7 @@ void append_item(std::string& list, const std::string& item, const char* separat
   list += (list.empty() ? "" : separator) + item;
 }
 
-/// Each container has to state what a quota limits, also an init container. Empty when all do.
+/// Every container, init containers included, must state the resources that a quota limits. Lists what is missing.
 std::string unspecified_in(const PodSpec& spec, const Quota& limited) {
   std::map<std::string, std::set<std::string>> missing;
   for (const auto* containers : {&spec.init_containers, &spec.containers})
@@ -54,7 +54,7 @@ std::string unspecified_in(const PodSpec& spec, const Quota& limited) {
   return text;
 }
 
-/// Admission goes by a quota's status, so a new limit holds only once the controller has counted for it.
+/// Admission reads a quota's status, so a new limit applies only after the controller has counted usage for it.
 bool charge_quota(const Object& pod, const Object& quota, DecisionContext& d) {
   Quota used = quota.status.as<Quota>();
   Quota limited = quota.spec.as<Quota>();

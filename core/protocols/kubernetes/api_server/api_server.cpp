@@ -1,8 +1,8 @@
 #include "core/protocols/kubernetes/api_server/api_server.h"
 
 #include "core/protocols/kubernetes/client/client.h"
-#include "core/protocols/kubernetes/mutations.h"
 #include "core/protocols/kubernetes/client/incarnation.h"
+#include "core/protocols/kubernetes/mutations.h"
 
 namespace netsplit::kubernetes {
 namespace {

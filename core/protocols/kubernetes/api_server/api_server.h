@@ -12,11 +12,11 @@
 #include "core/protocols/kubernetes/objects/policies.h"
 #include "core/protocols/parts/deadlines.h"
 
-// The only one who talks to etcd. Lists and watches are served from its watch cache, which may lag; gets and writes never are.
+// kube-apiserver, the only client of etcd. Its watch cache, which may lag, serves lists and watches, but never gets or writes.
 // A request waits for a seat, for the CPU, for each webhook, and for its transaction, in this order.
 namespace netsplit::kubernetes {
 
-/// Its watch cache takes in nothing for a while.
+/// An operator's request: the server's watch cache applies no updates for a while.
 struct StallCache {
   static constexpr std::string_view kName = "kubernetes.stall_cache";
   Duration lasts = 30s;
@@ -45,31 +45,31 @@ struct ApiServer {
     enum class Stage : std::uint8_t { queued, working, webhook, blocked, storing, catching_up };
     Stage stage = Stage::queued;
     NodeId client = kNobody;
-    Value request;  ///< a Request or a List
+    Value request;  ///< A Request or a List.
     User user = User::admin;
     std::int64_t seats = 1;
     Duration work{};
     Time ends{};
-    Time deadline{};                                          ///< of this stage
-    std::vector<std::vector<Webhook>> webhooks;               ///< the rounds that have yet to begin
-    std::map<std::uint64_t, std::pair<Webhook, Time>> asked;  ///< by the id of the call, with its deadline
-    Response verdict;                                         ///< the first refusal of a webhook
-    std::uint64_t call = 0;                                   ///< the id of its transaction
-    NodeId member = kNobody;                                  ///< of etcd, that was asked
+    Time deadline{};                                          ///< When the current stage times out.
+    std::vector<std::vector<Webhook>> webhooks;               ///< The rounds of webhook calls that have not begun.
+    std::map<std::uint64_t, std::pair<Webhook, Time>> asked;  ///< Open webhook calls by id, with their deadlines.
+    Response verdict;                                         ///< The first refusal by a webhook.
+    std::uint64_t call = 0;                                   ///< The id of the job's etcd transaction.
+    NodeId member = kNobody;                                  ///< The etcd member that got the transaction.
     Decision decision;
     Objects read_from_etcd;
-    Revision revision = 0;  ///< that a list waits for
+    Revision revision = 0;  ///< The revision that a list waits for.
     bool operator==(const Job&) const = default;
   };
 
-  /// TCP delivers nothing twice, so a copy of a request is dropped.
+  /// The request ids seen from one client. TCP delivers nothing twice, so a duplicate is dropped.
   struct KnownRequests {
     std::uint32_t all_up_to = 0;
     std::set<std::uint32_t> beyond;
     bool operator==(const KnownRequests&) const = default;
   };
 
-  /// A Watch or a Ping. It needs no seat, but a server that is busy gets to it late.
+  /// A Watch or a Ping. It needs no seat, but a busy server reads it late.
   struct QueuedWatch {
     Time due{};
     NodeId client = kNobody;
@@ -80,7 +80,7 @@ struct ApiServer {
   Config config;
   Connection etcd;
   Reflector reflector;
-  std::deque<std::pair<Time, Value>> lagging;  ///< updates, and when the cache takes them in
+  std::deque<std::pair<Time, Value>> lagging;  ///< Updates from etcd, with the time at which the cache applies each.
   Time stalled_until{};
   bool ready = false;
   Cache cache;
@@ -88,13 +88,13 @@ struct ApiServer {
   FlowControl flow;
   std::uint64_t last_id = 0;
   std::map<std::uint64_t, Job> jobs;
-  std::map<std::uint64_t, std::uint64_t> calls;  ///< their jobs
+  std::map<std::uint64_t, std::uint64_t> calls;  ///< The job of each open call to etcd or a webhook.
   std::set<std::pair<Time, std::uint64_t>> deadlines;
-  std::map<Key, std::deque<std::uint64_t>> writing;  ///< keys with a write under way, and the jobs that wait for that
+  std::map<Key, std::deque<std::uint64_t>> writing;  ///< Keys with a write in flight, and the jobs that wait for each.
   std::deque<std::uint64_t> unblocked;
   std::set<std::pair<Revision, std::uint64_t>> catching_up;
-  std::map<std::pair<NodeId, std::uint64_t>, KnownRequests> known_requests;  ///< by client and its life
-  std::deque<Stanza> pod_specs;  ///< the latest that differ, for new pods to share
+  std::map<std::pair<NodeId, std::uint64_t>, KnownRequests> known_requests;  ///< By client and incarnation.
+  std::deque<Stanza> pod_specs;  ///< The latest distinct pod specs, which new pods share to save memory.
   Time cpu_free{};
   std::deque<QueuedWatch> queued_watches;
   DeadlineTimer deadline_timer;
@@ -102,7 +102,7 @@ struct ApiServer {
   std::int64_t conflicts = 0;
   std::int64_t rejected = 0;
   std::int64_t webhook_failures = 0;
-  Sketch pod_deletions;  ///< how long each took
+  Sketch pod_deletions;  ///< Latencies of pod DELETE requests.
 
   void start(Outbox& out);
   bool receive(NodeId from, const Value& message, Outbox& out);
@@ -114,7 +114,7 @@ struct ApiServer {
   // api_server.cpp
   void settle(Outbox& out);
   void take_updates(Outbox& out);
-  // api_requests.cpp
+  // requests.cpp
   void on_request(NodeId from, const Value& message, Outbox& out);
   bool is_copy(NodeId from, std::uint64_t id);
   void enter(std::uint64_t id, Job::Stage stage, Time deadline);

@@ -25,23 +25,23 @@ struct FlowControl {
   struct Level {
     std::int64_t taken = 0;
     std::map<NodeId, std::deque<Ticket>> queues;
-    NodeId served = kNobody;  ///< last
+    NodeId served = kNobody;  ///< The client that was served last.
     bool operator==(const Level&) const = default;
   };
-  std::vector<Level> levels = std::vector<Level>(5);  ///< by User
+  std::vector<Level> levels = std::vector<Level>(5);  ///< Indexed by User.
 
-  /// False when it is rejected. Otherwise `next` gives it, at once or when its turn has come.
+  /// Queues a job, which `next` returns when its turn comes. Returns false if it is rejected.
   bool arrive(const FlowConfig& config, User user, NodeId client, Ticket ticket);
-  /// A job of that level that may begin. It holds its seats until `release`.
+  /// The next job of that level that may begin. It holds its seats until `release`.
   std::optional<std::uint64_t> next(const FlowConfig& config, User user);
   void release(User user, std::int64_t seats) { level(user).taken -= seats; }
-  /// One that has not begun.
+  /// Removes a job that has not begun.
   void withdraw(User user, NodeId client, std::uint64_t job);
   Level& level(User user) { return levels[static_cast<std::size_t>(user)]; }
   bool operator==(const FlowControl&) const = default;
 };
 
-/// One for every hundred objects of a list, up to ten, and up to about 15% of what its level has.
+/// A list takes one seat for every hundred objects, but at most ten, and at most about 15% of its level's seats.
 std::int64_t seats_for(const FlowConfig& config, User user, std::size_t objects);
 
 }  // namespace netsplit::kubernetes

@@ -38,7 +38,7 @@ void create_object(Object object, DecisionContext& d) {
   if (admit(object, d)) d.put(std::move(object));
 }
 
-/// The field that may not change, if it does.
+/// The name of an immutable field that `next` changes; empty if it changes none.
 std::string_view immutable_field(const Object& stored, const Object& next) {
   if (stored.spec == next.spec) return {};
   if (stored.key.kind == Kind::pod) return "spec";
@@ -73,7 +73,7 @@ void update_object(Verb verb, const Object& wanted, const Object& stored, Decisi
     next.finalizer = wanted.finalizer;
   }
   if (verb == Verb::apply && (next.key.kind == Kind::node || next.key.kind == Kind::name_space)) {
-    // Their kubelet or the server has given them labels, too.
+    // Keep the labels that the kubelet or the server has added.
     Labels labels = *wanted.labels;
     labels.insert(stored.labels->begin(), stored.labels->end());
     next.labels = Frozen(std::move(labels));

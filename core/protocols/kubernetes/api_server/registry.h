@@ -3,8 +3,8 @@
 
 #include "core/protocols/kubernetes/etcd/etcd.h"
 
-// What a request does to the store (the API server's generic registry, and its admission plugins). It is decided on cached objects,
-// and the transaction compares each that was read. So a stale cache costs another attempt, and never gives a wrong answer.
+// What a request does to the store (the API server's generic registry and admission plugins). The decision uses cached objects,
+// and its transaction compares each one that was read. So a stale cache costs a retry, but never gives a wrong answer.
 namespace netsplit::kubernetes {
 
 struct RegistryConfig {
@@ -15,7 +15,7 @@ struct RegistryConfig {
   bool operator==(const RegistryConfig&) const = default;
 };
 
-/// Its first op is about the request's object. A refusal has a transaction, too, which only compares.
+/// The outcome of a request. The transaction's first op is on the request's object. A refusal's transaction only compares.
 struct Decision {
   Status status = Status::ok;
   std::string message;
@@ -23,31 +23,31 @@ struct Decision {
   bool operator==(const Decision&) const = default;
 };
 
-/// The making of one.
+/// The inputs of a decision, and the decision so far.
 struct DecisionContext {
   const RegistryConfig& config;
   const Cache& cache;
-  const Objects& read_from_etcd;  ///< what the last attempt has found; an empty one is gone
-  Time now;                ///< by the wall clock
+  const Objects& read_from_etcd;  ///< Objects that the last attempt found in etcd; an empty one is deleted.
+  Time now;                       ///< Wall clock.
   Decision decision;
 
-  /// Empty when there is none.
+  /// Returns the object, or an empty Ref, and adds a comparison of its revision to the transaction.
   Ref read(const Key& key);
-  /// REQUIRES: it was read.
+  /// REQUIRES: `read` was called for its key.
   void put(Object object);
   void erase(const Key& key);
-  /// Takes back all writes. Gives false.
+  /// Drops all writes from the transaction. Always returns false.
   bool refuse(Status status, std::string message);
 };
 
 Decision decide(const Request& request, DecisionContext context);
 
-/// Completes a new object, and charges quotas for it. False when it is refused.
+/// Fills in a new object's defaults, and charges quotas for it. Returns false if it is refused.
 bool admit(Object& object, DecisionContext& d);
-/// What a pod gets from its priority class and from the server's defaults. False when it is refused.
+/// Applies the pod's priority class and the server's defaults. Returns false if the pod is refused.
 bool complete_pod(Object& pod, DecisionContext& d);
 
-/// `deployments.apps "web"`, as messages name an object.
+/// The name of an object in error messages: `deployments.apps "web"`.
 std::string qualified(const Key& key);
 
 }  // namespace netsplit::kubernetes

@@ -1,4 +1,4 @@
-// A request's way through the API server.
+// The stages of a request in the API server.
 #include <algorithm>
 
 #include "core/protocols/kubernetes/api_server/api_server.h"
@@ -139,11 +139,11 @@ void ApiServer::await_webhooks(std::uint64_t id, Outbox& out) {
 
 void ApiServer::store(std::uint64_t id, Outbox& out) {
   Job& job = jobs.at(id);
-  // After a conflict etcd's word counts, even if the cache is further on: etcd may have lost its history.
+  // After a conflict, trust what etcd returned even if the cache is newer: etcd may have lost its history.
   if (job.stage == Job::Stage::blocked) job.read_from_etcd.clear();
   if (const auto* request = job.request.as<Request>())
     job.decision = decide(*request, {config.registry, cache, job.read_from_etcd, out.now()});
-  // Of many writes to one key, such as a quota, all but one would fail in each round.
+  // Serialize writes to one key, such as a quota. Otherwise all but one would conflict in each round.
   for (const Txn::Op& op : job.decision.txn.ops)
     if (const auto at = writing.find(op.key); is_write(op) && at != writing.end()) {
       at->second.push_back(id);
@@ -157,7 +157,7 @@ void ApiServer::store(std::uint64_t id, Outbox& out) {
   enter(id, Job::Stage::storing, out.elapsed() + config.etcd.timeout);
 }
 
-/// Admission gives each pod a spec of its own, and those of one template are all equal.
+/// Admission makes a new spec for each pod. Those of one template are equal, so they can share one copy.
 void ApiServer::share_pod_spec(Txn::Op& op) {
   if (op.key.kind != Kind::pod || op.expected != 0 || !op.object) return;
   Object pod = *op.object;

@@ -5,14 +5,14 @@
 namespace netsplit::kubernetes {
 namespace {
 
-constexpr Duration kLongestWatch = 10min;  // Its client has asked for a new one by then, or is gone.
+constexpr Duration kLongestWatch = 10min;  // By then the client has opened a new watch, or is gone.
 constexpr Label kWatchExpired{"watch too old"};
 
 bool is_filtered_by_node(const Filter& filter, Kind kind) {
   return !filter.node.empty() && (kind == Kind::pod || kind == Kind::node);
 }
 
-/// A pod is new to a kubelet when it is bound.
+/// Adds the change to the stream if its filter passes it. So a kubelet sees a pod as added when the pod is bound.
 void offer_change(Watchers::Stream& stream, const Change& change) {
   const Filter& filter = stream.watch.filter;
   if (change.revision <= stream.watch.after || !filter.passes(change.object())) return;
@@ -72,7 +72,7 @@ void Watchers::open(NodeId from, const Watch& watch, bool skip_compacted, Outbox
   const Who who{from, watch.lane};
   if (const auto known = streams.find(who); known != streams.end()) {
     const std::uint64_t id = known->second.watch.id;
-    if (id >> 32 == watch.id >> 32 && id >= watch.id) return;  // a copy, or one that was overtaken
+    if (id >> 32 == watch.id >> 32 && id >= watch.id) return;  // a duplicate, or older than the open watch
     close(who);
   }
   if (watch.after < compacted && !skip_compacted) {
@@ -82,7 +82,8 @@ void Watchers::open(NodeId from, const Watch& watch, bool skip_compacted, Outbox
   }
   Stream& stream = streams[who] = {watch, out.elapsed()};
   for (std::size_t i = 0; i < kKinds; ++i)
-    if (const auto kind = static_cast<Kind>(i); (watch.filter.kinds & bit(kind)) && !is_filtered_by_node(watch.filter, kind))
+    if (const auto kind = static_cast<Kind>(i);
+        (watch.filter.kinds & bit(kind)) && !is_filtered_by_node(watch.filter, kind))
       by_kind.emplace(kind, who);
   if (!watch.filter.node.empty()) by_node.emplace(watch.filter.node, who);
   const auto known = [&](const Past& past) { return past.change.revision <= watch.after; };

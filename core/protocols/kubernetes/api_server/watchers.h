@@ -9,11 +9,11 @@
 #include "core/protocols/kubernetes/messages.h"
 #include "core/sim/outbox.h"
 
-// The serving end of watches, in etcd and in an API server's watch cache: the recent changes, and who is told of the next.
+// The server side of watches, in etcd and in an API server's watch cache: the recent changes, and the open streams.
 namespace netsplit::kubernetes {
 
 struct Watchers {
-  using Who = std::pair<NodeId, std::uint8_t>;  ///< and the lane
+  using Who = std::pair<NodeId, std::uint8_t>;  ///< A client and its lane.
   struct Stream {
     Watch watch;
     Time began{};
@@ -27,30 +27,30 @@ struct Watchers {
     bool operator==(const Past&) const = default;
   };
 
-  /// When a client was last told news, and when it last wrote some.
+  /// When a client was last sent a change, and when it last wrote one. Leases don't count.
   struct LastActivity {
     Time told = kForever;
     Time wrote = kForever;
   };
 
   std::uint64_t incarnation = 0;
-  Revision compacted = 0;  ///< the history has all changes after this one
+  Revision compacted = 0;  ///< The history has all changes after this revision.
   Revision revision = 0;
   AppendLog<Past> history;
   std::map<Who, Stream> streams;
   std::set<std::pair<Kind, Who>> by_kind;
-  std::set<std::pair<std::string, Who>> by_node;  ///< those whose filter names one, for its pods and itself
-  std::vector<Who> due;                           ///< have something unsent
-  std::int64_t expired = 0;                       ///< watches that were answered with 410
-  Derived<std::map<NodeId, LastActivity>> contacts;   ///< only the stage reads them
+  std::set<std::pair<std::string, Who>> by_node;     ///< Streams whose filter names a node.
+  std::vector<Who> due;                              ///< Streams with unsent changes.
+  std::int64_t expired = 0;                          ///< Watches that were answered with 410.
+  Derived<std::map<NodeId, LastActivity>> contacts;  ///< Only for drawing the cluster.
 
-  /// The history begins anew at this revision, and all watches end.
+  /// Restarts the history at this revision, and closes all watches.
   void reset(Revision at, Outbox& out);
-  /// REQUIRES: in the order of revisions, and a `flush` before anything else is called.
+  /// REQUIRES: changes come in revision order, and `flush` is called before any other function.
   void publish(const Change& change, Time now);
   /// Sends what was published. Changes older than `keep` are forgotten.
   void flush(Duration keep, Outbox& out);
-  /// False when it is no Watch or Ping. `skip_compacted`: a mutation.
+  /// Returns false unless the message is a Watch or a Ping. `skip_compacted` is the mutation of that name.
   bool receive(NodeId from, const Value& message, bool skip_compacted, Outbox& out);
   bool operator==(const Watchers&) const = default;
 
@@ -60,7 +60,7 @@ struct Watchers {
   void send(Who who, Stream& stream, Outbox& out);
 };
 
-/// They are not all about leases.
+/// Whether any change is to an object other than a lease.
 bool changes_non_lease(const std::vector<Change>& changes);
 
 /// The answer to a list.

@@ -7,10 +7,11 @@
 #include "core/protocols/kubernetes/objects/policies.h"
 #include "core/sim/outbox.h"
 
-// Dynamic admission control. A webhook is a pod that is asked; what it would change in the object is not modelled.
+// Dynamic admission control. A webhook is a pod that gets a request; its changes to the object are not modelled.
 namespace netsplit::kubernetes {
 
-/// In rounds: each mutating one alone, and then all validating ones together. One with a URL is left out: it always agrees.
+/// The webhooks to call, in rounds: each mutating one alone, then all validating ones together. A webhook with a URL is left out,
+/// because it always admits.
 std::vector<std::vector<Webhook>> webhooks_for(const Request& request, const Cache& cache);
 
 /// One of the ready endpoints of a service, drawn at random.

@@ -68,7 +68,7 @@ void Cache::replace(const std::vector<Ref>& listed, Revision at, std::vector<Cha
   assert(std::is_sorted(listed.begin(), listed.end(), by_key));
   std::vector<Ref> gone;
   for (const auto& [key, known] : objects) {
-    // One of the same name that was made meanwhile is another object.
+    // An object that was recreated under the same name has another uid, so the old one is gone.
     const auto same = std::lower_bound(listed.begin(), listed.end(), known, by_key);
     if (same == listed.end() || (*same)->key != key || (*same)->uid != known->uid) gone.push_back(known);
   }

@@ -11,7 +11,7 @@ namespace netsplit::kubernetes {
 
 using Objects = std::map<Key, Ref>;
 
-/// Objects as they were at one revision: all of them in etcd, and those that it watches in everybody else.
+/// Objects at one revision. etcd's copy has all of them, and a client's copy has those that it watches.
 struct Cache {
   static constexpr std::string_view kName = "objects";
   struct Range {
@@ -28,22 +28,22 @@ struct Cache {
 
   Objects objects;
   Revision revision = 0;
-  std::uint64_t digest = 0;  ///< the sum of `digest_of` its objects
-  bool indexed = false;      ///< set before the first object, by those who ask for `owned_by` or `on_node`
+  std::uint64_t digest = 0;  ///< The sum of `digest_of` over all objects.
+  bool indexed = false;      ///< Enables `owned_by` and `on_node`. Set it before the first `put`.
   Derived<Indexes> indexes;
 
-  /// Empty when there is none.
+  /// Returns an empty Ref if there is no such object.
   Ref find(const Key& key) const;
-  /// By namespace and name; of all namespaces when none is given.
+  /// The objects of a kind, sorted by namespace and name. An empty `space` means all namespaces.
   Range all(Kind kind, const std::string& space = {}) const;
-  /// By the uid of the owner, which may be gone. REQUIRES: indexed.
+  /// The objects with this owner, which may be deleted already. REQUIRES: indexed.
   const Objects& owned_by(Uid owner) const;
-  /// Pods. REQUIRES: indexed.
+  /// The pods bound to this node. REQUIRES: indexed.
   const Objects& on_node(std::string_view node) const;
 
-  /// Stores an object, or with an empty one removes it. Gives what was there.
+  /// Stores an object, or removes the key if `object` is empty. Returns the previous object.
   Ref put(const Key& key, Ref object);
-  /// Takes these in the place of all that it has, and adds what that changes to `changes`.
+  /// Replaces the contents with a list's result, and appends the differences to `changes`.
   void replace(const std::vector<Ref>& listed, Revision at, std::vector<Change>& changes);
 
   void describe(Describer& d) const;
@@ -51,10 +51,10 @@ struct Cache {
   bool operator==(const Cache&) const = default;
 };
 
-/// Names one version of one object; 0 for an empty one.
+/// Identifies one version of one object; 0 for an empty Ref.
 std::uint64_t digest_of(const Ref& object);
 
-/// About what an object takes on the wire. A slice of 5,000 endpoints has 1.5 MB.
+/// An object's approximate size on the wire. A slice of 5,000 endpoints has 1.5 MB.
 std::uint32_t bytes_of(const Object& object);
 
 }  // namespace netsplit::kubernetes

@@ -48,7 +48,7 @@ bool Client::receive(const Value& message, Outbox& out) {
   pending.erase(at);
   if (server != connection.server) return true;
   connection.heard = out.elapsed();
-  // A load balancer takes out a server that has no store.
+  // A load balancer would take out a server that cannot reach etcd.
   if (response->status >= Status::unavailable) connection.failed(server, false, out);
   reflector.follow(connection, response->incarnation, out);
   return true;

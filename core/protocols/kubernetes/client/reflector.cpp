@@ -103,7 +103,7 @@ void Reflector::on_events(const Value& message, const Connection& connection, Ou
   early.emplace(events.number, message);
   for (; !early.empty() && early.begin()->first == next; early.erase(early.begin()), ++next) {
     const WatchEvents& first = *early.begin()->second.as<WatchEvents>();
-    // A late copy of the watch may have reached the server's next process, which counts from 0 again.
+    // A late duplicate of the watch may have reached the restarted server, which counts from 0 again.
     if (next > 0 && first.incarnation != server_incarnation) return ask(connection, out);
     server_incarnation = first.incarnation;
     revision = first.revision;

@@ -6,8 +6,8 @@
 #include "core/protocols/kubernetes/messages.h"
 #include "core/protocols/parts/deadlines.h"
 
-// The asking end of a watch: list, then watch from there, and list again after 410 (client-go's reflector.go).
-// Simplified: one watch carries all kinds in the order of their revisions. There is no retransmission: a gap ends the watch.
+// The client side of a watch: list, watch from that revision, and list again after 410 (client-go's reflector.go).
+// Simplified: one watch carries all kinds in revision order. There is no retransmission: a gap ends the watch.
 namespace netsplit::kubernetes {
 
 struct ConnectionConfig {
@@ -19,15 +19,15 @@ struct ConnectionConfig {
   bool operator==(const ConnectionConfig&) const = default;
 };
 
-/// Which of several servers a client talks to. It stays with one until that fails it.
+/// The server that a client talks to. The client stays with it until it fails.
 struct Connection {
   ConnectionConfig config;
   NodeId server = kNobody;
   Time heard{};
 
-  /// REQUIRES: there are servers.
+  /// REQUIRES: `c.servers` is not empty.
   void open(const ConnectionConfig& c, Outbox& out);
-  /// That server has refused, or was silent for too long.
+  /// Reports that a server refused a request or timed out, which may move the connection to the next server.
   void failed(NodeId which, bool silent, const Outbox& out);
   bool operator==(const Connection&) const = default;
 };
@@ -39,26 +39,26 @@ struct Reflector {
   std::uint8_t lane = 0;
   Phase phase = Phase::off;
   bool must_list = true;
-  std::uint64_t id = 0;  ///< of the list or watch under way
+  std::uint64_t id = 0;  ///< The id of the open list or watch.
   NodeId server = kNobody;
   std::uint64_t server_incarnation = 0;
   Revision revision = 0;
-  std::uint64_t next = 0;                ///< the number of the events that it waits for
-  std::map<std::uint64_t, Value> early;  ///< that have overtaken them
-  Time deadline = kForever;              ///< of this phase
+  std::uint64_t next = 0;                ///< The number of the WatchEvents message that it expects next.
+  std::map<std::uint64_t, Value> early;  ///< Messages that arrived out of order, by number.
+  Time deadline = kForever;              ///< When the current phase times out.
   Time watch_ends{};
   std::int64_t failures = 0;
   Time failed_at{};
   std::int64_t lists = 0;
   DeadlineTimer deadline_timer;
-  std::vector<Value> updates;  ///< each a Listed or a WatchEvents, in order: for its owner to take and `absorb`
+  std::vector<Value> updates;  ///< Listed and WatchEvents messages, in order. The owner takes them and calls `absorb`.
 
-  /// Goes by `filter`, `user` and `lane`.
+  /// Set `filter`, `user` and `lane` first.
   void start(Connection& connection, Outbox& out);
-  /// False when it is no answer to a list or watch of this one.
+  /// Returns false unless the message answers a list or watch of this reflector.
   bool receive(const Value& message, Connection& connection, Outbox& out);
   bool timeout(Timer timer, Connection& connection, Outbox& out);
-  /// Asks anew if the connection has moved, or its server has answered as another process than the one that was watched.
+  /// Reopens the list or watch if the connection has moved to another server, or the server has restarted.
   void follow(Connection& connection, std::uint64_t incarnation, Outbox& out);
   bool operator==(const Reflector&) const = default;
 
@@ -69,7 +69,7 @@ struct Reflector {
   void on_events(const Value& message, const Connection& connection, Outbox& out);
 };
 
-/// Applies one of a reflector's updates, and adds what that changes to `changes`.
+/// Applies one of a reflector's updates, and appends the differences to `changes`.
 void absorb(Cache& cache, const Value& update, std::vector<Change>& changes);
 
 }  // namespace netsplit::kubernetes

@@ -75,10 +75,10 @@ bool WorkQueue::on_answer(const Client::Answer& answer, Context& c) {
   const Keyed& done = found.mapped();
   Work& work = working.at(done.key);
   --work.open;
-  // What was to be deleted or changed is gone: the cache will tell.
+  // The object to delete or change is gone. That is no failure: the cache will report it.
   const bool moot = answer.response.status == Status::not_found;
   work.failed = work.failed || (!answer.ok() && !moot);
-  // An attempt of etcd that was repeated on the way can fail against itself.
+  // The outcome is unknown after a conflict, too: a duplicated etcd transaction can conflict with itself.
   const Status status = answer.response.status;
   if (answer.request.verb != Verb::update_status &&
       (status >= Status::unavailable || status == Status::already_exists || status == Status::conflict))

@@ -9,9 +9,9 @@
 #include "core/protocols/kubernetes/controllers/controller.h"
 #include "core/protocols/parts/token_bucket.h"
 
-// A controller's work queue, its workers, and their client's rate limit (client-go's workqueue). A key is in it once, and one worker
-// at most has it. After a failure it comes again with a back-off.
-// Expectations, simplified: a key is not synced again until the cache has its last writes, or for five minutes.
+// A controller's work queue, its workers, and their rate limit (client-go's workqueue). A key is queued at most once, and at most
+// one worker has it. After a failure it is queued again with a back-off.
+// Expectations, simplified: a key is not synced again until the cache has its last writes, or five minutes have passed.
 namespace netsplit::kubernetes {
 
 /// Emitted when a controller goes on with a key although it does not know whether one of its writes took effect.
@@ -30,8 +30,8 @@ struct WorkQueue {
   static constexpr std::size_t kWorkers = 5;
   struct Work {
     Plan plan;
-    std::size_t stage = 0;  ///< the next
-    std::size_t open = 0;   ///< writes without an answer
+    std::size_t stage = 0;  ///< The next stage of the plan.
+    std::size_t open = 0;   ///< Writes without an answer.
     bool failed = false;
     Revision as_of = 0;
     Revision written = 0;
@@ -50,7 +50,7 @@ struct WorkQueue {
 
   std::deque<Key> ready;
   std::set<Key>
-      dirty;  ///< has to be synced: it is ready, or will be when its worker is done and its expectation is met
+      dirty;  ///< Keys to sync. Each is in `ready`, or will be once its worker is done and its expectation is met.
   std::map<Key, Work> working;
   std::map<Key, Expectation> expected;
   std::map<Key, Time> delayed;
@@ -64,15 +64,15 @@ struct WorkQueue {
   std::int64_t writes = 0;
 
   void add(const Key& key);
-  /// The earlier of two moments counts.
+  /// Adds the key at that time, unless it is already due earlier.
   void add_at(const Key& key, Time at);
-  /// A key for a free worker. REQUIRES: `begin` follows.
+  /// The next key, if a worker is free. REQUIRES: the caller then calls `begin`.
   std::optional<Key> next(Context& c);
   /// Carries out `c.plan`.
   void begin(const Key& key, Context& c);
-  /// False when it is the answer to somebody else.
+  /// Returns false if the answer is not to a write of this queue.
   bool on_answer(const Client::Answer& answer, Context& c);
-  /// Sends what the limit allows. Gives when there is something to do again, on the clock that never jumps.
+  /// Sends the writes that the rate limit allows. Returns when it next has work, on the monotonic clock.
   Time send(Client& client, Context& c);
   bool operator==(const WorkQueue&) const = default;
 

@@ -24,7 +24,7 @@ bool bears_taint(const Object& node, std::string_view key) {
   return std::any_of(taints.begin(), taints.end(), [&](const Taint& taint) { return taint.key == key; });
 }
 
-/// Without those that should have stopped long ago, as on a dead node (IsPodLongTerminating).
+/// The pods to evict, except those that should have stopped long ago, as on a dead node (IsPodLongTerminating).
 std::vector<Uid> pods_to_drain(const scheduling::NodeInfo& info, Time now) {
   std::vector<Uid> pods;
   for (const scheduling::PodInfo& pod_info : info.pod_infos) {
@@ -87,7 +87,7 @@ bool ClusterAutoscaler::receive(NodeId, const Value& message, Outbox& out) {
 void ClusterAutoscaler::timeout(Timer timer, Outbox& out) {
   if (client.timeout(timer, out)) return take_changes();
   if (timer.is(kAutoscalerScan)) {
-    // What it sees without a watch may be long past.
+    // Without a watch, the cache may be far out of date.
     if (client.reflector.phase >= Reflector::Phase::watching) scan(out);
     out.arm(timer, config.scan_interval);
   } else {
@@ -105,7 +105,7 @@ void ClusterAutoscaler::timeout(Timer timer, Outbox& out) {
 }
 
 void ClusterAutoscaler::take_changes() {
-  // The next scan sees what has come of a write, and repeats it if need be.
+  // The next scan sees whether a write took effect, and repeats it if not.
   client.answers.clear();
   for (const Change& change : std::exchange(client.changes, {})) {
     const Object& object = change.object();
@@ -138,7 +138,8 @@ bool ClusterAutoscaler::advance(const std::string& name, Progress& progress, Out
     }
     if (out.elapsed() - progress.since < config.max_provision_time) return true;
     Failures& failures = backoff[progress.group];
-    if (failures.until <= out.elapsed()) failures.until = out.elapsed() + exponential_backoff(5min, failures.count++, 30min);
+    if (failures.until <= out.elapsed())
+      failures.until = out.elapsed() + exponential_backoff(5min, failures.count++, 30min);
     record(key, true, "ScaleUpTimedOut",
            "Nodes added to group " + config.groups[progress.group].name + " failed to register in time", out);
     progress.stage = Stage::removed;
@@ -159,7 +160,7 @@ bool ClusterAutoscaler::drain(const std::string& name, Progress& progress, Outbo
   const Duration spent = out.elapsed() - progress.since;
   std::vector<Ref> staying;
   bool leaving = false;
-  bool blocked = false;  // by a pod that came before the taint did, and that nobody would replace
+  bool blocked = false;  // by a pod that came before the taint, and that no controller would replace
   if (info)
     for (const scheduling::PodInfo& pod_info : info->pod_infos) {
       if (!needs_eviction(*pod_info.pod)) continue;
@@ -194,7 +195,7 @@ bool ClusterAutoscaler::drain(const std::string& name, Progress& progress, Outbo
   return true;
 }
 
-/// Also takes off what an earlier process has left.
+/// Also removes the taints that an earlier process has left.
 void ClusterAutoscaler::write_taints(Outbox& out) {
   std::int64_t soft_writes = 0;
   for (const NodeGroup& group : config.groups)

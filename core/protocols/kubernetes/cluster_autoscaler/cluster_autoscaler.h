@@ -10,22 +10,22 @@
 #include "core/protocols/kubernetes/scheduler/cache.h"
 #include "core/protocols/parts/deadlines.h"
 
-// The Cluster Autoscaler (kubernetes/autoscaler's FAQ), and the cloud behind it. It orders machines for the pods that the scheduler
-// has given up on, and removes those whose pods fit elsewhere. It finds both out with the scheduler's filters, and goes by requests.
-// Simplified: it has no copies and no rate limit, and a restart forgets the machines that are on order.
+// The Cluster Autoscaler (kubernetes/autoscaler's FAQ), and the cloud behind it. It orders machines for unschedulable pods, and
+// removes machines whose pods fit elsewhere. It decides both with the scheduler's filters, by requests and not by usage.
+// Simplified: it has no replicas and no rate limit, and a restart forgets the machines that are on order.
 namespace netsplit::kubernetes {
 
 struct NodeGroup {
   struct Member {
     NodeId host = kNobody;
-    Ref node;  ///< as it will be once it is ready
+    Ref node;  ///< The machine's Node as it will be once it is ready.
     bool operator==(const Member&) const = default;
   };
   std::string name;
   std::vector<NodeId> hosts;
   std::int64_t min = 0;
   std::int64_t max = 10'000;
-  Frozen<std::vector<Member>> members;  ///< from the rest of the scenario
+  Frozen<std::vector<Member>> members;  ///< Filled in by `complete_node_groups`.
   void options(Options& o);
   bool operator==(const NodeGroup&) const = default;
 };
@@ -56,14 +56,15 @@ struct ClusterAutoscaler {
     void options(Options& o);
     bool operator==(const Config&) const = default;
   };
-  /// Of a machine that comes or goes. `starting`: it exists, and its node is not ready yet. `removed`: only its Node is left.
+  /// The stage of a machine that is added or removed. `starting`: it runs, but its node is not ready. `removed`: only its Node
+  /// object is left.
   enum class Stage : std::uint8_t { ordered, starting, tainting, draining, removed };
   struct Progress {
     Stage stage = Stage::ordered;
     NodeId host = kNobody;
     std::uint32_t group = 0;
     Time since{};
-    std::vector<Uid> pods;  ///< `draining`: those that were there when it began, in order
+    std::vector<Uid> pods;  ///< While `draining`: the pods that were there when the drain began, sorted.
     bool operator==(const Progress&) const = default;
   };
   struct Failures {
@@ -74,12 +75,12 @@ struct ClusterAutoscaler {
 
   Config config;
   Client client;
-  Derived<scheduling::NodeIndex> node_index;           ///< without expendable pods
-  std::map<Key, std::string> unschedulable;   ///< with what it has last said about each
-  std::map<std::string, Progress> changing;   ///< by the name of the node, as are the next two
-  std::map<std::string, Time> unneeded;       ///< since when
-  std::map<std::string, Time> unremovable;    ///< until when it isn't looked at again
-  std::map<std::uint32_t, Failures> backoff;  ///< by group
+  Derived<scheduling::NodeIndex> node_index;  ///< Leaves out expendable pods.
+  std::map<Key, std::string> unschedulable;   ///< With the last event message about each pod.
+  std::map<std::string, Progress> changing;   ///< By node name, like the next two.
+  std::map<std::string, Time> unneeded;       ///< Since when.
+  std::map<std::string, Time> unremovable;    ///< When each node is checked again.
+  std::map<std::uint32_t, Failures> backoff;  ///< By group.
   Time no_scale_down_before{};
   DeadlineTimer deadline_timer;
   Events events;
@@ -90,7 +91,7 @@ struct ClusterAutoscaler {
   bool receive(NodeId from, const Value& message, Outbox& out);
   void timeout(Timer timer, Outbox& out);
   void describe(Describer& d) const;
-  /// Its machines that are there or on order, without those that are going.
+  /// Counts the group's machines that run or are on order, except those being removed.
   std::int64_t size_of(const NodeGroup& group) const;
   bool operator==(const ClusterAutoscaler&) const = default;
 
@@ -98,12 +99,12 @@ struct ClusterAutoscaler {
   // cluster_autoscaler.cpp
   void take_changes();
   void scan(Outbox& out);
-  /// False when it has come or gone, or will not.
+  /// Takes a machine to its next stage. Returns false once its addition or removal has finished or failed.
   bool advance(const std::string& name, Progress& progress, Outbox& out);
   bool drain(const std::string& name, Progress& progress, Outbox& out);
   void write_taints(Outbox& out);
   void record(const Key& about, bool warning, std::string reason, std::string message, const Outbox& out);
-  // cluster_autoscaler_plans.cpp
+  // scaling.cpp
   std::vector<const NodeGroup::Member*> spares_of(const NodeGroup& group) const;
   void order(std::uint32_t group, std::size_t count, Outbox& out);
   std::vector<Ref> simulate_arrivals(scheduling::Simulation& simulation, const Outbox& out) const;
@@ -113,10 +114,10 @@ struct ClusterAutoscaler {
   void plan(Outbox& out);
 };
 
-/// Whether a pod has to leave before its node may go: a DaemonSet's needn't.
+/// Whether a pod must be evicted before its node is removed. The pods of DaemonSets need not.
 inline bool needs_eviction(const Object& pod) { return pod.owner.uid == 0 || pod.owner.kind != Kind::daemon_set; }
 
-/// Tells each autoscaler what the machines of its groups are. REQUIRES: the nodes are complete.
+/// Fills in the members of each autoscaler's groups. REQUIRES: the nodes' configurations are complete.
 std::optional<ManifestProblem> complete_node_groups(std::span<Role> roles, std::span<const HostSpec> hosts);
 
 }  // namespace netsplit::kubernetes

@@ -15,7 +15,7 @@ Object template_node(const Machine& machine) {
               .allocatable = machine.allocatable, .most_pods = machine.most_pods, .ready = NodeStatus::Ready::yes})};
 }
 
-/// Each is named after its first machine.
+/// Each group is named after its first machine.
 std::vector<NodeGroup> groups_of_absent_nodes(std::span<const Role> roles, std::span<const HostSpec> hosts) {
   std::vector<NodeGroup> groups;
   std::map<std::uint64_t, std::size_t> alike;

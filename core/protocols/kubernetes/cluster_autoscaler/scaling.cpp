@@ -30,7 +30,7 @@ bool is_underused(const scheduling::NodeInfo& info, Ratio threshold) {
   return below(info.requested.cpu, info.allocatable.cpu) && below(info.requested.memory, info.allocatable.memory);
 }
 
-/// A pod keeps its node if nobody would replace it, or if its budget allows no eviction now.
+/// A pod blocks its node's removal if no controller would replace it, or if its budget allows no eviction now.
 bool keeps_its_node(const Object& pod, const Cache& cache, bool skip_system_pods) {
   if (!needs_eviction(pod) || pod.is_terminating()) return false;
   bool covered = false;
@@ -42,7 +42,7 @@ bool keeps_its_node(const Object& pod, const Cache& cache, bool skip_system_pods
   return pod.owner.uid == 0 || (skip_system_pods && !covered && pod.key.space == kSystemSpace);
 }
 
-/// By their share of a machine of that size.
+/// Sorts pods by their share of a machine of that size.
 void sort_largest_first(std::vector<Ref>& pods, const Resources& machine) {
   std::map<std::pair<std::int64_t, std::int64_t>, Ref> sorted;
   for (const Ref& pod : pods) {
@@ -55,7 +55,7 @@ void sort_largest_first(std::vector<Ref>& pods, const Resources& machine) {
   for (const auto& [rank, pod] : sorted) pods.push_back(pod);
 }
 
-/// `estimates`: one for each group; `barred`: how many groups were not asked, by reason.
+/// `estimates` has one entry for each group. `barred` counts the groups that were not considered, by reason.
 std::string why_no_scale_up(std::uint64_t equivalence_key, const std::vector<scheduling::Estimate>& estimates,
                             std::map<std::string, std::int64_t> barred) {
   for (const scheduling::Estimate& e : estimates)
@@ -69,7 +69,7 @@ std::string why_no_scale_up(std::uint64_t equivalence_key, const std::vector<sch
 
 }  // namespace
 
-/// Those that it may order now, in that order.
+/// The machines of the group that can be ordered now, in that order.
 std::vector<const NodeGroup::Member*> ClusterAutoscaler::spares_of(const NodeGroup& group) const {
   const std::int64_t room = std::min(group.max - size_of(group), kMaxNodesPerScaleUp);
   std::vector<const NodeGroup::Member*> spares;
@@ -90,7 +90,7 @@ void ClusterAutoscaler::order(std::uint32_t group, std::size_t count, Outbox& ou
   out.note(kOrdersMachines, count);
 }
 
-/// Adds the machines that are coming, and removes those that are going. Gives the pods that have no place even so.
+/// Adds the machines that are coming, and removes those that are going. Returns the pods that still fit nowhere.
 std::vector<Ref> ClusterAutoscaler::simulate_arrivals(scheduling::Simulation& simulation, const Outbox& out) const {
   for (const NodeGroup& group : config.groups)
     for (const NodeGroup::Member& member : *group.members)
@@ -105,7 +105,7 @@ std::vector<Ref> ClusterAutoscaler::simulate_arrivals(scheduling::Simulation& si
   std::vector<Ref> waiting;
   for (const auto& [key, said] : unschedulable) {
     const Ref pod = client.cache.find(key);
-    // Preemption is making room for one that is nominated.
+    // Preemption is already making room for a nominated pod.
     if (const std::string& nominated = pod_status(*pod).nominated_node; simulation.now().find(nominated))
       simulation.put(pod, nominated);
     else if (config.new_pod_delay == Duration::zero() || out.now() - pod->created >= config.new_pod_delay)
@@ -122,7 +122,7 @@ std::vector<Ref> ClusterAutoscaler::simulate_arrivals(scheduling::Simulation& si
   return waiting;
 }
 
-/// One group grows in a scan.
+/// At most one group grows in a scan.
 bool ClusterAutoscaler::scale_up(scheduling::Simulation& simulation, std::vector<Ref> pods, Outbox& out) {
   const std::int64_t room = config.max_nodes_total == 0
                                 ? kMaxNodesPerScaleUp
@@ -169,13 +169,13 @@ bool ClusterAutoscaler::scale_up(scheduling::Simulation& simulation, std::vector
   return true;
 }
 
-/// Each one that is found stays removed in the simulation, so that no two count on the same room.
+/// An unneeded node stays removed in the simulation, so that no two nodes count on the same free room.
 void ClusterAutoscaler::find_unneeded(scheduling::Simulation& simulation, const Outbox& out) {
   const std::map<std::string, Time> before = std::exchange(unneeded, {});
   // A machine that is still coming has no room for an evicted pod.
   for (const auto& [name, progress] : changing)
     if (progress.stage <= Stage::starting && simulation.now().find(name)) simulation.node_index().set_node(name, {});
-  // Those that were unneeded keep their turn, and empty ones come before the others.
+  // Nodes that were unneeded keep their place in the order, and empty nodes come before the others.
   std::map<std::pair<Time, std::string>, bool> candidates;
   for (const NodeGroup& group : config.groups) {
     if (size_of(group) <= group.min) continue;
@@ -241,7 +241,7 @@ void ClusterAutoscaler::plan(Outbox& out) {
     nodes += info.node ? 1 : 0;
     unready += info.node && !is_ready_node(info) && !changing.contains(*info.name) ? 1 : 0;
   }
-  // ok-total-unready-count and max-total-unready-percentage: such a cluster has troubles that machines won't cure.
+  // ok-total-unready-count and max-total-unready-percentage: more machines would not help such a cluster.
   if (unready > 3 && unready * 100 > nodes * 45) return unneeded.clear();
   for (std::uint32_t g = 0; g < config.groups.size(); ++g)
     if (const std::int64_t missing = config.groups[g].min - size_of(config.groups[g]); missing > 0)

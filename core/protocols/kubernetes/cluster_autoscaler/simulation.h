@@ -8,10 +8,10 @@
 
 namespace netsplit::kubernetes::scheduling {
 
-/// Pods with the same number fit in the same places.
+/// Pods with the same key fit on the same nodes.
 std::uint64_t equivalence_key_of(const Object& pod);
 
-/// "What if", within one scan: a copy of the nodes and their pods, which is made when it is first changed.
+/// Tries out placements within one scan, on a copy of the node index that is made at the first change.
 struct Simulation {
   struct Move {
     Uid pod = 0;
@@ -21,19 +21,19 @@ struct Simulation {
   const Cache& cache;
   std::optional<NodeIndex> copy;
   std::vector<Move> moves;
-  std::map<std::uint64_t, std::size_t> last_fit;  ///< by likeness: where the next search begins
+  std::map<std::uint64_t, std::size_t> last_fit;  ///< By equivalence key: where the next search begins.
   Uid last_simulated_uid = 0;
 
   const NodeIndex& now() const { return copy ? *copy : real; }
   NodeIndex& node_index() { return copy ? *copy : copy.emplace(real); }
-  /// With the pods that DaemonSets will give it. These are moves, too.
+  /// Adds a node with the pods that DaemonSets will give it. These pods count as moves.
   Slot add_node(const Ref& node);
   void put(const Ref& pod, const std::string& node);
-  /// On the first of these nodes that the filters allow. False if there is none.
+  /// Puts the pod on the first of these nodes that the filters allow. Returns false if there is none.
   bool place(const Ref& pod, std::span<const Slot> nodes);
-  /// Takes back all moves but the first so many.
+  /// Undoes all moves but the first `kept`.
   void undo(std::size_t kept);
-  /// Removes a node if all its pods that need a place find one.
+  /// Removes a node if all of its pods that need eviction fit elsewhere.
   bool remove_node(const std::string& name);
 };
 
@@ -41,10 +41,11 @@ struct Simulation {
 struct Estimate {
   std::size_t machines = 0;
   std::vector<Ref> helped;
-  std::int64_t waste = 0;  ///< thousandths of their CPU that would be left, plus those of their memory
-  std::map<std::uint64_t, std::vector<std::string>> refusals;  ///< by likeness
+  std::int64_t waste = 0;  ///< Thousandths of the machines' CPU that would stay free, plus thousandths of their memory.
+  std::map<std::uint64_t, std::vector<std::string>> refusals;  ///< By equivalence key.
 };
-/// First fit; the pods come with the largest first. `spares`: the nodes that it may add, in order. Leaves the simulation as it was.
+/// Packs `pods`, given largest first, by first fit. `spares` are the nodes that it may add, in order. Leaves the simulation
+/// unchanged.
 Estimate estimate(Simulation& simulation, std::span<const Ref> pods, std::span<const Ref> spares);
 
 }  // namespace netsplit::kubernetes::scheduling

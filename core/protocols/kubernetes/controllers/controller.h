@@ -41,7 +41,7 @@ struct ControllerConfig {
 /// What a pod has used, over the window between two scrapes.
 struct PodMetric {
   Resources use;
-  Time at{};  ///< by the wall clock
+  Time at{};  ///< Wall clock.
   Duration window{};
   bool operator==(const PodMetric&) const = default;
 };
@@ -49,19 +49,19 @@ using PodMetrics = std::map<Uid, PodMetric>;
 
 struct Write {
   Request request;
-  /// The event about the key that is recorded when it has succeeded; none without a reason.
+  /// The event that is recorded for the key when the write succeeds. An empty reason records none.
   std::string reason;
   std::string message;
-  /// The warning that is recorded when it has failed, with the server's message: "FailedCreate".
+  /// The reason of the warning that is recorded when the write fails: "FailedCreate".
   std::string failure;
-  std::string failure_prefix;  ///< of that message: "Error creating: "
+  std::string failure_prefix;  ///< Put before the server's message: "Error creating: ".
   bool operator==(const Write&) const = default;
 };
 
 /// What one sync has decided. The writes of a stage go together; a stage begins when all before it have succeeded.
 struct Plan {
   std::vector<std::vector<Write>> stages;
-  std::vector<Write> finally;  ///< go last, whatever has failed: a status
+  std::vector<Write> finally;  ///< Sent last, even after a failure; usually a status.
   bool operator==(const Plan&) const = default;
 };
 
@@ -69,24 +69,24 @@ struct WorkQueue;
 
 struct Context {
   const ControllerConfig& config;
-  const Cache& cache;  ///< indexed
+  const Cache& cache;  ///< Indexed.
   const PodMetrics& metrics;
-  Outbox& out;  ///< for `pick`, `note` and the clocks
+  Outbox& out;  ///< For `pick`, `note`, `emit` and the clocks.
   Events& events;
   WorkQueue& queue;
   std::string_view source;
   Plan plan;
 
-  /// By the wall clock, as the moments in objects are.
+  /// The wall clock, which the timestamps in objects use.
   Time now() const { return out.now(); }
   void enqueue(const Key& key, Duration after = {});
-  /// Within the current stage.
+  /// Adds a write to the current stage.
   void write(Write w);
   void write(Request request) { write(Write{std::move(request)}); }
   void next_stage() { plan.stages.emplace_back(); }
-  /// In stages of 1, 2, 4 and so on, so that what is refused is not asked a hundred times (slowStartBatch).
+  /// Writes in stages of 1, 2, 4 and so on, so that a refused request is not sent a hundred times (slowStartBatch).
   void write_slow_start(std::vector<Write> writes);
-  /// Last, on the condition that the object is unchanged; not at all if it has this status.
+  /// Writes the status last, on condition that the object is unchanged. Does nothing if the object has this status.
   void write_status(const Object& object, Stanza status);
   void record(const Key& about, bool warning, std::string reason, std::string message);
 };

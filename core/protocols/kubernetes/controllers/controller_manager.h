@@ -20,7 +20,7 @@
 #include "core/protocols/kubernetes/controllers/taint_eviction.h"
 #include "core/protocols/parts/deadlines.h"
 
-// kube-controller-manager: the copy that holds the lease runs all controllers over one shared cache.
+// kube-controller-manager: the replica that holds the lease runs all controllers over one shared cache.
 namespace netsplit::kubernetes {
 
 template <class Controller>

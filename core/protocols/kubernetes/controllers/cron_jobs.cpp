@@ -16,7 +16,7 @@ void delete_cron_child(const Ref& job, Context& c) {
       {patch(Verb::remove, *job), "SuccessfulDelete", "Deleted job " + job->key.name, "FailedDelete", "Deleted job: "});
 }
 
-/// The time that is to be run now, if any. Sees to it that the CronJob is synced at the next one.
+/// The scheduled time to run now, if any. Also queues the CronJob for its next scheduled time.
 std::optional<Time> due_time(const Object& cron_job, Context& c) {
   const CronSpec& cron = workload_spec(cron_job).cron;
   const std::optional<Schedule> schedule = parse_schedule(cron.schedule);
@@ -33,12 +33,12 @@ std::optional<Time> due_time(const Object& cron_job, Context& c) {
     c.record(cron_job.key, true, "TooManyMissedTimes",
              "too many missed start times. Set or decrease .spec.startingDeadlineSeconds or check clock skew");
   if (missed > 0) after = schedule->last(after, c.now());
-  // A little later, as the real one, for clocks that drift.
+  // Slightly late, like the real controller, to allow for clock drift.
   if (const Time next = schedule->next(after); next != kForever) c.enqueue(cron_job.key, next - c.now() + 100ms);
   return missed > 0 ? std::optional(after) : std::nullopt;
 }
 
-/// False when it has to wait.
+/// Returns false if the Job has to wait.
 bool start_job(const Object& cron_job, Time scheduled, const std::vector<Ref>& active, Context& c) {
   const WorkloadSpec& spec = workload_spec(cron_job);
   const Key key{Kind::job, cron_job.key.space,
@@ -89,7 +89,7 @@ void CronJobController::sync(const Key& key, Context& c) {
   status.replicas = std::ssize(active);
   const std::optional<Time> due = cron.suspend || cron_job->is_terminating() ? std::nullopt : due_time(*cron_job, c);
   if (due && start_job(*cron_job, *due, active, c)) status.started = *due;
-  // The time counts as run only if its Job was made; and that Job is not deleted before the status says so.
+  // The time counts as run only if its Job was created, and old Jobs are deleted only after the status is written.
   c.write_status(*cron_job, Stanza::of(std::move(status)));
   c.plan.stages.push_back(std::exchange(c.plan.finally, {}));
   c.next_stage();

@@ -1,9 +1,9 @@
 #pragma once
 #include "core/protocols/kubernetes/controllers/controller.h"
 
-// Makes a Job for the latest time on a CronJob's schedule that has come; earlier ones that were missed are skipped. The Job is named
-// after that time, so it is not made twice. Follows pkg/controller/cronjob (cronjob_controllerv2.go, utils.go).
-// Simplified: its active Jobs are those in the cache that it owns, and no list in its status.
+// Creates a Job for the latest time on a CronJob's schedule that has passed; earlier missed times are skipped. The Job is named
+// after that time, so it is never created twice. Follows pkg/controller/cronjob (cronjob_controllerv2.go, utils.go).
+// Simplified: a CronJob's active Jobs are those in the cache that it owns, not a list in its status.
 namespace netsplit::kubernetes {
 
 struct CronJobController {

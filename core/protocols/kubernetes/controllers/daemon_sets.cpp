@@ -34,7 +34,7 @@ void forget_if_empty(DaemonLayout& layout, const std::string& node) {
   if (!slot.exists && slot.pods.empty()) layout.slots.erase(node);
 }
 
-/// `node` is empty when it is gone.
+/// `node` is empty if the Node was deleted.
 void lay_out_node(DaemonLayout& layout, const std::string& name, const Ref& node) {
   const PodSpec& spec = layout.pod.spec.as<PodSpec>();
   DaemonSlot& slot = layout.slots[name];
@@ -113,13 +113,14 @@ class DaemonSync {
     if (slot.pods[0].updated) ++status.updated;
   }
 
-  /// A kubelet that refuses the pod would otherwise be sent the next one at once, for ever.
+  /// Deletes a finished pod, with a back-off. Otherwise a kubelet that rejects the pod would get new ones in an endless loop.
   void remove_finished(const std::string& node, DaemonSlot& slot, const Daemon& d) {
     if (to_delete_.size() >= kDaemonBurst) return;
     if (pod_status(*d.pod).phase == PodStatus::Phase::failed) {
       const Duration since = c_.out.elapsed() - slot.last_failure;
       if (since > 2 * kLongestDaemonBackOff) slot.failures = 0;
-      const Duration pause = slot.failures == 0 ? Duration{} : exponential_backoff(1s, slot.failures - 1, kLongestDaemonBackOff);
+      const Duration pause =
+          slot.failures == 0 ? Duration{} : exponential_backoff(1s, slot.failures - 1, kLongestDaemonBackOff);
       if (since < pause) return c_.enqueue(set_.key, pause - since);
       ++slot.failures;
       slot.last_failure = c_.out.elapsed();
@@ -130,13 +131,13 @@ class DaemonSync {
     to_delete_.push_back(d.pod);
   }
 
-  /// One pod on a node; while surging, an old and a new one.
+  /// Keeps one pod on the node, or an old and a new one during a surge.
   void manage(const std::string& node, DaemonSlot& slot) {
     const Daemon* kept_new = nullptr;
     const Daemon* kept_old = nullptr;
     bool occupied = !surges_ && !slot.pods.empty();
     for (const Daemon& d : slot.pods) {
-      // A pod that is bound to a node that is gone is left to the collector of pods.
+      // The pod collector deletes pods that are bound to a deleted node.
       if (d.terminating || (!slot.exists && !d.pod->node.empty())) continue;
       occupied = true;
       const Daemon*& kept = surges_ && !d.updated ? kept_old : kept_new;
@@ -195,7 +196,7 @@ class DaemonSync {
       creations[i].request.object = Ref(std::move(pod));
     }
     c_.write_slow_start(std::move(creations));
-    // Which revisions are live takes a look at each pod, and is seldom needed.
+    // Finding the live revisions visits every pod, so do it only when the history is too long.
     if (std::ssize(children_of(set_, Kind::controller_revision, c_.cache)) <= spec_.strategy.history_limit + 1) return;
     std::set<std::string> live{set_.key.name + '-' + layout_.hash};
     std::string_view last;
@@ -214,7 +215,7 @@ class DaemonSync {
   bool rolls_;
   bool surges_;
   bool outdated_ = false;
-  Time soonest_ = kForever;  ///< since when the next pod to become available is ready
+  Time soonest_ = kForever;  ///< When the next pod to become available turned ready.
   std::vector<const std::string*> nodes_needing_pod_;
   std::vector<Ref> to_delete_;
 };

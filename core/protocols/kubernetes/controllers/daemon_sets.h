@@ -16,22 +16,22 @@ struct DaemonSetController {
     bool finished = false;
     bool operator==(const Daemon&) const = default;
   };
-  /// A node, as one set sees it.
+  /// A node, as one DaemonSet sees it.
   struct Slot {
     bool exists = false;
     bool should_run = false;
-    bool may_stay = false;     ///< a NoSchedule taint keeps new pods off, and leaves those that are there
-    std::vector<Daemon> pods;  ///< those that are bound first, and then by age
+    bool may_stay = false;     ///< A NoSchedule taint keeps new pods off, but leaves running ones.
+    std::vector<Daemon> pods;  ///< Bound pods first, then by age.
     std::int64_t failures = 0;
-    Time last_failure{};  ///< on the clock that never jumps
+    Time last_failure{};  ///< Monotonic clock.
     bool operator==(const Slot&) const = default;
   };
-  /// Made anew for each generation of a set, and kept up to date in between.
+  /// The nodes and pods of one DaemonSet. Rebuilt for each generation, and updated change by change in between.
   struct Layout {
     Uid uid = 0;
     std::int64_t generation = 0;
     std::string hash;
-    PodTemplate pod;  ///< with that hash and the automatic tolerations
+    PodTemplate pod;  ///< With the hash label and the automatic tolerations.
     std::map<std::string, Slot> slots;
     bool operator==(const Layout&) const = default;
   };

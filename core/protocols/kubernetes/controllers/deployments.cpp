@@ -7,7 +7,7 @@ namespace {
 
 constexpr Label kRolloutComplete{"rollout complete"};
 constexpr Label kRolloutStuck{"rollout stuck"};
-/// As many pods as a cluster may have. It keeps the products of proportional scaling in range.
+/// The most pods that a cluster may have. This cap keeps the products in proportional scaling from overflowing.
 constexpr std::int64_t kMostSurge = 150'000;
 constexpr std::string_view kNewSetAvailable = "NewReplicaSetAvailable";
 constexpr std::string_view kProgressTimedOut = "ProgressDeadlineExceeded";
@@ -17,7 +17,7 @@ bool equal_but_for_hash(const PodTemplate& a, const PodTemplate& b) {
   return a.spec == b.spec && with_label(a, kTemplateHashLabel, {}) == with_label(b, kTemplateHashLabel, {});
 }
 
-/// A set's status lags behind when it is scaled down.
+/// A ReplicaSet's status lags behind a scale-down, so `available` is capped by its replicas.
 std::int64_t available_in(const Ref& set) { return std::min(workload_status(*set).available, set->replicas); }
 
 /// One sync of one Deployment.
@@ -68,7 +68,7 @@ class DeploymentSync {
     });
   }
 
-  /// With the size of the Deployment, by which it is later scaled in proportion.
+  /// Adds the Deployment's size to a ReplicaSet's spec, for later proportional scaling.
   WorkloadSpec annotated(WorkloadSpec spec) const {
     spec.desired_replicas = d_.replicas;
     spec.max_replicas = d_.replicas + posts_.surge;
@@ -139,7 +139,7 @@ class DeploymentSync {
     for (const Ref& set : old_) healthy += available_in(set);
     healthy = std::max<std::int64_t>(0, healthy);
     for (const Ref& set : old_) {
-      // It is still being scaled down, and which of its pods will be left is not known.
+      // This set is still scaling down, and it is not known which of its pods will be left.
       if (set->replicas > 0 && workload_status(*set).available > set->replicas) return;
       const std::int64_t cleaned = std::min(unhealthy, set->replicas - available_in(set));
       const std::int64_t taken = std::min(healthy, set->replicas - cleaned);
@@ -162,7 +162,7 @@ class DeploymentSync {
     if (new_->replicas != d_.replicas) resize(new_, d_.replicas);
   }
 
-  /// Follows a change of the replicas, and doesn't advance a rollout.
+  /// Follows a change of `replicas` without advancing a rollout.
   void scale() {
     if (all_.empty()) return;
     if (active_.size() <= 1) return resize(!active_.empty() ? active_[0] : new_ ? new_ : all_.back(), d_.replicas);
@@ -247,13 +247,13 @@ class DeploymentSync {
   const WorkloadSpec& spec_;
   Fenceposts posts_;
   Context& c_;
-  std::vector<Ref> all_;  ///< oldest first, as the next two
+  std::vector<Ref> all_;  ///< Oldest first, like the next two.
   std::vector<Ref> old_;
   std::vector<Ref> active_;
   Ref new_;
   std::string created_;
   std::int64_t total_ = 0;
-  std::int64_t revision_ = 1;  ///< the least that the new set must have
+  std::int64_t revision_ = 1;  ///< The lowest revision that the new set may have.
 };
 
 }  // namespace
@@ -275,7 +275,7 @@ void DeploymentController::notice(const Change& change, Context& c) {
     if (reason == kNewSetAvailable) c.out.note(kRolloutComplete);
     if (reason == kProgressTimedOut) c.out.note(kRolloutStuck);
   }
-  // Recreate waits for terminating pods, of which no status tells.
+  // Recreate waits for terminating pods, which no ReplicaSet status counts.
   const Object& was = *change.before;
   if (was.owner.kind != Kind::replica_set || (change.after && !is_finished(o) && o.owner == was.owner)) return;
   const Ref deployment = c.cache.find(c.cache.find(was.owner_key())->owner_key());

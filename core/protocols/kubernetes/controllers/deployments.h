@@ -1,12 +1,12 @@
 #pragma once
 #include "core/protocols/kubernetes/controllers/ownership.h"
 
-// Keeps a ReplicaSet for each template that a Deployment has had, and moves the replicas to that of its current one.
+// Keeps a ReplicaSet for each template that a Deployment has had, and moves the replicas to the current template's set.
 // Follows pkg/controller/deployment (rolling.go, recreate.go, sync.go, progress.go).
-// Simplified: of its conditions, the status has the reason of Progressing alone.
+// Simplified: the status has no conditions, only the reason of Progressing.
 namespace netsplit::kubernetes {
 
-/// How many pods a Deployment's rollout may have above its replicas, and how many of these may be unavailable.
+/// How many pods a rollout may have above the Deployment's replicas, and how many replicas may be unavailable.
 struct Fenceposts {
   std::int64_t surge = 0;
   std::int64_t unavailable = 0;

@@ -33,7 +33,7 @@ ExpectedPods scale_of_owners(const DisruptionController::Tally& tally, const std
   return expected;
 }
 
-/// A pod whose eviction was granted is not healthy, even while it shows no deletion.
+/// A pod whose eviction was granted does not count as healthy, even before the cache shows its deletion.
 void keep_disrupted(const Object& budget, BudgetStatus& status, Context& c) {
   for (const auto& [name, evicted] : budget.status.as<BudgetStatus>().disrupted) {
     const Ref pod = c.cache.find({Kind::pod, budget.key.space, name});
@@ -100,7 +100,7 @@ void DisruptionController::sync(const Key& key, Context& c) {
   };
   if (!expected.error.empty()) {
     record_once(true, "CalculateExpectedPodCountFailed",
-             "Failed to calculate the number of expected pods: " + expected.error);
+                "Failed to calculate the number of expected pods: " + expected.error);
     BudgetStatus closed = budget->status.as<BudgetStatus>();
     closed.allowed = 0;
     return c.write_status(*budget, Stanza::of(std::move(closed)));

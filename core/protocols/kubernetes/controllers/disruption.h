@@ -11,7 +11,7 @@ namespace netsplit::kubernetes {
 
 struct DisruptionController {
   static constexpr std::string_view kName = "disruption-controller";
-  /// A budget's pods, counted once and then kept up with each change.
+  /// A budget's pods, counted once and then updated with each change.
   struct Tally {
     struct Owned {
       Owner owner;
@@ -22,9 +22,9 @@ struct DisruptionController {
     std::int64_t pods = 0;
     std::int64_t healthy = 0;
     std::map<Uid, Owned> owners;
-    std::string event_reason;  ///< the reason of its last event
+    std::string event_reason;  ///< The reason of the budget's last event.
 
-    /// `sign`: 1 or -1. False when the budget doesn't select it.
+    /// `sign` is 1 or -1. Returns false if the budget doesn't select the pod.
     bool count(const Ref& pod, std::int64_t sign);
     bool operator==(const Tally&) const = default;
   };

@@ -8,7 +8,7 @@
 namespace netsplit::kubernetes {
 namespace {
 
-/// A slice as it is to be. `stored` is empty for a new one.
+/// The new contents of a slice. `stored` is empty for a new slice.
 struct SliceDraft {
   Ref stored;
   std::vector<Endpoint> endpoints;
@@ -21,7 +21,7 @@ std::string label_in_space(const std::string& space, const std::string& key, con
   return space + ' ' + key + ' ' + value;
 }
 
-/// The API allows a Service no selector but equal labels. Any other is filed under the namespace alone.
+/// The Service's key in `by_label`. The API allows only equality selectors; any other is filed under the namespace alone.
 std::string filed_under(const Object& service) {
   const Requirement& first = service.spec.as<ServiceSpec>().selector.front();
   const bool equal = first.op == Requirement::Operator::in && first.values.size() == 1;
@@ -54,7 +54,7 @@ std::optional<Endpoint> endpoint_for(const Object& pod, const ServiceSpec& servi
                   .terminating = pod.is_terminating()};
 }
 
-/// Corrects the doubtful endpoints of a slice, and takes those that it keeps out of `wanted`. False when all were right.
+/// Corrects the dirty endpoints of a slice, and removes those that it keeps from `wanted`. Returns whether anything changed.
 bool correct_slice(SliceDraft& draft, const std::set<std::string>& dirty, WantedEndpoints& wanted,
                    std::set<std::string>& wrong) {
   bool changed = false;
@@ -136,7 +136,7 @@ void EndpointSliceController::mark_dirty(const Object& pod, Context& c) {
     if (filed == by_label.end()) return;
     for (const std::string& name : filed->second) {
       const Ref service = c.cache.find({Kind::service, pod.key.space, name});
-      // The cache is ahead of this change: an earlier selector is dealt with when its own change is noticed.
+      // The cache may be ahead of this change. An earlier selector is handled when the Service's own change is noticed.
       if (!selects_pods(*service) || !matches(service->spec.as<ServiceSpec>().selector, *pod.labels)) continue;
       services[service->uid].dirty.insert(pod.key.name);
       c.enqueue(service->key);
@@ -160,7 +160,7 @@ void EndpointSliceController::notice_service(const Change& change, Context& c) {
   if (change.before->uid == change.after->uid && change.before->spec == change.after->spec) return;
   Tracked& tracked = services[change.after->uid];
   for (const auto& [pod, slice] : tracked.placed) tracked.dirty.insert(pod);
-  if (!has_seen_pods) return;  // A list has Services before pods, and each pod finds its own.
+  if (!has_seen_pods) return;  // A list has Services before pods, and each pod then finds its Services.
   for (const auto& [name, pod] : c.cache.all(Kind::pod, key.space))
     if (matches(change.after->spec.as<ServiceSpec>().selector, *pod->labels)) tracked.dirty.insert(name.name);
 }
@@ -193,7 +193,7 @@ void EndpointSliceController::notice_slice(const Change& change, Context& c) {
 
 void EndpointSliceController::sync(const Key& key, Context& c) {
   const Ref service = c.cache.find(key);
-  if (!service) return;  // The garbage collector takes its slices.
+  if (!service) return;  // The garbage collector deletes its slices.
   Tracked& tracked = services[service->uid];
   const std::set<std::string> dirty = std::exchange(tracked.dirty, {});
   if (!selects_pods(*service)) return;
@@ -205,7 +205,7 @@ void EndpointSliceController::sync(const Key& key, Context& c) {
     for (auto at = tracked.placed.lower_bound({pod, {}}); at != tracked.placed.end() && at->first == pod; ++at)
       suspect.insert(at->second);
   }
-  // What is wrong stays doubtful until the cache shows it right: the write may fail.
+  // A wrong endpoint stays dirty until the cache shows it corrected, because the write may fail.
   std::vector<SliceDraft> drafts;
   std::vector<Ref> untouched;
   for (const auto& [name, slice] : c.cache.owned_by(service->uid)) {

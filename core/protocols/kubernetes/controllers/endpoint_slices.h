@@ -6,22 +6,22 @@
 
 #include "core/protocols/kubernetes/controllers/controller.h"
 
-// Keeps the pods that a Service selects in its EndpointSlices, and writes as few slices as it can: every node hears of each write
-// (k8s.io/endpointslice, reconciler.go). A sync looks only at the pods and slices that have changed.
+// Keeps the pods that a Service selects in its EndpointSlices, and writes as few slices as it can, because every node receives
+// each write (k8s.io/endpointslice, reconciler.go). A sync looks only at the pods and slices that have changed.
 // Simplified: no ports, address families or topology hints.
 namespace netsplit::kubernetes {
 
 struct EndpointSliceController {
   static constexpr std::string_view kName = "endpoint-slice-controller";
   struct Tracked {
-    std::set<std::string> dirty;                        ///< pods whose endpoints may be wrong
-    std::set<std::pair<std::string, std::string>> placed;  ///< a pod, and a slice of the cache that has it
+    std::set<std::string> dirty;                           ///< Pods whose endpoints may be wrong.
+    std::set<std::pair<std::string, std::string>> placed;  ///< Pairs of a pod and a cached slice that has it.
     bool operator==(const Tracked&) const = default;
   };
 
   std::map<Uid, Tracked> services;
   std::map<std::string, std::set<std::string>>
-      by_label;  ///< Services, by their namespace and one label that they ask for
+      by_label;  ///< Service names, by namespace and one label that the Service selects.
   bool has_seen_pods = false;
 
   void notice(const Change& change, Context& c);

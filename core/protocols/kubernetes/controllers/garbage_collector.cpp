@@ -4,9 +4,9 @@ namespace netsplit::kubernetes {
 namespace {
 
 constexpr Duration kOwnerUnknownRetry = 1min;
-constexpr Duration kNamespaceDeletionGrace = 5s;  // for all API servers to learn of it
+constexpr Duration kNamespaceDeletionGrace = 5s;  // time for all API servers to learn of the deletion
 
-/// Empty when it is gone, also if another object has its name. A Node may own what is in a namespace.
+/// The object's owner; empty if it is deleted, even if another object has its name now. A Node may own namespaced objects.
 Ref living_owner(const Object& object, const Cache& cache) {
   Key key = object.owner_key();
   if (!names_of(key.kind).namespaced) key.space.clear();
@@ -18,7 +18,7 @@ Ref namespace_of(const Object& object, const Cache& cache) {
   return cache.find({Kind::name_space, {}, object.key.space});
 }
 
-/// None unless it is a Namespace.
+/// The objects in a Namespace. Empty for a key of any other kind.
 std::vector<Cache::Range> contents_of(const Key& space, const Cache& cache) {
   std::vector<Cache::Range> contents;
   for (std::size_t kind = 0; kind < kKinds && space.kind == Kind::name_space && !space.name.empty(); ++kind)
@@ -75,7 +75,7 @@ bool GarbageCollector::is_swept(const Object& content, const Cache& cache) const
 void GarbageCollector::sync(const Key& key, Context& c) {
   const Ref object = c.cache.find(key);
   if (!object) return;
-  // All of these writes hold only for the object as it is here: somebody may have adopted it meanwhile.
+  // All these writes are conditional on the cached revision, because an owner may have adopted the object meanwhile.
   Object next = *object;
   const Ref owner = living_owner(*object, c.cache);
   const bool has_dependents = !c.cache.owned_by(object->uid).empty();

@@ -14,7 +14,7 @@ constexpr std::string_view kSuccessCriteriaMet = "SuccessCriteriaMet";
 constexpr std::string_view kBackoffLimitExceeded = "BackoffLimitExceeded";
 constexpr Duration kJobBatchPeriod = 1s;
 
-/// From the stored status, so that a write that is repeated doesn't tell it twice.
+/// Records events from the stored status, so that a repeated write doesn't record them twice.
 void record_job_events(const Object& before, const Object& job, Context& c) {
   const std::string& was = workload_status(before).reason;
   const std::string& reason = workload_status(job).reason;
@@ -49,12 +49,12 @@ class JobSync {
         std::count_if(active_.begin(), active_.end(), [](const Ref& pod) { return pod_status(*pod).ready; });
     status_.uncounted.clear();
     for (const Ref& pod : active_) status_.uncounted.push_back(pod->uid);
-    // The pods of a Job that has failed count as failed; those that it merely doesn't need count as nothing.
+    // The deleted pods of a failed Job count as failed. Pods that are only surplus are not counted.
     if (is_decided())
       for (const Ref& pod : to_delete) status_.uncounted.push_back(pod->uid);
     std::sort(status_.uncounted.begin(), status_.uncounted.end());
     c_.write_status(job_, Stanza::of(status_));
-    // So the status goes before the deletions.
+    // So the status is written before the deletions.
     if (!to_delete.empty()) c_.plan.stages = {std::exchange(c_.plan.finally, {}), {}};
     for (const Ref& pod : to_delete) c_.write(pod_deletion(pod->key, pod->uid));
     if (missing > 0) create(std::min(missing, kBurstReplicas));
@@ -65,7 +65,7 @@ class JobSync {
 
   void count(JobController::Attempts& attempts) {
     const WorkloadStatus& stored = workload_status(job_);
-    std::vector<std::pair<Time, bool>> ends;  // and whether it has succeeded
+    std::vector<std::pair<Time, bool>> ends;  // when each pod ended, and whether it succeeded
     for (const Uid uid : stored.uncounted)
       if (!attempts.contains(uid)) ends.emplace_back(c_.now(), false);
     std::erase_if(attempts, [&](const auto& entry) {
@@ -99,7 +99,7 @@ class JobSync {
 
   void decide() {
     status_.reason = spec_.suspend ? kJobSuspended : "";
-    // The deadline begins anew when it is resumed.
+    // The deadline starts again when the Job is resumed.
     if (spec_.suspend || status_.started == kForever) status_.started = spec_.suspend ? kForever : c_.now();
     const Time deadline = spec_.active_deadline && !spec_.suspend ? status_.started + *spec_.active_deadline : kForever;
     if (status_.failed > spec_.backoff_limit || restarts_too_often())
@@ -118,7 +118,7 @@ class JobSync {
     return std::max<std::int64_t>(0, std::min(*spec_.completions - status_.succeeded, spec_.parallelism));
   }
 
-  /// Those that have come least far, out of `active_`.
+  /// Removes the pods with the least progress from `active_`, and returns them.
   std::vector<Ref> take_surplus(std::int64_t count) {
     if (count == 0) return {};
     std::sort(active_.begin(), active_.end(), [](const Ref& a, const Ref& b) {
@@ -143,7 +143,7 @@ class JobSync {
   WorkloadStatus status_;
   Context& c_;
   std::vector<Ref> active_;
-  bool stopping_ = false;  ///< some pod is still terminating
+  bool stopping_ = false;  ///< Some pod is still terminating.
 };
 
 }  // namespace

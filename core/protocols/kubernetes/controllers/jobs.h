@@ -10,9 +10,9 @@ namespace netsplit::kubernetes {
 struct JobController {
   static constexpr std::string_view kName = "job-controller";
   struct Attempt {
-    Ref pod;  ///< as it was last seen
+    Ref pod;  ///< As last seen.
     bool gone = false;
-    Time ended = kForever;  ///< when it was first seen finished, terminating or gone
+    Time ended = kForever;  ///< When the pod was first seen finished, terminating or deleted.
     bool operator==(const Attempt&) const = default;
   };
   /// The pods of a Job, until they have stopped and its status has counted them.

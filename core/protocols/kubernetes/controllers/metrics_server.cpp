@@ -14,7 +14,7 @@ namespace {
 constexpr Label kScrapeDue{"scrape metrics"};
 constexpr Duration kShortestFirstWindow = 10s;  // freshContainerMinMetricsResolution
 
-/// Rounded up, as a quantity is.
+/// Rounded up, like a Kubernetes quantity.
 std::int64_t millicores_over(Duration cpu, Duration window) {
   const auto length = static_cast<Wide>(window.count());
   return static_cast<std::int64_t>((static_cast<Wide>(cpu.count()) * 1000 + length - 1) / length);
@@ -40,7 +40,7 @@ std::vector<Ref> pods_of_target(const Object& target, const Cache& cache) {
 
 void MetricsServer::settle(const ControllerConfig& config, const Cache& cache, Outbox& out) {
   if (scraping || cache.all(Kind::autoscaler).empty()) return;
-  // The real one is another process: its rounds have nothing to do with the autoscaler's.
+  // A random phase: the real metrics server is a separate process, whose scrapes are not aligned with the autoscaler.
   out.arm({kScrapeDue}, Duration::zero(), config.metric_resolution);
   scraping = true;
 }
@@ -80,7 +80,7 @@ bool MetricsServer::receive(const Value& message, Outbox& out) {
   if (!usage) return false;
   for (const PodUsage::Sample& sample : usage->pods) {
     const auto at = points.find(sample.pod);
-    // A repeated request is answered twice within a moment, which is no window to measure over.
+    // A duplicated request gets two answers almost at once, which is too short a window to measure.
     if (at == points.end() || at->second.answered || (at->second.at != kForever && at->second.at >= usage->at))
       continue;
     Point last = std::exchange(at->second, {usage->at, sample.cpu, true});

@@ -11,9 +11,9 @@ namespace netsplit::kubernetes {
 
 struct MetricsServer {
   struct Point {
-    Time at = kForever;  ///< on its node's clock; kForever: it has had no sample
+    Time at = kForever;  ///< On the pod's node's clock; kForever before the first sample.
     Duration cpu{};
-    bool answered = false;  ///< since the last scrape
+    bool answered = false;  ///< Since the last scrape.
     bool operator==(const Point&) const = default;
   };
 
@@ -22,17 +22,17 @@ struct MetricsServer {
   bool scraping = false;
   Duration resolution{};
 
-  /// After each event, while the manager leads and has its cache.
+  /// Call after each event, while the manager leads and its cache has synced.
   void settle(const ControllerConfig& config, const Cache& cache, Outbox& out);
-  /// False when it is not for this part.
+  /// Returns false if the message is not a kubelet's usage report.
   bool receive(const Value& message, Outbox& out);
   bool timeout(Timer timer, const ControllerConfig& config, const Cache& cache, Outbox& out);
   bool operator==(const MetricsServer&) const = default;
 };
 
-/// Empty when there is none, or it cannot be scaled.
+/// The workload that an autoscaler scales; empty if it doesn't exist or cannot be scaled.
 Ref target_of(const Object& autoscaler, const Cache& cache);
-/// Those that it owns, also through ReplicaSets.
+/// The pods that the target owns, directly or through ReplicaSets.
 std::vector<Ref> pods_of_target(const Object& target, const Cache& cache);
 
 }  // namespace netsplit::kubernetes

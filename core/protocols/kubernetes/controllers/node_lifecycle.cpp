@@ -10,7 +10,7 @@ constexpr Label kNodeTainted{"node tainted"};
 constexpr Label kZoneUnhealthy{"zone unhealthy"};
 constexpr Label kAllZonesDown{"all zones down"};
 
-/// The two passes over all nodes have keys that no node has.
+/// The two passes over all nodes are queued under keys that no node can have.
 Key monitor_pass() { return {Kind::node, "monitor", {}}; }
 Key tainting_pass() { return {Kind::node, "tainting", {}}; }
 
@@ -23,7 +23,7 @@ std::string failure_zone_of(const Object& node) {
   return zone;
 }
 
-/// Others' taints stay, and so does the age of those that it has already.
+/// Keeps other taints, and the time at which existing condition taints were added.
 NodeSpec with_condition_taints(const Object& node, NodeStatus::Ready tainted_as, Time now) {
   using Ready = NodeStatus::Ready;
   NodeSpec spec = node_spec(node);
@@ -143,7 +143,7 @@ void NodeLifecycleController::monitor(Context& c) {
     }
     zone.size += health.excluded ? 0 : 1;
     zone.not_ready += !health.excluded && (health.silent || health.ready != Ready::yes) ? 1 : 0;
-    // By the condition that was there before this look. So a silent node begins to wait for its taint one period later.
+    // This uses the condition from before this pass, so a silent node is queued for its taint one period later.
     if (health.ready == Ready::yes) unqueue(name, health);
     if (health.tainted_as == health.ready || !health.reported) continue;
     if (health.tainted_as != Ready::yes) {

@@ -9,7 +9,7 @@
 
 // Finds nodes that have gone silent, and taints nodes by their conditions (pkg/controller/nodelifecycle). A heartbeat counts from
 // when this process saw it, so a new leader gives every node a whole grace period, and no node's clock matters.
-// Simplified: a heartbeat is timed when it arrives, not at the next look at the nodes. Memory is the only pressure.
+// Simplified: a heartbeat is timed when it arrives, not at the next pass over the nodes. Memory is the only pressure.
 namespace netsplit::kubernetes {
 
 struct NodeLifecycleController {
@@ -17,14 +17,14 @@ struct NodeLifecycleController {
   using Ready = NodeStatus::Ready;
   struct Health {
     std::string zone;
-    Time heard{};           ///< on the clock that never jumps
-    bool reported = false;  ///< it has a Ready condition
-    bool excluded = false;  ///< from the health of its zone
-    bool silent = false;    ///< for more than its grace period, at the last look
-    bool queued = false;    ///< in its zone
+    Time heard{};           ///< The last heartbeat, on the monotonic clock.
+    bool reported = false;  ///< The node has a Ready condition.
+    bool excluded = false;  ///< The node doesn't count for its zone's health.
+    bool silent = false;    ///< At the last pass, it had been silent beyond its grace period.
+    bool queued = false;    ///< The node is in its zone's `waiting`.
     Ready ready = Ready::no;
-    Ready tainted_as = Ready::yes;  ///< which NoExecute taint it should have; yes: none
-    std::set<Key> ready_pods;       ///< since it stopped being ready, and not marked yet
+    Ready tainted_as = Ready::yes;  ///< Decides which NoExecute taint it should have; `yes` means none.
+    std::set<Key> ready_pods;       ///< Pods still to be marked not ready since the node stopped being ready.
     bool operator==(const Health&) const = default;
   };
   struct Zone {
@@ -32,7 +32,7 @@ struct NodeLifecycleController {
     State state = State::normal;
     std::uint64_t size = 0;
     std::uint64_t not_ready = 0;
-    Duration every{};  ///< between two NoExecute taints; 0: there are none
+    Duration every{};  ///< The time between two NoExecute taints; 0 stops tainting.
     Time next{};
     std::deque<std::string> waiting;
     bool operator==(const Zone&) const = default;
@@ -40,7 +40,7 @@ struct NodeLifecycleController {
 
   std::map<std::string, Health> nodes;
   std::map<std::string, Zone> zones;
-  bool all_down = false;  ///< then the fault is more likely the control plane's, and nothing is evicted
+  bool all_down = false;  ///< The control plane is then more likely at fault, so nothing is evicted.
 
   void notice(const Change& change, Context& c);
   void sync(const Key& key, Context& c);

@@ -43,7 +43,7 @@ void Adoption::notice(const Change& change, Context& c) {
   if (change.after && o.owner.uid == 0 && !o.is_terminating())
     orphans.insert(o.key);
   else if (orphans.erase(o.key) > 0)
-    for (const Key& key : due) c.enqueue(key);  // one of them may have ended its sync to adopt it
+    for (const Key& key : due) c.enqueue(key);  // one of them may have cut its sync short to adopt the orphan
   if (!change.after || (change.before && change.before->owner == o.owner && change.before->labels == o.labels)) return;
   if (o.owner.uid != 0) {
     const Ref owner = o.owner.kind == owner_kind ? c.cache.find(o.owner_key()) : Ref{};
@@ -59,7 +59,7 @@ void Adoption::notice(const Change& change, Context& c) {
 
 bool Adoption::claim(const Object& owner, Context& c) {
   const WorkloadSpec& spec = workload_spec(owner);
-  // One that doesn't select its own template would release each pod that it makes, for ever.
+  // An owner that doesn't select its own template would release every pod that it creates, in an endless loop.
   if (!due.contains(owner.key) || owner.is_terminating() || !matches(spec.selector, *spec.pod.labels)) return false;
   std::int64_t written = 0;
   for (const auto& [key, child] : c.cache.owned_by(owner.uid))
@@ -148,12 +148,13 @@ bool record_revision(const Object& owner, Context& c) {
     if (other->key != key) latest = std::max(latest, workload_spec(*other).revision);
   const Ref known = c.cache.find(key);
   if (known->owner.uid == owner.uid && workload_spec(*known).revision > latest) return false;
-  // One that an earlier owner of this name has left behind is taken over.
+  // Adopt a revision that an earlier owner of this name has left behind.
   Object next = known ? *known : Object{.key = key};
   next.owner = owner.as_owner();
   next.spec = Stanza::of(WorkloadSpec{.pod = workload_spec(owner).pod, .revision = latest + 1});
   c.write(Request{known ? Verb::update : Verb::create, Ref(std::move(next))});
-  if (known && known->owner.uid == 0) c.enqueue(owner.key, 1s);  // if it is gone meanwhile, nothing else tells
+  if (known && known->owner.uid == 0)
+    c.enqueue(owner.key, 1s);  // if it is deleted meanwhile, no change would queue the owner
   return true;
 }
 

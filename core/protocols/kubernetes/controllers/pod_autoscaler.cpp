@@ -10,7 +10,7 @@ namespace {
 
 constexpr Label kRescaled{"rescaled"};
 
-/// How far the policies let it go from `current`. `sign`: 1 for up, -1 for down.
+/// The most or fewest replicas that the policies allow from `current`. `sign` is 1 for up, -1 for down.
 std::int64_t scaling_limit(const ScalingRules& rules, std::int64_t sign, std::int64_t current,
                            const std::vector<ScalingHistory::Entry>& steps, Time now) {
   if (rules.select == ScalingRules::Select::disabled) return current;
@@ -30,8 +30,9 @@ struct MetricsRecommendation {
   std::string why;
 };
 
-/// A metric that fails forbids a step down, but no step up.
-MetricsRecommendation recommend_from_metrics(const Object& autoscaler, const Object& target, AutoscalerStatus& status, Context& c) {
+/// A metric that cannot be read forbids scaling down, but not scaling up.
+MetricsRecommendation recommend_from_metrics(const Object& autoscaler, const Object& target, AutoscalerStatus& status,
+                                             Context& c) {
   std::vector<AutoscalerSpec::Metric> metrics = autoscaler.spec.as<AutoscalerSpec>().metrics;
   if (metrics.empty()) metrics.push_back({.utilization = 80});
   const std::vector<Ref> pods = pods_of_target(target, c.cache);
@@ -47,7 +48,7 @@ MetricsRecommendation recommend_from_metrics(const Object& autoscaler, const Obj
       c.record(autoscaler.key, true, "FailedGetResourceMetric", errors.back());
     } else if (!recommendation.replicas || proposal.replicas > *recommendation.replicas) {
       recommendation = {proposal.replicas,
-              name + " resource" + (metric.utilization > 0 ? " utilization (percentage of request)" : "")};
+                        name + " resource" + (metric.utilization > 0 ? " utilization (percentage of request)" : "")};
     }
   }
   const std::int64_t replicas = recommendation.replicas.value_or(-1);
@@ -58,8 +59,8 @@ MetricsRecommendation recommend_from_metrics(const Object& autoscaler, const Obj
     return {};
   }
   recommendation.why = replicas > target.replicas   ? recommendation.why + " above target"
-             : replicas < target.replicas ? "All metrics below target"
-                                          : "";
+                       : replicas < target.replicas ? "All metrics below target"
+                                                    : "";
   return recommendation;
 }
 
@@ -71,9 +72,9 @@ bool shares_its_target(const Object& autoscaler, const Cache& cache) {
   });
 }
 
-/// Fills in the status. Without replicas it could not decide.
+/// Fills in the status. The result has no replicas if no decision was possible.
 MetricsRecommendation decide_replicas(const Object& autoscaler, const Object& target, ScalingHistory& history,
-                            AutoscalerStatus& status, Context& c) {
+                                      AutoscalerStatus& status, Context& c) {
   const AutoscalerSpec& spec = autoscaler.spec.as<AutoscalerSpec>();
   status.current_replicas = target.replicas;
   if (target.replicas == 0) {
@@ -96,15 +97,16 @@ MetricsRecommendation decide_replicas(const Object& autoscaler, const Object& ta
   MetricsRecommendation recommendation = recommend_from_metrics(autoscaler, target, status, c);
   status.reason = "FailedGetResourceMetric";
   if (!recommendation.replicas) return {};
-  const ScalingHistory::Verdict verdict = history.normalize(spec, target.replicas, *recommendation.replicas, c.out.elapsed());
+  const ScalingHistory::Verdict verdict =
+      history.normalize(spec, target.replicas, *recommendation.replicas, c.out.elapsed());
   status.reason = verdict.reason;
   return {verdict.replicas, std::move(recommendation.why)};
 }
 
 }  // namespace
 
-ScalingHistory::Verdict ScalingHistory::normalize(const AutoscalerSpec& spec, std::int64_t current, std::int64_t recommendation,
-                                                  Time now) {
+ScalingHistory::Verdict ScalingHistory::normalize(const AutoscalerSpec& spec, std::int64_t current,
+                                                  std::int64_t recommendation, Time now) {
   Duration longest{};
   for (const ScalingRules* rules : {&spec.up, &spec.down})
     for (const ScalingRules::Policy& policy : rules->policies) longest = std::max(longest, policy.period);
@@ -119,8 +121,8 @@ ScalingHistory::Verdict ScalingHistory::normalize(const AutoscalerSpec& spec, st
   }
   recommendations.push_back({now, recommendation});
 
-  // Without a `behavior`, older rules hold: the highest recent wish even if it is above what there is, and at most twice as
-  // many pods, or four.
+  // Without a `behavior`, the older rules apply: take the highest recent recommendation, even one above the current replicas, and
+  // scale to at most twice as many pods, or four.
   const AutoscalerSpec defaults;
   const bool plain = !spec.has_behavior && spec.up == defaults.up && spec.down == defaults.down;
   const std::int64_t steady = plain ? highest : std::clamp(current, lowest, highest);
@@ -131,7 +133,9 @@ ScalingHistory::Verdict ScalingHistory::normalize(const AutoscalerSpec& spec, st
     return most < spec.max_replicas ? Verdict{most, "ScaleUpLimit"} : Verdict{spec.max_replicas, "TooManyReplicas"};
   if (steady < std::max(least, spec.min_replicas))
     return least > spec.min_replicas ? Verdict{least, "ScaleDownLimit"} : Verdict{spec.min_replicas, "TooFewReplicas"};
-  return {steady, steady == recommendation ? "DesiredWithinRange" : steady > recommendation ? "ScaleDownStabilized" : "ScaleUpStabilized"};
+  return {steady, steady == recommendation  ? "DesiredWithinRange"
+                  : steady > recommendation ? "ScaleDownStabilized"
+                                            : "ScaleUpStabilized"};
 }
 
 void PodAutoscaler::notice(const Change& change, Context& c) {
@@ -156,7 +160,7 @@ void PodAutoscaler::sync(const Key& key, Context& c) {
   if (!autoscaler) return;
   Scaler& scaler = scalers[key];
   const Time now = c.out.elapsed();
-  // A write that has failed brings it here early.
+  // A failed write queues the key again before its period is over.
   if (const Time due = scaler.decided + c.config.autoscaler_period; due > now) return c.enqueue(key, due - now);
   scaler.decided = now;
   c.enqueue(key, c.config.autoscaler_period);
@@ -168,7 +172,7 @@ void PodAutoscaler::sync(const Key& key, Context& c) {
     c.record(key, true, status.reason, autoscaler->spec.as<AutoscalerSpec>().target.text() + " not found");
     return c.write_status(*autoscaler, Stanza::of(std::move(status)));
   }
-  // So a new leader, too, lets a whole window pass before it scales down.
+  // This makes a new leader wait a whole window, too, before it scales down.
   if (scaler.history.recommendations.empty()) scaler.history.recommendations.push_back({now, target->replicas});
   const MetricsRecommendation decision = decide_replicas(*autoscaler, *target, scaler.history, status, c);
   status.desired_replicas = decision.replicas.value_or(status.desired_replicas);

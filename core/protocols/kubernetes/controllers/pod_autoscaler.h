@@ -6,12 +6,12 @@
 #include "core/protocols/kubernetes/controllers/controller.h"
 #include "core/protocols/kubernetes/objects/policies.h"
 
-// The HorizontalPodAutoscaler (pkg/controller/podautoscaler/horizontal.go). Once in a period it takes the most replicas that any
-// metric asks for, steadies that by its earlier wishes, and limits the step.
+// The HorizontalPodAutoscaler (pkg/controller/podautoscaler/horizontal.go). Once a period it takes the most replicas that any
+// metric asks for, stabilizes that with its earlier recommendations, and limits the step.
 // Simplified: the metrics are CPU and memory of whole pods. It finds the target in the cache, and its pods by their owners.
 namespace netsplit::kubernetes {
 
-/// What an autoscaler remembers, by the clock that never jumps.
+/// An autoscaler's recent recommendations and steps, on the monotonic clock.
 struct ScalingHistory {
   struct Entry {
     Time at{};
@@ -24,9 +24,9 @@ struct ScalingHistory {
   };
 
   std::vector<Entry> recommendations;
-  std::vector<Entry> steps;  ///< negative: down
+  std::vector<Entry> steps;  ///< Negative for a scale-down.
 
-  /// Notes the wish, and gives what may be done about it now. REQUIRES: `current` is within the spec's bounds.
+  /// Records the recommendation, and returns the replicas allowed now. REQUIRES: `current` is within the spec's bounds.
   Verdict normalize(const AutoscalerSpec& spec, std::int64_t current, std::int64_t recommendation, Time now);
   bool operator==(const ScalingHistory&) const = default;
 };
@@ -36,7 +36,7 @@ struct PodAutoscaler {
   struct Scaler {
     ScalingHistory history;
     Time decided{};
-    Uid scaling = 0;  ///< the target of a write whose effect it has not seen
+    Uid scaling = 0;  ///< The target of a scale request whose effect is not in the cache yet.
     std::int64_t asked = 0;
     bool operator==(const Scaler&) const = default;
   };

@@ -10,7 +10,7 @@ namespace {
 constexpr Duration kCollectionPeriod = 20s;
 constexpr Duration kQuarantine = 40s;
 
-/// It acts once in a period, as the real one does, but sleeps while there is nothing to do.
+/// The collector acts once a period, like the real one, but has no timer while there is nothing to do.
 Duration until_collection(const Context& c) { return kCollectionPeriod - c.out.elapsed() % kCollectionPeriod; }
 
 std::pair<bool, Uid> collection_order(const Object& pod) { return {pod_status(pod).reason != "Evicted", pod.uid}; }
@@ -73,7 +73,7 @@ void PodCollector::sync(const Key& key, Context& c) {
   }
   if (!node) {
     const Time until = quarantine.try_emplace(key.name, c.out.elapsed() + kQuarantine).first->second;
-    // It comes once more afterwards, to forget the node.
+    // The key is synced once more afterwards, to forget the node.
     c.enqueue(key, until > c.out.elapsed() ? until - c.out.elapsed() : kCollectionPeriod);
     if (until > c.out.elapsed()) return;
   }

@@ -16,12 +16,12 @@ struct PodGroup {
 struct PodGroups {
   PodGroup ready;
   PodGroup unready;
-  PodGroup missing;  ///< their use is what a step down assumes
+  PodGroup missing;  ///< Pods without a metric, with the usage that a scale-down assumes.
   bool any_metric = false;
-  std::string without_request;  ///< the first container
+  std::string without_request;  ///< The first container that has no request.
 };
 
-/// A process that starts up uses CPU that says nothing about its load.
+/// The CPU that a process uses while it starts says nothing about its load.
 bool is_warming_up(const PodStatus& status, const PodMetric& metric, const ControllerConfig& config, Time now) {
   if (status.started == kForever) return true;
   if (status.started + config.cpu_initialization > now)
@@ -99,7 +99,7 @@ ReplicaProposal propose_replicas(const AutoscalerSpec::Metric& metric, std::int6
   if (distance * Ratio::kOne <= target * config.autoscaler_tolerance.ppb || (level > target) != (measured > target))
     return unchanged;
   const std::int64_t wanted = at_most_huge((level * counted.pods + target - 1) / target);
-  // In a rollout there are more or fewer pods than replicas. That must not turn a guess around.
+  // During a rollout there are more or fewer pods than replicas. That must not reverse the direction of an estimate.
   const bool guessed = counted.pods != groups.ready.pods;
   if (guessed && (level > target ? wanted < replicas : wanted > replicas)) return unchanged;
   return {wanted, unchanged.current};

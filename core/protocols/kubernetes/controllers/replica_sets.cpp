@@ -10,7 +10,7 @@ bool is_a_replica(const Ref& pod) {
   return pod->key.kind == Kind::pod && pod->owner.uid != 0 && pod->owner.kind == Kind::replica_set && is_active(*pod);
 }
 
-/// Ages are compared by their powers of two, so that pods of about the same age go in a random order.
+/// Ages are compared by their powers of two, so that pods of about the same age are deleted in a random order.
 std::uint64_t magnitude_of(Duration age) {
   return static_cast<std::uint64_t>(
       std::bit_width(static_cast<std::uint64_t>(std::max(age, Duration::zero()).count())));
@@ -70,7 +70,7 @@ void ReplicaSetController::sync(const Key& key, Context& c) {
 
 void ReplicaSetController::delete_surplus(const Object& set, std::int64_t surplus, Context& c) const {
   using Nodes = decltype(Tally::on_node);
-  // Neighbours are the pods of all sets of the same Deployment. Their nodes are walked in step.
+  // A pod's neighbours are the pods of all sets of the same Deployment. Their maps of nodes are merged in one pass.
   std::vector<std::pair<Nodes::const_iterator, Nodes::const_iterator>> related;
   for (const auto& [key, sibling] : c.cache.owned_by(set.owner.uid))
     if (const auto tally = tallies.find(sibling->uid); tally != tallies.end())

@@ -2,7 +2,8 @@
 #include "core/protocols/kubernetes/controllers/ownership.h"
 
 // Keeps as many active pods as a ReplicaSet asks for. A terminating pod doesn't count, so more than that may run.
-// Follows pkg/controller/replicaset. Simplified: no pod-deletion-cost, and no condition ReplicaFailure beside the events.
+// Follows pkg/controller/replicaset.
+// Simplified: no pod-deletion-cost, and failures are events without a ReplicaFailure condition.
 namespace netsplit::kubernetes {
 
 struct ReplicaSetController {
@@ -19,8 +20,8 @@ struct ReplicaSetController {
   /// The active pods of one set, kept up to date so that a sync needn't count them.
   struct Tally {
     std::int64_t active = 0;
-    std::set<std::pair<Time, Uid>> ready;                   ///< since when
-    std::map<std::string, std::map<Uid, Replica>> on_node;  ///< "" for those without one
+    std::set<std::pair<Time, Uid>> ready;                   ///< Ready pods, by when they became ready.
+    std::map<std::string, std::map<Uid, Replica>> on_node;  ///< Unbound pods are under "".
     bool operator==(const Tally&) const = default;
   };
 

@@ -10,7 +10,7 @@ void QuotaController::Tally::add(const Stanza& pod, std::int64_t sign) {
 void QuotaController::Tally::count(const Ref& pod, std::int64_t sign) {
   if (!pod || is_finished(*pod)) return;
   if (pod->is_terminating()) {
-    // A second grace period after the first. Pods on a lost node would else keep their replacements out.
+    // Count the pod for a second grace period, and no longer: pods on a lost node would keep their replacements out.
     const std::pair ends{pod->deletion + pod->grace, pod->uid};
     if (sign > 0)
       leaving.emplace(ends, pod->spec);
@@ -42,7 +42,7 @@ void QuotaController::sync(const Key& key, Context& c) {
   const auto [at, fresh] = tallies.try_emplace(key.space);
   Tally& tally = at->second;
   if (fresh) {
-    tally.add({}, 0);  // so that it has all names
+    tally.add({}, 0);  // so that `used` has every resource name
     for (const auto& [name, pod] : c.cache.all(Kind::pod, key.space)) tally.count(pod, 1);
   }
   for (; !tally.leaving.empty() && tally.leaving.begin()->first.first <= c.now();

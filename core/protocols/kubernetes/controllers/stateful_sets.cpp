@@ -104,7 +104,8 @@ class StatefulSync {
     }
   }
 
-  /// From the bottom. False when all else has to wait: so a broken pod also holds up the update that would repair it.
+  /// Creates missing pods from the lowest ordinal up. Returns false if the rest of the sync has to wait, so a broken pod also holds
+  /// up the update that would repair it.
   bool fill() {
     auto at = members_.begin();
     for (std::int64_t ordinal = 0; ordinal < set_.replicas && has_room(); ++ordinal) {
@@ -117,7 +118,7 @@ class StatefulSync {
     return has_room();
   }
 
-  /// From the top. One that is not available goes only if all below it are.
+  /// Deletes surplus pods from the highest ordinal down. An unavailable pod is deleted only if all below it are available.
   bool shrink() {
     const auto first = members_.lower_bound(set_.replicas);
     if (first == members_.end()) return true;

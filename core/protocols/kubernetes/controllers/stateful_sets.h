@@ -8,16 +8,16 @@ namespace netsplit::kubernetes {
 
 struct StatefulSetController {
   static constexpr std::string_view kName = "statefulset-controller";
-  /// What a sync asks of each pod, at hand.
+  /// The fields of a pod that a sync needs.
   struct Member {
     Ref pod;
-    std::uint64_t revision = 0;  ///< a hash of the name of its ControllerRevision
+    std::uint64_t revision = 0;  ///< A hash of the name of the pod's ControllerRevision.
     Time ready_since = kForever;
     bool terminating = false;
     bool finished = false;
     bool operator==(const Member&) const = default;
   };
-  using Members = std::map<std::int64_t, Member>;  ///< by ordinal
+  using Members = std::map<std::int64_t, Member>;  ///< By ordinal.
 
   Adoption adoption{Kind::stateful_set, Kind::pod};
   std::map<Uid, Members> members;

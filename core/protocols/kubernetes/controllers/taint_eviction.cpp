@@ -52,7 +52,7 @@ void TaintEvictionController::sync(const Key& key, Context& c) {
         c.record(name, false, "TaintManagerEviction", "Cancelling deletion of Pod " + name.space + '/' + name.name);
       continue;
     }
-    // Another taint that is tolerated for a while doesn't move the moment.
+    // A further taint that is tolerated for a while doesn't move the eviction time.
     Eviction& eviction = tainted[key.name][pod->uid] = known == planned.end() ? Eviction{now + lasts} : known->second;
     if (lasts > Duration::zero() && eviction.due > now) {
       c.enqueue(key, eviction.due - now);

@@ -12,12 +12,12 @@ namespace netsplit::kubernetes {
 struct TaintEvictionController {
   static constexpr std::string_view kName = "taint-eviction-controller";
   struct Eviction {
-    Time due{};  ///< on the clock that never jumps
+    Time due{};  ///< Monotonic clock.
     bool begun = false;
     bool operator==(const Eviction&) const = default;
   };
 
-  std::map<std::string, std::map<Uid, Eviction>> tainted;  ///< by node
+  std::map<std::string, std::map<Uid, Eviction>> tainted;  ///< By node name.
   std::int64_t evicted = 0;
 
   void notice(const Change& change, Context& c);

@@ -59,7 +59,7 @@ void Etcd::Config::options(Options& o) {
 }
 
 void Etcd::start(Outbox& out) {
-  // One member alone is its own majority, and has no reason to wait.
+  // A single member is its own majority, so it need not wait a whole election timeout.
   const Duration wait = config.members.size() == 1 ? config.heartbeat_interval * 2 : config.election_timeout;
   const raft::Config settings{.members = config.members,
                               .election_timeout_min = wait,
@@ -75,11 +75,12 @@ void Etcd::start(Outbox& out) {
 bool Etcd::receive(NodeId from, const Value& message, Outbox& out) {
   if (watchers.incarnation == 0) return true;
   raft::ToOutbox fx(out);
-  if (const auto* txn = message.as<Txn>(); txn && writes_non_lease(*txn)) watchers.contacts.value[from].wrote = out.elapsed();
+  if (const auto* txn = message.as<Txn>(); txn && writes_non_lease(*txn))
+    watchers.contacts.value[from].wrote = out.elapsed();
   if (message.as<Txn>() || message.as<List>())
     propose({out.self(), from, message}, out);
   else if (message.as<Proposal>())
-    core.propose(message, fx);  // If it leads no more, the request times out.
+    core.propose(message, fx);  // If this member is no longer the leader, the request times out.
   else if (!watchers.receive(from, message, false, out) && !core.receive(from, message, fx))
     return false;
   catch_up(out);

@@ -5,27 +5,28 @@
 #include "core/protocols/kubernetes/etcd/pod_counts.h"
 #include "core/protocols/parts/raft/core.h"
 
-// The cluster's store: Raft, a revision for each change, transactions that compare revisions, and watches (etcd's "API guarantees").
-// Any member takes a request, passes it to the leader, and answers when it has applied it itself.
-// Simplified: reads go through the log; each write of a transaction has a revision of its own; only the last version of a key can be
-// read; every member compacts its history by its own clock.
+// The cluster's store: Raft, a revision for each change, transactions that compare revisions, and watches (etcd's "API
+// guarantees").
+// Any member takes a request, forwards it to the leader, and answers once it has applied the entry itself.
+// Simplified: reads go through the log; each write of a transaction has a revision of its own; only the last version of a key can
+// be read; every member compacts its history by its own clock.
 namespace netsplit::kubernetes {
 
-/// What a transaction is for. Only watchers of claims read it.
+/// The API request behind a transaction. Only monitors read it.
 struct Purpose {
   Verb verb = Verb::get;
-  Revision precondition = 0;  ///< about the object of the first op
+  Revision precondition = 0;  ///< The revision that the client required of the first op's object.
   Revision as_of = 0;
   bool operator==(const Purpose&) const = default;
 };
 
-/// Happens if every key is at the revision that is expected, and otherwise not at all.
+/// Takes effect only if every key is at its expected revision.
 struct Txn {
   static constexpr std::string_view kName = "txn";
   struct Op {
     enum class Action : std::uint8_t { compare, put, erase };
     Key key;
-    Revision expected = 0;  ///< 0: there is no such key
+    Revision expected = 0;  ///< 0 expects that the key doesn't exist.
     Action action = Action::compare;
     Ref object;
     bool operator==(const Op&) const = default;
@@ -38,15 +39,15 @@ struct Txn {
   bool operator==(const Txn&) const = default;
 };
 
-/// It writes something other than a lease.
+/// Whether the transaction writes an object other than a lease.
 bool writes_non_lease(const Txn& txn);
 
 struct TxnResult {
   static constexpr std::string_view kName = "txn result";
   std::uint64_t id = 0;
-  Status status = Status::ok;  ///< or conflict, or unavailable
-  Revision revision = 0;       ///< of the store afterwards
-  std::vector<Ref> objects;    ///< of each op, afterwards
+  Status status = Status::ok;  ///< ok, conflict or unavailable.
+  Revision revision = 0;       ///< The store's revision afterwards.
+  std::vector<Ref> objects;    ///< The object of each op afterwards.
   void describe(Describer& d) const;
   bool operator==(const TxnResult&) const = default;
 };
@@ -54,7 +55,7 @@ struct TxnResult {
 /// An entry of the log: a Txn or a List.
 struct Proposal {
   static constexpr std::string_view kName = "proposal";
-  NodeId member = kNobody;  ///< that was asked
+  NodeId member = kNobody;  ///< The member that got the request.
   NodeId client = kNobody;
   Value request;
   void describe(Describer& d) const { request.describe(d); }
@@ -84,7 +85,7 @@ struct Etcd {
   };
 
   Config config;
-  Disk disk;  ///< what a start finds; from then on `core.disk` is the truth
+  Disk disk;  ///< Read only at the start; after that, `core.disk` is current.
   raft::Core core;
   Cache store;
   Derived<PodCounts> pod_counts;

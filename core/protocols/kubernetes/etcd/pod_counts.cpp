@@ -58,7 +58,7 @@ void PodCounts::describe(const Cache& store, Describer& d) const {
     std::size_t seen = 0;
     for (const auto& [key, object] : store.all(kind)) {
       if (++seen > kWorkloadsCounted) break;
-      // Those with an owner come and go under ever new names.
+      // Skip owned workloads: they come and go under new names.
       if (object->owner.uid == 0) describe_workload(*object, d);
     }
   }

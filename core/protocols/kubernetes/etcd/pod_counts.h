@@ -5,20 +5,20 @@
 
 namespace netsplit::kubernetes {
 
-/// The pods of a store in numbers, kept up change by change: lessons and plots read them a thousand times in a run.
+/// Counts of the pods in a store, updated change by change, because lessons and plots read them a thousand times in a run.
 struct PodCounts {
   std::int64_t pods = 0;
-  std::int64_t ready = 0;    ///< and not terminating
-  std::int64_t pending = 0;  ///< the same
+  std::int64_t ready = 0;    ///< Not counting terminating pods.
+  std::int64_t pending = 0;  ///< Not counting terminating pods.
   std::int64_t unscheduled = 0;
   std::int64_t terminating = 0;
   std::int64_t failed = 0;
-  std::int64_t restarts = 0;  ///< of the pods that exist
+  std::int64_t restarts = 0;  ///< Summed over the pods that exist.
 
   static PodCounts of(const Cache& store);
-  /// `times`: 1 for an object that has come, -1 for one that has gone. Only pods count.
+  /// `times` is 1 for an added object, -1 for a removed one. Objects other than pods are ignored.
   void count(const Ref& object, std::int64_t times);
-  /// With the first 50 workloads of each kind, as their controllers have last reported them.
+  /// Also describes the first 50 workloads of each kind, by the status that their controllers last wrote.
   void describe(const Cache& store, Describer& d) const;
   bool operator==(const PodCounts&) const = default;
 };

@@ -15,7 +15,7 @@ constexpr std::array<std::string_view, 3> kCascades{"background", "foreground", 
 
 bool is_about_a_node(Action action) { return action >= Action::cordon; }
 
-/// "deployment/web" has both; a node may be named alone.
+/// The kind in a name such as "deployment/web". A node may be named without its kind.
 std::optional<Kind> kind_in(const CommandLine& c) {
   return is_about_a_node(c.action) ? Kind::node : kind_named(std::string_view(c.object).substr(0, c.object.find('/')));
 }
@@ -51,13 +51,13 @@ std::vector<Ref> targets_of(const CommandLine& c, Kind kind, const std::vector<R
 
 void add_update(Steps& steps, Object next, std::string_view done) {
   std::string line = next.key.text() + ' ' + std::string(done);
-  // A status changes all the time, and is not touched: that needn't be a conflict.
+  // The status changes all the time and is not written here, so that need not cause a conflict.
   steps.steps.push_back(
       {next.key.kind == Kind::node ? Request{Verb::update, Ref(std::move(next))} : patch(Verb::update, std::move(next)),
        std::move(line)});
 }
 
-/// Null when there is none. 0 is the revision before the newest.
+/// Null if there is no such revision. 0 means the revision before the newest.
 const WorkloadSpec* revision_numbered(std::int64_t number, const Object& workload, const std::vector<Ref>& listed) {
   std::map<std::int64_t, const WorkloadSpec*> history;
   for (const Ref& o : listed)
@@ -129,7 +129,7 @@ void change_label(const CommandLine& c, Object next, Steps& steps) {
   add_update(steps, std::move(next), equals == std::string::npos ? "unlabeled" : "labeled");
 }
 
-/// A drain is one with --ignore-daemonsets and --force.
+/// Drains as with --ignore-daemonsets and --force.
 void cordon_and_drain(const CommandLine& c, const Object& node, const std::vector<Ref>& listed, Steps& steps) {
   NodeSpec spec = node_spec(node);
   if (std::exchange(spec.unschedulable, c.action != Action::uncordon) != spec.unschedulable) {

@@ -6,7 +6,7 @@
 #include "core/base/options.h"
 #include "core/protocols/kubernetes/messages.h"
 
-// The commands of kubectl that change something, and the requests that each comes to.
+// The kubectl commands that change something, and the API requests that each makes.
 namespace netsplit::kubernetes {
 
 inline constexpr std::size_t kLongestManifests = 256 * 1024;
@@ -14,9 +14,9 @@ inline constexpr std::size_t kLongestManifests = 256 * 1024;
 struct ManifestFile {
   std::string name;
   std::string text;
-  // What the text says.
+  // Parsed from `text`.
   Frozen<std::vector<Ref>> objects;
-  std::vector<std::string> ignored;  ///< fields and kinds that change nothing here, each once
+  std::vector<std::string> ignored;  ///< Fields and kinds that have no effect here, each listed once.
   void options(Options& o);
   bool operator==(const ManifestFile&) const = default;
 };
@@ -25,20 +25,20 @@ enum class Action : std::uint8_t { apply, remove, scale, set_image, undo, restar
 
 struct CommandLine {
   Action action = Action::apply;
-  std::string file;  ///< empty: the first manifests
+  std::string file;  ///< Empty for the manifests applied at the start.
   std::string
-      object;  ///< "deployment/web"; "pod/web-*" for the first that begins so; "pods" for all that `selector` selects
+      object;  ///< "deployment/web"; "pod/web-*" for the first with that prefix; "pods" for all that `selector` selects
   std::string space = "default";
   std::string selector;  ///< "app=web,tier=front"
   std::string container;
   std::string image;
   std::string label;  ///< "key=value", or "key-" to remove it
   std::int64_t replicas = 1;
-  std::int64_t to_revision = 0;  ///< 0: the one before the newest
+  std::int64_t to_revision = 0;  ///< 0 means the revision before the newest.
   bool force = false;
   Propagation cascade = Propagation::background;
   void options(Options& o);
-  /// As it would be typed.
+  /// The command as a user would type it.
   std::string text() const;
   bool operator==(const CommandLine&) const = default;
 };
@@ -52,25 +52,25 @@ struct Typed {
   void describe(Describer& d) const { d.text("command", command.text()); }
   bool operator==(const Typed&) const = default;
 };
-/// Null when it is none.
+/// Null if the message is not a command.
 const CommandLine* command_in(const Value& message);
 
 struct Steps {
   struct Step {
     Request request;
-    std::string done;  ///< what is printed when it has succeeded
+    std::string done;  ///< Printed when the request has succeeded.
     bool operator==(const Step&) const = default;
   };
   std::vector<Step> steps;
-  bool again = false;  ///< it has to look again afterwards
-  std::string error;   ///< it cannot be done
-  std::string done;    ///< what is printed at the end
+  bool again = false;  ///< The command must list again after these steps.
+  std::string error;   ///< Set if the command cannot be carried out.
+  std::string done;    ///< Printed at the end.
   bool operator==(const Steps&) const = default;
 };
 
-/// What a command has to list first; no kinds if nothing.
+/// The objects that a command must list first. The filter has no kinds if it needs none.
 Filter needs_of(const CommandLine& command);
-/// `listed`: what `needs_of` has asked for. `files`: the first manifests, and the others.
+/// `listed` is the result of the list for `needs_of`. `first` and `files` are the manifests that the command can name.
 Steps steps_of(const CommandLine& command, const std::vector<Ref>& listed, const ManifestFile& first,
                std::span<const ManifestFile> files, Time now);
 

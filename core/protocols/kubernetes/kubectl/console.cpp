@@ -33,7 +33,7 @@ Printout answer_line(std::string_view line, std::span<const Role* const> roles, 
   return answer_query(line, view);
 }
 
-/// The name of its Deployment or CronJob, as far as the pod itself tells.
+/// The name of the pod's Deployment or CronJob, derived from the pod alone.
 std::string workload_name_of(const Object& pod) {
   if (pod.owner.uid == 0) return pod.key.name;
   const std::string& owner = pod.owner.name;

@@ -3,7 +3,7 @@
 
 namespace netsplit::kubernetes {
 
-/// Lines are answered from the member of etcd that is furthest on, also while no API server would answer.
+/// Queries are answered from the etcd member with the highest revision, even while no API server would answer.
 extern const Console kConsole;
 
 }  // namespace netsplit::kubernetes

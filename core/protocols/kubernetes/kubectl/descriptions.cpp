@@ -33,7 +33,7 @@ std::string taint_text(const std::string& key, const std::string& value, std::op
   return key + (value.empty() ? "" : '=' + value) + (effect ? kEffects[static_cast<std::size_t>(*effect)] : "");
 }
 
-/// Takes the scheduler's table of nodes.
+/// A Describer that collects the scheduler's table of nodes.
 class NodeTable final : public Describer {
  public:
   explicit NodeTable(Printout::Block& block) : block_(block) {}
@@ -100,7 +100,7 @@ class Description {
     else
       block.rows.push_back({std::move(cells), tone, std::move(opens)});
   }
-  /// One without a value is left out.
+  /// A field without a value is left out.
   void field(std::string_view name, std::string value, Tone tone = Tone::plain) {
     if (!value.empty()) add({std::string(name) + ':', std::move(value)}, tone);
   }
@@ -113,7 +113,7 @@ class Description {
     add({type, truth_text(holds), std::move(reason)}, holds ? Tone::plain : Tone::waiting);
   }
 
-  /// For kinds of which `get` tells all.
+  /// For kinds whose `get` columns show everything.
   void as_columns() {
     const Cells columns = columns_of(o_.key.kind, true);
     const Printout::Row row = row_of(o_, view_.now, true);
@@ -389,7 +389,7 @@ class Description {
   }
 
   void events() {
-    // An earlier pod of the same name has had its own. A node's begin before it is registered.
+    // Leave out the events of an earlier pod with the same name. A node's events begin before it is registered.
     const std::vector<Series> all = series_of(
         view_, [&](const Event& e) { return e.about == o_.key && (e.at >= o_.created || o_.key.kind == Kind::node); });
     open("Events", {"Type", "Reason", "Age", "From", "Message"});

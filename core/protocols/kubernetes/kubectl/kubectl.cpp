@@ -125,7 +125,7 @@ void Kubectl::on_answer(std::uint32_t id, const Client::Answer& answer, Outbox& 
     print("error when evicting " + answer.request.object->key.text() +
               " (will retry after 5s): " + answer.response.message,
           Tone::waiting, out);
-  else if (status != Status::unavailable || disk.applied)  // A cluster that is starting is no news.
+  else if (status != Status::unavailable || disk.applied)  // Don't report that a starting cluster is unavailable.
     print("Error from server (" + std::string(name_of(status)) + "): " + answer.response.message, Tone::bad, out);
   if (may_pass(status) && !evicts) return out.arm({kTryAgain, id}, 1s);
   const bool gone = evicts && (status == Status::not_found || status == Status::conflict);

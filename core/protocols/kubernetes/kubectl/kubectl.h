@@ -8,14 +8,14 @@
 #include "core/protocols/kubernetes/kubectl/commands.h"
 #include "core/protocols/kubernetes/objects/image.h"
 
-// Somebody with kubectl and a folder of manifests. A command lists what it is about, and sends its requests one after the other.
-// After a conflict, or when the API is away, it is tried again, as a person would.
+// A user with kubectl and a folder of manifests. A command lists the objects that it needs, and then sends its requests one by
+// one. After a conflict, or while the API is unavailable, the command is tried again, as a person would do.
 namespace netsplit::kubernetes {
 
 struct Kubectl {
   struct Config {
     ConnectionConfig api;
-    ManifestFile first;  ///< is applied at the start
+    ManifestFile first;  ///< Applied at the start.
     std::vector<ManifestFile> files;
     std::vector<Image> images;
     void options(Options& o);
@@ -23,14 +23,14 @@ struct Kubectl {
   };
   struct Disk {
     static constexpr std::string_view kName = "kubernetes.kubectl";
-    bool applied = false;  ///< the first manifests
+    bool applied = false;  ///< `Config::first` has been applied.
     void describe(Describer& d) const { d.flag("applied", applied); }
     bool operator==(const Disk&) const = default;
   };
   struct Task {
     CommandLine command;
-    std::uint64_t list = 0;     ///< the id of the list that it waits for
-    std::uint64_t request = 0;  ///< or of the request
+    std::uint64_t list = 0;     ///< The id of the list that the task waits for.
+    std::uint64_t request = 0;  ///< The id of the request that the task waits for.
     NodeId server = kNobody;
     Steps steps;
     std::size_t next = 0;

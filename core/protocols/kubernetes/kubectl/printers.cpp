@@ -8,7 +8,7 @@
 namespace netsplit::kubernetes {
 namespace {
 
-/// After NAME, by Kind. Those after the semicolon are for -o wide.
+/// The columns after NAME, by Kind. Those after the semicolon are for -o wide.
 constexpr std::array<std::string_view, kKinds> kColumnNames{
     "STATUS,AGE",
     "VALUE,GLOBAL-DEFAULT,AGE,PREEMPTIONPOLICY",
@@ -31,7 +31,7 @@ constexpr std::array<std::string_view, kKinds> kColumnNames{
     "MIN AVAILABLE,MAX UNAVAILABLE,ALLOWED DISRUPTIONS,AGE",
 };
 
-/// A row in the making: all cells, also those of -o wide.
+/// Builds a row with all its cells, including those of -o wide.
 class RowWriter {
  public:
   RowWriter(const Object& object, Time now) : o_(object), now_(now) {}
@@ -176,7 +176,7 @@ class RowWriter {
   Printout::Row row_;
 };
 
-/// The first init container that is not through has the word.
+/// The first unfinished init container decides the status.
 void sum_up_init(const PodSpec& spec, const PodStatus& status, PodSummary& s, std::int64_t& of_sidecars) {
   using State = ContainerStatus::State;
   for (std::size_t i = 0; i < std::min(spec.init_containers.size(), status.containers.size()); ++i) {
@@ -196,7 +196,7 @@ void sum_up_init(const PodSpec& spec, const PodStatus& status, PodSummary& s, st
   }
 }
 
-/// The first container that doesn't run has the word.
+/// The first container that is not running decides the status.
 void sum_up_containers(std::size_t first, const PodStatus& status, PodSummary& s) {
   using State = ContainerStatus::State;
   bool running = false;
@@ -253,7 +253,7 @@ PodSummary summary_of(const Object& pod) {
   for (const Container& c : spec.init_containers) s.containers += c.sidecar ? 1 : 0;
   std::int64_t of_sidecars = 0;
   sum_up_init(spec, status, s, of_sidecars);
-  // A sidecar that fails later doesn't take that back.
+  // The pod stays initialized even if a sidecar fails later.
   s.initialized = s.initialized || status.phase == PodStatus::Phase::running;
   if (s.initialized) {
     s.restarts = of_sidecars;

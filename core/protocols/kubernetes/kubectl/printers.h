@@ -30,16 +30,16 @@ std::string age_text(Duration age);
 std::string_view phase_name(PodStatus::Phase phase);
 /// "Running", "Complete", "Failed", "Suspended"
 std::string job_state(const Object& job);
-/// "<none>" in the place of nothing, as in the following.
+/// "<none>" for an empty text. The next functions do the same.
 std::string or_none(std::string text);
 std::string labels_text(const Labels& labels);
 std::string selector_text(const Selector& selector);
 std::string share_text(const IntOrPercent& share);
 /// "cpu: 40%/50%"
 std::string targets_text(const Object& autoscaler);
-/// In the unit that goes with the name of the resource.
+/// The amount in the unit of the resource.
 std::string quota_text(const std::string& resource, const Quota& quota);
-/// Puts `item` at the end of a list.
+/// Appends `item` to a list.
 void list_item(std::string& list, std::string_view item, std::string_view between = ",");
 /// "describe pod web-0 -n shop"
 std::string describe_line(const Key& key);

@@ -17,7 +17,7 @@ struct Query {
   bool events = false;
   std::vector<Kind> kinds;
   std::vector<std::string_view> names;
-  std::string space = "default";  ///< empty: all
+  std::string space = "default";  ///< Empty for all namespaces.
   Selector selector;
   bool wide = false;
   bool labels = false;
@@ -41,7 +41,7 @@ std::vector<std::string_view> parted_at(std::string_view text, std::string_view 
   return parts;
 }
 
-/// One that begins alike and is about as long, or of which it is the beginning; empty when there is none.
+/// A resource name to suggest: one that starts alike and is about as long, or that starts with `typed`. Empty if there is none.
 std::string_view resource_like(std::string_view typed) {
   std::string_view best;
   std::size_t longest = 1;
@@ -90,7 +90,7 @@ void read_selector(std::string_view text, Query& q) {
   }
 }
 
-/// `next`: the word after it. True when that was its value.
+/// `next` is the word after the flag. Returns true if that was the flag's value.
 bool read_flag(std::string_view word, std::string_view next, Query& q) {
   if (word == "-A" || word == "--all-namespaces") return q.space.clear(), false;
   if (word == "--show-labels") return q.labels = true, false;
@@ -158,7 +158,7 @@ std::string not_found(const Query& q, std::string_view name, const Cache& store)
   return error;
 }
 
-/// By kind, as they were asked for. `describe` also takes the beginning of a name, unless an object is called just so.
+/// The objects asked for, kind by kind. `describe` also takes a prefix of a name, unless an object has exactly that name.
 std::vector<const Object*> objects_of(Query& q, const Cache& store) {
   std::vector<const Object*> found;
   const auto gather = [&](std::string_view name, bool whole) {
@@ -204,7 +204,7 @@ void add_tables(const Query& q, const std::vector<const Object*>& objects, const
 }
 
 void add_event_table(const Query& q, const ClusterView& view, Printout& out) {
-  // Those about nodes are in the default namespace.
+  // Events about nodes are in the default namespace.
   const auto space_of = [](const Event& e) { return e.about.space.empty() ? "default" : e.about.space.c_str(); };
   const std::vector<Series> all =
       series_of(view, [&](const Event& e) { return q.space.empty() || q.space == space_of(e); });

@@ -3,7 +3,7 @@
 
 #include "core/protocols/kubernetes/kubectl/descriptions.h"
 
-// Typed lines that read: `get` and `describe`, with kubectl's words and its most usual flags.
+// The read-only commands `get` and `describe`, with kubectl's syntax and its most common flags.
 namespace netsplit::kubernetes {
 
 Printout answer_query(std::string_view line, const ClusterView& view);

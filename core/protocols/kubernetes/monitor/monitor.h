@@ -8,8 +8,8 @@
 #include "core/protocols/kubernetes/monitor/store_history.h"
 #include "core/sim/monitor.h"
 
-// Watches one cluster: a group of etcd members, the API servers that use them, and whoever uses those. It follows the store change by
-// change, at whichever member applies each first. A controller acts on a cache, so it is not blamed for what has happened since.
+// Monitors of one cluster: a group of etcd members, the API servers that use them, and their clients. They follow the store change
+// by change, at whichever member applies each first. A controller acts on a cache, so it is not blamed for later changes.
 namespace netsplit::kubernetes {
 
 struct ControllerManager;
@@ -20,13 +20,13 @@ struct ClusterMonitor {
     bool belongs = false;
     Revision checked = 0;
     std::uint64_t running_pods_version = 0;
-    std::vector<Ref> identities;  ///< the pods of StatefulSets that run there
+    std::vector<Ref> identities;  ///< The StatefulSet pods that run on the node.
   };
 
   std::vector<NodeState> nodes;
   Revision followed = 0;
   StoreHistory history;
-  bool diverged = false;  ///< etcd has lost what it had committed: revisions mean nothing any more
+  bool diverged = false;  ///< etcd has lost committed changes, so revisions can no longer be compared.
   std::map<Key, std::vector<NodeId>> hosts_by_pod;
 
   static std::vector<Monitor> monitors(std::span<const NodeId> group);
@@ -42,37 +42,37 @@ struct ClusterMonitor {
   void forget_identities(NodeId id);
 };
 
-/// Judges one claim by the changes of the store. Each has its own monitor, since the verdict "unknown" is a monitor's.
+/// Judges one claim by the changes of the store. Each claim has its own monitor, because "unknown" applies to a whole monitor.
 struct StoreMonitor {
   enum class Claim : std::uint8_t { budgets, rollouts, surplus };
   struct Tally {
     std::int64_t active = 0;
     std::int64_t healthy = 0;
     std::int64_t most_healthy = 0;
-    Revision changed_externally = 0;  ///< when its spec or its set of pods was last changed by somebody else
-    Revision uncertain_before = 0;      ///< a controller with an older cache may miss a write that it cannot know of
+    Revision changed_externally = 0;  ///< When its spec or its pods were last changed by anyone but its controller.
+    Revision uncertain_before = 0;    ///< A controller with an older cache may have missed an unconfirmed write.
   };
 
   Claim claim = Claim::budgets;
-  std::set<NodeId> servers;          ///< of etcd and of the API
-  Cache store;                       ///< only the kinds that its claim needs
-  AppendLog<std::uint64_t> digests;  ///< of the whole store, by revision
+  std::set<NodeId> servers;          ///< The etcd members and the API servers.
+  Cache store;                       ///< Only the kinds that the claim needs.
+  AppendLog<std::uint64_t> digests;  ///< The whole store's digest at each revision.
   bool diverged = false;
-  bool inconclusive = false;          ///< it was broken by a write in doubt
-  std::uint64_t holder = 0;      ///< the life of the controller manager that has the lease
-  Revision lease_changed_at = 0;         ///< since when
-  std::map<Uid, Tally> tallies;  ///< of ReplicaSets and Deployments
+  bool inconclusive = false;      ///< The claim was broken, but an unconfirmed write explains that.
+  std::uint64_t holder = 0;       ///< The incarnation of the controller manager that holds the lease.
+  Revision lease_changed_at = 0;  ///< When that incarnation took the lease.
+  std::map<Uid, Tally> tallies;   ///< For ReplicaSets and Deployments.
   std::map<Uid, std::vector<Revision>>
-      losses;  ///< of budgets: of healthy pods, not by eviction, that the status doesn't count yet
+      losses;  ///< For each budget: when healthy pods were lost without an eviction, and not yet counted in its status.
 
   std::span<const Label* const> claims() const;
   void observe(NodeId changed, const Role& role, Emitted events, Time now, std::vector<Finding>& findings);
-  // To wait without a deadline is to say "unknown".
+  // A monitor that waits without a deadline has the verdict "unknown".
   bool waits() const { return diverged || inconclusive; }
   Time deadline() const { return kForever; }
   void judge(const World&, std::vector<Finding>&) {}
 
-  // For monitor_store.cpp.
+  // For store_claims.cpp.
   void note_unconfirmed_writes(const ControllerManager& manager, Emitted events);
   bool may_have_missed_write(Uid workload, const ChangeApplied& applied);
   void report(bool missed_write, std::string why, std::vector<Finding>& findings);

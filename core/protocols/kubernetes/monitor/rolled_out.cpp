@@ -24,7 +24,7 @@ std::string unfinished_rollout(const Cache& store) {
   return any ? "" : "the store had no workload";
 }
 
-/// Only at the leader, and not at one that has been overtaken: the others may be far behind.
+/// Judges only at an etcd leader with a newer revision than was judged last: other members may be far behind.
 bool RolledOut::observe(NodeId changed, const Role& role) {
   const auto* etcd = role.as<Etcd>();
   if (!etcd || !etcd->core.is_leader() || etcd->store.revision <= judged_ ||

@@ -9,7 +9,7 @@
 
 namespace netsplit::kubernetes {
 
-/// Why `kubectl rollout status` would still wait for one of the workloads; empty when it would for none.
+/// Why `kubectl rollout status` would still wait for one of the workloads; empty if all are rolled out.
 std::string unfinished_rollout(const Cache& store);
 
 class RolledOut {

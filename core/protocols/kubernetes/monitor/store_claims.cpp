@@ -19,7 +19,7 @@ bool has_template_of(const Object& set, const Object& deployment) {
          labels == *workload_spec(deployment).pod.labels;
 }
 
-/// With neither surge nor room, one pod may go (ResolveFenceposts).
+/// If maxSurge and maxUnavailable are both 0, one pod may be unavailable (ResolveFenceposts).
 std::int64_t least_available(const Object& deployment) {
   const UpdateStrategy& strategy = workload_spec(deployment).strategy;
   const std::int64_t room = strategy.max_unavailable.down(deployment.replicas);
@@ -49,13 +49,14 @@ void StoreMonitor::observe(NodeId changed, const Role& role, Emitted events, Tim
   }
 }
 
-/// No cache is ahead of the store. So all that has been decided about such a workload until now is in doubt.
+/// No cache is ahead of the store, so every decision so far about a workload with an unconfirmed write may have missed it.
 void StoreMonitor::note_unconfirmed_writes(const ControllerManager& manager, Emitted events) {
   const WorkQueue& queue = claim == Claim::surplus ? manager.loops.replica_sets.queue : manager.loops.deployments.queue;
   const auto mark = [&](const Key& key) {
     if (const Ref workload = store.find(key)) tallies[workload->uid].uncertain_before = store.revision + 1;
   };
-  const std::string_view controller = claim == Claim::surplus ? ReplicaSetController::kName : DeploymentController::kName;
+  const std::string_view controller =
+      claim == Claim::surplus ? ReplicaSetController::kName : DeploymentController::kName;
   for (const Value& event : events)
     if (const auto* write = event.as<WriteUnconfirmed>(); write && write->controller == controller) mark(write->key);
   // Nothing fences a leader that has not yet noticed its successor.
@@ -63,7 +64,7 @@ void StoreMonitor::note_unconfirmed_writes(const ControllerManager& manager, Emi
     for (const auto& work : queue.working) mark(work.first);
 }
 
-/// Such a write may land at any time. So whoever has decided without seeing it is in doubt, too.
+/// An unconfirmed write may take effect at any time, so a later decision that has not seen it is uncertain, too.
 bool StoreMonitor::may_have_missed_write(Uid workload, const ChangeApplied& applied) {
   Revision& uncertain_before = tallies[workload].uncertain_before;
   if (applied.purpose.as_of >= std::max(uncertain_before, lease_changed_at)) return false;
@@ -84,8 +85,9 @@ void StoreMonitor::follow(const ChangeApplied& applied, std::vector<Finding>& fi
   digests.push_back(digests.back() + digest_of(change.after) - digest_of(change.before));
   if (kind == Kind::lease && object.key.name == "kube-controller-manager") {
     const std::uint64_t incarnation = change.after->spec.as<LeaseSpec>().incarnation;
-    // The first holder of all has no predecessor.
-    if (std::exchange(holder, incarnation) != incarnation) lease_changed_at = change.before || lease_changed_at > 0 ? change.revision : 0;
+    // The very first holder has no predecessor.
+    if (std::exchange(holder, incarnation) != incarnation)
+      lease_changed_at = change.before || lease_changed_at > 0 ? change.revision : 0;
   }
   const bool budgets = claim == Claim::budgets;
   if (budgets ? kind == Kind::pod || kind == Kind::disruption_budget
@@ -115,7 +117,8 @@ void StoreMonitor::count_pod(const ChangeApplied& applied, std::vector<Finding>&
     tally.active += sign;
     tally.healthy += is_healthy(*pod) ? sign : 0;
     tally.most_healthy = std::max(tally.most_healthy, tally.healthy);
-    if (change.before && change.after && change.before->owner != change.after->owner) tally.changed_externally = change.revision;
+    if (change.before && change.after && change.before->owner != change.after->owner)
+      tally.changed_externally = change.revision;
   };
   count(change.before, -1);
   count(change.after, 1);
@@ -125,9 +128,9 @@ void StoreMonitor::count_pod(const ChangeApplied& applied, std::vector<Finding>&
   const Ref set = store.find(change.after->owner_key());
   if (own->second.changed_externally <= applied.purpose.as_of && own->second.active > set->replicas)
     report(missed_write,
-          set->key.text() + " wants " + std::to_string(set->replicas) + " pods, and " + change.after->key.name +
-              " makes " + std::to_string(own->second.active),
-          findings);
+           set->key.text() + " wants " + std::to_string(set->replicas) + " pods, and " + change.after->key.name +
+               " makes " + std::to_string(own->second.active),
+           findings);
 }
 
 void StoreMonitor::check_budgets(const ChangeApplied& applied, std::vector<Finding>& findings) {
@@ -152,12 +155,13 @@ void StoreMonitor::check_budgets(const ChangeApplied& applied, std::vector<Findi
   }
 }
 
-/// Pods that fail by themselves are not the rollout's fault, so the new ReplicaSet counts with the most that it has had.
+/// Pods that fail by themselves are not the rollout's fault, so the new ReplicaSet counts with its peak of healthy pods.
 void StoreMonitor::check_rollout(const ChangeApplied& applied, std::vector<Finding>& findings) {
   const Object& lowered = *applied.change.after;
   const Ref deployment = store.find(lowered.owner_key());
   if (!deployment || deployment->uid != lowered.owner.uid) return;
-  if (applied.purpose.as_of == 0) tallies[deployment->uid].changed_externally = applied.change.revision;  // by hand
+  if (applied.purpose.as_of == 0)
+    tallies[deployment->uid].changed_externally = applied.change.revision;  // scaled by a user
   const bool missed_write = may_have_missed_write(deployment->uid, applied);
   if (lowered.replicas >= applied.change.before->replicas ||
       tallies[deployment->uid].changed_externally > applied.purpose.as_of || has_template_of(lowered, *deployment) ||
@@ -169,14 +173,14 @@ void StoreMonitor::check_rollout(const ChangeApplied& applied, std::vector<Findi
   for (const auto& [key, set] : store.all(Kind::replica_set, deployment->key.space)) {
     if (set->owner.uid != deployment->uid) continue;
     if (set->replicas > 0 && workload_spec(*set).desired_replicas != deployment->replicas)
-      return;  // It is being scaled.
+      return;  // The Deployment is being scaled.
     left += has_template_of(*set, *deployment) ? tallies[set->uid].most_healthy : set->replicas;
   }
   if (left < least_available(*deployment))
     report(missed_write,
-          "scaling down " + lowered.key.name + " leaves at most " + std::to_string(left) + " available pods, and " +
-              deployment->key.text() + " has to keep " + std::to_string(least_available(*deployment)),
-          findings);
+           "scaling down " + lowered.key.name + " leaves at most " + std::to_string(left) + " available pods, and " +
+               deployment->key.text() + " has to keep " + std::to_string(least_available(*deployment)),
+           findings);
 }
 
 }  // namespace netsplit::kubernetes

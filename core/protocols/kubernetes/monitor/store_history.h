@@ -9,15 +9,15 @@
 
 namespace netsplit::kubernetes {
 
-/// What the store has held at each revision, as digests: enough to tell whether any cache has what it should.
+/// Digests of the store at each revision, which are enough to check the contents of any cache.
 struct StoreHistory {
   using Digests = AppendLog<std::pair<Revision, std::uint64_t>>;
   std::vector<Digests> of_kind = std::vector<Digests>(kKinds);
-  std::map<std::pair<Kind, std::string>, Digests> of_node;  ///< its pods, and itself
+  std::map<std::pair<Kind, std::string>, Digests> of_node;  ///< For each node: its pods, and its Node.
 
-  /// REQUIRES: in the order of revisions.
+  /// REQUIRES: changes come in revision order.
   void record(const Change& change);
-  /// That of a cache with this filter.
+  /// The digest that a cache with this filter must have at this revision.
   std::uint64_t digest_at(const Filter& filter, Revision revision) const;
 };
 

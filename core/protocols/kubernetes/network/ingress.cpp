@@ -1,7 +1,7 @@
 #include "core/protocols/kubernetes/network/ingress.h"
 
-#include "core/protocols/kubernetes/network/pod_messages.h"
 #include "core/protocols/kubernetes/client/incarnation.h"
+#include "core/protocols/kubernetes/network/pod_messages.h"
 
 namespace netsplit::kubernetes {
 namespace {
@@ -27,7 +27,7 @@ bool Ingress::receive(NodeId from, const Value& message, Outbox& out) {
   return match(
              message, [&](const service::Request& request) { pass_on(from, request, out); },
              [&](const service::Reply& reply) { answer(reply, out); },
-             [&](const service::Cancel&) {},  // what was passed on is not called back
+             [&](const service::Cancel&) {},  // a forwarded request is not cancelled
              [&](const service::Probe& probe) {
                out.send(from, service::Alive{probe.number, static_cast<std::uint32_t>(passed.size()), 0});
              }) ||

@@ -11,7 +11,7 @@
 
 // A load balancer or ingress controller outside the nodes. It watches the endpoints of one Service, learns of changes late, and
 // sends each request straight to a pod.
-// Simplified: no Ingress object, hosts or paths; it doesn't retry, and checks nobody's health itself.
+// Simplified: no Ingress object, hosts or paths; no retries, and no health checks of its own.
 namespace netsplit::kubernetes {
 
 struct Ingress {
@@ -40,7 +40,7 @@ struct Ingress {
   DeadlineTimer deadline_timer;
   std::int64_t ok = 0;
   std::int64_t failed = 0;
-  std::int64_t unrouted = 0;  ///< of those that failed: there was no endpoint
+  std::int64_t unrouted = 0;  ///< Failed requests for which there was no endpoint.
 
   void start(Outbox& out);
   bool receive(NodeId from, const Value& message, Outbox& out);

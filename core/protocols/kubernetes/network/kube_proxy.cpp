@@ -5,7 +5,7 @@ namespace {
 
 constexpr Label kRulesDue{"proxy rules"};
 
-/// `tier`: an index of Slice::counts.
+/// `tier` is an index into Slice::counts.
 bool is_in_tier(const Endpoint& e, std::size_t tier, const std::string& node) {
   if (e.address == kNobody || (tier >= 2 && e.node != node)) return false;
   return tier % 2 == 0 ? e.ready : !e.ready && e.serving && e.terminating;
@@ -24,7 +24,7 @@ EndpointTier usable_tier(const KubeProxy::Rule& rule, bool in_cluster) {
     return tier;
   };
   if (!rule.service) return {};
-  // No rule stands before a headless Service: DNS gives out its ready pods.
+  // A headless Service has no proxy rule: DNS returns its ready pods.
   if (spec.headless) return counted(0);
   const EndpointTier ready = counted(spec.internal_local && in_cluster ? 2 : 0);
   return ready.count > 0 ? ready : counted(ready.index + 1);
@@ -76,7 +76,7 @@ void KubeProxy::settle(Outbox& out) {
   const Time now = out.elapsed();
   std::vector<Change> changes = std::exchange(client.changes, {});
   if (!has_rules()) {
-    // The real one had its first rules before any pod came.
+    // No delay for the first rules: the real kube-proxy has them before any pod starts.
     if (client.has_synced()) program(changes);
     return;
   }

@@ -10,16 +10,16 @@
 #include "core/protocols/kubernetes/objects/cluster_objects.h"
 #include "core/protocols/parts/deadlines.h"
 
-// Rules that lead from a Service to one of its pods. They follow a watched cache, and late: so requests reach pods that have
-// stopped. The choice is random among the ready endpoints, or else among those that terminate but still serve (pkg/proxy,
-// topology.go). Without the API the rules stay as they are.
+// The rules that route from a Service to one of its pods. They follow a watched cache with a delay, so requests can reach pods
+// that have stopped. The choice is random among the ready endpoints, or else among those that terminate but still serve
+// (pkg/proxy, topology.go). Without the API server the rules stay as they are.
 // Simplified: every request is a new connection; no ports, session affinity or topology hints.
 namespace netsplit::kubernetes {
 
-/// What a name stands for.
+/// What a DNS name resolves to.
 struct Destination {
   Key service;
-  std::string pod;  ///< one pod of a headless Service; empty: any
+  std::string pod;  ///< One pod of a headless Service; empty for any pod.
   bool operator==(const Destination&) const = default;
 };
 
@@ -27,12 +27,13 @@ struct KubeProxy {
   static constexpr std::uint8_t kLane = 1;
   struct Timing {
     Duration min_sync_period{};
-    Duration delay{};  ///< from the beginning of a sync until its rules hold
+    Duration delay{};  ///< From the start of a sync until its rules apply.
     bool operator==(const Timing&) const = default;
   };
   struct Slice {
     Ref object;
-    std::array<std::uint32_t, 4> counts{};  ///< ready, and serving but terminating; then the same on this node
+    /// Endpoints that are ready, and serving but terminating; then the same two on this node.
+    std::array<std::uint32_t, 4> counts{};
     bool operator==(const Slice&) const = default;
   };
   struct Rule {
@@ -47,25 +48,25 @@ struct KubeProxy {
   };
 
   Timing timing;
-  std::string node;  ///< empty outside the cluster, where internalTrafficPolicy doesn't count
+  std::string node;  ///< Empty outside the cluster, where internalTrafficPolicy doesn't apply.
   Client client;
-  std::map<Key, Rule> rules;  ///< by Service
-  std::deque<Sync> syncs;     ///< whose rules don't hold yet
-  Time next_sync{};           ///< the earliest
-  Time heard{};               ///< when its watch last showed life
+  std::map<Key, Rule> rules;  ///< By Service.
+  std::deque<Sync> syncs;     ///< Syncs whose rules don't apply yet.
+  Time next_sync{};           ///< The earliest start of the next sync.
+  Time heard{};               ///< When the watch last got a message.
   std::int64_t synced = 0;
   DeadlineTimer deadline_timer;
 
-  /// REQUIRES: there are servers.
+  /// REQUIRES: `api.servers` is not empty.
   void start(const ConnectionConfig& api, Timing t, std::string on_node, Outbox& out);
   bool is_started() const { return client.is_started(); }
   bool has_rules() const { return synced > 0; }
-  /// False when it is for somebody else.
+  /// Returns false if the message is not for the proxy.
   bool receive(const Value& message, Outbox& out);
   bool timeout(Timer timer, Outbox& out);
-  /// Whether its name has an address. That of a headless Service has none without ready pods.
+  /// Whether the name has an address. A headless Service has none without ready pods.
   bool knows(const Destination& to) const;
-  /// Null: the connection is refused. It lasts until the rules change.
+  /// Null means that the connection is refused. The pointer is valid until the rules change.
   const Endpoint* choose(const Destination& to, Outbox& out) const;
   /// How many pods `choose` chooses from.
   std::int64_t choices(const Key& service) const;

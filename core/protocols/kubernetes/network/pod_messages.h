@@ -7,7 +7,7 @@
 #include "core/protocols/kubernetes/objects/object.h"
 #include "core/protocols/kubernetes/objects/resources.h"
 
-// What a node is asked about its pods.
+// Messages to a node about its pods.
 namespace netsplit::kubernetes {
 
 /// A request to the address of a pod, sent to its node. The answer is a service::Reply with the request's id; `unavailable`
@@ -32,15 +32,15 @@ struct PodUsage {
   static constexpr std::string_view kName = "usage of pods";
   struct Sample {
     Uid pod = 0;
-    Duration cpu{};  ///< all that it has used since it began
+    Duration cpu{};  ///< Total since the pod started.
     std::int64_t memory = 0;
-    Duration ended_cpu{};  ///< the part of `cpu` that processes have used which have ended
-    Time first_start{};    ///< of the containers that run, on the clock of `at`
+    Duration ended_cpu{};  ///< The part of `cpu` used by processes that have ended.
+    Time first_start{};    ///< Of the running containers, on the same clock as `at`.
     Time last_start{};
     bool operator==(const Sample&) const = default;
   };
-  Time at{};                 ///< on the node's clock that never jumps
-  std::vector<Sample> pods;  ///< those with a running container
+  Time at{};                 ///< On the node's monotonic clock.
+  std::vector<Sample> pods;  ///< The pods with a running container.
   void describe(Describer& d) const { d.number("pods", as_number(pods.size())); }
   bool operator==(const PodUsage&) const = default;
 };

@@ -1,13 +1,13 @@
 #include "core/protocols/kubernetes/network/pod_network.h"
 
-#include "core/protocols/kubernetes/network/pod_messages.h"
 #include "core/protocols/kubernetes/client/incarnation.h"
+#include "core/protocols/kubernetes/network/pod_messages.h"
 
 namespace netsplit::kubernetes {
 namespace {
 
 constexpr std::size_t kConntrackEntries = 131'072;  // kube-proxy's conntrack-min
-constexpr Duration kQuietWatch = 30s;               // A sound watch may be silent for so long.
+constexpr Duration kQuietWatch = 30s;               // A healthy watch may be silent for this long.
 constexpr int kSessionGenerationBits = 15;
 
 }  // namespace
@@ -30,7 +30,7 @@ void PodNetwork::need_proxy(const Machine& machine, Outbox& out) {
   proxy.start(machine.api, {std::max(config.min_sync_period, config.sync_time), config.sync_time}, machine.name, out);
 }
 
-/// A function of the two, because a tied request names its twin before that is sent.
+/// The id is computed from the process and its own id, because a tied request names its twin before that is sent.
 std::uint64_t PodNetwork::outer_id(std::uint32_t process, std::uint64_t id) const {
   return hash_of(std::pair(incarnation + process, id));
 }
@@ -96,8 +96,9 @@ void PodNetwork::ask_store(std::uint32_t process, NodeId to, kv::Request request
   if (lane.process != process || lane.inner != inner) {
     lane.process = process;
     lane.inner = inner;
-    // A lane outlives its processes. When its generations run out, it goes on under the next life.
-    const auto session_incarnation = static_cast<std::uint32_t>(incarnation >> 32) + (lane.outer.generation >> kSessionGenerationBits);
+    // A lane outlives its processes. When its generations run out, it continues under the next incarnation number.
+    const auto session_incarnation =
+        static_cast<std::uint32_t>(incarnation >> 32) + (lane.outer.generation >> kSessionGenerationBits);
     lane.outer.renew(out.self(), session_incarnation & ((1u << kv::kLifeBits) - 1), index);
   }
   request.id.session = lane.outer.id;

@@ -8,8 +8,8 @@
 #include "core/protocols/kubernetes/node/machine.h"
 #include "core/protocols/service/step.h"
 
-// What leaves the containers of a node, and how the answers find their way back. All of them have the node's address, so their
-// requests and kv sessions get names that are the node's own, as in NAT.
+// Sends the requests of a node's containers, and routes the replies back. All containers share the node's address, so their
+// requests and kv sessions get ids of the node, as in NAT.
 // Simplified: kube-proxy starts only when a container needs it, which spares a large cluster a thousand idle watches.
 namespace netsplit::kubernetes {
 
@@ -21,7 +21,7 @@ struct NetworkConfig {
   bool operator==(const NetworkConfig&) const = default;
 };
 
-/// The cluster's DNS tells where it leads: to a Service, or with `to` out of the cluster.
+/// Whether the step resolves its name in the cluster's DNS: to a Service or, with `to`, to nodes outside the cluster.
 inline bool goes_by_name(const service::Step& step) {
   return step.asks() && !step.balance.name.empty() && step.balance.resolver == kNobody;
 }
@@ -29,9 +29,9 @@ inline bool goes_by_name(const service::Step& step) {
 struct PodNetwork {
   struct Call {
     std::uint32_t process = 0;
-    std::uint64_t id = 0;  ///< by which that knows it
+    std::uint64_t id = 0;  ///< The process's own id for the request.
     Time expires{};
-    NodeId to = kNobody;  ///< of a Service: not known until it is sent
+    NodeId to = kNobody;  ///< For a Service, not known until the request is sent.
     Value unsent;
     bool operator==(const Call&) const = default;
   };
@@ -53,20 +53,20 @@ struct PodNetwork {
   std::uint64_t incarnation = 0;
   std::map<std::uint64_t, Call> calls;
   std::set<std::pair<Time, std::uint64_t>> expiries;
-  /// Routers and proxies of stores keep one request for each lane of a node, so no two sessions share one.
+  /// A store's routers and proxies keep one request for each lane of a node, so each session needs its own lane.
   std::vector<Lane> lanes;
   std::map<std::pair<std::uint32_t, std::uint64_t>, std::uint32_t> lane_by_user;
   std::vector<std::uint32_t> free_lanes;
 
   void start(const NetworkConfig& c, Outbox& out);
   void need_proxy(const Machine& machine, Outbox& out);
-  /// `to`: whom its balancer has chosen, or nobody for a Service. REQUIRES: need_proxy, if it goes by name.
+  /// `to` is the server that the step's balancer chose, or kNobody for a Service. REQUIRES: need_proxy, if the step goes by name.
   void call(std::uint32_t process, const Ref& pod, const service::Step& step, NodeId to, service::Request request,
             Outbox& out);
   void cancel(std::uint32_t process, std::uint64_t id, Outbox& out);
   void ask_store(std::uint32_t process, NodeId to, kv::Request request, Outbox& out);
   void forget(std::uint32_t process);
-  /// False when it is for somebody else. Sets `delivery` if it answers a process.
+  /// Returns false if the message is not for the network. Sets `delivery` if it is a reply to a process.
   bool receive(const Value& message, Delivery& delivery, Outbox& out);
   bool timeout(Timer timer, Outbox& out);
   /// Whether a name server on this node has been without the API for too long.

@@ -47,7 +47,7 @@ std::optional<ConfigProblem> problem_of_image(std::span<const Role> roles, const
     if (!goes_by_name(step)) continue;
     if (auto problem = problem_of_named_step(step, image.serves_dns))
       return ConfigProblem{path + problem->path, problem->message};
-    if (step.to.empty()) step = {};  // Its Service may be made later.
+    if (step.to.empty()) step = {};  // The step's Service may be created later.
   }
   return service::problem_of_steps(roles, steps);
 }

@@ -6,7 +6,7 @@
 
 namespace netsplit::kubernetes {
 
-/// Of a kubectl: the first step or setting of its images that cannot work in a pod.
+/// The first step or setting of a kubectl's images that cannot work in a pod.
 std::optional<ConfigProblem> problem_of_images(std::span<const Role> roles, NodeId node);
 
 std::optional<ConfigProblem> problem_of_ingress(std::span<const Role> roles, NodeId node);

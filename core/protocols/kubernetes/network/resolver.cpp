@@ -2,8 +2,8 @@
 
 #include <algorithm>
 
-#include "core/protocols/kubernetes/network/pod_messages.h"
 #include "core/protocols/kubernetes/client/incarnation.h"
+#include "core/protocols/kubernetes/network/pod_messages.h"
 
 namespace netsplit::kubernetes {
 namespace {
@@ -18,7 +18,7 @@ std::int64_t search_domains_of(const Resolver::Lookup& lookup, const DnsConfig& 
   return lookup.name.ends_with('.') ? 0 : 3 + config.host_search_domains;
 }
 
-/// How many names are tried before the one that is written: none, or one for each search domain.
+/// How many names are tried before the name as written: none, or one for each search domain.
 std::int64_t turn_as_written(const Resolver::Lookup& lookup, const DnsConfig& config) {
   const bool first = std::count(lookup.name.begin(), lookup.name.end(), '.') >= pod_spec(*lookup.pod).ndots;
   return first ? 0 : search_domains_of(lookup, config);
@@ -38,7 +38,7 @@ std::string candidate_of(const Resolver::Lookup& lookup, const DnsConfig& config
   }
 }
 
-/// "db.shop.svc.cluster.local", or "db-0.db.shop.svc.cluster.local".
+/// Resolves a full name, such as "db.shop.svc.cluster.local" or "db-0.db.shop.svc.cluster.local".
 std::optional<Destination> meaning_of(std::string_view full, const Resolver::Lookup& lookup, const KubeProxy& proxy) {
   if (lookup.external) return full == without_root(lookup.name) ? std::optional(Destination{}) : std::nullopt;
   if (!full.ends_with(kServiceDomain)) return std::nullopt;
@@ -131,8 +131,8 @@ void Resolver::try_again(Lookup lookup, Failure why, const KubeProxy& proxy, Out
   results.push_back({lookup.ticket, std::nullopt});
 }
 
-/// With one answer of two, glibc asks again one by one, then from a new socket each, and at last makes do with the answer for A.
-/// That uses up no attempt.
+/// With only one of two answers, glibc asks again one query at a time, then with a new socket for each, and finally accepts the A
+/// answer alone. None of that counts as an attempt.
 void Resolver::on_silence(Lookup lookup, const KubeProxy& proxy, Outbox& out) {
   const bool half = lookup.fallbacks == 0 ? lookup.answered != 0 : lookup.answered == 1;
   if (!half) return try_again(std::move(lookup), Failure::timeout, proxy, out);
@@ -145,7 +145,7 @@ bool Resolver::on_reply(const service::Reply& reply, const KubeProxy& proxy, Out
   const auto at = lookups.find(reply.id & ~std::uint64_t{1});
   if (at == lookups.end()) return false;
   const bool ok = reply.status == service::Status::ok;
-  // This is UDP: a server that drops a query, or dies with it, says nothing.
+  // DNS uses UDP: a server that drops a query, or dies, sends no answer.
   if (!ok && reply.status != service::Status::unavailable && reply.status != service::Status::denied) return true;
   at->second.answered |= static_cast<std::uint8_t>(1u << (reply.id & 1));
   if (ok && at->second.answered != 3) return true;

@@ -21,7 +21,7 @@ struct DnsConfig {
   Ratio conntrack_race;
   bool node_local = false;
   Duration ttl = 30s;
-  Duration outlives_api{};  ///< 0: for ever
+  Duration outlives_api{};  ///< 0 means for ever.
   void options(Options& o);
   bool operator==(const DnsConfig&) const = default;
 };
@@ -39,29 +39,30 @@ struct DnsQuery {
 struct Resolver {
   struct Lookup {
     std::uint64_t ticket = 0;
-    Ref pod;  ///< that asks
+    Ref pod;  ///< The pod that asks.
     std::string name;
-    bool external = false;   ///< it exists as it is written, outside the cluster
-    std::int64_t tried = 0;  ///< names that don't exist
+    bool external = false;   ///< The name exists as written, outside the cluster.
+    std::int64_t tried = 0;  ///< How many candidate names have been tried.
     std::int64_t attempt = 0;
-    std::uint8_t fallbacks = 0;  ///< after timeouts with one answer of two. 1: single-request; 2: single-request-reopen
-    std::uint8_t answered = 0;   ///< a bit for A, and one for AAAA
+    /// After timeouts with one answer of two: 1 is single-request, 2 is single-request-reopen.
+    std::uint8_t fallbacks = 0;
+    std::uint8_t answered = 0;  ///< One bit for A, and one for AAAA.
     Time deadline{};
     bool operator==(const Lookup&) const = default;
   };
   struct Result {
     std::uint64_t ticket = 0;
-    std::optional<Destination> found;  ///< says nothing more of an external name
+    std::optional<Destination> found;  ///< For an external name, an empty Destination.
     bool operator==(const Result&) const = default;
   };
 
   DnsConfig config;
   std::uint64_t last_id = 0;
   std::map<std::uint64_t, Lookup>
-      lookups;                         ///< by the even id of the query for A, which is the order of their deadlines
-  std::map<std::string, Time> cached;  ///< until when
+      lookups;                         ///< By the even id of the A query, which is also the order of the deadlines.
+  std::map<std::string, Time> cached;  ///< When each cached name expires.
   DeadlineTimer deadline_timer;
-  std::vector<Result> results;  ///< for its owner to take
+  std::vector<Result> results;  ///< Finished lookups, for the owner to take.
   std::int64_t begun = 0;
   std::int64_t queries = 0;
   std::int64_t timeouts = 0;
@@ -69,9 +70,9 @@ struct Resolver {
 
   void start(const DnsConfig& c, Outbox& out);
   void look_up(Lookup lookup, const KubeProxy& proxy, Outbox& out);
-  /// Goes on with those that have waited for the proxy's first rules.
+  /// Continues the lookups that have waited for the proxy's first rules.
   void resume(const KubeProxy& proxy, Outbox& out);
-  /// False when it is for somebody else.
+  /// Returns false if the reply is not to a DNS query.
   bool on_reply(const service::Reply& reply, const KubeProxy& proxy, Outbox& out);
   bool timeout(Timer timer, const KubeProxy& proxy, Outbox& out);
   bool operator==(const Resolver&) const = default;

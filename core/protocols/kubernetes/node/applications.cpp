@@ -10,7 +10,7 @@ namespace {
 constexpr Label kProcessDue{"container"};
 constexpr Label kListAgain{"list pods and nodes"};
 constexpr std::string_view kWorkIsDone = "worked";  // The timer that a service arms for the end of its work.
-constexpr std::size_t kMostPresent = 10'000;        // Of a process that sets itself no limit.
+constexpr std::size_t kMostPresent = 10'000;        // For a process without a concurrency limit.
 constexpr std::uint8_t kMostHops = 16;              // Services may call each other in a circle.
 constexpr int kStepBits = 5;
 
@@ -25,7 +25,7 @@ bool has_published(const service::Service& s, queue::MessageId message) {
                      [&](const service::Caller& c) { return c.wire.slot_of(message) != service::Wire::kUnknown; });
 }
 
-/// What it has asked of a store may yet be done.
+/// Completes the service's open store operations as unknown: they may still take effect.
 void leave_operations_open(const service::Service& s, Outbox& out) {
   using State = service::Caller::Slot::State;
   for (std::size_t i = 0; i < s.flow.callers.size(); ++i)
@@ -42,7 +42,7 @@ void Applications::start(const Machine& m, const NetworkConfig& config, Outbox& 
   cores.millicores = m.allocatable.cpu;
   network.start(config, out);
   last_list = new_incarnation_id(out);
-  // Numbers of an earlier life must not come again; no node publishes more than one message a microsecond.
+  // Message numbers must not repeat after a restart; no node publishes more than one message a microsecond.
   last_message = static_cast<std::uint64_t>(out.elapsed() / us(1));
 }
 
@@ -58,7 +58,7 @@ void Applications::listen(const Ref& pod, ContainerId id, Outbox& out) {
   if (std::any_of(steps.begin(), steps.end(), goes_by_name) ||
       (image.serves_dns && network.config.dns.outlives_api > Duration::zero()))
     network.need_proxy(machine, out);
-  // It has to know its servers before the first request.
+  // A process with a resolver must know its servers before the first request.
   if (std::any_of(steps.begin(), steps.end(), [](const service::Step& s) { return s.balance.resolver != kNobody; }))
     make_process(id, out);
   if (image.lists_every == Duration::zero()) return;
@@ -71,7 +71,7 @@ void Applications::make_process(ContainerId id, Outbox& out) {
   Process& process = processes[number];
   process.container = id;
   process.service.config = image_of(id).service;
-  // A caller wants a server, and a second one to hedge with. For a Service these are names that never leave `send_for`.
+  // A Caller needs a server, and a second one for hedging. For a Service these are placeholders, which `send_for` replaces.
   for (service::Step& step : process.service.config.steps) {
     if (!goes_by_name(step) || !step.to.empty()) continue;
     step.to = {node_id(0)};
@@ -149,7 +149,7 @@ bool Applications::receive(NodeId from, const Value& message, Outbox& out) {
       [&](const discovery::Addresses& addresses) {
         discovery::Addresses inner = addresses;
         inner.id &= (1u << kStepBits) - 1;
-        // An answer to the node's last life may name another process, whose step has no resolver.
+        // A reply from before the node's restart may name another process, whose step has no resolver.
         const auto at = processes.find(addresses.id >> kStepBits);
         if (at == processes.end()) return;
         const std::vector<service::Step>& steps = at->second.service.config.steps;

@@ -8,8 +8,8 @@
 #include "core/protocols/kubernetes/node/node_cpu.h"
 #include "core/protocols/parts/deadlines.h"
 
-// Each container that listens runs a service::Service with the steps of its image. What that asks of its outbox is intercepted: its
-// work waits for the node's cores, and its calls go through the node's network.
+// Each listening container runs a service::Service with the steps of its image. The service's effects are intercepted: its work
+// waits for the node's cores, and its calls go through the node's network.
 // Simplified: a pod's requests go to its first ordinary container, whatever the port.
 namespace netsplit::kubernetes {
 
@@ -29,7 +29,7 @@ struct Applications {
   };
   struct Listener {
     Ref pod;
-    std::uint32_t process = 0;  ///< no other on this node has this number
+    std::uint32_t process = 0;  ///< Unique on this node.
     bool closed = false;
     bool hung = false;
     Duration cpu{};
@@ -40,7 +40,7 @@ struct Applications {
     Timer timer;
     bool operator==(const Due&) const = default;
   };
-  /// Made when the first request comes: most pods of a large cluster never get one.
+  /// Created at the first request, because most pods of a large cluster never get one.
   struct Process {
     ContainerId container;
     service::Service service;
@@ -49,39 +49,39 @@ struct Applications {
     bool operator==(const Process&) const = default;
   };
 
-  std::vector<ProbeResult> probe_results;  ///< for the kubelet to take
-  /// Containers whose `present` has changed, for the kubelet to take: it ends one that has drained or is out of memory.
+  std::vector<ProbeResult> probe_results;  ///< For the kubelet to take.
+  /// Containers whose `present` has changed. The kubelet takes them, and ends one that has drained or is out of memory.
   std::vector<ContainerId> load_changed;
   Machine machine;
   std::map<ContainerId, Listener> listeners;
   std::map<std::uint32_t, Process> processes;
-  std::map<std::uint32_t, Duration> listers;  ///< processes that list all pods and nodes, and how often
+  std::map<std::uint32_t, Duration> listers;  ///< Processes that list all pods and nodes, with the period.
   NodeCpu cores;
   PodNetwork network;
   std::uint32_t last_process = 0;
   std::uint64_t last_list = 0;
-  std::uint64_t last_message = 0;  ///< all processes number what they publish from this
+  std::uint64_t last_message = 0;  ///< All processes number their published messages from this counter.
   queue::Happenings latest;        ///< what its latest event meant for such messages
   std::int64_t ok = 0;
   std::int64_t failed = 0;
   std::int64_t refused = 0;
 
   void start(const Machine& m, const NetworkConfig& config, Outbox& out);
-  /// Its process has started up, and takes requests from now on.
+  /// The container's process has started, and takes requests from now on.
   void listen(const Ref& pod, ContainerId id, Outbox& out);
-  /// It refuses new requests.
+  /// The container refuses new requests from now on.
   void close(ContainerId id);
-  /// It answers nothing any more.
+  /// The container stops answering.
   void hang(ContainerId id);
-  /// Its process is gone, and the requests that it had fail.
+  /// The container's process is gone, and its open requests fail.
   void end(ContainerId id, Outbox& out);
-  /// Sends it a request that does all its steps. The result comes to `probe_results`, if ever.
+  /// Sends the container a request that does all its steps. The result, if any, is added to `probe_results`.
   void probe(ContainerId id, std::uint64_t ticket, Outbox& out);
-  /// Requests in work or waiting.
+  /// The container's requests that are in progress or waiting.
   std::int64_t present(ContainerId id) const;
-  /// What its requests have taken since it began to listen.
+  /// The CPU time of the container's requests since it began to listen.
   Duration cpu(ContainerId id) const;
-  /// False when it is for somebody else.
+  /// Returns false if the message is not for a container.
   bool receive(NodeId from, const Value& message, Outbox& out);
   bool timeout(Timer timer, Outbox& out);
   void describe(Describer& d) const;

@@ -9,10 +9,10 @@
 #include "core/protocols/parts/deadlines.h"
 #include "core/protocols/parts/token_bucket.h"
 
-// What a node knows of its pods and their containers. Moments are on the clock that never jumps, except those in a status.
+// What a node knows of its pods and their containers. Times are on the monotonic clock, except those in a status.
 namespace netsplit::kubernetes {
 
-/// From here up a pod is never evicted.
+/// A pod with at least this priority is never evicted.
 inline constexpr std::int64_t kNeverEvicted = 2'000'000'000;
 
 /// The first of `origin`, `origin + period` ... that is not before `at`. REQUIRES: period > 0.
@@ -25,12 +25,12 @@ struct Prober {
   enum class Type : std::uint8_t { startup, readiness, liveness };
   Type type = Type::startup;
   bool deep = false;
-  bool asleep = false;  ///< more probes would change nothing until the process does, so they are skipped
+  bool asleep = false;  ///< Probes are skipped, because their result cannot change until the process does.
   bool last = false;
-  std::int64_t run = 0;  ///< how many in a row had the result `last`
+  std::int64_t run = 0;  ///< How many probes in a row had the result `last`.
   Time next{};
-  Time expires = kForever;   ///< of the probe under way
-  std::uint64_t ticket = 0;  ///< of a deep one
+  Time expires = kForever;   ///< When the open probe times out.
+  std::uint64_t ticket = 0;  ///< Identifies an open deep probe.
   bool operator==(const Prober&) const = default;
 };
 
@@ -43,7 +43,7 @@ struct ContainerRun {
     pull_failed,
     pull_backing_off,
     exited,
-    // Its process exists.
+    // From here on, the process exists.
     starting,
     listening,
     draining,
@@ -55,24 +55,24 @@ struct ContainerRun {
   };
   Stage stage = Stage::idle;
   ContainerStatus status;
-  std::int32_t image = -1;  ///< among the machine's; -1: the ordinary one
+  std::int32_t image = -1;  ///< An index into the machine's images; -1 for the default image.
   bool ran = false;
-  bool failed = false;  ///< its last run
-  bool serves = false;  ///< Applications knows of it
+  bool failed = false;  ///< The last run failed.
+  bool serves = false;  ///< The container is registered with Applications.
   bool hung = false;
-  bool started = false;    ///< it has passed its startup probe, or has none
-  bool unhealthy = false;  ///< it is being stopped for a failed probe
-  Time due = kForever;     ///< the end of this stage
+  bool started = false;    ///< It has passed its startup probe, or has none.
+  bool unhealthy = false;  ///< It is being stopped because of a failed probe.
+  Time due = kForever;     ///< When the current stage ends.
   Time began{};
-  Time ends = kForever;  ///< by itself
+  Time ends = kForever;  ///< When the process exits by itself.
   Time hangs = kForever;
   Time hook_ends = kForever;
-  Time grace_ends = kForever;  ///< set while it is being stopped
-  Time killed = kForever;      ///< set at SIGTERM
+  Time grace_ends = kForever;  ///< Set while it is being stopped.
+  Time killed = kForever;      ///< When SIGKILL comes; set at SIGTERM.
   Time ended{};
-  Duration back_off{};  ///< before its next restart
+  Duration back_off{};  ///< The wait before the next restart.
   Duration pull_back_off{};
-  Duration cpu{};  ///< of its earlier runs
+  Duration cpu{};  ///< CPU time of the earlier runs.
   CpuSample older;
   CpuSample newer;
   std::vector<Prober> probers;
@@ -84,7 +84,7 @@ struct ContainerRun {
 };
 
 struct PodWorker {
-  /// What its timer is for.
+  /// The reason for the pod's timer.
   enum class Due : std::uint8_t { pull, back_off, listen, exit, hang, memory, probe, hook, kill, status };
   struct Wake {
     Time at = kForever;
@@ -92,21 +92,21 @@ struct PodWorker {
     void by(Time moment, Due reason) { *this = moment < at ? Wake{moment, reason} : *this; }
     bool operator==(const Wake&) const = default;
   };
-  Ref pod;                               ///< as the watch has it
-  std::vector<ContainerRun> containers;  ///< the init containers first
-  std::size_t reached = 0;               ///< containers up to this one may start
+  Ref pod;                               ///< As last seen in the watch.
+  std::vector<ContainerRun> containers;  ///< Init containers first.
+  std::size_t reached = 0;               ///< Containers up to this index may start.
   std::size_t alive = 0;
   Time admitted{};
-  bool gone = false;  ///< from the watch
-  bool done = false;  ///< nothing of it runs, or will
+  bool gone = false;  ///< The watch no longer has the pod.
+  bool done = false;  ///< No container runs, and none will.
   bool evicted = false;
-  PodStatus status;  ///< as the kubelet sees it
-  Stanza stored;     ///< as the API server was last known to have it
+  PodStatus status;  ///< As the kubelet sees it.
+  Stanza stored;     ///< The last known status in the API server.
   Revision stored_at = 0;
   Time write_at = kForever;
-  Time delete_at = kForever;  ///< set when only its final DELETE is left
+  Time delete_at = kForever;  ///< Set when only the final DELETE is left.
   bool writing = false;
-  bool not_found = false;  ///< there is nothing to write to
+  bool not_found = false;  ///< The API server no longer has the pod.
   Wake wake;
 
   const PodSpec& spec() const { return pod_spec(*pod); }
@@ -114,24 +114,24 @@ struct PodWorker {
   const Container& container(std::size_t i) const {
     return is_init(i) ? spec().init_containers[i] : spec().containers[i - spec().init_containers.size()];
   }
-  /// An init container that is no sidecar.
+  /// Whether this is an init container and not a sidecar.
   bool runs_once(std::size_t i) const { return is_init(i) && !container(i).sidecar; }
-  /// By the restart policy, after its last run.
+  /// Whether the restart policy restarts the container after its last run.
   bool restarts(std::size_t i) const;
   void see_stored(const Object& object);
   ContainerId id(std::size_t i) const { return {pod->uid, static_cast<std::uint32_t>(i)}; }
   bool operator==(const PodWorker&) const = default;
 };
 
-/// What is lost when the kubelet's process ends.
+/// The state that is lost when the kubelet's process ends.
 struct Kubelet {
   bool runs = false;
-  bool listed = false;  ///< it leaves all pods alone until its first list has come
+  bool listed = false;  ///< The kubelet leaves all pods alone until its first list has arrived.
   bool registered = false;
   Time began{};
-  Ref node;  ///< the newest that it has seen; empty when that is deleted
+  Ref node;  ///< The newest version seen; empty if the Node was deleted.
   Revision node_seen = 0;
-  std::int64_t failures = 0;  ///< in a row: to register, and then to renew the lease
+  std::int64_t failures = 0;  ///< Failures in a row to register, or later to renew the lease.
   bool has_lease = false;
   bool reporting = false;
   Time report_due{};
@@ -139,7 +139,7 @@ struct Kubelet {
   TokenBucket limit;
   std::set<Uid> unsent;
   DeadlineTimer rate_limit_timer;
-  std::map<std::uint64_t, ContainerId> probing;  ///< by ticket
+  std::map<std::uint64_t, ContainerId> probing;  ///< Open deep probes, by ticket.
   bool memory_pressure = false;
   Time memory_was_low{};
   DeadlineTimer eviction_timer;

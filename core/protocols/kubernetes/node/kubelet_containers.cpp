@@ -14,7 +14,7 @@ constexpr Label kContainerKilled{"container killed"};
 constexpr Duration kFirstBackOff = 10s;
 constexpr Duration kLongestPullBackOff = 300s;
 constexpr Duration kBackOffForgotten = 10min;
-constexpr Duration kRegistryAnswers = 500ms;  // that it has no such image, or no newer one
+constexpr Duration kRegistryAnswers = 500ms;  // that it has no such image, or no newer version
 constexpr Duration kPullErrorShown = 1s;
 constexpr Duration kLeastTimeAfterTerm = 2s;  // minimumGracePeriodInSeconds
 constexpr Duration kOrdinaryRun = 2s;
@@ -41,7 +41,7 @@ void WorkerNode::start_containers(PodWorker& w, PodWorker::Wake& wake, Outbox& o
   }
 }
 
-/// The first restart is at once: it is what begins the back-off.
+/// The first restart is immediate, and starts the back-off.
 void WorkerNode::back_off(PodWorker& w, std::size_t i, Outbox& out) {
   ContainerRun& c = w.containers[i];
   if (c.ended - c.began > kBackOffForgotten) c.back_off = {};
@@ -58,7 +58,7 @@ void WorkerNode::back_off(PodWorker& w, std::size_t i, Outbox& out) {
   c.back_off = next_back_off(c.back_off, config.machine.kubelet.longest_back_off);
 }
 
-/// Takes a waiting container a step further. True when it can begin.
+/// Takes a waiting container to its next stage. Returns true when it can start.
 bool WorkerNode::pull_image(PodWorker& w, std::size_t i, Outbox& out) {
   using Stage = ContainerRun::Stage;
   ContainerRun& c = w.containers[i];
@@ -137,7 +137,7 @@ void WorkerNode::begin_process(PodWorker& w, std::size_t i, Outbox& out) {
   watch_memory(out);
 }
 
-/// What happens with or without a kubelet.
+/// Advances the container's process. This happens with or without a kubelet.
 void WorkerNode::run_process(PodWorker& w, std::size_t i, Outbox& out) {
   ContainerRun& c = w.containers[i];
   const Time now = out.elapsed();
@@ -159,7 +159,7 @@ void WorkerNode::run_process(PodWorker& w, std::size_t i, Outbox& out) {
     c.hangs = c.ends = c.due = kForever;
     if (c.serves) applications.hang(w.id(i));
   }
-  // Work that has an end, and is broken off, has not succeeded.
+  // A process that would have finished by itself fails if it is interrupted.
   if (c.stage == ContainerRun::Stage::draining && !c.hung && applications.present(w.id(i)) == 0)
     end_process(w, i, c.ends == kForever ? "Completed" : "Error", out);
 }
@@ -179,7 +179,7 @@ void WorkerNode::end_process(PodWorker& w, std::size_t i, const char* reason, Ou
   if (--w.alive == 0) ++running_pods_version;
 }
 
-/// The hook begins, and the grace period with it. A second call can only shorten that.
+/// Starts the preStop hook and the grace period. A second call can only shorten the grace period.
 void WorkerNode::stop_container(PodWorker& w, std::size_t i, Duration grace, const std::string& why, Outbox& out) {
   ContainerRun& c = w.containers[i];
   const Time now = out.elapsed();

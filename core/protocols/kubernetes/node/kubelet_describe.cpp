@@ -1,4 +1,4 @@
-// What a node tells of itself and of its pods.
+// The description of a node and its pods.
 #include <algorithm>
 #include <array>
 
@@ -23,7 +23,7 @@ std::pair<std::string, Tone> state_on_node(const PodWorker& w, bool listed) {
   return {w.status.ready ? "Running" : "NotReady", w.status.ready ? Tone::good : Tone::waiting};
 }
 
-/// 3: by its name; 2: by its workload's; 1: by the beginning of its name; 0: not at all. So web-1 is not taken for web-10.
+/// 3 for the pod's name, 2 for its workload's name, 1 for a prefix, 0 for no match. So web-1 is not taken for web-10.
 std::uint64_t pod_match_rank(const Object& pod, std::string_view asked) {
   asked = asked.substr(asked.rfind('/') + 1);
   const bool pattern = asked.ends_with('*');
@@ -46,7 +46,7 @@ std::vector<PodView> WorkerNode::pod_views(Time elapsed) const {
     for (std::size_t i = 0; i < w.containers.size(); ++i) {
       const ContainerRun& c = w.containers[i];
       if (c.is_alive()) use.cpu += idle_cpu_of(w, i);
-      // Requests move the samples on, so an old one means that there were none.
+      // Samples are taken on requests, so an old sample means that there were none.
       if (!c.serves || (elapsed - c.newer.at > 2 * kCpuWindow && applications.present(w.id(i)) == 0)) continue;
       const bool fresh = elapsed - c.newer.at < kCpuWindow && c.newer.at - c.older.at <= 2 * kCpuWindow;
       const ContainerRun::CpuSample& since = fresh ? c.older : c.newer;

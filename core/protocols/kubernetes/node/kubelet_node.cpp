@@ -1,9 +1,9 @@
-// The kubelet's Node and Lease (kubelet_node_status.go, and the lease controller). Neither waits for its limit of requests.
+// The kubelet's Node and Lease (kubelet_node_status.go, and the lease controller). Their requests skip the rate limit.
 #include <algorithm>
 
+#include "core/protocols/kubernetes/client/backoff.h"
 #include "core/protocols/kubernetes/node/kubelet_timers.h"
 #include "core/protocols/kubernetes/node/worker_node.h"
-#include "core/protocols/kubernetes/client/backoff.h"
 
 namespace netsplit::kubernetes {
 namespace {
@@ -12,7 +12,7 @@ constexpr std::size_t kMostReportedImages = 50;
 
 Duration heartbeat_retry(std::int64_t failures) { return exponential_backoff(200ms, failures, 7s); }
 
-/// The labels that a kubelet keeps up. It sets the others only when it first registers.
+/// The labels that a kubelet keeps up to date. It sets the others only when it first registers.
 bool is_default_label(std::string_view key) {
   return key.starts_with("kubernetes.io/") || key == kZoneLabel || key == kRegionLabel;
 }
@@ -28,7 +28,7 @@ Object WorkerNode::initial_node(const Outbox& out) const {
           .status = Stanza::of(std::move(status))};
 }
 
-/// With the last heartbeat, so that it equals the stored one while nothing changes.
+/// The node's current status. It keeps the last heartbeat, so that it equals the stored status while nothing changes.
 NodeStatus WorkerNode::own_status(const Outbox& out) const {
   NodeStatus status = node_status(*kubelet.node);
   if (std::exchange(status.ready, NodeStatus::Ready::yes) != NodeStatus::Ready::yes) status.ready_changed = out.now();
@@ -50,7 +50,7 @@ void WorkerNode::heartbeat(Outbox& out) {
   if (!kubelet.registered) {
     client.send({Verb::create, Ref(initial_node(out))}, out);
   } else if (!kubelet.node) {
-    out.arm({kNodeHeartbeat}, lasts / 4);  // A lease needs its owner.
+    out.arm({kNodeHeartbeat}, lasts / 4);  // A Lease needs its Node as owner.
   } else {
     client.send(
         {kubelet.has_lease ? Verb::update : Verb::create,
@@ -69,7 +69,7 @@ void WorkerNode::on_registering(const Client::Answer& answer, Outbox& out) {
   if ((!answer.ok() && response.status != Status::already_exists) || !response.object)
     return out.arm({kNodeHeartbeat}, heartbeat_retry(kubelet.failures++));
   if (!answer.ok()) {
-    // A Node that came from a manifest, and that no kubelet has had yet, gets all labels.
+    // A Node from a manifest, which no kubelet has registered yet, gets all labels.
     const bool fresh = node_status(*response.object).address == kNobody;
     Labels labels = *response.object->labels;
     for (const auto& [key, value] : config.machine.labels)
@@ -99,7 +99,7 @@ void WorkerNode::on_node_answer(const Client::Answer& answer, Outbox& out) {
     if (status == Status::not_found || status == Status::already_exists) kubelet.has_lease = verb == Verb::create;
     if (!answer.ok()) return out.arm({kNodeHeartbeat}, heartbeat_retry(kubelet.failures++));
     kubelet.has_lease = true;
-    // It may have been given up meanwhile, and its watch may be backing off.
+    // After failures, read the Node: it may have been marked unreachable, and the watch may be backing off.
     if (std::exchange(kubelet.failures, 0) > 0) client.send(request_for(Verb::get, node_key()), out);
     const Duration period = Duration{1s} * config.machine.kubelet.lease_seconds / 4;
     return out.arm({kNodeHeartbeat}, period, period + period / 25);
@@ -121,7 +121,7 @@ void WorkerNode::see_node(const Ref& node, Outbox& out) {
   check_node_status(out);
 }
 
-/// A kubelet looks at its status periodically. Only those looks that will find something get a timer.
+/// A kubelet checks its status periodically. Only a check that will find something to report gets a timer.
 void WorkerNode::check_node_status(Outbox& out) {
   if (!kubelet.registered || !kubelet.node || kubelet.reporting) return;
   const bool due = kubelet.report_due <= out.elapsed() || own_status(out) != node_status(*kubelet.node);

@@ -10,7 +10,7 @@ namespace {
 constexpr Label kPodRejected{"pod rejected"};
 
 struct Rejection {
-  const char* reason = nullptr;  ///< null: it is admitted
+  const char* reason = nullptr;  ///< Null if the pod is admitted.
   std::string message;
 };
 
@@ -52,7 +52,7 @@ bool is_rejected_under_pressure(const PodSpec& spec) {
          !spec.placement.tolerates({std::string(kMemoryPressureTaint), {}, Taint::Effect::no_schedule});
 }
 
-/// Goes on from the pod's status: after a crash of the node that is all that is known of its containers.
+/// Restores a container from the pod's status, which is all that is known of it after the node has crashed.
 void restore_container(PodWorker& w, std::size_t i, const Outbox& out) {
   using State = ContainerStatus::State;
   ContainerRun& c = w.containers[i];
@@ -75,7 +75,7 @@ void restore_container(PodWorker& w, std::size_t i, const Outbox& out) {
   }
 }
 
-/// By its restart policy, nothing but sidecars will run any more.
+/// Whether, by the restart policy, only sidecars would still run.
 bool has_finished_running(const PodWorker& w) {
   bool all = true;
   for (std::size_t i = 0; i < w.containers.size(); ++i) {
@@ -96,7 +96,7 @@ bool PodWorker::restarts(std::size_t i) const {
 
 void WorkerNode::take_changes(Outbox& out) {
   std::set<Uid> changed;
-  std::map<Uid, Ref> added;  // Pods are admitted oldest first, and after those that have gone.
+  std::map<Uid, Ref> added;  // Pods are admitted oldest first, after the deleted ones are handled.
   for (const Change& change : std::exchange(client.changes, {})) {
     const Object& object = change.object();
     if (object.key.kind == Kind::node) {
@@ -167,7 +167,7 @@ void WorkerNode::admit_pod(PodWorker& w, Outbox& out) {
   }
 }
 
-/// Does all that is due for a pod, and arms its one timer for what comes next.
+/// Does all that is due for a pod, and arms the pod's one timer for what comes next.
 void WorkerNode::sync_pod(Uid uid, Outbox& out) {
   using Due = PodWorker::Due;
   PodWorker& w = pods.at(uid);
@@ -204,7 +204,7 @@ void WorkerNode::sync_pod(Uid uid, Outbox& out) {
 
 void WorkerNode::manage_pod(PodWorker& w, PodWorker::Wake& wake, Outbox& out) {
   const bool unwanted = w.gone || w.evicted || w.pod->is_terminating() || is_finished(*w.pod);
-  // The pod's end comes first: a liveness probe no longer counts then.
+  // Liveness probes no longer count for a pod that is being stopped.
   if (!unwanted) {
     for (std::size_t i = 0; i < w.containers.size(); ++i) run_probes(w, i, out);
     send_signals(w, out);

@@ -1,5 +1,5 @@
-// Startup, readiness and liveness probes (pkg/kubelet/prober). They tick from when the pod came, and an initial delay only skips
-// ticks. The exception is readiness: that is tried as soon as the kubelet sees a container that has started, and ticks from then.
+// Startup, readiness and liveness probes (pkg/kubelet/prober). They tick from the pod's admission, and an initial delay only skips
+// ticks. The exception is readiness, which is tried as soon as the kubelet sees that a container has started, and ticks from then.
 #include <algorithm>
 #include <array>
 
@@ -92,7 +92,7 @@ void WorkerNode::on_probe_result(const Applications::ProbeResult& probed, Outbox
   sync_pod(id.pod, out);
 }
 
-/// `failure`: null when it has succeeded.
+/// `failure` is null if the probe succeeded.
 void WorkerNode::count_probe(PodWorker& w, std::size_t i, Prober& p, const char* failure, Outbox& out) {
   static constexpr std::array<const char*, 3> kFailed{
       "Startup probe failed: ", "Readiness probe failed: ", "Liveness probe failed: "};

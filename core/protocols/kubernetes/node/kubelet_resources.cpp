@@ -11,7 +11,7 @@ namespace {
 constexpr Label kPodEvicted{"pod evicted"};
 constexpr Duration kEvictionPeriod = 10s;
 constexpr Duration kEvictedPodPolled = 1s;
-constexpr std::int64_t kMostKibibytes = std::int64_t{1} << 34;  // as much as a quantity can say
+constexpr std::int64_t kMostKibibytes = std::int64_t{1} << 34;  // the largest quantity that can be parsed
 
 std::int64_t kibibytes_without_leak(const Image& image, std::int64_t present) {
   return image.memory_mi * 1024 + image.memory_ki_per_request * present;
@@ -36,7 +36,8 @@ std::int64_t WorkerNode::memory_of(const PodWorker& w, Time at) const {
   return std::min(bytes, 1024 * kMostKibibytes);
 }
 
-/// With the requests that it has now. A process that needs too much from the start gets there just before it would listen.
+/// When the container reaches its memory limit, given its current requests. A process that needs too much from the start reaches it
+/// just before it would listen.
 Time WorkerNode::out_of_memory_at(const PodWorker& w, std::size_t i) const {
   const ContainerRun& c = w.containers[i];
   const std::int64_t limit = w.container(i).limits.memory;
@@ -54,7 +55,7 @@ std::int64_t WorkerNode::idle_cpu_of(const PodWorker& w, std::size_t i) const {
   return std::min(image_of(w.containers[i]).idle_millicores, limit > 0 ? limit : config.machine.allocatable.cpu);
 }
 
-/// Of all its runs.
+/// The CPU time of all the container's runs.
 Duration WorkerNode::cpu_of(const PodWorker& w, std::size_t i, Time at) const {
   const ContainerRun& c = w.containers[i];
   if (!c.is_alive()) return c.cpu;
@@ -82,7 +83,7 @@ PodUsage WorkerNode::usage(Time elapsed) const {
   return all;
 }
 
-/// A kubelet checks its memory periodically. Only a check before which use may have grown gets a timer.
+/// A kubelet checks its memory periodically. A check gets a timer only if usage may have grown before it.
 void WorkerNode::watch_memory(Outbox& out) {
   if (!kubelet.listed || config.machine.kubelet.eviction_below == 0) return;
   kubelet.eviction_timer.set(tick_from(kubelet.began, kEvictionPeriod, out.elapsed() + Duration{1}), {kEvictionCheck},
@@ -108,7 +109,7 @@ void WorkerNode::check_memory(Outbox& out) {
   if (leaks || pressure) watch_memory(out);
 }
 
-/// First those that use more than they request, of these the lowest priority, and then the one that is furthest above.
+/// Prefers pods that use more than they request, then the lowest priority, then the one that is furthest above its request.
 void WorkerNode::evict_one(std::int64_t available, Outbox& out) {
   const Time now = out.elapsed();
   record(node_key(), true, "EvictionThresholdMet", "Attempting to reclaim memory", out);

@@ -46,7 +46,7 @@ void PodWorker::see_stored(const Object& object) {
   if (done && is_finished(object)) status = pod_status(object);
 }
 
-/// A pod has a terminal phase only when all its containers have stopped: others take that for leave to replace it.
+/// A pod gets a terminal phase only when all its containers have stopped, because controllers then replace it.
 void WorkerNode::update_status(PodWorker& w, bool ending, const Outbox& out) {
   using State = ContainerStatus::State;
   w.done = ending && w.alive == 0;
@@ -71,8 +71,8 @@ void WorkerNode::update_status(PodWorker& w, bool ending, const Outbox& out) {
   w.write_at = out.elapsed();
 }
 
-/// News goes at once. A write that has failed, or that somebody has overwritten, waits for the next period: so nobody can
-/// make the kubelet spin.
+/// A new status is written at once. A write that has failed or was overwritten waits for the next period, so that nothing can make
+/// the kubelet spin.
 void WorkerNode::plan_write(PodWorker& w, PodWorker::Wake& wake, Outbox& out) {
   if (w.writing) return;
   if (!has_to_write(w)) {
@@ -117,7 +117,7 @@ void WorkerNode::on_pod_answer(const Client::Answer& answer, Outbox& out) {
   PodWorker& w = at->second;
   const Status status = answer.response.status;
   w.writing = false;
-  // Only its watch makes a kubelet stop a pod. A conflict is about the uid: another pod has the name now.
+  // Only the watch makes a kubelet stop a pod. A conflict is about the uid: another pod has the name now.
   if (status == Status::not_found || status == Status::conflict || (answer.ok() && answer.request.verb == Verb::remove))
     w.not_found = true;
   else if (answer.ok())

@@ -12,14 +12,14 @@ inline constexpr Label kNodeHeartbeat{"node heartbeat"};
 inline constexpr Label kNodeStatusDue{"node status"};
 inline constexpr Label kKubeletRateLimit{"kubelet rate limit"};
 inline constexpr Label kEvictionCheck{"eviction check"};
-/// In the order of PodWorker::Due. Their key is the pod's uid.
+/// In the order of PodWorker::Due. A timer's key is the pod's uid.
 inline constexpr std::array kPodTimers{Label{"image pull"},   Label{"container back-off"}, Label{"process listens"},
                                        Label{"process ends"}, Label{"process hangs"},      Label{"memory limit"},
                                        Label{"probe"},        Label{"preStop hook"},       Label{"grace period"},
                                        Label{"pod status"}};
 
-inline constexpr Duration kPodStatusPeriod = 10s;  ///< failed writes are repeated, and what others wrote is corrected
-inline constexpr Duration kShortestGrace = 1s;     ///< of an eviction, and of a pod that is deleted by force
+inline constexpr Duration kPodStatusPeriod = 10s;  ///< For repeating failed writes, and correcting what others wrote.
+inline constexpr Duration kShortestGrace = 1s;     ///< For evictions and forced deletions.
 inline constexpr Duration kCpuWindow = 5s;
 
 }  // namespace netsplit::kubernetes

@@ -6,7 +6,7 @@
 namespace netsplit::kubernetes {
 namespace {
 
-/// Takes what is before the first `mark` off the text, and the mark.
+/// Removes the text up to and including the first `mark`, and returns what was before the mark.
 std::string_view take_until(std::string_view& text, char mark) {
   const std::string_view part = text.substr(0, text.find(mark));
   text.remove_prefix(std::min(text.size(), part.size() + 1));
@@ -14,7 +14,7 @@ std::string_view take_until(std::string_view& text, char mark) {
   return part;
 }
 
-/// A label's value, or its key without the prefix.
+/// Whether the word is valid as a label's value, or as its key without the prefix.
 bool is_label_word(std::string_view word, std::size_t longest = 63) {
   const auto plain = [](char c) { return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || (c >= '0' && c <= '9'); };
   return !word.empty() && word.size() <= longest && plain(word.front()) && plain(word.back()) &&
@@ -74,7 +74,7 @@ void Machine::options(Options& o) {
              "A stopped pod's final DELETE waits for a garbage collection with this period; 0 means no wait.");
   o.duration("delete_jitter", kubelet.delete_jitter, 0s, 1h, "That DELETE then waits for a random time up to this.");
   api.options(o);
-  if (o.reading()) read_texts();  // The role's `problem` tells what is wrong.
+  if (o.reading()) read_texts();  // `machine_problem` reports any error.
 }
 
 std::optional<ConfigProblem> Machine::read_texts() {

@@ -23,12 +23,12 @@ struct KubeletConfig {
   std::int64_t eviction_below = 100 * kMebibyte;
   Duration pressure_transition = 5min;
   // Kubernetes has no such settings.
-  Duration container_gc{};  ///< 0: the containers of a deleted pod are removed at once
+  Duration container_gc{};  ///< 0 removes the containers of a deleted pod at once.
   Duration delete_jitter{};
   bool operator==(const KubeletConfig&) const = default;
 };
 
-/// What a node is, for its kubelet and for its containers.
+/// A node's settings, for its kubelet and for its containers.
 struct Machine {
   /// Options as they were written.
   struct Texts {
@@ -42,15 +42,15 @@ struct Machine {
   ConnectionConfig api;
   Resources allocatable{4000, 8192 * kMebibyte};
   std::int64_t most_pods = 110;
-  Labels labels;              ///< its own, and those of its name, zone and region
-  std::vector<Taint> taints;  ///< that it registers with
+  Labels labels;              ///< The configured labels, and those for its name, zone and region.
+  std::vector<Taint> taints;  ///< The taints that it registers with.
   KubeletConfig kubelet;
   Texts texts;
-  // From the rest of the scenario.
+  // Filled in from the rest of the scenario.
   std::string name;
   Images images;
   void options(Options& o);
-  /// Sets what `texts` say, up to the first that is wrong.
+  /// Parses `texts` into the other fields, and stops at the first error.
   std::optional<ConfigProblem> read_texts();
   bool operator==(const Machine&) const = default;
 };

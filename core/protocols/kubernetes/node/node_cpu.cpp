@@ -56,7 +56,7 @@ void NodeCpu::dispatch(Outbox& out) {
     if (next->quota > Duration::zero()) task.slice = std::min(task.slice, next->quota - next->used);
     task.left -= task.slice;
     next->used += task.slice;
-    // Sleep earns no credit.
+    // A group that was idle earns no credit.
     virtual_time = std::max(virtual_time, next->virtual_time);
     next->virtual_time = virtual_time + 1 + task.slice.count() / next->weight;
     // With a fraction of a core, all cores are a little slower.

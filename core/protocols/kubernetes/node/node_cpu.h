@@ -16,29 +16,29 @@ struct NodeCpu {
     std::uint32_t process = 0;
     Timer done;
     Duration left{};
-    Duration slice{};  ///< that is running, or has just run
+    Duration slice{};  ///< The time slice that is running, or has just run.
     bool operator==(const Task&) const = default;
   };
   struct Group {
     std::int64_t weight = 0;
-    Duration quota{};  ///< 0: no limit
-    Time period{};     ///< in which it has `used` so much
+    Duration quota{};  ///< 0 means no limit.
+    Time period{};     ///< The start of the period that `used` counts.
     Duration used{};
-    std::int64_t virtual_time = 0;  ///< the least goes next
+    std::int64_t virtual_time = 0;  ///< The group with the least runs next.
     std::deque<Task> waiting;
     bool operator==(const Group&) const = default;
   };
 
   std::int64_t millicores = 0;
-  std::map<std::uint32_t, Group> groups;  ///< by process
-  std::multimap<Time, Task> running;      ///< by the end of the slice
+  std::map<std::uint32_t, Group> groups;  ///< By process.
+  std::multimap<Time, Task> running;      ///< By the end of the slice.
   std::int64_t virtual_time = 0;
   DeadlineTimer deadline_timer;
 
   void add(std::uint32_t process, const Container& container, Duration work, Timer done, Outbox& out);
-  /// What it has on a core still runs to the end of its slice.
+  /// A task of the process that is on a core still runs to the end of its slice.
   void remove(std::uint32_t process) { groups.erase(process); }
-  /// Adds the tasks whose slices have ended to `ran`. False when the timer is somebody else's.
+  /// Appends the tasks whose slices have ended to `ran`. Returns false for any other timer.
   bool timeout(Timer timer, std::vector<Task>& ran, Outbox& out);
   bool operator==(const NodeCpu&) const = default;
 

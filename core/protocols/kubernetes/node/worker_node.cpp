@@ -24,7 +24,7 @@ std::optional<ConfigProblem> machine_problem(std::span<const Role> roles, NodeId
 
 void WorkerNode::start(Outbox& out) {
   booted = true;
-  running_pods_version = static_cast<std::uint64_t>(out.elapsed().count());  // more than it was before a crash
+  running_pods_version = static_cast<std::uint64_t>(out.elapsed().count());  // higher than any value before a crash
   applications.start(config.machine, config.network, out);
   start_kubelet(out);
 }
@@ -44,7 +44,7 @@ void WorkerNode::stop_kubelet(Duration lasts, Outbox& out) {
   kubelet_returns = out.elapsed() + lasts;
   out.arm({kKubeletReturns}, lasts);
   for (auto& [uid, w] : pods) {
-    w.gone = true;  // unless the next list has it
+    w.gone = true;  // until the next list shows the pod
     w.writing = w.not_found = false;
     for (ContainerRun& c : w.containers) {
       c.back_off = c.pull_back_off = {};
@@ -106,12 +106,13 @@ void WorkerNode::settle(Outbox& out) {
   if (!client.changes.empty() || (client.has_synced() && !kubelet.listed)) take_changes(out);
   while (!applications.load_changed.empty() || !applications.probe_results.empty()) {
     for (const ContainerId id : std::exchange(applications.load_changed, {})) on_load_changed(id, out);
-    for (const Applications::ProbeResult& probed : std::exchange(applications.probe_results, {})) on_probe_result(probed, out);
+    for (const Applications::ProbeResult& probed : std::exchange(applications.probe_results, {}))
+      on_probe_result(probed, out);
   }
   send_writes(out);
 }
 
-/// This is on the way of every request, so the pod is synced only when that can change something.
+/// This runs for every request, so the pod is synced only when that can change something.
 void WorkerNode::on_load_changed(ContainerId id, Outbox& out) {
   const auto at = pods.find(id.pod);
   if (at == pods.end() || id.index >= at->second.containers.size()) return;

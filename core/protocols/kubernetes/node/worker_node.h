@@ -7,11 +7,11 @@
 #include "core/protocols/kubernetes/objects/events.h"
 
 // A machine with its containers, and the kubelet that makes them match the pods that are bound to it (pkg/kubelet).
-// Simplified: a sandbox and a container take no time to make, and the kubelet learns at once that a process has ended. Memory is
-// the only reason to evict, and there is no system that uses some. A critical pod that doesn't fit is rejected like any other.
+// Simplified: sandboxes and containers are created instantly, and the kubelet learns at once that a process has ended. Memory is
+// the only reason to evict, and the system itself uses none. A critical pod that doesn't fit is rejected like any other.
 namespace netsplit::kubernetes {
 
-/// The kubelet's process ends, and starts again after a while. The containers go on.
+/// An operator's request: the kubelet's process ends, and starts again after a while. The containers keep running.
 struct RestartKubelet {
   static constexpr std::string_view kName = "kubernetes.restart_kubelet";
   Duration lasts = 5s;
@@ -23,7 +23,7 @@ struct RestartKubelet {
 struct PodView {
   Ref pod;
   Resources requests;
-  Resources use;      ///< CPU over the last few seconds
+  Resources use;      ///< CPU is averaged over the last few seconds.
   std::string state;  ///< "Running", "NotReady", "Init:0/1", "CrashLoopBackOff", "Terminating"
   Tone tone = Tone::plain;
 };
@@ -37,7 +37,7 @@ struct WorkerNode {
   };
   struct Disk {
     static constexpr std::string_view kName = "kubernetes.node";
-    std::map<std::string, std::int64_t> images;  ///< with their bytes
+    std::map<std::string, std::int64_t> images;  ///< Pulled images, with their sizes in bytes.
     void describe(Describer& d) const { d.number("images", as_number(images.size())); }
     bool operator==(const Disk&) const = default;
   };
@@ -54,15 +54,15 @@ struct WorkerNode {
   Config config;
   Disk disk;
   bool booted = false;
-  Client client;  ///< the kubelet's
+  Client client;  ///< The kubelet's API client.
   Kubelet kubelet;
   Time kubelet_returns = kForever;
   Applications applications;
   std::map<Uid, PodWorker> pods;
-  std::set<Uid> active;               ///< those that were admitted, and are not done
-  std::map<std::string, Time> pulls;  ///< when each ends
+  std::set<Uid> active;               ///< Pods that were admitted and are not done.
+  std::map<std::string, Time> pulls;  ///< When each image pull ends.
   std::uint64_t last_ticket = 0;
-  std::uint64_t running_pods_version = 0;  ///< grows whenever `running_pods` changes, also through a crash
+  std::uint64_t running_pods_version = 0;  ///< Grows whenever `running_pods` changes, even across a crash.
   Counts counts;
   Events events;
 
@@ -70,9 +70,9 @@ struct WorkerNode {
   bool receive(NodeId from, const Value& message, Outbox& out);
   void timeout(Timer timer, Outbox& out);
   void describe(Describer& d) const;
-  /// Those with a container whose process exists. Of a node that is down it tells what ran at the crash.
+  /// The pods with a container whose process exists. For a node that is down, those that ran at the crash.
   std::vector<Ref> running_pods() const;
-  /// The active pods, oldest first. `elapsed`: on this node's clock.
+  /// The active pods, oldest first. `elapsed` is on this node's clock.
   std::vector<PodView> pod_views(Time elapsed) const;
   PodUsage usage(Time elapsed) const;
   bool operator==(const WorkerNode&) const = default;
@@ -132,7 +132,7 @@ struct WorkerNode {
   void evict_one(std::int64_t available, Outbox& out);
 };
 
-/// What is wrong with the options of such a node.
+/// The first error in a node's options.
 std::optional<ConfigProblem> machine_problem(std::span<const Role> roles, NodeId node);
 
 }  // namespace netsplit::kubernetes

@@ -30,13 +30,13 @@ struct NodeStatus {
   bool memory_pressure = false;
   Time heartbeat{};
   Time ready_changed{};
-  std::map<std::string, std::int64_t> images;  ///< that it has pulled, with their bytes
+  std::map<std::string, std::int64_t> images;  ///< Pulled images, with their sizes in bytes.
   bool operator==(const NodeStatus&) const = default;
 };
 
 struct LeaseSpec {
   NodeId holder = kNobody;
-  std::uint64_t incarnation = 0;  ///< of the holder's process
+  std::uint64_t incarnation = 0;  ///< Identifies the holder's process.
   Duration duration{};
   Time renewed{};
   std::int64_t transitions = 0;
@@ -44,7 +44,7 @@ struct LeaseSpec {
 };
 
 struct ServiceSpec {
-  Selector selector;  ///< empty: its slices are written by hand
+  Selector selector;  ///< If empty, the Service's slices are written by hand.
   std::string type = "ClusterIP";
   std::vector<std::int64_t> ports;
   bool headless = false;
@@ -55,9 +55,9 @@ struct ServiceSpec {
 
 struct Endpoint {
   std::string pod;
-  Uid uid = 0;  ///< stands for the pod's address
+  Uid uid = 0;  ///< Stands for the pod's IP address.
   std::string node;
-  NodeId address = kNobody;  ///< of that node
+  NodeId address = kNobody;  ///< The address of `node`.
   bool ready = false;
   bool serving = false;
   bool terminating = false;

@@ -11,7 +11,7 @@ namespace {
 struct CronField {
   unsigned least = 0;
   unsigned most = 0;
-  std::string_view names;  ///< of three letters each, from `least` on
+  std::string_view names;  ///< Three letters each, starting at `least`.
 };
 constexpr std::array<CronField, 5> kCronFields{{{0, 59, ""},
                                                 {0, 23, ""},
@@ -31,7 +31,7 @@ std::optional<unsigned> cron_number(std::string_view text, const CronField& fiel
   return error == std::errc{} && end == text.data() + text.size() ? std::optional(number) : std::nullopt;
 }
 
-/// "*", "5", "1-5", each perhaps with a step. 0 when it is none of these.
+/// Parses "*", "5" or "1-5", each with an optional step, into bits. Returns 0 for anything else.
 std::uint64_t cron_range(std::string_view text, const CronField& field) {
   const std::size_t slash = text.find('/');
   const bool stepped = slash != std::string_view::npos;

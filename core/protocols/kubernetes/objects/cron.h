@@ -16,12 +16,12 @@ struct Schedule {
   std::uint64_t days = 0;
   std::uint64_t months = 0;
   std::uint64_t weekdays = 0;  ///< Sunday is 0
-  bool either_day = false;     ///< both kinds of day are restricted: one of them is enough
-  Duration every{};            ///< in the place of all the others
+  bool either_day = false;     ///< Both `days` and `weekdays` are restricted, so either may match.
+  Duration every{};            ///< If set, it replaces all other fields.
 
-  /// The first moment later than `after`; kForever if there is none in five years.
+  /// The first scheduled time after `after`; kForever if there is none in five years.
   Time next(Time after) const;
-  /// The last moment later than `after` and not later than `until`. REQUIRES: next(after) <= until.
+  /// The last scheduled time after `after` and not after `until`. REQUIRES: next(after) <= until.
   Time last(Time after, Time until) const;
   bool operator==(const Schedule&) const = default;
 };

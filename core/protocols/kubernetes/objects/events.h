@@ -5,11 +5,11 @@
 #include "core/base/append_log.h"
 #include "core/protocols/kubernetes/objects/object.h"
 
-// Simplified: an event stays with whoever reports it, and is no object of the API. Tables of events gather them from all nodes.
+// Simplified: an event is not an API object, but stays with the component that reports it. kubectl gathers events from all nodes.
 namespace netsplit::kubernetes {
 
 struct Event {
-  Time at{};  ///< by the wall clock
+  Time at{};  ///< Wall clock.
   Key about;
   bool warning = false;
   std::string reason;  ///< "FailedScheduling"

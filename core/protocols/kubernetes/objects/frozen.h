@@ -42,7 +42,7 @@ class Frozen {
   Cow<Digested<T>> box_;
 };
 
-/// The spec or the status of an object: an immutable value whose type goes with the object's kind.
+/// The spec or the status of an object: an immutable value whose type depends on the object's kind.
 class Stanza {
  public:
   Stanza() = default;

@@ -5,7 +5,7 @@
 namespace netsplit::kubernetes {
 namespace {
 
-/// A service's options, without those that are about its node.
+/// Offers a service's options, except those about its host.
 class OfContainer final : public Options {
  public:
   explicit OfContainer(Options& o) : o_(o) {}
@@ -34,7 +34,7 @@ class OfContainer final : public Options {
   Options& o_;
 };
 
-/// 0: not at all.
+/// How specifically `name` matches the image; 0 if it doesn't match.
 int name_match_rank(std::string_view name, std::string_view image) {
   const auto ends_in_it = [&](std::string_view text) {
     return text == name || (text.ends_with(name) && text[text.size() - name.size() - 1] == '/');

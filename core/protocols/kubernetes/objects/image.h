@@ -8,7 +8,7 @@
 #include "core/protocols/kubernetes/objects/resources.h"
 #include "core/protocols/service/service.h"
 
-// What a container does. No manifest says that, so it stands beside them, by the name of the image.
+// How a container behaves. Manifests don't say that, so the scenario gives it for each image name.
 namespace netsplit::kubernetes {
 
 struct Image {
@@ -23,25 +23,25 @@ struct Image {
   bool exists = true;
   Duration pull = 2s;
   std::int64_t size_mb = 100;
-  Distribution start = Distribution::constant(1s);  ///< until it listens
+  Distribution start = Distribution::constant(1s);  ///< The time until it listens.
   OnTerm on_term = OnTerm::drain;
-  Duration runs_for{};  ///< 0: for ever, but 2 s as an init container or in a pod that is not always restarted
-  Ratio fails;          ///< of the runs that end
+  Duration runs_for{};  ///< 0 means for ever, but 2 s as an init container or in a pod that is not always restarted.
+  Ratio fails;          ///< The share of runs that end with an error.
   Duration hangs_after{};
   std::int64_t idle_millicores = 0;
   std::int64_t memory_mi = 20;
-  std::int64_t memory_ki_per_request = 0;  ///< that is there
+  std::int64_t memory_ki_per_request = 0;  ///< For each request in progress or waiting.
   std::int64_t leak_ki_per_second = 0;
   std::vector<DeepPath> deep_probes;
   bool serves_dns = false;
-  Duration lists_every{};  ///< all pods and nodes, from the API server
+  Duration lists_every{};  ///< How often it lists all pods and nodes from the API server.
   service::ServiceConfig service;
   void options(Options& o);
   bool operator==(const Image&) const = default;
 };
 using Images = Frozen<std::vector<Image>>;
 
-/// The one that names it best; the ordinary one if none does. Registry and path may be left out of a name.
+/// The entry that matches the image best, or the default image. A name may leave out registry and path.
 const Image& image_named(const Images& images, std::string_view image);
 
 }  // namespace netsplit::kubernetes

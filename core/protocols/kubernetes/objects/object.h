@@ -11,11 +11,11 @@
 #include "core/base/time.h"
 #include "core/protocols/kubernetes/objects/frozen.h"
 
-// What all objects of the API have in common (Kubernetes' "API conventions"). Moments in objects are by somebody's wall clock.
+// What all objects of the API have in common (Kubernetes' "API conventions"). Timestamps come from their writer's wall clock.
 namespace netsplit::kubernetes {
 
-using Revision = std::int64_t;  ///< of etcd; an object's resourceVersion is that of its last change
-using Uid = std::int64_t;       ///< the revision that made the object
+using Revision = std::int64_t;  ///< An etcd revision. An object's resourceVersion is that of its last change.
+using Uid = std::int64_t;       ///< The revision that created the object.
 
 enum class Kind : std::uint8_t {
   name_space,
@@ -52,12 +52,12 @@ struct KindNames {
   bool namespaced = true;
 };
 const KindNames& names_of(Kind kind);
-/// By any of its names, in any case, as kubectl takes them.
+/// Finds a kind by any of its names, in any case, as kubectl does.
 std::optional<Kind> kind_named(std::string_view name);
 
 struct Key {
   Kind kind = Kind::pod;
-  std::string space;  ///< its namespace; empty for a kind that has none
+  std::string space;  ///< The namespace; empty for a cluster-scoped kind.
   std::string name;
   /// "deployment/web"
   std::string text() const;
@@ -75,16 +75,16 @@ struct Requirement {
   bool matches(const Labels& labels) const;
   bool operator==(const Requirement&) const = default;
 };
-/// All of them hold; so an empty one selects everything. matchLabels are requirements with one value.
+/// All requirements must hold, so an empty selector selects everything. matchLabels are requirements with one value.
 using Selector = std::vector<Requirement>;
 bool matches(const Selector& selector, const Labels& labels);
 Selector selector_of(const Labels& labels);
 
-/// The owner that is its controller, in the same namespace.
+/// An object's controlling owner, in the same namespace.
 struct Owner {
   Kind kind = Kind::pod;
   std::string name;
-  Uid uid = 0;  ///< 0: it has none
+  Uid uid = 0;  ///< 0 if the object has no owner.
   bool operator==(const Owner&) const = default;
 };
 
@@ -96,15 +96,15 @@ struct Object {
   Key key;
   Uid uid = 0;
   Revision revision = 0;
-  std::int64_t generation = 0;  ///< counts changes of `spec` and `replicas`
+  std::int64_t generation = 0;  ///< Counts changes of `spec` and `replicas`.
   Time created{};
-  Time deletion = kForever;  ///< deletionTimestamp: when its grace period ends
+  Time deletion = kForever;  ///< deletionTimestamp: when the grace period ends.
   Duration grace{};
   Propagation finalizer = Propagation::background;
   Frozen<Labels> labels;
   Owner owner;
-  std::string node;                 ///< of a pod: spec.nodeName
-  std::int64_t replicas = kUnsaid;  ///< of what can be scaled: spec.replicas
+  std::string node;                 ///< A pod's spec.nodeName.
+  std::int64_t replicas = kUnsaid;  ///< spec.replicas, for scalable kinds.
   Stanza spec;
   Stanza status;
 
@@ -133,7 +133,7 @@ struct IntOrPercent {
   bool operator==(const IntOrPercent&) const = default;
 };
 
-/// So many characters of a number, from the alphabet of generated names, which has no vowels.
+/// Writes `length` digits of `number` in the alphabet of generated names, which has no vowels.
 std::string name_suffix(std::uint64_t number, std::size_t length);
 
 }  // namespace netsplit::kubernetes

@@ -27,10 +27,10 @@ struct Taint {
 };
 
 struct Toleration {
-  std::string key;      ///< empty, with `exists`: every taint
-  bool exists = false;  ///< the operator; otherwise Equal
+  std::string key;      ///< Empty with `exists` tolerates every taint.
+  bool exists = false;  ///< The operator is Exists, not Equal.
   std::string value;
-  std::optional<Taint::Effect> effect;  ///< nothing: all
+  std::optional<Taint::Effect> effect;  ///< If not set, all effects.
   std::optional<Duration> lasts;        ///< tolerationSeconds
   bool tolerates(const Taint& taint) const {
     return (!effect || *effect == taint.effect) && (key.empty() || key == taint.key) &&
@@ -47,9 +47,9 @@ struct PreferredNodes {
 
 struct PodAffinityTerm {
   bool anti = false;
-  std::int64_t weight = 0;  ///< 0: it is required
+  std::int64_t weight = 0;  ///< 0 for a required term.
   Selector selector;
-  std::vector<std::string> spaces;  ///< none: the pod's own
+  std::vector<std::string> spaces;  ///< If empty, the pod's own namespace.
   std::string topology_key;
   bool operator==(const PodAffinityTerm&) const = default;
 };
@@ -65,14 +65,14 @@ struct SpreadConstraint {
 
 struct Placement {
   Selector node_selector;
-  std::vector<Selector> required_nodes;  ///< any of them, if there are some
-  std::string only_node;                 ///< matchFields on metadata.name, as a DaemonSet gives its pods
+  std::vector<Selector> required_nodes;  ///< If there are any, one of them must match.
+  std::string only_node;                 ///< matchFields on metadata.name, which a DaemonSet sets on its pods.
   std::vector<PreferredNodes> preferred_nodes;
   std::vector<PodAffinityTerm> affinities;
   std::vector<SpreadConstraint> spread;
   std::vector<Toleration> tolerations;
 
-  /// By its selector and its required node affinity.
+  /// Whether the node selector and the required node affinity allow the node.
   bool selects(const Object& node) const;
   bool tolerates(const Taint& taint) const;
   bool operator==(const Placement&) const = default;

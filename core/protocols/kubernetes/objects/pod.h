@@ -11,7 +11,7 @@
 namespace netsplit::kubernetes {
 
 struct Probe {
-  std::string path;  ///< of httpGet; empty for the other handlers
+  std::string path;  ///< The path of an httpGet; empty for other handlers.
   Duration initial_delay{};
   Duration period = 10s;
   Duration timeout = 1s;
@@ -25,12 +25,12 @@ struct Container {
   std::string image;
   bool always_pull = false;
   bool sidecar = false;  ///< an init container with restartPolicy Always
-  Resources requests;    ///< a limit without a request is the request, too
-  Resources limits;      ///< 0: none
+  Resources requests;    ///< A limit without a request sets the request, too.
+  Resources limits;      ///< 0 means no limit.
   std::optional<Probe> startup;
   std::optional<Probe> readiness;
   std::optional<Probe> liveness;
-  Duration pre_stop{};  ///< how long its hook takes
+  Duration pre_stop{};  ///< How long the preStop hook takes.
   bool operator==(const Container&) const = default;
 };
 
@@ -41,14 +41,15 @@ struct PodSpec {
   Restart restart = Restart::always;
   Duration termination_grace = 30s;
   std::string priority_class;
-  std::int64_t priority = 0;  ///< set at admission
-  bool preempts = true;       ///< the same
-  std::string node_name;      ///< of a template; a pod has it in Object::node
+  std::int64_t priority = 0;  ///< Set at admission.
+  bool preempts = true;       ///< Set at admission.
+  std::string node_name;      ///< Only in a template; a pod has it in Object::node.
   Placement placement;
   std::vector<std::int64_t> host_ports;
   std::int64_t ndots = 5;
-  bool single_request = false;  ///< its resolver doesn't ask for A and AAAA from one socket at once
-  std::uint64_t rest = 0;       ///< a hash of what is not modelled: a change of it is a new template all the same
+  bool single_request = false;  ///< The resolver doesn't send A and AAAA queries from one socket at once.
+  std::uint64_t rest =
+      0;  ///< A hash of the fields that are not modelled, so that changing them still makes a new template.
   bool operator==(const PodSpec&) const = default;
 };
 
@@ -68,17 +69,18 @@ struct PodStatus {
   Phase phase = Phase::pending;
   bool ready = false;
   Time ready_changed{};
-  Time started = kForever;  ///< when the kubelet took it
+  Time started = kForever;  ///< When the kubelet admitted the pod.
   std::string reason;       ///< "Unschedulable", "Evicted", "OutOfcpu"
   std::string message;
   std::string nominated_node;
-  std::vector<ContainerStatus> containers;  ///< the init containers first
+  std::vector<ContainerStatus> containers;  ///< Init containers first.
   bool operator==(const PodStatus&) const = default;
 };
 
 enum class Qos : std::uint8_t { best_effort, burstable, guaranteed };
 Qos qos_of(const PodSpec& spec);
-/// What the scheduler counts: its containers and sidecars, or an init container that needs more. `requests` or `limits`.
+/// A pod's total `requests` or `limits` as the scheduler counts them: its containers and sidecars, or an init container if that
+/// needs more.
 Resources total_of(const PodSpec& spec, Resources Container::*which = &Container::requests);
 
 inline const PodSpec& pod_spec(const Object& pod) { return pod.spec.as<PodSpec>(); }

@@ -6,7 +6,7 @@
 
 #include "core/protocols/kubernetes/objects/pod.h"
 
-// The specs and statuses of what limits, ranks, guards and scales pods.
+// The specs and statuses of quotas, priority classes, webhooks, disruption budgets and autoscalers.
 namespace netsplit::kubernetes {
 
 struct PriorityClassSpec {
@@ -32,7 +32,7 @@ struct Webhook {
     bool operator==(const Rule&) const = default;
   };
   std::string name;
-  Key service;  ///< without a name: a URL, which always agrees
+  Key service;  ///< Without a name, the webhook is a URL that always admits.
   std::vector<Rule> rules;
   Selector namespace_selector;
   Selector object_selector;
@@ -46,7 +46,7 @@ struct WebhooksSpec {
 };
 
 struct BudgetSpec {
-  std::optional<Selector> selector;  ///< nothing: no pod
+  std::optional<Selector> selector;  ///< If not set, the budget selects no pod.
   std::optional<IntOrPercent> min_available;
   std::optional<IntOrPercent> max_unavailable;
   bool always_evict_unhealthy = false;  ///< unhealthyPodEvictionPolicy
@@ -77,16 +77,16 @@ struct ScalingRules {
 };
 struct AutoscalerSpec {
   struct Metric {
-    bool memory = false;           ///< otherwise CPU
-    std::int64_t utilization = 0;  ///< percent of the requests; 0: it goes by `average`
-    std::int64_t average = 0;      ///< for each pod, in the units of Resources
+    bool memory = false;           ///< The metric is memory, not CPU.
+    std::int64_t utilization = 0;  ///< The target in percent of the requests; 0 means that `average` is the target.
+    std::int64_t average = 0;      ///< The target for each pod, in the units of Resources.
     bool operator==(const Metric&) const = default;
   };
   Key target;
   std::int64_t min_replicas = 1;
   std::int64_t max_replicas = 1;
   std::vector<Metric> metrics;
-  bool has_behavior = false;  ///< even one that only repeats the defaults
+  bool has_behavior = false;  ///< Set even if `behavior` only repeats the defaults.
   ScalingRules up{0s, ScalingRules::Select::max, {{{4, false}, 15s}, {{100, true}, 15s}}};
   ScalingRules down{300s, ScalingRules::Select::max, {{{100, true}, 15s}}};
   bool operator==(const AutoscalerSpec&) const = default;
@@ -94,7 +94,7 @@ struct AutoscalerSpec {
 struct AutoscalerStatus {
   std::int64_t current_replicas = 0;
   std::int64_t desired_replicas = 0;
-  std::vector<std::optional<std::int64_t>> current;  ///< for each metric, in the terms of its target
+  std::vector<std::optional<std::int64_t>> current;  ///< The value of each metric, in the unit of its target.
   std::string reason;                                ///< "TooManyReplicas", "FailedGetResourceMetric"
   bool operator==(const AutoscalerStatus&) const = default;
 };

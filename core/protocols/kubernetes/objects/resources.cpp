@@ -7,7 +7,7 @@ namespace netsplit::kubernetes {
 namespace {
 
 constexpr std::int64_t kMostUnits = std::int64_t{1} << 44;
-constexpr std::string_view kDecimalSuffixes = "num kMGTPE";  // a thousand times more each, from 10^-9
+constexpr std::string_view kDecimalSuffixes = "num kMGTPE";  // factors of 1000, from 10^-9 up
 constexpr std::string_view kBinarySuffixes = "KMGTPE";
 
 /// digits * 10^exponent * 2^shift, rounded up.

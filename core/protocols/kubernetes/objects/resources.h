@@ -17,8 +17,8 @@ struct Resources {
   bool operator==(const Resources&) const = default;
 };
 
-/// A quantity ("250m", "1.5Gi", "1e3") in thousandths or in whole units, rounded up. Nothing if it is none, or negative, or more
-/// than 2^44 such units: sums over all pods of a cluster cannot overflow.
+/// Parses a quantity ("250m", "1.5Gi", "1e3") into thousandths or whole units, rounded up. Returns nothing if it is malformed,
+/// negative, or above 2^44 such units, so that sums over all pods of a cluster cannot overflow.
 std::optional<std::int64_t> parse_cpu(std::string_view quantity);
 std::optional<std::int64_t> parse_memory(std::string_view quantity);
 /// "250m", "2"; "128Mi", "1G".

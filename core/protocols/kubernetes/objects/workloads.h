@@ -20,8 +20,8 @@ struct PodTemplate {
 struct UpdateStrategy {
   enum class Type : std::uint8_t { rolling_update, recreate, on_delete };
   Type type = Type::rolling_update;
-  IntOrPercent max_surge{25, true};        ///< of a DaemonSet: 0
-  IntOrPercent max_unavailable{25, true};  ///< of a DaemonSet: 1
+  IntOrPercent max_surge{25, true};        ///< A DaemonSet's default is 0.
+  IntOrPercent max_unavailable{25, true};  ///< A DaemonSet's default is 1.
   std::int64_t partition = 0;
   bool paused = false;
   Duration progress_deadline = 600s;
@@ -31,7 +31,7 @@ struct UpdateStrategy {
 
 struct JobSpec {
   std::int64_t parallelism = 1;
-  std::optional<std::int64_t> completions = 1;  ///< nothing: until one succeeds
+  std::optional<std::int64_t> completions = 1;  ///< If not set, the Job runs until one pod succeeds.
   std::int64_t backoff_limit = 6;
   std::optional<Duration> active_deadline;
   std::optional<Duration> ttl_after_finished;
@@ -58,7 +58,7 @@ struct WorkloadSpec {
   bool parallel = false;  ///< a StatefulSet's podManagementPolicy
   JobSpec job;            ///< also a CronJob's template
   CronSpec cron;
-  // What a Deployment notes on its ReplicaSets, and the number of a ControllerRevision.
+  // A Deployment's annotations on its ReplicaSets. `revision` is also the number of a ControllerRevision.
   std::int64_t revision = 0;
   std::int64_t desired_replicas = 0;
   std::int64_t max_replicas = 0;
@@ -81,7 +81,7 @@ struct WorkloadStatus {
   std::string reason;
   Time started = kForever;   ///< a Deployment's last progress, a Job's start, a CronJob's last schedule
   Time finished = kForever;  ///< of a Job
-  // A Job's pods that are in neither `succeeded` nor `failed` yet: these, in order, and all after the newest.
+  // A Job's pods that are in neither `succeeded` nor `failed` yet: those in this sorted list, and all after `newest_pod`.
   std::vector<Uid> uncounted;
   Uid newest_pod = 0;
   std::int64_t failures_in_a_row = 0;

@@ -10,7 +10,7 @@ namespace {
 
 constexpr std::int64_t kAttemptBytesKept = 2'000'000;
 
-/// Not by sizeof, which differs between platforms.
+/// An estimate that avoids sizeof, which differs between platforms.
 std::int64_t attempt_bytes(const Attempt& a) {
   std::size_t bytes = 500 + a.message.size() + 24 * a.examined.size() + 100 * a.victims.size();
   for (const std::string& taint : a.taints) bytes += 32 + taint.size();
@@ -67,7 +67,7 @@ void Attempts::record(Attempt attempt) {
   std::set<Uid> seen;
   std::vector<bool> replaced(latest.size());
   for (std::size_t i = latest.size(); i-- > 0;) replaced[i] = !seen.insert(latest[i]->uid).second;
-  // A quarter at once, so that this is seldom done.
+  // Drop a quarter at once, so that this is seldom needed.
   for (const bool any : {false, true})
     for (std::size_t i = 0; i + 1 < latest.size() && bytes > kAttemptBytesKept / 4 * 3; ++i)
       if (latest[i] && (any || replaced[i])) bytes -= attempt_bytes(*std::exchange(latest[i], {}));

@@ -10,7 +10,7 @@
 // What the scheduler saw when it tried to place a pod: the answer to "why is my pod pending?" and "why there?".
 namespace netsplit::kubernetes {
 
-/// Why a node is no place for a pod: a set of these bits. The first filter that objects has the word, and only NodeResourcesFit
+/// Why a pod doesn't fit on a node: a set of these bits. The first filter that rejects the node decides, and only NodeResourcesFit
 /// gives several reasons.
 using Unfit = std::uint16_t;
 namespace unfit {
@@ -37,44 +37,44 @@ inline constexpr std::array<std::string_view, 7> kScorePlugins{"TaintToleration"
                                                                "ImageLocality"};
 
 struct Attempt {
-  /// `nominated`: it fits nowhere yet, and waits for victims to leave `node`.
+  /// `nominated`: the pod fits nowhere yet, and waits for victims to leave `node`.
   enum class Result : std::uint8_t { scheduled, unschedulable, nominated };
   struct Examined {
     Frozen<std::string> node;
-    Unfit unfit = 0;                       ///< 0: it has passed the filters, and has scores
-    std::uint16_t taint = 0;               ///< with unfit::kTaint: which of `taints`
-    std::array<std::uint8_t, 7> scores{};  ///< by ScorePlugin, 0 to 100, before their weights
-    std::int32_t total = 0;                ///< with their weights
+    Unfit unfit = 0;                       ///< 0 if the node passed the filters and has scores.
+    std::uint16_t taint = 0;               ///< With unfit::kTaint: an index into `taints`.
+    std::array<std::uint8_t, 7> scores{};  ///< By ScorePlugin, 0 to 100, unweighted.
+    std::int32_t total = 0;                ///< The weighted sum of the scores.
     bool operator==(const Examined&) const = default;
   };
 
   Key pod;
   Uid uid = 0;
-  Time at{};  ///< by the wall clock
+  Time at{};  ///< Wall clock.
   Result result = Result::unschedulable;
   std::string node;
-  std::string message;  ///< of its event
+  std::string message;  ///< The message of the attempt's event.
   std::vector<Key> victims;
-  std::int64_t nodes = 0;  ///< in the cluster
+  std::int64_t nodes = 0;  ///< How many nodes the cluster has.
   std::vector<Examined> examined;
   std::vector<std::string> taints;  ///< "{key: value}"
 
-  /// In the scheduler's words: "Insufficient cpu". None for a node that fits.
+  /// The scheduler's messages, such as "Insufficient cpu". Empty for a node that fits.
   std::vector<std::string> reasons(const Examined& row) const;
   /// "Scheduled", "Unschedulable", "Nominated"
   std::string_view result_name() const;
-  /// A table of the nodes, the best first, and at most so many.
+  /// A table of at most `most` nodes, the best first.
   void describe_nodes(Describer& d, std::string_view title, std::size_t most) const;
   bool operator==(const Attempt&) const = default;
 };
 
-/// The latest attempts, in about 2 MB. Those that a later attempt for the same pod has replaced go first.
+/// The latest attempts, in about 2 MB. Attempts that have a later one for the same pod are dropped first.
 struct Attempts {
   std::vector<Frozen<Attempt>> latest;  ///< the oldest first
   std::int64_t bytes = 0;
 
   void record(Attempt attempt);
-  /// Null when none is kept.
+  /// Null if none is kept for the pod.
   const Attempt* last_of(const Key& pod) const;
   void describe(Describer& d) const;
   bool operator==(const Attempts&) const = default;

@@ -201,7 +201,8 @@ const Topology& NodeIndex::topology(const std::string& key) {
 }
 
 const Numbers& NodeIndex::affinity_scores(const Placement& p) {
-  const auto [at, added] = affinity_score_cache.try_emplace(hash_of_all(p.node_selector, p.required_nodes, p.preferred_nodes));
+  const auto [at, added] =
+      affinity_score_cache.try_emplace(hash_of_all(p.node_selector, p.required_nodes, p.preferred_nodes));
   if (!added) return at->second;
   const Placement anywhere{p.node_selector, p.required_nodes};
   for (const NodeInfo& info : node_infos) {

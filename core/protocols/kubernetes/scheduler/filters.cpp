@@ -35,7 +35,10 @@ bool spread_counts(const Selector& selector, const Object& pod, const Object& ot
 }
 
 Filters::Filters(NodeIndex& of, const Ref& pod)
-    : node_index((of.trim(), of)), own(pod_info_of(pod)), spec(pod_spec(*pod)), affinity_scores(of.affinity_scores(spec.placement)) {
+    : node_index((of.trim(), of)),
+      own(pod_info_of(pod)),
+      spec(pod_spec(*pod)),
+      affinity_scores(of.affinity_scores(spec.placement)) {
   prepare_spread();
   prepare_affinities();
 }
@@ -56,8 +59,9 @@ void Filters::prepare_spread() {
   for (Spread& s : spreads_) {
     for (const PodClass* pod_class : node_index.selected(s.selector))
       if (spread_counts(s.selector, *own.pod, *pod_class->sample))
-        for (const PodClass::Share& share : pod_class->shares) s.pods.add(share.slot, eligible[share.slot] ? share.pods : 0);
-    // The two emptiest domains give the minimum, whatever is supposed of one node.
+        for (const PodClass::Share& share : pod_class->shares)
+          s.pods.add(share.slot, eligible[share.slot] ? share.pods : 0);
+    // The two emptiest domains give the minimum, whatever `assume_pod` changes on one node.
     for (const Slot slot : node_index.order()) {
       const std::uint32_t domain = s.pods.topology->domain[slot];
       if (!eligible[slot] || domain == s.emptiest) continue;
@@ -70,12 +74,14 @@ void Filters::prepare_spread() {
 
 /// Only a pod that matches all terms satisfies any of them.
 bool Filters::is_wanted(const Object& other) const {
-  return std::all_of(affinity_.begin(), affinity_.end(), [&](const Term& t) { return term_matches(*t.term, *own.pod, other); });
+  return std::all_of(affinity_.begin(), affinity_.end(),
+                     [&](const Term& t) { return term_matches(*t.term, *own.pod, other); });
 }
 
 void Filters::prepare_affinities() {
   for (const PodAffinityTerm& term : spec.placement.affinities)
-    if (term.weight == 0) (term.anti ? anti_affinity_ : affinity_).push_back({&term, Tally(node_index.topology(term.topology_key))});
+    if (term.weight == 0)
+      (term.anti ? anti_affinity_ : affinity_).push_back({&term, Tally(node_index.topology(term.topology_key))});
   for (Term& t : affinity_) {
     for (const PodClass* pod_class : node_index.selected(t.term->selector))
       if (is_wanted(*pod_class->sample)) t.pods.add(*pod_class, 1);

@@ -23,25 +23,25 @@ struct Tally {
   void add(Slot slot, std::int64_t n) { by_domain[topology->domain[slot]] += covers(slot) ? n : 0; }
   void add(const PodClass& pod_class, std::int64_t each);
 };
-/// The one for that topology, which is added if there is none.
+/// The tally for that topology, which is added if there is none.
 Tally& tally_for(std::vector<Tally>& tallies, const Topology& topology);
 
-/// Whether a term of `owner` is about `other`.
+/// Whether an affinity term of `owner` selects `other`.
 bool term_matches(const PodAffinityTerm& term, const Object& owner, const Object& other);
-/// With the pod's own values of matchLabelKeys.
+/// The constraint's selector, with the pod's own values of matchLabelKeys.
 Selector spread_selector(const SpreadConstraint& constraint, const Object& pod);
 /// Whether a constraint of `pod` with this selector counts `other`.
 bool spread_counts(const Selector& selector, const Object& pod, const Object& other);
 
-/// The filters. REQUIRES: the fleet doesn't change while it lives, and there is no other for the same fleet.
+/// The filters for one pod. REQUIRES: the node index doesn't change, and has no other Filters, while this one exists.
 class Filters {
  public:
   Filters(NodeIndex& of, const Ref& pod);
-  /// With the pods that are nominated for that node and don't rank lower, and without them.
+  /// Checks the node both with and without its nominated pods of equal or higher priority.
   Unfit check(Slot slot);
-  /// As if that pod came to the node (1) or left it (-1). REQUIRES: it is undone before another node is checked.
+  /// Acts as if that pod came to the node (1) or left it (-1). REQUIRES: this is undone before another node is checked.
   void assume_pod(const PodInfo& other, Slot slot, int sign);
-  /// The first that keeps the pod out; null if none does.
+  /// The first taint that keeps the pod out; null if none does.
   const Taint* untolerated(const NodeInfo& info) const;
   /// Whether the pod's selector and required node affinity allow that node.
   bool selects(Slot slot) const {
@@ -80,8 +80,8 @@ class Filters {
   std::vector<Spread> spreads_;
   std::vector<Term> affinity_;
   std::vector<Term> anti_affinity_;
-  std::vector<Tally> existing_anti_affinity_;    ///< pods whose anti-affinity is about this one
-  std::int64_t affinity_matches_ = 0;  ///< the sum of `affinity_`
+  std::vector<Tally> existing_anti_affinity_;  ///< Pods whose anti-affinity selects this pod.
+  std::int64_t affinity_matches_ = 0;          ///< The sum of the counts in `affinity_`.
   // What `assume_pod` has changed.
   Resources more_requested_;
   std::int64_t more_pods_ = 0;
@@ -109,15 +109,15 @@ std::size_t enough_nodes(std::size_t nodes, std::int64_t percentage);
 std::string unavailable_message(std::int64_t nodes, const std::map<std::string, std::int64_t>& reasons);
 /// How many of the examined nodes have each reason.
 std::map<std::string, std::int64_t> count_reasons(const Attempt& attempt);
-/// The row for a node, whose taint is added to the attempt.
+/// Makes the row for a node, and adds its untolerated taint to the attempt.
 Attempt::Examined examined(const Filters& filters, Slot slot, Unfit why, Attempt& attempt);
 
 struct Preemption {
-  std::string node;  ///< to be nominated; empty: none
+  std::string node;  ///< The node to nominate; empty if there is none.
   std::vector<Ref> victims;
   std::string message;  ///< why there are no victims
 };
-/// `slots`: of the nodes that `failed` has examined. `nominated`: the pod's node so far.
+/// `slots` are those of the nodes that `failed` has examined. `nominated` is the pod's nominated node so far.
 Preemption preempt(Filters& filters, const Cache& cache, const Attempt& failed, std::span<const Slot> slots,
                    const std::string& nominated, Outbox& out);
 

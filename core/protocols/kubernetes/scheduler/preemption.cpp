@@ -9,11 +9,11 @@ namespace {
 struct Candidate {
   Slot slot = 0;
   std::vector<const PodInfo*> victims;
-  std::int64_t violations = 0;  ///< of budgets
-  Unfit unfit = 0;              ///< with all pods of lower priority gone
+  std::int64_t violations = 0;  ///< How many victims violate a disruption budget.
+  Unfit unfit = 0;              ///< The filters' result with all pods of lower priority gone.
 };
 
-/// The one of higher priority, or else the one that has run longer.
+/// Higher priority wins, and then the longer running time.
 bool is_more_important(const PodInfo* a, const PodInfo* b) {
   if (a->priority != b->priority) return a->priority > b->priority;
   const Time first = pod_status(*a->pod).started;
@@ -21,7 +21,7 @@ bool is_more_important(const PodInfo* a, const PodInfo* b) {
   return first != second ? first < second : a->uid < b->uid;
 }
 
-/// Which of these pods would break a budget, if they all went in this order.
+/// Which of these pods would violate a budget if all were evicted in this order.
 std::vector<bool> violates_budget(const std::vector<const PodInfo*>& pods, const Cache& cache) {
   std::map<std::int64_t, std::int64_t> taken;
   std::vector<bool> breaks(pods.size());
@@ -37,7 +37,7 @@ std::vector<bool> violates_budget(const std::vector<const PodInfo*>& pods, const
   return breaks;
 }
 
-/// Takes all pods of lower priority away, and then reprieves as many as it can: first those that a budget guards.
+/// Removes all pods of lower priority, and then reprieves as many as it can, starting with those that a budget protects.
 Candidate select_victims(Filters& f, const Cache& cache, Slot slot) {
   Candidate c{slot};
   std::vector<const PodInfo*> lower;
@@ -66,7 +66,7 @@ Candidate select_victims(Filters& f, const Cache& cache, Slot slot) {
   return c;
 }
 
-/// The least wins (pickOneNodeForPreemption). Priorities are summed from their minimum, so that one more victim never helps.
+/// The lowest cost wins (pickOneNodeForPreemption). Priorities are summed from their minimum, so that one more victim never helps.
 std::array<std::int64_t, 5> preemption_cost(const Candidate& c) {
   std::int64_t sum = 0;
   for (const PodInfo* victim : c.victims) sum += victim->priority - std::int64_t{INT32_MIN};

@@ -6,19 +6,19 @@
 
 #include "core/protocols/kubernetes/scheduler/attempt.h"
 
-// The pods that have no node yet (pkg/scheduler/backend/queue). Moments are on the clock that never jumps.
-// Simplified: an event wakes all pods that a filter which it concerns has refused; there are no hints for single pods.
+// The pods that have no node yet (pkg/scheduler/backend/queue). Times are on the monotonic clock.
+// Simplified: an event wakes all pods that were rejected by a filter that it affects; there are no hints for single pods.
 namespace netsplit::kubernetes::scheduling {
 
 struct Queue {
-  /// `assumed`: it counts as being on `node`, while its binding is on the way.
+  /// `assumed`: the pod counts as being on `node` while its binding is in flight.
   enum class Stage : std::uint8_t { active, backing_off, unschedulable, assumed };
   struct Entry {
     Ref pod;
     Stage stage = Stage::assumed;
-    Time since{};  ///< when it came, or failed last
+    Time since{};  ///< When the pod was queued, or last failed.
     Time backed_off{};
-    Time due{};  ///< when it becomes active by itself
+    Time due{};  ///< When the pod becomes active by itself.
     std::int64_t failures = 0;
     Unfit refused = 0;
     std::string nominated;
@@ -29,18 +29,18 @@ struct Queue {
   std::map<Uid, Entry> entries;
   std::set<std::array<std::int64_t, 3>> active;  ///< by priority, time and uid
   std::set<std::pair<Time, Uid>> dues;
-  std::map<Unfit, std::set<Uid>> unschedulable;  ///< by what has refused them
+  std::map<Unfit, std::set<Uid>> unschedulable;  ///< By the filters that rejected them.
 
-  /// Null when it is not in it.
+  /// Null if the pod is not queued.
   Entry* find(Uid uid);
-  /// REQUIRES: there is an active one.
+  /// REQUIRES: some pod is active.
   Entry& first() { return entries.find((*active.begin())[2])->second; }
-  /// Takes it from where it waits. An entry is in no list while it is `assumed`.
+  /// Moves an entry to another stage. An entry is in no list while it is `assumed`.
   void move(Entry& entry, Stage stage, Time due = {});
-  /// An unschedulable one becomes active when its back-off is over.
+  /// An unschedulable pod becomes active once its back-off is over.
   void wake(Entry& entry);
   void wake_all(Unfit concerned);
-  /// Activates those that are due, and gives when the next one is.
+  /// Activates the pods that are due, and returns when the next one is.
   Time advance(Time now);
   std::int64_t count_unschedulable() const;
   bool operator==(const Queue&) const = default;

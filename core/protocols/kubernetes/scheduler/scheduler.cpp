@@ -20,7 +20,7 @@ constexpr Unfit kCuredByArrival = unfit::kSpread | unfit::kPodAffinity;
 constexpr Unfit kCuredByNeighbours = kCuredByArrival | unfit::kAntiAffinity | unfit::kOthersAntiAffinity;
 constexpr Unfit kCuredByDeparture = kCuredByNeighbours | unfit::kResources | unfit::kPorts;
 
-/// The refusals that this change of a node may have ended. A heartbeat ends none.
+/// The filters whose result this change of a node may improve. A heartbeat affects none.
 Unfit filters_affected_by_node(const Change& change) {
   if (!change.before) return unfit::kAny;
   if (!change.after) return kCuredByNeighbours;
@@ -42,7 +42,7 @@ Unfit filters_affected_by_pod(const Change& change) {
   return change.before->is_terminating() != change.after->is_terminating() ? unfit::kSpread : 0;
 }
 
-/// One of those with the highest total, each as likely as the others.
+/// A node with the highest total, chosen uniformly among ties.
 const std::string& best_node(const std::vector<scheduling::Feasible>& nodes, Outbox& out) {
   std::vector<const Attempt::Examined*> best;
   for (const scheduling::Feasible& node : nodes) {
@@ -183,7 +183,7 @@ void Scheduler::on_answer(const Client::Answer& answer, Outbox& out) {
   }
   if (answer.ok() || !entry) return;
   if (!binds) return queue.wake(*entry);
-  // If it was done after all, the watch will say so.
+  // If the binding took effect after all, the watch will show it.
   record(object.key, true, "FailedScheduling", "running Bind plugin \"DefaultBinder\": " + answer.response.message,
          out);
   node_index.value.remove(object.uid, std::exchange(entry->node, {}));
@@ -259,7 +259,7 @@ void Scheduler::fail(Entry& entry, const scheduling::Preemption& preemption, Att
   }
   if (!preemption.victims.empty()) {
     out.note(kPreemptsPods, preemption.victims.size());
-    // A copy: those of lower priority lose their place, and have to look again.
+    // Nominated pods of lower priority lose their place and are queued again. That changes the list, so iterate over a copy.
     for (const scheduling::PodInfo& other : std::vector(node_index.value.find(attempt.node)->nominees))
       if (other.priority < pod_spec(*entry.pod).priority) nominate(*queue.find(other.uid), {});
   } else if (entry.failures == 0) {
@@ -288,7 +288,7 @@ void Scheduler::nominate(Entry& entry, const std::string& node) {
   entry.nominated = node;
 }
 
-/// On the condition that the pod is unchanged: a late write must not replace what a kubelet has said since.
+/// Writes the status only if the pod is unchanged: a late write must not replace what a kubelet has reported since.
 void Scheduler::report(const Entry& entry, const std::string& message) {
   PodStatus status = pod_status(*entry.pod);
   status.reason = "Unschedulable";

@@ -11,7 +11,7 @@
 #include "core/protocols/parts/deadlines.h"
 #include "core/protocols/parts/token_bucket.h"
 
-// kube-scheduler (pkg/scheduler/schedule_one.go): the copy that holds the lease takes one pod after another, filters the nodes,
+// kube-scheduler (pkg/scheduler/schedule_one.go): the replica that holds the lease takes one pod after another, filters the nodes,
 // scores those that are left, and binds the pod to the best. If none is left, it looks for pods of lower priority to preempt.
 // Simplified: one profile, and an attempt takes no time. It begins when the rate limit has let all earlier requests go.
 namespace netsplit::kubernetes {
@@ -33,7 +33,7 @@ struct Scheduler {
   };
   struct Call {
     Request request;
-    Uid pod = 0;  ///< for whose sake
+    Uid pod = 0;  ///< The pod that is being scheduled.
     bool operator==(const Call&) const = default;
   };
 
@@ -41,8 +41,8 @@ struct Scheduler {
   Client client;
   LeaderElection election;
   scheduling::Queue queue;
-  Derived<scheduling::NodeIndex> node_index;  ///< from the cache, and the queue's assumed and nominated pods
-  std::uint64_t next_node = 0;       ///< where the next search begins
+  Derived<scheduling::NodeIndex> node_index;  ///< Built from the cache, and the queue's assumed and nominated pods.
+  std::uint64_t next_node = 0;                ///< where the next search begins
   TokenBucket limit;
   std::deque<Call> unsent;
   std::map<std::uint64_t, Uid> sent;
@@ -66,7 +66,7 @@ struct Scheduler {
   void notice_pod(const Change& change, Outbox& out);
   void on_answer(const Client::Answer& answer, Outbox& out);
   void schedule(Entry& entry, Outbox& out);
-  /// Gives the slots of the nodes that it has examined.
+  /// Returns the slots of the nodes that it has examined.
   std::vector<scheduling::Slot> search(scheduling::Filters& filters, const Entry& entry, Attempt& attempt);
   void fail(Entry& entry, const scheduling::Preemption& preemption, Attempt& attempt, Outbox& out);
   void back_off(Entry& entry, Outbox& out);
@@ -75,7 +75,7 @@ struct Scheduler {
   void record(const Key& about, bool warning, std::string reason, std::string message, Outbox& out);
 };
 
-/// The settings that kube-scheduler refuses.
+/// Rejects the settings that kube-scheduler rejects.
 std::optional<ConfigProblem> scheduler_problem(std::span<const Role> roles, NodeId node);
 
 }  // namespace netsplit::kubernetes

@@ -34,7 +34,8 @@ void score_node_affinity(const Filters& f, Nodes nodes) {
   std::int64_t most = 0;
   for (const Feasible& node : nodes) most = std::max(most, f.affinity_scores[node.slot]);
   if (most == 0) return;
-  for (const Feasible& node : nodes) give(node, ScorePlugin::node_affinity, kBest * f.affinity_scores[node.slot] / most);
+  for (const Feasible& node : nodes)
+    give(node, ScorePlugin::node_affinity, kBest * f.affinity_scores[node.slot] / most);
 }
 
 /// In 32.32 fixed point.
@@ -68,7 +69,7 @@ std::vector<SoftSpread> soft_spreads(const Filters& f, const Cache& cache) {
 void score_spread(const Filters& f, const Cache& cache, Nodes all) {
   std::vector<SoftSpread> spreads = soft_spreads(f, cache);
   if (spreads.empty()) return;
-  // The default constraints make do with the labels that a node has.
+  // The default constraints accept a node that lacks some of their labels.
   const bool lenient = f.spec.placement.spread.empty();
   const auto is_labelled = [&](Slot slot) {
     return lenient ||
@@ -109,7 +110,7 @@ void score_spread(const Filters& f, const Cache& cache, Nodes all) {
 void score_pod_affinity(const Filters& f, Nodes nodes) {
   std::vector<Tally> tallies;
   const auto credit = [&](const PodAffinityTerm& term, const PodClass& pod_class) {
-    // A required affinity of a pod that is there counts 1: hardPodAffinityWeight.
+    // The required affinity of an existing pod counts 1: hardPodAffinityWeight.
     const std::int64_t weight = term.anti ? -term.weight : std::max<std::int64_t>(term.weight, 1);
     if (weight != 0) tally_for(tallies, f.node_index.topology(term.topology_key)).add(pod_class, weight);
   };

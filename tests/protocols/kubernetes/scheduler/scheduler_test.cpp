@@ -214,8 +214,8 @@ TEST_CASE("the scheduler's cache forgets what is gone", "[kubernetes]") {
   CHECK(b.node_index.order().empty());
   for (const Uid uid : {1, 2, 2}) b.node_index.remove(uid, "a");
   CHECK(b.node_index.node_infos[0].requested == Resources{});
-  CHECK(b.node_index.slots.size() + b.node_index.pod_classes.size() + b.node_index.labelled.size() + b.node_index.with_affinities.size() +
-            b.node_index.priorities.size() ==
+  CHECK(b.node_index.slots.size() + b.node_index.pod_classes.size() + b.node_index.labelled.size() +
+            b.node_index.with_affinities.size() + b.node_index.priorities.size() ==
         0);
 }
 
