@@ -11,14 +11,13 @@ constexpr Label kCompacted{"compacted"};
 }  // namespace
 
 void Broker::start(Outbox& out) {
-  Turn turn(out, latest);
+  Turn turn(out);
   boot(turn);
   finish(turn);
 }
 
 bool Broker::receive(NodeId from, const Value& message, Outbox& out) {
-  Turn turn(out, latest);
-  shares.latest.clear();
+  Turn turn(out);
   std::vector<Ended> ended;
   if (const auto* stop = message.as<StopBroker>())
     on_stop(*stop, turn);
@@ -31,12 +30,11 @@ bool Broker::receive(NodeId from, const Value& message, Outbox& out) {
 }
 
 void Broker::timeout(Timer timer, Outbox& out) {
-  Turn turn(out, latest);
-  shares.latest.clear();
+  Turn turn(out);
   if (timer.is(kFlushed))
     on_flushed(timer.key, turn);
   else
-    on_alarm(turn);
+    on_deadline_timer(turn);
   finish(turn);
 }
 
@@ -85,7 +83,7 @@ void Broker::serve_all(Turn& turn) {
     for (const PartitionId id : changed) {
       if (!leads(id)) continue;
       replicas[id].advance_high_watermark(disk.logs[id], image(), turn.now, config.replica_lag_time_max);
-      turn.tell({.kind = Happening::Kind::changed, .partition = id});
+      turn.emit({.kind = RecordEvent::Kind::log_changed, .partition = id});
       if (transactions.contains(id)) send_markers(id, turn);
     }
     std::erase_if(produces, [&](DelayedProduce& delayed) { return complete(delayed, turn); });
@@ -107,11 +105,11 @@ void Broker::finish(Turn& turn) {
   advance_stage(turn);
   if (stage == Stage::starting || stage == Stage::serving || stage == Stage::shutting_down) talk_to_controller(turn);
   if (turn.passed(flushes.due)) flush(turn);
-  alarm.settle(turn);
+  turn.set_timer(deadline_timer);
 }
 
-void Broker::on_alarm(Turn& turn) {
-  alarm.rang();
+void Broker::on_deadline_timer(Turn& turn) {
+  deadline_timer.fired();
   std::vector<Ended> ended;
   calls.expire(turn, ended);
   on_ended(ended, turn);

@@ -22,7 +22,7 @@ struct Broker {
   Config config;
   Disk disk;  ///< as the page cache has it
   Flushes flushes;
-  Alarm alarm;
+  DeadlineTimer deadline_timer;
   Stage stage = Stage::off;
   Duration downtime{};  ///< of the stop that is under way
   Time stage_ends = kForever;
@@ -44,7 +44,6 @@ struct Broker {
   std::uint32_t serial = 0;  ///< of producer ids and verifications
   Chores chores;
   BrokerCounts counts;
-  Happenings latest;
 
   // broker.cpp
   void start(Outbox& out);
@@ -60,7 +59,7 @@ struct Broker {
   void serve(const Caller& caller, const Value& request, Turn& turn);
   void serve_all(Turn& turn);
   void finish(Turn& turn);
-  void on_alarm(Turn& turn);
+  void on_deadline_timer(Turn& turn);
   void clean_logs(Turn& turn);
   void append(PartitionId id, Stored stored, Turn& turn);
   void flush(Turn& turn);

@@ -7,7 +7,7 @@ namespace {
 constexpr Duration kCommitTimeout = 5s;  // offsets.commit.timeout.ms
 
 void tell_coordinated(const Transaction& t, Epoch coordinator_epoch, Turn& turn) {
-  turn.tell({.kind = Happening::Kind::coordinates, .epoch = coordinator_epoch, .value = Value::of(t)});
+  turn.emit({.kind = RecordEvent::Kind::transaction_state, .epoch = coordinator_epoch, .value = Value::of(t)});
 }
 
 Offset latest_marker(const Log& log, ProducerId producer) {

@@ -151,7 +151,7 @@ void Broker::follow(const Fetch::Part& asked, const FetchResponse::Part* news, T
     return;
   }
   if (!std::exchange(replica.matched, true))
-    turn.tell({.kind = Happening::Kind::followed, .partition = id, .epoch = asked.leader_epoch});
+    turn.emit({.kind = RecordEvent::Kind::follower_matched, .partition = id, .epoch = asked.leader_epoch});
   if (config.mutation == Mutation::trust_same_leader) replica.compares = false;
   if (!news) return;
   for (const Stored& stored : news->batches) {

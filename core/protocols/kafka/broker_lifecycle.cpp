@@ -47,8 +47,11 @@ void Broker::on_stop(const StopBroker& m, Turn& turn) {
 void Broker::end_process(Turn& turn) {
   turn.out.note(kBrokerStopped);
   listener.close_all(turn);
-  *this = {
-      .config = std::move(config), .disk = std::move(disk), .flushes = flushes, .alarm = alarm, .downtime = downtime};
+  *this = {.config = std::move(config),
+           .disk = std::move(disk),
+           .flushes = flushes,
+           .deadline_timer = deadline_timer,
+           .downtime = downtime};
 }
 
 void Broker::advance_stage(Turn& turn) {

@@ -3,16 +3,14 @@
 #include <string_view>
 #include <vector>
 
-#include "core/protocols/kafka/turn.h"
 #include "core/sim/role.h"
 
 namespace netsplit::kafka {
 
-/// What watchers need of any role that is a client of brokers. Valid as long as the role.
+/// What monitors need of any role that is a client of brokers. Valid as long as the role is.
 struct ClientView {
   const std::vector<NodeId>& servers;
   std::string_view group;
-  const Happenings& latest;
 };
 /// Nothing for other roles.
 std::optional<ClientView> client_in(const Role& role);

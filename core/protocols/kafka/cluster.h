@@ -28,7 +28,7 @@ struct Cluster {
   NodeId coordinator(std::string_view internal, std::string_view key);
   /// Any broker that is likely to be there.
   NodeId any_broker(const ClientSettings& settings) const;
-  /// The requests that this message, or the alarm where it is nothing, has ended. False when it is of no kind that a client gets.
+  /// The requests that this message, or the deadline timer where it is nothing, has ended. False when it is of no kind that a client gets.
   bool receive(const Value& message, const ClientSettings& settings, Turn& turn, std::vector<Ended>& ended);
   /// At the end of each turn.
   void advance(const ClientSettings& settings, Turn& turn);

@@ -83,7 +83,7 @@ struct Calls {
   }
   /// False when the message is of no kind that a client gets.
   bool receive(const Value& message, Turn& turn, std::vector<Ended>& ended);
-  /// When the alarm has rung.
+  /// When the deadline timer has fired.
   void expire(Turn& turn, std::vector<Ended>& ended);
   void close(NodeId server, Turn& turn, std::vector<Ended>& ended);
   bool operator==(const Calls&) const = default;

@@ -47,7 +47,7 @@ void ConsumerConfig::options(Options& o) {
 }
 
 void Consumer::start(Outbox& out) {
-  Turn turn(out, latest);
+  Turn turn(out);
   stage = Stage::down;
   until = config.start;
   handler.start({config.handler, disk, turn});
@@ -55,7 +55,7 @@ void Consumer::start(Outbox& out) {
 }
 
 bool Consumer::receive(NodeId from, const Value& message, Outbox& out) {
-  Turn turn(out, latest);
+  Turn turn(out);
   if (const auto* request = message.as<Redeploy>()) {
     if (is_up() || stage == Stage::fenced) redeploy = *request;
   } else if (const auto* upgrade = message.as<Upgrade>()) {
@@ -73,8 +73,8 @@ bool Consumer::receive(NodeId from, const Value& message, Outbox& out) {
 }
 
 void Consumer::timeout(Timer timer, Outbox& out) {
-  Turn turn(out, latest);
-  if (!timer.is(kReleaseInstalled) && !handler.timeout(timer, {config.handler, disk, turn})) alarm.rang();
+  Turn turn(out);
+  if (!timer.is(kReleaseInstalled) && !handler.timeout(timer, {config.handler, disk, turn})) deadline_timer.fired();
   client.receive({}, turn);
   writer.receive({}, turn);
   finish(turn);
@@ -86,7 +86,7 @@ void Consumer::finish(Turn& turn) {
   if (is_up() && writes()) writer.advance(turn);
   handler.advance({config.handler, disk, turn});
   if (stage == Stage::flushing && !config.in_transactions() && writer.is_idle()) turn.wake_at(turn.now);
-  alarm.settle(turn);
+  turn.set_timer(deadline_timer);
 }
 
 /// False when it has to wait.
@@ -127,7 +127,7 @@ void Consumer::go_down(Stage to, Turn& turn) {
   writer = {};
   table = {};
   failing.clear();
-  turn.tell({.kind = Happening::Kind::let_go});
+  turn.emit({.kind = RecordEvent::Kind::released});
 }
 
 bool Consumer::poll(Turn& turn) {
@@ -161,7 +161,7 @@ bool Consumer::work(Turn& turn) {
     writer.flushing = true;
     if (config.in_transactions()) writer.end_transaction(true, client.positions(), turn);
     for (std::size_t i = 0; i < hand.size() && config.in_transactions() && writer.commits; ++i)
-      turn.tell({Happening::Kind::processed, hand[i].partition, hand[i].offset, kNone, false, hand[i].records,
+      turn.emit({RecordEvent::Kind::processed, hand[i].partition, hand[i].offset, kNone, false, hand[i].records,
                  writer.transaction});
     return true;
   }
@@ -183,7 +183,7 @@ bool Consumer::work(Turn& turn) {
     writer.send(config.output, part.records, config.record_bytes, kNone, turn);
   if (config.table) table.apply(part);
   (handler.known ? known : processed) += part.records.count;
-  pass(part, handler.known ? Happening::Kind::settled : Happening::Kind::processed, turn);
+  pass(part, handler.known ? RecordEvent::Kind::set_aside : RecordEvent::Kind::processed, turn);
   return true;
 }
 
@@ -212,7 +212,7 @@ bool Consumer::fail(const Polled& one, Turn& turn) {
   }
   if (buries) writer.send(config.dead_letters, one.records, config.record_bytes, kNone, turn);
   ++(buries ? dead : skipped);
-  pass(one, buries ? Happening::Kind::settled : Happening::Kind::given_up, turn);
+  pass(one, buries ? RecordEvent::Kind::set_aside : RecordEvent::Kind::skipped, turn);
   return true;
 }
 
@@ -235,9 +235,9 @@ void Consumer::put_back(const Polled& from, Turn& turn) {
 }
 
 /// Goes on behind the records at hand.
-void Consumer::pass(const Polled& part, Happening::Kind how, Turn& turn) {
-  if (how != Happening::Kind::processed || !config.in_transactions())
-    turn.tell({how, part.partition, part.offset, kNone, false, part.records});
+void Consumer::pass(const Polled& part, RecordEvent::Kind how, Turn& turn) {
+  if (how != RecordEvent::Kind::processed || !config.in_transactions())
+    turn.emit({how, part.partition, part.offset, kNone, false, part.records});
   if (const auto at = failing.find(part.partition); at != failing.end() && at->second.offset <= part.offset)
     failing.erase(at);
   until = kForever;

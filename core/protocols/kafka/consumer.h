@@ -82,7 +82,7 @@ struct Consumer {
   std::optional<Redeploy> redeploy;
   ConsumerClient client;
   ProducerClient writer;
-  Alarm alarm;
+  DeadlineTimer deadline_timer;
   std::vector<Polled> hand;        ///< what the last poll returned
   std::size_t next = 0;            ///< in the hand
   std::uint32_t done = 0;          ///< of those records
@@ -95,7 +95,6 @@ struct Consumer {
   std::int64_t known = 0;     ///< records, as the next two
   std::int64_t skipped = 0;
   std::int64_t dead = 0;
-  Happenings latest;
 
   void start(Outbox& out);
   bool receive(NodeId from, const Value& message, Outbox& out);
@@ -117,7 +116,7 @@ struct Consumer {
   bool work(Turn& turn);
   bool fail(const Polled& one, Turn& turn);
   void put_back(const Polled& from, Turn& turn);
-  void pass(const Polled& part, Happening::Kind how, Turn& turn);
+  void pass(const Polled& part, RecordEvent::Kind how, Turn& turn);
   bool flush(Turn& turn);
   void go_down(Stage to, Turn& turn);
 };

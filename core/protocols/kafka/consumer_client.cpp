@@ -135,7 +135,7 @@ void ConsumerClient::fail_commit(Turn& turn) {
 }
 
 void ConsumerClient::rewind(Turn& turn) {
-  turn.tell({.kind = Happening::Kind::let_go});
+  turn.emit({.kind = RecordEvent::Kind::released});
   for (auto& [id, reading] : assigned)
     if (reading.stage == ReadingStage::reading) reading = {.first = reading.first};
 }

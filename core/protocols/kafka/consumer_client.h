@@ -56,7 +56,7 @@ struct ConsumerClient {
 
   // consumer_client.cpp
   void start(const ClientSettings& client, const ConsumerSettings& consumer, Turn& turn);
-  /// At the beginning of each turn, with its message; with nothing when the alarm has rung. False if it isn't understood.
+  /// At the beginning of each turn, with its message; with nothing when the deadline timer has fired. False if it isn't understood.
   bool receive(const Value& message, Turn& turn);
   /// While it returns nothing, the application is inside the poll, and calls it in each turn.
   std::vector<Polled> poll(Turn& turn);

@@ -87,7 +87,7 @@ void ConsumerClient::on_fetched(const Ended& ended, Turn& turn) {
       if (settings.reset == ConsumerSettings::Reset::none) reset(reading, turn);
     } else {
       if (std::exchange(reading.confirmed_in, asked.leader_epoch) != asked.leader_epoch)
-        turn.tell({Happening::Kind::positioned, asked.partition, reading.position, asked.leader_epoch,
+        turn.emit({RecordEvent::Kind::positioned, asked.partition, reading.position, asked.leader_epoch,
                    std::exchange(reading.was_reset, false)});
       if (!news) continue;
       reading.high_watermark = news->high_watermark;
@@ -115,7 +115,7 @@ void ConsumerClient::take(PartitionId id, Reading& reading, std::int64_t& room, 
           const Records part =
               run.part(run.count - static_cast<std::uint32_t>(left), static_cast<std::uint32_t>(count));
           into.push_back({id, from, part});
-          turn.tell({.kind = Happening::Kind::taken,
+          turn.emit({.kind = RecordEvent::Kind::polled,
                      .partition = id,
                      .offset = from,
                      .records = part,

@@ -28,8 +28,7 @@ void ElectLeaders::options(Options& o) {
 }
 
 void Controller::start(Outbox& out) {
-  Happenings none;
-  Turn turn(out, none);
+  Turn turn(out);
   started = true;
   quorum.start(config, disk, turn);
   finish(turn);
@@ -37,8 +36,7 @@ void Controller::start(Outbox& out) {
 
 bool Controller::receive(NodeId from, const Value& message, Outbox& out) {
   if (!started) return true;
-  Happenings none;
-  Turn turn(out, none);
+  Turn turn(out);
   if (message.as<Reassign>() || message.as<ElectLeaders>()) {
     const NodeId leader = quorum.core.leader;
     if (is_active())
@@ -55,10 +53,9 @@ bool Controller::receive(NodeId from, const Value& message, Outbox& out) {
 }
 
 void Controller::timeout(Timer timer, Outbox& out) {
-  Happenings none;
-  Turn turn(out, none);
-  if (timer.is(Alarm::kLabel))
-    alarm.rang();
+  Turn turn(out);
+  if (timer.is(kDeadlineTimer))
+    deadline_timer.fired();
   else
     quorum.timeout(timer, turn);
   finish(turn);
@@ -85,7 +82,7 @@ void Controller::finish(Turn& turn) {
   if (is_active() && config.auto_leader_rebalance && turn.every(1s * config.imbalance_check_seconds, next_rebalance))
     elect_all(Election::preferred, turn);
   quorum.advance(turn);
-  alarm.settle(turn);
+  turn.set_timer(deadline_timer);
 }
 
 void Controller::apply_committed() {

@@ -49,7 +49,7 @@ struct Controller {
   bool started = false;
   Quorum quorum;
   Listener listener;
-  Alarm alarm;
+  DeadlineTimer deadline_timer;
   Value committed;  ///< an Image
 
   // The active controller only.

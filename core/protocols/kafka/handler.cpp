@@ -5,7 +5,7 @@
 namespace netsplit::kafka {
 namespace {
 
-using payment::DeedKind;
+using payment::OperationKind;
 constexpr Label kRecordRemembered{"record remembered"};
 constexpr Label kKnewRecord{"knew the record"};
 
@@ -40,8 +40,9 @@ void HandlerConfig::options(Options& o) {
   o.one_of("remembers", remembers, kMemories, "Where it notes which records it has done, so as not to do them again.");
 }
 
-service::Workflow::Owner Handler::of_steps(const Owner& owner, queue::Happenings& unwatched) {
-  return {owner.config.steps, last_message, unwatched, [this, &owner](std::uint32_t job, service::Workflow::End end) {
+service::Workflow::Owner Handler::of_steps(const Owner& owner) {
+  return {owner.config.steps, last_message, /*emits=*/false,
+          [this, &owner](std::uint32_t job, service::Workflow::End end) {
             flow.jobs[job] = {};
             if (end == service::Workflow::End::done) return go_on(owner);
             phase = Phase::failed;
@@ -53,8 +54,7 @@ void Handler::start(const Owner& owner) {
   last_message = static_cast<std::uint64_t>(owner.turn.now / 1us);  // numbers of an earlier life must not come again
   jobs = static_cast<std::uint32_t>(last_message);
   flow.jobs.resize(1);
-  queue::Happenings unwatched;
-  flow.start(of_steps(owner, unwatched), owner.turn.out);
+  flow.start(of_steps(owner), owner.turn.out);
 }
 
 void Handler::begin(const Records& one, std::uint32_t topic, const Owner& owner) {
@@ -74,8 +74,7 @@ void Handler::begin(const Records& one, std::uint32_t topic, const Owner& owner)
                   .key = one.key == kNoKey ? one.number : one.key,
                   .operation = subject_of(one),
                   .came = owner.turn.now};
-  queue::Happenings unwatched;
-  flow.begin(of_steps(owner, unwatched), 0, false, owner.turn.out);
+  flow.begin(of_steps(owner), 0, false, owner.turn.out);
 }
 
 /// To the next phase in which there is something to do.
@@ -97,24 +96,26 @@ void Handler::go_on(const Owner& owner) {
   }
 }
 
-payment::Deed Handler::deed() const {
-  const DeedKind kind = phase == Phase::charging ? DeedKind::charge : declined ? DeedKind::apology : DeedKind::mail;
+payment::Operation Handler::operation() const {
+  const OperationKind kind = phase == Phase::charging ? OperationKind::charge
+                             : declined               ? OperationKind::apology
+                                                      : OperationKind::mail;
   return {kind, subject_of(record), record.cents > 0 ? record.origin : kNobody, record.cents};
 }
 
 void Handler::ask(const Owner& owner) {
-  const payment::Deed what = deed();
+  const payment::Operation what = operation();
   const std::uint64_t key = owner.config.idempotency_keys ? payment::key_of(what) : 0;
   Outbox& out = owner.turn.out;
-  if (what.kind == DeedKind::charge) out.send(owner.config.provider, payment::Charge{what, key});
-  if (what.kind == DeedKind::mail) out.send(owner.config.mailer, payment::SendMail{what, key});
-  if (what.kind == DeedKind::apology) out.send(owner.config.mailer, payment::SendApology{what, key});
+  if (what.kind == OperationKind::charge) out.send(owner.config.provider, payment::Charge{what, key});
+  if (what.kind == OperationKind::mail) out.send(owner.config.mailer, payment::SendMail{what, key});
+  if (what.kind == OperationKind::apology) out.send(owner.config.mailer, payment::SendApology{what, key});
   ask_again = owner.turn.after(owner.config.patience);
 }
 
-void Handler::on_done(const payment::Deed& what, bool ok, const Owner& owner) {
-  if ((phase != Phase::charging && phase != Phase::mailing) || what.kind != deed().kind ||
-      what.subject != deed().subject)
+void Handler::on_done(const payment::Operation& what, bool ok, const Owner& owner) {
+  if ((phase != Phase::charging && phase != Phase::mailing) || what.kind != operation().kind ||
+      what.subject != operation().subject)
     return;
   declined = declined || !ok;
   go_on(owner);
@@ -122,12 +123,12 @@ void Handler::on_done(const payment::Deed& what, bool ok, const Owner& owner) {
 
 bool Handler::receive(NodeId from, const Value& message, const Owner& owner) {
   if (!owner.config.does_anything()) return false;
-  queue::Happenings unwatched;
   return match(
-             message, [&](const payment::Done<DeedKind::charge>& done) { on_done(done.deed, done.ok, owner); },
-             [&](const payment::Done<DeedKind::mail>& done) { on_done(done.deed, done.ok, owner); },
-             [&](const payment::Done<DeedKind::apology>& done) { on_done(done.deed, done.ok, owner); }) ||
-         (!flow.jobs.empty() && flow.receive(of_steps(owner, unwatched), from, message, owner.turn.out));
+             message,
+             [&](const payment::Done<OperationKind::charge>& done) { on_done(done.operation, done.ok, owner); },
+             [&](const payment::Done<OperationKind::mail>& done) { on_done(done.operation, done.ok, owner); },
+             [&](const payment::Done<OperationKind::apology>& done) { on_done(done.operation, done.ok, owner); }) ||
+         (!flow.jobs.empty() && flow.receive(of_steps(owner), from, message, owner.turn.out));
 }
 
 bool Handler::timeout(Timer timer, const Owner& owner) {
@@ -135,8 +136,7 @@ bool Handler::timeout(Timer timer, const Owner& owner) {
     if (phase == Phase::remembering) go_on(owner);
     return true;
   }
-  queue::Happenings unwatched;
-  return !flow.jobs.empty() && flow.timeout(of_steps(owner, unwatched), timer, owner.turn.out);
+  return !flow.jobs.empty() && flow.timeout(of_steps(owner), timer, owner.turn.out);
 }
 
 void Handler::advance(const Owner& owner) {

@@ -2,10 +2,10 @@
 #include <optional>
 #include <vector>
 
+#include "core/contracts/payment.h"
 #include "core/protocols/kafka/turn.h"
 #include "core/protocols/parts/known_ids.h"
-#include "core/protocols/payment/messages.h"
-#include "core/protocols/service/workflow.h"
+#include "core/protocols/parts/service/workflow.h"
 
 // What an application does with a record, outside Kafka: steps of a service, a charge, a mail, in this order. No transaction of
 // Kafka takes any of it back. The idempotent consumer: Richardson, "Microservices patterns", 2018, section 3.3.6.
@@ -78,11 +78,11 @@ struct Handler {
   bool operator==(const Handler&) const = default;
 
  private:
-  service::Workflow::Owner of_steps(const Owner& owner, queue::Happenings& unwatched);
-  payment::Deed deed() const;
+  service::Workflow::Owner of_steps(const Owner& owner);
+  payment::Operation operation() const;
   void go_on(const Owner& owner);
   void ask(const Owner& owner);
-  void on_done(const payment::Deed& what, bool ok, const Owner& owner);
+  void on_done(const payment::Operation& what, bool ok, const Owner& owner);
 };
 
 }  // namespace netsplit::kafka

@@ -32,24 +32,27 @@ void RecordMonitor::hear(const Record& r, Outcome) {
     produces_in_flight.erase(r.cause);
 }
 
-void RecordMonitor::observe(NodeId changed, const Role& role, Time now, std::vector<Finding>& findings) {
+void RecordMonitor::observe(NodeId changed, const Role& role, Emitted events, Time now,
+                            std::vector<Finding>& findings) {
   for (const NodeId node : std::exchange(crashed, {})) {
     readers.erase(called(node));
-    for (auto& [name, reader] : readers) let_go(node, reader);
+    for (auto& [name, reader] : readers) release(node, reader);
   }
   if (const auto* broker = role.as<Broker>()) {
-    if (has(brokers, changed)) on_broker(changed, *broker, now);
+    if (has(brokers, changed)) on_broker(changed, *broker, events, now);
   } else if (const auto client = client_in(role);
              client && !client->servers.empty() && has(brokers, client->servers.front())) {
-    for (const Happening& h : client->latest) {
-      if (h.partition >= partitions.size()) continue;
-      if (h.kind < Happening::Kind::positioned) {
-        on_producer(changed, h);
+    for (const Value& emitted : events) {
+      if (!emitted.as<RecordEvent>()) continue;
+      const RecordEvent& event = *emitted.as<RecordEvent>();
+      if (event.partition >= partitions.size()) continue;
+      if (event.kind < RecordEvent::Kind::positioned) {
+        on_producer(changed, event);
         continue;
       }
       const std::string name = client->group.empty() ? called(changed) : "group " + std::string(client->group);
-      on_consumer(changed, readers.try_emplace(name, Reader{name}).first->second, h);
-      if (client->group.empty() && h.kind == Happening::Kind::let_go) readers.erase(name);
+      on_consumer(changed, readers.try_emplace(name, Reader{name}).first->second, event);
+      if (client->group.empty() && event.kind == RecordEvent::Kind::released) readers.erase(name);
     }
   }
   for (Finding& finding : found) findings.push_back(std::move(finding));
@@ -67,30 +70,33 @@ std::string RecordMonitor::name_of(const Records& record, PartitionId id, Offset
          (offset == kNone ? "" : ", offset " + std::to_string(offset)) + ")";
 }
 
-void RecordMonitor::on_broker(NodeId id, const Broker& broker, Time now) {
+void RecordMonitor::on_broker(NodeId id, const Broker& broker, Emitted events, Time now) {
   if (broker.image().offset > image().offset && broker.image().follows(image())) {
     metadata = broker.metadata;
     partitions.resize(image().partitions.size());
     topics.resize(image().topics.size());
   }
   if (broker.image().cluster != image().cluster) return;
-  for (const Happening& h : broker.latest) {
-    if (const auto* t = h.value.as<Transaction>(); t && coordinated[t->by.producer].first <= h.epoch)
-      coordinated[t->by.producer] = {h.epoch, h.value};
-    if (h.kind == Happening::Kind::coordinates || h.partition >= std::min(partitions.size(), broker.replicas.size()))
+  for (const Value& emitted : events) {
+    if (!emitted.as<RecordEvent>()) continue;
+    const RecordEvent& event = *emitted.as<RecordEvent>();
+    if (const auto* t = event.value.as<Transaction>(); t && coordinated[t->by.producer].first <= event.epoch)
+      coordinated[t->by.producer] = {event.epoch, event.value};
+    if (event.kind == RecordEvent::Kind::transaction_state ||
+        event.partition >= std::min(partitions.size(), broker.replicas.size()))
       continue;
-    Partition& p = partitions[h.partition];
-    const Log& log = broker.disk.logs[h.partition];
-    const Epoch epoch = broker.replicas[h.partition].state.leader_epoch;
-    if (h.kind == Happening::Kind::followed && epoch == p.epoch) {
+    Partition& p = partitions[event.partition];
+    const Log& log = broker.disk.logs[event.partition];
+    const Epoch epoch = broker.replicas[event.partition].state.leader_epoch;
+    if (event.kind == RecordEvent::Kind::follower_matched && epoch == p.epoch) {
       if (const Offset at = first_difference(log.batches, p.batches, p.end); at != kNone)
-        report(kReplicasMatch, called(id) + " follows " + called(p.leader) + " in " + image().name_of(h.partition) +
+        report(kReplicasMatch, called(id) + " follows " + called(p.leader) + " in " + image().name_of(event.partition) +
                                    ", but has other records from offset " + std::to_string(at) + " on");
     }
-    if (h.kind != Happening::Kind::changed || !broker.leads(h.partition) || epoch < p.epoch) continue;
-    if (epoch > p.epoch) take_over(h.partition, id, log);
+    if (event.kind != RecordEvent::Kind::log_changed || !broker.leads(event.partition) || epoch < p.epoch) continue;
+    if (epoch > p.epoch) take_over(event.partition, id, log);
     p.epoch = epoch;
-    judge(h.partition, log);
+    judge(event.partition, log);
   }
   look_for_dropped(now);
   if (now >= next_look) look_for_hanging(now);

@@ -8,6 +8,7 @@
 
 #include "core/protocols/kafka/batches.h"
 #include "core/protocols/kafka/claims.h"
+#include "core/protocols/kafka/events.h"
 #include "core/protocols/kafka/ranges.h"
 #include "core/protocols/kafka/transaction_coordinator.h"
 #include "core/sim/monitor.h"
@@ -94,13 +95,13 @@ struct RecordMonitor {
 
   static std::vector<Monitor> monitors(std::span<const NodeId> group);
   static std::span<const Label* const> claims();
-  void observe(NodeId changed, const Role& role, Time now, std::vector<Finding>& findings);
+  void observe(NodeId changed, const Role& role, Emitted events, Time now, std::vector<Finding>& findings);
   static bool listens() { return true; }
   void hear(const Record& r, Outcome ended);
 
  private:
   // monitor.cpp
-  void on_broker(NodeId id, const Broker& broker, Time now);
+  void on_broker(NodeId id, const Broker& broker, Emitted events, Time now);
   void take_over(PartitionId id, NodeId leader, const Log& log);
   void judge(PartitionId id, const Log& log);
   void admit(PartitionId id, const Stored& stored);
@@ -115,11 +116,11 @@ struct RecordMonitor {
   TopicSeen& topic_of(PartitionId id) { return topics[image().partitions[id].topic]; }
 
   // monitor_clients.cpp
-  void on_producer(NodeId node, const Happening& h);
+  void on_producer(NodeId node, const RecordEvent& event);
   void look_for_dropped(Time now);
-  void on_consumer(NodeId node, Reader& reader, const Happening& h);
-  void on_taken(NodeId node, Reader& reader, const Happening& h);
-  void let_go(NodeId node, Reader& reader);
+  void on_consumer(NodeId node, Reader& reader, const RecordEvent& event);
+  void on_polled(NodeId node, Reader& reader, const RecordEvent& event);
+  void release(NodeId node, Reader& reader);
   std::optional<Placed> first_unprocessed(Reader& reader, PartitionId id);
   void look_for_skipped(Reader& reader, PartitionId id);
 };

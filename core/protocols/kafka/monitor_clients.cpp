@@ -3,28 +3,29 @@
 
 namespace netsplit::kafka {
 
-void RecordMonitor::on_producer(NodeId node, const Happening& h) {
-  const Records transaction = as_record(h.transaction);
-  if (h.kind == Happening::Kind::committed) committed.add(transaction);
-  if (h.kind == Happening::Kind::aborted) {
+void RecordMonitor::on_producer(NodeId node, const RecordEvent& event) {
+  const Records transaction = as_record(event.transaction);
+  if (event.kind == RecordEvent::Kind::committed) committed.add(transaction);
+  if (event.kind == RecordEvent::Kind::aborted) {
     abandoned.add(transaction);
     if (glimpsed.stretch(transaction).second)
       report(kNoAbortedRead, called(node) + " aborts a transaction, and a consumer has read from it already");
   }
-  const Batch* batch = h.value.as<Batch>();
+  const Batch* batch = event.value.as<Batch>();
   if (!batch) return;
-  if (h.kind == Happening::Kind::dropped && is_news(kNoRecordLost)) doubtful.push_back({h.partition, h.value, heard});
+  if (event.kind == RecordEvent::Kind::dropped && is_news(kNoRecordLost))
+    doubtful.push_back({event.partition, event.value, heard});
   for (const Records& run : batch->records) {
-    topic_of(h.partition).acknowledged.add(run);
-    if (!is_news(kNoRecordLost) || h.offset == kNone) continue;
-    const Offset offset = h.offset + run.delta;
-    const Partition& p = partitions[h.partition];
-    if (const auto lost = missing(h.partition, run, offset))
-      report(kNoRecordLost, name_of(*lost, h.partition, offset) + " is acknowledged to " + called(node) +
+    topic_of(event.partition).acknowledged.add(run);
+    if (!is_news(kNoRecordLost) || event.offset == kNone) continue;
+    const Offset offset = event.offset + run.delta;
+    const Partition& p = partitions[event.partition];
+    if (const auto lost = missing(event.partition, run, offset))
+      report(kNoRecordLost, name_of(*lost, event.partition, offset) + " is acknowledged to " + called(node) +
                                 ", but the leader " + called(p.leader) + " doesn't have it");
     else if (batch->transaction != 0 && offset < p.judged && offset >= p.start &&
-             topic_of(h.partition).present.first(run, false))
-      report(kNoRecordLost, name_of(run, h.partition, offset) + " is aborted, though " + called(node) +
+             topic_of(event.partition).present.first(run, false))
+      report(kNoRecordLost, name_of(run, event.partition, offset) + " is aborted, though " + called(node) +
                                 " is told that its transaction has committed");
   }
 }
@@ -43,53 +44,57 @@ void RecordMonitor::look_for_dropped(Time now) {
   });
 }
 
-void RecordMonitor::on_consumer(NodeId node, Reader& reader, const Happening& h) {
-  if (h.kind == Happening::Kind::let_go) return let_go(node, reader);
-  if (h.kind == Happening::Kind::taken) return on_taken(node, reader, h);
-  if (h.kind == Happening::Kind::settled) return reader.processed[image().partitions[h.partition].topic].add(h.records);
-  if (h.kind == Happening::Kind::given_up)
-    return report(kNoRecordSkipped,
-                  called(node) + " skips " + name_of(h.records, h.partition, h.offset) + ", which it cannot process");
-  if (h.kind == Happening::Kind::processed) {
-    Ranges& processed = reader.processed[image().partitions[h.partition].topic];
+void RecordMonitor::on_consumer(NodeId node, Reader& reader, const RecordEvent& event) {
+  if (event.kind == RecordEvent::Kind::released) return release(node, reader);
+  if (event.kind == RecordEvent::Kind::polled) return on_polled(node, reader, event);
+  if (event.kind == RecordEvent::Kind::set_aside)
+    return reader.processed[image().partitions[event.partition].topic].add(event.records);
+  if (event.kind == RecordEvent::Kind::skipped)
+    return report(kNoRecordSkipped, called(node) + " skips " + name_of(event.records, event.partition, event.offset) +
+                                        ", which it cannot process");
+  if (event.kind == RecordEvent::Kind::processed) {
+    Ranges& processed = reader.processed[image().partitions[event.partition].topic];
     if (const auto again =
-            h.transaction == 0 && is_news(kProcessedOnce) ? processed.first(h.records, true) : std::nullopt)
-      report(kProcessedOnce, called(node) + " processes " +
-                                 name_of(*again, h.partition, h.offset + (again->number - h.records.number)) +
-                                 ", which " + reader.name + " has processed before");
-    processed.add(h.records);
-  } else if (h.epoch == partitions[h.partition].epoch) {
-    Reader::Progress& progress = reader.progress.try_emplace(h.partition, Reader::Progress{h.offset}).first->second;
-    if (h.offset > progress.resumed) progress = {progress.checked, h.offset, node, h.reset};
+            event.transaction == 0 && is_news(kProcessedOnce) ? processed.first(event.records, true) : std::nullopt)
+      report(kProcessedOnce,
+             called(node) + " processes " +
+                 name_of(*again, event.partition, event.offset + (again->number - event.records.number)) + ", which " +
+                 reader.name + " has processed before");
+    processed.add(event.records);
+  } else if (event.epoch == partitions[event.partition].epoch) {
+    Reader::Progress& progress =
+        reader.progress.try_emplace(event.partition, Reader::Progress{event.offset}).first->second;
+    if (event.offset > progress.resumed) progress = {progress.checked, event.offset, node, event.reset};
   }
-  look_for_skipped(reader, h.partition);
+  look_for_skipped(reader, event.partition);
 }
 
-void RecordMonitor::on_taken(NodeId node, Reader& reader, const Happening& h) {
-  topic_of(h.partition).read.add(h.records);
+void RecordMonitor::on_polled(NodeId node, Reader& reader, const RecordEvent& event) {
+  topic_of(event.partition).read.add(event.records);
   const auto held = std::find_if(reader.held.begin(), reader.held.end(), [&](const Reader::Held& each) {
-    return each.member == node && each.partition == h.partition;
+    return each.member == node && each.partition == event.partition;
   });
-  const Offset to = h.offset + h.records.count;
+  const Offset to = event.offset + event.records.count;
   if (held == reader.held.end())
-    reader.held.push_back({node, h.partition, h.offset, to});
+    reader.held.push_back({node, event.partition, event.offset, to});
   else
-    *held = {node, h.partition, std::min(held->from, h.offset), to};
+    *held = {node, event.partition, std::min(held->from, event.offset), to};
   const auto what = [&](const Records& record) {
-    return called(node) + " is given " + name_of(record, h.partition, h.offset);
+    return called(node) + " is given " + name_of(record, event.partition, event.offset);
   };
-  if (const Records transaction = as_record(h.transaction); h.transaction != 0) {
+  if (const Records transaction = as_record(event.transaction); event.transaction != 0) {
     glimpsed.add(transaction);
     if (abandoned.stretch(transaction).second || cut_off.stretch(transaction).second)
-      return is_news(kNoAbortedRead) ? report(kNoAbortedRead, what(h.records) + ", whose transaction is aborted")
+      return is_news(kNoAbortedRead) ? report(kNoAbortedRead, what(event.records) + ", whose transaction is aborted")
                                      : void();
   }
-  if (const auto gone = is_news(kReadRecordsStay) ? missing(h.partition, h.records, h.offset) : std::nullopt)
+  if (const auto gone =
+          is_news(kReadRecordsStay) ? missing(event.partition, event.records, event.offset) : std::nullopt)
     report(kReadRecordsStay,
-           what(*gone) + ", which the leader " + called(partitions[h.partition].leader) + " doesn't have");
+           what(*gone) + ", which the leader " + called(partitions[event.partition].leader) + " doesn't have");
 }
 
-void RecordMonitor::let_go(NodeId node, Reader& reader) {
+void RecordMonitor::release(NodeId node, Reader& reader) {
   if (std::erase_if(reader.held, [&](const Reader::Held& held) { return held.member == node; }) == 0) return;
   for (const auto& [id, progress] : reader.progress) look_for_skipped(reader, id);
 }

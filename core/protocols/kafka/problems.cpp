@@ -7,7 +7,7 @@
 #include "core/protocols/kafka/share_consumer.h"
 #include "core/protocols/kafka/shop.h"
 #include "core/protocols/parts/asked.h"
-#include "core/protocols/service/problems.h"
+#include "core/protocols/parts/service/problems.h"
 
 namespace netsplit::kafka {
 namespace {

@@ -37,13 +37,13 @@ void ProducerConfig::options(Options& o) {
 }
 
 void Producer::start(Outbox& out) {
-  Turn turn(out, latest);
+  Turn turn(out);
   life = static_cast<std::uint32_t>(turn.now / 1us);
   finish(turn);
 }
 
 bool Producer::receive(NodeId, const Value& message, Outbox& out) {
-  Turn turn(out, latest);
+  Turn turn(out);
   const auto* more = message.as<SendRecords>();
   if (!client.receive(more ? Value{} : message, turn)) return false;
   if (more) told.push_back(*more);
@@ -52,8 +52,8 @@ bool Producer::receive(NodeId, const Value& message, Outbox& out) {
 }
 
 void Producer::timeout(Timer, Outbox& out) {
-  Turn turn(out, latest);
-  alarm.rang();
+  Turn turn(out);
+  deadline_timer.fired();
   client.receive({}, turn);
   finish(turn);
 }
@@ -67,7 +67,7 @@ void Producer::finish(Turn& turn) {
     work(turn);
     client.advance(turn);
   }
-  alarm.settle(turn);
+  turn.set_timer(deadline_timer);
 }
 
 /// How many records the library and the transaction at hand would take without blocking.

@@ -41,7 +41,7 @@ struct Producer {
   Config config;
   bool started = false;
   ProducerClient client;
-  Alarm alarm;
+  DeadlineTimer deadline_timer;
   std::uint32_t life = 0;
   std::uint32_t made = 0;      ///< records, so the number of the last
   std::int64_t scheduled = 0;  ///< of them by its rate
@@ -50,7 +50,6 @@ struct Producer {
   Time next_records{};
   std::int64_t in_transaction = 0;
   std::vector<SendRecords> told;
-  Happenings latest;
 
   void start(Outbox& out);
   bool receive(NodeId from, const Value& message, Outbox& out);

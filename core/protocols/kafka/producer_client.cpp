@@ -203,7 +203,7 @@ void ProducerClient::on_produced(const Ended& ended, Turn& turn) {
     const Error error = response ? response->parts[i].error : ended.error;
     if (error == Error::not_leader_or_follower) cluster.stale = true;
     if (request.acks == Acks::none && error != Error::none)
-      turn.tell({.kind = Happening::Kind::dropped, .partition = part.partition, .value = part.batch});
+      turn.emit({.kind = RecordEvent::Kind::dropped, .partition = part.partition, .value = part.batch});
     std::vector<Pending>& batches = queues[part.partition].batches;
     const auto at =
         std::find_if(batches.begin(), batches.end(), [&](const Pending& p) { return p.serial >= part.serial; });
@@ -238,8 +238,9 @@ void ProducerClient::settle(PartitionId id, Pending& pending, Error error, Offse
   turn.out.complete(pending.op, ok ? Outcome::ok : pending.maybe_written ? Outcome::unknown : Outcome::fail, {});
   results.push_back({id, pending.sealed, ok});
   if (ok) {
-    Happening told{.kind = Happening::Kind::acknowledged, .partition = id, .offset = base, .value = pending.sealed};
-    return settings.transactional() ? written.push_back(std::move(told)) : turn.tell(std::move(told));
+    RecordEvent event{
+        .kind = RecordEvent::Kind::acknowledged, .partition = id, .offset = base, .value = pending.sealed};
+    return settings.transactional() ? written.push_back(std::move(event)) : turn.emit(std::move(event));
   }
   last_error = error;
   turn.out.note(kSendFailed, batch.count);

@@ -81,7 +81,7 @@ struct ProducerClient {
   bool used = false;  ///< the coordinator may know of it
   Partitions added;
   std::optional<OffsetCommit> offsets;
-  Happenings written;
+  std::vector<RecordEvent> written;
   Time ask_after{};
   std::optional<bool> outcome;  ///< of the last one, for the application to take: whether it surely committed
 
@@ -93,7 +93,7 @@ struct ProducerClient {
   void send(std::string_view topic, Records records, std::int64_t bytes_each, std::int64_t partition, Turn& turn);
   /// Nothing is without an outcome.
   bool is_idle() const { return buffered == 0; }
-  /// At the beginning of each turn, with its message; with nothing when the alarm has rung. False if it isn't understood.
+  /// At the beginning of each turn, with its message; with nothing when the deadline timer has fired. False if it isn't understood.
   bool receive(const Value& message, Turn& turn);
   /// At the end of each turn.
   void advance(Turn& turn);

@@ -21,12 +21,12 @@ void ProducerClient::end_transaction(bool commit, std::optional<OffsetCommit> po
   stage = Stage::ending;
   commits = commit && !doomed;
   if (commits) offsets = std::move(positions);
-  if (!commits) turn.tell({.kind = Happening::Kind::aborted, .transaction = transaction});
+  if (!commits) turn.emit({.kind = RecordEvent::Kind::aborted, .transaction = transaction});
 }
 
 /// Something of the transaction has failed: it can only abort.
 void ProducerClient::doom(Turn& turn) {
-  if (!std::exchange(doomed, true)) turn.tell({.kind = Happening::Kind::aborted, .transaction = transaction});
+  if (!std::exchange(doomed, true)) turn.emit({.kind = RecordEvent::Kind::aborted, .transaction = transaction});
   commits = false;
   offsets.reset();
 }
@@ -93,8 +93,8 @@ void ProducerClient::on_coordinator(const Ended& ended, Turn& turn) {
 void ProducerClient::conclude(bool committed, bool needs_epoch, Turn& turn) {
   turn.out.note(committed ? kTransactionCommitted : kTransactionFailed);
   if (committed) {
-    turn.tell({.kind = Happening::Kind::committed, .transaction = transaction});
-    for (Happening& told : written) turn.tell(std::move(told));
+    turn.emit({.kind = RecordEvent::Kind::committed, .transaction = transaction});
+    for (RecordEvent& event : written) turn.emit(std::move(event));
   }
   written.clear();
   added.clear();

@@ -23,7 +23,7 @@ void Broker::on_share_acknowledge(const Caller& caller, const Value& request, Tu
   if (at == shares.partitions.end() || !at->second.acknowledge(m, config, turn))
     return listener.answer(caller, refusal(caller, Error::invalid_record_state), turn);
   const SharePartition& share = at->second;
-  for (const auto& [offset, how] : m.records) shares.latest.push_back({at->first, share.leader_epoch, offset});
+  for (const auto& [offset, how] : m.records) turn.out.emit(ShareLockChanged{at->first, share.leader_epoch, offset});
   shares.waiting.push_back({caller, request, turn.now + kShareWriteTimeout, share.leader_epoch, share.version});
 }
 
@@ -51,12 +51,12 @@ bool Broker::complete(const Shares::Waiting& waiting, Turn& turn) {
   }
   if (response.records.empty() && !response.misdirected && !turn.passed(waiting.deadline)) return false;
   for (const Acquired& a : response.records)
-    shares.latest.push_back({{m.member.group, a.partition},
-                             replicas[a.partition].state.leader_epoch,
-                             a.offset,
-                             a.record,
-                             waiting.caller.node,
-                             turn.now});
+    turn.out.emit(ShareLockChanged{{m.member.group, a.partition},
+                                   replicas[a.partition].state.leader_epoch,
+                                   a.offset,
+                                   a.record,
+                                   waiting.caller.node,
+                                   turn.now});
   return answer(addressed(waiting.caller, std::move(response)));
 }
 

@@ -28,13 +28,12 @@ void ShareConsumer::start(Outbox& out) { handle({}, out); }
 bool ShareConsumer::receive(NodeId, const Value& message, Outbox& out) { return handle(message, out); }
 
 void ShareConsumer::timeout(Timer, Outbox& out) {
-  alarm.rang();
+  deadline_timer.fired();
   handle({}, out);
 }
 
 bool ShareConsumer::handle(const Value& message, Outbox& out) {
-  Turn turn(out, latest);
-  settled.clear();
+  Turn turn(out);
   std::vector<Ended> ended;
   if (!cluster.receive(message, config.client, turn, ended)) return false;
   if (self.id == 0 && turn.passed(config.start)) {
@@ -45,7 +44,7 @@ bool ShareConsumer::handle(const Value& message, Outbox& out) {
   while (!loans.empty() && work(turn)) {}
   if (self.id != 0 && loans.empty()) fetch(turn);
   if (self.id != 0) cluster.advance(config.client, turn);
-  alarm.settle(turn);
+  turn.set_timer(deadline_timer);
   return true;
 }
 
@@ -65,7 +64,7 @@ void ShareConsumer::on_ended(const Ended& ended, Turn& turn) {
   loans.push_back({ended.server, response->records});
   for (const Acquired& a : response->records) {
     redelivered += a.deliveries > 1 ? 1 : 0;
-    turn.tell({Happening::Kind::taken, a.partition, a.offset, kNone, false, a.record, a.transaction});
+    turn.emit({RecordEvent::Kind::polled, a.partition, a.offset, kNone, false, a.record, a.transaction});
   }
 }
 
@@ -83,9 +82,9 @@ bool ShareConsumer::work(Turn& turn) {
   const Acquired& done = loan.records[next];
   const Acknowledgement verdict = verdict_on(done.record);
   ++(verdict == Acknowledgement::accept ? processed : failed);
-  if (verdict != Acknowledgement::release) settled.push_back(done.record);
+  if (verdict != Acknowledgement::release) turn.out.emit(ShareRecordSettled{done.record});
   if (verdict == Acknowledgement::accept)
-    turn.tell({Happening::Kind::processed, done.partition, done.offset, kNone, false, done.record});
+    turn.emit({RecordEvent::Kind::processed, done.partition, done.offset, kNone, false, done.record});
   if (++next < loan.records.size()) return true;
   std::map<PartitionId, ShareAcknowledge> requests;
   for (const Acquired& a : loan.records)

@@ -20,6 +20,14 @@ struct ShareConsumerConfig {
   bool operator==(const ShareConsumerConfig&) const = default;
 };
 
+/// Emitted by a share consumer when its application accepts or rejects a record.
+struct ShareRecordSettled {
+  static constexpr std::string_view kName = "share record settled";
+  Records record;
+  void describe(Describer& d) const { d.number("record", record.number); }
+  bool operator==(const ShareRecordSettled&) const = default;
+};
+
 /// A member of a share group (KIP-932) with share.acknowledgement.mode=explicit: it polls, processes each record, and then sends
 /// what it has decided of each. An acknowledgement that fails is not sent again, since the lock is gone or soon will be.
 /// Simplified: every member fetches from all partitions, so there are no heartbeats and no assignments.
@@ -35,7 +43,7 @@ struct ShareConsumer {
   Config config;
   MemberOf self;  ///< without an id until the process starts
   Cluster cluster;
-  Alarm alarm;
+  DeadlineTimer deadline_timer;
   std::map<NodeId, Time> fetch_after;
   std::vector<Loan> loans;  ///< it works on the first
   std::size_t next = 0;     ///< in that one
@@ -44,8 +52,6 @@ struct ShareConsumer {
   std::int64_t failed = 0;       ///< deliveries of poison
   std::int64_t redelivered = 0;  ///< records that somebody was given before
   std::int64_t unconfirmed = 0;  ///< records whose acknowledgement has failed
-  Happenings latest;
-  std::vector<Records> settled;  ///< accepted or rejected in the latest event; for watchers only
 
   void start(Outbox& out);
   bool receive(NodeId from, const Value& message, Outbox& out);

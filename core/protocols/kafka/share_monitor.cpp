@@ -25,12 +25,13 @@ std::span<const Label* const> ShareMonitor::claims() {
   return kClaims;
 }
 
-void ShareMonitor::observe(NodeId changed, const Role& role, Time, std::vector<Finding>& findings) {
+void ShareMonitor::observe(NodeId changed, const Role& role, Emitted events, Time, std::vector<Finding>& findings) {
   if (const auto* consumer = role.as<ShareConsumer>())
-    for (const Records& record : consumer->settled) settled[consumer->config.group].add(record);
+    for (const Value& event : events)
+      if (const auto* done = event.as<ShareRecordSettled>()) settled[consumer->config.group].add(done->record);
   if (const auto* broker = role.as<Broker>(); broker && has(brokers, changed)) {
     look_at_starts(*broker, findings);
-    look_at_locks(*broker, findings);
+    look_at_locks(*broker, events, findings);
   }
 }
 
@@ -64,8 +65,10 @@ void ShareMonitor::look_at_starts(const Broker& broker, std::vector<Finding>& fi
   }
 }
 
-void ShareMonitor::look_at_locks(const Broker& broker, std::vector<Finding>& findings) {
-  for (const Shares::Lock& lock : broker.shares.latest) {
+void ShareMonitor::look_at_locks(const Broker& broker, Emitted events, std::vector<Finding>& findings) {
+  for (const Value& event : events) {
+    if (!event.as<ShareLockChanged>()) continue;
+    const ShareLockChanged& lock = *event.as<ShareLockChanged>();
     Partition& p = partitions[{broker.image().cluster, lock.key}];
     if (lock.holder != kNobody) ++p.deliveries[{lock.record.source(), lock.record.number}];
     if (lock.leader_epoch != p.leader_epoch) continue;

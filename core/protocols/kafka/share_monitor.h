@@ -34,11 +34,11 @@ struct ShareMonitor {
 
   static std::span<const Label* const> claims();
   static bool makes(const Label& claim, const Role& role);
-  void observe(NodeId changed, const Role& role, Time now, std::vector<Finding>& findings);
+  void observe(NodeId changed, const Role& role, Emitted events, Time now, std::vector<Finding>& findings);
 
  private:
   void look_at_starts(const Broker& broker, std::vector<Finding>& findings);
-  void look_at_locks(const Broker& broker, std::vector<Finding>& findings);
+  void look_at_locks(const Broker& broker, Emitted events, std::vector<Finding>& findings);
 };
 
 }  // namespace netsplit::kafka

@@ -62,20 +62,25 @@ struct Shares {
     std::uint64_t version = 0;
     bool operator==(const Waiting&) const = default;
   };
-  /// A lock that was given or given back in the latest event. For watchers only.
-  struct Lock {
-    Key key;
-    Epoch leader_epoch = kNone;
-    Offset offset = 0;
-    Records record;
-    NodeId holder = kNobody;  ///< nobody: given back
-    Time at{};
-    bool operator==(const Lock&) const = default;
-  };
   std::map<Key, SharePartition> partitions;
   std::vector<Waiting> waiting;  ///< who has waited longest is served first
-  std::vector<Lock> latest;
   bool operator==(const Shares&) const = default;
+};
+
+/// Emitted by a broker when it locks a record for a member of a share group, or the member acknowledges the record.
+struct ShareLockChanged {
+  static constexpr std::string_view kName = "share lock changed";
+  Shares::Key key;
+  Epoch leader_epoch = kNone;
+  Offset offset = 0;
+  Records record;
+  NodeId holder = kNobody;  ///< kNobody if the lock was released.
+  Time at{};
+  void describe(Describer& d) const {
+    d.number("offset", offset);
+    d.node("holder", holder);
+  }
+  bool operator==(const ShareLockChanged&) const = default;
 };
 
 /// Nothing where the log has a marker, or a gap that compaction or retention has left.

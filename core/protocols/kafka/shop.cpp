@@ -28,7 +28,7 @@ void ShopDisk::describe(Describer& d) const {
 }
 
 void Shop::start(Outbox& out) {
-  Turn turn(out, latest);
+  Turn turn(out);
   open(turn);
   finish(turn);
 }
@@ -42,7 +42,7 @@ void Shop::open(Turn& turn) {
 }
 
 bool Shop::receive(NodeId from, const Value& message, Outbox& out) {
-  Turn turn(out, latest);
+  Turn turn(out);
   open(turn);
   const bool own = match(
       message, [&](const payment::PlaceOrder& place) { on_order(from, place, out); },
@@ -64,8 +64,8 @@ void Shop::on_order(NodeId from, const payment::PlaceOrder& place, Outbox& out) 
 }
 
 void Shop::timeout(Timer timer, Outbox& out) {
-  Turn turn(out, latest);
-  if (!timer.is(kShopSaved)) alarm.rang();
+  Turn turn(out);
+  if (!timer.is(kShopSaved)) deadline_timer.fired();
   for (; timer.is(kShopSaved) && durable < timer.key; ++durable)
     out.send(disk.orders[durable].customer, payment::OrderReply{disk.orders[durable].id, payment::Page::accepted});
   client.receive({}, turn);
@@ -76,7 +76,7 @@ void Shop::finish(Turn& turn) {
   relay(turn);
   client.advance(turn);
   if (sent > disk.relayed && client.is_idle()) turn.wake_at(turn.now);
-  alarm.settle(turn);
+  turn.set_timer(deadline_timer);
 }
 
 void Shop::relay(Turn& turn) {

@@ -1,8 +1,8 @@
 #pragma once
 #include <map>
 
+#include "core/contracts/payment.h"
 #include "core/protocols/kafka/producer_client.h"
-#include "core/protocols/payment/messages.h"
 
 namespace netsplit::kafka {
 
@@ -51,13 +51,12 @@ struct Shop {
   Disk disk;
   bool started = false;
   ProducerClient client;
-  Alarm alarm;
+  DeadlineTimer deadline_timer;
   std::map<payment::OrderId, std::uint32_t> places;
   std::uint32_t durable = 0;       ///< orders
   std::uint32_t sent = 0;          ///< ahead of `relayed` during a round of the relay
   std::int64_t failed_before = 0;  ///< the client's count when the round began
   Time next_round = kForever;
-  Happenings latest;
 
   void start(Outbox& out);
   bool receive(NodeId from, const Value& message, Outbox& out);

@@ -65,16 +65,19 @@ void TableMonitor::follow(Partition& p, const Log& log, Epoch leader_epoch) {
   }
 }
 
-void TableMonitor::observe(NodeId changed, const Role& role, Time, std::vector<Finding>& findings) {
+void TableMonitor::observe(NodeId changed, const Role& role, Emitted events, Time, std::vector<Finding>& findings) {
   if (broken) return;
   if (const auto* broker = brokers.empty() ? nullptr : role.as<Broker>()) {
     if (!has(broker->config.members, brokers.front())) return;
-    for (const Happening& h : broker->latest) {
-      if (h.kind != Happening::Kind::changed || h.partition >= broker->replicas.size() || !broker->leads(h.partition))
+    for (const Value& emitted : events) {
+      if (!emitted.as<RecordEvent>()) continue;
+      const RecordEvent& event = *emitted.as<RecordEvent>();
+      if (event.kind != RecordEvent::Kind::log_changed || event.partition >= broker->replicas.size() ||
+          !broker->leads(event.partition))
         continue;
-      const Epoch epoch = broker->replicas[h.partition].state.leader_epoch;
-      if (Partition& p = partitions[h.partition]; epoch >= p.leader_epoch)
-        follow(p, broker->disk.logs[h.partition], epoch);
+      const Epoch epoch = broker->replicas[event.partition].state.leader_epoch;
+      if (Partition& p = partitions[event.partition]; epoch >= p.leader_epoch)
+        follow(p, broker->disk.logs[event.partition], epoch);
     }
     return;
   }

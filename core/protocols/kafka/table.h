@@ -49,7 +49,7 @@ struct TableMonitor {
   static std::vector<Monitor> monitors(std::span<const NodeId> group);
   static std::span<const Label* const> claims();
   static bool makes(const Label& claim, const Role& role);
-  void observe(NodeId changed, const Role& role, Time now, std::vector<Finding>& findings);
+  void observe(NodeId changed, const Role& role, Emitted events, Time now, std::vector<Finding>& findings);
 
  private:
   static void follow(Partition& p, const Log& log, Epoch leader_epoch);

@@ -1,91 +1,50 @@
 #pragma once
 #include <algorithm>
 #include <cstdint>
-#include <vector>
 
-#include "core/protocols/kafka/types.h"
+#include "core/protocols/kafka/events.h"
+#include "core/protocols/parts/deadlines.h"
 #include "core/sim/outbox.h"
 
-// The handling of one event, as all parts of a node see it.
 namespace netsplit::kafka {
 
-/// What the latest event at a node meant for records. Claims are judged by it; the protocol never reads it.
-struct Happening {
-  enum class Kind : std::uint8_t {
-    changed,       ///< a leader's log or high watermark
-    followed,      ///< the leader has found a follower's log to be a prefix of its own
-    coordinates,   ///< `value` is a Transaction as the coordinator of `epoch` knows it
-    acknowledged,  ///< the producer has reported the batch in `value` as written, at `offset` if it knows that
-    dropped,       ///< with acks=0: the batch in `value` was reported as written, and may not have arrived
-    committed,     ///< the producer learns that `transaction` is
-    aborted,       ///< the producer has decided against `transaction`
-    positioned,    ///< a consumer goes on from `offset`, and the leader of `epoch` has no objection
-    taken,         ///< a poll has returned `records`, from `offset` on
-    processed,     ///< the application is done with `records`; in a `transaction`, if that commits
-    let_go,        ///< a consumer will not process what it has taken and not processed yet
-    settled,       ///< the application knew `records` from before, or has made dead letters of them
-    given_up,      ///< the application skips `records`, which it cannot process
-  };
-  Kind kind = Kind::changed;
-  PartitionId partition = 0;
-  Offset offset = kNone;
-  Epoch epoch = kNone;
-  bool reset = false;  ///< positioned: by auto.offset.reset
-  Records records;
-  std::uint64_t transaction = 0;
-  Value value;
-  bool operator==(const Happening&) const = default;
-};
-using Happenings = std::vector<Happening>;
+/// A node's one timer. Only the earliest deadline is remembered, so when it fires the node must check all its deadlines again.
+inline constexpr Label kDeadlineTimer{"deadline"};
 
-/// Parts keep their deadlines as moments, and ask here whether one has passed. The earliest that has not is when the node wakes.
+/// The handling of one message or timer, shared by all parts of a node. The parts store their deadlines as times, and ask here
+/// whether one has passed. The node wakes at the earliest one that has not.
 class Turn {
  public:
-  Turn(Outbox& outbox, Happenings& latest) : out(outbox), now(outbox.elapsed()), latest_(latest) { latest.clear(); }
+  explicit Turn(Outbox& outbox) : out(outbox), now(outbox.elapsed()) {}
 
   bool passed(Time deadline) {
     if (deadline > now) wake_at(deadline);
     return deadline <= now;
   }
   void wake_at(Time at) { wake_ = std::min(wake_, at); }
-  /// A deadline so long from now, for which the node will wake.
+  /// Returns the time `d` from now, at which the node will wake.
   Time after(Duration d) {
     wake_at(now + d);
     return now + d;
   }
-  /// True once in each period; `next` is the caller's memory of it.
+  /// True once in each period. The caller keeps `next` between calls.
   bool every(Duration period, Time& next) {
     const bool first = next == Time{};
     if (!first && !passed(next)) return false;
     next = after(period);
     return !first;
   }
-  void tell(Happening happening) { latest_.push_back(std::move(happening)); }
-  /// Not 0, and as good as unique.
+  void emit(RecordEvent event) { out.emit(std::move(event)); }
+  /// A random id, never 0.
   std::uint64_t nonce() { return 1 + out.pick(std::uint64_t{1} << 62); }
+  /// Sets the node's timer for the earliest deadline seen. Call this at the end of each turn.
+  void set_timer(DeadlineTimer& timer) { timer.set(wake_, {kDeadlineTimer}, out); }
 
   Outbox& out;
-  const Time now;  ///< on the clock that never jumps
+  const Time now;  ///< On the monotonic clock.
 
  private:
-  friend struct Alarm;
-  Happenings& latest_;
   Time wake_ = kForever;
-};
-
-/// A node's one timer. When it has rung, the node must ask for all its deadlines again, since only the earliest is remembered.
-struct Alarm {
-  static constexpr Label kLabel{"deadline"};
-  Time armed = kForever;
-
-  void rang() { armed = kForever; }
-  /// At the end of each turn.
-  void settle(Turn& turn) {
-    if (turn.wake_ >= armed) return;
-    armed = turn.wake_;
-    turn.out.arm({kLabel}, std::max(Duration::zero(), armed - turn.now));
-  }
-  bool operator==(const Alarm&) const = default;
 };
 
 }  // namespace netsplit::kafka

@@ -9,7 +9,7 @@ namespace {
 
 constexpr auto kIsLaterEntry = [](const DeadlineQueue::Entry& a, const DeadlineQueue::Entry& b) {
   if (a.at == b.at) [[unlikely]]
-    return std::tie(a.what, a.slot, a.serial) > std::tie(b.what, b.slot, b.serial);
+    return std::tie(a.tag, a.slot, a.serial) > std::tie(b.tag, b.slot, b.serial);
   return a.at > b.at;
 };
 

@@ -30,7 +30,7 @@ struct DeadlineQueue {
   /// Entries that are due at the same time come out in the order of the other three fields.
   struct Entry {
     Time at{};
-    std::uint32_t what = 0;    ///< Chosen by the caller; returned when the deadline fires.
+    std::uint32_t tag = 0;     ///< Chosen by the caller; returned when the deadline fires.
     std::uint32_t slot = 0;    ///< The caller's index of the request that the deadline belongs to.
     std::uint32_t serial = 0;  ///< Lets the caller tell that request from a later one in the same slot.
     bool operator==(const Entry&) const = default;

@@ -15,18 +15,20 @@ std::span<const Label* const> OrderMonitor::claims() {
   return kClaims;
 }
 
-void OrderMonitor::observe(NodeId changed, const Role& role, Time, std::vector<Finding>& findings) {
-  if (const auto* provider = role.as<Provider>()) {
-    for (const Deed& deed : provider->latest)
-      if (deed.customer != kNobody) take(deed, findings);
-  } else if (const auto* customer = role.as<Customer>()) {
+void OrderMonitor::observe(NodeId changed, const Role& role, Emitted events, Time, std::vector<Finding>& findings) {
+  if (const auto* customer = role.as<Customer>()) {
     agreed[changed] = customer->config.cents;
     if (!customer->purchases.empty())  // one at a time
       for (const OrderId again : customer->purchases.back().repeats)
         repeats.try_emplace(again, customer->purchases.back().order);
-    if (customer->confirmed != 0) confirm(customer->confirmed, "the page", findings);
-    if (customer->mailed != 0) confirm(customer->mailed, "a mail", findings);
   }
+  for (const Value& event : events)
+    match(
+        event,
+        [&](const Performed& done) {
+          if (done.operation.customer != kNobody) take(done.operation, findings);
+        },
+        [&](const ConfirmationSeen& seen) { confirm(seen.order, seen.by_mail ? "a mail" : "the page", findings); });
 }
 
 /// The number under which it was ordered first.
@@ -35,37 +37,37 @@ OrderId OrderMonitor::first_of(OrderId order) const {
   return found == repeats.end() ? order : found->second;
 }
 
-void OrderMonitor::charge(const Deed& deed, std::vector<Finding>& findings) {
-  Counts& counts = orders[deed.subject];
-  const std::string name = "order " + queue::name_of(deed.subject);
-  const OrderId first = first_of(deed.subject);
+void OrderMonitor::charge(const Operation& operation, std::vector<Finding>& findings) {
+  Counts& counts = orders[operation.subject];
+  const std::string name = "order " + queue::name_of(operation.subject);
+  const OrderId first = first_of(operation.subject);
   Counts& wanted = orders[first];
-  wanted.repeats_paid += first != deed.subject;
+  wanted.repeats_paid += first != operation.subject;
   if (++counts.charges > counts.refunds + 1) {
     findings.push_back({&kNoOrderPaidTwice, name + " is charged again, although it has been paid"});
   } else if (wanted.repeats_paid > (wanted.charges > wanted.refunds ? 0 : 1)) {
     findings.push_back(
         {&kNoOrderPaidTwice, name + " is charged, although the same thing has been paid for under another number"});
   }
-  if (const auto price = agreed.find(deed.customer); price != agreed.end() && price->second != deed.cents)
+  if (const auto price = agreed.find(operation.customer); price != agreed.end() && price->second != operation.cents)
     findings.push_back({&kChargedAsOrdered, name + " costs " + std::to_string(price->second) + " cents, but " +
-                                                std::to_string(deed.cents) + " are charged"});
+                                                std::to_string(operation.cents) + " are charged"});
 }
 
-void OrderMonitor::take(const Deed& deed, std::vector<Finding>& findings) {
-  Counts& counts = orders[deed.subject];
-  const std::string name = "order " + queue::name_of(deed.subject);
-  switch (deed.kind) {
-    case DeedKind::charge: return charge(deed, findings);
-    case DeedKind::refund:
-      if (const OrderId first = first_of(deed.subject); first != deed.subject) --orders[first].repeats_paid;
+void OrderMonitor::take(const Operation& operation, std::vector<Finding>& findings) {
+  Counts& counts = orders[operation.subject];
+  const std::string name = "order " + queue::name_of(operation.subject);
+  switch (operation.kind) {
+    case OperationKind::charge: return charge(operation, findings);
+    case OperationKind::refund:
+      if (const OrderId first = first_of(operation.subject); first != operation.subject) --orders[first].repeats_paid;
       if (++counts.refunds > counts.charges)
         findings.push_back({&kMoneyIsConserved, name + " is refunded more often than it was charged"});
       break;
-    case DeedKind::mail:
+    case OperationKind::mail:
       if (++counts.mails > 1) findings.push_back({&kNoMailSentTwice, "a second mail confirms " + name});
       break;
-    case DeedKind::apology: break;
+    case OperationKind::apology: break;
   }
 }
 

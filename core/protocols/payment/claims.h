@@ -46,11 +46,11 @@ struct OrderMonitor {
 
   static std::vector<Monitor> monitors(std::span<const NodeId> group);
   static std::span<const Label* const> claims();
-  void observe(NodeId changed, const Role& role, Time now, std::vector<Finding>& findings);
+  void observe(NodeId changed, const Role& role, Emitted events, Time now, std::vector<Finding>& findings);
 
  private:
-  void take(const Deed& deed, std::vector<Finding>& findings);
-  void charge(const Deed& deed, std::vector<Finding>& findings);
+  void take(const Operation& operation, std::vector<Finding>& findings);
+  void charge(const Operation& operation, std::vector<Finding>& findings);
   OrderId first_of(OrderId order) const;
   void confirm(OrderId order, const char* how, std::vector<Finding>& findings);
 };

@@ -68,23 +68,21 @@ Purchase* Customer::find(OrderId order) {
 }
 
 bool Customer::receive(NodeId, const Value& message, Outbox& out) {
-  confirmed = mailed = 0;
-  const auto count = [&](const Deed& deed, std::uint32_t Purchase::*what) {
-    if (Purchase* purchase = find(deed.subject)) ++(purchase->*what);
+  const auto count = [&](const Operation& operation, std::uint32_t Purchase::*what) {
+    if (Purchase* purchase = find(operation.subject)) ++(purchase->*what);
   };
   return match(
       message, [&](const OrderReply& reply) { on_page(reply, out); },
-      [&](const Notice<DeedKind::charge>& n) { count(n.deed, &Purchase::charges); },
-      [&](const Notice<DeedKind::refund>& n) { count(n.deed, &Purchase::refunds); },
-      [&](const Notice<DeedKind::apology>& n) { count(n.deed, &Purchase::apologies); },
-      [&](const Notice<DeedKind::mail>& n) {
-        mailed = n.deed.subject;
-        count(n.deed, &Purchase::mails);
+      [&](const Notice<OperationKind::charge>& n) { count(n.operation, &Purchase::charges); },
+      [&](const Notice<OperationKind::refund>& n) { count(n.operation, &Purchase::refunds); },
+      [&](const Notice<OperationKind::apology>& n) { count(n.operation, &Purchase::apologies); },
+      [&](const Notice<OperationKind::mail>& n) {
+        out.emit(ConfirmationSeen{n.operation.subject, true});
+        count(n.operation, &Purchase::mails);
       });
 }
 
 void Customer::timeout(Timer timer, Outbox& out) {
-  confirmed = mailed = 0;
   if (timer.is(kNext)) return place(out);
   Purchase& purchase = purchases[timer.key];
   if (!purchase.open) return;
@@ -126,7 +124,7 @@ void Customer::on_page(const OrderReply& reply, Outbox& out) {
   Purchase* purchase = find(reply.order);
   if (!purchase || !purchase->open) return;
   purchase->page = reply.page;
-  if (reply.page == Page::confirmed) confirmed = reply.order;
+  if (reply.page == Page::confirmed) out.emit(ConfirmationSeen{reply.order, false});
   end(*purchase, reply.page == Page::failed ? Outcome::fail : Outcome::ok, out);
 }
 

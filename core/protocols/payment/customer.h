@@ -4,7 +4,7 @@
 #include <vector>
 
 #include "core/base/options.h"
-#include "core/protocols/payment/messages.h"
+#include "core/contracts/payment.h"
 #include "core/sim/role.h"
 
 namespace netsplit::payment {
@@ -46,6 +46,18 @@ struct CustomerConfig {
   bool operator==(const CustomerConfig&) const = default;
 };
 
+/// Emitted by a customer who is told that an order is confirmed.
+struct ConfirmationSeen {
+  static constexpr std::string_view kName = "confirmation seen";
+  OrderId order = 0;
+  bool by_mail = false;  ///< Otherwise on the page.
+  void describe(Describer& d) const {
+    d.text("order", queue::name_of(order, d));
+    d.flag("by mail", by_mail);
+  }
+  bool operator==(const ConfirmationSeen&) const = default;
+};
+
 /// Places one order after the other. Who waits too long for the page clicks again or goes away. On a good page a second click sends
 /// the same order once more; on one that makes an order of each click the shop can't know that it is for the same thing.
 struct Customer {
@@ -54,8 +66,6 @@ struct Customer {
   Config config;
   std::vector<Purchase> purchases;
   std::uint64_t first_number = 0;  ///< the orders of an earlier life had smaller ones
-  OrderId confirmed = 0;           ///< by the latest event, on the page
-  OrderId mailed = 0;              ///< by the latest event, in the mailbox
   std::uint64_t repeated = 0;      ///< orders for what was ordered before
 
   void start(Outbox& out);

@@ -16,7 +16,7 @@ inline void report_pending_requests(const Shop& shop, PendingRequestReader& read
     else if (line.step < Step::mailed)
       reader.keeps(1);
   };
-  for (const Agenda::Entry& due : shop.agenda.heap)
+  for (const DeadlineQueue::Entry& due : shop.deadlines.heap)
     if (const Shop::Order& order = shop.orders[due.slot]; order.serial == due.serial) tell(order);
   // The others wait for the disk, with the last lines that were written down.
   for (std::size_t i = shop.disk.lines.size(); i-- > 0;) {

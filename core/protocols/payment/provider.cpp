@@ -19,52 +19,33 @@ constexpr Label kCharged{"charged a card"};
 constexpr Label kRefunded{"refunded a card"};
 constexpr Label kMailed{"sent a mail"};
 constexpr Label kApologised{"sent an apology"};
-constexpr std::array<const Label*, kDeedKinds> kNotes{&kCharged, &kRefunded, &kMailed, &kApologised};
+constexpr std::array<const Label*, kOperationKinds> kNotes{&kCharged, &kRefunded, &kMailed, &kApologised};
 constexpr std::array<std::string_view, 3> kMemories{"nothing", "memory", "disk"};
-constexpr std::size_t kDeedsShown = 24;
+constexpr std::size_t kOperationsShown = 24;
 
 /// Calls f with a constant that is this kind: messages are types.
 template <class F>
-void with_kind(DeedKind kind, const F& f) {
+void with_kind(OperationKind kind, const F& f) {
   switch (kind) {
-    case DeedKind::charge: return f(std::integral_constant<DeedKind, DeedKind::charge>{});
-    case DeedKind::refund: return f(std::integral_constant<DeedKind, DeedKind::refund>{});
-    case DeedKind::mail: return f(std::integral_constant<DeedKind, DeedKind::mail>{});
-    case DeedKind::apology: return f(std::integral_constant<DeedKind, DeedKind::apology>{});
+    case OperationKind::charge: return f(std::integral_constant<OperationKind, OperationKind::charge>{});
+    case OperationKind::refund: return f(std::integral_constant<OperationKind, OperationKind::refund>{});
+    case OperationKind::mail: return f(std::integral_constant<OperationKind, OperationKind::mail>{});
+    case OperationKind::apology: return f(std::integral_constant<OperationKind, OperationKind::apology>{});
   }
 }
 
-void answer(NodeId caller, const Deed& deed, bool ok, Outbox& out) {
-  with_kind(deed.kind, [&](auto kind) { out.send(caller, Done<kind()>{deed, ok}); });
+void answer(NodeId caller, const Operation& operation, bool ok, Outbox& out) {
+  with_kind(operation.kind, [&](auto kind) { out.send(caller, Done<kind()>{operation, ok}); });
 }
 
 /// Who listens for a charge is asked for the mail, in the name of whoever asked for the charge.
-void tell_listener(NodeId caller, NodeId then, Deed deed, std::uint64_t key, Outbox& out) {
-  if (then == kNobody || deed.kind != DeedKind::charge) return;
-  deed.kind = DeedKind::mail;
-  out.send(then, SendMail{deed, key == 0 ? 0 : key_of(deed), caller});
+void tell_listener(NodeId caller, NodeId then, Operation operation, std::uint64_t key, Outbox& out) {
+  if (then == kNobody || operation.kind != OperationKind::charge) return;
+  operation.kind = OperationKind::mail;
+  out.send(then, SendMail{operation, key == 0 ? 0 : key_of(operation), caller});
 }
 
 }  // namespace
-
-std::string_view name_of(DeedKind kind) {
-  static constexpr std::array<std::string_view, kDeedKinds> kNames{"charge", "refund", "mail", "apology"};
-  return kNames[static_cast<std::size_t>(kind)];
-}
-
-std::uint64_t key_of(const Deed& deed) { return deed.subject * kDeedKinds + static_cast<std::uint64_t>(deed.kind) + 1; }
-
-std::string_view name_of(Page page) {
-  static constexpr std::string_view kNames[] = {"no answer", "accepted", "confirmed", "failed"};
-  return kNames[static_cast<std::size_t>(page)];
-}
-
-void Deed::describe(Describer& d) const {
-  d.text("what", name_of(kind));
-  d.text("for", queue::name_of(subject, d));
-  if (customer != kNobody) d.node("customer", customer);
-  if (cents != 0) d.number("cents", cents);
-}
 
 void ProviderConfig::options(Options& o) {
   constexpr Duration kYear = std::chrono::hours(24 * 365);
@@ -82,19 +63,16 @@ void ProviderDisk::describe(Describer& d) const {
   d.number("keys remembered", static_cast<std::int64_t>(keys.size()));
 }
 
-void Provider::start(Outbox&) { latest.clear(); }
-
 bool Provider::receive(NodeId from, const Value& message, Outbox& out) {
-  latest.clear();
   if (!config.allow.admits(from, out)) {
     out.note(kRefused);
     return true;  // a stranger is told nothing
   }
   return match(
-      message, [&](const Charge& ask) { on_ask(from, ask.deed, ask.key, ask.then, out); },
-      [&](const Refund& ask) { on_ask(from, ask.deed, ask.key, kNobody, out); },
-      [&](const SendMail& ask) { on_ask(ask.then == kNobody ? from : ask.then, ask.deed, ask.key, kNobody, out); },
-      [&](const SendApology& ask) { on_ask(from, ask.deed, ask.key, kNobody, out); });
+      message, [&](const Charge& ask) { on_ask(from, ask.operation, ask.key, ask.then, out); },
+      [&](const Refund& ask) { on_ask(from, ask.operation, ask.key, kNobody, out); },
+      [&](const SendMail& ask) { on_ask(ask.then == kNobody ? from : ask.then, ask.operation, ask.key, kNobody, out); },
+      [&](const SendApology& ask) { on_ask(from, ask.operation, ask.key, kNobody, out); });
 }
 
 KnownIds* Provider::keys() {
@@ -102,7 +80,7 @@ KnownIds* Provider::keys() {
   return config.remembers == Config::Memory::disk ? &disk.keys : &memory;
 }
 
-void Provider::on_ask(NodeId caller, const Deed& deed, std::uint64_t key, NodeId then, Outbox& out) {
+void Provider::on_ask(NodeId caller, const Operation& operation, std::uint64_t key, NodeId then, Outbox& out) {
   if (KnownIds* known = key == 0 ? nullptr : keys()) {
     known->forget_before(out.elapsed() - config.key_window);
     const auto under_way = std::find_if(jobs.begin(), jobs.end(), [&](const Job& j) {
@@ -110,10 +88,10 @@ void Provider::on_ask(NodeId caller, const Deed& deed, std::uint64_t key, NodeId
     });
     if (under_way != jobs.end() || known->contains(key)) {
       ++repetitions;
-      out.note(kKnownKey, queue::number_of(deed.subject));
+      out.note(kKnownKey, queue::number_of(operation.subject));
       if (under_way != jobs.end()) return;  // one answer will do
-      tell_listener(caller, then, deed, key, out);
-      return answer(caller, deed, true, out);
+      tell_listener(caller, then, operation, key, out);
+      return answer(caller, operation, true, out);
     }
   }
   if (free_slots.empty()) {
@@ -122,13 +100,12 @@ void Provider::on_ask(NodeId caller, const Deed& deed, std::uint64_t key, NodeId
   }
   const std::uint32_t slot = free_slots.back();
   free_slots.pop_back();
-  jobs[slot] = {Stage::working, caller, then, deed, key};
+  jobs[slot] = {Stage::working, caller, then, operation, key};
   ++busy;
   out.arm({kProcessed, slot}, out.draw(config.processing));
 }
 
 void Provider::timeout(Timer timer, Outbox& out) {
-  latest.clear();
   if (timer.is(kKeyWritten)) return;
   Job& job = jobs[timer.key];
   if (timer.is(kProcessed)) return job.stage == Stage::working ? do_it(timer.key, out) : void();
@@ -138,38 +115,39 @@ void Provider::timeout(Timer timer, Outbox& out) {
 /// What was charged for it and not given back.
 std::int64_t Provider::charged_for(std::uint64_t subject) const {
   std::int64_t times = 0;
-  for (const Deed& deed : disk.done) {
-    if (deed.subject != subject) continue;
-    if (deed.kind == DeedKind::charge) ++times;
-    if (deed.kind == DeedKind::refund) --times;
+  for (const Operation& operation : disk.done) {
+    if (operation.subject != subject) continue;
+    if (operation.kind == OperationKind::charge) ++times;
+    if (operation.kind == OperationKind::refund) --times;
   }
   return times;
 }
 
 void Provider::do_it(std::uint32_t slot, Outbox& out) {
   Job& job = jobs[slot];
-  const bool nothing_to_refund = job.deed.kind == DeedKind::refund && charged_for(job.deed.subject) <= 0;
-  const bool declines = job.deed.kind == DeedKind::charge && out.chance(config.declines);
+  const bool nothing_to_refund = job.operation.kind == OperationKind::refund && charged_for(job.operation.subject) <= 0;
+  const bool declines = job.operation.kind == OperationKind::charge && out.chance(config.declines);
   // What another request has given back is not on the disk yet: its answer is the one that counts.
   const auto gives_back = [&](const Job& j) {
-    return j.stage == Stage::writing && j.deed.kind == DeedKind::refund && j.deed.subject == job.deed.subject;
+    return j.stage == Stage::writing && j.operation.kind == OperationKind::refund &&
+           j.operation.subject == job.operation.subject;
   };
   if (nothing_to_refund && std::any_of(jobs.begin(), jobs.end(), gives_back)) return release(slot);
   if (declines || nothing_to_refund) {
     if (declines) {
       ++declined;
-      out.note(kDeclined, queue::number_of(job.deed.subject));
+      out.note(kDeclined, queue::number_of(job.operation.subject));
     }
-    answer(job.caller, job.deed, !declines, out);
+    answer(job.caller, job.operation, !declines, out);
     return release(slot);
   }
   job.stage = Stage::writing;
-  disk.done.push_back(job.deed);
-  ++disk.counts[static_cast<std::size_t>(job.deed.kind)];
-  if (job.deed.kind == DeedKind::charge) disk.cents += job.deed.cents;
-  if (job.deed.kind == DeedKind::refund) disk.cents -= job.deed.cents;
+  disk.done.push_back(job.operation);
+  ++disk.counts[static_cast<std::size_t>(job.operation.kind)];
+  if (job.operation.kind == OperationKind::charge) disk.cents += job.operation.cents;
+  if (job.operation.kind == OperationKind::refund) disk.cents -= job.operation.cents;
   if (config.mutation != Config::Mutation::key_after_deed) remember(job.key, out);
-  if (config.mutation == Config::Mutation::answer_before_sync) answer(job.caller, job.deed, true, out);
+  if (config.mutation == Config::Mutation::answer_before_sync) answer(job.caller, job.operation, true, out);
   out.sync(disk, {kWritten, slot});
 }
 
@@ -182,13 +160,13 @@ void Provider::remember(std::uint64_t key, Outbox& out) {
 void Provider::finish(std::uint32_t slot, Outbox& out) {
   const Job job = jobs[slot];
   release(slot);
-  latest.push_back(job.deed);
-  out.note(*kNotes[static_cast<std::size_t>(job.deed.kind)], queue::number_of(job.deed.subject));
-  if (job.deed.customer != kNobody)
-    with_kind(job.deed.kind, [&](auto kind) { out.send(job.deed.customer, Notice<kind()>{job.deed}); });
-  tell_listener(job.caller, job.then, job.deed, job.key, out);
+  out.emit(Performed{job.operation});
+  out.note(*kNotes[static_cast<std::size_t>(job.operation.kind)], queue::number_of(job.operation.subject));
+  if (job.operation.customer != kNobody)
+    with_kind(job.operation.kind, [&](auto kind) { out.send(job.operation.customer, Notice<kind()>{job.operation}); });
+  tell_listener(job.caller, job.then, job.operation, job.key, out);
   const bool answers = config.mutation != Config::Mutation::answer_before_sync && !out.chance(config.silent);
-  if (answers) answer(job.caller, job.deed, true, out);
+  if (answers) answer(job.caller, job.operation, true, out);
   if (config.mutation == Config::Mutation::key_after_deed) {
     remember(job.key, out);
     out.sync(disk, {kKeyWritten});
@@ -216,9 +194,11 @@ void Provider::describe(Describer& d) const {
   if (d.fields_only()) return;
   static constexpr std::array<std::string_view, 3> kColumns{"what", "for", "customer"};
   d.table("done, the last", kColumns);
-  for (std::size_t i = disk.done.size() > kDeedsShown ? disk.done.size() - kDeedsShown : 0; i < disk.done.size(); ++i) {
-    const Deed& deed = disk.done[i];
-    d.row(std::array{std::string(name_of(deed.kind)), queue::name_of(deed.subject, d), d.node_name(deed.customer)});
+  for (std::size_t i = disk.done.size() > kOperationsShown ? disk.done.size() - kOperationsShown : 0;
+       i < disk.done.size(); ++i) {
+    const Operation& operation = disk.done[i];
+    d.row(std::array{std::string(name_of(operation.kind)), queue::name_of(operation.subject, d),
+                     d.node_name(operation.customer)});
   }
 }
 

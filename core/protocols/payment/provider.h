@@ -6,8 +6,8 @@
 #include "core/base/append_log.h"
 #include "core/base/options.h"
 #include "core/contracts/allow.h"
+#include "core/contracts/payment.h"
 #include "core/protocols/parts/known_ids.h"
-#include "core/protocols/payment/messages.h"
 #include "core/sim/role.h"
 
 namespace netsplit::payment {
@@ -29,9 +29,9 @@ struct ProviderConfig {
 /// What was done, for ever.
 struct ProviderDisk {
   static constexpr std::string_view kName = "provider.disk";
-  AppendLog<Deed> done;
+  AppendLog<Operation> done;
   KnownIds keys;
-  std::array<std::uint64_t, kDeedKinds> counts{};
+  std::array<std::uint64_t, kOperationKinds> counts{};
   std::int64_t cents = 0;  ///< taken, less what was given back
   void describe(Describer& d) const;
   bool operator==(const ProviderDisk&) const = default;
@@ -50,7 +50,7 @@ struct Provider {
     Stage stage = Stage::free;
     NodeId caller = kNobody;
     NodeId then = kNobody;
-    Deed deed;
+    Operation operation;
     std::uint64_t key = 0;
     bool operator==(const Job&) const = default;
   };
@@ -63,16 +63,15 @@ struct Provider {
   std::uint64_t busy = 0;
   std::uint64_t declined = 0;
   std::uint64_t repetitions = 0;  ///< requests that were known by their key
-  std::vector<Deed> latest;       ///< done by the latest event: claims are judged by it
 
-  void start(Outbox& out);
+  void start(Outbox&) {}
   bool receive(NodeId from, const Value& message, Outbox& out);
   void timeout(Timer timer, Outbox& out);
   void describe(Describer& d) const;
   bool operator==(const Provider&) const = default;
 
  private:
-  void on_ask(NodeId caller, const Deed& deed, std::uint64_t key, NodeId then, Outbox& out);
+  void on_ask(NodeId caller, const Operation& operation, std::uint64_t key, NodeId then, Outbox& out);
   void do_it(std::uint32_t slot, Outbox& out);
   void finish(std::uint32_t slot, Outbox& out);
   void release(std::uint32_t slot);

@@ -65,10 +65,10 @@ void Shop::start(Outbox& out) {
 bool Shop::receive(NodeId from, const Value& message, Outbox& out) {
   const bool understood = match(
       message, [&](const PlaceOrder& place) { on_order(from, place, out); },
-      [&](const Done<DeedKind::charge>& done) { on_done(done.deed, done.ok, out); },
-      [&](const Done<DeedKind::refund>& done) { on_done(done.deed, done.ok, out); },
-      [&](const Done<DeedKind::mail>& done) { on_done(done.deed, done.ok, out); },
-      [&](const Done<DeedKind::apology>& done) { on_done(done.deed, done.ok, out); });
+      [&](const Done<OperationKind::charge>& done) { on_done(done.operation, done.ok, out); },
+      [&](const Done<OperationKind::refund>& done) { on_done(done.operation, done.ok, out); },
+      [&](const Done<OperationKind::mail>& done) { on_done(done.operation, done.ok, out); },
+      [&](const Done<OperationKind::apology>& done) { on_done(done.operation, done.ok, out); });
   settle(out);
   return understood;
 }
@@ -80,13 +80,13 @@ void Shop::timeout(Timer timer, Outbox& out) {
       if (--order.unwritten == 0) plan(order, out);
     }
   } else {
-    agenda.fired();
-    Agenda::Entry due;
-    while (agenda.take(out.elapsed(), due)) {
+    deadlines.fired();
+    DeadlineQueue::Entry due;
+    while (deadlines.take(out.elapsed(), due)) {
       Order& order = orders[due.slot];
       if (order.serial != due.serial) continue;
       order.serial = 0;
-      if (due.what == kNextStep)
+      if (due.tag == kNextStep)
         act(order, out);
       else
         on_deadline(order, out);
@@ -116,26 +116,26 @@ Page Shop::page_of(Step step) const {
   return config.design == Design::dual_write && step == Step::charged ? Page::confirmed : Page::nothing;
 }
 
-void Shop::on_done(const Deed& deed, bool ok, Outbox& out) {
-  const auto found = places.find(deed.subject);
+void Shop::on_done(const Operation& operation, bool ok, Outbox& out) {
+  const auto found = places.find(operation.subject);
   if (found == places.end()) return;
   Order& order = orders[found->second];
   const Step step = order.line.step;
   const bool charging = step == Step::charging;
-  switch (deed.kind) {
-    case DeedKind::charge:
+  switch (operation.kind) {
+    case OperationKind::charge:
       if (!charging) return;
       if (ok) return advance(order, Step::charged, out);
       return advance(order, config.design == Design::outbox ? Step::apologising : Step::cancelled, out);
-    case DeedKind::mail:
+    case OperationKind::mail:
       // Events of a choreography may overtake one another.
       if (step == Step::charged || (charging && config.design == Design::saga_choreographed))
         advance(order, Step::mailed, out);
       return;
-    case DeedKind::refund:
+    case OperationKind::refund:
       if (step == Step::refunding) advance(order, Step::refunded, out);
       return;
-    case DeedKind::apology:
+    case OperationKind::apology:
       if (step == Step::apologising) advance(order, Step::cancelled, out);
       return;
   }
@@ -181,29 +181,31 @@ void Shop::act(Order& order, Outbox& out) {
 }
 
 void Shop::ask(Order& order, Outbox& out) {
-  Deed deed{DeedKind::charge, order.line.order, order.line.customer, order.line.cents};
+  Operation operation{OperationKind::charge, order.line.order, order.line.customer, order.line.cents};
   const bool choreographed = config.design == Design::saga_choreographed;
   const Step step = order.line.step;
-  if (step == Step::charged && !choreographed) deed.kind = DeedKind::mail;
-  if (step == Step::refunding) deed.kind = DeedKind::refund;
-  if (step == Step::apologising) deed.kind = DeedKind::apology;
-  const std::uint64_t key = config.idempotency_keys ? key_of(deed) : 0;
+  if (step == Step::charged && !choreographed) operation.kind = OperationKind::mail;
+  if (step == Step::refunding) operation.kind = OperationKind::refund;
+  if (step == Step::apologising) operation.kind = OperationKind::apology;
+  const std::uint64_t key = config.idempotency_keys ? key_of(operation) : 0;
   if (order.attempts++ > 0) {
     ++asked_again;
     out.note(kAskedAgain, queue::number_of(order.line.order));
   }
-  switch (deed.kind) {
-    case DeedKind::charge: out.send(config.provider, Charge{deed, key, choreographed ? config.mailer : kNobody}); break;
-    case DeedKind::refund: out.send(config.provider, Refund{deed, key, kNobody}); break;
-    case DeedKind::mail: out.send(config.mailer, SendMail{deed, key, kNobody}); break;
-    case DeedKind::apology: out.send(config.mailer, SendApology{deed, key, kNobody}); break;
+  switch (operation.kind) {
+    case OperationKind::charge:
+      out.send(config.provider, Charge{operation, key, choreographed ? config.mailer : kNobody});
+      break;
+    case OperationKind::refund: out.send(config.provider, Refund{operation, key, kNobody}); break;
+    case OperationKind::mail: out.send(config.mailer, SendMail{operation, key, kNobody}); break;
+    case OperationKind::apology: out.send(config.mailer, SendApology{operation, key, kNobody}); break;
   }
   wait(order, config.patience, kNoAnswer, out);
 }
 
 void Shop::wait(Order& order, Duration how_long, std::uint32_t what, Outbox& out) {
   order.serial = next_serial++;
-  agenda.add({out.elapsed() + how_long, what, places[order.line.order], order.serial});
+  deadlines.add({out.elapsed() + how_long, what, places[order.line.order], order.serial});
 }
 
 void Shop::on_deadline(Order& order, Outbox& out) {
@@ -226,7 +228,7 @@ void Shop::reply(const Order& order, Page page, Outbox& out) const {
 }
 
 void Shop::settle(Outbox& out) {
-  agenda.settle({kDue}, out, [&](const Agenda::Entry& due) { return orders[due.slot].serial == due.serial; });
+  deadlines.settle({kDue}, out, [&](const DeadlineQueue::Entry& due) { return orders[due.slot].serial == due.serial; });
 }
 
 void Shop::describe(Describer& d) const {

@@ -5,8 +5,8 @@
 
 #include "core/base/append_log.h"
 #include "core/base/options.h"
-#include "core/protocols/parts/agenda.h"
-#include "core/protocols/payment/messages.h"
+#include "core/contracts/payment.h"
+#include "core/protocols/parts/deadlines.h"
 #include "core/sim/role.h"
 
 namespace netsplit::payment {
@@ -69,7 +69,7 @@ struct Shop {
   Disk disk;
   std::vector<Order> orders;
   std::map<OrderId, std::uint32_t> places;
-  Agenda agenda;
+  DeadlineQueue deadlines;
   std::uint32_t next_serial = 1;
   std::uint64_t resumed = 0;
   std::uint64_t asked_again = 0;
@@ -82,7 +82,7 @@ struct Shop {
 
  private:
   void on_order(NodeId from, const PlaceOrder& place, Outbox& out);
-  void on_done(const Deed& deed, bool ok, Outbox& out);
+  void on_done(const Operation& operation, bool ok, Outbox& out);
   void advance(Order& order, Step step, Outbox& out);
   void plan(Order& order, Outbox& out);
   void act(Order& order, Outbox& out);

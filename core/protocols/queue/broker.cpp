@@ -39,7 +39,7 @@ void BrokerConfig::options(Options& o) {
 }
 
 void Broker::start(Outbox& out) {
-  latest.assign(1, {});
+  out.emit(MemoryLost{});
   next_ticket = static_cast<std::uint64_t>(out.elapsed().count()) + 1;  // receipts of an earlier life are worth nothing
   recover(out);
   settle(out);
@@ -96,7 +96,6 @@ std::uint32_t Broker::take_slot() {
 }
 
 bool Broker::receive(NodeId from, const Value& message, Outbox& out) {
-  latest.clear();
   const bool understood = match(
       message, [&](const Publish& publish) { on_publish(from, publish, out); },
       [&](const Receive& asked) { on_receive(from, asked); },
@@ -110,13 +109,12 @@ bool Broker::receive(NodeId from, const Value& message, Outbox& out) {
 }
 
 void Broker::timeout(Timer timer, Outbox& out) {
-  latest.clear();
   if (timer.is(kStored)) on_stored(timer.key, out);
   if (timer.is(kDue)) {
-    agenda.fired();
-    Agenda::Entry due;
-    while (agenda.take(out.elapsed(), due)) {
-      if (due.what == kVisible) {
+    deadlines.fired();
+    DeadlineQueue::Entry due;
+    while (deadlines.take(out.elapsed(), due)) {
+      if (due.tag == kVisible) {
         if (entries[due.slot].serial != due.serial) continue;
         if (entries[due.slot].state == State::delayed) {
           --delayed;
@@ -193,7 +191,7 @@ void Broker::admit(std::uint32_t slot, Outbox& out) {
   entry.state = State::delayed;
   entry.serial = next_serial++;
   ++delayed;
-  agenda.add({entry.visible_from, kVisible, slot, entry.serial});
+  deadlines.add({entry.visible_from, kVisible, slot, entry.serial});
 }
 
 void Broker::show(std::uint32_t slot) {
@@ -250,7 +248,7 @@ void Broker::hand_out(Outbox& out) {
   for (std::size_t i = waiting.size(); i > 0 && waiting[i - 1].serial == 0; --i) {
     Waiting& w = waiting[i - 1];
     w.serial = next_serial++;
-    agenda.add({out.elapsed() + w.asked.wait, kNoLongerWaits, 0, w.serial});
+    deadlines.add({out.elapsed() + w.asked.wait, kNoLongerWaits, 0, w.serial});
   }
 }
 
@@ -261,7 +259,7 @@ void Broker::fill(Delivery& delivery, const Waiting& consumer, Outbox& out) {
     ready.pop_front();
     do {
       delivery.items.push_back(give(slot, consumer.consumer));
-      agenda.add({out.elapsed() + config.visibility, kVisible, slot, entries[slot].serial});
+      deadlines.add({out.elapsed() + config.visibility, kVisible, slot, entries[slot].serial});
     } while (delivery.items.size() < consumer.asked.max && take_follower(slot, out.elapsed()));
   }
 }
@@ -307,7 +305,7 @@ void Broker::bury(std::uint32_t slot, Outbox& out) {
   if (config.mutation != Config::Mutation::drop_dead_letters)
     disk.dead.push_back({entry.message, entry.receives});
   else
-    latest.push_back({Happening::Kind::gone, entry.message.id, entry.message.group, kNobody});
+    out.emit(MessageEvent{MessageEvent::Kind::deleted, entry.message.id, entry.message.group, kNobody});
   disk.journal.push_back({Line::buried, 0, entry.place, {}, {}});
   remove(slot, out);
 }
@@ -347,7 +345,7 @@ void Broker::on_ack(const Receipt& receipt, Outbox& out) {
     ready.erase(std::lower_bound(ready.begin(), ready.end(), ref));
   }
   ++acknowledged;
-  latest.push_back({Happening::Kind::gone, entry->message.id, entry->message.group, entry->holder});
+  out.emit(MessageEvent{MessageEvent::Kind::deleted, entry->message.id, entry->message.group, entry->holder});
   disk.journal.push_back({Line::removed, 0, entry->place, {}, {}});
   remove(receipt.slot, out);
 }
@@ -357,7 +355,7 @@ void Broker::on_change(const ChangeVisibility& change, Outbox& out) {
   if (!entry || entry->state != State::out) return;
   if (change.visibility <= Duration::zero()) return put_back(change.receipt.slot, out);
   entry->serial = next_serial++;
-  agenda.add({out.elapsed() + change.visibility, kVisible, change.receipt.slot, entry->serial});
+  deadlines.add({out.elapsed() + change.visibility, kVisible, change.receipt.slot, entry->serial});
 }
 
 /// They go out again once the disk has them in the queue: after a crash they must not be dead letters that somebody has done.
@@ -380,8 +378,8 @@ void Broker::on_redrive(Outbox& out) {
 
 void Broker::settle(Outbox& out) {
   hand_out(out);
-  agenda.settle({kDue}, out, [&](const Agenda::Entry& due) {
-    if (due.what == kVisible) return entries[due.slot].serial == due.serial;
+  deadlines.settle({kDue}, out, [&](const DeadlineQueue::Entry& due) {
+    if (due.tag == kVisible) return entries[due.slot].serial == due.serial;
     return find_waiting(due.serial) != waiting.end();
   });
 }

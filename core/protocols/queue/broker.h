@@ -7,8 +7,8 @@
 #include "core/base/derived.h"
 #include "core/base/options.h"
 #include "core/base/place_index.h"
-#include "core/contracts/happening.h"
-#include "core/protocols/parts/agenda.h"
+#include "core/contracts/queue_events.h"
+#include "core/protocols/parts/deadlines.h"
 #include "core/protocols/parts/known_ids.h"
 #include "core/sim/role.h"
 
@@ -73,7 +73,7 @@ struct Broker {
     Message message;
     State state = State::free;
     std::uint32_t receives = 0;
-    std::uint32_t serial = 0;  ///< tells a deadline of the agenda from one that was meant before
+    std::uint32_t serial = 0;  ///< tells an entry of `deadlines` from one that was meant before
     std::uint64_t place = 0;
     std::uint64_t ticket = 0;  ///< of the latest handing out
     std::uint64_t dedup = 0;   ///< while it is unwritten
@@ -109,7 +109,7 @@ struct Broker {
   std::vector<Group> groups;    ///< FIFO
   std::deque<Waiting> waiting;  ///< consumers, who asked first in front
   Derived<PlaceIndex> waiters;  ///< which workers are among them
-  Agenda agenda;
+  DeadlineQueue deadlines;
   std::uint64_t next_place = 1;
   std::uint64_t next_ticket = 1;
   std::uint32_t next_serial = 1;
@@ -120,7 +120,6 @@ struct Broker {
   std::uint64_t acknowledged = 0;
   std::uint64_t redelivered = 0;
   std::uint64_t duplicates = 0;
-  Happenings latest;
 
   void start(Outbox& out);
   bool receive(NodeId from, const Value& message, Outbox& out);

@@ -27,6 +27,10 @@ constexpr std::array<std::string_view, 3> kMemories{"nothing", "memory", "disk"}
 constexpr std::array<std::string_view, 3> kFailures{"give_back", "say_nothing", "die"};
 constexpr Duration kGrace = 1s;  ///< beyond the wait that the queue was allowed, for the way there and back
 
+void emit_about(const Message& message, MessageEvent::Kind kind, Outbox& out) {
+  out.emit(MessageEvent{kind, message.id, message.group});
+}
+
 }  // namespace
 
 void ConsumerConfig::options(Options& o) {
@@ -62,7 +66,7 @@ void ConsumerDisk::describe(Describer& d) const {
 }
 
 void Consumer::start(Outbox& out) {
-  latest.assign(1, {});
+  out.emit(MemoryLost{});
   // What was meant for an earlier life is not taken for an answer to this one.
   calls = static_cast<std::uint32_t>(std::chrono::duration_cast<std::chrono::microseconds>(out.elapsed()).count());
   workers.resize(static_cast<std::size_t>(config.workers));
@@ -73,7 +77,7 @@ void Consumer::start(Outbox& out) {
 }
 
 service::Workflow::Owner Consumer::owner(Outbox& out) {
-  return {config.steps, doing.last_message, latest,
+  return {config.steps, doing.last_message, /*emits=*/true,
           [this, &out](std::uint32_t worker, service::Workflow::End end) { steps_ended(worker, end, out); }};
 }
 
@@ -99,10 +103,6 @@ void Consumer::begin(Outbox& out) {
   for (std::uint32_t worker = 0; worker < workers.size(); ++worker) ask(worker, out);
 }
 
-void Consumer::say(Happening::Kind kind, const Message& message) {
-  latest.push_back({kind, message.id, message.group, kNobody});
-}
-
 void Consumer::tell_how_busy(NodeId whom, std::uint32_t question, Outbox& out) const {
   const auto busy =
       std::count_if(workers.begin(), workers.end(), [](const Worker& worker) { return worker.step > Step::asking; });
@@ -111,13 +111,12 @@ void Consumer::tell_how_busy(NodeId whom, std::uint32_t question, Outbox& out) c
 }
 
 bool Consumer::receive(NodeId from, const Value& message, Outbox& out) {
-  latest.clear();
   const bool understood =
       match(
           message, [&](const Delivery& delivery) { on_delivery(delivery, out); },
           [&](const service::Probe& probe) { tell_how_busy(from, probe.number, out); },
           [&](const Retire&) { retires = true; },
-          [&](const payment::Done<payment::DeedKind::mail>& sent) { on_mail_sent(sent.deed.subject, out); },
+          [&](const payment::Done<payment::OperationKind::mail>& sent) { on_mail_sent(sent.operation.subject, out); },
           [&](const Repair&) {
             disk.repaired = true;
             out.sync(disk, {kRepaired});
@@ -128,7 +127,6 @@ bool Consumer::receive(NodeId from, const Value& message, Outbox& out) {
 }
 
 void Consumer::timeout(Timer timer, Outbox& out) {
-  latest.clear();
   if (!in_steps() || !doing.flow.timeout(owner(out), timer, out)) on_timer(timer, out);
   settle(out);
 }
@@ -174,7 +172,7 @@ void Consumer::on_delivery(const Delivery& delivery, Outbox& out) {
   worker.items = delivery.items;
   worker.in_order = delivery.in_order;
   for (const Delivery::Item& item : worker.items) {
-    say(Happening::Kind::taken, item.message);
+    emit_about(item.message, MessageEvent::Kind::received, out);
     if (item.receives > 1) ++again;
     if (config.acknowledge == Config::Acknowledge::before) out.send(worker.server, Ack{item.receipt, item.message.id});
   }
@@ -240,8 +238,8 @@ void Consumer::do_it(std::uint32_t index, Outbox& out) {
   if (message.poison && !disk.repaired) return fail(index, out);
   if (config.mailer == kNobody) return remember(index, out);
   worker.step = Step::mailing;
-  say(Happening::Kind::handed, message);
-  const payment::Deed mail{payment::DeedKind::mail, message.id, kNobody, 0};
+  emit_about(message, MessageEvent::Kind::delegated, out);
+  const payment::Operation mail{payment::OperationKind::mail, message.id, kNobody, 0};
   out.send(config.mailer, payment::SendMail{mail, config.keys ? payment::key_of(mail) : 0, kNobody});
   out.arm({kPatience, index}, config.patience);
 }
@@ -276,7 +274,7 @@ void Consumer::finish(std::uint32_t index, Outbox& out) {
   if (worker.step == Step::writing) {
     ++processed;
     if (config.mailer == kNobody) {
-      say(Happening::Kind::done, item.message);
+      emit_about(item.message, MessageEvent::Kind::processed, out);
       out.note(kDid, number_of(item.message.id));
     }
   }
@@ -295,7 +293,7 @@ void Consumer::fail(std::uint32_t index, Outbox& out) {
   ++failed;
   out.note(kFailed, number_of(workers[index].items.front().message.id));
   if (config.on_failure == Config::Failure::die) return die(out);
-  say(Happening::Kind::given_up, workers[index].items.front().message);
+  emit_about(workers[index].items.front().message, MessageEvent::Kind::abandoned, out);
   give_up(index, out);
 }
 
@@ -322,7 +320,7 @@ void Consumer::leave_followers(std::uint32_t index, Outbox& out) {
       others.push_back(item);
       continue;
     }
-    say(Happening::Kind::given_up, item.message);
+    emit_about(item.message, MessageEvent::Kind::abandoned, out);
     if (config.on_failure == Config::Failure::give_back)
       out.send(worker.server, ChangeVisibility{item.receipt, item.message.id, {}});
   }
@@ -332,7 +330,7 @@ void Consumer::leave_followers(std::uint32_t index, Outbox& out) {
 /// The whole process, with all that its workers had in hand.
 void Consumer::die(Outbox& out) {
   out.note(kDied);
-  latest.push_back({});
+  out.emit(MemoryLost{});
   for (std::uint32_t index = 0; index < workers.size(); ++index) {
     for (const Label* label : {&kNoAnswer, &kWork, &kPatience, &kExtend}) out.cancel({*label, index});
     workers[index] = {};

@@ -3,10 +3,10 @@
 #include <vector>
 
 #include "core/base/options.h"
-#include "core/contracts/happening.h"
+#include "core/contracts/payment.h"
+#include "core/contracts/queue_events.h"
 #include "core/protocols/parts/known_ids.h"
-#include "core/protocols/payment/messages.h"
-#include "core/protocols/service/workflow.h"
+#include "core/protocols/parts/service/workflow.h"
 #include "core/sim/role.h"
 
 namespace netsplit::queue {
@@ -83,7 +83,6 @@ struct Consumer {
   std::uint64_t failed = 0;
   std::uint64_t unanswered = 0;  ///< by the mailer
   bool retires = false;
-  Happenings latest;
   /// Where the work is steps: each worker has the job of its number.
   struct Doing {
     service::Workflow flow;
@@ -122,7 +121,6 @@ struct Consumer {
   void drop_item(std::uint32_t worker, Outbox& out);
   bool knows(MessageId message) const;
   bool is_writing(MessageId message) const;
-  void say(Happening::Kind kind, const Message& message);
 };
 
 }  // namespace netsplit::queue

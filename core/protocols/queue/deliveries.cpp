@@ -3,26 +3,15 @@
 #include <algorithm>
 #include <array>
 
-#include "core/protocols/kubernetes/node/published.h"
+#include "core/contracts/payment.h"
 #include "core/protocols/queue/broker.h"
-#include "core/protocols/queue/consumer.h"
-#include "core/protocols/queue/producer.h"
-#include "core/protocols/service/service.h"
 
 namespace netsplit::queue {
 namespace {
 
-using Kind = Happening::Kind;
+using Kind = MessageEvent::Kind;
 
 std::string name(NodeId id) { return "#" + std::to_string(index_of(id)); }
-
-const Happenings* latest_of(const Role& role) {
-  if (const auto* producer = role.as<Producer>()) return &producer->latest;
-  if (const auto* broker = role.as<Broker>()) return &broker->latest;
-  if (const auto* service = role.as<service::Service>()) return &service->latest;
-  const auto* consumer = role.as<Consumer>();
-  return consumer ? &consumer->latest : kubernetes::published_by_pods(role);
-}
 
 }  // namespace
 
@@ -33,23 +22,20 @@ std::span<const Label* const> DeliveryMonitor::claims() {
   return kClaims;
 }
 
-void DeliveryMonitor::observe(NodeId changed, const Role& role, Time now, std::vector<Finding>& findings) {
-  if (const auto* provider = role.as<payment::Provider>()) {
-    for (const payment::Deed& deed : provider->latest)
-      if (deed.kind == payment::DeedKind::mail && deed.customer == kNobody)
-        finished(changed, deed.subject, now, findings);
-    return;
-  }
-  const Happenings* latest = latest_of(role);
-  if (!latest) return;
-  for (const Happening& h : *latest) {
-    if (h.kind != Kind::started) {
-      take(changed, h, findings, now);
-      continue;
-    }
-    started(changed, findings);
-    if (const auto* broker = role.as<Broker>()) recovered(changed, *broker, findings);
-  }
+void DeliveryMonitor::observe(NodeId changed, const Role& role, Emitted events, Time now,
+                              std::vector<Finding>& findings) {
+  for (const Value& emitted : events)
+    match(
+        emitted, [&](const MessageEvent& event) { take(changed, event, findings, now); },
+        [&](const MemoryLost&) {
+          started(changed, findings);
+          if (const auto* broker = role.as<Broker>()) recovered(changed, *broker, findings);
+        },
+        [&](const payment::Performed& performed) {
+          // A mail without a customer is one that a message has asked for.
+          if (performed.operation.kind == payment::OperationKind::mail && performed.operation.customer == kNobody)
+            finished(changed, performed.operation.subject, now, findings);
+        });
 }
 
 std::uint32_t DeliveryMonitor::life_of(NodeId node) const {
@@ -67,27 +53,26 @@ DeliveryMonitor::Open& DeliveryMonitor::opened(MessageId id, std::uint32_t group
   return *place;
 }
 
-void DeliveryMonitor::take(NodeId node, const Happening& h, std::vector<Finding>& findings, Time now) {
-  if (h.kind == Kind::done) return finished(node, h.message, now, findings);
-  if (done.contains(h.message)) return;
-  Open& message = opened(h.message, h.group);
-  switch (h.kind) {
-    case Kind::told:
+void DeliveryMonitor::take(NodeId node, const MessageEvent& event, std::vector<Finding>& findings, Time now) {
+  if (event.kind == Kind::processed) return finished(node, event.message, now, findings);
+  if (done.contains(event.message)) return;
+  Open& message = opened(event.message, event.group);
+  switch (event.kind) {
+    case Kind::confirmed:
       message.told = true;
-      message.queue = h.peer;
+      message.queue = event.peer;
       break;
-    case Kind::gone: message.gone = true; break;
-    case Kind::taken:
+    case Kind::deleted: message.gone = true; break;
+    case Kind::received:
       message.holder = node;
       message.life = life_of(node);
       message.handed = false;
       break;
-    case Kind::given_up:
+    case Kind::abandoned:
       if (message.holder == node) message.holder = kNobody;
       break;
-    case Kind::handed: message.handed = true; break;
-    case Kind::started:
-    case Kind::done: break;
+    case Kind::delegated: message.handed = true; break;
+    case Kind::processed: break;
   }
   judge(message, findings);
 }

@@ -6,9 +6,8 @@
 #include <vector>
 
 #include "core/base/label.h"
-#include "core/contracts/happening.h"
+#include "core/contracts/queue_events.h"
 #include "core/protocols/parts/known_ids.h"
-#include "core/protocols/payment/provider.h"
 #include "core/sim/monitor.h"
 
 namespace netsplit::queue {
@@ -53,11 +52,11 @@ struct DeliveryMonitor {
 
   static std::vector<Monitor> monitors(std::span<const NodeId> group);
   static std::span<const Label* const> claims();
-  void observe(NodeId changed, const Role& role, Time now, std::vector<Finding>& findings);
+  void observe(NodeId changed, const Role& role, Emitted events, Time now, std::vector<Finding>& findings);
 
  private:
   Open& opened(MessageId id, std::uint32_t group);
-  void take(NodeId node, const Happening& h, std::vector<Finding>& findings, Time now);
+  void take(NodeId node, const MessageEvent& event, std::vector<Finding>& findings, Time now);
   void started(NodeId node, std::vector<Finding>& findings);
   void recovered(NodeId node, const Broker& broker, std::vector<Finding>& findings);
   void finished(NodeId node, MessageId id, Time now, std::vector<Finding>& findings);

@@ -1,9 +1,9 @@
 #pragma once
 #include "core/contracts/pending_request.h"
+#include "core/protocols/parts/service/pending_requests.h"
 #include "core/protocols/queue/broker.h"
 #include "core/protocols/queue/consumer.h"
 #include "core/protocols/queue/producer.h"
-#include "core/protocols/service/pending_requests.h"
 
 namespace netsplit::queue {
 

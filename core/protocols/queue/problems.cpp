@@ -3,11 +3,11 @@
 #include <string>
 #include <vector>
 
-#include "core/protocols/payment/provider.h"
+#include "core/protocols/parts/asked.h"
+#include "core/protocols/parts/service/problems.h"
 #include "core/protocols/queue/broker.h"
 #include "core/protocols/queue/consumer.h"
 #include "core/protocols/queue/producer.h"
-#include "core/protocols/service/problems.h"
 
 namespace netsplit::queue {
 namespace {
@@ -30,8 +30,8 @@ std::optional<ConfigProblem> problem_of(std::span<const Role> roles, NodeId node
   const auto* consumer = role.as<Consumer>();
   if (!consumer) return std::nullopt;
   const NodeId mailer = consumer->config.mailer;
-  if (mailer != kNobody && !roles[index_of(mailer)].as<payment::Provider>())
-    return ConfigProblem{"mailer", found(mailer) + ", expected a payment.provider"};
+  if (mailer != kNobody)
+    if (auto problem = problem_unless(roles, {&mailer, 1}, "mailer", "payment.provider")) return problem;
   const std::vector<service::Step>& steps = consumer->config.steps;
   if (!steps.empty() && consumer->config.processing != ConsumerConfig{}.processing)
     return ConfigProblem{"processing",

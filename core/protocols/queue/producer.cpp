@@ -38,7 +38,6 @@ void ProducerConfig::options(Options& o) {
 }
 
 void Producer::start(Outbox& out) {
-  latest.assign(1, {});
   // Numbers of an earlier life must not come again; nobody publishes more than one a microsecond.
   last_number =
       static_cast<std::uint64_t>(std::chrono::duration_cast<std::chrono::microseconds>(out.elapsed()).count());
@@ -57,12 +56,10 @@ bool Producer::may_begin(const Outbox& out) const {
 }
 
 bool Producer::receive(NodeId from, const Value& message, Outbox& out) {
-  latest.clear();
   return match(message, [&](const Published& kept) { on_published(from, kept.id, out); });
 }
 
 void Producer::timeout(Timer timer, Outbox& out) {
-  latest.clear();
   if (timer.is(kNext))
     publish(out);
   else
@@ -93,23 +90,21 @@ void Producer::attempt(Pending next, Outbox& out) {
 }
 
 void Producer::watch(Outbox& out) {
-  if (pending.empty() || pending.front().due >= armed) return;
-  armed = pending.front().due;
-  out.arm({kTimeout}, armed - out.elapsed());
+  if (!pending.empty()) deadline_timer.set(pending.front().due, {kTimeout}, out);
 }
 
 void Producer::on_published(NodeId from, MessageId id, Outbox& out) {
   const auto found = std::find_if(pending.begin(), pending.end(), [&](const Pending& p) { return p.message.id == id; });
   if (found == pending.end()) return;
   ++told;
-  latest.push_back({Happening::Kind::told, id, found->message.group, from});
+  out.emit(MessageEvent{MessageEvent::Kind::confirmed, id, found->message.group, from});
   out.complete(found->op, Outcome::ok, {});
   pending.erase(found);
   if (config.loop == Config::Loop::closed) schedule({}, out);
 }
 
 void Producer::try_again(Outbox& out) {
-  armed = kForever;
+  deadline_timer.fired();
   while (!pending.empty() && pending.front().due <= out.elapsed()) {
     Pending late = pending.front();
     pending.pop_front();

@@ -4,7 +4,8 @@
 #include <vector>
 
 #include "core/base/options.h"
-#include "core/contracts/happening.h"
+#include "core/contracts/queue_events.h"
+#include "core/protocols/parts/deadlines.h"
 #include "core/sim/role.h"
 
 namespace netsplit::queue {
@@ -50,8 +51,7 @@ struct Producer {
   std::uint64_t told = 0;       ///< of them, those that are known to be kept
   std::uint64_t retried = 0;
   std::uint64_t given_up = 0;
-  Time armed = kForever;
-  Happenings latest;
+  DeadlineTimer deadline_timer;
 
   void start(Outbox& out);
   bool receive(NodeId from, const Value& message, Outbox& out);

@@ -5,8 +5,8 @@
 #include <string>
 
 #include "core/protocols/parts/find_by_id.h"
+#include "core/protocols/parts/service/service.h"
 #include "core/protocols/service/client.h"
-#include "core/protocols/service/service.h"
 
 namespace netsplit::service {
 namespace {

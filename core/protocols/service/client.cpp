@@ -53,7 +53,7 @@ void ClientConfig::options(Options& o) {
 void Client::start(Outbox& out) {
   config.call.ignore_budget = config.mutation == Config::Mutation::ignore_budget;
   const bool named = config.balance.resolver != kNobody;
-  caller.start(0, policies(), named ? std::vector<NodeId>{} : config.servers, agenda, out);
+  caller.start(0, policies(), named ? std::vector<NodeId>{} : config.servers, deadlines, out);
   first_operation = std::uint64_t{index_of(out.self())} << 48 | out.pick(1u << 16) << 32;
   if (config.key_choice == Config::Keys::zipf)
     zipf_table = kv::zipf_table(static_cast<std::size_t>(config.keys), config.zipf_exponent);
@@ -64,14 +64,14 @@ void Client::start(Outbox& out) {
   }
   open.resize(static_cast<std::size_t>(config.clients));
   for (std::uint32_t i = 0; i < open.size(); ++i)
-    agenda.add({out.elapsed() + wait + out.draw(config.think_time), Caller::kKinds, i, 0});
+    deadlines.add({out.elapsed() + wait + out.draw(config.think_time), Caller::kKinds, i, 0});
   settle(out);
 }
 
 bool Client::receive(NodeId, const Value& message, Outbox& out) {
   const bool known = match(
-      message, [&](const Reply& reply) { caller.on_reply(policies(), reply, agenda, out); },
-      [&](const discovery::Addresses& answer) { caller.on_addresses(policies(), answer, agenda, out); });
+      message, [&](const Reply& reply) { caller.on_reply(policies(), reply, deadlines, out); },
+      [&](const discovery::Addresses& answer) { caller.on_addresses(policies(), answer, deadlines, out); });
   if (!known) return false;
   take_done(out);
   settle(out);
@@ -82,12 +82,12 @@ void Client::timeout(Timer timer, Outbox& out) {
   if (timer.is(kArrive)) {
     arrive(out);
   } else {
-    agenda.fired();
-    for (Agenda::Entry entry; agenda.take(out.elapsed(), entry);) {
-      if (entry.what == Caller::kKinds)
+    deadlines.fired();
+    for (DeadlineQueue::Entry entry; deadlines.take(out.elapsed(), entry);) {
+      if (entry.tag == Caller::kKinds)
         begin(entry.slot, out);
       else
-        caller.on_due(policies(), entry, agenda, out);
+        caller.on_due(policies(), entry, deadlines, out);
     }
   }
   take_done(out);
@@ -95,8 +95,8 @@ void Client::timeout(Timer timer, Outbox& out) {
 }
 
 void Client::settle(Outbox& out) {
-  agenda.settle({kClientDue}, out,
-                [&](const Agenda::Entry& e) { return e.what == Caller::kKinds || caller.matters(e); });
+  deadlines.settle({kClientDue}, out,
+                   [&](const DeadlineQueue::Entry& e) { return e.tag == Caller::kKinds || caller.matters(e); });
 }
 
 bool Client::may_begin(const Outbox& out) const {
@@ -137,7 +137,7 @@ void Client::begin(std::uint32_t index, Outbox& out) {
   o.op = out.invoke(Call{ask.key, ask.writes});
   o.serial = next_serial++;
   ask.ticket = std::uint64_t{o.serial} << 32 | index;
-  caller.begin(policies(), std::move(ask), agenda, out);
+  caller.begin(policies(), std::move(ask), deadlines, out);
 }
 
 std::uint32_t Client::pick_key(Outbox& out) const {
@@ -179,7 +179,7 @@ void Client::take_done(Outbox& out) {
       if (config.loop == Config::Loop::open)
         idle.push_back(index);
       else
-        agenda.add({out.elapsed() + out.draw(config.think_time), Caller::kKinds, index, 0});
+        deadlines.add({out.elapsed() + out.draw(config.think_time), Caller::kKinds, index, 0});
     }
   }
 }

@@ -4,7 +4,7 @@
 
 #include "core/base/append_log.h"
 #include "core/base/sketch.h"
-#include "core/protocols/service/caller.h"
+#include "core/protocols/parts/service/caller.h"
 #include "core/sim/role.h"
 
 // People and programs who ask services for something. Open loop: they come as they will, whatever the answers do; closed
@@ -64,7 +64,7 @@ struct Client {
 
   Config config;
   Caller caller;
-  Agenda agenda;
+  DeadlineQueue deadlines;
   std::vector<Open> open;
   std::vector<std::uint32_t> idle;
   AppendLog<std::uint64_t> zipf_table;

@@ -2,13 +2,13 @@
 #include <array>
 
 #include "core/protocols/family.h"
+#include "core/protocols/parts/service/service.h"
 #include "core/protocols/service/claims.h"
 #include "core/protocols/service/client.h"
 #include "core/protocols/service/load_balancer.h"
 #include "core/protocols/service/mutations.h"
 #include "core/protocols/service/pending_requests.h"
 #include "core/protocols/service/problems.h"
-#include "core/protocols/service/service.h"
 #include "core/protocols/service/suspects.h"
 
 namespace netsplit::service {

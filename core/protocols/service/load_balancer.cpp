@@ -6,7 +6,7 @@
 namespace netsplit::service {
 namespace {
 
-constexpr Label kBalancerAgenda{"due"};
+constexpr Label kBalancerDue{"due"};
 constexpr Label kCheck{"health check"};
 constexpr Label kCheckTimeout{"health check timeout"};
 constexpr Label kUnhealthy{"took out an unhealthy server"};
@@ -31,7 +31,7 @@ void LoadBalancerConfig::options(Options& o) {
 
 void LoadBalancer::start(Outbox& out) {
   const bool named = config.balance.resolver != kNobody;
-  caller.start(0, policies(), named ? std::vector<NodeId>{} : config.backends, agenda, out);
+  caller.start(0, policies(), named ? std::vector<NodeId>{} : config.backends, deadlines, out);
   next_serial = static_cast<std::uint32_t>(out.pick(1u << 31));
   if (config.check_every > Duration::zero()) out.arm({kCheck}, Duration::zero(), config.check_every);
   settle(out);
@@ -40,7 +40,7 @@ void LoadBalancer::start(Outbox& out) {
 bool LoadBalancer::receive(NodeId from, const Value& message, Outbox& out) {
   const bool known = match(
       message, [&](const Request& request) { pass_on(from, request, out); },
-      [&](const Reply& reply) { caller.on_reply(policies(), reply, agenda, out); },
+      [&](const Reply& reply) { caller.on_reply(policies(), reply, deadlines, out); },
       [&](const Cancel&) {},  // what was passed on is not called back
       [&](const Probe& probe) {
         out.send(from, Alive{probe.number, static_cast<std::uint32_t>(caller.under_way()), 0});
@@ -51,7 +51,7 @@ bool LoadBalancer::receive(NodeId from, const Value& message, Outbox& out) {
         s->health.answered = alive.number;
         judge(*s, true, out);
       },
-      [&](const discovery::Addresses& answer) { caller.on_addresses(policies(), answer, agenda, out); },
+      [&](const discovery::Addresses& answer) { caller.on_addresses(policies(), answer, deadlines, out); },
       [&](const Drain& d) { drain(d.server, true, out); }, [&](const Undrain& d) { drain(d.server, false, out); });
   if (!known) return false;
   take_done(out);
@@ -66,15 +66,16 @@ void LoadBalancer::timeout(Timer timer, Outbox& out) {
     for (Balancer::Server& s : caller.balancer.servers)
       if (s.health.answered != s.health.asked) judge(s, false, out);
   } else {
-    agenda.fired();
-    for (Agenda::Entry entry; agenda.take(out.elapsed(), entry);) caller.on_due(policies(), entry, agenda, out);
+    deadlines.fired();
+    for (DeadlineQueue::Entry entry; deadlines.take(out.elapsed(), entry);)
+      caller.on_due(policies(), entry, deadlines, out);
   }
   take_done(out);
   settle(out);
 }
 
 void LoadBalancer::settle(Outbox& out) {
-  agenda.settle({kBalancerAgenda}, out, [&](const Agenda::Entry& e) { return caller.matters(e); });
+  deadlines.settle({kBalancerDue}, out, [&](const DeadlineQueue::Entry& e) { return caller.matters(e); });
 }
 
 void LoadBalancer::pass_on(NodeId from, const Request& request, Outbox& out) {
@@ -95,7 +96,7 @@ void LoadBalancer::pass_on(NodeId from, const Request& request, Outbox& out) {
   ask.writes = request.writes;
   ask.hops = request.hops;
   ask.body = request.body;
-  caller.begin(policies(), std::move(ask), agenda, out);
+  caller.begin(policies(), std::move(ask), deadlines, out);
 }
 
 void LoadBalancer::take_done(Outbox& out) {

@@ -2,7 +2,7 @@
 #include <cstdint>
 #include <vector>
 
-#include "core/protocols/service/caller.h"
+#include "core/protocols/parts/service/caller.h"
 #include "core/sim/role.h"
 
 // A load balancer for requests (layer 7): it passes each on to one of several servers, watches how they do, and asks them
@@ -50,7 +50,7 @@ struct LoadBalancer {
 
   Config config;
   Caller caller;
-  Agenda agenda;
+  DeadlineQueue deadlines;
   std::vector<Passed> passed;
   std::vector<std::uint32_t> idle;
   std::uint32_t next_serial = 0;

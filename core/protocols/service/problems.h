@@ -4,7 +4,6 @@
 #include <vector>
 
 #include "core/protocols/catalog.h"
-#include "core/protocols/service/step.h"
 
 namespace netsplit::service {
 
@@ -12,9 +11,6 @@ namespace netsplit::service {
 /// nobody has; rules for a queue that there can't be. And services that call each other in a circle, if need be by name or
 /// through a cache: one request would never end, and soon nothing else would be done.
 std::optional<ConfigProblem> problem_of(std::span<const Role> roles, NodeId node);
-
-/// Of a role's list `steps`: the first that asks nobody, or somebody who doesn't understand it.
-std::optional<ConfigProblem> problem_of_steps(std::span<const Role> roles, std::span<const Step> steps);
 
 /// Whom a service or a load balancer asks for the sake of a request. False for a role of another family.
 bool passes_on(std::span<const Role> roles, NodeId node, std::vector<NodeId>& to);

@@ -2,9 +2,9 @@
 #include <algorithm>
 
 #include "core/contracts/suspect_setting.h"
+#include "core/protocols/parts/service/service.h"
 #include "core/protocols/service/client.h"
 #include "core/protocols/service/load_balancer.h"
-#include "core/protocols/service/service.h"
 
 // Settings of this family that may be why a run went wrong (core/contracts/suspect_setting.h).
 namespace netsplit::service {

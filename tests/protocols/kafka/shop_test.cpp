@@ -11,7 +11,7 @@ namespace netsplit::kafka::shop_test {
 namespace {
 
 using namespace shop_lab;
-using payment::DeedKind;
+using payment::OperationKind;
 
 /// Twenty orders from 4 s on. `care` is what payment and mailing do about repeats.
 std::string whole_shop(const std::string& care, const std::string& bank = {}) {
@@ -28,11 +28,11 @@ constexpr const char* kKeys = R"("idempotency_keys": true)";
 constexpr const char* kMemory = R"("remembers": "disk")";
 constexpr const char* kBoth = R"("idempotency_keys": true, "remembers": "disk")";
 
-std::uint64_t deeds(const World& world, const char* provider, DeedKind kind) {
+std::uint64_t performed(const World& world, const char* provider, OperationKind kind) {
   return node<payment::Provider>(world, provider).disk.counts[static_cast<std::size_t>(kind)];
 }
 bool all_served_once(const World& world) {
-  return deeds(world, "bank", DeedKind::charge) == 20 && deeds(world, "mail", DeedKind::mail) == 20;
+  return performed(world, "bank", OperationKind::charge) == 20 && performed(world, "mail", OperationKind::mail) == 20;
 }
 
 TEST_CASE("each order goes from the outbox through two topics to one charge and one mail", "[kafka]") {
@@ -105,10 +105,10 @@ TEST_CASE("an order whose charge is declined gets an apology, and is not passed 
   std::string nodes = whole_shop(std::string(kBoth) + R"(, "auto.commit.interval.ms": 60000)", R"("declines": 0.5)");
   nodes.insert(nodes.find(R"("output")"), R"("mailer": "mail", )");
   const World world = after(30s, begin(nodes, crash(12'000, "payment")));
-  const std::uint64_t paid = deeds(world, "bank", DeedKind::charge);
+  const std::uint64_t paid = performed(world, "bank", OperationKind::charge);
   CHECK((paid > 0 && paid < 20));
-  CHECK(deeds(world, "mail", DeedKind::mail) == paid);
-  CHECK(deeds(world, "mail", DeedKind::apology) == 20 - paid);
+  CHECK(performed(world, "mail", OperationKind::mail) == paid);
+  CHECK(performed(world, "mail", OperationKind::apology) == 20 - paid);
   CHECK_FALSE(breaks(world, "No Confirmed Order Unpaid"));
 }
 
@@ -117,8 +117,8 @@ TEST_CASE("an old consumer waits at a new format until it is upgraded, and stays
       after(12s, begin(whole_shop(kBoth),
                        tell("6s", "shop", R"("change_format": {})") + "," + tell("7s", "payment", R"("upgrade": {})") +
                            "," + tell("13s", "mailing", R"("upgrade": {})") + "," + crash(14'000, "mailing")));
-  CHECK(deeds(world, "bank", DeedKind::charge) == 20);
-  CHECK(deeds(world, "mail", DeedKind::mail) < 12);
+  CHECK(performed(world, "bank", OperationKind::charge) == 20);
+  CHECK(performed(world, "mail", OperationKind::mail) < 12);
   world.run_until(30s);
   CHECK(all_served_once(world));
   CHECK(broken(world).empty());

@@ -96,9 +96,9 @@ TEST_CASE("writes wait for the API server's CPU, and so does a ping", "[kubernet
   c.run_until(5s);
   for (int i = 0; i < 4; ++i) c.send(request_for(Verb::remove, {Kind::pod, "default", fmt::format("p{}", i)}));
   c.world.apply(command::Tell{c.world.find("api"), Value::of(Ping{})});
-  CHECK(c.run_for(1s).role<ApiServer>("api").unread.size() == 1);
+  CHECK(c.run_for(1s).role<ApiServer>("api").queued_watches.size() == 1);
   const ApiServer& api = c.run_for(1s).role<ApiServer>("api");
-  CHECK(api.unread.empty());
+  CHECK(api.queued_watches.empty());
   CHECK(api.pod_deletions.count() == 4);
   CHECK(Duration{api.pod_deletions.min()} / 100ms == 5);
   CHECK(Duration{api.pod_deletions.max()} / 100ms == 19);

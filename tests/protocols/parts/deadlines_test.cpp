@@ -8,7 +8,7 @@ namespace netsplit::deadlines_test {
 
 TEST_CASE("a deadline queue gives its entries in order, and none before it is due") {
   const auto later = [](const DeadlineQueue::Entry& a, const DeadlineQueue::Entry& b) {
-    return std::tie(a.at, a.what, a.slot, a.serial) > std::tie(b.at, b.what, b.slot, b.serial);
+    return std::tie(a.at, a.tag, a.slot, a.serial) > std::tie(b.at, b.tag, b.slot, b.serial);
   };
   Rng rng{6};
   DeadlineQueue deadlines;
@@ -28,6 +28,20 @@ TEST_CASE("a deadline queue gives its entries in order, and none before it is du
     }
     REQUIRE(deadlines.heap == model);
   }
+}
+
+TEST_CASE("a deadline timer is armed again only for an earlier deadline, or after it has fired", "[parts]") {
+  static constexpr Label kDue{"due"};
+  Outbox out;
+  DeadlineTimer timer;
+  const Outbox::Intercepted asked = out.intercept([&] {
+    for (const Time at : {Time{5s}, Time{7s}, Time{5s}, Time{2s}, kForever}) timer.set(at, {kDue}, out);
+    timer.fired();
+    timer.set(7s, {kDue}, out);
+  });
+  std::vector<Duration> armed;
+  for (const Effect& effect : asked.effects) armed.push_back(effect.lo);
+  CHECK(armed == std::vector<Duration>{5s, 2s, 7s});
 }
 
 }  // namespace netsplit::deadlines_test

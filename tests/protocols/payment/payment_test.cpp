@@ -127,7 +127,7 @@ TEST_CASE("a declined card is told as it is, by the page or afterwards by mail")
     const World world = Lab{.design = design, .keys = true, .bank = R"("declines": 1)"}.run(10s);
     CHECK(sees(world) == "not paid, told no");
     CHECK(ledger(world, kBank).done.empty());
-    CHECK(ledger(world, kMail).counts[static_cast<std::size_t>(DeedKind::mail)] == 0);
+    CHECK(ledger(world, kMail).counts[static_cast<std::size_t>(OperationKind::mail)] == 0);
     CHECK(world.violations().empty());
   }
 }

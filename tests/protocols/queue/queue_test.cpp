@@ -4,6 +4,7 @@
 #include <catch2/catch_test_macros.hpp>
 #include <string>
 
+#include "core/protocols/payment/provider.h"
 #include "core/protocols/queue/broker.h"
 #include "core/protocols/queue/consumer.h"
 #include "core/protocols/queue/deliveries.h"

@@ -62,9 +62,10 @@ struct Bystander {
     const auto* disk = world.durable(node_id(who)).as<payment::ProviderDisk>();
     if (!disk) return;
     for (; done < disk->done.size(); ++done) {
-      const payment::Deed& deed = disk->done[done];
-      if (deed.kind == payment::DeedKind::mail) say(Kind::processed, deed.subject, 0, who);
-      if (deed.kind == payment::DeedKind::charge) charges.push_back({name_of(deed.subject), deed.cents, world.now()});
+      const payment::Operation& operation = disk->done[done];
+      if (operation.kind == payment::OperationKind::mail) say(Kind::processed, operation.subject, 0, who);
+      if (operation.kind == payment::OperationKind::charge)
+        charges.push_back({name_of(operation.subject), operation.cents, world.now()});
     }
   }
 };

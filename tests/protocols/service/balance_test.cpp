@@ -4,7 +4,7 @@
 #include <algorithm>
 #include <vector>
 
-#include "core/protocols/service/breaker.h"
+#include "core/protocols/parts/service/breaker.h"
 #include "tests/protocols/service/lab.h"
 
 namespace netsplit::service::balance_test {

@@ -1,6 +1,6 @@
 #include <catch2/catch_test_macros.hpp>
 
-#include "core/protocols/service/service.h"
+#include "core/protocols/parts/service/service.h"
 #include "core/scenario/scenario.h"
 #include "core/sim/world.h"
 

@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <cmath>
 
-#include "core/protocols/service/balancer.h"
+#include "core/protocols/parts/service/balancer.h"
 #include "tests/protocols/service/lab.h"
 #include "tests/thorough.h"
 

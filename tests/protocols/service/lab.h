@@ -2,9 +2,9 @@
 #include <catch2/catch_test_macros.hpp>
 #include <string>
 
+#include "core/protocols/parts/service/service.h"
 #include "core/protocols/service/client.h"
 #include "core/protocols/service/load_balancer.h"
-#include "core/protocols/service/service.h"
 #include "core/scenario/scenario.h"
 #include "core/sim/world.h"
 

@@ -1,5 +1,5 @@
 // The figures are those of "Priority levels" and "Panic threshold" in Envoy's architecture overview.
-#include "core/protocols/service/priorities.h"
+#include "core/protocols/parts/service/priorities.h"
 
 #include <fmt/format.h>
 

@@ -3,7 +3,7 @@
 
 #include <algorithm>
 
-#include "core/protocols/service/breaker.h"
+#include "core/protocols/parts/service/breaker.h"
 #include "core/protocols/service/claims.h"
 #include "core/timeline/standing.h"
 #include "tests/protocols/service/lab.h"

@@ -15,11 +15,12 @@ netsplit_sources(searches IN core/checkers/linear_search.cpp core/checkers/visit
   core/search/explore/visited.cpp core/search/explore/frontier.cpp)
 # Raft, and services, of which a hundred may have ten thousand requests a second: three times as fast as when they are small.
 netsplit_sources(busy_protocols IN core/protocols/raft/*.cpp core/protocols/parts/raft/*.cpp core/protocols/service/*.cpp
-  core/protocols/parts/deadlines.cpp core/protocols/parts/store.cpp core/contracts/kv.cpp)
+  core/protocols/parts/service/*.cpp core/protocols/parts/deadlines.cpp core/protocols/parts/store.cpp core/contracts/kv.cpp)
 # Who hears of each event.
 netsplit_sources(listeners IN core/scenario/run.cpp core/search/trial.cpp core/search/figures.cpp
   core/checkers/service_log.cpp core/checkers/store_watch.cpp)
 list(REMOVE_ITEM busy_protocols "${PROJECT_SOURCE_DIR}/core/protocols/raft/describe.cpp"
-  "${PROJECT_SOURCE_DIR}/core/protocols/raft/config.cpp" "${PROJECT_SOURCE_DIR}/core/protocols/service/policy.cpp"
-  "${PROJECT_SOURCE_DIR}/core/protocols/service/problems.cpp" "${PROJECT_SOURCE_DIR}/core/protocols/service/step.cpp")
+  "${PROJECT_SOURCE_DIR}/core/protocols/raft/config.cpp" "${PROJECT_SOURCE_DIR}/core/protocols/parts/service/policy.cpp"
+  "${PROJECT_SOURCE_DIR}/core/protocols/service/problems.cpp" "${PROJECT_SOURCE_DIR}/core/protocols/parts/service/step.cpp"
+  "${PROJECT_SOURCE_DIR}/core/protocols/parts/service/problems.cpp")
 list(REMOVE_ITEM seldom_run ${searches} ${busy_protocols} ${listeners})

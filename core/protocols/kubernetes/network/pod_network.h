@@ -6,7 +6,7 @@
 
 #include "core/protocols/kubernetes/network/resolver.h"
 #include "core/protocols/kubernetes/node/machine.h"
-#include "core/protocols/service/step.h"
+#include "core/protocols/parts/service/step.h"
 
 // Sends the requests of a node's containers, and routes the replies back. All containers share the node's address, so their
 // requests and kv sessions get ids of the node, as in NAT.

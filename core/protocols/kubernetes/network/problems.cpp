@@ -3,7 +3,7 @@
 #include "core/protocols/kubernetes/kubectl/kubectl.h"
 #include "core/protocols/kubernetes/network/ingress.h"
 #include "core/protocols/kubernetes/network/pod_network.h"
-#include "core/protocols/service/problems.h"
+#include "core/protocols/parts/service/problems.h"
 
 namespace netsplit::kubernetes {
 namespace {

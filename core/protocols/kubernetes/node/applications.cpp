@@ -82,7 +82,6 @@ void Applications::make_process(ContainerId id, Outbox& out) {
       [&](service::Service& s) {
         s.start(out);
         s.last_message = last_message;
-        s.latest.clear();
       },
       out);
 }
@@ -130,7 +129,6 @@ Duration Applications::cpu(ContainerId id) const {
 }
 
 bool Applications::receive(NodeId from, const Value& message, Outbox& out) {
-  latest.clear();
   if (PodNetwork::Delivery delivery; network.receive(message, delivery, out)) {
     deliver(delivery.process, from, delivery.message, out);
     return true;
@@ -203,7 +201,6 @@ void Applications::run(std::uint32_t number, const std::function<void(service::S
   process.service.last_message = last_message;
   Outbox::Intercepted asked = out.intercept([&] { handling(process.service); });
   last_message = process.service.last_message;
-  latest.insert(latest.end(), process.service.latest.begin(), process.service.latest.end());
   for (Effect& effect : asked.effects) {
     if (effect.kind == Effect::Kind::send) {
       send_for(number, std::move(effect), out);
@@ -241,7 +238,6 @@ void Applications::send_for(std::uint32_t number, Effect effect, Outbox& out) {
 }
 
 bool Applications::timeout(Timer timer, Outbox& out) {
-  latest.clear();
   std::vector<NodeCpu::Task> ran;
   if (timer.is(kProcessDue))
     on_process_timer(timer.key, out);

@@ -61,7 +61,6 @@ struct Applications {
   std::uint32_t last_process = 0;
   std::uint64_t last_list = 0;
   std::uint64_t last_message = 0;  ///< All processes number their published messages from this counter.
-  queue::Happenings latest;        ///< what its latest event meant for such messages
   std::int64_t ok = 0;
   std::int64_t failed = 0;
   std::int64_t refused = 0;

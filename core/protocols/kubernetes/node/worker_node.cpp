@@ -56,7 +56,6 @@ void WorkerNode::stop_kubelet(Duration lasts, Outbox& out) {
 
 bool WorkerNode::receive(NodeId from, const Value& message, Outbox& out) {
   if (!booted) return true;
-  applications.latest.clear();
   if (const auto* restart = message.as<RestartKubelet>()) {
     stop_kubelet(restart->lasts, out);
   } else if (message.as<ScrapePods>()) {
@@ -69,7 +68,6 @@ bool WorkerNode::receive(NodeId from, const Value& message, Outbox& out) {
 }
 
 void WorkerNode::timeout(Timer timer, Outbox& out) {
-  applications.latest.clear();
   if (std::any_of(kPodTimers.begin(), kPodTimers.end(), [&](const Label& label) { return timer.is(label); })) {
     const auto at = pods.find(timer.key);
     if (at == pods.end()) return;

@@ -19,7 +19,7 @@ class OfContainer final : public Options {
   void flag(std::string_view, bool&, std::string_view) override {}
   void text(std::string_view, std::string&, std::size_t, std::string_view) override {}
   void choice(std::string_view n, int& v, std::span<const std::string_view> names, std::string_view doc) override {
-    if (n != "mutation") o_.choice(n, v, names, doc);
+    o_.choice(n, v, names, doc);
   }
   void distribution(std::string_view, Distribution&, std::string_view) override {}
   void node(std::string_view, NodeId&, std::string_view) override {}
@@ -77,7 +77,7 @@ void Image::options(Options& o) {
   o.duration("lists_every", lists_every, 0s, 24h,
              "How often it lists all pods and nodes from the API server, as some agents do; 0 means never.");
   OfContainer own(o);
-  service.options(own);
+  service.common_options(own);
 }
 
 const Image& image_named(const Images& images, std::string_view image) {

@@ -6,7 +6,7 @@
 #include "core/base/options.h"
 #include "core/protocols/kubernetes/objects/frozen.h"
 #include "core/protocols/kubernetes/objects/resources.h"
-#include "core/protocols/service/service.h"
+#include "core/protocols/parts/service/service.h"
 
 // How a container behaves. Manifests don't say that, so the scenario gives it for each image name.
 namespace netsplit::kubernetes {

@@ -1,6 +1,5 @@
-#include "core/protocols/service/service.h"
+#include "core/protocols/parts/service/service.h"
 #include "core/contracts/standard_names.h"
-#include "core/protocols/service/mutations.h"
 
 #include <algorithm>
 #include <array>
@@ -16,7 +15,7 @@ constexpr std::size_t kMostUntied = 256;  ///< copies that are still on their wa
 
 }  // namespace
 
-void ServiceConfig::options(Options& o) {
+void ServiceConfig::common_options(Options& o) {
   static constexpr std::array<std::string_view, 2> kOrders{"fifo", "lifo"};
   o.nodes("members", members, "The services that are watched together; all of this role when left out.");
   o.list("steps", steps, 20, "What it does for a request, one step after the other.");
@@ -35,13 +34,11 @@ void ServiceConfig::options(Options& o) {
   o.ratio("errors", errors, "The share of requests that fail after all the work for them was done.");
   o.integer("reply_bytes", reply_bytes, 0, 100'000'000, "The size of an answer on the wire, in bytes.");
   allow.options(o);
-  offer_mutations(o, mutation, kServiceMutations);
 }
 
 void Service::start(Outbox& out) {
   handled = out.elapsed();
-  if (!flow.callers.empty()) return latest.clear();  // a message has done it
-  latest.assign(1, {});
+  if (!flow.callers.empty()) return;  // `receive` has started it already.
   next_serial = static_cast<std::uint32_t>(out.pick(1u << 31));
   // Numbers of an earlier life must not come again; nobody publishes more than one a microsecond.
   last_message =
@@ -51,12 +48,11 @@ void Service::start(Outbox& out) {
 }
 
 Workflow::Owner Service::owner(Outbox& out) {
-  return {config.steps, last_message, latest,
+  return {config.steps, last_message, /*emits=*/true,
           [this, &out](std::uint32_t job, Workflow::End end) { ended(job, end, out); }};
 }
 
 bool Service::receive(NodeId from, const Value& message, Outbox& out) {
-  latest.clear();
   // With several cores a message may be done before the start is. It can't call anybody without that.
   if (flow.callers.empty() &&
       std::any_of(config.steps.begin(), config.steps.end(), [](const Step& s) { return s.asks(); }))
@@ -78,7 +74,6 @@ bool Service::receive(NodeId from, const Value& message, Outbox& out) {
 }
 
 void Service::timeout(Timer timer, Outbox& out) {
-  latest.clear();
   handled = out.elapsed();
   if (timer.is(kNext))
     let_in(out);

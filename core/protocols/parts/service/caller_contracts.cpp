@@ -2,7 +2,7 @@
 #include <algorithm>
 #include <utility>
 
-#include "core/protocols/service/caller.h"
+#include "core/protocols/parts/service/caller.h"
 
 namespace netsplit::service {
 namespace {
@@ -53,12 +53,13 @@ Caller::Try* Caller::try_at(Slot& slot, NodeId server) {
 }
 
 /// Done: whichever attempt the answer is to, as all of them have the same name.
-void Caller::done_there(Policies p, std::uint32_t index, NodeId from, Reply reply, Agenda& agenda, Outbox& out) {
-  if (Try* t = try_at(slots[index], from)) return ended(p, index, *t, reply, agenda, out);
-  finish(p, index, std::move(reply), from, agenda, out);
+void Caller::done_there(Policies p, std::uint32_t index, NodeId from, Reply reply, DeadlineQueue& deadlines,
+                        Outbox& out) {
+  if (Try* t = try_at(slots[index], from)) return ended(p, index, *t, reply, deadlines, out);
+  finish(p, index, std::move(reply), from, deadlines, out);
 }
 
-void Caller::on_stored(Policies p, NodeId from, const kv::Reply& reply, Agenda& agenda, Outbox& out) {
+void Caller::on_stored(Policies p, NodeId from, const kv::Reply& reply, DeadlineQueue& deadlines, Outbox& out) {
   const std::uint32_t index = kv::lane_of(reply.id.session);
   const bool waits = index < wire.sessions.size() && wire.sessions[index].is(reply.id) &&
                      (slots[index].state == Slot::State::trying || slots[index].state == Slot::State::pausing);
@@ -66,7 +67,7 @@ void Caller::on_stored(Policies p, NodeId from, const kv::Reply& reply, Agenda& 
   if (s && reply.status == kv::Status::ok) {
     wire.leader.answered(from);
     wire.sessions[index].done(s->body.as<kv::Request>()->op);
-    return done_there(p, index, from, {.status = Status::ok, .body = Value::of(reply.result)}, agenda, out);
+    return done_there(p, index, from, {.status = Status::ok, .body = Value::of(reply.result)}, deadlines, out);
   }
   Try* t = s ? try_at(*s, from) : nullptr;
   if (!t) {  // the refusal of an earlier attempt
@@ -86,13 +87,13 @@ void Caller::on_stored(Policies p, NodeId from, const kv::Reply& reply, Agenda& 
   }
   // The store has forgotten the session: no other attempt will learn more.
   if (reply.status == kv::Status::too_old) s->attempts = static_cast<std::uint8_t>(p.call.attempts);
-  ended(p, index, *t, {.status = status_of(reply.status)}, agenda, out);
+  ended(p, index, *t, {.status = status_of(reply.status)}, deadlines, out);
 }
 
-bool Caller::on_kept(Policies p, NodeId from, const queue::Published& kept, Agenda& agenda, Outbox& out) {
+bool Caller::on_kept(Policies p, NodeId from, const queue::Published& kept, DeadlineQueue& deadlines, Outbox& out) {
   const std::uint32_t index = wire.slot_of(kept.id);
   if (index == Wire::kUnknown) return false;
-  done_there(p, index, from, {.status = Status::ok}, agenda, out);
+  done_there(p, index, from, {.status = Status::ok}, deadlines, out);
   return true;
 }
 

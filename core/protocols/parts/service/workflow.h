@@ -3,8 +3,7 @@
 #include <functional>
 #include <vector>
 
-#include "core/contracts/happening.h"
-#include "core/protocols/service/step.h"
+#include "core/protocols/parts/service/step.h"
 
 namespace netsplit::service {
 
@@ -41,12 +40,12 @@ struct Workflow {
   struct Owner {
     const std::vector<Step>& steps;
     std::uint64_t& last_message;  ///< number of the message published last
-    queue::Happenings& latest;    ///< learns which messages are kept
+    bool emits;                   ///< Whether monitors are told when a queue confirms a published message.
     std::function<void(std::uint32_t job, End end)> ended;
   };
 
   std::vector<Caller> callers;  ///< one for each step, used by those that ask somebody
-  Agenda agenda;
+  DeadlineQueue deadlines;
   std::vector<Job> jobs;
   std::uint32_t first = 0;  ///< by which number timers know jobs[0]
 

@@ -1,4 +1,4 @@
-#include "core/protocols/service/breaker.h"
+#include "core/protocols/parts/service/breaker.h"
 
 #include <algorithm>
 

@@ -6,11 +6,11 @@
 
 #include "core/contracts/discovery.h"
 #include "core/contracts/service.h"
-#include "core/protocols/parts/agenda.h"
-#include "core/protocols/service/balancer.h"
-#include "core/protocols/service/breaker.h"
-#include "core/protocols/service/policy.h"
-#include "core/protocols/service/wire.h"
+#include "core/protocols/parts/deadlines.h"
+#include "core/protocols/parts/service/balancer.h"
+#include "core/protocols/parts/service/breaker.h"
+#include "core/protocols/parts/service/policy.h"
+#include "core/protocols/parts/service/wire.h"
 
 namespace netsplit::service {
 
@@ -100,47 +100,47 @@ struct Caller {
   AppendLog<std::uint32_t> queue;  ///< waits for a place in the bulkhead
 
   /// Replies name `as`, which tells this part from others of the same owner. REQUIRES: as < 256.
-  void start(std::uint32_t as, Policies p, std::span<const NodeId> servers, Agenda& agenda, Outbox& out);
+  void start(std::uint32_t as, Policies p, std::span<const NodeId> servers, DeadlineQueue& deadlines, Outbox& out);
   /// As that, but remembers nothing of the servers: `balancer.meet` has to follow before the first call.
-  void start_unmet(std::uint32_t as, Policies p, std::size_t servers, Agenda& agenda, Outbox& out);
+  void start_unmet(std::uint32_t as, Policies p, std::size_t servers, DeadlineQueue& deadlines, Outbox& out);
   /// Who the servers are, for the part whose link the answer names.
-  void on_addresses(Policies p, const discovery::Addresses& answer, Agenda& agenda, Outbox& out);
-  void begin(Policies p, Ask ask, Agenda& agenda, Outbox& out);
+  void on_addresses(Policies p, const discovery::Addresses& answer, DeadlineQueue& deadlines, Outbox& out);
+  void begin(Policies p, Ask ask, DeadlineQueue& deadlines, Outbox& out);
   /// The link that a reply is for.
   static std::uint32_t link_of(std::uint64_t id) { return static_cast<std::uint32_t>(id >> 56); }
-  void on_reply(Policies p, const Reply& reply, Agenda& agenda, Outbox& out);
-  void on_stored(Policies p, NodeId from, const kv::Reply& reply, Agenda& agenda, Outbox& out);
+  void on_reply(Policies p, const Reply& reply, DeadlineQueue& deadlines, Outbox& out);
+  void on_stored(Policies p, NodeId from, const kv::Reply& reply, DeadlineQueue& deadlines, Outbox& out);
   /// False when the message is none of those that it waits for.
-  bool on_kept(Policies p, NodeId from, const queue::Published& kept, Agenda& agenda, Outbox& out);
-  void on_due(Policies p, const Agenda::Entry& entry, Agenda& agenda, Outbox& out);
-  bool matters(const Agenda::Entry& entry) const;
+  bool on_kept(Policies p, NodeId from, const queue::Published& kept, DeadlineQueue& deadlines, Outbox& out);
+  void on_due(Policies p, const DeadlineQueue::Entry& entry, DeadlineQueue& deadlines, Outbox& out);
+  bool matters(const DeadlineQueue::Entry& entry) const;
   std::size_t under_way() const { return busy; }
   void describe(Policies p, Describer& d) const;
   bool operator==(const Caller&) const = default;
 
   // For caller.cpp and caller_contracts.cpp.
-  void resolve(Policies p, Agenda& agenda, Outbox& out);
+  void resolve(Policies p, DeadlineQueue& deadlines, Outbox& out);
   std::uint32_t free_slot();
-  void launch(Policies p, std::uint32_t index, Agenda& agenda, Outbox& out);
-  void attempt(Policies p, std::uint32_t index, Agenda& agenda, Outbox& out);
-  void hedge(Policies p, std::uint32_t index, Agenda& agenda, Outbox& out);
-  void ask_one(Policies p, std::uint32_t index, Agenda& agenda, Outbox& out);
-  void ended(Policies p, std::uint32_t index, Try& attempt, const Reply& reply, Agenda& agenda, Outbox& out);
-  void try_again(Policies p, std::uint32_t index, const Reply& reply, Agenda& agenda, Outbox& out);
-  void finish(Policies p, std::uint32_t index, Reply reply, NodeId from, Agenda& agenda, Outbox& out);
+  void launch(Policies p, std::uint32_t index, DeadlineQueue& deadlines, Outbox& out);
+  void attempt(Policies p, std::uint32_t index, DeadlineQueue& deadlines, Outbox& out);
+  void hedge(Policies p, std::uint32_t index, DeadlineQueue& deadlines, Outbox& out);
+  void ask_one(Policies p, std::uint32_t index, DeadlineQueue& deadlines, Outbox& out);
+  void ended(Policies p, std::uint32_t index, Try& attempt, const Reply& reply, DeadlineQueue& deadlines, Outbox& out);
+  void try_again(Policies p, std::uint32_t index, const Reply& reply, DeadlineQueue& deadlines, Outbox& out);
+  void finish(Policies p, std::uint32_t index, Reply reply, NodeId from, DeadlineQueue& deadlines, Outbox& out);
   void refuse(Policies p, std::uint64_t ticket, Status status);
   void cancel_others(Policies p, Slot& slot, Outbox& out);
   void word(Policies p, std::uint32_t index, Outbox& out);
   void close(Policies p, std::uint32_t index, const Reply& reply, Outbox& out);
   static Try* try_at(Slot& slot, NodeId server);
-  void done_there(Policies p, std::uint32_t index, NodeId from, Reply reply, Agenda& agenda, Outbox& out);
+  void done_there(Policies p, std::uint32_t index, NodeId from, Reply reply, DeadlineQueue& deadlines, Outbox& out);
   bool has_server(Policies p, const Slot& s, Time now) const;
   bool tied(Policies p, const Slot& slot) const;
   Try choose(Policies p, const Slot& slot, NodeId other, Outbox& out);
   void ask(Policies p, std::uint32_t index, const Try& attempt, const Try& twin, Duration wait, Outbox& out);
   bool pending(const Slot& slot) const { return slot.tries[0].server != kNobody || slot.tries[1].server != kNobody; }
-  void add(Due due, Time at, std::uint32_t slot, std::uint32_t serial, Agenda& agenda) const {
-    agenda.add({at, link * kKinds + static_cast<std::uint32_t>(due), slot, serial});
+  void add(Due due, Time at, std::uint32_t slot, std::uint32_t serial, DeadlineQueue& deadlines) const {
+    deadlines.add({at, link * kKinds + static_cast<std::uint32_t>(due), slot, serial});
   }
 };
 

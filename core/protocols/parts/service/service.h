@@ -7,7 +7,7 @@
 #include "core/base/append_log.h"
 #include "core/base/sketch.h"
 #include "core/contracts/allow.h"
-#include "core/protocols/service/workflow.h"
+#include "core/protocols/parts/service/workflow.h"
 #include "core/sim/role.h"
 
 // A service: it handles requests in steps, and for their sake it calls others, reads and writes stores, and publishes to
@@ -33,6 +33,9 @@ struct ServiceConfig {
   std::int64_t reply_bytes = 1000;
   AllowList allow;
   Mutation mutation = Mutation::none;
+  /// All options but the mutation, for a role that embeds a service.
+  void common_options(Options& o);
+  /// The options of the role `service`. Its family defines this.
   void options(Options& o);
   bool operator==(const ServiceConfig&) const = default;
 };
@@ -69,7 +72,6 @@ struct Service {
   std::uint64_t spent_sum = 0;  ///< how long those that have left were here
   Sketch latency;               ///< of those that were answered with ok
   std::uint64_t last_message = 0;
-  queue::Happenings latest;  ///< what the latest event meant for messages that it has published
 
   void start(Outbox& out);
   bool receive(NodeId from, const Value& message, Outbox& out);

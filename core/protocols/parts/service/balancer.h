@@ -6,8 +6,8 @@
 
 #include "core/base/append_log.h"
 #include "core/contracts/hash_ring.h"
-#include "core/protocols/service/policy.h"
-#include "core/protocols/service/priorities.h"
+#include "core/protocols/parts/service/policy.h"
+#include "core/protocols/parts/service/priorities.h"
 #include "core/sim/outbox.h"
 
 namespace netsplit::service {

@@ -1,4 +1,4 @@
-#include "core/protocols/service/priorities.h"
+#include "core/protocols/parts/service/priorities.h"
 
 #include <algorithm>
 #include <cassert>

@@ -1,4 +1,4 @@
-#include "core/protocols/service/step.h"
+#include "core/protocols/parts/service/step.h"
 
 #include <array>
 

@@ -1,4 +1,4 @@
-#include "core/protocols/service/policy.h"
+#include "core/protocols/parts/service/policy.h"
 
 #include <array>
 

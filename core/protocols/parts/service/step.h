@@ -4,7 +4,7 @@
 #include <vector>
 
 #include "core/base/options.h"
-#include "core/protocols/service/caller.h"
+#include "core/protocols/parts/service/caller.h"
 
 namespace netsplit::service {
 

@@ -1,4 +1,4 @@
-#include "core/protocols/service/balancer.h"
+#include "core/protocols/parts/service/balancer.h"
 #include "core/contracts/standard_names.h"
 
 #include <algorithm>

@@ -1,4 +1,4 @@
-#include "core/protocols/service/wire.h"
+#include "core/protocols/parts/service/wire.h"
 
 #include <algorithm>
 

@@ -1,9 +1,11 @@
-#include "core/protocols/service/workflow.h"
+#include "core/protocols/parts/service/workflow.h"
 
 #include <algorithm>
 #include <array>
 #include <string>
 #include <utility>
+
+#include "core/contracts/queue_events.h"
 
 namespace netsplit::service {
 namespace {
@@ -11,7 +13,7 @@ namespace {
 constexpr Label kStepDue{"due"};
 constexpr Label kWork{"work"};
 constexpr Label kWorked{"worked"};
-constexpr std::uint32_t kWaited = 0xffffffff;  ///< in the agenda: a step that waits is over
+constexpr std::uint32_t kWaited = 0xffffffff;  ///< in `deadlines`: a step that waits is over
 
 /// Who has several to choose from remembers something of each, from the first call on. Five hundred services that might
 /// all ask one another, and mostly don't, would remember millions of them from the start.
@@ -55,9 +57,9 @@ void Workflow::start(const Owner& owner, Outbox& out) {
     callers[i].wire.life = (life + static_cast<std::uint32_t>(i)) & ((1u << kv::kLifeBits) - 1);
     const auto link = static_cast<std::uint32_t>(i);
     if (meets_later(step))
-      callers[i].start_unmet(link, step.policies(), step.to.size(), agenda, out);
+      callers[i].start_unmet(link, step.policies(), step.to.size(), deadlines, out);
     else
-      callers[i].start(link, step.policies(), step.to, agenda, out);
+      callers[i].start(link, step.policies(), step.to, deadlines, out);
   }
 }
 
@@ -67,20 +69,20 @@ bool Workflow::receive(const Owner& owner, NodeId from, const Value& message, Ou
       [&](const Reply& reply) {
         const std::uint32_t link = Caller::link_of(reply.id);
         if (link >= callers.size()) return;
-        callers[link].on_reply(owner.steps[link].policies(), reply, agenda, out);
+        callers[link].on_reply(owner.steps[link].policies(), reply, deadlines, out);
         take_done(owner, out);
       },
       [&](const kv::Reply& reply) { on_stored(owner, from, reply, out); },
       [&](const queue::Published& kept) { on_kept(owner, from, kept, out); },
       [&](const discovery::Addresses& answer) {
         if (answer.id >= callers.size()) return;
-        callers[answer.id].on_addresses(owner.steps[answer.id].policies(), answer, agenda, out);
+        callers[answer.id].on_addresses(owner.steps[answer.id].policies(), answer, deadlines, out);
       });
 }
 
 bool Workflow::timeout(const Owner& owner, Timer timer, Outbox& out) {
   if (timer.is(kStepDue)) {
-    agenda.fired();
+    deadlines.fired();
     take_due(owner, out);
     return true;
   }
@@ -95,8 +97,8 @@ bool Workflow::timeout(const Owner& owner, Timer timer, Outbox& out) {
 }
 
 void Workflow::settle(Outbox& out) {
-  agenda.settle({kStepDue}, out, [&](const Agenda::Entry& e) {
-    return e.what == kWaited || callers[e.what / Caller::kKinds].matters(e);
+  deadlines.settle({kStepDue}, out, [&](const DeadlineQueue::Entry& e) {
+    return e.tag == kWaited || callers[e.tag / Caller::kKinds].matters(e);
   });
 }
 
@@ -107,13 +109,13 @@ void Workflow::die() {
 }
 
 void Workflow::take_due(const Owner& owner, Outbox& out) {
-  for (Agenda::Entry entry; agenda.take(out.elapsed(), entry);) {
-    if (entry.what == kWaited) {
+  for (DeadlineQueue::Entry entry; deadlines.take(out.elapsed(), entry);) {
+    if (entry.tag == kWaited) {
       part_ended(owner, entry.slot, out);
       continue;
     }
-    const std::uint32_t link = entry.what / Caller::kKinds;
-    callers[link].on_due(owner.steps[link].policies(), entry, agenda, out);
+    const std::uint32_t link = entry.tag / Caller::kKinds;
+    callers[link].on_due(owner.steps[link].policies(), entry, deadlines, out);
     take_done(owner, out);
   }
 }
@@ -155,7 +157,7 @@ bool Workflow::do_step(const Owner& owner, std::uint32_t index, std::size_t numb
     case Step::Do::work: jobs[index].cpu += out.draw(step.time); return true;
     case Step::Do::wait:
       ++jobs[index].pending;
-      agenda.add({out.elapsed() + out.draw(step.time), kWaited, index, 0});
+      deadlines.add({out.elapsed() + out.draw(step.time), kWaited, index, 0});
       return false;
     case Step::Do::call:
     case Step::Do::read:
@@ -188,7 +190,7 @@ void Workflow::ask(const Owner& owner, std::uint32_t index, std::size_t number, 
       ask.body = message_about(step, jobs[index], number, i, queue::message_id(out.self(), ++owner.last_message));
     else if (step.contract() == Contract::store)
       ask.body = operation_on(step, jobs[index], i);
-    callers[number].begin(step.policies(), ask, agenda, out);
+    callers[number].begin(step.policies(), ask, deadlines, out);
   }
 }
 
@@ -197,7 +199,7 @@ void Workflow::on_stored(const Owner& owner, NodeId from, const kv::Reply& reply
     const Step& step = owner.steps[i];
     if (!step.asks() || step.contract() != Contract::store) continue;
     if (callers[i].wire.life != kv::life_of(reply.id.session)) continue;
-    callers[i].on_stored(step.policies(), from, reply, agenda, out);
+    callers[i].on_stored(step.policies(), from, reply, deadlines, out);
     return take_done(owner, out);
   }
 }
@@ -206,8 +208,8 @@ void Workflow::on_stored(const Owner& owner, NodeId from, const kv::Reply& reply
 void Workflow::on_kept(const Owner& owner, NodeId from, const queue::Published& kept, Outbox& out) {
   for (std::size_t i = 0; i < callers.size(); ++i)
     if (owner.steps[i].action == Step::Do::publish &&
-        callers[i].on_kept(owner.steps[i].policies(), from, kept, agenda, out) && !kept.duplicate)
-      owner.latest.push_back({queue::Happening::Kind::told, kept.id, 0, from});
+        callers[i].on_kept(owner.steps[i].policies(), from, kept, deadlines, out) && !kept.duplicate && owner.emits)
+      out.emit(queue::MessageEvent{queue::MessageEvent::Kind::confirmed, kept.id, 0, from});
   take_done(owner, out);
 }
 

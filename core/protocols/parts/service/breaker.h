@@ -3,7 +3,7 @@
 #include <cstdint>
 #include <vector>
 
-#include "core/protocols/service/policy.h"
+#include "core/protocols/parts/service/policy.h"
 
 namespace netsplit::service {
 

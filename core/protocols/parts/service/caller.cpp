@@ -1,11 +1,11 @@
-#include "core/protocols/service/caller.h"
+#include "core/protocols/parts/service/caller.h"
 
 #include <algorithm>
 #include <cassert>
 #include <utility>
 
 #include "core/contracts/standard_names.h"
-#include "core/protocols/service/attempt_id.h"
+#include "core/protocols/parts/service/attempt_id.h"
 
 namespace netsplit::service {
 namespace {
@@ -18,27 +18,28 @@ constexpr Duration kLeastTtl = ms(10);  ///< nobody asks for every call
 
 }  // namespace
 
-void Caller::start(std::uint32_t as, Policies p, std::span<const NodeId> servers, Agenda& agenda, Outbox& out) {
-  start_unmet(as, p, servers.size(), agenda, out);
+void Caller::start(std::uint32_t as, Policies p, std::span<const NodeId> servers, DeadlineQueue& deadlines,
+                   Outbox& out) {
+  start_unmet(as, p, servers.size(), deadlines, out);
   balancer.meet(p.balance, servers);
 }
 
-void Caller::start_unmet(std::uint32_t as, Policies p, std::size_t servers, Agenda& agenda, Outbox& out) {
+void Caller::start_unmet(std::uint32_t as, Policies p, std::size_t servers, DeadlineQueue& deadlines, Outbox& out) {
   assert(as < 256);
   link = as;
   // Answers to an earlier life must not fit.
   next_serial = static_cast<std::uint32_t>(out.pick(1u << 31));
   balancer.start(servers, out);
-  if (p.balance.resolver != kNobody) resolve(p, agenda, out);
+  if (p.balance.resolver != kNobody) resolve(p, deadlines, out);
 }
 
-void Caller::resolve(Policies p, Agenda& agenda, Outbox& out) {
+void Caller::resolve(Policies p, DeadlineQueue& deadlines, Outbox& out) {
   out.send(p.balance.resolver, discovery::Lookup{link, p.balance.name});
   resolving = next_serial++;
-  add(Due::resolve, out.elapsed() + kResolveAgain, kNoSlot, resolving, agenda);
+  add(Due::resolve, out.elapsed() + kResolveAgain, kNoSlot, resolving, deadlines);
 }
 
-void Caller::on_addresses(Policies p, const discovery::Addresses& answer, Agenda& agenda, Outbox& out) {
+void Caller::on_addresses(Policies p, const discovery::Addresses& answer, DeadlineQueue& deadlines, Outbox& out) {
   if (answer.name != p.balance.name) return;
   std::vector<NodeId> known;
   for (const Balancer::Server& s : balancer.servers) known.push_back(s.node);
@@ -48,7 +49,7 @@ void Caller::on_addresses(Policies p, const discovery::Addresses& answer, Agenda
   }
   resolving = next_serial++;
   if (!p.balance.resolve_once)
-    add(Due::resolve, out.elapsed() + std::max(answer.ttl, kLeastTtl), kNoSlot, resolving, agenda);
+    add(Due::resolve, out.elapsed() + std::max(answer.ttl, kLeastTtl), kNoSlot, resolving, deadlines);
 }
 
 std::uint32_t Caller::free_slot() {
@@ -72,7 +73,7 @@ void Caller::refuse(Policies p, std::uint64_t ticket, Status status) {
   done.push_back(std::move(d));
 }
 
-void Caller::begin(Policies p, Ask ask, Agenda& agenda, Outbox& out) {
+void Caller::begin(Policies p, Ask ask, DeadlineQueue& deadlines, Outbox& out) {
   ++calls;
   if (balancer.servers.empty()) return refuse(p, ask.ticket, Status::unavailable);
   const bool full = p.call.concurrent != 0 && busy >= p.call.concurrent;
@@ -96,37 +97,38 @@ void Caller::begin(Policies p, Ask ask, Agenda& agenda, Outbox& out) {
   if (full)
     queue.push_back(index);
   else
-    launch(p, index, agenda, out);
+    launch(p, index, deadlines, out);
 }
 
-void Caller::launch(Policies p, std::uint32_t index, Agenda& agenda, Outbox& out) {
+void Caller::launch(Policies p, std::uint32_t index, DeadlineQueue& deadlines, Outbox& out) {
   ++busy;
   budget.call(p.call);
   slots[index].state = Slot::State::trying;
   word(p, index, out);
-  attempt(p, index, agenda, out);
+  attempt(p, index, deadlines, out);
   Slot& s = slots[index];
   if (s.state != Slot::State::trying || p.call.hedge_after == Duration::zero()) return;
   s.serial = next_serial++;
-  add(Due::hedge, out.elapsed() + p.call.hedge_after, index, s.serial, agenda);
+  add(Due::hedge, out.elapsed() + p.call.hedge_after, index, s.serial, deadlines);
 }
 
 /// The first attempt, or one after a failure: the call ends when it can't be made.
-void Caller::attempt(Policies p, std::uint32_t index, Agenda& agenda, Outbox& out) {
+void Caller::attempt(Policies p, std::uint32_t index, DeadlineQueue& deadlines, Outbox& out) {
   const Time now = out.elapsed();
-  if (now >= slots[index].deadline) return finish(p, index, {.status = Status::late}, kNobody, agenda, out);
-  if (!has_server(p, slots[index], now)) return finish(p, index, {.status = Status::unavailable}, kNobody, agenda, out);
+  if (now >= slots[index].deadline) return finish(p, index, {.status = Status::late}, kNobody, deadlines, out);
+  if (!has_server(p, slots[index], now))
+    return finish(p, index, {.status = Status::unavailable}, kNobody, deadlines, out);
   if (!breaker.admit(p.call, now)) {
     ++not_let;
-    return finish(p, index, {.status = Status::unavailable}, kNobody, agenda, out);
+    return finish(p, index, {.status = Status::unavailable}, kNobody, deadlines, out);
   }
-  ask_one(p, index, agenda, out);
+  ask_one(p, index, deadlines, out);
 }
 
 /// The tail at scale (Dean and Barroso, CACM 2013): a second server is asked; whoever is first wins. Where the circuit
 /// breaker or the budget allows no other attempt, the one that is under way goes on alone, as in gRPC (proposal A6,
 /// "Throttling Retry Attempts and Hedged RPCs").
-void Caller::hedge(Policies p, std::uint32_t index, Agenda& agenda, Outbox& out) {
+void Caller::hedge(Policies p, std::uint32_t index, DeadlineQueue& deadlines, Outbox& out) {
   const Slot& s = slots[index];
   const Time now = out.elapsed();
   if (s.state != Slot::State::trying || s.tries[1].server != kNobody || balancer.servers.size() < 2) return;
@@ -137,11 +139,11 @@ void Caller::hedge(Policies p, std::uint32_t index, Agenda& agenda, Outbox& out)
   }
   budget.spend(p.call);
   ++hedges;
-  ask_one(p, index, agenda, out);
+  ask_one(p, index, deadlines, out);
 }
 
 /// REQUIRES: the circuit breaker has let it through.
-void Caller::ask_one(Policies p, std::uint32_t index, Agenda& agenda, Outbox& out) {
+void Caller::ask_one(Policies p, std::uint32_t index, DeadlineQueue& deadlines, Outbox& out) {
   Slot& s = slots[index];
   const Time now = out.elapsed();
   const bool second = pending(s);
@@ -155,7 +157,7 @@ void Caller::ask_one(Policies p, std::uint32_t index, Agenda& agenda, Outbox& ou
   ++s.attempts;
   const Duration wait = std::min(p.call.timeout, s.deadline - now);
   ask(p, index, t, second ? other : s.twin, wait, out);
-  add(Due::timeout, now + wait, index, t.serial, agenda);
+  add(Due::timeout, now + wait, index, t.serial, deadlines);
 }
 
 bool Caller::has_server(Policies p, const Slot& s, Time now) const {
@@ -196,31 +198,31 @@ void Caller::ask(Policies p, std::uint32_t index, const Try& t, const Try& twin,
 }
 
 /// Whoever holds the address that was asked may answer: attempts are known by their serials.
-void Caller::on_reply(Policies p, const Reply& reply, Agenda& agenda, Outbox& out) {
+void Caller::on_reply(Policies p, const Reply& reply, DeadlineQueue& deadlines, Outbox& out) {
   const std::uint32_t index = slot_of_attempt(reply.id);
   const auto serial = static_cast<std::uint32_t>(reply.id);
   if (index < slots.size())
     for (Try& t : slots[index].tries)
-      if (t.server != kNobody && t.serial == serial) return ended(p, index, t, reply, agenda, out);
+      if (t.server != kNobody && t.serial == serial) return ended(p, index, t, reply, deadlines, out);
   ++too_late;
 }
 
-bool Caller::matters(const Agenda::Entry& entry) const {
+bool Caller::matters(const DeadlineQueue::Entry& entry) const {
   if (entry.slot == kNoSlot) return entry.serial == resolving;
   const Slot& s = slots[entry.slot];
-  if (static_cast<Due>(entry.what % kKinds) != Due::timeout)
+  if (static_cast<Due>(entry.tag % kKinds) != Due::timeout)
     return s.state != Slot::State::idle && s.serial == entry.serial;
   return std::any_of(s.tries.begin(), s.tries.end(),
                      [&](const Try& t) { return t.server != kNobody && t.serial == entry.serial; });
 }
 
-void Caller::on_due(Policies p, const Agenda::Entry& entry, Agenda& agenda, Outbox& out) {
+void Caller::on_due(Policies p, const DeadlineQueue::Entry& entry, DeadlineQueue& deadlines, Outbox& out) {
   if (!matters(entry)) return;
-  if (entry.slot == kNoSlot) return resolve(p, agenda, out);
+  if (entry.slot == kNoSlot) return resolve(p, deadlines, out);
   Slot& s = slots[entry.slot];
-  switch (static_cast<Due>(entry.what % kKinds)) {
-    case Due::retry: s.state = Slot::State::trying; return attempt(p, entry.slot, agenda, out);
-    case Due::hedge: return hedge(p, entry.slot, agenda, out);
+  switch (static_cast<Due>(entry.tag % kKinds)) {
+    case Due::retry: s.state = Slot::State::trying; return attempt(p, entry.slot, deadlines, out);
+    case Due::hedge: return hedge(p, entry.slot, deadlines, out);
     case Due::timeout:
     case Due::resolve: break;
   }
@@ -228,12 +230,13 @@ void Caller::on_due(Policies p, const Agenda::Entry& entry, Agenda& agenda, Outb
   for (Try& t : s.tries)
     if (t.server != kNobody && t.serial == entry.serial) {
       wire.leader.silent(t.server);
-      return ended(p, entry.slot, t, {.status = Status::late}, agenda, out);
+      return ended(p, entry.slot, t, {.status = Status::late}, deadlines, out);
     }
 }
 
 /// One attempt has come to its end.
-void Caller::ended(Policies p, std::uint32_t index, Try& attempt, const Reply& reply, Agenda& agenda, Outbox& out) {
+void Caller::ended(Policies p, std::uint32_t index, Try& attempt, const Reply& reply, DeadlineQueue& deadlines,
+                   Outbox& out) {
   const NodeId from = std::exchange(attempt.server, kNobody);
   const bool bad = may_retry(reply.status);
   balancer.ended(p.balance, from, bad, out.elapsed());
@@ -242,23 +245,23 @@ void Caller::ended(Policies p, std::uint32_t index, Try& attempt, const Reply& r
   s.maybe_done = s.maybe_done || !surely_not_done(reply.status);
   if (!bad) {
     cancel_others(p, s, out);
-    return finish(p, index, reply, from, agenda, out);
+    return finish(p, index, reply, from, deadlines, out);
   }
   if (pending(s)) {
     // The other one may still be answered, unless it was dropped because this one had been begun.
     if (s.twin.server == kNobody || reply.status != Status::failed) return;
     cancel_others(p, s, out);
   }
-  try_again(p, index, reply, agenda, out);
+  try_again(p, index, reply, deadlines, out);
 }
 
-void Caller::try_again(Policies p, std::uint32_t index, const Reply& reply, Agenda& agenda, Outbox& out) {
+void Caller::try_again(Policies p, std::uint32_t index, const Reply& reply, DeadlineQueue& deadlines, Outbox& out) {
   Slot& s = slots[index];
   if (s.attempts >= p.call.attempts || out.elapsed() >= s.deadline)
-    return finish(p, index, reply, kNobody, agenda, out);
+    return finish(p, index, reply, kNobody, deadlines, out);
   if (!budget.allows(p.call)) {
     ++not_let;
-    return finish(p, index, reply, kNobody, agenda, out);
+    return finish(p, index, reply, kNobody, deadlines, out);
   }
   budget.spend(p.call);
   ++retries;
@@ -269,10 +272,10 @@ void Caller::try_again(Policies p, std::uint32_t index, const Reply& reply, Agen
   if (width > Duration::zero())
     s.pause += Duration{static_cast<std::int64_t>(out.pick(static_cast<std::uint64_t>(width.count()) + 1))};
   s.pause = std::min(s.pause, range.hi);
-  if (s.pause == Duration::zero()) return attempt(p, index, agenda, out);
+  if (s.pause == Duration::zero()) return attempt(p, index, deadlines, out);
   s.state = Slot::State::pausing;
   s.serial = next_serial++;
-  add(Due::retry, out.elapsed() + s.pause, index, s.serial, agenda);
+  add(Due::retry, out.elapsed() + s.pause, index, s.serial, deadlines);
 }
 
 void Caller::cancel_others(Policies p, Slot& slot, Outbox& out) {
@@ -286,7 +289,7 @@ void Caller::cancel_others(Policies p, Slot& slot, Outbox& out) {
   }
 }
 
-void Caller::finish(Policies p, std::uint32_t index, Reply reply, NodeId from, Agenda& agenda, Outbox& out) {
+void Caller::finish(Policies p, std::uint32_t index, Reply reply, NodeId from, DeadlineQueue& deadlines, Outbox& out) {
   Slot& s = slots[index];
   cancel_others(p, s, out);
   close(p, index, reply, out);
@@ -311,7 +314,7 @@ void Caller::finish(Policies p, std::uint32_t index, Reply reply, NodeId from, A
   while (!queue.empty() && busy < p.call.concurrent) {
     const std::uint32_t next = queue[0];
     queue.drop_front(1);
-    launch(p, next, agenda, out);
+    launch(p, next, deadlines, out);
   }
 }
 

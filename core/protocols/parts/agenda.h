@@ -1,8 +1,0 @@
-#pragma once
-#include "core/protocols/parts/deadlines.h"
-
-namespace netsplit {
-
-using Agenda = DeadlineQueue;
-
-}  // namespace netsplit
