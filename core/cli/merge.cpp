@@ -128,6 +128,8 @@ class Parts {
       places_.resize(header_->plan.trials());
       return true;
     }
+    // A later version may have the same scenario in other words.
+    if (search::make_the_same_runs(header.plan.text, header_->plan.text)) header.plan.text = header_->plan.text;
     const std::string other = search::difference(header, *header_);
     if (!other.empty())
       complain(part, "", "found results of another sweep, expected those of the first part: " + other);

@@ -78,7 +78,8 @@
     const due = waiting;
     waiting = [];
     for (const { origin, id, whole } of due) {
-      const more = whole ? { hash: netsplitPage.probe("state").hash, link: netsplitPage.text("netsplit_link") } : {};
+      const run = whole ? netsplitPage.probe("state") : null;
+      const more = run ? { hash: run.hash, records_hash: run.records_hash, link: netsplitPage.text("netsplit_link") } : {};
       reply(origin, id, { ok: true, state: { ...publicState(state), ...more } });
     }
   }

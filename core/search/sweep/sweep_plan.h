@@ -71,7 +71,7 @@ struct SweepPlan {
   bool operator==(const SweepPlan&) const = default;
 };
 
-/// Whether two scenario texts give the same runs: they differ at most in title, summary, lesson and view.
+/// Whether two scenario texts give the same runs: they differ at most in title, summary, lesson, view and gallery.
 bool make_the_same_runs(std::string_view text, std::string_view other);
 
 }  // namespace netsplit::search
