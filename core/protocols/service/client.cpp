@@ -96,7 +96,7 @@ void Client::timeout(Timer timer, Outbox& out) {
 
 void Client::settle(Outbox& out) {
   deadlines.settle({kClientDue}, out,
-                   [&](const DeadlineQueue::Entry& e) { return e.tag == Caller::kKinds || caller.matters(e); });
+                   [&](const DeadlineQueue::Entry& e) { return e.tag == Caller::kKinds || caller.is_live(e); });
 }
 
 bool Client::may_begin(const Outbox& out) const {

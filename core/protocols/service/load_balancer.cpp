@@ -75,7 +75,7 @@ void LoadBalancer::timeout(Timer timer, Outbox& out) {
 }
 
 void LoadBalancer::settle(Outbox& out) {
-  deadlines.settle({kBalancerDue}, out, [&](const DeadlineQueue::Entry& e) { return caller.matters(e); });
+  deadlines.settle({kBalancerDue}, out, [&](const DeadlineQueue::Entry& e) { return caller.is_live(e); });
 }
 
 void LoadBalancer::pass_on(NodeId from, const Request& request, Outbox& out) {

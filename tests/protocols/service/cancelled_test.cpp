@@ -53,7 +53,7 @@ TEST_CASE("a hedge that the circuit breaker refuses leaves the first attempt alo
       hedging(R"("breaker_errors": 0.5, "breaker_calls": 2, "breaker_open": "1s", "breaker_probes": 1, "stop": "8s")"),
       9s, kBothAway);
   const Client& c = client(world, "c");
-  CHECK(c.caller.not_let > 0);
+  CHECK(c.caller.refused_locally > 0);
   CHECK(c.caller.breaker.state == Breaker::State::closed);
   CHECK(c.in_a_row > 50);
 }

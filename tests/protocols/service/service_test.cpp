@@ -226,7 +226,7 @@ TEST_CASE("a circuit breaker opens, lets nothing through, tries a few, and close
   const Client& c = client(world, "c");
   CHECK(c.caller.breaker.opened >= 2);
   CHECK(c.caller.breaker.state == Breaker::State::closed);
-  CHECK(c.caller.not_let > 200);
+  CHECK(c.caller.refused_locally > 200);
   CHECK(c.ok > 300);
 }
 

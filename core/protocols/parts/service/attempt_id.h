@@ -5,7 +5,7 @@ namespace netsplit::service {
 
 inline constexpr std::uint32_t kSlotBits = 24;
 
-/// What a caller calls an attempt: by its link to a dependency, its place among the calls of that, and a serial.
+/// The id of an attempt: the caller's link (one for each dependency), the call's slot, and a serial number.
 constexpr std::uint64_t attempt_id(std::uint32_t link, std::uint32_t slot, std::uint32_t serial) {
   return std::uint64_t{link} << 56 | std::uint64_t{slot} << 32 | serial;
 }

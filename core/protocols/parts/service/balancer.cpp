@@ -81,7 +81,7 @@ void Balancer::build(const BalancePolicy& policy) {
 }
 
 Balancer::Server* Balancer::find(NodeId node) {
-  // Servers are mostly a row of nodes, and there may be hundreds.
+  // Servers mostly have consecutive node ids, and there may be hundreds, so try that position first.
   const std::size_t place = servers.empty() ? 0 : index_of(node) - index_of(servers.front().node);
   if (place < servers.size() && servers[place].node == node) return &servers[place];
   const auto it = std::find_if(servers.begin(), servers.end(), [&](const Server& s) { return s.node == node; });
@@ -101,7 +101,7 @@ std::vector<PriorityLevel> Balancer::levels(const BalancePolicy& policy, Time no
 
 bool Balancer::can_pick(const BalancePolicy& policy, Time now) const {
   if (!policy.has_priorities()) return !servers.empty();
-  // A level that gets load and has nobody to call gets all of it, so any lot will tell.
+  // A level that gets load but has no server to call gets all the load, so checking any one draw is enough.
   const std::vector<PriorityLevel> all = levels(policy, now);
   const PriorityLevel& level = all[level_for(all, 0)];
   return (level.panic ? level.servers : level.healthy) > 0;
@@ -120,13 +120,13 @@ std::size_t Balancer::pick(const BalancePolicy& policy, std::uint64_t key, Outbo
     ++panics;
     return pick_from(policy, key, out, any);
   }
-  return pick_gently(policy, key, out, good);
+  return pick_with_slow_start(policy, key, out, good);
 }
 
 std::size_t Balancer::pick_by_priority(const BalancePolicy& policy, std::uint64_t key, Outbox& out, NodeId not_this) {
   const Time now = seen = out.elapsed();
   const std::vector<PriorityLevel> all = levels(policy, now);
-  // A key that stays with its server has to stay in its level.
+  // A key that is pinned to a server must also be pinned to a level.
   const bool by_key = policy.balance == Balance::ring_hash || policy.balance == Balance::maglev;
   const std::size_t level = level_for(all, by_key ? key_hash(key) % 100 : out.pick(100));
   const bool panic = all[level].panic;
@@ -136,15 +136,17 @@ std::size_t Balancer::pick_by_priority(const BalancePolicy& policy, std::uint64_
   };
   if (panic) ++panics;
   next = next_in_level[level];
-  const std::size_t chosen = panic ? pick_from(policy, key, out, usable) : pick_gently(policy, key, out, usable);
+  const std::size_t chosen =
+      panic ? pick_from(policy, key, out, usable) : pick_with_slow_start(policy, key, out, usable);
   next_in_level[level] = next;
   return chosen;
 }
 
 template <class Usable>
-std::size_t Balancer::pick_gently(const BalancePolicy& policy, std::uint64_t key, Outbox& out, const Usable& good) {
+std::size_t Balancer::pick_with_slow_start(const BalancePolicy& policy, std::uint64_t key, Outbox& out,
+                                           const Usable& good) {
   std::size_t chosen = pick_from(policy, key, out, good);
-  // Who has just come back takes its share little by little: it is passed over, by chance, less and less often.
+  // Slow start: a server that has just come back is skipped with a chance that falls over time.
   for (int i = 0; i < kTriesOfSlowStart && policy.slow_start > Duration::zero(); ++i) {
     const Duration age = out.elapsed() - servers[chosen].since;
     if (age >= policy.slow_start) break;
@@ -158,7 +160,7 @@ std::size_t Balancer::pick_gently(const BalancePolicy& policy, std::uint64_t key
 template <class Usable>
 std::size_t Balancer::pick_from(const BalancePolicy& policy, std::uint64_t key, Outbox& out, const Usable& usable) {
   const std::size_t n = servers.size();
-  // One that can't be used is drawn for anew. Were its turn the next one's, that neighbour would get twice its share.
+  // Draw again if the server is not usable. Taking the next one instead would give that neighbour twice its share.
   const auto random = [&] {
     std::size_t at = out.pick(n);
     if (usable(servers[at])) return at;
@@ -173,8 +175,8 @@ std::size_t Balancer::pick_from(const BalancePolicy& policy, std::uint64_t key, 
       while (!usable(servers[next]));
       return next;
     case Balance::weighted: {
-      // Smooth weighted round robin, as in nginx: everybody gains its weight, the one in front pays for all.
-      // Of those that are left all may have no weight: then all have the same.
+      // Smooth weighted round robin, as in nginx: each server gains its weight, and the one in front gives up the total.
+      // If all usable servers have weight 0, they count as equal.
       const bool alike =
           std::none_of(servers.begin(), servers.end(), [&](const Server& s) { return s.weight > 0 && usable(s); });
       std::int64_t total = 0;
@@ -190,7 +192,7 @@ std::size_t Balancer::pick_from(const BalancePolicy& policy, std::uint64_t key, 
       return best;
     }
     case Balance::least_outstanding: {
-      // Among equals it goes round, so that the first one does not get all that comes while everybody is idle.
+      // Ties go round robin, so that the first server does not get every call while all are idle.
       std::size_t best = n;
       for (std::size_t k = 1; k <= n; ++k) {
         const std::size_t i = (next + k) % n;

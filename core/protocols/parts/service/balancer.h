@@ -12,69 +12,69 @@
 
 namespace netsplit::service {
 
-/// Places of servers by hash, where it is no ring: a table in which each server has as many entries as any other, give or take
-/// one (Eisenbud and others, "Maglev", NSDI 2016, section 3.4). That is at most 1 % of a share as long as the table has a
-/// hundred entries for each server, here up to 20 of them; the paper's has 65537 entries.
-inline constexpr std::size_t kMaglevEntries = 2039;  ///< a prime
+/// The size of the Maglev table, which maps hashes to servers. Each server has as many entries as any other, give or take one
+/// (Eisenbud and others, "Maglev", NSDI 2016, section 3.4). That is at most 1 % of a share while the table has a hundred entries
+/// for each server, so here for up to 20 servers; the paper's table has 65537 entries.
+inline constexpr std::size_t kMaglevEntries = 2039;  ///< A prime.
 AppendLog<std::uint16_t> maglev_table(std::span<const NodeId> servers);
 
-/// Picks one of several servers for each call, and remembers how they do. A part of whoever calls them.
+/// Picks one of several servers for each call, and tracks their health. A Caller holds it by value.
 struct Balancer {
-  /// What its health checks say, where somebody makes some.
+  /// The results of health checks, if the owner makes any.
   struct Health {
-    std::uint32_t asked = 0;     ///< number of the last one
-    std::uint32_t answered = 0;  ///< and of the last that was answered
-    std::uint32_t good = 0;      ///< in a row
-    std::uint32_t bad = 0;       ///< in a row
+    std::uint32_t asked = 0;     ///< The number of the last check.
+    std::uint32_t answered = 0;  ///< The number of the last check that was answered.
+    std::uint32_t good = 0;      ///< Successes in a row.
+    std::uint32_t bad = 0;       ///< Failures in a row.
     bool operator==(const Health&) const = default;
   };
   struct Server {
     NodeId node = kNobody;
     std::uint32_t weight = 1;
-    std::uint32_t outstanding = 0;  ///< calls under way
-    std::uint32_t failures = 0;     ///< in a row
+    std::uint32_t outstanding = 0;  ///< Calls in flight.
+    std::uint32_t failures = 0;     ///< Failed calls in a row.
     std::uint32_t ejections = 0;
     Time ejected_until{};
-    Time since = -kLongest;  ///< when it came, or came back
-    bool healthy = true;     ///< as health checks say
-    bool draining = false;   ///< gets nothing new
-    std::int64_t turn = 0;   ///< weighted: whose it is next
+    Time since = -kLongest;  ///< When the server was added, or came back.
+    bool healthy = true;     ///< According to health checks.
+    bool draining = false;   ///< It gets no new calls.
+    std::int64_t turn = 0;   ///< Its current weight in smooth weighted round robin.
     Health health;
     std::uint64_t answered = 0;
     std::uint64_t failed = 0;
-    std::uint64_t cancelled = 0;  ///< given up while they were under way
-    std::uint32_t level = 0;      ///< of priority
+    std::uint64_t cancelled = 0;  ///< Calls that were cancelled in flight.
+    std::uint32_t level = 0;      ///< Its priority level.
     bool operator==(const Server&) const = default;
   };
 
   std::vector<Server> servers;
-  std::uint32_t next = 0;  ///< round robin
+  std::uint32_t next = 0;  ///< The round robin position.
   AppendLog<RingPoint> ring;
   AppendLog<std::uint16_t> maglev;
-  std::uint64_t panics = 0;                  ///< picks made when too few were fit: anybody is better than nobody then
-  Time seen{};                               ///< when it was used last
-  std::vector<std::uint32_t> next_in_level;  ///< each priority level has its own round robin
+  std::uint64_t panics = 0;                  ///< Picks among all servers, made when too few were healthy.
+  Time seen{};                               ///< When the balancer was last used.
+  std::vector<std::uint32_t> next_in_level;  ///< The round robin position of each priority level.
 
-  /// Knows of so many servers that there are; who they are it has to be told by `meet` before the first pick.
+  /// Starts with only the number of servers. Call `meet` with their ids before the first pick.
   void start(std::size_t count, Outbox& out);
   void meet(const BalancePolicy& policy, std::span<const NodeId> nodes);
-  /// Others from now on. Who was there already keeps what is known of it.
+  /// Replaces the servers. One that stays keeps its state.
   void replace(const BalancePolicy& policy, std::span<const NodeId> nodes, Outbox& out);
-  /// Whether there is a server that it would call. With priorities, some may be there and none of them good enough.
+  /// Whether `pick` would find a server. With priorities, there may be servers and yet none that qualifies.
   bool can_pick(const BalancePolicy& policy, Time now) const;
-  /// The index of a server, other than `not_this` where there is another (in the level that is drawn). REQUIRES: can_pick.
+  /// Returns a server's index, avoiding `not_this` if the drawn level has another. REQUIRES: can_pick.
   std::size_t pick(const BalancePolicy& policy, std::uint64_t key, Outbox& out, NodeId not_this = kNobody);
   void called(NodeId node) {
     if (Server* known = find(node)) ++known->outstanding;
   }
   void ended(const BalancePolicy& policy, NodeId node, bool failed, Time now);
-  /// A call was given up while it was under way: that says neither that the server is well nor that it isn't.
+  /// Reports a call that was cancelled in flight, which says nothing about the server's health.
   void cancelled(NodeId node);
   bool fit(const Server& s, Time now) const { return s.healthy && !s.draining && s.ejected_until <= now; }
   Server* find(NodeId node);
-  /// With their shares of the calls. A draining server counts in none. REQUIRES: the policy has priorities.
+  /// The priority levels with their shares of the calls. A draining server counts in none. REQUIRES: the policy has priorities.
   std::vector<PriorityLevel> levels(const BalancePolicy& policy, Time now) const;
-  /// How unlike the servers' shares of the calls are: the standard deviation, in thousandths of the mean. To be read only.
+  /// The standard deviation of the servers' call counts, in thousandths of the mean. Only for display.
   std::uint64_t spread_ppt() const;
   bool operator==(const Balancer&) const = default;
   void describe(Describer& d) const;
@@ -84,7 +84,7 @@ struct Balancer {
   void build(const BalancePolicy& policy);
   std::size_t pick_by_priority(const BalancePolicy& policy, std::uint64_t key, Outbox& out, NodeId not_this);
   template <class Usable>
-  std::size_t pick_gently(const BalancePolicy& policy, std::uint64_t key, Outbox& out, const Usable& good);
+  std::size_t pick_with_slow_start(const BalancePolicy& policy, std::uint64_t key, Outbox& out, const Usable& good);
   template <class Usable>
   std::size_t pick_from(const BalancePolicy& policy, std::uint64_t key, Outbox& out, const Usable& usable);
 };

@@ -74,7 +74,7 @@ BackoffRange backoff(const CallPolicy& policy, std::uint32_t retry, Duration las
     case Backoff::exponential: return {doubled, doubled};
     case Backoff::full_jitter: return {Duration::zero(), doubled};
     case Backoff::decorrelated: {
-      // min(cap, random(base, 3 * last)), where the first of all waits has the base for its last.
+      // min(cap, random(base, 3 * last)), where `last` starts at the base.
       const Duration base = std::min(policy.backoff_base, cap);
       const Duration drawn = 3 * std::max(last, base);
       return {base, std::min(drawn, cap), std::max(drawn - cap, Duration::zero())};

@@ -7,27 +7,28 @@
 
 namespace netsplit::service {
 
-/// A circuit breaker (Nygard, "Release It!", 2007, chapter 5): closed, it watches the last calls; when too many of them
-/// failed it opens and lets nothing through; after a while, half open, it lets a few through and closes if all succeed.
-/// One that is given up before its end (a hedged call has an answer from elsewhere) says nothing about the other side: its
-/// place is free again, as after releasePermission in resilience4j.
+/// A circuit breaker (Nygard, "Release It!", 2007, chapter 5). While closed, it watches the last calls. When too many of them have
+/// failed, it opens and lets nothing through. After a while it is half open: it lets a few calls through, and closes if all
+/// succeed.
+/// A cancelled call (a hedged call that got its answer elsewhere) says nothing about the server, so its permit is free again, as
+/// after releasePermission in resilience4j.
 struct Breaker {
   enum class State : std::uint8_t { closed, open, half_open };
 
   State state = State::closed;
-  std::vector<std::uint8_t> last;  ///< of the last calls, whether each failed: a ring
-  std::uint32_t next = 0;          ///< its place for the next one
-  std::uint32_t failures = 0;      ///< in the ring
-  std::uint32_t probes = 0;        ///< half open: calls let through
-  std::uint32_t successes = 0;     ///< half open: of them
-  Time until{};                    ///< open: when it will be half open
-  std::uint64_t opened = 0;        ///< how often
+  std::vector<std::uint8_t> last;  ///< A ring buffer: whether each of the last calls failed.
+  std::uint32_t next = 0;          ///< The position in `last` for the next call.
+  std::uint32_t failures = 0;      ///< Failures in `last`.
+  std::uint32_t probes = 0;        ///< While half open: calls let through.
+  std::uint32_t successes = 0;     ///< While half open: those that succeeded.
+  Time until{};                    ///< While open: when it becomes half open.
+  std::uint64_t opened = 0;        ///< How often it has opened.
 
-  /// Whether a call may be made now. The end of one that may has to be told: by `report`, or by `cancelled`.
+  /// Whether a call may be made now. If so, call `report` or `cancelled` when it ends.
   bool admit(const CallPolicy& policy, Time now);
-  /// Which opening a call that was just let through puts to the test: from 1 on; 0: none.
+  /// For a call that was just admitted: the number of the opening that it probes, from 1; 0 if it is no probe.
   std::uint32_t probe() const { return state == State::half_open ? static_cast<std::uint32_t>(opened) : 0; }
-  /// True when this opens it.
+  /// Returns true if this result opens the breaker.
   bool report(const CallPolicy& policy, bool failed, Time now);
   void cancelled(std::uint32_t probe);
   bool operator==(const Breaker&) const = default;
@@ -38,10 +39,10 @@ struct Breaker {
 };
 std::string_view name_of(Breaker::State state);
 
-/// At most a share of the calls is repeated (Beyer and others, "Site Reliability Engineering", 2016, chapter 21): each call
-/// puts a part of a coin in, each repetition takes a whole one out.
+/// Limits retries to a share of the calls (Beyer and others, "Site Reliability Engineering", 2016, chapter 21): each call adds a
+/// fraction of a token, and each retry takes a whole one.
 struct RetryBudget {
-  static constexpr std::uint64_t kMost = 10 * Ratio::kOne;  ///< saved up at most, and there at the start
+  static constexpr std::uint64_t kMost = 10 * Ratio::kOne;  ///< The most that can be saved, and the initial amount.
   std::uint64_t saved = kMost;
 
   void call(const CallPolicy& policy) {
@@ -64,7 +65,7 @@ struct RetryBudget {
 struct BackoffRange {
   Duration lo{};
   Duration hi{};
-  Duration beyond{};  ///< drawn besides, and cut off: such draws come to `hi`
+  Duration beyond{};  ///< Draws extend this far above `hi`, and are then capped at `hi`.
 };
 BackoffRange backoff(const CallPolicy& policy, std::uint32_t retry, Duration last);
 

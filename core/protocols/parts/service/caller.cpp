@@ -13,8 +13,8 @@ namespace {
 inline constexpr Label kBreakerOpened{"opened the circuit breaker"};
 inline constexpr Label kLearned{"learned who the servers are"};
 constexpr std::uint32_t kNoSlot = 0xffffffff;
-constexpr Duration kResolveAgain = 5s;  ///< without an answer, as in glibc (resolv.conf(5), `timeout`)
-constexpr Duration kLeastTtl = ms(10);  ///< nobody asks for every call
+constexpr Duration kResolveAgain = 5s;  ///< Without an answer, as in glibc (resolv.conf(5), `timeout`).
+constexpr Duration kLeastTtl = ms(10);  ///< So that not every call needs a lookup.
 
 }  // namespace
 
@@ -27,7 +27,7 @@ void Caller::start(std::uint32_t as, Policies p, std::span<const NodeId> servers
 void Caller::start_unmet(std::uint32_t as, Policies p, std::size_t servers, DeadlineQueue& deadlines, Outbox& out) {
   assert(as < 256);
   link = as;
-  // Answers to an earlier life must not fit.
+  // A random start, so that replies from before a restart match nothing.
   next_serial = static_cast<std::uint32_t>(out.pick(1u << 31));
   balancer.start(servers, out);
   if (p.balance.resolver != kNobody) resolve(p, deadlines, out);
@@ -68,8 +68,8 @@ void Caller::refuse(Policies p, std::uint64_t ticket, Status status) {
   d.ticket = ticket;
   d.reply.status = p.call.fallback ? Status::ok : status;
   d.reply.degraded = p.call.fallback;
-  ++not_let;
-  ++(p.call.fallback ? substitutes : failed);
+  ++refused_locally;
+  ++(p.call.fallback ? fallbacks : failed);
   done.push_back(std::move(d));
 }
 
@@ -78,7 +78,7 @@ void Caller::begin(Policies p, Ask ask, DeadlineQueue& deadlines, Outbox& out) {
   if (balancer.servers.empty()) return refuse(p, ask.ticket, Status::unavailable);
   const bool full = p.call.concurrent != 0 && busy >= p.call.concurrent;
   if (p.contract == Contract::store && idle.empty() && slots.size() >= kv::kMostLanes)
-    return refuse(p, ask.ticket, Status::overloaded);  // there are no more names for sessions
+    return refuse(p, ask.ticket, Status::overloaded);  // no session id is left
   if (full && queue.size() >= static_cast<std::size_t>(p.call.waiting))
     return refuse(p, ask.ticket, Status::overloaded);
   const std::uint32_t index = free_slot();
@@ -104,7 +104,7 @@ void Caller::launch(Policies p, std::uint32_t index, DeadlineQueue& deadlines, O
   ++busy;
   budget.call(p.call);
   slots[index].state = Slot::State::trying;
-  word(p, index, out);
+  prepare_request(p, index, out);
   attempt(p, index, deadlines, out);
   Slot& s = slots[index];
   if (s.state != Slot::State::trying || p.call.hedge_after == Duration::zero()) return;
@@ -112,38 +112,38 @@ void Caller::launch(Policies p, std::uint32_t index, DeadlineQueue& deadlines, O
   add(Due::hedge, out.elapsed() + p.call.hedge_after, index, s.serial, deadlines);
 }
 
-/// The first attempt, or one after a failure: the call ends when it can't be made.
+/// Makes the first attempt or a retry, or ends the call if that is not possible.
 void Caller::attempt(Policies p, std::uint32_t index, DeadlineQueue& deadlines, Outbox& out) {
   const Time now = out.elapsed();
   if (now >= slots[index].deadline) return finish(p, index, {.status = Status::late}, kNobody, deadlines, out);
   if (!has_server(p, slots[index], now))
     return finish(p, index, {.status = Status::unavailable}, kNobody, deadlines, out);
   if (!breaker.admit(p.call, now)) {
-    ++not_let;
+    ++refused_locally;
     return finish(p, index, {.status = Status::unavailable}, kNobody, deadlines, out);
   }
-  ask_one(p, index, deadlines, out);
+  send_attempt(p, index, deadlines, out);
 }
 
-/// The tail at scale (Dean and Barroso, CACM 2013): a second server is asked; whoever is first wins. Where the circuit
-/// breaker or the budget allows no other attempt, the one that is under way goes on alone, as in gRPC (proposal A6,
-/// "Throttling Retry Attempts and Hedged RPCs").
+/// A hedged request (Dean and Barroso, "The tail at scale", CACM 2013): ask a second server, and take the first answer. If the
+/// circuit breaker or the budget allows no second attempt, the first continues alone, as in gRPC (proposal A6, "Throttling Retry
+/// Attempts and Hedged RPCs").
 void Caller::hedge(Policies p, std::uint32_t index, DeadlineQueue& deadlines, Outbox& out) {
   const Slot& s = slots[index];
   const Time now = out.elapsed();
   if (s.state != Slot::State::trying || s.tries[1].server != kNobody || balancer.servers.size() < 2) return;
   if (now >= s.deadline || !has_server(p, s, now)) return;
   if (!budget.allows(p.call) || !breaker.admit(p.call, now)) {
-    ++not_let;
+    ++refused_locally;
     return;
   }
   budget.spend(p.call);
   ++hedges;
-  ask_one(p, index, deadlines, out);
+  send_attempt(p, index, deadlines, out);
 }
 
-/// REQUIRES: the circuit breaker has let it through.
-void Caller::ask_one(Policies p, std::uint32_t index, DeadlineQueue& deadlines, Outbox& out) {
+/// REQUIRES: the circuit breaker has admitted the attempt.
+void Caller::send_attempt(Policies p, std::uint32_t index, DeadlineQueue& deadlines, Outbox& out) {
   Slot& s = slots[index];
   const Time now = out.elapsed();
   const bool second = pending(s);
@@ -169,7 +169,7 @@ bool Caller::tied(Policies p, const Slot& s) const {
          balancer.servers.size() > 1;
 }
 
-/// Where the next attempt goes: those of a store are asked in turn until one is known to lead.
+/// Chooses the server for the next attempt. A store's servers are tried in turn until one is known to lead.
 Caller::Try Caller::choose(Policies p, const Slot& s, NodeId other, Outbox& out) {
   const NodeId leader = wire.leader.believed == other ? kNobody : wire.leader.believed;
   const NodeId wanted = s.only != kNobody ? s.only : leader;
@@ -197,7 +197,7 @@ void Caller::ask(Policies p, std::uint32_t index, const Try& t, const Try& twin,
   out.send(t.server, std::move(request));
 }
 
-/// Whoever holds the address that was asked may answer: attempts are known by their serials.
+/// Attempts are matched by serial, not by sender, because the address may have moved to another node.
 void Caller::on_reply(Policies p, const Reply& reply, DeadlineQueue& deadlines, Outbox& out) {
   const std::uint32_t index = slot_of_attempt(reply.id);
   const auto serial = static_cast<std::uint32_t>(reply.id);
@@ -207,7 +207,7 @@ void Caller::on_reply(Policies p, const Reply& reply, DeadlineQueue& deadlines, 
   ++too_late;
 }
 
-bool Caller::matters(const DeadlineQueue::Entry& entry) const {
+bool Caller::is_live(const DeadlineQueue::Entry& entry) const {
   if (entry.slot == kNoSlot) return entry.serial == resolving;
   const Slot& s = slots[entry.slot];
   if (static_cast<Due>(entry.tag % kKinds) != Due::timeout)
@@ -217,7 +217,7 @@ bool Caller::matters(const DeadlineQueue::Entry& entry) const {
 }
 
 void Caller::on_due(Policies p, const DeadlineQueue::Entry& entry, DeadlineQueue& deadlines, Outbox& out) {
-  if (!matters(entry)) return;
+  if (!is_live(entry)) return;
   if (entry.slot == kNoSlot) return resolve(p, deadlines, out);
   Slot& s = slots[entry.slot];
   switch (static_cast<Due>(entry.tag % kKinds)) {
@@ -234,7 +234,7 @@ void Caller::on_due(Policies p, const DeadlineQueue::Entry& entry, DeadlineQueue
     }
 }
 
-/// One attempt has come to its end.
+/// Handles the end of one attempt.
 void Caller::ended(Policies p, std::uint32_t index, Try& attempt, const Reply& reply, DeadlineQueue& deadlines,
                    Outbox& out) {
   const NodeId from = std::exchange(attempt.server, kNobody);
@@ -248,7 +248,7 @@ void Caller::ended(Policies p, std::uint32_t index, Try& attempt, const Reply& r
     return finish(p, index, reply, from, deadlines, out);
   }
   if (pending(s)) {
-    // The other one may still be answered, unless it was dropped because this one had been begun.
+    // The other attempt may still be answered, unless it is a tied copy that was dropped when this one began.
     if (s.twin.server == kNobody || reply.status != Status::failed) return;
     cancel_others(p, s, out);
   }
@@ -260,7 +260,7 @@ void Caller::try_again(Policies p, std::uint32_t index, const Reply& reply, Dead
   if (s.attempts >= p.call.attempts || out.elapsed() >= s.deadline)
     return finish(p, index, reply, kNobody, deadlines, out);
   if (!budget.allows(p.call)) {
-    ++not_let;
+    ++refused_locally;
     return finish(p, index, reply, kNobody, deadlines, out);
   }
   budget.spend(p.call);
@@ -302,7 +302,7 @@ void Caller::finish(Policies p, std::uint32_t index, Reply reply, NodeId from, D
   if (d.reply.status == Status::ok) {
     ++ok;
   } else if (p.call.fallback) {
-    ++substitutes;
+    ++fallbacks;
     d.reply = {.status = Status::ok, .degraded = true};
   } else {
     ++failed;
@@ -343,8 +343,8 @@ void Caller::describe(Policies p, Describer& d) const {
     d.number("opened", number(breaker.opened));
   }
   if (policy.concurrent > 0) d.number("waiting for a place", number(queue.size()));
-  if (not_let > 0) d.number("not let through", number(not_let), {}, Tone::bad);
-  if (policy.fallback) d.number("substitutes", number(substitutes), {}, Tone::waiting);
+  if (refused_locally > 0) d.number("not let through", number(refused_locally), {}, Tone::bad);
+  if (policy.fallback) d.number("substitutes", number(fallbacks), {}, Tone::waiting);
   balancer.describe(d);
   balancer.describe_levels(p.balance, d);
 }

@@ -14,27 +14,27 @@
 
 namespace netsplit::service {
 
-/// Calls to one dependency, a service, a store or a queue: which server, how long to wait, whether to ask again or somebody
-/// else besides, and whether to call at all. A plain part that whoever calls holds by value: a client, a service, a load
-/// balancer. Its owner hands it replies and what is due, and takes what has ended out of `done`.
+/// Makes the calls to one dependency (a service, a store or a queue): load balancing, timeouts, retries, hedging, circuit breaker
+/// and bulkhead. A client, a service or a load balancer holds it by value, passes it replies and due deadlines, and takes finished
+/// calls out of `done`.
 struct Caller {
-  /// What is asked for.
+  /// A call to make.
   struct Ask {
-    std::uint64_t ticket = 0;  ///< the owner's: comes back in Done
+    std::uint64_t ticket = 0;  ///< Chosen by the owner; returned in Done.
     std::uint64_t operation = 0;
     std::uint32_t key = 0;
     std::uint32_t bytes = 200;
-    Time deadline = kForever;  ///< on the owner's monotonic clock: the answer is worth nothing afterwards
+    Time deadline = kForever;  ///< On the owner's monotonic clock. A later answer is useless.
     bool writes = false;
     std::uint8_t hops = 0;
-    Value body;             ///< of a store: a kv::Op; of a queue: a queue::Publish
-    NodeId only = kNobody;  ///< this server and no other
+    Value body;             ///< A kv::Op for a store, a queue::Publish for a queue.
+    NodeId only = kNobody;  ///< If set, call only this server.
   };
   struct Done {
     std::uint64_t ticket = 0;
     std::uint32_t attempts = 0;
-    bool maybe_done = false;  ///< some attempt was not surely refused
-    Reply reply;              ///< of an attempt; made up, with its status, when there was none
+    bool maybe_done = false;  ///< Some attempt may have taken effect.
+    Reply reply;              ///< An attempt's reply, or only a status if there was none.
     NodeId from = kNobody;
     bool operator==(const Done&) const = default;
   };
@@ -47,9 +47,9 @@ struct Caller {
   static constexpr std::uint32_t kKinds = 4;
 
   struct Try {
-    NodeId server = kNobody;  ///< kNobody: not under way
+    NodeId server = kNobody;  ///< kNobody unless the attempt is in flight.
     std::uint32_t serial = 0;
-    std::uint32_t probe = 0;  ///< of the circuit breaker, which waits for its end
+    std::uint32_t probe = 0;  ///< The result of Breaker::probe for this attempt.
     bool operator==(const Try&) const = default;
   };
   struct Slot {
@@ -60,13 +60,13 @@ struct Caller {
     std::uint8_t attempts = 0;
     std::uint8_t hops = 0;
     std::uint8_t redirects = 0;
-    OpId op = 0;               ///< of a store: in the history
-    std::uint32_t serial = 0;  ///< of the pause or hedge that is due
+    OpId op = 0;               ///< For a store: the operation in the history.
+    std::uint32_t serial = 0;  ///< Identifies the pending retry or hedge deadline.
     std::uint32_t key = 0;
     std::uint32_t bytes = 0;
     NodeId only = kNobody;
     std::array<Try, 2> tries;
-    Try twin;  ///< tied: where the second copy will go
+    Try twin;  ///< For a tied request: where the second copy will go.
     std::uint64_t ticket = 0;
     std::uint64_t operation = 0;
     Time deadline{};
@@ -79,7 +79,7 @@ struct Caller {
   Breaker breaker;
   RetryBudget budget;
   Wire wire;
-  std::vector<Done> done;  ///< not yet taken by the owner
+  std::vector<Done> done;  ///< Finished calls, for the owner to take.
 
   std::uint64_t calls = 0;
   std::uint64_t ok = 0;
@@ -88,32 +88,32 @@ struct Caller {
   std::uint64_t retries = 0;
   std::uint64_t hedges = 0;
   std::uint64_t timeouts = 0;
-  std::uint64_t not_let = 0;      ///< refused by the breaker, the bulkhead or the budget
-  std::uint64_t substitutes = 0;  ///< fallbacks
-  std::uint64_t too_late = 0;     ///< answers to attempts that had been given up
+  std::uint64_t refused_locally = 0;  ///< Refused by the breaker, the bulkhead or the budget.
+  std::uint64_t fallbacks = 0;        ///< Calls that were answered by the fallback.
+  std::uint64_t too_late = 0;         ///< Replies to attempts that had been given up.
   std::uint32_t link = 0;
   std::uint32_t next_serial = 0;
-  std::uint32_t resolving = 0;  ///< serial of the next time it asks who the servers are
-  std::uint32_t busy = 0;       ///< not waiting for the bulkhead
+  std::uint32_t resolving = 0;  ///< Identifies the deadline of the next name lookup.
+  std::uint32_t busy = 0;       ///< Calls that have passed the bulkhead.
   std::vector<Slot> slots;
   std::vector<std::uint32_t> idle;
-  AppendLog<std::uint32_t> queue;  ///< waits for a place in the bulkhead
+  AppendLog<std::uint32_t> queue;  ///< Calls that wait for the bulkhead.
 
-  /// Replies name `as`, which tells this part from others of the same owner. REQUIRES: as < 256.
+  /// `as` becomes the link, which tells this caller's replies from those of the owner's other callers. REQUIRES: as < 256.
   void start(std::uint32_t as, Policies p, std::span<const NodeId> servers, DeadlineQueue& deadlines, Outbox& out);
-  /// As that, but remembers nothing of the servers: `balancer.meet` has to follow before the first call.
+  /// Like `start`, but stores nothing about the servers. Call `balancer.meet` before the first call.
   void start_unmet(std::uint32_t as, Policies p, std::size_t servers, DeadlineQueue& deadlines, Outbox& out);
-  /// Who the servers are, for the part whose link the answer names.
+  /// Handles a resolver's answer with this caller's link.
   void on_addresses(Policies p, const discovery::Addresses& answer, DeadlineQueue& deadlines, Outbox& out);
   void begin(Policies p, Ask ask, DeadlineQueue& deadlines, Outbox& out);
   /// The link that a reply is for.
   static std::uint32_t link_of(std::uint64_t id) { return static_cast<std::uint32_t>(id >> 56); }
   void on_reply(Policies p, const Reply& reply, DeadlineQueue& deadlines, Outbox& out);
   void on_stored(Policies p, NodeId from, const kv::Reply& reply, DeadlineQueue& deadlines, Outbox& out);
-  /// False when the message is none of those that it waits for.
-  bool on_kept(Policies p, NodeId from, const queue::Published& kept, DeadlineQueue& deadlines, Outbox& out);
+  /// Returns false if no call waits for that message.
+  bool on_published(Policies p, NodeId from, const queue::Published& kept, DeadlineQueue& deadlines, Outbox& out);
   void on_due(Policies p, const DeadlineQueue::Entry& entry, DeadlineQueue& deadlines, Outbox& out);
-  bool matters(const DeadlineQueue::Entry& entry) const;
+  bool is_live(const DeadlineQueue::Entry& entry) const;
   std::size_t under_way() const { return busy; }
   void describe(Policies p, Describer& d) const;
   bool operator==(const Caller&) const = default;
@@ -124,16 +124,16 @@ struct Caller {
   void launch(Policies p, std::uint32_t index, DeadlineQueue& deadlines, Outbox& out);
   void attempt(Policies p, std::uint32_t index, DeadlineQueue& deadlines, Outbox& out);
   void hedge(Policies p, std::uint32_t index, DeadlineQueue& deadlines, Outbox& out);
-  void ask_one(Policies p, std::uint32_t index, DeadlineQueue& deadlines, Outbox& out);
+  void send_attempt(Policies p, std::uint32_t index, DeadlineQueue& deadlines, Outbox& out);
   void ended(Policies p, std::uint32_t index, Try& attempt, const Reply& reply, DeadlineQueue& deadlines, Outbox& out);
   void try_again(Policies p, std::uint32_t index, const Reply& reply, DeadlineQueue& deadlines, Outbox& out);
   void finish(Policies p, std::uint32_t index, Reply reply, NodeId from, DeadlineQueue& deadlines, Outbox& out);
   void refuse(Policies p, std::uint64_t ticket, Status status);
   void cancel_others(Policies p, Slot& slot, Outbox& out);
-  void word(Policies p, std::uint32_t index, Outbox& out);
+  void prepare_request(Policies p, std::uint32_t index, Outbox& out);
   void close(Policies p, std::uint32_t index, const Reply& reply, Outbox& out);
   static Try* try_at(Slot& slot, NodeId server);
-  void done_there(Policies p, std::uint32_t index, NodeId from, Reply reply, DeadlineQueue& deadlines, Outbox& out);
+  void succeed(Policies p, std::uint32_t index, NodeId from, Reply reply, DeadlineQueue& deadlines, Outbox& out);
   bool has_server(Policies p, const Slot& s, Time now) const;
   bool tied(Policies p, const Slot& slot) const;
   Try choose(Policies p, const Slot& slot, NodeId other, Outbox& out);

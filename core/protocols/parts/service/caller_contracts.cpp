@@ -1,4 +1,4 @@
-// Calls in the words of stores and queues: what goes out, and what the answers mean.
+// Calls to stores and queues: their requests, and what their replies mean.
 #include <algorithm>
 #include <utility>
 
@@ -7,7 +7,7 @@
 namespace netsplit::service {
 namespace {
 
-constexpr std::uint8_t kMostRedirects = 5;  ///< of one call: servers may name each other in a circle
+constexpr std::uint8_t kMostRedirects = 5;  ///< For one call: servers may redirect in a circle.
 
 Status status_of(kv::Status status) {
   switch (status) {
@@ -23,9 +23,9 @@ Status status_of(kv::Status status) {
 
 }  // namespace
 
-/// What is asked for gets its name, the same for all attempts. The history shows what a store is asked, so that what this
-/// service saw of it is judged as what any client saw.
-void Caller::word(Policies p, std::uint32_t index, Outbox& out) {
+/// Gives the request its id, which all attempts share. A store operation also enters the history, so that it is checked like any
+/// client's.
+void Caller::prepare_request(Policies p, std::uint32_t index, Outbox& out) {
   Slot& s = slots[index];
   if (p.contract == Contract::store) {
     const kv::Op op = *s.body.as<kv::Op>();
@@ -36,14 +36,14 @@ void Caller::word(Policies p, std::uint32_t index, Outbox& out) {
   }
 }
 
-/// The call is over, before a substitute takes the place of its answer.
+/// Ends the call in its store's or queue's terms, before a fallback replaces the reply.
 void Caller::close(Policies p, std::uint32_t index, const Reply& reply, Outbox& out) {
   Slot& s = slots[index];
   if (p.contract == Contract::queue) wire.forget(s.body.as<queue::Publish>()->message.id);
   if (p.contract != Contract::store) return;
   if (reply.status == Status::ok) return out.complete(s.op, netsplit::Outcome::ok, reply.body);
   out.complete(s.op, s.maybe_done ? netsplit::Outcome::unknown : netsplit::Outcome::fail, {});
-  // A copy of the request may still be on its way: nothing new may look like it.
+  // A copy of the request may still be in flight, so later requests need a new session.
   wire.sessions[index].renew(out.self(), wire.life, index);
 }
 
@@ -52,9 +52,8 @@ Caller::Try* Caller::try_at(Slot& slot, NodeId server) {
   return at == slot.tries.end() ? nullptr : &*at;
 }
 
-/// Done: whichever attempt the answer is to, as all of them have the same name.
-void Caller::done_there(Policies p, std::uint32_t index, NodeId from, Reply reply, DeadlineQueue& deadlines,
-                        Outbox& out) {
+/// Ends the call successfully. All attempts share an id, so it doesn't matter which one the reply is for.
+void Caller::succeed(Policies p, std::uint32_t index, NodeId from, Reply reply, DeadlineQueue& deadlines, Outbox& out) {
   if (Try* t = try_at(slots[index], from)) return ended(p, index, *t, reply, deadlines, out);
   finish(p, index, std::move(reply), from, deadlines, out);
 }
@@ -67,16 +66,16 @@ void Caller::on_stored(Policies p, NodeId from, const kv::Reply& reply, Deadline
   if (s && reply.status == kv::Status::ok) {
     wire.leader.answered(from);
     wire.sessions[index].done(s->body.as<kv::Request>()->op);
-    return done_there(p, index, from, {.status = Status::ok, .body = Value::of(reply.result)}, deadlines, out);
+    return succeed(p, index, from, {.status = Status::ok, .body = Value::of(reply.result)}, deadlines, out);
   }
   Try* t = s ? try_at(*s, from) : nullptr;
-  if (!t) {  // the refusal of an earlier attempt
+  if (!t) {  // a refusal of an earlier attempt
     ++too_late;
     return;
   }
   const bool hint = wire.leader.refused(from, reply);
   if (hint && reply.status == kv::Status::not_leader && s->redirects < kMostRedirects) {
-    // No failure of anybody's: the same attempt goes on where the leader is.
+    // A redirect is no failure: the same attempt continues at the leader.
     ++s->redirects;
     ++wire.redirected;
     balancer.ended(p.balance, from, false, out.elapsed());
@@ -85,15 +84,16 @@ void Caller::on_stored(Policies p, NodeId from, const kv::Reply& reply, Deadline
     out.send(t->server, s->body);
     return;
   }
-  // The store has forgotten the session: no other attempt will learn more.
+  // The store has forgotten the session, so a retry would learn nothing.
   if (reply.status == kv::Status::too_old) s->attempts = static_cast<std::uint8_t>(p.call.attempts);
   ended(p, index, *t, {.status = status_of(reply.status)}, deadlines, out);
 }
 
-bool Caller::on_kept(Policies p, NodeId from, const queue::Published& kept, DeadlineQueue& deadlines, Outbox& out) {
+bool Caller::on_published(Policies p, NodeId from, const queue::Published& kept, DeadlineQueue& deadlines,
+                          Outbox& out) {
   const std::uint32_t index = wire.slot_of(kept.id);
   if (index == Wire::kUnknown) return false;
-  done_there(p, index, from, {.status = Status::ok}, deadlines, out);
+  succeed(p, index, from, {.status = Status::ok}, deadlines, out);
   return true;
 }
 

@@ -6,7 +6,7 @@
 namespace netsplit::service {
 namespace {
 
-/// Each level in turn takes its part of `whole`, while any load is left. What rounding leaves goes to the first that has a part.
+/// Each level in turn takes its part of `whole`, while any load is left. The rounding remainder goes to the first with a part.
 template <class Part>
 void share_by(std::span<PriorityLevel> levels, const Part& part_of, std::int64_t whole) {
   std::int64_t left = 100;

@@ -10,8 +10,8 @@ namespace netsplit::service {
 struct PriorityLevel {
   std::int64_t servers = 0;
   std::int64_t healthy = 0;
-  std::int64_t load = 0;  ///< its percentage of the calls
-  bool panic = false;     ///< its calls go to all its servers, healthy or not
+  std::int64_t load = 0;  ///< Its percentage of the calls.
+  bool panic = false;     ///< Its calls go to all its servers, healthy or not.
 };
 
 /// Sets `load` and `panic` from `servers` and `healthy`. The loads add up to 100. The factor and the threshold are percentages.

@@ -11,7 +11,7 @@ namespace {
 constexpr Label kNext{"next request"};
 std::uint64_t nanoseconds(Duration d) { return static_cast<std::uint64_t>(d.count()); }
 
-constexpr std::size_t kMostUntied = 256;  ///< copies that are still on their way here
+constexpr std::size_t kMostUntied = 256;  ///< Cancellations kept for copies that have not arrived.
 
 }  // namespace
 
@@ -40,7 +40,7 @@ void Service::start(Outbox& out) {
   handled = out.elapsed();
   if (!flow.callers.empty()) return;  // `receive` has started it already.
   next_serial = static_cast<std::uint32_t>(out.pick(1u << 31));
-  // Numbers of an earlier life must not come again; nobody publishes more than one a microsecond.
+  // Message numbers must not repeat after a restart; no service publishes more than one message a microsecond.
   last_message =
       static_cast<std::uint64_t>(std::chrono::duration_cast<std::chrono::microseconds>(out.elapsed()).count());
   flow.start(owner(out), out);
@@ -53,7 +53,7 @@ Workflow::Owner Service::owner(Outbox& out) {
 }
 
 bool Service::receive(NodeId from, const Value& message, Outbox& out) {
-  // With several cores a message may be done before the start is. It can't call anybody without that.
+  // With several cores, a message may be handled before `start` is. Calls need the service to be started.
   if (flow.callers.empty() &&
       std::any_of(config.steps.begin(), config.steps.end(), [](const Step& s) { return s.asks(); }))
     start(out);
@@ -130,14 +130,14 @@ void Service::on_request(NodeId from, const Request& request, Outbox& out) {
   queue.push_back(index);
 }
 
-/// Only a caller that has asked somebody else besides gives a request up, so this is seldom: a search will do.
+/// Only hedging callers cancel requests, so this is rare enough for a linear search.
 void Service::on_cancel(NodeId from, const Cancel& cancel) {
   if (cancel.caller != kNobody) return untie({cancel.caller, cancel.id});
   for (Job& job : flow.jobs)
     if (job.state != Job::State::free && job.from == from && job.id == cancel.id) job.unwanted = true;
 }
 
-/// Another server has begun this one. What is in work here already goes on, or both would leave it to the other.
+/// Another server has begun this request. A copy that is in progress here continues, or each would leave it to the other.
 void Service::untie(const Untied& copy) {
   const auto same = [&](const Job& job) {
     return job.state != Job::State::free && job.from == copy.caller && job.id == copy.id;
@@ -192,8 +192,7 @@ void Service::answer(const Job& job, Status status, Outbox& out) const {
   out.send(job.from, std::move(reply));
 }
 
-/// The request is no longer here; the next one may begin, in a handling of its own: the answer that was just sent must
-/// not wait for its work.
+/// Removes a finished request. The next one begins in a handling of its own, so that the reply just sent doesn't wait for its work.
 void Service::forget(std::uint32_t index, Outbox& out) {
   Job& job = flow.jobs[index];
   ++left;
@@ -228,7 +227,7 @@ void Service::let_in(Outbox& out) {
     }
     --waiting;
     begin(index, out);
-    // Its work must not hold up others.
+    // This request's work must not hold up the others.
     if (!queue.empty() && may_begin()) out.arm({kNext}, Duration::zero());
     return;
   }

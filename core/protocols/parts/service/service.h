@@ -10,13 +10,11 @@
 #include "core/protocols/parts/service/workflow.h"
 #include "core/sim/role.h"
 
-// A service: it handles requests in steps, and for their sake it calls others, reads and writes stores, and publishes to
-// queues. What goes wrong here is what goes wrong in
-// "Release It!" (Nygard, 2007), in chapters 21 and 22 of "Site Reliability Engineering" (Beyer and others, 2016) and in
-// "Metastable failures in distributed systems" (Bronson and others, HotOS 2021): overload, retries that multiply, queues of
+// A service handles requests in steps, which may call other services, read and write stores, and publish to queues. Its failures
+// are those in "Release It!" (Nygard, 2007), in chapters 21 and 22 of "Site Reliability Engineering" (Beyer and others, 2016) and
+// in "Metastable failures in distributed systems" (Bronson and others, HotOS 2021): overload, retries that multiply, and queues of
 // work that nobody waits for any more.
-// Simplified: a request's steps are the same for all requests, but for chance; there is one network connection to
-// everybody, always open.
+// Simplified: all requests have the same steps, except by chance; there is one connection to each peer, always open.
 namespace netsplit::service {
 
 struct ServiceConfig {
@@ -24,11 +22,11 @@ struct ServiceConfig {
   enum class Mutation : std::uint8_t { none, one_too_many, forget_departed };
   std::vector<NodeId> members;
   std::vector<Step> steps;
-  std::int64_t concurrency = 0;  ///< requests in work at once; 0: no limit
-  std::int64_t queue = 1000;     ///< requests that may wait for that
-  Duration queue_time{};         ///< who has waited for longer is turned away; 0: nobody
+  std::int64_t concurrency = 0;  ///< Requests in progress at once; 0 means no limit.
+  std::int64_t queue = 1000;     ///< How many requests may wait for their turn.
+  Duration queue_time{};         ///< A request that has waited longer is shed; 0 means never.
   Order order = Order::fifo;
-  std::int64_t depth = 0;  ///< requests that came through so many services are denied; 0: none
+  std::int64_t depth = 0;  ///< Deny requests that came through so many services; 0 means never.
   Ratio errors;
   std::int64_t reply_bytes = 1000;
   AllowList allow;
@@ -42,9 +40,9 @@ struct ServiceConfig {
 
 struct Service {
   using Config = ServiceConfig;
-  using Job = Workflow::Job;  ///< a request that is here
+  using Job = Workflow::Job;  ///< A request that is waiting or in progress.
 
-  /// A tied request that another server has begun before its copy came here.
+  /// A tied request that another server began before its copy arrived here.
   struct Untied {
     NodeId caller = kNobody;
     std::uint64_t id = 0;
@@ -53,24 +51,24 @@ struct Service {
 
   Config config;
   Workflow flow;
-  std::deque<Untied> untied;        ///< the latest in front
-  std::vector<std::uint32_t> idle;  ///< free ones
-  AppendLog<std::uint32_t> queue;   ///< that wait
+  std::deque<Untied> untied;        ///< The latest first.
+  std::vector<std::uint32_t> idle;  ///< Free indexes in `flow.jobs`.
+  AppendLog<std::uint32_t> queue;   ///< Waiting jobs.
   std::uint32_t next_serial = 0;
   std::uint32_t in_work = 0;
-  std::uint32_t waiting = 0;  ///< in the queue and still wanted
+  std::uint32_t waiting = 0;  ///< Jobs in the queue that are still wanted.
   std::uint64_t came = 0;
   std::uint64_t ok = 0;
   std::uint64_t failed = 0;
-  std::uint64_t shed = 0;       ///< turned away: too many wait, or it waited for too long
-  std::uint64_t denied = 0;     ///< came through too many services, or from somebody who may not ask
-  std::uint64_t abandoned = 0;  ///< nobody waited for the answer any more
-  std::uint64_t left = 0;       ///< all of these
-  Time handled{};               ///< on its own clock: when it did something last
-  /// Nanoseconds, as sums that wrap around: of a long run with many requests they are more than any number here holds.
-  std::uint64_t came_sum = 0;   ///< when those that are here came
-  std::uint64_t spent_sum = 0;  ///< how long those that have left were here
-  Sketch latency;               ///< of those that were answered with ok
+  std::uint64_t shed = 0;       ///< Rejected because the queue was full, or the wait too long.
+  std::uint64_t denied = 0;     ///< Rejected for too many hops, or by the allow list.
+  std::uint64_t abandoned = 0;  ///< The caller no longer waited for the answer.
+  std::uint64_t left = 0;       ///< All requests that have left, in whatever way.
+  Time handled{};               ///< When it last handled something, on its own clock.
+  /// Sums of nanoseconds, which may wrap around in a long run with many requests.
+  std::uint64_t came_sum = 0;   ///< The arrival times of the requests that are here.
+  std::uint64_t spent_sum = 0;  ///< The time that finished requests have spent here.
+  Sketch latency;               ///< Of successful requests.
   std::uint64_t last_message = 0;
 
   void start(Outbox& out);

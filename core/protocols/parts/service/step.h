@@ -8,27 +8,27 @@
 
 namespace netsplit::service {
 
-/// One thing that is done for a request, or for a message of a queue.
+/// One step in handling a request, or a message of a queue.
 struct Step {
   enum class Do : std::uint8_t { work, wait, call, read, write, publish };
   enum class FanOut : std::uint8_t { one, all };
   Do action = Do::work;
-  Distribution time;  ///< work: CPU time; wait: time without it
+  Distribution time;  ///< CPU time for `work`, idle time for `wait`.
   std::vector<NodeId> to;
   FanOut fan_out = FanOut::one;
   std::int64_t times = 1;
-  bool together = false;  ///< begins with the step before, and not after it
-  bool optional = false;  ///< the request goes on without it when it fails
+  bool together = false;  ///< Runs in parallel with the step before.
+  bool optional = false;  ///< The request continues if this step fails.
   Ratio chance = Ratio::one();
   std::int64_t bytes = 200;
   std::int64_t value_bytes = 0;
   bool dedup = false;
   CallPolicy call;
   BalancePolicy balance;
-  bool with_key = false;   ///< publish: the message says what it is about
-  std::string key_prefix;  ///< read, write: of the keys' names
+  bool with_key = false;   ///< For `publish`: the message carries the request's key.
+  std::string key_prefix;  ///< For `read` and `write`: put before each key.
   void options(Options& o);
-  /// Somebody else is needed for it.
+  /// Whether the step sends a request to another node.
   bool asks() const { return action >= Do::call; }
   Contract contract() const {
     return action == Do::publish ? Contract::queue : action == Do::call ? Contract::service : Contract::store;

@@ -20,7 +20,7 @@ kv::Session& Wire::session(std::uint32_t slot, NodeId self) {
   return sessions[slot];
 }
 
-/// Numbers grow, so this keeps the order.
+/// Message numbers only grow, so appending keeps `sent` sorted.
 void Wire::remember(queue::MessageId message, std::uint32_t slot) {
   sent.emplace_back(queue::number_of(message), slot);
 }

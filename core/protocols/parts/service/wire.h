@@ -9,22 +9,22 @@
 
 namespace netsplit::service {
 
-/// In whose words a caller asks.
+/// The contract that a caller's dependency answers.
 enum class Contract : std::uint8_t { service, store, queue };
 
-/// What a caller has to remember besides its attempts when it asks a store or a queue: under which names.
+/// The ids that a caller must remember for its calls to a store or a queue.
 struct Wire {
-  /// Store: a session for each slot, so that what is asked again is known to be the same.
+  /// For a store. Each slot has a session, so that the store recognises a retry.
   kv::Leader leader;
   std::uint32_t life = 0;
   std::vector<kv::Session> sessions;
-  std::uint64_t redirected = 0;  ///< refusals that named the leader
-  /// Queue: which message is whose, by number; the oldest in front.
+  std::uint64_t redirected = 0;  ///< Refusals that named the leader.
+  /// For a queue: the slot of each message in flight, by message number, oldest first.
   std::deque<std::pair<std::uint64_t, std::uint32_t>> sent;
 
   kv::Session& session(std::uint32_t slot, NodeId self);
   void remember(queue::MessageId message, std::uint32_t slot);
-  /// kUnknown when it isn't waited for.
+  /// kUnknown if no call waits for that message.
   std::uint32_t slot_of(queue::MessageId message) const;
   void forget(queue::MessageId message);
   static constexpr std::uint32_t kUnknown = 0xffffffff;

@@ -13,10 +13,10 @@ namespace {
 constexpr Label kStepDue{"due"};
 constexpr Label kWork{"work"};
 constexpr Label kWorked{"worked"};
-constexpr std::uint32_t kWaited = 0xffffffff;  ///< in `deadlines`: a step that waits is over
+constexpr std::uint32_t kWaited = 0xffffffff;  ///< The tag of the deadline that ends a `wait` step.
 
-/// Who has several to choose from remembers something of each, from the first call on. Five hundred services that might
-/// all ask one another, and mostly don't, would remember millions of them from the start.
+/// A step with several servers creates their state only at its first call. Five hundred services that could all call one another,
+/// but mostly don't, would otherwise hold millions of entries from the start.
 bool meets_later(const Step& step) { return step.to.size() > 1 && step.balance.resolver == kNobody; }
 
 Value message_about(const Step& step, const Workflow::Job& job, std::size_t number, std::size_t part,
@@ -26,7 +26,7 @@ Value message_about(const Step& step, const Workflow::Job& job, std::size_t numb
   publish.message.bytes = static_cast<std::uint32_t>(step.bytes);
   if (step.with_key) publish.message.subject = {job.key, job.operation};
   if (!step.dedup) return Value::of(publish);
-  // The same for a request that is made again, here or at another machine with the same steps.
+  // The id is the same when the request is retried, here or on another machine with the same steps.
   Hasher same;
   same.add(job.operation);
   same.add(std::uint64_t{number} << 32 | part);
@@ -39,7 +39,7 @@ Value operation_on(const Step& step, const Workflow::Job& job, std::size_t part)
   op.key = step.key_prefix + "k" + std::to_string(job.key) + (part > 0 ? "." + std::to_string(part) : "");
   if (step.action == Step::Do::write) {
     op.kind = kv::OpKind::put;
-    op.value = kv::session_name(job.operation);  // so that it does no harm to write it twice
+    op.value = kv::session_name(job.operation);  // so that writing it twice does no harm
     op.value.resize(std::max(op.value.size(), static_cast<std::size_t>(step.value_bytes)), '.');
   }
   return Value::of(op);
@@ -73,7 +73,7 @@ bool Workflow::receive(const Owner& owner, NodeId from, const Value& message, Ou
         take_done(owner, out);
       },
       [&](const kv::Reply& reply) { on_stored(owner, from, reply, out); },
-      [&](const queue::Published& kept) { on_kept(owner, from, kept, out); },
+      [&](const queue::Published& kept) { on_published(owner, from, kept, out); },
       [&](const discovery::Addresses& answer) {
         if (answer.id >= callers.size()) return;
         callers[answer.id].on_addresses(owner.steps[answer.id].policies(), answer, deadlines, out);
@@ -88,7 +88,7 @@ bool Workflow::timeout(const Owner& owner, Timer timer, Outbox& out) {
   }
   if (!timer.is(kWorked) && !timer.is(kWork)) return false;
   const std::uint32_t index = timer.key - first;
-  if (index >= jobs.size()) return true;  // of somebody who has died
+  if (index >= jobs.size()) return true;  // from before `die`
   if (timer.is(kWorked))
     part_ended(owner, index, out);
   else
@@ -98,7 +98,7 @@ bool Workflow::timeout(const Owner& owner, Timer timer, Outbox& out) {
 
 void Workflow::settle(Outbox& out) {
   deadlines.settle({kStepDue}, out, [&](const DeadlineQueue::Entry& e) {
-    return e.tag == kWaited || callers[e.tag / Caller::kKinds].matters(e);
+    return e.tag == kWaited || callers[e.tag / Caller::kKinds].is_live(e);
   });
 }
 
@@ -120,21 +120,20 @@ void Workflow::take_due(const Owner& owner, Outbox& out) {
   }
 }
 
-/// Goes on with the next step, and with those that begin together with it, or ends. `silent`: nothing was sent in this
-/// handling yet.
-void Workflow::advance(const Owner& owner, std::uint32_t index, bool silent, Outbox& out) {
+/// Runs the next step and those parallel to it, or ends the job. `nothing_sent`: this handling has sent nothing yet.
+void Workflow::advance(const Owner& owner, std::uint32_t index, bool nothing_sent, Outbox& out) {
   for (;;) {
     Job& job = jobs[index];
     if (job.unwanted || out.elapsed() >= job.deadline) return owner.ended(index, End::unwanted);
     if (job.failed) return owner.ended(index, End::failed);
     if (job.step >= owner.steps.size()) return owner.ended(index, End::done);
     job.cpu = Duration::zero();
-    do silent = do_step(owner, index, job.step++, out) && silent;
+    do nothing_sent = do_step(owner, index, job.step++, out) && nothing_sent;
     while (job.step < owner.steps.size() && owner.steps[job.step].together);
     if (job.cpu > Duration::zero()) {
       ++job.pending;
-      // What a handling sends goes out when its work is done; what goes out before needs a handling of its own.
-      if (silent)
+      // A handling's messages leave when its work is done, so work after a send needs a handling of its own.
+      if (nothing_sent)
         work(index, out);
       else
         out.arm({kWork, first + index}, Duration::zero());
@@ -149,7 +148,7 @@ void Workflow::work(std::uint32_t index, Outbox& out) {
   out.arm({kWorked, first + index}, Duration::zero());
 }
 
-/// False when something is sent, or is to happen at a moment that counts from now.
+/// Returns false if the step sends something, or starts a wait that counts from now.
 bool Workflow::do_step(const Owner& owner, std::uint32_t index, std::size_t number, Outbox& out) {
   const Step& step = owner.steps[number];
   if (!out.chance(step.chance)) return true;
@@ -167,7 +166,7 @@ bool Workflow::do_step(const Owner& owner, std::uint32_t index, std::size_t numb
   return true;
 }
 
-/// In the words of a store or of a queue; a service is told the key alone.
+/// Makes a step's calls. A store or a queue gets a request of its contract, and a service gets only the key.
 void Workflow::ask(const Owner& owner, std::uint32_t index, std::size_t number, Outbox& out) {
   const Step& step = owner.steps[number];
   Job& job = jobs[index];
@@ -181,7 +180,8 @@ void Workflow::ask(const Owner& owner, std::uint32_t index, std::size_t number, 
   ask.hops = static_cast<std::uint8_t>(std::min(job.hops + 1, 255));
   if (meets_later(step) && callers[number].calls == 0) callers[number].balancer.meet(step.balance, step.to);
   const std::vector<Balancer::Server>& servers = callers[number].balancer.servers;
-  const bool all = step.fan_out == Step::FanOut::all && !servers.empty();  // without any one call will do to fail
+  // without servers, one call is enough to fail
+  const bool all = step.fan_out == Step::FanOut::all && !servers.empty();
   const std::size_t calls = all ? servers.size() : static_cast<std::size_t>(step.times);
   job.pending += static_cast<std::uint32_t>(calls);
   for (std::size_t i = 0; i < calls; ++i) {
@@ -204,19 +204,20 @@ void Workflow::on_stored(const Owner& owner, NodeId from, const kv::Reply& reply
   }
 }
 
-/// Of a repetition somebody else's message may be kept, and that one is known to whoever published it.
-void Workflow::on_kept(const Owner& owner, NodeId from, const queue::Published& kept, Outbox& out) {
+/// For a duplicate, the queue may keep another publisher's message, which that publisher reports.
+void Workflow::on_published(const Owner& owner, NodeId from, const queue::Published& kept, Outbox& out) {
   for (std::size_t i = 0; i < callers.size(); ++i)
     if (owner.steps[i].action == Step::Do::publish &&
-        callers[i].on_kept(owner.steps[i].policies(), from, kept, deadlines, out) && !kept.duplicate && owner.emits)
+        callers[i].on_published(owner.steps[i].policies(), from, kept, deadlines, out) && !kept.duplicate &&
+        owner.emits)
       out.emit(queue::MessageEvent{queue::MessageEvent::Kind::confirmed, kept.id, 0, from});
   take_done(owner, out);
 }
 
-/// What ended among the calls.
+/// Handles the calls that have finished.
 void Workflow::take_done(const Owner& owner, Outbox& out) {
   for (std::size_t link = 0; link < callers.size(); ++link) {
-    // Each may lead to further calls, so the list is taken first.
+    // Each may lead to further calls, so take the list first.
     while (!callers[link].done.empty()) {
       const std::vector<Caller::Done> done = std::exchange(callers[link].done, {});
       for (const Caller::Done& d : done) {
@@ -229,7 +230,7 @@ void Workflow::take_done(const Owner& owner, Outbox& out) {
             job.degraded = true;
           } else if (!job.failed) {
             job.failed = true;
-            // What could not be done there may have been done here in part.
+            // Even if the callee refused, this service may have done part of the work.
             job.status = d.reply.status == Status::late ? Status::late : Status::failed;
           }
         }
