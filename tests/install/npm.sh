@@ -35,7 +35,7 @@ for from in "git+file://$root" "$root"/build/netsplit-*.tgz "git+file://$reposit
   mkdir "$work/project"
   cd "$work/project"
   bare npm init -y >/dev/null
-  # Only the sources need the compilers. Their caches hold this commit's objects and links already.
+  # Only the sources need the compilers. ccache has this commit's objects already.
   if [ "$from" = "git+file://$root" ]; then with=(env "npm_config_cache=$work/cache"); else with=(bare); fi
   "${with[@]}" npm install --offline --no-audit "$from" >"$work/log" 2>&1 || { cat "$work/log"; exit 1; }
   "$root/tests/install/notices.py" node_modules/netsplit

@@ -17,7 +17,7 @@ ROOT = Path(__file__).resolve().parents[2]
 C_FILE = 0.3
 CPP_FILE = 1.5
 CPP_BYTE = 5e-5
-LINK = 30.0
+LINK = 20.0
 
 
 def cost_of(source: Path) -> float:

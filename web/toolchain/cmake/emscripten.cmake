@@ -16,9 +16,8 @@ endif()
 if(EXISTS /usr/share/nodejs AND NOT DEFINED ENV{NODE_PATH})
   set(ENV{NODE_PATH} /usr/share/nodejs)
 endif()
-# What was linked once is kept: the page's program takes a minute and a half.
 foreach(language C CXX)
-  set(CMAKE_${language}_LINKER_LAUNCHER env "NODE_PATH=$ENV{NODE_PATH}" python3 "${CMAKE_CURRENT_LIST_DIR}/../link.py")
+  set(CMAKE_${language}_LINKER_LAUNCHER env "NODE_PATH=$ENV{NODE_PATH}")
 endforeach()
 
 include("${NETSPLIT_EMSCRIPTEN}/cmake/Modules/Platform/Emscripten.cmake")

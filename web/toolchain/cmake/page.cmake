@@ -14,7 +14,13 @@ function(netsplit_page_program target folder)
     -sDYNAMIC_EXECUTION=0
     -sEXPORTED_FUNCTIONS=_main,_malloc,_free
     -sEXPORTED_RUNTIME_METHODS=UTF8ToString,allocateUTF8,callMain
-    -Oz)
+    -O1)
+  # From -O2 on, Binaryen runs all its passes, for minutes. Two of them give nearly the same size and speed in seconds: merging equal
+  # functions, and inlining tiny ones. Inlining larger ones would make the program compress a fifth worse.
+  set(passes duplicate-function-elimination inlining
+    --always-inline-max-function-size=12 --one-caller-inline-max-function-size=0 --flexible-inline-max-function-size=0)
+  list(JOIN passes "," passes)
+  target_link_options(${target} PRIVATE "-sBINARYEN_EXTRA_PASSES=${passes}")
 endfunction()
 
 # One program for the page and for its workers.

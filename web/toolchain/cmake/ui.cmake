@@ -33,6 +33,8 @@ elseif(EMSCRIPTEN)
   list(TRANSFORM sdl2_folders APPEND "/*.c")
   file(GLOB sdl2_sources ${sdl2_folders})
   add_library(dep_sdl2 STATIC ${sdl2_sources})
+  # In one piece: starting the compiler for each of its 88 files takes five times as long as compiling them.
+  set_target_properties(dep_sdl2 PROPERTIES UNITY_BUILD ON UNITY_BUILD_BATCH_SIZE 0)
   target_include_directories(dep_sdl2 SYSTEM PUBLIC "${sdl2_dir}/include")
   # Nothing is drawn by SDL: its fast ways of copying pixels are a hundred kilobytes.
   target_compile_definitions(dep_sdl2 PRIVATE SDL_LEAN_AND_MEAN=1 SDL_AUDIO_DISABLED=1 SDL_HAPTIC_DISABLED=1

@@ -7,7 +7,12 @@
 option(NETSPLIT_UNITY "Compile sources in bundles" ON)
 
 # Larger bundles take less time in all, and more after a change.
-set(NETSPLIT_BUNDLE 40)
+# The page is mostly built once, from nothing.
+if(EMSCRIPTEN)
+  set(NETSPLIT_BUNDLE 140)
+else()
+  set(NETSPLIT_BUNDLE 40)
+endif()
 
 # netsplit_bundle(LIST TARGET NAME SOURCE...): writes the file that includes these sources, and appends it to LIST.
 #
