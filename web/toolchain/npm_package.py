@@ -2,7 +2,7 @@
 """Puts the npm package together: npm_package.py OUT CHECKOUT VERSION PAGE_FOLDER PROGRAM...
 
 PROGRAM... are the files of the command line program for node. OUT is laid out like web/, so scripts find each other in both.
-The manifest is the checkout's package.json, which serves an installation from Git, without its build step and its paths into build/.
+The manifest is the checkout's package.json, which serves installation from Git, less its build step and paths into build/.
 """
 import json
 import shutil

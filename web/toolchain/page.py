@@ -1,8 +1,8 @@
 #!/usr/bin/env python3
 """Lays out the page as a static folder: page.py PAGE_FOLDER CHECKOUT PROGRAM_FOLDER ESBUILD
 
-The folder then holds the shell of web/page, netsplit.js and netsplit.wasm, the editor, the scenarios with an index and their schema,
-the licences, and nothing else. What every visit loads is minified.
+The folder then holds the shell of web/page, netsplit.js and netsplit.wasm, the editor, the scenarios with an index and their
+schema, the licences, and nothing else. What every visit loads is minified.
 Addresses in index.html end in ?v=<hash of the content>, so that a cache never mixes two versions.
 """
 import hashlib

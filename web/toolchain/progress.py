@@ -1,8 +1,8 @@
 #!/usr/bin/env python3
 """Builds with Ninja and shows how far it is and how long the rest will take: progress.py BUILD_FOLDER TARGET
 
-Ninja counts steps, but a bundle of C++ takes fifty times as long as a small C file. So each step is weighed by its sources, and the
-time for what is left is estimated from this machine's pace so far. Messages of the compiler pass through.
+Ninja counts steps, but a bundle of C++ takes fifty times as long as a small C file. So each step is weighed by its sources, and
+the time for what is left is estimated from this machine's pace so far. Messages of the compiler pass through.
 """
 import os
 import re
@@ -23,8 +23,8 @@ LINK = 20.0
 def cost_of(source: Path) -> float:
     if source.suffix == ".c" or not source.is_file() or "generated" in source.parts:
         return C_FILE
-    parts = re.findall(r'(?m)^#include "(.*\.cpp)"', source.read_text(encoding="utf-8"))
-    return CPP_FILE + CPP_BYTE * sum((ROOT / part).stat().st_size for part in parts or [source])
+    parts: list[str] = re.findall(r'(?m)^#include "(.*\.cpp)"', source.read_text(encoding="utf-8"))
+    return CPP_FILE + CPP_BYTE * sum((ROOT / part).stat().st_size for part in parts or [str(source)])
 
 
 def compile_steps(folder: Path, target: str) -> dict[str, float]:
@@ -78,7 +78,8 @@ def main(folder: Path, target: str) -> int:
             if terminal or now - told >= 20:  # A log gets a line now and then.
                 told = now
                 minutes, seconds = divmod(int(now - began), 60)
-                print(f"{clear}netsplit: {minutes}:{seconds:02} {words}", end="" if terminal else "\n", file=sys.stderr, flush=True)
+                end = "" if terminal else "\n"
+                print(f"{clear}netsplit: {minutes}:{seconds:02} {words}", end=end, file=sys.stderr, flush=True)
     print(clear, end="", file=sys.stderr)
     return ninja.returncode
 
