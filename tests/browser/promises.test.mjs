@@ -1,13 +1,68 @@
-// What the first release kept in browsers, and what people wrote into their pages for it: tests/promises/README.md.
+// What earlier releases kept in browsers, and what people wrote into their pages for them: tests/promises/README.md.
 import assert from "node:assert/strict";
 import { cpSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import test from "node:test";
 import { serve } from "../../web/toolchain/serve.mjs";
-import { open, pageFolder, root } from "./harness.mjs";
+import { open, pageFolder, ready, root } from "./harness.mjs";
+import { drop, textFile, until } from "./hands.mjs";
 
 const first = join(root, "tests/promises/first_release");
+const second = join(root, "tests/promises/second_release");
+const myScenarios = readFileSync(join(second, "my-scenarios.json"), "utf8");
+const linkOf = (release, name) =>
+  readFileSync(join(release, "links.txt"), "utf8").split("\n").find((line) => line.startsWith(`${name} `)).split("#")[1];
+
+async function shelfNames(page) {
+  await page.evaluate(() => netsplitPage.manageOwn());
+  const shelf = page.getByRole("dialog", { name: "My scenarios" });
+  await shelf.waitFor();
+  return shelf.getByRole("textbox").evaluateAll((all) => all.map((one) => one.value));
+}
+
+test("version 1 of My scenarios in the browser's database opens whole, with what was removed", async (t) => {
+  const { scenarios } = JSON.parse(myScenarios);
+  const { page, base, errors } = await open(t, { address: false });
+  // An empty page of the same origin, so that the database is at version 1 before today's page sees it.
+  await page.route(`${base}empty`, (route) => route.fulfill({ contentType: "text/html", body: '<link rel="icon" href="data:,">' }));
+  await page.goto(`${base}empty`);
+  await page.evaluate((stored) => new Promise((done, failed) => {
+    const opening = indexedDB.open("netsplit", 1);
+    opening.onerror = () => failed(opening.error);
+    opening.onupgradeneeded = () => opening.result.createObjectStore("scenarios", { keyPath: "id" });
+    opening.onsuccess = () => {
+      const transaction = opening.result.transaction("scenarios", "readwrite");
+      for (const one of stored) transaction.objectStore("scenarios").put(one);
+      transaction.onerror = () => failed(transaction.error);
+      transaction.oncomplete = () => done(opening.result.close());
+    };
+  }), [...scenarios.map((one) => ({ ...one, removed: 0 })), { ...scenarios[0], id: "old", name: "An old one", removed: Date.now() }]);
+  await page.goto(`${base}?scenario=mine/shop`);
+  await ready(page, errors);
+  await until(page, (s) => s.scenario === "shop", "the stored scenario");
+  assert.match(await page.title(), /My shop/);
+  assert.deepEqual(await shelfNames(page), ["Friday's outage", "My shop"]);
+  await page.getByRole("button", { name: "Restore “An old one”" }).waitFor();
+  assert.deepEqual(errors, []);
+});
+
+test("version 1 of the file with all of My scenarios is taken", async (t) => {
+  const { page, errors } = await open(t);
+  await drop(page, { files: [textFile("my-scenarios.json", myScenarios)] });
+  await page.getByText("2 scenarios were added").waitFor();
+  assert.deepEqual(await shelfNames(page), ["Friday's outage", "My shop"]);
+  assert.deepEqual(errors, []);
+});
+
+test("an old link opens calmly, and one that a correction changes says so", async (t) => {
+  const judged = (s) => !s.seeking && /same run|could not be verified/.test(s.notice);
+  const calm = await open(t, { hash: linkOf(second, "sharding/stale_router") });
+  assert.match((await until(calm.page, judged, "the notice")).notice, /Exactly the same run|could not be verified/);
+  const corrected = await open(t, { hash: linkOf(first, "sharding/stale_router") });
+  assert.match((await until(corrected.page, judged, "the notice")).notice, /not the same run.*corrected after the link was made.*\(12\)/);
+  assert.deepEqual([...calm.errors, ...corrected.errors], []);
+});
 
 test("whoever left a lesson in the first release goes on where they were", async (t) => {
   const kept = readFileSync(join(first, "progress.txt"), "utf8").trim().split("\n").map((line) => line.split("\t"));
@@ -45,15 +100,16 @@ test("a course page with the script of the first release speaks with an embed of
     const sought = await sim.seek(1500);
     await sim.play();
     const paused = await sim.pause();
-    const { link, hash } = await sim.state();
+    const { link, hash, records_hash } = await sim.state();
     const other = await sim.load({ scenario: "queues/duplicate_mail" });
     const back = await sim.load({ link });
     const refused = await sim.load({ scenario: "no/such" }).catch((error) => error.message);
-    return { sought, paused, hash, other, back, refused, events };
+    return { sought, paused, hash, records_hash, other, back, refused, events };
   });
   assert.equal(seen.sought.time_ms, 1500);
   assert.equal(seen.paused.playing, false);
   assert.match(seen.hash, /^[0-9a-f]{16}$/);
+  assert.match(seen.records_hash, /^[0-9a-f]{16}$/);
   assert.equal(seen.other.scenario, "queues/duplicate_mail");
   assert.equal(seen.back.scenario, "raft/leader_crash");
   assert.ok(seen.refused.includes("no/such"));

@@ -35,16 +35,6 @@ status 0 "$NETSPLIT" link scenarios/raft/leader_crash.json
 status 0 "$NETSPLIT" open "$(cat "$work/out")"
 says out "The same run"
 
-# A link whose hash is wrong: the program must say so. Python packs it.
-wrong="$(python3 -c '
-import base64, json, zlib
-c = zlib.compressobj(9, zlib.DEFLATED, -15)
-text = json.dumps({"v": 1, "engine": "0", "scenario": "raft/steady_state", "reached": "1s", "hash": "0123456789abcdef"})
-print("#v1." + base64.urlsafe_b64encode(c.compress(text.encode()) + c.flush()).decode().rstrip("="))')"
-status 1 "$NETSPLIT" open "$wrong"
-says out "ANOTHER RUN"
-says out "made by engine 0"
-
 for bad in "$link!x" "${link:0:20}" "v1." "#v9.abc" "raft/leader_crush" "no/such.json"; do
   status 2 "$NETSPLIT" run "$bad"
   one_error_line

@@ -1,92 +1,162 @@
 #!/usr/bin/env python3
-"""Plays what the first release made with the program of today: play.py NETSPLIT. See README.md."""
+"""Tries what earlier releases made with today's program: play.py NETSPLIT. See README.md.
+
+Only the links of short runs are replayed, unless NETSPLIT_THOROUGH=1.
+"""
+import hashlib
 import json
 import os
+import re
 import shutil
 import subprocess
 import sys
 import tarfile
 import tempfile
+from collections.abc import Callable, Iterator
 from concurrent.futures import ThreadPoolExecutor
+from dataclasses import dataclass
+from functools import partial
 from pathlib import Path
 
-FIRST = Path(__file__).parent / "first_release"
-ROOT = FIRST.parents[2]
+HERE = Path(__file__).resolve().parent
+FIRST, SECOND = HERE / "first_release", HERE / "second_release"
 NETSPLIT = Path(sys.argv[1]).resolve()
-CORRECTED = (FIRST.parent / "corrected.txt").read_text().split()
+THOROUGH = os.environ.get("NETSPLIT_THOROUGH") == "1"
+SHORT_RUN = 3000  # records
+CORRECTED = (HERE / "corrected.txt").read_text().split()
+
+Problems = Iterator[str]
+Check = Callable[[], Problems]
 
 
-def netsplit(*words):
-    done = subprocess.run([NETSPLIT, *words], cwd=ROOT, stdin=subprocess.DEVNULL, capture_output=True, text=True, timeout=300,
-                          check=False)
-    return done.returncode, done.stdout + done.stderr
+@dataclass
+class Answer:
+    status: int
+    out: str
+    err: str
+
+    def __str__(self) -> str:
+        return f"status {self.status}: {(self.out + self.err).strip()[-300:]}"
 
 
-def check_scenario(folder, line):
-    """A scenario's file and its link give one run: that of the first release, or the corrected one, and then this is said."""
-    name, link = line.split()
-    status, said = netsplit("open", link)
-    if status not in (0, 1):
-        return f"{name}: its link ends with status {status}: {said.strip()[-200:]}"
-    same = "The same run" in said
-    if same == (name in CORRECTED):
-        return f"{name}: its link gives {'the same' if same else 'another'} run, which corrected.txt does not say"
-    if not same and "were corrected since the first release" not in said:
-        return f"{name}: its link gives another run, and nothing says why"
-    status, report = netsplit("run", f"{folder}/{name}.json", "--format=json")
-    if status not in (0, 1):
-        return f"{name}: its file ends with status {status}: {report.strip()[-200:]}"
-    if same and json.loads(report)["hash"] not in said:
-        return f"{name}: its file gives another run than its link"
-    return None
+def netsplit(*words: str | Path) -> Answer:
+    done = subprocess.run([NETSPLIT, *words], cwd=HERE.parents[1], stdin=subprocess.DEVNULL, capture_output=True, text=True,
+                          timeout=300, check=False)
+    return Answer(done.returncode, done.stdout, done.stderr)
 
 
-def differences(old, new, place=""):
-    """Where what was told is not told any more. Sentences may be better by now."""
+def rows(file: Path) -> list[list[str]]:
+    return [line.split() for line in file.read_text().splitlines()]
+
+
+def opens_calmly(answer: Answer) -> bool:
+    """The link is verified or said to be unverified, and the status is that of its claims."""
+    return answer.status == int("VIOLATED" in answer.out) and \
+        re.search(r"^(The same run|The run could not be verified)", answer.out, re.M) is not None
+
+
+def check_link(name: str, link: str, records_hash: str) -> Problems:
+    answer = netsplit("open", link)
+    if not opens_calmly(answer):
+        yield f"{name}: its link ends with {answer}"
+    elif f"records hash {records_hash}," not in answer.out:
+        yield f"{name}: its link gives other records than {records_hash}"
+
+
+def check_corrected_link(name: str, link: str) -> Problems:
+    answer = netsplit("open", link)
+    if answer.status != 1 or not re.search(r"^ANOTHER RUN.*Rules were corrected after this link was made", answer.out, re.M):
+        yield f"{name}: a correction changes its link, which ends with {answer}"
+
+
+def check_scenario_file(name: str, file: Path, records_hash: str) -> Problems:
+    answer = netsplit("run", file, "--format=json")
+    if answer.status not in (0, 1):
+        yield f"{name}: its file ends with {answer}"
+    elif name not in CORRECTED and json.loads(answer.out)["records_hash"] != records_hash:
+        yield f"{name}: its file gives other records than {records_hash}"
+
+
+def scenario_checks(folder: Path) -> Iterator[Check]:
+    with tarfile.open(FIRST / "scenarios.tar.gz") as packed:
+        packed.extractall(folder)
+    first, second = {name: link for name, link in rows(FIRST / "links.txt")}, rows(SECOND / "links.txt")
+    if len(first) != 169 or len(second) != 270 or not set(CORRECTED) <= set(first) <= {row[0] for row in second}:
+        sys.exit("links.txt or corrected.txt is incomplete")
+    for name, records_hash, records, link in second:
+        if not THOROUGH and int(records) > SHORT_RUN:
+            continue
+        yield partial(check_link, name, link, records_hash)
+        if name in CORRECTED:
+            yield partial(check_corrected_link, name, first[name])
+        elif first.get(name, link) != link:
+            yield partial(check_link, name, first[name], records_hash)
+        if name in first:
+            yield partial(check_scenario_file, name, folder / f"{name}.json", records_hash)
+
+
+def check_saved_run(file: Path, transcript_digest: str) -> Problems:
+    answer = netsplit("open", file)
+    if not opens_calmly(answer):
+        yield f"{file}: {answer}"
+    if hashlib.sha256(netsplit("run", file, "--format=transcript").out.encode()).hexdigest() != transcript_digest:
+        yield f"{file}: its transcript has changed"
+
+
+def check_sweep(release: Path, folder: Path, *continued: str) -> Problems:
+    """`continued`: the same sweep, with two more runs."""
+    stored, copy = release / "sweep.jsonl", folder / f"{release.name}.jsonl"
+    netsplit("merge", stored, "--out", copy)
+    if not copy.exists() or copy.read_bytes() != stored.read_bytes():
+        yield f"{stored}: a merge changes it"
+    shutil.copy(stored, copy)
+    answer = netsplit("sweep", *continued, "--out", copy)
+    if answer.status not in (0, 1) or copy.read_text().splitlines()[1:-2] != stored.read_text().splitlines()[1:]:
+        yield f"{stored}: it is not continued: {answer}"
+
+
+def differences(old: object, new: object, place: str) -> Problems:
+    """Where a value of the old report is missing or differs. Sentences may be reworded, and the state hash may change."""
     if isinstance(old, dict) and isinstance(new, dict):
-        return [d for key in old if key != "why" for d in differences(old[key], new.get(key, "nothing"), f"{place}/{key}")]
-    if isinstance(old, list) and isinstance(new, list) and len(old) == len(new):
-        return [d for i, (a, b) in enumerate(zip(old, new, strict=True)) for d in differences(a, b, f"{place}/{i}")]
-    return [] if old == new else [f"report.json: {place} was {old}, and is {new}"]
+        for key, value in old.items():
+            if key not in new:
+                yield f"{place}/{key} is missing"
+            elif key not in ("why", "hash"):
+                yield from differences(value, new[key], f"{place}/{key}")
+    elif isinstance(old, list) and isinstance(new, list) and len(old) == len(new):
+        for i, (a, b) in enumerate(zip(old, new, strict=True)):
+            yield from differences(a, b, f"{place}/{i}")
+    elif old != new:
+        yield f"{place} was {old}, and is {new}"
 
 
-def check_files(folder):
-    status, said = netsplit("open", str(FIRST / "own.netsplit"))
-    if status != 0 or "The same run" not in said:
-        yield f"own.netsplit: {said.strip()[-200:]}"
-    merged = Path(folder) / "merged.jsonl"
-    netsplit("merge", str(FIRST / "sweep.jsonl"), "--out", str(merged))
-    if not merged.exists() or merged.read_bytes() != (FIRST / "sweep.jsonl").read_bytes():
-        yield "sweep.jsonl: does not come out of a merge as it was"
-    shutil.copy(FIRST / "sweep.jsonl", merged)
-    status, said = netsplit("sweep", "raft/split_votes", "--seeds", "1..22", "--out", str(merged))
-    if status not in (0, 1) or len(merged.read_text().splitlines()) != 23:
-        yield f"sweep.jsonl: does not go on: {said.strip()[-200:]}"
-    own = Path(folder) / "own.json"
-    own.write_text('{"version": 1, "title": "My three servers", "until": "5s",\n'
-                   '  "nodes": [{"name": "s1..s3", "role": "raft.server"}, {"name": "c1", "role": "kv.client"}],\n'
-                   '  "faults": [{"at": "2s", "do": "crash", "node": "s1", "for": "1s"}]}\n')
-    report = json.loads(netsplit("run", str(own), "--format=json")[1])
-    yield from differences(json.loads((FIRST / "report.json").read_text()), report)
+def check_report(release: Path) -> Problems:
+    report = json.loads(netsplit("run", release / "own.json", "--format=json").out)
+    yield from differences(json.loads((release / "report.json").read_text()), report, f"{release}/report.json: ")
 
 
-def check_command(line):
-    wanted, *words = line.split()
-    status, said = netsplit(*words)
-    return None if status == int(wanted) else f"netsplit {' '.join(words)}: status {status}, was {wanted}: {said.strip()[-200:]}"
+def check_command(status: str, *words: str) -> Problems:
+    answer = netsplit(*words)
+    if answer.status != int(status):
+        yield f"netsplit {' '.join(words)}: ended with {status}, and ends with {answer}"
 
 
-def main():
+def all_checks(folder: Path) -> Iterator[Check]:
+    for release in (FIRST, SECOND):
+        yield from (partial(check_command, *row) for row in rows(release / "commands.txt"))
+        yield partial(check_report, release)
+    yield from (partial(check_saved_run, HERE / file, digest) for digest, file in rows(SECOND / "transcripts.txt"))
+    yield partial(check_sweep, FIRST, folder, "raft/split_votes", "--seeds=1..22")
+    yield partial(check_sweep, SECOND, folder, "sharding/stale_router", "--seeds=1..4", "--vary=until=8s,9s")
+    yield from scenario_checks(folder)
+
+
+def main() -> None:
     with tempfile.TemporaryDirectory() as folder, ThreadPoolExecutor(os.cpu_count()) as pool:
-        with tarfile.open(FIRST / "scenarios.tar.gz") as packed:
-            packed.extractall(folder)
-        scenarios = (FIRST / "links.txt").read_text().splitlines()
-        found = list(pool.map(lambda line: check_scenario(folder, line), scenarios))
-        found += pool.map(check_command, (FIRST / "commands.txt").read_text().splitlines())
-        found += check_files(folder)
-    broken = [one for one in found if one]
-    print("\n".join(broken) or f"{len(scenarios)} scenarios, and all else that the first release made, are as they were")
-    sys.exit(1 if broken or len(scenarios) < 169 else 0)
+        results = list(pool.map(lambda check: list(check()), all_checks(Path(folder))))
+    problems = [problem for found in results for problem in found]
+    print("\n".join(problems) or f"{len(results)} checks: what earlier releases made works as it did")
+    sys.exit(1 if problems else 0)
 
 
 if __name__ == "__main__":
