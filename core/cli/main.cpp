@@ -1,15 +1,15 @@
 #include <CLI/CLI.hpp>
 
 #include "core/checkers/model.h"
+#include "core/cli/import.h"
 #include "core/cli/options.h"
 #include "core/cli/output.h"
 #include "core/cli/program.h"
 #include "core/cli/sweep.h"
 #include "core/formats/formats.h"
-#include "core/scenario/properties.h"
+#include "core/protocols/importer.h"
 #include "core/scenario/settings.h"
 #include "core/text/plain_text.h"
-#include "core/text/text_encoding.h"
 
 // The netsplit program: runs scenarios and links without a page.
 namespace netsplit::cli {
@@ -38,8 +38,7 @@ struct Arguments {
   std::string mutation;
   std::string until;
   std::vector<std::string> settings;
-  std::vector<std::string> properties;
-  std::vector<std::string> manifests;
+  ImportFiles imports;
   std::uint64_t other_seed = 0;
   std::string other_mutation;
   std::vector<std::string> other_settings;
@@ -93,12 +92,10 @@ void describe_check(CLI::App& app, Arguments& a) {
 void describe_settings(CLI::App& command, Arguments& a) {
   command.add_option("--set", a.settings, "PATH=VALUE: another value of this field of the scenario")
       ->allow_extra_args(false);
-  command.add_option("--properties", a.properties, "The .properties file of a Kafka broker, producer or consumer")
-      ->type_name("FILE")
-      ->allow_extra_args(false);
-  command.add_option("--manifests", a.manifests, "Manifests of Kubernetes in YAML or JSON, to be applied at the start")
-      ->type_name("FILE")
-      ->allow_extra_args(false);
+  for (const Importer* importer : importers())
+    command.add_option("--" + std::string(importer->name), a.imports[importer->name], std::string(importer->help))
+        ->type_name("FILE")
+        ->allow_extra_args(false);
 }
 
 void describe_compare(CLI::App& app, Arguments& a) {
@@ -246,42 +243,11 @@ bool read_settings(const char* flag, const std::vector<std::string>& typed, std:
   return true;
 }
 
-/// Adds what the files change in the scenario, one after the other. False, and said, when one is bad.
-bool read_properties(const CLI::App& command, const std::vector<std::string>& files, std::vector<Setting>& settings) {
-  if (files.empty()) return true;
-  const auto refused = [](const std::string& what, const auto& result) {
-    const auto* error = std::get_if<InputError>(&result);
-    if (error) bad_input(what, *error);
-    return error != nullptr;
-  };
-  const auto what = command.get_option("what")->as<std::string>();
-  const auto opened = open_source(what, {});
-  if (refused(what, opened)) return false;
-  std::string scenario = std::get<Source>(opened).scenario.text;
-  for (const std::string& file : files) {
-    auto bytes = read_file(file, kLongestText);
-    if (!bytes || bytes->size() > kLongestText) {
-      bad_input(file, {"--properties", bytes ? "found more than 256 KiB, expected a file of settings"
-                                             : "found no file of that name that can be read, expected one"});
-      return false;
-    }
-    const auto text = decode_text(std::move(*bytes));
-    if (refused(file, text)) return false;
-    auto result = paste_properties(scenario, std::get<std::string>(text));
-    if (refused(takes_properties(scenario) ? file : what, result)) return false;
-    auto& pasted = std::get<PastedProperties>(result);
-    scenario = std::move(pasted.scenario);
-    settings.insert(settings.end(), pasted.changes.begin(), pasted.changes.end());
-  }
-  return true;
-}
-
 /// False, and said, when a setting is none.
 bool load_options(const CLI::App& command, const Arguments& a, LoadOptions& options) {
   if (command.count("--seed") > 0) options.seed = a.seed;
   if (command.count("--mutation") > 0) options.mutation = a.mutation == "none" ? "" : a.mutation;
-  return read_properties(command, a.properties, options.settings) &&
-         read_manifests(command.get_option("what")->as<std::string>(), a.manifests, options.settings) &&
+  return read_imports(command.get_option("what")->as<std::string>(), a.imports, options.settings) &&
          read_settings("--set", a.settings, options.settings);
 }
 
@@ -322,9 +288,7 @@ int explore_with(const CLI::App& command, Arguments& a) {
   if (command.count("--mutation") > 0) a.explore.load.mutation = a.mutation == "none" ? "" : a.mutation;
   for (const char* option : {"--depth", "--jobs", "--seed", "--symmetry", "--walks"})
     if (command.count(option) > 0) a.explore.typed.insert(option);
-  if (!read_properties(command, a.properties, a.explore.load.settings) ||
-      !read_manifests(a.explore.what, a.manifests, a.explore.load.settings))
-    return kBadInput;
+  if (!read_imports(a.explore.what, a.imports, a.explore.load.settings)) return kBadInput;
   return read_settings("--set", a.settings, a.explore.load.settings) ? explore(a.explore) : kBadInput;
 }
 

@@ -26,10 +26,15 @@ int bad_input(std::string_view what, const InputError& error);
 /// The file's text, or nothing when it can't be read. Stops one byte after `most`.
 std::optional<std::string> read_file(const std::string& path, std::size_t most);
 
+/// The decoded text of a scenario or of a file to import; nothing when it can't be read.
+std::optional<Expected<std::string>> read_user_file(const std::string& path);
+
+/// Writes what an importer has assumed to standard error.
+void print_assumptions(const std::vector<std::string>& assumed);
+enum class Assumptions : bool { quiet, printed };
 /// A file, a link (or a URL with one), or the name of a built-in scenario.
-Expected<Source> open_source(const std::string& what, const LoadOptions& options);
-/// Adds what these files of manifests change in that scenario, one after the other. False, and said, when one is bad.
-bool read_manifests(const std::string& what, const std::vector<std::string>& files, std::vector<Setting>& settings);
+Expected<Source> open_source(const std::string& what, const LoadOptions& options,
+                             Assumptions assumptions = Assumptions::printed);
 
 /// If `source` is a link whose run other rules change, or may change, says so in one line on standard error. Returns that line,
 /// or an empty one. Every command that takes a link calls it. It may replay the link.

@@ -7,12 +7,11 @@
 #include <cstdio>
 #include <memory>
 
+#include "core/cli/import.h"
 #include "core/cli/output.h"
 #include "core/cli/program.h"
 #include "core/cli/progress.h"
 #include "core/link/verification.h"
-#include "core/scenario/manifests.h"
-#include "core/scenario/properties.h"
 #include "core/scenario/reading.h"
 #include "core/search/trial.h"
 #include "core/text/in_place.h"
@@ -158,11 +157,7 @@ void print_report(const Scenario& scenario, const search::Trial& trial, Scoreboa
   if (run.stopped_because()) say("STOPPED: {}\n", *run.stopped_because());
   if (!scenario.conflicts.empty()) say("conflicts\n");
   for (const std::string& conflict : scenario.conflicts) say("  {}\n", conflict);
-  const auto unused = unused_settings_text(unused_settings_in(scenario.text));
-  if (!unused.empty()) say("settings without effect\n");
-  for (const std::string& line : unused) say("  {}\n", line);
-  if (const auto ignored = ignored_in_manifests(scenario); !ignored.empty())
-    say("without effect in the manifests\n  {}\n", fmt::to_string(fmt::join(ignored, ", ")));
+  print_ignored_input(scenario);
   say("claims\n");
   print_claims(scenario, trial);
   if (!trial.store().empty()) print_store(scenario, trial.store(), world);
@@ -183,33 +178,9 @@ void print_report(const Scenario& scenario, const search::Trial& trial, Scoreboa
   if (board) say_lines("side by side\n" + score_table(final_scores(*board, trial)));
 }
 
-std::string with_unused_settings(const std::string& report, const Scenario& scenario) {
-  const auto unused = unused_settings_in(scenario.text);
-  if (unused.empty()) return report;
-  JsonText json;
-  json.array();
-  for (const UnusedSetting& u : unused) {
-    json.object().put("nodes", u.nodes).put("name", u.name).put("why", u.why);
-    if (!u.hint.empty()) json.put(u.why == UnusedSetting::kOfAnother ? "role" : "did_you_mean", u.hint);
-    json.end();
-  }
-  return with_value_at(report, "/unused_settings", std::move(json.end()).take()).value_or(report);
-}
-
-std::string with_ignored_manifests(const std::string& report, const Scenario& scenario) {
-  const auto ignored = ignored_in_manifests(scenario);
-  if (ignored.empty()) return report;
-  JsonText json;
-  json.array();
-  for (const std::string& name : ignored) json.put({}, name);
-  return with_value_at(report, "/ignored_in_manifests", std::move(json.end()).take()).value_or(report);
-}
-
 std::string with_warning(const std::string& report, const std::string& warning) {
   if (warning.empty()) return report;
-  JsonText json;
-  json.put({}, warning);
-  return with_value_at(report, "/warning", std::move(json).take()).value_or(report);
+  return with_value_at(report, "/warning", quoted_json(warning)).value_or(report);
 }
 
 int status_of(const search::Trial& trial) { return trial.broken().empty() ? kClaimsHold : kClaimViolated; }
@@ -253,8 +224,8 @@ int run(const RunRequest& request) {
                       lines ? static_cast<RecordSink*>(&transcript) : board.get());
   play(trial);
   if (request.format == Format::json) {
-    const std::string json = with_ignored_manifests(
-        with_unused_settings(run_json(scenario, trial.run(), trial.verdicts(), &trial.store()), scenario), scenario);
+    const std::string json =
+        with_ignored_input(run_json(scenario, trial.run(), trial.verdicts(), &trial.store()), scenario);
     print(with_warning(
         board ? with_value_at(json, "/compare", score_json(final_scores(*board, trial))).value_or(json) : json,
         warning));

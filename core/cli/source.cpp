@@ -7,7 +7,6 @@
 
 #include "core/cli/output.h"
 #include "core/cli/program.h"
-#include "core/scenario/manifests.h"
 #include "core/text/json_tree.h"
 #include "core/text/plain_text.h"
 #include "core/text/text_encoding.h"
@@ -51,40 +50,30 @@ int bad_input(std::string_view what, const InputError& error) {
   return kBadInput;
 }
 
-Expected<Source> open_source(const std::string& what, const LoadOptions& options) {
+std::optional<Expected<std::string>> read_user_file(const std::string& path) {
+  auto bytes = read_file(path, kLongestYaml);
+  if (!bytes) return std::nullopt;
+  // A file that was cut off stays undecoded: decoding could shrink it below the limit, and hide that its end is missing.
+  if (bytes->size() > kLongestYaml) return Expected<std::string>(std::move(*bytes));
+  return decode_text(std::move(*bytes));
+}
+
+void print_assumptions(const std::vector<std::string>& assumed) {
+  for (const std::string& sentence : assumed) complain(fmt::format("assumed: {}\n", sentence));
+}
+
+Expected<Source> open_source(const std::string& what, const LoadOptions& options, Assumptions assumptions) {
   if (is_link(what)) return open_named(what, options);
-  if (auto bytes = read_file(what, kLongestYaml)) {
-    const auto decoded = decode_text(std::move(*bytes));
-    if (const auto* error = std::get_if<InputError>(&decoded)) return *error;
-    return open_text(std::get<std::string>(decoded), stem_of(what), options);
+  if (const auto text = read_user_file(what)) {
+    if (const auto* error = std::get_if<InputError>(&*text)) return *error;
+    std::vector<std::string> assumed;
+    auto source = open_text(std::get<std::string>(*text), stem_of(what), options, &assumed);
+    if (assumptions == Assumptions::printed && std::holds_alternative<Source>(source)) print_assumptions(assumed);
+    return source;
   }
   if (what.ends_with(".json") || what.ends_with(".yaml") || what.ends_with(".yml"))
     return InputError{"", "found no file of that name that can be read, expected one"};
   return open_named(what, options);
-}
-
-bool read_manifests(const std::string& what, const std::vector<std::string>& files, std::vector<Setting>& settings) {
-  if (files.empty()) return true;
-  const auto refused = [](const std::string& source, const auto& result) {
-    const auto* error = std::get_if<InputError>(&result);
-    if (error) bad_input(source, *error);
-    return error != nullptr;
-  };
-  const auto opened = open_source(what, {.settings = settings});
-  if (refused(what, opened)) return false;
-  std::string scenario = std::get<Source>(opened).scenario.text;
-  for (const std::string& file : files) {
-    auto bytes = read_file(file, kLongestYaml);
-    const auto text = bytes ? decode_text(std::move(*bytes))
-                            : InputError{"--manifests", "found no file of that name that can be read, expected one"};
-    if (refused(file, text)) return false;
-    auto result = paste_manifests(scenario, std::get<std::string>(text));
-    if (refused(takes_manifests(scenario) ? file : what, result)) return false;
-    auto& pasted = std::get<PastedManifests>(result);
-    scenario = std::move(pasted.scenario);
-    settings.insert(settings.end(), pasted.changes.begin(), pasted.changes.end());
-  }
-  return true;
 }
 
 }  // namespace netsplit::cli

@@ -7,11 +7,11 @@
 #include <utility>
 
 #include "core/base/leading_number.h"
+#include "core/base/some_options.h"
 #include "core/edit/draft_names.h"
 #include "core/edit/parts.h"
 #include "core/edit/references.h"
 #include "core/protocols/catalog.h"
-#include "core/scenario/fields/some_options.h"
 #include "core/text/json_edit.h"
 #include "core/text/json_text.h"
 #include "core/text/json_tree.h"
@@ -20,19 +20,17 @@
 namespace netsplit {
 namespace {
 
-constexpr std::size_t kWidth = 140;  ///< of a line, about as in the scenarios that are built in
-
-std::string in_json(std::string_view text) { return std::move(JsonText().put({}, text)).take(); }
+constexpr std::size_t kWidth = 140;  ///< the width of a line, about as in the built-in scenarios
 
 std::string_view contract_of(std::string_view role) {
   const RoleEntry* entry = find_role(role);
   return entry ? entry->contract : std::string_view();
 }
 
-/// What an option is where nothing is written: of the role, or of one of its steps.
-class Preset final : public SomeOptions {
+/// Finds the default of an option of a role, or of one of its steps.
+class OptionDefault final : public SomeOptions {
  public:
-  Preset(std::string_view role, std::string_view option, bool in_steps) : option_(option), in_steps_(in_steps) {
+  OptionDefault(std::string_view role, std::string_view option, bool in_steps) : option_(option), in_steps_(in_steps) {
     if (const RoleEntry* entry = find_role(role)) entry->draft()->options(*this);
   }
   Duration time{};
@@ -58,16 +56,16 @@ class Preset final : public SomeOptions {
   bool inside_ = false;
 };
 
-void read_patience(std::string_view text, std::string_view role, DraftLine& line) {
+void read_timeout_and_attempts(std::string_view text, std::string_view role, DraftLine& line) {
   const LineKind& kind = *line.kind;
   const bool step = kind.option == "steps";
   if (!kind.timeout.empty()) {
     const std::string written = plain_json(json_at(text, path_to(line.options, kind.timeout)));
-    line.timeout = parse_duration(written).value_or(Preset(role, kind.timeout, step).time);
+    line.timeout = parse_duration(written).value_or(OptionDefault(role, kind.timeout, step).time);
   }
   if (kind.attempts.empty()) return;
   const std::string_view written = json_at(text, path_to(line.options, kind.attempts));
-  std::int64_t number = Preset(role, kind.attempts, step).number;
+  std::int64_t number = OptionDefault(role, kind.attempts, step).number;
   if (!written.empty()) number = leading_number(written);
   line.attempts = static_cast<int>(number) + kind.first_attempt;
 }
@@ -106,7 +104,7 @@ class LineFinder {
       add(kind, plain_json(json_at(text_, path_to(place, i))), path_to(place, i), options);
   }
 
-  /// Clients that name nobody ask all.
+  /// A client that names no servers asks all of them.
   void find_unnamed(const LineKind& kind, const std::string& options) {
     const RoleEntry* role = find_role(part_.role);
     if (kind.option != "servers" || !role || role->asks != kind.to) return;
@@ -120,7 +118,7 @@ class LineFinder {
   }
   void add(const LineKind& kind, std::size_t to, const std::string& place, const std::string& options) {
     DraftLine line{&kind, to, place, options};
-    read_patience(text_, part_.role, line);
+    read_timeout_and_attempts(text_, part_.role, line);
     part_.lines.push_back(std::move(line));
   }
 
@@ -143,7 +141,7 @@ const LineKind* kind_between(const DraftPart& from, const DraftPart& to) {
   return found == kinds.end() || answers.empty() ? nullptr : &*found;
 }
 
-std::string why_not(const DraftPart& from, const DraftPart& to) {
+std::string connect_error(const DraftPart& from, const DraftPart& to) {
   std::vector<std::string_view> can;
   for (const PartKind& kind : part_kinds())
     for (const LineKind& line : line_kinds())
@@ -154,25 +152,25 @@ std::string why_not(const DraftPart& from, const DraftPart& to) {
   return fmt::format("found {} ({}), expected one that {} can ask: {}", to.name, what, from.name, fmt::join(can, ", "));
 }
 
-/// One more name in a list of those who are asked.
+/// Adds a name to a list of nodes to ask.
 std::string with_name(std::string_view text, const std::string& place, std::string_view name) {
   const std::string_view value = json_at(text, place);
-  if (value.empty() || value == "[]" || place.ends_with("/parent")) return with_json(text, place, in_json(name));
-  if (value.front() == '[') return with_json(text, place + "/-", in_json(name));
-  return with_json(text, place, fmt::format("[{}, {}]", value, in_json(name)));
+  if (value.empty() || value == "[]" || place.ends_with("/parent")) return with_json(text, place, quoted_json(name));
+  if (value.front() == '[') return with_json(text, place + "/-", quoted_json(name));
+  return with_json(text, place, fmt::format("[{}, {}]", value, quoted_json(name)));
 }
 
 std::string with_step(std::string_view text, const std::string& config, const LineKind& kind, std::string_view to) {
   const std::string steps = path_to(config, "steps");
   std::string next(text);
   if (json_at(next, config).empty()) next = with_json(next, config, "{}");
-  // Work that was said in one number is a step of its own, before the others.
+  // Work that was given as one number becomes a step of its own, before the others.
   if (json_at(next, steps).empty()) {
     const std::string time(json_at(next, path_to(config, "processing")));
     next = without_json(next, path_to(config, "processing"));
     next = with_json(next, steps, fmt::format("[{{\"time\": {}}}]", time.empty() ? "\"20ms\"" : time));
   }
-  const std::string step = fmt::format("{{\"do\": \"{}\", \"to\": {}{}{}}}", kind.action, in_json(to),
+  const std::string step = fmt::format("{{\"do\": \"{}\", \"to\": {}{}{}}}", kind.action, quoted_json(to),
                                        kind.details.empty() ? "" : ", ", kind.details);
   return with_rows(with_json(next, steps + "/-", step), steps, kWidth);
 }
@@ -183,7 +181,7 @@ std::string empty_draft(std::string_view title) {
   return fmt::format(
       "{{\n  \"version\": 1,\n  \"title\": {},\n  \"until\": \"60s\",\n  \"nodes\": [],\n"
       "  \"network\": {{\"default\": {{\"latency\": {{\"uniform\": [\"1ms\", \"2ms\"]}}}}}}\n}}\n",
-      in_json(title));
+      quoted_json(title));
 }
 
 bool is_empty_draft(std::string_view text) {
@@ -222,7 +220,7 @@ Expected<std::string> with_part(std::string_view text, const PartKind& kind, std
   std::string config(kind.config);
   if (const auto at = config.find('$'); at != std::string::npos) config.replace(at, 1, called);
   return with_json(text, "/nodes/-",
-                   fmt::format("{{\"name\": {}, \"role\": \"{}\"{}{}}}", in_json(called), kind.role,
+                   fmt::format("{{\"name\": {}, \"role\": \"{}\"{}{}}}", quoted_json(called), kind.role,
                                config.empty() ? "" : ", \"config\": ", config));
 }
 
@@ -234,7 +232,7 @@ Expected<std::string> connected(std::string_view text, std::size_t from, std::si
   if (from == to) return InputError{"", "found one part at both ends, expected two"};
   const LineKind* kind = kind_between(parts[from], parts[to]);
   if (!kind && kind_between(parts[to], parts[from])) return connected(text, to, from);
-  if (!kind) return InputError{"", why_not(parts[from], parts[to])};
+  if (!kind) return InputError{"", connect_error(parts[from], parts[to])};
   if (has_line(parts[from], to)) return std::string(text);
   const std::string config = fmt::format("/nodes/{}/config", from);
   std::string next(text);
@@ -242,9 +240,12 @@ Expected<std::string> connected(std::string_view text, std::size_t from, std::si
     if (!parts[from].lines.empty())
       return InputError{"", fmt::format("found {}, which ask {} already; expected other clients for {}",
                                         parts[from].name, parts[parts[from].lines[0].to].name, parts[to].name)};
-    next = with_json(next, fmt::format("/nodes/{}/role", from), in_json(kind->becomes));
-    // So many a second, as before.
-    if (kind->becomes == "kv.client") next = with_json(next, path_to(config, "loop"), in_json("open"));
+    next = with_json(next, fmt::format("/nodes/{}/role", from), quoted_json(kind->becomes));
+    const auto options = JsonTree::parse(kind->becomes_with);
+    if (const auto* tree = std::get_if<JsonTree>(&options))
+      tree->root().for_each([&](Json option) {
+        next = with_json(next, path_to(config, option.key()), json_at(kind->becomes_with, path_to({}, option.key())));
+      });
   }
   if (kind->option == "steps") return settled(with_step(next, config, *kind, parts[to].name));
   if (kind->option == "parent" && parts[to].nodes.size() > 1)
@@ -274,7 +275,7 @@ Expected<std::string> disconnected(std::string_view text, const DraftLine& line)
 }
 
 std::string with_timeout(std::string_view text, const DraftLine& line, Duration timeout) {
-  return with_json(text, path_to(line.options, line.kind->timeout), in_json(format_duration(timeout)));
+  return with_json(text, path_to(line.options, line.kind->timeout), quoted_json(format_duration(timeout)));
 }
 
 std::string with_attempts(std::string_view text, const DraftLine& line, int attempts) {
@@ -283,7 +284,7 @@ std::string with_attempts(std::string_view text, const DraftLine& line, int atte
 }
 
 std::string with_kind(std::string_view text, const DraftLine& line, const LineKind& kind) {
-  return with_json(text, path_to(line.options, "do"), in_json(kind.action));
+  return with_json(text, path_to(line.options, "do"), quoted_json(kind.action));
 }
 
 }  // namespace netsplit

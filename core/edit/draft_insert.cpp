@@ -17,19 +17,20 @@ bool is_service(std::string_view role) {
   return entry && entry->contract == "service";
 }
 
-/// Asks services, and is asked like one.
-bool passes_on(const PartKind& kind) {
+/// Whether the part forwards requests, as a load balancer does: it answers like a service, and its lines are no steps of its own work.
+bool forwards_requests(const PartKind& kind) {
   const auto kinds = line_kinds();
-  return kind.role != "service" && is_service(kind.role) &&
-         std::any_of(kinds.begin(), kinds.end(), [&](const LineKind& k) { return k.from == kind.role; });
+  return is_service(kind.role) && std::any_of(kinds.begin(), kinds.end(), [&](const LineKind& k) {
+           return k.from == kind.role && k.option != "steps";
+         });
 }
 
-std::string joined(const std::string& text, std::size_t from, std::size_t to) {
+std::string try_connecting(const std::string& text, std::size_t from, std::size_t to) {
   auto next = connected(text, from, to);
   return std::holds_alternative<InputError>(next) ? text : std::get<std::string>(std::move(next));
 }
 
-/// The service before which something is to be put: the chosen one, or the one that it asks.
+/// The service in front of which a part is inserted: the selected one, or the one that it asks.
 std::size_t service_near(const DrawnParts& parts, std::size_t beside) {
   if (is_service(parts[beside].role)) return beside;
   for (const DraftLine& line : parts[beside].lines)
@@ -37,8 +38,8 @@ std::size_t service_near(const DrawnParts& parts, std::size_t beside) {
   return parts.size();
 }
 
-/// Whoever asks `service` asks the last part instead, which passes that on.
-std::string put_before(std::string text, const DrawnParts& parts, std::size_t service) {
+/// Redirects the callers of `service` to the last part, which forwards to `service`.
+std::string insert_before(std::string text, const DrawnParts& parts, std::size_t service) {
   const std::size_t added = parts.size();
   for (std::size_t from = 0; from < parts.size(); ++from) {
     const auto now = drawn_parts(text);
@@ -49,9 +50,9 @@ std::string put_before(std::string text, const DrawnParts& parts, std::size_t se
                                    [&](const DraftLine& l) { return l.to == service && !l.place.empty(); });
     if (line == lines.end()) continue;
     auto without = disconnected(text, *line);
-    if (auto* next = std::get_if<std::string>(&without)) text = joined(*next, from, added);
+    if (auto* next = std::get_if<std::string>(&without)) text = try_connecting(*next, from, added);
   }
-  return joined(text, added, service);
+  return try_connecting(text, added, service);
 }
 
 }  // namespace
@@ -65,11 +66,11 @@ Expected<NewPart> with_part_beside(std::string_view text, const PartKind& kind, 
   if (const auto* error = std::get_if<InputError>(&with)) return *error;
   out.text = std::get<std::string>(std::move(with));
   if (beside >= parts.size()) return out;
-  const std::size_t service = passes_on(kind) ? service_near(parts, beside) : parts.size();
+  const std::size_t service = forwards_requests(kind) ? service_near(parts, beside) : parts.size();
   if (service < parts.size())
-    out.text = put_before(std::move(out.text), parts, service);
+    out.text = insert_before(std::move(out.text), parts, service);
   else
-    out.text = joined(out.text, beside, parts.size());
+    out.text = try_connecting(out.text, beside, parts.size());
   return out;
 }
 

@@ -11,8 +11,8 @@ struct NewPart {
   std::string text;
   std::string name;
 };
-/// A further part in touch with the one that is chosen, if a line can join them. What passes requests on, such as a load
-/// balancer, comes between a service and those who ask it. `beside` may be no part at all.
+/// Adds a part and connects it to the part `beside`, if a line can join them. A part that forwards requests, such as a load
+/// balancer, goes between a service and its callers. `beside` may be out of range: then nothing is connected.
 Expected<NewPart> with_part_beside(std::string_view text, const PartKind& kind, std::size_t beside);
 
 }  // namespace netsplit

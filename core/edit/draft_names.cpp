@@ -1,4 +1,4 @@
-// Names in a scenario that is drawn: a part that gets another one, or goes, takes along whatever names it.
+// Names in a drawn scenario: when a part is renamed or removed, every reference to it is updated.
 #include "core/edit/draft_names.h"
 
 #include <fmt/format.h>
@@ -31,7 +31,7 @@ bool is_free(const std::string& name, const std::set<std::string>& taken) {
   return std::none_of(names.begin(), names.end(), [&](const std::string& n) { return taken.contains(n); });
 }
 
-std::set<std::string> names_beside(std::span<const DraftPart> parts, std::size_t but) {
+std::set<std::string> other_names(std::span<const DraftPart> parts, std::size_t but) {
   std::set<std::string> taken;
   for (std::size_t i = 0; i < parts.size(); ++i)
     if (i != but) taken.insert(parts[i].nodes.begin(), parts[i].nodes.end());
@@ -43,9 +43,9 @@ std::string free_range(std::string_view stem, int first, int count, const std::s
   return range_of(stem, first, count);
 }
 
-/// How a reference to some of the old names is written with the new ones. One to somebody who is gone stays.
-std::string carried_over(const std::string& reference, const Names& before, const Names& now,
-                         const std::string& whole) {
+/// Rewrites a reference to old names with the new ones. A reference to a node that is gone stays as it is.
+std::string renamed_reference(const std::string& reference, const Names& before, const Names& now,
+                              const std::string& whole) {
   const Names named = expand_range(reference);
   if (named.empty()) return reference;
   if (named == before) return whole;
@@ -58,24 +58,24 @@ std::string carried_over(const std::string& reference, const Names& before, cons
   return from == to ? now[from] : now[from] + ".." + now[to];
 }
 
-/// What it takes to give a part these names, wherever it is mentioned.
-Expected<std::vector<Setting>> names_set(std::string_view text, const DraftPart& part, const std::string& whole) {
+/// The settings that give a part these names everywhere that it is mentioned.
+Expected<std::vector<Setting>> rename_settings(std::string_view text, const DraftPart& part, const std::string& whole) {
   const auto read = References::read(text);
   if (const auto* error = std::get_if<InputError>(&read)) return *error;
   const Names now = expand_range(whole);
   std::vector<Setting> settings;
   for (const std::string& place : std::get<References>(read).mentions) {
     const std::string before = plain_json(json_at(text, place));
-    // What happened to one machine doesn't happen to all that stand beside it later.
+    // A fault of a single machine does not spread to the machines that are added later.
     const bool to_one = part.nodes.size() == 1 && place.starts_with("/faults/");
-    const std::string after = carried_over(before, part.nodes, now, to_one ? now.front() : whole);
+    const std::string after = renamed_reference(before, part.nodes, now, to_one ? now.front() : whole);
     if (after != before) settings.push_back({place, '"' + after + '"'});
   }
   return settings;
 }
 
 Expected<std::string> with_names(std::string_view text, const DraftPart& part, const std::string& whole) {
-  const auto settings = names_set(text, part, whole);
+  const auto settings = rename_settings(text, part, whole);
   if (const auto* error = std::get_if<InputError>(&settings)) return *error;
   std::string next(text);
   for (const Setting& s : std::get<0>(settings)) next = with_json(next, s.path, s.value);
@@ -88,18 +88,18 @@ std::string counted(const std::vector<DraftPart>& parts, std::size_t part, int c
   if (count == 1) return one;
   const std::string_view stem = stem_of_part(one);
   const int first = std::max(1, leading_number(one.substr(stem.size())));
-  return free_range(stem, first, count, names_beside(parts, part));
+  return free_range(stem, first, count, other_names(parts, part));
 }
 
-/// Where a thing stands that can be left out, when something in it is wrong; empty when it has to stay.
-std::string what_may_go(std::string_view text, const std::vector<std::string>& steps) {
+/// The path of the optional element that contains an error; empty if the error is in something required.
+std::string removable_path(std::string_view text, const std::vector<std::string>& steps) {
   const std::size_t n = steps.size();
   const auto first = [&](std::size_t count) {
     std::string place;
     for (std::size_t i = 0; i < count; ++i) place = path_to(place, steps[i]);
     return place;
   };
-  // One of several names.
+  // One name in a list of names.
   if (n >= 3 && steps[n - 1].find_first_not_of("0123456789") == std::string::npos &&
       json_at(text, first(n)).starts_with('"') && json_size(text, first(n - 1)) > 1)
     return first(n);
@@ -110,8 +110,8 @@ std::string what_may_go(std::string_view text, const std::vector<std::string>& s
   return n >= 1 && steps[0] == "lesson" ? "/lesson" : "";
 }
 
-/// Whom a role asks may be nobody for now.
-bool names_asked(std::string_view text, const std::vector<std::string>& steps) {
+/// Whether the path is an option that names whom a role asks. Such a list may be empty in a draft.
+bool names_servers(std::string_view text, const std::vector<std::string>& steps) {
   if (steps.size() < 4 || steps[0] != "nodes" || steps[3] == "steps") return false;
   const std::string role = plain_json(json_at(text, fmt::format("/nodes/{}/role", steps[1])));
   const auto kinds = line_kinds();
@@ -128,7 +128,7 @@ std::string_view stem_of_part(std::string_view name) {
 }
 
 std::string free_name(std::span<const DraftPart> parts, std::string_view stem, int count) {
-  const std::set<std::string> taken = names_beside(parts, parts.size());
+  const std::set<std::string> taken = other_names(parts, parts.size());
   if (count > 1) return free_range(stem, 1, count, taken);
   return taken.contains(std::string(stem)) ? free_range(stem, 2, 1, taken) : std::string(stem);
 }
@@ -139,9 +139,9 @@ Expected<std::string> settled(std::string text) {
     const auto* error = std::get_if<InputError>(&loaded);
     if (!error) return text;
     const std::vector<std::string> steps = steps_to(error->path);
-    const std::string place = what_may_go(text, steps);
+    const std::string place = removable_path(text, steps);
     if (place.empty() || json_at(text, place).empty()) return *error;
-    const bool asked = names_asked(text, steps) && json_at(text, place) != "[]" && steps_to(place).size() == 4;
+    const bool asked = names_servers(text, steps) && json_at(text, place) != "[]" && steps_to(place).size() == 4;
     text = asked ? with_json(text, place, "[]") : without_json(text, place);
   }
   return text;
@@ -160,7 +160,7 @@ Expected<std::string> renamed(std::string_view text, std::size_t part, std::stri
   if (!is_name(stem) || expand_range(whole).empty())
     return InputError{"",
                       fmt::format("found {}, expected a name of letters and digits, a letter first", in_quotes(stem))};
-  if (!is_free(whole, names_beside(parts, part)))
+  if (!is_free(whole, other_names(parts, part)))
     return InputError{"", fmt::format("found {}, expected a name that no other node has", in_quotes(whole))};
   return with_names(text, parts[part], whole);
 }
@@ -177,7 +177,7 @@ std::vector<Setting> settings_for_more(std::string_view text, std::size_t part, 
   const auto* parts = std::get_if<0>(&read);
   if (!parts || part >= parts->size()) return {};
   const int count = static_cast<int>((*parts)[part].nodes.size()) + more;
-  auto settings = names_set(text, (*parts)[part], counted(*parts, part, count));
+  auto settings = rename_settings(text, (*parts)[part], counted(*parts, part, count));
   auto* all = std::get_if<0>(&settings);
   return all ? std::move(*all) : std::vector<Setting>{};
 }

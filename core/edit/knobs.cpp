@@ -6,10 +6,10 @@
 #include <utility>
 
 #include "core/protocols/catalog.h"
+#include "core/protocols/importer.h"
 #include "core/scenario/fields/read_fields.h"
 #include "core/scenario/fields/read_values.h"
 #include "core/scenario/fields/scenario_fields.h"
-#include "core/scenario/properties.h"
 #include "core/text/plain_text.h"
 
 namespace netsplit {
@@ -17,15 +17,6 @@ namespace {
 
 constexpr Duration kLongestDraw = std::chrono::hours{24};
 constexpr std::size_t kMostNamed = 3;
-
-std::optional<Json> field_in(const std::optional<Json>& object, std::string_view name) {
-  std::optional<Json> result;
-  if (object && object->is(Json::Kind::object))
-    object->for_each([&](Json j) {
-      if (j.key() == name) result = j;
-    });
-  return result;
-}
 
 /// A name, or the first few of a list of them.
 std::string names_in(Json json) {
@@ -44,22 +35,22 @@ std::string names_in(Json json) {
 std::string title_of_entry(Json entry) {
   std::string title;
   for (const std::string_view key : {"do", "name", "node", "nodes", "from", "to"}) {
-    const auto said = field_in(entry, key);
+    const auto said = json_field(entry, key);
     const std::string names = said ? names_in(*said) : std::string();
     if (names.empty()) continue;
-    if (!title.empty()) title += key == "to" && field_in(entry, "from") ? " to " : " ";
+    if (!title.empty()) title += key == "to" && json_field(entry, "from") ? " to " : " ";
     title += names;
   }
   return title;
 }
 
-/// "step 1" of "steps".
+/// The name of a list's entry: "step 1" for the list "steps".
 std::string entry_name(std::string_view list, std::size_t index) {
   if (list.ends_with('s')) list.remove_suffix(1);
   return fmt::format("{} {}", list, index + 1);
 }
 
-/// Declared as fields are, each of them becomes a knob; what was read before tells what the next ones are.
+/// Visits the declared fields and makes a knob of each. It also reads their values, because those decide which fields follow.
 class KnobFields final : public Fields {
  public:
   KnobFields(std::optional<Json> json, std::string path, std::vector<KnobGroup>& groups, std::size_t group,
@@ -95,7 +86,7 @@ class KnobFields final : public Fields {
   void choice(std::string_view n, int& v, std::span<const std::string_view> names, std::string_view doc) override {
     const auto j = take(n);
     if (j) v = static_cast<int>(read_word(*j, at(n), names));
-    if (n == "mutation" || n == "do") return;  // Those make something else of it.
+    if (n == "mutation" || n == "do") return;  // These change what the thing is, not a setting of it.
     add(n, Knob::Kind::choice, v, 0, static_cast<std::int64_t>(names.size()) - 1, j.has_value(), doc);
     groups_[group_].knobs.back().words.assign(names.begin(), names.end());
   }
@@ -114,7 +105,7 @@ class KnobFields final : public Fields {
   }
 
   void object(std::string_view n, const Visit& members, std::string_view) override {
-    if (path_.empty() && n != "defaults" && n != "network") return;  // The rest is not about the system.
+    if (path_.empty() && n != "defaults" && n != "network") return;  // The other sections don't describe the system.
     std::size_t group = group_;
     if (path_.empty() && n == "network") group = begin({KnobGroup::Of::network, 0, 0, "network", {}});
     const bool whole = n == "default" || n == "network";
@@ -179,7 +170,7 @@ class KnobFields final : public Fields {
   static std::int64_t signed_of(std::uint64_t n) {
     return static_cast<std::int64_t>(std::min<std::uint64_t>(n, std::uint64_t{1} << 62));
   }
-  std::optional<Json> take(std::string_view name) const { return field_in(json_, name); }
+  std::optional<Json> take(std::string_view name) const { return json_field(json_, name); }
   std::string at(std::string_view name) const { return path_to(path_, name); }
   std::string joined(std::string_view part) const {
     return part_.empty() ? std::string(part) : fmt::format("{}, {}", part_, part);
@@ -206,7 +197,7 @@ class KnobFields final : public Fields {
     if (j) v = parse(j->text()).value_or(0);
     add(n, kind, signed_of(v), 0, std::int64_t{1'000'000'000'000}, j.has_value(), doc);
   }
-  /// The durations in it: {"uniform": ["1ms", "3ms"]}, {"exponential": {"mean": "9ms"}}.
+  /// Adds knobs for the durations in a distribution: {"uniform": ["1ms", "3ms"]}, {"exponential": {"mean": "9ms"}}.
   void inside_distribution(std::string_view n, Json json, std::string_view doc) {
     json.for_each([&](Json kind) {
       if (kind.key() == "table" || kind.key() == "mixture") return;
@@ -241,7 +232,7 @@ class KnobFields final : public Fields {
   std::string part_;
 };
 
-/// What happens after the end of the run never happens.
+/// Limits moments to the length of the run, since a later one would have no effect.
 void keep_within(std::vector<KnobGroup>& groups, Time until) {
   for (KnobGroup& group : groups)
     for (Knob& knob : group.knobs) {

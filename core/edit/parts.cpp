@@ -35,7 +35,7 @@ const PartKind* find_part_kind(std::string_view id) {
 const PartKind* kind_of_role(std::string_view role) {
   for (const PartKind& kind : part_kinds())
     if (kind.role == role) return &kind;
-  // Whoever asks others and is no part of its own is one of the clients.
+  // A role that asks others and has no kind of its own counts as a client.
   const auto kinds = line_kinds();
   const bool asks = std::any_of(kinds.begin(), kinds.end(), [&](const LineKind& line) { return line.from == role; });
   return asks ? find_part_kind("client") : nullptr;

@@ -4,10 +4,10 @@
 
 #include "core/contracts/drawing.h"
 
-// What can be drawn, of all families.
+// The parts and lines that can be drawn, from all families.
 namespace netsplit {
 
-/// What is used most comes first.
+/// The most used kinds come first.
 std::span<const PartKind> part_kinds();
 const PartKind* find_part_kind(std::string_view id);
 /// The kind that a role belongs to; null when it has none.

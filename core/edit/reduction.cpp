@@ -6,13 +6,13 @@
 #include <set>
 #include <utility>
 
+#include "core/base/some_options.h"
 #include "core/base/sort_stably.h"
 #include "core/edit/script_edit.h"
 #include "core/protocols/catalog.h"
 #include "core/scenario/compare/side_by_side.h"
 #include "core/scenario/fields/directory.h"
 #include "core/scenario/fields/posts.h"
-#include "core/scenario/fields/some_options.h"
 #include "core/scenario/fields/write_command.h"
 #include "core/text/json_text.h"
 #include "core/text/plain_text.h"
@@ -48,17 +48,18 @@ NodeOptions node_options_of_request(const std::string& role, std::string_view re
   return found;
 }
 
-/// What an objective looks at at a moment; null for one about how clients were served all along.
-Document* looked_at_by(Document& objective) {
+/// The part of an objective that is measured at one moment; null for an objective about service over the whole run.
+Document* momentary_measure(Document& objective) {
   for (const char* kind : {"bill", "field"})
     if (objective.contains(kind)) return &objective[kind];
   return nullptr;
 }
 
-/// Writes a loaded scenario out.
-class Speller {
+/// Does the work of spell_out.
+class ScenarioExpander {
  public:
-  explicit Speller(const Scenario& scenario) : scenario_(scenario), from_(Document::parse(written_out(scenario.text))) {
+  explicit ScenarioExpander(const Scenario& scenario)
+      : scenario_(scenario), from_(Document::parse(written_out(scenario.text))) {
     for (const HostSpec& host : scenario.spec.hosts) directory_.add_node(host);
     if (from_.contains("groups"))
       for (const auto& [name, members] : from_["groups"].items()) directory_.add_group(name, resolve(members));
@@ -121,7 +122,7 @@ class Speller {
     }
   }
 
-  /// Whom a line is for: names of nodes, and posts as they are, but for the groups in them.
+  /// The targets of a line as single names of nodes. Posts stay, but groups in them are expanded.
   Document targets_of(const Document& reference) const {
     Document names = Document::array();
     for (const Document& one : reference.is_array() ? reference : Document::array({reference})) {
@@ -174,7 +175,7 @@ class Speller {
     if (all.contains("objectives"))
       for (Document objective : all["objectives"]) {
         if (objective["name"] != claim) continue;
-        Document* looked_at = looked_at_by(objective);
+        Document* looked_at = momentary_measure(objective);
         if (looked_at && !looked_at->contains("at"))
           (*looked_at)["at"] = format_duration(scenario_.until - Duration{1});
         expect["objectives"].push_back(std::move(objective));
@@ -199,23 +200,23 @@ void count_settings(const Document& json, Outline& outline) {
   }
 }
 
-/// Takes the names out of a text or of an array of texts; true when nobody is left.
-bool take_out(Document& reference, const std::set<std::string>& gone) {
+/// Removes the names from a string or an array of strings. Returns true if no name is left.
+bool remove_names(Document& reference, const std::set<std::string>& gone) {
   if (reference.is_string()) return gone.contains(reference.get<std::string>());
   for (std::size_t i = reference.size(); i-- > 0;)
     if (reference[i].is_string() && gone.contains(reference[i].get<std::string>())) reference.erase(i);
   return reference.empty();
 }
 
-/// True when the line is about nobody any more.
-bool take_out_of_line(Document& line, const std::set<std::string>& gone) {
+/// Removes the names from a line. Returns true if the line has no target left.
+bool remove_names_from_line(Document& line, const std::set<std::string>& gone) {
   bool empty = false;
   for (const char* field : {"node", "from", "to", "holder"})
-    if (line.contains(field)) empty = take_out(line[field], gone) || empty;
+    if (line.contains(field)) empty = remove_names(line[field], gone) || empty;
   if (line.contains("request"))
     for (auto& [name, options] : line["request"].items())
       for (auto& [option, value] : options.items())
-        if (value.is_string() || value.is_array()) empty = take_out(value, gone) || empty;
+        if (value.is_string() || value.is_array()) empty = remove_names(value, gone) || empty;
   return empty;
 }
 
@@ -228,7 +229,7 @@ void drop_losses(Document& json) {
 }  // namespace
 
 std::string spell_out(const Scenario& scenario, std::string_view claim, const std::vector<PlacedCommand>& commands) {
-  return text_of(Speller(scenario).spell(claim, commands));
+  return text_of(ScenarioExpander(scenario).spell(claim, commands));
 }
 
 Outline outline_of(std::string_view text) {
@@ -242,7 +243,7 @@ Outline outline_of(std::string_view text) {
   outline.faults = json["faults"].size();
   for (const Document& line : json["faults"]) {
     count_settings(line, outline);
-    outline.settings -= 2;  // when and what
+    outline.settings -= 2;  // "at" and "do"
   }
   for (const char* section : {"defaults", "limits", "network"})
     if (json.contains(section)) count_settings(json[section], outline);
@@ -261,14 +262,14 @@ std::string without_nodes(std::string_view text, std::size_t first, std::size_t 
     if (!node.contains("config")) continue;
     Document& config = node["config"];
     for (const std::string& option : node_options_of(node["role"].get<std::string>()).names)
-      if (config.contains(option) && take_out(config[option], gone)) config.erase(option);
+      if (config.contains(option) && remove_names(config[option], gone)) config.erase(option);
   }
   Document& faults = json["faults"];
   for (std::size_t i = faults.size(); i-- > 0;)
-    if (take_out_of_line(faults[i], gone)) faults.erase(i);
-  if (json.contains("domains"))  // one that owns nothing any more still has a name that others use
+    if (remove_names_from_line(faults[i], gone)) faults.erase(i);
+  if (json.contains("domains"))  // a domain without nodes stays, because others may use its name
     for (Document& domain : json["domains"])
-      if (domain.contains("nodes") && take_out(domain["nodes"], gone)) domain.erase("nodes");
+      if (domain.contains("nodes") && remove_names(domain["nodes"], gone)) domain.erase("nodes");
   if (json.contains("network") && json["network"].contains("links")) {
     Document& links = json["network"]["links"];
     for (std::size_t i = links.size(); i-- > 0;)
@@ -288,7 +289,7 @@ std::string without_faults(std::string_view text, std::size_t first, std::size_t
 std::string with_end(std::string_view text, Time until) {
   Document json = Document::parse(text);
   Time end = until;
-  // A deadline must come before the end, also where it is put off because somebody has taken over.
+  // A deadline must come before the end of the run, even if a takeover postpones it.
   const auto lasts_beyond = [&](const Document& moment) {
     end = std::max<Time>(end, *parse_duration(moment.get<std::string>()) + std::chrono::milliseconds{1});
   };
@@ -301,7 +302,7 @@ std::string with_end(std::string_view text, Time until) {
           if (measured.is_object() && measured.contains(moment)) lasts_beyond(measured[moment]);
   json["until"] = format_duration(end);
   Document& faults = json["faults"];
-  for (std::size_t i = faults.size(); i-- > 0;)  // what comes after the end never comes
+  for (std::size_t i = faults.size(); i-- > 0;)  // faults after the end have no effect
     if (*parse_duration(faults[i]["at"].get<std::string>()) > until) faults.erase(i);
   return text_of(json);
 }
@@ -344,7 +345,7 @@ std::optional<std::string> with_constant_latency(std::string_view text, Duration
 
 namespace {
 
-/// "s1", "s2", "s3" as "s1..s3", where a range stands for just these; else the names as they are.
+/// Writes "s1", "s2", "s3" as "s1..s3" if a range stands for exactly these names; otherwise keeps the names.
 Document in_ranges(const std::vector<std::string>& names) {
   Document out = Document::array();
   for (std::size_t i = 0; i < names.size();) {
@@ -362,7 +363,7 @@ Document in_ranges(const std::vector<std::string>& names) {
   return out;
 }
 
-/// Arrays of names in their shortest form.
+/// Rewrites arrays of names in their shortest form.
 void shorten_names(Document& json) {
   if (!json.is_structured()) return;
   for (auto& [key, value] : json.items()) {

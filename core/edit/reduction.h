@@ -8,15 +8,14 @@
 
 #include "core/scenario/scenario.h"
 
-// A scenario's text as something to be cut down: from text to text, so that whoever searches for a smaller one needs to
-// know nothing of JSON. What comes out may make no sense (a client without a server): load_scenario decides that.
+// Reductions of a scenario, from text to text, so that the search for a smaller scenario needs no knowledge of JSON. A result
+// may make no sense (a client without a server): load_scenario decides that.
 namespace netsplit {
 
-/// The scenario written so that each part stands for itself and can go alone: an entry a node, nodes named one by one
-/// instead of by ranges, groups and labels, a line each time that a fault is repeated. Seed and mutation are as loaded,
-/// and `commands` have become lines of the script. Lesson, summary and view are left out; of the expectations only
-/// `claim` is left. The run is the same, unless more
-/// happens at the very moment of one of `commands`, after it.
+/// Expands a scenario so that each part can be removed alone: one entry for each node, single names instead of ranges, groups
+/// and labels, and one line for each repetition of a fault. Seed and mutation are as loaded, and `commands` become lines of the
+/// script. Lesson, summary and view are left out; of the expectations only `claim` stays. The run is the same, unless more
+/// happens after one of `commands` at the same moment.
 /// REQUIRES: `scenario` was loaded, and nothing in `commands` names a message.
 std::string spell_out(const Scenario& scenario, std::string_view claim, const std::vector<PlacedCommand>& commands);
 
@@ -24,23 +23,23 @@ std::string spell_out(const Scenario& scenario, std::string_view claim, const st
 struct Outline {
   std::vector<std::string> nodes;
   std::size_t faults = 0;    ///< lines of the script
-  std::size_t settings = 0;  ///< single values that are said, where saying nothing would do
-  std::size_t chances = 0;   ///< of them, those that leave something to chance: losses, random times
+  std::size_t settings = 0;  ///< optional values that are given
+  std::size_t chances = 0;   ///< those settings that are random: losses, random times
 };
 Outline outline_of(std::string_view spelled_out);
 
-/// Without these nodes, and without them wherever they are named. A line or a rule that is about nobody else goes too.
+/// Removes these nodes and every mention of them. A line or a rule that names no other node is removed too.
 std::string without_nodes(std::string_view spelled_out, std::size_t first, std::size_t count);
 std::string without_faults(std::string_view spelled_out, std::size_t first, std::size_t count);
 std::string with_end(std::string_view spelled_out, Time until);
 std::string with_seed(std::string_view spelled_out, std::uint64_t seed);
-/// With one more line. REQUIRES: the command names no node.
+/// Adds a line to the script. REQUIRES: the command names no node.
 std::string with_command(std::string_view spelled_out, Time at, const Command& command);
-/// Nothing is lost by chance: neither by the network nor by a link that a line of the script makes worse.
+/// Removes random message loss, both from the network and from lines of the script that degrade a link.
 std::string without_losses(std::string_view spelled_out);
 
-/// The network takes this long for every message, and does nothing else to any; the lines that would make a link worse are
-/// gone. Nothing when no chance is left in what the network does to messages.
+/// Gives every message this latency, and removes all other effects of the network and the lines that degrade a link. Returns
+/// nothing if the network already has no randomness.
 std::optional<std::string> with_constant_latency(std::string_view spelled_out, Duration latency);
 
 /// The same duration with fewer digits: 158 ms as 150 ms, 160 ms and 200 ms, the roundest first.
@@ -50,21 +49,21 @@ std::vector<Duration> rounder(Duration d);
 struct Edit {
   struct Change {
     std::string path;   ///< a JSON pointer
-    std::string value;  ///< JSON to put there; empty: what stands there is taken out
+    std::string value;  ///< the new JSON; empty: the value is removed
   };
   std::vector<Change> changes;
 };
-/// Ways to say less of the network, of what holds for all nodes and of the limits, the most drastic first: a section, a
-/// setting, a constant instead of a distribution, a smaller number.
+/// Ways to simplify the network, the defaults of nodes and the limits, the most drastic first: drop a section, drop a setting,
+/// use a constant instead of a distribution, use a smaller number.
 std::vector<Edit> simpler_surroundings(std::string_view spelled_out);
-/// The same of nodes, of all that are alike and then of each, and of what is done to them.
+/// The same for nodes (first for all that are alike, then for each) and for faults.
 std::vector<Edit> simpler_settings(std::string_view spelled_out);
 /// Ways to make the script shorter and its moments rounder.
 std::vector<Edit> simpler_times(std::string_view spelled_out);
-/// Nothing when one of the places isn't there, or has that value already.
+/// Applies an edit. Returns nothing if one of its paths is missing or already has that value.
 std::optional<std::string> edited(std::string_view spelled_out, const Edit& edit);
 
-/// As a person would write it: ranges for nodes that are alike, one thing a line.
+/// The opposite of spell_out: ranges for nodes that are alike, and one entry a line, as a person would write it.
 std::string condensed(std::string_view spelled_out, std::string_view title);
 
 }  // namespace netsplit

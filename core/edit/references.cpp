@@ -5,9 +5,9 @@
 #include <utility>
 
 #include "core/protocols/catalog.h"
+#include "core/protocols/importer.h"
 #include "core/scenario/fields/read_fields.h"
 #include "core/scenario/fields/scenario_fields.h"
-#include "core/scenario/properties.h"
 #include "core/text/json_edit.h"
 #include "core/text/json_tree.h"
 

@@ -8,7 +8,7 @@
 
 namespace netsplit {
 
-/// Who is who in a scenario that may be unfinished, and every place where its text names nodes.
+/// The nodes of a scenario that may be unfinished, and every place where its text names nodes.
 struct References {
   struct Entry {
     std::string name;  ///< as it is written
@@ -20,7 +20,7 @@ struct References {
   Directory directory;
 
   static Expected<References> read(std::string_view text);
-  /// The entries that a name, a range, a group or a label has nodes of.
+  /// The indices of the entries with nodes that a name, a range, a group or a label refers to.
   std::vector<std::size_t> parts_called(std::string_view reference) const;
 };
 

@@ -20,7 +20,7 @@ Duration duration_at(std::string_view line, std::string_view field) {
   return parse_duration(plain_json(json_at(line, field))).value_or(Duration{});
 }
 
-/// The line for so many times, from this moment on.
+/// The line, repeated `times` times from this moment on.
 std::string repeated(std::string_view line, Time from, std::size_t times) {
   std::string text = with_json(line, "/at", fmt::format("\"{}\"", format_duration(from)));
   if (times > 1) return with_json(text, "/times", fmt::to_string(times));
@@ -40,7 +40,7 @@ std::string line_of(const ScriptedCommand& scripted, const Scenario& scenario) {
   return spaced_json(line.dump(-1, ' ', false, nlohmann::json::error_handler_t::replace));
 }
 
-/// Puts these lines in the place of one. Each gets a row of its own where that has one.
+/// Replaces one line of the script with these. If it had a row of its own, each of them gets one.
 std::string with_lines(std::string_view text, std::string_view line, const std::vector<std::string>& lines) {
   const auto from = static_cast<std::size_t>(line.data() - text.data());
   const std::size_t row = text.rfind('\n', from) + 1;  // npos + 1 is the beginning
@@ -50,7 +50,7 @@ std::string with_lines(std::string_view text, std::string_view line, const std::
   return fmt::format("{}{}{}", text.substr(0, from), fmt::join(lines, between), text.substr(from + line.size()));
 }
 
-/// Its comparison becomes nodes and faults, so a lesson's sliders that reach into it have nothing left to turn.
+/// Writes the comparison out as nodes and faults. A lesson's sliders that point into it then have nothing to change.
 std::string without_comparison(std::string_view scenario) {
   std::string text = written_out(scenario);
   for (std::size_t step = 0; step < json_size(text, "/lesson/steps"); ++step) {
@@ -82,7 +82,7 @@ std::string without_scripted(const Scenario& scenario, std::size_t command) {
   const std::string path = fmt::format("/faults/{}", out.line);
   const std::string text = json_at(scenario.text, path).empty() ? without_comparison(scenario.text) : scenario.text;
   const std::string_view line = json_at(text, path);
-  // A line stands for what happens each time, and for what ends that again.
+  // One line stands for every repetition of a fault, and for the commands that end each.
   const std::string written_times(json_at(line, "/times"));
   const auto times = written_times.empty() ? std::size_t{1} : static_cast<std::size_t>(std::stoul(written_times));
   const std::size_t each = out.of / times;

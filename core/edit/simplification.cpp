@@ -5,23 +5,24 @@
 
 #include "core/base/sort_stably.h"
 #include "core/edit/reduction.h"
+#include "core/text/json_text.h"
 #include "core/text/plain_text.h"
 
-// The settings and times of a spelled-out scenario in simpler words.
+// Simpler settings and times for a spelled-out scenario.
 namespace netsplit {
 namespace {
 
 using Document = nlohmann::ordered_json;
 using Pointer = Document::json_pointer;
 
-/// Who belongs together is said alike by all of them, or by none: another cluster would be another story.
+/// The members of a group are changed in all its nodes or in none: a different cluster would be a different failure.
 constexpr std::string_view kMembers = "members";
-/// And who has to do with whom is said in any case, or nobody would have to do with anybody.
+/// These options are never removed: without them the nodes would not interact at all.
 constexpr std::string_view kPartners[] = {"coordinator", "participants"};
 bool is_partner(std::string_view key) {
   return std::find(std::begin(kPartners), std::end(kPartners), key) != std::end(kPartners);
 }
-bool says_who_belongs_together(const Document& json) {
+bool names_members(const Document& json) {
   return json.is_object() && (json.contains(kMembers) || json.contains(kPartners[0]) || json.contains(kPartners[1]));
 }
 
@@ -31,14 +32,14 @@ bool is_distribution(const Document& json) {
          std::find(std::begin(kKinds), std::end(kKinds), json.begin().key()) != std::end(kKinds);
 }
 
-/// All durations that are somewhere in it, in order.
+/// Collects all durations in a value, in order.
 void collect_durations(const Document& json, std::vector<std::string>& out) {
   if (json.is_string() && parse_duration(json.get<std::string>())) out.push_back(json.get<std::string>());
   if (json.is_structured())
     for (const auto& [key, value] : json.items()) collect_durations(value, out);
 }
 
-/// Simpler things to say in place of this one, as JSON.
+/// Simpler replacements for a value, as JSON.
 std::vector<std::string> simpler_values(const Document& json) {
   std::vector<std::string> out;
   if (is_distribution(json)) {
@@ -57,7 +58,7 @@ std::vector<std::string> simpler_values(const Document& json) {
   return out;
 }
 
-/// Visits what may be left out or said more simply, from the whole to its parts: visit(path below the first, value).
+/// Visits what may be removed or simplified, from the whole to its parts: visit(relative path, value).
 template <class Visit>
 void for_each_part(const Document& json, const std::string& path, Visit visit) {
   if (!json.is_structured() || is_distribution(json)) return;
@@ -65,7 +66,7 @@ void for_each_part(const Document& json, const std::string& path, Visit visit) {
     const std::string part = path + "/" + (json.is_array() ? std::to_string(i) : key);
     ++i;
     if (key == "mutation" || is_partner(key)) continue;
-    if (!says_who_belongs_together(value)) visit(part, value);
+    if (!names_members(value)) visit(part, value);
     if (key != kMembers) for_each_part(value, part, visit);
   }
 }
@@ -81,13 +82,13 @@ void add_edits(std::vector<Edit>& edits, const std::vector<std::string>& paths, 
   for (const std::string& simpler : simpler_values(value)) edits.push_back(to_all(paths, simpler));
 }
 
-Edit set_duration(const std::string& path, Duration d) { return {{{path, Document(format_duration(d)).dump()}}}; }
+Edit set_duration(const std::string& path, Duration d) { return {{{path, quoted_json(format_duration(d))}}}; }
 
 Time time_at(const Document& json, const char* field) {
   return json.contains(field) ? parse_duration(json[field].get<std::string>()).value_or(Time{}) : Time{};
 }
 
-/// Everything that is planned from this moment on comes earlier.
+/// Moves everything that is planned from this moment on to an earlier time.
 Edit earlier(const Document& json, Time from, Duration by) {
   Edit edit;
   for (std::size_t i = 0; i < json["faults"].size(); ++i)
@@ -108,7 +109,7 @@ bool is_identity(std::string_view path) {
          path == "/to" || path == "/holder" || path == "/request" || path == "/message";
 }
 
-/// Edits to all of an array's objects that have the same thing at the same place; then to each alone.
+/// Adds edits for all objects of an array that have the same value at the same path, then for each object alone.
 void add_shared_edits(std::vector<Edit>& edits, const Document& array, const std::string& path) {
   std::vector<std::pair<std::string, const Document*>> parts;
   for (const Document& item : array)
@@ -201,7 +202,7 @@ std::optional<std::string> edited(std::string_view text, const Edit& edit) {
       parent.erase(at.back());
     for (Pointer up = at.parent_pointer(); up.to_string().find('/', 1) != std::string::npos; up.pop_back()) {
       if (!json[up].empty() || !json[up.parent_pointer()].is_object()) break;
-      json[up.parent_pointer()].erase(up.back());  // an object in which nothing is said any more
+      json[up.parent_pointer()].erase(up.back());  // the object has become empty
     }
   }
   if (!changed) return std::nullopt;

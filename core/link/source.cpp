@@ -2,7 +2,7 @@
 
 #include <utility>
 
-#include "core/scenario/manifests.h"
+#include "core/protocols/importer.h"
 
 namespace netsplit {
 namespace {
@@ -35,12 +35,15 @@ Expected<Source> open_linked(const std::string& text, const LoadOptions& options
   return source;
 }
 
-Expected<Source> open_manifests(const std::string& text, const std::string& name, const LoadOptions& options) {
-  const auto cluster = load_builtin(scenario_for_manifests());
-  if (const auto* error = std::get_if<InputError>(&cluster)) return *error;
-  const auto pasted = paste_manifests(std::get<Scenario>(cluster).text, text);
-  if (const auto* error = std::get_if<InputError>(&pasted)) return *error;
-  return as_source(load_scenario(std::get<PastedManifests>(pasted).scenario, name, options));
+Expected<Source> open_imported(const Importer& importer, const std::string& text, const std::string& name,
+                               const LoadOptions& options, std::vector<std::string>* assumed) {
+  const auto built_in = load_builtin(importer.scenario);
+  if (const auto* error = std::get_if<InputError>(&built_in)) return *error;
+  const auto result = import_file(importer, std::get<Scenario>(built_in).text, text);
+  if (const auto* error = std::get_if<InputError>(&result)) return *error;
+  const auto& imported = std::get<Imported>(result);
+  if (assumed) *assumed = imported.assumed;
+  return as_source(load_scenario(imported.scenario, name, options));
 }
 
 }  // namespace
@@ -54,8 +57,9 @@ Expected<Source> open_named(const std::string& what, const LoadOptions& options)
   return is_link(what) ? open_linked(what, options) : as_source(load_builtin(what, options));
 }
 
-Expected<Source> open_text(const std::string& text, const std::string& name, const LoadOptions& options) {
-  if (looks_like_manifests(text)) return open_manifests(text, name, options);
+Expected<Source> open_text(const std::string& text, const std::string& name, const LoadOptions& options,
+                           std::vector<std::string>* assumed) {
+  if (const Importer* importer = importer_for(text)) return open_imported(*importer, text, name, options, assumed);
   return holds_link(text) ? open_linked(text, options) : as_source(load_scenario(text, name, options));
 }
 

@@ -2,6 +2,7 @@
 #include <optional>
 #include <string>
 #include <string_view>
+#include <vector>
 
 #include "core/link/link.h"
 #include "core/scenario/scenario.h"
@@ -18,8 +19,9 @@ struct Source {
 bool is_link(std::string_view what);
 /// A link, or the name of a built-in scenario. What `options` ask for comes before what the link says.
 Expected<Source> open_named(const std::string& what, const LoadOptions& options);
-/// The text of a file: a scenario, which gets this name; or a link, which the page writes into a file when it is too long for a chat; or
-/// manifests, which go into the scenario that is built in for them.
-Expected<Source> open_text(const std::string& text, const std::string& name, const LoadOptions& options);
+/// Opens the text of a file: a scenario, which gets this name; a link, which the page saves as a file when it is too long for a chat; or
+/// a file that an importer recognises, which goes into that importer's built-in scenario. `assumed` receives what the importer assumed.
+Expected<Source> open_text(const std::string& text, const std::string& name, const LoadOptions& options,
+                           std::vector<std::string>* assumed = nullptr);
 
 }  // namespace netsplit

@@ -2,18 +2,17 @@
 #include <span>
 
 #include "core/contracts/console.h"
-#include "core/contracts/manifests.h"
 #include "core/protocols/family.h"
 
 namespace netsplit {
 
-/// That of the first family with one that has a role among these hosts; null when there is none. Inlined, because every page asks.
-[[gnu::always_inline]] inline const Console* console_of(std::span<const HostSpec> hosts) {
+/// The console of the first family that has one and a role among these hosts; null when there is none.
+inline const Console* console_of(std::span<const HostSpec> hosts) {
   for (const Family* family : families()) {
-    if (!family->manifests) continue;
+    if (!family->console) continue;
     for (const HostSpec& host : hosts)
       for (const RoleEntry& role : family->roles)
-        if (role.name == host.role_name) return family->manifests->console;
+        if (role.name == host.role_name) return family->console;
   }
   return nullptr;
 }

@@ -62,8 +62,6 @@ struct Console;
 struct Contender;
 struct Importer;
 struct NodeProblem;
-struct ManifestReader;
-struct PropertyNames;
 
 struct Family {
   std::string_view title;           ///< "primary and replicas"
@@ -94,10 +92,6 @@ struct Family {
   std::optional<NodeProblem> (*complete_roles)(std::span<Role> roles, std::span<const HostSpec> hosts) = nullptr;
   /// Its own command-line tool, which shows the state of a run (contracts/console.h).
   const Console* console = nullptr;
-  /// Its roles read .properties files (contracts/property_names.h).
-  const PropertyNames* properties = nullptr;
-  /// Its roles read manifests (contracts/manifests.h).
-  const ManifestReader* manifests = nullptr;
 };
 std::span<const Family* const> families();
 /// Of its folder, which is that of its namespace, too.

@@ -5,11 +5,14 @@
 #include <memory>
 #include <utility>
 
+#include "core/base/some_options.h"
 #include "core/base/sort_stably.h"
 #include "core/checkers/level_claims.h"
 #include "core/checkers/store_watch.h"
 #include "core/checkers/transaction_claims.h"
+#include "core/contracts/node_problem.h"
 #include "core/protocols/family.h"
+#include "core/protocols/importer.h"
 #include "core/protocols/parts/asked.h"
 #include "core/protocols/parts/idle.h"
 #include "core/scenario/calls.h"
@@ -18,10 +21,7 @@
 #include "core/scenario/fields/lesson_fields.h"
 #include "core/scenario/fields/measure_fields.h"
 #include "core/scenario/fields/scenario_fields.h"
-#include "core/scenario/fields/some_options.h"
-#include "core/scenario/manifests.h"
 #include "core/scenario/outline.h"
-#include "core/scenario/properties.h"
 #include "core/scenario/scenario.h"
 #include "core/scenario/script_places.h"
 #include "core/scenario/settings.h"
@@ -108,16 +108,20 @@ Groups build_roles(ScenarioDraft& d, std::vector<Caller>& callers) {
   return groups;
 }
 
-void read_manifests(ScenarioDraft& d) {
+void complete_roles(ScenarioDraft& d) {
+  constexpr std::size_t kLongestMessage = 600;
   WorldSpec& spec = d.scenario.spec;
   for (const Family* family : families()) {
-    const auto is_its = [&](const HostSpec& host) { return host.role_name.starts_with(name_of(*family)); };
-    if (!family->manifests || std::none_of(spec.hosts.begin(), spec.hosts.end(), is_its)) continue;
-    const auto problem = family->manifests->read(spec.roles, spec.hosts, manifest_tools());
+    const auto is_its = [&](const HostSpec& host) {
+      return std::any_of(family->roles.begin(), family->roles.end(),
+                         [&](const RoleEntry& role) { return role.name == host.role_name; });
+    };
+    if (!family->complete_roles || std::none_of(spec.hosts.begin(), spec.hosts.end(), is_its)) continue;
+    const auto problem = family->complete_roles(spec.roles, spec.hosts);
     if (!problem) continue;
     std::size_t entry = 0;
     while (d.entries[entry].first + d.entries[entry].count <= index_of(problem->node)) ++entry;
-    refuse(d.context.role_options[entry].path + '/' + problem->path, one_line(problem->message, kLongestManifestError));
+    refuse(d.context.role_options[entry].path + '/' + problem->path, one_line(problem->message, kLongestMessage));
   }
 }
 
@@ -320,7 +324,7 @@ Scenario finish(ScenarioDraft d, const LoadOptions& options) {
   check_mutation(s);
   std::vector<Caller> callers;
   Groups groups = build_roles(d, callers);
-  read_manifests(d);
+  complete_roles(d);
   let_idle(d, check_roles(d), groups);
   for (const auto& [key, members] : groups)
     for (Monitor& m : find_role(key.first)->monitors(members)) {

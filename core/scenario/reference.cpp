@@ -5,12 +5,11 @@
 
 #include <algorithm>
 
-#include "core/contracts/manifests.h"
 #include "core/protocols/family.h"
+#include "core/protocols/importer.h"
 #include "core/scenario/fields/posts.h"
 #include "core/scenario/fields/read_fields.h"
 #include "core/scenario/fields/scenario_fields.h"
-#include "core/scenario/properties.h"
 #include "core/scenario/reference_writer.h"
 #include "core/text/plain_text.h"
 
@@ -57,7 +56,7 @@ class ReferenceRows final : public Fields {
     row(n, "`true` or `false`", code(v ? "true" : "false"), doc);
   }
   void text(std::string_view n, std::string& v, std::size_t longest, std::string_view doc) override {
-    if (n == kManifestsOption) return row(n, "text, array of its lines, or array of objects", "", doc);
+    if (holds_documents(n)) return row(n, "text, array of its lines, or array of objects", "", doc);
     row(n, fmt::format("text, up to {} characters", longest), v.empty() ? "" : code(v), doc);
   }
   void choice(std::string_view n, int& v, std::span<const std::string_view> names, std::string_view doc) override {

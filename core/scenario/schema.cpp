@@ -2,12 +2,11 @@
 
 #include <nlohmann/json.hpp>
 
-#include "core/contracts/manifests.h"
 #include "core/protocols/catalog.h"
+#include "core/protocols/importer.h"
 #include "core/scenario/fields/read_fields.h"
 #include "core/scenario/fields/read_values.h"
 #include "core/scenario/fields/scenario_fields.h"
-#include "core/scenario/properties.h"
 #include "core/text/plain_text.h"
 
 namespace netsplit {
@@ -55,7 +54,11 @@ class SchemaFields final : public Fields {
   void flag(std::string_view n, bool& v, std::string_view doc) override { add(n, {{"type", "boolean"}}, doc, "", v); }
   void text(std::string_view n, std::string& v, std::size_t longest, std::string_view doc) override {
     const Document text{{"type", "string"}, {"maxLength", longest}};
-    if (n != kManifestsOption) return add(n, text, doc, "", v.empty() ? Document() : Document(v));
+    const Importer* importer = find_importer(n);
+    if (!importer) return add(n, text, doc, "", v.empty() ? Document() : Document(v));
+    const Document line = {{"type", "string"}};
+    if (importer->form == Importer::Form::lines)
+      return add(n, {{"oneOf", {line, array_of(line, 0, kMostValues)}}}, doc);
     add(n, {{"anyOf", {text, array_of(text, 0, kMostValues), array_of({{"type", "object"}}, 0, kMostValues)}}}, doc);
   }
   void choice(std::string_view n, int& v, std::span<const std::string_view> names, std::string_view doc) override {
@@ -255,11 +258,6 @@ std::string scenario_schema() {
   for (const RoleEntry& role : catalog()) {
     const auto role_draft = role.draft();
     Document options = options_schema([&](Options& o) { visit_config(role.name, *role_draft, {}, o); }, AskNobody::may);
-    if (options.contains("properties") && options["properties"].contains("properties")) {
-      Document& pasted = options["properties"]["properties"];
-      const Document text = {{"type", "string"}};
-      pasted = {{"oneOf", {text, array_of(text, 0, kMostValues)}}, {"description", pasted["description"]}};
-    }
     options["description"] = std::string(role.doc);
     definitions[fmt::format("{}.options", role.name)] = std::move(options);
   }

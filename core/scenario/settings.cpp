@@ -19,8 +19,6 @@ namespace {
 constexpr std::size_t kMostPlacesNamed = 3;
 using Steps = std::vector<std::string>;
 
-std::string as_json_text(std::string_view text) { return std::move(JsonText().put({}, text)).take(); }
-
 /// The steps of a pointer without its first slash.
 Steps steps_of(std::string_view path) {
   Steps steps(1);
@@ -159,7 +157,7 @@ class Rewriter {
     } else if (on_the_way) {
       refuse(pointer_to(std::span(steps_).first(depth)), fmt::format("{}, expected an object or a list", found(json)));
     } else {
-      text_ += json.is(Json::Kind::string) ? as_json_text(json.text()) : std::string(json.text());
+      text_ += json.is(Json::Kind::string) ? quoted_json(json.text()) : std::string(json.text());
     }
   }
 
@@ -170,7 +168,7 @@ class Rewriter {
     std::size_t index = 0;
     const auto lead_in = [&](std::string_view key) {
       if (!std::exchange(first, false)) text_ += ',';
-      if (object) (text_ += as_json_text(key)) += ':';
+      if (object) (text_ += quoted_json(key)) += ':';
     };
     text_ += object ? '{' : '[';
     json.for_each([&](Json child) {
@@ -195,7 +193,7 @@ class Rewriter {
 
   /// What was not there yet, with the objects on the way to it.
   void add_new(std::size_t depth) {
-    for (std::size_t i = depth; i < steps_.size(); ++i) text_ += fmt::format("{{{}:", as_json_text(steps_[i]));
+    for (std::size_t i = depth; i < steps_.size(); ++i) text_ += fmt::format("{{{}:", quoted_json(steps_[i]));
     text_ += *value_;
     text_.append(steps_.size() - depth, '}');
   }
@@ -206,7 +204,7 @@ class Rewriter {
 };
 
 std::string as_json(const std::string& typed) {
-  return std::holds_alternative<JsonTree>(JsonTree::parse(typed)) ? typed : as_json_text(typed);
+  return std::holds_alternative<JsonTree>(JsonTree::parse(typed)) ? typed : quoted_json(typed);
 }
 
 Expected<std::string> with_setting(std::string_view text, const Setting& setting) {

@@ -12,7 +12,7 @@ constexpr std::string_view kRange = "Several are one entry with a range for a na
 constexpr std::string_view kSteps = "Each step says what it does: {\"do\": \"call\", \"to\": \"stock\"}.";
 
 constexpr EverydayWord kWords[] = {
-    // What is done to nodes and links.
+    // Commands.
     {"kill", "crash"},
     {"stop", "crash"},
     {"fail", "crash"},
@@ -47,68 +47,6 @@ constexpr EverydayWord kWords[] = {
     {"lag", "degrade"},
     {"loss", "degrade"},
     {"drop", "degrade"},
-    // Roles.
-    {"database", "raft.server"},
-    {"db", "raft.server"},
-    {"datastore", "raft.server"},
-    {"store", "raft.server"},
-    {"storage", "raft.server"},
-    {"raft", "raft.server"},
-    {"etcd", "raft.server"},
-    {"consul", "raft.server"},
-    {"postgres", "postgres.server"},
-    {"postgresql", "postgres.server"},
-    {"mysql", "mysql.server"},
-    {"mongodb", "primary.server"},
-    {"sql", "postgres.server"},
-    {"rds", "postgres.server"},
-    {"cockroachdb", "cockroach.node"},
-    {"primary", "primary.server"},
-    {"replica", "primary.server"},
-    {"cassandra", "dynamo.server"},
-    {"dynamodb", "dynamo.server"},
-    {"dynamo", "dynamo.server"},
-    {"api", "service"},
-    {"app", "service"},
-    {"application", "service"},
-    {"backend", "service"},
-    {"frontend", "service"},
-    {"microservice", "service"},
-    {"server", "service"},
-    {"web", "service"},
-    {"webserver", "service"},
-    {"loadbalancer", "load_balancer"},
-    {"balancer", "load_balancer"},
-    {"lb", "load_balancer"},
-    {"elb", "load_balancer"},
-    {"gateway", "load_balancer"},
-    {"haproxy", "load_balancer"},
-    {"nginx", "load_balancer"},
-    {"proxy", "load_balancer"},
-    {"worker", "queue.consumer"},
-    {"workers", "queue.consumer"},
-    {"consumer", "queue.consumer"},
-    {"subscriber", "queue.consumer"},
-    {"queue", "queue.broker"},
-    {"jobqueue", "queue.broker"},
-    {"messagequeue", "queue.broker"},
-    {"broker", "queue.broker"},
-    {"kafka", "kafka.broker"},
-    {"rabbitmq", "queue.broker"},
-    {"sqs", "queue.broker"},
-    {"producer", "queue.producer"},
-    {"publisher", "queue.producer"},
-    {"cache", "cdn.edge"},
-    {"redis", "cdn.edge"},
-    {"memcached", "cdn.edge"},
-    {"cdn", "cdn.edge"},
-    {"client", "service.client"},
-    {"clients", "service.client"},
-    {"customer", "service.client"},
-    {"user", "service.client"},
-    {"users", "service.client"},
-    {"browser", "service.client"},
-    {"dns", "dns.resolver"},
     // Fields.
     {"type", "role"},
     {"type", "do"},
@@ -162,18 +100,18 @@ constexpr EverydayWord kWords[] = {
     {"qps", "rate"},
 };
 
-std::string as_said(std::string_view text) {
+}  // namespace
+
+std::string normalised_word(std::string_view text) {
   std::string plain;
   for (const char c : text)
     if (c != ' ' && c != '-' && c != '_') plain += c >= 'A' && c <= 'Z' ? static_cast<char>(c - 'A' + 'a') : c;
   return plain;
 }
 
-}  // namespace
-
 const EverydayWord* everyday_word(std::string_view found, std::span<const std::string_view> candidates) {
   if (found.size() > 64) return nullptr;
-  const std::string said = as_said(found);
+  const std::string said = normalised_word(found);
   for (const EverydayWord& word : kWords)
     if (word.said == said && std::find(candidates.begin(), candidates.end(), word.meant) != candidates.end())
       return &word;

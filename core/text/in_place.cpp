@@ -10,10 +10,8 @@
 namespace netsplit {
 namespace {
 
-std::string as_key(std::string_view text) { return std::move(JsonText().put({}, text)).take(); }
-
-/// The characters that a key stands for.
-std::string letters_of(std::string_view written) {
+/// A key without its quotation marks and escapes.
+std::string unescaped_key(std::string_view written) {
   const auto parsed = JsonTree::parse(written);
   const auto* tree = std::get_if<JsonTree>(&parsed);
   return tree ? std::string(tree->root().text()) : std::string();
@@ -54,7 +52,7 @@ class TextWalk {
       if (text_[at] == '\\') ++at;
     ++at;
   }
-  /// To right behind the value that begins here.
+  /// Moves past the value that begins here.
   void skip_value() {
     int depth = 0;
     do {
@@ -75,13 +73,13 @@ class TextWalk {
   std::string_view text_;
 };
 
-/// What stands between two members, to be put before one more: a line break with its indent, or a space.
+/// Where a member can be added, and the separator for it: a line break with its indent, or a space.
 struct Gap {
   std::size_t at = 0;
   std::string lead_in;
 };
 
-/// From the object or list that begins here to its member of this name; where one could be added, if there is none.
+/// Moves from the start of an object or array to its member with this name. If there is none, returns where it can be added.
 std::optional<Gap> enter(TextWalk& walk, std::string_view text, const std::string& step) {
   const bool object = walk.here() == '{';
   ++walk.at;
@@ -93,7 +91,7 @@ std::optional<Gap> enter(TextWalk& walk, std::string_view text, const std::strin
     std::string name = object ? std::string() : fmt::to_string(index);
     if (object) {
       walk.skip_text();
-      name = letters_of(text.substr(begin, walk.at - begin));
+      name = unescaped_key(text.substr(begin, walk.at - begin));
       walk.skip(':');
     }
     if (name == step) return std::nullopt;
@@ -119,8 +117,8 @@ std::optional<std::string> with_value_at(std::string_view text, std::string_view
     const auto missing = enter(walk, text, steps[i]);
     if (!missing) continue;
     if (kind == '[') return std::nullopt;
-    std::string added = missing->lead_in + as_key(steps[i]) + ": ";
-    for (std::size_t j = i + 1; j < steps.size(); ++j) added += "{" + as_key(steps[j]) + ": ";
+    std::string added = missing->lead_in + quoted_json(steps[i]) + ": ";
+    for (std::size_t j = i + 1; j < steps.size(); ++j) added += "{" + quoted_json(steps[j]) + ": ";
     added += value;
     added.append(steps.size() - i - 1, '}');
     return std::string(text.substr(0, missing->at)) + added + std::string(text.substr(missing->at));

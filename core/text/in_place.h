@@ -5,9 +5,9 @@
 
 namespace netsplit {
 
-/// The same text with another value at this JSON pointer; everything else stays as its author wrote it, line breaks too. A
-/// field that is not there is added, with the objects on the way to it. Nothing when the way leads through something else.
-/// REQUIRES: `text` is valid JSON, and so is `value`.
+/// Returns the text with another value at this JSON pointer. Everything else, including line breaks, stays as it was written. A
+/// missing field is added, with the objects that lead to it. Returns nothing if the path leads through anything else.
+/// REQUIRES: `text` and `value` are valid JSON.
 std::optional<std::string> with_value_at(std::string_view text, std::string_view pointer, std::string_view value);
 
 }  // namespace netsplit

@@ -21,7 +21,7 @@ std::size_t end_of_string(std::string_view text, std::size_t at) {
   return std::min(at + 1, text.size());
 }
 
-/// Behind the value that begins at `at`.
+/// The position after the value that begins at `at`.
 std::size_t end_of_value(std::string_view text, std::size_t at) {
   int depth = 0;
   while (at < text.size()) {
@@ -54,46 +54,46 @@ struct Member {
   std::size_t end = 0;
 };
 
-struct Holder {
-  std::size_t open = 0;   ///< where its bracket stands
-  std::size_t close = 0;  ///< and the other one
+struct JsonContainer {
+  std::size_t open = 0;   ///< position of the opening bracket
+  std::size_t close = 0;  ///< position of the closing bracket
   bool object = false;
   std::vector<Member> members;
 };
 
-std::optional<Holder> holder_at(std::string_view text, std::size_t at) {
+std::optional<JsonContainer> container_at(std::string_view text, std::size_t at) {
   if (at >= text.size() || (text[at] != '{' && text[at] != '[')) return std::nullopt;
-  Holder holder{at, at, text[at] == '{', {}};
+  JsonContainer container{at, at, text[at] == '{', {}};
   for (at = skip_blanks(text, at + 1); at < text.size() && text[at] != '}' && text[at] != ']';) {
-    Member& member = holder.members.emplace_back();
+    Member& member = container.members.emplace_back();
     member.begin = member.value = at;
-    if (holder.object) {
+    if (container.object) {
       const std::size_t end = end_of_string(text, at);
       member.key = text.substr(at + 1, end - at - 2);
-      member.value = skip_blanks(text, skip_blanks(text, end) + 1);  // behind the colon
+      member.value = skip_blanks(text, skip_blanks(text, end) + 1);  // after the colon
     }
     member.end = end_of_value(text, member.value);
     at = skip_blanks(text, member.end);
     if (at < text.size() && text[at] == ',') at = skip_blanks(text, at + 1);
   }
-  holder.close = at;
-  return holder;
+  container.close = at;
+  return container;
 }
 
-std::size_t index_of_step(const Holder& holder, std::string_view step) {
-  for (std::size_t i = 0; i < holder.members.size(); ++i)
-    if (holder.object ? holder.members[i].key == step : fmt::to_string(i) == step) return i;
-  return holder.members.size();
+std::size_t index_of_step(const JsonContainer& container, std::string_view step) {
+  for (std::size_t i = 0; i < container.members.size(); ++i)
+    if (container.object ? container.members[i].key == step : fmt::to_string(i) == step) return i;
+  return container.members.size();
 }
 
-/// Where the value of these steps begins.
+/// The position of the value that these steps lead to.
 std::optional<std::size_t> find_value(std::string_view text, const std::vector<std::string>& steps) {
   std::size_t at = skip_blanks(text, 0);
   for (const std::string& step : steps) {
-    const auto holder = holder_at(text, at);
-    const std::size_t i = holder ? index_of_step(*holder, step) : 0;
-    if (!holder || i == holder->members.size()) return std::nullopt;
-    at = holder->members[i].value;
+    const auto container = container_at(text, at);
+    const std::size_t i = container ? index_of_step(*container, step) : 0;
+    if (!container || i == container->members.size()) return std::nullopt;
+    at = container->members[i].value;
   }
   return at;
 }
@@ -107,11 +107,12 @@ std::string spliced(std::string_view text, std::size_t from, std::size_t to, std
   return fmt::format("{}{}{}", text.substr(0, from), with, text.substr(to));
 }
 
-/// The lists of a scenario have an entry a line, as its own fields do; what is in those stands in one.
-std::string with_first(std::string_view text, const Holder& holder, std::size_t depth, std::string_view added) {
-  if (depth > 1 || (depth == 1 && holder.object)) return spliced(text, holder.open + 1, holder.close, added);
-  const std::string indent = indent_at(text, holder.open);
-  return spliced(text, holder.open + 1, holder.close, fmt::format("\n{0}  {1}\n{0}", indent, added));
+/// Adds the first member. A scenario's top-level fields and list entries get a line each; anything deeper stays on one line.
+std::string with_first(std::string_view text, const JsonContainer& container, std::size_t depth,
+                       std::string_view added) {
+  if (depth > 1 || (depth == 1 && container.object)) return spliced(text, container.open + 1, container.close, added);
+  const std::string indent = indent_at(text, container.open);
+  return spliced(text, container.open + 1, container.close, fmt::format("\n{0}  {1}\n{0}", indent, added));
 }
 
 }  // namespace
@@ -135,8 +136,8 @@ std::string_view json_at(std::string_view text, std::string_view place) {
 
 std::size_t json_size(std::string_view text, std::string_view place) {
   const auto at = find_value(text, steps_to(place));
-  const auto holder = at ? holder_at(text, *at) : std::nullopt;
-  return holder ? holder->members.size() : 0;
+  const auto container = at ? container_at(text, *at) : std::nullopt;
+  return container ? container->members.size() : 0;
 }
 
 std::string with_json(std::string_view text, std::string_view place, std::string_view value) {
@@ -146,13 +147,13 @@ std::string with_json(std::string_view text, std::string_view place, std::string
   const std::string last = std::move(steps.back());
   steps.pop_back();
   const auto at = find_value(text, steps);
-  const auto holder = at ? holder_at(text, *at) : std::nullopt;
-  if (!holder || (!holder->object && last != "-")) return std::string(text);
-  const std::string added = holder->object ? fmt::format("\"{}\": {}", last, value) : std::string(value);
-  if (holder->members.empty()) return with_first(text, *holder, steps.size(), added);
-  const Member& first = holder->members.front();
-  const Member& before = holder->members.back();
-  const bool rows = text.substr(holder->open, first.begin - holder->open).find('\n') != std::string_view::npos;
+  const auto container = at ? container_at(text, *at) : std::nullopt;
+  if (!container || (!container->object && last != "-")) return std::string(text);
+  const std::string added = container->object ? fmt::format("\"{}\": {}", last, value) : std::string(value);
+  if (container->members.empty()) return with_first(text, *container, steps.size(), added);
+  const Member& first = container->members.front();
+  const Member& before = container->members.back();
+  const bool rows = text.substr(container->open, first.begin - container->open).find('\n') != std::string_view::npos;
   const std::string space = rows ? '\n' + indent_at(text, before.begin) : std::string(" ");
   return spliced(text, before.end, before.end, fmt::format(",{}{}", space, added));
 }
@@ -162,17 +163,17 @@ std::string without_json(std::string_view text, std::string_view place) {
   if (steps.empty() || !find_value(text, steps)) return std::string(text);
   const std::string last = std::move(steps.back());
   steps.pop_back();
-  const Holder holder = *holder_at(text, *find_value(text, steps));
-  const std::size_t i = index_of_step(holder, last);
-  const std::vector<Member>& all = holder.members;
-  if (all.size() == 1) return spliced(text, holder.open + 1, holder.close, {});
+  const JsonContainer container = *container_at(text, *find_value(text, steps));
+  const std::size_t i = index_of_step(container, last);
+  const std::vector<Member>& all = container.members;
+  if (all.size() == 1) return spliced(text, container.open + 1, container.close, {});
   if (i + 1 < all.size()) return spliced(text, all[i].begin, all[i + 1].begin, {});
   return spliced(text, all[i - 1].end, all[i].end, {});
 }
 
 std::string with_rows(std::string_view text, std::string_view place, std::size_t width) {
   const auto at = find_value(text, steps_to(place));
-  const auto list = at ? holder_at(text, *at) : std::nullopt;
+  const auto list = at ? container_at(text, *at) : std::nullopt;
   if (!list || list->members.empty()) return std::string(text);
   const std::string indent = indent_at(text, list->open) + "  ";
   std::string row;

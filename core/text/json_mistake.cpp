@@ -21,8 +21,8 @@ bool is_typographic_quote(std::string_view text) {
          text.starts_with("\xc2\xab") || text.starts_with("\xc2\xbb");
 }
 
-/// The bracket that is open at the end of a text; 0 when none is.
-char innermost(std::string_view text) {
+/// The innermost bracket that is open at the end of the text; 0 if there is none.
+char open_bracket(std::string_view text) {
   std::string open;
   bool in_string = false;
   for (std::size_t i = 0; i < text.size(); ++i) {
@@ -36,17 +36,17 @@ char innermost(std::string_view text) {
   return open.empty() ? '\0' : open.back();
 }
 
-/// The text before this place ends in the name of a field, whose value comes next.
+/// Whether the text before `end` ends in a field's name, so that a value comes next.
 bool follows_name(std::string_view text, std::size_t end) {
   const std::size_t close = end == 0 ? std::string_view::npos : text.find_last_not_of(kJsonSpaces, end - 1);
   if (close == std::string_view::npos || close == 0 || text[close] != '"') return false;
   const std::size_t open = text.rfind('"', close - 1);
   if (open == std::string_view::npos) return false;
   const char before = last_before(text, open);
-  return (before == '{' || before == ',') && innermost(text.substr(0, open)) == '{';
+  return (before == '{' || before == ',') && open_bracket(text.substr(0, open)) == '{';
 }
 
-/// "true", "false" or "null" stands before.
+/// Whether the text before `end` ends in "true", "false" or "null".
 bool ends_in_word(std::string_view text, std::size_t end) {
   const std::size_t last = end == 0 ? std::string_view::npos : text.find_last_not_of(kJsonSpaces, end - 1);
   if (last == std::string_view::npos) return false;
@@ -56,7 +56,7 @@ bool ends_in_word(std::string_view text, std::size_t end) {
 
 bool is_of_word(char c) { return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || c == '_'; }
 
-/// The letters, digits and the like around this place.
+/// The word that contains this position.
 std::string_view word_around(std::string_view text, std::size_t at) {
   const auto inside = [&](std::size_t i) {
     return is_of_word(text[i]) || (text[i] >= '0' && text[i] <= '9') || text[i] == '.' || text[i] == '-';
@@ -68,7 +68,7 @@ std::string_view word_around(std::string_view text, std::size_t at) {
   return text.substr(begin, end - begin);
 }
 
-/// Something without quotation marks, or written as in another language.
+/// Advice for a word that lacks quotation marks, or that is spelled as in another language.
 std::string_view unquoted(std::string_view text, std::size_t at) {
   const std::string_view word = at < text.size() ? word_around(text, at) : std::string_view();
   if (word.empty()) return {};
@@ -82,7 +82,7 @@ std::string_view unquoted(std::string_view text, std::size_t at) {
   return is_of_word(word[0]) ? "write words in quotation marks" : "";
 }
 
-/// Something that is a value or a name stands where a comma should be.
+/// Whether a value or a name begins where a comma is expected.
 bool lacks_comma(std::string_view text, std::size_t begin) {
   const char before = last_before(text, begin);
   const bool number = before >= '0' && before <= '9';
@@ -98,7 +98,7 @@ std::string_view json_mistake(std::string_view text, std::size_t position) {
   if (beginning.empty()) return "there is nothing in it";
   if (beginning.starts_with("```")) return "leave out the lines with ```, which are Markdown's";
   if (beginning.starts_with("<")) return "this is a web page or XML";
-  // The parser stands behind the last character that it read.
+  // The parser's position is one past the last character that it read.
   const std::size_t at = position == 0 ? 0 : std::min(position, text.size()) - 1;
   const std::string_view here = text.substr(std::min(at, text.size()));
   if (is_typographic_quote(here)) return "write straight quotation marks (\") in place of curly ones";
@@ -111,12 +111,12 @@ std::string_view json_mistake(std::string_view text, std::size_t position) {
   if (here.starts_with('=')) return "write a colon (:) in place of the equals sign";
   if (here.starts_with('\n')) return "is a quotation mark missing at the end of this line?";
   if (here.starts_with('}') || here.starts_with(']')) {
-    const char open = innermost(text.substr(0, at));
+    const char open = open_bracket(text.substr(0, at));
     if (open == '\0') return "there is a closing bracket too many";
     if ((open == '{') != here.starts_with('}')) return "a bracket of another kind is to be closed first";
   }
   if (position > text.size()) return "it ends too early: was it cut off, or is a bracket missing?";
-  // A text that was not expected has been read to its end.
+  // The parser reports an unexpected string only after reading all of it.
   const std::size_t quote = here.starts_with('"') && at > 0 ? text.rfind('"', at - 1) : at;
   if (quote != std::string_view::npos && follows_name(text, quote)) return "is a colon missing before it?";
   if (quote != std::string_view::npos && lacks_comma(text, quote)) return "is a comma missing before it?";

@@ -4,8 +4,8 @@
 
 namespace netsplit {
 
-/// What people most often did when a text is no JSON, and what to do about it: "JSON has no comments: leave it out". Empty when
-/// nothing of that kind stands there. `position`: how many bytes the parser had read when it gave up.
+/// The most likely cause of a JSON syntax error, with its fix: "JSON has no comments: leave it out". Empty if no common mistake
+/// fits. `position` is the number of bytes that the parser had read when it failed.
 std::string_view json_mistake(std::string_view text, std::size_t position);
 
 }  // namespace netsplit

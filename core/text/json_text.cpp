@@ -66,6 +66,12 @@ JsonText& JsonText::put(std::string_view name, std::string_view value) {
 
 JsonText& JsonText::put(std::string_view name, double value) { return raw(name, nlohmann::json(value).dump()); }
 
+std::string quoted_json(std::string_view text) {
+  std::string json;
+  append_quoted(json, text);
+  return json;
+}
+
 std::string spaced_json(std::string_view tight) {
   std::string out;
   bool in_text = false;

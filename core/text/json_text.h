@@ -11,13 +11,13 @@ namespace netsplit {
 
 class Json;
 
-/// Writes JSON as it goes: of a run of a million records only the text is held, never a tree. Strings may hold anything;
-/// bytes that are not UTF-8 become U+FFFD. A name is given exactly inside an object.
+/// A streaming JSON writer: for a run of a million records it holds only the text, never a tree. Strings may hold anything;
+/// bytes that are not UTF-8 become U+FFFD. A value needs a name if and only if it is inside an object.
 class JsonText {
  public:
   JsonText& object(std::string_view name = {}) { return open(name, '{', '}'); }
   JsonText& array(std::string_view name = {}) { return open(name, '[', ']'); }
-  /// Ends what was opened last. REQUIRES: something is open.
+  /// Closes the innermost object or array. REQUIRES: one is open.
   JsonText& end();
 
   JsonText& put(std::string_view name, std::string_view value);
@@ -28,24 +28,24 @@ class JsonText {
     else
       return raw(name, std::to_string(value));
   }
-  /// A whole value that was written apart. REQUIRES: nothing is open there.
+  /// Inserts a value from another writer. REQUIRES: nothing is open in that one.
   JsonText& put(std::string_view name, const JsonText& value) {
     assert(value.open_.empty());
     return raw(name, value.text_);
   }
 
-  /// A value that was read, and all in it.
+  /// Copies a parsed value, with its children.
   JsonText& put(std::string_view name, Json value);
 
-  /// What comes next begins on a line of its own.
+  /// The next value begins on a new line.
   JsonText& break_line() {
     breaks_ = true;
     return *this;
   }
 
-  /// Of what was written, and not handed over.
+  /// The size of the text that has not been handed over yet.
   std::size_t bytes() const { return text_.size(); }
-  /// Gives that away, and goes on behind it.
+  /// Returns the text so far and empties the buffer; writing continues where it was.
   std::string hand_over() { return std::exchange(text_, {}); }
 
   /// REQUIRES: nothing is open.
@@ -60,12 +60,15 @@ class JsonText {
   void lead_in(std::string_view name);
 
   std::string text_;
-  std::vector<char> open_;  ///< how each ends
-  bool first_ = true;       ///< nothing stands before in what is open
+  std::vector<char> open_;  ///< the closing bracket of each open value
+  bool first_ = true;       ///< the innermost open value is still empty
   bool breaks_ = false;
 };
 
-/// JSON without blanks, with a space after each comma and colon: as in the scenarios that come with the program.
+/// The text as a JSON string, with quotation marks and escapes. Bytes that are not UTF-8 become U+FFFD.
+std::string quoted_json(std::string_view text);
+
+/// Adds a space after each comma and colon of compact JSON, as in the built-in scenarios.
 std::string spaced_json(std::string_view tight);
 
 }  // namespace netsplit

@@ -11,7 +11,7 @@
 namespace netsplit {
 namespace {
 
-/// Walks over a text and counts the lines that it has begun.
+/// An iterator over a text that counts lines.
 class LineCounter {
  public:
   using iterator_category = std::input_iterator_tag;
@@ -40,7 +40,7 @@ class LineCounter {
 
 }  // namespace
 
-/// Takes the events of the parser and builds the tree. A false answer stops the parser at once.
+/// Builds the tree from the parser's events. Returning false stops the parser at once.
 class TreeBuilder {
  public:
   TreeBuilder(std::string_view text, std::size_t most_values) : text_(text), most_values_(most_values) {
@@ -65,12 +65,12 @@ class TreeBuilder {
   }
   bool parse_error(std::size_t position, const std::string&, const nlohmann::json::exception& e) {
     error.path = key_pending_ ? path_to(path(), tree.view(key_)) : path();
-    // What the library calls itself and its exceptions doesn't help; the place and the reason do.
+    // The library's prefix and exception name don't help the user; the position and the reason do.
     std::string_view why = e.what();
     if (const auto at = why.find("] "); at != std::string_view::npos) why.remove_prefix(at + 2);
     const std::string_view cause = json_mistake(text_, position);
     const auto place = why.find(" at line ");
-    // Where the cause is known, the parser's own words for it only stand in the way.
+    // If the cause is known, it replaces the parser's own explanation.
     if (!cause.empty() && place != std::string_view::npos)
       error.message = fmt::format("found a mistake{}, expected valid JSON; {}",
                                   one_line(why.substr(place, why.find(':', place) - place), 60), cause);
@@ -145,7 +145,7 @@ class TreeBuilder {
     return refuse(path(), "found the field " + name + " twice, expected it once");
   }
 
-  /// Where the parser stands: down the last children of everything that is open.
+  /// The parser's position as a JSON pointer: the last child of each open value.
   std::string path() const {
     std::string path;
     for (std::size_t depth = 0; depth < open_.size(); ++depth) {
@@ -163,7 +163,7 @@ class TreeBuilder {
   std::size_t most_values_;
   std::vector<Open> open_;
   JsonTree::Piece key_;       ///< of the value that comes next
-  bool key_pending_ = false;  ///< and it has not come yet
+  bool key_pending_ = false;  ///< the key has been read, and its value has not
 };
 
 Expected<JsonTree> JsonTree::parse(std::string_view text, const JsonLimits& limits) {
@@ -174,6 +174,15 @@ Expected<JsonTree> JsonTree::parse(std::string_view text, const JsonLimits& limi
   const LineCounter end(text.data() + text.size(), builder.line);
   if (!nlohmann::json::sax_parse(begin, end, &builder)) return builder.error;
   return std::move(builder.tree);
+}
+
+std::optional<Json> json_field(const std::optional<Json>& object, std::string_view name) {
+  std::optional<Json> field;
+  if (object && object->is(Json::Kind::object))
+    object->for_each([&](Json j) {
+      if (j.key() == name) field = j;
+    });
+  return field;
 }
 
 std::string path_to(std::string_view path, std::string_view key) {

@@ -1,5 +1,6 @@
 #pragma once
 #include <cstdint>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -8,7 +9,7 @@
 
 namespace netsplit {
 
-/// Limits of any JSON that comes in, unless others are given. Together they bound the memory of a parse to a few megabytes.
+/// The default limits of JSON input. Together they bound the memory of a parse to a few megabytes.
 inline constexpr std::size_t kLongestText = 256 * 1024;
 inline constexpr std::size_t kMostValues = 50'000;
 inline constexpr std::size_t kDeepest = 64;
@@ -19,7 +20,7 @@ struct JsonLimits {
 
 class JsonTree;
 
-/// One value in a JsonTree, as cheap to copy as a pointer. It lives no longer than its tree.
+/// One value in a JsonTree, as cheap to copy as a pointer. It must not outlive its tree.
 class Json {
  public:
   enum class Kind : std::uint8_t { null, boolean, integer, decimal, string, array, object };
@@ -31,7 +32,7 @@ class Json {
   std::string_view text() const;
   std::string_view key() const;  ///< its name in the object that holds it
   std::uint32_t size() const;    ///< of an array or object
-  std::uint32_t line() const;    ///< where an array or object begins
+  std::uint32_t line() const;    ///< the line on which an array or object begins
   /// Children in the order of the text.
   template <class Visit>
   void for_each(Visit visit) const;
@@ -41,8 +42,8 @@ class Json {
   std::uint32_t index_;
 };
 
-/// A JSON text as a tree that keeps what a strict reader needs and ordinary ones lose: numbers as they were written (so
-/// that decimals stay exact) and the order of fields. It lies in three blocks of memory.
+/// A parsed JSON text that keeps what a strict reader needs and ordinary parsers lose: numbers as they were written (so that
+/// decimals stay exact) and the order of fields. It takes three blocks of memory.
 class JsonTree {
  public:
   /// Strict: one value, no trailing text, no repeated key, valid UTF-8, nothing deeper than kDeepest. Never throws.
@@ -84,7 +85,10 @@ void Json::for_each(Visit visit) const {
     visit(Json(*tree_, i));
 }
 
-/// `path` with one more step, in the syntax of a JSON pointer (RFC 6901), fit to stand in one line.
+/// The field with this name; nothing if it is missing, or if `object` is missing or is no object.
+std::optional<Json> json_field(const std::optional<Json>& object, std::string_view name);
+
+/// Appends a step to a JSON pointer (RFC 6901). The result is safe to print in one line.
 std::string path_to(std::string_view path, std::string_view key);
 std::string path_to(std::string_view path, std::size_t index);
 

@@ -27,7 +27,7 @@ constexpr std::array<Unit, 4> kBandwidthUnits{
 constexpr std::array<Unit, 6> kSizeUnits{
     {{"B", 1}, {"kB", 1'000}, {"MB", 1'000'000}, {"GB", 1'000'000'000}, {"KiB", 1024}, {"MiB", 1024 * 1024}}};
 
-/// The same as people type them.
+/// The time units as people type them.
 constexpr std::array<Unit, 30> kTypedTimeUnits{{{"ns", 1},
                                                 {"nanosecond", 1},
                                                 {"nanoseconds", 1},
@@ -61,7 +61,7 @@ constexpr std::array<Unit, 30> kTypedTimeUnits{{{"ns", 1},
 
 constexpr bool is_decimal(char c) { return c >= '0' && c <= '9'; }
 
-/// Spaces, also those that keep a number and its unit in one line, and the narrow ones.
+/// Skips spaces, including no-break and narrow ones.
 void skip_spaces(std::string_view& text) {
   constexpr std::string_view kSpaces[] = {" ", "\t", "\xc2\xa0", "\xe2\x80\xaf", "\xe2\x80\x89"};
   for (std::size_t i = 0; i < std::size(kSpaces);) {
@@ -71,8 +71,8 @@ void skip_spaces(std::string_view& text) {
   }
 }
 
-/// Takes "12.5" and a unit's name off the front of the text: as a whole number of the smallest unit, when it is one and not
-/// above `most`. `unit` becomes the size of its unit.
+/// Removes a number such as "12.5" and a unit from the front of the text. Returns it in the smallest unit, if that is a whole
+/// number of at most `most`. `unit` receives the size of the unit that was read.
 std::optional<std::uint64_t> take_quantity(std::string_view& text, std::span<const Unit> units, std::uint64_t most,
                                            std::uint64_t& unit) {
   Wide digits = 0;
@@ -104,7 +104,7 @@ std::optional<std::uint64_t> take_quantity(std::string_view& text, std::span<con
   return static_cast<std::uint64_t>(scaled / below_point);
 }
 
-/// The whole text is one.
+/// Like take_quantity, but nothing may follow the quantity.
 std::optional<std::uint64_t> parse_quantity(std::string_view text, std::span<const Unit> units, std::uint64_t most) {
   std::uint64_t unit = 0;
   skip_spaces(text);
@@ -128,10 +128,10 @@ std::size_t utf8_length(std::string_view s) {
   return length;
 }
 
-/// A character as it may stand in a line: what ends a line is a space there, what steers a terminal a question mark, and marks
-/// that turn the direction of writing, which can make a text read as another one, are named (Boucher and Anderson, "Trojan
-/// Source", 2021).
-std::string harmless(std::string_view character) {
+/// A character made safe for a one-line message: a line break becomes a space and a terminal control a question mark. Marks
+/// that change the direction of writing can disguise a text, so they are spelled out (Boucher and Anderson, "Trojan Source",
+/// 2021).
+std::string safe_character(std::string_view character) {
   const auto lead = static_cast<unsigned char>(character[0]);
   if (character.size() == 1) {
     if (lead == '\n' || lead == '\r' || lead == '\t') return " ";
@@ -249,7 +249,7 @@ std::string one_line(std::string_view text, std::size_t longest) {
   for (std::size_t i = 0; i < text.size();) {
     const std::size_t length = utf8_length(text.substr(i));
     const std::string_view whole = text.substr(i, std::max<std::size_t>(length, 1));
-    const std::string shown = length == 0 ? "?" : harmless(whole);
+    const std::string shown = length == 0 ? "?" : safe_character(whole);
     if (line.size() + shown.size() > longest) return line + "...";
     line += shown;
     i += whole.size();

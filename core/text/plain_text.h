@@ -9,12 +9,12 @@
 #include "core/base/ratio.h"
 #include "core/base/time.h"
 
-// Quantities as people write them, exactly: no floating point is involved, so nothing is lost on the way in or out.
+// Quantities as people write them. Parsing and formatting are exact, because no floating point is involved.
 namespace netsplit {
 
-/// "150ms", "1.5s", "-20us": a number and a unit of ns, us, ms, s, min, h; or as people type it, and as this program says
-/// it: "10 ms", "2m", "1 min 30 s", "1 day". Empty when it isn't one, isn't a whole number of nanoseconds or is longer than
-/// kLongest.
+/// Parses "150ms", "1.5s", "-20us": a number and a unit of ns, us, ms, s, min or h. Also takes what people type and this
+/// program prints: "10 ms", "2m", "1 min 30 s", "1 day". Empty if the text is no duration, is not a whole number of nanoseconds
+/// or exceeds kLongest.
 std::optional<Duration> parse_duration(std::string_view text);
 std::string format_duration(Duration d);
 
@@ -26,14 +26,14 @@ std::optional<std::uint64_t> parse_size(std::string_view text);
 std::optional<Ratio> parse_ratio(std::string_view number, std::uint64_t most);
 std::string format_ratio(Ratio r);
 
-/// The same text without line breaks, control characters and broken UTF-8, and no longer than `longest` bytes. Marks that turn
-/// the direction of writing are named: "<U+202E>".
+/// The text without line breaks, control characters and broken UTF-8, cut to `longest` bytes. Marks that change the direction
+/// of writing are spelled out: "<U+202E>".
 std::string one_line(std::string_view text, std::size_t longest);
-/// The same for each of its lines, in full length.
+/// one_line for each line of the text, without cutting.
 std::string printable(std::string_view text);
-/// In quotation marks, cut at 60 bytes.
+/// one_line in quotation marks, cut at 60 bytes. For messages; quoted_json writes JSON.
 std::string in_quotes(std::string_view text);
-/// As one word of a POSIX shell's line, quoted if need be.
+/// The text as one word of a POSIX shell command, quoted if necessary.
 std::string shell_word(std::string_view text);
 
 /// The candidate that a person who typed `found` most likely meant; empty when none is near.

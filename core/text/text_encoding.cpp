@@ -12,7 +12,7 @@ namespace {
 
 enum class Order { big_endian, little_endian };
 
-/// Without a mark it is known by its first two characters, when those are of ASCII.
+/// UTF-16 without a byte-order mark is recognised by its first two characters, if those are ASCII.
 bool alternates(std::string_view bytes, std::size_t zero) {
   const std::string_view first = bytes.substr(0, 4);
   for (std::size_t i = 0; i < first.size(); ++i)
@@ -20,7 +20,7 @@ bool alternates(std::string_view bytes, std::size_t zero) {
   return first.size() >= 2;
 }
 
-/// Of text in UTF-16; nothing for all other text.
+/// The byte order of UTF-16 text; nothing for any other text.
 std::optional<Order> utf16_order(std::string_view bytes) {
   if (bytes.starts_with("\xfe\xff") || alternates(bytes, 0)) return Order::big_endian;
   if (bytes.starts_with("\xff\xfe") || alternates(bytes, 1)) return Order::little_endian;
@@ -44,7 +44,7 @@ Expected<std::string> from_utf16(std::string_view bytes, Order order) {
   text.reserve(bytes.size() / 2 + bytes.size() / 8);
   for (std::size_t at = 0; at < bytes.size(); at += 2) {
     std::uint32_t c = unit(at);
-    if (c >= 0xd800 && c < 0xe000) {  // one half of a pair
+    if (c >= 0xd800 && c < 0xe000) {  // one half of a surrogate pair
       const std::uint32_t low = at + 2 < bytes.size() ? unit(at + 2) : 0;
       if (c >= 0xdc00 || low < 0xdc00 || low >= 0xe000) return broken(at);
       c = 0x10000 + ((c - 0xd800) << 10) + (low - 0xdc00);

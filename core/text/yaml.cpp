@@ -12,16 +12,17 @@
 #include "core/text/json_text.h"
 #include "core/text/json_tree.h"
 #include "core/text/plain_text.h"
+#include "core/text/refusal.h"
 
 namespace netsplit {
 namespace {
 
-/// Leaves room for the scenario around a manifest.
+/// Leaves room for the levels of the scenario around an imported document.
 constexpr std::size_t kDeepestYaml = kDeepest - 10;
-constexpr std::size_t kYamlValueCost = 32;  ///< besides its characters
+constexpr std::size_t kYamlValueCost = 32;  ///< what a value costs besides its characters
 constexpr std::size_t kMostYamlCost = 16 * 1024 * 1024;
 
-struct YamlMistake {
+struct YamlError {
   std::size_t line;
   std::string message;
 };
@@ -31,7 +32,7 @@ bool is_among_words(std::string_view word, std::string_view words) {
          words.find(fmt::format(" {} ", word)) != std::string_view::npos;
 }
 
-/// As JSON writes it; empty when it is no number.
+/// The number in JSON's spelling; empty if the text is no number.
 std::string yaml_number(std::string text) {
   if (text.empty() || text[0] == '_') return {};
   std::erase(text, '_');
@@ -62,11 +63,11 @@ std::string yaml_number(std::string text) {
   return sign + (before.empty() ? "0" : before) + (after.empty() ? "" : ".") + after + exponent + power;
 }
 
-/// What a scalar without quotes means.
+/// Decides whether an unquoted scalar is a boolean, null, a number or a string.
 void resolve_plain(Yaml& value) {
   const bool yes = is_among_words(value.text, " y Y yes Yes YES true True TRUE on On ON ");
   if (yes || is_among_words(value.text, " n N no No NO false False FALSE off Off OFF ")) {
-    value.shape = Yaml::Shape::truth;
+    value.shape = Yaml::Shape::boolean;
     value.text = yes ? "true" : "false";
   } else if (value.text.empty() || is_among_words(value.text, " ~ null Null NULL ")) {
     value.shape = Yaml::Shape::null;
@@ -119,14 +120,14 @@ class YamlBuilder {
     std::string message = fmt::format("error converting YAML: {}", parser_.problem ? parser_.problem : "out of memory");
     if (parser_.context && parser_.context_mark.line + 1 != at)
       message += fmt::format(" {} that begins in line {}", parser_.context, parser_.context_mark.line + 1);
-    throw YamlMistake{at, message};
+    throw YamlError{at, message};
   }
 
   void spend(std::size_t characters, std::size_t depth) {
     if (depth > kDeepestYaml)
-      throw YamlMistake{line(), fmt::format("found more than {} levels of nesting, expected fewer", kDeepestYaml)};
+      throw YamlError{line(), fmt::format("found more than {} levels of nesting, expected fewer", kDeepestYaml)};
     if (characters + kYamlValueCost > budget_)
-      throw YamlMistake{line(), "found too many values, with all that aliases repeat; expected fewer"};
+      throw YamlError{line(), "found too many values, with all that aliases repeat; expected fewer"};
     budget_ -= characters + kYamlValueCost;
   }
   void spend_on_copy(const Yaml& original, std::size_t depth) {
@@ -134,7 +135,7 @@ class YamlBuilder {
     for (const Yaml& item : original.items) spend_on_copy(item, depth + 1);
   }
 
-  /// The value that begins with the present event.
+  /// Reads the value that begins with the current event.
   Yaml value(std::size_t depth, bool is_key = false) {
     Yaml result{.line = line()};
     std::string anchor;
@@ -143,9 +144,9 @@ class YamlBuilder {
       const std::string name = string_of(event_.data.alias.anchor);
       const auto original = anchors_.find(name);
       if (original == anchors_.end())
-        throw YamlMistake{line(), fmt::format("found the alias {}, expected one whose anchor comes before it in this "
-                                              "document; a text that begins with * needs quotes",
-                                              in_quotes(name))};
+        throw YamlError{line(), fmt::format("found the alias {}, expected one whose anchor comes before it in this "
+                                            "document; a text that begins with * needs quotes",
+                                            in_quotes(name))};
       spend_on_copy(original->second, depth);
       return original->second;
     }
@@ -180,7 +181,7 @@ class YamlBuilder {
       const std::uint32_t at = line();
       const bool plain = event_.type == YAML_SCALAR_EVENT && event_.data.scalar.style == YAML_PLAIN_SCALAR_STYLE;
       const Yaml key = value(depth, true);
-      if (key.shape >= Yaml::Shape::list) throw YamlMistake{at, "found a list or a map as a key, expected a name"};
+      if (key.shape >= Yaml::Shape::list) throw YamlError{at, "found a list or a map as a key, expected a name"};
       next();
       Yaml member = value(depth);
       member.key = key.text;
@@ -192,12 +193,12 @@ class YamlBuilder {
       else if (keys.insert(key.text).second)
         own.push_back(std::move(member));
       else
-        throw YamlMistake{at, fmt::format("found the key {} a second time, expected it once{}", in_quotes(key.text),
-                                          depth == 1 ? "; documents need a line with --- between them" : "")};
+        throw YamlError{at, fmt::format("found the key {} a second time, expected it once{}", in_quotes(key.text),
+                                        depth == 1 ? "; documents need a line with --- between them" : "")};
     }
     for (Yaml& source : merged) {
       if (source.shape != Yaml::Shape::map)
-        throw YamlMistake{source.line, "found something else after <<, expected a map or a list of maps"};
+        throw YamlError{source.line, "found something else after <<, expected a map or a list of maps"};
       for (Yaml& member : source.items)
         if (keys.insert(member.key).second) own.push_back(std::move(member));
     }
@@ -213,8 +214,8 @@ class YamlBuilder {
 
 Yaml yaml_of(Json json, std::uint32_t line) {
   using Shape = Yaml::Shape;
-  constexpr Shape kShapes[] = {Shape::null, Shape::truth, Shape::number, Shape::number,
-                               Shape::text, Shape::list,  Shape::map};
+  constexpr Shape kShapes[] = {Shape::null, Shape::boolean, Shape::number, Shape::number,
+                               Shape::text, Shape::list,    Shape::map};
   Yaml value{.shape = kShapes[static_cast<int>(json.kind())], .key = std::string(json.key()), .line = line};
   if (value.shape >= Shape::list) {
     value.line = json.line();
@@ -230,7 +231,7 @@ void forget_lines(Yaml& value) {
   for (Yaml& item : value.items) forget_lines(item);
 }
 
-/// What the line of a mistake, or one before it, says about its cause.
+/// Guesses the cause of a syntax error from its line and the lines before it.
 std::string_view likely_cause(std::string_view text, std::size_t line) {
   std::string_view cause;
   for (; line > 0 && !text.empty(); --line) {
@@ -254,8 +255,8 @@ std::optional<std::string> parse_yaml(std::string_view text, std::vector<Yaml>& 
   std::vector<Yaml> all;
   try {
     all = YamlBuilder(text).documents();
-  } catch (const YamlMistake& mistake) {
-    // Some JSON is no YAML 1.1: pairs of surrogates, long keys, tabs at its ends.
+  } catch (const YamlError& mistake) {
+    // Some valid JSON is not YAML 1.1: surrogate pairs, long keys, leading or trailing tabs.
     const auto json = JsonTree::parse(text);
     if (std::holds_alternative<InputError>(json))
       return fmt::format("line {}: {}{}", mistake.line, mistake.message, likely_cause(text, mistake.line));
@@ -272,16 +273,32 @@ std::optional<std::string> parse_yaml(std::string_view text, std::vector<Yaml>& 
   return std::nullopt;
 }
 
+std::string yaml_text(Json option, const std::string& path) {
+  if (option.is(Json::Kind::string)) return std::string(option.text());
+  expect_kind(option, path, Json::Kind::array, "a text, an array of its lines, or an array of objects");
+  std::string lines;
+  bool objects = false;
+  std::size_t index = 0;
+  option.for_each([&](Json item) {
+    if (index == 0) objects = item.is(Json::Kind::object);
+    const std::string_view expected = index == 0 ? "a line of text or an object"
+                                      : objects  ? "an object, like the first entry"
+                                                 : "a line of text, like the first entry";
+    expect_kind(item, path_to(path, index++), objects ? Json::Kind::object : Json::Kind::string, expected);
+    if (!objects) (lines += item.text()) += '\n';
+  });
+  return objects ? std::move(JsonText().put({}, option)).take() : lines;
+}
+
 std::string json_of(const Yaml& value) {
-  const auto string = [](const std::string& text) { return std::move(JsonText().put({}, text)).take(); };
   if (value.shape == Yaml::Shape::null) return "null";
-  if (value.shape == Yaml::Shape::text) return string(value.text);
+  if (value.shape == Yaml::Shape::text) return quoted_json(value.text);
   if (value.shape < Yaml::Shape::list) return value.text;
   const bool map = value.shape == Yaml::Shape::map;
   std::string text;
   for (const Yaml& item : value.items)
     if (!map || item.shape != Yaml::Shape::null)
-      text += (text.empty() ? "" : ", ") + (map ? string(item.key) + ": " : "") + json_of(item);
+      text += (text.empty() ? "" : ", ") + (map ? quoted_json(item.key) + ": " : "") + json_of(item);
   return map ? '{' + text + '}' : '[' + text + ']';
 }
 

@@ -1,20 +1,35 @@
 #pragma once
+#include <cstdint>
 #include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
 
-#include "core/contracts/manifests.h"
-
-// YAML 1.1, as kubectl reads it: `yes` and `off` are truth values, and 0644 is octal. JSON is read, too.
+// YAML 1.1, as the tools written in Go read it: `yes` and `off` are booleans, and 0644 is octal. JSON is read, too.
 namespace netsplit {
+
+class Json;
 
 inline constexpr std::size_t kLongestYaml = 4 * 1024 * 1024;
 
-/// See ManifestTools::parse. Time and memory are in proportion to the length of the text, whatever its aliases repeat.
+/// A YAML or JSON document, or a part of one. Aliases and merge keys are resolved.
+struct Yaml {
+  enum class Shape : std::uint8_t { null, boolean, number, text, list, map };
+  Shape shape = Shape::null;
+  std::string key;   ///< its name in the map that holds it
+  std::string text;  ///< of a scalar; numbers and booleans are spelled as in JSON
+  std::vector<Yaml> items;
+  std::uint32_t line = 0;  ///< from 1; the line of its key, if it has one. 0 when the whole text is one line
+};
+
+/// Appends the documents of a text, or returns the error: "line 3: found ..., expected ...". Empty documents are left out, and a
+/// document that is a list stands for its items. Time and memory are linear in the length of the text, whatever its aliases repeat.
 std::optional<std::string> parse_yaml(std::string_view text, std::vector<Yaml>& documents);
 
-/// In one line. Fields that are null are left out.
+/// The text of documents that a scenario holds as one string, as an array of lines or as an array of objects. Refuses anything else.
+std::string yaml_text(Json option, const std::string& path);
+
+/// The value as one line of JSON. Fields that are null are left out.
 std::string json_of(const Yaml& value);
 
 }  // namespace netsplit

@@ -7,8 +7,8 @@
 #include <optional>
 #include <set>
 
+#include "core/protocols/importer.h"
 #include "core/scenario/compare/side_by_side.h"
-#include "core/scenario/properties.h"
 #include "core/text/json_edit.h"
 #include "core/text/plain_text.h"
 #include "core/timeline/measure.h"
@@ -97,7 +97,8 @@ const Scenario* twin_of(const Scenario& scenario, const std::vector<Scenario>& a
 /// A goal is a command to be found. Some lessons have their readers do something else: choose protocols to compare, paste their own
 /// settings, or watch a failure beside its cure. Then neither of these two has a goal.
 bool needs_goal(const Scenario& scenario, const std::vector<Scenario>& all) {
-  if (!json_at(scenario.text, "/compare").empty() || scenario.name == scenario_for_properties()) return false;
+  if (!json_at(scenario.text, "/compare").empty() || scenario.name == find_importer("properties")->scenario)
+    return false;
   const Scenario* twin = twin_of(scenario, all);
   return !twin || has_goal(*twin);
 }

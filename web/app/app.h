@@ -27,6 +27,8 @@
 
 namespace netsplit {
 
+struct Importer;
+
 /// The playground: its parts, what happens to them in a frame, and which of them each request is for. The platform feeds it
 /// input through ImGui and calls frame(), but only when wants_frame() says so: a paused app draws nothing.
 class App {
@@ -121,7 +123,7 @@ class App {
 
  private:
   bool open_chosen(const std::string& name);
-  bool open_manifests(std::string_view text, std::string_view name);
+  bool open_imported(const Importer& importer, std::string_view text, std::string_view name);
   bool open_history(std::string_view text, std::string_view name);
   void start(Scenario scenario, const LoadOptions& options);
   void begin_run(Scenario scenario, const LoadOptions& options);

@@ -6,9 +6,8 @@
 
 #include "core/edit/draft.h"
 #include "core/formats/history_scenario.h"
+#include "core/protocols/importer.h"
 #include "core/scenario/compare/side_by_side.h"
-#include "core/scenario/manifests.h"
-#include "core/scenario/properties.h"
 #include "core/text/plain_text.h"
 #include "core/text/text_encoding.h"
 #include "scenarios_embedded.h"
@@ -65,33 +64,21 @@ std::string_view built_in_text(std::string_view name) {
   return embedded ? embedded->text : std::string_view();
 }
 
-/// Who has taken which settings, and what may be a mistake.
-Notice notice_of(const PastedProperties& pasted) {
-  constexpr std::size_t kLongestLine = 160;
+/// Reports an import: possible mistakes first, then what was taken and assumed, and how much is not modelled.
+Notice notice_of(const Importer& importer, const Imported& imported, const Scenario& scenario) {
   constexpr std::size_t kMostLines = 6;
-  std::vector<UnusedSetting> doubtful = unused_settings_in(pasted.scenario);
-  const std::size_t unmodelled =
-      std::erase_if(doubtful, [](const UnusedSetting& u) { return u.why == UnusedSetting::kNotModelled; });
-  std::vector<std::string> lines = unused_settings_text(doubtful);
-  lines.insert(lines.end(), pasted.told.begin(), pasted.told.end());
+  const IgnoredInput ignored = importer.ignored(scenario.text, scenario.spec.roles);
+  std::vector<std::string> lines = ignored.warnings;
+  lines.insert(lines.end(), imported.taken.begin(), imported.taken.end());
+  lines.insert(lines.end(), imported.assumed.begin(), imported.assumed.end());
   lines.resize(std::min(lines.size(), kMostLines));
-  if (unmodelled > 0) lines.push_back(trf("Not modelled: {}. The facts of the run name them.", unmodelled));
-  Notice notice{
-      .tone = doubtful.empty() ? Tone::active : Tone::waiting,
-      .title = pasted.told.empty() ? tr("None of these settings changes the run") : tr("A new run with your settings")};
-  for (const std::string& line : lines) notice.text += (notice.text.empty() ? "" : "\n") + one_line(line, kLongestLine);
-  return notice;
-}
-
-/// Which objects will run, and how many fields and kinds change nothing.
-Notice notice_of(const PastedManifests& pasted, std::size_t ignored) {
-  Notice notice{.tone = pasted.taken.empty() ? Tone::waiting : Tone::active,
-                .title = pasted.taken.empty() ? tr("None of these objects changes the run")
-                                              : tr("A new run with your manifests")};
-  notice.text = one_line(fmt::to_string(fmt::join(pasted.taken, ", ")), 300);
-  if (ignored > 0)
-    notice.text +=
-        (notice.text.empty() ? "" : "\n") + trf("Not modelled: {}. The facts of the run name them.", ignored);
+  const std::size_t longest_line = lines.size() <= 2 ? 300 : 160;
+  if (ignored.not_modelled > 0)
+    lines.push_back(trf("Not modelled: {}. The facts of the run name them.", ignored.not_modelled));
+  const bool changed = !imported.taken.empty();
+  Notice notice{.tone = changed && ignored.warnings.empty() ? Tone::active : Tone::waiting,
+                .title = std::string(tr(changed ? importer.title : importer.title_unchanged))};
+  for (const std::string& line : lines) notice.text += (notice.text.empty() ? "" : "\n") + one_line(line, longest_line);
   return notice;
 }
 
@@ -178,40 +165,27 @@ bool App::open_anything(std::string_view bytes, std::string_view name) {
     refuse(name, why);
     return false;
   }
-  if (looks_like_manifests(text)) return open_manifests(text, name);
-  if (looks_like_properties(text)) {
-    const bool here = run_.is_open() && takes_properties(run_.scenario().text);
-    const std::string into = here ? run_.scenario().name : std::string(scenario_for_properties());
-    const auto result = paste_properties(here ? run_.scenario().text : built_in_text(into), text);
-    if (const auto* error = std::get_if<InputError>(&result)) {
-      fail({one_line(name, 80) + ", " + error->path, error->message});
-      return false;
-    }
-    // It is opened as a file would be: what was built in is a scenario of one's own from now on.
-    const auto& pasted = std::get<PastedProperties>(result);
-    if (!open_text(pasted.scenario, into + ".json")) return false;
-    platform_.set_address_hash({});
-    notifier_.tell(notice_of(pasted), Notifier::kLong);
-    return true;
-  }
+  if (const Importer* importer = importer_for(text)) return open_imported(*importer, text, name);
   if (looks_like_link(text)) return open_link(text);
   const bool opened = looks_like_history(text) ? open_history(text, name) : open_text(text, name);
   if (opened) platform_.set_address_hash({});
   return opened;
 }
 
-bool App::open_manifests(std::string_view text, std::string_view name) {
-  const bool here = run_.is_open() && takes_manifests(run_.scenario().text);
-  const std::string into = here ? run_.scenario().name : std::string(scenario_for_manifests());
-  const auto result = paste_manifests(here ? run_.scenario().text : built_in_text(into), text);
+/// The file goes into the open scenario if that accepts it, and otherwise into the importer's own.
+bool App::open_imported(const Importer& importer, std::string_view text, std::string_view name) {
+  const bool here = run_.is_open() && importer.accepts(run_.scenario().text);
+  const std::string into = here ? run_.scenario().name : std::string(importer.scenario);
+  const auto result = import_file(importer, here ? std::string_view(run_.scenario().text) : built_in_text(into), text);
   if (const auto* error = std::get_if<InputError>(&result)) {
-    fail({one_line(name, 80) + ", " + error->path, error->message});
+    fail({one_line(name, 80) + (error->path.empty() ? "" : ", " + error->path), error->message});
     return false;
   }
-  const auto& pasted = std::get<PastedManifests>(result);
-  if (!open_text(pasted.scenario, into + ".json")) return false;
+  // It is opened as a file would be, so a built-in scenario becomes one of the user's own.
+  const auto& imported = std::get<Imported>(result);
+  if (!open_text(imported.scenario, into + ".json")) return false;
   platform_.set_address_hash({});
-  notifier_.tell(notice_of(pasted, ignored_in_manifests(run_.scenario()).size()), Notifier::kLong);
+  notifier_.tell(notice_of(importer, imported, run_.scenario()), Notifier::kLong);
   return true;
 }
 

@@ -10,7 +10,7 @@
 #include "core/protocols/kafka/mutations.h"
 #include "core/protocols/kafka/problems.h"
 #include "core/protocols/kafka/producer.h"
-#include "core/protocols/kafka/properties.h"
+#include "core/protocols/kafka/properties/importer.h"
 #include "core/protocols/kafka/share_consumer.h"
 #include "core/protocols/kafka/share_monitor.h"
 #include "core/protocols/kafka/shop.h"
@@ -187,6 +187,8 @@ constexpr std::array kTerms{
                  told_as("Kafka's form of Raft, by which its controllers agree on brokers, topics and leaders.")},
 };
 
+constexpr std::array kImporters{&kPropertiesImporter};
+
 constexpr std::array kSynonyms{
     RoleSynonyms{"kafka.broker", "kafka"},
 };
@@ -204,7 +206,7 @@ const Family& family() {
       .suspects = &list_suspects,
       .cures = kCures,
       .synonyms = kSynonyms,
-      .properties = &kPropertyNames};
+      .importers = kImporters};
   return kFamily;
 }
 

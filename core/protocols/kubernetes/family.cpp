@@ -8,8 +8,8 @@
 #include "core/protocols/kubernetes/controllers/controller_manager.h"
 #include "core/protocols/kubernetes/kubectl/console.h"
 #include "core/protocols/kubernetes/kubectl/kubectl.h"
+#include "core/protocols/kubernetes/manifests/importer.h"
 #include "core/protocols/kubernetes/manifests/loading.h"
-#include "core/protocols/kubernetes/manifests/manifest_objects.h"
 #include "core/protocols/kubernetes/monitor/monitor.h"
 #include "core/protocols/kubernetes/monitor/rolled_out.h"
 #include "core/protocols/kubernetes/mutations.h"
@@ -171,13 +171,7 @@ constexpr std::array kTerms{
     GlossaryTerm{"admission webhook", told_as("A service that the API server asks before it stores an object.")},
 };
 
-constexpr ManifestReader kManifests{.role = "kubernetes.kubectl",
-                                    .scenario = "kubernetes/your_manifests",
-                                    .mark = "apiVersion",
-                                    .read = &complete_roles,
-                                    .ignored = &ignored_by,
-                                    .add = &add_manifests,
-                                    .console = &kConsole};
+constexpr std::array kImporters{&kManifestImporter};
 
 }  // namespace
 
@@ -189,7 +183,9 @@ const Family& family() {
                                   .terms = kTerms,
                                   .suspects = &list_suspects,
                                   .cures = kCures,
-                                  .manifests = &kManifests};
+                                  .importers = kImporters,
+                                  .complete_roles = &complete_roles,
+                                  .console = &kConsole};
   return kFamily;
 }
 

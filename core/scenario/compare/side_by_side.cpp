@@ -22,7 +22,7 @@ namespace {
 using Side = SideBySide::Side;
 
 constexpr std::int64_t kMostServersCompared = 25;
-constexpr std::size_t kLongestSideName = 14;  ///< and a dash: a prefix of keys has at most 16 characters
+constexpr std::size_t kLongestSideName = 14;  ///< a key prefix, which adds a dash, has at most 16 characters
 constexpr std::size_t kMostPlacesCompared = 9;
 constexpr std::size_t kLongestPlaceName = 32;
 
@@ -121,23 +121,23 @@ SideBySide read_comparison(std::string_view text) {
   return comparison;
 }
 
-/// With these entries at the end of the list, which need not be there yet.
+/// Appends entries to a list, and creates the list if it is missing.
 std::string with_entries(std::string text, const std::string& list, const std::vector<std::string>& entries) {
   if (entries.empty()) return text;
   if (json_at(text, list).empty()) text = with_json(text, list, "[]");
-  if (!json_at(text, list).starts_with('[')) return text;  // The loader has the words for that.
+  if (!json_at(text, list).starts_with('[')) return text;  // The loader reports this error.
   for (const std::string& entry : entries) text = with_json(text, list + "/-", entry);
   constexpr std::size_t kLongestRow = 120;
   return with_rows(text, list, kLongestRow);
 }
 
-/// Before the links that are written, which so have the last word.
+/// Inserts links before the scenario's own, so that those override them.
 std::string with_first_links(std::string text, std::vector<std::string> links) {
   if (links.empty()) return text;
   if (json_at(text, "/network").empty()) text = with_json(text, "/network", "{}");
   const std::string_view written = json_at(text, "/network/links");
   if (!json_at(text, "/network").starts_with('{') || !(written.empty() || written.starts_with('[')))
-    return text;  // The loader has the words for that.
+    return text;  // The loader reports this error.
   if (json_size(text, "/network/links") > 0) links.emplace_back(written.substr(1, written.size() - 2));
   return with_json(text, "/network/links", fmt::format("[{}]", fmt::join(links, ",\n    ")));
 }
@@ -187,8 +187,10 @@ void side_by_side_fields(Fields& f, SideBySide& comparison) {
   f.duration("at", comparison.at, kComparedClientsBegin, kLongest,
              "When the fault begins. A transaction is under way at that moment, also without a fault.");
   f.duration("for", comparison.lasts, 1us, kLongest, "How long the fault lasts.");
-  f.role_options("workload", std::string(kComparedDatabaseClient),
-                 "For databases: options of every `database.client`, other than whom it asks and its `key_prefix`.");
+  const std::string client(default_client_of(database::kContract));
+  f.role_options(
+      "workload", client,
+      fmt::format("For databases: options of every `{}`, other than whom it asks and its `key_prefix`.", client));
   f.list(
       "places", kMostPlacesCompared, [&](Fields& g) { compared_place_fields(g, comparison.places); },
       "Zones or regions. The servers of each protocol are dealt out to them in turn.");

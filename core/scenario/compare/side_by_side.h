@@ -9,7 +9,7 @@
 #include "core/contracts/contender.h"
 #include "core/scenario/scenario.h"
 
-// "compare" in a scenario is shorthand: for a cluster of each protocol, the same clients for each, and the same fault. It is
+// "compare" in a scenario is shorthand for a cluster of each protocol, with the same clients and the same fault for each. It is
 // written out as nodes and lines of the script before anything else is read, so the engine knows nothing of it.
 namespace netsplit {
 
@@ -29,18 +29,19 @@ struct SideBySide {
   };
   static constexpr std::array<std::string_view, 7> kFaults{
       "none", "crash_leader", "cut_off_leader", "pause_leader", "crash_follower", "zone_down", "region_down"};
-  /// Where each side has some of its servers. All places of a comparison have a region, or none has; so it is with zones.
+  /// Where each side has some of its servers. Either all places of a comparison have a region or none has; the same holds for
+  /// zones.
   struct Place {
     std::string region;
     std::string zone;
     bool clients = true;
-    /// In a zone or region, whichever this fault takes down; empty when it has none.
+    /// Its zone or its region, whichever this fault takes down; empty if it has none.
     const std::string& name_for(Fault f) const { return f == Fault::zone_down ? zone : region; }
   };
   struct Side {
     Contender contender;
-    std::string name;   ///< of its region (with places, its rack), and what the names of its nodes and keys begin with
-    std::string title;  ///< the protocol's, and the name where the scenario gave one
+    std::string name;   ///< the name of its region (with places, of its rack), and the prefix of its nodes and keys
+    std::string title;  ///< the protocol's title, and the name if the scenario gave one
     std::string writer() const { return name + "-writer"; }
     std::string reader() const { return name + "-reader"; }
     std::string name_of(const Companion& companion) const { return name + "-" + std::string(companion.suffix); }
@@ -63,7 +64,8 @@ struct SideBySide {
 /// Whether its clients run transactions (contracts/database.h).
 bool is_database(const Contender& contender);
 
-/// What families offer, first those with formulas, and then every other role that answers the `kv` contract and needs nothing but its `members`.
+/// The contenders that families list, those with formulas first; then every other role that answers the `kv` contract and needs
+/// only its `members`.
 const std::vector<Contender>& contenders();
 
 /// Declares the fields of "compare".
@@ -76,9 +78,9 @@ std::optional<SideBySide> side_by_side_in(std::string_view text);
 /// or with one that can't be read, stays as it is.
 std::string written_out(std::string_view text);
 
-/// The same, or what is wrong with "compare".
+/// Like written_out, but returns the error if "compare" can't be read.
 Expected<std::string> try_writing_out(std::string_view text);
-/// A mistake that was found in the written-out text, at its place in this one.
+/// Maps an error in the written-out text to its place in the original text.
 InputError placed_in(std::string_view text, InputError error);
 
 }  // namespace netsplit

@@ -5,10 +5,13 @@
 #include <algorithm>
 #include <utility>
 
+#include "core/contracts/database.h"
+#include "core/protocols/family.h"
 #include "core/scenario/fields/posts.h"
 #include "core/scenario/fields/read_fields.h"
 #include "core/scenario/fields/read_values.h"
 #include "core/text/json_edit.h"
+#include "core/text/json_text.h"
 #include "core/text/plain_text.h"
 
 namespace netsplit {
@@ -16,31 +19,36 @@ namespace {
 
 constexpr const char* kWorkloadPath = "/compare/workload";
 
-/// The least that the distribution at this place gives.
-Duration least_at(std::string_view text, const std::string& place, Duration otherwise) {
+/// The minimum of the distribution at this JSON pointer.
+Duration minimum_at(std::string_view text, const std::string& place, Duration otherwise) {
   const auto parsed = JsonTree::parse(json_at(text, place));
   const auto* tree = std::get_if<JsonTree>(&parsed);
   return tree ? read_distribution(tree->root(), place).least() : otherwise;
 }
 
-/// Of kPlaceLatencies.
-std::size_t way_between(const SideBySide::Place& a, const SideBySide::Place& b) {
+/// The index into kPlaceLatencies of the route between two places.
+std::size_t route_between(const SideBySide::Place& a, const SideBySide::Place& b) {
   return a.region != b.region ? 2 : a.zone != b.zone ? 1 : 0;
 }
 
-Duration longest_way(std::string_view text, const SideBySide& comparison) {
-  if (comparison.places.empty()) return least_at(text, "/network/default/latency", ms(10));
+Duration longest_route(std::string_view text, const SideBySide& comparison) {
+  if (comparison.places.empty()) return minimum_at(text, "/network/default/latency", ms(10));
   Duration longest{};
   for (const SideBySide::Place& place : comparison.places) {
-    const PlaceLatency& way = kPlaceLatencies[way_between(place, comparison.places.front())];
-    longest = std::max(longest, least_at(text, path_to("/compare", way.field), way.usual));
+    const PlaceLatency& way = kPlaceLatencies[route_between(place, comparison.places.front())];
+    longest = std::max(longest, minimum_at(text, path_to("/compare", way.field), way.usual));
   }
   return longest;
 }
 
-std::string json_string(std::string_view plain) { return fmt::format("\"{}\"", plain); }
-
 }  // namespace
+
+std::string_view default_client_of(std::string_view contract) {
+  for (const Family* family : families())
+    if (!family->default_client.empty() && find_role(family->default_client)->asks == contract)
+      return family->default_client;
+  return {};
+}
 
 std::vector<std::string> links_between_places(std::string_view text, const SideBySide& comparison) {
   std::vector<std::string> links;
@@ -48,14 +56,14 @@ std::vector<std::string> links_between_places(std::string_view text, const SideB
     const std::string_view written = json_at(text, path_to("/compare", kPlaceLatencies[way].field));
     std::string made =
         fmt::format(R"({{"from": "{0}={1}", "to": "{0}={2}", "latency": {3}}})", label, a, b,
-                    written.empty() ? json_string(format_duration(kPlaceLatencies[way].usual)) : std::string(written));
+                    written.empty() ? quoted_json(format_duration(kPlaceLatencies[way].usual)) : std::string(written));
     if (std::find(links.begin(), links.end(), made) == links.end()) links.push_back(std::move(made));
   };
   // Regions come last, because two of them may have zones of the same name.
   for (std::size_t way = 0; way < std::size(kPlaceLatencies); ++way)
     for (auto a = comparison.places.begin(); a != comparison.places.end(); ++a)
       for (auto b = a; b != comparison.places.end(); ++b) {
-        if (way_between(*a, *b) != way) continue;
+        if (route_between(*a, *b) != way) continue;
         if (way == 2 || a->zone.empty())
           link("region", a->region, b->region, way);
         else
@@ -86,8 +94,8 @@ SideWriter::SideWriter(std::string_view text, const SideBySide& comparison, std:
       side_(comparison.sides[side]),
       config_path_(fmt::format("/compare/protocols/{}/config", side)),
       config_(json_at(text, config_path_)),
-      latency_(longest_way(text, comparison)),
-      sync_(least_at(text, "/defaults/disk/sync", {})) {
+      latency_(longest_route(text, comparison)),
+      sync_(minimum_at(text, "/defaults/disk/sync", {})) {
   if (comparison.of_databases()) workload_ = workload(json_at(text, kWorkloadPath));
 }
 
@@ -128,7 +136,7 @@ std::vector<SideWriter::Entry> SideWriter::nodes() const {
   } else if (side_.contender.transaction_client.empty()) {
     add_store_clients(all);
   } else {
-    // The fault comes when all are prepared, and their votes are on the way.
+    // Timed so that the fault comes when all participants are prepared and their votes are in flight.
     const Time start = std::max(Time{}, comparison_.at - 7 * latency_ / 2 - 2 * sync_);
     const std::string config =
         fmt::format(R"({{"servers": "{}", "start": "{}"}})", asked().all(), format_duration(start));
@@ -137,8 +145,8 @@ std::vector<SideWriter::Entry> SideWriter::nodes() const {
   return all;
 }
 
-/// One writes and waits, so that each decision stands alone and can be counted. When that is done another reads anywhere, so that
-/// there is something to judge.
+/// One client writes and waits, so that each decision can be counted alone. Later a second client reads from any server, so
+/// that there is a history to check.
 void SideWriter::add_store_clients(std::vector<Entry>& all) const {
   const std::vector<Place>& places = comparison_.places;
   const auto first = std::find_if(places.begin(), places.end(), [](const Place& place) { return place.clients; });
@@ -148,7 +156,7 @@ void SideWriter::add_store_clients(std::vector<Entry>& all) const {
                     R"("think_time": "{}", "timeout": "{}", "retries": 1000}})",
                     asked().all(), side_.name, own, format_duration(start), format_duration(think),
                     format_duration(std::max<Duration>(ms(200), 20 * latency_)));
-    all.push_back({node(name, "kv.client", config, first == places.end() ? nullptr : &*first), {}});
+    all.push_back({node(name, default_client_of("kv"), config, first == places.end() ? nullptr : &*first), {}});
   };
   add(side_.writer(), R"("reads": 0)", kComparedClientsBegin, ms(200));
   add(side_.reader(), R"("reads": 1, "spread_reads": true)", comparison_.at, ms(170));
@@ -157,18 +165,19 @@ void SideWriter::add_store_clients(std::vector<Entry>& all) const {
 std::string SideWriter::workload(std::string_view written) const {
   std::string config(written.empty() ? "{}" : written);
   const std::pair<const char*, std::string> usual[] = {
-      {"/key_prefix", json_string(side_.name + "-k")},
+      {"/key_prefix", quoted_json(side_.name + "-k")},
       {"/keys", "1000"},
       {"/isolation", R"("serializable")"},
       {"/server_choice", R"("in_order")"},
-      {"/start", json_string(format_duration(kComparedClientsBegin))},
+      {"/start", quoted_json(format_duration(kComparedClientsBegin))},
       {"/think_time", R"("50ms")"},
-      {"/timeout", json_string(format_duration(std::max<Duration>(ms(500), 25 * latency_)))},
+      {"/timeout", quoted_json(format_duration(std::max<Duration>(ms(500), 25 * latency_)))},
       {"/retries", "1000"},
       {"/max_backoff", R"("100ms")"}};
   for (const auto& [path, value] : usual)
     if (json_at(config, path).empty()) config = with_json(config, path, value);
-  // A key of one name is judged as one key, so those that steps name get the side's name, too. Too many steps are refused later.
+  // Keys with the same name are checked as one key, so keys in steps get the side's prefix too. Too many steps are refused
+  // later.
   constexpr std::size_t kMostWorkloadSteps = 100;
   for (std::size_t step = 0; step < std::min(json_size(config, "/steps"), kMostWorkloadSteps); ++step)
     for (const char* field : {"key", "end"}) {
@@ -185,22 +194,22 @@ std::string SideWriter::nearest_first(const Place& place) const {
   std::vector<std::string> names;
   for (std::size_t way = 0; way < std::size(kPlaceLatencies); ++way)
     for (std::int64_t i = 0; i < kind.count; ++i)
-      if (way_between(place, *place_of(i)) == way) names.push_back(json_string(kind.one(i)));
+      if (route_between(place, *place_of(i)) == way) names.push_back(quoted_json(kind.one(i)));
   return fmt::format("[{}]", fmt::join(names, ", "));
 }
 
 void SideWriter::add_database_clients(std::vector<Entry>& all) const {
   const auto add = [&](const std::string& name, const std::string& servers, const Place* place) {
-    all.push_back(
-        {node(name, kComparedDatabaseClient, with_json(workload_, "/servers", servers), place), kWorkloadPath});
+    all.push_back({node(name, default_client_of(database::kContract), with_json(workload_, "/servers", servers), place),
+                   kWorkloadPath});
   };
-  if (comparison_.places.empty()) add(side_.name + "-client", json_string(asked().all()), nullptr);
+  if (comparison_.places.empty()) add(side_.name + "-client", quoted_json(asked().all()), nullptr);
   for (std::size_t i = 0; i < comparison_.places.size(); ++i)
     if (const Place& place = comparison_.places[i]; place.clients)
       add(fmt::format("{}-client{}", side_.name, i + 1), nearest_first(place), &place);
 }
 
-/// A companion that there is only one of stands for a service that outlives a zone, and stays.
+/// A companion with a single node stands for a service that survives the loss of a zone, so it stays up.
 std::vector<std::string> SideWriter::nodes_that_go_down() const {
   const std::string& down = comparison_.down.empty() ? place_of(0)->name_for(comparison_.fault) : comparison_.down;
   std::vector<Kind> kinds{kind_of({})};
@@ -209,7 +218,7 @@ std::vector<std::string> SideWriter::nodes_that_go_down() const {
   std::vector<std::string> names;
   for (const Kind& kind : kinds)
     for (std::int64_t i = 0; i < kind.count; ++i)
-      if (place_of(i)->name_for(comparison_.fault) == down) names.push_back(json_string(kind.one(i)));
+      if (place_of(i)->name_for(comparison_.fault) == down) names.push_back(quoted_json(kind.one(i)));
   return names;
 }
 
@@ -219,7 +228,7 @@ std::string SideWriter::fault() const {
     return fmt::format(R"({{"at": "{}", "do": "{}", "{}": {}, "for": "{}"}})", format_duration(comparison_.at), verb,
                        field, whom, format_duration(comparison_.lasts));
   };
-  // Asking for its posts runs a role, whose family the page would have to load only to list the scenario.
+  // Looked up only when needed, because finding a role's posts runs the role.
   const auto leader = [&] { return holder_of({"leader", "primary", "coordinator", "head", "leaseholder"}, "the", 1); };
   switch (comparison_.fault) {
     case Fault::crash_leader: return line("crash", "node", leader());
@@ -241,29 +250,29 @@ std::string SideWriter::fault() const {
 
 std::string SideWriter::wired(std::string_view written, std::span<const Wire> wires) const {
   std::string config(written.empty() ? "{}" : written);
-  if (!config.starts_with('{')) return config;  // The loader has the words for that.
+  if (!config.starts_with('{')) return config;  // The loader reports this error.
   for (const Wire& wire : wires) {
     const std::string path = path_to("", wire.option);
     if (wire.value.empty())
-      config = with_json(config, path, json_string(kind_of(wire.to).all()));
+      config = with_json(config, path, quoted_json(kind_of(wire.to).all()));
     else if (const std::string value = wired_value(wire); !value.empty() && json_at(config, path).empty())
       config = with_json(config, path, value);
   }
   return config;
 }
 
-/// As JSON; empty when there is none.
+/// The wire's value as JSON; empty if it has none.
 std::string SideWriter::wired_value(const Wire& wire) const {
   if (wire.value == kWiredKeyPrefix) return std::string(json_at(workload_, "/key_prefix"));
   if (wire.value == kWiredKeys) return std::string(json_at(workload_, "/keys"));
   if (wire.value != kWiredPlaces && wire.value != kWiredZones)
-    return wire.value == "true" ? "true" : json_string(wire.value);
+    return wire.value == "true" ? "true" : quoted_json(wire.value);
   const Kind kind = kind_of(wire.to);
   std::vector<std::string> places;
   for (const Place& place : comparison_.places) {
     std::vector<std::string> names;
     for (std::int64_t i = 0; i < kind.count; ++i)
-      if (place_of(i) == &place) names.push_back(json_string(kind.one(i)));
+      if (place_of(i) == &place) names.push_back(quoted_json(kind.one(i)));
     if (names.empty()) continue;
     places.push_back(wire.value == kWiredZones ? fmt::format(R"({{"servers": [{}]}})", fmt::join(names, ", "))
                                                : fmt::format(R"({{"nodes": [{}], "region": "{}", "zone": "{}"}})",
@@ -281,7 +290,7 @@ std::string SideWriter::node(const std::string& name, std::string_view role, con
                      place ? "rack" : "region", side_.name, config);
 }
 
-/// Whoever holds the first of these posts that the protocol has; else the server with this number. As JSON.
+/// As JSON, the holder of the first of these posts that the protocol has; otherwise the server with this number.
 std::string SideWriter::holder_of(std::initializer_list<std::string_view> posts, std::string_view article,
                                   std::int64_t server) const {
   std::vector<ToldPost> told = posts_of_role(side_.contender.role);
@@ -291,7 +300,7 @@ std::string SideWriter::holder_of(std::initializer_list<std::string_view> posts,
     if (std::any_of(told.begin(), told.end(), [&](const ToldPost& t) { return t.name == post && t.of.empty(); }))
       return fmt::format(R"("{} {} among {}={}")", article, post, comparison_.places.empty() ? "region" : "rack",
                          side_.name);
-  // A post that there is one of for each key can't be narrowed to a side.
+  // A post that exists once for each key can't be restricted to one side.
   const auto has_role = [&](const SideBySide::Side& side) { return side.contender.role == side_.contender.role; };
   if (comparison_.of_databases() && std::count_if(comparison_.sides.begin(), comparison_.sides.end(), has_role) == 1)
     for (const ToldPost& post : told)

@@ -8,12 +8,13 @@
 
 #include "core/scenario/compare/side_by_side.h"
 
-// What "compare" is written out as. All of this takes the scenario's text, and may throw a Refusal.
+// Writes "compare" out as nodes, links and faults. Everything here takes the scenario's text, and may throw a Refusal.
 namespace netsplit {
 
-/// When the first leaders are elected.
+/// Clients start at this time, when the first leaders have been elected.
 inline constexpr Duration kComparedClientsBegin = std::chrono::seconds{2};
-inline constexpr std::string_view kComparedDatabaseClient = "database.client";
+/// The role of the clients for servers with this contract (Family::default_client); empty if no family has one.
+std::string_view default_client_of(std::string_view contract);
 
 struct PlaceLatency {
   std::string_view field;
@@ -69,8 +70,8 @@ class SideWriter {
   const SideBySide::Side& side_;
   std::string config_path_;
   std::string_view config_;
-  std::string workload_;  ///< of a database: its clients' options, without `servers`
-  Duration latency_;      ///< the least that the longest way takes
+  std::string workload_;  ///< for a database: its clients' options, without `servers`
+  Duration latency_;      ///< the minimum latency of the longest route
   Duration sync_;
 };
 

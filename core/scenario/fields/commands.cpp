@@ -8,7 +8,7 @@
 namespace netsplit {
 namespace {
 
-/// Gives each command those of the posts that it names.
+/// Gives each command the posts that it names.
 std::vector<Command> with_posts(std::vector<Command> commands, const std::vector<Post>& posts) {
   for (Command& c : commands) {
     const auto give = [&](NodeId& id) {
@@ -40,7 +40,7 @@ std::vector<Command> build_commands(const CommandDraft& d, std::size_t nodes) {
 }
 
 std::size_t weight_of(const CommandDraft& d, std::size_t nodes) {
-  constexpr std::size_t kOfPost = 20;  // to find out who holds it takes a look at every node that could
+  constexpr std::size_t kOfPost = 20;  // finding the holder means looking at every node that could hold the post
   const std::size_t to = d.to.empty() ? nodes : d.to.size();
   const std::size_t each = 1 + kOfPost * d.posts.size();
   if (find_verb(d.verb).scope == Verb::Scope::each_link) return d.from.size() * to * each;

@@ -9,10 +9,10 @@ namespace netsplit {
 
 class Fields;
 
-/// A command as it is written: one line of a script may stand for several, as where it names a range of nodes.
+/// A command as it is written. One line of a script may stand for several commands, for example when it names a range of nodes.
 struct CommandDraft {
   std::string verb;
-  std::vector<Post> posts;  ///< whose holders are not known yet: `stand_in` is in their place below
+  std::vector<Post> posts;  ///< their holders are not known yet, so the node fields below hold a `stand_in` for each
   std::vector<NodeId> nodes;
   NodeId node = kNobody;
   bool wipe_disk = false;
@@ -52,11 +52,11 @@ void command_fields(Fields& f, CommandDraft& draft, std::string_view verb);
 
 /// The commands that a draft stands for, in a world of `nodes` nodes.
 std::vector<Command> build_commands(const CommandDraft& draft, std::size_t nodes);
-/// How much a draft stands for, to be limited before it is built: commands, and nodes named in them.
+/// The size of what a draft expands to (commands, and nodes named in them), so that it can be limited before it is built.
 std::size_t weight_of(const CommandDraft& draft, std::size_t nodes);
-/// What ends a fault that is given a duration. REQUIRES: can_be_undone.
+/// Whether a fault with this verb can be given a duration. undo_commands, which ends such a fault, requires it.
 bool can_be_undone(std::string_view verb);
-/// Whether it is done to each of some nodes, so that one may come after the other.
+/// Whether the verb applies to each node separately, so that the nodes can be hit one after another.
 bool goes_node_by_node(std::string_view verb);
 std::vector<Command> undo_commands(const CommandDraft& draft, std::size_t nodes);
 CommandDraft draft_of(const Command& command);

@@ -4,6 +4,7 @@
 
 #include <algorithm>
 
+#include "core/scenario/fields/suggestion.h"
 #include "core/text/plain_text.h"
 
 namespace netsplit {
@@ -29,8 +30,8 @@ std::optional<Numbered> split_number(std::string_view name) {
   return result;
 }
 
-/// Without spaces, quotes and brackets, and with one kind of dash and of dots: "s[1\xe2\x80\x933]" as "s1-3".
-std::string plainly(std::string_view text) {
+/// Removes spaces, quotes and brackets, and unifies dashes and dots: "s[1\xe2\x80\x933]" becomes "s1-3".
+std::string normalised_range(std::string_view text) {
   struct Other {
     std::string_view written;
     std::string_view meant;
@@ -65,7 +66,7 @@ std::optional<std::uint64_t> end_of_range(const Numbered& first, std::string_vie
   return last->number;
 }
 
-/// "s1-s3" is no name, though it consists of what names do: whoever writes it means three nodes.
+/// "s1-s3" has only characters of a name, but is not accepted as one: its author means three nodes.
 bool is_dashed_range(std::string_view text) {
   for (std::size_t dash = text.find('-'); dash != text.npos; dash = text.find('-', dash + 1)) {
     const auto first = split_number(text.substr(0, dash));
@@ -79,7 +80,7 @@ bool is_dashed_range(std::string_view text) {
 
 std::string range_meant(std::string_view text) {
   if (text.size() > 3 * kLongestName) return {};
-  const std::string plain = plainly(text);
+  const std::string plain = normalised_range(text);
   const std::string_view all = plain;
   constexpr std::string_view kBetween = ".-:~,";
   for (std::size_t end = all.find_first_of(kBetween); end != all.npos; end = all.find_first_of(kBetween, end + 1)) {
@@ -183,7 +184,7 @@ Directory::Answer Directory::many(std::string_view reference) const {
 
 std::string Directory::check_place(std::string_view place) const {
   if (place == "*" || by_name_.contains(place)) return {};
-  const bool role = place.starts_with("role=");  // The network knows where a node stands, not what it runs.
+  const bool role = place.starts_with("role=");  // The network knows a node's location, but not its role.
   if (!role && labels_.contains(place)) return {};
   return unknown(place, "a node, a label such as \"region=eu\", or \"*\"", false);
 }
@@ -205,10 +206,10 @@ std::vector<NodeId> Directory::present(std::vector<NodeId> nodes) const {
 }
 
 /// "; there are users, api, db1..db3"
-std::string Directory::those_there() const {
+std::string Directory::known_names_hint() const {
   constexpr std::size_t kMost = 12;
   std::vector<std::string> all;
-  std::string_view stem;  // of the row of numbers that goes on
+  std::string_view stem;  // of the current run of numbered names
   std::uint64_t last = 0;
   for (const std::string& name : names_) {
     const auto split = split_number(name);
@@ -233,8 +234,8 @@ std::string Directory::unknown(std::string_view name, std::string_view expected,
   if (groups_too)
     for (const auto& [group, nodes] : groups_) candidates.push_back(group);
   std::string meant = groups_too ? did_you_mean_range(name) : std::string();
-  if (meant.empty()) meant = did_you_mean(name, candidates);
-  return fmt::format("found {}, expected {}{}", in_quotes(name), expected, meant.empty() ? those_there() : meant);
+  if (meant.empty()) meant = did_you_mean_role(name, candidates);
+  return fmt::format("found {}, expected {}{}", in_quotes(name), expected, meant.empty() ? known_names_hint() : meant);
 }
 
 }  // namespace netsplit

@@ -12,7 +12,7 @@ namespace {
 
 constexpr std::size_t kMostWindows = 100;
 constexpr std::uint64_t kMostMessages = 1'000'000'000;
-constexpr std::uint64_t kMostBytes = 4'000'000'000;  ///< what a border remembers is in billionths of a byte
+constexpr std::uint64_t kMostBytes = 4'000'000'000;  ///< a border keeps its balance in billionths of a byte
 constexpr std::uint64_t kLargestMessage = 4'000'000'000;
 constexpr std::int64_t kMostVersion = 1'000;
 

@@ -13,9 +13,9 @@
 
 namespace netsplit {
 
-/// What the fields of a scenario are, declared once and visited by the reader, the JSON Schema, the reference page and the
-/// writer of commands: an Options for the scenario's own kinds of fields. As there, the value that a field has before the
-/// visit is its default, and limits are inclusive.
+/// Options, extended by the kinds of fields that only scenarios have. The fields are declared once, and visited by the reader,
+/// the JSON Schema, the reference page and the writer of commands. As in Options, a field's value before the visit is its
+/// default, and limits are inclusive.
 class Fields : public Options {
  public:
   using Visit = std::function<void(Fields&)>;
@@ -40,14 +40,14 @@ class Fields : public Options {
   /// One of these words.
   virtual void word(std::string_view name, std::string& value, std::span<const std::string_view> words,
                     std::string_view doc) = 0;
-  /// More members of this object, of a kind that comes up in many places: the reference tells about it once.
+  /// More members of this object, of a kind that appears in many places. The reference describes that kind once.
   virtual void aside(std::string_view kind, const Visit& members, std::string_view doc) {
     static_cast<void>(kind), static_cast<void>(doc);
     members(*this);
   }
   /// A moment of the run, which may be left out.
   virtual void moment(std::string_view name, std::optional<Time>& value, std::string_view doc) = 0;
-  /// A whole number, a duration or a word, whichever this unit is; any of them without one.
+  /// A whole number, a duration or a word, depending on `unit`; any of them if there is no unit.
   virtual void amount(std::string_view name, std::optional<Amount>& value, std::optional<Amount::Unit> unit,
                       std::string_view doc) = 0;
   virtual void texts(std::string_view name, std::vector<std::string>& value, std::string_view doc) = 0;
@@ -60,8 +60,8 @@ class Fields : public Options {
   virtual void place(std::string_view name, std::string& value, std::string_view doc) = 0;
   /// The options of a role. They may name nodes, so they are read when all nodes are known.
   virtual void role_options(std::string_view name, const std::string& role, std::string_view doc) = 0;
-  /// Whom a command is for: nodes, or whoever holds a post when it strikes. Posts are added to `posts`, and `stand_in` has
-  /// their place among the nodes.
+  /// The target of a command: nodes, or the holder of a post at the time of the command. Posts are added to `posts`, and a
+  /// `stand_in` takes their place among the nodes.
   virtual void target(std::string_view name, NodeId& value, std::vector<Post>& posts, std::string_view doc) = 0;
   virtual void targets(std::string_view name, std::vector<NodeId>& value, std::vector<Post>& posts,
                        std::string_view doc) = 0;
@@ -71,7 +71,7 @@ class Fields : public Options {
   using More = std::function<void(Fields&, std::string_view verb)>;
   virtual void command(CommandDraft& draft, const More& more) = 0;
 
-  /// Refuses this object, unless `problem` is empty. For what no single field can tell.
+  /// Refuses this object unless `problem` is empty. For rules that involve several fields.
   virtual void check(const std::string& problem) { static_cast<void>(problem); }
   void check_that(bool holds, std::string_view problem) {
     if (!holds) check(std::string(problem));

@@ -10,14 +10,14 @@
 
 namespace netsplit {
 
-/// Declares every field of a lesson. `directory` knows the nodes by then.
+/// Declares every field of a lesson. `directory` must already know the nodes.
 void lesson_fields(Fields& f, Lesson& lesson, const Directory& directory);
 
-/// Finds what the scenario's text has where the sliders are to set something. Nothing when all is well.
+/// Looks up the scenario's current value for each slider. Returns the error, if there is one.
 std::optional<InputError> find_slider_values(Lesson& lesson, std::string_view text);
 
-/// What can only be told of the whole: claims that nobody watches, moments after the end, a scenario that isn't there.
-/// Nothing when all is well. `claims` and `scenarios` are the names that there are.
+/// Checks what needs the whole scenario: claims that no monitor watches, moments after the end, an unknown next scenario.
+/// `claims` and `scenarios` are the valid names. Returns the error, if there is one.
 std::optional<InputError> check_lesson(const Lesson& lesson, Time until, std::span<const std::string_view> claims,
                                        std::span<const std::string_view> scenarios);
 

@@ -20,7 +20,7 @@ void measure_fields(Fields& f, Measure& m, MeasureUse use);
 /// Amounts to compare with, of the kind that the measure gives.
 void range_fields(Fields& f, AmountRange& range, const Measure& m, const Directory& directory);
 
-/// A claim in it that nobody watches; nothing when all is well. `path` is where the measure stands.
+/// Returns an error if the measure names a claim that no monitor watches. `path` is the measure's JSON pointer.
 std::optional<InputError> check_measure(const Measure& m, const std::string& path,
                                         std::span<const std::string_view> claims);
 

@@ -8,7 +8,7 @@
 
 namespace netsplit {
 
-/// Visits fields only to learn their names, without looking at values. (Of a command it has to look at the verb.)
+/// Collects the names of fields without reading their values, except for a command's verb, which decides its other fields.
 class NameCollector final : public Fields {
  public:
   explicit NameCollector(std::optional<Json> json) : json_(json) {}

@@ -43,7 +43,7 @@ bool drop(std::string_view& text, std::string_view beginning) {
   return true;
 }
 
-/// What is said before the post's name: which of its holders is meant.
+/// Reads the words before a post's name, which say which of its holders is meant.
 Post::Pick read_pick(std::string_view& text) {
   if (drop(text, "every ") || drop(text, "each ") || drop(text, "all the ") || drop(text, "all "))
     return Post::Pick::all;
@@ -83,7 +83,8 @@ std::vector<NodeId> read_nodes(std::string_view text, const Directory& directory
   return all;
 }
 
-/// Takes in what is said behind "of" or "among": which of several posts it is, or who alone is meant. The problem with it.
+/// Applies the words after "of" or "among", which select one of several posts or restrict the nodes. Returns the problem, if
+/// any.
 std::string narrow(Post& post, const ToldPost& told, std::string_view which, const Directory& directory) {
   if (!told.of.empty()) {
     drop(which, "key ");

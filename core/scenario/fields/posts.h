@@ -10,7 +10,7 @@
 // "the owner of user/7", "every follower", "the leader among s1..s3".
 namespace netsplit {
 
-/// The posts that a role of this name can hold; none for a role that there isn't.
+/// The posts that a role with this name can hold; empty for an unknown role.
 std::vector<ToldPost> posts_of_role(std::string_view role);
 
 /// A post that nodes of this scenario can hold, or what is wrong with the text.
@@ -20,7 +20,7 @@ struct PostAnswer {
 };
 PostAnswer read_post(std::string_view text, const Directory& directory);
 
-/// A text that is read as this post wherever the nodes are called the same.
+/// A text that read_post turns back into this post, in any scenario with the same node names.
 std::string post_text(const Post& post, const Directory& directory);
 
 }  // namespace netsplit

@@ -8,22 +8,13 @@
 #include "core/scenario/fields/name_collector.h"
 #include "core/scenario/fields/posts.h"
 #include "core/scenario/fields/read_values.h"
-#include "core/scenario/manifests.h"
 #include "core/text/plain_text.h"
+#include "core/text/yaml.h"
 
 namespace netsplit {
 namespace {
 
 constexpr std::size_t kMostReferences = 1'000;  ///< names in one list of nodes
-
-std::optional<Json> member(const std::optional<Json>& object, std::string_view name) {
-  std::optional<Json> result;
-  if (object)
-    object->for_each([&](Json j) {
-      if (j.key() == name) result = j;
-    });
-  return result;
-}
 
 std::vector<std::string_view> request_names(const RoleEntry& role) {
   std::vector<std::string_view> names;
@@ -55,7 +46,7 @@ class ReadingFields final : public Fields {
     v = j->text() == "true";
   }
   void text(std::string_view n, std::string& v, std::size_t longest, std::string_view) override {
-    if (const auto j = take(n)) v = n == kManifestsOption ? manifests_text(*j, at(n)) : read_text(*j, at(n), longest);
+    if (const auto j = take(n)) v = holds_documents(n) ? yaml_text(*j, at(n)) : read_text(*j, at(n), longest);
   }
   void choice(std::string_view n, int& v, std::span<const std::string_view> names, std::string_view) override {
     if (const auto j = take(n)) v = static_cast<int>(read_word(*j, at(n), names));
@@ -173,7 +164,7 @@ class ReadingFields final : public Fields {
 
  private:
   std::optional<Json> take(std::string_view name) {
-    const auto j = member(json_, name);
+    const auto j = json_field(json_, name);
     if (j) read.given.emplace_back(name);
     return j;
   }
@@ -195,10 +186,10 @@ class ReadingFields final : public Fields {
     return a;
   }
 
-  /// Whoever holds a post, where no node or group is called so. `problem`: with the text as the name of one.
+  /// Reads a text that names no node or group as a post. `problem` is the error from reading it as a name.
   NodeId read_post_at(Json j, const std::string& path, const std::string& problem, std::vector<Post>& posts) const {
     PostAnswer found = read_post(j.text(), context_.directory);
-    // Of one word that is no post it is likelier that it was to be a node.
+    // A single word that is no post was more likely meant as a node.
     if (!found.problem.empty()) refuse(path, j.text().find(' ') == std::string_view::npos ? problem : found.problem);
     if (posts.size() == kMostPosts) refuse(path, fmt::format("found more than {} posts, expected fewer", kMostPosts));
     found.post.place = static_cast<std::uint32_t>(posts.size());
@@ -276,7 +267,7 @@ void check_names(const std::optional<Json>& json, const std::string& path, const
                                                            fmt::join(names, ", "), did_you_mean(field.key(), names)));
     });
   for (const std::string_view name : collector.needed)
-    if (!member(json, name)) refuse(path, fmt::format("found no field \"{}\", expected it", name));
+    if (!json_field(json, name)) refuse(path, fmt::format("found no field \"{}\", expected it", name));
 }
 
 }  // namespace
@@ -284,7 +275,7 @@ void check_names(const std::optional<Json>& json, const std::string& path, const
 void NameCollector::command(CommandDraft&, const More& more) {
   add("do");
   needed.push_back("do");
-  const auto verb = member(json_, "do");
+  const auto verb = json_field(json_, "do");
   const std::vector<std::string_view> verbs = command_verbs();
   open = !verb || std::find(verbs.begin(), verbs.end(), verb->text()) == verbs.end();
   if (open) return;
@@ -292,8 +283,6 @@ void NameCollector::command(CommandDraft&, const More& more) {
   command_fields(*this, scratch, verb->text());
   more(*this, verb->text());
 }
-
-void refuse(std::string path, std::string message) { throw Refusal{{std::move(path), std::move(message)}}; }
 
 void read_object(Json json, const std::string& path, ReadContext& context, const Fields::Visit& visit) {
   expect_kind(json, path, Json::Kind::object, "an object");

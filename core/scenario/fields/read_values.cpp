@@ -7,6 +7,7 @@
 
 #include "core/base/fixed_math.h"
 #include "core/scenario/fields/read_fields.h"
+#include "core/scenario/fields/suggestion.h"
 #include "core/text/plain_text.h"
 
 namespace netsplit {
@@ -135,28 +136,9 @@ Distribution read_any(Json json, const std::string& path, bool mixture_allowed, 
 
 }  // namespace
 
-std::string found(Json json) {
-  switch (json.kind()) {
-    case Json::Kind::string: return "found " + in_quotes(json.text());
-    case Json::Kind::array: return fmt::format("found an array of {}", json.size());
-    case Json::Kind::object: return "found an object";
-    case Json::Kind::integer:
-    case Json::Kind::decimal: return "found the number " + one_line(json.text(), 40);
-    default: return fmt::format("found {}", json.text());
-  }
-}
-
-void refuse_value(Json json, const std::string& path, std::string_view expected) {
-  refuse(path, fmt::format("{}, expected {}", found(json), expected));
-}
-
-void expect_kind(Json json, const std::string& path, Json::Kind kind, std::string_view expected) {
-  if (!json.is(kind)) refuse_value(json, path, expected);
-}
-
 namespace {
 
-/// What to do about a bare number: most who write hundreds mean milliseconds.
+/// Advice for a duration without a unit. A number in the hundreds usually means milliseconds.
 std::string missing_unit(std::string_view typed) {
   if (typed.empty() || typed.size() > 9 || typed.find_first_not_of("0123456789") != typed.npos) return {};
   return fmt::format("; write it with its unit, such as \"{}{}\"", typed, typed.size() > 2 ? "ms" : "s");
@@ -197,7 +179,7 @@ std::string read_text(Json json, const std::string& path, std::size_t longest) {
 
 namespace {
 
-/// Of many, the first few: a line should stay a line. Which one was meant, is said besides.
+/// Lists only the first few of many words, to keep the error short. The nearest one is suggested separately.
 std::string some_of(std::span<const std::string_view> words) {
   constexpr std::size_t kMost = 10;
   constexpr std::size_t kFew = 6;
@@ -214,7 +196,7 @@ std::size_t read_word(Json json, const std::string& path, std::span<const std::s
   if (word == words.end())
     refuse_value(json, path,
                  fmt::format("one of {}{}", some_of(words),
-                             json.is(Json::Kind::string) ? did_you_mean(json.text(), words) : ""));
+                             json.is(Json::Kind::string) ? did_you_mean_role(json.text(), words) : ""));
   return static_cast<std::size_t>(word - words.begin());
 }
 

@@ -5,19 +5,15 @@
 #include "core/base/distribution.h"
 #include "core/scenario/lesson.h"
 #include "core/text/json_tree.h"
+#include "core/text/refusal.h"
 
-// Single JSON values as the engine's types. Each refuses what is of another kind or out of its limits.
+// Reads single JSON values as the engine's types. Each function refuses a value of another kind or outside its limits.
 namespace netsplit {
 
 inline constexpr std::size_t kMostSamples = 1'000;  ///< in the tables of one distribution
 inline constexpr std::size_t kMostMixtureParts = 16;
 inline constexpr std::int64_t kLargestAmount = std::int64_t{1} << 53;
 inline constexpr std::size_t kLongestAmountWord = 100;
-
-/// What a value is, for a message: "found "abc"", "found the number 7", "found an array".
-std::string found(Json json);
-[[noreturn]] void refuse_value(Json json, const std::string& path, std::string_view expected);
-void expect_kind(Json json, const std::string& path, Json::Kind kind, std::string_view expected);
 
 Duration read_duration(Json json, const std::string& path, Duration lo, Duration hi);
 std::int64_t read_integer(Json json, const std::string& path, std::int64_t lo, std::int64_t hi);

@@ -157,8 +157,8 @@ struct Repeat {
   Duration pace{};
 };
 
-/// A domain aims at its own nodes.
-void keep_own(Fields& f, std::vector<Post>& posts, const Domain& domain) {
+/// Restricts the posts in a domain's faults to the domain's own nodes.
+void restrict_to_domain(Fields& f, std::vector<Post>& posts, const Domain& domain) {
   for (Post& post : posts) {
     const auto& own = domain.nodes;
     std::erase_if(post.among, [&](NodeId id) { return std::find(own.begin(), own.end(), id) == own.end(); });
@@ -174,13 +174,13 @@ void add_fault(Fields& f, ScenarioDraft& d, CommandDraft command, const Repeat& 
                fmt::format("found a script of more than {} commands and nodes, expected fewer", kMostScriptWeight));
   f.check_that(r.times == 1 || r.every > Duration::zero(), "found \"times\" without \"every\", expected both");
   auto& script = d.scenario.spec.script;
-  if (r.by != kNoDomain) keep_own(f, command.posts, d.scenario.spec.domains[r.by]);
+  if (r.by != kNoDomain) restrict_to_domain(f, command.posts, d.scenario.spec.domains[r.by]);
   for (std::int64_t i = 0; i < r.times; ++i) {
     for (Post& post : command.posts) post.line = d.aimed_lines + 1;
     d.aimed_lines += command.posts.empty() ? 0 : 1;
     const Time at = r.at + i * r.every;
     f.check_that(at <= kLongest, "found a repetition after the longest possible run, expected none");
-    // A cut that ends by itself is healed by a name of its own.
+    // A cut with a duration needs a name of its own, by which it is healed.
     if (command.verb == "cut" && command.name.empty()) command.name = fmt::format("cut {}", script.size() + 1);
     const auto add = [&](Time first, std::vector<Command> commands) {
       Time next = first;

@@ -24,9 +24,9 @@ struct ScenarioDraft {
   std::vector<Entry> entries;
   std::uint64_t version = kScenarioVersion;
   std::size_t script_weight = 0;
-  std::uint32_t aimed_lines = 0;                 ///< that are for whoever holds a post, each repetition counted
-  std::vector<std::size_t> script_ends;          ///< after each line of "faults": so many commands are there
-  std::vector<std::vector<std::string>> admits;  ///< by each domain, by name
+  std::uint32_t aimed_lines = 0;                 ///< lines that target the holder of a post, counting each repetition
+  std::vector<std::size_t> script_ends;          ///< for each line of "faults": the number of commands up to its end
+  std::vector<std::vector<std::string>> admits;  ///< for each domain: the names of the domains that it admits
 
   ScenarioDraft() { scenario.spec.network.fallback.latency = Distribution::constant(ms(10)); }
 };

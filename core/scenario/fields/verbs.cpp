@@ -12,7 +12,7 @@ namespace {
 constexpr Duration kLongestStep = std::chrono::hours{24};
 constexpr std::int64_t kMostPpm = 500'000;
 
-/// Cuts whoever is not named on the far side off from those who are.
+/// All nodes except these: the other side of a cut that names only one.
 std::vector<NodeId> all_but(const std::vector<NodeId>& some, std::size_t nodes) {
   std::vector<NodeId> rest;
   for (std::size_t i = 0; i < nodes; ++i)
@@ -184,7 +184,7 @@ void tell_fields(Fields& f, CommandDraft& d) {
   f.required("node");
   f.target("node", d.node, d.posts, "The node that gets the request.");
   f.required("request");
-  // The node, or one that may be found at the post that is named instead.
+  // The node, or if a post is named, one of the nodes that can hold it.
   const NodeId some = is_stand_in(d.node) ? d.posts[post_of(d.node)].among.front() : d.node;
   f.request("request", some, d.request, "The request's name, with its options.");
 }

@@ -6,7 +6,7 @@
 
 #include "core/scenario/fields/commands.h"
 
-// What can be done to a run, as scenarios and links write it. A verb is one row of this table, and nothing else has to know of it.
+// The commands that can be given to a run, as scenarios and links write them. A new verb needs only a row in this table.
 namespace netsplit {
 
 using Commands = std::vector<Command>;
@@ -18,7 +18,8 @@ struct Verb {
   std::string_view doc;
   void (*fields)(Fields& f, CommandDraft& d);
   Commands (*build)(const CommandDraft& d, std::size_t nodes);
-  Commands (*undo)(const CommandDraft& d, std::size_t nodes) = nullptr;  ///< ends it, after the time that it lasts
+  Commands (*undo)(const CommandDraft& d,
+                   std::size_t nodes) = nullptr;  ///< the commands that end the fault after its duration
   Scope scope = Scope::all;
 };
 

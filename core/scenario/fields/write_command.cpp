@@ -10,8 +10,8 @@ namespace {
 
 using Document = nlohmann::ordered_json;
 
-/// Writes what a reader with the same declarations would read back. What is empty or zero is left out where that is what
-/// a missing field means.
+/// Writes what a reader with the same declarations would read back. An empty or zero value is left out if a missing field means
+/// the same.
 class WritingFields final : public Fields {
  public:
   WritingFields(const Directory& directory, bool leave_out_zero) : directory_(directory), sparse_(leave_out_zero) {}
@@ -89,7 +89,7 @@ class WritingFields final : public Fields {
   void put(std::string_view name, const T& value, bool zero) {
     if (!sparse_ || !zero) json[std::string(name)] = value;
   }
-  /// Exactly, as a JSON number: the nearest double to nine decimals is written with at most those decimals.
+  /// An exact JSON number: the double nearest to a value with nine decimals is printed with at most those decimals.
   static Document number(Ratio r) { return static_cast<double>(r.ppb) / static_cast<double>(Ratio::kOne); }
   std::string name_of(NodeId id, const std::vector<Post>& posts) {
     return is_stand_in(id) ? post_text(posts[post_of(id)], directory_) : name_of(id);

@@ -6,8 +6,8 @@
 
 namespace netsplit {
 
-/// A command as the script of a scenario would say it; nodes go by their names. A request that no role of the catalog
-/// makes can't be written: null.
+/// Writes a command as a line of a scenario's script, with nodes by name. Returns null for a request that no role in the
+/// catalog accepts.
 nlohmann::ordered_json write_command(const Command& command, const Directory& directory);
 
 }  // namespace netsplit

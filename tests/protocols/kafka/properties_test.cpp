@@ -1,6 +1,4 @@
 // .properties files: their syntax, in a role's config, and pasted into a scenario.
-#include "core/scenario/properties.h"
-
 #include <fmt/format.h>
 
 #include <catch2/catch_test_macros.hpp>
@@ -9,14 +7,16 @@
 
 #include "core/edit/knobs.h"
 #include "core/edit/references.h"
-#include "core/protocols/family.h"
 #include "core/protocols/kafka/broker.h"
 #include "core/protocols/kafka/consumer.h"
 #include "core/protocols/kafka/controller.h"
 #include "core/protocols/kafka/producer.h"
-#include "core/scenario/properties_text.h"
+#include "core/protocols/kafka/properties/importer.h"
+#include "core/protocols/kafka/properties/syntax.h"
+#include "core/protocols/kafka/properties/unused.h"
 #include "core/text/json_edit.h"
 #include "core/text/json_text.h"
+#include "tests/protocols/imported.h"
 
 namespace netsplit::kafka::properties_test {
 namespace {
@@ -50,10 +50,10 @@ Lines read(std::string_view text) {
 
 std::string with(Entry entry, std::string_view properties) {
   return with_json(kCluster, fmt::format("/nodes/{}/config/properties", static_cast<int>(entry)),
-                   std::move(JsonText().put({}, properties)).take());
+                   quoted_json(properties));
 }
 std::string pasted(std::string_view file, const std::string& into = kCluster) {
-  return fine(paste_properties(into, file)).scenario;
+  return fine(import_file(kPropertiesImporter, into, file)).scenario;
 }
 
 struct Configs {
@@ -71,7 +71,7 @@ struct Configs {
   bool operator==(const Configs&) const = default;
 };
 
-Lines unused(const std::string& text) { return unused_settings_text(unused_settings_in(text)); }
+Lines unused(const std::string& text) { return unused_settings(text).lines; }
 
 }  // namespace
 
@@ -127,13 +127,15 @@ TEST_CASE("a bad property is told with its line", "[kafka]") {
   CHECK(refused(kProducers, "acks=1") == "none");
   CHECK(refused(kProducers, "enable.idempotence=true\nacks=1") ==
         "/nodes/2/config/properties: line 2, acks: found 1, expected all with enable.idempotence=true");
-  CHECK(complaint(paste_properties(kCluster, "\nenable.auto.commit=no")) ==
+  CHECK(complaint(import_file(kPropertiesImporter, kCluster, "\nenable.auto.commit=no")) ==
         R"(line 2: found "no" for enable.auto.commit, expected "false" or "true")");
-  CHECK(complaint(paste_properties(kCluster, "acks=all # safe")).ends_with("a comment needs a line of its own"));
-  CHECK(complaint(paste_properties(kCluster, "acks=all \\\nssl.key.password=hunter2")).find("hunter2") ==
-        std::string::npos);
-  CHECK(complaint(paste_properties(kCluster, "acks='1'")).ends_with("Kafka takes no quotation marks"));
-  CHECK(complaint(paste_properties(kCluster, "# nothing")).starts_with("line 1: found no setting"));
+  CHECK(complaint(import_file(kPropertiesImporter, kCluster, "acks=all # safe"))
+            .ends_with("a comment needs a line of its own"));
+  CHECK(
+      complaint(import_file(kPropertiesImporter, kCluster, "acks=all \\\nssl.key.password=hunter2")).find("hunter2") ==
+      std::string::npos);
+  CHECK(complaint(import_file(kPropertiesImporter, kCluster, "acks='1'")).ends_with("Kafka takes no quotation marks"));
+  CHECK(complaint(import_file(kPropertiesImporter, kCluster, "# nothing")).starts_with("line 1: found no setting"));
   CHECK(complaint(load_scenario(with_json(kCluster, "/nodes/0/config/properties", "[1]"), "")) ==
         "/nodes/0/config/properties: found the number 1, expected a text, or an array of its lines");
 }
@@ -154,7 +156,7 @@ TEST_CASE("each property without effect is named", "[kafka]") {
 }
 
 TEST_CASE("pasted lines go to those whose file it is", "[kafka]") {
-  const auto told = [](std::string_view file) { return fine(paste_properties(kCluster, file)).told; };
+  const auto told = [](std::string_view file) { return fine(import_file(kPropertiesImporter, kCluster, file)).taken; };
   CHECK(told("acks=1\nrequest.timeout.ms=9") == Lines{"p: acks, request.timeout.ms"});
   CHECK(told("key.deserializer=x\nrequest.timeout.ms=9") == Lines{"c1..c2: request.timeout.ms"});
   CHECK(told("request.timeout.ms=9") == Lines{"p: request.timeout.ms", "c1..c2: request.timeout.ms"});
@@ -166,16 +168,18 @@ TEST_CASE("pasted lines go to those whose file it is", "[kafka]") {
   const ConsumerSettings consumer = Configs(pasted("group.id=mine\ngroup.instance.id=one")).consumer.consumer;
   CHECK(consumer.group == "mine");
   CHECK(consumer.instance == "one-{node}");
+  CHECK(fine(import_file(kPropertiesImporter, kCluster, "group.instance.id=one")).assumed ==
+        Lines{"Each node adds its number to group.instance.id, which must be unique."});
 }
 
 TEST_CASE("of a pasted line that is not modelled only the name is kept", "[kafka]") {
   const std::string file =
       "acks=1\n# hunter2\nssl.key.password=hunter2\nsasl.jaas.config=a.Module required \\\n password=\"hunter2\";\n"
       "my.token hunter2\nhunter2\nhunter2.x\nQUJDhunter2==\npassword=\"hunter2\";";
-  const PastedProperties result = fine(paste_properties(kCluster, file));
+  const Imported result = fine(import_file(kPropertiesImporter, kCluster, file));
   CHECK(result.scenario.find("hunter2") == std::string::npos);
-  CHECK(fine(load_scenario(kCluster, "", {.settings = result.changes})).text.find("hunter2") == std::string::npos);
-  CHECK(Configs(kCluster, {.settings = result.changes}) == Configs(result.scenario));
+  CHECK(fine(load_scenario(kCluster, "", changes_of(result))).text.find("hunter2") == std::string::npos);
+  CHECK(Configs(kCluster, changes_of(result)) == Configs(result.scenario));
   CHECK(unused(result.scenario).back() == "p: not modelled: ssl.key.password, sasl.jaas.config");
   CHECK(unused(result.scenario) == unused(with(kProducers, file)));
   CHECK(pasted(file, result.scenario) == result.scenario);
@@ -184,17 +188,12 @@ TEST_CASE("of a pasted line that is not modelled only the name is kept", "[kafka
 TEST_CASE("properties are told apart from what else is pasted", "[kafka]") {
   for (const char* text :
        {"acks=1", "# mine\nbootstrap.servers=kafka-v1.example:9092", "min.insync.replica=2", "log.dirs=c:\\users"})
-    CHECK(looks_like_properties(text));
+    CHECK(importer_for(text) == &kPropertiesImporter);
   for (const char* text : {"", "hello", "v1.abc", "https://example.org/#v1.abc", "{\"acks\": 1}", "[{:f :read}]",
                            "INFO  jepsen.util - 0\t:invoke\t:read\tnil", "process,type,f,value\n0,invoke,read,"})
-    CHECK_FALSE(looks_like_properties(text));
-  CHECK(takes_properties(fine(load_builtin(scenario_for_properties())).text));
-  CHECK_FALSE(takes_properties(fine(load_builtin("raft/steady_state")).text));
-}
-
-TEST_CASE("only one family reads .properties files, since a file doesn't say whose it is", "[kafka]") {
-  const auto all = families();
-  CHECK(std::count_if(all.begin(), all.end(), [](const Family* f) { return f->properties != nullptr; }) == 1);
+    CHECK(importer_for(text) == nullptr);
+  CHECK(kPropertiesImporter.accepts(fine(load_builtin(kPropertiesImporter.scenario)).text));
+  CHECK_FALSE(kPropertiesImporter.accepts(fine(load_builtin("raft/steady_state")).text));
 }
 
 TEST_CASE("a knob with a dotted name shows the pasted value, and turning it wins", "[kafka]") {

@@ -1,10 +1,11 @@
-#include "core/scenario/manifests.h"
-
 #include <catch2/matchers/catch_matchers_string.hpp>
 
+#include "core/protocols/kubernetes/manifests/importer.h"
+#include "core/protocols/kubernetes/manifests/loading.h"
 #include "core/protocols/kubernetes/manifests/manifest_objects.h"
 #include "core/protocols/kubernetes/objects/cluster_objects.h"
 #include "core/protocols/kubernetes/objects/policies.h"
+#include "tests/protocols/imported.h"
 #include "tests/protocols/kubernetes/lab.h"
 
 namespace netsplit::kubernetes::manifests_test {
@@ -15,7 +16,7 @@ using Names = std::vector<std::string>;
 
 ManifestFile file_of(const std::string& text) {
   ManifestFile file{.text = text};
-  if (const auto problem = read_manifest_file(file, manifest_tools())) FAIL(*problem);
+  if (const auto problem = read_manifest_file(file)) FAIL(*problem);
   return file;
 }
 Object only(const std::string& text) {
@@ -25,7 +26,7 @@ Object only(const std::string& text) {
 }
 std::string problem_of(const std::string& text) {
   ManifestFile file{.text = text};
-  return read_manifest_file(file, manifest_tools()).value_or("none");
+  return read_manifest_file(file).value_or("none");
 }
 
 std::string object_text(const std::string& version, const std::string& kind, const std::string& body) {
@@ -59,10 +60,10 @@ std::string cluster_text(const std::string& kubectl = {}) {
     {"name": "etcd", "role": "kubernetes.etcd"}, {"name": "api", "role": "kubernetes.api_server"}]})";
 }
 std::vector<Ref> objects_of(const Scenario& s) { return *s.spec.roles[0].as<Kubectl>()->config.first.objects; }
-PastedManifests pasted_into(const std::string& scenario, const std::string& file) {
-  auto pasted = paste_manifests(scenario, file);
+Imported pasted_into(const std::string& scenario, const std::string& file) {
+  auto pasted = import_file(kManifestImporter, scenario, file);
   if (const auto* error = std::get_if<InputError>(&pasted)) FAIL(error->line());
-  return std::get<PastedManifests>(std::move(pasted));
+  return std::get<Imported>(std::move(pasted));
 }
 
 }  // namespace
@@ -290,14 +291,14 @@ TEST_CASE("pasted manifests keep no secret, and replace objects of their name", 
       readinessProbe: {httpGet: {path: "/ready?key=hunter2", port: 80, httpHeaders: [{name: a, value: hunter2}]}},
       lifecycle: {preStop: {exec: {command: [sh, -c, "login hunter2; sleep 2.5"]}}})"),
                                     "name: web", "name: web, annotations: {last-applied: hunter2}");
-  const PastedManifests first = pasted_into(cluster_text(), file);
+  const Imported first = pasted_into(cluster_text(), file);
   CHECK_THAT(first.scenario, !ContainsSubstring("hunter2"));
   CHECK(first.taken == Names{"deployment/web"});
   const Scenario scenario = scenario_of(first.scenario);
-  CHECK(ignored_in_manifests(scenario) == file_of(file).ignored);
+  CHECK(ignored_by(scenario.spec.roles) == file_of(file).ignored);
   CHECK(workload_spec(*objects_of(scenario).at(0)).pod.spec.as<PodSpec>().containers ==
         workload_spec(only(file)).pod.spec.as<PodSpec>().containers);
-  CHECK(objects_of(scenario_of(cluster_text(), {.settings = first.changes})) == objects_of(scenario));
+  CHECK(objects_of(scenario_of(cluster_text(), changes_of(first))) == objects_of(scenario));
 
   const auto objects = objects_of(scenario_of(
       pasted_into(first.scenario, pod_text("") + "---\n" + workload_text("Deployment", "replicas: 5")).scenario));
@@ -305,14 +306,14 @@ TEST_CASE("pasted manifests keep no secret, and replace objects of their name", 
   CHECK(objects[0]->replicas == 5);
   const std::string sample = lab::manifests(replaced(pod_text(""), "name: web", "name: netsplit-sample"));
   CHECK(objects_of(scenario_of(pasted_into(cluster_text(sample), file).scenario)).size() == 1);
-  CHECK(std::get<InputError>(paste_manifests(cluster_text(), workload_text("Deployment", "replica: 3"))).path ==
-        "line 9");
+  CHECK(std::get<InputError>(import_file(kManifestImporter, cluster_text(), workload_text("Deployment", "replica: 3")))
+            .path == "line 9");
 
-  CHECK(looks_like_manifests(file));
-  CHECK(looks_like_manifests(R"({"apiVersion": "v1", "kind": "List"})"));
-  CHECK(looks_like_manifests("{{- if .Values.on }}\napiVersion: v1\n"));
-  CHECK_FALSE(looks_like_manifests(first.scenario));
-  CHECK_FALSE(looks_like_manifests(cluster_text(sample) + '}'));
+  CHECK(importer_for(file) == &kManifestImporter);
+  CHECK(importer_for(R"({"apiVersion": "v1", "kind": "List"})") == &kManifestImporter);
+  CHECK(importer_for("{{- if .Values.on }}\napiVersion: v1\n") == &kManifestImporter);
+  CHECK(importer_for(first.scenario) == nullptr);
+  CHECK(importer_for(cluster_text(sample) + '}') == nullptr);
 }
 
 }  // namespace netsplit::kubernetes::manifests_test

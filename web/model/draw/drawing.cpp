@@ -64,9 +64,8 @@ Expected<Drawing::Change> Drawing::change(const request::Draw& asked) const {
   if (asked.what == What::add) return added(asked);
   if (asked.what == What::write) return Change{asked.text, tr("The text was changed."), {}};
   if (asked.what == What::title)
-    return Change{with_json(text, "/title", std::move(JsonText().put({}, asked.text)).take()),
-                  trf("The system is now called {}.", asked.text),
-                  {}};
+    return Change{
+        with_json(text, "/title", quoted_json(asked.text)), trf("The system is now called {}.", asked.text), {}};
   if (asked.part >= parts_.size()) return InputError{"", tr("found no such part, expected one of this system")};
   const DraftPart& part = parts_[asked.part];
   Expected<std::string> next = text;

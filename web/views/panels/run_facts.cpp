@@ -4,8 +4,7 @@
 
 #include <algorithm>
 
-#include "core/scenario/manifests.h"
-#include "core/scenario/properties.h"
+#include "core/protocols/importer.h"
 #include "core/scenario/run.h"
 #include "icons.h"
 #include "web/base/format.h"
@@ -67,31 +66,21 @@ void draw_conflicts(const PanelContext& context) {
     paragraph(context.ui, context.fonts().regular14, context.colours().text, conflict);
 }
 
-/// Lines of pasted .properties files that the run does not heed.
-void draw_unused_settings(const PanelContext& context) {
-  static std::string read;  // Reading a scenario is too much for each frame.
-  static std::vector<std::string> lines;
+/// What the scenario holds of imported files that has no effect on the run.
+void draw_ignored_input(const PanelContext& context) {
+  static std::string read;                   // Reading a scenario is too slow for each frame.
+  static std::vector<IgnoredInput> ignored;  // by importer
   if (read != context.scenario.text) {
     read = context.scenario.text;
-    lines = unused_settings_text(unused_settings_in(read));
+    ignored.clear();
+    for (const Importer* importer : importers())
+      ignored.push_back(importer->ignored(read, context.scenario.spec.roles));
   }
-  if (lines.empty()) return;
-  heading(context.ui, tr("Settings without effect"));
-  for (const std::string& line : lines) paragraph(context.ui, context.fonts().regular14, context.colours().text, line);
-}
-
-/// Fields and kinds in manifests that the run does not heed.
-void draw_ignored_manifests(const PanelContext& context) {
-  static std::string read;
-  static std::string names;
-  if (read != context.scenario.text) {
-    read = context.scenario.text;
-    names.clear();
-    for (const std::string& name : ignored_in_manifests(context.scenario)) names += (names.empty() ? "" : ", ") + name;
+  for (std::size_t i = 0; i < ignored.size(); ++i) {
+    if (!ignored[i].lines.empty()) heading(context.ui, tr(importers()[i]->ignored_heading));
+    for (const std::string& line : ignored[i].lines)
+      paragraph(context.ui, context.fonts().regular14, context.colours().text, line);
   }
-  if (names.empty()) return;
-  heading(context.ui, tr("Without effect in the manifests"));
-  paragraph(context.ui, context.fonts().regular14, context.colours().text, names);
 }
 
 }  // namespace
@@ -152,8 +141,7 @@ void draw_claims(const PanelContext& context) {
 void draw_facts(const PanelContext& context) {
   const World& world = context.world();
   draw_conflicts(context);
-  draw_unused_settings(context);
-  draw_ignored_manifests(context);
+  draw_ignored_input(context);
   const Recorder& recorder = context.timeline.recorder();
   heading(context.ui, tr("This run"));
   ImGui::PushStyleVar(ImGuiStyleVar_ItemSpacing, ImVec2(8, 0));

@@ -4,7 +4,7 @@
 #include <string>
 #include <vector>
 
-#include "core/contracts/manifests.h"
+#include "core/contracts/node_problem.h"
 #include "core/protocols/kubernetes/client/client.h"
 #include "core/protocols/kubernetes/objects/events.h"
 #include "core/protocols/kubernetes/scheduler/cache.h"
@@ -118,6 +118,6 @@ struct ClusterAutoscaler {
 inline bool needs_eviction(const Object& pod) { return pod.owner.uid == 0 || pod.owner.kind != Kind::daemon_set; }
 
 /// Fills in the members of each autoscaler's groups. REQUIRES: the nodes' configurations are complete.
-std::optional<ManifestProblem> complete_node_groups(std::span<Role> roles, std::span<const HostSpec> hosts);
+std::optional<NodeProblem> complete_node_groups(std::span<Role> roles, std::span<const HostSpec> hosts);
 
 }  // namespace netsplit::kubernetes

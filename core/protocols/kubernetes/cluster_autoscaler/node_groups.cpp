@@ -34,7 +34,7 @@ std::vector<NodeGroup> groups_of_absent_nodes(std::span<const Role> roles, std::
 
 }  // namespace
 
-std::optional<ManifestProblem> complete_node_groups(std::span<Role> roles, std::span<const HostSpec> hosts) {
+std::optional<NodeProblem> complete_node_groups(std::span<Role> roles, std::span<const HostSpec> hosts) {
   std::vector<bool> taken(roles.size());
   for (std::size_t i = 0; i < roles.size(); ++i) {
     if (!roles[i].as<ClusterAutoscaler>()) continue;
@@ -45,8 +45,8 @@ std::optional<ManifestProblem> complete_node_groups(std::span<Role> roles, std::
     for (std::size_t g = 0; g < groups.size(); ++g) {
       NodeGroup& group = groups[g];
       const auto problem = [&](const char* field, std::string message) {
-        return ManifestProblem{node_id(i), "node_groups" + (said ? '/' + std::to_string(g) + field : ""),
-                               std::move(message)};
+        return NodeProblem{node_id(i), "node_groups" + (said ? '/' + std::to_string(g) + field : ""),
+                           std::move(message)};
       };
       if (group.hosts.empty()) return problem("/nodes", "found no machine, expected at least one");
       std::vector<NodeGroup::Member> members;

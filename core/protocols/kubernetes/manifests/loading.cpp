@@ -10,16 +10,15 @@
 namespace netsplit::kubernetes {
 namespace {
 
-std::optional<ManifestProblem> read_files(Kubectl::Config& config, const ManifestTools& tools) {
-  if (auto problem = read_manifest_file(config.first, tools))
-    return ManifestProblem{.path = "manifests", .message = *problem};
+std::optional<NodeProblem> read_files(Kubectl::Config& config) {
+  if (auto problem = read_manifest_file(config.first)) return NodeProblem{.path = "manifests", .message = *problem};
   for (std::size_t i = 0; i < config.files.size(); ++i)
-    if (auto problem = read_manifest_file(config.files[i], tools))
-      return ManifestProblem{.path = "files/" + std::to_string(i) + "/manifests", .message = *problem};
+    if (auto problem = read_manifest_file(config.files[i]))
+      return NodeProblem{.path = "files/" + std::to_string(i) + "/manifests", .message = *problem};
   return std::nullopt;
 }
 
-std::optional<ManifestProblem> complete_kubectls(std::span<Role> roles, const ManifestTools& tools) {
+std::optional<NodeProblem> complete_kubectls(std::span<Role> roles) {
   // The nodes of one entry are alike, and their manifests are read once.
   Role written;
   for (std::size_t i = 0; i < roles.size(); ++i) {
@@ -27,7 +26,7 @@ std::optional<ManifestProblem> complete_kubectls(std::span<Role> roles, const Ma
     Kubectl kubectl = *roles[i].as<Kubectl>();
     const bool alike = i > 0 && roles[i - 1].as<Kubectl>() && written.as<Kubectl>()->config == kubectl.config;
     written = roles[i];
-    if (auto problem = alike ? std::nullopt : read_files(kubectl.config, tools)) {
+    if (auto problem = alike ? std::nullopt : read_files(kubectl.config)) {
       problem->node = node_id(i);
       return problem;
     }
@@ -49,9 +48,8 @@ std::vector<std::string> ignored_by(std::span<const Role> roles) {
   return {all.begin(), all.end()};
 }
 
-std::optional<ManifestProblem> complete_roles(std::span<Role> roles, std::span<const HostSpec> hosts,
-                                              const ManifestTools& tools) {
-  if (auto problem = complete_kubectls(roles, tools)) return problem;
+std::optional<NodeProblem> complete_roles(std::span<Role> roles, std::span<const HostSpec> hosts) {
+  if (auto problem = complete_kubectls(roles)) return problem;
   std::vector<Image> all;
   for (const Role& role : roles)
     if (const auto* kubectl = role.as<Kubectl>())

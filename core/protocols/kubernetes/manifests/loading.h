@@ -1,12 +1,18 @@
 #pragma once
-#include "core/contracts/manifests.h"
+#include <optional>
+#include <span>
+#include <string>
+#include <vector>
+
+#include "core/contracts/node_problem.h"
+#include "core/sim/host.h"
+#include "core/sim/role.h"
 
 namespace netsplit::kubernetes {
 
-/// Gives each kubectl the objects of its manifests, and each node its name, its place and the images.
-std::optional<ManifestProblem> complete_roles(std::span<Role> roles, std::span<const HostSpec> hosts,
-                                              const ManifestTools& tools);
-/// What changes nothing in the manifests of all kubectls.
+/// Gives each kubectl the objects of its manifests, and each node its name, its topology labels and the images.
+std::optional<NodeProblem> complete_roles(std::span<Role> roles, std::span<const HostSpec> hosts);
+/// The fields and kinds without effect in the manifests of all kubectls, each once.
 std::vector<std::string> ignored_by(std::span<const Role> roles);
 
 }  // namespace netsplit::kubernetes

@@ -4,6 +4,7 @@
 #include <charconv>
 
 #include "core/protocols/kubernetes/objects/resources.h"
+#include "core/text/plain_text.h"
 
 namespace netsplit::kubernetes {
 namespace {
@@ -11,7 +12,7 @@ namespace {
 constexpr std::string_view kLeftOut = "...";
 constexpr std::string_view kLowerAlphanumerics = "abcdefghijklmnopqrstuvwxyz0123456789";
 
-/// The order of a map's fields doesn't count.
+/// A hash that does not depend on the order of a map's fields.
 std::uint64_t digest_of_yaml(const Yaml& value) {
   std::uint64_t sum = hash_of(value.text);
   std::uint64_t index = 0;
@@ -21,7 +22,7 @@ std::uint64_t digest_of_yaml(const Yaml& value) {
   return sum;
 }
 
-bool says_nothing(const Yaml& value) {
+bool is_empty_value(const Yaml& value) {
   return value.shape == Yaml::Shape::null || (value.shape >= Yaml::Shape::list && value.items.empty());
 }
 
@@ -109,7 +110,7 @@ ManifestField ManifestField::with(std::string_view read, std::string_view ignore
       continue;
     }
     const std::string all = std::string(read) + ' ' + std::string(ignored) + ' ' + std::string(quiet);
-    const std::string meant(reading_->tools.nearest(field.name_, words_in(all)));
+    const std::string meant(nearest_name(field.name_, words_in(all)));
     field.refuse(meant.empty() ? "unknown field; check its indentation"
                                : "unknown field; did you mean \"" + meant + "\"?");
   }
@@ -125,13 +126,13 @@ void ManifestField::keep_only(std::string_view names) const {
 }
 
 void ManifestField::digest() const {
-  if (!*this || says_nothing(*value_)) return;
+  if (!*this || is_empty_value(*value_)) return;
   reading_->rest +=
       hash_of(hash_of(path_.substr(std::min(path_.size(), reading_->rest_from))) + digest_of_yaml(*value_));
 }
 
 void ManifestField::ignore(bool listed) const {
-  if (!*this || says_nothing(*value_)) return;
+  if (!*this || is_empty_value(*value_)) return;
   digest();
   if (listed) reading_->ignored.insert(short_name_);
   *value_ = {Yaml::Shape::text, value_->key, std::string(kLeftOut), {}, value_->line};
@@ -202,7 +203,7 @@ std::string ManifestField::name(bool label) const {
 }
 
 bool ManifestField::flag(bool otherwise) const {
-  return is(Yaml::Shape::truth, "true or false") ? value_->text == "true" : otherwise;
+  return is(Yaml::Shape::boolean, "true or false") ? value_->text == "true" : otherwise;
 }
 
 std::int64_t ManifestField::whole(std::int64_t otherwise, std::int64_t least, std::int64_t most) const {

@@ -6,27 +6,26 @@
 #include <string_view>
 #include <vector>
 
-#include "core/contracts/manifests.h"
 #include "core/protocols/kubernetes/objects/object.h"
+#include "core/text/yaml.h"
 
-// Reads the fields of a manifest, and says what is wrong with one as the API server would (apimachinery's field errors, with
-// strict field validation). The first problem is kept; after it, reading goes on with harmless values.
-// Reading also takes every value that changes nothing out of the document, so what remains of it holds no secret.
+// Reads the fields of a manifest, and reports errors as the API server would (apimachinery's field errors, with strict field
+// validation). Only the first error is kept; after it, reading continues with safe values.
+// Reading also removes every value without effect from the document, so that what remains holds no secret.
 namespace netsplit::kubernetes {
 
 inline constexpr std::int64_t kMostInt32 = 2'147'483'647;
 inline constexpr std::int64_t kMostManifestReplicas = 150'000;
 
 struct ManifestReading {
-  const ManifestTools& tools;
   std::string subject;  ///< `Deployment "web"`
   std::optional<std::string> problem;
   std::set<std::string> ignored;
-  std::uint64_t rest = 0;     ///< a sum over the values that were taken out, and their places
-  std::size_t rest_from = 0;  ///< how much of a path doesn't count for that
+  std::uint64_t rest = 0;     ///< a sum of hashes of the removed values and their paths
+  std::size_t rest_from = 0;  ///< the length of the path prefix that is left out of that hash
 };
 
-/// A place in a manifest, where something may be. Null counts as nothing. Lists of names are parted by spaces.
+/// A field of a manifest, which may be missing. Null counts as missing. Lists of names are separated by spaces.
 class ManifestField {
  public:
   ManifestField(ManifestReading& reading, Yaml& document)
@@ -36,18 +35,18 @@ class ManifestField {
   ManifestField operator[](std::string_view name) const;
   ManifestReading& reading() const { return *reading_; }
   const std::string& path() const { return path_; }
-  /// REQUIRES: something is there.
+  /// REQUIRES: the field is present.
   Yaml& value() const { return *value_; }
 
-  /// It is an object with no other fields than these. Those that are `ignored` are listed, the `quiet` ones are not; both keep
-  /// their names and lose their values. The caller has to read all of `read`.
+  /// Checks that this is an object with no other fields than these. `ignored` fields are reported, and `quiet` ones are not;
+  /// both keep their names and lose their values. The caller must read all fields in `read`.
   ManifestField with(std::string_view read, std::string_view ignored = {}, std::string_view quiet = {}) const;
-  /// Takes these fields out without a trace: the server has written them.
+  /// Removes these fields without reporting them, because the server wrote them.
   void drop(std::string_view names) const;
-  /// Takes out all fields but these.
+  /// Removes all fields but these.
   void keep_only(std::string_view names) const;
   void ignore(bool listed = true) const;
-  /// Counts for `rest`, and stays.
+  /// Adds the value to `rest`, and keeps it in the document.
   void digest() const;
   ManifestField required() const;
 
@@ -59,9 +58,9 @@ class ManifestField {
   std::string name(bool label = false) const;
   bool flag(bool otherwise = false) const;
   std::int64_t whole(std::int64_t otherwise, std::int64_t least = 0, std::int64_t most = kMostInt32) const;
-  /// What is longer than a year counts as one.
+  /// Durations are capped at one year.
   Duration seconds(Duration otherwise, std::int64_t least = 0, std::int64_t most = INT64_MAX) const;
-  /// The number of the word; 0, the first, when nothing is there.
+  /// The index of the word; 0 if the field is missing.
   std::size_t choice(std::string_view words) const;
   IntOrPercent share(IntOrPercent otherwise, std::int64_t most_percent = 100) const;
   /// In the units of Resources.

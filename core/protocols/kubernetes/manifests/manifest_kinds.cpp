@@ -263,7 +263,7 @@ NodeSpec read_node(const ManifestField& f) {
   return spec;
 }
 
-/// The kinds that have their fields beside their metadata.
+/// Reads the kinds that have no `spec`, but fields beside their metadata.
 bool read_without_spec(const ManifestField& manifest, Object& object) {
   const Kind kind = object.key.kind;
   if (kind == Kind::priority_class) {

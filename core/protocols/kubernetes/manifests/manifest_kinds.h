@@ -9,12 +9,12 @@ namespace netsplit::kubernetes {
 /// A LabelSelector. A missing one selects nothing.
 Selector read_selector(const ManifestField& field);
 Taint::Effect read_effect(const ManifestField& field);
-/// Its `rest` is what the reading has summed up so far.
+/// The spec's `rest` is the hash that the reading has accumulated so far.
 PodSpec read_pod_spec(const ManifestField& field);
 PodTemplate read_pod_template(const ManifestField& field);
 
-/// Gives an object that has its key the rest of its manifest. False when the object would act otherwise here than in a real
-/// cluster, and so is left out.
+/// Fills in an object that already has its key. Returns false if the object would behave differently here than in a real
+/// cluster; it is then left out.
 bool read_body(const ManifestField& manifest, Object& object);
 
 }  // namespace netsplit::kubernetes

@@ -4,12 +4,13 @@
 #include <utility>
 
 #include "core/protocols/kubernetes/manifests/manifest_kinds.h"
+#include "core/text/plain_text.h"
 
 namespace netsplit::kubernetes {
 namespace {
 
 constexpr std::string_view kSampleName = "netsplit-sample";
-/// All kinds of the groups without a dot in their name that are not read.
+/// The kinds that are not modelled, in the built-in API groups (those without a dot in their name).
 constexpr std::string_view kOtherBuiltInKinds =
     "Binding ComponentStatus ConfigMap ControllerRevision Endpoints Event Eviction Ingress LimitRange NetworkPolicy "
     "PersistentVolume PersistentVolumeClaim PodSecurityPolicy PodTemplate ReplicationController Scale Secret "
@@ -17,7 +18,7 @@ constexpr std::string_view kOtherBuiltInKinds =
 
 struct ReadManifest {
   Yaml cleaned;
-  std::string identity;  ///< of two that have the same, the later replaces the earlier
+  std::string identity;  ///< a later manifest replaces an earlier one with the same identity
   Ref object;            ///< empty when it is left out
 };
 
@@ -43,14 +44,14 @@ std::optional<Kind> kind_of_manifest(const ManifestField& manifest) {
     return kind;
   }
   if (built_in && !is_one_of(name, kOtherBuiltInKinds)) {
-    const std::string meant(manifest.reading().tools.nearest(name, known));
+    const std::string meant(nearest_name(name, known));
     manifest["kind"].refuse("no matches for kind \"" + name + "\" in version \"" + version + '"' +
                             (meant.empty() ? "" : "; did you mean \"" + meant + "\"?"));
   }
   return std::nullopt;
 }
 
-/// The kind of its controller, if that runs here. Only that is left of its owners.
+/// The kind of the object's controller, if that controller is modelled. All other owner references are removed.
 std::string modelled_controller(const ManifestField& metadata) {
   std::string found;
   std::vector<Yaml> kept;
@@ -111,7 +112,7 @@ void read_manifest(ManifestReading& reading, ReadManifest& read) {
   if (read_body(manifest, object)) read.object = Ref(std::move(object));
 }
 
-/// As they are written, but out of their lists.
+/// Collects the documents in order, and unpacks those that are lists.
 void flatten_lists(std::vector<Yaml> documents, ManifestReading& reading, std::vector<Yaml>& all) {
   for (Yaml& document : documents) {
     const ManifestField manifest(reading, document);
@@ -143,11 +144,11 @@ std::vector<ReadManifest> read_all(ManifestReading& reading, std::vector<Yaml>& 
 
 }  // namespace
 
-std::optional<std::string> read_manifest_file(ManifestFile& file, const ManifestTools& tools) {
+std::optional<std::string> read_manifest_file(ManifestFile& file) {
   std::vector<Yaml> documents;
-  if (auto problem = tools.parse(file.text, documents)) return problem;
-  file.text.clear();  // How it was written is no part of a run's state.
-  ManifestReading reading{tools};
+  if (auto problem = parse_yaml(file.text, documents)) return problem;
+  file.text.clear();  // The spelling of a manifest is no part of a run's state.
+  ManifestReading reading;
   std::vector<Ref> objects;
   for (const ReadManifest& read : read_all(reading, documents))
     if (read.object) objects.push_back(read.object);
@@ -157,8 +158,8 @@ std::optional<std::string> read_manifest_file(ManifestFile& file, const Manifest
 }
 
 std::optional<std::string> add_manifests(std::vector<Yaml>& documents, std::vector<Yaml> pasted,
-                                         const ManifestTools& tools, std::vector<std::string>& taken) {
-  ManifestReading reading{tools};
+                                         std::vector<std::string>& taken) {
+  ManifestReading reading;
   std::vector<ReadManifest> had = read_all(reading, documents);
   std::vector<ReadManifest> added = read_all(reading, pasted);
   if (reading.problem) return reading.problem;

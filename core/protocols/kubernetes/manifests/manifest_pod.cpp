@@ -114,7 +114,7 @@ std::optional<Probe> read_probe(const ManifestField& f, bool readiness) {
     if (!probe.path.starts_with('/')) probe.path.insert(0, "/");
   }
   probe.initial_delay = f["initialDelaySeconds"].seconds({});
-  // To the API, 0 is the same as nothing.
+  // The API treats 0 as not set.
   if (const Duration period = f["periodSeconds"].seconds({}); period > 0s) probe.period = period;
   if (const Duration timeout = f["timeoutSeconds"].seconds({}); timeout > 0s) probe.timeout = timeout;
   if (const std::int64_t count = f["successThreshold"].whole(0); count > 0) probe.success_threshold = count;
@@ -226,7 +226,7 @@ void read_resolver(const ManifestField& config, PodSpec& pod) {
   for (const ManifestField& option : config.with("options", "nameservers searches")["options"].items(100)) {
     const std::string name = option.with("name value")["name"].required().text();
     const std::string value = option["value"].text();
-    // The resolver takes no more than 15.
+    // The resolver caps ndots at 15.
     if (name == "ndots")
       pod.ndots = std::min<std::int64_t>(parse_memory(value).value_or(0), 15);
     else if (name == "single-request" || name == "single-request-reopen")

@@ -1,4 +1,4 @@
-#include "core/scenario/property_names.h"
+#include "core/protocols/kafka/properties/lookup.h"
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>
@@ -9,12 +9,12 @@
 #include <set>
 #include <utility>
 
-#include "core/protocols/family.h"
-#include "core/scenario/fields/some_options.h"
+#include "core/base/some_options.h"
+#include "core/protocols/catalog.h"
 #include "core/text/json_text.h"
 #include "core/text/plain_text.h"
 
-namespace netsplit {
+namespace netsplit::kafka {
 namespace {
 
 std::vector<std::string_view> words_of_list(std::string_view list) {
@@ -49,22 +49,21 @@ struct KnownSetting {
   Owners known = 0;
 };
 
-/// All of them by name: what the roles declare, and what else the real system has.
+/// All settings by name: those that the roles declare, and the others that Kafka has.
 class KnownSettings final : public SomeOptions {
  public:
   std::map<std::string_view, KnownSetting> all;
 
   KnownSettings() {
-    const PropertyNames& names = property_names();
-    for (; owner_ < names.owners.size(); ++owner_) find_role(names.owners[owner_].role)->draft()->options(*this);
+    for (; owner_ < kPropertyOwners.size(); ++owner_) find_role(kPropertyOwners[owner_].role)->draft()->options(*this);
     std::size_t rank = 0;
-    for (const CoarserName& coarser : names.coarser) {
+    for (const CoarserName& coarser : kCoarserNames) {
       KnownSetting& s = all[coarser.name] = all[coarser.setting];
       s.factor = coarser.factor;
       s.rank = ++rank;
       s.most = 2'147'483'647;
     }
-    for (const UnmodelledNames& list : names.unmodelled)
+    for (const UnmodelledNames& list : kUnmodelled)
       for (const std::string_view name : words_of_list(list.names)) all[name].known |= list.owners;
   }
 
@@ -83,15 +82,14 @@ class KnownSettings final : public SomeOptions {
  private:
   using Kind = KnownSetting::Kind;
   void add(std::string_view name, const KnownSetting& declared) {
-    const PropertyNames& names = property_names();
-    if (name.find('.') == std::string_view::npos && !is_listed(names.without_dot, name)) return;
+    if (name.find('.') == std::string_view::npos && !is_listed(kSettingsWithoutDot, name)) return;
     KnownSetting& s = all.try_emplace(name, declared).first->second;
-    const PropertyOwner& owner = names.owners[owner_];
+    const PropertyOwner& owner = kPropertyOwners[owner_];
     if (owner.embeds != 0 && s.modelled == owner.embeds && !is_listed(owner.has_itself, name)) return;
     const Owners bit = 1U << owner_;
     s.option = name;
     s.modelled |= bit;
-    s.known |= (bit & names.servers) != 0 ? names.servers : bit;
+    s.known |= (bit & kOfServers) != 0 ? kOfServers : bit;
   }
   std::size_t owner_ = 0;  ///< whose options are visited
 };
@@ -107,11 +105,11 @@ std::optional<std::int64_t> whole_property(const KnownSetting& s, std::string_vi
   const char* const end = text.data() + text.size();
   const auto read = std::from_chars(text.data(), end, number);
   if (read.ec != std::errc{} || read.ptr != end) return std::nullopt;
-  if (number < 0 && is_listed(property_names().negative_is_never, s.option)) return -1;
+  if (number < 0 && is_listed(kNegativeMeansNever, s.option)) return -1;
   return number >= s.least && number <= s.most ? std::optional(number * s.factor) : std::nullopt;
 }
 
-/// Fills in number and JSON. Gives what was expected instead, or nothing.
+/// Fills in the number and the JSON. For a bad value, returns what was expected; otherwise an empty string.
 std::string read_property(const KnownSetting& s, PropertyValue& v) {
   using Kind = KnownSetting::Kind;
   const std::string& text = v.from.value;
@@ -131,7 +129,7 @@ std::string read_property(const KnownSetting& s, PropertyValue& v) {
     v.json = format_ratio(*ratio);
   } else if (s.kind == Kind::text) {
     if (std::ssize(text) > s.most) return fmt::format("at most {} characters", s.most);
-    v.json = std::move(JsonText().put({}, text)).take();
+    v.json = quoted_json(text);
   } else {
     // A list is the same in any order: "delete, compact".
     const std::string lower = in_lower_case(text);
@@ -140,17 +138,16 @@ std::string read_property(const KnownSetting& s, PropertyValue& v) {
     const auto at = std::find(s.words.begin(), s.words.end(), word);
     if (at == s.words.end()) return fmt::format("\"{}\"", fmt::join(s.words, "\" or \""));
     v.number = at - s.words.begin();
-    v.json = s.kind == Kind::flag ? word : '"' + word + '"';
+    v.json = s.kind == Kind::flag ? word : quoted_json(word);
   }
   return {};
 }
 
 InputError bad_property(const Property& p, const std::string& expected) {
-  // What follows may be another setting, with a value that is nobody's business.
+  // The rest of the line may be another setting with a secret value, so it is not shown.
   const std::size_t more = p.value.find_first_of("#=");
   std::string hint;
-  if (p.value.starts_with('"') || p.value.starts_with('\''))
-    hint = fmt::format("; {} takes no quotation marks", property_names().system);
+  if (p.value.starts_with('"') || p.value.starts_with('\'')) hint = "; Kafka takes no quotation marks";
   if (more != std::string::npos)
     hint = p.value[more] == '#' ? "; a comment needs a line of its own" : "; each setting needs a line of its own";
   const std::string shown = more == std::string::npos ? p.value : p.value.substr(0, more + 1) + "...";
@@ -160,32 +157,16 @@ InputError bad_property(const Property& p, const std::string& expected) {
 
 }  // namespace
 
-const PropertyNames& property_names() {
-  static constexpr PropertyNames kNoNames{};
-  for (const Family* family : families())
-    if (family->properties) return *family->properties;
-  return kNoNames;
-}
-
-std::optional<Json> field_of_config(const std::optional<Json>& object, std::string_view name) {
-  std::optional<Json> field;
-  if (object && object->is(Json::Kind::object))
-    object->for_each([&](Json j) {
-      if (j.key() == name) field = j;
-    });
-  return field;
-}
-
 Owners owners_of_role(std::string_view role, const std::optional<Json>& config) {
-  const auto all = property_names().owners;
+  const auto& all = kPropertyOwners;
   const auto at = std::find_if(all.begin(), all.end(), [&](const PropertyOwner& o) { return o.role == role; });
   if (at == all.end()) return 0;
-  const auto option = field_of_config(config, at->embeds_with);
+  const auto option = json_field(config, at->embeds_with);
   return (1U << (at - all.begin())) | (option && !option->text().empty() ? at->embeds : 0);
 }
 
 std::string_view role_of_owners(Owners owners) {
-  const auto all = property_names().owners;
+  const auto& all = kPropertyOwners;
   for (std::size_t i = 0; i < all.size(); ++i)
     if ((owners >> i & 1) != 0) return all[i].role;
   return {};
@@ -207,7 +188,7 @@ std::string_view setting_meant_by(std::string_view key) {
   std::string plain = in_lower_case(std::string(key));
   std::replace_if(
       plain.begin(), plain.end(), [](char c) { return c == '_' || c == '-'; }, '.');
-  for (const MisplacedName& misplaced : property_names().misplaced)
+  for (const MisplacedName& misplaced : kTopicNames)
     if (misplaced.name == plain) return misplaced.meant;
   std::vector<std::string_view> names;
   std::string_view ending;  // after the prefix that an environment variable or a framework gives it
@@ -220,9 +201,9 @@ std::string_view setting_meant_by(std::string_view key) {
   return ending.empty() ? nearest : ending;
 }
 
-bool differs_by_node(std::string_view key) { return is_listed(property_names().of_one_node, key); }
+bool is_unique_to_node(std::string_view key) { return is_listed(kUniqueSettings, key); }
 
-std::string_view harmless_key(const Property& property) {
+std::string_view displayable_key(const Property& property) {
   constexpr std::size_t kLongestKey = 100;
   constexpr std::string_view kOfNames = "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789._-";
   const std::string& key = property.key;
@@ -252,4 +233,4 @@ Expected<std::vector<PropertyValue>> values_of(std::span<const Property> propert
   return values;
 }
 
-}  // namespace netsplit
+}  // namespace netsplit::kafka

@@ -4,10 +4,10 @@
 #include <string_view>
 #include <vector>
 
-#include "core/scenario/scenario.h"
+#include "core/text/input_error.h"
 
 // The syntax of a .properties file, as java.util.Properties reads it.
-namespace netsplit {
+namespace netsplit::kafka {
 
 struct Property {
   std::string key;
@@ -18,7 +18,7 @@ struct Property {
 
 inline constexpr std::size_t kMostProperties = 2'000;
 
-/// In the order of the text; of several with one key, the last. An error has "line N" as its path, and tells no value.
+/// The settings in the order of the text; of several with one key, the last wins. An error has "line N" as its path, and never shows a value.
 Expected<std::vector<Property>> parse_properties(std::string_view text);
 
-}  // namespace netsplit
+}  // namespace netsplit::kafka

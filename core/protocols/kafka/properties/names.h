@@ -1,15 +1,48 @@
 #pragma once
 #include <array>
+#include <cstdint>
 #include <string_view>
 
-#include "core/contracts/property_names.h"
-
 // What a reader of Kafka's .properties files has to know besides the options of the roles (settings.h).
+// A list of names is one string, with spaces between them.
 namespace netsplit::kafka {
 
-inline constexpr Owners kOfServers = 1 | 2;
+/// A set of roles that have settings: one bit for each, in the order of kPropertyOwners.
+using Owners = unsigned;
+
+struct PropertyOwner {
+  std::string_view role;
+  /// Another owner whose options the role declares, too. They count only if the role's option `embeds_with` is given.
+  Owners embeds = 0;
+  std::string_view embeds_with = {};
+  std::string_view has_itself = {};  ///< those of the embedded options that always count
+};
+
+/// A setting in a coarser unit. The setting itself wins over these, and an earlier one over a later one.
+struct CoarserName {
+  std::string_view name;
+  std::string_view setting;
+  std::int64_t factor;
+};
+
+/// A name that is valid elsewhere in Kafka, and has no effect in a file.
+struct MisplacedName {
+  std::string_view name;
+  std::string_view meant;
+};
+
+/// A name that ends in a dot stands for all names with that prefix.
+struct UnmodelledNames {
+  Owners owners;
+  std::string_view names;
+};
+
+inline constexpr Owners kOfBrokers = 1;
+inline constexpr Owners kOfServers = kOfBrokers | 2;  ///< Brokers and controllers read the same kind of file.
 inline constexpr Owners kOfProducers = 4;
 inline constexpr Owners kOfConsumers = 8;
+inline constexpr Owners kOfClients = kOfProducers | kOfConsumers;
+inline constexpr Owners kOfAll = kOfServers | kOfClients;
 inline constexpr std::array kPropertyOwners{
     PropertyOwner{"kafka.broker"},
     PropertyOwner{"kafka.controller"},
@@ -103,25 +136,18 @@ inline constexpr std::string_view kUnmodelledOfServers =
     "transaction.state.log.load.buffer.size transaction.state.log.segment.bytes transactional.id.expiration.ms "
     "unclean.leader.election.interval.ms zookeeper. ";
 inline constexpr std::array kUnmodelled{
-    UnmodelledNames{kOfServers | kOfProducers | kOfConsumers, kUnmodelledOfAll},
-    UnmodelledNames{kOfProducers | kOfConsumers, kUnmodelledOfClients},
+    UnmodelledNames{kOfAll, kUnmodelledOfAll},
+    UnmodelledNames{kOfClients, kUnmodelledOfClients},
     UnmodelledNames{kOfProducers, kUnmodelledOfProducers},
     UnmodelledNames{kOfConsumers, kUnmodelledOfConsumers},
     UnmodelledNames{kOfServers, kUnmodelledOfServers},
 };
 
-inline constexpr PropertyNames kPropertyNames{
-    .system = "Kafka",
-    .example = "acks=all",
-    .scenario = "kafka/your_settings",
-    .owners = kPropertyOwners,
-    .servers = kOfServers,
-    .coarser = kCoarserNames,
-    .misplaced = kTopicNames,
-    .unmodelled = kUnmodelled,
-    .without_dot = "acks retries consumer_byte_rate producer_byte_rate",
-    .of_one_node = "group.instance.id transactional.id",
-    .negative_is_never = "log.retention.ms",
-};
+/// An option of a role is a setting of Kafka if its name has a dot, or is one of these.
+inline constexpr std::string_view kSettingsWithoutDot = "acks retries consumer_byte_rate producer_byte_rate";
+/// No two nodes may have the same value of these.
+inline constexpr std::string_view kUniqueSettings = "group.instance.id transactional.id";
+/// Any negative value of these stands for -1.
+inline constexpr std::string_view kNegativeMeansNever = "log.retention.ms";
 
 }  // namespace netsplit::kafka

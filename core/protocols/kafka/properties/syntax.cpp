@@ -1,4 +1,4 @@
-#include "core/scenario/properties_text.h"
+#include "core/protocols/kafka/properties/syntax.h"
 
 #include <fmt/format.h>
 
@@ -9,7 +9,7 @@
 
 #include "core/text/text_encoding.h"
 
-namespace netsplit {
+namespace netsplit::kafka {
 namespace {
 
 constexpr std::string_view kPropertyBlanks = " \t\f";
@@ -18,7 +18,7 @@ std::string_view after_blanks(std::string_view text) {
   return text.substr(std::min(text.size(), text.find_first_not_of(kPropertyBlanks)));
 }
 
-/// Takes it off the text.
+/// Removes the first line from the text, and returns it without its leading blanks.
 std::string_view next_property_line(std::string_view& text) {
   const std::string_view line = text.substr(0, text.find_first_of("\r\n"));
   text.remove_prefix(line.size());
@@ -28,7 +28,7 @@ std::string_view next_property_line(std::string_view& text) {
 
 bool is_continued(std::string_view line) { return (line.size() - (line.find_last_not_of('\\') + 1)) % 2 == 1; }
 
-/// Of "\u00e9" at the start of the text.
+/// The UTF-16 code unit of an escape such as "\u00e9" at the start of the text.
 std::optional<std::uint32_t> escaped_unit(std::string_view text) {
   if (text.size() < 6 || !text.starts_with("\\u")) return std::nullopt;
   std::uint32_t unit = 0;
@@ -100,4 +100,4 @@ Expected<std::vector<Property>> parse_properties(std::string_view text) {
   return all;
 }
 
-}  // namespace netsplit
+}  // namespace netsplit::kafka

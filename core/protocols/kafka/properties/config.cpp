@@ -1,0 +1,130 @@
+#include "core/protocols/kafka/properties/config.h"
+
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
+#include <algorithm>
+#include <utility>
+
+#include "core/protocols/catalog.h"
+#include "core/text/refusal.h"
+
+namespace netsplit::kafka {
+namespace {
+
+template <class T>
+T or_refuse_line(Expected<T> read, const PendingOptions& config) {
+  if (const auto* error = std::get_if<InputError>(&read))
+    refuse(path_to(config.path, kPropertiesOption), error->line());
+  return std::get<T>(std::move(read));
+}
+
+std::vector<PropertyValue> property_values(Owners owners, const PendingOptions& config) {
+  return or_refuse_line(values_of(properties_of(config), owners), config);
+}
+
+/// Replaces defaults with the values of properties, and forwards every option to the visitor `to`.
+class WithProperties final : public Options {
+ public:
+  WithProperties(Options& to, std::vector<PropertyValue> values) : to_(to), values_(std::move(values)) {}
+
+  void integer(std::string_view n, std::int64_t& v, std::int64_t lo, std::int64_t hi, std::string_view doc) override {
+    if (const PropertyValue* p = find(n)) v = p->number;
+    to_.integer(n, v, lo, hi, doc);
+  }
+  void ratio(std::string_view n, Ratio& v, std::string_view doc) override {
+    if (const PropertyValue* p = find(n)) v.ppb = static_cast<decltype(v.ppb)>(p->number);
+    to_.ratio(n, v, doc);
+  }
+  void flag(std::string_view n, bool& v, std::string_view doc) override {
+    if (const PropertyValue* p = find(n)) v = p->number != 0;
+    to_.flag(n, v, doc);
+  }
+  void text(std::string_view n, std::string& v, std::size_t longest, std::string_view doc) override {
+    if (const PropertyValue* p = find(n)) v = p->from.value;
+    to_.text(n, v, longest, doc);
+  }
+  void choice(std::string_view n, int& v, std::span<const std::string_view> names, std::string_view doc) override {
+    if (const PropertyValue* p = find(n)) v = static_cast<int>(p->number);
+    to_.choice(n, v, names, doc);
+  }
+  void duration(std::string_view n, Duration& v, Duration lo, Duration hi, std::string_view doc) override {
+    to_.duration(n, v, lo, hi, doc);
+  }
+  void distribution(std::string_view n, Distribution& v, std::string_view doc) override { to_.distribution(n, v, doc); }
+  void node(std::string_view n, NodeId& v, std::string_view doc) override { to_.node(n, v, doc); }
+  void nodes(std::string_view n, std::vector<NodeId>& v, std::string_view doc) override { to_.nodes(n, v, doc); }
+  /// An item starts as a copy of its role's settings, so it already has these values.
+  void items(std::string_view n, std::size_t longest, const std::function<void(Options&)>& item,
+             std::string_view doc) override {
+    to_.items(n, longest, item, doc);
+  }
+  bool reading() const override { return to_.reading(); }
+
+ private:
+  const PropertyValue* find(std::string_view option) const {
+    const auto at = std::find_if(values_.begin(), values_.end(), [&](const auto& v) { return v.option == option; });
+    return at == values_.end() ? nullptr : &*at;
+  }
+  Options& to_;
+  std::vector<PropertyValue> values_;
+};
+
+}  // namespace
+
+std::vector<PropertyReader> property_readers(const Expected<JsonTree>& scenario) {
+  std::vector<PropertyReader> readers;
+  const auto* tree = std::get_if<JsonTree>(&scenario);
+  const auto nodes = tree ? json_field(tree->root(), "nodes") : std::nullopt;
+  if (!nodes || !nodes->is(Json::Kind::array)) return readers;
+  std::size_t index = 0;
+  nodes->for_each([&](Json entry) {
+    const auto name = json_field(entry, "name");
+    const auto role = json_field(entry, "role");
+    const PendingOptions config{json_field(entry, "config"), fmt::format("/nodes/{}/config", index++)};
+    const Owners owners = name && role ? owners_of_role(role->text(), config.json) : 0;
+    if (owners != 0) readers.push_back({std::string(name->text()), owners, config});
+  });
+  return readers;
+}
+
+std::vector<std::string> property_texts(const PendingOptions& config) {
+  std::vector<std::string> texts;
+  const auto field = json_field(config.json, kPropertiesOption);
+  const auto add = [&](Json text) {
+    expect_kind(text, path_to(config.path, kPropertiesOption), Json::Kind::string, "a text, or an array of its lines");
+    texts.emplace_back(text.text());
+  };
+  if (field && field->is(Json::Kind::array))
+    field->for_each(add);
+  else if (field)
+    add(*field);
+  return texts;
+}
+
+std::vector<Property> properties_of(const PendingOptions& config) {
+  return or_refuse_line(parse_properties(fmt::format("{}", fmt::join(property_texts(config), "\n"))), config);
+}
+
+bool visit_with_properties(std::string_view role, RoleDraft& draft, const PendingOptions& config, Options& o) {
+  const Owners owners = owners_of_role(role, config.json);
+  if (owners == 0) return false;
+  WithProperties with_properties(o, property_values(owners, config));
+  draft.options(with_properties);
+  std::string declared;
+  if (!o.reading())
+    o.text(kPropertiesOption, declared, kLongestText,
+           "The text of a .properties file, or an array of its lines. The other options win over it.");
+  return true;
+}
+
+std::optional<std::string> property_origin(std::string_view role, const PendingOptions& config,
+                                           std::string_view option) {
+  const Owners owners = owners_of_role(role, config.json);
+  if (owners == 0 || json_field(config.json, option)) return std::nullopt;
+  for (const PropertyValue& value : property_values(owners, config))
+    if (value.option == option) return fmt::format("line {}, {}", value.from.line, value.from.key);
+  return std::nullopt;
+}
+
+}  // namespace netsplit::kafka

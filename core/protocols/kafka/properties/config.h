@@ -1,0 +1,36 @@
+#pragma once
+#include <optional>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "core/protocols/importer.h"
+#include "core/protocols/kafka/properties/lookup.h"
+
+// The config of a Kafka role may have "properties": the text of a .properties file, or an array of its lines. Their values replace the
+// defaults, so the config's other fields win.
+namespace netsplit::kafka {
+
+inline constexpr std::string_view kPropertiesOption = "properties";
+
+/// An entry of a scenario's nodes whose role reads properties.
+struct PropertyReader {
+  std::string nodes;  ///< "b1..b3"
+  Owners owners = 0;
+  PendingOptions config;  ///< points into the scenario's tree
+};
+/// Empty if the scenario is no JSON.
+std::vector<PropertyReader> property_readers(const Expected<JsonTree>& scenario);
+
+/// The strings in a config's "properties". Refuses anything else.
+std::vector<std::string> property_texts(const PendingOptions& config);
+/// The same as settings. Refuses bad syntax.
+std::vector<Property> properties_of(const PendingOptions& config);
+
+/// See Importer::visit_options.
+bool visit_with_properties(std::string_view role, RoleDraft& draft, const PendingOptions& config, Options& o);
+/// See Importer::origin.
+std::optional<std::string> property_origin(std::string_view role, const PendingOptions& config,
+                                           std::string_view option);
+
+}  // namespace netsplit::kafka

@@ -1,0 +1,41 @@
+#pragma once
+#include <cstdint>
+#include <optional>
+#include <span>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "core/protocols/kafka/properties/names.h"
+#include "core/protocols/kafka/properties/syntax.h"
+#include "core/text/json_tree.h"
+
+// Which role a line of a .properties file belongs to, and what its value means.
+namespace netsplit::kafka {
+
+/// Empty for a role that reads no properties. Has two owners if the role's config makes it embed another.
+Owners owners_of_role(std::string_view role, const std::optional<Json>& config);
+/// The role of the first owner in the set.
+std::string_view role_of_owners(Owners owners);
+
+/// The roles that have this setting in the model.
+Owners modelled_by(std::string_view key);
+/// The roles that have this setting in Kafka.
+Owners known_to(std::string_view key);
+/// The setting that an unknown key probably means; empty if none is near.
+std::string_view setting_meant_by(std::string_view key);
+bool is_unique_to_node(std::string_view key);
+/// The key, or "?" if it doesn't look like a name: a stray line may be part of a secret.
+std::string_view displayable_key(const Property& property);
+
+/// A line as the value of a role's option.
+struct PropertyValue {
+  std::string_view option;
+  Property from;
+  std::int64_t number = 0;  ///< a whole number, 0 or 1, parts per billion, or the index of a word
+  std::string json;
+};
+/// The values of the lines that these owners model. An error has "line N" as its path.
+Expected<std::vector<PropertyValue>> values_of(std::span<const Property> properties, Owners owners);
+
+}  // namespace netsplit::kafka
