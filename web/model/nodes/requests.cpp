@@ -35,7 +35,7 @@ std::optional<Ratio> percentage(std::string_view text) {
 /// Writes down what a request asks for.
 class FieldReader final : public Options {
  public:
-  explicit FieldReader(std::span<const NodeId> offered) : offered_(offered) {}
+  explicit FieldReader(std::span<const NodeId> preselected) : preselected_(preselected) {}
   std::vector<FormField> fields;
 
   void duration(std::string_view name, Duration& value, Duration lo, Duration hi, std::string_view doc) override {
@@ -83,7 +83,7 @@ class FieldReader final : public Options {
   void nodes(std::string_view name, std::vector<NodeId>& value, std::string_view doc) override {
     FormField& f = add(FormField::Kind::nodes, name, doc);
     f.nodes = value;
-    if (value.empty()) f.nodes.assign(offered_.begin(), offered_.end());
+    if (value.empty()) f.nodes.assign(preselected_.begin(), preselected_.end());
   }
 
  private:
@@ -94,7 +94,7 @@ class FieldReader final : public Options {
     f.doc = doc;
     return f;
   }
-  std::span<const NodeId> offered_;
+  std::span<const NodeId> preselected_;
 };
 
 /// Hands to a request what was filled in.
@@ -143,7 +143,7 @@ std::string FormField::complaint() const {
   bool good = true;
   switch (kind) {
     case Kind::nodes:
-      if (nodes.empty()) return tr("Choose at least one node.");
+      if (nodes.empty() && !optional) return tr("Choose at least one node.");
       return most > 0 && nodes.size() > most ? trf("Choose at most {} nodes.", most) : std::string();
     case Kind::integer: {
       const auto value = whole_number(typed);
@@ -164,9 +164,17 @@ std::string FormField::complaint() const {
   return good ? std::string() : trf("{} must be {}.", title_case(name), range);
 }
 
-std::vector<FormField> MenuRequest::fields(std::span<const NodeId> offered) const {
-  FieldReader reader(offered);
+std::vector<NodeId> MenuRequest::accepted_nodes(const World& world) const {
+  std::vector<NodeId> nodes;
+  for (std::size_t i = 0; i < world.nodes(); ++i)
+    if (entry->node_role.empty() || world.host(node_id(i)).role_name == entry->node_role) nodes.push_back(node_id(i));
+  return nodes;
+}
+
+std::vector<FormField> MenuRequest::fields(std::span<const NodeId> preselected) const {
+  FieldReader reader(preselected);
   entry->draft()->options(reader);
+  for (FormField& field : reader.fields) field.optional = entry->nodes_optional;
   return std::move(reader.fields);
 }
 

@@ -5,10 +5,11 @@
 #include <vector>
 
 #include "core/protocols/catalog.h"
+#include "core/sim/world.h"
 
 namespace netsplit {
 
-/// One choice of a request while somebody fills it in: the options of a request as a form shows them.
+/// One option of a request, as a field of its form.
 struct FormField {
   enum class Kind : unsigned char { node, nodes, integer, duration, ratio, flag, text, choice };
   Kind kind{};
@@ -23,6 +24,7 @@ struct FormField {
   std::vector<std::string> names;  ///< choice
   std::vector<NodeId> nodes;       ///< node: none or one; nodes: those chosen
   std::size_t most = 0;            ///< nodes: no more than this; 0: as many as there are
+  bool optional = false;           ///< nodes: none need be chosen
 
   /// What is wrong with it, as one sentence; empty when nothing is.
   std::string complaint() const;
@@ -38,8 +40,10 @@ struct MenuRequest {
   const RequestEntry* entry = nullptr;
   Shape shape{};
 
-  /// The fields with their defaults. Of a list of nodes all of `offered` are chosen at first.
-  std::vector<FormField> fields(std::span<const NodeId> offered) const;
+  /// The nodes that the request may name, absent ones included, in the scenario's order.
+  std::vector<NodeId> accepted_nodes(const World& world) const;
+  /// The fields with their defaults. A list of nodes without a default starts with `preselected`.
+  std::vector<FormField> fields(std::span<const NodeId> preselected) const;
   /// REQUIRES: no field has a complaint.
   Value build(std::span<const FormField> fields) const;
   /// The request for this node. REQUIRES: not a form.

@@ -109,13 +109,6 @@ bool draw_buttons(const StageContext& context, const Form& form, bool& open) {
   return send;
 }
 
-std::vector<NodeId> nodes_of_role(const World& world, std::string_view role) {
-  std::vector<NodeId> found;
-  for (std::size_t i = 0; i < world.nodes(); ++i)
-    if (world.host(node_id(i)).role_name == role) found.push_back(node_id(i));
-  return found;
-}
-
 }  // namespace
 
 std::string Form::complaint() const {
@@ -129,8 +122,10 @@ Form request_form(const World& world, NodeId node, const MenuRequest& request) {
   form.title = fmt::format("{}: {}", node_name(world, node), humanize(request.entry->name));
   form.doc = request.entry->doc;
   form.verb = tr("Ask ") + node_name(world, node);
-  form.offered = nodes_of_role(world, world.host(node).role_name);
-  form.fields = request.fields(form.offered);
+  form.offered = request.accepted_nodes(world);
+  // A list of the node's own peers is usually changed by one or two. For any other list there is no likely choice.
+  const bool names_peers = request.entry->node_role == world.host(node).role_name;
+  form.fields = request.fields(names_peers ? form.offered : std::vector<NodeId>());
   form.build = [node, request](const std::vector<FormField>& fields) {
     return Command{command::Tell{node, request.build(fields)}};
   };

@@ -5,7 +5,7 @@
 #include <vector>
 
 #include "web/model/nodes/requests.h"
-#include "web/views/scene/stage.h"
+#include "web/views/scene/paint/stage_context.h"
 
 namespace netsplit {
 
@@ -17,18 +17,18 @@ struct Form {
   std::vector<NodeId> offered;  ///< the nodes to choose from
   std::vector<FormField> fields;
   std::function<Command(const std::vector<FormField>&)> build;
-  float height = 340;  ///< of the sheet: as its content needs it, once that was drawn
+  float height = 340;  ///< of the sheet; fitted to its content once that is drawn
   int settling = 2;    ///< frames until its height is final: a scroll bar comes and goes a frame late
   bool shown = false;
-  bool tried = false;  ///< somebody wanted to send it as it is: now it says what is wrong
+  bool tried = false;  ///< the reader has tried to send it, so it shows what is wrong
 
   /// The first complaint of a field; empty when it can be sent.
   std::string complaint() const;
 };
 
-/// What to ask the node for, with sensible values filled in: all nodes of its role.
+/// The form of a request to this node. It offers every node that the request accepts.
 Form request_form(const World& world, NodeId node, const MenuRequest& request);
-/// Which nodes stay together with this one when the network is parted. REQUIRES: there is another node.
+/// The form that asks which nodes stay on this node's side of a partition. REQUIRES: there is another node.
 Form part_form(const World& world, NodeId node);
 
 /// Draws it, and appends the command once it is sent. False when it is to be closed.

@@ -116,12 +116,9 @@ void request_lines(Menu& menu, NodeId id) {
         break;
       case MenuRequest::Shape::node:
         if (!menu.begin_submenu(ICON_SEND, label, name)) break;
-        for (std::size_t i = 0; i < world.nodes(); ++i) {
-          const HostSpec& other = world.host(node_id(i));
-          if (other.role_name == world.host(id).role_name)
-            menu.item(ICON_ARROW_RIGHT, other.name, fmt::format("{}/{}", name, other.name),
-                      Tell{id, request.build(node_id(i))});
-        }
+        for (const NodeId other : request.accepted_nodes(world))
+          menu.item(ICON_ARROW_RIGHT, menu.name(other), fmt::format("{}/{}", name, menu.name(other)),
+                    Tell{id, request.build(other)});
         ImGui::EndMenu();
         break;
     }
@@ -135,19 +132,21 @@ void cut_lines(Menu& menu, NodeId id) {
   ImGui::EndMenu();
 }
 
+void submenu(Menu& menu, const char* icon, const char* label, const char* name, std::vector<NodeAction> actions) {
+  if (actions.empty() || !menu.begin_submenu(icon, label, name)) return;
+  for (NodeAction& action : actions) menu.item(action.icon, action.label, action.id, std::move(action.command));
+  ImGui::EndMenu();
+}
+
+void address_lines(Menu& menu, NodeId id) {
+  submenu(menu, ICON_ROUTE, tr("Point its address to"), "address", address_actions(menu.world(), id));
+}
+
 void topology_lines(Menu& menu, NodeId id) {
-  constexpr std::size_t kMost = 12;
-  const auto submenu = [&](const char* icon, const char* label, const char* name, std::vector<NodeAction> actions) {
-    if (actions.empty() || !menu.begin_submenu(icon, label, name)) return;
-    for (std::size_t i = 0; i < std::min(kMost, actions.size()); ++i)
-      menu.item(actions[i].icon, actions[i].label, actions[i].id, std::move(actions[i].command));
-    if (actions.size() > kMost) menu.note(trf("and {} more", actions.size() - kMost));
-    ImGui::EndMenu();
-  };
-  submenu(ICON_CROSSHAIR, tr("Whoever holds its post"), "post", post_actions(menu.world(), id));
-  submenu(ICON_PLUS, tr("Create another"), "create", creation_actions(menu.world(), id));
-  submenu(ICON_MOVE, tr("Move to"), "move", move_actions(menu.world(), id));
-  submenu(ICON_ROUTE, tr("Point its address to"), "address", address_actions(menu.world(), id));
+  submenu(menu, ICON_CROSSHAIR, tr("Whoever holds its post"), "post", post_actions(menu.world(), id));
+  submenu(menu, ICON_PLUS, tr("Create another"), "create", creation_actions(menu.world(), id));
+  submenu(menu, ICON_MOVE, tr("Move to"), "move", move_actions(menu.world(), id));
+  address_lines(menu, id);
 }
 
 /// The timers that this node has armed.
@@ -196,7 +195,10 @@ void node_menu(Menu& menu, NodeId id) {
   menu.title(host.name, humanize(host.role_name));
   for (NodeAction& action : node_actions(world, id))
     menu.item(action.icon, action.label, action.id, std::move(action.command));
-  if (is_off(world.state(id))) return menu.end();
+  if (is_off(world.state(id))) {
+    address_lines(menu, id);  // A failover moves the address of a node that is down.
+    return menu.end();
+  }
   if (world.nodes() > 1) {
     cut_lines(menu, id);
     if (menu.line(ICON_SCISSORS, tr("Partition the network \xe2\x80\xa6"), "part")) menu.form = part_form(world, id);

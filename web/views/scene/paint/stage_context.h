@@ -1,0 +1,31 @@
+#pragma once
+#include <string>
+#include <string_view>
+
+#include "core/scenario/scenario.h"
+#include "core/timeline/timeline.h"
+#include "web/base/widgets/widgets.h"
+#include "web/model/run/run_index.h"
+#include "web/model/run/selection.h"
+
+namespace netsplit {
+
+/// What a frame of the stage is drawn from.
+struct StageContext {
+  const Timeline& timeline;
+  const Scenario& scenario;
+  Selection& selection;
+  Ui ui;
+  const RunIndex& index;    ///< numbers the message kinds: their hues
+  double real_seconds = 0;  ///< since the program started; only fades and long presses use it
+  bool reduced_motion = false;
+  bool embed = false;  ///< a small frame in somebody's page: fewer words
+  bool bare = false;   ///< nothing lies over the picture
+  bool past = false;   ///< the time shown is behind the live edge
+  /// What has to be known of the run first, where no bar over the picture says it; may be empty.
+  std::string_view badge = {};
+  Tone badge_tone = Tone::plain;
+  std::string* asked = nullptr;  ///< takes the console's line about what was clicked; may be null
+};
+
+}  // namespace netsplit
