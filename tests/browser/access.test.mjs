@@ -105,7 +105,7 @@ test("a blind student follows an election: crashes the leader, hears the votes, 
   await hears(new RegExp(`^${old}, server, leader`));
   await leaderRow.locator("summary").press("Enter");
   await doIt(`Crash ${old}`);
-  await hears(new RegExp(`Crash ${old}`));
+  await hears(new RegExp(`${old} crashes`));
   for (let i = 0; i < 3; i++) await doIt("Faster");
   await hears(/asks for votes in term \d/);
   await hears(/becomes the leader of term \d/);

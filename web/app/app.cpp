@@ -199,7 +199,7 @@ void App::tell_of_embed() {
   embed_trouble_.clear();
 }
 
-Here App::here() const {
+ActionContext App::here() const {
   return {run_.timeline(),
           run_.scenario(),
           run_.playback(),

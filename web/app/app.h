@@ -132,7 +132,7 @@ class App {
   void go_on();
   void run_guarded(const char* part, const std::function<void()>& work);
   bool mend_run(const std::string& reason);
-  Here here() const;
+  ActionContext here() const;
   void set_text_size(int percent);
   void draw();
   void draw_sheet(const PanelContext& context);

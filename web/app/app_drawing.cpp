@@ -32,7 +32,8 @@ std::string name_of(std::string_view title) {
 /// What belongs to the lesson is left out of a system of one's own.
 std::string own_text(std::string_view text, std::string_view title) {
   std::string own(text);
-  for (const char* field : {"/lesson", "/expect", "/topic", "/hint", "/summary"}) own = without_json(own, field);
+  for (const char* field : {"/lesson", "/gallery", "/expect", "/topic", "/hint", "/summary"})
+    own = without_json(own, field);
   return with_json(own, "/title", '"' + std::string(title) + '"');
 }
 

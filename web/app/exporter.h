@@ -12,8 +12,8 @@
 
 namespace netsplit {
 
-/// Makes the pictures, films and data that are chosen in the export sheet. That takes several frames, in which it leads
-/// the run about; then the reader is back.
+/// Makes the pictures, videos and data files that the export sheet offers. An export takes several frames and moves the
+/// run in time; afterwards the reader's moment is restored.
 class Exporter {
  public:
   Exporter(Platform& platform, RedrawSchedule& frames, Notifier& notifier, OpenRun& run, const Workbench& workbench,
@@ -26,20 +26,21 @@ class Exporter {
   /// What the sheet offers.
   ExportOffer offer() const;
   void begin();
-  /// In every frame before it is drawn. `covered`: something lies over the picture.
+  /// Call in every frame before drawing. `covered`: a sheet or a menu lies over the picture.
   void go_on(bool covered);
-  /// How it goes with a film: "ready", "refused" with the reason, "cancelled", or "saved" with the file's name.
+  /// The platform's report on a video: "ready", "refused" with the reason, "cancelled", or "saved" with the file's
+  /// name.
   void filmed(std::string_view what, std::string_view words);
 
-  /// A picture is about to be taken: hints, notices and buttons are out of it.
+  /// A picture is about to be taken, so hints, notices and buttons are hidden.
   bool posing() const { return task_ && task_->step != Step::reach; }
-  /// It is of a part of the window only.
+  /// The picture shows only a part of the window.
   bool posing_bare() const { return posing() && choice_.part != PicturePart::window; }
   /// The next frames are needed.
   bool working() const { return task_ && task_->step != Step::film_wait; }
-  /// Device pixels a unit that the next frame has to be drawn with; 0: those of the screen.
+  /// The device pixels per unit that the next frame needs; 0 for the screen's own.
   float picture_scale() const;
-  /// The frame has been rendered, on this ground: true when it was for a picture and not for the screen.
+  /// Call after rendering, with the background colour. True when the frame was for a picture and not for the screen.
   bool take_picture(ImU32 ground, const std::function<void()>& render);
 
  private:
@@ -47,11 +48,11 @@ class Exporter {
     reach,       ///< the run is simulated up to the end of the stretch
     pose,        ///< frames are drawn until nothing lies over the picture
     snap,        ///< the next frames are for the picture
-    film_wait,   ///< for the page to be ready
-    film_begin,  ///< on the way to the beginning of the stretch
+    film_wait,   ///< waits for the page to be ready
+    film_begin,  ///< seeks to the start of the range
     film
   };
-  /// What is being made, and where the reader was.
+  /// The export in progress, and the reader's position before it.
   struct Task {
     Step step{};
     Time from{};

@@ -6,13 +6,14 @@
 
 namespace netsplit {
 
-/// Stays with a message and with what it causes: the stage shows it, and time runs so slowly that the eye can follow.
+/// Follows a message and the messages that it causes. The stage shows it, and time slows down so that the eye can
+/// follow.
 class Follower {
  public:
   Follower(OpenRun& run, Workbench& workbench) : run_(run), workbench_(workbench) {}
 
   void follow(RecordId message);
-  /// To be called each frame. Afterwards time runs as before, unless its speed was changed meanwhile.
+  /// Call once a frame. When following ends, the earlier speed returns, unless the reader has changed it meanwhile.
   void keep_pace();
 
  private:

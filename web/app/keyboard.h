@@ -8,20 +8,20 @@
 
 namespace netsplit {
 
-/// The keys that are not typed into something. They drive the run, until Tab makes the keyboard walk over nodes and
-/// buttons: from pane to pane, into the picture and out of it. The map of the keys is key_lines().
+/// Handles the keys that do not go into a text field. They control the run until Tab starts focus navigation over
+/// nodes, buttons and panes. key_lines() lists the keys.
 class Keyboard {
  public:
   Keyboard(Platform& platform, RedrawSchedule& frames, OpenRun& run, Workbench& workbench, const WidgetLog& widgets)
       : platform_(platform), frames_(frames), run_(run), workbench_(workbench), widgets_(widgets) {}
 
-  /// Comes into the picture, from before it (1) or from behind it (-1).
+  /// Moves the focus into the picture, from the element before it (1) or after it (-1).
   void walk_in(int direction);
-  /// Before a frame is drawn. `sheet` lies over it.
+  /// Call before drawing a frame. `sheet` is the sheet that is open.
   void read(Sheet sheet, std::vector<Request>& requests);
-  /// When all that opens menus was drawn: while one is open, keys are for it.
+  /// Call after drawing everything that opens menus. An open menu takes the keys.
   void look_for_menus();
-  /// When all was drawn.
+  /// Call at the end of the frame.
   void pass_tab_on(Sheet sheet);
 
  private:
@@ -34,8 +34,8 @@ class Keyboard {
   Workbench& workbench_;
   const WidgetLog& widgets_;
   bool covered_ = false;  ///< a menu or a sheet was open when the last frame ended
-  int walks_in_ = 0;      ///< the way in which it comes into the picture in the next frame
-  int tabbing_ = 0;       ///< the way in which Tab goes in this frame
+  int walks_in_ = 0;      ///< the direction in which the focus enters the picture in the next frame
+  int tabbing_ = 0;       ///< the direction of Tab in this frame
 };
 
 }  // namespace netsplit

@@ -5,14 +5,15 @@
 #include <algorithm>
 
 #include "core/protocols/catalog.h"
+#include "core/text/json_text.h"
 #include "core/timeline/brief.h"
 #include "web/base/format.h"
 #include "web/base/words.h"
 #include "web/model/nodes/gauges.h"
 #include "web/model/nodes/traffic.h"
+#include "web/model/run/story.h"
 #include "web/model/sweep/sweep_words.h"
 #include "web/views/common/log_marks.h"
-#include "web/views/common/view.h"
 
 namespace netsplit {
 namespace {
@@ -28,7 +29,7 @@ class List {
     if (!text_.empty()) text_ += ",";
     text_ += json;
   }
-  void add_text(std::string_view text) { add(json_string(text)); }
+  void add_text(std::string_view text) { add(quoted_json(text)); }
   std::string done() const { return "[" + text_ + "]"; }
 
  private:
@@ -38,8 +39,8 @@ class List {
 std::string to_json(const std::vector<Action>& actions) {
   List out;
   for (const Action& action : actions)
-    out.add(fmt::format(R"({{"id":{},"words":{},"keys":{}}})", json_string(action.id), json_string(action.words),
-                        json_string(action.keys)));
+    out.add(fmt::format(R"({{"id":{},"words":{},"keys":{}}})", quoted_json(action.id), quoted_json(action.words),
+                        quoted_json(action.keys)));
   return out.done();
 }
 
@@ -70,7 +71,7 @@ std::vector<NodeId> nodes_read(const World& world) {
   return there;
 }
 
-std::string nodes_json(const Here& here) {
+std::string nodes_json(const ActionContext& here) {
   const World& world = here.timeline.world();
   Traffic traffic;
   traffic.follow(here.timeline);
@@ -84,9 +85,9 @@ std::string nodes_json(const Here& here) {
     if (const RoleEntry* role = find_role(world.host(id).role_name); role && role->contract == kLogContract)
       fields += logs_in_words(node.role);
     out.add(fmt::format(R"({{"id":{},"name":{},"role":{},"standing":{},"fields":{},"chosen":{},"actions":{}}})",
-                        json_string("select." + name), json_string(name),
-                        json_string(humanize(world.host(id).role_name)),
-                        json_string(node.standing.empty() ? "up" : node.standing), json_string(fields),
+                        quoted_json("select." + name), quoted_json(name),
+                        quoted_json(humanize(world.host(id).role_name)),
+                        quoted_json(node.standing.empty() ? "up" : node.standing), quoted_json(fields),
                         here.selection.is_node(id), to_json(actions_on(world, id))));
   }
   return out.done();
@@ -98,9 +99,9 @@ std::string events_json(const Timeline& timeline, const std::vector<RecordId>& i
     const Record* record = timeline.recorder().find(id);
     if (!record) continue;
     const StoryLine line = tell(timeline.world(), *record);
-    out.add(fmt::format(R"({{"id":"{}","time":{},"who":{},"what":{}}})", id, json_string(format_moment(record->time)),
-                        json_string(line.who == kNobody ? std::string() : node_name(timeline.world(), line.who)),
-                        json_string(line.what)));
+    out.add(fmt::format(R"({{"id":"{}","time":{},"who":{},"what":{}}})", id, quoted_json(format_moment(record->time)),
+                        quoted_json(line.who == kNobody ? std::string() : node_name(timeline.world(), line.who)),
+                        quoted_json(line.what)));
   }
   return out.done();
 }
@@ -117,7 +118,7 @@ std::string selection_text(const Timeline& timeline, const Selection& selection)
 }
 
 /// What the chosen view found out, what is no longer to be seen of this run, and the futures beside it.
-std::string edges_json(const Timeline& timeline, const View* view) {
+std::string edges_json(const Timeline& timeline, const ViewReport* view) {
   List out;
   if (view)
     for (const std::string& line : view->lines()) out.add_text(line);
@@ -143,7 +144,7 @@ std::string sweep_json(const Sweeper& sweeper, const FigureLines& figures) {
 }
 
 /// To and fro in time, and to what this run can be compared with.
-std::vector<Action> controls_of(const Here& here) {
+std::vector<Action> controls_of(const ActionContext& here) {
   constexpr std::size_t kCompared = 6;
   std::vector<Action> all = time_actions(here);
   std::vector<Action> compared = comparing_actions(here);
@@ -177,7 +178,7 @@ void RecentEvents::follow(const Timeline& timeline, std::uint64_t changes) {
   std::reverse(all_.begin(), all_.end());
 }
 
-std::string mirror_json(const Here& here, const RunVerdict& verdict, const RecentEvents& events,
+std::string mirror_json(const ActionContext& here, const RunVerdict& verdict, const RecentEvents& events,
                         const FigureLines& figures, std::string_view notice) {
   const Timeline& timeline = here.timeline;
   const World& world = timeline.world();
@@ -190,8 +191,8 @@ std::string mirror_json(const Here& here, const RunVerdict& verdict, const Recen
   const bool is_node = chosen && index_of(*chosen) < world.nodes();
   std::string out =
       fmt::format(R"({{"title":{},"summary":{},"verdict":{},"notice":{},"now":{},"time":{})",
-                  json_string(here.scenario.title), json_string(here.scenario.summary), json_string(verdict.sentence),
-                  json_string(notice), json_string(now), json_string(format_moment(world.now())));
+                  quoted_json(here.scenario.title), quoted_json(here.scenario.summary), quoted_json(verdict.sentence),
+                  quoted_json(notice), quoted_json(now), quoted_json(format_moment(world.now())));
   out += fmt::format(R"(,"time_ns":{},"span_ns":{},"controls":{})", world.now().count(),
                      shown_span(timeline, here.scenario).count(), to_json(controls_of(here)));
   out += fmt::format(R"(,"nodes":{},"more_nodes":{},"cuts":{},"heal":{},"links":{})", nodes_json(here),
@@ -202,7 +203,7 @@ std::string mirror_json(const Here& here, const RunVerdict& verdict, const Recen
   out += fmt::format(R"(,"sweep":{},"sweep_runs":{})", here.sweeper ? sweep_json(*here.sweeper, figures) : "[]",
                      to_json(sweep_actions(here)));
   out += fmt::format(R"(,"edges":{},"selection":{},"events":{},"all_events":{}}})", edges_json(timeline, here.view),
-                     json_string(selection_text(timeline, here.selection)), events_json(timeline, events.that_matter()),
+                     quoted_json(selection_text(timeline, here.selection)), events_json(timeline, events.that_matter()),
                      events_json(timeline, events.all()));
   return out;
 }
@@ -221,22 +222,6 @@ std::string selection_line(const Timeline& timeline, const Selection& selection)
   if (const auto* link = std::get_if<Selection::Link>(&selection.what))
     return trf("the link from {} to {}", node_name(world, link->first), node_name(world, link->second));
   return {};
-}
-
-std::string json_string(std::string_view text) {
-  std::string out;
-  out.reserve(text.size() + 2);
-  out += '"';
-  std::size_t plain_from = 0;
-  for (std::size_t i = 0; i < text.size(); ++i) {
-    const char c = text[i];
-    if (c != '"' && c != '\\' && static_cast<unsigned char>(c) >= 0x20) continue;
-    out += text.substr(plain_from, i - plain_from);
-    out += c == '"' || c == '\\' ? std::string{'\\', c} : fmt::format("\\u{:04x}", static_cast<unsigned>(c));
-    plain_from = i + 1;
-  }
-  (out += text.substr(plain_from)) += '"';
-  return out;
 }
 
 }  // namespace netsplit

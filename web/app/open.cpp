@@ -8,6 +8,7 @@
 #include "core/formats/history_scenario.h"
 #include "core/protocols/importer.h"
 #include "core/scenario/compare/side_by_side.h"
+#include "core/scenario/listing.h"
 #include "core/text/plain_text.h"
 #include "core/text/text_encoding.h"
 #include "scenarios_embedded.h"
@@ -21,8 +22,6 @@
 
 namespace netsplit {
 namespace {
-
-constexpr std::string_view kFirstScenarios[] = {"raft/steady_state", "raft/leader_crash"};
 
 bool looks_like_link(std::string_view text) {
   const auto mark = text.find("v1.");
@@ -91,9 +90,7 @@ void App::open_start() {
 
 void App::open_first() {
   if (!options_.embed) tutor_.begin_first_steps();
-  for (std::string_view name : kFirstScenarios) {
-    if (find_embedded(name) && open_named(name)) return;
-  }
+  if (!default_scenario().empty() && open_named(default_scenario())) return;
   for (const EmbeddedScenario& embedded : embedded_scenarios()) {
     if (open_named(embedded.name)) return;
   }

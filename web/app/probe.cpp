@@ -1,8 +1,8 @@
 // What tests may read of the app, and the page around an embed may know.
 #include <fmt/format.h>
 
+#include "core/text/json_text.h"
 #include "web/app/app.h"
-#include "web/app/mirror.h"
 #include "web/base/format.h"
 
 namespace netsplit {
@@ -20,7 +20,7 @@ std::string answers_of(const LessonGuide& lesson) {
     const LessonProgress::Step& given = lesson.progress().steps[at];
     const auto& choices = lesson.lesson()->steps[at].question->choices;
     const std::string& words = given.choice >= 0 ? choices[static_cast<std::size_t>(given.choice)].text : given.typed;
-    out += fmt::format(R"({}{{"step":{},"given":{},"right":{}}})", out.empty() ? "" : ",", i + 1, json_string(words),
+    out += fmt::format(R"({}{{"step":{},"given":{},"right":{}}})", out.empty() ? "" : ",", i + 1, quoted_json(words),
                        mark == LessonGuide::Mark::right);
   }
   return "[" + out + "]";
@@ -36,18 +36,18 @@ std::string App::host_state() const {
   return fmt::format(
       R"({{"scenario":{},"title":{},"time_ms":{},"end_ms":{},"playing":{},"seeking":{},"finished":{},"commands":{},)"
       R"("verdict":{{"tone":"{}","badge":{},"text":{}}},"height":{},"answers":{},"changes":{},"notice":{}}})",
-      json_string(run_.scenario().name), json_string(run_.scenario().title), milliseconds(t.world().now()),
+      quoted_json(run_.scenario().name), quoted_json(run_.scenario().title), milliseconds(t.world().now()),
       milliseconds(t.furthest()), run_.playback().playing(), run_.seeking(), t.finished() && t.at_live_edge(),
-      t.commands().size(), kTones[static_cast<std::size_t>(run_.verdict().tone)], json_string(run_.verdict().badge),
-      json_string(run_.verdict().sentence), workbench_.liked_height(), answers_of(tutor_.lesson()), run_.changes(),
-      json_string(notice ? notice->path + ": " + notice->text.substr(0, notice->text.find('\n')) : ""));
+      t.commands().size(), kTones[static_cast<std::size_t>(run_.verdict().tone)], quoted_json(run_.verdict().badge),
+      quoted_json(run_.verdict().sentence), workbench_.liked_height(), answers_of(tutor_.lesson()), run_.changes(),
+      quoted_json(notice ? notice->path + ": " + notice->text.substr(0, notice->text.find('\n')) : ""));
 }
 
 std::string App::probe(std::string_view what) const {
   const Timeline& t = run_.timeline();
   if (what == "moment") return fmt::format(R"({{"time_ns":{},"seeking":{}}})", t.world().now().count(), run_.seeking());
   if (what == "host") return host_state();
-  if (what == "text") return json_string(run_.scenario().text);
+  if (what == "text") return quoted_json(run_.scenario().text);
   if (what == "gallery") return sheets_.listed();
   if (what == "nodes") {
     std::string out;
@@ -55,8 +55,8 @@ std::string App::probe(std::string_view what) const {
       const ImVec2 at = workbench_.stage().node_position(node_id(i));
       const DescribedNode node = describe_node(t.world(), node_id(i));
       out += fmt::format("{}{}:{{\"x\":{},\"y\":{},\"standing\":{}}}", i ? "," : "",
-                         json_string(t.world().host(node_id(i)).name), number(at.x), number(at.y),
-                         json_string(node.standing));
+                         quoted_json(t.world().host(node_id(i)).name), number(at.x), number(at.y),
+                         quoted_json(node.standing));
     }
     return "{" + out + "}";
   }
@@ -64,7 +64,7 @@ std::string App::probe(std::string_view what) const {
   if (what == "widgets") {
     std::string out;
     for (const WidgetLog::Entry& e : widgets_.shown()) {
-      out += fmt::format("{}{}:[{},{},{},{}]", out.empty() ? "" : ",", json_string(e.id), number(e.min.x),
+      out += fmt::format("{}{}:[{},{},{},{}]", out.empty() ? "" : ",", quoted_json(e.id), number(e.min.x),
                          number(e.min.y), number(e.max.x), number(e.max.y));
     }
     return "{" + out + "}";
@@ -73,15 +73,15 @@ std::string App::probe(std::string_view what) const {
   return fmt::format(
       R"({{"scenario":{},"hash":"{}","records_hash":"{}","time_ns":{},"furthest_ns":{},"steps":{},"frames":{},"playing":{},"seeking":{},"resting":{},"live":{},)"
       R"("finished":{},"commands":{},"branches":{},"in_flight":{},"stopped":{},"thinned":{},"selection":{},"verdict":{},"notice":{},"hint":{},"dark":{},"speed":{},"sheet":{},"making":{},"beside":{}}})",
-      json_string(run_.scenario().name), format_hash(t.hash()), format_hash(t.world().records_hash()),
+      quoted_json(run_.scenario().name), format_hash(t.hash()), format_hash(t.world().records_hash()),
       t.world().now().count(), t.furthest().count(), t.world().steps(), drawn_, run_.playback().playing(),
       run_.seeking(), !wants_frame(now_), t.at_live_edge(), t.finished(), t.commands().size(), t.branches().size(),
       t.world().packets_in_flight(), t.stopped_because().has_value(), t.recorder().detailed_from() > 0,
-      run_.selection().what.index(), json_string(run_.verdict().sentence),
-      json_string(notice ? notice->title + " " + notice->path + " " + notice->text : ""),
-      json_string(tutor_.first_steps().words(reader())), theme_.dark, run_.playback().speed(),
+      run_.selection().what.index(), quoted_json(run_.verdict().sentence),
+      quoted_json(notice ? notice->title + " " + notice->path + " " + notice->text : ""),
+      quoted_json(tutor_.first_steps().words(reader())), theme_.dark, run_.playback().speed(),
       static_cast<int>(sheets_.shown()), futures_.progress().has_value(),
-      json_string(futures_.beside() ? futures_.beside()->words : ""));
+      quoted_json(futures_.beside() ? futures_.beside()->words : ""));
 }
 
 }  // namespace netsplit

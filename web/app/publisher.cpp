@@ -9,7 +9,7 @@
 
 namespace netsplit {
 
-void Publisher::publish(double now, const OpenRun& run, const LessonGuide& lesson, const Here& here) {
+void Publisher::publish(double now, const OpenRun& run, const LessonGuide& lesson, const ActionContext& here) {
   if (!(run.selection() == selected_)) {
     selected_ = run.selection();
     if (const std::string line = selection_line(run.timeline(), selected_); !line.empty()) notifier_.say(line);

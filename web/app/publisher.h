@@ -8,14 +8,14 @@
 
 namespace netsplit {
 
-/// Keeps the text beside the picture, for those who read that: the whole scene in words, the lesson, and what is selected.
+/// Keeps the page's text for screen readers up to date: the scene, the lesson and the selection.
 class Publisher {
  public:
   Publisher(Platform& platform, Notifier& notifier) : platform_(platform), notifier_(notifier) {}
 
-  /// After every frame. While time runs the scene is told less often, because nobody could follow.
-  void publish(double now, const OpenRun& run, const LessonGuide& lesson, const Here& here);
-  /// Another run was opened: the next frame is told.
+  /// Call after every frame. While time runs, the scene is updated less often, because nobody could follow it.
+  void publish(double now, const OpenRun& run, const LessonGuide& lesson, const ActionContext& here);
+  /// Called when another run opens, so that the next frame is published.
   void begin_run() { told_at_ = kNever; }
 
  private:

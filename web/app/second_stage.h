@@ -8,8 +8,8 @@
 
 namespace netsplit {
 
-/// The stage of the future that lies beside the run on the screen, on the same clock. A node that is
-/// something else there is marked.
+/// The stage of the compared run, at the same time as the run on the screen. A node whose standing differs there is
+/// marked.
 class SecondStage {
  public:
   /// What is drawn of both in this frame.
@@ -17,13 +17,13 @@ class SecondStage {
     double now = 0;
     bool reduced_motion = false;
   };
-  /// The place of this run's stage and of the other one: side by side, or one above the other. Each has a head.
+  /// Splits the room between both stages: side by side, or one above the other. Each has a header.
   struct Halves {
     Rect own;
     Rect other;
   };
   static Halves divide(Rect rect);
-  /// The words above a stage, and how clients fare there; what is below them is the stage's.
+  /// Draws a stage's header: its label, and how its clients fare. The room below belongs to the stage.
   static Rect draw_head(const PanelContext& context, Rect half, bool other);
 
   void draw(const PanelContext& context, const ComparedRun& beside, Rect rect, const Frame& frame, const Stage& own);
@@ -34,8 +34,8 @@ class SecondStage {
   void mark_differences(const PanelContext& context, const World& there) const;
 
   std::unique_ptr<Stage> stage_;
-  std::string view_;  ///< of this run's stage, which this one follows
-  WidgetLog log_;     ///< names in it are the same as on this run's stage
+  std::string view_;  ///< the camera of the main stage, which this one follows
+  WidgetLog log_;     ///< its own, because its widgets have the same ids as the main stage's
 };
 
 }  // namespace netsplit

@@ -9,7 +9,7 @@
 
 namespace netsplit {
 
-/// Makes links of the run that is open, and what the share sheet says of them.
+/// Makes links to the open run, and the share sheet's information about them.
 class Sharer {
  public:
   Sharer(Platform& platform, Notifier& notifier, OpenRun& run, const Workbench& workbench)
@@ -22,13 +22,13 @@ class Sharer {
   void choose(const ShareChoice& choice);
   /// The fragment, without its "#", of a link to this run, moment and view; empty when the run does not fit into one.
   std::string fragment();
-  /// The same without a hash to compare the run with, which takes the time of going to its end.
+  /// The same without the run's hash, which would need simulating to the end.
   std::string plain_fragment() const;
   /// A link to this run; to the page alone when the run does not fit into one.
   std::string address();
 
   void copy(const request::Copy& asked);
-  /// How that went.
+  /// The platform's report on whether the text reached the clipboard.
   void copied(bool ok);
 
  private:

@@ -44,7 +44,7 @@ void Sheets::open_gallery() {
                 [this](const std::string& name, const std::string& text) { platform_.keep(name, text); });
 }
 
-void Sheets::draw(const PanelContext& context, const Here& here) {
+void Sheets::draw(const PanelContext& context, const ActionContext& here) {
   bool open = true;
   switch (shown_) {
     case Sheet::none: return;

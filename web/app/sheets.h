@@ -23,27 +23,27 @@ class Sheets {
         sharer_(sharer),
         exporter_(exporter) {}
 
-  /// Of this name: gallery, share, source, about, export or palette; none where there is no such sheet.
+  /// The sheet of this name: gallery, share, source, about, export or palette. Sheet::none for any other name.
   static Sheet called(std::string_view name);
-  /// What it is called at the beginning of a sentence.
+  /// The sheet's name at the beginning of a sentence.
   static const char* words_for(Sheet sheet);
   Sheet shown() const { return shown_; }
   bool any() const { return shown_ != Sheet::none; }
   void show(Sheet sheet);
   void close() { shown_ = Sheet::none; }
-  void draw(const PanelContext& context, const Here& here);
+  void draw(const PanelContext& context, const ActionContext& here);
 
   /// The scenarios that were read so far.
   std::span<const GalleryEntry> scenarios() const { return gallery_.entries(); }
   /// What the gallery lists, as Gallery::list; empty while it isn't shown.
   std::string listed() const { return shown_ == Sheet::gallery ? gallery_.list() : std::string(); }
-  /// What the keyboard has come to in a sheet, in words; once.
+  /// The newly focused item of a sheet, in words. Each is returned once.
   std::optional<std::string> news();
-  /// What was done in that list; see Gallery::follow_list.
+  /// Handles an action in that list; see Gallery::follow_list.
   void follow_list(std::string_view what) { gallery_.follow_list(what); }
   /// The next frames are needed.
   bool working() const { return shown_ == Sheet::gallery && gallery_.working(); }
-  /// The WebGL context is gone with all that lay in it.
+  /// Called when the WebGL context, and all its objects, were lost.
   void forget_pictures() { gallery_.forget_pictures(); }
 
  private:

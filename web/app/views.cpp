@@ -1,5 +1,6 @@
+#include "web/app/views.h"
+
 #include "web/base/words.h"
-#include "web/views/common/view.h"
 #include "web/views/explore/explore_view.h"
 #include "web/views/history/history.h"
 #include "web/views/lab/lab_view.h"

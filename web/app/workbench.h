@@ -6,10 +6,10 @@
 #include <vector>
 
 #include "web/app/second_stage.h"
+#include "web/app/views.h"
 #include "web/model/panes.h"
 #include "web/model/run/notifier.h"
 #include "web/model/run/options.h"
-#include "web/views/common/view.h"
 #include "web/views/draw/draw_layer.h"
 #include "web/views/draw/draw_panel.h"
 #include "web/views/panels/inspector.h"
@@ -19,12 +19,12 @@
 
 namespace netsplit {
 
-/// The stage, the views and the panes around them: which of them the reader wants, where they are in the window, and
-/// drawing them. What lies over all of it are the sheets.
+/// Arranges and draws the stage, the views and the panes around them, and keeps the reader's choice among them. Sheets
+/// are drawn over all of these.
 class Workbench {
  public:
   Workbench(const AppOptions& options, Drawing& drawing);
-  /// What the address of an embed asks for and is not there, in a line; empty when all is.
+  /// One line on what an embed's address asks for that does not exist; empty when all is well.
   std::string complaint() const;
 
   const PaneChoice& choice() const { return choice_; }
@@ -35,9 +35,9 @@ class Workbench {
   /// Once a frame: whether the scenario has a lesson, and whether that is under way.
   void make_room_to_read(bool has_lesson, bool reading);
   void make_room_for_futures(std::size_t lanes) { choice_.futures = lanes; }
-  /// By itself the lesson is there where it leaves the stage enough room.
+  /// Unless the reader has chosen, the lesson is shown where it leaves the stage enough room.
   void fit(float width) { choice_.lesson = width >= kNarrowWidth; }
-  /// How high an embed of this width would like to be: the lesson as high as its text, a picture in a picture's shape.
+  /// The preferred height of an embed at this width: that of the lesson's text, or of a picture's usual shape.
   float liked_height() const;
 
   /// The reader asked for this view, or for the "stage"; or a lesson leads there.
@@ -45,16 +45,16 @@ class Workbench {
   void lead_to(std::string_view id);
   /// Opens a view and shows this in it.
   void tell_view(std::string_view id, std::string_view what);
-  /// Null where a phone has something else in its tab.
+  /// Null when the phone's tab shows something other than a view.
   View* chosen_view() const;
   std::string_view chosen_name() const { return chosen_view() ? views_[static_cast<std::size_t>(tab_)].name : "Stage"; }
   /// What is shown in place of the stage, by its id; or the stage.
   std::string_view shown_view() const;
-  /// All that an embed can show; and what can be chosen here, where the lesson may have a pane of its own.
+  /// All views that an embed can show; and those that have a tab here, where the lesson may have its own pane.
   std::span<const ViewName> all_views() const { return names_; }
   std::span<const ViewName> views() const { return all_views().first(names_.size() - (options_.embed ? 0 : 1)); }
 
-  /// What a link says of how a run is looked at: panes, speed, the view, and the stage's own words.
+  /// The part of a link that describes the view: panes, speed, the selected view, and the stage's camera.
   std::string words(const Playback& playback) const;
   void set_words(std::string_view words, Playback& playback);
 
@@ -63,14 +63,14 @@ class Workbench {
   bool animating() const { return stage_.animating() || second_.animating(); }
   void pinch(const TwoFingers::Move& move);
   void context_lost();
-  /// Another run is looked at.
+  /// Called when another run opens.
   void begin_run() { inspector_ = Inspector(); }
 
-  /// What this frame is drawn with beside the run.
+  /// What this frame needs besides the run.
   struct Frame {
     double now = 0;
     const Notice* notice = nullptr;
-    bool hint = false;  ///< a strip at the stage's foot is kept free for one
+    bool hint = false;  ///< keeps a strip at the bottom of the stage free for a hint
     bool bare = false;  ///< for a picture: nothing lies over the stage
   };
   /// `commands` takes what was asked for on the stage.
@@ -100,9 +100,9 @@ class Workbench {
   LessonPanel lesson_;
   DrawPanel draw_panel_;
   DrawLayer draw_layer_;
-  int tab_ = 0;  ///< of views_; on a phone the inspector and the lesson come after them
+  int tab_ = 0;  ///< index into views_; on a phone the inspector and the lesson follow them
   bool had_console_ = false;
-  float lesson_height_ = 0;  ///< of all of it, when it was last drawn
+  float lesson_height_ = 0;  ///< of the whole lesson, when it was last drawn
 };
 
 }  // namespace netsplit

@@ -10,36 +10,36 @@
 
 namespace netsplit {
 
-/// Keeps a fault in one part of the page, such as a division by zero, from taking the others along. A part goes by the words for
-/// it that begin a sentence: "The inspector".
+/// Keeps a fault in one part of the page, such as a division by zero, from stopping the other parts. A part is named by
+/// words that can begin a sentence: "The inspector".
 class FaultGuard {
  public:
   explicit FaultGuard(Platform& platform) : platform_(platform) {}
   void begin_frame(double now) { now_ = now; }
 
-  /// Does this, and comes back even when it fails half-way: then says on what, as the end of a sentence: "a division by zero". What it
-  /// had begun is left as it was then.
+  /// Runs `work`, and returns even if it fails halfway. The result is then the reason, as the end of a sentence: "a
+  /// division by zero". Nothing that the work had begun is undone.
   std::optional<std::string> attempt(std::string_view part, const std::function<void()>& work);
 
-  /// The same for what is done in every frame: when it has failed, it is tried again after a second, then two, four ... False while
-  /// there is a fault in it.
+  /// The same for work that runs in every frame. After a failure it is retried after one second, then two, four and so
+  /// on. Returns false while the part has a fault.
   bool contain(std::string_view part, const std::function<void()>& work);
-  /// "The inspector failed: a division by zero." Empty while all is well with it.
+  /// "The inspector failed: a division by zero." Empty while the part has no fault.
   std::string sentence(std::string_view part) const;
-  /// It has failed in this frame.
+  /// Whether the part failed in this frame.
   bool is_new(std::string_view part) const;
-  /// Another run is open: all parts are tried again.
+  /// Forgets all faults, so that every part is tried again. Called when another run opens.
   void forget() { faults_.clear(); }
 
-  /// For tests, which cannot wait for a fault: this part fails from now on, by something that it "throws", "divides" or "aborts"; with
-  /// an empty `how` it no longer does.
+  /// For tests: makes this part fail from now on. `how` is "throws", "divides" or "aborts"; an empty one ends the
+  /// failures.
   void provoke(const std::string& part, const std::string& how);
-  /// As if it watched a claim, but every event from this moment on fails.
+  /// For tests: a monitor that fails at every event from this moment on.
   static Monitor provoked_from(Time at, const std::string& how);
 
  private:
   struct Fault {
-    std::string reason;  ///< empty when it went well the last time
+    std::string reason;  ///< empty when the last attempt succeeded
     double at = 0;
     double wait = 0;  ///< seconds until it is tried again
   };

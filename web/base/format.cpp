@@ -2,6 +2,8 @@
 
 #include <fmt/format.h>
 
+#include "core/protocols/family.h"
+
 #include <array>
 #include <cctype>
 #include <cmath>
@@ -83,7 +85,9 @@ std::string format_bytes(std::uint64_t bytes) {
 std::string format_hash(std::uint64_t hash) { return fmt::format("{:016x}", hash); }
 
 std::string humanize(std::string_view name) {
-  if (name == "raft.of_group") return "raft message";  // the hashes of runs hold that name
+  for (const Family* family : families())
+    for (const MessageLook& message : family->messages)
+      if (!message.shown.empty() && message.label == name) return std::string(message.shown);
   if (const auto dot = name.rfind('.'); dot != std::string_view::npos) name.remove_prefix(dot + 1);
   std::string out;
   for (std::size_t i = 0; i < name.size(); ++i) {
@@ -100,7 +104,6 @@ std::string humanize(std::string_view name) {
 }
 
 std::string title_case(std::string_view name) {
-  if (name == "cdn") return "CDN";
   std::string out = humanize(name);
   if (!out.empty()) out[0] = static_cast<char>(std::toupper(static_cast<unsigned char>(out[0])));
   return out;

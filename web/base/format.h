@@ -11,12 +11,12 @@ namespace netsplit {
 
 /// "0", "850 ns", "2.5 ms", "1.25 s", "3 min 20 s". At most three significant digits below a minute.
 std::string short_duration(Duration d);
-/// A moment of the run, in the same unit all along the run so that it doesn't jump while it grows: "12.345 678 s", with spaces
-/// that do not break.
+/// A moment of the run: "12.345 678 s", with non-breaking spaces. The unit never changes, so the text does not jump as
+/// time passes.
 std::string format_moment(Time t);
 /// As format_moment, to the microsecond only, for narrow columns: "12.345678".
 std::string format_moment_short(Time t);
-/// What one second of the reader's becomes: "1 s = 2.5 ms".
+/// How much virtual time passes in one real second: "1 s = 2.5 ms".
 std::string format_speed(double virtual_seconds_per_second);
 /// "12 345 678", with spaces that do not break.
 std::string format_count(std::uint64_t n);

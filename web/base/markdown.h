@@ -6,7 +6,7 @@
 
 namespace netsplit {
 
-/// A stretch of text in one look.
+/// A stretch of text in one style.
 struct TextRun {
   std::string text;  ///< "\n" alone: a new line begins here
   bool strong = false;
@@ -21,19 +21,20 @@ struct TextBlock {
   Kind kind = Kind::paragraph;
   int level = 0;       ///< of a heading: 1 to 6
   int indent = 0;      ///< lists and quotations that it is in
-  std::string marker;  ///< of an item: a bullet, "2."; empty for what goes on below it
+  std::string marker;  ///< of an item: a bullet or "2."; empty for the item's further paragraphs
   bool quoted = false;
-  int column = 0;  ///< of a cell; with 0 a row begins
+  int column = 0;  ///< of a cell; column 0 begins a row
   std::vector<TextRun> runs;
 };
 
-/// CommonMark with tables as blocks in a row, at most so many: texts come from strangers. HTML is text like any other, a picture is
-/// its description, and a link that leads anywhere but to the web is only its words.
+/// Parses CommonMark with tables into a flat list of blocks. The number of blocks is limited, because texts are
+/// untrusted. HTML stays plain text, an image becomes its description, and a link that does not lead to the web keeps
+/// only its words.
 std::vector<TextBlock> parse_markdown(std::string_view text);
 
 /// The words of a block, for screen readers.
 std::string plain_text(const TextBlock& block);
-/// All of them, one block a line; a row of a table is one, too.
+/// The words of all blocks, with one line for each block or table row.
 std::string plain_text(std::string_view markdown);
 
 }  // namespace netsplit

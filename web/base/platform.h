@@ -9,7 +9,7 @@
 
 namespace netsplit {
 
-/// Trials of a sweep for one worker: those of the shard that the header names, from this one on.
+/// One worker's part of a sweep: the trials of the shard that the header names, starting at `from`.
 struct SweepShare {
   std::string header;  ///< a line as search::write_header writes it
   std::uint64_t from = 0;
@@ -19,28 +19,28 @@ struct SweepShare {
 class Platform {
  public:
   virtual ~Platform() = default;
-  /// Puts text on the clipboard; App::copied tells how that went.
+  /// Puts text on the clipboard. The result arrives at App::copied.
   virtual void copy(const std::string& text) = 0;
-  /// Lets the reader choose a file; App::open_text brings it.
+  /// Lets the reader choose a file. Its content arrives at App::open_text.
   virtual void choose_file() = 0;
   /// Lets the reader change a scenario's text, and run it. False where the platform has no editor of its own.
   virtual bool edit(const std::string& name, const std::string& text) {
     return static_cast<void>(name), static_cast<void>(text), false;
   }
-  /// The system that is drawn has this text: an editor that is open shows it. `open`: there is to be one, beside the picture,
-  /// and the keyboard stays where it is.
+  /// Shows the text of the system being drawn in the editor, if that is open. With `open`, the editor opens beside the
+  /// picture without taking the keyboard focus.
   virtual void follow_text(const std::string& name, const std::string& text, bool open) {
     static_cast<void>(name), static_cast<void>(text), static_cast<void>(open);
   }
-  /// This is the text of the run that has begun, which isn't the one that was drawn: an editor that came by itself closes, and another
-  /// one says that it doesn't show what runs.
+  /// Tells the editor that a run with another text than the drawn one has begun. An editor that opened automatically
+  /// closes; any other says that it does not show what is running.
   virtual void text_runs(const std::string& text) { static_cast<void>(text); }
   virtual void save_file(const std::string& name, const std::string& text) = 0;
-  /// A film of what is drawn. App::filmed tells how it goes. False: films cannot be made here.
+  /// Starts recording a video of the frames. Progress arrives at App::filmed. False when this platform cannot record.
   virtual bool can_film() const { return false; }
   virtual void begin_film(const std::string& name) { static_cast<void>(name); }
-  /// The frame that is being drawn belongs to the film; `share` of all of it is done, and `part` is seen in it: left, top,
-  /// width and height in units.
+  /// Adds the frame being drawn to the video. `share` is the progress, and `part` the recorded area: left, top, width
+  /// and height in units.
   virtual void film_frame(double share, const std::array<float, 4>& part) {
     static_cast<void>(share), static_cast<void>(part);
   }
@@ -53,7 +53,7 @@ class Platform {
   virtual void set_title(const std::string& title) = 0;
   /// A sentence read out when it changes.
   virtual void set_status(const std::string& text) = 0;
-  /// Keeps a short text until the next visit, on this machine only; `kept` gives it back, or nothing.
+  /// Stores a short text until the next visit, on this machine only. `kept` returns it, or an empty text.
   virtual void keep(const std::string& name, const std::string& text) {
     static_cast<void>(name), static_cast<void>(text);
   }
@@ -62,17 +62,17 @@ class Platform {
   virtual void set_lesson(const std::string& json) { static_cast<void>(json); }
   /// The whole scene in words, for screen readers and keyboards: JSON that web/page/mirror.js turns into elements.
   virtual void set_mirror(const std::string& json) = 0;
-  /// How many workers may run trials beside the app, which goes on meanwhile; 0 where there are none.
+  /// How many workers can run trials in parallel with the app; 0 where there are none.
   virtual unsigned workers() const { return 0; }
-  /// One worker for each share, in place of those that there are. One that has nothing left to do may take the next. App::swept brings their results, App::sweep_failed tells why
-  /// there are none.
+  /// Replaces the running workers with one for each share. An idle worker may take the next share. Results arrive at
+  /// App::swept, and errors at App::sweep_failed.
   virtual void begin_sweep(const std::vector<SweepShare>& shares) { static_cast<void>(shares); }
-  /// Ends all workers at once: what they have not told yet is lost.
+  /// Stops all workers at once. Results that they have not reported yet are lost.
   virtual void end_sweep() {}
-  /// The keyboard goes on to what comes after (1) or before (-1) the picture; false where there is nothing.
+  /// Moves the keyboard focus to the element after (1) or before (-1) the picture. False when there is none.
   virtual bool leave(int direction) { return static_cast<void>(direction), false; }
-  /// Does this, and comes back even when it fails half-way; then says on what, as the end of a sentence. Only where a program
-  /// outlives a division by zero does this bring one back.
+  /// Runs `work`, and returns even if it fails halfway; the result is then the reason, as the end of a sentence. It
+  /// recovers from a division by zero only on platforms where the program survives one.
   virtual std::optional<std::string> attempt(const std::function<void()>& work);
 };
 

@@ -3,21 +3,21 @@
 
 namespace netsplit {
 
-/// Which frames are still to be drawn although nothing moves: some after each change, because Dear ImGui settles over
-/// two or three of them, and one when a tooltip is due.
+/// Decides which frames must be drawn although nothing moves: a few after each change, because Dear ImGui needs two or
+/// three to settle, and one when a tooltip is due.
 class RedrawSchedule {
  public:
   static constexpr int kAfterInput = 3;
 
-  /// At least so many more.
+  /// Asks for at least this many more frames.
   void need(int frames = kAfterInput) { due_ = std::max(due_, frames); }
-  /// Input came.
+  /// Called when input arrives.
   void wake(double now) {
     need();
     look_again_at_ = now + kTooltipRest;
   }
   bool wanted(double now) const { return due_ > 0 || (look_again_at_ > 0 && now >= look_again_at_); }
-  /// One was drawn.
+  /// Called after each frame.
   void drawn(double now) {
     if (due_ > 0) --due_;
     if (look_again_at_ <= 0 || now < look_again_at_) return;

@@ -3,20 +3,20 @@
 
 namespace netsplit {
 
-/// The stretch of a run that plots and lanes show, shared among them: all of it, growing with the run, until the reader
-/// zooms or moves; then it keeps its length and follows the moment shown.
+/// The time range that plots and lanes share. It covers the whole run and grows with it, until the reader zooms or
+/// pans. From then on it keeps its length and follows the moment shown.
 class TimeWindow {
  public:
   static constexpr Duration kShortest = us(20);
 
   /// Called once a frame: how much time there is, and the moment shown.
   void follow(Duration whole, Time now);
-  /// All of the run again.
+  /// Shows the whole run again.
   void fit() { fitted_ = true; }
   /// Shows `factor` times as much time; `around` stays where it is.
   void zoom(Time around, double factor);
   void move(Duration by);
-  /// Moves by as little as brings this moment into view.
+  /// Pans just far enough to bring this moment into view.
   void reveal(Time at);
 
   Time from() const { return from_; }

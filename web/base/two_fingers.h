@@ -8,7 +8,7 @@
 
 namespace netsplit {
 
-/// Follows two fingers on the glass, in pixels. A third one is not looked at.
+/// Tracks two fingers on a touch screen, in pixels. A third finger is ignored.
 class TwoFingers {
  public:
   struct Move {
@@ -17,7 +17,7 @@ class TwoFingers {
     float factor = 1;  ///< how much further apart they are
   };
 
-  /// True when it is the second one: what the first has begun means nothing any more.
+  /// Returns true for the second finger, which cancels the gesture that the first had begun.
   bool down(std::int64_t finger, Point at) {
     if (count_ == fingers_.size()) return false;
     fingers_[count_++] = {finger, at};
@@ -29,7 +29,7 @@ class TwoFingers {
     *lifted = fingers_[count_ - 1];
     --count_;
   }
-  /// What a finger's move means for the picture; nothing while there is one finger only.
+  /// The pan and zoom that this move causes; nothing while only one finger is down.
   std::optional<Move> move(std::int64_t finger, Point to) {
     Finger* moved = find(finger);
     if (!moved) return std::nullopt;

@@ -7,27 +7,27 @@
 
 namespace netsplit {
 
-/// What the interface says stands in the sources in English, and in one table, web/words/en.json, which tests/tidy keeps
-/// the same. A translation is such a table with other words behind each text; without one, English is shown as it stands.
+/// The interface's texts are written in English in the sources, and collected in web/words/en.json, which tests/tidy
+/// keeps in step. A translation is a copy of that table with other values. Without one, the English text is shown.
 ///
-/// Names of nodes and fields, and what the engine says of a run, are the run's own words and not in it.
+/// Names of nodes and fields, and the engine's sentences about a run, are not in the table.
 
 /// The text in the reader's language.
 const char* tr(const char* english);
 std::string_view tr(std::string_view english);
 
-/// Marks a text that is translated where it is used, because it stands in a table made before there are translations.
+/// Marks a text in a constant table for translation. The code that shows it calls tr().
 constexpr const char* later(const char* english) { return english; }
 
-/// A sentence with values in it, as fmt::format writes it: a translation has the same places, in any order if they are numbered.
+/// Translates and formats like fmt::format. A translation has the same placeholders, in any order if they are numbered.
 template <class... Args>
 std::string trf(fmt::format_string<Args...> english, Args&&... args) {
   const fmt::string_view text = english;
   return fmt::vformat(tr(text.data()), fmt::make_format_args(args...));
 }
 
-/// Takes a table as JSON, {"English": "other words"}; the empty text takes away what was taken. False, and nothing changes,
-/// when it is no such table. Texts that have no place for each value that the English one has are left in English.
+/// Loads a translation from JSON, {"English": "other words"}; an empty text unloads it. Returns false, and changes
+/// nothing, for any other JSON. An entry whose placeholders differ from the English ones stays in English.
 bool take_words(std::string_view json);
 
 }  // namespace netsplit

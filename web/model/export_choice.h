@@ -9,10 +9,10 @@
 
 namespace netsplit {
 
-/// What of the window a picture shows: the stage or what stands in its place, the view below, or everything.
+/// Which part of the window a picture shows: the stage or the view that replaces it, the view below, or everything.
 enum class PicturePart : std::uint8_t { main, lower, window };
-/// Which stretch of the run: from its start to its end, as far as it has come, up to the moment looked at, or what the
-/// chosen view shows.
+/// Which time range is exported: the whole run, the run so far, up to the moment shown, or the range of the selected
+/// view.
 enum class ExportScope : std::uint8_t { whole, so_far, up_to_now, shown };
 enum class ExportKind : std::uint8_t { picture, film, text };
 
@@ -31,7 +31,7 @@ struct ExportChoice {
   std::string format = "png";
   PicturePart part = PicturePart::main;
   int pixels = 2;         ///< device pixels per unit of a PNG
-  int film_seconds = 10;  ///< 0: as long as it plays at the speed chosen
+  int film_seconds = 10;  ///< 0: as long as playing takes at the current speed
   ExportScope scope = ExportScope::so_far;
 };
 inline constexpr int kFilmLengths[] = {5, 10, 30, 60};
@@ -54,13 +54,13 @@ struct ExportOffer {
   ExportChoice choice;
   std::vector<Part> parts;
   std::vector<Stretch> stretches;
-  Time reached{};           ///< the run has come so far; what lies beyond is simulated first
+  Time reached{};           ///< how far the run has come; the rest is simulated before the export
   double film_seconds = 0;  ///< how long the film would be
-  bool films = false;       ///< this program can make some
+  bool films = false;       ///< this platform can record videos
 };
 
-/// A name for a file: letters, digits, dots and dashes of the scenario's own name, which a stranger may have given;
-/// without an extension when that is empty.
+/// A safe file name: only the letters, digits, dots and dashes of the scenario's name, which is untrusted. An empty
+/// extension adds none.
 std::string export_file_name(std::string_view scenario, std::string_view extension);
 
 }  // namespace netsplit

@@ -15,17 +15,17 @@ namespace netsplit {
 std::string knob_words(const Knob& knob, std::int64_t value);
 /// As a scenario has it: "\"400ms\"", "0.1", "true".
 std::string knob_json(const Knob& knob, std::int64_t value);
-/// The value that was typed; without a unit it is in that of the value there. Nothing when it is none, or beyond the limits.
+/// Parses a typed value. Without a unit, it has that of the current value. Nothing when it is invalid or out of range.
 std::optional<std::int64_t> typed_value(const Knob& knob, std::string_view typed);
 
-/// Round values around the one that is there, each of them worth trying, in order; the one that is there is among them.
+/// Round values around the current one, in ascending order and including it.
 std::vector<std::int64_t> knob_stops(const Knob& knob);
 /// Its name in words, within a line or as a title. A name with dots, such as "linger.ms", is a product's own and stays as it is.
 std::string knob_name(const Knob& knob);
 std::string knob_title(const Knob& knob);
-/// The next stop that way (1 or -1); the value itself at the end.
+/// The next stop in that direction (1 or -1); the value itself when there is none.
 std::int64_t next_stop(const std::vector<std::int64_t>& stops, std::int64_t value, int direction);
-/// The place of the stop that is nearest to a value.
+/// The index of the stop that is nearest to a value.
 std::size_t stop_near(const std::vector<std::int64_t>& stops, std::int64_t value);
 
 }  // namespace netsplit

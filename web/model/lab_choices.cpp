@@ -154,7 +154,8 @@ std::vector<LabChoice> lab_choices(std::string_view scenario_text) {
   }
   std::uint64_t hold = fnv1a(scenario_text);
   for (LabChoice& choice : all)
-    for (LabChoice::Option& option : choice.options) option.turn.hold = ++hold;  // each press is a deed of its own
+    for (LabChoice::Option& option : choice.options)
+      option.turn.hold = ++hold;  // each press is an undo step of its own
   return all;
 }
 

@@ -18,7 +18,7 @@ struct LabChoice {
     std::string label;
     bool chosen = false;
     std::string refusal;  ///< why it can't be pressed now
-    std::string words;    ///< what pressing it does, for those who don't see the row
+    std::string words;    ///< what pressing it does, for screen readers
     request::Turn turn;
   };
   const char* id;

@@ -43,7 +43,7 @@ struct Panes {
 };
 
 inline constexpr float kTabRow = 42;
-/// Height of the line of a future; for fingers there is one only.
+/// The height of a future's lane below the scrubber. A phone shows only one lane.
 inline constexpr float kFutureLane = 20;
 inline constexpr float kFutureLanePhone = 40;
 inline constexpr float kPhoneWidth = 760;

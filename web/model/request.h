@@ -12,7 +12,8 @@
 
 namespace netsplit {
 
-/// What the reader asked a panel for. Panels never change the run or the app: the app does, after all are drawn.
+/// What the reader asked for in a panel. Panels never change the run or the app; the app handles their requests after
+/// all are drawn.
 namespace request {
 struct PlayPause {};
 struct Seek {
@@ -37,7 +38,7 @@ struct Act {
 struct SelectNode {
   NodeId node = kNobody;
 };
-/// Stay with this message and with what it causes.
+/// Follows this message and the messages that it causes.
 struct FollowMessage {
   RecordId message = kNoRecord;
 };
@@ -49,7 +50,7 @@ struct Open {
 };
 struct OpenFile {};
 struct SaveFile {};
-/// A file of this name with what was made of the run.
+/// Saves a text that was generated from the run as a file.
 struct SaveText {
   std::string name;
   std::string text;
@@ -59,7 +60,7 @@ struct Work {};
 struct Share {
   ShareChoice choice;
 };
-/// What was chosen in the export sheet; with `save` it is made.
+/// The choices in the export sheet. With `save` the export starts.
 struct Export {
   ExportChoice choice;
   bool save = false;
@@ -85,25 +86,25 @@ struct TogglePane {
 struct ShowView {
   std::string id;
 };
-/// The run beside another one: a neighbour by its id (neighbours.h).
+/// Compares the run with the neighbour of this id (neighbours.h).
 struct Compare {
   std::string with;
 };
-/// Another value for a setting of the scenario; the run is made anew.
+/// Changes a setting of the scenario, which runs it again.
 struct Turn {
   std::string path;   ///< a JSON pointer
   std::string value;  ///< JSON
-  std::string name;   ///< for people, as are:
+  std::string name;   ///< this and the next two are for display
   std::string from;
   std::string to;
-  std::uint64_t hold = 0;  ///< as long as it is the same, all of it is one deed
-  bool held = false;       ///< a hand is still on it
+  std::uint64_t hold = 0;  ///< identifies one drag; all its changes are one undo step
+  bool held = false;       ///< the drag continues
 };
-/// A neighbour by its id gets a stage beside this run's, or loses it; without one nothing lies beside it any more.
+/// Shows or hides the second stage of the neighbour with this id. An empty id ends the comparison.
 struct LayBeside {
   std::string id;
 };
-/// The run beside and the one on the screen change places.
+/// Swaps the compared run and the run on the screen.
 struct GoOver {};
 struct ResizeLower {
   float height = 0;
@@ -115,35 +116,35 @@ struct Learn {
   int number = 0;    ///< of the step, the choice or the slider
   std::string text;  ///< what was typed
 };
-/// Look for the smallest run that breaks the same claim; have enough of it, or not want it; and go back to the run that the
-/// smallest one was made of.
+/// Controls the search for the smallest run that breaks the same claim. `enough` takes the best so far, and `back`
+/// returns to the original run.
 struct Shrink {
   enum class What : std::uint8_t { begin, enough, cancel, back };
   What what{};
 };
-/// Run the scenario with many seeds, in workers: begin, have enough, go on where that was.
+/// Starts, stops or resumes a sweep over many seeds, which runs in workers.
 struct Sweep {
   enum class What : std::uint8_t { begin, stop, go_on };
   What what{};
   SweepChoice choice;
 };
-/// Look for what would have saved the run from breaking this claim; stop that, and go on where it was.
+/// Starts, stops or resumes the search for cures.
 struct Cure {
   enum class What : std::uint8_t { begin, stop, go_on };
   What what{};
 };
-/// The run with a cure that was found, by its place among the best, in place of the run that is open.
+/// Opens the run with a cure, given by its index among the best.
 struct OpenCured {
   std::size_t cure = 0;
 };
-/// One run of the sweep, by its number, in place of the run that is open.
+/// Opens one run of the sweep, given by its number.
 struct OpenTrial {
   std::uint64_t trial = 0;
 };
 struct Undo {};
 struct Redo {};
 struct ToggleTheme {};
-/// How large everything is, in percent of what it is by itself.
+/// The size of the whole interface, in percent of the default.
 struct TextSize {
   int percent = 100;
 };

@@ -2,9 +2,9 @@
 """Writes the table of all that the interface says, web/words/en.json: words.py [--check]
 
 It is read from the texts in tr("..."), trf("...", values) and later("...") in web/, from told_as("...") in core/, from what is
-said of a claim that is broken, Label{"...", "..."}, and what index.html has in elements with data-tr or as an aria-label. A
-translation is a copy with other words behind each text. --check only says in a line what is missing or no longer there, and
-ends with status 1.
+said of a claim that is broken, Label{"...", "..."}, from the scenarios' chapters, and from what index.html has in elements with
+data-tr or as an aria-label. A translation is a copy with other words behind each text. --check only says in a line what is
+missing or no longer there, and ends with status 1.
 """
 import glob
 import json
@@ -38,6 +38,10 @@ def texts() -> dict[str, str]:
         with open(name, encoding="utf-8") as source:
             for claim in CLAIM.finditer(source.read()):
                 found.setdefault(value_of(claim[1]), "")
+    for name in sorted(glob.glob(os.path.join(ROOT, "scenarios/*/*.json"))):
+        with open(name, encoding="utf-8") as source:
+            for position in json.load(source).get("gallery", {}).get("paths", []):
+                found.setdefault(position["chapter"], "")
     with open(os.path.join(ROOT, "web/page/index.html"), encoding="utf-8") as page:
         for match in re.finditer(r' data-tr>([^<]*)<| aria-label="([^"]*)"', page.read()):
             found.setdefault(match[1] or match[2], "")

@@ -137,7 +137,7 @@ TEST_CASE("the palette is opened by its keys, finds what is typed, and does it")
   desk.rest();
   CHECK(desk.state("commands") == "1");
   CHECK(desk.state("sheet") == "0");
-  CHECK(has(desk.page.status, "Crash s2"));
+  CHECK(has(desk.page.status, "s2 crashes"));
   desk.app->show("palette");
   desk.rest();
   desk.press(ImGuiKey_Escape);
@@ -400,7 +400,7 @@ TEST_CASE("what was done is taken back and done again, to the same runs as befor
   CHECK(desk.state("commands") == "0");
   CHECK(desk.state("branches") == "0");
   CHECK(desk.state("time_ns") == looked_at);
-  CHECK(has(desk.state("notice"), "Undone: Crash s1"));
+  CHECK(has(desk.state("notice"), "Undone: s1 crashes"));
   const std::string untouched = desk.state("hash");
   CHECK(untouched != crashed);
   chord(ImGuiKey_Y);

@@ -75,7 +75,6 @@ TEST_CASE("names of code become words") {
   CHECK(humanize("AppendEntries") == "append entries");
   CHECK(humanize("In Order Within A Key") == "in order within a key");
   CHECK(title_case("commit_index") == "Commit index");
-  CHECK(title_case("cdn") == "CDN");
   CHECK(title_case("") == "");
 }
 

@@ -4,7 +4,7 @@
 
 namespace netsplit::raster {
 
-/// Paints what the shaders would, at `pixel` device pixels a unit. tests/browser/raster.test.mjs holds the two together.
+/// Paints what the shaders would, at `pixel` device pixels per unit. tests/browser/raster.test.mjs compares the two.
 void paint_marks(const Surface& surface, const Painter& painter, float pixel);
 
 }  // namespace netsplit::raster

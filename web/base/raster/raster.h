@@ -3,8 +3,8 @@
 
 #include "imgui.h"
 
-// Frames painted without a graphics card. A browser that has none emulates one, with all that a card can do for every pixel; this
-// does only what the page needs, in a fraction of the time.
+// A software renderer. A browser without a graphics card emulates all of one for every pixel. This does only what the
+// page needs, in a fraction of the time.
 namespace netsplit::raster {
 
 /// Paints a frame over its ground: Dear ImGui's triangles with the current fonts, grounds, and the marks of painters. `pixels` are

@@ -8,7 +8,7 @@
 
 namespace netsplit::raster {
 
-/// The nearest whole number, for one within 4 million of 0. A cast takes several branches in WebAssembly.
+/// Rounds to the nearest integer. REQUIRES: within 4 million of 0. A cast would take several branches in WebAssembly.
 [[gnu::always_inline]] inline int nearest(float value) {
   constexpr float kOnesInLastPlace = 12582912.0f;
   return static_cast<int>(__builtin_bit_cast(std::uint32_t, value + kOnesInLastPlace) -
@@ -31,7 +31,7 @@ struct Surface {
   Box clip;  ///< in whole pixels, all of which exist; nothing is painted outside
 
   ImU32* row(int y) const { return pixels + static_cast<std::ptrdiff_t>(y) * width; }
-  /// The first column or row from here on, within the clip: also for what is infinite, or no number.
+  /// The first column or row at or after this position, within the clip. Infinity and NaN are handled.
   int column_at(float x) const { return nearest(within(x, clip.min.x, clip.max.x) - kTie); }
   int row_at(float y) const { return nearest(within(y, clip.min.y, clip.max.y) + kTie); }
 
@@ -39,8 +39,8 @@ struct Surface {
   template <std::size_t N, class Span>
   void scan(const std::array<Point, N>& corners, Span span) const {
     struct Edge {
-      std::size_t corner = 0;  ///< at which it ends
-      std::size_t turn = 0;    ///< how far on the next one is
+      std::size_t corner = 0;  ///< the corner at which the edge ends
+      std::size_t turn = 0;    ///< the step to the next corner
       int end = 0;             ///< row
       Point from;
       float slope = 0;
@@ -72,7 +72,8 @@ struct Surface {
   }
 
  private:
-  /// A centre that lies on an edge belongs to what is right of it, or above it: a card counts rows from the foot.
+  /// A centre on an edge belongs to the shape right of it, or above it, because a graphics card counts rows from the
+  /// bottom.
   static constexpr float kTie = 1.0f / 512;
   static float within(float at, float least, float most) { return at > least ? std::min(at, most) : least; }
 };

@@ -9,11 +9,11 @@ namespace netsplit {
 /// two triangles, and panes cover most of the window.
 void fill_ground(ImDrawList& list, ImVec2 min, ImVec2 max, ImU32 colour);
 
-/// The colour that this command of a list fills its clipping rectangle with, if that is what it does.
+/// The colour with which this draw command fills its clipping rectangle, if it is such a command.
 std::optional<ImU32> ground_of(const ImDrawCmd& command);
 
-/// Limits what is drawn next to the clipping rectangle of a command, which Dear ImGui does for commands of its own only. False:
-/// nothing of it can be seen.
+/// Applies a command's clipping rectangle, which Dear ImGui does only for its own commands. False when nothing of it is
+/// visible.
 bool clip_to(const ImDrawCmd& command);
 
 }  // namespace netsplit

@@ -9,7 +9,7 @@
 
 namespace netsplit {
 
-/// What four numbers of 32 bits take: a texel of the texture in which the marks lie, whole texels each.
+/// The size of four 32-bit numbers: one texel of the texture that holds the marks. Each mark takes whole texels.
 constexpr std::size_t kTexel = 16;
 
 /// A link's line along a curve.
@@ -57,7 +57,7 @@ struct alignas(kTexel) StrokeMark {
   ImU32 colour = 0;
 };
 
-/// Into how many straight pieces a curve is cut, so that none is further off it than this, in pixels.
+/// How many straight segments approximate a curve within this tolerance, in pixels.
 std::uint32_t pieces_of(const Curve& curve, float off);
 
 /// Draws strokes, lines, packets and discs with one call each, in the middle of an ImGui draw list. Shapes are signed

@@ -8,13 +8,13 @@
 
 namespace netsplit {
 
-/// Lines of text that a reader types. A page has fields of its own, with the phone's keyboard, a selection, pasting and autocorrection:
-/// it lays one over each of these, and tells what is typed into it. Elsewhere Dear ImGui does what it can.
+/// Single-line text fields. The page lays an HTML input over each, for the phone's keyboard, selection, pasting and
+/// autocorrection, and reports what is typed. Other platforms use Dear ImGui's field.
 enum class FieldKind : std::uint8_t {
-  search,   ///< arrows lead out of it, to what was found
-  command,  ///< arrows choose among what was found; it has the keyboard from the start
+  search,   ///< the arrow keys move on to the results
+  command,  ///< the arrow keys choose among the results; focused from the start
   number,   ///< phones show their digits
-  line,     ///< taken as it is typed, when Enter is pressed in it
+  line,     ///< taken as typed when Enter is pressed
 };
 
 struct TextFieldLook {
@@ -27,7 +27,7 @@ struct TextFieldLook {
 /// Such a field in the flow of a pane; true when Enter was pressed in it.
 bool text_field(const Ui& ui, const std::string& id, std::string& text, const TextFieldLook& look);
 
-/// One that was drawn, frame and all but its text, with its place on the screen.
+/// A field that was drawn without its text, and its place on the screen.
 struct PlacedField {
   std::string id;
   FieldKind kind = FieldKind::command;
@@ -37,14 +37,14 @@ struct PlacedField {
   std::string hint;
   ImU32 ink = 0;
 };
-/// Takes what was typed, and shows the platform's field here. False where it has none, or something lies over this place: then
-/// the text is to be drawn, too.
+/// Takes what was typed, and shows the platform's field here. False when the platform has none, or something covers
+/// this place; the caller then draws the text.
 bool place_field(PlacedField field, std::string& text);
-/// Enter is for the field and presses no button: to be called before any is drawn.
+/// Keeps Enter from pressing a button. Call before any button is drawn.
 void leave_enter_to_fields();
 
-/// What the platform does: it has fields of its own from now on, takes those of a frame, and tells what stands in one. A text that
-/// ends in a new line was entered.
+/// For the platform: turn its own fields on, take the fields of a frame, and report a field's text. A text that ends in
+/// a newline was submitted with Enter.
 void use_platform_fields(bool has_some);
 std::vector<PlacedField> take_placed_fields();
 void type_into_field(const std::string& id, std::string_view text);

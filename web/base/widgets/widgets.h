@@ -29,7 +29,7 @@ void draw_text(ImDrawList& out, ImFont* font, ImVec2 at, ImU32 colour, std::stri
 void draw_text_right(ImDrawList& out, ImFont* font, ImVec2 right, ImU32 colour, std::string_view text);
 /// Cuts with an ellipsis what does not fit into `width`; true when it had to.
 bool draw_text_cut(ImDrawList& out, ImFont* font, ImVec2 at, float width, ImU32 colour, std::string_view text);
-/// Of the word that begins at `at`. A number keeps its unit: "100 ms" is never parted at the end of a line.
+/// The end of the word that begins at `at`. A number keeps its unit, so "100 ms" is never split across lines.
 std::size_t end_of_word(std::string_view text, std::size_t at);
 /// The lines of a text that is broken at `width`.
 std::vector<std::string_view> wrapped_lines(ImFont* font, float width, std::string_view text);
@@ -67,9 +67,9 @@ struct ButtonLook {
 float button_width(const Ui& ui, const ButtonLook& look);
 float button_height(const Ui& ui, const ButtonLook& look);
 bool button(const Ui& ui, std::string_view id, const ButtonLook& look);
-/// As if the keyboard had walked to the last item.
+/// Moves the keyboard focus to the last item.
 void point_keyboard_here();
-/// Rings the last item while the keyboard points at it.
+/// Draws a ring around the last item while it has the keyboard focus.
 void focus_ring(const Ui& ui, ImVec2 min, ImVec2 max, float corner);
 /// A row of names of which one is chosen. What does not fit into `width` is found under "More"; the chosen one is always
 /// in the row.
@@ -93,10 +93,10 @@ void separator(const Ui& ui);
 
 bool begin_pane(const Ui& ui, const char* id, ImVec2 min, ImVec2 max, ImU32 fill, ImVec2 padding, bool scrolls);
 void end_pane();
-/// A finger pushes the content of the current window up and down, or to the side.
+/// Lets a finger scroll the current window, vertically or horizontally.
 void scroll_by_finger(const Ui& ui, bool sideways = false);
-/// Points the keyboard at the first thing in the pane after (1) or before (-1) the one that it is in; returns its id.
-/// Unless it goes round, the last pane has none after it, and the id is empty.
+/// Moves the focus to the first item of the next (1) or previous (-1) pane, and returns that pane's id. Without
+/// wrapping around, the id is empty after the last pane.
 std::string focus_next_pane(const WidgetLog& log, int direction, bool round = true);
 /// Dims all else and centres a sheet; false when it was closed. `open` is cleared by Escape, by the cross and by a click beside it.
 bool begin_sheet(const Ui& ui, const char* id, std::string_view title, ImVec2 size, bool& open);

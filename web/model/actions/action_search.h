@@ -12,9 +12,9 @@ namespace netsplit {
 /// What the palette lists for what was typed.
 struct FoundActions {
   std::vector<FuzzyFind> list;  ///< the best fit first
-  std::string missing;          ///< as in Findings: the scenarios are only what is nearest
+  std::string missing;          ///< as in Findings: the subject has no lesson, and the scenarios listed are the closest
 };
-/// Scenarios are found as the gallery finds them, by all that people call them; everything else by the letters of its words.
+/// Finds scenarios by the gallery's search, and all other actions by a fuzzy match of their labels.
 FoundActions find_actions(std::string_view typed, std::span<const Action> actions,
                           std::span<const GalleryEntry> scenarios);
 

@@ -16,8 +16,8 @@
 #include "web/model/knob_scale.h"
 #include "web/model/lab_choices.h"
 #include "web/model/nodes/node_actions.h"
+#include "web/model/run/story.h"
 #include "web/model/sweep/sweep_words.h"
-#include "web/views/common/view.h"
 
 namespace netsplit {
 namespace {
@@ -81,7 +81,7 @@ void add_lies(Actions& out, const World& world, NodeId id) {
   }
 }
 
-void add_nodes(Actions& out, const Here& here) {
+void add_nodes(Actions& out, const ActionContext& here) {
   const World& world = here.timeline.world();
   const auto* chosen = std::get_if<NodeId>(&here.selection.what);
   if (chosen && index_of(*chosen) < world.nodes()) {
@@ -102,7 +102,7 @@ void add_nodes(Actions& out, const Here& here) {
   }
 }
 
-void add_panes(Actions& out, const Here& here) {
+void add_panes(Actions& out, const ActionContext& here) {
   for (const ViewName& view : here.views)
     out.add(fmt::format("view.{}", view.id), trf("Show {}", view.name), ICON_EYE,
             request::ShowView{std::string(view.id)});
@@ -119,7 +119,7 @@ void add_panes(Actions& out, const Here& here) {
           here.panes.large ? ICON_MINIMIZE : ICON_MAXIMIZE, request::TogglePane{Pane::large});
 }
 
-void add_sheets(Actions& out, const Here& here) {
+void add_sheets(Actions& out, const ActionContext& here) {
   out.add("about", tr("Keyboard shortcuts and about"), ICON_KEYBOARD, request::Show{Sheet::about});
   out.add("theme", here.dark ? tr("Light theme") : tr("Dark theme"), here.dark ? ICON_SUN : ICON_MOON,
           request::ToggleTheme{});
@@ -141,7 +141,7 @@ void add_sheets(Actions& out, const Here& here) {
   out.add("gallery", tr("Scenarios"), ICON_LAYOUT_GRID, request::Show{Sheet::gallery});
   for (const GalleryEntry& entry : here.scenarios) {
     if (!entry.error.empty()) continue;
-    out.add("open." + entry.name, trf("Open {}: {}", title_case(entry.topic), entry.title), ICON_PLAY,
+    out.add("open." + entry.name, trf("Open {}: {}", topic_title(entry.topic), entry.title), ICON_PLAY,
             request::Open{entry.name});
   }
 }
@@ -201,7 +201,7 @@ Duration shown_span(const Timeline& timeline, const Scenario& scenario) {
   return scrubber_span(furthest, last_planned(scenario), scenario.until);
 }
 
-std::vector<Action> time_actions(const Here& here) {
+std::vector<Action> time_actions(const ActionContext& here) {
   Actions out;
   const bool playing = here.playback.playing();
   const Time now = here.timeline.world().now();
@@ -224,9 +224,7 @@ std::vector<Action> time_actions(const Here& here) {
 std::vector<Action> actions_on(const World& world, NodeId id) {
   Actions out;
   for (NodeAction& action : node_actions(world, id)) {
-    std::string words =
-        action.id == "isolate" ? trf("Cut {} off from all others", node_name(world, id)) : tell(world, action.command);
-    out.add(fmt::format("{}.{}", action.id, node_name(world, id)), std::move(words), action.icon,
+    out.add(fmt::format("{}.{}", action.id, node_name(world, id)), std::move(action.full_label), action.icon,
             request::Act{std::move(action.command)});
   }
   add_lies(out, world, id);
@@ -244,7 +242,7 @@ std::vector<Action> actions_on_links(const World& world, NodeId id) {
   Actions out;
   for (NodeAction& action : link_actions(world, id)) {
     if (std::holds_alternative<command::Heal>(action.command)) continue;  // heal_actions has them all
-    out.add(fmt::format("{}.{}", action.id, node_name(world, id)), tell(world, action.command), action.icon,
+    out.add(fmt::format("{}.{}", action.id, node_name(world, id)), std::move(action.full_label), action.icon,
             request::Act{std::move(action.command)});
   }
   return out.take();
@@ -253,11 +251,12 @@ std::vector<Action> actions_on_links(const World& world, NodeId id) {
 std::vector<Action> heal_actions(const World& world) {
   Actions out;
   for (const auto& cut : world.network().cuts())
-    out.add("heal." + cut.name, tell(world, command::Heal{cut.name}), ICON_LINK, request::Act{command::Heal{cut.name}});
+    out.add("heal." + cut.name, cut.name.empty() ? tr("Heal all cuts") : trf("Heal {}", cut.name), ICON_LINK,
+            request::Act{command::Heal{cut.name}});
   return out.take();
 }
 
-std::vector<Action> sweep_actions(const Here& here) {
+std::vector<Action> sweep_actions(const ActionContext& here) {
   constexpr std::size_t kFailingListed = 5;
   using What = request::Sweep::What;
   Actions out;
@@ -277,7 +276,7 @@ std::vector<Action> sweep_actions(const Here& here) {
   return out.take();
 }
 
-std::vector<Action> cure_actions(const Here& here) {
+std::vector<Action> cure_actions(const ActionContext& here) {
   using What = request::Cure::What;
   Actions out;
   if (!here.cures || here.panes.embed) return out.take();
@@ -294,7 +293,7 @@ std::vector<Action> cure_actions(const Here& here) {
   return out.take();
 }
 
-std::vector<Action> comparing_actions(const Here& here) {
+std::vector<Action> comparing_actions(const ActionContext& here) {
   Actions out;
   if (const auto at = here.view ? here.view->landmark() : std::nullopt)
     out.add("compare.go", trf("Go to the first difference, at {}", format_moment(*at)), ICON_CROSSHAIR,
@@ -305,7 +304,7 @@ std::vector<Action> comparing_actions(const Here& here) {
   return out.take();
 }
 
-std::vector<Action> future_actions(const Here& here) {
+std::vector<Action> future_actions(const ActionContext& here) {
   Actions out;
   if (!here.futures || here.panes.embed) return out.take();
   for (const FutureLane& lane : future_lanes(here.timeline, *here.futures, kMostFutureLanes))
@@ -327,7 +326,7 @@ std::vector<Action> future_actions(const Here& here) {
   return out.take();
 }
 
-std::vector<Action> turning_actions(const Here& here) {
+std::vector<Action> turning_actions(const ActionContext& here) {
   Actions out;
   if (!here.futures || here.panes.embed) return out.take();
   const auto* chosen = std::get_if<NodeId>(&here.selection.what);
@@ -344,7 +343,7 @@ std::vector<Action> turning_actions(const Here& here) {
   return out.take();
 }
 
-std::vector<Action> all_actions(const Here& here) {
+std::vector<Action> all_actions(const ActionContext& here) {
   Actions out;
   out.add(time_actions(here));
   if (here.broken && !here.panes.embed)
@@ -365,7 +364,7 @@ std::vector<Action> all_actions(const Here& here) {
   return out.take();
 }
 
-std::optional<Request> request_for(std::string_view id, const Here& here) {
+std::optional<Request> request_for(std::string_view id, const ActionContext& here) {
   constexpr std::string_view kSeek = "seek.";
   if (id.starts_with(kSeek)) {
     std::int64_t ns = -1;

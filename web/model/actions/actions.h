@@ -7,24 +7,24 @@
 #include <vector>
 
 #include "web/base/platform.h"
+#include "web/model/draw/drawing.h"
+#include "web/model/futures/futures.h"
 #include "web/model/gallery/gallery_index.h"
+#include "web/model/panes.h"
 #include "web/model/request.h"
 #include "web/model/run/playback.h"
 #include "web/model/run/previous_run.h"
 #include "web/model/run/selection.h"
 #include "web/model/sweep/cures.h"
 #include "web/model/sweep/sweeper.h"
-#include "web/views/sheets/sheets.h"
+#include "web/model/view_report.h"
 
 namespace netsplit {
 
-class Drawing;
-class View;
-
-/// A key, or a chord of them, and what it does. The map of the keyboard is this list, and the palette and the text view
-/// take the keys that they show from it.
+/// A key or key combination, and what it does. The help page, the palette and the text view all take their keys from
+/// this list.
 struct KeyLine {
-  std::string_view action;  ///< the Action that it brings about; empty when it only moves the focus
+  std::string_view action;  ///< the id of the Action that it triggers; empty when it only moves the focus
   std::string_view keys;
   std::string_view what;
 };
@@ -32,7 +32,7 @@ std::span<const KeyLine> key_lines();
 /// The keys of an action; empty when it has none.
 std::string_view keys_of(std::string_view action);
 
-/// Something that the reader can ask for from here.
+/// Something that the reader can ask for in the current state.
 struct Action {
   std::string id;     ///< "play", "crash.s1", "view.plots", "open.raft/leader_crash"
   std::string words;  ///< "Play", "Crash s1"
@@ -41,16 +41,16 @@ struct Action {
   std::string_view keys;
 };
 
-/// The sizes of text that there are, in percent.
+/// The available text sizes, in percent.
 inline constexpr std::array kTextSizes{80, 90, 100, 110, 125, 140, 160};
-inline constexpr const char* kTextSizePlace = "text_size";  ///< where the reader's is kept
-/// The next larger (1) or smaller (-1) one; the same at the end.
+inline constexpr const char* kTextSizePlace = "text_size";  ///< the key under which the reader's choice is stored
+/// The next larger (1) or smaller (-1) size. At either end of the list the size stays.
 int next_text_size(int percent, int direction);
-/// What was kept of an earlier visit; 100 where that is nothing, or no size that there is.
+/// The size stored at an earlier visit; 100 when there is none, or when it is not an available size.
 int kept_text_size(Platform& platform);
 
-/// Where the reader is.
-struct Here {
+/// The state of the app that decides which actions are available.
+struct ActionContext {
   const Timeline& timeline;
   const Scenario& scenario;
   const Playback& playback;
@@ -64,7 +64,7 @@ struct Here {
   bool broken = false;  ///< the run breaks a claim by the moment shown
   const Sweeper* sweeper = nullptr;
   const PreviousRun* before = nullptr;
-  const View* view = nullptr;  ///< the chosen one; null where there is something else
+  const ViewReport* view = nullptr;  ///< the selected view; null when the selected tab is no view
   const Drawing* drawing = nullptr;
   const Futures* futures = nullptr;
   const Cures* cures = nullptr;
@@ -74,32 +74,32 @@ struct Here {
 /// What the scrubber spans.
 Duration shown_span(const Timeline& timeline, const Scenario& scenario);
 
-/// To and fro in time.
-std::vector<Action> time_actions(const Here& here);
+/// Playing, stepping and seeking.
+std::vector<Action> time_actions(const ActionContext& here);
 /// What can be done to a node; and to its links.
 std::vector<Action> actions_on(const World& world, NodeId id);
 std::vector<Action> actions_on_links(const World& world, NodeId id);
 /// What can be done to whoever holds a post.
 std::vector<Action> actions_on_posts(const World& world);
-/// Systems of one's own: what can be begun, and what can be added to the one that is drawn, or done to its parts.
-std::vector<Action> drawing_actions(const Here& here);
-/// What ends the cuts that there are.
+/// Starting a system of one's own, and changing the one that is being drawn.
+std::vector<Action> drawing_actions(const ActionContext& here);
+/// One action to heal each active cut.
 std::vector<Action> heal_actions(const World& world);
-/// The message that is selected: by itself, or by its arrival.
+/// The selected message. Selecting its delivery counts as well.
 std::optional<RecordId> selected_message(const Recorder& recorder, const Selection& selection);
 /// What can be done to the sweep, and the first runs that broke a claim in it.
-std::vector<Action> sweep_actions(const Here& here);
-/// The settings of the selected node, or of the run where nothing is selected: each a little less, and a little more.
-std::vector<Action> turning_actions(const Here& here);
-/// The futures that part from this run: to see one beside it, and to go over to it.
-std::vector<Action> future_actions(const Here& here);
-/// To look for what would have saved this run, and to open it with each cure that was found.
-std::vector<Action> cure_actions(const Here& here);
-/// What this run can be laid beside, and the place where the two part.
-std::vector<Action> comparing_actions(const Here& here);
-/// All that can be asked for, what is likeliest first.
-std::vector<Action> all_actions(const Here& here);
-/// The request behind an id, if it can be made from here; also "seek.NANOSECONDS".
-std::optional<Request> request_for(std::string_view id, const Here& here);
+std::vector<Action> sweep_actions(const ActionContext& here);
+/// One step down and one step up for each setting of the selected node, or of the run when nothing is selected.
+std::vector<Action> turning_actions(const ActionContext& here);
+/// For each future that branches from this run: showing it side by side, and switching to it.
+std::vector<Action> future_actions(const ActionContext& here);
+/// Searching for cures, and opening the run with each cure that was found.
+std::vector<Action> cure_actions(const ActionContext& here);
+/// Comparing this run with another, and going to their first difference.
+std::vector<Action> comparing_actions(const ActionContext& here);
+/// All available actions, the most likely first.
+std::vector<Action> all_actions(const ActionContext& here);
+/// The request of the action with this id, if that is available. Also accepts "seek.NANOSECONDS".
+std::optional<Request> request_for(std::string_view id, const ActionContext& here);
 
 }  // namespace netsplit

@@ -12,7 +12,7 @@
 
 namespace netsplit {
 
-std::vector<Action> drawing_actions(const Here& here) {
+std::vector<Action> drawing_actions(const ActionContext& here) {
   using What = request::Draw::What;
   constexpr std::size_t kNone = Drawing::kNone;
   std::vector<Action> out;

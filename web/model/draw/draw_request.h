@@ -9,22 +9,22 @@ namespace netsplit::request {
 struct NewSystem {
   std::string of;
 };
-/// The system itself is changed, as it is drawn (web/model/draw/drawing.h).
+/// A change to the system that is being drawn (web/model/draw/drawing.h).
 struct Draw {
   enum class What : std::uint8_t {
     begin,
     end,
-    add,         ///< a part of the kind `text`, in touch with `part` if there is one
+    add,         ///< a part of the kind `text`, connected to `part` if that is given
     remove,      ///< `part`
     rename,      ///< `part`, to `text`
-    count,       ///< so many of `part`
+    count,       ///< sets the number of nodes of `part`
     connect,     ///< `part` with the part `other`
-    disconnect,  ///< the line `other` of `part`; so are those that follow
+    disconnect,  ///< the line `other` of `part`, which the following kinds also refer to
     timeout,     ///< `amount` in nanoseconds
     attempts,
     action,  ///< another kind of step: `text`, such as "read"
     title,
-    write,  ///< all of its JSON text
+    write,  ///< replaces the whole JSON text
   };
   static constexpr std::size_t kNone = static_cast<std::size_t>(-1);
   What what{};
@@ -33,7 +33,7 @@ struct Draw {
   std::int64_t amount = 0;
   std::string text;
 };
-/// To where the script of the run does something for the first time.
+/// Seeks to the first command of the scenario's script.
 struct ToFirstFault {};
 
 }  // namespace netsplit::request

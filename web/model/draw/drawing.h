@@ -10,8 +10,8 @@
 
 namespace netsplit {
 
-/// The system that the reader draws: what it consists of, and its text through all changes, whoever made them. Changes
-/// nothing by itself: the app runs the text that comes out of a change.
+/// The system that the reader draws: its parts, and the history of its text, whoever changed it. This class only
+/// computes changes; the app runs the text that results.
 class Drawing {
  public:
   static constexpr std::size_t kNone = request::Draw::kNone;
@@ -25,7 +25,7 @@ class Drawing {
   bool on() const { return on_; }
   void begin() { on_ = true; }
   void end();
-  /// The text of the scenario that is open. Another one than was drawn last has no earlier changes.
+  /// Takes the text of the open scenario. If it is not the text drawn last, the history of changes is cleared.
   void follow(std::string_view text);
   bool shows(std::string_view text) const { return !versions_.empty() && versions_[at_].text == text; }
 
@@ -33,19 +33,19 @@ class Drawing {
   /// The part that a node belongs to; kNone when there is none.
   std::size_t part_of(std::size_t node) const;
 
-  /// Those to which a line can go from this one.
+  /// The parts that a line from this part can lead to.
   std::vector<std::size_t> targets_of(std::size_t part) const;
 
   Expected<Change> change(const request::Draw& asked) const;
-  /// That runs.
+  /// Records a change whose text is running.
   void made(const Change& change);
   bool can_undo() const { return at_ > 0; }
   bool can_redo() const { return at_ + 1 < versions_.size(); }
-  /// REQUIRES: there is something to be taken back, or to be done again.
+  /// REQUIRES: there is something to undo, or to redo.
   Change undo();
   Change redo();
 
-  /// A line is being drawn from this part, and its other end is still to be chosen; kNone when none is.
+  /// The part from which a line is being drawn whose other end is not chosen yet; kNone when there is none.
   std::size_t line_from = kNone;
 
  private:
@@ -54,8 +54,8 @@ class Drawing {
   Expected<Change> line_changed(const request::Draw& asked) const;
 
   bool on_ = false;
-  std::vector<Change> versions_;  ///< each with what led to it
-  std::size_t at_ = 0;            ///< the one that is open
+  std::vector<Change> versions_;  ///< each with the change that led to it
+  std::size_t at_ = 0;            ///< the index of the open version
   std::vector<DraftPart> parts_;
 };
 

@@ -8,7 +8,7 @@ namespace netsplit {
 
 /// What a system of one's own can begin with.
 struct Template {
-  std::string_view scenario;  ///< that is built in; empty: an empty stage
+  std::string_view scenario;  ///< the name of a built-in scenario; empty for an empty stage
   const char* title;
   const char* summary;
   const char* icon;

@@ -7,24 +7,24 @@
 
 namespace netsplit {
 
-/// A run that is made behind the one on the screen, a share in each frame, until it can take its place.
+/// A run that is simulated in the background, a slice in each frame, until it can replace the one on the screen.
 class BackgroundRun {
  public:
-  /// What was done to a run by hand. As long as this is the same run, each command has its very place in it: the first
-  /// `placed` of them. In another run it is done at its time, as far as that means the same there.
+  /// The commands given by hand. The first `placed` of them keep their exact position among the events, because the run
+  /// is the same that far. The others are issued at their time, if they mean the same in another run.
   struct ByHand {
     std::vector<PlacedCommand> commands;
     std::size_t placed = 0;
   };
   BackgroundRun(std::shared_ptr<const OpenedScenario> of, ByHand by_hand, Time until);
 
-  /// Goes on for so long; true when all of it is made and stands at the moment `at`.
+  /// Simulates for at most `budget`. True when the whole run is simulated and stands at the moment `at`.
   bool go_on(Time at, std::chrono::microseconds budget);
   /// 0 to 1.
   double progress() const;
   const std::shared_ptr<const OpenedScenario>& of() const { return run_.of; }
   const PreparedRun& so_far() const { return run_; }
-  /// REQUIRES: it is made.
+  /// REQUIRES: go_on has returned true.
   PreparedRun take() {
     assert(made_);
     return std::move(run_);

@@ -8,11 +8,12 @@
 
 namespace netsplit {
 
-/// Another future, on one clock with the run on the screen: its curves lie behind those of this run, and it may have a stage
-/// of its own.
+/// Another future, kept at the same time as the run on the screen. Its curves are drawn behind that run's, and it may
+/// have a stage of its own.
 class ComparedRun {
  public:
-  /// Called as neighbours.h does. What is said of it and of the run on the screen tells them apart: "attempts 4", "attempts 1".
+  /// `called` is a neighbour's id (neighbours.h). The two labels tell it from the run on the screen: "attempts 4",
+  /// "attempts 1".
   ComparedRun(std::string called, std::string said, std::string own_said, PreparedRun made, bool on_stage)
       : id(std::move(called)),
         words(std::move(said)),
@@ -28,16 +29,17 @@ class ComparedRun {
 
   const Timeline& timeline() const { return *run.timeline; }
   const Scenario& scenario() const { return run.of->scenario; }
-  /// Goes where this run is, for so long at most; and as far as it has gone. True when there is more to do.
+  /// Catches up with the moment shown and the live edge of the other run, for at most `budget`. True when there is more
+  /// to do.
   bool keep_pace(const Timeline& with, const RunIndex& index, std::chrono::microseconds budget);
-  /// When the two part; nothing as long as they are the same, event by event.
+  /// The time of the first difference; nothing while both runs have the same events.
   std::optional<Time> parted_at() const {
     return difference_ && difference_->found() ? std::optional(difference_->at()) : std::nullopt;
   }
 
  private:
   std::optional<FirstDifference> difference_;
-  RunIndex::Edition compared_;  ///< this run then
+  RunIndex::Edition compared_;  ///< the edition of the other run that `difference_` refers to
 };
 
 }  // namespace netsplit

@@ -7,17 +7,17 @@
 
 namespace netsplit {
 
-/// A future beside the run on the screen, as a line that leaves the time line where the two part.
+/// Another future, drawn as a line that branches from the timeline at the first difference.
 struct FutureLane {
   std::string id;     ///< of the neighbour
-  std::string words;  ///< "attempts 4", "without: Crash s1"
+  std::string words;  ///< "attempts 4", "without: s1 crashes"
   Time from{};
   Time to{};
   bool beside = false;  ///< it has a stage of its own
 };
 
 inline constexpr std::size_t kMostFutureLanes = 3;
-/// The one that lies beside this run and the latest of those that were cut off, at most so many.
+/// The compared run and the most recently replaced futures, up to the given number.
 std::vector<FutureLane> future_lanes(const Timeline& timeline, const Futures& futures, std::size_t most);
 
 }  // namespace netsplit

@@ -146,17 +146,17 @@ std::optional<Futures::Behind> Futures::behind() const {
 }
 
 /// What was done to the scenario is taken back, or done again. Often that run lies beside this one.
-void Futures::take_back(UndoStack::Entry deed) {
-  if (beside_ && beside_->run.of == deed.of && beside_->run.timeline->commands() == deed.commands)
+void Futures::take_back(UndoStack::Entry change) {
+  if (beside_ && beside_->run.of == change.of && beside_->run.timeline->commands() == change.commands)
     return change_places();
   turn_ = {};
-  const std::size_t all = deed.commands.size();
+  const std::size_t all = change.commands.size();
   next_.reset();
-  making_ = making(std::move(deed.of), {std::move(deed.commands), all});
+  making_ = making(std::move(change.of), {std::move(change.commands), all});
 }
 
 void Futures::advance() {
-  if (auto deed = run_.take_wanted()) take_back(*std::move(deed));
+  if (auto change = run_.take_wanted()) take_back(*std::move(change));
   // What the hand has just turned to has an answer at once, though what it turned to before isn't there yet.
   const Time now = run_.world().now();
   const auto budget = next_ ? kMakingBudget / 2 : kMakingBudget;

@@ -13,79 +13,79 @@
 
 namespace netsplit {
 
-/// The other futures of the run that is open: what it would be with another setting, made behind the one on the screen until
-/// it can take its place; and the one that is laid beside it.
+/// The alternatives to the open run. One is the run with a changed setting, simulated in the background until it can
+/// replace the run on the screen. The other is the run that is compared with it.
 class Futures {
  public:
   explicit Futures(OpenRun& run) : run_(run) {}
-  /// Another run is open: none of them is of it.
+  /// Forgets all futures. Called when another run opens.
   void forget();
 
-  /// A setting that was turned.
+  /// A change of one setting.
   struct Turn {
     std::string name;  ///< "attempts"
     std::string from;  ///< "4"
     std::string to;
-    std::uint64_t hold = 0;  ///< the same as long as it is the same hand on the same setting: all of that is one deed
-    bool held = false;       ///< it goes on: an answer soon is worth more than the last one
+    std::uint64_t hold = 0;  ///< identifies one drag of one slider; all its changes are one undo step
+    bool held = false;       ///< the drag continues, so a quick result matters more than the latest value
   };
-  /// The scenario as it is by now, with all that was turned, though the run may still be on its way.
+  /// The scenario with all changes so far, even if its run is still being simulated.
   const OpenedScenario& latest() const { return *latest_origin(); }
   void turn(OpenedScenario next, Turn turn);
-  /// All that can be turned in that scenario.
+  /// The settings of that scenario that can be changed.
   const std::vector<KnobGroup>& knobs() const;
-  /// What is on its way is not wanted any more.
+  /// Cancels the background runs.
   void stop_making();
 
-  /// Lays a neighbour beside this run, by its id (neighbours.h), with a stage of its own; one that is there already loses or
-  /// gets its stage. Nobody is beside it when the id is empty.
+  /// Compares this run with the neighbour of this id (neighbours.h), on a second stage. For the neighbour that is
+  /// compared already, it toggles that stage. An empty id ends the comparison.
   void lay_beside(std::string_view id);
-  /// The one beside becomes the run on the screen, and the other way round.
+  /// Swaps the compared run and the run on the screen.
   void go_over();
   const ComparedRun* beside() const { return beside_.get(); }
-  /// How much of a run that is on its way is made; nothing when none is.
+  /// The progress of the background run; nothing when there is none.
   std::optional<double> progress() const;
 
   /// Another run whose curves lie behind those of this one.
   struct Behind {
     const PreparedRun& run;
     std::string_view words;    ///< "attempts 4"
-    std::uint64_t number = 0;  ///< another one for each run that is on its way; 0: it lies beside this one
+    std::uint64_t number = 0;  ///< unique for each background run; 0 for the compared run
   };
-  /// What a hand has just turned a setting to, as far as that run has come: whoever turns needn't wait for all of it. Else the
-  /// one that lies beside.
+  /// The background run of the setting just changed, as far as it has come, so that the reader sees a result early.
+  /// Without one, the compared run.
   std::optional<Behind> behind() const;
 
-  /// A frame's share. Then another run may have come on the screen.
+  /// Does one frame's share of the work, which may replace the run on the screen.
   void advance();
   bool working() const { return making_ || lagging_; }
 
  private:
-  /// What is on its way, and what becomes of it.
+  /// A background run, and what it is for.
   struct Making {
     BackgroundRun run;
     enum class For : std::uint8_t { screen, beside } purpose{};
-    Neighbour neighbour;       ///< that will lie beside
-    std::uint64_t number = 0;  ///< 0: it wasn't asked for by turning a setting
+    Neighbour neighbour;       ///< what it will be compared as
+    std::uint64_t number = 0;  ///< 0 when no change of a setting started it
   };
   const std::shared_ptr<const OpenedScenario>& latest_origin() const;
   std::unique_ptr<Making> making(std::shared_ptr<const OpenedScenario> of, BackgroundRun::ByHand by_hand);
   const Making* last_begun() const { return next_ ? next_.get() : making_.get(); }
   void arrive();
   void change_places();
-  void take_back(UndoStack::Entry deed);
+  void take_back(UndoStack::Entry change);
 
   OpenRun& run_;
   std::unique_ptr<Making> making_;
-  std::unique_ptr<Making> next_;  ///< what the same hand asked for since: it has begun, too
-  std::uint64_t made_ = 0;        ///< runs that were begun
+  std::unique_ptr<Making> next_;  ///< a later value of the same drag, already being simulated
+  std::uint64_t made_ = 0;        ///< counts the background runs
   Turn turn_;
-  std::uint64_t changes_ = 0;  ///< of the run, when it was turned last: something else that was done to it ends a hold
+  std::uint64_t changes_ = 0;  ///< the run's change count at the last setting; any other change ends the drag
   std::unique_ptr<ComparedRun> beside_;
-  std::uint64_t beside_hold_ = 0;                        ///< it was there before this hold began
-  mutable std::shared_ptr<const OpenedScenario> known_;  ///< whose knobs these are
+  std::uint64_t beside_hold_ = 0;                        ///< the compared run was there before this drag began
+  mutable std::shared_ptr<const OpenedScenario> known_;  ///< the scenario whose knobs are cached
   mutable std::vector<KnobGroup> knobs_;
-  bool lagging_ = false;  ///< the one beside is not yet where this run is
+  bool lagging_ = false;  ///< the compared run has not caught up yet
 };
 
 }  // namespace netsplit

@@ -88,12 +88,11 @@ std::vector<Neighbour> neighbours_of(const Timeline& timeline, const Scenario& s
   for (std::size_t i = branches.size(); i > 0 && branches.size() - i < kMostBranches; --i)
     all.push_back({fmt::format("branch.{}", i - 1),
                    trf("the future replaced at {}", short_duration(branches[i - 1].cut_at)), tr("this run")});
-  const World& world = timeline.world();
   const auto& commands = timeline.commands();
   if (!was_taken_over(commands)) {
     const auto add_without = [&](std::string id, const Command& command, Time at) {
-      const std::string deed = fmt::format("{} ({})", tell(world, command, at), short_duration(at));
-      all.push_back({std::move(id), trf("without: {}", deed), trf("with: {}", deed)});
+      const std::string change = fmt::format("{} ({})", tell(timeline, command, at), short_duration(at));
+      all.push_back({std::move(id), trf("without: {}", change), trf("with: {}", change)});
     };
     for (std::size_t i = commands.size(); i > 0 && commands.size() - i < kMostByHand; --i)
       add_without(fmt::format("hand.{}", i - 1), commands[i - 1].command, commands[i - 1].at);

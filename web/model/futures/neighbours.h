@@ -9,36 +9,36 @@
 
 namespace netsplit {
 
-/// A run that is worth laying beside the one on the screen: most differ from it by one decision.
+/// A run worth comparing with the one on the screen. Most differ from it by one decision.
 struct Neighbour {
   std::string id;         ///< "branch.0", "before", "hand.2", "script.1", "seed.8"
-  std::string words;      ///< "without: Crash s1", "seed 8"
-  std::string own_words;  ///< of the run on the screen, to tell the two apart: "with: Crash s1", "seed 7"
+  std::string words;      ///< "without: s1 crashes", "seed 8"
+  std::string own_words;  ///< of the run on the screen, to tell the two apart: "with: s1 crashes", "seed 7"
 };
 
-/// The futures that were cut off, the run that was open before, this one without something that was done to it, and with
-/// another seed. `chosen`: the id of the one that is looked at, which is among them as long as there is such a run.
+/// The replaced futures, the previously open run, this run without one of its commands, and this run with another seed.
+/// The neighbour with the id `chosen` is always included, as long as it exists.
 std::vector<Neighbour> neighbours_of(const Timeline& timeline, const Scenario& scenario, const PreviousRun* before,
                                      std::string_view chosen = {});
 
-/// It says which message of its very run it means: in another run that number is another message.
+/// Whether the command names a message by its number, which means another message in another run.
 bool names_a_message(const Command& command);
 
-/// What it takes to open one: its scenario is what its text and these options say.
+/// What is needed to open a neighbour. Its scenario is loaded from this text with these options.
 struct OpenNeighbour {
   Scenario scenario;
   LoadOptions how;
   std::vector<PlacedCommand> commands;
-  /// So many of them have their very place in it. In a run that goes another way a number of events is another moment: the
-  /// others are done at their time.
+  /// How many of the commands keep their exact position among the events. The others are issued at their time, because
+  /// event numbers mean other moments once the run differs.
   std::size_t placed = 0;
-  Time reached{};  ///< it is known to have gone so far; 0: it goes as far as the run on the screen
+  Time reached{};  ///< how far it is known to have run; 0: as far as the run on the screen
 };
-/// Nothing when there is none of that id, or no more.
+/// Nothing when no neighbour has that id.
 std::optional<OpenNeighbour> open_neighbour(std::string_view id, const Timeline& timeline, const Scenario& scenario,
                                             const PreviousRun* before);
 
-/// What it takes to play one from its start to its end: what is done at its time stands in the script.
+/// What is needed to play a neighbour from start to end. Commands that are issued at their time are part of the script.
 struct NeighbourRun {
   Scenario scenario;
   std::vector<PlacedCommand> commands;

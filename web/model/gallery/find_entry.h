@@ -8,7 +8,7 @@
 
 namespace netsplit {
 
-/// Nothing when none has this name.
+/// The index of the entry with this name, if there is one.
 inline std::optional<std::size_t> find_entry(std::span<const GalleryEntry> entries, std::string_view name) {
   const auto found =
       std::find_if(entries.begin(), entries.end(), [&](const GalleryEntry& e) { return e.name == name; });

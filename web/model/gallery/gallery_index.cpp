@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <utility>
 
+#include "core/protocols/family.h"
+#include "web/base/format.h"
 #include "web/base/own_scenarios.h"
 #include "web/base/words.h"
 #include "web/model/gallery/find_entry.h"
@@ -47,6 +49,14 @@ std::vector<std::string> topics_of(std::span<const GalleryEntry> entries) {
   for (const GalleryEntry& e : entries)
     if (std::find(topics.begin(), topics.end(), e.topic) == topics.end()) topics.push_back(e.topic);
   return topics;
+}
+
+std::string topic_title(std::string_view topic) {
+  const auto is_capital_of = [](char letter, char capital) { return letter - 'a' == capital - 'A'; };
+  for (const Family* family : families())
+    if (std::equal(topic.begin(), topic.end(), family->title.begin(), family->title.end(), is_capital_of))
+      return std::string(family->title);
+  return title_case(topic);
 }
 
 std::vector<GallerySection> find_entries(std::span<const GalleryEntry> entries, std::string_view query,

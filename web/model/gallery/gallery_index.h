@@ -9,7 +9,7 @@
 
 namespace netsplit {
 
-/// A scenario as the gallery tells of it.
+/// What the gallery knows about a scenario.
 struct GalleryEntry {
   static constexpr int kNotBegun = -1;
 
@@ -18,8 +18,8 @@ struct GalleryEntry {
   std::string title;
   std::string summary;
   std::vector<std::string> teaches;
-  std::string words;         ///< all else that its lesson says: it can be found by them
-  std::string next;          ///< the scenario that its lesson goes on with
+  std::string words;         ///< the rest of its lesson's text, for the search
+  std::string next;          ///< the scenario that follows its lesson
   std::int64_t minutes = 0;  ///< 0 when it has no lesson
   int steps = 0;
   int questions = 0;
@@ -34,31 +34,34 @@ struct GalleryEntry {
   bool begun() const { return has_lesson() && furthest > kNotBegun && !finished(); }
 };
 
-/// Puts the entries in the order in which a learner takes them: topic by topic, and in each along what the lessons go on
-/// with. What nothing leads to comes where it stood.
+/// Sorts the entries for a learner: by topic, and within a topic along the lessons' `next`. Entries that no lesson
+/// leads to keep their order.
 void sort_by_path(std::vector<GalleryEntry>& entries);
 
 /// The topics in their order, each once.
 std::vector<std::string> topics_of(std::span<const GalleryEntry> entries);
+
+/// A topic as a heading. It is in capitals where a family has that abbreviation as its title.
+std::string topic_title(std::string_view topic);
 
 /// What is shown under one heading: indices of entries.
 struct GallerySection {
   std::string topic;
   std::vector<std::size_t> entries;
 };
-/// The entries of this topic (all when empty) in which every word of the query is found: in any order, in capitals or not.
-/// What has them in its title comes before what only tells of them.
+/// The entries of this topic (of all topics when it is empty) that contain every word of the query, in any order and
+/// any case. A match in the title ranks above one in the text.
 std::vector<GallerySection> find_entries(std::span<const GalleryEntry> entries, std::string_view query,
                                          std::string_view topic);
 
-/// The lesson to take up now.
+/// The lesson to take next.
 struct Recommendation {
   enum class Why : std::uint8_t { start, go_on, next };
   Why why{};
   std::size_t entry = 0;
 };
-/// Goes on with what was begun, and with the one touched last before others; then with what comes after it. Nothing
-/// when all is done.
+/// Prefers an unfinished lesson, the most recent one first, and then the lesson that follows the most recent one.
+/// Nothing when all are done.
 std::optional<Recommendation> recommend(std::span<const GalleryEntry> entries, std::string_view last);
 
 }  // namespace netsplit

@@ -4,7 +4,7 @@
 
 #include <algorithm>
 
-#include "web/app/mirror.h"
+#include "core/text/json_text.h"
 #include "web/base/format.h"
 #include "web/base/own_scenarios.h"
 #include "web/base/words.h"
@@ -16,8 +16,8 @@ void join(std::string& list, const std::string& one) { list += (list.empty() ? "
 
 std::string link_json(const GalleryEntry& entry) {
   const std::string words = facts_told(entry) + (entry.error.empty() ? entry.summary : entry.error);
-  return fmt::format(R"({{"name":{},"title":{},"words":{}}})", json_string(entry.name), json_string(entry.title),
-                     json_string(words));
+  return fmt::format(R"({{"name":{},"title":{},"words":{}}})", quoted_json(entry.name), quoted_json(entry.title),
+                     quoted_json(words));
 }
 
 }  // namespace
@@ -26,7 +26,7 @@ std::string heading_of(const GallerySection& section) {
   const std::string& topic = section.topic;
   if (topic == kOwnTopic) return tr("My scenarios");
   if (topic.empty()) return tr("Others");
-  return topic.find(' ') == std::string::npos ? title_case(topic) : topic;
+  return topic.find(' ') == std::string::npos ? topic_title(topic) : topic;
 }
 
 std::string_view why_words(Recommendation::Why why) {
@@ -56,19 +56,19 @@ std::string gallery_json(std::span<const GalleryEntry> entries, const GalleryLis
   for (const GallerySection& section : list.sections) {
     std::string links;
     for (const std::size_t i : section.entries) join(links, link_json(entries[i]));
-    join(sections, fmt::format(R"({{"title":{},"links":[{}]}})", json_string(heading_of(section)), links));
+    join(sections, fmt::format(R"({{"title":{},"links":[{}]}})", quoted_json(heading_of(section)), links));
   }
   std::string paths;
   for (const PathProgress& way : list.ways)
-    join(paths, fmt::format(R"({{"id":{},"title":{},"words":{},"chosen":{}}})", json_string(way.path->id),
-                            json_string(tr(way.path->title)), json_string(path_words(way)), way.path == list.path));
+    join(paths, fmt::format(R"({{"id":{},"title":{},"words":{},"chosen":{}}})", quoted_json(way.path->id),
+                            quoted_json(tr(way.path->title)), quoted_json(path_words(way)), way.path == list.path));
   std::string lead = "null";
   if (list.lead) {
     const GalleryEntry& e = entries[list.lead->entry];
-    lead = fmt::format(R"({{"name":{},"title":{},"why":{},"step":{}}})", json_string(e.name), json_string(e.title),
-                       json_string(why_words(list.lead->why)), std::max(0, e.step));
+    lead = fmt::format(R"({{"name":{},"title":{},"why":{},"step":{}}})", quoted_json(e.name), quoted_json(e.title),
+                       quoted_json(why_words(list.lead->why)), std::max(0, e.step));
   }
-  return fmt::format(R"({{"query":{},"lead":{},"paths":[{}],"sections":[{}]}})", json_string(list.query), lead, paths,
+  return fmt::format(R"({{"query":{},"lead":{},"paths":[{}],"sections":[{}]}})", quoted_json(list.query), lead, paths,
                      sections);
 }
 

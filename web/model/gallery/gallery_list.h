@@ -11,20 +11,21 @@ namespace netsplit {
 
 // What the gallery says in words.
 
-/// Of a topic, which is called as its folder is; a chapter or a search has a heading of several words already.
+/// The heading of a section. A topic has its folder's name and is capitalised; a chapter or a search has its heading
+/// already.
 std::string heading_of(const GallerySection& section);
 std::string_view why_words(Recommendation::Why why);
 std::string path_words(const PathProgress& way);
-/// What its lesson takes, and how far somebody is.
+/// How long the lesson takes, and the reader's progress in it.
 std::string facts_told(const GalleryEntry& entry);
-/// The title, these facts, and what happens in it.
+/// The title, those facts, and the summary.
 std::string told_of(const GalleryEntry& entry);
 
 /// All that is listed, for screen readers and keyboards: JSON that web/page/gallery.js turns into links.
 struct GalleryList {
   std::string_view query;
   const std::optional<Recommendation>& lead;
-  const LearningPath* path;  ///< that is shown
+  const LearningPath* path;  ///< the path that is shown
   std::span<const PathProgress> ways;
   std::span<const GallerySection> sections;
 };

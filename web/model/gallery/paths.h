@@ -9,35 +9,35 @@
 
 namespace netsplit {
 
-/// Some lessons of a path under one heading.
+/// The lessons of a path under one heading.
 struct PathChapter {
-  const char* title;         ///< in English, for tr()
-  std::string_view lessons;  ///< names of built-in scenarios, with spaces between them
+  std::string_view title;                 ///< in English, for tr()
+  std::vector<std::string_view> lessons;  ///< names of built-in scenarios
 };
 
-/// Lessons in the order in which somebody with one purpose takes them.
+/// Lessons in the order for a reader with one purpose. Each scenario says in its field `gallery` where it stands.
 struct LearningPath {
-  std::string_view id;  ///< kept while somebody follows it
+  std::string_view id;  ///< stored while the reader follows the path
   const char* title;    ///< in English, for tr()
   const char* summary;
-  std::span<const PathChapter> chapters;
 };
 std::span<const LearningPath> learning_paths();
-/// Where the id of the one that is followed is kept.
+/// The key under which the id of the followed path is stored.
 inline constexpr const char* kPathPlace = "path";
 /// Null when there is none of this id.
 const LearningPath* find_path(std::string_view id);
+std::vector<PathChapter> chapters_of(const LearningPath& path);
 std::vector<std::string_view> lessons_of(const LearningPath& path);
-/// The lesson after this one; empty at the end, and when the path doesn't lead here.
+/// The lesson after this one; empty for the last lesson, and for one that is not on the path.
 std::string_view next_on(const LearningPath& path, std::string_view lesson);
-/// Makes the lesson go on with what comes next on the path, if there is one and it leads here.
+/// Sets the lesson's `next` to its successor on the path, if it has one there. `path` may be null.
 void lead_along(const LearningPath* path, Scenario& scenario);
-/// Of a built-in scenario, by its name; the name itself when there is none.
+/// The title of a built-in scenario; the name itself when there is no such scenario.
 const std::string& title_of(const std::string& scenario);
 
 /// Its chapters, as the gallery shows them.
 std::vector<GallerySection> sections_of(const LearningPath& path, std::span<const GalleryEntry> entries);
-/// Goes on with what was begun on it, or with the first lesson that isn't done; nothing when all are.
+/// The path's unfinished lesson, or else the first that is not done. Nothing when all are done.
 std::optional<Recommendation> recommend_on(const LearningPath& path, std::span<const GalleryEntry> entries);
 
 /// How far somebody is on a path.

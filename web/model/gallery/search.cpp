@@ -5,19 +5,21 @@
 #include <utility>
 
 #include "core/base/sort_stably.h"
+#include "core/scenario/listing.h"
 #include "web/base/words.h"
+#include "web/model/gallery/find_entry.h"
 
 namespace netsplit {
 namespace {
 
-// What a word counts for where it stands, and a lesson that is known by what was asked.
+// Scores: of a word by where it stands, and of a match with the search words of a scenario.
 constexpr int kInTitle = 60;
 constexpr int kInName = 30;
 constexpr int kInSummary = 25;
 constexpr int kInText = 6;
-constexpr int kCalledThat = 1000;
-constexpr int kPerWordOfTerm = 100;
-constexpr int kPerPlaceInTerm = 150;
+constexpr int kSearchPhrase = 1000;
+constexpr int kPerWordOfPhrase = 100;
+constexpr int kPerRank = 150;
 constexpr std::size_t kShortestPrefix = 3;
 
 constexpr std::array<std::string_view, 35> kSmallWords{
@@ -96,18 +98,18 @@ int fit(const GalleryEntry& entry, std::span<const std::string> words) {
   return words.size() > 2 && found * 2 > words.size() ? sum / 4 : 0;
 }
 
-/// How well a term names what was asked, 0 when it doesn't: all of its words are in it, or it is still being typed.
-int naming(std::string_view term, std::string_view query) {
+/// The score of the phrase that best matches the query: it stands in the query, or is still being typed. 0 when none matches.
+int phrase_score(std::span<const std::string> phrases, std::string_view query) {
   int best = 0;
-  each_part(term, '|', [&](std::string_view name) {
+  for (const std::string& name : phrases) {
     const std::string phrase = plain(name);
     const int words = static_cast<int>(std::count(phrase.begin(), phrase.end(), ' ')) - 1;
     const std::string_view typed = query.substr(0, query.size() - 1);
     if (query.find(phrase) != std::string_view::npos)
-      best = std::max(best, kCalledThat + kPerWordOfTerm * words);
+      best = std::max(best, kSearchPhrase + kPerWordOfPhrase * words);
     else if (typed.size() > kShortestPrefix && phrase.starts_with(typed))
-      best = std::max(best, kCalledThat / 2);
-  });
+      best = std::max(best, kSearchPhrase / 2);
+  }
   return best;
 }
 
@@ -124,18 +126,16 @@ Findings look_up(std::span<const GalleryEntry> entries, std::string_view asked) 
   for (std::size_t i = 0; i < entries.size(); ++i) ranks.emplace_back(words.empty() ? 1 : fit(entries[i], words), i);
   Findings out;
   int best = 0;
-  for (const SearchTerm& term : search_terms()) {
-    const int named = naming(term.asked, query);
-    if (named == 0) continue;
-    if (named > best) out.missing = term.missing;
-    best = std::max(best, named);
-    int worth = named;
-    each_part(term.lessons, ' ', [&](std::string_view lesson) {
-      for (auto& [rank, i] : ranks)
-        if (entries[i].name == lesson) rank += worth;
-      worth -= kPerPlaceInTerm;
-    });
-  }
+  for (const ListedScenario& scenario : builtin_listings())
+    for (const Listing::SearchWords& listed : scenario.listing.search) {
+      const int score = phrase_score(listed.words, query);
+      const auto entry = score > 0 ? find_entry(entries, scenario.name) : std::nullopt;
+      if (!entry) continue;
+      // At equal scores, a subject that has a lesson wins over one that has none.
+      if (score > best || (score == best && listed.instead_of.empty())) out.missing = listed.instead_of;
+      best = std::max(best, score);
+      ranks[*entry].first += score - kPerRank * static_cast<int>(listed.rank - 1);
+    }
   sort_stably(ranks, [](const auto& a, const auto& b) { return a.first > b.first; });
   for (const auto& [rank, i] : ranks)
     if (rank > 0) out.entries.push_back(i);

@@ -1,12 +1,18 @@
 #include "web/model/lesson/first_steps.h"
-#include "web/base/words.h"
 
 #include <algorithm>
 
+#include "core/protocols/family.h"
 #include "core/timeline/description.h"
+#include "web/base/words.h"
 
 namespace netsplit {
 namespace {
+
+bool elects_leaders(std::string_view topic) {
+  const auto all = families();
+  return std::any_of(all.begin(), all.end(), [&](const Family* f) { return f->leader_notes && name_of(*f) == topic; });
+}
 
 bool has_leader(const World& world) {
   for (std::size_t i = 0; i < world.nodes(); ++i)
@@ -18,7 +24,7 @@ bool has_leader(const World& world) {
 
 void FirstSteps::follow(const Timeline& timeline, const Scenario& scenario, const Now& now) {
   if (!shown()) return;
-  elects_ = scenario.topic == "raft";
+  elects_ = elects_leaders(scenario.topic);
   leader_ = elects_ && has_leader(timeline.world());
   const bool acted = !timeline.commands().empty();
   if (!acted && step_ != Step::crash) step_ = Step::crash;  // another scenario was opened

@@ -6,8 +6,8 @@
 
 namespace netsplit {
 
-/// One line for somebody who has never been here, until each thing was done once: crash a node, watch what the others do,
-/// go back in time, send it to a friend.
+/// A one-line hint for a first visit. It is shown until the reader has crashed a node, watched the others, gone back in
+/// time and shared the run.
 class FirstSteps {
  public:
   /// What the reader is doing at this moment.
@@ -21,7 +21,7 @@ class FirstSteps {
   void begin() { step_ = Step::crash; }
   void end() { step_ = Step::done; }
   bool shown() const { return step_ != Step::done; }
-  /// Goes on when what was asked for has been done.
+  /// Advances when the reader has done what the hint asks for.
   void follow(const Timeline& timeline, const Scenario& scenario, const Now& now);
   /// What to do next.
   std::string_view words(const Now& now) const;
@@ -30,8 +30,8 @@ class FirstSteps {
   enum class Step { crash, watch, rewind, share, done };
 
   Step step_ = Step::done;
-  bool elects_ = false;  ///< a leader is what this system is about
-  bool leader_ = false;  ///< there is one at this moment
+  bool elects_ = false;  ///< the system elects a leader
+  bool leader_ = false;  ///< there is a leader at this moment
 };
 
 }  // namespace netsplit

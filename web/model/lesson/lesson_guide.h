@@ -12,7 +12,7 @@
 
 namespace netsplit {
 
-/// Where a reader is in a lesson, and what was answered: all that is kept from one visit to the next.
+/// The reader's position and answers in a lesson. This is all that is stored between visits.
 struct LessonProgress {
   static constexpr int kNotBegun = -1;
   struct Step {
@@ -26,7 +26,7 @@ struct LessonProgress {
   std::vector<Step> steps;
   bool operator==(const LessonProgress&) const = default;
 
-  /// One line, kept by the page or the desktop. `lesson` tells when the lesson has changed since: then nothing is left.
+  /// The stored form, one line. If the lesson has changed since it was stored, reading it gives no progress.
   std::string to_text(const Lesson& lesson) const;
   static LessonProgress from_text(std::string_view text, const Lesson& lesson);
 };
@@ -34,20 +34,20 @@ struct LessonProgress {
 /// The number that was typed, as an amount of this unit ("", "us", "ms", "s", "min"); nothing when it is none.
 std::optional<Amount> typed_amount(std::string_view typed, std::string_view unit);
 
-/// Goes through a lesson with the reader: knows the answers, because it measures them in a run of its own, and sees when
-/// a goal is reached in the reader's run.
+/// Leads the reader through a lesson. It finds the right answers by measuring them in a run of its own, and notices
+/// when the reader's run reaches a goal.
 class LessonGuide {
  public:
   enum class Mark : std::uint8_t { open, working, right, wrong };
 
-  /// Another scenario; `kept` is what LessonProgress::to_text gave on the last visit.
+  /// Opens another scenario. `kept` is what LessonProgress::to_text returned at the last visit.
   void open(const Scenario& scenario, std::string_view kept);
-  /// The same lesson in a run with other values: what was answered, and what was measured for that, stays.
+  /// Continues the same lesson in a run with other settings. Answers and their measurements stay.
   void take_up(const Scenario& scenario);
   /// Null when the scenario has none.
   const Lesson* lesson() const { return lesson_.get(); }
   const LessonProgress& progress() const { return progress_; }
-  /// The reader is at one of the steps, or at the verdict; what was kept of an earlier visit alone doesn't count.
+  /// The reader is at one of the steps, or at the verdict. Stored progress alone does not make a lesson active.
   bool active() const { return active_; }
   bool at_verdict() const { return active_ && progress_.step >= steps(); }
   int steps() const { return lesson_ ? static_cast<int>(lesson_->steps.size()) : 0; }
@@ -60,7 +60,7 @@ class LessonGuide {
     return progress_.steps[static_cast<std::size_t>(progress_.step)];
   }
   bool hint_shown() const { return hint_shown_; }
-  /// Null when the step that is shown has no such one.
+  /// Null when the step that is shown has no such slider.
   const LessonSlider* slider(int number) const;
 
   void go(int step);
@@ -70,14 +70,14 @@ class LessonGuide {
   void show_hint() { hint_shown_ = true; }
   void start_again();
 
-  /// What has become of the question of a step.
+  /// The state of a step's question.
   Mark mark(int step) const;
-  /// What was measured; nothing while that goes on, or when the run has no answer.
+  /// The measured answer; nothing while it is being measured, or when the run has none.
   std::optional<Amount> answer(int step) const;
-  /// The choices for which that amount is the right one: one, in a good lesson.
+  /// The choices that are right for that answer. A good lesson has exactly one.
   bool is_right(int step, int choice) const;
   bool answered(int step) const;
-  /// Questions that were answered rightly, and how many there are.
+  /// The number of right answers, and of questions.
   std::pair<int, int> score() const;
   /// Goals that were reached, and how many there are.
   std::pair<int, int> goals() const;
@@ -87,17 +87,17 @@ class LessonGuide {
     NamedMeasure of;
     std::optional<Amount> amount;  ///< nothing when that hasn't happened, or isn't known yet
   };
-  /// One that the step's text names, at the moment shown. Null when it names none of these.
+  /// A measure that the step's text names, at the moment shown. Null when the text does not name it.
   const Told* figure(std::string_view name) const;
-  /// One that an explanation or the verdict names, as it comes out in a run of the scenario. Null while that is not known.
+  /// A measure that an explanation or the verdict names, taken from a run of the scenario. Null until it is known.
   const Told* outcome(std::string_view name) const;
   /// Looks at the reader's run; true when a goal has just been reached.
   bool follow(const Timeline& timeline);
-  /// The reader's run is another one now, or its future was cut off.
+  /// Called when the reader's run was replaced, or its future was cut off.
   void run_changed();
-  /// Measures a little; true while there is something left to be measured.
+  /// Does one slice of measuring. True while there is more to measure.
   bool measure(std::uint64_t events);
-  /// What it was in the midst of measuring is begun anew.
+  /// Restarts the measurement in progress.
   void measure_anew();
 
  private:
@@ -115,8 +115,8 @@ class LessonGuide {
   bool measured_ = false;
   std::unique_ptr<Measurement> measuring_;
   std::optional<ConditionWatch> goal_;
-  std::vector<Told> figures_;  ///< that the step's text tells
-  std::vector<Gauge> gauges_;  ///< of these
+  std::vector<Told> figures_;  ///< those that the step's text names
+  std::vector<Gauge> gauges_;  ///< one for each of `figures_`
 };
 
 }  // namespace netsplit

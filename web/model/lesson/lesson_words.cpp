@@ -4,8 +4,8 @@
 
 #include <utility>
 
+#include "core/text/json_text.h"
 #include "core/timeline/bill.h"
-#include "web/app/mirror.h"
 #include "web/base/format.h"
 #include "web/base/markdown.h"
 #include "web/base/words.h"
@@ -50,13 +50,13 @@ class Elements {
  public:
   void add(std::string_view is, std::string_view text, std::string_view id = {}, bool on = false) {
     if (text.empty() && id.empty()) return;
-    json_ += fmt::format("{}{{\"is\":{},\"text\":{},\"id\":{},\"on\":{}}}", json_.empty() ? "" : ",", json_string(is),
-                         json_string(text), json_string(id), on);
+    json_ += fmt::format("{}{{\"is\":{},\"text\":{},\"id\":{},\"on\":{}}}", json_.empty() ? "" : ",", quoted_json(is),
+                         quoted_json(text), quoted_json(id), on);
   }
   void slider(const LessonSlider& s, std::size_t number) {
     json_ +=
         fmt::format(R"({}{{"is":"slider","text":{},"id":"slide.{}","on":false,"at_least":{},"at_most":{},"value":{}}})",
-                    json_.empty() ? "" : ",", json_string(s.name), number, s.at_least, s.at_most, s.value);
+                    json_.empty() ? "" : ",", quoted_json(s.name), number, s.at_least, s.at_most, s.value);
   }
   void prose(std::string_view markdown) {
     std::string row;

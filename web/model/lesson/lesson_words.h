@@ -7,13 +7,13 @@
 
 namespace netsplit {
 
-/// The text of the step that is shown, and in it what the measures come to that it names. REQUIRES: active, and not at the
+/// The text of the step that is shown, with the values of its measures filled in. REQUIRES: active, and not at the
 /// verdict.
 std::string step_words(const LessonGuide& guide);
-/// The same of what is told after the question of that step, and at the end of the lesson.
+/// The same for the explanation after that step's question, and for the verdict.
 std::string explanation_words(const LessonGuide& guide);
 std::string verdict_words(const LessonGuide& guide);
-/// What became of the question of the step that is shown, in a sentence; empty while it is open.
+/// The outcome of the shown step's question, in a sentence; empty while it is unanswered.
 std::string outcome_words(const LessonGuide& guide);
 /// "You predicted 2 of 3 and reached 1 of 1 goal."
 std::string result_words(const LessonGuide& guide);

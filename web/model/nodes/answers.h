@@ -7,8 +7,8 @@
 
 namespace netsplit {
 
-/// How requests ended at a node in the last second, as its role counts them: at a client those that it made, at a server those
-/// that it had.
+/// How requests ended at a node in the last second, as its role counts them. A client counts those that it sent, a
+/// server those that it received.
 struct Answers {
   std::int64_t served = 0;
   std::int64_t failed = 0;
@@ -19,11 +19,11 @@ struct Answers {
 /// "40 served, 12 failed and 3 refused in the last second"; empty when nothing ended.
 std::string answer_words(const Answers& answers);
 
-/// Those of all nodes at the moment shown. They are taken from the samples that the plots are drawn of, so that any moment has
-/// them at once; in a run of hours these lie further apart than a second.
+/// The answers of all nodes at the moment shown. They come from the plots' samples, so they are available at once for
+/// any moment. In a run of several hours the samples are more than a second apart.
 class AnswerRings {
  public:
-  /// `edition`: of the run, where it may be another one than at the last call.
+  /// `edition` identifies the run, for callers whose run may change between calls.
   void follow(const Timeline& timeline, const RunIndex::Edition& edition = {});
   const Answers& of(NodeId node) const { return answers_[index_of(node)]; }
   void clear() { *this = AnswerRings(); }

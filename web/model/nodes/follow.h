@@ -9,9 +9,8 @@
 
 namespace netsplit {
 
-/// Stays with one message until it is delivered or dropped, and then with the first message that its receiver sent because
-/// of it, and so on. Causes are those that the engine recorded. What a timer starts is the node's own affair, as in a trace,
-/// and isn't followed.
+/// Follows a message until it is delivered or dropped, then the first message that its receiver sent because of it, and
+/// so on. It uses the causes that the engine records. As in a trace, messages that a timer causes are not followed.
 class Follow {
  public:
   struct Hop {
@@ -23,15 +22,15 @@ class Follow {
   void begin(RecordId sent);
   void end() { *this = Follow(); }
   bool on() const { return first_ != kNoRecord; }
-  /// Reads what has happened since, or forgets it when the reader has gone back; keeps the selection on the message. Ends
-  /// when something else was selected, or when the run has no such message. Call once a frame.
+  /// Reads the records since the last call, or drops hops when the reader has gone back, and keeps the message
+  /// selected. Following ends when something else is selected, or when the run has no such message. Call once a frame.
   void step(const Timeline& timeline, RunIndex::Edition edition, Selection& selection);
 
-  /// Up to the moment looked at; none when the first has yet to be sent.
+  /// The hops up to the moment shown; none before the first message is sent.
   std::span<const Hop> hops() const { return hops_; }
   /// The message that is followed at this moment.
   RecordId message() const { return hops_.empty() ? first_ : hops_.back().sent; }
-  /// What came of the last message ended an operation: its answer has arrived.
+  /// Whether the last message completed an operation, so that its answer has arrived.
   bool answered() const { return answered_; }
 
  private:
@@ -42,7 +41,7 @@ class Follow {
   RecordId first_ = kNoRecord;
   RecordId selected_ = kNoRecord;
   std::vector<Hop> hops_;
-  std::vector<RecordId> handled_;  ///< what came of the last delivery at its node so far; in order
+  std::vector<RecordId> handled_;  ///< the records that the last delivery has caused at its node so far, in order
   bool answered_ = false;
   RecordId seen_ = 0;
   RunIndex::Edition edition_;

@@ -12,7 +12,7 @@ struct Gauges {
   Duration clock_error{};      ///< its wall clock less true time
   std::int64_t clock_ppm = 0;  ///< microseconds that it gains a second
 
-  /// The difference is worth seeing: by a millisecond, or soon.
+  /// The clock is off by a millisecond or more, or soon will be.
   bool clock_matters() const;
 };
 Gauges gauges_of(const World& world, NodeId node);
@@ -24,7 +24,7 @@ std::string queue_words(const Gauges& gauges);
 /// All that waits at a node as the stage counts it: its requests, and the tasks that wait for its CPU. "25 wait here: 21 requests, 8
 /// retried, and 4 tasks for its CPU". Empty when nothing does.
 std::string waiting_words(const Pile& pile, const Gauges& gauges);
-/// What stands at the node, in words: "4 tasks wait for its CPU, its clock is 12 ms ahead". Empty when nothing does.
+/// The node's gauges in words: "4 tasks wait for its CPU, its clock is 12 ms ahead". Empty when none is worth showing.
 std::string gauge_words(const World& world, NodeId node, const Pile& pile = {});
 
 }  // namespace netsplit

@@ -9,12 +9,12 @@
 
 namespace netsplit {
 
-/// What went over each link in the recent past. It depends on the moment looked at and on nothing else, so that it is the
-/// same after scrubbing there; while time goes on only the records that come and go are counted.
+/// The traffic on each link in the recent past. It depends only on the moment shown, so seeking there gives the same
+/// result. While time runs, only the records that enter and leave the window are counted.
 class LinkLoad {
  public:
-  static constexpr std::size_t kMostNodes = 256;     ///< among more, no link can be told from the next
-  static constexpr RecordId kMostRecords = 200'000;  ///< in the recent past: of a busier one the end is enough
+  static constexpr std::size_t kMostNodes = 256;     ///< with more nodes, links cannot be told apart
+  static constexpr RecordId kMostRecords = 200'000;  ///< of a busier window only the end is counted
   static constexpr std::size_t kMostBusiest = 160;
 
   /// In one direction.
@@ -27,11 +27,11 @@ class LinkLoad {
   void follow(const Timeline& timeline, Duration window, RunIndex::Edition edition);
   /// Zero between nodes that it does not know.
   Flow of(NodeId from, NodeId to) const;
-  /// How long the past is that was looked at.
+  /// The length of the window.
   Duration covered() const { return covered_; }
   double messages_per_second(Flow f) const { return per_second(f.messages); }
   double bytes_per_second(Flow f) const { return per_second(static_cast<double>(f.bytes)); }
-  /// The directions over which most went, in order of their ends.
+  /// The busiest directions, sorted by their nodes.
   const std::vector<Ends>& busiest() const { return busiest_; }
 
  private:
@@ -44,15 +44,15 @@ class LinkLoad {
   std::vector<Flow> flows_;
   std::vector<Ends> busiest_;
   std::size_t nodes_ = 0;
-  RecordId first_ = 0;  ///< of those counted
+  RecordId first_ = 0;  ///< the first record in the window
   RecordId end_ = 0;
   Duration covered_{};
   RunIndex::Edition edition_;
 };
 
-/// How much of the past tells the load of links on which messages take so long: enough for several, and a round number.
+/// The window for links with this latency: a round duration that is long enough for several messages.
 Duration load_window(Duration slowest_latency);
-/// Pixels that a link is wide over which so many bytes go a second: one more for about ten times as many.
+/// The width in pixels of a link with this many bytes a second. Ten times the traffic adds about one pixel.
 float load_width(double bytes_per_second);
 /// "120 messages/s, 3.4 KB/s"; "nothing" for none.
 std::string load_words(const LinkLoad& load, LinkLoad::Flow flow);

@@ -24,29 +24,37 @@ std::vector<NodeId> all_but(const World& world, NodeId id) {
 
 std::vector<NodeAction> node_actions(const World& world, NodeId id) {
   const HostState state = world.state(id);
-  const NodeAction removal{ICON_TRASH_2, "remove", tr("Remove"), Remove{id}};
-  if (state == HostState::absent) return {{ICON_PLUS, "create", tr("Create"), Create{id}}};
-  if (state == HostState::down) return {{ICON_POWER, "restart", tr("Restart"), Restart{id}}, removal};
-  std::vector<NodeAction> out{{ICON_POWER_OFF, "crash", tr("Crash"), Crash{id, false}},
-                              {ICON_FLAME, "crash_disk", tr("Crash and wipe its disk"), Crash{id, true}}};
+  const std::string& name = world.host(id).name;
+  const NodeAction removal{ICON_TRASH_2, "remove", tr("Remove"), Remove{id}, trf("Remove {}", name)};
+  if (state == HostState::absent) return {{ICON_PLUS, "create", tr("Create"), Create{id}, trf("Create {}", name)}};
+  if (state == HostState::down)
+    return {{ICON_POWER, "restart", tr("Restart"), Restart{id}, trf("Restart {}", name)}, removal};
+  std::vector<NodeAction> out{{ICON_POWER_OFF, "crash", tr("Crash"), Crash{id, false}, trf("Crash {}", name)},
+                              {ICON_FLAME, "crash_disk", tr("Crash and wipe its disk"), Crash{id, true},
+                               trf("Crash {} and wipe its disk", name)}};
   if (state == HostState::paused)
-    out.push_back({ICON_PLAY, "resume", tr("Resume"), Resume{id}});
+    out.push_back({ICON_PLAY, "resume", tr("Resume"), Resume{id}, trf("Resume {}", name)});
   else
-    out.push_back({ICON_PAUSE, "pause", tr("Pause"), Pause{id}});
+    out.push_back({ICON_PAUSE, "pause", tr("Pause"), Pause{id}, trf("Pause {}", name)});
   if (world.slowness(id) > Ratio::one())
-    out.push_back({ICON_GAUGE, "full_speed", tr("Back to full speed"), Slow{id, Ratio::one()}});
+    out.push_back({ICON_GAUGE, "full_speed", tr("Back to full speed"), Slow{id, Ratio::one()},
+                   trf("Bring {} back to full speed", name)});
   else
-    out.push_back({ICON_SNAIL, "slow", tr("Make it 10 times slower"), Slow{id, {10 * Ratio::kOne}}});
+    out.push_back({ICON_SNAIL, "slow", tr("Make it 10 times slower"), Slow{id, {10 * Ratio::kOne}},
+                   trf("Make {} 10 times slower", name)});
   const auto newest = std::max_element(world.hosts().begin(), world.hosts().end(),
                                        [](const auto& a, const auto& b) { return a.speaks < b.speaks; });
   if (newest->speaks > world.host(id).speaks)
     out.push_back({ICON_LAYERS, "roll", trf("Switch to version {}", newest->speaks),
-                   Roll{id, newest->speaks, newest->understands_from}});
+                   Roll{id, newest->speaks, newest->understands_from},
+                   trf("Switch {} to version {}", name, newest->speaks)});
   if (world.nodes() > 1)
     out.push_back({ICON_UNLINK, "isolate", tr("Cut off from all others"),
-                   Cut{fresh_cut_name(world), {id}, all_but(world, id), false}});
+                   Cut{fresh_cut_name(world), {id}, all_but(world, id), false},
+                   trf("Cut {} off from all others", name)});
   if (world.network().has_channels())
-    out.push_back({ICON_SHIELD_CHECK, "renew", tr("Renew its certificate for an hour"), Renew{id, 1h}});
+    out.push_back({ICON_SHIELD_CHECK, "renew", tr("Renew its certificate for an hour"), Renew{id, 1h},
+                   trf("Renew the certificate of {} for an hour", name)});
   out.push_back(removal);
   return out;
 }
@@ -78,7 +86,8 @@ std::vector<NodeAction> link_actions(const World& world, NodeId id) {
     const std::vector<std::string> cuts = cuts_between(world, id, other);
     if (cuts.empty())
       out.push_back({ICON_UNLINK, "cut_from/" + name, name,
-                     Cut{fmt::format("{} | {}", world.host(id).name, name), {id}, {other}, false}});
+                     Cut{fmt::format("{} | {}", world.host(id).name, name), {id}, {other}, false},
+                     trf("Cut {} from {}", world.host(id).name, name)});
     for (const std::string& cut : cuts)
       out.push_back({ICON_LINK, fmt::format("heal_from/{}/{}", name, cut),
                      trf("{}: heal {}", name, cut.empty() ? tr("all cuts") : cut), Heal{cut}});

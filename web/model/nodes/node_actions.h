@@ -10,21 +10,22 @@ namespace netsplit {
 struct NodeAction {
   const char* icon = "";
   std::string id;     ///< "crash": the same whatever the node
-  std::string label;  ///< "Crash"; with the node's name it is tell(world, command)
+  std::string label;  ///< in the node's menu: "Crash"
   Command command;
+  std::string full_label = {};  ///< where the node must be named: "Crash s1"; empty for what only menus offer
 };
 
 /// In the order of the menu. A node that is down can be restarted or removed, one that is absent created.
 std::vector<NodeAction> node_actions(const World& world, NodeId id);
-/// The same to whoever holds a post that this node holds now ("the leader"), or anybody with kNobody. In a run that goes
-/// another way that may be another node. Labels name the post.
+/// The same for the holder of each post that this node holds ("the leader"), or of any post with kNobody. In a
+/// different run the holder may be another node. Labels name the post.
 std::vector<NodeAction> post_actions(const World& world, NodeId id);
 /// Every link of the node, to be cut or healed: what the mouse does on the links themselves. Labels name the other end.
 std::vector<NodeAction> link_actions(const World& world, NodeId id);
 
 /// Nodes of the same role that are absent, to be created.
 std::vector<NodeAction> creation_actions(const World& world, NodeId id);
-/// The places where other nodes stand, to move to; and the nodes of its role that its address may lead to.
+/// Moving the node to where another node stands; and pointing its address to another node of its role.
 std::vector<NodeAction> move_actions(const World& world, NodeId id);
 std::vector<NodeAction> address_actions(const World& world, NodeId id);
 

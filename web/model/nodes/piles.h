@@ -9,23 +9,23 @@
 
 namespace netsplit {
 
-/// What a request is to whoever asked for it.
+/// Whether the caller still wants the answer to a request.
 enum class Want : std::uint8_t {
-  first,  ///< it waits for this answer
-  again,  ///< it does, and has asked before
-  left,   ///< it has given it up, or asks elsewhere by now: whatever is done for it is of use to nobody
+  first,  ///< the caller waits for this answer
+  again,  ///< the caller waits for it, and this is a retry
+  left,   ///< the caller has given up or asks elsewhere, so work on it is wasted
 };
 
-/// The requests that are at a node. With a client are those that it couldn't leave with anybody: nobody can be reached, or
-/// it has been turned away and waits until it asks again.
+/// The requests at a node. A client holds those that it could not hand to a server: none is reachable, or it was turned
+/// away and waits to retry.
 struct Pile {
-  std::uint64_t first = 0;  ///< what nobody waits for by design, like the messages of a queue, is here as well
+  std::uint64_t first = 0;  ///< includes what by design has no waiting caller, such as a queue's messages
   std::uint64_t again = 0;
   std::uint64_t left = 0;
-  std::uint32_t at_work = 0;           ///< of all these
-  std::uint32_t at_work_for_none = 0;  ///< of these, those that were given up
+  std::uint32_t at_work = 0;           ///< how many of all these are being handled
+  std::uint32_t at_work_for_none = 0;  ///< how many of those being handled were given up
   std::uint64_t size() const { return first + again + left; }
-  /// Most of its work is of use to nobody.
+  /// Most of the node's work is wasted.
   bool toils_in_vain() const { return at_work_for_none * 2 > at_work; }
   bool operator==(const Pile&) const = default;
 };
@@ -34,8 +34,9 @@ std::string pile_words(const Pile& pile);
 /// The same as a part of a sentence: "120 requests, 30 retried".
 std::string pile_parts(const Pile& pile);
 
-/// The piles of all nodes at this moment, and which messages on their way are still wanted: what servers have is held against
-/// what their callers wait for. All of it is read off the roles as they are now, so that it is the same after scrubbing there.
+/// The piles of all nodes at this moment, and which messages in flight are still wanted. The requests at servers are
+/// matched with those that their callers wait for. Everything is read from the roles' current state, so seeking gives
+/// the same result.
 class Piles {
  public:
   void follow(const World& world);
@@ -49,11 +50,12 @@ class Piles {
   /// Somebody waits for an answer.
   struct Awaited {
     NodeId asker = kNobody;
-    NodeId server = kNobody;  ///< asked last
+    NodeId server = kNobody;  ///< the server asked last
     bool again = false;
     bool found = false;          ///< it is known where the request is
-    std::uint32_t next = kNone;  ///< of the same name
-    /// Who asks again has given up the answers of all others. Of who has asked once a request may have been passed on.
+    std::uint32_t next = kNone;  ///< the next entry with the same name
+    /// A caller that retries has given up on all other servers. A first attempt may have been forwarded to another
+    /// server.
     bool counts_on(NodeId asked) const { return !again || server == kNobody || server == asked; }
   };
 
@@ -62,12 +64,12 @@ class Piles {
   void leave_with_asker(const World& world, NodeId asker, bool again);
 
   std::vector<Pile> piles_;
-  std::vector<bool> telling_;   ///< by node: it tells what it waits for
-  NodeId looked_up_ = kNobody;  ///< the last one of whom it was asked whether it is a client
+  std::vector<bool> telling_;   ///< by node: its role reports what it waits for
+  NodeId looked_up_ = kNobody;  ///< the last node that was checked for being a client
   bool is_client_ = false;
   std::vector<Awaited> awaited_;
-  checkers::FlatTable by_name_;  ///< the first of them
-  std::uint64_t story_ = 0;      ///< of the run, up to this moment
+  checkers::FlatTable by_name_;  ///< the first entry with each name
+  std::uint64_t story_ = 0;      ///< identifies the run up to this moment
   std::uint64_t steps_ = 0;
 };
 

@@ -6,11 +6,11 @@
 
 namespace netsplit {
 
-/// What each node is at this moment, in one word, as its role says it. A role describes itself anew only after one of
-/// its records: most nodes cost nothing in a frame.
+/// Each node's standing at this moment, in the one word that its role gives. A role is described again only after a
+/// record of its own, so most nodes cost nothing in a frame.
 class Standings {
  public:
-  /// So many roles describe themselves in one frame at most; the rest follow in the next ones.
+  /// The most roles that are described in one frame. The rest follow in the next frames.
   static constexpr std::size_t kPerFrame = 48;
 
   void follow(const Timeline& timeline);

@@ -19,25 +19,25 @@
 
 namespace netsplit {
 
-/// The run that is open: how far it has come, the moment looked at, what is selected in it, and what was done to it by
-/// hand. Whatever takes long is done in slices, one in each frame. Draws nothing.
+/// The open run: its live edge, the moment shown, the selection, and the commands given by hand. Long work is done in
+/// slices, one in each frame. This class draws nothing.
 class OpenRun {
  public:
   OpenRun(Notifier& notifier, const AppOptions& options) : notifier_(notifier), options_(options) {}
-  /// Called before the reader goes elsewhere: whoever leads the run about has to let go of it.
+  /// Sets what is called before the reader moves in time, so that whatever is steering the run can stop.
   void before_interrupt(std::function<void()> let_go) { let_go_ = std::move(let_go); }
 
-  /// Another run in place of this one: it stands still at its beginning. REQUIRES of all that follows: one was opened.
+  /// Replaces the run with a new one, paused at its start. All functions below require an open run.
   void open(Scenario scenario, const LoadOptions& how);
   bool is_open() const { return run_ != nullptr; }
-  /// To where something is to be seen, which is played if the reader likes that.
+  /// Goes to the first moment worth seeing, and plays if the reader's options allow that.
   void begin_warm();
   /// What the link promises is simulated in the next frames. REQUIRES: its scenario was opened.
   /// `arrived`: said at the end unless it is another run than the link promises.
   void replay(const Link& link, Notice arrived = {});
-  /// Everything that is to be had of the run but how it is looked at.
+  /// A link to the run, without the view.
   Link link();
-  /// The same without its hash, and how many events of the moment have not happened yet: what takes simulating.
+  /// The same without the parts that need simulating: the hash, and the number of pending events at the moment shown.
   Link plain_link() const;
 
   const Scenario& scenario() const { return run_->of->scenario; }
@@ -51,16 +51,16 @@ class OpenRun {
   const StoreJudge& judge() const { return *judge_; }
   /// How clients are served at the moment shown.
   const ServiceState& service() const { return service_; }
-  /// The one that was open before; null when this is the first.
+  /// The previously open run; null when this is the first.
   const PreviousRun* before() const { return before_ ? &*before_ : nullptr; }
-  /// Another number when there is another run, or something was done to it.
+  /// Changes whenever the run is replaced or modified.
   std::uint64_t changes() const { return changes_; }
   Selection& selection() { return selection_; }
   const Selection& selection() const { return selection_; }
   Playback& playback() { return playback_; }
   const Playback& playback() const { return playback_; }
 
-  // What the reader does: it ends what was under way.
+  // The reader's actions. Each ends any seek or replay in progress.
   void seek(Time at);
   void seek_record(RecordId id);
   void seek_start();
@@ -68,38 +68,38 @@ class OpenRun {
   void step(int direction);
   void play_pause();
   void act(Command command);
-  /// The other future is simulated again, to its end; then the reader looks at the same moment as before, so that going
-  /// back and forth compares the two.
+  /// Simulates the other future again to its end, and then shows the same moment as before, so that switching back and
+  /// forth compares the two.
   void switch_branch(std::size_t branch);
   void undo();
   void redo();
-  /// The scenario's own run at this moment: what was done to it by hand is put aside.
+  /// Removes the commands given by hand, which leaves the scenario's own run at this moment.
   void show_script(Time at);
-  /// Plays on to this moment; from the first one, in the scenario's own run, when it is behind already.
+  /// Plays on to this moment. If that has passed, it restarts from the first moment, in the scenario's own run.
   void watch(const std::optional<Time>& from, Time until);
   void interrupt();
 
-  /// Another run of the same nodes in its place, at the moment that is looked at. Returns the one that was there.
+  /// Replaces the run with another of the same nodes, at the moment shown. Returns the old run.
   PreparedRun replace(PreparedRun next);
-  /// How often that has happened.
+  /// How often the run was replaced.
   std::uint64_t replaced() const { return replaced_; }
-  /// That one was a branch of `other`: from now on it is the other way round.
+  /// Makes this run a branch of `other`, which was a branch of it.
   void change_places(Timeline& other, std::size_t branch) { line().change_places(other, branch); }
-  /// To be known as the run that was open before.
+  /// Remembers that run as the previously open one.
   void was_before(const PreparedRun& run);
-  /// The reader is about to have another one in its place, for this reason; or goes on to change that.
+  /// Records an undo step before the run is replaced; or renames that step while the change continues.
   void remember(std::string what);
   void remember_as(std::string what) { undo_stack_.call_last(std::move(what)); }
-  /// What was taken back, or done again, leads to a run of another scenario, which somebody has to make.
+  /// An undo or redo that leads to a run of another scenario, which the caller has to simulate.
   std::optional<UndoStack::Entry> take_wanted() { return std::exchange(wanted_, std::nullopt); }
 
-  // Where it goes by itself.
+  // Movement without the reader.
   bool seeking() const { return seeking_.has_value(); }
   void go_to(Time at) { seeking_ = at; }
   void stay() { seeking_.reset(); }
-  /// It plays no further than to there.
+  /// Playing stops at this moment.
   void stop_at(std::optional<Time> at) { stop_at_ = at; }
-  /// A moment may hold many events: after so many of them.
+  /// Seeks to a position between the events of one moment.
   struct Moment {
     Time at{};
     std::uint64_t steps = 0;
@@ -108,23 +108,23 @@ class OpenRun {
   Moment moment() const { return {world().now(), world().steps()}; }
   void stand_at(const Moment& there);
 
-  /// A frame's share of all that; true when it has arrived where it was going.
+  /// Does one frame's share of the work. True when the target is reached.
   bool advance(double now);
-  /// Something has failed half-way. If it was an event or a command, the run is begun anew, with all that was done to it; it
-  /// ends before that event, or goes on without that command. `why` ends a sentence. In any case it stands still.
+  /// Recovers after something failed halfway, and pauses. If an event or a command failed, the run is simulated again
+  /// with all its commands: it then ends before that event, or continues without that command. `why` ends a sentence.
   void mend(const std::string& why);
   bool is_half_done() const { return run_ && timeline().half_done() != Timeline::HalfDone::nothing; }
-  /// Looks whether all claims hold at the moment shown.
+  /// Updates the verdict for the moment shown.
   void judge_it();
-  /// That has failed: nobody knows.
+  /// Called when judging failed: the verdict is unknown.
   void leave_unjudged(std::string sentence);
-  /// Time runs, or is on its way to a moment.
+  /// The run is playing or seeking.
   bool busy() const { return playback_.playing() || seeking_; }
-  /// It ran by itself in this frame.
+  /// The run played in this frame.
   bool played() const { return was_playing_ && !seeking_; }
 
  private:
-  /// What is said once of a run.
+  /// The notices that are shown only once for a run.
   struct Told {
     bool stopped = false;
     bool thinned = false;
@@ -138,7 +138,7 @@ class OpenRun {
   void play_on();
   void tell_of_budgets();
   void another_run();
-  void take_back(std::optional<UndoStack::Entry> deed, std::string_view how, std::string_view otherwise);
+  void take_back(std::optional<UndoStack::Entry> change, std::string_view how, std::string_view otherwise);
   void back_to_script();
 
   Notifier& notifier_;

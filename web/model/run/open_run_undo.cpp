@@ -48,7 +48,7 @@ void OpenRun::act(Command command) {
   const RecordId from = world().records();
   const Time at = world().now();
   const bool cut = !timeline().at_live_edge();
-  const std::string what = tell(world(), command);
+  const std::string what = tell(timeline(), command);
   remember(what);
   notifier_.say(what);
   if (std::holds_alternative<command::TakeOver>(command)) playback_.pause();
@@ -80,7 +80,9 @@ void OpenRun::switch_branch(std::size_t branch) {
   line().switch_to(branch);
   another_run();
   seeking_ = reached;
-  replay_ = Replay{reached, std::min(looked_at, reached), 0, 0, {}, {}};
+  replay_ = Replay{};
+  replay_->link.reached = reached;
+  replay_->link.at = std::min(looked_at, reached);
   replay_->arrived = {
       .tone = Tone::active,
       .title = trf("The future that was replaced at {}", format_moment(cut_at)),
@@ -96,15 +98,15 @@ void OpenRun::redo() {
   take_back(undo_stack_.redo(timeline().commands(), run_->of), tr("Redone"), tr("Nothing to redo"));
 }
 
-void OpenRun::take_back(std::optional<UndoStack::Entry> deed, std::string_view how, std::string_view otherwise) {
-  if (!deed) return notifier_.tell({Tone::waiting, std::string(otherwise), {}, {}}, Notifier::kShort);
+void OpenRun::take_back(std::optional<UndoStack::Entry> change, std::string_view how, std::string_view otherwise) {
+  if (!change) return notifier_.tell({Tone::waiting, std::string(otherwise), {}, {}}, Notifier::kShort);
   const Time looked_at = world().now();
-  const std::string said = fmt::format("{}: {}", how, deed->what);
+  const std::string said = fmt::format("{}: {}", how, change->what);
   interrupt();
-  if (deed->of != run_->of) {
-    wanted_ = std::move(deed);
+  if (change->of != run_->of) {
+    wanted_ = std::move(change);
   } else {
-    line().follow(std::move(deed->commands));
+    line().follow(std::move(change->commands));
     ++changes_;
     another_run();
     if (world().now() != looked_at) seeking_ = looked_at;

@@ -3,8 +3,8 @@
 
 namespace netsplit {
 
-/// How many virtual seconds pass in a real one at first. Where the scenario doesn't say, all of it takes a minute; lessons, which
-/// set their own pace, begin in slow motion.
+/// The initial speed, in virtual seconds per real second. Unless the scenario sets one, the whole run takes a minute.
+/// Lessons set their own pace, and begin in slow motion.
 double opening_speed(const Scenario& scenario);
 
 }  // namespace netsplit

@@ -40,7 +40,7 @@ class Playback {
   bool playing_ = false;
   bool unlimited_ = false;
   double speed_ = 0.02;
-  double carry_ = 0;  ///< nanoseconds less than one that slow motion has yet to give
+  double carry_ = 0;  ///< the fraction of a nanosecond left over in slow motion
 };
 
 }  // namespace netsplit

@@ -7,13 +7,13 @@
 
 namespace netsplit {
 
-/// A scenario, and what differs from its text.
+/// A scenario, and the options with which it was loaded from its text.
 struct OpenedScenario {
   Scenario scenario;
   LoadOptions how;
 };
 
-/// A run with what it was made of. It stands at its beginning.
+/// A run together with its scenario. A new one stands at its start.
 struct PreparedRun {
   explicit PreparedRun(std::shared_ptr<const OpenedScenario> opened)
       : of(std::move(opened)),
@@ -22,7 +22,7 @@ struct PreparedRun {
 
   std::shared_ptr<const OpenedScenario> of;
   std::unique_ptr<Timeline> timeline;
-  RunIndex index;  ///< of its records, as far as they were gathered
+  RunIndex index;  ///< of the records read so far
 };
 
 }  // namespace netsplit

@@ -6,7 +6,7 @@
 
 namespace netsplit {
 
-/// The run that was open before this one: enough to run it again, and to lay it beside this one.
+/// The run that was open before this one, with enough to simulate it again for a comparison.
 struct PreviousRun {
   Scenario scenario;
   std::vector<PlacedCommand> commands;

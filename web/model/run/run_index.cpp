@@ -5,6 +5,8 @@
 #include <string_view>
 #include <utility>
 
+#include "core/protocols/family.h"
+
 namespace netsplit {
 namespace {
 
@@ -22,24 +24,37 @@ void count(RunIndex::Bin& bin, const Recorder& recorder, const Record& r) {
   bin.latency.add((r.time - op->invoked).count());
 }
 
-// Nodes that talk over connections, as those of a log do, have several times as many kinds of messages as there are hues, and the
-// first to appear matter least. So those that carry records come first, each with a hue of its own. TCP's come last, in grey.
-constexpr std::array<std::string_view, 4> kCarriers{"produce", "produce response", "fetch", "fetch response"};
-constexpr std::array<std::string_view, 5> kOfConnections{"connect", "connected", "connection reset", "tcp probe",
-                                                         "tcp gap"};
+// Nodes that talk over connections have several times as many kinds of messages as there are hues, and the first to appear matter
+// least. So the kinds that carry payload come first, each with a hue of its own. Those of the transport come last, in grey.
 constexpr std::size_t kGreyHue = 7;
 
-bool is_of_connections(const Label* kind) {
-  return std::find(kOfConnections.begin(), kOfConnections.end(), kind->name) != kOfConnections.end();
+std::vector<std::string_view> labels_for(MessageLook::Purpose purpose) {
+  std::vector<std::string_view> labels;
+  for (const Family* family : families())
+    for (const MessageLook& message : family->messages)
+      if (message.purpose == purpose) labels.push_back(message.label);
+  return labels;
 }
 
-/// Which of the carriers it is; after them all others, and then those of connections.
+/// At least one hue is left for the other kinds.
+std::span<const std::string_view> payload_labels() {
+  static const std::vector<std::string_view> kLabels = labels_for(MessageLook::Purpose::payload);
+  return std::span(kLabels).first(std::min(kLabels.size(), kGreyHue - 1));
+}
+
+bool is_transport(const Label* kind) {
+  static const std::vector<std::string_view> kLabels = labels_for(MessageLook::Purpose::transport);
+  return std::find(kLabels.begin(), kLabels.end(), kind->name) != kLabels.end();
+}
+
+/// Each kind of payload has a rank of its own. All ordinary kinds share the next one, and the transport's the last.
 std::size_t rank_of_kind(const Label* kind) {
-  if (is_of_connections(kind)) return kCarriers.size() + 1;
-  return static_cast<std::size_t>(std::find(kCarriers.begin(), kCarriers.end(), kind->name) - kCarriers.begin());
+  const auto payload = payload_labels();
+  if (is_transport(kind)) return payload.size() + 1;
+  return static_cast<std::size_t>(std::find(payload.begin(), payload.end(), kind->name) - payload.begin());
 }
 
-bool over_connections(const std::vector<const Label*>& kinds) { return is_of_connections(kinds.back()); }
+bool over_connections(const std::vector<const Label*>& kinds) { return is_transport(kinds.back()); }
 
 void add_kind(std::vector<const Label*>& kinds, const Label* kind) {
   const bool ranked = !kinds.empty() && over_connections(kinds);
@@ -158,7 +173,7 @@ std::uint64_t RunIndex::kind_number(const Label& kind) const {
   if (found == kinds_.end()) return 0;
   if (!over_connections(kinds_)) return static_cast<std::uint64_t>(found - kinds_.begin());
   const std::size_t rank = rank_of_kind(&kind);
-  if (rank != kCarriers.size()) return rank < kCarriers.size() ? rank : kGreyHue;
+  if (rank != payload_labels().size()) return rank < payload_labels().size() ? rank : kGreyHue;
   const auto first = std::find_if(kinds_.begin(), found, [&](const Label* k) { return rank_of_kind(k) == rank; });
   return rank + static_cast<std::size_t>(found - first) % (kGreyHue - rank);
 }

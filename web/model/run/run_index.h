@@ -9,8 +9,8 @@
 
 namespace netsplit {
 
-/// What the scrubber, the lists and the plots know of all records, gathered once while the run grows: how much happened
-/// when and how long operations took, where the faults and violations are, and the message kinds in order of appearance.
+/// A summary of all records for the scrubber, the lists and the plots, gathered once as the run grows: activity and
+/// latency over time, the positions of faults and violations, and the message kinds in order of appearance.
 class RunIndex {
  public:
   static constexpr std::size_t kBins = 1024;
@@ -35,17 +35,17 @@ class RunIndex {
   /// The future from this record on was cut off, at this moment of the run.
   void cut_off(const Recorder& recorder, RecordId from, Time at);
   void clear();
-  /// It takes the place of this one, which was of another run.
+  /// Makes this index the successor of one of another run, so that their editions differ.
   void follow_on(const RunIndex& before) { run_ = before.run_ + 1; }
 
-  /// Which run this is of, and which of its futures: others who gather from the records learn from it what to forget.
+  /// Identifies a run and one of its futures. Other caches of the records use it to find out what to discard.
   struct Edition {
     std::uint32_t run = 0;
     std::size_t cuts = 0;
     bool operator==(const Edition&) const = default;
   };
   Edition edition() const { return {run_, cuts_.size()}; }
-  /// The records before this one are those that there were then; 0 when it was another run.
+  /// The first record that may have changed since that edition; 0 when it was another run.
   RecordId same_until(const Edition& then) const;
 
   /// bins()[i] counts what happened in [i * bin_width(), (i + 1) * bin_width()).
@@ -73,14 +73,14 @@ class RunIndex {
 /// How clients fared between two moments, to the width of a bin.
 struct Served {
   std::uint64_t ok = 0;
-  std::uint64_t bad = 0;  ///< operations that failed, or of which nobody knows
+  std::uint64_t bad = 0;  ///< operations that failed, or whose outcome is unknown
 };
 Served served(const RunIndex& index, Time from, Time to);
 
 /// The operation of this id; null when it was thinned out.
 const Operation* find_operation(const Recorder& recorder, OpId id);
 
-/// Another number whenever something else is recorded: the run has grown, or it is another future.
+/// Changes whenever the records change: the run has grown, or it is another future.
 std::uint64_t run_stamp(const Timeline& timeline);
 
 /// Whether the scrubber marks this kind: what somebody did to the system, and what broke.

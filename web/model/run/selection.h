@@ -6,7 +6,8 @@
 
 namespace netsplit {
 
-/// What the reader points at: the inspector tells about it, the stage and the lists mark it. Never part of a run.
+/// What the reader has selected. The inspector describes it, and the stage and the lists mark it. It is never part of a
+/// run.
 struct Selection {
   using Link = std::pair<NodeId, NodeId>;  ///< from the first to the second
   /// A RecordId is an event; that of a `sent` record is also the packet while it is under way.

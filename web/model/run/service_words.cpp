@@ -4,14 +4,12 @@
 
 #include <algorithm>
 
+#include "core/protocols/family.h"
 #include "web/base/format.h"
 #include "web/base/words.h"
 
 namespace netsplit {
 namespace {
-
-/// Claims that say no more than that clients are served by some moment.
-constexpr std::string_view kOfService[] = {"Service Restored", "Clients Answered"};
 
 /// In whole seconds, or hundredths of less, so that it can be read while time runs.
 std::string in_seconds(Duration d) {
@@ -21,13 +19,17 @@ std::string in_seconds(Duration d) {
 
 std::string moment(Time at) { return fmt::format("{:.1f} s", static_cast<double>(at.count()) / 1e9); }
 
-bool is_of_service(const RunVerdict& verdict) {
-  return std::find(std::begin(kOfService), std::end(kOfService), verdict.claim) != std::end(kOfService);
+/// The broken claim says only that clients are served by a deadline.
+bool breaks_availability(const RunVerdict& verdict) {
+  const auto all = families();
+  return std::any_of(all.begin(), all.end(), [&](const Family* family) {
+    return family->availability_claim && family->availability_claim->name == verdict.claim;
+  });
 }
 
 /// What else there is to say of the run stays, behind what matters more: a broken promise before an outage.
 void put_before(RunVerdict& verdict, std::string badge, std::string sentence) {
-  if (!verdict.claim.empty() && !is_of_service(verdict)) {
+  if (!verdict.claim.empty() && !breaks_availability(verdict)) {
     verdict.sentence += " " + sentence;
     return;
   }
@@ -73,7 +75,7 @@ std::string recovery_words(const ServiceState& service) {
 
 RunVerdict with_service(RunVerdict verdict, const ServiceState& service, const Timeline& timeline) {
   if (timeline.recorder().divergence()) return verdict;
-  const bool late = is_of_service(verdict);
+  const bool late = breaks_availability(verdict);
   if (late) verdict.badge = tr("The service did not recover");
   if (service.is_out()) {
     tell_of_outage(verdict, service, timeline);

@@ -6,9 +6,9 @@
 
 namespace netsplit {
 
-/// The verdict on the claims, together with how clients are served at the moment shown: whoever reads it first wants to know
-/// whether the system does anything for anybody. An outage is never good news, whatever holds meanwhile; and it is over as soon
-/// as somebody is served, even where a claim says that this came too late.
+/// Adds to the verdict on the claims how clients are served at the moment shown, because that is what a reader wants to
+/// know first. An outage is always bad news, whichever claims hold. It ends as soon as a client is served, even if a
+/// claim says that this came too late.
 RunVerdict with_service(RunVerdict claims, const ServiceState& service, const Timeline& timeline);
 
 /// What is said aloud when clients are served again.

@@ -11,38 +11,38 @@
 
 namespace netsplit {
 
-/// Looks for the smallest run that breaks the same claim as the one that is open, a little in each frame; and remembers,
-/// while that one is open, how it came about and which run it was made of.
+/// Searches, a slice in each frame, for the smallest run that breaks the same claim as the open one. While that
+/// smallest run is open, it keeps its explanation and the original run.
 class Shrinking {
  public:
   explicit Shrinking(OpenRun& run) : run_(run) {}
 
-  /// What is done to the run until its live edge breaks this claim, by which it is known.
+  /// Starts from the open run up to its live edge, which breaks this claim.
   void begin(std::string_view claim);
-  /// The search is given up; the run stays.
+  /// Cancels the search. The open run stays.
   void cancel() { search_.reset(); }
-  /// It need not become smaller than it is by now.
+  /// Ends the search with the smallest run found so far.
   void enough() { enough_ = true; }
   bool working() const { return search_ != nullptr; }
-  /// A frame's share of it. Nothing until it is over; then the smallest run, or why there is none.
+  /// Does one frame's share. Returns nothing until the search ends; then the smallest run, or why there is none.
   struct Outcome {
     std::optional<search::FailingRun> smallest;
     search::Size before;
   };
   std::optional<Outcome> go_on();
 
-  /// Of the search that is under way; null until the run has been played once.
+  /// The search in progress; null until it has played the run once.
   const search::FailingRun* smallest_yet() const { return search_ ? search_->best() : nullptr; }
   /// How much of its budget it has spent, 0 to 1.
   float share() const;
 
-  /// The open run was made of that one, which had this name.
+  /// Remembers the original of the open run, and its name.
   void opened(const search::FailingRun& smallest, std::string name, Link made_of);
   /// Another run was opened.
   void forget();
-  /// How the open run came to break its claim. Null unless it is the smallest known and nothing was done to it since.
+  /// How the open run breaks its claim. Null unless it is the smallest known run and has not been changed since.
   const search::Story* story() const;
-  /// What the open run was made of; null when it wasn't.
+  /// The original of the open run; null when the open run is no result of shrinking.
   const Link* made_of() const { return made_of_ ? &*made_of_ : nullptr; }
   const std::string& name() const { return name_; }
 
@@ -53,7 +53,7 @@ class Shrinking {
   std::optional<search::Story> story_;
   std::optional<Link> made_of_;
   std::string name_;
-  std::uint64_t changes_ = 0;  ///< of the run when `story_` was told
+  std::uint64_t changes_ = 0;  ///< the run's change count when `story_` was made
 };
 
 }  // namespace netsplit

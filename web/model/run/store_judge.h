@@ -18,35 +18,35 @@ struct OperationMark {
   std::string words;
 };
 
-/// Judges what the clients of the open run see, while it grows: a little in each frame, and the rest when nothing moves.
+/// Checks the history of the open run's clients as it grows: a slice in each frame, and the rest when the run is idle.
 class StoreJudge {
  public:
-  /// Reads the operations that came since the last call; all of them anew when it is another run or another future.
+  /// Reads the operations since the last call, or all of them when the run or its future has changed.
   void follow(const Recorder& recorder, const RunIndex::Edition& edition);
-  /// A frame's share of thinking. `resting`: nothing else is under way, so there is time for everything.
+  /// Does one frame's share of checking. `resting`: nothing else is going on, so there is time for all of it.
   void think(bool resting);
-  /// There is something left to think about when the run rests.
+  /// Whether checking is left to do once the run is idle.
   bool thinking() const { return !store_.up_to_date() || transactions_wait(); }
 
-  /// True when nobody asked anything, or when operations had been thinned out before they were read: a history without its
-  /// beginning tells nothing.
+  /// True when there are no operations, or when some were discarded before they were read. A history without its
+  /// beginning cannot be judged.
   bool empty() const { return store_.empty() || !whole_; }
   const checkers::StoreWatch& store() const { return store_; }
-  /// Null unless an answer that no order explains was given by the moment shown.
+  /// The witness of a violation of linearizability up to the moment shown; null when there is none.
   const checkers::Witness* broken(const World& world) const;
-  /// Judges the weaker promises that the scenario names, when the run rests and something has come since.
+  /// Checks the weaker consistency levels that the scenario names, when the run is idle and has new operations.
   void judge_weaker(const Scenario& scenario, const World& world);
-  /// As far as they were judged; what breaks one may be later than the moment shown.
+  /// The latest results. A violation may lie after the moment shown.
   const std::vector<LevelVerdict>& weaker() const { return weaker_; }
-  /// Judges a database's transactions, all at once: when the run rests, and when they have grown by a quarter and are few enough
-  /// for a frame.
+  /// Checks all transactions of a database at once: when the run is idle, or when their number has grown by a quarter
+  /// and is small enough for one frame.
   void judge_transactions(const Scenario& scenario, bool resting);
-  /// As far as they were judged; what breaks one may be later than the moment shown. Unknown, with the reason in the user's
-  /// language, where too much has come since.
+  /// The latest results. A violation may lie after the moment shown. If too many transactions have ended since, the
+  /// result is unknown, with a translated reason.
   const std::vector<checkers::IsolationVerdict>& isolation() const { return isolation_; }
-  /// The weakest of them that was broken by the moment shown, or null.
+  /// The weakest isolation level that is broken at the moment shown, or null.
   const checkers::IsolationVerdict* broken_isolation(const World& world) const;
-  /// What it has to do with that answer, or with a broken level of isolation.
+  /// The operation's part in that violation, or in a broken isolation level.
   std::optional<OperationMark> mark(OpId operation, const World& world) const;
 
  private:
@@ -58,11 +58,11 @@ class StoreJudge {
   RunIndex::Edition edition_;
   bool whole_ = true;
   std::size_t seen_ = 0;    ///< operations read
-  std::vector<OpId> open_;  ///< of them, those that had no end yet
+  std::vector<OpId> open_;  ///< those read that had not ended yet
   std::vector<LevelVerdict> weaker_;
-  std::size_t weaker_judged_ = 0;  ///< operations known then
+  std::size_t weaker_judged_ = 0;  ///< operations known at the last check of the weaker levels
   std::vector<checkers::IsolationVerdict> isolation_;
-  std::size_t transactions_judged_ = 0;  ///< that had ended then
+  std::size_t transactions_judged_ = 0;  ///< transactions ended at the last check of isolation
 };
 
 }  // namespace netsplit

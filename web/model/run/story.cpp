@@ -7,122 +7,14 @@
 #include "core/contracts/kv.h"
 #include "core/protocols/family.h"
 #include "core/scenario/run.h"
+#include "core/search/command_words.h"
+#include "core/text/plain_text.h"
 #include "icons.h"
 #include "web/base/format.h"
 #include "web/base/words.h"
 
 namespace netsplit {
 namespace {
-
-std::string names(const World& world, const std::vector<NodeId>& nodes) {
-  std::string out;
-  for (std::size_t i = 0; i < nodes.size(); ++i) {
-    if (i == 6 && nodes.size() > 7) return out + trf(" and {} more", nodes.size() - i);
-    if (i) out += ", ";
-    out += node_name(world, nodes[i]);
-  }
-  return out;
-}
-
-std::string percent(Ratio ratio) { return fmt::format("{:.3g} %", static_cast<double>(ratio.ppb) / 1e7); }
-
-std::string degradation(const std::string& from, const std::string& to, const command::Degrade& d) {
-  const std::string link = d.one_way ? trf("from {} to {}", from, to) : trf("between {} and {}", from, to);
-  std::string what;
-  if (d.loss.ppb) what += trf(", {} lost", percent(d.loss));
-  if (d.duplicate.ppb) what += trf(", {} repeated", percent(d.duplicate));
-  if (d.delay != Duration{}) what += trf(", {} slower", short_duration(d.delay));
-  return what.empty() ? tr("Repair the link ") + link : tr("Degrade the link ") + link + what;
-}
-
-struct CommandWords {
-  const World& world;
-  const std::vector<Post>& posts;
-  std::string name(NodeId id) const {
-    if (!is_stand_in(id)) return node_name(world, id);
-    const Post& post = posts[post_of(id)];
-    return post.found.empty() ? post.words : fmt::format("{} ({})", post.words, names(world, post.found));
-  }
-  std::string side(const std::vector<NodeId>& nodes) const {
-    const bool aimed = std::any_of(nodes.begin(), nodes.end(), is_stand_in);
-    if (!aimed) return names(world, nodes);
-    std::string all;
-    for (const NodeId id : nodes) all += (all.empty() ? "" : ", ") + name(id);
-    return all;
-  }
-
-  std::string operator()(const command::Crash& c) const {
-    return tr("Crash ") + name(c.node) + (c.wipe_disk ? tr(" and wipe its disk") : "");
-  }
-  std::string operator()(const command::Restart& c) const { return tr("Restart ") + name(c.node); }
-  std::string operator()(const command::Pause& c) const { return tr("Pause ") + name(c.node); }
-  std::string operator()(const command::Resume& c) const { return tr("Resume ") + name(c.node); }
-  std::string operator()(const command::Slow& c) const {
-    if (c.factor == Ratio::one()) return trf("Bring {} back to full speed", name(c.node));
-    return trf("Make {} {:.3g} times slower", name(c.node), static_cast<double>(c.factor.ppb) / 1e9);
-  }
-  std::string operator()(const command::StepClock& c) const {
-    return trf("Step the clock of {} by {}", name(c.node), short_duration(c.by));
-  }
-  std::string operator()(const command::DriftClock& c) const {
-    return trf("Let the clock of {} gain {} \xce\xbcs a second", name(c.node), c.ppm);
-  }
-  std::string operator()(const command::Cut& c) const {
-    return c.one_way ? trf("Cut one way, from {} to {}", side(c.from), side(c.to))
-                     : trf("Cut {} from {}", side(c.from), side(c.to));
-  }
-  std::string operator()(const command::Heal& c) const {
-    return c.name.empty() ? tr("Heal all cuts") : tr("Heal ") + c.name;
-  }
-  std::string operator()(const command::Degrade& c) const { return degradation(name(c.from), name(c.to), c); }
-  std::string operator()(const command::DropMessage& c) const { return trf("Drop message {}", c.message); }
-  std::string operator()(const command::DelayMessage& c) const {
-    return trf("Delay message {} by {}", c.message, short_duration(c.by));
-  }
-  std::string operator()(const command::DuplicateMessage& c) const { return trf("Repeat message {}", c.message); }
-  std::string operator()(const command::Deliver& c) const { return trf("Let message {} arrive", c.message); }
-  std::string operator()(const command::Fire& c) const {
-    return trf("Let the timer \"{}\" of {} fire", humanize(c.timer), name(c.node));
-  }
-  std::string operator()(const command::FinishWrite& c) const {
-    return trf("Let the disk of {} finish writing", name(c.node));
-  }
-  std::string operator()(const command::Create& c) const { return tr("Create ") + name(c.node); }
-  std::string operator()(const command::Remove& c) const { return tr("Remove ") + name(c.node); }
-  std::string operator()(const command::Move& c) const {
-    std::string where;
-    for (const std::string* label : {&c.region, &c.zone, &c.rack})
-      if (!label->empty()) where += (where.empty() ? "" : ", ") + *label;
-    return trf("Move {} to {}", name(c.node), where.empty() ? tr("where it is") : where);
-  }
-  std::string operator()(const command::MoveAddress& c) const {
-    if (c.holder == c.node) return trf("Give {} its address back", name(c.node));
-    return trf("Point the address of {} to {}", name(c.node), name(c.holder));
-  }
-  std::string operator()(const command::Tap& c) const {
-    std::string what = trf("Tap the link between {} and {}", name(c.from), name(c.to));
-    if (c.alters.ppb) what += trf(", {} altered", percent(c.alters));
-    if (c.replays.ppb) what += trf(", {} repeated", percent(c.replays));
-    return what;
-  }
-  std::string operator()(const command::Untap& c) const {
-    return trf("Remove the tap between {} and {}", name(c.from), name(c.to));
-  }
-  std::string operator()(const command::Inject& c) const {
-    return trf("Send {} a forged message from {}", name(c.to), name(c.from));
-  }
-  std::string operator()(const command::Renew& c) const {
-    return trf("Renew the certificate of {} for {}", name(c.node), short_duration(c.valid));
-  }
-  std::string operator()(const command::Roll& c) const {
-    return trf("Switch {} to version {}", name(c.node), c.speaks);
-  }
-  std::string operator()(const command::TakeOver&) const { return tr("Take over: nothing happens by itself"); }
-  std::string operator()(const command::HandBack&) const { return tr("Hand back: everything runs by itself again"); }
-  std::string operator()(const command::Tell& c) const {
-    return trf("Tell {}: {}", name(c.node), humanize(c.request.name()));
-  }
-};
 
 std::string note_words(const Record& r, const std::string& label) {
   if (const NoteWords* note = find_note_words(*r.label)) return fmt::format(fmt::runtime(tr(note->words)), r.value);
@@ -261,12 +153,17 @@ std::string tell_whole(const World& world, const Record& record) {
   return line.who == kNobody ? line.what : node_name(world, line.who) + " " + line.what;
 }
 
-std::string tell(const World& world, const Command& command) {
-  return std::visit(CommandWords{world, command.posts}, command);
+std::string tell(const World& world, const Recorder& recorder, const Command& command) {
+  constexpr std::size_t kLongestLine = 160;  // A cut may name hundreds of nodes.
+  return one_line(search::words_for(command, {node_of(command)}, world, recorder), kLongestLine);
 }
 
-std::string tell(const World& world, const Command& command, Time at) {
-  return tell(world, as_it_struck(command, at, world.strikes()));
+std::string tell(const Timeline& timeline, const Command& command) {
+  return tell(timeline.world(), timeline.recorder(), command);
+}
+
+std::string tell(const Timeline& timeline, const Command& command, Time at) {
+  return tell(timeline, as_it_struck(command, at, timeline.world().strikes()));
 }
 
 std::string to_line(const Described& value) {

@@ -11,7 +11,7 @@
 
 namespace netsplit {
 
-/// What a reader may want to see of the run, apart from the rest.
+/// The categories by which a reader can filter records.
 enum class StoryKind : std::uint8_t { message, timer, client, fault, note };
 inline constexpr int kStoryKinds = 5;
 
@@ -28,14 +28,15 @@ std::string node_name(const World& world, NodeId id);
 StoryLine tell(const World& world, const Record& record);
 /// The whole line with its subject: "s1 sends append entries to s3, 120 B".
 std::string tell_whole(const World& world, const Record& record);
-/// The note tells that a node takes another part in the whole: begins an election, leads, steps down.
+/// Whether the note reports a change of role: the node begins an election, leads, or steps down.
 bool is_turn(const Label& note);
-/// The same with what made a node lose its patience: "s3 timed out and asks for votes in term 4".
+/// As tell_whole, with the timeout that caused it: "s3 timed out and asks for votes in term 4".
 std::string tell_with_cause(const Timeline& timeline, const Record& record);
-/// A command in words: "Crash s1", "Cut s1 from s2, s3".
-std::string tell(const World& world, const Command& command);
-/// Of one that struck at this moment: with the nodes that it found at posts, as far as the run has come.
-std::string tell(const World& world, const Command& command, Time at);
+/// What a command does, in the words that the command line uses too: "s1 crashes", "s1 is cut off from s2 and s3".
+std::string tell(const World& world, const Recorder& recorder, const Command& command);
+std::string tell(const Timeline& timeline, const Command& command);
+/// The same for a command that ran at this moment. It names the nodes that held its posts, if the run has come that far.
+std::string tell(const Timeline& timeline, const Command& command, Time at);
 /// An operation in a few characters, with what it answered: "x=3", "x? -> 3".
 std::string brief(const Operation& op, const World& world);
 /// One line out of a value's fields: "kind put, key x, value 3".
@@ -43,7 +44,7 @@ std::string to_line(const Described& value);
 /// Why something was dropped, as a sentence's end: "lost on the way".
 std::string explain(DropReason reason);
 
-/// When the scenario's own script does its last thing; 0 when it has none.
+/// The time of the last command in the scenario's script; 0 when it has none.
 Time last_planned(const Scenario& scenario);
 
 /// What the page says of the claims, up to the moment shown.

@@ -28,7 +28,7 @@ struct TimeSpent {
   Duration network{};
   Duration handling{};
   Duration disk{};
-  Duration elsewhere{};  ///< nobody in the trace was at it: time-outs, batches of others
+  Duration elsewhere{};  ///< no node in the trace worked on it: timeouts, other requests' batches
 };
 TimeSpent time_spent(const Trace& trace);
 /// "Took 23.4 ms: 20.1 ms on the network, 2.9 ms writing to disk, 0.4 ms handling".

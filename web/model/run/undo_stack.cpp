@@ -13,10 +13,10 @@ void UndoStack::remember(Commands before, std::string what, Origin of) {
 std::optional<UndoStack::Entry> UndoStack::pass(std::vector<Entry>& from, std::vector<Entry>& to, const Commands& now,
                                                 Origin of) {
   if (from.empty()) return std::nullopt;
-  Entry deed = std::move(from.back());
+  Entry change = std::move(from.back());
   from.pop_back();
-  to.push_back({now, deed.what, std::move(of)});
-  return deed;
+  to.push_back({now, change.what, std::move(of)});
+  return change;
 }
 
 }  // namespace netsplit

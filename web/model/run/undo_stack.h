@@ -7,35 +7,33 @@
 #include <vector>
 
 #include "core/sim/command.h"
+#include "web/model/run/prepared_run.h"
 
 namespace netsplit {
 
-struct OpenedScenario;
-
-/// What was done to a run by hand, one after the other, to be taken back and done again. A run is its scenario and its
-/// commands, so a deed is those that there were on its other side.
+/// The reader's changes to a run, for undo and redo. A run is its scenario and its commands, so an entry holds these as
+/// they were on the other side of the change.
 class UndoStack {
  public:
-  static constexpr std::size_t kMost = 200;  ///< older ones stay done
+  static constexpr std::size_t kMost = 200;  ///< older changes cannot be undone
   using Commands = std::vector<PlacedCommand>;
   using Origin = std::shared_ptr<const OpenedScenario>;
   struct Entry {
-    Commands commands;  ///< to be followed in place of those that there are
+    Commands commands;  ///< they replace the current commands
     std::string what;
     Origin of;
   };
 
-  /// Something is about to be done; what was taken back is gone with it.
+  /// Records the state before a change, and clears the redo stack.
   void remember(Commands before, std::string what, Origin of = {});
-  /// It goes on, and is called something else now. REQUIRES: something was done.
+  /// Renames the last entry, for a change that continues. REQUIRES: there is an entry.
   void call_last(std::string what) {
     assert(!done_.empty());
     done_.back().what = std::move(what);
   }
-  /// The last deed, which is taken back by following its commands; nothing when there is none. `now` are those that
-  /// there are.
+  /// The entry that undoes the last change; nothing when there is none. `now` are the current commands.
   std::optional<Entry> undo(const Commands& now, Origin of = {}) { return pass(done_, undone_, now, std::move(of)); }
-  /// The same for the deed that was taken back last.
+  /// The entry that redoes the last undone change.
   std::optional<Entry> redo(const Commands& now, Origin of = {}) { return pass(undone_, done_, now, std::move(of)); }
 
  private:

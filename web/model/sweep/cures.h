@@ -11,35 +11,35 @@
 
 namespace netsplit {
 
-/// "What would have saved us?": the usual cures, tried on a run and on others like it. Workers do it beside the app; where
-/// there are none, each frame does a share.
+/// "What would have saved us?": tries the usual cures on a run, and on runs with other seeds. Workers do this in
+/// parallel with the app. Where there are none, each frame does a slice.
 class Cures {
  public:
-  static constexpr std::uint64_t kSeeds = 100;  ///< that a cure which is worth it is tried with
-  static constexpr std::size_t kMost = 6;       ///< cures that are told
+  static constexpr std::uint64_t kSeeds = 100;  ///< seeds on which a promising cure is tried
+  static constexpr std::size_t kMost = 6;       ///< cures that are reported
 
   explicit Cures(Platform& platform) : platform_(platform), workers_(platform) {}
 
-  /// Looks for what would have saved this run, and forgets what was found for another one. `opened`: what the reader sees, where
-  /// commands by hand are not yet a part of it.
+  /// Starts the search for this run, and discards the results for any other. `opened` is the scenario that the reader
+  /// sees, without the commands given by hand in its script.
   void begin(const Scenario& scenario, const Scenario& opened);
-  /// The workers are needed for something else, or the reader has had enough for now.
+  /// Stops the search so that it can be resumed, for the reader or to free the workers.
   void stop();
   void go_on();
   void forget();
-  /// Another run was opened. What was found stays as long as it is the run that was to be saved, or is one that a cure saved.
+  /// Called when another run opens. The results stay if it is the searched run, or that run with one of the cures.
   void follow(const Scenario& scenario);
 
-  /// Results of a worker, one in each line. True when all is known.
+  /// Takes a worker's results, one in each line. True when the search is complete.
   bool take(unsigned worker, std::string_view lines);
   void fail(std::string_view why);
-  /// A frame's share, where there are no workers. True when all is known.
+  /// Does one frame's share where there are no workers. True when the search is complete.
   bool advance();
   /// advance() has something to do.
   bool needs_frames() const { return running_ && slices_; }
-  /// Workers have told something, and it was some time ago that something was shown.
+  /// Whether workers have reported results that are due to be shown.
   bool has_news(double now) const { return running_ && seen_.is_due(search_->runs(), now); }
-  /// A frame comes: best() is what is known by now.
+  /// Updates best() at the start of a frame.
   void shown(double now);
 
   struct Found {

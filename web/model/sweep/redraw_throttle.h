@@ -3,10 +3,10 @@
 
 namespace netsplit {
 
-/// What workers tell changes all the time, and is shown twice a second: they need the processor more.
+/// Limits the redraws for workers' results to two a second, which leaves the processor to the workers.
 class RedrawThrottle {
  public:
-  /// `changes`: another number whenever there is something else to see. `now`: in seconds.
+  /// `changes` differs whenever there is something new to show. `now` is in seconds.
   bool is_due(std::uint64_t changes, double now) const {
     return changes != shown_ && now - shown_at_ >= kBetweenFrames;
   }

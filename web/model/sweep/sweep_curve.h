@@ -17,20 +17,20 @@ struct SweepCurve {
     std::uint64_t trial = 0;
   };
   std::size_t variant = 0;
-  std::vector<Run> runs;   ///< from the smallest value on; those in which it never came to be come last
+  std::vector<Run> runs;   ///< ascending by value; runs without a value come last
   std::size_t finite = 0;  ///< how many have a value
-  /// Which runs bound the median in 95 of 100 cases; nothing where there are too few.
+  /// The runs that bound the median's 95 % confidence interval; nothing when there are too few.
   std::optional<std::pair<std::size_t, std::size_t>> median;
   /// How the figure differs from that of the first variant on common seeds; nothing for the first, or where none differs.
   std::optional<search::FigureComparison> against_first;
 
   /// The share of all runs whose value is at most this, 0 to 1.
   double share_at(double value) const;
-  /// The run at which so many of a million are reached. REQUIRES: there is one.
+  /// The run at this quantile, in parts per million. REQUIRES: there is a run.
   const Run& quantile(std::uint64_t ppm) const;
 };
 
-/// Of each variant that has a run with this figure, in order.
+/// One curve for each variant that has a run with this figure, in order.
 std::vector<SweepCurve> curves_of(const Sweeper& sweeper, std::size_t figure);
 
 /// "274 ms", "1 204", "never".
@@ -41,7 +41,7 @@ std::string median_words(const search::FigureSpec& figure, const SweepCurve& cur
 /// p = 0.039".
 std::string comparison_words(const search::FigureSpec& figure, const search::FigureComparison& c);
 
-/// What the values of some distributions lie between, with a step between ticks that leaves at most `most` of them.
+/// The range of the values of several distributions, with a tick step that gives at most `most` ticks.
 struct FigureAxis {
   std::int64_t low = 0;
   std::int64_t high = 1;

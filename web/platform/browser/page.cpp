@@ -8,7 +8,7 @@
 #include <cstdlib>
 #include <string_view>
 
-#include "web/app/mirror.h"
+#include "core/text/json_text.h"
 #include "web/base/own_scenarios.h"
 
 // EM_JS bodies are JavaScript: the formatter must not touch them.
@@ -168,8 +168,8 @@ void show_fields(const std::vector<PlacedField>& fields, float unit) {
     all += fmt::format(
         R"json({}{{"id":{},"kind":"{}","text":{},"hint":{},"unit":{:.2f},"place":[{:.1f},{:.1f},{:.1f},{:.1f}],)json"
         R"json("ink":"rgb({:.0f} {:.0f} {:.0f})"}})json",
-        all.empty() ? "" : ",", json_string(f.id), kKinds[static_cast<std::size_t>(f.kind)], json_string(f.text),
-        json_string(f.hint), unit, f.min.x * unit, f.min.y * unit, (f.max.x - f.min.x) * unit,
+        all.empty() ? "" : ",", quoted_json(f.id), kKinds[static_cast<std::size_t>(f.kind)], quoted_json(f.text),
+        quoted_json(f.hint), unit, f.min.x * unit, f.min.y * unit, (f.max.x - f.min.x) * unit,
         (f.max.y - f.min.y) * unit, ink.x * 255, ink.y * 255, ink.z * 255);
   }
   all = "[" + all + "]";
@@ -232,7 +232,7 @@ void BrowserPlatform::begin_sweep(const std::vector<SweepShare>& shares) {
   std::string json;
   for (const SweepShare& share : shares)
     json +=
-        fmt::format("{}{{\"header\":{},\"from\":{}}}", json.empty() ? "" : ",", json_string(share.header), share.from);
+        fmt::format("{}{{\"header\":{},\"from\":{}}}", json.empty() ? "" : ",", quoted_json(share.header), share.from);
   page_begin_sweep(("[" + json + "]").c_str());
 }
 void BrowserPlatform::end_sweep() { page_end_sweep(); }

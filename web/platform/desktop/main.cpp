@@ -13,7 +13,7 @@ constexpr const char* kUsage =
     "netsplit-desktop [FILE|LINK|NAME] [options]\n"
     "  FILE             a scenario; it is read again whenever it changes on disk\n"
     "  LINK             an address with #v1. in it, or just that part\n"
-    "  NAME             a built-in scenario, such as raft/leader_crash\n"
+    "  NAME             a built-in scenario, as netsplit list names it\n"
     "  --light          the light theme\n"
     "  --embed          the stage and a small transport only\n"
     "  --reduced-motion nothing starts to move by itself\n"

@@ -6,14 +6,13 @@
 
 namespace netsplit {
 
-/// Does what draws a part of the page. When that fails half-way, what it had begun is ended; false then.
+/// Runs drawing code. If that fails halfway, this closes what it left open in Dear ImGui and returns false.
 bool run_guarded(const PanelContext& context, std::string_view part, const std::function<void()>& draw);
 
-/// Draws a part of the page in its place. When that fails half-way, what it had begun is ended, and a sentence stands there
-/// instead that says on what it failed. False then.
+/// The same for a part of the page with a place of its own. After a failure, a sentence with the reason is drawn there.
 bool draw_guarded(const PanelContext& context, std::string_view part, Rect place, const std::function<void()>& draw);
 
-/// A fault in the middle of this place, over whatever is there already.
+/// Draws a fault's sentence in the middle of this rectangle, over whatever is there.
 void draw_fault(const PanelContext& context, ImVec2 min, ImVec2 max, std::string_view sentence);
 
 }  // namespace netsplit

@@ -29,7 +29,7 @@ constexpr std::array kTerms{
     GlossaryTerm{"retransmit", later("To send a message again because no answer to it has arrived.")},
     GlossaryTerm{"deadlock", later("Everybody waits for somebody else, so nothing will ever happen again.")},
     GlossaryTerm{"first difference", later("The first moment at which two runs of one scenario do different things.")},
-    // Who is who in Raft.
+    // Consensus.
     GlossaryTerm{"quorum",
                  later("Enough servers to decide something, usually more than half. Any two majorities share a "
                        "server, so the next one can't miss what the last one stored.")},
@@ -57,13 +57,12 @@ constexpr std::array kTerms{
     GlossaryTerm{"session",
                  later("What a server remembers of a client, so that a command that is sent twice runs only once.")},
     // Snapshots.
-    GlossaryTerm{"snapshot",
-                 later("A record of a system's whole state. In Raft, it replaces the log up to one entry, and is "
-                       "sent to servers that are too far behind.")},
     GlossaryTerm{
-        "store",
-        later(
-            "Keeps values under keys. On a Raft server, it holds what the commands of the log have produced so far.")},
+        "snapshot",
+        later("A record of a system's whole state. With a replicated log, it replaces the log up to one entry, and is "
+              "sent to servers that are too far behind.")},
+    GlossaryTerm{"store", later("Keeps values under keys. On a server with a replicated log, it holds what the "
+                                "commands of the log have produced so far.")},
     // Claims.
     GlossaryTerm{"linearizability",
                  later("What all clients saw fits one order, in which each operation takes effect at a "
@@ -121,7 +120,7 @@ constexpr std::array kTerms{
     GlossaryTerm{
         "partition",
         later("A cut through the network: the nodes on both sides keep running, but hear nothing from the other side. "
-              "In Kafka it means something else: one of the logs that a topic is divided into.")},
+              "For a message broker it means something else: one of the logs that a topic is divided into.")},
     GlossaryTerm{"latency",
                  later("How long something takes: a message on its way, or a request until it is answered.")},
     GlossaryTerm{"owner",

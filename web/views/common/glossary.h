@@ -20,13 +20,14 @@ struct TermPlace {
   std::size_t begin = 0;
   std::size_t end = 0;
 };
-/// Each term at its first place in the text, as whole words, but for those of every day: the longest of those that begin in one place.
+/// The first whole-word occurrence of each term in the text, except for everyday words. Where several begin at one
+/// position, the longest wins.
 std::vector<TermPlace> terms_in(std::string_view text);
 
 /// A field whose name is explained when it is a term. True when the field was clicked.
 bool explained_field(const PanelContext& context, std::string_view name, std::string_view value,
                      const FieldLook& look = {});
-/// A section's name, the same.
+/// A heading that is explained in the same way.
 void explained_heading(const PanelContext& context, std::string_view text);
 /// A paragraph in which terms are explained.
 void explained_paragraph(const PanelContext& context, ImFont* font, ImU32 ink, std::string_view text);

@@ -22,7 +22,7 @@ struct LogMark {
   bool operator==(const LogMark&) const = default;
 };
 
-/// Those among the fields of the group that a log is in.
+/// The marks among the fields of the group that contains a log.
 std::vector<LogMark> marks_of(const Described& around);
 /// A number whose unit is "offset".
 bool is_offset(const Described& field);
@@ -38,10 +38,10 @@ std::size_t logs_left_out(const Described& role);
 
 /// "leader, log start 0, log end 57, high watermark 55"
 std::string marks_in_words(const Described& group);
-/// The same of each of its logs, after their names. Empty for a role that has none.
+/// The same for each of a role's logs, after its name. Empty for a role without logs.
 std::string logs_in_words(const Described& role);
 
-/// The sign of an offset at `x`, on cells that reach from `top` to `bottom`. It stands out of them by `size`.
+/// Draws an offset's marker at `x`, on cells from `top` to `bottom`. It extends beyond them by `size`.
 void draw_offset(ImDrawList& out, const Theme& theme, LogMark::Kind kind, float x, float top, float bottom, float size,
                  ImU32 reader);
 /// The same for a legend, around this point.

@@ -6,8 +6,8 @@
 
 namespace netsplit {
 
-/// A sentence about a moment of the run, with its time before it; pressed, it leads there. `record`: what happened then, or
-/// kNoRecord. `time_width`: of the widest time in the list.
+/// Draws a time and a sentence about that moment; pressing it seeks there. `record` is the event, or kNoRecord.
+/// `time_width` is the width of the widest time in the list.
 void draw_moment(const PanelContext& context, const std::string& id, Time at, RecordId record, std::string_view words,
                  float time_width);
 

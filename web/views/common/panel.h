@@ -41,7 +41,7 @@ struct PanelContext {
   std::vector<Request>& requests;
   PaneChoice panes;
   bool phone = false;
-  bool seeking = false;  ///< on the way to a moment: what is shown is not yet it
+  bool seeking = false;  ///< a seek is in progress, so the moment shown is not its target yet
 
   const World& world() const { return timeline.world(); }
   const Palette& colours() const { return ui.theme.colours; }

@@ -9,15 +9,15 @@
 
 #include "web/base/geometry.h"
 #include "web/base/two_fingers.h"
+#include "web/model/view_report.h"
 #include "web/views/common/panel.h"
 
 namespace netsplit {
 
-/// One way of looking at a run besides the stage: a tab of the lower pane, a tab on a phone, or large in place of the
-/// stage. A reader of the run, like every panel: it keeps only how it is looked at.
-class View {
+/// A view of the run other than the stage: a tab of the lower pane, a tab on a phone, or enlarged in place of the
+/// stage. Like every panel it only reads the run, and keeps only its own display state.
+class View : public ViewReport {
  public:
-  virtual ~View() = default;
   /// Fills the window that has been opened for it.
   virtual void draw(const PanelContext& context) = 0;
   /// Switches of its own, right-aligned in the row of tabs. `right` and `y` are the upper right corner of their place.
@@ -26,36 +26,22 @@ class View {
   }
   /// Space around what it draws.
   virtual ImVec2 padding() const { return {12, 4}; }
-  /// It is as tall as a whole number of these; 0: any height will do.
+  /// The view's height is a multiple of this; 0 for any height.
   virtual float row_height() const { return 0; }
-  /// Two fingers moved: true when it was over this view, and was for it.
+  /// Offers a two-finger gesture. True when the view has taken it.
   virtual bool pinch(const TwoFingers::Move& move) { return static_cast<void>(move), false; }
   /// While this holds, the arrows, + and - are for the view and not for the run.
   virtual bool has_keys() const { return false; }
   /// The stretch of time that it shows, from and to; nothing when it shows none.
   virtual std::optional<std::pair<Time, Time>> stretch() const { return std::nullopt; }
-  /// The WebGL context is gone with all that lay in it.
+  /// Called when the WebGL context, and all its objects, were lost.
   virtual void forget_pictures() {}
-  /// Something that it shows was asked for from elsewhere, by a word that it knows.
+  /// Shows the item with this name, on a request from outside the view.
   virtual void choose(std::string_view what) { static_cast<void>(what); }
-  /// What was drawn last that a notice had better not cover, in pixels of the window; what matters most comes last.
+  /// The areas of the last frame that a notice should not cover, in window pixels. The most important come last.
   virtual std::span<const Box> taken() const { return {}; }
-  /// What it found out, in sentences, for those who listen.
-  virtual std::vector<std::string> lines() const { return {}; }
-  /// The moment that it is all about; nothing when there is none.
-  virtual std::optional<Time> landmark() const { return std::nullopt; }
   /// What tests may read of it, as JSON.
   virtual std::string probe() const { return "{}"; }
 };
-
-/// A view with the name that links and embeds use for it, and the one on its tab.
-struct NamedView {
-  std::string_view id;
-  std::string_view name;
-  std::unique_ptr<View> view;
-};
-
-/// All views, in the order of their tabs.
-std::vector<NamedView> make_views();
 
 }  // namespace netsplit

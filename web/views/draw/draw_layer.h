@@ -5,8 +5,8 @@
 
 namespace netsplit {
 
-/// Over the stage while a system is drawn: a line that is dragged from one node to another, with mouse or finger. A node that is
-/// clicked while the other end of a line is to be chosen is that end.
+/// Lies over the stage while a system is drawn, and lets a mouse or finger drag a line from one node to another. While
+/// a line waits for its other end, a click on a node chooses that end.
 class DrawLayer {
  public:
   explicit DrawLayer(Drawing& drawing) : drawing_(drawing) {}

@@ -31,11 +31,11 @@ class ExploreView final : public View {
   search::FaultBudget faults_;
   bool seated_ = false;
   std::vector<Box> taken_;
-  std::size_t pointed_ = 0;  ///< the state to which the choice leads that the mouse is on; 0: none
+  std::size_t pointed_ = 0;  ///< the state that the hovered choice leads to; 0: none
 };
 
-/// The states around the present one, by how many choices away they are. The first choice of the way to the one that is
-/// pressed; nothing when none is. `pointed`: ringed, and the one under the mouse afterwards.
+/// Draws the states around the current one, by their distance in choices. Returns the first choice on the way to the
+/// state that was pressed, if any. The state `pointed` gets a ring, and is set to the hovered one.
 std::optional<std::size_t> draw_state_graph(const PanelContext& context, const search::Surroundings& around,
                                             std::size_t& pointed);
 

@@ -9,15 +9,15 @@
 
 namespace netsplit {
 
-/// Looks ahead from where a run that was taken over stands: the states around it, and, bit by bit while the reader thinks,
-/// all that can follow.
+/// Explores ahead from the current state of a run that the reader has taken over: first the nearby states, and then, in
+/// slices while the reader thinks, all reachable ones.
 class Lookahead {
  public:
   static constexpr std::uint64_t kMostStates = 300'000;
-  /// Of a system with more nodes or messages than these only the next choices are looked at, or nothing at all, so that no
-  /// frame takes long.
+  /// With more nodes or messages than these, only the next choices are explored, or nothing at all, so that no frame
+  /// takes long.
   static constexpr std::size_t kMostNodes = 32, kMostMessages = 200, kMostNodesAtAll = 300, kMostMessagesAtAll = 2000;
-  /// Begins anew when the run or what may go wrong is another one.
+  /// Starts again when the run or the allowed faults have changed.
   void follow(const World& world, const search::FaultBudget& faults);
   /// A slice of work; false when there is nothing more to do.
   bool think();
@@ -26,11 +26,11 @@ class Lookahead {
   const search::Surroundings& around() const { return around_; }
   /// Null for a system that is too large.
   const search::Explorer* ahead() const { return ahead_.get(); }
-  /// As few choices as break a claim; null while none is known.
+  /// A shortest sequence of choices that breaks a claim; null while none is known.
   const search::Way* way() const { return way_ ? &*way_ : nullptr; }
 
  private:
-  std::uint64_t story_ = 0;  ///< of the world that was looked at; 0: none
+  std::uint64_t story_ = 0;  ///< identifies the world that was explored; 0: none
   search::FaultBudget faults_;
   search::ExploreOptions options_;
   std::optional<World> world_;

@@ -22,14 +22,14 @@ class SvgStyle {
   float curve_error_;
 };
 
-/// What goes with the shapes.
+/// The title and description that go with the shapes.
 struct SvgWords {
   std::string_view title;
   std::string_view description;
 };
 
-/// A part of a frame that was drawn with SvgStyle and rendered, as SVG. Letters become curves, so it looks alike everywhere
-/// and holds no text that a stranger wrote but the escaped words.
+/// Converts a part of a frame that was drawn with SvgStyle to SVG. Letters become curves, so it looks the same
+/// everywhere. The only untrusted text in it is the title and the description, which are escaped.
 std::string svg_of(const ImDrawData& data, Box part, ImU32 ground, const SvgWords& words);
 
 }  // namespace netsplit

@@ -75,11 +75,11 @@ class SvgDocument {
   std::vector<Letter> row_;
 };
 
-/// A number with at most two digits behind the point; one that is no number is 0.
+/// A number with at most two decimals. NaN becomes 0.
 std::string svg_number(float value);
 /// "x y".
 std::string svg_point(Point p);
-/// Text for XML: escaped, without what XML or a reader's eye must not meet (controls, broken UTF-8, turns of direction).
+/// Escapes text for XML, and removes control characters, invalid UTF-8 and changes of writing direction.
 std::string xml_text(std::string_view text);
 
 }  // namespace netsplit

@@ -7,6 +7,7 @@
 #include <cmath>
 
 #include "core/base/sort_stably.h"
+#include "core/scenario/listing.h"
 #include "core/scenario/outline.h"
 #include "icons.h"
 #include "imgui_internal.h"
@@ -122,8 +123,9 @@ void Gallery::read() {
   stale_ = false;
   if (entries_.empty()) {
     for (const EmbeddedScenario& embedded : embedded_scenarios()) add(embedded.text, embedded.name);
-    // Raft comes first: what the other topics show stands on it.
-    sort_stably(entries_, [](const auto& a, const auto& b) { return a.topic == "raft" && b.topic != "raft"; });
+    // The topic of the scenario that the page opens with comes first.
+    const std::string_view first = default_scenario().substr(0, default_scenario().find('/'));
+    sort_stably(entries_, [&](const auto& a, const auto& b) { return a.topic == first && b.topic != first; });
     sort_by_path(entries_);
   }
   read_own();

@@ -17,14 +17,14 @@ namespace netsplit {
 /// everything as a sheet. Its pictures are real runs, made a few milliseconds a frame while they are looked at.
 class Gallery {
  public:
-  /// What was kept under a name on this machine; nothing when there is none.
+  /// Reads what is stored under a key on this machine; empty when nothing is.
   using Kept = std::function<std::string(const std::string& name)>;
   using Keep = std::function<void(const std::string& name, const std::string& text)>;
-  /// Where the name of the lesson touched last is kept.
+  /// The key under which the name of the most recent lesson is stored.
   static constexpr const char* kLastLesson = "last_lesson";
   static std::string place_of_lesson(const std::string& scenario) { return "lesson/" + scenario; }
 
-  /// It is to be shown: how far the reader has come is read again.
+  /// Prepares the gallery for showing, so that the reader's progress is read again.
   void open(Kept kept, Keep keep);
   /// Reads the scenarios, unless they were read since `open`; `draw` does it by itself.
   void refresh() {
@@ -36,18 +36,18 @@ class Gallery {
   void draw(const PanelContext& context, bool reduced_motion, bool& open);
   /// What is listed, for screen readers and keyboards: JSON that web/page/gallery.js turns into links.
   const std::string& list() const { return list_; }
-  /// The keyboard is at something in that list: "point.raft/leader_crash", "point.lead", "point.path.on_call"; or has chosen a path
-  /// there: "path.on_call".
+  /// Handles an action in that list. The focus has moved: "point.raft/leader_crash", "point.lead",
+  /// "point.path.on_call". Or a path was chosen: "path.on_call".
   void follow_list(std::string_view what);
   /// A picture is still to be made, or plays: the next frames are needed.
   bool working() const { return making_ || playing_; }
-  /// What the keyboard has come to, in words; once.
+  /// The newly focused item, in words. Each is returned once.
   std::optional<std::string> news();
-  /// The WebGL context is gone with all that lay in it.
+  /// Called when the WebGL context, and all its objects, were lost.
   void forget_pictures() { painter_.forget(); }
 
  private:
-  /// The run that a picture shows, or on what it failed, in a sentence.
+  /// The run that a picture shows, or a sentence on why it failed.
   struct Picture {
     std::unique_ptr<Miniature> run;
     std::string fault;
@@ -90,7 +90,7 @@ class Gallery {
 
   Kept kept_;
   Keep keep_;
-  bool keeps_own_ = false;  ///< scenarios of one's own have a place here
+  bool keeps_own_ = false;  ///< the platform stores the reader's own scenarios
   bool stale_ = false;      ///< `entries_` is to be read, or read again
   std::vector<GalleryEntry> entries_;
   std::map<std::string, std::shared_ptr<const Scenario>> scenarios_;
@@ -98,8 +98,8 @@ class Gallery {
   std::string last_lesson_;
   std::string query_;
   std::string topic_;
-  const LearningPath* path_ = nullptr;         ///< that is shown
-  std::optional<const LearningPath*> pathed_;  ///< was chosen in this frame, to be shown from the next one on
+  const LearningPath* path_ = nullptr;         ///< the path that is shown
+  std::optional<const LearningPath*> pathed_;  ///< chosen in this frame, and shown from the next one on
   const LearningPath* followed_ = nullptr;     ///< of this visit, or of an earlier one
   std::vector<PathProgress> ways_;
   std::string list_;
@@ -112,10 +112,10 @@ class Gallery {
   bool making_ = false;
   bool playing_ = false;
   bool to_top_ = false;
-  bool point_at_first_ = false;  ///< the keyboard goes to the first thing to choose
-  bool pointed_ = false;         ///< the keyboard is at something to choose
-  std::string here_;             ///< what that is
-  std::string told_;             ///< of it, last
+  bool point_at_first_ = false;  ///< the focus is to move to the first item
+  bool pointed_ = false;         ///< an item has the focus
+  std::string here_;             ///< that item, in words
+  std::string told_;             ///< the words announced last
 };
 
 }  // namespace netsplit

@@ -106,7 +106,7 @@ void Gallery::draw_head(const PanelContext& context) {
   const float room = ImGui::GetContentRegionAvail().x;
   const ButtonLook lab{.icon = ICON_TABLE,
                        .label = context.phone ? std::string_view() : tr("Compare protocols"),
-                       .tip = tr("Run Raft, Paxos, two-phase commit and others side by side"),
+                       .tip = tr("Run consensus and commit protocols side by side"),
                        .height = 34};
   const float lab_width = button_width(context.ui, lab) + 8;
   const float search = context.phone ? room - lab_width : 260;

@@ -12,8 +12,8 @@
 
 namespace netsplit {
 
-/// One order that explains what clients saw of a key, as far as the run is known; and for each operation the earliest moment
-/// at which it can have taken effect then.
+/// One order of a key's operations that explains what the clients saw so far, with the earliest moment at which each
+/// can have taken effect.
 class KeyOrder {
  public:
   struct Step {
@@ -24,7 +24,7 @@ class KeyOrder {
 
   void choose(std::size_t key);
   std::size_t key() const { return key_; }
-  /// Takes in what became known since, and thinks for so long at most; true when there is something left to think about.
+  /// Reads new operations, and searches for at most the given time. True when there is more to do.
   bool follow(const StoreJudge& judge, const Recorder& recorder, const RunIndex::Edition& edition,
               std::chrono::microseconds share);
 
@@ -35,11 +35,11 @@ class KeyOrder {
   std::optional<std::size_t> place_of(OpId op) const;
   /// The answer that no order explains.
   std::optional<OpId> stuck() const { return stuck_; }
-  /// One more than there are steps when an answer is left that no order explains: that one is the last.
+  /// The number of steps, plus one at the end for an answer that no order explains.
   std::size_t size() const { return steps_.size() + (stuck_ ? 1 : 0); }
   /// When the n-th step takes effect, or when the answer that nothing explains is given.
   Time at(std::size_t step) const { return step < steps_.size() ? steps_[step].at : stuck_at_; }
-  /// How many of them have been by this moment.
+  /// How many steps have taken effect by this moment.
   std::size_t steps_by(Time at) const;
 
  private:

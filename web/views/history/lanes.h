@@ -32,7 +32,7 @@ class Lanes {
   std::uint64_t future_ = 0;  ///< which of the run's futures was read
 };
 
-/// What is drawn of a lane: an operation, or some that are too close to one another to be told apart.
+/// One bar of a lane: an operation, or several that are too close together to tell apart.
 struct Bar {
   OpId first = 0;
   std::uint32_t count = 1;
@@ -42,7 +42,7 @@ struct Bar {
   float right = 0;  ///< where it ends, or where the run does when it is pending
 };
 
-/// Where times lie.
+/// Maps times to pixels.
 struct Scale {
   Time from{};
   Time to{};

@@ -8,8 +8,8 @@
 #include <utility>
 
 #include "core/protocols/console_of.h"
+#include "core/text/json_text.h"
 #include "icons.h"
-#include "web/app/mirror.h"
 #include "web/base/format.h"
 #include "web/base/widgets/text_fields.h"
 #include "web/base/words.h"
@@ -201,7 +201,7 @@ void ConsoleView::draw_printout(const PanelContext& context) {
 void ConsoleView::draw(const PanelContext& context) {
   const Console* console = console_of(context.world().hosts());
   if (!console) {
-    printout_ = {{}, tr("This scenario has no Kubernetes cluster. Paste a manifest to get one.")};
+    printout_ = {{}, tr("This scenario has no cluster that kubectl could show. Paste a manifest to get one.")};
     answered_ = 0;
     return paragraph(context.ui, context.fonts().regular14, context.colours().muted, printout_.error);
   }
@@ -222,7 +222,7 @@ std::vector<std::string> ConsoleView::lines() const {
 std::string ConsoleView::probe() const {
   std::string text;
   for (const std::string& line : printed_lines(printout_)) text += line + '\n';
-  return fmt::format(R"({{"line":{},"text":{}}})", json_string(line_), json_string(text));
+  return fmt::format(R"({{"line":{},"text":{}}})", quoted_json(line_), quoted_json(text));
 }
 
 }  // namespace netsplit

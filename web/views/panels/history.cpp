@@ -113,7 +113,7 @@ bool fault_row(const PanelContext& context, int id, Time at, const char* icon, s
 }
 
 /// What was done by hand in one future after it had parted from another.
-std::string done_after_parting(const World& world, const std::vector<PlacedCommand>& from,
+std::string done_after_parting(const Timeline& timeline, const std::vector<PlacedCommand>& from,
                                const std::vector<PlacedCommand>& commands) {
   constexpr std::ptrdiff_t kMost = 3;
   auto [other, own] = std::mismatch(from.begin(), from.end(), commands.begin(), commands.end());
@@ -121,7 +121,7 @@ std::string done_after_parting(const World& world, const std::vector<PlacedComma
   std::string out = "then: ";
   const std::ptrdiff_t more = commands.end() - own - kMost;
   for (auto c = own; c != commands.end() && c - own < kMost; ++c)
-    out += (c == own ? "" : "; ") + tell(world, c->command);
+    out += (c == own ? "" : "; ") + tell(timeline, c->command);
   return more > 0 ? out + trf(" and {} more", more) : out;
 }
 
@@ -144,7 +144,7 @@ void draw_branch(const PanelContext& context, std::size_t number) {
   draw_icon(out, context.fonts().icon16, {left - 20, min.y + 12}, context.colours().muted, ICON_GIT_BRANCH);
   draw_text_cut(out, context.fonts().regular14, {left, min.y + 4}, room - (left - min.x), context.colours().text,
                 trf("Replaced at {}; {}", format_moment(branch.cut_at),
-                    done_after_parting(context.world(), context.timeline.commands(), branch.commands)));
+                    done_after_parting(context.timeline, context.timeline.commands(), branch.commands)));
   draw_text_cut(out, context.fonts().mono12, {left, min.y + 24}, room - (left - min.x), context.colours().muted,
                 trf("ran to {}, hash {}", format_moment(branch.reached), format_hash(branch.hash)));
   ImGui::SetCursorScreenPos({min.x + width - buttons - 8, min.y + 6});
@@ -208,11 +208,11 @@ void draw_faults(const PanelContext& context) {
   draw_branches(context);
   int id = 0;
   for (const PlacedCommand& c : commands) {
-    if (fault_row(context, id++, c.at, ICON_HAND, tell(context.world(), c.command, c.at), tr("by hand"), c.at <= now))
+    if (fault_row(context, id++, c.at, ICON_HAND, tell(context.timeline, c.command, c.at), tr("by hand"), c.at <= now))
       context.ask(request::Seek{c.at});
   }
   for (const ScriptedCommand& c : script) {
-    if (fault_row(context, id++, c.at, ICON_SCROLL_TEXT, tell(context.world(), c.command, c.at), tr("by the scenario"),
+    if (fault_row(context, id++, c.at, ICON_SCROLL_TEXT, tell(context.timeline, c.command, c.at), tr("by the scenario"),
                   c.at <= now)) {
       context.ask(request::Seek{c.at});
     }

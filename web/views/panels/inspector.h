@@ -9,7 +9,7 @@
 
 namespace netsplit {
 
-/// Tells about what is selected, as it describes itself, with what has just changed marked; and what can be done to it.
+/// Shows the selection as it describes itself, with recent changes marked, and the actions available for it.
 class Inspector {
  public:
   /// Draws into the current pane.

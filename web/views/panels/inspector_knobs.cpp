@@ -84,7 +84,7 @@ int step_typed(ImGuiInputTextCallbackData* data) {
   Steps& steps = *static_cast<Steps*>(data->UserData);
   const std::string_view typed(data->Buf, static_cast<std::size_t>(data->BufTextLen));
   const int way = data->EventKey == ImGuiKey_UpArrow ? 1 : -1;
-  steps.next = next_stop(steps.stops, typed_value(steps.knob, typed).value_or(steps), way);
+  steps.next = next_stop(steps.stops, typed_value(steps.knob, typed).value_or(steps.value), way);
   data->DeleteChars(0, data->BufTextLen);
   data->InsertChars(0, knob_words(steps.knob, *steps.next).c_str());
   data->SelectAll();

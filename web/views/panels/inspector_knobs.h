@@ -9,8 +9,8 @@
 
 namespace netsplit {
 
-/// The settings of what is selected, as they are. A click on one opens its slider, and whoever turns it has the run made
-/// anew behind the picture.
+/// The current settings of the selection. A click on one opens its slider. Moving that simulates the run again in the
+/// background.
 class KnobPanel {
  public:
   /// Draws into the current pane. Nothing where there is nothing to be set.
@@ -36,11 +36,11 @@ class KnobPanel {
   std::string whole_;  ///< the group of which every setting is shown, by its title
 
   std::string open_;        ///< the path of the one whose slider is open
-  std::uint64_t hold_ = 0;  ///< another number each time that one is opened
+  std::uint64_t hold_ = 0;  ///< changes each time a slider is opened
   std::vector<std::int64_t> stops_;
   std::optional<std::int64_t> wanted_;  ///< asked for, though the run on the screen may still have another value
   std::string typed_;
-  bool typing_ = false;  ///< the keyboard is on its way to the text
+  bool typing_ = false;  ///< the focus is moving to the text box
   bool dragging_ = false;
 };
 

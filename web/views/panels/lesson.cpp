@@ -19,11 +19,11 @@
 namespace netsplit {
 namespace {
 
-using What = request::Learn::What;
+using LessonAction = request::Learn::What;
 
 void gap(float height) { ImGui::Dummy({0, height}); }
 
-void learn(const PanelContext& context, What what, int number = 0, std::string text = {}) {
+void learn(const PanelContext& context, LessonAction what, int number = 0, std::string text = {}) {
   context.ask(request::Learn{what, number, std::move(text)});
 }
 
@@ -78,13 +78,14 @@ void draw_dots(const PanelContext& context, const LessonGuide& guide) {
     return button(context.ui, id,
                   {.icon = icon, .tip = tip, .kind = ButtonKind::quiet, .enabled = enabled, .height = height});
   };
-  if (small("lesson.prev", ICON_CHEVRON_LEFT, tr("Previous step"), left, now > 0)) learn(context, What::go, now - 1);
+  if (small("lesson.prev", ICON_CHEVRON_LEFT, tr("Previous step"), left, now > 0))
+    learn(context, LessonAction::go, now - 1);
   draw_text(out, context.fonts().regular12, {left + height + 3, at.y + height / 2 - 8}, p.muted, where);
   const float right = left + height + words + 6;
   if (small("lesson.forward", ICON_CHEVRON_RIGHT, tr("Next step"), right, !guide.at_verdict()))
-    learn(context, What::go, now + 1);
+    learn(context, LessonAction::go, now + 1);
   if (small("lesson.leave", ICON_X, tr("Leave the lesson. You can continue here later."), right + height + 6, true))
-    learn(context, What::leave);
+    learn(context, LessonAction::leave);
 }
 
 /// The question of this step has its answer, or its goal is reached.
@@ -132,7 +133,7 @@ void draw_choices(const PanelContext& context, const LessonGuide& guide, const L
     const ImU32 ink = right || (mine && known) ? context.ui.theme.tone(tone) : answered ? p.muted : p.accent;
     const ImU32 fill = right || (mine && known) ? context.ui.theme.tone_soft(tone) : p.hovered;
     if (choice_button(context, fmt::format("lesson.choice{}", i), question.choices[i].text, icon, ink, fill, !answered))
-      learn(context, What::choose, choice);
+      learn(context, LessonAction::choose, choice);
   }
   ImGui::PopStyleVar();
 }
@@ -169,14 +170,14 @@ void draw_outcome(const PanelContext& context, const LessonGuide& guide, const L
   gap(2);
   if (button(context.ui, "lesson.watch",
              {.icon = ICON_PLAY, .label = tr("Watch it happen"), .tip = tr("Play on to the moment when it happens")}))
-    learn(context, What::watch);
+    learn(context, LessonAction::watch);
 }
 
 /// Each with a button on either side, for fingers and keys.
 void draw_slider(const PanelContext& context, const LessonSlider& s, int number) {
   constexpr float kSlider = 32;
   constexpr float kBeside = 4;
-  const auto set = [&](std::int64_t value) { learn(context, What::slide, number, fmt::to_string(value)); };
+  const auto set = [&](std::int64_t value) { learn(context, LessonAction::slide, number, fmt::to_string(value)); };
   const std::string id = fmt::format("lesson.slider{}", number);
   const auto small = [](const char* icon, std::string_view tip, bool enabled) {
     return ButtonLook{.icon = icon, .tip = tip, .kind = ButtonKind::quiet, .enabled = enabled};
@@ -203,7 +204,7 @@ void draw_hint_button(const PanelContext& context, const LessonGuide& guide, con
   if (!guide.hint_shown()) {
     if (button(context.ui, "lesson.help",
                {.icon = ICON_LIGHTBULB, .label = tr("Show a hint"), .kind = ButtonKind::quiet}))
-      learn(context, What::hint);
+      learn(context, LessonAction::hint);
     return;
   }
   card(context.colours().hovered, [&] { draw_prose(context, "lesson.hinted", hint, context.colours().text); });
@@ -231,7 +232,7 @@ void draw_goal(const PanelContext& context, const LessonGuide& guide) {
               {.icon = ICON_ROTATE_CCW, .label = tr("Try again"), .kind = ButtonKind::primary}))
     return;
   if (!guide.step().at) context.ask(request::ToStart{});
-  learn(context, What::go, guide.progress().step);
+  learn(context, LessonAction::go, guide.progress().step);
 }
 
 /// The way on and back: always in sight, at the foot of the panel.
@@ -239,7 +240,7 @@ void draw_way(const PanelContext& context, const LessonGuide& guide) {
   const int step = guide.progress().step;
   if (step > 0) {
     if (button(context.ui, "lesson.back", {.icon = ICON_CHEVRON_LEFT, .label = tr("Back")}))
-      learn(context, What::go, step - 1);
+      learn(context, LessonAction::go, step - 1);
     ImGui::SameLine(0, 8);
   }
   if (guide.at_verdict()) {
@@ -256,7 +257,7 @@ void draw_way(const PanelContext& context, const LessonGuide& guide) {
                                         : tr("Next"),
                         .kind = open ? ButtonKind::plain : ButtonKind::primary,
                         .width = step > 0 ? 0.0f : 96.0f};
-  if (button(context.ui, "lesson.next", look)) learn(context, What::go, step + 1);
+  if (button(context.ui, "lesson.next", look)) learn(context, LessonAction::go, step + 1);
 }
 
 void draw_verdict(const PanelContext& context, const LessonGuide& guide) {
@@ -271,7 +272,7 @@ void draw_verdict(const PanelContext& context, const LessonGuide& guide) {
     paragraph(context.ui, context.fonts().semibold14, context.colours().text, tr("Next: ") + title_of(next));
   if (button(context.ui, "lesson.again",
              {.icon = ICON_ROTATE_CCW, .label = tr("Start again"), .kind = ButtonKind::quiet}))
-    learn(context, What::again);
+    learn(context, LessonAction::again);
 }
 
 void draw_begin(const PanelContext& context, const LessonGuide& guide) {
@@ -282,12 +283,12 @@ void draw_begin(const PanelContext& context, const LessonGuide& guide) {
                                 : trf("Continue with step {}", guide.progress().step + 1);
   if (button(context.ui, "lesson.begin",
              {.icon = ICON_PLAY, .label = words, .kind = ButtonKind::primary, .width = begun ? 0.0f : 112.0f}))
-    learn(context, What::go, std::max(0, guide.progress().step));
+    learn(context, LessonAction::go, std::max(0, guide.progress().step));
   if (!begun) return;
   ImGui::SameLine(0, 8);
   if (button(context.ui, "lesson.again",
              {.icon = ICON_ROTATE_CCW, .tip = tr("Start again"), .kind = ButtonKind::quiet}))
-    learn(context, What::again);
+    learn(context, LessonAction::again);
 }
 
 }  // namespace
@@ -421,7 +422,7 @@ void LessonPanel::draw_number(const PanelContext& context) {
   ImGui::SameLine(0, 10);
   const bool sensible = typed_amount(typed_, question.unit).has_value();
   done = button(ui, "lesson.answer", {.label = tr("Answer"), .kind = ButtonKind::primary, .enabled = sensible}) || done;
-  if (done && sensible) learn(context, What::type, 0, typed_);
+  if (done && sensible) learn(context, LessonAction::type, 0, typed_);
 }
 
 }  // namespace netsplit

@@ -7,11 +7,10 @@
 
 namespace netsplit {
 
-/// How large it is when it may be so wide.
+/// The size of the notice at this maximum width.
 ImVec2 notice_size(const PanelContext& context, const Notice& notice, float most_width);
-/// Where a notice of this size lies: in a part of the stage where nothing is, otherwise at the foot of another pane, over as
-/// little as can be of what the view in the lower one has drawn (View::taken). In an embed it may reach into the stage,
-/// which has to end above it then.
+/// Places a notice of this size on a free part of the stage. If there is none, it goes to the bottom of another pane
+/// and covers as little of View::taken as it can. In an embed it may overlap the stage, which must then end above it.
 Rect place_notice(ImVec2 size, const Panes& panes, std::span<const Box> on_stage, std::span<const Box> in_view = {});
 void draw_notice(const PanelContext& context, const Notice& notice, Rect place);
 

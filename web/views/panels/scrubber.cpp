@@ -210,7 +210,7 @@ void hover_tooltip(const PanelContext& context, const Track& track, const RunInd
   if (ImGui::BeginTooltip()) {
     if (plan) {
       paragraph(context.ui, context.fonts().semibold14, context.colours().text,
-                tr("Planned: ") + tell(context.world(), plan->command));
+                tr("Planned: ") + tell(context.timeline, plan->command));
     }
     const Record* record = mark ? context.timeline.recorder().find(mark->record) : nullptr;
     if (record)

@@ -3,7 +3,7 @@
 
 namespace netsplit {
 
-/// The name, which scenario, what came out, and what can be done with the whole.
+/// The product's name, the scenario, its verdict, and the actions for the whole run.
 void draw_top_bar(const PanelContext& context, Rect rect);
 
 }  // namespace netsplit

@@ -7,8 +7,8 @@
 
 namespace netsplit {
 
-/// What one request brought about on all nodes, as a waterfall with its critical path; beside it the list of requests,
-/// to be searched.
+/// The work that one request caused on all nodes, as a waterfall with its critical path. Beside it is a searchable list
+/// of requests.
 class TracesView final : public View {
  public:
   void draw(const PanelContext& context) override;

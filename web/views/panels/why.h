@@ -9,8 +9,8 @@
 
 namespace netsplit {
 
-/// Why the open run went wrong, in sentences that lead to their moments; what would have saved it; and both as a page for a wiki.
-/// All of it is found out a little in each frame, from runs of its own.
+/// Explains why the open run went wrong, in sentences that lead to their moments, lists what would have saved it, and
+/// exports both as a post-mortem page. The analysis uses runs of its own, a slice in each frame.
 class WhyView final : public View {
  public:
   void draw(const PanelContext& context) override;
@@ -31,8 +31,8 @@ class WhyView final : public View {
   Time until_{};
   std::unique_ptr<search::Inquiry> inquiry_;  ///< `scenario_` outlives it
   bool known_ = false;
-  bool tried_ = false;     ///< all cures
-  std::size_t cures_ = 0;  ///< that would have helped
+  bool tried_ = false;     ///< all cures have been tried
+  std::size_t cures_ = 0;  ///< how many would have helped
   std::vector<std::string> lines_;
 };
 

@@ -9,10 +9,10 @@ namespace netsplit {
 /// What one plot is drawn with.
 struct ChartLook {
   const ChartData& data;
-  const ChartData* ghost = nullptr;  ///< the same of another run, behind it
-  std::string_view ghost_words;      ///< what that is: "attempts 4"
+  const ChartData* ghost = nullptr;  ///< the same plot of another run, drawn behind it
+  std::string_view ghost_words;      ///< that run's label: "attempts 4"
   const TimeTrack& track;
-  Time read_at{};  ///< whose values stand in the legend
+  Time read_at{};  ///< the moment whose values the legend shows
   std::string_view id;
 };
 

@@ -12,8 +12,8 @@ struct ImPlotContext;
 
 namespace netsplit {
 
-/// Plots of the run in one column, over one axis of time: what operations, messages and the fields that roles describe
-/// did. Their cursor is the run's moment.
+/// A column of plots over one time axis: operations, messages, and the fields that roles describe. Their cursor is the
+/// moment shown.
 class PlotsView final : public View {
  public:
   explicit PlotsView(std::shared_ptr<TimeWindow> window);
@@ -56,7 +56,7 @@ class PlotsView final : public View {
   std::shared_ptr<TimeWindow> window_;
   ImPlotContext* plots_ = nullptr;
   std::vector<Chart> charts_;
-  bool chosen_ = false;  ///< by the reader, rather than by what the run has
+  bool chosen_ = false;  ///< the reader has chosen the plots, so the defaults no longer apply
   std::string scenario_;
   std::uint64_t stamp_ = 0;
   std::uint64_t ghost_stamp_ = 0;

@@ -6,7 +6,7 @@
 
 namespace netsplit {
 
-/// Turns what the mouse or a finger does on the stage into what is meant by it.
+/// Interprets the mouse and touch input on the stage as gestures.
 class Gestures {
  public:
   struct Action {
@@ -18,10 +18,10 @@ class Gestures {
 
   /// Pans and zooms. `active`: the stage holds the pointer.
   void move_camera(Camera& camera, bool inside, bool active);
-  /// What was meant, once it is complete. REQUIRES: the stage was the last item of ImGui.
+  /// The gesture, once it is complete. REQUIRES: the stage was the last item of ImGui.
   Action read(const Frame& frame, bool inside, double real_seconds);
 
-  /// A second finger came: what the first one has begun means nothing any more.
+  /// Cancels the first finger's gesture, when a second finger touches.
   void cancel() {
     spent_ = pressed_;
     refused_ = true;

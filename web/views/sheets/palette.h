@@ -4,6 +4,7 @@
 #include <vector>
 
 #include "web/model/actions/action_search.h"
+#include "web/views/common/panel.h"
 
 namespace netsplit {
 

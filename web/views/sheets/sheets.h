@@ -4,16 +4,14 @@
 #include <string_view>
 #include <vector>
 
+#include "web/model/view_report.h"
 #include "web/views/common/panel.h"
 
 namespace netsplit {
 
-/// Sheets lie over everything. Each clears `open` when it is closed.
-/// `views` are the ids and names of what an embed can show.
-struct ViewName {
-  std::string_view id;
-  std::string_view name;
-};
+// Sheets lie over everything. Each function clears `open` when its sheet is closed.
+
+/// `views`: what an embed can show.
 void draw_share(const PanelContext& context, const SharedRun& shared, std::span<const ViewName> views, bool& open);
 void draw_export(const PanelContext& context, const ExportOffer& offer, bool& open);
 void draw_source(const PanelContext& context, bool& open);

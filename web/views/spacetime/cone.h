@@ -25,7 +25,8 @@ class Cone {
   RecordId of() const { return causality_.of(); }
   Order order(NodeId place, RecordId id) const { return causality_.order_at(place, id); }
   const Counts& counts() const { return counts_; }
-  /// Until when a node's events are in the past, and from when on they are in the future: Time{-1} and kForever for never.
+  /// The time until which a node's events are in the causal past, and from which they are in the causal future.
+  /// Time{-1} and kForever mean never.
   Time past_until(const Recorder& recorder, NodeId node) const;
   Time future_from(const Recorder& recorder, NodeId node) const;
 

@@ -13,7 +13,7 @@ namespace {
 
 class Collector {
  public:
-  explicit Collector(const World& world) : world_(world) {}
+  explicit Collector(const Timeline& timeline) : timeline_(timeline), world_(timeline.world()) {}
 
   void begin_absent() {
     for (std::size_t i = 0; i < world_.nodes(); ++i)
@@ -51,7 +51,7 @@ class Collector {
       heal(cut->name, at);
       const bool from_is_smaller = cut->from.size() <= cut->to.size();
       begin({FaultSpan::Kind::cut, at, kForever, from_is_smaller ? cut->from : cut->to,
-             from_is_smaller ? cut->to : cut->from, tell(world_, command), kNoRecord});
+             from_is_smaller ? cut->to : cut->from, tell(timeline_, command), kNoRecord});
       names_.back() = cut->name;
     }
     if (const auto* healed = std::get_if<command::Heal>(&command)) heal(healed->name, at);
@@ -79,6 +79,7 @@ class Collector {
     }
   }
 
+  const Timeline& timeline_;
   const World& world_;
   std::vector<FaultSpan> spans_;
   std::vector<std::string> names_;  ///< of the cuts
@@ -88,7 +89,7 @@ class Collector {
 
 std::vector<FaultSpan> find_fault_spans(const Timeline& timeline, const Scenario& scenario,
                                         std::span<const RunIndex::Mark> marks) {
-  Collector collector(timeline.world());
+  Collector collector(timeline);
   collector.begin_absent();
   for (const RunIndex::Mark& mark : marks)
     if (const Record* r = timeline.recorder().find(mark.record)) collector.take(*r, mark.record);

@@ -17,7 +17,7 @@ struct FaultSpan {
   Time end = kForever;          ///< kForever: it lasts
   std::vector<NodeId> nodes;    ///< the one; of a cut: its smaller side
   std::vector<NodeId> others;   ///< of a cut: the other side
-  std::string words;            ///< "down", "4 times slower", "Cut s1 from s2, s3"
+  std::string words;            ///< "down", "4 times slower", "s1 is cut off from s2 and s3"
   RecordId record = kNoRecord;  ///< that began it, when there is one
   bool lasts() const { return end == kForever; }
 };

@@ -6,10 +6,9 @@
 
 namespace netsplit {
 
-/// How far back the arrivals reach. A diagram of a short moment must find the messages that were on their way all
-/// through it, which have no record in it: for each page of records this knows the earliest sending among what arrived
-/// or was dropped there, and the earliest of sixteen pages, and so on, so that those few pages are found without a look
-/// at the others.
+/// Finds the messages that were in flight throughout a short time range, and so have no record in it. For each page of
+/// records it keeps the earliest send among the messages that arrived or were dropped there, then the earliest of each
+/// sixteen pages, and so on. A search reads only the few pages that matter.
 class MessageReach {
  public:
   static constexpr RecordId kPage = 256;

@@ -4,8 +4,8 @@
 #include <algorithm>
 #include <cmath>
 
+#include "core/text/json_text.h"
 #include "icons.h"
-#include "web/app/mirror.h"
 #include "web/base/format.h"
 #include "web/base/words.h"
 #include "web/model/run/story.h"
@@ -230,7 +230,7 @@ std::string SpaceTimeView::probe() const {
       diagram_.plot.height(), camera_.from().count(), camera_.to().count(), dense_, in_sight_, messages, marks,
       painter_.strokes.size(), cone_ ? static_cast<std::int64_t>(cone_->of()) : -1, counts.before, counts.after,
       counts.concurrent, second_ == kNoRecord ? -1 : static_cast<std::int64_t>(second_),
-      json_string(comparison_ ? comparison_->verdict : ""), json_string(comparison_ ? comparison_->reason : ""),
+      quoted_json(comparison_ ? comparison_->verdict : ""), quoted_json(comparison_ ? comparison_->reason : ""),
       following_, diagram_.camera ? diagram_.x(last_now_) : 0.0f, faults_.size());
 }
 

@@ -72,7 +72,7 @@ void draw_mark(const PanelContext& context, const StoryLine& line, float x, floa
 std::string tell_of(const SideRun& run, const Record& record) {
   if (record.kind == RecordKind::command)
     if (const auto command = search::command_of(record, run.scenario(), run.trial().run()))
-      return tell(run.world(), *command);
+      return tell(run.world(), run.recorder(), *command);
   return tell_whole(run.world(), record);
 }
 

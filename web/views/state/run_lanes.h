@@ -11,8 +11,8 @@
 
 namespace netsplit {
 
-/// Two runs under one another on one time axis: what each node was when, what was done to it and what it noted, what broke;
-/// and a line through both where they part.
+/// Two runs, one below the other on one time axis, with each node's standings, faults, notes and broken claims. A line
+/// through both marks their first difference.
 class RunLanes {
  public:
   struct Runs {
@@ -54,7 +54,7 @@ class RunLanes {
   TimeWindow window_;
   std::vector<std::string> nodes_;  ///< the names of those that have a row, in both
   std::size_t left_out_ = 0;        ///< and how many have none
-  std::size_t known_ = 0;           ///< by what they were chosen
+  std::size_t known_ = 0;           ///< identifies the data from which they were chosen
   std::optional<Mark> under_mouse_;
   bool mouse_on_left_ = false;
 };

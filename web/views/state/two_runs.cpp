@@ -5,8 +5,8 @@
 #include <algorithm>
 #include <chrono>
 
+#include "core/text/json_text.h"
 #include "icons.h"
-#include "web/app/mirror.h"
 #include "web/base/format.h"
 #include "web/base/words.h"
 #include "web/views/state/switch_row.h"
@@ -265,9 +265,9 @@ std::optional<Time> TwoRunsPane::parted_at() const {
 
 std::string TwoRunsPane::probe() const {
   return fmt::format(R"({{"with":{},"arrived":{},"parted":{},"at_ns":{},"common":{},"rows":{},"sentence":{}}})",
-                     json_string(chosen_), arrived_, difference_ && difference_->found(),
+                     quoted_json(chosen_), arrived_, difference_ && difference_->found(),
                      difference_ && difference_->found() ? difference_->at().count() : -1,
-                     difference_ ? difference_->common() : 0, rows_.size(), json_string(sentence_));
+                     difference_ ? difference_->common() : 0, rows_.size(), quoted_json(sentence_));
 }
 
 }  // namespace netsplit

@@ -12,15 +12,15 @@
 
 namespace netsplit {
 
-/// This run beside another one, on one time axis: where they part, in words and as a line, and what comes of each after
-/// that. Both are played from the start beside the run on the screen, a little in each frame.
+/// Compares this run with another on one time axis: their first difference, in words and as a line, and what follows in
+/// each. Both are simulated from the start in the background, a slice in each frame.
 class TwoRunsPane {
  public:
   void draw(const PanelContext& context);
-  /// Beside this one, by its id; see neighbours.h.
+  /// Compares with the neighbour of this id; see neighbours.h.
   void choose(std::string_view id) { chosen_ = id; }
 
-  /// What is found so far, for those who listen.
+  /// The findings so far, for screen readers.
   std::vector<std::string> lines() const;
   std::optional<Time> parted_at() const;
   std::string probe() const;
@@ -40,7 +40,7 @@ class TwoRunsPane {
   std::vector<Neighbour> neighbours_;
   std::string title_;  ///< of the other run
 
-  /// What the two that are played were made of.
+  /// What the two simulated runs were made from.
   struct MadeOf {
     std::string chosen;
     std::string text;
@@ -56,7 +56,7 @@ class TwoRunsPane {
   std::unique_ptr<search::SideRun> left_;
   std::unique_ptr<search::SideRun> right_;
   std::optional<FirstDifference> difference_;
-  Time left_to_{};  ///< they have been played, or are on their way, to there
+  Time left_to_{};  ///< the target of their simulation
   Time right_to_{};
   bool arrived_ = false;
   std::string sentence_;

@@ -22,7 +22,7 @@ struct Reader {
   std::vector<GalleryEntry> scenarios{{.name = "raft/figure_8", .topic = "raft", .title = "Figure 8"},
                                       {.name = "raft/broken", .topic = "raft", .title = "Broken", .error = "it is"}};
 
-  Here here() const { return {timeline, scenario, playback, selection, panes, views, scenarios}; }
+  ActionContext here() const { return {timeline, scenario, playback, selection, panes, views, scenarios}; }
   bool offers(std::string_view id) const {
     const auto all = all_actions(here());
     return std::any_of(all.begin(), all.end(), [&](const Action& a) { return a.id == id; });

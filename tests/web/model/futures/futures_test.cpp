@@ -102,7 +102,7 @@ TEST_CASE("while a hand is still on the slider, the new run is seen to grow, and
   CHECK(desk.setting(kAttempts) == "1");
 }
 
-TEST_CASE("all that one hand does to a setting is one deed, and what was there before stays beside it") {
+TEST_CASE("all that one hand does to a setting is one undo step, and what was there before stays beside it") {
   Storm desk;
   desk.select_shop();
   desk.click("knob." + kAttempts);

@@ -4,6 +4,7 @@
 #include <catch2/catch_test_macros.hpp>
 #include <set>
 
+#include "core/scenario/listing.h"
 #include "scenarios_embedded.h"
 #include "web/model/gallery/find_entry.h"
 
@@ -40,11 +41,28 @@ TEST_CASE("each lesson of a path is there, once, and each chapter has some") {
   }
 }
 
+TEST_CASE("the lessons of a chapter stand together, and no two have the same position") {
+  for (const LearningPath& path : learning_paths()) {
+    std::set<std::string_view> titles;
+    for (const PathChapter& chapter : chapters_of(path)) {
+      INFO(path.id << ": " << chapter.title);
+      CHECK(titles.insert(chapter.title).second);
+    }
+  }
+  std::set<std::pair<std::string, std::int64_t>> positions;
+  for (const ListedScenario& scenario : builtin_listings())
+    for (const Listing::PathPosition& position : scenario.listing.paths) {
+      INFO(scenario.name << " on " << position.path);
+      CHECK(positions.emplace(position.path, position.order).second);
+    }
+  CHECK(lessons_of(*find_path("beginning")).front() == "services/one_to_many");
+}
+
 TEST_CASE("the way from the beginning leaves out no lesson") {
   const auto lessons = lessons_of(*find_path("beginning"));
   for (const EmbeddedScenario& embedded : embedded_scenarios()) {
     if (embedded.name.starts_with("templates/")) continue;
-    INFO(embedded.name << " has no place in the path from the beginning (web/model/gallery/paths.cpp)");
+    INFO(embedded.name << " has no position on the path \"beginning\" in its field gallery");
     CHECK(std::find(lessons.begin(), lessons.end(), embedded.name) != lessons.end());
   }
 }

@@ -2,7 +2,10 @@
 
 #include <algorithm>
 #include <catch2/catch_test_macros.hpp>
+#include <map>
+#include <set>
 
+#include "core/scenario/listing.h"
 #include "core/scenario/scenario.h"
 #include "scenarios_embedded.h"
 #include "tests/web/app/desk.h"
@@ -152,25 +155,17 @@ TEST_CASE("what isn't there yet says so, and what is nearest") {
     CHECK(look_up(shelf(), there).missing.empty());
 }
 
-TEST_CASE("each lesson that a term names is there, and no term stands twice") {
-  std::string all = "|";
-  for (const SearchTerm& term : search_terms()) {
-    std::string_view lessons = term.lessons;
-    while (!lessons.empty()) {
-      const std::string_view name = lessons.substr(0, lessons.find(' '));
-      lessons.remove_prefix(std::min(lessons.size(), name.size() + 1));
-      INFO(name);
-      CHECK(find_entry(shelf(), name));
-    }
-    std::string_view names = term.asked;
-    while (!names.empty()) {
-      const std::string name = std::string(names.substr(0, names.find('|'))) + '|';
-      names.remove_prefix(std::min(names.size(), name.size()));
-      INFO(name);
-      CHECK(all.find('|' + name) == std::string::npos);
-      all += name;
-    }
-  }
+TEST_CASE("scenarios that share a search word agree on its subject, and each has a rank of its own") {
+  std::map<std::string, std::string> subjects;
+  std::set<std::pair<std::string, std::int64_t>> ranks;
+  for (const ListedScenario& scenario : builtin_listings())
+    for (const Listing::SearchWords& listed : scenario.listing.search)
+      for (const std::string& word : listed.words) {
+        INFO(scenario.name << ": " << word);
+        CHECK(subjects.emplace(word, listed.instead_of).first->second == listed.instead_of);
+        CHECK(ranks.emplace(word, listed.rank).second);
+      }
+  CHECK(subjects.size() > 300);
 }
 
 TEST_CASE("nonsense finds nothing, and nothing typed finds all") {

@@ -103,7 +103,7 @@ TEST_CASE("a link that promises another run is found out at its end, and one tha
   CHECK(reader.notice() == "The replay was interrupted");
 }
 
-TEST_CASE("a deed that is taken back gives the run as it was, at the same moment; done again, the other") {
+TEST_CASE("undo restores the run at the same moment, and redo the changed one") {
   Reader reader;
   crashed(reader);
   const std::uint64_t with = reader.run.timeline().hash();
@@ -111,7 +111,7 @@ TEST_CASE("a deed that is taken back gives the run as it was, at the same moment
   reader.run.undo();
   CHECK(reader.run.selection().none());  // another event has that number now
   reader.arrive();
-  CHECK(reader.page.status.starts_with("Undone: Crash"));
+  CHECK(reader.page.status.starts_with("Undone: s1 crashes"));
   CHECK(reader.run.world().now() == ms(500));
   CHECK(reader.run.timeline().hash() != with);
   reader.run.redo();
@@ -121,7 +121,7 @@ TEST_CASE("a deed that is taken back gives the run as it was, at the same moment
   CHECK(reader.notice() == "Nothing to redo");
 }
 
-TEST_CASE("an event that a deed in the past cut off is not selected any more; one before it still is") {
+TEST_CASE("an event that a command in the past cut off is not selected any more; one before it still is") {
   Reader reader;
   reader.open("raft/steady_state");
   reader.seek(ms(300));

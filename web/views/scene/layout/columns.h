@@ -7,14 +7,14 @@
 
 namespace netsplit {
 
-/// Gives each node its column and its kind, where calls go through others on their way: clients ask balancers, these services,
-/// these queues and stores. Elsewhere, as among servers and their clients alone, nothing changes.
+/// Assigns each node a column and a kind when calls pass through tiers: clients call balancers, balancers call
+/// services, and services call queues and stores. With only servers and their clients, it changes nothing.
 void find_columns(std::vector<LayoutNode>& nodes, const std::vector<Caller>& callers);
 
-/// They have columns, and nothing else that says where they stand.
+/// Whether the nodes have columns, and nothing else decides where they stand.
 bool flows(std::span<const LayoutNode> nodes);
 
-/// From the left to the right, or downwards where there is more height than width. REQUIRES: they flow.
+/// Lays the columns out from left to right, or downwards in a tall pane. REQUIRES: the nodes flow.
 Block in_columns(std::span<const LayoutNode> nodes, const Members& members, float aspect);
 
 }  // namespace netsplit

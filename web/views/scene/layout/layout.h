@@ -18,7 +18,7 @@ struct LayoutNode {
   bool outside = false;   ///< a client: stands around what it uses
   std::string_view rack = {};
   bool absent = false;  ///< not there: takes no room, and isn't seen
-  /// Where calls have a direction: how many others lie before it on their way; -1 elsewhere.
+  /// The node's tier along the direction of calls; -1 when calls have no direction.
   int column = -1;
   int kind = 0;  ///< those of one kind stand together in a column, lower ones above others
 };
@@ -53,7 +53,7 @@ struct LayoutShelf {
   std::size_t node = 0;
   Box box;
   std::size_t rows = 0;  ///< so many logs at most
-  bool apart = false;    ///< not beside its node: it has to name it
+  bool apart = false;    ///< the shelf is not beside its node, so it shows the node's name
 };
 
 /// Positions in units of pixels at rest: a node's disc is kNodeRadius large. The scene's centre is at the origin.
@@ -61,10 +61,10 @@ struct Layout {
   static constexpr float kNodeRadius = 22;
 
   static constexpr float kClientRadius = 18;
-  static constexpr std::size_t kMostDetours = 24;  ///< among more nodes, links pass where they pass
+  static constexpr std::size_t kMostDetours = 24;  ///< with more nodes, links make no detours
 
   std::vector<Point> nodes;
-  std::vector<float> radii;             ///< by node; 0: absent, in the middle of where its like stand
+  std::vector<float> radii;             ///< by node; 0 for an absent node, which lies at the centre of its role's nodes
   std::vector<bool> name_above;         ///< by node: away from the middle of its ring, where its links are
   std::vector<bool> name_left;          ///< by node: all its links go to the right
   std::vector<std::size_t> cluster_of;  ///< by node

@@ -5,9 +5,10 @@
 
 namespace netsplit {
 
-/// For a system in which some nodes keep logs: those who write or govern, those who keep, those who read and what they act upon,
-/// from the left to the right. Each keeper gets a shelf beside it for so many `logs`, or as many as there is room for; with 0 the
-/// shelves take no room. Where the scenario says where nodes stand, they stand there, and the shelves beside the whole.
+/// The layout of a system in which some nodes keep logs. From left to right: writers and controllers, the nodes with
+/// logs, readers, and what the readers call. Each node with logs gets a shelf for up to `logs` of them; with 0 the
+/// shelves take no room. If the scenario places its nodes, they stay there and the shelves stand beside the whole
+/// system.
 Layout lay_out_logs(std::span<const LayoutNode> nodes, Arrangement arrangement, float aspect, std::size_t logs);
 
 }  // namespace netsplit

@@ -8,13 +8,13 @@
 
 namespace netsplit {
 
-/// The way from each node to each other one as it is drawn. Worked out when first asked for, and kept while all nodes stand
-/// where they stood: messages are many, links are few, and a camera mostly rests.
+/// The drawn path from each node to each other one. A path is computed on first use and cached until a node moves,
+/// because there are many messages, few links, and the camera mostly rests.
 class Ways {
  public:
   static constexpr std::size_t kMostKept = 256;  ///< nodes; among more, each way is worked out again
 
-  /// Call once a frame. In a crowd, ways go by the middles of clusters. Another layout wants other Ways.
+  /// Call once a frame. With many nodes, paths pass through the centres of clusters. Each layout needs its own Ways.
   void follow(const Layout& layout, const Camera& camera, const std::vector<Station>& stations, bool crowded);
   /// REQUIRES: both are nodes of `layout`, which is the one of `follow`.
   Curve between(const Layout& layout, NodeId from, NodeId to) const;
@@ -24,7 +24,7 @@ class Ways {
 
   std::vector<Station> stations_;
   std::vector<Point> hubs_;  ///< of the clusters; empty unless crowded
-  /// What was asked for already; a cache, so no part of what this is.
+  /// A cache, which is no part of this object's value.
   mutable std::vector<Curve> kept_;
   mutable std::vector<bool> known_;
 };

@@ -9,7 +9,7 @@
 #include "web/views/scene/layout/layout.h"
 #include "web/views/scene/layout/partition.h"
 #include "web/views/scene/layout/ways.h"
-#include "web/views/scene/stage.h"
+#include "web/views/scene/paint/stage_context.h"
 
 namespace netsplit {
 
@@ -61,7 +61,7 @@ class UsedLinks {
   static constexpr std::size_t kMostNodes = 24;
   void follow(const Recorder& recorder, std::size_t nodes);
   bool used(NodeId from, NodeId to) const { return used_[index_of(from) * nodes_ + index_of(to)] > 0; }
-  /// Not only by the way: a client that was sent on to another server does not keep a line to the first.
+  /// Whether the link is in regular use. A client that was redirected keeps no line to the first server.
   bool often(NodeId from, NodeId to) const;
   bool tracked() const { return nodes_ > 0; }
 
@@ -79,7 +79,7 @@ struct Frame {
   std::vector<Station> stations;
   std::vector<LinkView> links;
   std::vector<FlightView> flights;
-  std::uint64_t one_in = 1;  ///< of the messages on their way so many is in `flights`
+  std::uint64_t one_in = 1;  ///< `flights` holds one in this many of the messages in flight
   std::vector<FallView> falls;
   std::vector<CutView> cuts;
   Ways ways;
@@ -88,11 +88,11 @@ struct Frame {
 /// Where the nodes of a system stand, as its scenario says it. Those that keep logs get room for so many.
 Layout lay_out_system(const World& world, const Scenario& scenario, float aspect, std::size_t logs = 0);
 
-/// From the last frame of the same layout it takes what still holds, and its memory.
+/// Reuses the memory of the previous frame of the same layout, and whatever in it is still valid.
 Frame compose(const StageContext& context, const Layout& layout, const Camera& camera, const UsedLinks& used,
               const LinkLoad& load, Frame last = {});
 
-/// How long the past is in which the load of this system's links is measured.
+/// The window over which the load of this system's links is measured.
 Duration load_window(const Scenario& scenario);
 
 /// A duration that is typical of a distribution: its middle, roughly.

@@ -12,18 +12,18 @@ namespace netsplit {
 
 struct PlacedMiniature;
 
-/// A scenario's system as a small picture without names: as it is a moment after the first thing that goes wrong in it,
-/// or when it has found its leader. A real run of it, which comes to that moment in slices.
+/// A small picture of a scenario's system, without names. It shows the moment after the first fault, or the moment when
+/// there is a leader. It comes from a real run, which is simulated in slices.
 class Miniature {
  public:
   explicit Miniature(std::shared_ptr<const Scenario> scenario);
   ~Miniature();
 
-  /// It shows the moment that it is made for.
+  /// The run has reached the moment to show.
   bool ready() const { return ready_; }
   /// Runs on towards that moment, by about so many events; true when it is there.
   bool advance(std::uint64_t events);
-  /// Goes on from there by what so many seconds of the reader's are in the scenario.
+  /// Plays on from there for this many real seconds, at the scenario's speed.
   void play(double seconds);
 
   /// Nothing more will happen in it.
@@ -46,7 +46,7 @@ class Miniature {
   Traffic traffic_;
   Selection selection_;
   Pick hovered_;
-  std::optional<Time> target_;  ///< nothing: a leader and messages on their way
+  std::optional<Time> target_;  ///< without one, it waits for a leader and messages in flight
   bool played_ = false;
   bool ready_ = false;
 };
@@ -55,13 +55,13 @@ struct PlacedMiniature {
   Miniature* picture = nullptr;
   Box pane;           ///< it keeps within it
   std::string part;   ///< its name in FaultGuard
-  std::string fault;  ///< on what drawing it failed, if it did: then it is not to be drawn again
+  std::string fault;  ///< why drawing it failed, if it did; it must not be drawn again then
 };
 /// Draws all of them, each in its pane, with one pass of the painter. They and the painter must live until it is rendered.
 void paint_miniatures(std::span<PlacedMiniature> placed, const Ui& ui, Painter& painter, ImDrawList& list,
                       FaultGuard& faults);
 
-/// When it is seen in this scenario for the first time that something goes wrong by its script; nothing when nothing does.
+/// When the first fault of the scenario's script becomes visible; nothing when there is none.
 std::optional<Time> first_fault(const Scenario& scenario);
 
 }  // namespace netsplit

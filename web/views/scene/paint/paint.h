@@ -47,9 +47,9 @@ NodeLook look_of(const Picture& picture, NodeId node);
 
 /// Regions and zones, at the very back.
 void paint_areas(const Picture& picture, ImDrawList& list);
-/// What they are called, in a corner of each; over the lines that cross it.
+/// Draws the names of regions and zones, in a corner of each and over the lines that cross it.
 void paint_area_names(const Picture& picture, ImDrawList& list);
-/// Where that stands; nothing when the area is too narrow for it.
+/// The position of an area's name; nothing when the area is too narrow for it.
 std::optional<Box> box_of_area_name(const Picture& picture, const LayoutArea& area);
 float area_corner(const Picture& picture, const LayoutArea& area);
 /// Lines, packets and discs, after what the painter holds already.
@@ -63,7 +63,7 @@ void paint_gauges(const Picture& picture, ImDrawList& list);
 /// The requests and tasks that wait at a node, as a pile beside it, and where that stands; nothing when there are none.
 void paint_pile(const Picture& picture, ImDrawList& list, NodeId node);
 std::optional<Box> box_of_pile(const Picture& picture, NodeId node);
-/// What its bricks mean, from this point on. Returns how wide that is; 0 when it needn't be told.
+/// Draws the legend of the piles from this point on. Returns its width; 0 when no legend is needed.
 float paint_pile_legend(const Picture& picture, ImDrawList& list, Point at);
 /// The node is in sight, and large enough for something beside it.
 bool has_gauges(const Picture& picture, NodeId node);
