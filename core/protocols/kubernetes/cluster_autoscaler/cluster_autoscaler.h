@@ -9,6 +9,7 @@
 #include "core/protocols/kubernetes/objects/events.h"
 #include "core/protocols/kubernetes/scheduler/cache.h"
 #include "core/protocols/parts/deadlines.h"
+#include "core/sim/host.h"
 
 // The Cluster Autoscaler (kubernetes/autoscaler's FAQ), and the cloud behind it. It orders machines for unschedulable pods, and
 // removes machines whose pods fit elsewhere. It decides both with the scheduler's filters, by requests and not by usage.
