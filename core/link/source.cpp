@@ -29,7 +29,7 @@ Expected<Source> open_linked(const std::string& text, const LoadOptions& options
   auto source = as_source(link.scenario_text.empty() ? load_builtin(link.scenario_name, merged)
                                                      : load_scenario(link.scenario_text, "link", merged));
   if (auto* s = std::get_if<Source>(&source)) {
-    link.hash = 0;
+    link.hash = link.records_hash = 0;  // They identify the run without these options.
     s->link = std::move(link);
   }
   return source;

@@ -66,7 +66,6 @@ struct NodeProblem;
 struct Family {
   std::string_view title;           ///< "primary and replicas"
   std::string_view about;           ///< what people can try with it, and what goes wrong: what a colon is followed by
-  std::string_view corrected = {};  ///< a rule that was another one in the first release, whose links are still about
   std::span<const RoleEntry> roles;
   std::span<const NoteWords> notes = {};
   const LeaderNotes* leader_notes = nullptr;
@@ -96,9 +95,6 @@ struct Family {
 std::span<const Family* const> families();
 /// Of its folder, which is that of its namespace, too.
 std::string_view name_of(const Family& family);
-
-/// What was corrected in the rules of these nodes since the first release: clauses, each of which a link from before may show.
-std::vector<std::string_view> corrections_of(std::span<const HostSpec> hosts);
 
 /// Null when the label says it well enough.
 const NoteWords* find_note_words(const Label& label);
