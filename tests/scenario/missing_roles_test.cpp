@@ -94,9 +94,10 @@ TEST_CASE("a built-in scenario without one of its roles is refused with one line
     for (const HostSpec& host : whole.spec.hosts) roles.insert(host.role_name);
     for (const std::string& role : roles) {
       INFO(embedded.name << " without " << role);
+      ran += refuse_or_run(without_role(spelled_out.dump(), whole, role));
+      if (!written.contains("nodes")) continue;  // A comparison generates its nodes.
       if (thorough(true, false)) ran += refuse_or_run(without_entries(written, role).dump());
       ran += refuse_or_run(without_entries(bare, role).dump());
-      ran += refuse_or_run(without_role(spelled_out.dump(), whole, role));
     }
   }
   CHECK(ran > 50);
