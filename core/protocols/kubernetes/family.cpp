@@ -14,8 +14,8 @@
 #include "core/protocols/kubernetes/monitor/rolled_out.h"
 #include "core/protocols/kubernetes/mutations.h"
 #include "core/protocols/kubernetes/network/ingress.h"
-#include "core/protocols/kubernetes/network/problems.h"
 #include "core/protocols/kubernetes/node/worker_node.h"
+#include "core/protocols/kubernetes/problems.h"
 #include "core/protocols/kubernetes/scheduler/scheduler.h"
 #include "core/protocols/kubernetes/suspects.h"
 
@@ -47,10 +47,6 @@ constexpr std::array kKubectlRequests{
 
 constexpr std::array kClusterAims{aim_entry<RolledOut>()};
 
-std::optional<ConfigProblem> manager_problem(std::span<const Role> roles, NodeId node) {
-  return roles[index_of(node)].as<ControllerManager>()->config.election.problem();
-}
-
 constexpr std::string_view kApi = "kubernetes";
 
 constexpr std::array kRoles{
@@ -68,46 +64,48 @@ constexpr std::array kRoles{
               .draft = &make_draft<ApiServer>,
               .requests = kApiServerRequests,
               .mutations = kApiServerMutations,
-              .asks = "etcd"},
+              .asks = "etcd",
+              .problem = &problem_of},
     RoleEntry{.name = "kubernetes.controller_manager",
               .doc = "Runs the controllers, which make what is there match what is wanted.",
               .glyph = "scheduler",
               .draft = &make_draft<ControllerManager>,
               .mutations = kControllerMutations,
               .asks = kApi,
-              .problem = &manager_problem},
+              .problem = &problem_of},
     RoleEntry{.name = "kubernetes.scheduler",
               .doc = "Finds a node for each new pod.",
               .glyph = "scheduler",
               .draft = &make_draft<Scheduler>,
               .asks = kApi,
-              .problem = &scheduler_problem},
+              .problem = &problem_of},
     RoleEntry{.name = "kubernetes.node",
               .doc = "A machine with a kubelet, kube-proxy, and the containers of its pods.",
               .glyph = "server",
               .draft = &make_draft<WorkerNode>,
               .requests = kNodeRequests,
               .asks = kApi,
-              .problem = &machine_problem},
+              .problem = &problem_of},
     RoleEntry{.name = "kubernetes.kubectl",
               .doc = "Applies manifests, and does what you tell it.",
               .glyph = "client",
               .draft = &make_draft<Kubectl>,
               .requests = kKubectlRequests,
               .asks = kApi,
-              .problem = &problem_of_images},
+              .problem = &problem_of},
     RoleEntry{.name = "kubernetes.ingress",
               .doc = "Passes requests from outside to the pods of a Service.",
               .glyph = "balancer",
               .contract = "service",
               .draft = &make_draft<Ingress>,
               .asks = kApi,
-              .problem = &problem_of_ingress},
+              .problem = &problem_of},
     RoleEntry{.name = "kubernetes.cluster_autoscaler",
               .doc = "Adds machines for pods that fit nowhere, and removes those that are not needed.",
               .glyph = "scheduler",
               .draft = &make_draft<ClusterAutoscaler>,
-              .asks = kApi},
+              .asks = kApi,
+              .problem = &problem_of},
 };
 
 constexpr std::array kNotes{
