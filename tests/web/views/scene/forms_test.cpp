@@ -3,8 +3,8 @@
 #include <fstream>
 #include <sstream>
 
+#include "core/base/some_options.h"
 #include "core/scenario/compare/side_by_side.h"
-#include "core/scenario/fields/some_options.h"
 #include "core/text/json_edit.h"
 #include "core/text/json_text.h"
 #include "core/text/json_tree.h"
