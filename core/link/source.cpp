@@ -1,5 +1,7 @@
 #include "core/link/source.h"
 
+#include <fmt/format.h>
+
 #include <utility>
 
 #include "core/protocols/importer.h"
@@ -42,8 +44,20 @@ Expected<Source> open_imported(const Importer& importer, const std::string& text
   const auto result = import_file(importer, std::get<Scenario>(built_in).text, text);
   if (const auto* error = std::get_if<InputError>(&result)) return *error;
   const auto& imported = std::get<Imported>(result);
+  auto loaded = load_scenario(imported.scenario, name, options);
+  // A guess at the kind of a file must not end in an all-clear for a file that was not understood.
+  const auto* scenario = std::get_if<Scenario>(&loaded);
+  if (scenario && importer.recognise(text) != Importer::Match::certain) {
+    const auto warnings = importer.ignored(scenario->text, scenario->spec.roles).warnings;
+    if (!warnings.empty() || imported.taken.empty())
+      return InputError{
+          "",
+          fmt::format("found a file that is not fully understood as {} ({}); to use it anyway, run {} with --{} FILE",
+                      importer.name, warnings.empty() ? "nothing in it changes the run" : warnings.front(),
+                      importer.scenario, importer.name)};
+  }
   if (assumed) *assumed = imported.assumed;
-  return as_source(load_scenario(imported.scenario, name, options));
+  return as_source(std::move(loaded));
 }
 
 }  // namespace

@@ -241,6 +241,8 @@ std::string_view likely_cause(std::string_view text, std::size_t line) {
     if (braces != std::string_view::npos && braces < one.find_first_of("#\"'"))
       return ". This looks like a template: render it first, as `helm template` does";
     if (one.starts_with("```")) return ". Leave out the lines with ```, which are Markdown";
+    if (one.substr(std::min(one.size(), one.find_first_not_of(" \t"))).starts_with("//"))
+      cause = ". Leave out the comment with //: YAML has only those with #, and JSON has none";
     if (line <= 2 && one.find("\xc2\xa0") != std::string_view::npos) cause = ". A no-break space is no space to YAML";
     if (line == 1 && one.find('\t') < one.find_first_not_of(" \t")) cause = ". YAML is indented with spaces, not tabs";
   }

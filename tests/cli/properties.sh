@@ -22,9 +22,11 @@ status 1 "$NETSPLIT" run "$mine" --set default.replication.factor=1 "${both[@]}"
 grep -q "means to show" "$work/out" && fail "the scenario means to break a claim with somebody's settings"
 status 1 "$NETSPLIT" why "$mine" --properties "$work/producer.properties"
 
-# Without a flag, a file runs in its importer's scenario.
-status 0 "$NETSPLIT" run "$work/server.properties" --until 1s
-says out "b1..b3: not modelled: ssl.key.password"
+# Without a flag, a file runs in its importer's scenario, if it is understood.
+status 2 "$NETSPLIT" run "$work/server.properties"
+says err "min.insync.replica is unknown"
+status 0 "$NETSPLIT" run "$work/producer.properties" --until 1s
+says out "shop: not modelled: bootstrap.servers"
 says err "assumed: The claims that the scenario was written to break are expected to hold."
 
 status 2 "$NETSPLIT" run "$mine" --properties "$work/bad.properties"

@@ -63,4 +63,9 @@ TEST_CASE("a file opens in its importer's scenario", "[importer]") {
   CHECK(ignored.warnings.empty());
 }
 
+TEST_CASE("a file whose kind is only guessed does not run unless it is understood", "[importer]") {
+  for (const char* text : {"spring:\n  kafka:\n    acks: 0\n", "client.id=mine"})
+    CHECK(std::get<InputError>(open_text(text, "mine", {})).message.ends_with("with --properties FILE"));
+}
+
 }  // namespace netsplit::importer_test

@@ -50,6 +50,7 @@ TEST_CASE("bad YAML is refused with its line and the likely cause", "[yaml]") {
              StartsWith("line 2: found the key \"kind\" a second time") && ContainsSubstring("---"));
   CHECK_THAT(read("a:\n\tb: 1"), StartsWith("line 2: ") && ContainsSubstring("not tabs"));
   CHECK_THAT(read("```yaml\na: 1\n```"), ContainsSubstring("Markdown"));
+  CHECK_THAT(read("// mine\n{\n  \"a\": 1\n}"), ContainsSubstring("comment with //"));
   CHECK_THAT(read("a:\xc2\xa0z\nb: 1"), ContainsSubstring("no-break space"));
   CHECK_THAT(read("a: 1\nb: \xff"), StartsWith("line 2: "));
   CHECK_THAT(read("{{- if .Values.a }}\na: 1\n{{- end }}"), ContainsSubstring("helm template"));
