@@ -29,7 +29,7 @@ inline std::string in_one_line(const Described& described) {
   return line;
 }
 
-/// A short run, message by message, with its notes, disk writes and faults, and at the end its hash.
+/// A short run, message by message, with its notes, disk writes and faults, and at the end the hash of its records.
 inline std::string transcript_of(const std::string& scenario_text) {
   struct Records final : RecordSink {
     std::map<RecordId, Record> fresh;
@@ -60,7 +60,7 @@ inline std::string transcript_of(const std::string& scenario_text) {
       text += line + "\n";
     }
   }
-  return text + fmt::format("hash {:016x}\n", run.world().hash());
+  return text + fmt::format("hash {:016x}\n", run.world().records_hash());
 }
 
 /// The run is the one kept in this file, which NETSPLIT_RECORD=1 writes anew.
