@@ -36,7 +36,7 @@ class App {
   App(Platform& platform, const AppOptions& options);
   ~App();
 
-  /// What somebody meets who asked for nothing: the gallery, over a system that moves.
+  /// The start when the address names nothing: the gallery, over a running system.
   void open_start();
   /// Each replaces the run, or leaves it as it was and says why.
   void open_first();
@@ -49,7 +49,7 @@ class App {
   static std::string complaint_about(std::string_view text);
   /// The same for a file that was edited on disk: says that it was read again.
   bool reopen(std::string_view text, std::string_view name);
-  /// Something could not even be read: says so, and the run stays.
+  /// Reports input that could not even be read. The open run stays.
   void refuse(std::string_view what, std::string_view why);
 
   /// What the page around an embed may ask for: a moment, and whether time runs. It can do nothing that a link could not.
@@ -57,10 +57,10 @@ class App {
   void set_playing(bool playing);
   /// The fragment, without its "#", of a link to this run, moment and view; empty when the run does not fit into one.
   std::string link_here() { return sharer_.fragment(); }
-  /// The same without the hash of the run, whenever another run is open or something was done to it: to come back to it
-  /// should the program have to begin anew. Nothing while the last one will do.
+  /// The same without the run's hash, to reopen the run if the program has to restart. Returns nothing unless the run
+  /// has changed since the last call.
   std::optional<std::string> link_to_keep();
-  /// That has happened, because the program failed on this. `back`: that run is open again.
+  /// Reports that the program has restarted after this failure. `back`: the earlier run is open again.
   void tell_of_beginning_anew(const std::string& reason, bool back);
 
   /// Opens a sheet by name: gallery, share, source or about.
@@ -73,12 +73,13 @@ class App {
   bool take_picture(const std::function<void()>& render) {
     return exporter_.take_picture(theme_.colours.background, render);
   }
-  /// How it goes with a film: "ready", "refused" with the reason, "cancelled", or "saved" with the file's name.
+  /// The platform's report on a video: "ready", "refused" with the reason, "cancelled", or "saved" with the file's
+  /// name.
   void filmed(std::string_view what, std::string_view words) { exporter_.filmed(what, words); }
 
   /// New frame, simulate, draw.
   void frame(double real_seconds);
-  /// Does what somebody asked for. When that fails half-way, it is said, and the page goes on.
+  /// Runs work that the reader asked for. If it fails halfway, a notice says so and the page goes on.
   void do_guarded(const std::function<void()>& work);
   FaultGuard& faults() { return faults_; }
   /// For tests: this part fails from now on (FaultGuard::provoke); or the "event" that comes next at the moment shown, in a run that
@@ -98,18 +99,18 @@ class App {
   /// The workers of the sweep cannot go on.
   void sweep_failed(std::string_view why);
 
-  /// Something asked for outside the picture, by the id of an Action: what cannot be asked for from here is not done.
+  /// Performs the Action with this id, for requests from outside the picture. An unavailable action is ignored.
   void ask(std::string_view action);
-  /// The keyboard comes into the picture, from before it (1) or from behind it (-1).
+  /// Moves the keyboard focus into the picture, from the element before it (1) or after it (-1).
   void walk_in(int direction) { keyboard_.walk_in(direction); }
 
   void set_dark(bool dark);
   void set_reduced_motion(bool reduced) { options_.reduced_motion = reduced; }
   /// Device pixels per unit; true when the fonts were made anew.
   bool set_scale(float scale);
-  /// How much larger than by itself the reader wants everything: the platform makes units of so many pixels more.
+  /// The reader's zoom factor. The platform multiplies the pixels per unit by it.
   float text_scale() const { return static_cast<float>(theme_.text_percent) / 100; }
-  /// What was to be copied lies on the clipboard, or could not be put there.
+  /// The platform's report on whether the text reached the clipboard.
   void copied(bool ok) { sharer_.copied(ok); }
   /// Two fingers touched, or moved.
   void pinch(const TwoFingers::Move& move);
@@ -169,7 +170,7 @@ class App {
   Theme theme_;
   WidgetLog widgets_;
 
-  // Each knows only some of those above it.
+  // Each member refers only to members declared before it.
   RedrawSchedule frames_;
   FaultGuard faults_{platform_};
   Notifier notifier_{platform_, frames_};

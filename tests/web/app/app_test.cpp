@@ -530,7 +530,8 @@ TEST_CASE("an embed with all controls has every view a press away") {
   desk.click("tabs.Events");
   CHECK(has(desk.app->probe("widgets"), "pane.large"));
   desk.click("tabs.Lesson");
-  CHECK(has(desk.app->probe("widgets"), "pane.large"));
+  CHECK(desk.has_widget("pane.lesson"));
+  CHECK(desk.has_widget("pane.stage"));
   desk.click("tabs.Stage");
   CHECK(has(desk.app->probe("widgets"), "pane.stage"));
 }

@@ -224,13 +224,18 @@ bool button(const Ui& ui, std::string_view id, const ButtonLook& look) {
   ImFont* font = ui.theme.fonts.regular14;
   const float label = text_width(font, look.label);
   const float content = label + (look.icon ? kIconWidth : 0) + (look.icon && label > 0 ? kIconGap : 0);
-  float x = std::round(min.x + (size.x - content) / 2);
+  const bool too_long = !look.label.empty() && content > size.x;
+  float x = std::round(min.x + (too_long ? kButtonPadding : (size.x - content) / 2));
   const float middle = (min.y + max.y) / 2;
   if (look.icon) {
     draw_icon(out, ui.theme.fonts.icon16, {x + kIconWidth / 2, middle}, c.ink, look.icon);
     x += kIconWidth + kIconGap;
   }
-  draw_text(out, font, {x, std::round(middle - font->FontSize * font->Scale / 2)}, c.ink, look.label);
+  const ImVec2 label_at{x, std::round(middle - font->FontSize * font->Scale / 2)};
+  if (too_long)
+    draw_text_cut(out, font, label_at, max.x - kButtonPadding - x, c.ink, look.label);
+  else
+    draw_text(out, font, label_at, c.ink, look.label);
   focus_ring(ui, min, max, Theme::kCorner);
   ui.log.add(id, min, max);
   tooltip(ui, look.tip);

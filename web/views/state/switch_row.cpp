@@ -1,5 +1,7 @@
 #include "web/views/state/switch_row.h"
 
+#include <algorithm>
+
 namespace netsplit {
 namespace {
 
@@ -16,13 +18,14 @@ SwitchRow::SwitchRow(const PanelContext& context, std::string_view word, float l
 
 bool SwitchRow::add(const std::string& id, const ButtonLook& look) {
   const float right = ImGui::GetWindowPos().x + ImGui::GetWindowWidth() - kMargin;
-  const float width = button_width(context_.ui, look);
-  if (!first_ && ImGui::GetItemRectMax().x + 4 + width < right)
+  ButtonLook fitted = look;
+  fitted.width = std::min(button_width(context_.ui, look), right - ImGui::GetWindowPos().x - left_);
+  if (!first_ && ImGui::GetItemRectMax().x + 4 + fitted.width < right)
     ImGui::SameLine(0, 4);
   else
     ImGui::SetCursorPosX(left_);
   first_ = false;
-  return button(context_.ui, id, look);
+  return button(context_.ui, id, fitted);
 }
 
 bool SwitchRow::add(const std::string& id, std::string_view label, bool chosen, std::string_view tip) {

@@ -92,21 +92,29 @@ std::size_t check_script_is_offered(const Scenario& scenario) {
   return count;
 }
 
-/// A reader of the lesson "from one server to many", who uses only menus and forms to change the system.
+/// A reader of the lesson "from one server to many", who uses only the palette, menus and forms to change the system.
 struct ShopOwner : Desk {
   ShopOwner() {
     REQUIRE(app->open_named("services/one_to_many"));
     rest();
   }
-  void begin_step(int step) {
+  void seek(std::int64_t second) {
+    app->ask("seek." + std::to_string(second * 1'000'000'000));
+    arrive();
+  }
+  /// Opens the step, and goes to the moment at which playing it would stop.
+  void begin_step(int step, std::int64_t second) {
     app->learn("go." + std::to_string(step - 1), {});
     arrive();
+    seek(second);
     REQUIRE(has_widget("lesson.goal"));
   }
+  /// An absent node is not on the stage, so the palette creates it. These are the palette's actions, without the typing.
   void create(std::initializer_list<const char*> names) {
     for (const std::string name : names) {
-      open_menu(*this, name);
-      click("stage/menu/create");
+      app->ask("create." + name);
+      rest();
+      REQUIRE(standing(name) != "absent");
     }
   }
   void set_record(std::string_view name, const std::string& holder) {
@@ -119,8 +127,7 @@ struct ShopOwner : Desk {
     REQUIRE_FALSE(has_widget("form/send"));
   }
   void reach_goal_by(std::int64_t second) {
-    app->ask("seek." + std::to_string(second * 1'000'000'000));
-    arrive();
+    seek(second);
     for (int i = 0; i < 200 && !has_widget("lesson.reached"); ++i) frame();
     INFO("by second " << second << ": " << page.lesson);
     REQUIRE(has_widget("lesson.reached"));
@@ -207,26 +214,29 @@ TEST_CASE("the first lesson of the course can be finished with what menus and fo
   ShopOwner owner;
   owner.app->learn("go.0", {});
   owner.arrive();
-  owner.begin_step(2);
-  owner.create({"lb"});
+  owner.begin_step(2, 55);
+  owner.press({ImGuiMod_Ctrl, ImGuiKey_K});
+  owner.type("create lb");
+  owner.press(ImGuiKey_Enter);
+  REQUIRE(owner.standing("lb") != "absent");
   owner.set_record("shop", "lb");
   owner.reach_goal_by(75);
-  owner.begin_step(3);
+  owner.begin_step(3, 85);
   owner.create({"web2", "web3"});
   owner.reach_goal_by(100);
-  owner.begin_step(4);
+  owner.begin_step(4, 112);
   owner.create({"cache"});
   owner.set_record("data", "cache");
   owner.reach_goal_by(140);
-  owner.begin_step(5);
+  owner.begin_step(5, 172);
   owner.create({"edge"});
   owner.set_record("shop-asia", "edge");
   owner.reach_goal_by(220);
-  owner.begin_step(6);
+  owner.begin_step(6, 226);
   owner.create({"orders", "intake", "clerk1", "clerk2"});
   owner.set_record("orders", "intake");
   owner.reach_goal_by(248);
-  owner.begin_step(7);
+  owner.begin_step(7, 284);
   owner.create({"lb2", "web4", "web5", "web6", "cache2"});
   REQUIRE(owner.standing("lb") == "down");
   open_menu(owner, "lb");
@@ -234,7 +244,7 @@ TEST_CASE("the first lesson of the course can be finished with what menus and fo
   owner.click("stage/menu/address/lb2");
   owner.set_record("data", "cache2");
   owner.reach_goal_by(305);
-  owner.begin_step(8);
+  owner.begin_step(8, 346);
   owner.create({"db2", "web7", "web8", "lb3"});
   owner.set_record("shop-asia", "lb3");
   owner.reach_goal_by(370);
