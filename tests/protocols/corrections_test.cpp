@@ -73,7 +73,7 @@ TEST_CASE("a run with a role that the first release lacked is not from that rele
 }
 
 TEST_CASE("corrections of the engine apply where cores or duplicates are", "[corrections]") {
-  CHECK(since(1, R"({"name": "s1..s3", "role": "raft.server", "cores": 2})") == Numbers{1, 14});
+  CHECK(since(1, R"({"name": "s1..s3", "role": "raft.server", "cpu": {"cores": 2}})") == Numbers{1, 14});
   CHECK(since(1, kServers, R"(, "network": {"default": {"duplicate": 0.1}})") == Numbers{1, 15});
   CHECK(since(1, kServers, "", {{Time{}, 0, command::DuplicateMessage{3}}}) == Numbers{1, 15});
   CHECK(since(1, kServers, "", {{Time{}, 0, command::DropMessage{3}}}) == Numbers{1});
