@@ -77,6 +77,7 @@ void check_compared_workload(std::string_view text, const SideBySide& comparison
   if (!comparison.of_databases())
     refuse(kWorkloadPath, "found a workload, expected none: only the clients of databases take one");
   if (!json_at(text, kWorkloadPath).starts_with('{'))
+    // tidy: allow family, because the message tells users whose options to look up
     refuse(kWorkloadPath, "found no object, expected options of a database.client, such as {\"workload\": \"orders\"}");
   for (const char* option : {"servers", "readers", "resolver", "name", "reader_name", "key_prefix"})
     if (const std::string path = path_to(kWorkloadPath, option); !json_at(text, path).empty())

@@ -71,6 +71,7 @@ void BalancePolicy::options(Options& o) {
   o.ratio("eject_most", eject_most, "The largest share of the servers that may be left out.");
   o.duration("slow_start", slow_start, 0s, 24h,
              "How long a server that comes back takes to get its full share of calls.");
+  // tidy: allow family, because the help text tells users which roles to put here
   o.node("resolver", resolver,
          "The dns.server or dns.resolver that it asks who the servers are, instead of being told.");
   o.text("name", name, 60, "The name that it looks up there.");
