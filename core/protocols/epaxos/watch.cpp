@@ -28,7 +28,7 @@ void Core::watch(std::size_t rank, Effects& fx) {
     const bool reminds = !open && log.members[rank] == self && (uninformed | unheard) != 0;
     if (reminds && w.reminds) return;
     const bool armed = w.up_to > 0 || w.reminds;
-    w = {.up_to = open ? row.last() : 0, .last = w.last, .grew = w.grew, .reminds = {reminds}};
+    w = {.up_to = open ? row.last() : 0, .last = w.last, .grew = w.grew, .reminds = reminds};
     if (open || (reminds && !armed))
       arm_watch(rank, fx);
     else if (armed && !reminds)
