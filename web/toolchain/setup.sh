@@ -17,10 +17,10 @@ NETSPLIT_CACHE="${XDG_CACHE_HOME:-$HOME/.cache}/netsplit"
 
 NETSPLIT_PACKAGES_BASE="cmake ninja-build ccache python3 ca-certificates
   nlohmann-json3-dev libfmt-dev libcli11-dev libvalijson-dev fonts-inter fonts-jetbrains-mono fonttools"
-NETSPLIT_PACKAGES_NATIVE="make g++ libsdl2-dev libgl-dev"
+NETSPLIT_PACKAGES_NATIVE="make g++ libsdl2-dev libgl-dev libopenmpi-dev openmpi-bin python3-yaml"
 NETSPLIT_PACKAGES_PAGE="emscripten binaryen"
 NETSPLIT_PACKAGES_TESTS="clang-14 lld-14 libclang-rt-14-dev libc++-14-dev libc++abi-14-dev clang-format-14 chromium
-  chromium-headless-shell brotli firefox-esr xvfb libgl1-mesa-dri libopenmpi-dev openmpi-bin python3-yaml
+  chromium-headless-shell brotli firefox-esr xvfb libgl1-mesa-dri
   shellcheck mypy clang-tidy-22"
 
 # A python3 that is a script, as pyenv's is, looks for the real one at each call, which takes longer than most of what is run

@@ -48,10 +48,11 @@ if(EMSCRIPTEN)
   add_link_options(-fwasm-exceptions -O2)
 endif()
 
-# Warnings are errors in our own code; dependencies are SYSTEM.
+# Warnings are errors in our own code; dependencies are SYSTEM. In the native release build they stay warnings: what GCC finds at
+# -O2 differs between its versions, and must not stop somebody who only installs.
 add_library(netsplit_flags INTERFACE)
 target_compile_options(netsplit_flags INTERFACE
-  -Wall -Wextra -Wpedantic -Wshadow -Werror
+  -Wall -Wextra -Wpedantic -Wshadow $<$<NOT:$<AND:$<CONFIG:Release>,$<CXX_COMPILER_ID:GNU>>>:-Werror>
   -Wno-missing-field-initializers # Designated initialisers leave out what keeps its default.
 )
 if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU")
