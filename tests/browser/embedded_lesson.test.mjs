@@ -20,7 +20,7 @@ async function embedded(t, width, height) {
     async reach(id) {
       const text = await widget(frame, "lesson.page");
       await page.mouse.move(middle(text).x, middle(text).y);
-      for (let turns = 0; turns < 40 && middle(await widget(frame, id)).y > text[3] - 4; turns++) await page.mouse.wheel(0, 60);
+      for (let turns = 0; turns < 40 && (await widget(frame, id))[3] > text[3] - 4; turns++) await page.mouse.wheel(0, 60);
       await click(id);
     },
     // The lesson says this, and its text and the picture are both in the frame without overlapping.

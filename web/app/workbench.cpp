@@ -182,7 +182,9 @@ void Workbench::draw(const PanelContext& context, Panes panes, const Frame& fram
   const bool large = choice_.large && (options_.embed || !panes.phone) && !lesson_has_pane;
   const View* view = large || !panes.lower.empty() ? chosen_view() : nullptr;
   const std::span<const Box> in_view = notice && view ? view->taken() : std::span<const Box>();
-  const Rect place = notice ? place_notice(size, panes, large ? in_view : stage_.taken(), in_view) : Rect{};
+  Panes coverable = panes;
+  if (choice_.embedded_lesson) coverable.lesson = {};  // A notice at its foot would hide the button that leads on.
+  const Rect place = notice ? place_notice(size, coverable, large ? in_view : stage_.taken(), in_view) : Rect{};
   if (notice && place.max.y > panes.transport.min.y) panes.stage.max.y = std::min(panes.stage.max.y, place.min.y - 4);
   const auto part = [&](const char* name, const Rect& rect, const std::function<void()>& draw_it) {
     if (!rect.empty()) draw_guarded(context, name, rect, draw_it);
