@@ -1,28 +1,33 @@
 #!/usr/bin/env python3
 """Builds with Ninja and shows how far it is and how long the rest will take: progress.py BUILD_FOLDER TARGET
 
-Ninja counts steps, but a bundle of C++ takes fifty times as long as a small C file. So each step is weighed by its sources, and
+Ninja counts steps, but a bundle of C++ takes hundreds of times as long as a small C file. So each step is weighed by its sources, and
 the time for what is left is estimated from this machine's pace so far. Messages of the compiler pass through.
 """
 import os
+import queue
 import re
 import shlex
 import subprocess
 import sys
+import threading
 import time
+from collections.abc import Iterable, Iterator
 from pathlib import Path
 
 ROOT = Path(__file__).resolve().parents[2]
 # Processor seconds on the machine of tests/bench/README.md. Only their ratios matter.
 C_FILE = 0.3
 CPP_FILE = 1.5
-CPP_BYTE = 5e-5
-LINK = 20.0
+CPP_BYTE = 1e-4
+LINK = 12.0
 
 
 def cost_of(source: Path) -> float:
     if source.suffix == ".c" or not source.is_file() or "generated" in source.parts:
         return C_FILE
+    if ROOT not in source.parents:  # Dear ImGui and ImPlot have few templates.
+        return CPP_FILE
     parts: list[str] = re.findall(r'(?m)^#include "(.*\.cpp)"', source.read_text(encoding="utf-8"))
     return CPP_FILE + CPP_BYTE * sum((ROOT / part).stat().st_size for part in parts or [str(source)])
 
@@ -44,19 +49,43 @@ def in_words(seconds: float) -> str:
 class Estimate:
     def __init__(self, steps: dict[str, float], jobs: int) -> None:
         self.open = dict(steps)
-        self.done = 0.0
         self.link = LINK * jobs  # The other processors wait meanwhile.
+        self.done = 0.0
+        self.share = 0.0
+        self.end = 0.0  # Expected length of the whole build in seconds.
 
-    def after(self, made: str, steps_left: int, seconds: float) -> str:
-        """What to say when `made` is built, Ninja has so many steps left, and so many seconds have passed."""
+    def finish(self, made: str, steps_left: int, seconds: float) -> None:
+        """`made` is built after so many seconds, and Ninja has so many steps left."""
         self.done += self.open.pop(made, 0)
+        # After a change only some of the open steps run, and Ninja does not say which.
+        left = sum(self.open.values()) * min(1, steps_left / max(1, len(self.open))) + self.link
+        self.share = self.done / (self.done + left)
+        self.end = seconds / self.share if self.share else 0
+
+    def words(self, seconds: float) -> str:
         if not self.open:
             return "linking, the last long step"
-        # After a change only some of the open steps run, and Ninja does not say which.
-        left = sum(self.open.values()) * min(1, steps_left / len(self.open)) + self.link
-        share = self.done / (self.done + left)
-        known = seconds >= 15 and share >= 0.04
-        return f"{share:.0%}, {in_words(left * seconds / self.done) if known else 'estimating the time left'}"
+        if self.share < 0.08:
+            return f"{self.share:.0%}, estimating the time left"
+        return f"{self.share:.0%}, {in_words(self.end - seconds) if seconds < self.end else 'slower than estimated'}"
+
+
+def with_pauses(lines: Iterable[str]) -> Iterator[str]:
+    """The lines, and an empty text for each second without one: a large bundle takes a minute."""
+    arrived: queue.Queue[str | None] = queue.Queue()
+
+    def read() -> None:
+        for line in lines:
+            arrived.put(line)
+        arrived.put(None)
+
+    threading.Thread(target=read, daemon=True).start()
+    while True:
+        try:
+            yield from iter(lambda: arrived.get(timeout=1), None)
+            return
+        except queue.Empty:
+            yield ""
 
 
 def main(folder: Path, target: str) -> int:
@@ -67,18 +96,17 @@ def main(folder: Path, target: str) -> int:
     began = told = time.monotonic()
     with subprocess.Popen(["ninja", "-C", folder, f"-j{jobs}", target], env=os.environ | {"NINJA_STATUS": "[%f/%t] "},
                           stdout=subprocess.PIPE, text=True, errors="replace") as ninja:
-        for line in ninja.stdout or []:
-            step = re.match(r"\[(\d+)/(\d+)\] .*?(\S+)$", line)
-            if not step:
-                if not line.startswith(("ninja: Entering", "ninja: no work")):
-                    print(clear + line, end="", file=sys.stderr)
-                continue
+        for line in with_pauses(ninja.stdout or []):
             now = time.monotonic()
-            words = estimate.after(step[3], int(step[2]) - int(step[1]), now - began)
+            if step := re.match(r"\[(\d+)/(\d+)\] .*?(\S+)$", line):
+                estimate.finish(step[3], int(step[2]) - int(step[1]), now - began)
+            elif line and not line.startswith(("ninja: Entering", "ninja: no work")):
+                print(clear + line, end="", file=sys.stderr)
             if terminal or now - told >= 20:  # A log gets a line now and then.
                 told = now
                 minutes, seconds = divmod(int(now - began), 60)
                 end = "" if terminal else "\n"
+                words = estimate.words(now - began)
                 print(f"{clear}netsplit: {minutes}:{seconds:02} {words}", end=end, file=sys.stderr, flush=True)
     print(clear, end="", file=sys.stderr)
     return ninja.returncode
