@@ -164,7 +164,7 @@ export async function open(t, options = {}) {
 
 // Waits until the program has drawn its first frame, or says why it never will.
 export async function ready(page, errors = []) {
-  await page.waitForFunction(() => document.documentElement.dataset.ready || !document.getElementById("fallback").hidden,
+  await page.waitForFunction(() => document.querySelector("[data-ready], #fallback:not([hidden])") !== null,
     null, { timeout: 60000 });
   const reason = await page.evaluate(() => document.getElementById("fallback").hidden ? null : document.getElementById("fallback-reason").textContent);
   if (reason) throw new Error([`the page gave up: ${reason}`, ...errors].join("\n"));
