@@ -154,18 +154,24 @@ def changed_cpp(all_files: list[str]) -> list[str]:
 
 def dev_bundles() -> dict[str, Path]:
     """For each source, the bundle in which build/dev compiles it."""
-    for command in (["--preset", "dev"], ["--build", "build/dev", "--target", "netsplit_fonts_headers", "netsplit_shaders_header"]):
+    headers = ["--build", "build/dev", "--target", "netsplit_fonts_headers", "netsplit_shaders_header"]
+    for command in (["--preset", "dev"], headers):
         subprocess.run(["cmake", *command], cwd=ROOT, stdin=subprocess.DEVNULL, stdout=subprocess.DEVNULL, check=True)
     compiled = [Path(one["file"]) for one in json.loads((ROOT / "build/dev/compile_commands.json").read_text())]
     return {source: bundle for bundle in compiled if "bundles" in bundle.parts
             for source in re.findall(r'^#include "(.*\.cpp)"$', bundle.read_text(), re.M)}
 
 
+def nearness(one: str, other: str) -> int:
+    """The length of the path that two files have in common, without their endings."""
+    return len(os.path.commonpath([os.path.splitext(one)[0], os.path.splitext(other)[0]]))
+
+
 def source_that_includes(header: str, sources: list[str]) -> str | None:
     """Of those that include the header directly, the first in the nearest folder."""
     line = f'#include "{header}"'
     users = [name for name in sources if line in text_of(name)]
-    return max(users, key=lambda name: len(os.path.commonprefix([name, header])), default=None)
+    return max(users, key=lambda name: nearness(name, header), default=None)
 
 
 @functools.cache
@@ -193,7 +199,7 @@ def check_cpp(all_files: list[str]) -> Iterator[str]:
     for name in changed:
         source = name
         if name.endswith(".h"):
-            nearest = max(sources, key=lambda other: len(os.path.commonprefix([other, name])))
+            nearest = max(sources, key=lambda other: nearness(other, name))
             source = source_that_includes(name, sources) or nearest
         units.setdefault(bundles.get(source, ROOT / source), []).append(name)
 

@@ -80,7 +80,7 @@ def check_scenario_file(name: str, file: Path, records_hash: str) -> Problems:
 def scenario_checks(folder: Path) -> Iterator[Check]:
     with tarfile.open(FIRST / "scenarios.tar.gz") as packed:
         packed.extractall(folder)
-    first, second = {name: link for name, link in rows(FIRST / "links.txt")}, rows(SECOND / "links.txt")
+    first, second = dict(rows(FIRST / "links.txt")), rows(SECOND / "links.txt")
     if len(first) != 169 or len(second) != 270 or not set(CORRECTED) <= set(first) <= {row[0] for row in second}:
         sys.exit("links.txt or corrected.txt is incomplete")
     for name, records_hash, records, link in second:

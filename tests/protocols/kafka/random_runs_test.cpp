@@ -47,9 +47,7 @@ TEST_CASE("Kafka with safe settings delivers each record once and in order in ra
   check_safe_runs(1, thorough(200u, 10u));
 }
 
-TEST_CASE("Kafka with safe settings does so in many more random runs", "[.][soak]") {
-  check_safe_runs(201, 2000);
-}
+TEST_CASE("Kafka with safe settings does so in many more random runs", "[.][soak]") { check_safe_runs(201, 2000); }
 
 TEST_CASE("the runs that catch Kafka's mutations break nothing without them", "[property][kafka]") {
   for (std::uint64_t seed = 1; seed <= thorough(100u, 5u); ++seed) {
