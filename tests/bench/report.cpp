@@ -49,7 +49,7 @@ const char* json_key(Bound bound) {
 
 std::vector<Report::Line> read_lines_of_child(std::FILE* results) {
   std::stringstream text;
-  std::rewind(results);
+  if (std::fseek(results, 0, SEEK_SET) != 0) return {};
   for (int c = std::fgetc(results); c != EOF; c = std::fgetc(results)) text.put(static_cast<char>(c));
   std::vector<Report::Line> lines;
   Report::Line line;

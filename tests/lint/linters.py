@@ -182,7 +182,8 @@ def text_of(name: str) -> str:
 def cpp_findings(unit: str, read: list[str]) -> list[str]:
     """Of a bundle or a source. One that is not compiled natively gets a neighbour's flags, and the page's headers."""
     # Warnings are the compilers' matter. That sources are included is what a bundle is. CHECK(text == "") shows the text.
-    off = "-bugprone-suspicious-include" + (",-readability-container-size-empty" if read[0].startswith("tests/") else "")
+    is_test = any(name.startswith("tests/") for name in read) or "-tests/" in unit
+    off = "-bugprone-suspicious-include" + (",-readability-container-size-empty" if is_test else "")
     imgui = [folder / inside for folder in sorted(KEPT.parent.glob("src/imgui-*")) for inside in ("", "backends")]
     headers = ["/usr/include/SDL2", "/usr/share/emscripten/cache/sysroot/include", *imgui]
     options = ["-p=build/dev", "--quiet", f"--checks={off}", "--extra-arg=-w",
