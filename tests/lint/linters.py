@@ -163,8 +163,8 @@ def dev_bundles() -> dict[str, Path]:
 
 
 def nearness(one: str, other: str) -> int:
-    """The length of the path that two files have in common, without their endings."""
-    return len(os.path.commonpath([os.path.splitext(one)[0], os.path.splitext(other)[0]]))
+    """How many characters two paths have in common at their start."""
+    return next((i for i, (a, b) in enumerate(zip(one, other, strict=False)) if a != b), min(len(one), len(other)))
 
 
 def source_that_includes(header: str, sources: list[str]) -> str | None:
