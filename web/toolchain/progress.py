@@ -1,7 +1,8 @@
 #!/usr/bin/env python3
 """Builds with Ninja and shows how far it is and how long the rest will take: progress.py BUILD_FOLDER TARGET
 
-Ninja counts steps, but a bundle of C++ takes hundreds of times as long as a small C file. So each step is weighed by its sources, and
+Ninja counts steps, but a bundle of C++ takes hundreds of times as long as a small C file. So each step is weighed by its
+sources, and
 the time for what is left is estimated from this machine's pace so far. Messages of the compiler pass through.
 """
 import os
