@@ -64,8 +64,8 @@ struct Importer;
 struct NodeProblem;
 
 struct Family {
-  std::string_view title;           ///< "primary and replicas"
-  std::string_view about;           ///< what people can try with it, and what goes wrong: what a colon is followed by
+  std::string_view title;  ///< "primary and replicas"
+  std::string_view about;  ///< what people can try with it, and what goes wrong: what a colon is followed by
   std::span<const RoleEntry> roles;
   std::span<const NoteWords> notes = {};
   const LeaderNotes* leader_notes = nullptr;
