@@ -20,7 +20,7 @@ struct Event {
   Time time{};
   Value message;                 ///< packet; also kept while it is served
   const Label* label = nullptr;  ///< timer
-  Time sent{};                   ///< packet: when it left
+  Time sent{};                   ///< packet: when it left; served, on an instrumented host: when a core took it up
   RecordId cause = kNoRecord;    ///< packet: its `sent` record, then its `delivered` one; timer: its `armed` record
   std::uint32_t key = 0;  ///< timer: its key; core_free: the held effects that are let go; deadline: the monitor;
                           ///< packet: its passport; answer_due: the connection that is waited for

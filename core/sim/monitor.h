@@ -94,11 +94,21 @@ class Monitor {
   /// How long after the moment from which things count it came to be; nothing while it has not, or without a deadline.
   std::optional<Duration> took() const { return model_->took(); }
 
+  /// The struct inside, if it is of this type; otherwise null.
+  template <class M>
+  const M* as() const {
+    return model_->type() == &kTag<M> ? &static_cast<const Model<M>*>(model_.get())->monitor : nullptr;
+  }
+
  private:
+  template <class M>
+  static constexpr char kTag = 0;
+
   Monitor() = default;
   struct Concept {
     virtual ~Concept() = default;
     virtual std::unique_ptr<Concept> clone() const = 0;
+    virtual const void* type() const = 0;
     virtual std::span<const Label* const> claims() const = 0;
     virtual bool makes(const Label&, const Role&) const = 0;
     virtual void observe(NodeId, const Role&, Emitted, Time, std::vector<Finding>&) = 0;
@@ -116,6 +126,7 @@ class Monitor {
     M monitor;
     explicit Model(M m) : monitor(std::move(m)) {}
     std::unique_ptr<Concept> clone() const override { return std::make_unique<Model>(monitor); }
+    const void* type() const override { return &kTag<M>; }
     std::span<const Label* const> claims() const override { return monitor.claims(); }
     bool makes([[maybe_unused]] const Label& claim, [[maybe_unused]] const Role& role) const override {
       if constexpr (requires { M::makes(claim, role); }) return M::makes(claim, role);

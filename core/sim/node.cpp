@@ -59,12 +59,14 @@ void Node::hash_into(Hasher& h) const {
   if (!contacts.empty()) netsplit::hash_into(h, contacts);
   if (certificate_until != kForever) netsplit::hash_into(h, certificate_until);
   if (!emitted.empty()) netsplit::hash_into(h, emitted);
+  if (instrumented) netsplit::hash_into(h, instruments);
 }
 
 std::size_t Node::footprint() const {
   return sizeof(Node) + role.footprint() + timers.footprint() + held.size() * sizeof(HeldEffects) +
          backlog.footprint() + deferred.size() * sizeof(Event) + channels.all().size() * sizeof(ChannelEnd) +
-         (contacts.called.size() + contacts.callers.size()) * sizeof(NodeId);
+         (contacts.called.size() + contacts.callers.size()) * sizeof(NodeId) +
+         (instrumented ? footprint_of(instruments) : 0);
 }
 
 void HeldEffects::hash_into(Hasher& h) const {

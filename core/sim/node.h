@@ -9,6 +9,7 @@
 #include "core/sim/domains.h"
 #include "core/sim/event_queue.h"
 #include "core/sim/host.h"
+#include "core/sim/instrument.h"
 #include "core/sim/money.h"
 #include "core/sim/outbox.h"
 
@@ -42,6 +43,7 @@ struct Node {
   HostState state = HostState::up;
   bool instant : 1 = true;        ///< handling takes no time here, but for what the role asks for
   bool reads_bytes : 1 = false;   ///< large messages take longer to write and to read
+  bool instrumented : 1 = false;  ///< `instruments` is not empty
   std::uint16_t incarnation = 0;  ///< counts crashes: events of an earlier life are void
   std::uint32_t busy = 0;         ///< cores at work
   std::uint32_t cores = 1;
@@ -65,6 +67,7 @@ struct Node {
   Time certificate_until = kForever;  ///< that of the scenario, until it is renewed
   /// By the latest handling. Kept only under an adversary: exploration shows monitors states, not steps.
   std::vector<Value> emitted;
+  std::vector<Instrument> instruments;
 
   Node() = default;
   Node(const HostSpec& host, Role role, std::uint64_t seed);

@@ -122,6 +122,8 @@ class Outbox {
   void emit(E event) {
     emitted_.push_back(Value::of(std::move(event)));
   }
+  /// Whether the host has instruments (instrument.h). Events that only they need are emitted only then.
+  bool instrumented() const { return instrumented_; }
   /// What has been emitted so far in this handling.
   Emitted emitted() const { return emitted_; }
 
@@ -165,6 +167,7 @@ class Outbox {
 
   NodeId self_ = kNobody;
   bool verified_ = false;
+  bool instrumented_ = false;
   Time wall_{};
   Time elapsed_{};
   Duration work_{};

@@ -9,6 +9,8 @@
 
 namespace netsplit {
 
+struct Installer;
+
 /// What runs on a node: a plain struct whose copy is a snapshot. It has
 ///     struct Config { void options(Options&); bool operator==(const Config&) const = default; };
 ///     Config config;
@@ -21,6 +23,8 @@ namespace netsplit {
 /// and, if it does nothing with nodes but compare them, address them and keep sets of them, so that it would do the same
 /// under other names:
 ///     static constexpr bool kNodesAreAlike = true;
+/// and, if it needs instruments on other hosts (instrument.h):
+///     void install(Installer&) const;
 /// No pointers, statics or chance of its own; hashing goes through its fields.
 template <class R>
 concept RoleType = std::copyable<R> &&
@@ -60,6 +64,7 @@ class Role {
   bool receive(NodeId from, const Value& m, Outbox& out) { return model_->receive(from, m, out); }
   void timeout(Timer t, Outbox& out) { model_->timeout(t, out); }
   void describe(Describer& d) const { model_->describe(d); }
+  void install(Installer& installer) const { model_->install(installer); }
   void hash_into(Hasher& h) const { model_->hash(h); }
   /// About how many bytes a copy takes.
   std::size_t footprint() const { return model_->footprint(); }
@@ -86,6 +91,7 @@ class Role {
     virtual bool receive(NodeId, const Value&, Outbox&) = 0;
     virtual void timeout(Timer, Outbox&) = 0;
     virtual void describe(Describer&) const = 0;
+    virtual void install(Installer&) const = 0;
     virtual void hash(Hasher&) const = 0;
     virtual std::size_t footprint() const = 0;
     virtual bool nodes_are_alike() const = 0;
@@ -103,6 +109,9 @@ class Role {
     bool receive(NodeId from, const Value& m, Outbox& out) override { return role.receive(from, m, out); }
     void timeout(Timer t, Outbox& out) override { role.timeout(t, out); }
     void describe(Describer& d) const override { role.describe(d); }
+    void install([[maybe_unused]] Installer& installer) const override {
+      if constexpr (requires { role.install(installer); }) role.install(installer);
+    }
     void hash(Hasher& h) const override { netsplit::hash_into(h, role); }
     std::size_t footprint() const override { return footprint_of(role); }
     bool nodes_are_alike() const override {

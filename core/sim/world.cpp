@@ -17,6 +17,11 @@ World::World(WorldSpec spec)
       violations_(std::vector<Violation>{}) {
   taps_.seed(spec.seed);
   aim_ = Rng::stream(spec.seed, "aim");
+  Installer installer{.hosts = *hosts_, .roles = spec.roles, .installed = {}};
+  for (std::size_t i = 0; i < hosts_->size(); ++i) {
+    installer.self = node_id(i);
+    spec.roles[i].install(installer);
+  }
   for (std::size_t i = 0; i < hosts_->size(); ++i) {
     nodes_.emplace_back(Node((*hosts_)[i], std::move(spec.roles[i]), spec.seed));
     speaks_versions_ = speaks_versions_ || (*hosts_)[i].speaks != hosts_->front().speaks;
@@ -26,6 +31,7 @@ World::World(WorldSpec spec)
     start.node = node_id(i);
     queue_.push(std::move(start));
   }
+  for (auto& [id, instrument] : installer.installed) install(id, std::move(instrument));
   for (std::size_t i = 0; i < script_->size(); ++i) {
     Event scripted;
     scripted.kind = Event::Kind::script;

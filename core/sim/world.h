@@ -71,6 +71,15 @@ class World {
   Ratio slowness(NodeId id) const { return node(id).slowness; }
   std::size_t waiting(NodeId id) const { return node(id).backlog.size(); }  ///< tasks queued for its CPU
   std::uint32_t busy_cores(NodeId id) const { return node(id).busy; }
+  /// How long its cores have worked in all. It is counted only on a host that has instruments, or that a role measures.
+  Duration cpu_time(NodeId id) const;
+  /// The host's instrument of this type; null if it has none.
+  template <class I>
+  const I* instrument(NodeId id) const {
+    for (const Instrument& each : node(id).instruments)
+      if (const I* found = each.as<I>()) return found;
+    return nullptr;
+  }
   bool syncing(NodeId id) const { return node(id).disk.writing; }
   const Value& durable(NodeId id) const { return node(id).disk.durable; }
   const Network& network() const { return network_; }
@@ -165,6 +174,9 @@ class World {
   bool free_core(Event& event);
   void drain(NodeId id, Node& node);
   void run_role(NodeId id, Node& node, Event& event, bool holds_core);
+  void install(NodeId id, Instrument instrument);
+  bool offer_to_instruments(Node& node, const Event& packet, Outbox& out);
+  void show_to_instruments(Node& node, const Event& event, bool holds_core, Outbox& out);
   void take_effects(NodeId id, Node& node, std::vector<Effect>& effects, RecordId cause);
   void send(NodeId from, Node& node, NodeId to, Value&& message, RecordId cause);
   void launch(NodeId from, Node& node, NodeId to, Value&& message, std::uint32_t bytes, RecordId sent,

@@ -34,6 +34,7 @@ void World::halt(NodeId id, Node& n, RecordId cause, DropReason waited) {
     if (const Event e = n.backlog.take_front(); e.kind == Event::Kind::packet)
       record(RecordKind::dropped, e.message.label(), cause, e.peer, id, 0, waited);
   n.emitted.clear();
+  for (Instrument& instrument : n.instruments) instrument.restart();
   if (!n.channels.empty()) Tls(*this).close(id, n, cause);
   if (!addresses_.empty()) addresses_.lets_go(id);
   ++n.incarnation;  // events planned in this life are void

@@ -214,6 +214,7 @@ std::uint64_t bytes_sent(const std::vector<Effect>& effects, NodeId by) {
   if (service == Duration::zero()) return run_role(id, n, event, false);
   if (metered_) n.meter.busy += service;
   n.keep_busy(n.busy + 1, now_);
+  if (n.instrumented) event.sent = now_;
   event.task = event.kind;
   event.kind = Event::Kind::served;
   event.time = now_ + service;
@@ -277,6 +278,7 @@ bool World::free_core(Event& event) {
   out.rng_ = &n.chance;
   out.next_op_ = next_op_;
   out.verified_ = false;
+  out.instrumented_ = n.instrumented;
   return out;
 }
 
@@ -369,6 +371,7 @@ void World::run_role(NodeId id, Node& n, Event& event, bool holds_core) {
   bool concerns_role = true;  // as opposed to the channel alone: then there is nothing new to see in the role
   if (event.kind == Event::Kind::packet) {
     concerns_role = (!secured_ && event.key == 0) || Tls(*this).admit(id, n, event, out);
+    if (n.instrumented && concerns_role) concerns_role = !offer_to_instruments(n, event, out);
     if (concerns_role && !n.role.receive(event.peer, event.message, out))
       record(RecordKind::dropped, event.message.label(), event.cause, event.peer, id, 0, DropReason::not_understood);
   } else if (event.kind == Event::Kind::timer) {
@@ -376,6 +379,7 @@ void World::run_role(NodeId id, Node& n, Event& event, bool holds_core) {
   } else {
     n.role.start(out);
   }
+  if (n.instrumented && concerns_role) show_to_instruments(n, event, holds_core, out);
   close_outbox(id, n, event.cause, holds_core);
   if (!monitors_.empty() && concerns_role) observe(id, n.role);
   if (adversary_.seated) n.emitted = out.emitted_;

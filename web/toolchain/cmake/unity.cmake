@@ -5,6 +5,7 @@
 # (unnamed) namespace. Each family has a namespace of its own, and so has each file of tests.
 
 option(NETSPLIT_UNITY "Compile sources in bundles" ON)
+set(NETSPLIT_ALONE "^$" CACHE STRING "Sources whose paths match this regular expression are compiled alone, as while working on them")
 
 # Larger bundles take less time in all, and more after a change.
 # The page is mostly built once, from nothing.
@@ -37,7 +38,8 @@ function(netsplit_unity target)
   foreach(source IN LISTS sources)
     get_source_file_property(options "${source}" COMPILE_OPTIONS)
     string(REPLACE "${PROJECT_SOURCE_DIR}/" "" name "${source}")
-    if(options OR source IN_LIST ARGN OR NOT name MATCHES "^([a-z]+/(protocols/|views/)?[a-z0-9_]+)/.*\\.cpp$")
+    if(options OR source IN_LIST ARGN OR name MATCHES "${NETSPLIT_ALONE}"
+       OR NOT name MATCHES "^([a-z]+/(protocols/|views/)?[a-z0-9_]+)/.*\\.cpp$")
       list(APPEND compiled "${source}")
       continue()
     endif()
