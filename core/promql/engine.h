@@ -18,6 +18,8 @@ struct QueryOptions {
   bool annotate = true;
   /// Names are dropped at the query's end, not by each operator. Prometheus runs its `.test` files so, but not its server.
   bool delayed_name_removal = false;
+  /// A range selector includes a sample at its very beginning. With a sample at each end, `increase` is then exact.
+  bool closed_ranges = false;
 };
 
 struct QueryResult {

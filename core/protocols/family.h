@@ -62,7 +62,11 @@ struct RoleSynonyms {
 struct Console;
 struct Contender;
 struct Importer;
+struct MetricsStore;
 struct NodeProblem;
+namespace metrics {
+struct Exporter;
+}
 namespace service {
 struct DriverKind;
 }
@@ -101,6 +105,10 @@ struct Family {
   void (*remedies)(std::string_view scenario, const WorldSpec&, std::vector<Remedy>&) = nullptr;
   /// The client libraries through which request steps reach its roles (parts/service/driver.h).
   std::span<const service::DriverKind* const> drivers = {};
+  /// What its roles expose to a monitoring system, besides requests and machines (contracts/metrics.h).
+  std::span<const metrics::Exporter* const> exporters = {};
+  /// If some of its roles store metrics: how they are read (monitoring.h).
+  const MetricsStore* metrics_store = nullptr;
 };
 std::span<const Family* const> families();
 /// Of its folder, which is that of its namespace, too.

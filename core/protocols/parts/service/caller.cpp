@@ -4,6 +4,7 @@
 #include <cassert>
 #include <utility>
 
+#include "core/contracts/metrics.h"
 #include "core/contracts/standard_names.h"
 #include "core/protocols/parts/service/attempt_id.h"
 #include "core/protocols/parts/service/connection_header.h"
@@ -287,6 +288,7 @@ void Caller::on_due(Policies p, const DeadlineQueue::Entry& entry, DeadlineQueue
       wire.leader.silent(t.server);
       ping_if_connected(*this, t.server, deadlines, out);
       if (p.contract == Contract::driver) handovers.push_back({attempt_id(link, entry.slot, t.serial), true});
+      if (out.instrumented()) out.emit(metrics::AttemptTimedOut{attempt_id(link, entry.slot, t.serial)});
       return ended(p, entry.slot, t, {.status = Status::late}, deadlines, out);
     }
 }

@@ -1,0 +1,85 @@
+#pragma once
+#include <cstdint>
+#include <optional>
+#include <span>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "core/promql/engine.h"
+#include "core/promql/rules/file_error.h"
+
+// Grafana's dashboards, as far as they can be drawn from PromQL.
+namespace netsplit::promql::dashboards {
+
+struct Target {
+  std::string query;            ///< With its variables still in it.
+  std::string legend = {};      ///< Such as "{{instance}}"; empty for the labels.
+  std::string true_query = {};  ///< What the true curve asks instead; empty for the same.
+  bool instant = false;
+};
+
+struct Threshold {
+  enum class Level : std::uint8_t { good, warning, bad };
+  double from = 0;
+  Level level = Level::good;
+};
+
+struct Panel {
+  enum class Kind : std::uint8_t { time_series, stat, gauge, table, heat_map };
+  enum class Reducer : std::uint8_t { last, mean, min, max, sum };
+  Kind kind = Kind::time_series;
+  std::string title;
+  std::string row = {};  ///< The title of the row that it is in; may be empty.
+  int width = 12;        ///< Of 24 columns. Panels are listed in reading order.
+  std::vector<Target> targets = {};
+  std::string unit = {};  ///< Grafana's id: "s", "bytes", "percentunit".
+  std::optional<double> min = {};
+  std::optional<double> max = {};
+  std::vector<Threshold> thresholds = {};  ///< Ascending.
+  Reducer reducer = Reducer::last;         ///< Of a stat and a gauge.
+  bool stacked = false;
+  std::vector<std::string> not_drawn = {};  ///< What it has that is left out: "transformation calculateField".
+};
+
+struct Variable {
+  std::string name;
+  std::string query = {};                 ///< "label_values(up, job)"; empty if `options` are fixed.
+  std::string regex = {};                 ///< Filters the query's values.
+  std::vector<std::string> options = {};  ///< `refresh_variables` sets them.
+  std::string chosen = {};                ///< One of `options`, or kAll.
+  bool offers_all = false;
+  std::string all_value = {};  ///< What kAll stands for; empty for all the options.
+  bool hidden = false;
+  static constexpr std::string_view kAll = "$__all";
+};
+
+struct Dashboard {
+  std::string title;
+  std::vector<Variable> variables = {};
+  std::vector<Panel> panels = {};
+  std::vector<std::string> not_drawn = {};  ///< A line for each panel or variable that is left out, with the reason.
+};
+
+/// Reads Grafana's JSON.
+rules::OrFileError<Dashboard> parse_dashboard(std::string_view json);
+/// Rate, errors and duration of what these metrics measure. `metrics` is sorted.
+Dashboard default_dashboard(std::span<const std::string> metrics);
+
+/// The time that panels show.
+struct Window {
+  Millis from = 0;
+  Millis to = 0;
+  Millis step = 1000;               ///< Of range queries, which evaluate at its multiples. Grafana's `$__interval`.
+  Millis sample_interval = 15'000;  ///< Between scrapes; it decides `$__rate_interval`.
+};
+
+/// Finds the options of each variable, in order, and keeps what is chosen if it is still among them.
+void refresh_variables(Dashboard& dashboard, const Storage& storage, const Window& window);
+/// A query or a title with the variables' values in it.
+std::string interpolate(std::string_view text, std::span<const Variable> variables, const Window& window);
+
+/// A value in a unit, as Grafana writes it: "295 ms", "12.5 %", "1.2 GiB".
+std::string format_value(double value, std::string_view unit);
+
+}  // namespace netsplit::promql::dashboards

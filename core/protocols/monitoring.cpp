@@ -1,0 +1,150 @@
+#include "core/protocols/monitoring.h"
+
+#include <algorithm>
+#include <cassert>
+#include <iterator>
+
+#include "core/protocols/family.h"
+#include "core/protocols/parts/alerting.h"
+
+namespace netsplit {
+namespace {
+
+const MetricsStore* store_of(const Role& role, StoreView& view) {
+  for (const Family* family : families())
+    if (family->metrics_store && family->metrics_store->view(role, view)) return family->metrics_store;
+  return nullptr;
+}
+
+const alerting::AlertLog* alert_log(const World& world) {
+  for (const Monitor& monitor : world.monitors())
+    if (const auto* log = monitor.as<alerting::AlertLog>()) return log;
+  return nullptr;
+}
+
+/// The shortest round interval at which a run has at most 600 samples.
+Duration true_interval(Duration span) {
+  constexpr int kMostSamples = 600;
+  for (const Duration interval : {ms(100), ms(250), ms(1000), ms(2500), ms(5000), ms(15'000), ms(30'000)})
+    if (span <= interval * kMostSamples) return interval;
+  return (span / kMostSamples / 1min + 1) * 1min;
+}
+
+}  // namespace
+
+void ScenarioPanel::options(Options& o) {
+  o.text("title", title, 100, "The panel's title.");
+  o.text("query", query, 2000, "What it shows, in PromQL.");
+  o.text("true_query", true_query, 2000, "The query for the true curve, if that is another one.");
+  o.text("unit", unit, 30, "The unit as Grafana names it, such as `s`, `reqps` or `percentunit`.");
+  o.node("store", store, "The node that is asked; this one when left out.");
+}
+
+std::vector<NodeId> metrics_stores(const World& world) {
+  std::vector<NodeId> stores;
+  for (const Family* family : families()) {
+    if (!family->metrics_store) continue;
+    for (std::size_t i = 0; i < world.nodes(); ++i)
+      if (StoreView view; family->metrics_store->view(world.role(node_id(i)), view)) stores.push_back(node_id(i));
+  }
+  return stores;
+}
+
+StoreView view_of_store(const World& world, NodeId store) {
+  StoreView view;
+  store_of(world.role(store), view);
+  assert(view.storage);
+  return view;
+}
+
+std::vector<std::string> known_metrics(const World& world, NodeId store) {
+  StoreView view;
+  const MetricsStore* kind = store_of(world.role(store), view);
+  assert(kind);
+  const std::vector<std::string> stored = view.storage->label_values(promql::kNameLabel);
+  const std::vector<std::string> possible = kind->known_metrics ? kind->known_metrics(world, store) : stored;
+  std::vector<std::string> names;
+  std::set_union(stored.begin(), stored.end(), possible.begin(), possible.end(), std::back_inserter(names));
+  return names;
+}
+
+bool is_monitoring(const HostSpec& host) {
+  return std::any_of(families().begin(), families().end(), [&](const Family* family) {
+    const auto roles = family->roles;
+    const auto takes_alerts = [](const RoleEntry& role) { return role.contract == alerting::kContract; };
+    return std::any_of(roles.begin(), roles.end(),
+                       [&](const RoleEntry& role) { return role.name == host.role_name; }) &&
+           (family->metrics_store || std::any_of(roles.begin(), roles.end(), takes_alerts));
+  });
+}
+
+Expected<Imported> with_monitoring(std::string_view scenario) {
+  const auto parsed = JsonTree::parse(scenario);
+  if (const auto* error = std::get_if<InputError>(&parsed)) return *error;
+  const std::optional<Json> nodes = json_field(std::get<JsonTree>(parsed).root(), "nodes");
+  if (!nodes || !nodes->is(Json::Kind::array))
+    return InputError{"/nodes", "found no array, expected the nodes to monitor"};
+  Imported imported{.scenario = std::string(scenario)};
+  for (const Family* family : families()) {
+    if (!family->metrics_store || !family->metrics_store->add_to) continue;
+    bool has_it = false;
+    nodes->for_each([&](Json node) {
+      const std::optional<Json> name = json_field(node, "role");
+      has_it = has_it || (name && name->text() == family->roles.front().name);
+    });
+    if (has_it) break;
+    if (auto error = family->metrics_store->add_to(imported)) return std::move(*error);
+    break;
+  }
+  return imported;
+}
+
+std::span<const AlertEvent> alert_events(const World& world) {
+  const alerting::AlertLog* log = alert_log(world);
+  return log ? std::span(log->events.begin(), log->events.size()) : std::span<const AlertEvent>();
+}
+
+Time first_stored(const World& world, Time from, NodeId target) {
+  Time first = kForever;
+  const alerting::AlertLog* log = alert_log(world);
+  if (!log) return first;
+  for (const auto& [node, times] : log->stored) {
+    const Time* at = std::lower_bound(times.begin(), times.end(), from);
+    if (at != times.end() && (target == kNobody || target == node)) first = std::min(first, *at);
+  }
+  return first;
+}
+
+TrueMetrics::TrueMetrics(NodeId store, Duration span, std::vector<std::string> wanted)
+    : store_(store), interval_(true_interval(span)), wanted_(std::move(wanted)) {
+  std::sort(wanted_.begin(), wanted_.end());
+}
+
+void TrueMetrics::sample(const World& world) {
+  StoreView view;
+  const MetricsStore* kind = store_of(world.role(store_), view);
+  assert(kind);
+  TrueSamples samples;
+  kind->sample_truth(world, store_, wanted_, samples);
+  const promql::Millis time = next_ / 1ms;
+  std::vector<promql::SeriesId> present;
+  for (auto& [labels, value] : samples) {
+    const promql::SeriesId id = storage_.add_series(labels);
+    // A counter that appears was 0 before. Without that sample, `increase` would miss its first events.
+    const std::string_view name = labels.name();
+    const bool counts =
+        name.ends_with("_total") || name.ends_with("_count") || name.ends_with("_sum") || name.ends_with("_bucket");
+    if (counts && time > 0 && storage_.points(id).empty()) storage_.append(id, time - interval_ / 1ms, 0.0);
+    storage_.append(id, time, std::move(value));
+    present.push_back(id);
+  }
+  std::sort(present.begin(), present.end());
+  for (const promql::SeriesId id : present_)
+    if (!std::binary_search(present.begin(), present.end(), id)) storage_.append(id, time, {});
+  present_ = std::move(present);
+  next_ += interval_;
+}
+
+promql::QueryOptions TrueMetrics::query_options() { return {.annotate = false, .closed_ranges = true}; }
+
+}  // namespace netsplit

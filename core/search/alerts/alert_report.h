@@ -1,0 +1,54 @@
+#pragma once
+#include <cstdint>
+#include <string>
+#include <vector>
+
+#include "core/sim/world.h"
+#include "core/timeline/health.h"
+
+// Whether alerts told of a run's outages: what health says happened, beside what the monitoring made of it.
+namespace netsplit {
+
+/// A moment that has not come is kForever.
+struct OutageTimeline {
+  enum class Verdict : std::uint8_t {
+    paged,
+    missed,
+    unknown,  ///< The run ended too early to tell, or no rule could be judged.
+  };
+  Verdict verdict = Verdict::unknown;
+  std::string symptom;  ///< As health has it.
+  std::string alert;    ///< The one that got furthest; empty if none became pending.
+  std::string reason;   ///< Why nobody was paged, as a clause.
+  Time began = kForever;
+  Time scraped = kForever;
+  Time pending = kForever;
+  Time firing = kForever;
+  Time paged = kForever;
+  Time ended = kForever;
+  Time resolved = kForever;
+};
+
+/// A page while users were served.
+struct FalsePage {
+  std::string alert;
+  Time at{};
+};
+
+/// An alerting rule that cannot be judged in this run.
+struct UnjudgedRule {
+  std::string name;
+  std::string reason;  ///< A clause: "the run has no metric node_filesystem_avail_bytes".
+};
+
+struct AlertReport {
+  std::vector<OutageTimeline> outages;
+  std::vector<FalsePage> false_pages;
+  std::vector<UnjudgedRule> unjudged;
+  std::size_t rules = 0;  ///< Alerting ones, judged or not.
+};
+
+/// For the run up to the moment of `world`, which is that of `health`.
+AlertReport alert_report(const World& world, const RunHealth& health);
+
+}  // namespace netsplit
