@@ -14,7 +14,7 @@ struct OutageTimeline {
   enum class Verdict : std::uint8_t {
     paged,
     missed,
-    unknown,  ///< The run ended too early to tell, or no rule could be judged.
+    unknown,  ///< The run ended too early to tell, no rule could be judged, or a page may have had another cause.
   };
   Verdict verdict = Verdict::unknown;
   std::string symptom;  ///< As health has it.
@@ -27,12 +27,14 @@ struct OutageTimeline {
   Time paged = kForever;
   Time ended = kForever;
   Time resolved = kForever;
+  bool open = false;  ///< The verdict is unknown, and a longer run may settle it.
 };
 
-/// A page while users were served.
+/// A page that belongs to no outage.
 struct FalsePage {
   std::string alert;
   Time at{};
+  std::string remark = {};  ///< A clause, or empty: "it fires whatever happens".
 };
 
 /// An alerting rule that cannot be judged in this run.
@@ -46,9 +48,16 @@ struct AlertReport {
   std::vector<FalsePage> false_pages;
   std::vector<UnjudgedRule> unjudged;
   std::size_t rules = 0;  ///< Alerting ones, judged or not.
+  bool can_judge = true;  ///< False if there is no store, or no rule that looks at anything that the run has.
+};
+
+/// For a run that goes on past the end of its scenario, only to see what becomes of its alerts.
+struct AlertScope {
+  Time end = kForever;           ///< Outages and false alerts that begin later are left out.
+  Time clients_stop = kForever;  ///< Rates after this say nothing about a system that has users.
 };
 
 /// For the run up to the moment of `world`, which is that of `health`.
-AlertReport alert_report(const World& world, const RunHealth& health);
+AlertReport alert_report(const World& world, const RunHealth& health, const AlertScope& scope = {});
 
 }  // namespace netsplit

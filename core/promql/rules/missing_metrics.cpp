@@ -1,0 +1,230 @@
+#include "core/promql/rules/missing_metrics.h"
+
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
+#include <algorithm>
+#include <set>
+#include <utility>
+
+#include "core/promql/format.h"
+#include "core/text/plain_text.h"
+
+namespace netsplit::promql::rules {
+namespace {
+
+/// Whether a label says what happened, so that a value may be absent only because it never occurred. Any other label says who or
+/// what is measured.
+bool tells_outcome(std::string_view label) {
+  constexpr std::string_view kLastWords[] = {"code",    "status", "reason", "phase", "state",  "condition", "result",
+                                             "outcome", "error",  "method", "verb",  "effect", "key",       "kind"};
+  const std::string_view word = label.substr(label.rfind('_') + 1);
+  return label == "error_type" || std::find(std::begin(kLastWords), std::end(kLastWords), word) != std::end(kLastWords);
+}
+
+std::string matcher_text(const Matcher& matcher) {
+  constexpr std::string_view kOperators[] = {"=", "!=", "=~", "!~"};
+  return fmt::format("{}{}{}", matcher.name, kOperators[static_cast<std::size_t>(matcher.op)],
+                     go_quoted(matcher.value));
+}
+
+std::string short_list(const std::vector<std::string>& names) {
+  constexpr std::size_t kMost = 16;
+  const std::span shown(names.data(), std::min(names.size(), kMost));
+  return fmt::format("{}{}", fmt::join(shown, ", "),
+                     names.size() > kMost ? fmt::format(" and {} more", names.size() - kMost) : "");
+}
+
+std::vector<std::string> values_in(const Storage& storage, std::span<const SeriesId> series, std::string_view label) {
+  std::set<std::string_view> values;
+  for (const SeriesId id : series) values.insert(storage.labels(id).get(label));
+  values.erase("");
+  std::vector<std::string> sorted(values.begin(), values.end());
+  if (label == "le") {
+    const auto bound = [](const std::string& text) {
+      const double number = parse_float(text).value_or(0);
+      return std::pair(number == number ? number : 0, std::string_view(text));
+    };
+    std::sort(sorted.begin(), sorted.end(), [&](const auto& a, const auto& b) { return bound(a) < bound(b); });
+  }
+  return sorted;
+}
+
+std::vector<std::string> label_names_in(const Storage& storage, std::span<const SeriesId> series) {
+  std::set<std::string_view> names;
+  for (const SeriesId id : series)
+    for (const LabelPair& pair : storage.labels(id)) names.insert(pair.name);
+  names.erase(kNameLabel);
+  return {names.begin(), names.end()};
+}
+
+/// Whether the labels that a recording rule sets allow the selector to match its series.
+bool may_select(const Expr& selector, const Rule& rule) {
+  return std::all_of(selector.matchers.begin(), selector.matchers.end(), [&](const Matcher& matcher) {
+    const auto label = rule.labels.find(matcher.name);
+    return label == rule.labels.end() || matcher.matches(label->second.text());
+  });
+}
+
+bool matches_name(const Expr& selector, std::string_view metric) {
+  return std::all_of(selector.matchers.begin(), selector.matchers.end(),
+                     [&](const Matcher& matcher) { return matcher.name != kNameLabel || matcher.matches(metric); });
+}
+
+/// `vector(0)` and `up * 0` only fill the gaps in the other side of an `or`.
+bool is_filler(const Expr& expr) {
+  const auto is_zero = [](const Expr& arg) { return arg.kind == Expr::Kind::number && arg.number == 0; };
+  if (expr.kind == Expr::Kind::binary && expr.op == BinaryOp::multiply &&
+      std::any_of(expr.args.begin(), expr.args.end(), is_zero))
+    return true;
+  return expr.kind != Expr::Kind::selector && std::all_of(expr.args.begin(), expr.args.end(), is_filler);
+}
+
+}  // namespace
+
+bool reads_data(const Expr& expr) {
+  return expr.kind == Expr::Kind::selector || std::any_of(expr.args.begin(), expr.args.end(), reads_data);
+}
+
+std::string MissingInput::text() const {
+  const std::string series = metric.empty() ? "no series" : "no series of " + metric;
+  std::string clause;
+  switch (kind) {
+    case Kind::metric: clause = "the run has no metric " + metric; break;
+    case Kind::label:
+      clause = fmt::format("{} has the label {} (there are {})", series, label, short_list(existing));
+      break;
+    case Kind::value:
+      clause = fmt::format("{} has {} (there {} {})", series, one_line(detail, 200),
+                           existing.size() == 1 ? "is only" : "are", short_list(existing));
+      break;
+    case Kind::evaluation: clause = fmt::format("the rule that records {} fails: {}", metric, detail); break;
+  }
+  if (!recorded_as.empty() && recorded_as != metric) clause += fmt::format(", which {} is recorded from", recorded_as);
+  return one_line(clause, 1000);
+}
+
+InputCheck::InputCheck(const Storage& storage, std::vector<std::string> known, std::span<const GroupEvaluator> groups)
+    : storage_(storage), known_(std::move(known)) {
+  for (const GroupEvaluator& group : groups)
+    for (std::size_t i = 0; i < group.group().rules.size(); ++i) {
+      const Rule& rule = group.group().rules[i];
+      if (rule.kind != Rule::Kind::recording) continue;
+      Recording& recording = recorded_[rule.name].emplace_back();
+      recording.rule = &rule;
+      if (const std::string& error = group.state(i).error; !error.empty())
+        recording.missing = MissingInput{.kind = MissingInput::Kind::evaluation, .metric = rule.name, .detail = error};
+    }
+  // Each pass follows chains of recording rules at least one rule further. A rule that reads itself would go on for ever.
+  constexpr int kLongestChain = 32;
+  for (int pass = 0; pass < kLongestChain && follow_recordings(); ++pass) {}
+}
+
+/// True if it has learned something.
+bool InputCheck::follow_recordings() {
+  bool changed = false;
+  for (auto& entry : recorded_)
+    for (Recording& recording : entry.second) {
+      if (recording.missing) continue;
+      recording.missing = missing(recording.rule->query);
+      const Millis before = std::exchange(recording.reach, reach(recording.rule->query));
+      changed = changed || recording.missing || recording.reach != before;
+    }
+  return changed;
+}
+
+std::optional<MissingInput> InputCheck::missing_in(const Expr& expr) const {
+  if (expr.kind == Expr::Kind::selector) return missing_in_selector(expr);
+  if (expr.kind == Expr::Kind::binary && expr.op == BinaryOp::set_or) {
+    auto left = missing_in(expr.args[0]);
+    auto right = missing_in(expr.args[1]);
+    if ((!left && !is_filler(expr.args[0])) || (!right && !is_filler(expr.args[1]))) return std::nullopt;
+    return left ? left : right;
+  }
+  for (const Expr& arg : expr.args)
+    if (auto found = missing_in(arg)) return found;
+  return std::nullopt;
+}
+
+std::optional<MissingInput> InputCheck::missing_in_selector(const Expr& selector) const {
+  const auto name = std::find_if(selector.matchers.begin(), selector.matchers.end(),
+                                 [](const Matcher& matcher) { return matcher.name == kNameLabel; });
+  if (name == selector.matchers.end()) return missing_label({}, selector);
+  if (name->op == MatchOp::equal) return missing_in_metric(name->value, selector);
+  std::optional<MissingInput> first;
+  const auto serves = [&](const std::string& metric) {
+    if (!matches_name(selector, metric)) return false;
+    auto found = missing_in_metric(metric, selector);
+    if (!found) return true;
+    if (!first) first = std::move(found);
+    return false;
+  };
+  if (std::any_of(known_.begin(), known_.end(), serves) ||
+      std::any_of(recorded_.begin(), recorded_.end(), [&](const auto& entry) { return serves(entry.first); }))
+    return std::nullopt;
+  return first ? first : MissingInput{.metric = "that matches " + matcher_text(*name)};
+}
+
+std::optional<MissingInput> InputCheck::missing_in_metric(const std::string& metric, const Expr& selector) const {
+  if (metric == "ALERTS" || metric == "ALERTS_FOR_STATE") return std::nullopt;
+  const auto recorded = recorded_.find(metric);
+  if (recorded == recorded_.end()) {
+    if (!std::binary_search(known_.begin(), known_.end(), metric)) return MissingInput{.metric = metric};
+    return missing_label(metric, selector);
+  }
+  std::optional<MissingInput> first;
+  for (const Recording& recording : recorded->second) {
+    if (!may_select(selector, *recording.rule)) continue;
+    if (!recording.missing) return missing_label(metric, selector);
+    if (!first) first = recording.missing;
+  }
+  if (first) {
+    first->recorded_as = metric;
+    return first;
+  }
+  // Its rules set other labels than the selector asks for.
+  first = missing_label(metric, selector);
+  return first ? first : MissingInput{.metric = metric + " with these labels"};
+}
+
+std::optional<MissingInput> InputCheck::missing_label(const std::string& metric, const Expr& selector) const {
+  std::vector<SeriesId> all;
+  if (!metric.empty()) {
+    const Matcher name[] = {Matcher::equal_to(std::string(kNameLabel), metric)};
+    all = storage_.select(name);
+  }
+  // Of a metric without series, only the job can be checked: against the jobs of all metrics.
+  const bool only_job = all.empty() && !metric.empty();
+  if (all.empty())
+    for (SeriesId id = 0; id < storage_.series_count(); ++id) all.push_back(id);
+  if (all.empty()) return std::nullopt;
+  std::vector<SeriesId> left = all;
+  for (const Matcher& matcher : selector.matchers) {
+    // OpenTelemetry sets `error_type` only on failures.
+    if (matcher.name == kNameLabel || matcher.name == "error_type" || (only_job && matcher.name != "job")) continue;
+    const auto has_label = [&](SeriesId id) { return !storage_.labels(id).get(matcher.name).empty(); };
+    if (!matcher.matches("") && std::none_of(all.begin(), all.end(), has_label))
+      return MissingInput{MissingInput::Kind::label, metric, matcher.name, {}, label_names_in(storage_, all)};
+    if (tells_outcome(matcher.name)) continue;
+    const auto differs = [&](SeriesId id) { return !matcher.matches(storage_.labels(id).get(matcher.name)); };
+    if (std::all_of(left.begin(), left.end(), differs)) {
+      std::vector<std::string> values = values_in(storage_, left, matcher.name);
+      if (values.empty())
+        return MissingInput{MissingInput::Kind::label, metric, matcher.name, {}, label_names_in(storage_, left)};
+      return MissingInput{MissingInput::Kind::value, metric, matcher.name, matcher_text(matcher), std::move(values)};
+    }
+    std::erase_if(left, differs);
+  }
+  return std::nullopt;
+}
+
+Millis InputCheck::reach_of(const Expr& expr) const {
+  Millis inner = 0;
+  for (const Expr& arg : expr.args) inner = std::max(inner, reach_of(arg));
+  for (const Matcher& matcher : expr.matchers)
+    if (const auto recorded = recorded_.find(matcher.value); matcher.name == kNameLabel && recorded != recorded_.end())
+      for (const Recording& recording : recorded->second) inner = std::max(inner, recording.reach);
+  return std::min(inner + expr.range + std::max<Millis>(expr.offset, 0), kMaxDuration);
+}
+
+}  // namespace netsplit::promql::rules

@@ -1,0 +1,67 @@
+#pragma once
+#include <cstdint>
+#include <map>
+#include <optional>
+#include <span>
+#include <string>
+#include <vector>
+
+#include "core/promql/rules/group_evaluator.h"
+
+// Whether a query's silence means anything. An alert about an error that never occurred is quiet. One about a metric, a job or a
+// bucket that does not exist would be just as silent in any outage.
+namespace netsplit::promql::rules {
+
+/// What a query needs, and a storage lacks.
+struct MissingInput {
+  enum class Kind : std::uint8_t {
+    metric,
+    label,       ///< No series of the metric has it.
+    value,       ///< No series of the metric satisfies the matcher.
+    evaluation,  ///< The recording rule that writes the metric fails.
+  };
+  Kind kind = Kind::metric;
+  std::string metric;  ///< Empty for a selector without a name.
+  std::string label = {};
+  std::string detail = {};                 ///< value: the matcher, `job="api"`. evaluation: the error.
+  std::vector<std::string> existing = {};  ///< label: the metric's labels. value: the label's values. Sorted.
+  std::string recorded_as = {};            ///< The recorded metric through which the query needs it, if any.
+
+  /// A clause: "the run has no metric node_load1".
+  std::string text() const;
+};
+
+/// It must not outlive the storage or the groups.
+class InputCheck {
+ public:
+  /// `known`: the metrics that have series, or would have if what they count happened; sorted.
+  InputCheck(const Storage& storage, std::vector<std::string> known, std::span<const GroupEvaluator> groups);
+
+  /// The first thing for want of which the query's answer says nothing. Of an `or`, one side that reads data is enough.
+  std::optional<MissingInput> missing(const Query& query) const { return missing_in(query.root()); }
+  /// How far back it reads, with the recording rules behind it.
+  Millis reach(const Query& query) const { return reach_of(query.root()); }
+  bool is_recorded(std::string_view metric) const { return recorded_.contains(metric); }
+
+ private:
+  struct Recording {
+    const Rule* rule = nullptr;
+    std::optional<MissingInput> missing;
+    Millis reach = 0;
+  };
+  bool follow_recordings();
+  std::optional<MissingInput> missing_in(const Expr& expr) const;
+  std::optional<MissingInput> missing_in_selector(const Expr& selector) const;
+  std::optional<MissingInput> missing_in_metric(const std::string& metric, const Expr& selector) const;
+  std::optional<MissingInput> missing_label(const std::string& metric, const Expr& selector) const;
+  Millis reach_of(const Expr& expr) const;
+
+  const Storage& storage_;
+  std::vector<std::string> known_;
+  std::map<std::string, std::vector<Recording>, std::less<>> recorded_;
+};
+
+/// Whether the expression has a selector. One that has none, such as `vector(1)`, gives the same answer in any run.
+bool reads_data(const Expr& expr);
+
+}  // namespace netsplit::promql::rules

@@ -1,0 +1,203 @@
+#include "core/protocols/prometheus/rule_importer.h"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <set>
+#include <utility>
+
+#include "core/base/label.h"
+#include "core/promql/format.h"
+#include "core/promql/rules/file_kind.h"
+#include "core/promql/rules/rule_file.h"
+#include "core/protocols/monitoring.h"
+#include "core/text/json_edit.h"
+#include "core/text/json_text.h"
+
+namespace netsplit::prometheus {
+namespace {
+
+using promql::rules::FileKind;
+using promql::rules::Rule;
+using promql::rules::RuleFile;
+using promql::rules::RuleGroup;
+using promql::rules::Template;
+
+constexpr std::string_view kUrlMark = "://";
+
+/// Single quotation marks need no escapes in the scenario's JSON.
+std::string yaml_scalar(std::string_view text) {
+  if (std::any_of(text.begin(), text.end(), [](char c) { return c < ' ' || c > '~'; })) return quoted_json(text);
+  std::string quoted = "'";
+  for (const char c : text) quoted.append(c == '\'' ? 2 : 1, c);
+  return quoted + '\'';
+}
+
+/// A query on one line, without comments. A string that holds a URL becomes "URL": no series of a run has either value.
+/// REQUIRES: the query can be parsed.
+std::string bare_query(std::string_view query) {
+  std::string bare;
+  for (std::size_t at = 0; at < query.size();) {
+    const char c = query[at];
+    std::size_t end = at + 1;
+    if (c == '"' || c == '\'' || c == '`') {
+      while (end < query.size() && query[end] != c) end += c != '`' && query[end] == '\\' ? 2U : 1U;
+      const std::string_view string = query.substr(at, ++end - at);
+      bare += string.find(kUrlMark) == std::string_view::npos ? string : "\"URL\"";
+    } else if (c == '#' || c == ' ' || c == '\t' || c == '\r' || c == '\n') {
+      if (c == '#') end = query.find_first_of("\r\n", at);
+      if (!bare.empty() && bare.back() != ' ') bare += ' ';
+    } else {
+      bare += c;
+    }
+    at = end;
+  }
+  if (bare.ends_with(' ')) bare.pop_back();
+  return bare;
+}
+
+/// Without the words that hold a URL. An action such as `{{ $labels.pod }}` is part of its word. Empty if that breaks the template.
+std::string without_urls(const std::string& text) {
+  if (text.find(kUrlMark) == std::string::npos) return text;
+  std::string kept;
+  for (std::size_t at = 0, end = 0; at < text.size(); at = end + 1) {
+    for (end = at; end < text.size() && text[end] != ' ' && text[end] != '\n'; ++end)
+      if (text.compare(end, 2, "{{") == 0) end = std::min(text.find("}}", end), text.size() - 1);
+    if (const std::string word = text.substr(at, end + 1 - at); word.find(kUrlMark) == std::string::npos) kept += word;
+  }
+  kept.erase(kept.find_last_not_of(" \n") + 1);
+  return std::holds_alternative<Template>(Template::parse(kept)) ? kept : std::string();
+}
+
+/// Writes groups as the lines of one rule file, in a JSON array.
+class RuleLines {
+ public:
+  void add(const RuleGroup& group) {
+    // Two files may use one name, but one file may not.
+    std::string name = group.name;
+    for (int& copies = copies_[group.name]; !names_.insert(name).second;)
+      name = fmt::format("{} ({})", group.name, ++copies + 1);
+    line("- name: " + yaml_scalar(name));
+    if (group.interval != 0) line("  interval: " + promql::format_millis(group.interval));
+    if (group.query_offset) line("  query_offset: " + promql::format_millis(*group.query_offset));
+    if (group.limit != 0) line(fmt::format("  limit: {}", group.limit));
+    if (!group.rules.empty()) line("  rules:");
+    for (const Rule& rule : group.rules) add(rule);
+  }
+  std::string json() const { return json_ + ']'; }
+  bool dropped_something() const { return dropped_; }
+
+ private:
+  void line(const std::string& text) { json_ += ",\n      " + quoted_json(text); }
+
+  void add(const Rule& rule) {
+    line((rule.kind == Rule::Kind::alerting ? "  - alert: " : "  - record: ") + yaml_scalar(rule.name));
+    line("    expr: " + yaml_scalar(bare_query(rule.query.text())));
+    dropped_ = dropped_ || rule.query.text().find(kUrlMark) != std::string::npos;
+    if (rule.pending_for != 0) line("    for: " + promql::format_millis(rule.pending_for));
+    if (rule.keep_firing_for != 0) line("    keep_firing_for: " + promql::format_millis(rule.keep_firing_for));
+    add_map("labels", rule.labels);
+    std::map<std::string, Template> annotations = rule.annotations;
+    const auto unused = [](const auto& entry) { return entry.first != "summary" && entry.first != "description"; };
+    if (std::erase_if(annotations, unused) > 0) dropped_ = true;
+    add_map("annotations", annotations);
+  }
+
+  void add_map(std::string_view name, const std::map<std::string, Template>& map) {
+    std::string entries;
+    for (const auto& [key, value] : map) {
+      const std::string text = without_urls(value.text());
+      dropped_ = dropped_ || text != value.text();
+      if (text.empty() && !value.text().empty()) continue;
+      entries += fmt::format("{}{}: {}", entries.empty() ? "" : ", ", yaml_scalar(key), yaml_scalar(text));
+    }
+    if (!entries.empty()) line(fmt::format("    {}: {{{}}}", name, entries));
+  }
+
+  std::string json_ = "[\n      \"groups:\"";
+  std::set<std::string> names_;
+  std::map<std::string, int> copies_;
+  bool dropped_ = false;
+};
+
+/// The "line N" at the start of a message becomes the path of the error.
+InputError error_in_rule_file(const std::string& message) {
+  const std::size_t colon = message.starts_with("line ") ? message.find(": ") : std::string::npos;
+  if (colon == std::string::npos) return {"line 1", message};
+  return {message.substr(0, colon), message.substr(colon + 2)};
+}
+
+std::optional<InputError> set_rules(const std::string& json, Imported& into) {
+  auto monitored = with_monitoring(into.scenario);
+  if (auto* error = std::get_if<InputError>(&monitored)) return std::move(*error);
+  Imported& added = std::get<Imported>(monitored);
+  into.scenario = std::move(added.scenario);
+  into.changes.insert(into.changes.end(), added.changes.begin(), added.changes.end());
+  into.taken.insert(into.taken.end(), added.taken.begin(), added.taken.end());
+  into.assumed.insert(into.assumed.end(), added.assumed.begin(), added.assumed.end());
+  for (std::size_t i = 0, count = json_size(into.scenario, "/nodes"); i < count; ++i)
+    if (json_at(into.scenario, fmt::format("/nodes/{}/role", i)) == "\"prometheus.server\"" &&
+        !into.set(fmt::format("/nodes/{}/config/rules", i), json))
+      return InputError{"line 1", fmt::format("found more than a scenario has room for ({} KiB), expected fewer rules",
+                                              kLongestText / 1024)};
+  return std::nullopt;
+}
+
+std::optional<ImportError> add_rule_files(std::span<const std::string> files, Imported& into) {
+  RuleLines lines;
+  std::size_t alerts = 0;
+  std::size_t recordings = 0;
+  for (std::size_t i = 0; i < files.size(); ++i) {
+    const FileKind kind = promql::rules::kind_of_file(files[i]);
+    if (kind == FileKind::unit_tests || kind == FileKind::query_tests)
+      return ImportError{i, {"line 1", "found tests, expected rules; `netsplit promql test` runs tests"}};
+    const auto parsed = promql::rules::parse_rule_file(files[i]);
+    if (const auto* error = std::get_if<promql::rules::FileError>(&parsed))
+      return ImportError{i, error_in_rule_file(error->message)};
+    const RuleFile& file = std::get<RuleFile>(parsed);
+    for (const RuleGroup& group : file.groups) lines.add(group);
+    alerts += file.count(Rule::Kind::alerting);
+    recordings += file.count(Rule::Kind::recording);
+    if (kind == FileKind::rule_manifests && !promql::rules::has_only_rule_objects(files[i]))
+      into.assumed.emplace_back("Of manifests that are given as rules, only the PrometheusRule objects count.");
+  }
+  if (alerts + recordings == 0)
+    return ImportError{0, {"line 1", "found no rules, expected `groups` with alerts or recording rules"}};
+  if (auto error = set_rules(lines.json(), into)) return ImportError{0, std::move(*error)};
+  into.taken.push_back(fmt::format("{} alert{} and {} recording rule{}, in place of any earlier rules", alerts,
+                                   alerts == 1 ? "" : "s", recordings, recordings == 1 ? "" : "s"));
+  if (lines.dropped_something())
+    into.assumed.emplace_back("URLs, and annotations other than summary and description, are left out.");
+  return std::nullopt;
+}
+
+Importer::Match recognise_rules(std::string_view file) {
+  const auto has = [&](std::string_view part) { return file.find(part) != std::string_view::npos; };
+  // Other tools have `groups`, too, and so may a scenario with a syntax error.
+  if (!has("expr") || (has("\"nodes\"") && has("\"role\""))) return Importer::Match::no;
+  const FileKind kind = promql::rules::kind_of_file(file);
+  const bool ours =
+      kind == FileKind::rules || (kind == FileKind::rule_manifests && promql::rules::has_only_rule_objects(file));
+  return ours ? Importer::Match::certain : Importer::Match::no;
+}
+
+}  // namespace
+
+constinit const Importer kRuleImporter{
+    .name = "rules",
+    .help = "Prometheus' alerting and recording rules, or PrometheusRule objects; adds monitoring if there is none",
+    .form = Importer::Form::documents,
+    .scenario = "services/store_outage",
+    .needs = "nodes",
+    .recognise = &recognise_rules,
+    .accepts = [](std::string_view) { return true; },
+    .add = &add_rule_files,
+    // Which rules have no effect shows only in a run: the alert report names them.
+    .ignored = [](std::string_view, std::span<const Role>) { return IgnoredInput{}; },
+    .title = told_as("A new run with your rules"),
+    .title_unchanged = told_as("None of these rules changes the run"),
+    .ignored_heading = told_as("Without effect in the rules"),
+    .ignored_field = "ignored_in_rules",
+};
+
+}  // namespace netsplit::prometheus

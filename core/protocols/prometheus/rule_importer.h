@@ -1,0 +1,9 @@
+#pragma once
+#include "core/protocols/importer.h"
+
+namespace netsplit::prometheus {
+
+/// Puts rule files and PrometheusRule objects into every Prometheus of a scenario, and adds one if there is none.
+extern const Importer kRuleImporter;
+
+}  // namespace netsplit::prometheus

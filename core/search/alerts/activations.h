@@ -1,0 +1,29 @@
+#pragma once
+#include <span>
+#include <string>
+#include <vector>
+
+#include "core/protocols/monitoring.h"
+
+namespace netsplit {
+
+/// One alert, from when its condition began to hold until it was over. A moment that has not come is kForever.
+struct Activation {
+  promql::Labels labels;
+  NodeId store = kNobody;  ///< The first at which it became active.
+  Time pending = kForever;
+  Time firing = kForever;
+  Time paged = kForever;  ///< The first page; repeats do not count.
+  Time inactive = kForever;
+  Time page_resolved = kForever;
+  bool lost = false;  ///< It did not end: its store forgot it in a restart, and began anew at `inactive`.
+  bool muted = false;
+  std::string muted_because = {};
+
+  std::string_view name() const { return labels.get("alertname"); }
+};
+
+/// In the order of `pending`. The same alert at several stores is one activation for as long as any of them has it.
+std::vector<Activation> activations_of(std::span<const AlertEvent> events);
+
+}  // namespace netsplit

@@ -1,0 +1,295 @@
+#include "core/search/alerts/alert_report.h"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <tuple>
+#include <utility>
+
+#include "core/promql/format.h"
+#include "core/search/alerts/activations.h"
+#include "core/search/alerts/rule_survey.h"
+
+// README.md states these rules for users.
+namespace netsplit {
+namespace {
+
+using OutageVerdict = OutageTimeline::Verdict;
+
+/// An alert that joins a group waits for Alertmanager's `group_interval`, which is 5 minutes unless it is set.
+constexpr Duration kLongestDelivery = 6min;
+/// For a notification that was on its way when the alert ended.
+constexpr Duration kLastDelivery = 30s;
+/// An outage that goes on is missed if no rule has noticed it after this long, or after the longest window of a rule.
+constexpr Duration kLeastPatience = 5min;
+
+Duration bounded(promql::Millis duration) { return ms(std::min<promql::Millis>(duration, kLongest / 1ms)); }
+
+std::vector<std::pair<OutageTimeline, NodeId>> merged_alarms(const World& world, const RunHealth& health) {
+  std::vector<std::pair<OutageTimeline, NodeId>> outages;
+  Severity worst = Severity::none;
+  for (const HealthPeriod& period : health.periods) {
+    const bool has_node = index_of(period.node) < world.nodes();
+    // An anomaly is a wrong answer at one moment, and no time in which users went unserved.
+    if (!period.alarm || period.kind == "anomaly" || (has_node && is_monitoring(world.host(period.node)))) continue;
+    const Time end = period.ongoing ? kForever : period.to;
+    if (outages.empty() || period.from > outages.back().first.ended) {
+      OutageTimeline& outage = outages.emplace_back(OutageTimeline{}, period.node).first;
+      outage.began = period.from;
+      outage.ended = end;
+      worst = Severity::none;
+    }
+    OutageTimeline& outage = outages.back().first;
+    outage.ended = std::max(outage.ended, end);
+    if (period.severity > worst) outage.symptom = period.symptom;
+    worst = std::max(worst, period.severity);
+  }
+  return outages;
+}
+
+class AlertJudge {
+ public:
+  AlertJudge(const World& world, const AlertScope& scope)
+      : world_(world), scope_(scope), now_(world.now()), survey_(world) {}
+
+  AlertReport judge(const RunHealth& health) && {
+    survey_.describe(report_);
+    outages_ = merged_alarms(world_, health);
+    const std::vector<Activation> activations = activations_of(alert_events(world_));
+    for (const Activation& activation : activations) alerts_.push_back(attribute(activation));
+    for (std::size_t i = 0; i < outages_.size() && outages_[i].first.began <= scope_.end; ++i)
+      report_.outages.push_back(judge_outage(i));
+    add_false_pages();
+    return std::move(report_);
+  }
+
+ private:
+  static constexpr std::size_t kNoOutage = SIZE_MAX;
+
+  /// An activation, and what it says about the outages.
+  struct Attributed {
+    enum class Doubt : std::uint8_t { none, from_the_start, without_clients };
+    const Activation* alert = nullptr;
+    const RuleSurvey::Entry* rule = nullptr;
+    std::size_t outage = kNoOutage;
+    Doubt doubt = Doubt::none;
+  };
+  using Doubt = Attributed::Doubt;
+
+  Duration patience() const { return survey_.delay() + std::max(survey_.reach(), kLeastPatience); }
+  Duration pending_for(const Attributed& a) const { return a.rule ? bounded(a.rule->rule->pending_for) : kLongest; }
+
+  Attributed attribute(const Activation& alert) const {
+    Attributed a{&alert, survey_.rule_of(alert)};
+    if (a.rule && (a.rule->constant || a.rule->lacks_input)) return a;
+    const auto later = std::find_if(outages_.begin(), outages_.end(),
+                                    [&](const auto& outage) { return outage.first.began > alert.pending; });
+    if (later == outages_.begin()) return a;
+    const OutageTimeline& outage = std::prev(later)->first;
+    if (alert.pending > outage.ended + survey_.delay()) return a;
+    if (!survey_.follows_change(alert, outage.began)) {
+      // It has outlasted every window that could hold the outage.
+      if (now_ > outage.ended + patience() + bounded(a.rule ? a.rule->rule->keep_firing_for : 0)) return a;
+      a.doubt = Doubt::from_the_start;
+    }
+    const bool reads_rates = !a.rule || a.rule->reach > Duration{};
+    if (reads_rates && std::min({alert.firing, alert.inactive, now_}) > scope_.clients_stop + survey_.delay())
+      a.doubt = Doubt::without_clients;
+    a.outage = static_cast<std::size_t>(later - outages_.begin()) - 1;
+    return a;
+  }
+
+  bool may_still_page(const Attributed& a) const {
+    const Activation& alert = *a.alert;
+    if (alert.paged != kForever) return false;
+    if (alert.firing == kForever)
+      return alert.inactive == kForever && now_ <= alert.pending + pending_for(a) + patience();
+    if (alert.muted && outages_[a.outage].first.ended != kForever) return false;
+    return now_ < std::min(alert.firing + kLongestDelivery, alert.inactive + kLastDelivery);
+  }
+
+  /// Of the alerts of an outage; null if it has none.
+  const Attributed* furthest_alert(std::size_t outage) const {
+    const auto rank = [&](const Attributed& a) {
+      const Activation& alert = *a.alert;
+      const Duration waited = std::min(alert.inactive, now_) - alert.pending;
+      return std::tuple(a.doubt == Doubt::none ? alert.paged : kForever, alert.paged, alert.firing, !may_still_page(a),
+                        pending_for(a) - waited);
+    };
+    const Attributed* best = nullptr;
+    for (const Attributed& a : alerts_)
+      if (a.outage == outage && (!best || rank(a) < rank(*best))) best = &a;
+    return best;
+  }
+
+  OutageTimeline judge_outage(std::size_t index) const {
+    OutageTimeline outage = outages_[index].first;
+    const Attributed* best = furthest_alert(index);
+    if (best) {
+      const Activation& alert = *best->alert;
+      outage.alert = alert.name();
+      outage.pending = alert.pending;
+      outage.firing = alert.firing;
+      outage.paged = alert.paged;
+      if (alert.firing != kForever && !alert.lost)
+        outage.resolved = alert.page_resolved != kForever ? alert.page_resolved : alert.inactive;
+    }
+    outage.scraped =
+        first_scrape(outage, best ? world_.find(best->alert->labels.get("instance")) : kNobody, outages_[index].second);
+    if (best && best->doubt == Doubt::none && outage.paged != kForever)
+      outage.verdict = OutageVerdict::paged;
+    else if (!report_.can_judge)
+      outage.reason = report_.rules == 0 ? "there is no alerting rule" : "no rule could be judged";
+    else
+      judge_unpaged(index, best, outage);
+    return outage;
+  }
+
+  Time first_scrape(const OutageTimeline& outage, NodeId alerted, NodeId affected) const {
+    for (const NodeId target : {alerted, affected})
+      if (const Time at = target == kNobody ? kForever : first_stored(world_, outage.began, target);
+          at != kForever && at <= outage.pending)
+        return at;
+    const Time any = first_stored(world_, outage.began);
+    return any <= outage.pending ? any : kForever;
+  }
+
+  void judge_unpaged(std::size_t index, const Attributed* best, OutageTimeline& outage) const {
+    const bool ongoing = outage.ended == kForever;
+    outage.open = now_ < (ongoing ? outage.began + patience() : outage.ended + survey_.delay());
+    std::string doubt;
+    if (outage.ended + survey_.interval() >= scope_.clients_stop && outage.began <= scope_.clients_stop)
+      doubt =
+          fmt::format("the clients stopped at {}, before the outage was over", health_time_text(scope_.clients_stop));
+    for (const Attributed& a : alerts_) {
+      const Activation& alert = *a.alert;
+      if (a.outage < index && alert.paged != kForever && alert.inactive > outage.began)
+        doubt =
+            fmt::format("{} was still active from an earlier outage, so this one brought no new page", alert.name());
+      if (a.outage != index) continue;
+      outage.open = outage.open || may_still_page(a) || (a.doubt == Doubt::from_the_start && !ongoing);
+      if (a.doubt == Doubt::without_clients)
+        doubt = fmt::format("the clients stopped at {}, before {} could fire on their requests",
+                            health_time_text(scope_.clients_stop), alert.name());
+      else if (a.doubt == Doubt::from_the_start && alert.paged != kForever)
+        doubt = fmt::format(
+            "{} has been active ever since it first had data, so it may fire whatever happens; let the outage begin "
+            "later",
+            alert.name());
+    }
+    if (!doubt.empty()) {
+      outage.reason = std::move(doubt);
+      return;
+    }
+    outage.reason = best ? how_far(*best) : why_none_held(outage);
+    if (const std::string trouble = trouble_of_store(outage); !trouble.empty()) outage.reason += "; " + trouble;
+    if (outage.open)
+      outage.reason = "it is too early to tell: so far, " + outage.reason;
+    else
+      outage.verdict = OutageVerdict::missed;
+  }
+
+  std::string how_far(const Attributed& a) const {
+    const Activation& alert = *a.alert;
+    if (alert.firing == kForever) {
+      const std::string waited = health_time_text(std::min(alert.inactive, now_) - alert.pending);
+      if (!a.rule) return fmt::format("{} was pending for {}, and did not fire", alert.name(), waited);
+      return fmt::format("{} was pending for {} of `for: {}`", alert.name(), waited,
+                         promql::format_millis(a.rule->rule->pending_for));
+    }
+    if (alert.muted)
+      return fmt::format("{} fired but was muted{}{}", alert.name(), alert.muted_because.empty() ? "" : ": ",
+                         alert.muted_because);
+    if (alert.inactive != kForever && !alert.lost)
+      return fmt::format("{} fired for {}, and was over before a page was delivered", alert.name(),
+                         health_time_text(alert.inactive - alert.firing));
+    return fmt::format("{} fired, but no page was delivered in {}", alert.name(),
+                       health_time_text(now_ - alert.firing));
+  }
+
+  std::string why_none_held(const OutageTimeline& outage) const {
+    std::string reason = report_.unjudged.empty() ? "no rule's condition held"
+                                                  : "no condition held among the rules that could be judged";
+    for (const Attributed& a : alerts_)
+      if (a.outage == kNoOutage && a.alert->pending <= outage.ended && a.alert->inactive > outage.began &&
+          !(a.rule && a.rule->lacks_input))
+        return fmt::format("no rule's condition began to hold because of it; {} was active anyway", a.alert->name());
+    if (outage.scraped != kForever && outage.scraped > outage.ended &&
+        outage.scraped <= outage.began + survey_.interval())
+      reason += "; the outage fell between two samples";
+    return reason;
+  }
+
+  /// A clause about a store that did not see the outage, or about a part of the monitoring that is down or cut off now.
+  std::string trouble_of_store(const OutageTimeline& outage) const {
+    const Duration step = std::max(survey_.interval(), ms(1));
+    const Time last = std::min({outage.ended, now_, outage.began + patience()});
+    for (Time at = outage.began; at <= last; at += step)
+      if (const Time next = std::min(first_stored(world_, at), now_); next - at > 2 * step)
+        return fmt::format("the store was down or cut off: it got no samples for {} after {}",
+                           health_time_text(next - at), health_time_text(at));
+    for (const NodeId store : metrics_stores(world_)) {
+      if (reached_nothing(*view_of_store(world_, store).storage, outage.began + step, last))
+        return fmt::format("{} was cut off: all its scrapes failed", world_.host(store).name);
+      for (std::size_t i = 0; i < world_.nodes(); ++i) {
+        const NodeId node = node_id(i);
+        if (!is_monitoring(world_.host(node))) continue;
+        if (world_.state(node) != HostState::up) return fmt::format("{} is down", world_.host(node).name);
+        if (world_.network().is_cut(store, node))
+          return fmt::format("{} is cut off from {}", world_.host(store).name, world_.host(node).name);
+      }
+    }
+    return {};
+  }
+
+  /// Whether there were scrapes of what is monitored in this time, and all of them failed.
+  bool reached_nothing(const promql::Storage& storage, Time from, Time to) const {
+    const promql::Matcher up[] = {promql::Matcher::equal_to(std::string(promql::kNameLabel), "up")};
+    bool failed = false;
+    for (const promql::SeriesId id : storage.select(up)) {
+      const NodeId target = world_.find(storage.labels(id).get("instance"));
+      if (target != kNobody && is_monitoring(world_.host(target))) continue;
+      for (const promql::Point& point : storage.points(id)) {
+        if (point.time < from / 1ms || point.time > to / 1ms || !point.value.present()) continue;
+        if (point.value.number != 0) return false;
+        failed = true;
+      }
+    }
+    return failed;
+  }
+
+  void add_false_pages() {
+    std::vector<FalsePage>& pages = report_.false_pages;
+    for (const Attributed& a : alerts_) {
+      const Activation& alert = *a.alert;
+      if (a.outage != kNoOutage || alert.paged == kForever || alert.pending > scope_.end) continue;
+      const bool reads_rates = !a.rule || a.rule->reach > Duration{};
+      if (reads_rates && alert.firing > scope_.clients_stop + survey_.delay()) continue;
+      FalsePage page{std::string(alert.name()), alert.paged};
+      if (a.rule && a.rule->constant) page.remark = "it fires whatever happens";
+      if (a.rule && a.rule->lacks_input) page.remark = "its rule needs something that the run lacks";
+      pages.push_back(std::move(page));
+    }
+    // The alerts of one rule that come in one notification are one page.
+    const auto key = [](const FalsePage& page) { return std::tie(page.at, page.alert, page.remark); };
+    std::sort(pages.begin(), pages.end(), [&](const FalsePage& a, const FalsePage& b) { return key(a) < key(b); });
+    pages.erase(std::unique(pages.begin(), pages.end(), [&](const auto& a, const auto& b) { return key(a) == key(b); }),
+                pages.end());
+  }
+
+  const World& world_;
+  const AlertScope& scope_;
+  Time now_;
+  RuleSurvey survey_;
+  std::vector<std::pair<OutageTimeline, NodeId>> outages_;  ///< Each with the node where it first showed.
+  std::vector<Attributed> alerts_;
+  AlertReport report_;
+};
+
+}  // namespace
+
+AlertReport alert_report(const World& world, const RunHealth& health, const AlertScope& scope) {
+  return AlertJudge(world, scope).judge(health);
+}
+
+}  // namespace netsplit

@@ -1,0 +1,163 @@
+#include "core/search/alerts/rule_survey.h"
+
+#include <algorithm>
+#include <utility>
+
+#include "core/text/plain_text.h"
+
+namespace netsplit {
+namespace {
+
+using promql::rules::GroupEvaluator;
+using promql::rules::MissingInput;
+using promql::rules::Rule;
+
+/// Whether the rule may have made these labels. Rules often share a name and differ in `severity`.
+bool has_labels_of(const Rule& rule, const promql::Labels& labels) {
+  return std::all_of(rule.labels.begin(), rule.labels.end(), [&](const auto& label) {
+    const std::string& text = label.second.text();
+    return text.find("{{") != std::string::npos || labels.get(label.first) == text;
+  });
+}
+
+/// Whether the rule's query returns the alert at this moment. A query that fails counts as one that does.
+bool returns_alert(const Rule& rule, const promql::Storage& storage, const promql::Labels& alert, Time at) {
+  const auto answer = promql::instant_query(storage, rule.query, at / 1ms, {.annotate = false});
+  const auto* result = std::get_if<promql::QueryResult>(&answer);
+  return !result || std::any_of(result->series.begin(), result->series.end(), [&](const promql::Series& series) {
+    return std::all_of(series.labels.begin(), series.labels.end(), [&](const promql::LabelPair& pair) {
+      return pair.name == promql::kNameLabel || rule.labels.contains(std::string(pair.name)) ||
+             alert.get(pair.name) == pair.value;
+    });
+  });
+}
+
+bool counts_failures(const promql::Labels& labels) {
+  return !labels.get("error_type").empty() || labels.get("code").starts_with('5') ||
+         labels.get("http_response_status_code").starts_with('5');
+}
+
+/// The samples up to a moment as they would be if every scrape had succeeded and no failed request had been counted.
+promql::Storage without_failures(const StoreView& view, Time until) {
+  std::vector<GroupEvaluator> recorders;
+  std::vector<std::string_view> recorded;
+  for (const GroupEvaluator& evaluator : view.groups) {
+    promql::rules::RuleGroup group = evaluator.group();
+    std::erase_if(group.rules, [](const Rule& rule) { return rule.kind != Rule::Kind::recording; });
+    recorders.emplace_back(std::move(group));
+    for (const Rule& rule : recorders.back().group().rules) recorded.push_back(rule.name);
+  }
+  std::sort(recorded.begin(), recorded.end());
+  promql::Storage clean;
+  for (promql::SeriesId id = 0; id < view.storage->series_count(); ++id) {
+    const promql::Labels& labels = view.storage->labels(id);
+    if (counts_failures(labels) || std::binary_search(recorded.begin(), recorded.end(), labels.name())) continue;
+    for (const promql::Point& point : view.storage->points(id)) {
+      if (point.time > until / 1ms) break;
+      clean.append(labels, point.time, labels.name() == "up" ? promql::SampleValue(1.0) : point.value);
+    }
+  }
+  // Several rounds, since a group may read what a later one records.
+  for (const promql::Millis before : {2, 1, 0})
+    for (GroupEvaluator& recorder : recorders) recorder.evaluate(clean, until / 1ms - before, {});
+  return clean;
+}
+
+}  // namespace
+
+std::string missing_input_text(const MissingInput& missing) {
+  const std::string_view metric = missing.metric;
+  const bool lacks_metric = missing.kind == MissingInput::Kind::metric;
+  const bool opentelemetry = metric.starts_with("http_server_request_duration_seconds");
+  const bool promhttp = metric == "http_requests_total" || metric.starts_with("http_request_duration_seconds");
+  std::string text = missing.text();
+  if (missing.kind == MissingInput::Kind::value && missing.label == "job")
+    text += "; the option `rename_jobs` gives a job another name";
+  else if (lacks_metric && promhttp)
+    text += "; set the option `conventions` to promhttp";
+  else if (lacks_metric && opentelemetry)
+    text += "; it needs a service, and the option `conventions` set to opentelemetry";
+  else if (opentelemetry && missing.label == "code")
+    text += "; with the option `conventions` set to promhttp, http_requests_total has it";
+  return text;
+}
+
+RuleSurvey::RuleSurvey(const World& world) : world_(world) {
+  for (const NodeId store : metrics_stores(world)) add_store(store);
+}
+
+void RuleSurvey::add_store(NodeId store) {
+  constexpr promql::Millis kHour = 3'600'000;
+  const StoreView view = view_of_store(world_, store);
+  interval_ = std::max(interval_, view.interval);
+  delay_ = std::max(delay_, view.alert_delay + view.interval);
+  has_monitors_ = has_monitors_ || view.groups.empty();
+  if (view.groups.empty()) return;
+  const promql::rules::InputCheck check(*view.storage, known_metrics(world_, store), view.groups);
+  for (const GroupEvaluator& evaluator : view.groups) {
+    const promql::rules::RuleGroup& group = evaluator.group();
+    for (std::size_t i = 0; i < group.rules.size(); ++i) {
+      const Rule& rule = group.rules[i];
+      if (rule.kind != Rule::Kind::alerting) continue;
+      Entry entry{.rule = &rule, .store = store, .constant = !promql::rules::reads_data(rule.query.root())};
+      if (const auto missing = check.missing(rule.query)) {
+        entry.unjudged = missing_input_text(*missing);
+        entry.lacks_input = true;
+      } else if (const std::string& error = evaluator.state(i).error; !error.empty()) {
+        entry.unjudged = "its evaluation fails: " + one_line(error, 600);
+      }
+      for (const std::string& metric : rule.query.metric_names())
+        entry.reads_recorded = entry.reads_recorded || check.is_recorded(metric);
+      entry.reach = ms(std::min(check.reach(rule.query), kHour));
+      if (entry.unjudged.empty()) {
+        const Duration own = ms(std::min(group.interval, kHour) + std::min(group.query_offset.value_or(0), kHour));
+        reach_ = std::max(reach_, entry.reach);
+        delay_ = std::max(delay_, std::max(view.alert_delay, view.interval + own) + view.interval +
+                                      (entry.reads_recorded ? view.alert_delay : Duration{}));
+      }
+      entries_.push_back(std::move(entry));
+    }
+  }
+}
+
+void RuleSurvey::describe(AlertReport& report) const {
+  bool any_judged = false;
+  for (const Entry& entry : entries_) {
+    // A replica has the same rules.
+    const auto same = [&](const Entry& other) { return other.store != entry.store && *other.rule == *entry.rule; };
+    if (std::any_of(entries_.data(), &entry, same)) continue;
+    ++report.rules;
+    if (!entry.unjudged.empty()) report.unjudged.push_back({entry.rule->name, entry.unjudged});
+    any_judged = any_judged || (entry.unjudged.empty() && !entry.constant);
+  }
+  report.can_judge = has_monitors_ || any_judged;
+}
+
+const RuleSurvey::Entry* RuleSurvey::rule_of(const Activation& alert) const {
+  const Entry* found = nullptr;
+  for (const Entry& entry : entries_) {
+    if (entry.store != alert.store || entry.rule->name != alert.name() || !has_labels_of(*entry.rule, alert.labels))
+      continue;
+    // Of rules that labels cannot tell apart, the one whose query returned the alert.
+    const promql::Storage& storage = *view_of_store(world_, entry.store).storage;
+    if (!found || !returns_alert(*found->rule, storage, alert.labels, alert.pending)) found = &entry;
+  }
+  return found;
+}
+
+bool RuleSurvey::follows_change(const Activation& alert, Time change) const {
+  // A rate needs two samples.
+  const Time has_data = 2 * interval_;
+  if (alert.pending > has_data + delay_ || (alert.inactive != kForever && !alert.lost)) return true;
+  const Entry* entry = rule_of(alert);
+  if (!entry) return change >= has_data;
+  const StoreView view = view_of_store(world_, entry->store);
+  if (change >= has_data && !entry->reads_recorded && !returns_alert(*entry->rule, *view.storage, alert.labels, change))
+    return true;
+  // The later moment has all targets' samples, whatever their phases.
+  const Time at = std::min(world_.now(), alert.pending + has_data);
+  return returns_alert(*entry->rule, *view.storage, alert.labels, at) &&
+         !returns_alert(*entry->rule, without_failures(view, at), alert.labels, at);
+}
+
+}  // namespace netsplit

@@ -1,0 +1,56 @@
+#pragma once
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "core/promql/rules/missing_metrics.h"
+#include "core/search/alerts/activations.h"
+#include "core/search/alerts/alert_report.h"
+
+namespace netsplit {
+
+/// MissingInput::text, and the option of the store that would help, if one would.
+std::string missing_input_text(const promql::rules::MissingInput& missing);
+
+/// The alerting rules of all stores, and what each can say about a run. It holds until the world changes.
+class RuleSurvey {
+ public:
+  struct Entry {
+    const promql::rules::Rule* rule = nullptr;
+    NodeId store = kNobody;
+    std::string unjudged = {};  ///< Why; empty if it can be judged.
+    bool lacks_input = false;
+    bool constant = false;  ///< It reads no data.
+    bool reads_recorded = false;
+    Duration reach{};  ///< How far back it reads, up to an hour.
+  };
+  explicit RuleSurvey(const World& world);
+
+  /// Fills in `rules`, `unjudged` and `can_judge`.
+  void describe(AlertReport& report) const;
+  /// Null for a monitor that is no rule.
+  const Entry* rule_of(const Activation& alert) const;
+
+  /// The longest between two samples of a series.
+  Duration interval() const { return interval_; }
+  /// The longest from a change to an alert that is pending because of it, through a recording rule.
+  Duration delay() const { return delay_; }
+  /// The longest of the rules that can be judged.
+  Duration reach() const { return reach_; }
+
+  /// Whether anything shows that the alert, which became active after `change`, would not have done so in any case. That is in
+  /// doubt only at the start of a run, before a rule has had the data to be false on.
+  bool follows_change(const Activation& alert, Time change) const;
+
+ private:
+  void add_store(NodeId store);
+
+  const World& world_;
+  std::vector<Entry> entries_;
+  bool has_monitors_ = false;  ///< A store has no rule groups, so its alerts are known by their events alone.
+  Duration interval_{};
+  Duration delay_{};
+  Duration reach_{};
+};
+
+}  // namespace netsplit
