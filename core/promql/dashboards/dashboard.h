@@ -1,4 +1,5 @@
 #pragma once
+#include <cstddef>
 #include <cstdint>
 #include <optional>
 #include <span>
@@ -17,12 +18,16 @@ struct Target {
   std::string legend = {};      ///< Such as "{{instance}}"; empty for the labels.
   std::string true_query = {};  ///< What the true curve asks instead; empty for the same.
   bool instant = false;
+  std::string column = {};  ///< The heading of its values in a table.
+  std::string unit = {};    ///< Of that column; empty for the panel's.
+  bool operator==(const Target&) const = default;
 };
 
 struct Threshold {
   enum class Level : std::uint8_t { good, warning, bad };
-  double from = 0;
+  double from = 0;  ///< The first may be minus infinity.
   Level level = Level::good;
+  bool operator==(const Threshold&) const = default;
 };
 
 struct Panel {
@@ -40,6 +45,8 @@ struct Panel {
   Reducer reducer = Reducer::last;         ///< Of a stat and a gauge.
   bool stacked = false;
   std::vector<std::string> not_drawn = {};  ///< What it has that is left out: "transformation calculateField".
+  std::string repeat = {};  ///< A variable: the queries run once for each of its chosen values.
+  bool operator==(const Panel&) const = default;
 };
 
 struct Variable {
@@ -51,7 +58,10 @@ struct Variable {
   bool offers_all = false;
   std::string all_value = {};  ///< What kAll stands for; empty for all the options.
   bool hidden = false;
+  bool multi = false;                     ///< With this or `offers_all`, values are escaped for a regular expression.
+  std::vector<std::string> several = {};  ///< Values that the file chose together. They are one option, "a + b".
   static constexpr std::string_view kAll = "$__all";
+  bool operator==(const Variable&) const = default;
 };
 
 struct Dashboard {
@@ -59,10 +69,21 @@ struct Dashboard {
   std::vector<Variable> variables = {};
   std::vector<Panel> panels = {};
   std::vector<std::string> not_drawn = {};  ///< A line for each panel or variable that is left out, with the reason.
+  bool operator==(const Dashboard&) const = default;
 };
+
+inline constexpr std::size_t kMaxDashboardBytes = 4 << 20;
+inline constexpr std::size_t kMaxPanels = 1000;
+inline constexpr std::size_t kMaxVariables = 100;
+inline constexpr std::size_t kMaxTargets = 100;   ///< Of one panel.
+inline constexpr std::size_t kMaxOptions = 1000;  ///< Of one variable.
 
 /// Reads Grafana's JSON.
 rules::OrFileError<Dashboard> parse_dashboard(std::string_view json);
+/// Whether a text is meant to be a dashboard. One that is broken or too long mostly is, so that its reader can say what is wrong.
+bool is_dashboard(std::string_view text);
+/// Grafana's JSON with only what is drawn, and the names of the rest. What `parse_dashboard` gave, it reads from this again.
+std::string reduced_json(const Dashboard& dashboard);
 /// Rate, errors and duration of what these metrics measure. `metrics` is sorted.
 Dashboard default_dashboard(std::span<const std::string> metrics);
 

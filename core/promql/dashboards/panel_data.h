@@ -1,4 +1,5 @@
 #pragma once
+#include <cstddef>
 #include <cstdint>
 #include <span>
 #include <string>
@@ -7,6 +8,10 @@
 #include "core/promql/dashboards/dashboard.h"
 
 namespace netsplit::promql::dashboards {
+
+inline constexpr std::size_t kMaxCurves = 50;  ///< A heat map with more buckets joins neighbours.
+inline constexpr std::size_t kMaxRows = 200;
+inline constexpr std::size_t kMaxRepeats = 50;
 
 /// What a panel draws. Which fields count depends on its kind.
 struct PanelData {
@@ -29,7 +34,7 @@ struct PanelData {
 
 enum class Asked : std::uint8_t { measured, truth };
 
-/// Runs a panel's queries. `Asked::truth` prefers Target::true_query.
+/// Runs a panel's queries, which share one budget of samples. `Asked::truth` prefers Target::true_query.
 PanelData evaluate_panel(const Panel& panel, std::span<const Variable> variables, const Storage& storage,
                          const Window& window, const QueryOptions& options, Asked asked = Asked::measured);
 /// The metrics that the queries of these panels name, true ones too; sorted. Empty if one of them can select any metric.

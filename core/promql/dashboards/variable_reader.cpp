@@ -1,0 +1,206 @@
+#include "core/promql/dashboards/variable_reader.h"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <set>
+
+#include "core/base/ascii.h"
+#include "core/promql/dashboards/variables.h"
+#include "core/text/plain_text.h"
+#include "core/text/refusal.h"
+
+namespace netsplit::promql::dashboards {
+namespace {
+
+/// A variable before it is known whether a panel uses it.
+struct DeclaredVariable {
+  Variable variable;
+  std::string problem = {};
+  bool picks_source = false;
+};
+
+Field body_of(const Field& variable) { return variable["spec"].or_else(variable); }
+
+/// "query", also for the kind QueryVariable of schema V2.
+std::string type_of_variable(const Field& variable) {
+  std::string type = lower_case(variable["kind"].or_else(variable["type"]).label());
+  if (type.ends_with("variable")) type.resize(type.size() - 8);
+  return type.empty() ? "query" : type;
+}
+
+/// Splits "a, b\,c, Text : value" at its commas.
+std::vector<std::string> listed_options(std::string_view list) {
+  std::vector<std::string> options(1);
+  for (std::size_t i = 0; i < list.size() && options.size() <= kMaxOptions; ++i) {
+    if (list.substr(i).starts_with("\\,"))
+      options.back() += list[++i];
+    else if (list[i] == ',')
+      options.emplace_back();
+    else
+      options.back() += list[i];
+  }
+  for (std::string& option : options) {
+    const std::size_t colon = option.rfind(" : ");
+    option = without_urls(without_padding(std::string_view(option).substr(colon == std::string::npos ? 0 : colon + 3)));
+  }
+  std::erase(options, "");
+  return options;
+}
+
+std::string saved_value(const Field& value) {
+  // Grafana's "auto" follows the width of the window. So does this, and it never is too short for a rate.
+  return value.text().starts_with("$__auto") ? "$__rate_interval" : without_urls(value.text());
+}
+
+void read_choice(const Field& body, Variable& variable) {
+  const Field value = body["current"]["value"];
+  for (const Field& item : value.items())
+    if (variable.several.size() < kMaxOptions && !item.text().empty()) variable.several.push_back(saved_value(item));
+  variable.chosen = variable.several.empty() ? saved_value(value) : option_for_several(variable);
+  if (variable.several.size() < 2) variable.several.clear();
+}
+
+std::vector<std::string> fixed_options(const Field& body, std::string_view type, const Variable& variable) {
+  const std::string query = without_urls(body["query"].text());
+  if (type == "constant") return {body["query"].exists() ? query : variable.chosen};
+  if (type == "textbox" || type == "text") return {variable.chosen.empty() ? query : variable.chosen};
+  if (type == "switch")
+    return {saved_value(body["disabledValue"].or_else(body["current"])),
+            saved_value(body["enabledValue"].or_else(body["current"]))};
+  std::vector<std::string> options = listed_options(query);
+  if (options.empty())
+    for (const Field& option : body["options"].items())
+      if (option["value"].text() != Variable::kAll) options.push_back(saved_value(option["value"]));
+  if (type == "interval" && body["auto"].is_true()) {
+    std::erase(options, "auto");
+    options.insert(options.begin(), "$__rate_interval");
+  }
+  if (options.size() > kMaxOptions)
+    refuse("", fmt::format("found more than {} options of the variable {}, expected fewer", kMaxOptions,
+                           in_quotes(variable.name)));
+  return options;
+}
+
+/// The reason if it cannot be asked.
+std::string read_variable_query(const Field& body, const DataSources& sources, Variable& variable) {
+  const Field query = body["query"];
+  const std::string plugin = query["spec"].exists() ? plugin_of_resource(query) : sources.plugin_of(body["datasource"]);
+  if (!DataSources::answers_promql(plugin)) return "it asks the data source " + plugin;
+  const Field text = query["spec"]["query"].or_else(query["spec"]["__legacyStringValue"]).or_else(query["query"]);
+  const std::string_view written = text.or_else(query).text();
+  variable.query = without_urls(without_padding(written.empty() ? body["definition"].text() : written));
+  if (variable.query.empty()) return "it has no query";
+  variable.regex = without_urls(body["regex"].text());
+  return {};
+}
+
+DeclaredVariable read_variable(const Field& json, const DataSources& sources) {
+  const Field body = body_of(json);
+  const std::string type = type_of_variable(json);
+  DeclaredVariable declared{.variable = {.name = body["name"].label()}, .picks_source = type == "datasource"};
+  Variable& variable = declared.variable;
+  variable.offers_all = body["includeAll"].is_true();
+  variable.multi = body["multi"].is_true();
+  if (variable.offers_all) variable.all_value = without_urls(body["allValue"].text());
+  variable.hidden = body["hide"].text() == "2" || body["hide"].text() == "hideVariable" || type == "constant";
+  read_choice(body, variable);
+  if (declared.picks_source) {
+    variable = {.name = variable.name, .options = {"default"}, .chosen = "default", .hidden = true};
+  } else if (type == "query") {
+    declared.problem = read_variable_query(body, sources, variable);
+    if (!declared.problem.empty()) set_options(variable, {});
+  } else if (type == "custom" || type == "constant" || type == "interval" || type == "textbox" || type == "text" ||
+             type == "switch") {
+    if (body["current"].is(Json::Kind::string)) variable.chosen = saved_value(body["current"]);
+    set_options(variable, fixed_options(body, type, variable));
+  } else {
+    declared.problem = fmt::format("variables of the type {} are not applied", type);
+    set_options(variable, {});
+  }
+  return declared;
+}
+
+using NameSet = std::set<std::string, std::less<>>;
+
+void note_references(std::string_view text, NameSet& names) {
+  for (std::size_t at = 0; at < text.size(); ++at)
+    if (const auto reference = reference_at(text, at)) names.emplace(reference->name);
+}
+
+NameSet used_names(std::span<const Panel> panels, std::span<const DeclaredVariable> declared) {
+  NameSet used;
+  for (const Panel& panel : panels) {
+    used.insert(panel.repeat);
+    for (const std::string* text : {&panel.title, &panel.row}) note_references(*text, used);
+    for (const Target& target : panel.targets)
+      for (const std::string* text : {&target.query, &target.true_query, &target.legend}) note_references(*text, used);
+  }
+  used.erase("");
+  NameSet followed;
+  for (bool grew = true; grew;) {
+    grew = false;
+    for (const DeclaredVariable& each : declared) {
+      const Variable& variable = each.variable;
+      if (!used.contains(variable.name) || !followed.insert(variable.name).second) continue;
+      grew = true;
+      for (const std::string* text : {&variable.query, &variable.regex, &variable.all_value})
+        note_references(*text, used);
+      for (const std::string& option : variable.options) note_references(option, used);
+    }
+  }
+  return used;
+}
+
+/// Names each query that is malformed, and leaves its variable without values.
+void drop_malformed_queries(Dashboard& dashboard) {
+  // Any value will do for what is not known yet; this one is also a valid name.
+  std::vector<Variable> filled = dashboard.variables;
+  for (Variable& variable : filled)
+    if (!variable.query.empty()) variable = {.name = variable.name, .chosen = "x"};
+  for (Variable& variable : dashboard.variables) {
+    const std::string why = variable.query.empty() ? "" : why_no_options(variable, filled);
+    if (why.empty()) continue;
+    dashboard.not_drawn.push_back(fmt::format("variable {}: {}", variable.name, one_line(why, 200)));
+    variable.query.clear();
+    variable.regex.clear();
+    set_options(variable, {});
+  }
+}
+
+}  // namespace
+
+DataSources read_data_sources(const Field& inputs, std::span<const Field> variables) {
+  DataSources sources;
+  for (const Field& input : inputs.items())
+    if (input["type"].text() == "datasource") sources.declare(input["name"].text(), input["pluginId"].label());
+  for (const Field& variable : variables) {
+    const Field body = body_of(variable);
+    if (type_of_variable(variable) == "datasource")
+      sources.declare(body["name"].text(), body["pluginId"].or_else(body["query"]).label());
+  }
+  return sources;
+}
+
+void read_variables(const Field& inputs, std::span<const Field> variables, const DataSources& sources, Dashboard& into) {
+  std::vector<DeclaredVariable> declared;
+  for (const Field& input : inputs.items()) {
+    if (input["type"].text() != "constant") continue;
+    const std::string value = saved_value(input["value"]);
+    declared.push_back({{.name = input["name"].label(), .options = {value}, .chosen = value, .hidden = true}});
+  }
+  if (const std::size_t count = declared.size() + variables.size(); count > kMaxVariables)
+    refuse("", fmt::format("found {} variables, expected at most {}", count, kMaxVariables));
+  for (const Field& variable : variables) declared.push_back(read_variable(variable, sources));
+
+  NameSet used = used_names(into.panels, declared);
+  for (DeclaredVariable& each : declared) {
+    const bool is_used = used.erase(each.variable.name) > 0;  // Of two with one name, the first counts.
+    if (!is_used && !each.picks_source && each.problem.empty()) each.problem = "no panel that is drawn uses it";
+    if (!each.problem.empty()) into.not_drawn.push_back(fmt::format("variable {}: {}", each.variable.name, each.problem));
+    if (is_used) into.variables.push_back(std::move(each.variable));
+  }
+  drop_malformed_queries(into);
+}
+
+}  // namespace netsplit::promql::dashboards
