@@ -1,0 +1,21 @@
+#pragma once
+#include <cstddef>
+#include <string>
+#include <string_view>
+#include <variant>
+
+#include "core/protocols/alertmanager/routing.h"
+
+namespace netsplit::alertmanager {
+
+/// The text option that holds alertmanager.yml, and the name of its importer.
+inline constexpr std::string_view kFileOption = "alertmanager";
+inline constexpr std::size_t kLongestConfigFile = 1024 * 1024;
+
+/// Reads alertmanager.yml. The string is the error: "line 3: found ..., expected ...". It quotes no setting of a receiver.
+std::variant<Routing, std::string> read_config_file(std::string_view text);
+
+/// The value for kFileOption, in JSON, that is read as this routing.
+std::string write_config_file(const Routing& routing);
+
+}  // namespace netsplit::alertmanager
