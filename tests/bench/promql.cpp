@@ -1,5 +1,6 @@
 #include <fmt/format.h>
 
+#include "core/promql/dashboards/panel_data.h"
 #include "core/promql/rules/unit_test.h"
 #include "tests/bench/bench.h"
 
@@ -42,6 +43,30 @@ double rules_milliseconds(int instances, int minutes, Report& report) {
   return took;
 }
 
+/// Twelve panels of 120 steps, each over all series.
+double dashboard_milliseconds(int series, Report& report) {
+  namespace dashboards = promql::dashboards;
+  promql::Storage storage;
+  for (int i = 0; i < series; ++i) {
+    const promql::SeriesId id = storage.add_series(
+        {{promql::kNameLabel, "requests_total"}, {"job", std::to_string(i % 10)}, {"instance", std::to_string(i)}});
+    for (promql::Millis time = 0; time <= 600'000; time += 15'000) storage.append(id, time, static_cast<double>(time));
+  }
+  const dashboards::Panel panel{.title = "Rate",
+                                .targets = {{"sum by (job) (rate(requests_total[$__rate_interval]))"}}};
+  std::size_t curves = 0;
+  const double took = best_milliseconds([&] {
+    curves = 0;
+    for (int i = 0; i < 12; ++i)
+      curves +=
+          dashboards::evaluate_panel(panel, {}, storage, {.from = 5000, .to = 600'000, .step = 5000}, {}).curves.size();
+  });
+  const std::string name = fmt::format("12 panels over {} series", series);
+  report.exactly("promql", name + ": curves", static_cast<double>(curves), "", 120);
+  report.add("promql", name, took, "ms");
+  return took;
+}
+
 }  // namespace
 
 void bench_promql(const Options& options, Report& report) {
@@ -51,6 +76,9 @@ void bench_promql(const Options& options, Report& report) {
                  "times the cost", 15, kLinearCost);
   report.at_most("promql", "ten times the steps", rules_milliseconds(instances, 1000, report) / base, "times the cost",
                  15, kLinearCost);
+  const double panels = dashboard_milliseconds(10 * instances, report);
+  report.at_most("promql", "a dashboard over ten times the series",
+                 dashboard_milliseconds(100 * instances, report) / panels, "times the cost", 15, kLinearCost);
 }
 
 }  // namespace netsplit::bench

@@ -90,9 +90,14 @@ Candidates operands(const Storage& storage) {
     all.push_back({is_plain_name(metric, true) ? metric : "{" + go_quoted(metric) + "}", "metric"});
   for (int op = 0; op <= static_cast<int>(AggregateOp::count_values); ++op)
     all.push_back({std::string(name_of(static_cast<AggregateOp>(op))), "aggregation"});
-  for (const Function& function : all_functions())
-    if (function.feature.empty()) all.push_back({std::string(function.name), "function"});
-  for (const char* keyword : {"on", "ignoring", "group_left", "group_right", "bool"}) all.push_back({keyword, "keyword"});
+  for (const bool common : {true, false})
+    for (const Function& function : all_functions()) {
+      const std::string_view name = function.name;
+      if (function.feature.empty() && common == (name == "rate" || name == "increase" || name == "histogram_quantile"))
+        all.push_back({std::string(name), "function"});
+    }
+  for (const char* keyword : {"on", "ignoring", "group_left", "group_right", "bool"})
+    all.push_back({keyword, "keyword"});
   return all;
 }
 
@@ -129,7 +134,8 @@ Completions complete(std::string_view query, std::size_t cursor, const Storage& 
   TypingContext context = context_after(query.substr(0, cursor));
   if (context.quote != 0) {
     result.begin = context.string_begin;
-    if (const std::size_t bar = query.substr(0, cursor).rfind('|'); context.last == '~' && bar != std::string_view::npos)
+    if (const std::size_t bar = query.substr(0, cursor).rfind('|');
+        context.last == '~' && bar != std::string_view::npos)
       result.begin = std::max(result.begin, bar + 1);
     while (result.end < query.size() && (continues_word(query[result.end]) || query[result.end] == '-')) ++result.end;
   } else {

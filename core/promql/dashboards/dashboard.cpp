@@ -26,7 +26,9 @@ Field unwrapped(const Field& root) {
 
 Field position_of(const Field& item) { return item["gridPos"].or_else(item["spec"]); }
 
-int width_in_columns(std::optional<double> width) { return static_cast<int>(std::clamp(width.value_or(12), 1.0, 24.0)); }
+int width_in_columns(std::optional<double> width) {
+  return static_cast<int>(std::clamp(width.value_or(12), 1.0, 24.0));
+}
 
 /// From top to bottom, then from left to right. What has no position stays behind the item before it.
 std::vector<Field> in_reading_order(const Field& list) {
@@ -134,7 +136,8 @@ Dashboard read_dashboard(const Field& root) {
   for (const Field& entry : body["annotations"]["list"].or_else(body["annotations"]).items()) {
     const Field annotation = entry["spec"].or_else(entry);
     if (annotation["enable"].is_true() && annotation["builtIn"].text() != "1" && !annotation["builtIn"].is_true())
-      dashboard.not_drawn.push_back("annotation " + in_quotes(annotation["name"].label()) + ": annotations are not drawn");
+      dashboard.not_drawn.push_back("annotation " + in_quotes(annotation["name"].label()) +
+                                    ": annotations are not drawn");
   }
   for (std::string& line : dashboard.not_drawn) line = short_label(line);
   return dashboard;
@@ -157,7 +160,9 @@ rules::OrFileError<Dashboard> parse_dashboard(std::string_view json) {
 
 bool is_dashboard(std::string_view text) {
   if (!without_padding(text).starts_with('{')) return false;
-  const auto has = [&](std::string_view key) { return text.substr(0, kMaxDashboardBytes).find(key) != std::string_view::npos; };
+  const auto has = [&](std::string_view key) {
+    return text.substr(0, kMaxDashboardBytes).find(key) != std::string_view::npos;
+  };
   if (!has("\"panels\"") && !has("\"vizConfig\"")) return false;
   const Expected<JsonTree> tree = JsonTree::parse(text, kDashboardLimits);
   if (const auto* parsed = std::get_if<JsonTree>(&tree)) {
@@ -165,7 +170,8 @@ bool is_dashboard(std::string_view text) {
     return !root["nodes"].exists() && unwrapped(root).exists();
   }
   // A scenario may have panels too, and a dashboard inside a string, where these keys would end with a backslash.
-  return !has("\"role\"") && (has("\"targets\"") || has("\"gridPos\"") || has("\"schemaVersion\"") || has("\"vizConfig\""));
+  return !has("\"role\"") &&
+         (has("\"targets\"") || has("\"gridPos\"") || has("\"schemaVersion\"") || has("\"vizConfig\""));
 }
 
 }  // namespace netsplit::promql::dashboards

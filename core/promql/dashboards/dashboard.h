@@ -45,7 +45,7 @@ struct Panel {
   Reducer reducer = Reducer::last;         ///< Of a stat and a gauge.
   bool stacked = false;
   std::vector<std::string> not_drawn = {};  ///< What it has that is left out: "transformation calculateField".
-  std::string repeat = {};  ///< A variable: the queries run once for each of its chosen values.
+  std::string repeat = {};                  ///< A variable: the queries run once for each of its chosen values.
   bool operator==(const Panel&) const = default;
 };
 

@@ -55,11 +55,12 @@ Panel curves_panel(std::string_view row, std::string_view title, std::string_vie
 
 void add_request_panels(const RequestConvention& names, bool has_buckets, std::vector<Panel>& panels) {
   const std::string all = fmt::format("sum by (job) (rate({}[$__rate_interval]))", names.counter);
-  const std::string failed = fmt::format("sum by (job) (rate({}{{{}}}[$__rate_interval]))", names.counter, names.failed);
+  const std::string failed =
+      fmt::format("sum by (job) (rate({}{{{}}}[$__rate_interval]))", names.counter, names.failed);
   panels.push_back(curves_panel(names.row, "Rate", "reqps", {{all, "{{job}}"}}));
   // Errors have no series until the first one happens.
-  panels.push_back(
-      curves_panel(names.row, "Errors", "percentunit", {{fmt::format("({0} or 0 * {1}) / {1}", failed, all), "{{job}}"}}));
+  panels.push_back(curves_panel(names.row, "Errors", "percentunit",
+                                {{fmt::format("({0} or 0 * {1}) / {1}", failed, all), "{{job}}"}}));
   if (!has_buckets) return;
   std::vector<Target> quantiles;
   for (const int percent : {50, 95})

@@ -29,7 +29,8 @@ std::vector<double>& HeatMap::row(Rows& rows, double bound) const {
 
 void HeatMap::add_native(const Histogram& histogram, std::size_t column) {
   observed_[column] = true;
-  for (const BucketRange& bucket : bucket_ranges(histogram)) add_count(row(native_, bucket.upper)[column], bucket.count);
+  for (const BucketRange& bucket : bucket_ranges(histogram))
+    add_count(row(native_, bucket.upper)[column], bucket.count);
   // Empty buckets between the others get rows too, so that the axis keeps its scale.
   if (histogram.positive.empty()) return;
   const int lowest = histogram.positive.front().index;

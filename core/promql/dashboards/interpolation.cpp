@@ -85,8 +85,8 @@ class Interpolator {
 
   std::optional<std::string> value_of(const VariableReference& reference, char quote, int depth) {
     if (auto value = built_in_value(reference.name, window_)) return value;
-    const auto variable = std::find_if(variables_.begin(), variables_.end(),
-                                       [&](const Variable& v) { return v.name == reference.name; });
+    const auto variable =
+        std::find_if(variables_.begin(), variables_.end(), [&](const Variable& v) { return v.name == reference.name; });
     // Values may refer to variables, even to their own.
     if (variable == variables_.end() || depth > 3 || spent_ > kMaxQueryBytes) return std::nullopt;
     if (variable->chosen == Variable::kAll) {

@@ -98,7 +98,8 @@ class PanelEvaluator {
     for (const auto& [copy, values] : copies)
       for (std::size_t i = 0; i < panel_.targets.size(); ++i) {
         const Target& target = panel_.targets[i];
-        const std::string& text = asked == Asked::truth && !target.true_query.empty() ? target.true_query : target.query;
+        const std::string& text =
+            asked == Asked::truth && !target.true_query.empty() ? target.true_query : target.query;
         answers_.push_back({i, copy, interpolate(target.legend, values, window_),
                             run(interpolate(text, values, window_), target.instant)});
       }
@@ -110,7 +111,8 @@ class PanelEvaluator {
       make_curves();
     for (PanelData::Curve& curve : data_.curves) {
       curve.reduced = reduce_values(curve.values, panel_.reducer);
-      std::replace_if(curve.values.begin(), curve.values.end(), [](double v) { return std::isinf(v); }, kGapValue);
+      std::replace_if(
+          curve.values.begin(), curve.values.end(), [](double v) { return std::isinf(v); }, kGapValue);
     }
     std::sort(data_.missing.begin(), data_.missing.end());
     return std::move(data_);
@@ -126,8 +128,9 @@ class PanelEvaluator {
 
   std::vector<Series> over_budget() {
     data_.samples = options_.max_samples;
-    return failed(fmt::format("the panel needs more than its budget of {} samples; select fewer series or a shorter time",
-                              options_.max_samples));
+    return failed(
+        fmt::format("the panel needs more than its budget of {} samples; select fewer series or a shorter time",
+                    options_.max_samples));
   }
 
   std::vector<Series> run(const std::string& text, bool instant) {

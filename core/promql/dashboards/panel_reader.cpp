@@ -21,7 +21,8 @@ struct PanelParts {
 
 PanelParts parts_of(const Field& json) {
   const Field spec = json["spec"];
-  if (!spec.exists()) return {json["type"].label(), json["title"], json, json["targets"], json, json["transformations"]};
+  if (!spec.exists())
+    return {json["type"].label(), json["title"], json, json["targets"], json, json["transformations"]};
   const Field data = spec["data"]["spec"];
   const Field style = spec["vizConfig"];
   return {style["group"].or_else(style["kind"]).label(),
@@ -118,7 +119,8 @@ void read_panel(const Field& json, const Placement& placement, const DataSources
   const std::optional<Panel::Kind> kind = kind_of_panel(parts.type);
   Panel panel{.title = parts.title.label(), .row = placement.row, .width = placement.width};
   const auto leave_out = [&](std::string_view why) {
-    into.not_drawn.push_back(fmt::format("panel {}: {}", panel.title.empty() ? "without a title" : in_quotes(panel.title), why));
+    into.not_drawn.push_back(
+        fmt::format("panel {}: {}", panel.title.empty() ? "without a title" : in_quotes(panel.title), why));
   };
   if (!kind && json["spec"].or_else(json)["libraryPanel"].exists())
     return leave_out("it is a library panel, which is not in the file");
@@ -137,7 +139,8 @@ void read_panel(const Field& json, const Placement& placement, const DataSources
   for (const Field& step : parts.transformations.items())
     if (!step["spec"].or_else(step)["disabled"].is_true())
       add_once(panel.not_drawn,
-               "transformation " + step["id"].or_else(step["spec"]["id"]).or_else(step["group"]).or_else(step["kind"]).label());
+               "transformation " +
+                   step["id"].or_else(step["spec"]["id"]).or_else(step["group"]).or_else(step["kind"]).label());
   note_time_settings(parts.query_options, panel);
   note_placement(placement, panel);
   into.panels.push_back(std::move(panel));

@@ -31,7 +31,8 @@ Threshold::Level level_of_colour(std::string_view written) {
   std::vector<double> rgb;
   if (colour.starts_with("rgb")) rgb = comma_separated_numbers(std::string_view(colour).substr(colour.find('(') + 1));
   if (colour.starts_with('#') && colour.size() >= 7)
-    for (std::size_t at = 1; at < 7; at += 2) rgb.push_back(parse_float("0x" + colour.substr(at, 2) + "p0").value_or(0));
+    for (std::size_t at = 1; at < 7; at += 2)
+      rgb.push_back(parse_float("0x" + colour.substr(at, 2) + "p0").value_or(0));
   if (rgb.size() < 3 || rgb[0] < 1.5 * rgb[2] || rgb[0] < 0.9 * rgb[1] || rgb[0] < 100) return Threshold::Level::good;
   return rgb[1] < 0.42 * rgb[0] ? Threshold::Level::bad : Threshold::Level::warning;
 }
@@ -123,7 +124,8 @@ void read_field_config(const Field& style, Panel& panel) {
     const std::vector<Field> reducers = options["reduceOptions"].or_else(options["fieldOptions"])["calcs"].items();
     if (!reducers.empty()) read_reducer(reducers[0].label(), panel);
     const Field colouring = defaults["color"]["mode"];
-    shows_thresholds = options["colorMode"].text() != "none" && (!colouring.exists() || colouring.text() == "thresholds");
+    shows_thresholds =
+        options["colorMode"].text() != "none" && (!colouring.exists() || colouring.text() == "thresholds");
   }
   if (shows_thresholds) read_steps(defaults["thresholds"].or_else(options["fieldOptions"]["thresholds"]), panel);
 }
@@ -138,7 +140,8 @@ void read_style(const Field& style, std::string_view type, Panel& panel) {
   else
     read_field_config(style, panel);
   if (!style["fieldConfig"]["overrides"].items().empty()) add_once(panel.not_drawn, "overrides");
-  std::erase_if(panel.thresholds, [](const Threshold& t) { return !std::isfinite(t.from) && t.from != kBaseThreshold; });
+  std::erase_if(panel.thresholds,
+                [](const Threshold& t) { return !std::isfinite(t.from) && t.from != kBaseThreshold; });
   sort_stably(panel.thresholds, [](const Threshold& a, const Threshold& b) { return a.from < b.from; });
 }
 

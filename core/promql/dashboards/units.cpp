@@ -102,8 +102,8 @@ std::string as_scaled(double value, const ScaledUnit& unit) {
   std::size_t power = 0;
   for (value *= unit.factor; std::fabs(value) >= base - 0.5 && power < 4; ++power) value /= base;
   const bool apart = unit.scale == UnitScale::count && power > 0 && !unit.symbol.empty();
-  return with_suffix(
-      value, fmt::format("{}{}{}", kPrefixes[static_cast<std::size_t>(unit.scale)][power], apart ? " " : "", unit.symbol));
+  return with_suffix(value, fmt::format("{}{}{}", kPrefixes[static_cast<std::size_t>(unit.scale)][power],
+                                        apart ? " " : "", unit.symbol));
 }
 
 }  // namespace

@@ -182,7 +182,8 @@ DataSources read_data_sources(const Field& inputs, std::span<const Field> variab
   return sources;
 }
 
-void read_variables(const Field& inputs, std::span<const Field> variables, const DataSources& sources, Dashboard& into) {
+void read_variables(const Field& inputs, std::span<const Field> variables, const DataSources& sources,
+                    Dashboard& into) {
   std::vector<DeclaredVariable> declared;
   for (const Field& input : inputs.items()) {
     if (input["type"].text() != "constant") continue;
@@ -197,7 +198,8 @@ void read_variables(const Field& inputs, std::span<const Field> variables, const
   for (DeclaredVariable& each : declared) {
     const bool is_used = used.erase(each.variable.name) > 0;  // Of two with one name, the first counts.
     if (!is_used && !each.picks_source && each.problem.empty()) each.problem = "no panel that is drawn uses it";
-    if (!each.problem.empty()) into.not_drawn.push_back(fmt::format("variable {}: {}", each.variable.name, each.problem));
+    if (!each.problem.empty())
+      into.not_drawn.push_back(fmt::format("variable {}: {}", each.variable.name, each.problem));
     if (is_used) into.variables.push_back(std::move(each.variable));
   }
   drop_malformed_queries(into);

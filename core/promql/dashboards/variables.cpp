@@ -72,8 +72,8 @@ OptionList query_result_of(std::string_view text, const Storage& storage, Millis
   for (const Series& series : result.series) {
     if (series.points.empty()) continue;
     const std::string value = format_fixed(series.points.back().value.number);
-    lines.push_back(result.type == ValueType::scalar ? value
-                                                     : fmt::format("{} {} {}", series_text(series.labels), value, time));
+    lines.push_back(
+        result.type == ValueType::scalar ? value : fmt::format("{} {} {}", series_text(series.labels), value, time));
   }
   return lines;
 }

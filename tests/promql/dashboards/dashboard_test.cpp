@@ -6,6 +6,7 @@
 #include <ctime>
 #include <filesystem>
 #include <fstream>
+#include <map>
 #include <sstream>
 
 #include "core/promql/completion.h"
@@ -120,7 +121,9 @@ TEST_CASE("The default dashboard shows no errors as 0, at multiples of the step"
 TEST_CASE("Panels have limits, and heat maps show each bucket's own count", "[dashboard]") {
   Storage storage = served(210);
   Panel panel{.title = "", .targets = {{"http_requests_total"}, {"absent_total"}}};
-  const auto data = [&](const QueryOptions& options = {}) { return evaluate_panel(panel, {}, storage, kWindow, options); };
+  const auto data = [&](const QueryOptions& options = {}) {
+    return evaluate_panel(panel, {}, storage, kWindow, options);
+  };
   CHECK(data().left_out == 160);
   CHECK(data().missing == Lines{"absent_total"});
   CHECK(data({.max_samples = 100}).errors.at(0).find("budget of 100") != std::string::npos);
@@ -162,6 +165,12 @@ TEST_CASE("Public dashboards load, and their queries run", "[dashboard]") {
   const char* folder = std::getenv("NETSPLIT_DASHBOARDS");
   if (!folder) SKIP("NETSPLIT_DASHBOARDS names no folder");
   const Storage storage = served(1);
+  // Panels and queries, without rows, text panels and hidden queries.
+  const std::map<std::string, std::pair<std::size_t, std::size_t>> known{{"node-exporter.json", {8, 17}},
+                                                                         {"etcd.json", {13, 16}},
+                                                                         {"istio-mesh.json", {7, 12}},
+                                                                         {"linkerd-top-line.json", {10, 12}},
+                                                                         {"otel-span-metrics.json", {7, 8}}};
   for (const auto& entry : std::filesystem::directory_iterator(folder)) {
     if (entry.path().extension() != ".json") continue;
     INFO(entry.path());
@@ -174,6 +183,8 @@ TEST_CASE("Public dashboards load, and their queries run", "[dashboard]") {
       queries += panel.targets.size();
       CHECK(evaluate_panel(panel, dashboard.variables, storage, kWindow, {}).errors == Lines{});
     }
+    const auto counted = known.find(entry.path().filename().string());
+    if (counted != known.end()) CHECK(std::pair(dashboard.panels.size(), queries) == counted->second);
     fmt::print("{}: {} panels, {} queries, {} not drawn, {} of {} bytes\n", entry.path().filename().string(),
                dashboard.panels.size(), queries, dashboard.not_drawn.size(), reduced_json(dashboard).size(),
                text.str().size());

@@ -1,0 +1,107 @@
+#include "core/protocols/prometheus/dashboard_importer.h"
+
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
+#include "core/promql/dashboards/dashboard.h"
+#include "core/protocols/family.h"
+#include "core/protocols/monitoring.h"
+#include "core/protocols/parts/cures.h"
+#include "core/text/json_text.h"
+#include "core/text/plain_text.h"
+#include "core/text/refusal.h"
+
+namespace netsplit::prometheus {
+namespace {
+
+namespace dashboards = promql::dashboards;
+
+/// Adds monitoring if there is none, and sets the option of the first Prometheus.
+void store_dashboard(const std::string& reduced, Imported& into) {
+  Expected<Imported> monitored = with_monitoring(into.scenario);
+  if (const auto* error = std::get_if<InputError>(&monitored)) refuse(error->path, error->message);
+  auto& added = std::get<Imported>(monitored);
+  into.scenario = std::move(added.scenario);
+  into.changes.insert(into.changes.end(), added.changes.begin(), added.changes.end());
+  into.assumed.insert(into.assumed.end(), added.assumed.begin(), added.assumed.end());
+
+  std::string path;
+  std::string value = quoted_json(reduced);
+  parts::for_each_config(into.scenario, "prometheus.server",
+                         [&](const std::string& at, const std::optional<Json>& config) {
+                           if (!path.empty()) return;
+                           path = config ? at + "/dashboard" : at;
+                           if (!config) value = R"({"dashboard": )" + value + "}";
+                         });
+  if (path.empty()) refuse("/nodes", "found no Prometheus, expected one to show the dashboard");
+  if (!into.set(path, value))
+    refuse("", fmt::format("found {} bytes of panels, expected the scenario to stay within {}; remove some panels",
+                           value.size(), kLongestText));
+}
+
+void add_dashboard_file(std::string_view file, Imported& into) {
+  const auto parsed = dashboards::parse_dashboard(file);
+  if (const auto* error = std::get_if<promql::rules::FileError>(&parsed)) refuse("", error->message);
+  const auto& dashboard = std::get<dashboards::Dashboard>(parsed);
+  if (dashboard.panels.empty())
+    refuse("", fmt::format("found no panel that can be drawn, expected one with PromQL{}",
+                           dashboard.not_drawn.empty() ? "" : "; " + dashboard.not_drawn.front()));
+  store_dashboard(dashboards::reduced_json(dashboard), into);
+  into.taken.push_back(fmt::format("dashboard {}: {} panel{}", in_quotes(dashboard.title), dashboard.panels.size(),
+                                   dashboard.panels.size() == 1 ? "" : "s"));
+}
+
+std::optional<ImportError> add_dashboard_files(std::span<const std::string> files, Imported& into) {
+  if (files.size() > 1) return ImportError{1, {"", "found a second dashboard, expected one; open them one by one"}};
+  return add_each(files, into, &add_dashboard_file);
+}
+
+void note_not_drawn(std::string_view json, IgnoredInput& ignored) {
+  const auto parsed = dashboards::parse_dashboard(json);
+  if (const auto* error = std::get_if<promql::rules::FileError>(&parsed)) {
+    ignored.warnings.push_back("the dashboard cannot be read: " + error->message);
+    ignored.lines.push_back(ignored.warnings.back());
+    return;
+  }
+  const auto& dashboard = std::get<dashboards::Dashboard>(parsed);
+  ignored.lines.insert(ignored.lines.end(), dashboard.not_drawn.begin(), dashboard.not_drawn.end());
+  for (const dashboards::Panel& panel : dashboard.panels)
+    if (!panel.not_drawn.empty())
+      ignored.lines.push_back(fmt::format("in panel {}: {}", in_quotes(panel.title), fmt::join(panel.not_drawn, "; ")));
+}
+
+IgnoredInput ignored_in_dashboards(std::string_view, std::span<const Role> roles) {
+  IgnoredInput ignored;
+  for (const Family* family : families())
+    for (const Role& role : roles)
+      if (StoreView view; family->metrics_store && family->metrics_store->view(role, view) && !view.dashboard.empty())
+        note_not_drawn(view.dashboard, ignored);
+  JsonText json;
+  json.array();
+  for (const std::string& line : ignored.lines) json.put({}, line);
+  ignored.json = std::move(json.end()).take();
+  ignored.not_modelled = ignored.lines.size() - ignored.warnings.size();
+  return ignored;
+}
+
+}  // namespace
+
+constinit const Importer kDashboardImporter{
+    .name = "dashboard",
+    .help = "A Grafana dashboard in JSON; adds monitoring to a scenario that has none",
+    .scenario = "services/store_outage",
+    .needs = "nodes",
+    .recognise =
+        [](std::string_view file) {
+          return dashboards::is_dashboard(file) ? Importer::Match::certain : Importer::Match::no;
+        },
+    .accepts = [](std::string_view) { return true; },
+    .add = &add_dashboard_files,
+    .ignored = &ignored_in_dashboards,
+    .title = told_as("A new run with your dashboard"),
+    .title_unchanged = told_as("Nothing in this dashboard can be drawn"),
+    .ignored_heading = told_as("Not drawn in the dashboard"),
+    .ignored_field = "not_drawn_in_dashboard",
+};
+
+}  // namespace netsplit::prometheus
