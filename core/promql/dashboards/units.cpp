@@ -114,6 +114,7 @@ std::string format_value(double value, std::string_view unit) {
   if (unit == "percent") return with_suffix(value, "%");
   if (unit == "celsius") return with_suffix(value, "°C");
   if (unit == "none" || unit == "locale" || unit == "string") return three_digits(value);
+  // tidy: allow family, because "clocks" is the id of one of Grafana's units
   if (unit == "dtdurations" || unit == "dthms" || unit == "dtdhms" || unit == "clocks") unit = "s";
   if (unit == "dtdurationms" || unit == "clockms" || unit.starts_with("dateTime")) unit = "ms";
   for (const TimeUnit& time : kTimeUnits)
