@@ -1,0 +1,70 @@
+#pragma once
+#include <cstdint>
+#include <map>
+#include <optional>
+#include <span>
+#include <vector>
+
+#include "core/base/options.h"
+#include "core/protocols/catalog.h"
+#include "core/protocols/datadog/messages.h"
+
+// The Datadog Agent: its DogStatsD server, its aggregator and its forwarder. It has no disk, so a crash loses all that it holds.
+// Simplified: the forwarder sends one payload at a time, the oldest first.
+namespace netsplit::datadog {
+
+inline constexpr Label kBufferFull{"receive buffer full"};
+inline constexpr Label kPayloadDropped{"payload dropped"};
+
+enum class AgentMutation : std::uint8_t { none, repeat_idle_count, sketch_of_means };
+
+struct AgentConfig {
+  std::vector<NodeId> servers;
+  std::vector<NodeId> clients;
+  Ratio sample_rate = Ratio::one();
+  std::int64_t receive_buffer = 256;
+  Duration read_time = us(10);
+  std::int64_t expiry_seconds = 300;
+  std::int64_t retry_queue = 30;
+  AgentMutation mutation = AgentMutation::none;
+  void options(Options& o);
+  bool operator==(const AgentConfig&) const = default;
+};
+
+struct Agent {
+  using Config = AgentConfig;
+  struct RecentCount {
+    Time sampled{};             ///< When its last line came, on the wall clock.
+    std::uint64_t flushed = 0;  ///< Its last point.
+    bool operator==(const RecentCount&) const = default;
+  };
+
+  Config config;
+  Time read_until{};  ///< When all that is in the receive buffer will have been read, on the monotonic clock.
+  bool overflowing = false;
+  std::map<Time, std::map<Context, Aggregate>> buckets;  ///< By their start; not flushed yet.
+  std::map<Context, RecentCount> recent_counts;          ///< Those that are flushed as 0 while they are idle.
+  std::vector<Value> unsent;                             ///< Payloads, oldest first. The first one is under way.
+  std::uint32_t attempts = 0;                            ///< Since the backend last answered.
+  std::uint64_t datagrams_read = 0;
+  std::uint64_t datagrams_dropped = 0;
+  std::uint64_t payloads_dropped = 0;
+
+  void install(Installer& installer) const;
+  void start(Outbox& out);
+  bool receive(NodeId from, const Value& message, Outbox& out);
+  void timeout(Timer timer, Outbox& out);
+  void describe(Describer& d) const;
+  static std::optional<ConfigProblem> problem(std::span<const Role> roles, NodeId node);
+  bool operator==(const Agent&) const = default;
+
+ private:
+  bool fits_in_buffer(Outbox& out);
+  void aggregate(NodeId client, const Datagram& datagram, Outbox& out);
+  void fill_idle_counts(Time bucket);
+  void flush(Outbox& out);
+  void enqueue(Payload payload, Outbox& out);
+  void send_oldest(Outbox& out);
+};
+
+}  // namespace netsplit::datadog

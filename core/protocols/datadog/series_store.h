@@ -1,0 +1,41 @@
+#pragma once
+#include <map>
+#include <string>
+#include <vector>
+
+#include "core/base/append_log.h"
+#include "core/protocols/datadog/messages.h"
+#include "core/protocols/monitoring.h"
+
+namespace netsplit::datadog {
+
+struct StoredPoint {
+  Time bucket{};
+  Aggregate value;
+  bool operator==(const StoredPoint&) const = default;
+};
+
+struct StoredSeries {
+  AppendLog<StoredPoint> points;  ///< Ascending by bucket.
+  Aggregate total;
+  bool operator==(const StoredSeries&) const = default;
+};
+
+/// What the backend has, in two forms: a point for each bucket, which monitors read, and running totals for PromQL.
+struct SeriesStore {
+  std::map<Context, StoredSeries> series;
+  promql::Storage totals;
+
+  /// Whether the point is later than all of its series. A payload that is sent again has no such point.
+  bool is_new(const FlushedPoint& point) const;
+  /// Returns its series. REQUIRES: the series has no later point.
+  const StoredSeries& append(const FlushedPoint& point);
+  bool operator==(const SeriesStore&) const = default;
+};
+
+/// The name in PromQL: dots become `_`, and a count is a counter with `_total`.
+std::string promql_name(Metric metric);
+/// A running total as a sample: a float, or a native histogram for a distribution.
+TrueSamples::value_type promql_sample(const Context& context, const Aggregate& total);
+
+}  // namespace netsplit::datadog
