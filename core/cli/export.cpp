@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <cstdio>
 
+#include "core/cli/monitoring.h"
 #include "core/cli/output.h"
 #include "core/cli/program.h"
 #include "core/cli/progress.h"
@@ -44,6 +45,7 @@ int export_run(const ExportRequest& request) {
   warn_of_other_rules(source);
   if (request.format == kPostmortem) return write_postmortem(request, source);
   if (!request.page.empty()) return bad_input("--page", {"", "needs --as postmortem"});
+  if (request.format == kOpenMetrics) return export_metrics(request, source);
   const FormatEntry& format = *find_export_format(request.format);
   const Time until = request.to.value_or(source.scenario.until);
   Timeline timeline(source.scenario.spec, {source.scenario.limits(source.scenario.until)});

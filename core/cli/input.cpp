@@ -11,6 +11,7 @@
 #include "core/cli/program.h"
 #include "core/promql/rules/file_kind.h"
 #include "core/protocols/importer.h"
+#include "core/protocols/monitoring.h"
 #include "core/protocols/named_file.h"
 #include "core/sessions/script.h"
 #include "core/text/json_edit.h"
@@ -104,7 +105,8 @@ class InputBuilder {
         for (const std::string& path : given->second) add_argument(path, importer);
     if (input_.arguments.empty())
       throw BadArgument{"netsplit", {"", "say what to run: a file, a folder, a link, or a name from `netsplit list`"}};
-    if (!imports_.empty()) import_all();
+    if (!has_scenario()) refuse_rules_alone();
+    if (!imports_.empty() || arguments.monitored) import_all(arguments.monitored);
     return std::move(input_);
   }
 
@@ -144,7 +146,13 @@ class InputBuilder {
       add_file(word, flag, false);
   }
 
-  /// A PrometheusRule is left to the importer of manifests, since it may come with the workloads that it watches.
+  /// Rules say nothing about the system that they watch.
+  void refuse_rules_alone() {
+    const auto are_rules = [](const Import& file) { return file.importer->name == "rules"; };
+    if (imports_.empty() || !std::all_of(imports_.begin(), imports_.end(), are_rules)) return;
+    throw not_for_a_run(imports_.front().path, "only rules, which need a scenario beside them");
+  }
+
   static void refuse_prometheus_file(const std::string& path, std::string_view text) {
     using promql::rules::FileKind;
     const FileKind kind = promql::rules::kind_of_file(text);
@@ -157,7 +165,8 @@ class InputBuilder {
     const std::string& text = text_of(path);
     const Importer* importer = flag ? flag : importer_of_text(text);
     if (!importer && !is_scenario_text(text)) importer = importer_by_ending(path);
-    if (!flag && !in_folder && !is_scenario_text(text)) refuse_prometheus_file(path, text);
+    if (!flag && !in_folder && !(importer && importer->name == "rules") && !is_scenario_text(text))
+      refuse_prometheus_file(path, text);
     if (importer) return imports_.push_back({importer, path, flag != nullptr, in_folder});
     if (!is_scenario_text(text) && (path.ends_with(".sql") || sessions::looks_like_script(text)))
       throw BadArgument{
@@ -226,20 +235,38 @@ class InputBuilder {
 
   /// The built-in scenario for files that come without one.
   std::string default_scenario() {
-    const auto certain = std::find_if(imports_.begin(), imports_.end(), [&](const Import& f) { return is_certain(f); });
+    // Files that go into any scenario leave the choice to the others.
+    const auto certain = std::find_if(imports_.begin(), imports_.end(),
+                                      [&](const Import& f) { return is_certain(f) && f.importer->name != "rules"; });
     return std::string((certain == imports_.end() ? imports_.front() : *certain).importer->scenario);
   }
 
-  void import_all() {
+  void import_all(bool monitored) {
     const bool given = has_scenario();
     if (!given) scenario_word_ = default_scenario();
     Source source = open_or_refuse(scenario_word_, given ? input_ : Input{.named = scenario_word_});
+    const bool lacks_store = monitored && metrics_stores(World(source.scenario.spec)).empty();
+    if (imports_.empty() && !lacks_store) return;
     std::string scenario = std::move(source.scenario.text);
     for (const Importer* importer : importers()) import_into(scenario, *importer, given);
+    if (lacks_store) add_monitoring(scenario);
     if (source.link) return;
     input_.changes.clear();
     input_.text = std::move(scenario);
     input_.scenario_name = given ? source.scenario.name : scenario_name_of(input_.name);
+  }
+
+  void add_monitoring(std::string& scenario) {
+    auto result = with_monitoring(scenario);
+    if (const auto* error = std::get_if<InputError>(&result)) throw BadArgument{scenario_word_, *error};
+    accept(std::get<Imported>(std::move(result)), scenario);
+  }
+
+  void accept(Imported imported, std::string& scenario) {
+    for (const std::string& line : imported.taken) note("taken", line);
+    for (const std::string& line : imported.assumed) note("assumed", line);
+    for (const Imported::Change& change : imported.changes) input_.changes.push_back({change.path, change.json});
+    scenario = std::move(imported.scenario);
   }
 
   /// `given`: the user named the scenario.
@@ -274,10 +301,7 @@ class InputBuilder {
     check_guesses(importer, files, imported);
     expect_to_start(importer, imported);
     if (importer.origin && (given || files.size() > 1)) name_file_at_fault(files, imported.scenario);
-    for (const std::string& line : imported.taken) note("taken", line);
-    for (const std::string& line : imported.assumed) note("assumed", line);
-    for (const Imported::Change& change : imported.changes) input_.changes.push_back({change.path, change.json});
-    scenario = std::move(imported.scenario);
+    accept(std::move(imported), scenario);
   }
 
   /// Errors of the loader come with the name of the input. If one is about "line 3 of the imported file, acks", that has to be the

@@ -14,6 +14,7 @@ namespace netsplit::cli {
 struct InputArguments {
   std::vector<std::string> words;
   std::map<std::string_view, std::vector<std::string>> imports;  ///< the values of importers' flags, by importer
+  bool monitored = false;                                        ///< a scenario that stores no metrics gets monitoring
 };
 
 /// One scenario with the user's files imported into it, before seed, mutation and settings are applied.

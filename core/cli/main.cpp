@@ -3,6 +3,7 @@
 #include <utility>
 
 #include "core/checkers/model.h"
+#include "core/cli/monitoring.h"
 #include "core/cli/options.h"
 #include "core/cli/output.h"
 #include "core/cli/program.h"
@@ -36,6 +37,8 @@ struct Arguments {
   ConsoleRequest console;
   SessionsRequest sessions;
   PromqlTestRequest promql_test;
+  QueryRequest query;
+  AlertsRequest alerts;
   CureRequest cure;
   ExploreRequest explore;
   std::uint64_t seed = 0;
@@ -50,6 +53,7 @@ struct Arguments {
   MergeRequest merge;
   ExportRequest export_request;
   std::string from;
+  std::string step;
   std::string time;
   std::string failed_cas;
   std::string what;
@@ -59,6 +63,7 @@ struct Arguments {
 void describe_export(CLI::App& app, Arguments& a) {
   std::vector<std::string> names;
   for (const FormatEntry& format : export_formats()) names.emplace_back(format.name);
+  names.emplace_back(kOpenMetrics);
   names.emplace_back(kPostmortem);
   auto* written = app.add_subcommand("export", "Play a scenario or a link and print the run in another tool's format");
   add_input(*written, a.input, a.settings);
@@ -164,13 +169,39 @@ void describe_sessions(CLI::App& app, Arguments& a) {
 }
 
 void describe_promql(CLI::App& app, Arguments& a) {
-  auto* promql =
-      app.add_subcommand("promql", "Test Prometheus' queries, recording rules and alerts")->require_subcommand(1);
+  auto* promql = app.add_subcommand("promql", "Query a run, and test Prometheus' queries, recording rules and alerts")
+                     ->require_subcommand(1);
   auto* test =
       promql->add_subcommand("test", "Run .test files and promtool's unit tests, and check that rule files load");
   test->add_option("files", a.promql_test.paths, "Files and folders, or - for standard input")->required();
   test->add_option("--format", a.what, "text or json")->check(CLI::IsMember({"text", "json"}));
   test->footer("Exit status: 0 all tests passed; 1 one failed; 2 a file was refused; 3 no test was run.");
+  auto* query = promql->add_subcommand("query", "Play a scenario up to a moment, and answer a query about its metrics");
+  add_input(*query, a.input, a.settings, "What to run, as for netsplit run; and last, the query");
+  query->add_option("--at", a.until, "The moment, such as 2m; the end when it isn't given");
+  query->add_option("--from", a.from, "Evaluate at every step from this moment to --at");
+  query->add_option("--step", a.step, "Of --from; the interval between samples when it isn't given");
+  query->add_flag("--true", a.query.truth, "Ask what a perfect monitoring system would have stored");
+  query->add_option("--node", a.query.node,
+                    "The node that is asked; the first that stores metrics when it isn't given");
+  add_number<std::uint64_t>(*query, "--budget", a.query.samples, "Samples that the query may read", 1, 1'000'000'000);
+  add_number<std::uint64_t>(*query, "--seed", a.seed, "Another seed than the scenario's");
+  query->add_option("--mutation", a.mutation, "Break the code on purpose, or none");
+  query->add_option("--format", a.what, "text or json")->check(CLI::IsMember({"text", "json"}));
+}
+
+void describe_alerts(CLI::App& app, Arguments& a) {
+  auto* alerts =
+      app.add_subcommand("alerts", "Say whether alerts page for outages, how late, and how often for nothing");
+  add_input(*alerts, a.input, a.settings);
+  alerts->add_option("--seeds", a.alerts.seeds, "From the first to the last; 1..20 when it isn't given");
+  add_number<std::uint64_t>(*alerts, "--seed", a.seed, "Only this seed");
+  alerts->add_option("--mutation", a.mutation, "Break the code on purpose, or none");
+  alerts->add_option("--until", a.until, "Stop there; otherwise a run goes on while an outage may still be paged");
+  add_number<unsigned>(*alerts, "--jobs", a.alerts.jobs,
+                       "Runs at the same time; as many as there are cores when it isn't given", 1, 1024);
+  alerts->add_option("--format", a.what, "text or json")->check(CLI::IsMember({"text", "json"}));
+  alerts->footer("Exit status: 0 no outage was missed; 1 one was; 2 bad input; 3 unknown; 4 stopped.");
 }
 
 void describe_cure(CLI::App& app, Arguments& a) {
@@ -243,6 +274,7 @@ void describe(CLI::App& app, Arguments& a) {
   describe_console(app, a);
   describe_sessions(app, a);
   describe_promql(app, a);
+  describe_alerts(app, a);
   describe_cure(app, a);
   describe_explore(app, a);
   describe_sweep(*app.add_subcommand("sweep", "Run a scenario with many seeds and say what came of it"), a.sweep);
@@ -350,7 +382,30 @@ int explore_with(const CLI::App& command, Arguments& a) {
   return read_settings("--set", a.settings, a.explore.load.settings) ? explore(a.explore) : kBadInput;
 }
 
+int query_with(const CLI::App& command, Arguments& a) {
+  std::vector<std::string>& words = a.input.words;
+  if (words.empty() || (words.size() == 1 && names_input(words.back())))
+    return bad_input("netsplit", {"query", "found no query, expected one after the scenario, such as 'sum(up)'"});
+  a.query.query = words.back();
+  words.pop_back();
+  a.query.json = a.what == "json";
+  a.input.monitored = true;
+  const bool understood = load_options(command, a, a.query.load) && read_what(a, a.query.what) &&
+                          read_time(command, "--at", a.until, a.query.at) &&
+                          read_time(command, "--from", a.from, a.query.from) &&
+                          read_time(command, "--step", a.step, a.query.step);
+  return understood ? query_metrics(a.query) : kBadInput;
+}
+
+int alerts_with(const CLI::App& command, Arguments& a) {
+  a.input.monitored = true;
+  if (!load_options(command, a, a.alerts.load) || !read_what(a, a.alerts.what)) return kBadInput;
+  a.alerts.json = a.what == "json";
+  return read_time(command, "--until", a.until, a.alerts.until) ? alerts(a.alerts) : kBadInput;
+}
+
 int export_with(const CLI::App& command, Arguments& a) {
+  a.input.monitored = a.export_request.format == kOpenMetrics;
   const bool understood = load_options(command, a, a.export_request.load) && read_what(a, a.export_request.what) &&
                           read_time(command, "--from", a.from, a.export_request.from) &&
                           read_time(command, "--until", a.until, a.export_request.to);
@@ -380,7 +435,10 @@ int dispatch(const CLI::App& app, Arguments& a) {
     a.sessions.json = a.what == "json";
     return play_sessions(a.sessions);
   }
+  if (name == "alerts") return alerts_with(command, a);
   if (name == "promql") {
+    if (const CLI::App& inner = *command.get_subcommands().front(); inner.get_name() == "query")
+      return query_with(inner, a);
     a.promql_test.json = a.what == "json";
     return promql_test(a.promql_test);
   }

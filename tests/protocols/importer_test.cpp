@@ -24,7 +24,8 @@ TEST_CASE("every importer has its own name and a scenario that accepts its files
     const std::string own = built_in_text(importer->scenario);
     CHECK(importer->accepts(own));
     CHECK(importer_for(own) == nullptr);
-    CHECK(std::get<InputError>(import_file(*importer, other, "x")).message.ends_with(importer->scenario));
+    if (!importer->accepts(other))
+      CHECK(std::get<InputError>(import_file(*importer, other, "x")).message.ends_with(importer->scenario));
     CHECK(std::get<InputError>(import_file(*importer, own, "")).path == "line 1");
     CHECK(importer->ignored(other, {}).lines.empty());
   }

@@ -8,6 +8,7 @@
 #include <utility>
 
 #include "core/base/label.h"
+#include "core/promql/rules/file_kind.h"
 #include "core/protocols/kubernetes/kubectl/kubectl.h"
 #include "core/protocols/kubernetes/manifests/budget_doubts.h"
 #include "core/protocols/kubernetes/manifests/cross_checks.h"
@@ -73,6 +74,11 @@ bool is_kustomization(const Yaml& document) {
   return has_list;
 }
 
+bool has_rule_objects(std::string_view file) {
+  return file.find("PrometheusRule") != std::string_view::npos &&
+         promql::rules::kind_of_file(file) == promql::rules::FileKind::rule_manifests;
+}
+
 void add_manifest_file(std::string_view file, Imported& into) {
   const std::string path = manifests_path(into.scenario);
   std::vector<Yaml> documents = manifests_at(into.scenario, path);
@@ -94,6 +100,10 @@ void add_manifest_file(std::string_view file, Imported& into) {
     refuse("line 1", fmt::format("found more than a scenario has room for ({} KiB), expected fewer objects",
                                  kLongestText / 1024));
   if (!taken.empty()) into.taken.push_back(fmt::to_string(fmt::join(taken, ", ")));
+  if (has_rule_objects(file))
+    into.assumed.emplace_back(
+        "PrometheusRule objects are not taken from among manifests. To take their rules, put them in a file of their "
+        "own, or give this file with --rules as well.");
   into.drop_expected_failures();
 }
 
@@ -292,7 +302,9 @@ constinit const Importer kManifestImporter{
     .needs = kKubectlRoleName,
     .recognise =
         [](std::string_view file) {
-          return looks_like_manifests(file) ? Importer::Match::certain : Importer::Match::no;
+          if (!looks_like_manifests(file)) return Importer::Match::no;
+          const bool only_rules = has_rule_objects(file) && promql::rules::has_only_rule_objects(file);
+          return only_rules ? Importer::Match::likely : Importer::Match::certain;
         },
     .accepts = [](std::string_view scenario) { return !manifests_path(scenario).empty(); },
     .add = &add_manifest_files,

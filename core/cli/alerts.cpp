@@ -1,0 +1,258 @@
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <map>
+#include <utility>
+
+#include "core/cli/import.h"
+#include "core/cli/monitoring.h"
+#include "core/cli/output.h"
+#include "core/cli/progress.h"
+#include "core/cli/stop.h"
+#include "core/cli/sweep_session.h"
+#include "core/search/alerts/alert_trial.h"
+#include "core/search/sweep/in_order.h"
+#include "core/text/json_text.h"
+
+namespace netsplit::cli {
+namespace {
+
+using search::AlertResult;
+using OutageVerdict = OutageTimeline::Verdict;
+
+constexpr std::uint64_t kMostAlertSeeds = 100'000;
+
+std::string counted_noun(std::size_t count, std::string_view noun) {
+  return fmt::format("{} {}{}", count, noun, count == 1 ? "" : "s");
+}
+
+std::string_view verdict_word(OutageVerdict verdict) {
+  return verdict == OutageVerdict::paged ? "paged" : verdict == OutageVerdict::missed ? "missed" : "unknown";
+}
+
+/// The runs of all seeds, summed up.
+struct AlertTotals {
+  std::vector<AlertResult> runs;  ///< Without their unjudged rules.
+  std::vector<Duration> times_to_page;
+  std::map<OutageVerdict, std::size_t> outages;
+  std::map<std::string, std::size_t> false_pages;  ///< By alert, with the remark.
+  std::vector<UnjudgedRule> unjudged;              ///< Of the run that has the most.
+  std::size_t rules = 0;
+  bool can_judge = true;
+
+  void add(AlertResult result) {
+    AlertReport& report = result.report;
+    for (const OutageTimeline& outage : report.outages) {
+      ++outages[outage.verdict];
+      if (outage.verdict != OutageVerdict::paged) continue;
+      const Duration took = outage.paged - outage.began;
+      times_to_page.insert(std::upper_bound(times_to_page.begin(), times_to_page.end(), took), took);
+    }
+    for (const FalsePage& page : report.false_pages)
+      ++false_pages[page.alert + (page.remark.empty() ? "" : ": " + page.remark)];
+    if (report.unjudged.size() > unjudged.size()) unjudged = report.unjudged;
+    report.unjudged = {};
+    rules = std::max(rules, report.rules);
+    can_judge = can_judge && report.can_judge;
+    runs.push_back(std::move(result));
+  }
+  std::size_t count(OutageVerdict verdict) const { return outages.contains(verdict) ? outages.at(verdict) : 0; }
+  std::size_t all_false_pages() const {
+    std::size_t total = 0;
+    for (const auto& entry : false_pages) total += entry.second;
+    return total;
+  }
+  Duration median() const { return times_to_page[(times_to_page.size() - 1) / 2]; }
+  /// Null if there is none.
+  const AlertResult* first_with(OutageVerdict verdict) const {
+    for (const AlertResult& run : runs)
+      for (const OutageTimeline& outage : run.report.outages)
+        if (outage.verdict == verdict) return &run;
+    return nullptr;
+  }
+  const AlertResult* first_of_unknown_health() const {
+    const auto found = std::find_if(runs.begin(), runs.end(), [](const auto& r) { return !r.unknown_because.empty(); });
+    return found == runs.end() ? nullptr : &*found;
+  }
+  int status() const {
+    if (count(OutageVerdict::missed) > 0) return kClaimViolated;
+    const bool unknown = count(OutageVerdict::unknown) > 0 || !can_judge || first_of_unknown_health() ||
+                         (outages.empty() && !unjudged.empty());
+    return unknown ? kUndecided : kClaimsHold;
+  }
+};
+
+std::vector<std::pair<Time, std::string_view>> outage_steps(const OutageTimeline& o) {
+  return {{o.began, "began"}, {o.scraped, "scraped"}, {o.pending, "pending"},  {o.firing, "firing"},
+          {o.paged, "paged"}, {o.ended, "ended"},     {o.resolved, "resolved"}};
+}
+
+void print_outage(const OutageTimeline& outage) {
+  say("  outage: {}\n", outage.symptom);
+  auto steps = outage_steps(outage);
+  std::stable_sort(steps.begin(), steps.end(), [](const auto& a, const auto& b) { return a.first < b.first; });
+  for (const auto& [at, step] : steps) {
+    if (at == kForever) continue;
+    const bool of_outage = step == "began" || step == "ended";
+    say("    {:>14}  {} {}\n", health_time_text(at),
+        of_outage           ? "outage"
+        : step == "scraped" ? "metrics"
+                            : outage.alert,
+        step);
+  }
+  if (outage.verdict == OutageVerdict::paged)
+    say("    paged after {}\n", health_time_text(outage.paged - outage.began));
+  else
+    say("    {}: {}\n", outage.verdict == OutageVerdict::missed ? "MISSED" : "unknown", outage.reason);
+}
+
+void print_alert_run(const AlertResult& run, Time end) {
+  constexpr std::size_t kMostShown = 20;
+  say("seed {}, {} of virtual time\n", run.seed, health_time_text(run.reached));
+  if (run.reached > end)
+    say("  The scenario ends at {}. The run went on while an outage could still be paged; --until sets its end.\n",
+        health_time_text(end));
+  if (run.clients_stop != kForever)
+    say("  The clients stop at {}, so later alerts on rates are not counted.\n", health_time_text(run.clients_stop));
+  if (!run.stopped.empty()) say("  STOPPED: {}\n", run.stopped);
+  for (const OutageTimeline& outage : run.report.outages) print_outage(outage);
+  if (run.report.outages.empty()) say("  no outage\n");
+  const std::vector<FalsePage>& pages = run.report.false_pages;
+  for (std::size_t i = 0; i < std::min(pages.size(), kMostShown); ++i)
+    say("  false page at {}: {}\n", health_time_text(pages[i].at), pages[i].alert);
+  if (pages.size() > kMostShown) say("  and {} more\n", pages.size() - kMostShown);
+}
+
+void print_alert_totals(const AlertTotals& totals, Time end) {
+  const AlertResult* shown = totals.first_with(OutageVerdict::missed);
+  if (!shown) shown = totals.first_with(OutageVerdict::unknown);
+  if (!shown) shown = totals.first_with(OutageVerdict::paged);
+  print_alert_run(shown ? *shown : totals.runs.front(), end);
+  if (!totals.unjudged.empty())
+    say("rules that cannot be judged in this run: {} of {}\n", totals.unjudged.size(), totals.rules);
+  for (const UnjudgedRule& rule : totals.unjudged) say("  {}: {}\n", rule.name, rule.reason);
+  say("over {}\n", counted_noun(totals.runs.size(), "seed"));
+  say("  outages: {} paged, {} missed, {} unknown\n", totals.count(OutageVerdict::paged),
+      totals.count(OutageVerdict::missed), totals.count(OutageVerdict::unknown));
+  if (!totals.times_to_page.empty())
+    say("  time to page: median {}, worst {}\n", health_time_text(totals.median()),
+        health_time_text(totals.times_to_page.back()));
+  say("  false pages: {}\n", totals.all_false_pages());
+  for (const auto& [alert, count] : totals.false_pages) say("    {} of {}\n", count, alert);
+  if (totals.rules > 0)
+    say("  rules: {} judged, {} unjudged\n", totals.rules - totals.unjudged.size(), totals.unjudged.size());
+  if (!totals.can_judge) say("No rule that reads the run's metrics could be judged.\n");
+  if (const AlertResult* run = totals.first_of_unknown_health())
+    say("Whether seed {} had an outage is unknown: {}.\n", run->seed, run->unknown_because);
+  if (totals.outages.empty()) say("No outage was found, so no alert was put to the test.\n");
+}
+
+void put_alert_run(JsonText& json, const AlertResult& run) {
+  json.break_line().object().put("seed", run.seed).put("reached_ns", run.reached.count());
+  if (run.clients_stop != kForever) json.put("clients_stop_ns", run.clients_stop.count());
+  if (!run.stopped.empty()) json.put("stopped", run.stopped);
+  if (!run.unknown_because.empty()) json.put("health_unknown", run.unknown_because);
+  json.array("outages");
+  for (const OutageTimeline& outage : run.report.outages) {
+    json.object().put("verdict", verdict_word(outage.verdict)).put("symptom", outage.symptom);
+    if (!outage.alert.empty()) json.put("alert", outage.alert);
+    if (!outage.reason.empty()) json.put("reason", outage.reason);
+    for (const auto& [at, step] : outage_steps(outage))
+      if (at != kForever) json.put(fmt::format("{}_ns", step), at.count());
+    json.end();
+  }
+  json.end().array("false_pages");
+  for (const FalsePage& page : run.report.false_pages)
+    json.object().put("alert", page.alert).put("at_ns", page.at.count()).put("remark", page.remark).end();
+  json.end().end();
+}
+
+std::string alert_totals_json(const AlertTotals& totals, const Scenario& scenario, bool complete) {
+  JsonText json;
+  json.object().put("scenario", scenario.name).put("seeds", totals.runs.size()).put("complete", complete);
+  for (const OutageVerdict verdict : {OutageVerdict::paged, OutageVerdict::missed, OutageVerdict::unknown})
+    json.put(verdict_word(verdict), totals.count(verdict));
+  if (!totals.times_to_page.empty()) {
+    json.object("time_to_page_ns").put("median", totals.median().count());
+    json.put("worst", totals.times_to_page.back().count()).end();
+  }
+  json.put("false_pages", totals.all_false_pages()).put("rules", totals.rules).put("can_judge", totals.can_judge);
+  json.array("doubts");
+  for (const InputDoubt& doubt : scenario.doubts) json.put({}, doubt.text);
+  json.end().array("unjudged");
+  for (const UnjudgedRule& rule : totals.unjudged)
+    json.break_line().object().put("name", rule.name).put("reason", rule.reason).end();
+  json.end().array("runs");
+  for (const AlertResult& run : totals.runs) put_alert_run(json, run);
+  return std::move(json.end().end()).take() + '\n';
+}
+
+Expected<search::SeedRange> alert_seeds(const AlertsRequest& request, const Source& source) {
+  if (request.seeds.empty())
+    return source.link || request.load.seed ? search::SeedRange{source.scenario.seed, source.scenario.seed}
+                                            : search::SeedRange{1, 20};
+  if (request.load.seed) return InputError{"--seeds", "cannot be used with --seed"};
+  if (source.link && !source.link->commands.empty())
+    return InputError{"--seeds", "cannot be used with this link, whose commands belong to one run"};
+  auto seeds = search::parse_seeds(request.seeds);
+  if (const auto* error = std::get_if<InputError>(&seeds)) return InputError{"--seeds", error->message};
+  if (const auto& range = std::get<search::SeedRange>(seeds); range.last - range.first >= kMostAlertSeeds)
+    return InputError{"--seeds", fmt::format("found more than {} seeds, expected fewer", kMostAlertSeeds)};
+  return seeds;
+}
+
+/// The results of the first seeds, if the program is asked to stop.
+AlertTotals run_alert_seeds(const AlertsRequest& request, search::SeedRange seeds) {
+  const std::atomic<bool>& stop = stop_when_asked();
+  // Each thread loads a scenario of its own, since values in one are not safe across threads.
+  const auto worker = [&] {
+    return [&, source = std::get<Source>(open_source(request.what, request.load, InputNotes::quiet))](
+               std::uint64_t n) mutable -> std::optional<AlertResult> {
+      source.scenario.seed = source.scenario.spec.seed = seeds.first + n;
+      search::AlertTrial trial(source.scenario, source.link ? source.link->commands : std::vector<PlacedCommand>{},
+                               request.until);
+      while (!trial.advance(kEventsBetweenLooks))
+        if (stop) return std::nullopt;
+      return trial.result();
+    };
+  };
+  AlertTotals totals;
+  Progress progress;
+  progress.expect_whole_runs();
+  const auto take = [&](const std::optional<AlertResult>& result) {
+    if (result) totals.add(*result);
+    progress.show(totals.runs.size(), seeds.size(), "seeds");
+  };
+  const auto jobs = static_cast<unsigned>(std::min<std::uint64_t>(jobs_or_cores(request.jobs), seeds.size()));
+  search::work_in_order<std::optional<AlertResult>>(0, seeds.size(), jobs, worker, take, [&] { return stop.load(); });
+  return totals;
+}
+
+}  // namespace
+
+int alerts(const AlertsRequest& request) {
+  const auto opened = open_source(request.what, request.load);
+  if (const auto* error = std::get_if<InputError>(&opened)) return bad_input(request.what, *error);
+  const Source& source = std::get<Source>(opened);
+  const Scenario& scenario = source.scenario;
+  const auto seeds = alert_seeds(request, source);
+  if (const auto* error = std::get_if<InputError>(&seeds)) return bad_input("netsplit", *error);
+  warn_of_other_rules(source);
+  const AlertTotals totals = run_alert_seeds(request, std::get<search::SeedRange>(seeds));
+  const std::uint64_t all = std::get<search::SeedRange>(seeds).size();
+  const bool complete = totals.runs.size() == all;
+  if (request.json) {
+    print(alert_totals_json(totals, scenario, complete));
+  } else if (!totals.runs.empty()) {
+    say("{}: {}\n", scenario.name, scenario.title);
+    print_doubts(scenario);
+    print_alert_totals(totals, request.until.value_or(scenario.until));
+  }
+  if (!complete) {
+    complain(fmt::format("stopped after {} of {} seeds\n", totals.runs.size(), all));
+    return kStopped;
+  }
+  return totals.status() == kClaimsHold && !scenario.doubts.empty() ? kUndecided : totals.status();
+}
+
+}  // namespace netsplit::cli

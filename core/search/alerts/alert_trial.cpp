@@ -1,0 +1,60 @@
+#include "core/search/alerts/alert_trial.h"
+
+#include <algorithm>
+#include <utility>
+
+namespace netsplit::search {
+
+AlertTrial::AlertTrial(const Scenario& scenario, std::vector<PlacedCommand> commands, std::optional<Time> until)
+    : scenario_(scenario),
+      end_(until.value_or(scenario.until)),
+      next_look_(end_),
+      watch_(scenario.spec, scenario.until),
+      run_(scenario, std::move(commands), until ? end_ : end_ + kLongestExtension, this) {
+  result_.seed = scenario.seed;
+}
+
+bool AlertTrial::advance(std::uint64_t events) {
+  const Time moment = std::min(watch_.next_sample(), next_look_);
+  if (!run_.advance_to(moment, events)) return false;
+  if (!run_.stopped_because()) {
+    World& world = run_.world_between_events();
+    if (moment == watch_.next_sample()) watch_.sample(world);
+    if (moment < next_look_) return false;
+    if (!world.taken_over()) world.advance_to(moment);
+  }
+  judge();
+  const auto& outages = result_.report.outages;
+  if (run_.stopped_because() || moment >= run_.until() ||
+      std::none_of(outages.begin(), outages.end(), [](const OutageTimeline& outage) { return outage.open; }))
+    return true;
+  next_look_ = std::min(run_.until(), moment + std::max<Duration>(15s, (moment - end_) / 8));
+  return false;
+}
+
+void AlertTrial::judge() {
+  const World& world = run_.world();
+  RunHealth health =
+      watch_.health(world, {.ended = true, .stopped = run_.stopped_because(), .doubts = scenario_.doubts});
+  if (!health_at_end_) {
+    health_at_end_ = health;
+    result_.unknown_because = health.unknown_because;
+    if (result_.unknown_because.empty() && run_.stopped_because())
+      result_.unknown_because = "the run was stopped early";
+  } else {
+    // What was an alarm in the scenario's own run stays one, however small a part of the longer run it is.
+    for (HealthPeriod period : health_at_end_->periods) {
+      period.ongoing = false;
+      if (period.alarm) health.add(std::move(period));
+    }
+  }
+  // Clients that wait for an answer have not stopped.
+  const bool stopped = last_request_ <= end_ && run_.operations(Outcome::pending) == 0 &&
+                       world.now() - last_request_ >= 15s && world.now() > end_;
+  result_.clients_stop = stopped ? last_request_ : kForever;
+  result_.report = alert_report(world, health, {end_, result_.clients_stop});
+  result_.reached = world.now();
+  result_.stopped = run_.stopped_because().value_or("");
+}
+
+}  // namespace netsplit::search

@@ -1,0 +1,84 @@
+#!/usr/bin/env bash
+# netsplit alerts, netsplit promql query and the export as OpenMetrics.
+set -u
+. "$(dirname "${BASH_SOURCE[0]}")/expect.bash"
+
+# scenario FILE FAULTS
+scenario() {
+  echo '{"version": 1, "until": "80s", "nodes": [{"name": "db", "role": "raft.server"},
+    {"name": "c1", "role": "kv.client", "config": {"servers": ["db"], "think_time": "500ms"}}], "faults": ['"$2"']}' >"$work/$1"
+}
+scenario calm.json ''
+scenario short.json '{"at": "30s", "do": "crash", "node": "db", "for": "40s"}'
+scenario long.json '{"at": "30s", "do": "crash", "node": "db"}'
+scenario early.json '{"at": "100ms", "do": "crash", "node": "db"}'
+# judge STATUS SCENARIO RULES [OPTION...]
+judge() {
+  echo "groups: [{name: g, rules: [$3]}]" >"$work/rules.yaml"
+  status "$1" "$NETSPLIT" alerts "$work/$2" --rules "$work/rules.yaml" --seeds 1..2 "${@:4}"
+}
+down="{alert: Down, expr: 'up{job=\"db\"} == 0'"
+lacking="{alert: Gone, expr: 'absent(up{job=\"kubelet\"})'}"
+quiet="{alert: Never, expr: up > 1}"
+
+judge 0 short.json "$down}"
+says out 'Down paged'
+says out 'outages: 2 paged, 0 missed, 0 unknown'
+says out 'false pages: 0'
+judge 1 short.json "$down, for: 5m}"
+says out 'of `for: 5m`'
+judge 0 long.json "$down, for: 5m}"
+says out 'The run went on'
+judge 3 long.json "$down, for: 5m}" --until 80s
+says out 'too early to tell'
+judge 0 early.json "$down}"
+
+# Alerts that fire whatever happens page for no outage.
+judge 1 early.json "{alert: Watchdog, expr: vector(1)}, $lacking, $quiet"
+says out '2 of Watchdog: it fires whatever happens'
+says out 'rename_jobs'
+judge 3 early.json "{alert: Always, expr: count(up) > 0}"
+says out 'may fire whatever happens'
+judge 1 short.json "{alert: Always, expr: count(up) > 0}"
+says out 'false pages: 2'
+
+judge 3 short.json '{alert: Disk, expr: disk_free < 1}'
+says out 'Disk: the run has no metric disk_free'
+judge 0 calm.json "$quiet"
+says out 'no alert was put to the test'
+judge 3 calm.json "$quiet, $lacking" --format json
+python3 -c 'import json, sys; assert json.load(open(sys.argv[1]))["unjudged"][0]["name"] == "Gone"' "$work/out" || fail "JSON"
+judge 2 calm.json '{alert: Broken, expr: up ==}'
+one_error_line
+says err 'line 1: expr of "Broken"'
+
+# A PrometheusRule needs no flag, and its URLs reach no series.
+printf '%s\n' 'apiVersion: monitoring.coreos.com/v1' 'kind: PrometheusRule' \
+  'spec: {groups: [{name: g, rules: [{alert: A, expr: up, labels: {team: db, wiki: "https://u:secret@example.org"}}]}]}' >"$work/object.yaml"
+status 0 "$NETSPLIT" promql query "$work/calm.json" "$work/object.yaml" 'count by (team, wiki) (ALERTS)'
+says out '{team="db"}'
+
+ask() { status "$1" "$NETSPLIT" promql query "$work/short.json" "${@:2}"; }
+ask 0 --at 50s 'up{job="db"}'
+says out 'job="db"} 0'
+ask 0 --from 20s --at 50s --step 30s --format json 'sum(up{job="db"})'
+says out '"values":[[20,"1"],[50,"0"]]'
+ask 0 --at 50s --true 'sum(up{job="db"})'
+says out '{} 0'
+ask 3 'disk_free / disk_size'
+says err 'no metric disk_free'
+says err 'no metric disk_size'
+ask 2 'rate(up)'
+says err '1:6:'
+ask 2 --budget 10 'up[1m]'
+one_error_line
+ask 2 --node db up
+ask 3 --set faults/0/node=prometheus --at 50s up
+says err 'prometheus is down'
+
+status 0 "$NETSPLIT" export "$work/short.json" --as openmetrics
+says out '# TYPE db_client_operation_duration_seconds histogram'
+says err 'staleness markers are left out'
+[ "$(tail -n 1 "$work/out")" = '# EOF' ] || fail "the last line of OpenMetrics"
+
+exit "$failures"

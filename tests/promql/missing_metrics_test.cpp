@@ -1,0 +1,51 @@
+#include "core/promql/rules/missing_metrics.h"
+
+#include <catch2/catch_test_macros.hpp>
+
+namespace netsplit::missing_metrics_test {
+namespace {
+
+using namespace promql;
+
+/// Empty if the query can be judged.
+std::string lack_of(std::string_view query) {
+  Storage storage;
+  storage.append({{"__name__", "up"}, {"job", "api"}}, 0, 1.0);
+  storage.append({{"__name__", "requests_total"}, {"job", "api"}, {"code", "200"}}, 0, 1.0);
+  for (const char* bound : {"10.0", "2.5", "+Inf"})
+    storage.append({{"__name__", "seconds_bucket"}, {"job", "api"}, {"le", bound}}, 0, 1.0);
+  const auto file = rules::parse_rule_file(R"(groups: [{name: g, rules: [
+    {record: outer, expr: inner}, {record: inner, expr: "sum(nowhere) or vector(0)"
+}, {record: good, expr: up},
+    {record: loop, expr: "loop[1m:1m] offset 1m"}]
+}])");
+  std::vector<rules::GroupEvaluator> groups{rules::GroupEvaluator(std::get<rules::RuleFile>(file).groups.front())};
+groups.front().evaluate(storage, 0, {});
+const rules::InputCheck check(storage, {"requests_total", "restarts_total", "seconds_bucket", "up"}, groups);
+const auto missing = check.missing(std::get<Query>(parse_query(query)));
+return missing ? missing->text() : "";
+}
+
+}  // namespace
+
+TEST_CASE("what merely never occurred is not missing", "[missing_metrics]") {
+  for (const char* query : {R"(requests_total{code=~"5.."})", R"(requests_total{error_type!=""})", "restarts_total > 0",
+                            R"(absent(up{job="api"}))", "nowhere or up == 0", "good == 0", R"({__name__=~"u.|x"})"}) {
+    INFO(query);
+    CHECK(lack_of(query).empty());
+  }
+}
+
+TEST_CASE("a metric, label or identity that does not exist is named", "[missing_metrics]") {
+  for (const char* query :
+       {"nowhere > 0", "absent(nowhere)", "nowhere or vector(0)", "nowhere or up * 0", "up and nowhere"})
+    CHECK(lack_of(query) == "the run has no metric nowhere");
+  CHECK(lack_of("outer > 0") == "the run has no metric nowhere, which outer is recorded from");
+  CHECK(lack_of("loop > 0").starts_with("the rule that records loop fails"));
+  CHECK(lack_of(R"(absent(up{job="web"}))") == R"(no series of up has job="web" (there is only api))");
+  CHECK(lack_of(R"(restarts_total{job="web"})").ends_with("(there is only api)"));
+  CHECK(lack_of(R"(seconds_bucket{le="10"})").ends_with("(there are 2.5, 10.0, +Inf)"));
+  CHECK(lack_of(R"(requests_total{status="500"})").ends_with("has the label status (there are code, job)"));
+}
+
+}  // namespace netsplit::missing_metrics_test
