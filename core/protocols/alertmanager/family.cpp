@@ -3,6 +3,7 @@
 
 #include "core/protocols/alertmanager/claims.h"
 #include "core/protocols/alertmanager/health.h"
+#include "core/protocols/alertmanager/importer.h"
 #include "core/protocols/alertmanager/mutations.h"
 #include "core/protocols/alertmanager/pager.h"
 #include "core/protocols/alertmanager/remedies.h"
@@ -77,6 +78,8 @@ constexpr std::array kParts{
              {}, 91, R"([{"name": "@-oncall", "role": "alertmanager.pager"}])"},
 };
 
+constexpr std::array kImporters{&kConfigImporter};
+
 constexpr std::array kSynonyms{
     RoleSynonyms{kServerRole, "alertmanager alerting"},
     RoleSynonyms{"alertmanager.pager", "pager oncall pagerduty opsgenie"},
@@ -96,6 +99,7 @@ const Family& family() {
       .cures = kCures,
       .parts = kParts,
       .synonyms = kSynonyms,
+      .importers = kImporters,
       .complete_roles = &complete_servers,
       .health_probe = &health_probe,
       .remedies = &list_remedies};

@@ -1,0 +1,147 @@
+#include "core/protocols/alertmanager/importer.h"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <set>
+#include <utility>
+
+#include "core/protocols/alertmanager/claims.h"
+#include "core/protocols/alertmanager/config_file.h"
+#include "core/protocols/alertmanager/server.h"
+#include "core/protocols/parts/cures.h"
+#include "core/text/json_edit.h"
+#include "core/text/json_text.h"
+#include "core/text/plain_text.h"
+#include "core/text/refusal.h"
+#include "core/text/yaml.h"
+
+namespace netsplit::alertmanager {
+namespace {
+
+Importer::Match recognise_config(std::string_view text) {
+  if (text.size() > kLongestConfigFile || text.find("route") == std::string_view::npos) return Importer::Match::no;
+  std::vector<Yaml> documents;
+  std::vector<std::string> repeated_keys;
+  const bool is_yaml = !parse_yaml(text, documents, &repeated_keys) && documents.size() == 1;
+  // A file with a syntax error counts too, so that the error is reported as one in this kind of file.
+  const auto has = [&](const std::string& key) {
+    if (!is_yaml) return text.starts_with(key + ':') || text.find('\n' + key + ':') != std::string_view::npos;
+    return std::any_of(documents[0].items.begin(), documents[0].items.end(), [&](const Yaml& f) { return f.key == key; });
+  };
+  if (!has("route") || has("apiVersion") || has("nodes")) return Importer::Match::no;
+  return has("receivers") || has("inhibit_rules") ? Importer::Match::certain : Importer::Match::likely;
+}
+
+std::vector<std::string> server_configs(std::string_view scenario) {
+  std::vector<std::string> paths;
+  parts::for_each_config(scenario, kServerRole,
+                         [&](const std::string& path, const std::optional<Json>&) { paths.push_back(path); });
+  return paths;
+}
+
+void add_monitoring(Imported& into) {
+  auto result = with_monitoring(into.scenario);
+  if (const auto* error = std::get_if<InputError>(&result)) refuse(error->path, error->message);
+  Imported& monitored = std::get<Imported>(result);
+  into.scenario = std::move(monitored.scenario);
+  into.changes.insert(into.changes.end(), monitored.changes.begin(), monitored.changes.end());
+  into.taken.insert(into.taken.end(), monitored.taken.begin(), monitored.taken.end());
+  into.assumed.insert(into.assumed.end(), monitored.assumed.begin(), monitored.assumed.end());
+}
+
+Routing read_or_refuse(std::string_view file) {
+  auto read = read_config_file(file);
+  if (auto* routing = std::get_if<Routing>(&read)) return std::move(*routing);
+  const std::string& problem = std::get<std::string>(read);
+  const std::size_t colon = problem.starts_with("line ") ? problem.find(": ") : std::string::npos;
+  if (colon == std::string::npos) refuse("line 1", problem);
+  refuse(problem.substr(0, colon), problem.substr(colon + 2));
+}
+
+std::string count_of(std::size_t count, std::string_view noun) {
+  return fmt::format("{} {}{}", count, noun, count == 1 ? "" : "s");
+}
+
+void add_config_file(std::string_view file, Imported& into) {
+  const Routing routing = read_or_refuse(file);
+  if (server_configs(into.scenario).empty()) add_monitoring(into);
+  const std::vector<std::string> configs = server_configs(into.scenario);
+  if (configs.empty()) refuse("/nodes", fmt::format("found no Alertmanager, expected a node of the role {}", kServerRole));
+  const std::string written = write_config_file(routing);
+  for (const std::string& config : configs) {
+    for (const char* option : {"group_by", "group_wait", "group_interval", "repeat_interval"}) {
+      const std::string path = path_to(config, option);
+      if (json_at(into.scenario, path).empty()) continue;
+      into.scenario = without_json(into.scenario, path);
+      into.changes.push_back({path, {}});
+    }
+    if (!into.set(path_to(config, kFileOption), written))
+      refuse("line 1", fmt::format("found more than a scenario has room for ({} KiB), expected fewer or flatter routes",
+                                   kLongestText / 1024));
+  }
+  into.taken.push_back(fmt::format("{}, {}, {}", count_of(routing.routes.size(), "route"),
+                                   count_of(routing.receivers.size(), "receiver"),
+                                   count_of(routing.inhibit_rules.size(), "inhibit rule")));
+  into.assumed.emplace_back(
+      "Each receiver with an integration reaches the person on call. Addresses, keys and texts were left out.");
+  into.assumed.emplace_back("Alerts have only the labels that they get in this run, and none of your external labels.");
+  into.drop_expected_failures();
+}
+
+std::optional<ImportError> add_config_files(std::span<const std::string> files, Imported& into) {
+  if (files.size() > 1) return ImportError{1, {"", "found a second configuration of Alertmanager, expected only one"}};
+  return add_each(files, into, &add_config_file);
+}
+
+IgnoredInput ignored_in_configs(std::string_view, std::span<const Role> roles) {
+  std::set<std::string> sections;
+  std::set<std::string> doubts;
+  for (const Role& role : roles) {
+    const auto* server = role.as<Server>();
+    if (!server) continue;
+    const Routing& routing = *server->config.routing;
+    sections.insert(routing.ignored_sections.begin(), routing.ignored_sections.end());
+    for (std::size_t i = 0; i < routing.routes.size(); ++i) {
+      const Route& route = routing.routes[i];
+      if (route.mute_time_intervals.empty() && route.active_time_intervals.empty()) continue;
+      doubts.insert(fmt::format("the route to {} has {}; a run has no calendar, so it notifies here at any time",
+                                in_quotes(routing.receiver_of(i).name),
+                                route.mute_time_intervals.empty() ? "active_time_intervals" : "mute_time_intervals"));
+    }
+  }
+  IgnoredInput ignored;
+  ignored.lines.assign(sections.begin(), sections.end());
+  ignored.not_modelled = sections.size();
+  for (const std::string& doubt : doubts) {
+    ignored.lines.push_back(doubt);
+    ignored.doubts.push_back({doubt, {std::string(kPaged.name)}});
+  }
+  JsonText json;
+  json.array();
+  for (const std::string& line : ignored.lines) json.put({}, line);
+  ignored.json = std::move(json.end()).take();
+  return ignored;
+}
+
+}  // namespace
+
+constinit const Importer kConfigImporter{
+    .name = kFileOption,
+    .help = "alertmanager.yml: routes, receivers and inhibit rules, without addresses and keys",
+    .form = Importer::Form::documents,
+    .scenario = "services/store_outage",
+    .needs = "nodes",
+    .recognise = &recognise_config,
+    .accepts = [](std::string_view scenario) {
+      return std::holds_alternative<JsonTree>(JsonTree::parse(scenario)) && json_size(scenario, "/nodes") > 0;
+    },
+    .add = &add_config_files,
+    .ignored = &ignored_in_configs,
+    .title = told_as("A new run with your Alertmanager configuration"),
+    .title_unchanged = told_as("This configuration does not change the run"),
+    .ignored_heading = told_as("Without effect in alertmanager.yml"),
+    .ignored_field = "ignored_in_alertmanager",
+};
+
+}  // namespace netsplit::alertmanager

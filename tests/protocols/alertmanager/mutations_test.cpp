@@ -1,0 +1,12 @@
+#include <catch2/catch_test_macros.hpp>
+
+#include "tests/protocols/mutations.h"
+#include "tests/protocols/alertmanager/random_runs.h"
+
+namespace netsplit::alertmanager {
+
+TEST_CASE("every mutation of Alertmanager is caught", "[property][alertmanager]") {
+  check_mutations({.folder = "alertmanager", .roles = "alertmanager", .random_text = &random_run});
+}
+
+}  // namespace netsplit::alertmanager
