@@ -42,9 +42,10 @@ void check_repeat(NodeId node, const NotificationMade& made, std::vector<Finding
     return !alert.resolved && std::binary_search(logged.begin(), logged.end(), alert.labels.hash());
   };
   if (!std::all_of(notification.alerts.begin(), notification.alerts.end(), is_logged)) return;
-  findings.push_back({&kNoEarlyRepeat, fmt::format("{} sends {} again, although its log has it and repeat_interval is {}",
-                                                   called(node), quoted_name(notification.alerts.front().labels),
-                                                   format_duration(notification.repeat_interval))});
+  findings.push_back(
+      {&kNoEarlyRepeat,
+       fmt::format("{} sends {} again, although its log has it and repeat_interval is {}", called(node),
+                   quoted_name(notification.alerts.front().labels), format_duration(notification.repeat_interval))});
 }
 
 }  // namespace

@@ -25,10 +25,10 @@ constexpr std::size_t kMostRoutes = 2000;
 constexpr std::size_t kMostMatcherBytes = 128 * 1024;
 
 constexpr std::array<std::string_view, 18> kIntegrations{
-    "discord_configs",   "email_configs",    "incidentio_configs", "jira_configs",      "mattermost_configs",
-    "msteams_configs",   "msteamsv2_configs", "opsgenie_configs",  "pagerduty_configs", "pushover_configs",
-    "rocketchat_configs", "slack_configs",   "sns_configs",        "telegram_configs",  "victorops_configs",
-    "webex_configs",     "webhook_configs",  "wechat_configs"};
+    "discord_configs",    "email_configs",     "incidentio_configs", "jira_configs",      "mattermost_configs",
+    "msteams_configs",    "msteamsv2_configs", "opsgenie_configs",   "pagerduty_configs", "pushover_configs",
+    "rocketchat_configs", "slack_configs",     "sns_configs",        "telegram_configs",  "victorops_configs",
+    "webex_configs",      "webhook_configs",   "wechat_configs"};
 
 bool sends_resolved_by_default(std::string_view kind) {
   return kind != "email_configs" && kind != "slack_configs" && kind != "rocketchat_configs" && kind != "wechat_configs";
@@ -141,7 +141,8 @@ class ConfigReader {
     for (const Yaml& item : list.items) {
       const Receiver& receiver = routing_.receivers.emplace_back(read_receiver(item));
       if (!receivers_.emplace(receiver.name, receivers_.size()).second)
-        refuse_at(item.line, fmt::format("found a second receiver {}, expected another name", in_quotes(receiver.name)));
+        refuse_at(item.line,
+                  fmt::format("found a second receiver {}, expected another name", in_quotes(receiver.name)));
     }
   }
 
@@ -150,7 +151,8 @@ class ConfigReader {
     Matchers matchers;
     const auto spend = [&](const Yaml& item) {
       if ((matcher_bytes_ += item.key.size() + item.text.size() + 8) > kMostMatcherBytes)
-        refuse_at(item.line, fmt::format("found more than {} KiB of matchers, expected fewer", kMostMatcherBytes / 1024));
+        refuse_at(item.line,
+                  fmt::format("found more than {} KiB of matchers, expected fewer", kMostMatcherBytes / 1024));
     };
     for (const auto op : {promql::MatchOp::equal, promql::MatchOp::regex}) {
       const std::string key = prefix + (op == promql::MatchOp::equal ? "match" : "match_re");
@@ -183,18 +185,19 @@ class ConfigReader {
     std::vector<std::string> names = read_names(fields, key);
     for (const std::string& name : names)
       if (!intervals_.contains(name))
-        refuse_at(fields.line(key),
-                  fmt::format("{}: found {}, expected a name that is listed under time_intervals", key, in_quotes(name)));
+        refuse_at(fields.line(key), fmt::format("{}: found {}, expected a name that is listed under time_intervals",
+                                                key, in_quotes(name)));
     return names;
   }
 
   std::size_t read_route(const Yaml& map, RouteOptions options, std::uint64_t parent_key) {
-    const YamlFields fields(map, "a route",
-                            {"receiver", "matchers", "match", "match_re", "continue", "routes", "group_by", "group_wait",
-                             "group_interval", "repeat_interval", "mute_time_intervals", "active_time_intervals",
-                             "labels"});
+    const YamlFields fields(
+        map, "a route",
+        {"receiver", "matchers", "match", "match_re", "continue", "routes", "group_by", "group_wait", "group_interval",
+         "repeat_interval", "mute_time_intervals", "active_time_intervals", "labels"});
     const std::size_t index = routing_.routes.size();
-    if (index == kMostRoutes) refuse_at(map.line, fmt::format("found more than {} routes, expected fewer", kMostRoutes));
+    if (index == kMostRoutes)
+      refuse_at(map.line, fmt::format("found more than {} routes, expected fewer", kMostRoutes));
     if (index == 0) fields.required_text("receiver");
     if (!fields.text("receiver").empty()) options.receiver = find_receiver(*fields.find("receiver"));
     read_group_by(fields, options);

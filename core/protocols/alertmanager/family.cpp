@@ -73,9 +73,15 @@ constexpr std::array kCures{
 };
 
 constexpr std::array kParts{
-    PartKind{"alertmanager", told_as("Alertmanager"),
-             told_as("Groups the alerts from Prometheus, and pages the person on call."), kServerRole, "alertmanager", 1,
-             {}, 91, R"([{"name": "@-oncall", "role": "alertmanager.pager"}])"},
+    PartKind{"alertmanager",
+             told_as("Alertmanager"),
+             told_as("Groups the alerts from Prometheus, and pages the person on call."),
+             kServerRole,
+             "alertmanager",
+             1,
+             {},
+             91,
+             R"([{"name": "@-oncall", "role": "alertmanager.pager"}])"},
 };
 
 constexpr std::array kImporters{&kConfigImporter};

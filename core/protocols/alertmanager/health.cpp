@@ -25,23 +25,26 @@ void report_undelivered(const World& world, NodeId node, const Delivery& deliver
   const std::string_view absence = parts::host_absence(world, delivery.pager);
   const bool is_cut_off = !parts::linked(world, node, delivery.pager);
   if (unheard == alerts.end()) return;
-  if (absence.empty() && !is_cut_off && world.clock(node).wall(world.now()) - delivery.notification.flushed < 2s) return;
+  if (absence.empty() && !is_cut_off && world.clock(node).wall(world.now()) - delivery.notification.flushed < 2s)
+    return;
   report.raise({"page not delivered", world.host(delivery.pager).name, Severity::degraded, node, kToleratedDelay}, [&] {
-    return Diagnosis{
-        fmt::format("the page for {} does not reach {}", in_quotes(unheard->labels.get("alertname")), called(delivery.pager)),
-        !absence.empty() ? fmt::format("{} is {}", called(delivery.pager), absence)
-        : is_cut_off     ? fmt::format("{} is cut off from {}", called(node), called(delivery.pager))
-                         : std::string()};
+    return Diagnosis{fmt::format("the page for {} does not reach {}", in_quotes(unheard->labels.get("alertname")),
+                                 called(delivery.pager)),
+                     !absence.empty() ? fmt::format("{} is {}", called(delivery.pager), absence)
+                     : is_cut_off     ? fmt::format("{} is cut off from {}", called(node), called(delivery.pager))
+                                      : std::string()};
   });
 }
 
 void report_muted(const World& world, NodeId node, const Server& server, ProbeReport& report) {
   const Time now = world.clock(node).wall(world.now());
-  const auto muted = std::find_if(server.alerts.begin(), server.alerts.end(),
-                                  [&](const auto& alert) { return !alert.second.muted.empty() && alert.second.ends > now; });
+  const auto muted = std::find_if(server.alerts.begin(), server.alerts.end(), [&](const auto& alert) {
+    return !alert.second.muted.empty() && alert.second.ends > now;
+  });
   if (muted == server.alerts.end()) return;
   report.raise({"alert muted", world.host(node).name, Severity::none, node}, [&] {
-    return Diagnosis{fmt::format("{} fires and pages nobody", in_quotes(muted->first.get("alertname"))), muted->second.muted};
+    return Diagnosis{fmt::format("{} fires and pages nobody", in_quotes(muted->first.get("alertname"))),
+                     muted->second.muted};
   });
 }
 

@@ -27,7 +27,8 @@ Importer::Match recognise_config(std::string_view text) {
   // A file with a syntax error counts too, so that the error is reported as one in this kind of file.
   const auto has = [&](const std::string& key) {
     if (!is_yaml) return text.starts_with(key + ':') || text.find('\n' + key + ':') != std::string_view::npos;
-    return std::any_of(documents[0].items.begin(), documents[0].items.end(), [&](const Yaml& f) { return f.key == key; });
+    return std::any_of(documents[0].items.begin(), documents[0].items.end(),
+                       [&](const Yaml& f) { return f.key == key; });
   };
   if (!has("route") || has("apiVersion") || has("nodes")) return Importer::Match::no;
   return has("receivers") || has("inhibit_rules") ? Importer::Match::certain : Importer::Match::likely;
@@ -67,7 +68,8 @@ void add_config_file(std::string_view file, Imported& into) {
   const Routing routing = read_or_refuse(file);
   if (server_configs(into.scenario).empty()) add_monitoring(into);
   const std::vector<std::string> configs = server_configs(into.scenario);
-  if (configs.empty()) refuse("/nodes", fmt::format("found no Alertmanager, expected a node of the role {}", kServerRole));
+  if (configs.empty())
+    refuse("/nodes", fmt::format("found no Alertmanager, expected a node of the role {}", kServerRole));
   const std::string written = write_config_file(routing);
   for (const std::string& config : configs) {
     for (const char* option : {"group_by", "group_wait", "group_interval", "repeat_interval"}) {
@@ -133,9 +135,10 @@ constinit const Importer kConfigImporter{
     .scenario = "services/store_outage",
     .needs = "nodes",
     .recognise = &recognise_config,
-    .accepts = [](std::string_view scenario) {
-      return std::holds_alternative<JsonTree>(JsonTree::parse(scenario)) && json_size(scenario, "/nodes") > 0;
-    },
+    .accepts =
+        [](std::string_view scenario) {
+          return std::holds_alternative<JsonTree>(JsonTree::parse(scenario)) && json_size(scenario, "/nodes") > 0;
+        },
     .add = &add_config_files,
     .ignored = &ignored_in_configs,
     .title = told_as("A new run with your Alertmanager configuration"),

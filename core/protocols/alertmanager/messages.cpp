@@ -27,7 +27,8 @@ void SharedState::describe(Describer& d) const {
 
 void AddSilence::options(Options& o) {
   o.text("name", name, 100, "Its name, by which it can be expired. It replaces a silence of the same name.");
-  o.text("matchers", matchers, 1000, "The alerts that it mutes, such as `alertname=\"HighLatency\", job=~\"api|web\"`.");
+  o.text("matchers", matchers, 1000,
+         "The alerts that it mutes, such as `alertname=\"HighLatency\", job=~\"api|web\"`.");
   o.duration("duration", duration, ms(1), kLongest, "How long it lasts.");
 }
 

@@ -63,7 +63,8 @@ Remedy shorter_wait(std::string_view scenario, const ShorterWait& wait) {
       if (longest_wait(*routing, wait) <= wait.most) return;
       remedy.changes.push_back({path_to(path, kFileOption), write_config_file(with_shorter(*routing, wait))});
       remedy.lines = {fmt::format("{}: {}", wait.option, promql::format_millis(wait.most / 1ms))};
-    } else if (parse_duration(parts::field_text(config, wait.option)).value_or(RouteOptions().*wait.field) > wait.most) {
+    } else if (parse_duration(parts::field_text(config, wait.option)).value_or(RouteOptions().*wait.field) >
+               wait.most) {
       remedy.changes.push_back({path_to(path, wait.option), format_duration(wait.most)});
     }
   });
@@ -77,17 +78,33 @@ void list_suspects(const WorldSpec& spec, std::vector<SuspectSetting>& suspects)
   const std::vector<std::string> claims{std::string(kPaged.name)};
   for_each_of<Server>(spec, [&](NodeId node, const Server& server) {
     if (!server.config.silences.empty())
-      suspects.push_back({node, claims, kSilencedNote.name, {}, called(node) + " muted an alert that matched a silence",
-                          "no silences", &drop_silences});
+      suspects.push_back({node,
+                          claims,
+                          kSilencedNote.name,
+                          {},
+                          called(node) + " muted an alert that matched a silence",
+                          "no silences",
+                          &drop_silences});
     if (!server.config.routing->inhibit_rules.empty())
-      suspects.push_back({node, claims, kInhibitedNote.name, {}, called(node) + " muted an alert by an inhibit rule",
-                          "no inhibit rules", parts::reconfigured<Server>(&drop_inhibit_rules)});
+      suspects.push_back({node,
+                          claims,
+                          kInhibitedNote.name,
+                          {},
+                          called(node) + " muted an alert by an inhibit rule",
+                          "no inhibit rules",
+                          parts::reconfigured<Server>(&drop_inhibit_rules)});
     for (const ShorterWait& wait : kShorterWaits) {
       const Duration longest = longest_wait(*server.config.routing, wait);
       if (longest <= wait.most) continue;
       const auto shorten = [wait](ServerConfig& c) { c.routing = SharedRouting(with_shorter(*c.routing, wait)); };
-      suspects.push_back({node, claims, {}, {}, fmt::format("{} ({})", wait.effect, wait.option),
-                          fmt::format("a shorter {}", wait.option), parts::reconfigured<Server>(shorten), longest});
+      suspects.push_back({node,
+                          claims,
+                          {},
+                          {},
+                          fmt::format("{} ({})", wait.effect, wait.option),
+                          fmt::format("a shorter {}", wait.option),
+                          parts::reconfigured<Server>(shorten),
+                          longest});
     }
   });
 }

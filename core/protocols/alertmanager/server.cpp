@@ -20,7 +20,8 @@ constexpr Label kRequestRefused{"alertmanager request refused"};
 
 void PlannedSilence::options(Options& o) {
   o.text("name", name, 100, "Its name, by which it can be expired; its matchers when left out.");
-  o.text("matchers", matchers, 1000, "The alerts that it mutes, such as `alertname=\"HighLatency\", job=~\"api|web\"`.");
+  o.text("matchers", matchers, 1000,
+         "The alerts that it mutes, such as `alertname=\"HighLatency\", job=~\"api|web\"`.");
   o.duration("from", from, {}, kLongest, "When it begins.");
   o.duration("until", until, {}, kLongest, "When it ends.");
 }
@@ -102,7 +103,8 @@ void Server::add_to_group(std::size_t route, const promql::Labels& labels, Outbo
 }
 
 void Server::add_alert(const AddAlert& request, Outbox& out) {
-  const auto parsed = promql::parse_labels(request.labels.starts_with('{') ? request.labels : '{' + request.labels + '}');
+  const auto parsed =
+      promql::parse_labels(request.labels.starts_with('{') ? request.labels : '{' + request.labels + '}');
   const auto* labels = std::get_if<promql::Labels>(&parsed);
   if (!labels || labels->empty())
     return refuse_request(

@@ -33,7 +33,7 @@ struct Server {
   Config config;
   Disk disk;
   std::map<promql::Labels, Alert> alerts;
-  std::map<std::uint32_t, Group> groups;  ///< By the key of their timers.
+  std::map<std::uint32_t, Group> groups;                                      ///< By the key of their timers.
   std::map<std::pair<std::size_t, promql::Labels>, std::uint32_t> group_ids;  ///< By route and group labels.
   std::uint32_t last_group_id = 0;
   std::map<std::uint64_t, std::uint32_t> unacknowledged;  ///< The group of each notification that is being sent.

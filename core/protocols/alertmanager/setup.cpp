@@ -48,7 +48,8 @@ std::optional<ConfigProblem> route_by_file(ServerConfig& config) {
                        : config.group_interval != usual.group_interval   ? "group_interval"
                        : config.repeat_interval != usual.repeat_interval ? "repeat_interval"
                                                                          : nullptr;
-  if (unused) return ConfigProblem{unused, "found it beside a file, where it has no effect, expected it in the file's route"};
+  if (unused)
+    return ConfigProblem{unused, "found it beside a file, where it has no effect, expected it in the file's route"};
   auto read = read_config_file(config.file);
   if (auto* error = std::get_if<std::string>(&read)) return ConfigProblem{std::string(kFileOption), std::move(*error)};
   config.routing = SharedRouting(std::get<Routing>(std::move(read)));
@@ -63,10 +64,12 @@ std::optional<ConfigProblem> read_silences(ServerConfig& config) {
     if (auto problem = read_silence_matchers(silence.matchers, silence.parsed))
       return ConfigProblem{path + "matchers", *std::move(problem)};
     if (silence.until <= silence.from)
-      return ConfigProblem{path + "until", fmt::format("found {}, expected a time after \"from\"", format_duration(silence.until))};
+      return ConfigProblem{path + "until",
+                           fmt::format("found {}, expected a time after \"from\"", format_duration(silence.until))};
     if (silence.name.empty()) silence.name = silence.parsed.text();
     if (!names.insert(silence.name).second)
-      return ConfigProblem{path + "name", fmt::format("found a second silence {}, expected a name of its own", in_quotes(silence.name))};
+      return ConfigProblem{
+          path + "name", fmt::format("found a second silence {}, expected a name of its own", in_quotes(silence.name))};
   }
   return std::nullopt;
 }
@@ -75,7 +78,8 @@ std::optional<ConfigProblem> check_members(const ServerConfig& config, NodeId se
   for (const NodeId member : config.members)
     if (!roles[index_of(member)].as<Server>())
       return ConfigProblem{"members", fmt::format("found {}, expected only {} nodes", called(member), kServerRole)};
-  if (config.members.empty() || std::count(config.members.begin(), config.members.end(), self) <= 1) return std::nullopt;
+  if (config.members.empty() || std::count(config.members.begin(), config.members.end(), self) <= 1)
+    return std::nullopt;
   return ConfigProblem{"members", fmt::format("found {} twice, expected it once", called(self))};
 }
 
@@ -87,7 +91,8 @@ std::optional<ConfigProblem> assign_pagers(ServerConfig& config, std::span<const
   config.on_call.assign(receivers.size(), {});
   for (const NodeId node : std::set(config.pagers.begin(), config.pagers.end())) {
     const auto* pager = roles[index_of(node)].as<Pager>();
-    if (!pager) return ConfigProblem{"pagers", fmt::format("found {}, expected only alertmanager.pager nodes", called(node))};
+    if (!pager)
+      return ConfigProblem{"pagers", fmt::format("found {}, expected only alertmanager.pager nodes", called(node))};
     const std::vector<std::string> names = names_in(pager->config.receivers);
     for (std::size_t i = 0; i < receivers.size(); ++i)
       if (!receivers[i].integrations.empty() &&

@@ -55,7 +55,8 @@ promql::Labels alert(std::string_view job, std::string_view severity = "warning"
 }
 
 std::string with_sample_file() {
-  return std::get<Imported>(import_file(kConfigImporter, scenario_text(1, R"("group_wait": "1s")"), sample("routes.yml")))
+  return std::get<Imported>(
+             import_file(kConfigImporter, scenario_text(1, R"("group_wait": "1s")"), sample("routes.yml")))
       .scenario;
 }
 
@@ -164,7 +165,8 @@ TEST_CASE("a mistake in alertmanager.yml gets its line, and quotes no secret", "
 
 TEST_CASE("a time interval is a doubt about pages", "[alertmanager]") {
   const auto loaded = load_scenario(scenario_text(1, R"("alertmanager": ["receivers: [{name: r}]",
-    "time_intervals: [{name: night}]", "route: {receiver: r, routes: [{mute_time_intervals: [night]}]}"])"), "night");
+    "time_intervals: [{name: night}]", "route: {receiver: r, routes: [{mute_time_intervals: [night]}]}"])"),
+                                    "night");
   const std::vector<InputDoubt>& doubts = std::get<Scenario>(loaded).doubts;
   REQUIRE(doubts.size() == 1);
   CHECK(doubts[0].claims == std::vector<std::string>{"Paged"});
@@ -172,8 +174,10 @@ TEST_CASE("a time interval is a doubt about pages", "[alertmanager]") {
 
 TEST_CASE("a late, silenced or undelivered page is explained and cured", "[alertmanager]") {
   const auto run = [](std::string_view config, std::string_view by, std::string_view fault = {}) {
-    return scenario_text(1, config, fmt::format(R"("expect": {{"eventually": [{{"claim": "Paged", "by": "{}"}}]}},
-      "faults": [{{"at": "10s", "do": "tell", "node": "am1", "request": {{"add_alert": {{}}}}}}{}])", by, fault));
+    return scenario_text(1, config,
+                         fmt::format(R"("expect": {{"eventually": [{{"claim": "Paged", "by": "{}"}}]}},
+      "faults": [{{"at": "10s", "do": "tell", "node": "am1", "request": {{"add_alert": {{}}}}}}{}])",
+                                     by, fault));
   };
   const ProbedRun late(run("", "20s"));
   CHECK_FALSE(late.keeps_claims());
@@ -181,7 +185,8 @@ TEST_CASE("a late, silenced or undelivered page is explained and cured", "[alert
   const ProbedRun silenced(run(R"("silences": [{"matchers": "alertname=Test"}])", "60s"));
   CHECK(mentions(silenced.causes(), "it is silenced by"));
   CHECK(silenced.cured_by("no silences"));
-  const ProbedRun cut_off(run("", "5min", R"(, {"at": "1s", "do": "cut", "from": "am1", "to": "oncall", "for": "3min"})"));
+  const ProbedRun cut_off(
+      run("", "5min", R"(, {"at": "1s", "do": "cut", "from": "am1", "to": "oncall", "for": "3min"})"));
   CHECK(cut_off.keeps_claims());
   CHECK(mentions(cut_off.alarms(), "am1 is cut off from oncall"));
 }

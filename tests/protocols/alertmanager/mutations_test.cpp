@@ -1,7 +1,7 @@
 #include <catch2/catch_test_macros.hpp>
 
-#include "tests/protocols/mutations.h"
 #include "tests/protocols/alertmanager/random_runs.h"
+#include "tests/protocols/mutations.h"
 
 namespace netsplit::alertmanager {
 

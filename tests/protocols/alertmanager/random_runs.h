@@ -22,10 +22,12 @@ inline std::string random_run(Rng& rng, std::string_view mutation) {
     const std::uint64_t lasts = 1 + rng.below(30);
     const std::string request =
         i < 2 ? fmt::format(R"("silence": {{"matchers": "level={}", "duration": "{}s"}})", level, lasts)
-              : fmt::format(R"("add_alert": {{"labels": "alertname='A{}',level='{}'", "duration": "{}s"}})", i % 2, level, lasts);
+              : fmt::format(R"("add_alert": {{"labels": "alertname='A{}',level='{}'", "duration": "{}s"}})", i % 2,
+                            level, lasts);
     for (int server = 1; server <= 3; ++server)
       if (rng.below(4) > 0)
-        faults += fmt::format(R"(,{{"at": "{}ms", "do": "tell", "node": "am{}", "request": {{{}}}}})", at, server, request);
+        faults +=
+            fmt::format(R"(,{{"at": "{}ms", "do": "tell", "node": "am{}", "request": {{{}}}}})", at, server, request);
   }
   const std::string broken = mutation.empty() ? "" : fmt::format(R"("mutation": "{}", )", mutation);
   return fmt::format(
