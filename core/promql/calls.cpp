@@ -84,7 +84,7 @@ Grid reduce_each_window(Evaluator& evaluator, FunctionCall& call) {
     std::size_t end = ends.count == 1 ? points.size() : 0;
     for (std::size_t step = 0; step < ends.count; ++step) {
       call.window_end = ends.time(step);
-      call.window_start = call.window_end - args.series->range;
+      call.window_start = call.window_end - reader.range();
       begin = first_after(points, begin, call.window_start);
       end = first_after(points, std::max(begin, end), call.window_end);
       if (begin == end) continue;

@@ -20,6 +20,9 @@ struct QueryOptions {
   bool delayed_name_removal = false;
   /// A range selector includes a sample at its very beginning. With a sample at each end, `increase` is then exact.
   bool closed_ranges = false;
+  /// For a storage that has each classic histogram also as a native one, under the name of its buckets: a selector returns series
+  /// with `le` only if it has a matcher for that label.
+  bool prefers_native = false;
 };
 
 struct QueryResult {

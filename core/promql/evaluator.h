@@ -69,6 +69,8 @@ class RangeReader {
   RangeReader(Evaluator& evaluator, const Expr& expr, Steps steps);
   /// Where the window of each step ends.
   Steps window_ends() const { return ends_; }
+  /// The length of each window.
+  Millis range() const { return range_; }
   /// At most.
   std::size_t series_count() const { return ids_.size() + inner_.rows(); }
   /// Moves to the next series that has points; false if there is none.
@@ -84,6 +86,7 @@ class RangeReader {
 
   const Storage& storage_;
   const Expr& expr_;
+  Millis range_;
   Steps ends_;
   std::vector<SeriesId> ids_;  ///< Of a selector.
   Steps inner_steps_;          ///< Of a subquery.

@@ -41,6 +41,14 @@ Steps aligned_steps(Evaluator& evaluator, const Expr& expr, Millis after, Millis
   return {(floor_of(after) + 1) * interval, interval, static_cast<std::size_t>(count)};
 }
 
+std::vector<SeriesId> select_series(const Evaluator& evaluator, const Expr& expr) {
+  std::vector<SeriesId> ids = evaluator.storage.select(expr.matchers);
+  const auto is_of_bound = [](const Matcher& matcher) { return matcher.name == "le"; };
+  if (evaluator.options.prefers_native && std::none_of(expr.matchers.begin(), expr.matchers.end(), is_of_bound))
+    std::erase_if(ids, [&](SeriesId id) { return !evaluator.storage.labels(id).get("le").empty(); });
+  return ids;
+}
+
 }  // namespace
 
 std::size_t first_after(std::span<const Point> points, std::size_t from, Millis time) {
@@ -59,7 +67,7 @@ std::size_t first_after(std::span<const Point> points, std::size_t from, Millis 
 
 Grid evaluate_selector(Evaluator& evaluator, const Expr& expr, Steps steps, bool times) {
   Grid grid(steps.count);
-  const std::vector<SeriesId> ids = evaluator.storage.select(expr.matchers);
+  const std::vector<SeriesId> ids = select_series(evaluator, expr);
   if (ids.empty()) return grid;
   evaluator.spend(expr, static_cast<std::int64_t>(ids.size()));
   grid.reserve(rows_to_reserve(ids.size(), steps));
@@ -96,9 +104,12 @@ Grid evaluate_selector(Evaluator& evaluator, const Expr& expr, Steps steps, bool
 }
 
 RangeReader::RangeReader(Evaluator& evaluator, const Expr& expr, Steps steps)
-    : storage_(evaluator.storage), expr_(expr), ends_(evaluator.reference_times(expr, steps)) {
+    : storage_(evaluator.storage),
+      expr_(expr),
+      range_(expr.range + (evaluator.options.closed_ranges && expr.kind == Expr::Kind::selector ? 1 : 0)),
+      ends_(evaluator.reference_times(expr, steps)) {
   if (expr.kind == Expr::Kind::selector) {
-    ids_ = storage_.select(expr.matchers);
+    ids_ = select_series(evaluator, expr);
     evaluator.spend(expr, static_cast<std::int64_t>(ids_.size()));
     return;
   }
@@ -115,7 +126,7 @@ bool RangeReader::next() {
 }
 
 void RangeReader::read_series(SeriesId id) {
-  const Millis after = ends_.start - expr_.range;
+  const Millis after = ends_.start - range_;
   points_ = points_between(storage_.points(id), after, ends_.time(ends_.count - 1));
   if (points_.empty()) return;
   head_.labels = storage_.labels(id);

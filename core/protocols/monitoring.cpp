@@ -22,6 +22,13 @@ const alerting::AlertLog* alert_log(const World& world) {
   return nullptr;
 }
 
+promql::SampleValue zero_like(const promql::SampleValue& value) {
+  if (!value.is_histogram()) return 0.0;
+  promql::Histogram empty;
+  empty.schema = value.histogram->schema;
+  return empty;
+}
+
 /// The shortest round interval at which a run has at most 600 samples.
 Duration true_interval(Duration span) {
   constexpr int kMostSamples = 600;
@@ -38,6 +45,11 @@ void ScenarioPanel::options(Options& o) {
   o.text("true_query", true_query, 2000, "The query for the true curve, if that is another one.");
   o.text("unit", unit, 30, "The unit as Grafana names it, such as `s`, `reqps` or `percentunit`.");
   o.node("store", store, "The node that is asked; this one when left out.");
+}
+
+bool stores_metrics(const Role& role) {
+  StoreView view;
+  return store_of(role, view) != nullptr;
 }
 
 std::vector<NodeId> metrics_stores(const World& world) {
@@ -132,9 +144,10 @@ void TrueMetrics::sample(const World& world) {
     const promql::SeriesId id = storage_.add_series(labels);
     // A counter that appears was 0 before. Without that sample, `increase` would miss its first events.
     const std::string_view name = labels.name();
-    const bool counts =
-        name.ends_with("_total") || name.ends_with("_count") || name.ends_with("_sum") || name.ends_with("_bucket");
-    if (counts && time > 0 && storage_.points(id).empty()) storage_.append(id, time - interval_ / 1ms, 0.0);
+    const bool counts = value.is_histogram() || name.ends_with("_total") || name.ends_with("_count") ||
+                        name.ends_with("_sum") || name.ends_with("_bucket");
+    if (counts && time > 0 && storage_.points(id).empty())
+      storage_.append(id, time - interval_ / 1ms, zero_like(value));
     storage_.append(id, time, std::move(value));
     present.push_back(id);
   }
@@ -145,6 +158,8 @@ void TrueMetrics::sample(const World& world) {
   next_ += interval_;
 }
 
-promql::QueryOptions TrueMetrics::query_options() { return {.annotate = false, .closed_ranges = true}; }
+promql::QueryOptions TrueMetrics::query_options() {
+  return {.annotate = false, .closed_ranges = true, .prefers_native = true};
+}
 
 }  // namespace netsplit

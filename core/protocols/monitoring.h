@@ -64,6 +64,7 @@ struct StoreView {
   std::span<const promql::rules::GroupEvaluator> groups = {};
   std::span<const ScenarioPanel> panels = {};
   std::string_view dashboard = {};  ///< An imported one, as JSON; may be empty.
+  std::string_view failure = {};    ///< Why it does not work although its machine runs: "is out of memory".
 };
 
 using TrueSamples = std::vector<std::pair<promql::Labels, promql::SampleValue>>;
@@ -80,6 +81,7 @@ struct MetricsStore {
   std::optional<InputError> (*add_to)(Imported& into) = nullptr;
 };
 
+bool stores_metrics(const Role& role);
 /// The nodes that store metrics, by the order of their families.
 std::vector<NodeId> metrics_stores(const World& world);
 /// REQUIRES: the node is one of `metrics_stores`. What a node that is down has is from before its crash, and no query would reach it.
@@ -98,7 +100,7 @@ std::span<const AlertEvent> alert_events(const World& world);
 Time first_stored(const World& world, Time from, NodeId target = kNobody);
 
 /// What a perfect monitoring system would have stored: every target read directly and often, counters that survive restarts, and
-/// histograms with buckets 2 % wide. A query has its true answer on it. Not safe across threads.
+/// histograms with up to 256 narrow buckets. A query has its true answer on it. Not safe across threads.
 class TrueMetrics {
  public:
   /// `span`: the length of the scenario. `wanted`: the metrics that will be asked for; empty for all.

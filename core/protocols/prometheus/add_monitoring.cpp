@@ -1,0 +1,94 @@
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
+#include <set>
+#include <string>
+#include <vector>
+
+#include "core/protocols/catalog.h"
+#include "core/protocols/parts/cures.h"
+#include "core/protocols/prometheus/config.h"
+#include "core/protocols/prometheus/store.h"
+#include "core/text/json_edit.h"
+#include "core/text/json_text.h"
+#include "core/text/plain_text.h"
+
+namespace netsplit::prometheus {
+namespace {
+
+/// The usual 15 s, unless the run is too short to draw a curve from that.
+Duration interval_for(Duration length) { return length >= 5min ? 15s : length >= 90s ? 5s : 1s; }
+
+std::string default_rules(Duration interval) {
+  const auto seconds = interval / 1s;
+  std::vector<std::string> lines{"groups:",
+                                 "- name: default",
+                                 "  rules:",
+                                 "  - alert: TargetDown",
+                                 R"(    expr: up{job!="node"} == 0)",
+                                 fmt::format("    for: {}s", 2 * seconds)};
+  for (const auto& [alert, metric] : {std::pair("HighErrorRate", "http_client_request_duration_seconds_count"),
+                                      std::pair("OperationsFail", "db_client_operation_duration_seconds_count")}) {
+    lines.push_back(fmt::format("  - alert: {}", alert));
+    lines.push_back(fmt::format(
+        R"(    expr: sum by (job) (rate({0}{{error_type!=""}}[{1}s])) / sum by (job) (rate({0}[{1}s])) > 0.05)", metric,
+        4 * seconds));
+    lines.push_back(fmt::format("    for: {}s", 2 * seconds));
+  }
+  for (std::string& line : lines) line = quoted_json(line);
+  return fmt::format("[\n      {}]", fmt::join(lines, ",\n      "));
+}
+
+/// A name that no node has. Ranges such as "a1..a3" end in a digit, and these names do not.
+std::string unused_name(std::string_view scenario, std::string name) {
+  std::set<std::string> taken;
+  parts::for_each_item(scenario, "nodes",
+                       [&](const std::string&, Json node) { taken.emplace(parts::field_text(node, "name")); });
+  while (taken.contains(name)) name += "-b";
+  return name;
+}
+
+bool has_role(std::string_view scenario, std::string_view role) {
+  bool found = false;
+  parts::for_each_config(scenario, role, [&](const std::string&, const std::optional<Json>&) { found = true; });
+  return found;
+}
+
+/// The region and the zone of the first node that has either, as JSON fields.
+std::string location_fields(std::string_view scenario) {
+  std::string fields;
+  parts::for_each_item(scenario, "nodes", [&](const std::string&, Json node) {
+    if (!fields.empty()) return;
+    for (const char* label : {"region", "zone"})
+      if (const std::string_view value = parts::field_text(node, label); !value.empty())
+        fields += fmt::format(R"(, "{}": {})", label, quoted_json(value));
+  });
+  return fields;
+}
+
+}  // namespace
+
+std::optional<InputError> add_monitoring(Imported& into) {
+  constexpr Duration kDefaultLength = 60s;  // Scenario::until
+  const std::string_view until = json_at(into.scenario, "/until");
+  const Duration interval = interval_for(
+      until.size() < 2 ? kDefaultLength : parse_duration(until.substr(1, until.size() - 2)).value_or(kDefaultLength));
+  const std::string location = location_fields(into.scenario);
+  const auto add = [&](const char* name, std::string_view role, const std::string& config) {
+    return !find_role(role) || has_role(into.scenario, role) ||
+           into.set("/nodes/-", fmt::format(R"({{"name": "{}", "role": "{}"{}{}}})", unused_name(into.scenario, name),
+                                            role, location, config));
+  };
+  const std::string config =
+      fmt::format(R"(, "config": {{"scrape_interval": "{0}", "evaluation_interval": "{0}", "rules": {1}}})",
+                  format_duration(interval), default_rules(interval));
+  if (!add("prometheus", kServerRole, config) || !add("alertmanager", "alertmanager.server", {}) ||
+      !add("oncall", "alertmanager.pager", {}))
+    return InputError{"/nodes", "found no room for three more nodes, expected a smaller scenario"};
+  into.assumed.push_back(
+      fmt::format("An added Prometheus scrapes all nodes, clients too, and evaluates its rules every {}.",
+                  format_duration(interval)));
+  return std::nullopt;
+}
+
+}  // namespace netsplit::prometheus

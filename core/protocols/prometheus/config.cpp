@@ -1,0 +1,195 @@
+#include "core/protocols/prometheus/config.h"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <array>
+#include <cmath>
+
+#include "core/promql/format.h"
+#include "core/protocols/catalog.h"
+#include "core/protocols/parts/alerting.h"
+#include "core/protocols/prometheus/endpoints.h"
+#include "core/protocols/prometheus/mutations.h"
+#include "core/protocols/prometheus/server.h"
+#include "core/text/plain_text.h"
+
+namespace netsplit::prometheus {
+namespace {
+
+constexpr std::string_view kOpenTelemetryBuckets = "0.005 0.01 0.025 0.05 0.075 0.1 0.25 0.5 0.75 1 2.5 5 7.5 10";
+constexpr std::string_view kPromhttpBuckets = "0.005 0.01 0.025 0.05 0.1 0.25 0.5 1 2.5 5 10";
+constexpr std::size_t kMostBounds = 40;
+
+std::optional<ConfigProblem> read_library(const ServerConfig& config, LibrarySettings& library) {
+  library = {config.conventions, {}, config.native_histograms, config.user_labels};
+  std::vector<std::string_view> bounds = list_items(config.buckets);
+  if (bounds.empty())
+    bounds = list_items(config.conventions == LibrarySettings::Conventions::promhttp ? kPromhttpBuckets
+                                                                                     : kOpenTelemetryBuckets);
+  if (bounds.size() > kMostBounds)
+    return ConfigProblem{"buckets", fmt::format("found {} bounds, expected at most {}", bounds.size(), kMostBounds)};
+  for (const std::string_view text : bounds) {
+    const double seconds = promql::parse_float(text).value_or(0);
+    const Duration bound = seconds > 0 && seconds <= 86'400 ? Duration{std::llround(seconds * 1e9)} : Duration{};
+    if (bound <= (library.bounds.empty() ? Duration{} : library.bounds.back()))
+      return ConfigProblem{
+          "buckets",
+          fmt::format(R"(found {}, expected ascending seconds above 0, such as "0.1, 0.25, 1")", in_quotes(text))};
+    library.bounds.push_back(bound);
+  }
+  return std::nullopt;
+}
+
+bool takes_alerts(const HostSpec& host) {
+  const RoleEntry* role = find_role(host.role_name);
+  return role && role->contract == alerting::kContract;
+}
+
+void add_targets(NodeId node, const HostSpec& host, const Role& role, std::vector<Target>& targets) {
+  const std::size_t first = targets.size();
+  const auto add = [&](std::string_view job, Endpoints endpoint) {
+    for (std::size_t i = first; i < targets.size(); ++i)
+      if (targets[i].job == job) {
+        targets[i].endpoints |= endpoint;
+        return;
+      }
+    targets.push_back({node, endpoint, std::string(job), host.name, host.absent});
+  };
+  add(metrics::job_of(host.name), kProcess);
+  add(kMachineJob, kMachine);
+  const auto exporters = all_exporters();
+  for (std::size_t i = 0; i < exporters.size(); ++i)
+    if (exporters[i]->runs_beside(role)) add(exporters[i]->job, endpoint_of_exporter(i));
+}
+
+std::optional<ConfigProblem> read_renamed_jobs(std::string_view text, Setup& setup) {
+  for (const std::string_view item : list_items(text)) {
+    const std::size_t equals = item.find('=');
+    if (equals == std::string_view::npos || equals == 0 || equals + 1 == item.size())
+      return ConfigProblem{"rename_jobs",
+                           fmt::format(R"(found {}, expected pairs such as "node=node-exporter")", in_quotes(item))};
+    setup.renamed_jobs.emplace_back(item.substr(0, equals), item.substr(equals + 1));
+  }
+  return std::nullopt;
+}
+
+std::optional<ConfigProblem> read_queries(const ServerConfig& config, Setup& setup) {
+  if (!config.rules.empty()) {
+    auto file = promql::rules::parse_rule_file(config.rules);
+    if (const auto* error = std::get_if<promql::rules::FileError>(&file)) return ConfigProblem{"rules", error->message};
+    setup.rules = std::get<promql::rules::RuleFile>(std::move(file));
+  }
+  for (std::size_t i = 0; i < config.panels.size(); ++i) {
+    const ScenarioPanel& panel = config.panels[i];
+    auto query = promql::parse_query(panel.query);
+    if (const auto* error = std::get_if<promql::QueryError>(&query))
+      return ConfigProblem{fmt::format("panels/{}/query", i), error->line(panel.query)};
+    setup.panel_queries.push_back(std::get<promql::Query>(std::move(query)));
+    if (panel.true_query.empty()) continue;
+    query = promql::parse_query(panel.true_query);
+    if (const auto* error = std::get_if<promql::QueryError>(&query))
+      return ConfigProblem{fmt::format("panels/{}/true_query", i), error->line(panel.true_query)};
+  }
+  return std::nullopt;
+}
+
+std::optional<ConfigProblem> complete(ServerConfig& config, std::span<const Role> roles,
+                                      std::span<const HostSpec> hosts) {
+  Setup setup;
+  if (auto problem = read_library(config, setup.library)) return problem;
+  if (auto problem = read_renamed_jobs(config.rename_jobs, setup)) return problem;
+  if (auto problem = read_queries(config, setup)) return problem;
+  for (std::size_t i = 0; i < config.panels.size(); ++i)
+    if (const NodeId store = config.panels[i].store; store != kNobody && !stores_metrics(roles[index_of(store)]))
+      return ConfigProblem{fmt::format("panels/{}/store", i),
+                           fmt::format("found {}, expected a node that stores metrics", called(store))};
+  for (const NodeId node : config.alertmanagers)
+    if (!takes_alerts(hosts[index_of(node)]))
+      return ConfigProblem{"alertmanagers", fmt::format("found {}, expected a node that takes alerts", called(node))};
+  const bool to_all = config.alertmanagers.empty();
+  for (std::size_t i = 0; i < hosts.size(); ++i) {
+    if (to_all && takes_alerts(hosts[i])) config.alertmanagers.push_back(node_id(i));
+    // Of the monitoring system itself, only servers have metrics; a person on call has none.
+    const bool usual = !is_monitoring(hosts[i]) || takes_alerts(hosts[i]) || hosts[i].role_name == kServerRole;
+    if (config.targets.empty()
+            ? usual
+            : std::find(config.targets.begin(), config.targets.end(), node_id(i)) != config.targets.end())
+      add_targets(node_id(i), hosts[i], roles[i], setup.targets);
+  }
+  config.setup.pointer = std::make_shared<const Setup>(std::move(setup));
+  return std::nullopt;
+}
+
+}  // namespace
+
+std::vector<std::string_view> list_items(std::string_view text) {
+  std::vector<std::string_view> items;
+  while (!text.empty()) {
+    const std::string_view item = text.substr(0, text.find_first_of(", \t\r\n"));
+    text.remove_prefix(std::min(item.size() + 1, text.size()));
+    if (!item.empty()) items.push_back(item);
+  }
+  return items;
+}
+
+promql::Labels Setup::stored_labels(const promql::Labels& exposed, const Target& target) const {
+  std::string_view job = exposed.get("job");
+  if (job.empty()) job = target.job;
+  const auto renamed =
+      std::find_if(renamed_jobs.begin(), renamed_jobs.end(), [&](const auto& names) { return names.first == job; });
+  const promql::Labels labels = exposed.with("job", renamed == renamed_jobs.end() ? job : renamed->second);
+  return labels.get("instance").empty() ? labels.with("instance", target.instance) : labels;
+}
+
+void ServerConfig::options(Options& o) {
+  static constexpr std::array<std::string_view, 2> kConventions{"opentelemetry", "promhttp"};
+  o.nodes("targets", targets, "The nodes that it scrapes; all when left out.");
+  o.duration("scrape_interval", scrape_interval, 100ms, 1h, "How often it scrapes each target.");
+  o.duration("scrape_timeout", scrape_timeout, 1ms, 1h, "How long it waits for a target, but at most one interval.");
+  o.duration("evaluation_interval", evaluation_interval, 100ms, 1h,
+             "How often it evaluates a group of rules that has no `interval`.");
+  o.integer("scrape_phase", scrape_phase, -1, 99,
+            "When it scrapes, in percent of the interval; -1 draws a phase for each target.");
+  o.integer("evaluation_phase", evaluation_phase, -1, 99,
+            "When it evaluates, in percent of the interval; -1 draws a phase for each group.");
+  o.integer("sample_limit", sample_limit, 0, 1'000'000,
+            "A scrape with more samples fails as a whole; 0 means no limit.");
+  o.integer("memory", memory, 1, 1024, "Its memory for series, in MiB. Each takes 4 KiB, and with more it is killed.");
+  o.text("rules", rules, kLongestText, "Recording and alerting rules: a rule file, or PrometheusRule objects.");
+  o.nodes("alertmanagers", alertmanagers, "Where it sends alerts; to all nodes that take them when left out.");
+  o.text("rename_jobs", rename_jobs, 1000,
+         "Other names for jobs, as your rules expect them: `api=checkout, node=node-exporter`.");
+  o.one_of("conventions", conventions, kConventions,
+           "The names under which targets expose requests: `http_server_request_duration_seconds`, or "
+           "`http_requests_total` and `http_request_duration_seconds`.");
+  o.text("buckets", buckets, 1000,
+         "The bounds of the targets' latency histograms, in seconds: `0.1, 0.25, 1`. The library's own when left out.");
+  o.flag("native_histograms", native_histograms, "Whether targets also expose native histograms.");
+  o.integer(
+      "user_labels", user_labels, 0, 1'000'000,
+      "Targets label the requests that they serve with `user`, which has up to so many values; 0 means no such label.");
+  o.list("panels", panels, 24, "The panels of its dashboard.");
+  o.text("dashboard", dashboard, kLongestText, "A Grafana dashboard, as JSON.");
+  offer_mutations(o, mutation, kServerMutations);
+}
+
+std::optional<NodeProblem> complete_servers(std::span<Role> roles, std::span<const HostSpec> hosts) {
+  std::optional<LibrarySettings> library;
+  for (std::size_t i = 0; i < roles.size(); ++i) {
+    const auto* known = roles[i].as<Server>();
+    if (!known) continue;
+    Server server = *known;
+    if (auto problem = complete(server.config, roles, hosts))
+      return NodeProblem{node_id(i), std::move(problem->path), std::move(problem->message)};
+    if (library && *library != server.config.setup->library)
+      return NodeProblem{node_id(i), "conventions",
+                         "found other `conventions`, `buckets`, `native_histograms` or `user_labels` than an earlier "
+                         "server has, expected the same: they describe the targets"};
+    library = server.config.setup->library;
+    roles[i] = Role::of(std::move(server));
+  }
+  return std::nullopt;
+}
+
+}  // namespace netsplit::prometheus

@@ -1,0 +1,121 @@
+#include "core/protocols/prometheus/endpoints.h"
+
+#include <algorithm>
+#include <cassert>
+#include <utility>
+
+#include "core/protocols/family.h"
+#include "core/sim/emitted.h"
+#include "core/sim/world.h"
+
+namespace netsplit::prometheus {
+namespace {
+
+class SampleWriter final : public metrics::Writer {
+ public:
+  explicit SampleWriter(std::vector<Sample>& into) : into_(into) {}
+  void sample(std::string_view name, std::span<const metrics::Tag> tags, double value) override {
+    std::vector<promql::LabelPair> pairs{{promql::kNameLabel, name}};
+    for (const metrics::Tag& tag : tags) pairs.push_back({tag.name, tag.value});
+    into_.push_back({promql::Labels(std::move(pairs)), value});
+  }
+
+ private:
+  std::vector<Sample>& into_;
+};
+
+}  // namespace
+
+std::span<const metrics::Exporter* const> all_exporters() {
+  static const std::vector<const metrics::Exporter*> listed = [] {
+    std::vector<const metrics::Exporter*> all;
+    for (const Family* family : families()) all.insert(all.end(), family->exporters.begin(), family->exporters.end());
+    assert(all.size() <= 62);  // The bits of Endpoints.
+    return all;
+  }();
+  return listed;
+}
+
+bool MetricsEndpoints::receive(NodeId from, const Value& message, const World& world, Outbox& out) {
+  const auto* scrape = message.as<Scrape>();
+  if (!scrape) return false;
+  if (std::exchange(restarted, false)) cpu_before = world.cpu_time(out.self());
+  Exposition reply{scrape->target, scrape->number, {}};
+  expose_state(world, out.self(), scrape->endpoints, reply.samples);
+  if ((scrape->endpoints & kProcess) != 0) {
+    std::vector<metrics::RequestEnded> expired;
+    tracker.expire(out.elapsed(), expired);
+    count(expired);
+    requests.expose(settings, reply.samples);
+  }
+  out.send(from, std::move(reply));
+  return true;
+}
+
+void MetricsEndpoints::observe(const Handling& handling, Outbox&) {
+  if (!std::exchange(started, true)) started_at = handling.began;
+  if (handling.message) bytes_received += handling.message->bytes();
+  for (const Effect& effect : handling.effects)
+    if (effect.kind == Effect::Kind::send) bytes_sent += effect.value.bytes();
+  count(tracker.observe(handling));
+  for_each_event(handling.emitted, [&](const metrics::GuestEnded& ended) { requests.forget(ended.guest); });
+}
+
+void MetricsEndpoints::restart() {
+  tracker.restart();
+  requests = {};
+  started = false;
+  restarted = true;
+  bytes_received = bytes_sent = 0;
+}
+
+void MetricsEndpoints::count(std::span<const metrics::RequestEnded> ended) {
+  for (const metrics::RequestEnded& request : ended) {
+    const std::string_view peer =
+        index_of(request.peer) < jobs.size() ? jobs[index_of(request.peer)] : std::string_view();
+    requests.add(request, peer, settings);
+    all_requests.add(request, peer, settings);
+  }
+}
+
+void MetricsEndpoints::expose_state(const World& world, NodeId node, Endpoints endpoints,
+                                    std::vector<Sample>& into) const {
+  SampleWriter writer(into);
+  metrics::Writer& out = writer;
+  if ((endpoints & kProcess) != 0) {
+    out.sample("process_start_time_seconds", {}, start_time(world, node));
+    out.sample("process_cpu_seconds_total", {}, seconds_of(cpu_time(world, node)));
+  }
+  if ((endpoints & kMachine) != 0) expose_machine(world, node, out);
+  const auto exporters = all_exporters();
+  for (std::size_t i = 0; i < exporters.size(); ++i)
+    if ((endpoints & endpoint_of_exporter(i)) != 0) exporters[i]->collect(world, node, out);
+}
+
+void MetricsEndpoints::expose_machine(const World& world, NodeId node, metrics::Writer& out) const {
+  constexpr std::uint32_t kMostCpus = 16;
+  const HostSpec& host = world.host(node);
+  const Duration busy = cpu_time(world, node) / host.cores;
+  const Duration idle = std::max(world.clock(node).elapsed(world.now()) - started_at - busy, Duration{});
+  for (std::uint32_t cpu = 0; cpu < std::min(host.cores, kMostCpus); ++cpu) {
+    const std::string number = std::to_string(cpu);
+    out.sample("node_cpu_seconds_total", {{"cpu", number}, {"mode", "idle"}}, seconds_of(idle));
+    out.sample("node_cpu_seconds_total", {{"cpu", number}, {"mode", "user"}}, seconds_of(busy));
+  }
+  out.sample("node_procs_running", {}, static_cast<double>(world.busy_cores(node) + world.waiting(node)));
+  out.sample("node_boot_time_seconds", {}, start_time(world, node));
+  out.sample("node_time_seconds", {}, seconds_of(world.clock(node).wall(world.now())));
+  out.sample("node_network_receive_bytes_total", {{"device", "eth0"}}, static_cast<double>(bytes_received));
+  out.sample("node_network_transmit_bytes_total", {{"device", "eth0"}}, static_cast<double>(bytes_sent));
+  out.sample("node_uname_info", {{"nodename", host.name}, {"sysname", "Linux"}}, 1);
+}
+
+Duration MetricsEndpoints::cpu_time(const World& world, NodeId node) const {
+  return restarted ? Duration{} : world.cpu_time(node) - cpu_before;
+}
+
+double MetricsEndpoints::start_time(const World& world, NodeId node) const {
+  return seconds_of(started_at + world.clock(node).offset);
+}
+
+}  // namespace netsplit::prometheus

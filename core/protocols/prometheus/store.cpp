@@ -1,0 +1,82 @@
+#include "core/protocols/prometheus/store.h"
+
+#include <algorithm>
+#include <set>
+#include <utility>
+
+#include "core/protocols/prometheus/endpoints.h"
+#include "core/protocols/prometheus/server.h"
+
+namespace netsplit::prometheus {
+namespace {
+
+bool view_of_server(const Role& role, StoreView& view) {
+  const auto* server = role.as<Server>();
+  if (!server) return false;
+  const ServerConfig& config = server->config;
+  Duration slowest = config.evaluation_interval;
+  for (const promql::rules::RuleGroup& group : config.setup->rules.groups)
+    slowest = std::max(slowest, server->interval_of(group));
+  view = {
+      .storage = &server->disk.storage,
+      .interval = config.scrape_interval,
+      // A rate needs two samples, and `for` is rounded up to whole evaluations.
+      .alert_delay = 2 * config.scrape_interval + std::min(config.scrape_timeout, config.scrape_interval) + 2 * slowest,
+      .groups = server->groups,
+      .panels = config.panels,
+      .dashboard = config.dashboard,
+      .failure = server->out_of_memory ? "is out of memory" : ""};
+  return true;
+}
+
+/// What the target would expose if it could be read at this moment, and had never forgotten a request.
+std::vector<Sample> true_samples(const World& world, const Target& target, std::span<const std::string> wanted) {
+  std::vector<Sample> samples;
+  const auto* endpoints = world.instrument<MetricsEndpoints>(target.node);
+  const HostState state = world.state(target.node);
+  if (!endpoints) return samples;
+  if ((target.endpoints & kProcess) != 0) endpoints->all_requests.expose_exactly(endpoints->settings, wanted, samples);
+  if (state == HostState::absent) return samples;
+  const auto* server = world.role(target.node).as<Server>();
+  const bool is_up = state == HostState::up && !(server && server->out_of_memory);
+  samples.push_back({{{promql::kNameLabel, "up"}}, is_up ? 1.0 : 0.0});
+  if (state != HostState::down) endpoints->expose_state(world, target.node, target.endpoints, samples);
+  return samples;
+}
+
+void sample_truth(const World& world, NodeId store, std::span<const std::string> wanted, TrueSamples& into) {
+  const Setup& setup = *world.role(store).as<Server>()->config.setup.pointer;
+  for (const Target& target : setup.targets)
+    for (Sample& sample : true_samples(world, target, wanted))
+      if (wanted.empty() || std::binary_search(wanted.begin(), wanted.end(), sample.labels.name()))
+        into.emplace_back(setup.stored_labels(sample.labels, target), std::move(sample.value));
+}
+
+std::vector<std::string> possible_metrics(const World& world, NodeId store) {
+  std::set<std::string, std::less<>> names{"ALERTS", "ALERTS_FOR_STATE", "scrape_duration_seconds",
+                                           "scrape_samples_scraped", "up"};
+  const auto exporters = all_exporters();
+  for (const Target& target : world.role(store).as<Server>()->config.setup->targets) {
+    for (const Sample& sample : true_samples(world, target, {})) names.emplace(sample.labels.name());
+    for (std::size_t i = 0; i < exporters.size(); ++i)
+      if ((target.endpoints & endpoint_of_exporter(i)) != 0)
+        for (const std::string_view name : list_items(exporters[i]->names)) names.emplace(name);
+  }
+  return {names.begin(), names.end()};
+}
+
+void collect_own_metrics(const World& world, NodeId node, metrics::Writer& out) {
+  const Server& server = *world.role(node).as<Server>();
+  out.sample("prometheus_tsdb_head_series", {}, static_cast<double>(server.disk.storage.series_count()));
+  out.sample("prometheus_rule_evaluation_failures_total", {}, static_cast<double>(server.evaluation_failures));
+}
+
+}  // namespace
+
+constexpr MetricsStore kMetricsStore{&view_of_server, &sample_truth, &possible_metrics, &add_monitoring};
+
+constexpr metrics::Exporter kOwnExporter{"prometheus", [](const Role& role) { return role.as<Server>() != nullptr; },
+                                         &collect_own_metrics,
+                                         "prometheus_rule_evaluation_failures_total prometheus_tsdb_head_series"};
+
+}  // namespace netsplit::prometheus
