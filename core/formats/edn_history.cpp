@@ -21,7 +21,7 @@ struct EventFields {
   const Edn* value = nullptr;
   const Edn* error = nullptr;
   const Edn* time = nullptr;
-  bool has_more = false;
+  std::span<const Edn> more;  ///< See JepsenEvent::more_fields.
 
   /// One pass over the map, since this runs for every event. It goes backwards so that the first of two equal names counts.
   explicit EventFields(const Edn& map) {
@@ -31,7 +31,7 @@ struct EventFields {
       if (field)
         *field = end[-1].kind == Edn::Kind::nil ? nullptr : &end[-1];
       else if (end[-2].text != "index")
-        has_more = true;
+        more = {end - 2, more.empty() ? end : more.data() + more.size()};
     }
   }
 
@@ -60,7 +60,7 @@ bool is_of_nemesis(const EventFields& fields) {
 }
 
 /// Tests give the reason for a failure under :error, under a name of their own, or as a keyword in place of the value.
-bool tells_of_missing_key(const Edn& map, const EventFields& fields, std::string_view function) {
+bool tells_of_missing_key(const EventFields& fields, std::string_view function) {
   if (writes_a_value(function)) return false;
   // Most failures in Maelstrom's histories are compare-and-sets that found another value.
   if (fields.error && !fields.error->items.empty() && fields.error->items[0].text == "precondition-failed")
@@ -71,9 +71,9 @@ bool tells_of_missing_key(const Edn& map, const EventFields& fields, std::string
     const bool is_word = last.is(Edn::Kind::keyword) || last.is(Edn::Kind::string);
     if (is_word && answers_with_value(function) && may_mean_missing(function, last)) return true;
   }
-  for (std::size_t i = 0; fields.has_more && i + 1 < map.items.size(); i += 2)
-    if (is_among(plain_name(map.items[i].text), " err reason cause message msg exception status code result ") &&
-        may_mean_missing(function, map.items[i + 1]))
+  for (std::size_t i = 0; i + 1 < fields.more.size(); i += 2)
+    if (is_among(plain_name(fields.more[i].text), " err reason cause message msg exception status code result ") &&
+        may_mean_missing(function, fields.more[i + 1]))
       return true;
   return false;
 }
@@ -120,9 +120,9 @@ class MapEvents final : public JepsenEvents {
     event.value = fields.value;
     event.explained = fields.error != nullptr;
     event.may_be_missing = (*known == HistoryEvent::Type::fail || *known == HistoryEvent::Type::info) &&
-                           tells_of_missing_key(*form_, fields, event.function);
+                           tells_of_missing_key(fields, event.function);
     event.whole = &*form_;
-    event.has_more_fields = fields.has_more;
+    event.more_fields = fields.more;
     event.time = fields.time ? fields.time->text : std::string_view();
     return true;
   }

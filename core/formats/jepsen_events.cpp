@@ -229,8 +229,7 @@ class JepsenHistory {
         .has_value = has_value,
         .value = has_value ? parts.value[0].text : std::string_view()};
     ignored_.see(seen);
-    if (!event.has_more_fields) return;
-    const std::vector<Edn>& items = event.whole->items;
+    const std::span<const Edn> items = event.more_fields;
     for (std::size_t i = 0; i + 1 < items.size(); i += 2) {
       // Our own exports have "client" and "absent".
       const std::string_view name = items[i].text;

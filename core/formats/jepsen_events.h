@@ -1,6 +1,7 @@
 #pragma once
 #include <cstdint>
 #include <optional>
+#include <span>
 #include <string>
 #include <string_view>
 
@@ -18,14 +19,15 @@ struct JepsenEvent {
   std::uint32_t line = 0;
   std::string_view process;  ///< empty when it isn't said
   HistoryEvent::Type type = HistoryEvent::Type::invoke;
-  std::string_view function;     ///< "read", "txn"; empty when it isn't said
-  const Edn* key = nullptr;      ///< null when it isn't said
-  const Edn* value = nullptr;    ///< null when it is nil or isn't said
-  bool explained = false;        ///< says why it failed
-  bool may_be_missing = false;   ///< its error may mean that the key is missing or the queue is empty
-  const Edn* whole = nullptr;    ///< the map with all its fields; null in a format that has only those above
-  std::string_view time;         ///< as it is written; empty when it isn't said
-  bool has_more_fields = false;  ///< `whole` has others than those above and an index
+  std::string_view function;    ///< "read", "txn"; empty when it isn't said
+  const Edn* key = nullptr;     ///< null when it isn't said
+  const Edn* value = nullptr;   ///< null when it is nil or isn't said
+  bool explained = false;       ///< says why it failed
+  bool may_be_missing = false;  ///< its error may mean that the key is missing or the queue is empty
+  const Edn* whole = nullptr;   ///< the map with all its fields; null in a format that has only those above
+  std::string_view time;        ///< as it is written; empty when it isn't said
+  /// The items of `whole` from the first to the last field that is neither one of those above nor an index.
+  std::span<const Edn> more_fields;
 };
 
 /// Reads the events of clients out of a text, one after another. What Jepsen does to the system itself is left out.
