@@ -121,7 +121,7 @@ bool IgnoredFields::may_be_key(Field& field, const Event& event, std::string_vie
   const bool named = field.suggests == Suggests::part_of_key || (field.suggests == Suggests::key && !event.has_key);
   const bool unnamed = field.suggests == Suggests::nothing && !event.has_key && event.succeeded;
   if ((!named && !unnamed) || text.empty() || text == "true" || text == "false") return false;
-  if (field.texts.size() < kTextsKept) field.repeats |= !field.texts.emplace(text).second;
+  if (field.texts.size() < kTextsKept) field.repeats |= field.texts.contains(text) || !field.texts.emplace(text).second;
   if (field.texts.size() > 1 && field.differs == 0) field.differs = event.line;
   return named && field.differs != 0;
 }
@@ -144,6 +144,8 @@ void IgnoredFields::see(const Event& event, std::string_view name, std::string_v
   if (place == fields_.end()) place = fields_.emplace(name, field_named(name)).first;
   if (!doubt_.empty()) return;
   Field& field = place->second;
+  // A remark can only hold an outcome or a date that the event lacks.
+  if (field.suggests == Suggests::remark && event.outcome_stated && event.has_date) return;
   if (filled && !event.has_value && field.suggests == Suggests::nothing) {
     if (event.reads && field.read_without_value == 0) field.read_without_value = event.line;
     if (event.writes && field.write_without_value == 0) field.write_without_value = event.line;
