@@ -183,15 +183,23 @@ void offer_availability(RemedyBuilder& b, const WorldSpec& spec) {
   };
   give_up_sooner();
   b.offer("give up on a silent broker sooner", "a slow answer causes a retry");
-  // With one copy, neither half shortens an outage by itself, so a search does not put them together.
+  // Where one lost broker stops the writes, neither half shortens an outage by itself, so a search does not put them together.
   const std::vector<TopicWriter> writers = writers_in(spec.roles);
-  if (std::none_of(writers.begin(), writers.end(),
-                   [](const TopicWriter& w) { return w.topic.replication_factor == 1; }))
-    return;
+  const auto needs_every_replica = [](const TopicWriter& w) {
+    return w.topic.config.min_insync_replicas >= w.topic.replication_factor;
+  };
+  if (std::none_of(writers.begin(), writers.end(), needs_every_replica)) return;
   keep_three_copies(b);
   give_up_sooner();
   b.offer("three copies, and give up on a silent broker sooner",
           "three times the disk, and a slow answer causes a retry");
+  keep_three_copies(b);
+  wait_for_all(b, true);
+  elect_cleanly(b);
+  copy_coordinators_topics(b);
+  give_up_sooner();
+  b.offer("all the safe settings, and give up on a silent broker sooner",
+          "three times the disk, records and commits wait for a follower, and a slow answer causes a retry");
 }
 
 /// Goes back to Kafka's defaults for waits that look like an outage, and for limits that end before a failover does.
