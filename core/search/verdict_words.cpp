@@ -9,6 +9,7 @@
 #include "core/contracts/health_total.h"
 #include "core/scenario/amount_text.h"
 #include "core/text/plain_text.h"
+#include "core/timeline/health_report.h"
 
 namespace netsplit::search {
 
@@ -48,6 +49,8 @@ std::vector<std::string> verdict_lines(const Trial& trial) {
   const bool all_clear = no_finding && lines.empty() && health.status == HealthStatus::healthy;
   if (all_clear) lines.emplace_back("Nothing is wrong with this run: the claims hold, and it is healthy.");
   lines.push_back("Health: " + health_line(health) + ".");
+  if (trial.failed_to_start())
+    lines.push_back(fmt::format("Failed to start: {}. That alone makes the run fail.", never_started(health)));
   for (const HealthPeriod& total : health.causes)
     if (total.kind == kTotalKind && total.ongoing) lines.push_back("In all, " + total.symptom + ".");
   for (std::string& line : missed_faults(trial)) lines.push_back(std::move(line));

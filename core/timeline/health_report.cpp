@@ -79,9 +79,24 @@ std::vector<std::string> health_details(const RunHealth& health) {
   return lines;
 }
 
+std::string never_started(const RunHealth& health) {
+  std::vector<std::string_view> subjects;
+  for (const HealthPeriod& p : health.periods)
+    if (p.alarm && p.starting && !p.of_clients() &&
+        std::find(subjects.begin(), subjects.end(), p.subject) == subjects.end())
+      subjects.emplace_back(p.subject);
+  std::string text;
+  for (std::size_t i = 0; i < std::min(subjects.size(), kMostReportLines); ++i)
+    text.append(i == 0 ? "" : ", ").append(subjects[i]);
+  if (subjects.size() > kMostReportLines) text += fmt::format(" and {} more", subjects.size() - kMostReportLines);
+  return text;
+}
+
 std::string health_report(const RunHealth& health) {
   std::string text = fmt::format("health: {}\n", health_line(health));
   for (const std::string& line : health_details(health)) text += fmt::format("  {}\n", line);
+  if (const std::string subjects = never_started(health); !subjects.empty())
+    text += fmt::format("  FAILED to start: {}\n", subjects);
   return text;
 }
 

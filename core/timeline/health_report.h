@@ -13,4 +13,7 @@ std::string health_report(const RunHealth& health);
 /// All of it as a JSON object. core/cli/README.md describes the fields.
 std::string health_json(const RunHealth& health);
 
+/// The subjects of probes that had still not started when the run ended: "deployment/web, service/web". Empty if there are none.
+std::string never_started(const RunHealth& health);
+
 }  // namespace netsplit

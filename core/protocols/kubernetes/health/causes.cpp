@@ -202,6 +202,16 @@ std::string why_broken_pod_stays(const World& world, const Workload& workload, c
       full_name(pod.object->key));
 }
 
+/// The clauses to put before the cause of a Pending pod if the workload has also lost a pod with its node, often minutes earlier.
+std::string loss_before_pending(const World& world, const Workload& workload, const PlacedPod& pod) {
+  if (!pod.object->node.empty()) return {};
+  for (const PlacedPod& lost : workload.pods)
+    if (lost.object->is_terminating() && is_on_stopped_host(world, lost))
+      return fmt::format("{}; and since {}, ", why_host_took_pods(world, workload, lost),
+                         time_words(pod.object->created));
+  return {};
+}
+
 /// A budget that allows no eviction and covers a pod on the node, or null.
 const Object* budget_that_holds(const Cluster& cluster, const std::string& node) {
   const std::string_view name = std::string_view(node).substr(node.rfind('/') + 1);
@@ -239,7 +249,7 @@ std::string why_pods_are_missing(const Cluster& cluster, const Workload& workloa
   for (const PlacedPod& pod : workload.pods)
     if (is_active(*pod.object) && !serves(world, pod))
       if (std::string cause = why_active_pod_fails(cluster, workload, pod); !cause.empty())
-        return cause + why_broken_pod_stays(world, workload, pod);
+        return loss_before_pending(world, workload, pod) + cause + why_broken_pod_stays(world, workload, pod);
   if (std::string cause = why_not_created(cluster, workload); !cause.empty()) return cause;
   for (const PlacedPod& pod : workload.pods)
     if (pod.object->is_terminating() && is_on_stopped_host(world, pod)) return why_host_took_pods(world, workload, pod);

@@ -16,6 +16,10 @@ bool has_pod_template(const Object& object) {
          !workload_spec(object).pod.spec.as<PodSpec>().containers.empty();
 }
 
+Duration time_to_pass(const Probe& probe) {
+  return probe.initial_delay + std::min(probe.period, kLongest / probe.success_threshold) * probe.success_threshold;
+}
+
 Duration usual_start_of(const Workload& workload, const Images& images) {
   const PodSpec& spec = workload.spec();
   Duration total = kControlPlaneTime + workload_spec(*workload.object).min_ready;
@@ -27,7 +31,7 @@ Duration usual_start_of(const Workload& workload, const Images& images) {
       add(image.on_term == Image::OnTerm::ignore ? spec.termination_grace : container.pre_stop);
       if (containers == &spec.init_containers && !container.sidecar) add(image.runs_for);
       for (const std::optional<Probe>* probe : {&container.startup, &container.readiness})
-        if (*probe) add((*probe)->initial_delay + (*probe)->period);
+        if (*probe) add(time_to_pass(**probe));
     }
   return total;
 }

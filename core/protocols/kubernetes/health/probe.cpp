@@ -11,6 +11,7 @@
 #include "core/protocols/kubernetes/controllers/jobs.h"
 #include "core/protocols/kubernetes/etcd/etcd.h"
 #include "core/protocols/kubernetes/health/causes.h"
+#include "core/protocols/kubernetes/health/census.h"
 #include "core/protocols/kubernetes/health/cluster_watch.h"
 #include "core/protocols/kubernetes/health/command_watch.h"
 #include "core/protocols/kubernetes/health/start_watch.h"
@@ -24,8 +25,6 @@ namespace {
 
 /// For a new Service to get its endpoints, or the workload behind it to be applied.
 constexpr Duration kServiceStart = 15s;
-/// For the control plane to notice a lost node and evict its pods, if these tolerate it only briefly.
-constexpr Duration kNodeFailover = 90s;
 /// A CronJob runs one late Job when the earlier one ends, so this many due times mean that two runs are lost.
 constexpr std::int64_t kManyDueRuns = 3;
 constexpr std::int64_t kManyReplacedJobs = 2;
@@ -47,6 +46,7 @@ struct Past {
   bool was_complete = false;  ///< All the pods that it wanted have served at once.
   bool interrupted = false;   ///< A node was lost while its first start went well, so the manifests are not to blame.
   std::string cause_before_loss = {};  ///< See why_never_complete.
+  Shortage shortage = {};
   Uid last_failed_job = 0;
   Uid running_job = 0;             ///< A CronJob's newest unfinished Job.
   Time busy_since = kForever;      ///< The scheduled time since which it has always had one.
@@ -54,41 +54,6 @@ struct Past {
   std::int64_t restarts = 0;
   bool restarts_reported = false;
 };
-
-struct Census {
-  std::int64_t wanted = 0;
-  std::int64_t serving = 0;
-  Uid newest_serving = 0;
-  bool trouble = false;
-  bool lost_node = false;  ///< A pod is on a machine that does not run.
-  NodeId host = kNobody;   ///< Of a pod that does not serve.
-};
-
-Census census_of(const World& world, const Workload& workload) {
-  const Object& object = *workload.object;
-  Census census{.wanted = object.key.kind == Kind::daemon_set ? workload_status(object).desired : object.replicas};
-  std::int64_t lost_daemons = 0;
-  for (const PlacedPod& pod : workload.pods) {
-    census.lost_node = census.lost_node || is_on_stopped_host(world, pod);
-    if (serves(world, pod)) {
-      ++census.serving;
-      census.newest_serving = std::max(census.newest_serving, pod.object->uid);
-    } else if (object.key.kind == Kind::daemon_set && is_on_stopped_host(world, pod)) {
-      ++lost_daemons;
-    } else if (is_in_trouble(world, pod)) {
-      census.trouble = true;
-      census.host = pod.host;
-    }
-  }
-  if (object.key.kind == Kind::pod) {
-    const bool deleted = object.is_terminating() && !is_on_stopped_host(world, workload.pods.front());
-    census.wanted = deleted || pod_status(object).phase == PodStatus::Phase::succeeded ? 0 : 1;
-  } else if (lost_daemons > 0) {
-    // A machine that is off needs no daemon. The controller stops counting it only when the node is tainted.
-    census.wanted = std::min(census.wanted, std::max<std::int64_t>(1, std::ssize(workload.pods) - lost_daemons));
-  }
-  return census;
-}
 
 bool selects_no_node(const Object& object) {
   const WorkloadStatus& status = workload_status(object);
@@ -294,8 +259,9 @@ class ClusterProbe {
     if (complete && !rolling) past.changing = false;
     const Time usual_end = past.wanted_since + workload.usual_start;
     past.interrupted = !past.was_complete && (past.interrupted || (past.excused && census.lost_node));
-    past.excused =
-        past.changing && ((!census.trouble && idle <= workload.usual_start) || (past.interrupted && now <= usual_end));
+    past.shortage.follow(workload, census, now);
+    const bool advances = !census.trouble && idle <= workload.usual_start && !past.shortage.is_overdue();
+    past.excused = past.changing && (advances || (past.interrupted && now <= usual_end));
 
     if (census.wanted == 0) {
       const bool nowhere = selects_no_node(object) && (past.served || idle > workload.usual_start);
@@ -312,35 +278,54 @@ class ClusterProbe {
                                      time_words(workload.usual_start))};
       });
     if (past.excused && !past.served) return false;
-    const auto shortage = [&] {
-      return Diagnosis{
-          fmt::format("{} has {} of {} ready", workload.name, census.serving, counted(census.wanted, "pod")),
-          past.was_complete || past.interrupted ? why_pods_are_missing(cluster, workload)
-                                                : why_never_complete(cluster, workload, past.cause_before_loss)};
-    };
-    if (census.serving == 0)
-      starts_.raise(object.uid,
-                    {.kind = "no pod ready",
-                     .subject = workload.name,
-                     .severity = Severity::down,
-                     .node = census.host,
-                     .starting = !past.served && !past.interrupted},
-                    usual_end, shortage, report);
-    else if (!complete && !past.excused)
-      starts_.raise(object.uid,
-                    {.kind = "pods not ready",
-                     .subject = workload.name,
-                     .node = census.host,
-                     .tolerated = workload.usual_start + (census.lost_node ? kNodeFailover : Duration{}),
-                     .starting = !past.was_complete && !past.interrupted},
-                    usual_end, shortage, report);
+    check_shortage(cluster, workload, census, past, report);
     // A new pod may have to wait until an old one has used up its grace period.
-    if (rolling && past.changing && past.served && idle > workload.usual_start + workload.spec().termination_grace)
+    if (rolling && past.changing && past.served && idle > workload.usual_start + workload.spec().termination_grace &&
+        may_have_old_pods(workload))
       report.raise({.kind = "rollout stuck", .subject = workload.name, .node = census.host, .tolerated = {}}, [&] {
-        return Diagnosis{fmt::format("the rollout of {} is stuck", workload.name),
+        return Diagnosis{fmt::format("the rollout of {} is stuck (its last progress was at {})", workload.name,
+                                     time_words(past.progress)),
                          why_pods_are_missing(cluster, workload)};
       });
     return true;
+  }
+
+  void check_shortage(const Cluster& cluster, const Workload& workload, const Census& census, Past& past,
+                      ProbeReport& report) {
+    const Time usual_end = past.wanted_since + workload.usual_start;
+    const bool never_complete = !past.was_complete && !past.interrupted;
+    const auto diagnosis = [&](std::string_view serving) {
+      return Diagnosis{fmt::format("{} has {} of {} ready", workload.name, serving, counted(census.wanted, "pod")),
+                       never_complete ? why_never_complete(cluster, workload, past.cause_before_loss)
+                                      : why_pods_are_missing(cluster, workload)};
+    };
+    // A start that was stuck does not end when a lost node takes the pods that did start.
+    const bool still_stuck = never_complete && past.served && census.lost_node && !past.cause_before_loss.empty();
+    if (census.serving == 0)
+      starts_.raise(
+          workload.object->uid,
+          {.kind = "no pod ready",
+           .subject = workload.name,
+           .severity = Severity::down,
+           .node = census.host,
+           .starting = !past.served && !past.interrupted},
+          usual_end,
+          [&] {
+            return still_stuck ? Diagnosis{diagnosis("0").symptom, why_pods_are_missing(cluster, workload)}
+                               : diagnosis("0");
+          },
+          report);
+    if (census.serving >= census.wanted || past.excused || (census.serving == 0 && !still_stuck))
+      return past.shortage.end_report();
+    past.shortage.report(census.serving);
+    starts_.raise(
+        workload.object->uid,
+        {.kind = "pods not ready",
+         .subject = workload.name,
+         .node = census.host,
+         .tolerated = past.shortage.tolerated(workload, census),
+         .starting = never_complete},
+        usual_end, [&] { return diagnosis(past.shortage.serving_words()); }, report);
   }
 
   bool check_jobs(const Cluster& cluster, const Workload& workload, Past& past, ProbeReport& report) {
