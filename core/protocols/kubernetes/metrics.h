@@ -1,0 +1,12 @@
+#pragma once
+#include "core/contracts/metrics.h"
+
+// What this family exposes to a monitoring system: see prometheus/metrics.md.
+namespace netsplit::kubernetes {
+
+extern const metrics::Exporter kStateMetrics;      ///< kube-state-metrics
+extern const metrics::Exporter kKubeletMetrics;    ///< The kubelet's own metrics
+extern const metrics::Exporter kContainerMetrics;  ///< cAdvisor
+extern const metrics::Exporter kEtcdMetrics;       ///< etcd's own metrics
+
+}  // namespace netsplit::kubernetes

@@ -1,0 +1,45 @@
+// The two endpoints of a kubelet: its own, and cAdvisor's.
+#include "core/protocols/kubernetes/metrics.h"
+#include "core/protocols/kubernetes/node/worker_node.h"
+#include "core/protocols/parts/tagged_metrics.h"
+#include "core/sim/world.h"
+
+namespace netsplit::kubernetes {
+namespace {
+
+void collect_kubelet_metrics(const World& world, NodeId id, metrics::Writer& out) {
+  const WorkerNode& node = *world.role(id).as<WorkerNode>();
+  if (!node.kubelet.runs) return;
+  const parts::TaggedMetrics kubelet(out, {{"node", node.config.machine.name}});
+  kubelet.write("kubelet_node_name", 1);
+  kubelet.write("kubelet_running_pods", node.running_pods().size());
+  // Written from the start, unlike a real kubelet's, so that rate() sees the first eviction.
+  kubelet.with({{"eviction_signal", "memory.available"}}).write("kubelet_evictions", node.counts.evicted);
+}
+
+/// A pod's usage is given to its first ordinary container.
+void collect_container_metrics(const World& world, NodeId id, metrics::Writer& out) {
+  const WorkerNode& node = *world.role(id).as<WorkerNode>();
+  if (!node.kubelet.runs) return;
+  for (const PodUsage::Sample& usage : node.usage(world.clock(id).elapsed(world.now())).pods) {
+    const Object& pod = *node.pods.at(usage.pod).pod;
+    if (pod_spec(pod).containers.empty()) continue;
+    const Container& first = pod_spec(pod).containers.front();
+    const parts::TaggedMetrics container(out, {{"node", node.config.machine.name},
+                                               {"namespace", pod.key.space},
+                                               {"pod", pod.key.name},
+                                               {"container", first.name},
+                                               {"image", first.image}});
+    container.write("container_cpu_usage_seconds_total", usage.cpu - usage.ended_cpu);
+    container.write("container_memory_working_set_bytes", usage.memory);
+  }
+}
+
+}  // namespace
+
+const metrics::Exporter kKubeletMetrics{"kubelet", &parts::is_role<WorkerNode>, &collect_kubelet_metrics,
+                                        "kubelet_node_name kubelet_running_pods kubelet_evictions"};
+const metrics::Exporter kContainerMetrics{"cadvisor", &parts::is_role<WorkerNode>, &collect_container_metrics,
+                                          "container_cpu_usage_seconds_total container_memory_working_set_bytes"};
+
+}  // namespace netsplit::kubernetes

@@ -1,0 +1,83 @@
+#include "core/protocols/sql/metrics.h"
+
+#include <algorithm>
+
+#include "core/protocols/parts/tagged_metrics.h"
+#include "core/protocols/sql/server.h"
+#include "core/sim/world.h"
+
+namespace netsplit::sql {
+namespace {
+
+template <Product kProduct>
+bool is_server_of(const Role& role) {
+  const auto* server = role.as<Server>();
+  return server && server->config.engine.product == kProduct;
+}
+
+/// A statement takes no time, unless it waits for a lock or for its commit.
+std::size_t running_statements(const Engine& engine) {
+  return static_cast<std::size_t>(
+      std::count_if(engine.transactions.begin(), engine.transactions.end(),
+                    [](const auto& txn) { return txn.second.waits != 0 || txn.second.committing; }));
+}
+
+/// The age of the oldest commit that a standby has received and not replayed. As with the real exporters, a standby that receives
+/// nothing reports no lag.
+Duration replay_lag_of(const Server& server, Time wall) {
+  const Lsn next = server.shown + 1;
+  if (!server.is_standby() || next <= server.disk.checkpoint.lsn || next > server.disk.last()) return {};
+  return std::max(wall - server.disk.at(next).at, Duration{});
+}
+
+void collect_postgres_metrics(const World& world, NodeId node, metrics::Writer& out) {
+  const Server& server = *world.role(node).as<Server>();
+  const Engine& engine = server.engine;
+  const parts::TaggedMetrics postgres(out);
+  postgres.write("pg_up", engine.running());
+  if (!engine.running()) return;
+  if (engine.settings.max_connections > 0)
+    postgres.write("pg_settings_max_connections", engine.settings.max_connections);
+  postgres.write("pg_replication_is_replica", server.is_standby());
+  postgres.write("pg_replication_lag_seconds", replay_lag_of(server, world.clock(node).wall(world.now())));
+  const parts::TaggedMetrics of_database = postgres.with({{"datname", "app"}});
+  const std::size_t active = running_statements(engine);
+  of_database.with({{"state", "active"}}).write("pg_stat_activity_count", active);
+  of_database.with({{"state", "idle in transaction"}})
+      .write("pg_stat_activity_count", engine.transactions.size() - active);
+  of_database.write("pg_stat_database_numbackends", engine.transactions.size());
+  of_database.write("pg_stat_database_xact_commit", engine.counts.commits);
+  of_database.write("pg_stat_database_deadlocks", engine.counts.deadlocks);
+}
+
+void collect_mysql_metrics(const World& world, NodeId node, metrics::Writer& out) {
+  const Server& server = *world.role(node).as<Server>();
+  const Engine& engine = server.engine;
+  const parts::TaggedMetrics mysql(out);
+  mysql.write("mysql_up", engine.running());
+  if (!engine.running()) return;
+  if (engine.settings.max_connections > 0)
+    mysql.write("mysql_global_variables_max_connections", engine.settings.max_connections);
+  mysql.write("mysql_global_status_threads_connected", engine.transactions.size());
+  mysql.write("mysql_global_status_threads_running", running_statements(engine));
+  mysql.write("mysql_global_status_innodb_row_lock_waits", engine.counts.lock_waits);
+  if (!server.is_standby()) return;
+  const parts::TaggedMetrics replica = mysql.with({{"master_host", world.host(server.primary()).name}});
+  replica.write("mysql_slave_status_seconds_behind_master",
+                replay_lag_of(server, world.clock(node).wall(world.now())) / 1s);
+  replica.write("mysql_slave_status_sql_delay", server.config.apply_delay / 1s);
+}
+
+}  // namespace
+
+const metrics::Exporter kPostgresExporter{
+    "postgres", &is_server_of<Product::postgres>, &collect_postgres_metrics,
+    "pg_up pg_settings_max_connections pg_replication_is_replica pg_replication_lag_seconds pg_stat_activity_count "
+    "pg_stat_database_numbackends pg_stat_database_xact_commit pg_stat_database_deadlocks"};
+const metrics::Exporter kMysqlExporter{
+    "mysql", &is_server_of<Product::mysql>, &collect_mysql_metrics,
+    "mysql_up mysql_global_variables_max_connections mysql_global_status_threads_connected "
+    "mysql_global_status_threads_running mysql_global_status_innodb_row_lock_waits "
+    "mysql_slave_status_seconds_behind_master mysql_slave_status_sql_delay"};
+
+}  // namespace netsplit::sql
