@@ -4,6 +4,7 @@
 #include "core/protocols/cache/claims.h"
 #include "core/protocols/cache/drawing.h"
 #include "core/protocols/cache/health.h"
+#include "core/protocols/cache/metrics.h"
 #include "core/protocols/cache/mutations.h"
 #include "core/protocols/cache/remedies.h"
 #include "core/protocols/cache/server.h"
@@ -53,6 +54,8 @@ constexpr std::array kSynonyms{
 
 constexpr std::array kDrivers{&kDriver};
 
+constexpr std::array kExporters{&kRedisExporter};
+
 }  // namespace
 
 const Family& family() {
@@ -67,7 +70,8 @@ const Family& family() {
                                   .complete_roles = &complete_servers,
                                   .health_probe = &health_probe,
                                   .remedies = &list_remedies,
-                                  .drivers = kDrivers};
+                                  .drivers = kDrivers,
+                                  .exporters = kExporters};
   return kFamily;
 }
 

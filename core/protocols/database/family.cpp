@@ -7,6 +7,7 @@
 #include "core/protocols/database/cures.h"
 #include "core/protocols/database/drawing.h"
 #include "core/protocols/database/health.h"
+#include "core/protocols/database/metrics.h"
 #include "core/protocols/database/pool/pool.h"
 #include "core/protocols/family.h"
 
@@ -49,6 +50,8 @@ std::optional<NodeProblem> share_initial_rows(std::span<Role> roles, std::span<c
   return std::nullopt;
 }
 
+constexpr std::array kExporters{&kPoolMetrics};
+
 }  // namespace
 
 const Family& family() {
@@ -65,7 +68,8 @@ const Family& family() {
                                   .complete_roles = &share_initial_rows,
                                   .health_probe = &health_probe,
                                   .remedies = &list_remedies,
-                                  .drivers = kDrivers};
+                                  .drivers = kDrivers,
+                                  .exporters = kExporters};
   return kFamily;
 }
 

@@ -7,6 +7,7 @@
 #include "core/protocols/kafka/controller.h"
 #include "core/protocols/kafka/drawing.h"
 #include "core/protocols/kafka/health/probe.h"
+#include "core/protocols/kafka/metrics.h"
 #include "core/protocols/kafka/monitor.h"
 #include "core/protocols/kafka/mutations.h"
 #include "core/protocols/kafka/problems.h"
@@ -209,6 +210,8 @@ std::optional<NodeProblem> bind_consumers(std::span<Role> roles, std::span<const
       roles, [](Consumer & consumer) -> auto& { return consumer.config.handler.steps; });
 }
 
+constexpr std::array kExporters{&kKafkaExporter};
+
 }  // namespace
 
 const Family& family() {
@@ -227,7 +230,8 @@ const Family& family() {
       .complete_roles = &bind_consumers,
       .health_probe = &make_health_probe,
       .remedies = &list_remedies,
-      .drivers = kDrivers};
+      .drivers = kDrivers,
+      .exporters = kExporters};
   return kFamily;
 }
 

@@ -11,6 +11,7 @@
 #include "core/protocols/kubernetes/kubectl/kubectl.h"
 #include "core/protocols/kubernetes/manifests/importer.h"
 #include "core/protocols/kubernetes/manifests/loading.h"
+#include "core/protocols/kubernetes/metrics.h"
 #include "core/protocols/kubernetes/monitor/monitor.h"
 #include "core/protocols/kubernetes/monitor/rolled_out.h"
 #include "core/protocols/kubernetes/mutations.h"
@@ -184,6 +185,8 @@ constexpr std::array kTerms{
 
 constexpr std::array kImporters{&kManifestImporter};
 
+constexpr std::array kExporters{&kStateMetrics, &kKubeletMetrics, &kContainerMetrics, &kEtcdMetrics};
+
 }  // namespace
 
 const Family& family() {
@@ -198,7 +201,8 @@ const Family& family() {
                                   .complete_roles = &complete_roles,
                                   .console = &kConsole,
                                   .health_probe = &make_health_probe,
-                                  .remedies = &list_remedies};
+                                  .remedies = &list_remedies,
+                                  .exporters = kExporters};
   return kFamily;
 }
 

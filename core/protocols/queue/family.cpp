@@ -9,6 +9,7 @@
 #include "core/protocols/queue/deliveries.h"
 #include "core/protocols/queue/drawing.h"
 #include "core/protocols/queue/health.h"
+#include "core/protocols/queue/metrics.h"
 #include "core/protocols/queue/mutations.h"
 #include "core/protocols/queue/pending_requests.h"
 #include "core/protocols/queue/problems.h"
@@ -119,6 +120,8 @@ std::optional<NodeProblem> bind_consumers(std::span<Role> roles, std::span<const
       roles, [](Consumer & consumer) -> auto& { return consumer.config.steps; });
 }
 
+constexpr std::array kExporters{&kQueueMetrics};
+
 }  // namespace
 
 const Family& family() {
@@ -133,7 +136,8 @@ const Family& family() {
       .lines = kLines,
       .synonyms = kSynonyms,
       .complete_roles = &bind_consumers,
-      .health_probe = &health_probe};
+      .health_probe = &health_probe,
+      .exporters = kExporters};
   return kFamily;
 }
 

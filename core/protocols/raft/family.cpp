@@ -6,6 +6,7 @@
 #include "core/protocols/parts/quorum_probe.h"
 #include "core/protocols/raft/aims.h"
 #include "core/protocols/raft/drawing.h"
+#include "core/protocols/raft/metrics.h"
 #include "core/protocols/raft/mutations.h"
 #include "core/protocols/raft/pending_requests.h"
 #include "core/protocols/raft/safety.h"
@@ -201,6 +202,8 @@ HealthProbe health_probe(const WorldSpec& spec) {
   });
 }
 
+constexpr std::array kExporters{&kServerMetrics};
+
 }  // namespace
 
 const Family& family() {
@@ -216,7 +219,8 @@ const Family& family() {
                                   .contenders = [] { return std::span<const Contender>(kContenders); },
                                   .synonyms = kSynonyms,
                                   .health_probe = &health_probe,
-                                  .remedies = &list_remedies};
+                                  .remedies = &list_remedies,
+                                  .exporters = kExporters};
   return kFamily;
 }
 

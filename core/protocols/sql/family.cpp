@@ -8,6 +8,7 @@
 #include "core/protocols/sql/drawing.h"
 #include "core/protocols/sql/health.h"
 #include "core/protocols/sql/labels.h"
+#include "core/protocols/sql/metrics.h"
 #include "core/protocols/sql/mutations.h"
 #include "core/protocols/sql/patroni/binding.h"
 #include "core/protocols/sql/patroni/store.h"
@@ -130,6 +131,8 @@ constexpr std::array kSynonyms{
     RoleSynonyms{kPatroni, "patroni"},
 };
 
+constexpr std::array kExporters{&kPostgresExporter, &kMysqlExporter};
+
 }  // namespace
 
 const Family& family() {
@@ -148,7 +151,8 @@ const Family& family() {
       .synonyms = kSynonyms,
       .complete_roles = &patroni::bind_agents,
       .health_probe = &health_probe,
-      .remedies = &list_remedies};
+      .remedies = &list_remedies,
+      .exporters = kExporters};
   return kFamily;
 }
 

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "core/protocols/kubernetes/client/incarnation.h"
+#include "core/protocols/kubernetes/node/guest_metrics.h"
 
 namespace netsplit::kubernetes {
 namespace {
@@ -110,6 +111,7 @@ void Applications::end(ContainerId id, Outbox& out) {
   if (listener.empty()) return;
   const std::uint32_t number = listener.mapped().process;
   listers.erase(number);
+  if (out.instrumented()) emit_guest_ended(*listener.mapped().pod, id.index, out);
   const auto process = processes.extract(number);
   if (process.empty()) return;
   cores.remove(number);
@@ -236,7 +238,9 @@ void Applications::run(std::uint32_t number, const std::function<void(service::S
   if (listener.hung) return;
   const std::size_t before = process.service.present();
   process.service.last_message = last_message;
+  const std::size_t earlier_events = out.emitted().size();
   Outbox::Intercepted asked = out.intercept([&] { handling(process.service); });
+  if (out.instrumented()) emit_guest_requests(*listener.pod, earlier_events, out);
   last_message = process.service.last_message;
   for (Effect& effect : asked.effects) {
     if (effect.kind == Effect::Kind::send) {

@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "core/contracts/standard_names.h"
+#include "core/protocols/parts/service/reply_sent.h"
 #include "core/protocols/parts/service/routes.h"
 
 namespace netsplit::service {
@@ -113,6 +114,10 @@ void Service::on_request(NodeId from, const Request& request, Outbox& out) {
     Job unseen;
     unseen.from = from;
     unseen.id = request.id;
+    unseen.key = request.key;
+    unseen.writes = request.writes;
+    unseen.head = request.head;
+    unseen.came = out.elapsed();
     return answer(unseen, not_for_you ? Status::denied : Status::overloaded, out);
   }
   if (idle.empty()) {
@@ -221,6 +226,13 @@ void Service::answer(const Job& job, Status status, Outbox& out) const {
   reply.degraded = job.degraded;
   reply.bytes = status == Status::ok ? static_cast<std::uint32_t>(config.reply_bytes) : 100;
   out.send(job.from, std::move(reply));
+  if (out.instrumented())
+    out.emit(ReplySent{{.route = job.head->path,
+                        .writes = job.writes,
+                        .status = status,
+                        .took = out.elapsed() - job.came,
+                        .peer = job.from,
+                        .key = job.key}});
 }
 
 /// Removes a finished request. The next one begins in a handling of its own, so that the reply just sent doesn't wait for its work.

@@ -1,0 +1,35 @@
+#include "core/protocols/kubernetes/node/guest_metrics.h"
+
+#include "core/protocols/kubernetes/objects/workloads.h"
+#include "core/protocols/parts/service/reply_sent.h"
+
+namespace netsplit::kubernetes {
+namespace {
+
+/// The name of a Deployment's ReplicaSet is that of the Deployment, a hyphen, and the hash of the template.
+metrics::Guest guest_of(const Object& pod) {
+  std::string workload = pod.owner.uid == 0 ? pod.key.name : pod.owner.name;
+  const auto hash = pod.labels->find(kTemplateHashLabel);
+  if (hash != pod.labels->end() && workload.ends_with('-' + hash->second))
+    workload.resize(workload.size() - hash->second.size() - 1);
+  return {std::move(workload), pod.key.space, pod.key.name};
+}
+
+}  // namespace
+
+void emit_guest_requests(const Object& pod, std::size_t first_event, Outbox& out) {
+  const std::size_t end = out.emitted().size();
+  for (std::size_t i = first_event; i < end; ++i) {
+    const auto* reply = out.emitted()[i].as<service::ReplySent>();
+    if (!reply || reply->request.peer == kNobody) continue;
+    metrics::RequestEnded request = reply->request;
+    request.guest = guest_of(pod);
+    out.emit(std::move(request));
+  }
+}
+
+void emit_guest_ended(const Object& pod, std::size_t container, Outbox& out) {
+  if (container == pod_spec(pod).init_containers.size()) out.emit(metrics::GuestEnded{guest_of(pod)});
+}
+
+}  // namespace netsplit::kubernetes

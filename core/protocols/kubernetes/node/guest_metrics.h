@@ -1,0 +1,15 @@
+#pragma once
+#include <cstddef>
+
+#include "core/protocols/kubernetes/objects/object.h"
+#include "core/sim/outbox.h"
+
+// What a node tells its instruments of the processes in its containers (contracts/metrics.h).
+namespace netsplit::kubernetes {
+
+/// Emits RequestEnded for each reply that the pod's service has sent since the event at `first_event`. Probes are left out.
+void emit_guest_requests(const Object& pod, std::size_t first_event, Outbox& out);
+/// Emits GuestEnded if this container is the one that takes the pod's requests.
+void emit_guest_ended(const Object& pod, std::size_t container, Outbox& out);
+
+}  // namespace netsplit::kubernetes
