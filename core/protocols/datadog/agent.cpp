@@ -104,7 +104,8 @@ void Agent::aggregate(NodeId client, const Datagram& datagram, Outbox& out) {
   ++datagrams_read;
   datagram.for_each_line(client, [&](const Context& line) {
     datagram.add_to(buckets[bucket][line], line.metric);
-    if (!is_distribution(line.metric)) recent_counts[line].sampled = out.now();
+    if (!is_distribution(line.metric))
+      recent_counts.try_emplace(line, RecentCount{bucket}).first->second.sampled = out.now();
   });
   out.emit(DatagramRead{client, bucket, datagram});
 }
@@ -113,6 +114,7 @@ void Agent::fill_idle_counts(Time bucket) {
   const Duration expiry = std::chrono::seconds{config.expiry_seconds};
   std::erase_if(recent_counts, [&](const auto& count) { return count.second.sampled + expiry <= bucket; });
   for (auto& [context, recent] : recent_counts) {
+    if (bucket < recent.first_bucket) continue;
     const bool repeats = config.mutation == AgentMutation::repeat_idle_count;
     recent.flushed = buckets[bucket].try_emplace(context, Aggregate{repeats ? recent.flushed : 0}).first->second.count;
   }

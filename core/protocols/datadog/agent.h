@@ -34,6 +34,7 @@ struct AgentConfig {
 struct Agent {
   using Config = AgentConfig;
   struct RecentCount {
+    Time first_bucket{};        ///< No zero is reported for an earlier one.
     Time sampled{};             ///< When its last line came, on the wall clock.
     std::uint64_t flushed = 0;  ///< Its last point.
     bool operator==(const RecentCount&) const = default;

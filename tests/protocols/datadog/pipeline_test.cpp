@@ -104,6 +104,12 @@ TEST_CASE("a threshold monitor pages and resolves, later by its evaluation delay
   }
 }
 
+TEST_CASE("a monitor on too little traffic pages when the traffic stops, and not before it begins", "[datadog]") {
+  const std::string_view monitor = R"({"name": "Idle", "query": "min(last_1m):sum:http.server.requests{*} < 0.1"})";
+  const Time paged = first_event(played(shop("", monitor, "")), AlertEvent::Kind::paged);
+  CHECK((paged > 200s && paged <= 290s));
+}
+
 TEST_CASE("missing data pages only if asked, and only after the agent's zeros have ended", "[datadog]") {
   const auto paged = [](std::string_view agent, std::string_view options) {
     const std::string monitor = fmt::format(
