@@ -217,6 +217,9 @@ int query_metrics(const QueryRequest& request) {
         fmt::format("{} is {} at {}, so it answers no query; --true asks what really happened", world.host(store).name,
                     world.state(store) == HostState::paused ? "paused" : "down", health_time_text(at)),
         kUndecided);
+  if (const std::string_view failure = view_of_store(world, store).failure; !truth && !failure.empty())
+    return refuse_query(request, "unavailable",
+                        fmt::format("{} {}, so it answers no query", world.host(store).name, failure), kUndecided);
   return answer_query(request, query, world, store, truth ? &*truth : nullptr);
 }
 

@@ -222,6 +222,9 @@ class AlertJudge {
 
   /// A clause about a store that did not see the outage, or about a part of the monitoring that is down or cut off now.
   std::string trouble_of_store(const OutageTimeline& outage) const {
+    for (const NodeId store : metrics_stores(world_))
+      if (const std::string_view failure = view_of_store(world_, store).failure; !failure.empty())
+        return fmt::format("{} {}", world_.host(store).name, failure);
     const Duration step = std::max(survey_.interval(), ms(1));
     const Time last = std::min({outage.ended, now_, outage.began + patience()});
     for (Time at = outage.began; at <= last; at += step)
