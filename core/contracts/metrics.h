@@ -42,6 +42,8 @@ struct Exporter {
   /// The names of all metrics that it can write, separated by spaces. A rule about one that has no series yet is quiet; a rule about
   /// a metric that nobody lists cannot be judged.
   std::string_view names;
+  /// Whether its process runs, for one that can stop while its host goes on. If not, its scrapes fail.
+  bool (*answers)(const Role& role) = nullptr;
 };
 
 /// A process that a role runs inside itself, as a Kubernetes node runs containers. All empty: the role's own process.

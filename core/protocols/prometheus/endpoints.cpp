@@ -36,9 +36,18 @@ std::span<const metrics::Exporter* const> all_exporters() {
   return listed;
 }
 
+bool endpoints_answer(const Role& role, Endpoints endpoints) {
+  const auto exporters = all_exporters();
+  for (std::size_t i = 0; i < exporters.size(); ++i)
+    if ((endpoints & endpoint_of_exporter(i)) != 0 && exporters[i]->answers && !exporters[i]->answers(role))
+      return false;
+  return true;
+}
+
 bool MetricsEndpoints::receive(NodeId from, const Value& message, const World& world, Outbox& out) {
   const auto* scrape = message.as<Scrape>();
   if (!scrape) return false;
+  if (!endpoints_answer(world.role(out.self()), scrape->endpoints)) return true;
   if (std::exchange(restarted, false)) cpu_before = world.cpu_time(out.self());
   Exposition reply{scrape->target, scrape->number, {}};
   expose_state(world, out.self(), scrape->endpoints, reply.samples);

@@ -19,6 +19,9 @@ std::span<const metrics::Exporter* const> all_exporters();
 /// Of `all_exporters()[index]`.
 constexpr Endpoints endpoint_of_exporter(std::size_t index) { return Endpoints{4} << index; }
 
+/// False if the process behind one of these endpoints has stopped.
+bool endpoints_answer(const Role& role, Endpoints endpoints);
+
 /// The instrument on each target: it counts requests, and answers scrapes.
 struct MetricsEndpoints {
   LibrarySettings settings;

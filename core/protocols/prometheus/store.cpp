@@ -37,10 +37,9 @@ std::vector<Sample> true_samples(const World& world, const Target& target, std::
   if (!endpoints) return samples;
   if ((target.endpoints & kProcess) != 0) endpoints->all_requests.expose_exactly(endpoints->settings, wanted, samples);
   if (state == HostState::absent) return samples;
-  const auto* server = world.role(target.node).as<Server>();
-  const bool is_up = state == HostState::up && !(server && server->out_of_memory);
-  samples.push_back({{{promql::kNameLabel, "up"}}, is_up ? 1.0 : 0.0});
-  if (state != HostState::down) endpoints->expose_state(world, target.node, target.endpoints, samples);
+  const bool answers = endpoints_answer(world.role(target.node), target.endpoints);
+  samples.push_back({{{promql::kNameLabel, "up"}}, state == HostState::up && answers ? 1.0 : 0.0});
+  if (state != HostState::down && answers) endpoints->expose_state(world, target.node, target.endpoints, samples);
   return samples;
 }
 
@@ -77,6 +76,7 @@ constexpr MetricsStore kMetricsStore{&view_of_server, &sample_truth, &possible_m
 
 constexpr metrics::Exporter kOwnExporter{"prometheus", [](const Role& role) { return role.as<Server>() != nullptr; },
                                          &collect_own_metrics,
-                                         "prometheus_rule_evaluation_failures_total prometheus_tsdb_head_series"};
+                                         "prometheus_rule_evaluation_failures_total prometheus_tsdb_head_series",
+                                         [](const Role& role) { return !role.as<Server>()->out_of_memory; }};
 
 }  // namespace netsplit::prometheus

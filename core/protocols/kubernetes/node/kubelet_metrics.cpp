@@ -7,9 +7,10 @@
 namespace netsplit::kubernetes {
 namespace {
 
+bool kubelet_runs(const Role& role) { return role.as<WorkerNode>()->kubelet.runs; }
+
 void collect_kubelet_metrics(const World& world, NodeId id, metrics::Writer& out) {
   const WorkerNode& node = *world.role(id).as<WorkerNode>();
-  if (!node.kubelet.runs) return;
   const parts::TaggedMetrics kubelet(out, {{"node", node.config.machine.name}});
   kubelet.write("kubelet_node_name", 1);
   kubelet.write("kubelet_running_pods", node.running_pods().size());
@@ -20,7 +21,6 @@ void collect_kubelet_metrics(const World& world, NodeId id, metrics::Writer& out
 /// A pod's usage is given to its first ordinary container.
 void collect_container_metrics(const World& world, NodeId id, metrics::Writer& out) {
   const WorkerNode& node = *world.role(id).as<WorkerNode>();
-  if (!node.kubelet.runs) return;
   for (const PodUsage::Sample& usage : node.usage(world.clock(id).elapsed(world.now())).pods) {
     const Object& pod = *node.pods.at(usage.pod).pod;
     if (pod_spec(pod).containers.empty()) continue;
@@ -38,8 +38,9 @@ void collect_container_metrics(const World& world, NodeId id, metrics::Writer& o
 }  // namespace
 
 const metrics::Exporter kKubeletMetrics{"kubelet", &parts::is_role<WorkerNode>, &collect_kubelet_metrics,
-                                        "kubelet_node_name kubelet_running_pods kubelet_evictions"};
+                                        "kubelet_node_name kubelet_running_pods kubelet_evictions", &kubelet_runs};
 const metrics::Exporter kContainerMetrics{"cadvisor", &parts::is_role<WorkerNode>, &collect_container_metrics,
-                                          "container_cpu_usage_seconds_total container_memory_working_set_bytes"};
+                                          "container_cpu_usage_seconds_total container_memory_working_set_bytes",
+                                          &kubelet_runs};
 
 }  // namespace netsplit::kubernetes
