@@ -151,6 +151,10 @@ class App {
   void go_on_with_futures();
   void open_trial(std::uint64_t trial);
   void run_again(std::optional<std::uint64_t> seed);
+  // app_monitoring.cpp
+  void add_monitoring();
+  bool edit_monitoring(std::string_view text, Futures::Turn change);
+  bool open_with_monitoring(std::string_view text, const std::string& name, std::string_view file, bool here);
   // app_drawing.cpp
   std::string fresh_title(std::string_view title);
   bool new_system(const std::string& of);

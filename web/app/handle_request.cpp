@@ -82,6 +82,7 @@ void App::handle(const Request& asked) {
           [&](const NewSystem& r) { new_system(r.of); },
           [&](const Draw& r) { draw_system(r); },
           [&](const ToFirstFault&) { to_first_fault(); },
+          [&](const AddMonitoring&) { add_monitoring(); },
           [&](const Undo&) { undo(); },
           [&](const Redo&) { redo(); },
           [&](const ToggleTheme&) { set_dark(!theme_.dark); },

@@ -25,7 +25,8 @@ void Keyboard::read_walk(Sheet sheet) {
   ImGuiIO& io = ImGui::GetIO();
   const bool walking = io.ConfigFlags & ImGuiConfigFlags_NavEnableKeyboard;
   // Tab starts keyboard navigation over nodes and buttons. Until then, keys control the run.
-  const bool tabbed = ImGui::IsKeyPressed(ImGuiKey_Tab, walking) && !io.KeyCtrl && !io.KeyAlt;
+  const bool completes = io.WantTextInput && !ImGui::TestKeyOwner(ImGuiKey_Tab, ImGuiKeyOwner_None);
+  const bool tabbed = ImGui::IsKeyPressed(ImGuiKey_Tab, walking) && !io.KeyCtrl && !io.KeyAlt && !completes;
   if (tabbed) (walking ? tabbing_ : walks_in_) = io.KeyShift ? -1 : 1;
   if (const int direction = std::exchange(walks_in_, 0)) {
     io.ConfigFlags |= ImGuiConfigFlags_NavEnableKeyboard;

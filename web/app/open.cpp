@@ -205,9 +205,9 @@ bool App::open_imported(const Importer& importer, std::string_view text, std::st
   }
   // It is opened as a file would be, so a built-in scenario becomes one of the user's own.
   const auto& imported = std::get<Imported>(result);
-  if (!open_text(imported.scenario, into + ".json")) return false;
+  if (!open_with_monitoring(imported.scenario, into + ".json", name, here)) return false;
   platform_.set_address_hash({});
-  notifier_.tell(notice_of(importer, imported, run_.scenario()), Notifier::kLong);
+  notifier_.tell(notice_of(importer, imported, futures_.latest().scenario), Notifier::kLong);
   return true;
 }
 

@@ -1,6 +1,7 @@
 #include "web/app/views.h"
 
 #include "web/base/words.h"
+#include "web/views/dashboard/dashboard_view.h"
 #include "web/views/explore/explore_view.h"
 #include "web/views/history/history.h"
 #include "web/views/lab/lab_view.h"
@@ -39,6 +40,7 @@ std::vector<NamedView> make_views() {
   views.push_back({"history", tr("History"), std::make_unique<HistoryView>(window)});
   views.push_back({"traces", tr("Traces"), std::make_unique<TracesView>()});
   views.push_back({"plots", tr("Plots"), std::make_unique<PlotsView>(window)});
+  views.push_back({kDashboardView, tr("Dashboard"), std::make_unique<DashboardView>()});
   views.push_back({"state", tr("State"), std::make_unique<StateView>()});
   views.push_back({"sweep", tr("Sweep"), std::make_unique<SweepView>()});
   views.push_back({"explore", tr("Explore"), std::make_unique<ExploreView>()});

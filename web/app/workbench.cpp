@@ -9,6 +9,7 @@
 #include "core/text/plain_text.h"
 #include "web/base/words.h"
 #include "web/views/common/fault_boundary.h"
+#include "web/views/dashboard/dashboard_view.h"
 #include "web/views/panels/console.h"
 #include "web/views/panels/notice.h"
 #include "web/views/panels/top_bar.h"
@@ -17,7 +18,8 @@
 namespace netsplit {
 namespace {
 
-constexpr float kFirstSteps = 52;  ///< height of the first hint's strip
+constexpr float kFirstSteps = 52;        ///< height of the first hint's strip
+constexpr float kDashboardShare = 0.5f;  ///< of the window's height, when the dashboard is asked for
 constexpr std::string_view kStage = "stage";
 constexpr std::string_view kLesson = "lesson";
 constexpr std::string_view kDraw = "draw";  ///< Shown in the lesson's pane.
@@ -93,6 +95,8 @@ float Workbench::liked_height() const {
 /// Selects the tab with this id. The stage has no tab.
 void Workbench::choose(std::string_view id) {
   if (id == kStage) choice_.large = false;
+  if (id == kDashboardView)
+    choice_.lower_height = std::max(choice_.lower_height, std::round(ImGui::GetIO().DisplaySize.y * kDashboardShare));
   // On a phone and in an embed the lesson comes after the views and the inspector.
   if (id == kLesson || id == kDraw) tab_ = static_cast<int>(views_.size()) + 1;
   for (std::size_t i = 0; i < views_.size(); ++i)

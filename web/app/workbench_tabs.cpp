@@ -11,6 +11,7 @@
 #include "web/base/words.h"
 #include "web/model/lab_choices.h"
 #include "web/views/common/fault_boundary.h"
+#include "web/views/dashboard/dashboard_view.h"
 #include "web/views/panels/console.h"
 
 namespace netsplit {
@@ -34,10 +35,12 @@ void draw_handle(const PanelContext& context, Rect rect) {
   if (ImGui::IsItemActive()) context.ask(request::ResizeLower{rect.max.y - ImGui::GetIO().MousePos.y});
 }
 
-/// The lab has a tab if protocols can be compared, and the console if the scenario has one. The view being shown always
-/// has a tab.
-bool has_tab(std::string_view view, std::string_view shown, const Scenario& scenario) {
+/// The lab has a tab if protocols can be compared, the console if the scenario has one, and the dashboard if it has monitoring.
+/// The view being shown always has a tab.
+bool has_tab(std::string_view view, std::string_view shown, const PanelContext& context) {
+  const Scenario& scenario = context.scenario;
   if (view == shown) return true;
+  if (view == kDashboardView) return !metrics_stores(context.world()).empty();
   if (view == kConsoleView) return console_of(scenario.spec.hosts) != nullptr;
   return view != kLabView || scenario.text.find(R"("compare")") != std::string::npos;
 }
@@ -70,7 +73,7 @@ void Workbench::draw_tabs(const PanelContext& context, Rect rect) {
   // If the scenario has a console, it gets the first tab and replaces the events.
   int console = 0;
   while (views_[static_cast<std::size_t>(console)].id != kConsoleView) ++console;
-  const bool has_console = has_tab(kConsoleView, {}, context.scenario);
+  const bool has_console = has_tab(kConsoleView, {}, context);
   if (has_console != std::exchange(had_console_, has_console) && tab_ == (has_console ? 0 : console))
     tab_ = has_console ? console : 0;
   std::vector<std::string_view> names;
@@ -87,7 +90,7 @@ void Workbench::draw_tabs(const PanelContext& context, Rect rect) {
   for (int i = 0; i < views; ++i) {
     const int number = i == 0 ? console : i <= console ? i - 1 : i;
     const NamedView& view = views_[static_cast<std::size_t>(number)];
-    if (number == tab_ || has_tab(view.id, {}, context.scenario)) add(number, view.name);
+    if (number == tab_ || has_tab(view.id, {}, context)) add(number, view.name);
   }
   if (shown < 0) shown = static_cast<int>(names.size()) - 1;
   ImGui::SetCursorScreenPos({rect.min.x + 10, rect.min.y + kHandle});
@@ -102,7 +105,7 @@ void Workbench::draw_embed_tabs(const PanelContext& context, Rect rect) const {
   std::vector<std::string_view> names;
   std::vector<std::string_view> ids;
   for (const ViewName& view : names_) {
-    if (!has_tab(view.id, shown_view(), context.scenario)) continue;
+    if (!has_tab(view.id, shown_view(), context)) continue;
     names.push_back(view.name);
     ids.push_back(view.id);
   }

@@ -141,6 +141,8 @@ struct OpenCured {
 struct OpenTrial {
   std::uint64_t trial = 0;
 };
+/// Adds a monitoring system to the scenario, and shows its dashboard.
+struct AddMonitoring {};
 struct Undo {};
 struct Redo {};
 struct ToggleTheme {};
@@ -160,8 +162,8 @@ using AnyRequest = std::variant<
     request::Share, request::Export, request::NewSeed, request::RunAgain, request::Copy, request::Browse, request::Show,
     request::TogglePane, request::ShowView, request::Compare, request::Turn, request::LayBeside, request::GoOver,
     request::ResizeLower, request::Learn, request::Shrink, request::Sweep, request::Cure, request::OpenCured,
-    request::OpenTrial, request::NewSystem, request::Draw, request::ToFirstFault, request::Undo, request::Redo,
-    request::ToggleTheme, request::TextSize, request::DismissNotice, request::DismissFirstSteps>;
+    request::OpenTrial, request::NewSystem, request::Draw, request::ToFirstFault, request::AddMonitoring, request::Undo,
+    request::Redo, request::ToggleTheme, request::TextSize, request::DismissNotice, request::DismissFirstSteps>;
 
 class Request : public AnyRequest {
  public:

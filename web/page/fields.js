@@ -14,7 +14,28 @@
     number: { type: "text", inputMode: "decimal", enterKeyHint: "done", autocomplete: "off" },
     line: { type: "text", inputMode: "text", enterKeyHint: "go", autocapitalize: "off", spellcheck: false, maxLength: 400 },
     form: { type: "text", inputMode: "text", enterKeyHint: "send", autocapitalize: "off", autocomplete: "off", spellcheck: false, maxLength: 400 },
+    query: { type: "text", inputMode: "text", enterKeyHint: "go", autocapitalize: "off", autocomplete: "off", spellcheck: false, maxLength: 2000 },
   };
+  const queryKeys = ["", "Enter", "Tab", "ArrowUp", "ArrowDown", "Escape"]; // In the order of FieldKey.
+
+  // A query tells the program where its caret is, and hands it the keys that choose a completion.
+  function complete(/** @type {HTMLInputElement} */ input, /** @type {string} */ id) {
+    const press = (key = "") => {
+      const caret = new TextEncoder().encode(input.value.slice(0, input.selectionStart ?? 0)).length;
+      call("netsplit_pressed", id, caret, queryKeys.indexOf(key));
+    };
+    input.setAttribute("autocorrect", "off");
+    for (const moved of ["input", "click"]) input.addEventListener(moved, () => press());
+    input.addEventListener("keyup", (event) => /^(Arrow(Left|Right)|Home|End)$/.test(event.key) && press());
+    input.addEventListener("keydown", (event) => {
+      if (event.isComposing || !queryKeys.includes(event.key)) return;
+      event.preventDefault();
+      const offers = input.dataset.offers === "true" && !event.shiftKey;
+      if (event.key === "Tab" && !offers) return canvas.focus({ preventScroll: true });
+      if (offers) event.stopPropagation();
+      press(event.key);
+    });
+  }
 
   /** @type {(field: PictureField) => { input: HTMLInputElement, text: string, focused: boolean }} */
   function make({ id, kind, hint }) {
@@ -27,7 +48,8 @@
       call("netsplit_typed", id, text);
     };
     input.addEventListener("input", () => tell(input.value));
-    if (kind === "form") input.addEventListener("paste", (event) => event.stopPropagation());
+    if (kind === "query") complete(input, id);
+    if (kind === "form" || kind === "query") input.addEventListener("paste", (event) => event.stopPropagation());
     input.addEventListener("keydown", (event) => {
       if (kind === "form" && event.key === "Tab") {
         // The program moves the focus within the form.
@@ -56,7 +78,12 @@
       const one = shown.get(field.id) ?? make(field);
       shown.set(field.id, one);
       const { input } = one;
-      if (field.text !== one.text) input.value = one.text = field.text;
+      if (field.text !== one.text) {
+        input.value = one.text = field.text;
+        const caret = new TextDecoder().decode(new TextEncoder().encode(field.text).slice(0, field.caret)).length;
+        if (field.kind === "query") input.setSelectionRange(caret, caret);
+      }
+      input.dataset.offers = String(field.offers);
       if (input.placeholder !== field.hint) input.placeholder = field.hint;
       const [left, top, width, height] = field.place.map((pixels) => `${pixels}px`);
       // A phone's browser enlarges the page for a field with smaller letters than 16 pixels.
@@ -64,7 +91,7 @@
       Object.assign(input.style, { left, top, width, height, color: field.ink, fontSize: `${letters}px` });
       if (field.focused && !one.focused) {
         input.focus({ preventScroll: true });
-        input.select();
+        if (field.kind !== "query") input.select();
       }
       one.focused = field.focused;
     }

@@ -19,6 +19,7 @@
 //   netsplit_named(name)                 the address names another scenario
 //   netsplit_start()                     the address names none
 //   netsplit_typed(field, text)          what stands in a text field that lies over the picture
+//   netsplit_pressed(field, caret, key)  where the caret of a query is, in bytes, and the FieldKey that was pressed there
 //   netsplit_theme(dark)                 the preferred colour scheme changed
 //   netsplit_motion(reduced)             the preference for less motion changed
 //   netsplit_anew(reason, back)          the program had to begin anew; `back`: with the run that was open
@@ -415,10 +416,11 @@
     // A key that is only held for another one is held for the program, too: that one may be the palette's.
     const passes = /^(Control|Meta|Shift|Alt)$/.test(event.key) ||
       (/^(search|command)$/.test(target.dataset?.kind ?? "") && /^(Arrow(Up|Down)|Enter|Escape)$/.test(event.key)) ||
-      (target.dataset?.kind === "form" && /^(Tab|Enter|Escape)$/.test(event.key));
+      (target.dataset?.kind === "form" && /^(Tab|Enter|Escape)$/.test(event.key)) ||
+      (target.dataset?.kind === "query" && event.key === "Tab");
     if (!own || passes || isPalette(event)) return pressed.add(event.code);
     event.stopPropagation();
-    if (event.key === "Escape" && !failed && target.closest("#skip, #lesson, #mirror, #gallery, .number, .field.line")) canvas.focus({ preventScroll: true });
+    if (event.key === "Escape" && !failed && target.closest("#skip, #lesson, #mirror, #gallery, .number, .field.line, .field.query")) canvas.focus({ preventScroll: true });
   });
   document.addEventListener("pointerdown", () => document.documentElement.classList.remove("by-keyboard"), true);
   document.addEventListener("keypress", (event) => {

@@ -57,7 +57,7 @@ TEST_CASE("an embed waits for its reader, unless its address lets it play") {
 TEST_CASE("an embed without controls is only a picture and a mark, at every size and with every view") {
   for (const ImVec2 size : std::span(kSizes).first(thorough(std::size(kSizes), std::size_t{2})))
     for (const char* view :
-         {"stage", "lesson", "events", "spacetime", "history", "traces", "plots", "state", "faults"}) {
+         {"stage", "lesson", "events", "spacetime", "history", "traces", "plots", "dashboard", "state", "faults"}) {
       INFO(view << " at " << size.x << " by " << size.y);
       Desk desk(embed(view, "none"), nullptr, size);
       REQUIRE(desk.app->open_named("raft/steady_state"));

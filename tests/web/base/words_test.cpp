@@ -71,7 +71,7 @@ TEST_CASE("in another language everything works as before, with its own words") 
   Desk desk;
   REQUIRE(desk.app->open_named("raft/leader_crash"));
   desk.run_to(0.5f);
-  for (const char* view : {"spacetime", "history", "traces", "plots", "state", "faults", "events"}) {
+  for (const char* view : {"spacetime", "history", "traces", "plots", "dashboard", "state", "faults", "events"}) {
     desk.app->ask(std::string("view.") + view);
     desk.rest();
   }

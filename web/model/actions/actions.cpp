@@ -6,6 +6,7 @@
 #include <array>
 #include <charconv>
 
+#include "core/protocols/monitoring.h"
 #include "core/protocols/parts/lies.h"
 #include "icons.h"
 #include "web/base/format.h"
@@ -355,6 +356,8 @@ std::vector<Action> all_actions(const ActionContext& here) {
     out.add("follow", tr("Follow the selected message"), ICON_CROSSHAIR, request::FollowMessage{*message});
   if (!here.panes.embed) out.add(drawing_actions(here));
   add_nodes(out, here);
+  if (!here.panes.embed && metrics_stores(here.timeline.world()).empty())
+    out.add("monitoring", tr("Add monitoring: metrics, a dashboard and alerts"), ICON_GAUGE, request::AddMonitoring{});
   out.add(cure_actions(here));
   out.add(turning_actions(here));
   out.add(future_actions(here));

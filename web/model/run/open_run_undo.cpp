@@ -27,6 +27,8 @@ PreparedRun OpenRun::replace(PreparedRun next) {
   ++replaced_;
   told_ = {};
   if (std::holds_alternative<RecordId>(selection_.what)) selection_.clear();
+  if (const auto* node = std::get_if<NodeId>(&selection_.what); node && index_of(*node) >= world().nodes())
+    selection_.clear();
   line().seek(looked_at);
   run_->index.follow(timeline().recorder());
   return old;

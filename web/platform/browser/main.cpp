@@ -274,6 +274,10 @@ EMSCRIPTEN_KEEPALIVE void netsplit_typed(const char* field, const char* text) {
   netsplit::type_into_field(field, text);
   program->app->wake(netsplit::seconds());
 }
+EMSCRIPTEN_KEEPALIVE void netsplit_pressed(const char* field, unsigned caret, int key) {
+  netsplit::press_in_field(field, caret, static_cast<netsplit::FieldKey>(key));
+  program->app->wake(netsplit::seconds());
+}
 EMSCRIPTEN_KEEPALIVE void netsplit_walk(int direction) {
   handle_page_call([&] { program->app->walk_in(direction); });
 }

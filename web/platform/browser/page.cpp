@@ -164,16 +164,16 @@ void keep_run(const std::string& link) { page_keep_run(link.c_str()); }
 void begin_anew(const std::string& reason) { page_begin_anew(reason.c_str()); }
 void show_fields(const std::vector<PlacedField>& fields, float unit) {
   static std::string shown = "[]";
-  constexpr const char* kKinds[] = {"search", "command", "number", "line", "form"};
+  constexpr const char* kKinds[] = {"search", "command", "number", "line", "form", "query"};
   std::string all;
   for (const PlacedField& f : fields) {
     const ImVec4 ink = ImGui::ColorConvertU32ToFloat4(f.ink);
     all += fmt::format(
         R"json({}{{"id":{},"kind":"{}","text":{},"hint":{},"unit":{:.2f},"place":[{:.1f},{:.1f},{:.1f},{:.1f}],)json"
-        R"json("ink":"rgb({:.0f} {:.0f} {:.0f})","focused":{}}})json",
+        R"json("ink":"rgb({:.0f} {:.0f} {:.0f})","focused":{},"caret":{},"offers":{}}})json",
         all.empty() ? "" : ",", quoted_json(f.id), kKinds[static_cast<std::size_t>(f.kind)], quoted_json(f.text),
         quoted_json(f.hint), unit, f.min.x * unit, f.min.y * unit, (f.max.x - f.min.x) * unit,
-        (f.max.y - f.min.y) * unit, ink.x * 255, ink.y * 255, ink.z * 255, f.focused);
+        (f.max.y - f.min.y) * unit, ink.x * 255, ink.y * 255, ink.z * 255, f.focused, f.caret, f.offers);
   }
   all = "[" + all + "]";
   if (all == shown) return;

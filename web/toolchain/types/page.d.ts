@@ -72,14 +72,17 @@ interface LessonElement {
 /** A text field over the picture, in pixels of the page. */
 interface PictureField {
   id: string;
-  kind: "search" | "command" | "number" | "line" | "form";
+  kind: "search" | "command" | "number" | "line" | "form" | "query";
   text: string;
   hint: string;
   ink: string;
   unit: number;
   place: number[];
-  /** Of a form: the program's keyboard navigation is on this field. */
+  /** Of a form or a query: the program's keyboard navigation is on this field. */
   focused: boolean;
+  /** Of a query: where the caret goes when the program changes the text, in bytes; and whether it offers completions. */
+  caret: number;
+  offers: boolean;
 }
 
 /** One of the reader's own scenarios, as mine.js keeps it. Times are milliseconds since 1970; `removed` is 0 while it is there. */

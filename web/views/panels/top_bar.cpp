@@ -79,6 +79,7 @@ void draw_menu(const PanelContext& context) {
     if (menu_row(context, "menu.new", ICON_PLUS, tr("New \xe2\x80\xa6"))) context.ask(request::Show{Sheet::fresh});
     if (menu_row(context, "menu.draw", ICON_ROUTE, tr("Change this system")))
       context.ask(request::Draw{request::Draw::What::begin});
+    if (menu_row(context, "menu.monitoring", ICON_GAUGE, tr("Add monitoring"))) context.ask(request::AddMonitoring{});
     if (menu_row(context, "menu.gallery", ICON_LAYOUT_GRID, tr("Scenarios")))
       context.ask(request::Show{Sheet::gallery});
     if (menu_row(context, "menu.open", ICON_FOLDER_OPEN, tr("Open a file \xe2\x80\xa6")))

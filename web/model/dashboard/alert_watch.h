@@ -1,0 +1,43 @@
+#pragma once
+#include <chrono>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "core/search/alerts/alert_report.h"
+#include "web/model/run/run_index.h"
+
+namespace netsplit::dashboard {
+
+/// The alert report up to the latest moment that was shown. Seeking back keeps it, so that each of its moments can be visited.
+class AlertWatch {
+ public:
+  /// `health` reaches to the live edge. Returns true if the report is behind, and a later call will renew it.
+  bool follow(const World& world, const RunHealth& health, RunIndex::Edition edition);
+  const AlertReport& report() const { return report_; }
+  Time until() const { return until_; }
+
+ private:
+  AlertReport report_;
+  std::optional<RunIndex::Edition> edition_;
+  Time until_{};
+  std::chrono::steady_clock::time_point due_{};
+};
+
+/// A step on the way from an outage to its end.
+struct AlertMoment {
+  const char* name = "";  ///< in English
+  Time at{};
+};
+/// Those that have come, in the usual order.
+std::vector<AlertMoment> moments_of(const OutageTimeline& outage);
+/// "began 1 min", or "paged +95 s", counted from the beginning.
+std::string moment_words(const OutageTimeline& outage, const AlertMoment& moment);
+/// The verdict, the symptom and the reason.
+std::string outage_words(const OutageTimeline& outage);
+/// The counts of outages, false pages and rules.
+std::string alert_summary(const AlertWatch& watch);
+/// All of it, for screen readers.
+std::vector<std::string> alert_lines(const AlertWatch& watch);
+
+}  // namespace netsplit::dashboard

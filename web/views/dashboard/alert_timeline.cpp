@@ -1,0 +1,98 @@
+#include "web/views/dashboard/alert_timeline.h"
+
+#include <algorithm>
+
+#include "icons.h"
+#include "web/base/format.h"
+#include "web/base/words.h"
+#include "web/views/dashboard/flow.h"
+#include "web/views/dashboard/panel_painter.h"
+
+namespace netsplit::dashboard {
+namespace {
+
+constexpr float kLane = 16;
+constexpr std::size_t kListedAtFirst = 3;
+
+/// Three lanes: what happened, what the rules made of it, and when a person was told.
+void draw_lanes(const PanelContext& context, const AlertWatch& watch, TimeWindow& window) {
+  ImDrawList& out = *ImGui::GetWindowDrawList();
+  const Theme& theme = context.ui.theme;
+  const ImVec2 at = ImGui::GetCursorScreenPos();
+  const TimeTrack track = track_in(window, {at, {at.x + ImGui::GetContentRegionAvail().x, at.y}});
+  draw_time_ruler(context, window, track, at.y);
+  const Rect lanes{{track.left, at.y + kRuler}, {track.right, at.y + kRuler + 3 * kLane}};
+  ImGui::SetCursorScreenPos(lanes.min);
+  if (ImGui::InvisibleButton("lanes", {std::max(1.0f, lanes.width()), lanes.height()}) && ImGui::IsMouseReleased(0) &&
+      ImGui::GetIO().MouseDragMaxDistanceSqr[0] < 36)
+    context.ask(request::Seek{track.moment(ImGui::GetIO().MousePos.x)});
+  context.ui.log.add("dashboard.alerts", lanes.min, lanes.max);
+  focus_ring(context.ui, lanes.min, lanes.max, 2);
+  out.AddRectFilled(lanes.min, lanes.max, context.colours().background);
+  float y = lanes.min.y;
+  for (const char* name : {tr("outage"), tr("alert"), tr("page")}) {
+    draw_text_right(out, context.fonts().regular12, {track.left - 6, y}, context.colours().muted, name);
+    y += kLane;
+  }
+  const auto bar = [&](float lane, Time from, Time to, Tone tone, float thick) {
+    if (from == kForever) return;
+    const float middle = lanes.min.y + kLane * (lane + 0.5f);
+    out.AddRectFilled({track.x(from), middle - thick / 2},
+                      {std::max(track.x(from) + 3, track.x(std::min(to, watch.until()))), middle + thick / 2},
+                      theme.tone(tone));
+  };
+  out.PushClipRect(lanes.min, lanes.max, true);
+  for (const OutageTimeline& outage : watch.report().outages) {
+    const Time over = outage.firing == kForever ? outage.ended : outage.resolved;
+    bar(0, outage.began, outage.ended, Tone::bad, 10);
+    bar(1, outage.scraped, outage.scraped, Tone::plain, 12);
+    bar(1, outage.pending, std::min(outage.firing, over), Tone::waiting, 4);
+    bar(1, outage.firing, over, Tone::bad, 10);
+    bar(2, outage.paged, outage.resolved, Tone::active, 10);
+  }
+  for (const FalsePage& page : watch.report().false_pages)
+    draw_icon(out, context.fonts().icon16, {track.x(page.at), lanes.max.y - kLane / 2}, theme.tone(Tone::waiting),
+              ICON_X);
+  draw_moment(context, track, lanes.min.y, lanes.max.y);
+  out.PopClipRect();
+  ImGui::SetCursorScreenPos(at);
+  ImGui::Dummy({1, lanes.max.y - at.y});
+}
+
+void draw_outage(const PanelContext& context, const OutageTimeline& outage, std::size_t number) {
+  using Verdict = OutageTimeline::Verdict;
+  const ImU32 ink = outage.verdict == Verdict::paged
+                        ? context.colours().text
+                        : context.ui.theme.tone(outage.verdict == Verdict::missed ? Tone::bad : Tone::waiting);
+  paragraph(context.ui, context.fonts().regular12, ink, outage_words(outage));
+  Flow flow(context.ui, 24);
+  for (const AlertMoment& moment : moments_of(outage))
+    if (flow.offer(fmt::format("dashboard.outage.{}.{}", number, moment.name),
+                   {.label = moment_words(outage, moment), .tip = trf("Go to {}", short_duration(moment.at))}))
+      context.ask(request::Seek{moment.at});
+}
+
+}  // namespace
+
+void draw_alert_timeline(const PanelContext& context, const AlertWatch& watch, TimeWindow& window, bool& all) {
+  const AlertReport& report = watch.report();
+  const auto listed = [&](std::size_t count) { return all ? count : std::min(count, kListedAtFirst); };
+  paragraph(context.ui, context.fonts().semibold12, context.colours().text, trf("Alerts. {}", alert_summary(watch)));
+  draw_lanes(context, watch, window);
+  for (std::size_t i = 0; i < listed(report.outages.size()); ++i) draw_outage(context, report.outages[i], i);
+  for (std::size_t i = 0; i < listed(report.unjudged.size()); ++i)
+    paragraph(context.ui, context.fonts().regular12, context.ui.theme.tone(Tone::waiting),
+              trf("{} cannot be judged: {}", report.unjudged[i].name, report.unjudged[i].reason));
+  Flow flow(context.ui, 24);
+  for (std::size_t i = 0; i < listed(report.false_pages.size()); ++i) {
+    const FalsePage& page = report.false_pages[i];
+    if (flow.offer(fmt::format("dashboard.false_page.{}", i),
+                   {.icon = ICON_X, .label = trf("False page: {} at {}", page.alert, short_duration(page.at))}))
+      context.ask(request::Seek{page.at});
+  }
+  if (std::max({report.outages.size(), report.false_pages.size(), report.unjudged.size()}) > kListedAtFirst &&
+      flow.offer("dashboard.alerts.all", {.label = all ? tr("Show fewer") : tr("Show all"), .kind = ButtonKind::quiet}))
+    all = !all;
+}
+
+}  // namespace netsplit::dashboard

@@ -1,0 +1,53 @@
+#pragma once
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "web/base/time_window.h"
+#include "web/model/dashboard/alert_watch.h"
+#include "web/model/dashboard/panel_reading.h"
+#include "web/views/common/view.h"
+#include "web/views/dashboard/query_line.h"
+
+namespace netsplit {
+
+inline constexpr std::string_view kDashboardView = "dashboard";
+
+/// What the run's monitoring shows at the moment shown, beside what is true: panels, a line for PromQL, and the alerts.
+class DashboardView final : public View {
+ public:
+  static constexpr std::string_view kImported = "imported";  ///< for `choose`: the imported dashboard
+  static constexpr std::string_view kAlerts = "alerts";      ///< and the alert timeline
+
+  void draw(const PanelContext& context) override;
+  void draw_tools(const PanelContext& context, float right, float y) override;
+  void choose(std::string_view what) override;
+  ImVec2 padding() const override { return {16, 4}; }
+  std::vector<std::string> lines() const override { return lines_; }
+  std::string probe() const override;
+
+ private:
+  void draw_without_monitoring(const PanelContext& context);
+  void draw_bar(const PanelContext& context);
+  void draw_variables(const PanelContext& context);
+  void draw_alerts(const PanelContext& context);
+  void draw_grid(const PanelContext& context, std::size_t from, std::size_t to, float height);
+  void draw_panel(const PanelContext& context, std::size_t number, Rect rect);
+  void write_lines(const World& world);
+
+  dashboard::LiveDashboard dashboard_;
+  dashboard::AlertWatch alerts_;
+  dashboard::QueryLine query_;
+  TimeWindow window_;
+  std::string scenario_;
+  std::optional<Time> hovered_;       ///< in the last frame
+  std::optional<Time> next_hovered_;  ///< in this one
+  bool all_alerts_ = false;
+  bool to_alerts_ = false;
+  bool to_top_ = false;
+  bool working_ = false;
+  std::vector<std::string> lines_;
+  double lines_due_ = 0;  ///< While the run plays, `lines_` are written only now and then.
+};
+
+}  // namespace netsplit
