@@ -1,5 +1,5 @@
 // How large, how early and how quick the page is, each figure beside its target: tests/run figures, or
-//   node tests/browser/figures.mjs [size] [network] [first] [seek] [frame] [text] [services] [cluster] [turn] [cures] [spacetime] [idle] [memory]
+//   node tests/browser/figures.mjs [size] [network] [first] [seek] [frame] [text] [services] [cluster] [dashboard] [turn] [cures] [spacetime] [idle] [memory]
 // after `cmake --build --preset web-browser`. A person reads this on a machine with nothing else to do; nothing here is a
 // test. Rendering is by software, which costs what a real graphics card would not.
 import { writeFileSync } from "node:fs";
@@ -106,6 +106,19 @@ const cluster = {
   network: { default: { latency: { uniform: ["1ms", "3ms"] } } },
   faults: [{ at: "90s", do: "tell", node: "you", request: { set_image: { object: "deployment/web", image: "web:2" } } }],
   view: { speed: 1 },
+};
+
+// Seventy services with fifteen buckets each, and twelve panels that read all of them.
+const monitored = {
+  version: 1, title: "Twelve panels", until: "30min",
+  nodes: [
+    { name: "users", role: "service.client", config: { servers: ["api1..api70"], rate: 20 } },
+    { name: "api1..api70", role: "service", config: { steps: [{ time: { exponential: { mean: "30ms" } } }] } },
+    { name: "prometheus", role: "prometheus.server", config: { scrape_interval: "15s", panels: Array.from({ length: 12 }, (_, i) => ({
+      title: `p${88 + i}`, unit: "s",
+      query: `histogram_quantile(0.${88 + i}, sum by (le) (rate(http_server_request_duration_seconds_bucket[1m])))` })) } },
+  ],
+  view: { speed: 10 },
 };
 
 // What the page's scripts have taken of the processor, in ms.
@@ -303,6 +316,27 @@ const figures = {
       const before = await clock.read();
       await seek(page, 150);
       report("  in a seek, virtual seconds for a second of CPU", 60000 / (await clock.read() - before), "");
+    });
+  },
+
+  // Nothing is painted, as above. The window is tall enough for all panels.
+  async dashboard() {
+    const unpainted = { flags: ["--disable-gpu-compositing"], init: `(${pretendGraphicsCard})(); (${paintForNobody})()` };
+    await withPage(unpainted, async (page) => {
+      await page.setViewportSize({ width: 1920, height: 1600 });
+      await run(page, "monitored", monitored);
+      await pause(page);
+      await page.evaluate(() => netsplitPage.call("netsplit_seek", 300000));
+      await until(page, (s) => !s.seeking && s.time_ns >= 300e9, "the moment", 300000);
+      for (const action of ["view.dashboard", "pane.large"]) await page.evaluate((id) => netsplitPage.call("netsplit_ask", id), action);
+      await widget(page, "dashboard.panel.11");
+      for (const what of ["seen beside true", "as measured"]) {
+        const seen = await frames(page, 300);
+        report(`12 panels over 1,000 series, ${what}: a frame's own CPU`, seen.cpu, "ms", 12);
+        report("  between frames, median", seen.apart, "ms", 17);
+        report("  on average", seen.mean, "ms", 18);
+        await click(page, "dashboard.truth");
+      }
     });
   },
 

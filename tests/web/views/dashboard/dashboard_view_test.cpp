@@ -1,0 +1,187 @@
+// The Dashboard view, used as a reader would.
+#include <catch2/catch_test_macros.hpp>
+#include <catch2/matchers/catch_matchers_string.hpp>
+
+#include "tests/web/app/hands.h"
+
+namespace netsplit::dashboard_view_test {
+namespace {
+
+using Catch::Matchers::ContainsSubstring;
+
+/// The API is down from 100 s to 200 s.
+std::string shop(const std::string& more_nodes = {}) {
+  return R"({"version": 1, "title": "Shop", "until": "300s", "nodes": [
+    {"name": "users", "role": "service.client", "config": {"servers": ["api"], "rate": 5, "timeout": "1s"}},
+    {"name": "api", "role": "service", "config": {"steps": [{"time": {"exponential": {"mean": "30ms"}}}]}})" +
+         more_nodes + R"(],
+    "faults": [{"at": "100s", "do": "crash", "node": "api"}, {"at": "200s", "do": "restart", "node": "api"}]})";
+}
+
+constexpr const char* kOwnPanels = R"json(, {"name": "prometheus", "role": "prometheus.server", "config": {
+  "scrape_interval": "60s", "panels": [
+    {"title": "Up", "query": "sum(up{job=\"api\"})"},
+    {"title": "p95", "unit": "s",
+     "query": "histogram_quantile(0.95, sum by (le) (rate(http_server_request_duration_seconds_bucket[2m])))"}]}})json";
+
+constexpr const char* kGrafana = R"json({"title": "Mine", "schemaVersion": 39,
+  "templating": {"list": [{"name": "job", "type": "query", "query": "label_values(up, job)", "current": {"value": "api"}}]},
+  "panels": [
+    {"type": "stat", "title": "Targets of $job", "gridPos": {"x": 0, "y": 0, "w": 6, "h": 4},
+     "targets": [{"expr": "count(up{job=\"$job\"})"}]},
+    {"type": "gauge", "title": "Share up", "gridPos": {"x": 6, "y": 0, "w": 6, "h": 4},
+     "fieldConfig": {"defaults": {"unit": "percentunit"}}, "targets": [{"expr": "avg(up)"}]},
+    {"type": "table", "title": "Jobs", "gridPos": {"x": 12, "y": 0, "w": 12, "h": 4},
+     "targets": [{"expr": "sum by (job) (up)", "instant": true}]},
+    {"type": "heatmap", "title": "Durations", "gridPos": {"x": 0, "y": 4, "w": 12, "h": 8},
+     "targets": [{"expr": "sum by (le) (rate(http_server_request_duration_seconds_bucket[$__rate_interval]))", "format": "heatmap"}]},
+    {"type": "timeseries", "title": "Queue", "gridPos": {"x": 12, "y": 4, "w": 12, "h": 8}, "targets": [{"expr": "jobs_waiting"}]},
+    {"type": "geomap", "title": "Visitors", "gridPos": {"x": 0, "y": 12, "w": 12, "h": 8}}]})json";
+
+constexpr const char* kRules = R"(groups:
+- name: mine
+  rules:
+  - alert: ApiDown
+    expr: up{job="api"} == 0
+    for: 10s
+  - alert: QueueLong
+    expr: jobs_waiting > 5
+)";
+
+struct Watcher : Desk {
+  explicit Watcher(const std::string& scenario, ImVec2 size = {1280, 800}, AppOptions how = {})
+      : Desk(std::move(how), nullptr, size) {
+    REQUIRE(app->open_text(scenario, "shop.json"));
+    app->ask("view.dashboard");
+    rest();
+  }
+  /// What a screen reader is told of the view, once all is evaluated.
+  std::string text() {
+    arrive();
+    for (int i = 0; i < 20'000 && (state("making") == "true" || read("view", "/working") == "true"); ++i) rest(2);
+    rest();
+    REQUIRE(read("view", "/working") == "false");
+    CHECK(widgets("fault.").empty());
+    return read("view", "/text");
+  }
+  std::string text_at(Time at) {
+    app->seek_to(at);
+    return text();
+  }
+};
+
+}  // namespace
+
+TEST_CASE("monitoring is added with one button, travels in a link, and can be undone", "[dashboard]") {
+  Watcher desk(shop());
+  desk.text_at(50s);
+  desk.click("dashboard.add");
+  CHECK_THAT(desk.text(), ContainsSubstring("Up to 50 s, no outage"));
+  CHECK(desk.has_widget("dashboard.panel.0"));
+  const std::string link = desk.app->link_here();
+  const std::string hash = desk.state("records_hash");
+  desk.click(desk.node("prometheus"));
+  desk.app->ask("undo");
+  desk.text();
+  CHECK(desk.nodes().size() == 2);
+  CHECK(desk.has_widget("dashboard.add"));
+  REQUIRE(desk.app->open_link(link));
+  desk.text();
+  CHECK(desk.read("view", "/monitored") == "true");
+  CHECK(desk.state("records_hash") == hash);
+}
+
+TEST_CASE("a query is completed and drawn, and an error has its place", "[dashboard]") {
+  Watcher desk(shop(kOwnPanels));
+  desk.text_at(90s);
+  desk.click("dashboard.query");
+  desk.type("count(process_st");
+  CHECK(desk.has_widget("dashboard.complete.process_start_time_seconds"));
+  desk.press(ImGuiKey_Tab);
+  CHECK(desk.read("view", "/query") == "count(process_start_time_seconds");
+  desk.type("{job=\"api\"})");
+  desk.press(ImGuiKey_Enter);
+  CHECK_THAT(desk.text(), ContainsSubstring("count(process_start_time_seconds{job=\"api\"}): Value 1 (true 1)"));
+  desk.click("dashboard.query");
+  desk.press(ImGuiKey_End);
+  desk.type(")");
+  desk.press(ImGuiKey_Enter);
+  CHECK_THAT(desk.text(), Catch::Matchers::StartsWith("1:45: "));
+}
+
+TEST_CASE("panels follow the scrubber, and the truth knows of an outage before the next scrape", "[dashboard]") {
+  Watcher desk(shop(kOwnPanels));
+  CHECK_THAT(desk.text_at(190s), ContainsSubstring("Up: Value 0 (true 0)"));
+  CHECK_THAT(desk.text_at(101s), ContainsSubstring("Up: Value 1 (true 0)"));
+  CHECK(desk.widget("dashboard.panel.1").max.y <= 800);
+  desk.click("dashboard.truth");
+  CHECK_THAT(desk.text(), ContainsSubstring("Up: Value 1\n"));
+  CHECK_THAT(desk.page.mirror, ContainsSubstring("Up: Value 1"));
+  desk.idle(5);
+  CHECK(desk.state("resting") == "true");
+}
+
+TEST_CASE("another future has another truth, and a store that is down answers nothing", "[dashboard]") {
+  Watcher desk(shop(kOwnPanels));
+  CHECK_THAT(desk.text_at(90s), ContainsSubstring("Up: Value 1 (true 1)"));
+  desk.text_at(70s);
+  desk.app->ask("crash.api");
+  desk.rest();
+  desk.app->ask("crash.prometheus");
+  desk.rest();
+  CHECK_THAT(desk.text_at(90s),
+             ContainsSubstring("Up: prometheus is down and answers no query; Value \xe2\x80\x93 (true 0)"));
+}
+
+TEST_CASE("a dropped dashboard opens, has its variables, and names what it lacks", "[dashboard]") {
+  Watcher desk(shop(), {1280, 1400});
+  desk.app->ask("view.events");
+  desk.rest();
+  REQUIRE(desk.app->open_anything(kGrafana, "mine.json"));
+  const std::string text = desk.text();
+  CHECK_THAT(text, ContainsSubstring("Targets of api: Value 1"));
+  CHECK_THAT(text, ContainsSubstring("api, 1"));
+  CHECK_THAT(text, ContainsSubstring("Queue: This run has no metric jobs_waiting"));
+  CHECK_THAT(text, ContainsSubstring("Not drawn: ") && ContainsSubstring("Visitors"));
+  desk.click("dashboard.truth");
+  desk.click("dashboard.variable.job");
+  desk.click("dashboard.variable.job.users");
+  CHECK_THAT(desk.text(),
+             ContainsSubstring("Targets of users: Value 1 (true 1)") && ContainsSubstring("api, 1 (true 1)"));
+  desk.click("dashboard.source.Default");
+  CHECK_THAT(desk.text(), !ContainsSubstring("Targets of"));
+}
+
+TEST_CASE("a dropped rule file gives a timeline whose moments can be visited", "[dashboard]") {
+  Watcher desk(shop());
+  REQUIRE(desk.app->open_anything(kRules, "rules.yml"));
+  const std::string text = desk.text();
+  CHECK_THAT(text, ContainsSubstring("Paged by ApiDown") && ContainsSubstring("QueueLong cannot be judged"));
+  Time before{};
+  for (const std::string moment : {"began", "scraped", "pending", "firing", "paged", "resolved"}) {
+    desk.click("dashboard.outage.0." + moment);
+    desk.text();
+    CHECK(Time{desk.time()} >= before);
+    before = Time{desk.time()};
+  }
+  CHECK(before > 200s);
+  CHECK(before < 300s);
+}
+
+TEST_CASE("a phone and an embed have room for a panel, and a finger takes a completion", "[dashboard]") {
+  {
+    Watcher embed(shop(kOwnPanels), {480, 320}, {.embed = true, .view = "dashboard", .controls = "min"});
+    CHECK_THAT(embed.text_at(190s), ContainsSubstring("Up: Value 0 (true 0)"));
+    CHECK(embed.widget("dashboard.panel.0").max.y <= embed.widget("view").max.y);
+  }
+  Watcher phone(shop(), kPhone);
+  tap(phone, "dashboard.add");
+  phone.text_at(90s);
+  tap(phone, "dashboard.query");
+  phone.type("process_st");
+  tap(phone, "dashboard.complete.process_start_time_seconds");
+  CHECK(phone.read("view", "/query") == "process_start_time_seconds");
+  for (const auto& [id, box] : phone.widgets("dashboard.")) CHECK(box.max.x <= kPhone.x);
+}
+
+}  // namespace netsplit::dashboard_view_test
