@@ -186,8 +186,8 @@ void LiveDashboard::follow_truth(const Scenario& scenario) {
 
 /// Evaluates one slice. False if the panel is up to date.
 bool LiveDashboard::work_on_seen(LivePanel& panel, const World& world, bool resting) const {
-  if (world.state(panel.store) != HostState::up) return false;
   const StoreView view = view_of_store(world, panel.store);
+  if (world.state(panel.store) != HostState::up || !view.failure.empty()) return false;
   if (!panel.seen) panel.seen.emplace(panel.panel, dashboard_.variables, axis_, Asked::measured);
   SlicedQuery& query = *panel.seen;
   if (!query.working()) {

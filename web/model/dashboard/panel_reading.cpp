@@ -15,6 +15,12 @@ const PanelData* answer_at(const std::optional<SlicedQuery>& query, Millis now) 
   return query && query->until() >= 0 && (query->has_past() || query->until() <= now) ? &query->data() : nullptr;
 }
 
+/// Why a store answers no query, as a predicate; empty if it does answer.
+std::string_view failure_of(const World& world, NodeId store) {
+  if (is_off(world.state(store))) return tr("is down");
+  return world.state(store) == HostState::paused ? tr("is paused") : view_of_store(world, store).failure;
+}
+
 /// Empty if the curve has no value by then.
 std::span<const double> values_until(const PanelData& data, const PanelData::Curve& curve, Millis now) {
   const auto steps = static_cast<std::size_t>(now < data.first ? 0 : (now - data.first) / data.step + 1);
@@ -54,17 +60,14 @@ void add_truth_notes(const PanelData* seen, const PanelData& truth, std::vector<
 
 PanelReading read_panel(const LiveDashboard& dashboard, const LivePanel& panel, const World& world) {
   const Millis now = world.now() / 1ms;
-  const bool up = world.state(panel.store) == HostState::up;
+  const std::string_view failure = failure_of(world, panel.store);
+  const bool up = failure.empty();
   const bool heat_map = panel.panel.kind == Panel::Kind::heat_map;
   const PanelData* seen = up ? answer_at(panel.seen, now) : nullptr;
   const PanelData* truth = dashboard.shows_truth() ? answer_at(panel.truth, now) : nullptr;
   PanelReading reading;
-  if (!up) {
-    const std::string& name = world.host(panel.store).name;
-    reading.notes.push_back({Tone::bad, is_off(world.state(panel.store))
-                                            ? trf("{} is down and answers no query", name)
-                                            : trf("{} is paused and answers no query", name)});
-  }
+  if (!up)
+    reading.notes.push_back({Tone::bad, trf("{} {} and answers no query", world.host(panel.store).name, failure)});
   if (const PanelData* either = seen ? seen : truth) {
     reading.first = either->first;
     reading.step = either->step;
