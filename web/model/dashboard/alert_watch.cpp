@@ -59,6 +59,11 @@ std::string outage_words(const OutageTimeline& outage) {
   return trf("Unknown: {}. {}", outage.reason, outage.symptom);
 }
 
+std::string false_page_words(const FalsePage& page) {
+  return trf("False page: {} at {}", page.alert, short_duration(page.at)) +
+         (page.remark.empty() ? "" : "; " + page.remark);
+}
+
 std::string alert_summary(const AlertWatch& watch) {
   const AlertReport& report = watch.report();
   const auto count = [&](OutageTimeline::Verdict verdict) {
@@ -83,8 +88,7 @@ std::vector<std::string> alert_lines(const AlertWatch& watch) {
     std::string& line = lines.emplace_back(outage_words(outage));
     for (const AlertMoment& moment : moments_of(outage)) line += "; " + moment_words(outage, moment);
   }
-  for (const FalsePage& page : watch.report().false_pages)
-    lines.push_back(trf("False page: {} at {}", page.alert, short_duration(page.at)));
+  for (const FalsePage& page : watch.report().false_pages) lines.push_back(false_page_words(page));
   for (const UnjudgedRule& rule : watch.report().unjudged)
     lines.push_back(trf("{} cannot be judged: {}", rule.name, rule.reason));
   return lines;

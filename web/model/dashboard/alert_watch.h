@@ -35,6 +35,7 @@ std::vector<AlertMoment> moments_of(const OutageTimeline& outage);
 std::string moment_words(const OutageTimeline& outage, const AlertMoment& moment);
 /// The verdict, the symptom and the reason.
 std::string outage_words(const OutageTimeline& outage);
+std::string false_page_words(const FalsePage& page);
 /// The counts of outages, false pages and rules.
 std::string alert_summary(const AlertWatch& watch);
 /// All of it, for screen readers.

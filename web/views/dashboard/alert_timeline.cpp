@@ -86,8 +86,7 @@ void draw_alert_timeline(const PanelContext& context, const AlertWatch& watch, T
   Flow flow(context.ui, 24);
   for (std::size_t i = 0; i < listed(report.false_pages.size()); ++i) {
     const FalsePage& page = report.false_pages[i];
-    if (flow.offer(fmt::format("dashboard.false_page.{}", i),
-                   {.icon = ICON_X, .label = trf("False page: {} at {}", page.alert, short_duration(page.at))}))
+    if (flow.offer(fmt::format("dashboard.false_page.{}", i), {.icon = ICON_X, .label = false_page_words(page)}))
       context.ask(request::Seek{page.at});
   }
   if (std::max({report.outages.size(), report.false_pages.size(), report.unjudged.size()}) > kListedAtFirst &&
