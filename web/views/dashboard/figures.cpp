@@ -3,6 +3,7 @@
 #include <cmath>
 #include <numeric>
 
+#include "web/base/geometry.h"
 #include "web/base/words.h"
 #include "web/views/dashboard/panel_painter.h"
 
