@@ -21,6 +21,7 @@ class ScrapedMetrics final : private metrics::Writer {
       for (const metrics::Exporter* exporter : family->exporters)
         for (std::size_t i = 0; i < world.nodes(); ++i) {
           if (world.state(node_id(i)) != HostState::up || !exporter->runs_beside(world.role(node_id(i)))) continue;
+          if (exporter->answers && !exporter->answers(world.role(node_id(i)))) continue;
           names_ = ' ' + std::string(exporter->names) + ' ';
           instance_ = world.host(node_id(i)).name;
           exporter->collect(world, node_id(i), *this);

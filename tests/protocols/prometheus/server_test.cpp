@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "core/text/json_edit.h"
 #include "scenarios_embedded.h"
 #include "tests/protocols/probed_run.h"
 #include "tests/protocols/prometheus/monitored_run.h"
@@ -115,6 +116,21 @@ TEST_CASE("jobs and requests can have the names that rules expect", "[prometheus
   const MonitoredRun run(shop({}, R"(, "conventions": "promhttp", "rename_jobs": "api=checkout")"));
   CHECK(run.seen(R"(http_requests_total{job="checkout",code="200"})", 25s) == 24);
   CHECK(run.seen(R"(http_request_duration_seconds_bucket{le="0.25"})", 25s) == 24);
+}
+
+TEST_CASE("rules about a cluster fire when a node or its kubelet is lost", "[prometheus]") {
+  const Scenario plain = std::get<Scenario>(load_builtin("kubernetes/node_dies"));
+  const std::string stop =
+      R"({"at": "20s", "do": "tell", "node": "n2", "request": {"restart_kubelet": {"for": "35s"}}})";
+  const MonitoredRun run(
+      load_scenario(with_json(std::get<Imported>(with_monitoring(plain.text)).scenario, "/faults/-", stop), "cluster"));
+  CHECK(run.seen(R"(min_over_time(up{job="kubelet",instance="n2"}[1m]))", 60s) == 0);
+  CHECK(run.seen(R"(min_over_time(up{job="node",instance="n2"}[1m]))", 60s) == 1);
+  const std::string_view ready =
+      R"(sum(kube_node_status_condition{job="kube-state-metrics",condition="Ready",status="true"}))";
+  CHECK(run.seen(ready, 50s) == 3);
+  CHECK(run.seen(ready, 200s) == 2);
+  CHECK(run.seen(R"(sum(rate(http_server_request_duration_seconds_count{job="web"}[1m])))", 470s) > 3);
 }
 
 TEST_CASE("bad options of Prometheus are refused with their place", "[prometheus]") {
