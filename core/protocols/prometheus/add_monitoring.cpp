@@ -5,7 +5,6 @@
 #include <string>
 #include <vector>
 
-#include "core/protocols/catalog.h"
 #include "core/protocols/parts/cures.h"
 #include "core/protocols/prometheus/config.h"
 #include "core/protocols/prometheus/store.h"
@@ -74,16 +73,22 @@ std::optional<InputError> add_monitoring(Imported& into) {
   const Duration interval = interval_for(
       until.size() < 2 ? kDefaultLength : parse_duration(until.substr(1, until.size() - 2)).value_or(kDefaultLength));
   const std::string location = location_fields(into.scenario);
+  std::string text = into.scenario;
+  bool fits = true;
   const auto add = [&](const char* name, std::string_view role, const std::string& config) {
-    return !find_role(role) || has_role(into.scenario, role) ||
-           into.set("/nodes/-", fmt::format(R"({{"name": "{}", "role": "{}"{}{}}})", unused_name(into.scenario, name),
-                                            role, location, config));
+    if (!fits || has_role(into.scenario, role)) return;
+    const std::string node =
+        fmt::format(R"({{"name": "{}", "role": "{}"{}{}}})", unused_name(into.scenario, name), role, location, config);
+    text = with_json(text, "/nodes/-", node);
+    fits = std::holds_alternative<JsonTree>(JsonTree::parse(text));
   };
   const std::string config =
       fmt::format(R"(, "config": {{"scrape_interval": "{0}", "evaluation_interval": "{0}", "rules": {1}}})",
                   format_duration(interval), default_rules(interval));
-  if (!add("prometheus", kServerRole, config) || !add("alertmanager", "alertmanager.server", {}) ||
-      !add("oncall", "alertmanager.pager", {}))
+  add("prometheus", kServerRole, config);
+  add("alertmanager", "alertmanager.server", {});
+  add("oncall", "alertmanager.pager", {});
+  if (!fits || !into.set("/nodes", std::string(json_at(text, "/nodes"))))
     return InputError{"/nodes", "found no room for three more nodes, expected a smaller scenario"};
   into.assumed.push_back(
       fmt::format("An added Prometheus scrapes all nodes, clients too, and evaluates its rules every {}.",
