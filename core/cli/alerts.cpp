@@ -101,7 +101,8 @@ void print_outage(const OutageTimeline& outage) {
         step);
   }
   if (outage.verdict == OutageVerdict::paged)
-    say("    paged after {}\n", health_time_text(outage.paged - outage.began));
+    say("    paged after {}{}\n", health_time_text(outage.paged - outage.began),
+        outage.paged > outage.ended ? ", when the outage was already over" : "");
   else
     say("    {}: {}\n", outage.verdict == OutageVerdict::missed ? "MISSED" : "unknown", outage.reason);
 }

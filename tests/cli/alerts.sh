@@ -62,7 +62,7 @@ ask() { status "$1" "$NETSPLIT" promql query "$work/short.json" "${@:2}"; }
 ask 0 --at 50s 'up{job="db"}'
 says out 'job="db"} 0'
 ask 0 --from 20s --at 50s --step 30s --format json 'sum(up{job="db"})'
-says out '"values":[[20,"1"],[50,"0"]]'
+says out '"values":[[20.0,"1"],[50.0,"0"]]'
 ask 0 --at 50s --true 'sum(up{job="db"})'
 says out '{} 0'
 ask 3 'disk_free / disk_size'
@@ -71,7 +71,7 @@ says err 'no metric disk_size'
 ask 2 'rate(up)'
 says err '1:6:'
 ask 2 --budget 10 'up[1m]'
-one_error_line
+says err 'more than its budget of 10 samples'
 ask 2 --node db up
 ask 3 --set faults/0/node=prometheus --at 50s up
 says err 'prometheus is down'

@@ -14,16 +14,14 @@ std::string lack_of(std::string_view query) {
   storage.append({{"__name__", "requests_total"}, {"job", "api"}, {"code", "200"}}, 0, 1.0);
   for (const char* bound : {"10.0", "2.5", "+Inf"})
     storage.append({{"__name__", "seconds_bucket"}, {"job", "api"}, {"le", bound}}, 0, 1.0);
-  const auto file = rules::parse_rule_file(R"(groups: [{name: g, rules: [
-    {record: outer, expr: inner}, {record: inner, expr: "sum(nowhere) or vector(0)"
-}, {record: good, expr: up},
-    {record: loop, expr: "loop[1m:1m] offset 1m"}]
-}])");
+  const auto file = rules::parse_rule_file(R"yaml(groups: [{name: g, rules: [
+    {record: outer, expr: inner}, {record: inner, expr: "sum(nowhere) or vector(0)"}, {record: good, expr: up},
+    {record: loop, expr: "loop[1m:1m] offset 1m"}]}])yaml");
   std::vector<rules::GroupEvaluator> groups{rules::GroupEvaluator(std::get<rules::RuleFile>(file).groups.front())};
-groups.front().evaluate(storage, 0, {});
-const rules::InputCheck check(storage, {"requests_total", "restarts_total", "seconds_bucket", "up"}, groups);
-const auto missing = check.missing(std::get<Query>(parse_query(query)));
-return missing ? missing->text() : "";
+  groups.front().evaluate(storage, 0, {});
+  const rules::InputCheck check(storage, {"requests_total", "restarts_total", "seconds_bucket", "up"}, groups);
+  const auto missing = check.missing(std::get<Query>(parse_query(query)));
+  return missing ? missing->text() : "";
 }
 
 }  // namespace

@@ -22,6 +22,7 @@
 #include "core/protocols/kubernetes/scheduler/scheduler.h"
 #include "core/protocols/kubernetes/suspects.h"
 #include "core/protocols/parts/service/workflow_view.h"
+#include "core/protocols/parts/tagged_metrics.h"
 
 namespace netsplit::kubernetes {
 namespace {
@@ -185,7 +186,18 @@ constexpr std::array kTerms{
 
 constexpr std::array kImporters{&kManifestImporter};
 
-constexpr std::array kExporters{&kStateMetrics, &kKubeletMetrics, &kContainerMetrics, &kEtcdMetrics};
+/// A component whose only metric is `up`.
+template <class R>
+constexpr metrics::Exporter scraped_as(std::string_view job) {
+  return {job, &parts::is_role<R>, [](const World&, NodeId, metrics::Writer&) {}, {}};
+}
+constexpr auto kApiServerJob = scraped_as<ApiServer>("kube-apiserver");
+constexpr auto kControllerManagerJob = scraped_as<ControllerManager>("kube-controller-manager");
+constexpr auto kSchedulerJob = scraped_as<Scheduler>("kube-scheduler");
+constexpr auto kProxyJob = scraped_as<WorkerNode>("kube-proxy");
+
+constexpr std::array kExporters{&kStateMetrics, &kKubeletMetrics,       &kContainerMetrics, &kEtcdMetrics,
+                                &kApiServerJob, &kControllerManagerJob, &kSchedulerJob,     &kProxyJob};
 
 }  // namespace
 

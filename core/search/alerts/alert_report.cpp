@@ -158,7 +158,8 @@ class AlertJudge {
     const bool ongoing = outage.ended == kForever;
     outage.open = now_ < (ongoing ? outage.began + patience() : outage.ended + survey_.delay());
     std::string doubt;
-    if (outage.ended + survey_.interval() >= scope_.clients_stop && outage.began <= scope_.clients_stop)
+    if (scope_.clients_stop != kForever && outage.ended + survey_.interval() >= scope_.clients_stop &&
+        outage.began <= scope_.clients_stop)
       doubt =
           fmt::format("the clients stopped at {}, before the outage was over", health_time_text(scope_.clients_stop));
     for (const Attributed& a : alerts_) {
