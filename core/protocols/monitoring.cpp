@@ -93,14 +93,16 @@ bool is_monitoring(const HostSpec& host) {
 Expected<Imported> with_monitoring(std::string_view scenario) {
   const auto parsed = JsonTree::parse(scenario);
   if (const auto* error = std::get_if<InputError>(&parsed)) return *error;
-  const std::optional<Json> nodes = json_field(std::get<JsonTree>(parsed).root(), "nodes");
-  if (!nodes || !nodes->is(Json::Kind::array))
-    return InputError{"/nodes", "found no array, expected the nodes to monitor"};
+  const Json root = std::get<JsonTree>(parsed).root();
+  const std::optional<Json> nodes = json_field(root, "nodes");
   Imported imported{.scenario = std::string(scenario)};
+  // A comparison makes its own nodes, and may have others beside them.
+  if (nodes ? !nodes->is(Json::Kind::array) : !json_field(root, "compare") || !imported.set("/nodes", "[]"))
+    return InputError{"/nodes", "found no array, expected the nodes to monitor"};
   for (const Family* family : families()) {
     if (!family->metrics_store || !family->metrics_store->add_to) continue;
     bool has_it = false;
-    nodes->for_each([&](Json node) {
+    if (nodes) nodes->for_each([&](Json node) {
       const std::optional<Json> name = json_field(node, "role");
       has_it = has_it || (name && name->text() == family->roles.front().name);
     });

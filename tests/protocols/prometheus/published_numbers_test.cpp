@@ -135,7 +135,8 @@ TEST_CASE("coordinated omission hides a freeze, as in HdrHistogram's tests", "[p
   for (Duration missed = 100s - 10ms; missed > Duration::zero(); missed -= 10ms) histogram.add(missed, {});
   CHECK(histogram.count == 20'000);
   CHECK(histogram.sum_seconds() / 20'000 == Approx(25.0005).epsilon(0.001));
-  CHECK(native_quantile(histogram, 0.5) == Approx(0.001).epsilon(0.05));  // A whole bucket is 4.4 % wide here.
+  // Exactly half took 1 ms. PromQL gives the next value for that rank, and HdrHistogram this one.
+  CHECK(native_quantile(histogram, 0.4999) == Approx(0.001).epsilon(0.05));  // A whole bucket is 4.4 % wide here.
   CHECK(native_quantile(histogram, 0.75) == Approx(50).epsilon(0.001));
   CHECK(native_quantile(histogram, 0.9) == Approx(80).epsilon(0.001));
   CHECK(native_quantile(histogram, 0.99) == Approx(98).epsilon(0.02));  // The last bucket is not full.
