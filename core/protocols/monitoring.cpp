@@ -102,10 +102,11 @@ Expected<Imported> with_monitoring(std::string_view scenario) {
   for (const Family* family : families()) {
     if (!family->metrics_store || !family->metrics_store->add_to) continue;
     bool has_it = false;
-    if (nodes) nodes->for_each([&](Json node) {
-      const std::optional<Json> name = json_field(node, "role");
-      has_it = has_it || (name && name->text() == family->roles.front().name);
-    });
+    if (nodes)
+      nodes->for_each([&](Json node) {
+        const std::optional<Json> name = json_field(node, "role");
+        has_it = has_it || (name && name->text() == family->roles.front().name);
+      });
     if (has_it) break;
     if (auto error = family->metrics_store->add_to(imported)) return std::move(*error);
     break;

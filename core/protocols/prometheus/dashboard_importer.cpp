@@ -5,8 +5,8 @@
 
 #include "core/promql/dashboards/dashboard.h"
 #include "core/protocols/family.h"
-#include "core/protocols/monitoring.h"
 #include "core/protocols/parts/cures.h"
+#include "core/protocols/prometheus/importing.h"
 #include "core/text/json_text.h"
 #include "core/text/plain_text.h"
 #include "core/text/refusal.h"
@@ -18,12 +18,7 @@ namespace dashboards = promql::dashboards;
 
 /// Adds monitoring if there is none, and sets the option of the first Prometheus.
 void store_dashboard(const std::string& reduced, Imported& into) {
-  Expected<Imported> monitored = with_monitoring(into.scenario);
-  if (const auto* error = std::get_if<InputError>(&monitored)) refuse(error->path, error->message);
-  auto& added = std::get<Imported>(monitored);
-  into.scenario = std::move(added.scenario);
-  into.changes.insert(into.changes.end(), added.changes.begin(), added.changes.end());
-  into.assumed.insert(into.assumed.end(), added.assumed.begin(), added.assumed.end());
+  if (const auto error = ensure_monitoring(into)) refuse(error->path, error->message);
 
   std::string path;
   std::string value = quoted_json(reduced);
@@ -35,24 +30,27 @@ void store_dashboard(const std::string& reduced, Imported& into) {
                          });
   if (path.empty()) refuse("/nodes", "found no Prometheus, expected one to show the dashboard");
   if (!into.set(path, value))
-    refuse("", fmt::format("found {} bytes of panels, expected the scenario to stay within {}; remove some panels",
-                           value.size(), kLongestText));
+    refuse("line 1",
+           fmt::format("found {} bytes of panels, expected the scenario to stay within {}; remove some panels",
+                       value.size(), kLongestText));
 }
 
 void add_dashboard_file(std::string_view file, Imported& into) {
   const auto parsed = dashboards::parse_dashboard(file);
-  if (const auto* error = std::get_if<promql::rules::FileError>(&parsed)) refuse("", error->message);
+  if (const auto* error = std::get_if<promql::rules::FileError>(&parsed))
+    throw Refusal{error_with_line(error->message)};
   const auto& dashboard = std::get<dashboards::Dashboard>(parsed);
   if (dashboard.panels.empty())
-    refuse("", fmt::format("found no panel that can be drawn, expected one with PromQL{}",
-                           dashboard.not_drawn.empty() ? "" : "; " + dashboard.not_drawn.front()));
+    refuse("line 1", fmt::format("found no panel that can be drawn, expected one with PromQL{}",
+                                 dashboard.not_drawn.empty() ? "" : "; " + dashboard.not_drawn.front()));
   store_dashboard(dashboards::reduced_json(dashboard), into);
   into.taken.push_back(fmt::format("dashboard {}: {} panel{}", in_quotes(dashboard.title), dashboard.panels.size(),
                                    dashboard.panels.size() == 1 ? "" : "s"));
 }
 
 std::optional<ImportError> add_dashboard_files(std::span<const std::string> files, Imported& into) {
-  if (files.size() > 1) return ImportError{1, {"", "found a second dashboard, expected one; open them one by one"}};
+  if (files.size() > 1)
+    return ImportError{1, {"line 1", "found a second dashboard, expected one; open them one by one"}};
   return add_each(files, into, &add_dashboard_file);
 }
 

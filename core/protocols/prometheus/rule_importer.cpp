@@ -10,7 +10,7 @@
 #include "core/promql/format.h"
 #include "core/promql/rules/file_kind.h"
 #include "core/promql/rules/rule_file.h"
-#include "core/protocols/monitoring.h"
+#include "core/protocols/prometheus/importing.h"
 #include "core/text/json_edit.h"
 #include "core/text/json_text.h"
 
@@ -120,21 +120,8 @@ class RuleLines {
   bool dropped_ = false;
 };
 
-/// The "line N" at the start of a message becomes the path of the error.
-InputError error_in_rule_file(const std::string& message) {
-  const std::size_t colon = message.starts_with("line ") ? message.find(": ") : std::string::npos;
-  if (colon == std::string::npos) return {"line 1", message};
-  return {message.substr(0, colon), message.substr(colon + 2)};
-}
-
 std::optional<InputError> set_rules(const std::string& json, Imported& into) {
-  auto monitored = with_monitoring(into.scenario);
-  if (auto* error = std::get_if<InputError>(&monitored)) return std::move(*error);
-  Imported& added = std::get<Imported>(monitored);
-  into.scenario = std::move(added.scenario);
-  into.changes.insert(into.changes.end(), added.changes.begin(), added.changes.end());
-  into.taken.insert(into.taken.end(), added.taken.begin(), added.taken.end());
-  into.assumed.insert(into.assumed.end(), added.assumed.begin(), added.assumed.end());
+  if (auto error = ensure_monitoring(into)) return error;
   for (std::size_t i = 0, count = json_size(into.scenario, "/nodes"); i < count; ++i)
     if (json_at(into.scenario, fmt::format("/nodes/{}/role", i)) == "\"prometheus.server\"" &&
         !into.set(fmt::format("/nodes/{}/config/rules", i), json))
@@ -153,7 +140,7 @@ std::optional<ImportError> add_rule_files(std::span<const std::string> files, Im
       return ImportError{i, {"line 1", "found tests, expected rules; `netsplit promql test` runs tests"}};
     const auto parsed = promql::rules::parse_rule_file(files[i]);
     if (const auto* error = std::get_if<promql::rules::FileError>(&parsed))
-      return ImportError{i, error_in_rule_file(error->message)};
+      return ImportError{i, error_with_line(error->message)};
     const RuleFile& file = std::get<RuleFile>(parsed);
     for (const RuleGroup& group : file.groups) lines.add(group);
     alerts += file.count(Rule::Kind::alerting);

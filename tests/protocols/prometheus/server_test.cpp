@@ -138,7 +138,8 @@ TEST_CASE("bad options of Prometheus are refused with their place", "[prometheus
   CHECK(mentions(refusal(R"(, "rename_jobs": "api")"), "rename_jobs: found"));
   CHECK(mentions(refusal(R"(, "alertmanagers": "api")"), "found api, expected a node that takes alerts"));
   CHECK(mentions(refusal(R"j(, "panels": [{"title": "a", "query": "rate(up)"}])j"), "panels/0/query: 1:6"));
-  CHECK(mentions(refusal(R"(, "rules": "groups: [{name: a, rules: [{alert: A, expr: '1 +'}]}]")"), "rules: expr of \"A\": 1:4"));
+  CHECK(mentions(refusal(R"(, "rules": "groups: [{name: a, rules: [{alert: A, expr: '1 +'}]}]")"),
+                 "rules: expr of \"A\": 1:4"));
 }
 
 TEST_CASE("monitoring can be added to a scenario once", "[prometheus]") {
