@@ -42,6 +42,20 @@ says out 'may fire whatever happens'
 judge 1 short.json "{alert: Always, expr: count(up) > 0}"
 says out 'false pages: 2'
 
+# A page for a crash that nobody notices does not cover the outage that begins with it.
+echo '{"version": 1, "until": "80s", "nodes": [{"name": "api", "role": "service"}, {"name": "batch", "role": "service"},
+  {"name": "users", "role": "service.client", "config": {"servers": "api", "gaps": "1s"}}],
+  "faults": [{"at": "30s", "do": "cut", "from": "users", "to": "api"}, {"at": "31s", "do": "crash", "node": "batch"}]}' >"$work/two.json"
+judge 1 two.json '{alert: Down, expr: up == 0}'
+says out 'it also fires in a run without the outage'
+scenario blind.json '{"at": "1us", "do": "crash", "node": "prometheus"}'
+sed -i 's/"nodes": \[/&{"name": "prometheus", "role": "prometheus.server"}, /' "$work/blind.json"
+judge 3 blind.json "$quiet"
+says out 'has stored no samples'
+
+echo '{"title": "Mine", "schemaVersion": 39, "panels": [{"type": "stat", "title": "Up", "targets": [{"expr": "up"}]}]}' >"$work/board.json"
+status 0 "$NETSPLIT" run "$work/calm.json" --dashboard "$work/board.json"
+
 judge 3 short.json '{alert: Disk, expr: disk_free < 1}'
 says out 'Disk: the run has no metric disk_free'
 judge 0 calm.json "$quiet"
@@ -54,9 +68,9 @@ says err 'line 1: expr of "Broken"'
 
 # A PrometheusRule needs no flag, and its URLs reach no series.
 printf '%s\n' 'apiVersion: monitoring.coreos.com/v1' 'kind: PrometheusRule' \
-  'spec: {groups: [{name: g, rules: [{alert: A, expr: up, labels: {team: db, wiki: "https://u:secret@example.org"}}]}]}' >"$work/object.yaml"
-status 0 "$NETSPLIT" promql query "$work/calm.json" "$work/object.yaml" 'count by (team, wiki) (ALERTS)'
-says out '{team="db"}'
+  'spec: {groups: [{name: g, rules: [{alert: A, expr: up, labels: {team: db, wiki: "https://u:secret@example.org", routing_key: secret}}]}]}' >"$work/object.yaml"
+status 0 "$NETSPLIT" promql query "$work/calm.json" "$work/object.yaml" 'count by (team, wiki, routing_key) (ALERTS)'
+says out '{routing_key="redacted", team="db"}'
 
 ask() { status "$1" "$NETSPLIT" promql query "$work/short.json" "${@:2}"; }
 ask 0 --at 50s 'up{job="db"}'

@@ -125,7 +125,7 @@ TEST_CASE("a cache's counters begin again after a restart", "[exporters]") {
   World world = built_in_world("services/cold_cache");
   const double hits = scraped_at(world, 4900ms).sum("redis_keyspace_hits_total");
   CHECK(hits == static_cast<double>(world.role(world.find("cache")).as<cache::Server>()->hits));
-  CHECK(scraped_at(world, 5200ms).sum("redis_up") == -1);
+  CHECK(scraped_at(world, 5200ms).sum("redis_db_keys") == -1);
   CHECK(scraped_at(world, 5600ms).sum("redis_keyspace_hits_total") < hits);
 }
 

@@ -10,7 +10,6 @@ namespace {
 void collect_redis_metrics(const World& world, NodeId node, metrics::Writer& out) {
   const Server& server = *world.role(node).as<Server>();
   const parts::TaggedMetrics redis(out);
-  redis.write("redis_up", server.started);
   redis.write("redis_keyspace_hits_total", server.hits);
   redis.write("redis_keyspace_misses_total", server.misses);
   redis.write("redis_evicted_keys_total", server.evictions);
@@ -21,7 +20,7 @@ void collect_redis_metrics(const World& world, NodeId node, metrics::Writer& out
 }  // namespace
 
 const metrics::Exporter kRedisExporter{"redis", &parts::is_role<Server>, &collect_redis_metrics,
-                                       "redis_up redis_keyspace_hits_total redis_keyspace_misses_total "
+                                       "redis_keyspace_hits_total redis_keyspace_misses_total "
                                        "redis_evicted_keys_total redis_expired_keys_total redis_db_keys"};
 
 }  // namespace netsplit::cache

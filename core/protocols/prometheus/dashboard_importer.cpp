@@ -87,6 +87,7 @@ IgnoredInput ignored_in_dashboards(std::string_view, std::span<const Role> roles
 constinit const Importer kDashboardImporter{
     .name = "dashboard",
     .help = "A Grafana dashboard in JSON; adds monitoring to a scenario that has none",
+    .form = Importer::Form::documents,
     .scenario = "services/store_outage",
     .needs = "nodes",
     .recognise =

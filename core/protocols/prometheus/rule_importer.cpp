@@ -10,6 +10,7 @@
 #include "core/promql/format.h"
 #include "core/promql/rules/file_kind.h"
 #include "core/promql/rules/rule_file.h"
+#include "core/protocols/parts/alerting.h"
 #include "core/protocols/prometheus/importing.h"
 #include "core/text/json_edit.h"
 #include "core/text/json_text.h"
@@ -96,22 +97,16 @@ class RuleLines {
     dropped_ = dropped_ || rule.query.text().find(kUrlMark) != std::string::npos;
     if (rule.pending_for != 0) line("    for: " + promql::format_millis(rule.pending_for));
     if (rule.keep_firing_for != 0) line("    keep_firing_for: " + promql::format_millis(rule.keep_firing_for));
-    add_map("labels", rule.labels);
-    std::map<std::string, Template> annotations = rule.annotations;
-    const auto unused = [](const auto& entry) { return entry.first != "summary" && entry.first != "description"; };
-    if (std::erase_if(annotations, unused) > 0) dropped_ = true;
-    add_map("annotations", annotations);
-  }
-
-  void add_map(std::string_view name, const std::map<std::string, Template>& map) {
-    std::string entries;
-    for (const auto& [key, value] : map) {
-      const std::string text = without_urls(value.text());
+    dropped_ = dropped_ || !rule.annotations.empty();
+    std::string labels;
+    for (const auto& [name, value] : rule.labels) {
+      const std::string text =
+          alerting::may_name_secret(name) ? std::string(alerting::kRedacted) : without_urls(value.text());
       dropped_ = dropped_ || text != value.text();
       if (text.empty() && !value.text().empty()) continue;
-      entries += fmt::format("{}{}: {}", entries.empty() ? "" : ", ", yaml_scalar(key), yaml_scalar(text));
+      labels += fmt::format("{}{}: {}", labels.empty() ? "" : ", ", yaml_scalar(name), yaml_scalar(text));
     }
-    if (!entries.empty()) line(fmt::format("    {}: {{{}}}", name, entries));
+    if (!labels.empty()) line(fmt::format("    labels: {{{}}}", labels));
   }
 
   std::string json_ = "[\n      \"groups:\"";
@@ -154,7 +149,7 @@ std::optional<ImportError> add_rule_files(std::span<const std::string> files, Im
   into.taken.push_back(fmt::format("{} alert{} and {} recording rule{}, in place of any earlier rules", alerts,
                                    alerts == 1 ? "" : "s", recordings, recordings == 1 ? "" : "s"));
   if (lines.dropped_something())
-    into.assumed.emplace_back("URLs, and annotations other than summary and description, are left out.");
+    into.assumed.emplace_back("Annotations, URLs and the values of labels such as routing_key are left out.");
   return std::nullopt;
 }
 

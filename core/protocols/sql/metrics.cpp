@@ -34,7 +34,6 @@ void collect_postgres_metrics(const World& world, NodeId node, metrics::Writer& 
   const Server& server = *world.role(node).as<Server>();
   const Engine& engine = server.engine;
   const parts::TaggedMetrics postgres(out);
-  postgres.write("pg_up", engine.running());
   if (!engine.running()) return;
   if (engine.settings.max_connections > 0)
     postgres.write("pg_settings_max_connections", engine.settings.max_connections);
@@ -54,7 +53,6 @@ void collect_mysql_metrics(const World& world, NodeId node, metrics::Writer& out
   const Server& server = *world.role(node).as<Server>();
   const Engine& engine = server.engine;
   const parts::TaggedMetrics mysql(out);
-  mysql.write("mysql_up", engine.running());
   if (!engine.running()) return;
   if (engine.settings.max_connections > 0)
     mysql.write("mysql_global_variables_max_connections", engine.settings.max_connections);
@@ -72,12 +70,11 @@ void collect_mysql_metrics(const World& world, NodeId node, metrics::Writer& out
 
 const metrics::Exporter kPostgresExporter{
     "postgres", &is_server_of<Product::postgres>, &collect_postgres_metrics,
-    "pg_up pg_settings_max_connections pg_replication_is_replica pg_replication_lag_seconds pg_stat_activity_count "
+    "pg_settings_max_connections pg_replication_is_replica pg_replication_lag_seconds pg_stat_activity_count "
     "pg_stat_database_numbackends pg_stat_database_xact_commit pg_stat_database_deadlocks"};
-const metrics::Exporter kMysqlExporter{
-    "mysql", &is_server_of<Product::mysql>, &collect_mysql_metrics,
-    "mysql_up mysql_global_variables_max_connections mysql_global_status_threads_connected "
-    "mysql_global_status_threads_running mysql_global_status_innodb_row_lock_waits "
-    "mysql_slave_status_seconds_behind_master mysql_slave_status_sql_delay"};
+const metrics::Exporter kMysqlExporter{"mysql", &is_server_of<Product::mysql>, &collect_mysql_metrics,
+                                       "mysql_global_variables_max_connections mysql_global_status_threads_connected "
+                                       "mysql_global_status_threads_running mysql_global_status_innodb_row_lock_waits "
+                                       "mysql_slave_status_seconds_behind_master mysql_slave_status_sql_delay"};
 
 }  // namespace netsplit::sql

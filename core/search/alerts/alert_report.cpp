@@ -79,9 +79,16 @@ class AlertJudge {
   Duration patience() const { return survey_.delay() + std::max(survey_.reach(), kLeastPatience); }
   Duration pending_for(const Attributed& a) const { return a.rule ? bounded(a.rule->rule->pending_for) : kLongest; }
 
+  bool is_unrelated(const Activation& alert) const {
+    return std::any_of(scope_.unrelated.begin(), scope_.unrelated.end(), [&](const auto& known) {
+      return known.second == alert.pending && known.first == promql::to_string(alert.labels);
+    });
+  }
+
   Attributed attribute(const Activation& alert) const {
     Attributed a{&alert, survey_.rule_of(alert)};
     if (a.rule && (a.rule->constant || a.rule->lacks_input)) return a;
+    if (is_unrelated(alert)) return a;
     const auto later = std::find_if(outages_.begin(), outages_.end(),
                                     [&](const auto& outage) { return outage.first.began > alert.pending; });
     if (later == outages_.begin()) return a;
@@ -128,6 +135,7 @@ class AlertJudge {
     if (best) {
       const Activation& alert = *best->alert;
       outage.alert = alert.name();
+      outage.labels = promql::to_string(alert.labels);
       outage.pending = alert.pending;
       outage.firing = alert.firing;
       outage.paged = alert.paged;
@@ -167,6 +175,15 @@ class AlertJudge {
       if (a.outage < index && alert.paged != kForever && alert.inactive > outage.began)
         doubt =
             fmt::format("{} was still active from an earlier outage, so this one brought no new page", alert.name());
+      // A low rate of errors becomes an outage only when enough of them have come together.
+      if (a.outage == kNoOutage && alert.paged != kForever && alert.pending < outage.began &&
+          alert.inactive > outage.began && (!a.rule || (a.rule->reach > Duration{} && !a.rule->lacks_input)))
+        doubt = fmt::format("{} was active already, and may have noticed the beginning of this outage", alert.name());
+      if (best && best->alert->firing != kForever && !best->alert->muted && a.rule && a.rule->lacks_input &&
+          alert.paged < best->alert->inactive)
+        doubt = fmt::format(
+            "{} fired, but may have waited in a group that {} opened only because the run lacks its metrics",
+            best->alert->name(), alert.name());
       if (a.outage != index) continue;
       outage.open = outage.open || may_still_page(a) || (a.doubt == Doubt::from_the_start && !ongoing);
       if (a.doubt == Doubt::without_clients)
@@ -190,17 +207,28 @@ class AlertJudge {
       outage.verdict = OutageVerdict::missed;
   }
 
+  bool has_notifier() const {
+    for (std::size_t i = 0; i < world_.nodes(); ++i)
+      if (is_monitoring(world_.host(node_id(i))) && !stores_metrics(world_.role(node_id(i)))) return true;
+    return false;
+  }
+
   std::string how_far(const Attributed& a) const {
     const Activation& alert = *a.alert;
     if (alert.firing == kForever) {
       const std::string waited = health_time_text(std::min(alert.inactive, now_) - alert.pending);
       if (!a.rule) return fmt::format("{} was pending for {}, and did not fire", alert.name(), waited);
+      if (alert.inactive != kForever && alert.inactive - alert.pending >= pending_for(a))
+        return fmt::format("{} was pending, but its condition had ended when `for: {}` was over", alert.name(),
+                           promql::format_millis(a.rule->rule->pending_for));
       return fmt::format("{} was pending for {} of `for: {}`", alert.name(), waited,
                          promql::format_millis(a.rule->rule->pending_for));
     }
     if (alert.muted)
       return fmt::format("{} fired but was muted{}{}", alert.name(), alert.muted_because.empty() ? "" : ": ",
                          alert.muted_because);
+    if (a.rule && !has_notifier())
+      return fmt::format("{} fired, but the run has no node that delivers pages", alert.name());
     if (alert.inactive != kForever && !alert.lost)
       return fmt::format("{} fired for {}, and was over before a page was delivered", alert.name(),
                          health_time_text(alert.inactive - alert.firing));
@@ -272,6 +300,7 @@ class AlertJudge {
       FalsePage page{std::string(alert.name()), alert.paged};
       if (a.rule && a.rule->constant) page.remark = "it fires whatever happens";
       if (a.rule && a.rule->lacks_input) page.remark = "its rule needs something that the run lacks";
+      if (is_unrelated(alert)) page.remark = "it also fires in a run without the outage";
       pages.push_back(std::move(page));
     }
     // The alerts of one rule that come in one notification are one page.
@@ -291,6 +320,12 @@ class AlertJudge {
 };
 
 }  // namespace
+
+std::vector<OutageTimeline> outages_of(const World& world, const RunHealth& health) {
+  std::vector<OutageTimeline> outages;
+  for (auto& [outage, node] : merged_alarms(world, health)) outages.push_back(std::move(outage));
+  return outages;
+}
 
 AlertReport alert_report(const World& world, const RunHealth& health, const AlertScope& scope) {
   return AlertJudge(world, scope).judge(health);

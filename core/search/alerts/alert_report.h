@@ -1,6 +1,7 @@
 #pragma once
 #include <cstdint>
 #include <string>
+#include <utility>
 #include <vector>
 
 #include "core/sim/world.h"
@@ -19,6 +20,7 @@ struct OutageTimeline {
   Verdict verdict = Verdict::unknown;
   std::string symptom;  ///< As health has it.
   std::string alert;    ///< The one that got furthest; empty if none became pending.
+  std::string labels;   ///< Of that alert, as text.
   std::string reason;   ///< Why nobody was paged, as a clause.
   Time began = kForever;
   Time scraped = kForever;
@@ -55,7 +57,12 @@ struct AlertReport {
 struct AlertScope {
   Time end = kForever;           ///< Outages and false alerts that begin later are left out.
   Time clients_stop = kForever;  ///< Rates after this say nothing about a system that has users.
+  /// Alerts that control runs have shown to have another cause than an outage: their labels, and when they became pending.
+  std::vector<std::pair<std::string, Time>> unrelated = {};
 };
+
+/// The outages alone: when they began and ended, and their symptoms.
+std::vector<OutageTimeline> outages_of(const World& world, const RunHealth& health);
 
 /// For the run up to the moment of `world`, which is that of `health`.
 AlertReport alert_report(const World& world, const RunHealth& health, const AlertScope& scope = {});

@@ -10,6 +10,7 @@ AlertTrial::AlertTrial(const Scenario& scenario, std::vector<PlacedCommand> comm
       end_(until.value_or(scenario.until)),
       next_look_(end_),
       watch_(scenario.spec, scenario.until),
+      controls_(scenario, commands),
       run_(scenario, std::move(commands), until ? end_ : end_ + kLongestExtension, this) {
   result_.seed = scenario.seed;
 }
@@ -52,7 +53,16 @@ void AlertTrial::judge() {
   const bool stopped = last_request_ <= end_ && run_.operations(Outcome::pending) == 0 &&
                        world.now() - last_request_ >= 15s && world.now() > end_;
   result_.clients_stop = stopped ? last_request_ : kForever;
-  result_.report = alert_report(world, health, {end_, result_.clients_stop});
+  scope_.end = end_;
+  scope_.clients_stop = result_.clients_stop;
+  for (bool settled = false; !settled;) {
+    result_.report = alert_report(world, health, scope_);
+    const std::size_t known = scope_.unrelated.size();
+    for (const OutageTimeline& outage : result_.report.outages)
+      if (outage.verdict == OutageTimeline::Verdict::paged && controls_.fires_without(outage, world.now()))
+        scope_.unrelated.emplace_back(outage.labels, outage.pending);
+    settled = scope_.unrelated.size() == known;
+  }
   result_.reached = world.now();
   result_.stopped = run_.stopped_because().value_or("");
 }

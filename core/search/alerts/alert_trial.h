@@ -6,6 +6,7 @@
 
 #include "core/scenario/run.h"
 #include "core/search/alerts/alert_report.h"
+#include "core/search/alerts/control_runs.h"
 #include "core/timeline/health_watch.h"
 
 namespace netsplit::search {
@@ -49,6 +50,8 @@ class AlertTrial final : public RecordSink {
   HealthWatch watch_;
   std::optional<RunHealth> health_at_end_;
   AlertResult result_;
+  AlertScope scope_;
+  ControlRuns controls_;
   ScenarioRun run_;  ///< Last: it records into what stands above.
 };
 

@@ -91,16 +91,21 @@ void RuleSurvey::add_store(NodeId store) {
   const StoreView view = view_of_store(world_, store);
   interval_ = std::max(interval_, view.interval);
   delay_ = std::max(delay_, view.alert_delay + view.interval);
-  has_monitors_ = has_monitors_ || view.groups.empty();
+  const std::vector<std::string> known = known_metrics(world_, store);
+  // A store that evaluates rule groups has this metric, even while it has no rules.
+  has_monitors_ = has_monitors_ || !std::binary_search(known.begin(), known.end(), "ALERTS");
   if (view.groups.empty()) return;
-  const promql::rules::InputCheck check(*view.storage, known_metrics(world_, store), view.groups);
+  const promql::rules::InputCheck check(*view.storage, known, view.groups);
+  const std::vector<std::string> scraped = view.storage->label_values("instance");
   for (const GroupEvaluator& evaluator : view.groups) {
     const promql::rules::RuleGroup& group = evaluator.group();
     for (std::size_t i = 0; i < group.rules.size(); ++i) {
       const Rule& rule = group.rules[i];
       if (rule.kind != Rule::Kind::alerting) continue;
       Entry entry{.rule = &rule, .store = store, .constant = !promql::rules::reads_data(rule.query.root())};
-      if (const auto missing = check.missing(rule.query)) {
+      if (scraped.empty()) {
+        entry.unjudged = world_.host(store).name + " has stored no samples";
+      } else if (const auto missing = check.missing(rule.query)) {
         entry.unjudged = missing_input_text(*missing);
         entry.lacks_input = true;
       } else if (const std::string& error = evaluator.state(i).error; !error.empty()) {
@@ -129,6 +134,11 @@ void RuleSurvey::describe(AlertReport& report) const {
     ++report.rules;
     if (!entry.unjudged.empty()) report.unjudged.push_back({entry.rule->name, entry.unjudged});
     any_judged = any_judged || (entry.unjudged.empty() && !entry.constant);
+  }
+  if (has_monitors_) {
+    ++report.rules;
+    report.unjudged.push_back(
+        {"the monitors", "whether the run has their metrics is not checked; only their pages count"});
   }
   report.can_judge = has_monitors_ || any_judged;
 }

@@ -122,6 +122,8 @@ FieldKey completing_input(const Ui& ui, const std::string& id, CompletedText& ty
   const ImGuiInputTextFlags flags = ImGuiInputTextFlags_CallbackAlways | ImGuiInputTextFlags_CallbackHistory |
                                     (typed.offers ? ImGuiInputTextFlags_CallbackCompletion : 0);
   const bool entered = input_text(ui, id, typed.text, look, ui.theme.fonts.mono14, flags, follow_editing, &editing);
+  // A field that has just lost the focus writes its old text back.
+  if (typed.replaced) typed.text = editing.wanted;
   if (typed.offers && ImGui::IsItemActive()) ImGui::SetKeyOwner(ImGuiKey_Tab, ImGui::GetItemID());
   if (active && ImGui::IsKeyPressed(ImGuiKey_Escape, false)) return FieldKey::escape;
   return entered ? FieldKey::enter : editing.key;
