@@ -12,6 +12,8 @@ namespace {
 
 /// With more faults than this, only the run without any is made.
 constexpr std::size_t kMostSingleFaults = 8;
+/// Random errors form outages at other moments in a control run, and an alert may be about one that was so much earlier.
+constexpr Duration kOutageShift = 5min;
 
 }  // namespace
 
@@ -50,7 +52,7 @@ bool ControlRuns::fires_without(const OutageTimeline& outage, Time until) {
       return std::any_of(control.begin(), control.end(),
                          [&](const Span& s) { return s.alert == alert && s.from <= to && s.to >= from; });
     };
-    return !has({}, outage.began, std::min(outage.ended, outage.paged)) &&
+    return !has({}, outage.began - kOutageShift, std::min(outage.ended, outage.paged)) &&
            has(outage.labels, outage.pending, outage.firing);
   });
 }
