@@ -24,7 +24,9 @@ PROTOCOLS = "core/protocols/"
 PARTS = PROTOCOLS + "parts/"
 
 # Names of families, and labels of several words, that the middle also uses as ordinary English.
-ORDINARY = {"cache", "chain", "lock", "snapshot", "no answer", "turned away"}
+ORDINARY = {"cache", "chain", "lock", "snapshot", "no answer", "out of memory", "turned away"}
+# PromQL is a library below the families. Its messages, and those of its command, say whose language and files these are.
+PROMQL_FOLDERS = ("core/promql/", "core/cli/")
 
 COMMENT = r"//[^\n]*|/\*.*?\*/"
 QUOTED = r'"(?P<double>(?:\\.|[^"\\\n])*)"'
@@ -102,6 +104,8 @@ def named_by(string: str, names: Names, in_parts: bool, compared: bool) -> str |
 
 
 def findings_in(name: str, text: str, names: Names) -> Iterator[str]:
+    if name.startswith(PROMQL_FOLDERS):
+        text = re.sub(r"\bPrometheus\b", "PromQL", text)
     tokens = CPP_TOKEN if name.endswith((".h", ".cpp")) else JS_TOKEN
     code = tokens.sub(lambda token: re.sub(r"[^\n]", " ", token[0]), text)
     in_parts = name.startswith(PARTS)

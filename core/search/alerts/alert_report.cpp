@@ -176,9 +176,9 @@ class AlertJudge {
         doubt =
             fmt::format("{} was still active from an earlier outage, so this one brought no new page", alert.name());
       // A low rate of errors becomes an outage only when enough of them have come together.
-      if (a.outage == kNoOutage && alert.paged != kForever && alert.pending < outage.began &&
+      if (a.outage == kNoOutage && alert.paged != kForever && alert.pending <= outage.ended && !is_unrelated(alert) &&
           alert.inactive > outage.began && (!a.rule || (a.rule->reach > Duration{} && !a.rule->lacks_input)))
-        doubt = fmt::format("{} was active already, and may have noticed the beginning of this outage", alert.name());
+        doubt = fmt::format("{} paged, but was also active outside this outage", alert.name());
       if (best && best->alert->firing != kForever && !best->alert->muted && a.rule && a.rule->lacks_input &&
           alert.paged < best->alert->inactive)
         doubt = fmt::format(
