@@ -20,20 +20,21 @@ Duration interval_for(Duration length) { return length >= 5min ? 15s : length >=
 
 std::string default_rules(Duration interval) {
   const auto seconds = interval / 1s;
+  const auto many_errors = [&](std::string_view metric) {
+    return fmt::format(R"(sum by (job) (rate({0}{{error_type!=""}}[{1}s])) / sum by (job) (rate({0}[{1}s])) > 0.05)",
+                       metric, 4 * seconds);
+  };
+  const std::string wait = fmt::format("    for: {}s", 2 * seconds);
   std::vector<std::string> lines{"groups:",
                                  "- name: default",
                                  "  rules:",
                                  "  - alert: TargetDown",
                                  R"(    expr: up{job!="node"} == 0)",
-                                 fmt::format("    for: {}s", 2 * seconds)};
-  for (const auto& [alert, metric] : {std::pair("HighErrorRate", "http_client_request_duration_seconds_count"),
-                                      std::pair("OperationsFail", "db_client_operation_duration_seconds_count")}) {
-    lines.push_back(fmt::format("  - alert: {}", alert));
-    lines.push_back(fmt::format(
-        R"(    expr: sum by (job) (rate({0}{{error_type!=""}}[{1}s])) / sum by (job) (rate({0}[{1}s])) > 0.05)", metric,
-        4 * seconds));
-    lines.push_back(fmt::format("    for: {}s", 2 * seconds));
-  }
+                                 wait,
+                                 "  - alert: HighErrorRate",
+                                 "    expr: " + many_errors("http_client_request_duration_seconds_count"),
+                                 "      or " + many_errors("db_client_operation_duration_seconds_count"),
+                                 wait};
   for (std::string& line : lines) line = quoted_json(line);
   return fmt::format("[\n      {}]", fmt::join(lines, ",\n      "));
 }

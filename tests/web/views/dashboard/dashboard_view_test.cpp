@@ -177,6 +177,7 @@ TEST_CASE("a phone and an embed have room for a panel, and a finger takes a comp
   Watcher phone(shop(), kPhone);
   tap(phone, "dashboard.add");
   phone.text_at(90s);
+  tap(phone, "notice.close");
   tap(phone, "dashboard.query");
   phone.type("process_st");
   tap(phone, "dashboard.complete.process_start_time_seconds");
