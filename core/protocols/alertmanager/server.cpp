@@ -120,7 +120,7 @@ void Server::add_silence(const AddSilence& request, Outbox& out) {
   refusal.clear();
   // A change must win over the version that it replaces, also if that came from a clock which is ahead.
   if (const auto old = disk.silences.find(request.name); old != disk.silences.end())
-    silence.updated = std::max(silence.updated, old->second.updated + 1ns);
+    silence.updated = std::max(silence.updated, old->second.updated + Duration{1});
   publish({{}, {{request.name, silence}}}, out);
 }
 
@@ -131,7 +131,7 @@ void Server::expire_silence(const ExpireSilence& request, Outbox& out) {
   refusal.clear();
   Silence silence = found->second;
   silence.ends = std::min(silence.ends, out.now());
-  silence.updated = std::max(out.now(), silence.updated + 1ns);
+  silence.updated = std::max(out.now(), silence.updated + Duration{1});
   publish({{}, {{request.name, silence}}}, out);
 }
 
