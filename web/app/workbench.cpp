@@ -20,6 +20,7 @@ namespace {
 
 constexpr float kFirstSteps = 52;        ///< height of the first hint's strip
 constexpr float kDashboardShare = 0.5f;  ///< of the window's height, when the dashboard is asked for
+constexpr float kDashboardShareInLesson = 0.33f;
 constexpr std::string_view kStage = "stage";
 constexpr std::string_view kLesson = "lesson";
 constexpr std::string_view kDraw = "draw";  ///< Shown in the lesson's pane.
@@ -95,8 +96,10 @@ float Workbench::liked_height() const {
 /// Selects the tab with this id. The stage has no tab.
 void Workbench::choose(std::string_view id) {
   if (id == kStage) choice_.large = false;
-  if (id == kDashboardView)
-    choice_.lower_height = std::max(choice_.lower_height, std::round(ImGui::GetIO().DisplaySize.y * kDashboardShare));
+  if (id == kDashboardView) {
+    const float share = choice_.reading ? kDashboardShareInLesson : kDashboardShare;
+    choice_.lower_height = std::max(choice_.lower_height, std::round(ImGui::GetIO().DisplaySize.y * share));
+  }
   // On a phone and in an embed the lesson comes after the views and the inspector.
   if (id == kLesson || id == kDraw) tab_ = static_cast<int>(views_.size()) + 1;
   for (std::size_t i = 0; i < views_.size(); ++i)
