@@ -97,7 +97,7 @@ constexpr int http_code(service::Status status) {
   switch (status) {
     case service::Status::ok: return 200;
     case service::Status::failed: return 500;
-    case service::Status::unavailable: return 503;
+    case service::Status::unavailable:
     case service::Status::overloaded: return 503;
     case service::Status::late: return 504;
     case service::Status::denied: return 403;

@@ -13,7 +13,7 @@ std::string DataSources::plugin_of(const Field& reference) const {
   if (name == "-- Grafana --" || name == "grafana") return "grafana";
   if (const auto used = reference_at(name, 0))
     if (const auto declared = plugins_.find(used->name); declared != plugins_.end()) return declared->second;
-  const std::string type = reference["type"].label();
+  std::string type = reference["type"].label();
   if (!type.empty() && type != "datasource" && !type.starts_with('$')) return type;
   // Old files have only the name that somebody gave it. LogQL is the one other language that is written into `expr`.
   return lower_case(name).find("loki") == std::string::npos ? "" : "loki";

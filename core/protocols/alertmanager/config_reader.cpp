@@ -150,7 +150,8 @@ class ConfigReader {
   Matchers read_matchers(const YamlFields& fields, const std::string& prefix) {
     Matchers matchers;
     const auto spend = [&](const Yaml& item) {
-      if ((matcher_bytes_ += item.key.size() + item.text.size() + 8) > kMostMatcherBytes)
+      matcher_bytes_ += item.key.size() + item.text.size() + 8;
+      if (matcher_bytes_ > kMostMatcherBytes)
         refuse_at(item.line,
                   fmt::format("found more than {} KiB of matchers, expected fewer", kMostMatcherBytes / 1024));
     };
