@@ -95,4 +95,19 @@ says out '# TYPE db_client_operation_duration_seconds histogram'
 says err 'staleness markers are left out'
 [ "$(tail -n 1 "$work/out")" = '# EOF' ] || fail "the last line of OpenMetrics"
 
+# What Prometheus 3.5.3 answered after a backfill with the export of this run: the moment, the value and the query.
+echo '{"version": 1, "until": "200s", "nodes": [{"name": "api1..api2", "role": "service"},
+  {"name": "users", "role": "service.client", "config": {"servers": ["api1..api2"], "rate": 20}}],
+  "faults": [{"at": "60s", "do": "crash", "node": "api1", "for": "30s"}]}' >"$work/restart.json"
+while read -r at value query; do
+  status 0 "$NETSPLIT" promql query "$work/restart.json" --at "$at" "$query"
+  says out "{} $value"
+done <<'ANSWERS'
+80s 8 sum(up)
+110s 1 sum(resets(http_server_request_duration_seconds_count[3m]))
+110s 621.585 sum(increase(http_server_request_duration_seconds_count[45s]))
+95s 5.283444444444443 sum(rate(http_client_request_duration_seconds_count{error_type="timeout"}[1m]))
+110s 0.9525126717886809 histogram_quantile(0.95, sum by (le) (rate(http_client_request_duration_seconds_bucket[1m])))
+ANSWERS
+
 exit "$failures"
