@@ -89,6 +89,7 @@ set(re2_definitions re2=netsplit_re2)
 add_library(dep_re2 STATIC "${PROJECT_SOURCE_DIR}/web/toolchain/re2.cpp")
 target_include_directories(dep_re2 SYSTEM PRIVATE "${re2_dir}")
 target_compile_definitions(dep_re2 PRIVATE ${re2_definitions} NDEBUG)
+target_compile_options(dep_re2 PRIVATE "-ffile-prefix-map=${re2_dir}/=")  # Its messages name their files.
 if(EMSCRIPTEN)
   target_compile_options(dep_re2 PRIVATE -w ${NETSPLIT_SMALL})
 else()
