@@ -117,6 +117,15 @@ TEST_CASE("a container's limit is its request, and its tag says when it is pulle
   CHECK(container_with("livenessProbe: {tcpSocket: {port: 80}}").liveness == Probe{});
 }
 
+TEST_CASE("a server ends only if its command does nothing but sleep and print", "[kubernetes]") {
+  const auto sleeps = [](const std::string& fields) { return container_with(fields).sleeps.value; };
+  CHECK(sleeps("command: [sleep, '3600']") == 1h);
+  CHECK(sleeps("args: [/bin/sh, -ec, 'date; sleep 2 && echo done && exec sleep 1m']") == 62s);
+  for (const std::string script : {"sleep 5; nginx", "while true; do sleep 5; done", "sleep 5; sleep infinity",
+                                   "sleep 5 & sleep 6", "echo a || sleep 5", "sleep $DELAY", "echo done"})
+    CHECK(sleeps("command: [sh, -c, '" + script + "']") == 0s);
+}
+
 TEST_CASE("preStop takes as long as it sleeps", "[kubernetes]") {
   const auto takes = [](const std::string& hook) {
     return container_with("lifecycle: {preStop: " + hook + '}').pre_stop;

@@ -115,9 +115,10 @@ std::string why_it_fails(const Suspect& s, const ContainerStatus& status, const 
                                               : "has no livenessProbe");
   if (ended_with("Error") && s.image.fails != Ratio{})
     return fmt::format("{} exits with an error (image {})", s.name, s.container.image);
-  if (ended_with("Completed") && !may_end && s.image.runs_for > Duration::zero())
-    return fmt::format("{} ends after {}, and restartPolicy Always starts it again after a back-off", s.name,
-                       time_words(s.image.runs_for));
+  if (const Duration runs = std::max(s.image.runs_for, s.container.sleeps.value);
+      ended_with("Completed") && !may_end && runs > Duration::zero())
+    return fmt::format("{} ends after {}{}, and restartPolicy Always starts it again after a back-off", s.name,
+                       time_words(runs), runs > s.image.runs_for ? " because its command only sleeps" : "");
   if (run && run->stage == ContainerRun::Stage::starting && status.ready && run->listens - run->began > kSlowStart)
     return fmt::format("{} counts as ready before it listens: it needs {} to start, and has no readinessProbe", s.name,
                        time_words(run->listens - run->began));

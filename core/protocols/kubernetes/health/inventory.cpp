@@ -29,7 +29,8 @@ Duration usual_start_of(const Workload& workload, const Images& images) {
       const Image& image = image_named(images, container.image);
       add(image.pull + long_start(container, image));
       add(image.on_term == Image::OnTerm::ignore ? spec.termination_grace : container.pre_stop);
-      if (containers == &spec.init_containers && !container.sidecar) add(image.runs_for);
+      if (containers == &spec.init_containers && !container.sidecar)
+        add(std::max(image.runs_for, container.sleeps.value));
       for (const std::optional<Probe>* probe : {&container.startup, &container.readiness})
         if (*probe) add(time_to_pass(**probe));
     }

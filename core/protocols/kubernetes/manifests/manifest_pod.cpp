@@ -2,6 +2,7 @@
 #include <utility>
 
 #include "core/protocols/kubernetes/manifests/manifest_kinds.h"
+#include "core/protocols/kubernetes/manifests/sleep_commands.h"
 #include "core/protocols/kubernetes/manifests/start_doubts.h"
 
 namespace netsplit::kubernetes {
@@ -149,38 +150,11 @@ std::optional<Probe> read_probe(const ManifestField& f, bool readiness) {
   return probe;
 }
 
-/// The sum of each `sleep N` in a command, also within the script of a shell.
-Duration sleep_in(const Yaml& command) {
-  std::string line;
-  for (const Yaml& word : command.items) line += word.text + ' ';
-  const std::vector<std::string_view> words = words_in(line, " \t\n;&|()'\"");
-  Duration total{};
-  for (std::size_t i = 1; i < words.size(); ++i) {
-    if (words[i - 1] != "sleep" && !words[i - 1].ends_with("/sleep")) continue;
-    const char unit = words[i].back();
-    const std::size_t digits = words[i].size() - (unit == 's' || unit == 'm' || unit == 'h' ? 1 : 0);
-    const std::int64_t milliseconds = parse_cpu(words[i].substr(0, digits)).value_or(0);  // in thousandths, too
-    const std::int64_t factor = unit == 'h' ? 3600 : unit == 'm' ? 60 : 1;
-    total = std::min<Duration>(kLongest, total + std::min<std::int64_t>(milliseconds * factor, kLongest / 1ms) * 1ms);
-  }
-  return total;
-}
-
 Duration read_pre_stop(const ManifestField& hook) {
   if (!hook) return {};
   expect_one_handler(hook.with("exec sleep", "httpGet tcpSocket"), "exec sleep httpGet tcpSocket");
   if (hook["sleep"]) return hook["sleep"].with("seconds")["seconds"].seconds({});
-  const ManifestField command = hook["exec"].with("command")["command"];
-  const Duration sleep = command ? sleep_in(command.value()) : Duration{};
-  if (sleep == Duration{}) {
-    command.ignore();
-    return sleep;
-  }
-  command.digest();
-  std::string seconds = std::to_string(sleep / 1s);
-  if (sleep % 1s != Duration{}) seconds += '.' + std::to_string(1000 + sleep % 1s / 1ms).substr(1);
-  command.value().items = {{Yaml::Shape::text, {}, "sleep"}, {Yaml::Shape::text, {}, seconds}};
-  return sleep;
+  return read_hook_sleep(hook["exec"].with("command")["command"]);
 }
 
 /// Disks are not modelled. An amount that few nodes have, or a limit that logs alone exceed, is a doubt and keeps its value.
@@ -275,16 +249,19 @@ bool is_latest(std::string_view image) {
   return last.substr(0, last.find('@')).ends_with(":latest") || last.find(':') == std::string_view::npos;
 }
 
-Container read_container(const ManifestField& f, bool init) {
-  f.with("name image imagePullPolicy restartPolicy resources ports livenessProbe readinessProbe startupProbe lifecycle",
-         "command args workingDir envFrom env resizePolicy restartPolicyRules volumeMounts volumeDevices "
-         "securityContext stdin stdinOnce tty",
-         "terminationMessagePath terminationMessagePolicy");
+Container read_container(const ManifestField& f, bool init, bool pod_ends) {
+  f.with(
+      "name image imagePullPolicy restartPolicy resources ports livenessProbe readinessProbe startupProbe lifecycle "
+      "command args",
+      "workingDir envFrom env resizePolicy restartPolicyRules volumeMounts volumeDevices "
+      "securityContext stdin stdinOnce tty",
+      "terminationMessagePath terminationMessagePolicy");
   Container c{f["name"].required().name(true), f["image"].required().text()};
   c.always_pull = f["imagePullPolicy"].text().empty() ? is_latest(c.image)
                                                       : f["imagePullPolicy"].choice("Always IfNotPresent Never") == 0;
   c.sidecar = init && f["restartPolicy"].text() == "Always";
   if (!c.sidecar) f["restartPolicy"].ignore();
+  c.sleeps.value = read_container_sleep(f, init ? !c.sidecar : pod_ends);
   read_resources(f["resources"], c);
   for (const std::string_view name : words_in("startupProbe readinessProbe livenessProbe lifecycle"))
     if (init && !c.sidecar && f[name])
@@ -336,9 +313,10 @@ void add_ports(const ManifestField& ports, bool stays, bool host_network, PodSpe
 
 void add_containers(const ManifestField& spec, bool init, std::set<std::string>& names, ExtendedResources& running,
                     PodSpec& pod) {
+  const bool pod_ends = is_one_of(spec["restartPolicy"].scalar(), "OnFailure Never");
   for (const ManifestField& f :
        (init ? spec["initContainers"] : spec["containers"].required()).items(kMostContainers)) {
-    const Container& c = (init ? pod.init_containers : pod.containers).emplace_back(read_container(f, init));
+    const Container& c = (init ? pod.init_containers : pod.containers).emplace_back(read_container(f, init, pod_ends));
     if (!names.insert(c.name).second) f["name"].refuse("Duplicate value: \"" + c.name + '"');
     const bool stays = !init || c.sidecar;
     const ContainerPorts of_others = pod.ports;

@@ -65,15 +65,17 @@ bool is_image_reference(std::string_view image) {
 StartDoubts::StartDoubts(const ManifestField& spec) {
   Yaml* pod = spec ? &spec.value() : nullptr;
   Yaml* of_pod = raw_member(pod, "securityContext");
+  const std::string& subject = spec.reading().subject;
+  const bool is_job = subject.starts_with("Job ") || subject.starts_with("CronJob ");
   for (const bool init : {true, false}) {
     Yaml* list = raw_member(pod, init ? "initContainers" : "containers");
     if (!list) continue;
     for (Yaml& container : list->items) {
       Yaml* own = raw_member(&container, "securityContext");
       if (is_forbidden_root(own, of_pod)) root_context_ = own ? own : of_pod;
-      if (!init || raw_member(&container, "restartPolicy") || !has_endless_command(container)) continue;
+      if (!(init || is_job) || raw_member(&container, "restartPolicy") || !has_endless_command(container)) continue;
       Yaml* command = raw_member(&container, "command");
-      endless_commands_.push_back(command ? command : raw_member(&container, "args"));
+      endless_commands_.emplace_back(command ? command : raw_member(&container, "args"), init);
     }
   }
 }
@@ -86,11 +88,12 @@ void StartDoubts::report(const ManifestField& spec, const PodSpec& pod) const {
     root_context_->items = {{Shape::boolean, "runAsNonRoot", "true"}, {Shape::number, "runAsUser", "0"}};
     spec.doubt("has runAsNonRoot with runAsUser 0: a kubelet starts no such container (CreateContainerConfigError)");
   }
-  for (Yaml* command : endless_commands_) {
+  for (const auto& [command, init] : endless_commands_) {
     command->shape = Shape::list;
     command->text.clear();
     command->items = {{Shape::text, {}, "sleep"}, {Shape::text, {}, "infinity"}};
-    spec.doubt("has an init container whose command may never end: the pod would not start, but here it does");
+    spec.doubt(init ? "has an init container whose command may never end: the pod would not start, but here it does"
+                    : "has a container whose command may never end: the Job would not complete, but here it does");
   }
   for (const auto* containers : {&pod.init_containers, &pod.containers})
     for (const Container& container : *containers)

@@ -1,5 +1,5 @@
 #pragma once
-#include <cstddef>
+#include <utility>
 #include <vector>
 
 #include "core/protocols/kubernetes/manifests/manifest_field.h"
@@ -7,7 +7,7 @@
 
 namespace netsplit::kubernetes {
 
-/// Finds what keeps a real kubelet from starting a pod that starts here. Reading a pod's spec removes the values that show it, so
+/// Finds what keeps a real kubelet from starting or ending a pod that starts or ends here. Reading a pod's spec removes the values that show it, so
 /// this looks at them first.
 class StartDoubts {
  public:
@@ -17,8 +17,8 @@ class StartDoubts {
   void report(const ManifestField& spec, const PodSpec& pod) const;
 
  private:
-  Yaml* root_context_ = nullptr;         ///< A securityContext that takes part in asking for root and forbidding it.
-  std::vector<Yaml*> endless_commands_;  ///< Of init containers.
+  Yaml* root_context_ = nullptr;  ///< A securityContext that takes part in asking for root and forbidding it.
+  std::vector<std::pair<Yaml*, bool>> endless_commands_;  ///< True for an init container, false for a Job.
 };
 
 }  // namespace netsplit::kubernetes

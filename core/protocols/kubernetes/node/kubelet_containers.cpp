@@ -113,7 +113,8 @@ void WorkerNode::begin_process(PodWorker& w, std::size_t i, Outbox& out) {
   const Image& image = image_of(c);
   const Time now = out.elapsed();
   const bool has_an_end = w.runs_once(i) || (!spec.sidecar && w.spec().restart != PodSpec::Restart::always);
-  const Duration runs = image.runs_for == Duration::zero() && has_an_end ? kOrdinaryRun : image.runs_for;
+  const Duration known = std::max(image.runs_for, spec.sleeps.value);
+  const Duration runs = known == Duration::zero() && has_an_end ? kOrdinaryRun : known;
   const auto after = [&](Duration d) { return d == Duration::zero() ? kForever : now + d; };
   const std::int64_t again = c.ran ? 1 : 0;
   const Time listens = now + image.throttled_start(out.draw(image.start), most_cpu_of(w, i));

@@ -54,7 +54,8 @@ struct Container {
   std::optional<Probe> startup;
   std::optional<Probe> readiness;
   std::optional<Probe> liveness;
-  Duration pre_stop{};  ///< How long the preStop hook takes.
+  Duration pre_stop{};                ///< How long the preStop hook takes.
+  HashedIfSet<Duration> sleeps = {};  ///< Its command sleeps so long and then ends; 0 if the command does not tell.
   bool operator==(const Container&) const = default;
 };
 

@@ -129,6 +129,24 @@ void remove_node_name(const Setup& setup, Patch& patch) {
   replace_pods_sooner(setup, patch);
 }
 
+void remove_host_ports(const Setup& setup, Patch& patch) {
+  const Object& object = *patch.manifest->object;
+  if (!is_scalable(object.key.kind) || pod_spec_in(object)->host_ports.empty()) return;
+  const std::string spec = pod_spec_pointer(object);
+  patch.remove(spec + "/hostNetwork");
+  for (const std::string& list : {spec + "/initContainers", spec + "/containers"})
+    for (std::size_t i = 0, count = json_size(patch.manifest->json, list); i < count; ++i) {
+      const std::string pointer = path_to(list, i) + "/ports";
+      std::string ports(patch.manifest->at(pointer));
+      // Ports are merged by their number, so a patch without the field would keep it. 0 means none.
+      for (std::size_t port = 0, size = json_size(patch.manifest->json, pointer); port < size; ++port)
+        if (const std::string field = fmt::format("/{}/hostPort", port); !json_at(ports, field).empty())
+          ports = with_json(ports, field, "0");
+      if (ports != patch.manifest->at(pointer)) patch.set(pointer, std::move(ports));
+    }
+  replace_pods_sooner(setup, patch);
+}
+
 void only_prefer_anti_affinity(const Setup& setup, Patch& patch) {
   const std::string affinity = pod_spec_pointer(*patch.manifest->object) + "/affinity/podAntiAffinity";
   const std::string required = affinity + "/requiredDuringSchedulingIgnoredDuringExecution";
@@ -276,6 +294,10 @@ constexpr std::array kObjectRules{
          &relax_node_selector},
     Rule{"use no nodeName, and shorter tolerationSeconds, in",
          "its pods may run on any node, and a short network fault makes them move", &remove_node_name},
+    Rule{
+        "use no hostPort, and shorter tolerationSeconds, in",
+        "callers of the node's port need a NodePort or LoadBalancer Service, and a short network fault makes pods move",
+        &remove_host_ports},
     Rule{"make the podAntiAffinity preferred, with shorter tolerationSeconds, in",
          "two replicas may share a node, and a short network fault makes pods move", &only_prefer_anti_affinity},
     Rule{"correct the scaleTargetRef of", "nothing", &correct_scale_target},

@@ -100,9 +100,22 @@ TEST_CASE("a pod that a real kubelet would not start is a doubt, also after the 
   CHECK_THAT(doubt("invalid_image.yaml"), ContainsSubstring("InvalidImageName"));
   CHECK_THAT(doubt("forbidden_root.yaml"), ContainsSubstring("runAsNonRoot"));
   CHECK_THAT(doubt("endless_init.yaml"), ContainsSubstring("init container"));
+  CHECK_THAT(doubt("endless_job.yaml"), ContainsSubstring("the Job would not complete"));
   CHECK_THAT(doubt("same_port.yaml"), ContainsSubstring("a port of another container"));
   for (const char* image : {"localhost:5000/a/b_c:V1.2", "Registry.example/web@sha256:0a1b", "nginx"})
     CHECK(cases::load_case("invalid_image.yaml", {{"containers/0/image", image}}).doubts.empty());
+}
+
+TEST_CASE("a command that sleeps delays a start or ends a container, also after the import", "[kubernetes][health]") {
+  const auto status_at = [](const char* until) {
+    const cases::Played run("sleeping_init.yaml", {{"/faults", "[]"}, {"/until", until}});
+    CHECK_THAT(run.scenario.text, !ContainsSubstring("hunter2"));
+    return run.health().status;
+  };
+  CHECK(status_at("30s") == HealthStatus::unknown);
+  CHECK(status_at("100s") == HealthStatus::healthy);
+  CHECK_THAT(alarm_in("only_sleeps.yaml", "restarts", "55s"),
+             ContainsSubstring("ends after 5 s because its command only sleeps"));
 }
 
 TEST_CASE("an unused image is a doubt, and a repeated object gets a warning", "[kubernetes][health]") {

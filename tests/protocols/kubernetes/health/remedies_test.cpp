@@ -71,6 +71,13 @@ TEST_CASE("remedies for autoscalers, spread constraints, paused rollouts and Sta
       Played(set, with_remedy(set, "set podManagementPolicy", {{"/until", "150s"}})).period("pods not ready").ongoing);
 }
 
+TEST_CASE("more replicas than nodes run without their host port", "[kubernetes][health]") {
+  CHECK(makes_healthy("host_port.yaml", "use no hostPort", {{"/until", "160s"}}));
+  CHECK(patch_of(remedy_for("host_port.yaml", "use no hostPort")).find(R"("hostPort": 0)") != std::string::npos);
+  const Settings on_host{{"/until", "50s"}, {"manifests/0/spec/template/spec/hostNetwork", "true"}};
+  CHECK(makes_healthy("host_port.yaml", "use no hostPort", on_host));
+}
+
 TEST_CASE("a Service is not pointed at a workload that it was not meant for", "[kubernetes][health]") {
   const Scenario scenario = load_case("missing_workload.yaml");
   std::vector<Remedy> all;

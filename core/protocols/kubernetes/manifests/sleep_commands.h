@@ -1,0 +1,15 @@
+#pragma once
+#include "core/protocols/kubernetes/manifests/manifest_field.h"
+
+// Of the commands in manifests, only `sleep` has a known effect. Reading one puts `sleep N` in its place, so that an imported
+// scenario keeps the time and nothing else of the command.
+namespace netsplit::kubernetes {
+
+/// The sum of each `sleep N` in the command of a hook, also within the script of a shell.
+Duration read_hook_sleep(const ManifestField& command);
+
+/// How long a container's process runs because its `command` and `args` sleep; 0 if they do not tell. With `ends`, the process
+/// is meant to end, as an init container's or a Job's is. Any other is a server unless it does nothing but sleep and print.
+Duration read_container_sleep(const ManifestField& container, bool ends);
+
+}  // namespace netsplit::kubernetes
