@@ -76,7 +76,7 @@ class MissProbe {
     if (!episode_) return;
     const NodeId node = lookup_.to.front();
     report.raise({"cache misses", world.host(node).name, Severity::none, node}, [&] { return diagnose(world); });
-    if (!delays_requests()) return;
+    if (!delays_requests(disrupted)) return;
     report.raise({"cache timeouts", world.host(node).name, Severity::degraded, node}, [&] {
       return Diagnosis{fmt::format("requests wait {} for each access to {}, which does not answer",
                                    format_duration(lookup_.call.timeout), names_of(lookup_.to)),
@@ -154,10 +154,12 @@ class MissProbe {
   }
 
   /// Requests still succeed through the source, but most of them first wait for a timeout that people notice.
-  bool delays_requests() const {
+  bool delays_requests(bool disrupted) const {
     const Traffic& last = episode_->last;
-    return source_ && episode_->harmless_windows == 0 && lookup_.call.timeout >= kNoticeableWait &&
-           last.timeouts >= kFewestMisses && 2 * last.timeouts >= last.lookups;
+    // While a server is absent, a window with few requests is no recovery.
+    const bool goes_on = episode_->harmless_windows < (disrupted ? kHarmlessWindows : 1);
+    return source_ && goes_on && lookup_.call.timeout >= kNoticeableWait && last.timeouts >= kFewestMisses &&
+           2 * last.timeouts >= last.lookups;
   }
 
   /// At least a fifth of the lookups miss, and twice as many as usual.

@@ -58,6 +58,14 @@ TEST_CASE("a long wait for a cache that is down is cured by a shorter cache_time
   CHECK_FALSE(mentions(causes_of(returns), "s, and lookups gave up"));
 }
 
+TEST_CASE("a cache that stays down under a light load is one alarm", "[cache][health]") {
+  const Shop shop{.users = R"("rate": 9, "keys": 200)",
+                  .faults = R"({"at": "3s", "do": "crash", "node": "cache"})",
+                  .until = "120s"};
+  const std::vector<HealthPeriod> periods = ProbedRun(shop.text()).health().periods;
+  CHECK(std::count_if(periods.begin(), periods.end(), [](const auto& p) { return p.kind == "cache timeouts"; }) == 1);
+}
+
 TEST_CASE("a cache that is too small, starts empty or forgets too soon is a cause", "[cache][health]") {
   Shop small = busy_shop();
   small.cache += R"(, "capacity": 40)";
