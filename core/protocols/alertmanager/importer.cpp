@@ -10,6 +10,7 @@
 #include "core/protocols/alertmanager/config_file.h"
 #include "core/protocols/alertmanager/server.h"
 #include "core/protocols/parts/cures.h"
+#include "core/protocols/parts/monitoring_import.h"
 #include "core/text/json_edit.h"
 #include "core/text/json_text.h"
 #include "core/text/plain_text.h"
@@ -41,23 +42,11 @@ std::vector<std::string> server_configs(std::string_view scenario) {
   return paths;
 }
 
-void add_monitoring(Imported& into) {
-  auto result = with_monitoring(into.scenario);
-  if (const auto* error = std::get_if<InputError>(&result)) refuse(error->path, error->message);
-  Imported& monitored = std::get<Imported>(result);
-  into.scenario = std::move(monitored.scenario);
-  into.changes.insert(into.changes.end(), monitored.changes.begin(), monitored.changes.end());
-  into.taken.insert(into.taken.end(), monitored.taken.begin(), monitored.taken.end());
-  into.assumed.insert(into.assumed.end(), monitored.assumed.begin(), monitored.assumed.end());
-}
-
 Routing read_or_refuse(std::string_view file) {
   auto read = read_config_file(file);
   if (auto* routing = std::get_if<Routing>(&read)) return std::move(*routing);
-  const std::string& problem = std::get<std::string>(read);
-  const std::size_t colon = problem.starts_with("line ") ? problem.find(": ") : std::string::npos;
-  if (colon == std::string::npos) refuse("line 1", problem);
-  refuse(problem.substr(0, colon), problem.substr(colon + 2));
+  const InputError error = parts::error_with_line(std::get<std::string>(read));
+  refuse(error.path, error.message);
 }
 
 std::string count_of(std::size_t count, std::string_view noun) {
@@ -66,7 +55,8 @@ std::string count_of(std::size_t count, std::string_view noun) {
 
 void add_config_file(std::string_view file, Imported& into) {
   const Routing routing = read_or_refuse(file);
-  if (server_configs(into.scenario).empty()) add_monitoring(into);
+  if (server_configs(into.scenario).empty())
+    if (const auto error = parts::ensure_monitoring(into)) refuse(error->path, error->message);
   const std::vector<std::string> configs = server_configs(into.scenario);
   if (configs.empty())
     refuse("/nodes", fmt::format("found no Alertmanager, expected a node of the role {}", kServerRole));
@@ -79,8 +69,8 @@ void add_config_file(std::string_view file, Imported& into) {
       into.changes.push_back({path, {}});
     }
     if (!into.set(path_to(config, kFileOption), written))
-      refuse("line 1", fmt::format("found more than a scenario has room for ({} KiB), expected fewer or flatter routes",
-                                   kLongestText / 1024));
+      refuse("", fmt::format("found more than a scenario has room for ({} KiB), expected fewer or flatter routes",
+                             kLongestText / 1024));
   }
   into.taken.push_back(fmt::format("{}, {}, {}", count_of(routing.routes.size(), "route"),
                                    count_of(routing.receivers.size(), "receiver"),

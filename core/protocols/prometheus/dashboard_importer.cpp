@@ -6,7 +6,7 @@
 #include "core/promql/dashboards/dashboard.h"
 #include "core/protocols/family.h"
 #include "core/protocols/parts/cures.h"
-#include "core/protocols/prometheus/importing.h"
+#include "core/protocols/parts/monitoring_import.h"
 #include "core/text/json_text.h"
 #include "core/text/plain_text.h"
 #include "core/text/refusal.h"
@@ -18,7 +18,7 @@ namespace dashboards = promql::dashboards;
 
 /// Adds monitoring if there is none, and sets the option of the first Prometheus.
 void store_dashboard(const std::string& reduced, Imported& into) {
-  if (const auto error = ensure_monitoring(into)) refuse(error->path, error->message);
+  if (const auto error = parts::ensure_monitoring(into)) refuse(error->path, error->message);
 
   std::string path;
   std::string value = quoted_json(reduced);
@@ -30,27 +30,25 @@ void store_dashboard(const std::string& reduced, Imported& into) {
                          });
   if (path.empty()) refuse("/nodes", "found no Prometheus, expected one to show the dashboard");
   if (!into.set(path, value))
-    refuse("line 1",
-           fmt::format("found {} bytes of panels, expected the scenario to stay within {}; remove some panels",
-                       value.size(), kLongestText));
+    refuse("", fmt::format("found {} bytes of panels, expected the scenario to stay within {}; remove some panels",
+                           value.size(), kLongestText));
 }
 
 void add_dashboard_file(std::string_view file, Imported& into) {
   const auto parsed = dashboards::parse_dashboard(file);
   if (const auto* error = std::get_if<promql::rules::FileError>(&parsed))
-    throw Refusal{error_with_line(error->message)};
+    throw Refusal{parts::error_with_line(error->message)};
   const auto& dashboard = std::get<dashboards::Dashboard>(parsed);
   if (dashboard.panels.empty())
-    refuse("line 1", fmt::format("found no panel that can be drawn, expected one with PromQL{}",
-                                 dashboard.not_drawn.empty() ? "" : "; " + dashboard.not_drawn.front()));
+    refuse("", fmt::format("found no panel that can be drawn, expected one with PromQL{}",
+                           dashboard.not_drawn.empty() ? "" : "; " + dashboard.not_drawn.front()));
   store_dashboard(dashboards::reduced_json(dashboard), into);
   into.taken.push_back(fmt::format("dashboard {}: {} panel{}", in_quotes(dashboard.title), dashboard.panels.size(),
                                    dashboard.panels.size() == 1 ? "" : "s"));
 }
 
 std::optional<ImportError> add_dashboard_files(std::span<const std::string> files, Imported& into) {
-  if (files.size() > 1)
-    return ImportError{1, {"line 1", "found a second dashboard, expected one; open them one by one"}};
+  if (files.size() > 1) return ImportError{1, {"", "found a second dashboard, expected one; open them one by one"}};
   return add_each(files, into, &add_dashboard_file);
 }
 

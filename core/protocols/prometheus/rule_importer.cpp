@@ -11,7 +11,7 @@
 #include "core/promql/rules/file_kind.h"
 #include "core/promql/rules/rule_file.h"
 #include "core/protocols/parts/alerting.h"
-#include "core/protocols/prometheus/importing.h"
+#include "core/protocols/parts/monitoring_import.h"
 #include "core/text/json_edit.h"
 #include "core/text/json_text.h"
 
@@ -116,12 +116,12 @@ class RuleLines {
 };
 
 std::optional<InputError> set_rules(const std::string& json, Imported& into) {
-  if (auto error = ensure_monitoring(into)) return error;
+  if (auto error = parts::ensure_monitoring(into)) return error;
   for (std::size_t i = 0, count = json_size(into.scenario, "/nodes"); i < count; ++i)
     if (json_at(into.scenario, fmt::format("/nodes/{}/role", i)) == "\"prometheus.server\"" &&
         !into.set(fmt::format("/nodes/{}/config/rules", i), json))
-      return InputError{"line 1", fmt::format("found more than a scenario has room for ({} KiB), expected fewer rules",
-                                              kLongestText / 1024)};
+      return InputError{"", fmt::format("found more than a scenario has room for ({} KiB), expected fewer rules",
+                                        kLongestText / 1024)};
   return std::nullopt;
 }
 
@@ -132,10 +132,10 @@ std::optional<ImportError> add_rule_files(std::span<const std::string> files, Im
   for (std::size_t i = 0; i < files.size(); ++i) {
     const FileKind kind = promql::rules::kind_of_file(files[i]);
     if (kind == FileKind::unit_tests || kind == FileKind::query_tests)
-      return ImportError{i, {"line 1", "found tests, expected rules; `netsplit promql test` runs tests"}};
+      return ImportError{i, {"", "found tests, expected rules; `netsplit promql test` runs tests"}};
     const auto parsed = promql::rules::parse_rule_file(files[i]);
     if (const auto* error = std::get_if<promql::rules::FileError>(&parsed))
-      return ImportError{i, error_with_line(error->message)};
+      return ImportError{i, parts::error_with_line(error->message)};
     const RuleFile& file = std::get<RuleFile>(parsed);
     for (const RuleGroup& group : file.groups) lines.add(group);
     alerts += file.count(Rule::Kind::alerting);

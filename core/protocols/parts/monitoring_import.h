@@ -5,8 +5,8 @@
 
 #include "core/protocols/monitoring.h"
 
-// What the importers of rules and of dashboards share.
-namespace netsplit::prometheus {
+// What the importers of monitoring systems' files share.
+namespace netsplit::parts {
 
 /// The "line N" at the start of a message becomes the path of the error.
 inline InputError error_with_line(const std::string& message) {
@@ -26,4 +26,4 @@ inline std::optional<InputError> ensure_monitoring(Imported& into) {
   return std::nullopt;
 }
 
-}  // namespace netsplit::prometheus
+}  // namespace netsplit::parts
