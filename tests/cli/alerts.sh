@@ -32,6 +32,9 @@ says out 'The run went on'
 judge 3 long.json "$down, for: 5m}" --until 80s
 says out 'too early to tell'
 judge 0 early.json "$down}"
+scenario flapping.json '{"at": "20s", "do": "crash", "node": "db", "for": "15s"}, {"at": "42s", "do": "crash", "node": "db", "for": "30s"}'
+judge 0 flapping.json "$down}"
+says out 'outages: 2 paged, 0 missed, 0 unknown'
 
 # Alerts that fire whatever happens page for no outage.
 judge 1 early.json "{alert: Watchdog, expr: vector(1)}, $lacking, $quiet"

@@ -22,24 +22,29 @@ constexpr Duration kLongestDelivery = 6min;
 constexpr Duration kLastDelivery = 30s;
 /// An outage that goes on is missed if no rule has noticed it after this long, or after the longest window of a rule.
 constexpr Duration kLeastPatience = 5min;
+/// Under a light load, a lasting fault has pauses in which no request happens to meet it.
+constexpr Duration kLongestPause = 15s;
 
 Duration bounded(promql::Millis duration) { return ms(std::min<promql::Millis>(duration, kLongest / 1ms)); }
 
 std::vector<std::pair<OutageTimeline, NodeId>> merged_alarms(const World& world, const RunHealth& health) {
   std::vector<std::pair<OutageTimeline, NodeId>> outages;
   Severity worst = Severity::none;
+  const HealthPeriod* last = nullptr;  // The alarm with which the latest outage ends.
   for (const HealthPeriod& period : health.periods) {
     const bool has_node = index_of(period.node) < world.nodes();
     // An anomaly is a wrong answer at one moment, and no time in which users went unserved.
     if (!period.alarm || period.kind == "anomaly" || (has_node && is_monitoring(world.host(period.node)))) continue;
     const Time end = period.ongoing ? kForever : period.to;
-    if (outages.empty() || period.from > outages.back().first.ended) {
+    const bool same_trouble = last && last->node == period.node && last->kind == period.kind;
+    if (!last || period.from - (same_trouble ? kLongestPause : Duration{}) > outages.back().first.ended) {
       OutageTimeline& outage = outages.emplace_back(OutageTimeline{}, period.node).first;
       outage.began = period.from;
       outage.ended = end;
       worst = Severity::none;
     }
     OutageTimeline& outage = outages.back().first;
+    if (end >= outage.ended) last = &period;
     outage.ended = std::max(outage.ended, end);
     if (period.severity > worst) outage.symptom = period.symptom;
     worst = std::max(worst, period.severity);

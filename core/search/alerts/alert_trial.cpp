@@ -53,16 +53,10 @@ void AlertTrial::judge() {
   const bool stopped = last_request_ <= end_ && run_.operations(Outcome::pending) == 0 &&
                        world.now() - last_request_ >= 15s && world.now() > end_;
   result_.clients_stop = stopped ? last_request_ : kForever;
-  scope_.end = end_;
-  scope_.clients_stop = result_.clients_stop;
-  for (bool settled = false; !settled;) {
-    result_.report = alert_report(world, health, scope_);
-    const std::size_t known = scope_.unrelated.size();
-    for (const OutageTimeline& outage : result_.report.outages)
-      if (outage.verdict == OutageTimeline::Verdict::paged && controls_.fires_without(outage, world.now()))
-        scope_.unrelated.emplace_back(outage.labels, outage.pending);
-    settled = scope_.unrelated.size() == known;
-  }
+  do {
+    while (controls_.behind()) controls_.advance(1'000'000);
+    result_.report = controls_.report(world, health, {.end = end_, .clients_stop = result_.clients_stop});
+  } while (controls_.behind());
   result_.reached = world.now();
   result_.stopped = run_.stopped_because().value_or("");
 }

@@ -50,7 +50,6 @@ class AlertTrial final : public RecordSink {
   HealthWatch watch_;
   std::optional<RunHealth> health_at_end_;
   AlertResult result_;
-  AlertScope scope_;
   ControlRuns controls_;
   ScenarioRun run_;  ///< Last: it records into what stands above.
 };

@@ -1,7 +1,9 @@
 #include "core/search/alerts/control_runs.h"
 
+#include <fmt/format.h>
+
 #include <algorithm>
-#include <utility>
+#include <cassert>
 
 #include "core/base/sort_stably.h"
 #include "core/search/alerts/activations.h"
@@ -17,36 +19,57 @@ constexpr Duration kOutageShift = 5min;
 
 }  // namespace
 
-ControlRuns::ControlRuns(const Scenario& scenario, std::span<const PlacedCommand> commands)
-    : scenario_(scenario), faults_(scenario.spec.script) {
-  for (const PlacedCommand& placed : commands) faults_.push_back({placed.at, placed.command});
-  sort_stably(faults_, [](const ScriptedCommand& a, const ScriptedCommand& b) { return a.at < b.at; });
+struct ControlRuns::Playing {
+  Playing(Scenario changed, Time until) : scenario(std::move(changed)), trial(scenario, {}, until) {}
+  Scenario scenario;
+  Trial trial;
+};
+
+ControlRuns::ControlRuns(Scenario scenario, std::span<const PlacedCommand> commands) : scenario_(std::move(scenario)) {
+  std::vector<ScriptedCommand>& faults = scenario_.spec.script;
+  for (const PlacedCommand& placed : commands) faults.push_back({placed.at, placed.command});
+  sort_stably(faults, [](const ScriptedCommand& a, const ScriptedCommand& b) { return a.at < b.at; });
 }
 
-ControlRuns::Control ControlRuns::play(std::vector<ScriptedCommand> script) const {
+ControlRuns::~ControlRuns() = default;
+
+std::size_t ControlRuns::controls_wanted() const {
+  const std::size_t faults = scenario_.spec.script.size();
+  return faults <= 1 ? faults : faults <= kMostSingleFaults ? 1 + faults : 1;
+}
+
+/// The first control run has no fault, and each later one lacks the next fault.
+void ControlRuns::begin_next() {
+  playing_.reset();
+  if (controls_.size() == controls_wanted()) return;
   Scenario changed = scenario_;
-  changed.spec.script = std::move(script);
-  Trial trial(changed, {}, reached_);
-  while (!trial.advance(1'000'000)) {}
-  Control control;
+  std::vector<ScriptedCommand>& script = changed.spec.script;
+  if (controls_.empty())
+    script.clear();
+  else
+    script.erase(script.begin() + std::ssize(controls_) - 1);
+  playing_ = std::make_unique<Playing>(std::move(changed), until_);
+}
+
+void ControlRuns::advance(std::uint64_t events) {
+  assert(behind());
+  Trial& trial = playing_->trial;
+  if (!trial.advance(events)) return;
+  Control& control = controls_.emplace_back();
   for (const OutageTimeline& outage : outages_of(trial.world(), trial.health()))
     control.push_back({outage.began, outage.ended});
   for (const Activation& alert : activations_of(alert_events(trial.world())))
     if (alert.firing != kForever) control.push_back({alert.pending, alert.inactive, promql::to_string(alert.labels)});
-  return control;
+  begin_next();
 }
 
-bool ControlRuns::fires_without(const OutageTimeline& outage, Time until) {
-  if (faults_.empty()) return false;
-  if (reached_ < outage.paged) {
-    reached_ = until;
-    controls_ = {play({})};
-    for (std::size_t i = 0; i < faults_.size() && faults_.size() > 1 && faults_.size() <= kMostSingleFaults; ++i) {
-      std::vector<ScriptedCommand> script = faults_;
-      script.erase(script.begin() + static_cast<std::ptrdiff_t>(i));
-      controls_.push_back(play(std::move(script)));
-    }
-  }
+int ControlRuns::percent_done() const {
+  assert(behind());
+  const auto of_this = static_cast<std::size_t>(playing_->trial.world().now() / (until_ / 100 + ms(1)));
+  return static_cast<int>((100 * controls_.size() + of_this) / controls_wanted());
+}
+
+bool ControlRuns::fires_without(const OutageTimeline& outage) const {
   return std::any_of(controls_.begin(), controls_.end(), [&](const Control& control) {
     const auto has = [&](const std::string& alert, Time from, Time to) {
       return std::any_of(control.begin(), control.end(),
@@ -55,6 +78,29 @@ bool ControlRuns::fires_without(const OutageTimeline& outage, Time until) {
     return !has({}, outage.began - kOutageShift, std::min(outage.ended, outage.paged)) &&
            has(outage.labels, outage.pending, outage.firing);
   });
+}
+
+AlertReport ControlRuns::report(const World& world, const RunHealth& health, AlertScope scope) {
+  for (;;) {
+    scope.unrelated = unrelated_;
+    AlertReport report = alert_report(world, health, scope);
+    for (OutageTimeline& outage : report.outages) {
+      if (outage.verdict != OutageTimeline::Verdict::paged) continue;
+      if (!behind() && until_ < outage.paged) {
+        until_ = world.now();
+        controls_.clear();
+        begin_next();
+      }
+      if (behind()) {
+        outage.verdict = OutageTimeline::Verdict::unknown;
+        outage.reason =
+            fmt::format("{} paged, and control runs are checking whether it has another cause", outage.alert);
+      } else if (fires_without(outage)) {
+        unrelated_.emplace_back(outage.labels, outage.pending);
+      }
+    }
+    if (unrelated_.size() == scope.unrelated.size()) return report;
+  }
 }
 
 }  // namespace netsplit::search

@@ -1,6 +1,9 @@
 #pragma once
+#include <cstdint>
+#include <memory>
 #include <span>
 #include <string>
+#include <utility>
 #include <vector>
 
 #include "core/scenario/scenario.h"
@@ -11,12 +14,18 @@ namespace netsplit::search {
 /// The same run with faults left out: all of them, and each one alone. They show whether an outage and an alert have one cause.
 class ControlRuns {
  public:
-  /// It must not outlive the scenario. `commands`: those given by hand, which count as faults.
-  ControlRuns(const Scenario& scenario, std::span<const PlacedCommand> commands);
+  /// `commands`: those given by hand, which count as faults.
+  ControlRuns(Scenario scenario, std::span<const PlacedCommand> commands);
+  ~ControlRuns();
 
-  /// Whether the alert that paged for this outage also fires in a control run that does not have the outage.
-  /// `until`: how far the real run has come.
-  bool fires_without(const OutageTimeline& outage, Time until);
+  /// `alert_report`, in which an alert does not count for an outage if it also fires without that outage. If the control runs
+  /// have not reached a page, its outage is unknown and they are `behind`: advance them, and ask again.
+  AlertReport report(const World& world, const RunHealth& health, AlertScope scope = {});
+  bool behind() const { return playing_ != nullptr; }
+  /// Plays about so many more events. REQUIRES: `behind`.
+  void advance(std::uint64_t events);
+  /// REQUIRES: `behind`.
+  int percent_done() const;
 
  private:
   struct Span {
@@ -25,12 +34,16 @@ class ControlRuns {
     std::string alert = {};  ///< Its labels; empty for an outage.
   };
   using Control = std::vector<Span>;
-  Control play(std::vector<ScriptedCommand> script) const;
+  struct Playing;
+  std::size_t controls_wanted() const;
+  void begin_next();
+  bool fires_without(const OutageTimeline& outage) const;
 
-  const Scenario& scenario_;
-  std::vector<ScriptedCommand> faults_;
+  Scenario scenario_;  ///< Its script has the commands, too.
   std::vector<Control> controls_;
-  Time reached_ = -kForever;
+  Time until_ = -kForever;  ///< The end of each of `controls_`, and of the one that is playing.
+  std::unique_ptr<Playing> playing_;
+  std::vector<std::pair<std::string, Time>> unrelated_;  ///< For AlertScope::unrelated.
 };
 
 }  // namespace netsplit::search

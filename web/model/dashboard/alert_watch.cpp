@@ -24,16 +24,40 @@ RunHealth health_until(RunHealth health, Time now) {
 
 }  // namespace
 
-bool AlertWatch::follow(const World& world, const RunHealth& health, RunIndex::Edition edition) {
-  const auto began = std::chrono::steady_clock::now();
-  if (std::exchange(edition_, edition) == edition) {
-    if (world.now() <= until_) return false;
-    if (began < due_) return true;
+bool AlertWatch::follow(const Timeline& timeline, const Scenario& scenario, const RunHealth& health,
+                        RunIndex::Edition edition) {
+  const World& world = timeline.world();
+  const bool same_run = edition_ == edition && commands_ == timeline.commands().size();
+  if (!same_run) {
+    edition_ = edition;
+    commands_ = timeline.commands().size();
+    controls_.emplace(scenario, timeline.commands());
+  } else if (judged_) {
+    play_controls();
   }
+  const auto began = std::chrono::steady_clock::now();
+  if (same_run && (world.now() <= until_ || began < due_)) return judged_ || world.now() > until_;
   until_ = world.now();
-  report_ = alert_report(world, health_until(health, until_));
+  RunHealth so_far = health_until(health, until_);
+  report_ = controls_->report(world, so_far);
+  judged_.reset();
+  if (controls_->behind()) judged_.emplace(Judged{world, std::move(so_far)});
   due_ = began + 20 * (std::chrono::steady_clock::now() - began);  // At most a twentieth of the time.
-  return false;
+  return judged_.has_value();
+}
+
+void AlertWatch::play_controls() {
+  constexpr std::uint64_t kEventsInASlice = 200;
+  constexpr Duration kTimeInAFrame = 6ms;
+  const auto end = std::chrono::steady_clock::now() + kTimeInAFrame;
+  while (controls_->behind() && std::chrono::steady_clock::now() < end) controls_->advance(kEventsInASlice);
+  if (controls_->behind()) return;
+  report_ = controls_->report(judged_->world, judged_->health);
+  if (!controls_->behind()) judged_.reset();
+}
+
+std::optional<int> AlertWatch::control_percent() const {
+  return judged_ ? std::optional(controls_->percent_done()) : std::nullopt;
 }
 
 std::vector<AlertMoment> moments_of(const OutageTimeline& outage) {
@@ -78,8 +102,10 @@ std::string alert_summary(const AlertWatch& watch) {
   const std::string rules = report.rules == 0 ? tr("There is no alerting rule; drop a rule file here.")
                                               : trf("Rules that can be judged: {} of {}.",
                                                     report.rules - report.unjudged.size(), report.rules);
+  const std::optional<int> percent = watch.control_percent();
   return trf("Up to {}, {}. False pages: {}. {}", short_duration(watch.until()), outages, report.false_pages.size(),
-             rules);
+             rules) +
+         (percent ? trf(" Control runs: {} %.", *percent) : "");
 }
 
 std::vector<std::string> alert_lines(const AlertWatch& watch) {

@@ -4,7 +4,8 @@
 #include <string>
 #include <vector>
 
-#include "core/search/alerts/alert_report.h"
+#include "core/search/alerts/control_runs.h"
+#include "core/timeline/timeline.h"
 #include "web/model/run/run_index.h"
 
 namespace netsplit::dashboard {
@@ -13,11 +14,24 @@ namespace netsplit::dashboard {
 class AlertWatch {
  public:
   /// `health` reaches to the live edge. Returns true if the report is behind, and a later call will renew it.
-  bool follow(const World& world, const RunHealth& health, RunIndex::Edition edition);
+  /// Does one frame's share of the control runs.
+  bool follow(const Timeline& timeline, const Scenario& scenario, const RunHealth& health, RunIndex::Edition edition);
   const AlertReport& report() const { return report_; }
   Time until() const { return until_; }
+  /// Empty unless the report waits for control runs.
+  std::optional<int> control_percent() const;
 
  private:
+  /// What the report was made from, for as long as it waits for control runs.
+  struct Judged {
+    World world;
+    RunHealth health;
+  };
+  void play_controls();
+
+  std::optional<search::ControlRuns> controls_;
+  std::optional<Judged> judged_;
+  std::size_t commands_ = 0;  ///< How many of the reader's commands `controls_` has.
   AlertReport report_;
   std::optional<RunIndex::Edition> edition_;
   Time until_{};

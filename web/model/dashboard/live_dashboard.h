@@ -21,6 +21,7 @@ struct LivePanel {
   bool typed = false;      ///< it shows the reader's own query
   bool visible = false;    ///< the view sets it in each frame
   std::string title = {};  ///< with the variables' values
+  std::string alone = {};  ///< the name of the one curve that the reader wants to see; empty for all
   std::optional<SlicedQuery> seen = {};
   std::optional<SlicedQuery> truth = {};
 };
