@@ -99,8 +99,7 @@ void Tutor::enter_step() {
     return notifier_.say(tr("The lesson is over. ") + plain_lesson_text(verdict_words(lesson_)));
   const LessonStep& step = lesson_.step();
   notifier_.say(trf("Step {} of {}. {}", lesson_.progress().step + 1, lesson_.steps(), step.title));
-  // On a phone the view would replace the lesson.
-  if (!step.view.empty() && !workbench_.phone()) workbench_.lead_to(step.view);
+  if (!step.view.empty()) workbench_.show_for_step(step.view);
   show_step();
 }
 

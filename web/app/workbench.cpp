@@ -71,6 +71,7 @@ void Workbench::toggle(request::Pane pane) {
 /// An embed whose address asks for the lesson always shows the lesson's text. Other embeds show it while the lesson is
 /// chosen or under way.
 void Workbench::make_room_to_read(bool has_lesson, bool reading) {
+  dashboard_step_ = dashboard_step_ && reading;
   choice_.reading = reading;
   choice_.step_view = choice_.step_view && reading;
   choice_.embedded_lesson =
@@ -110,6 +111,7 @@ void Workbench::open_view(std::string_view id) {
   choose(id);
   if (options_.embed) choice_.large = id != kStage;
   choice_.step_view = false;
+  dashboard_step_ = false;
   choice_.lower = true;
 }
 
@@ -119,6 +121,22 @@ void Workbench::lead_to(std::string_view id) {
   if (!options_.embed) return;
   choice_.large = false;  // A step may ask for a click on a node, so the stage stays.
   choice_.step_view = id != kStage && chosen_view() != nullptr;
+}
+
+void Workbench::show_for_step(std::string_view id) {
+  dashboard_step_ = id == kDashboardView;
+  if (!phone()) lead_to(id);  // On a phone the view would replace the lesson.
+}
+
+/// A large view. Also the dashboard, if a lesson's step is about its panels and there is room for only one picture beside the text.
+std::optional<int> Workbench::tab_in_place_of_stage(const Panes& panes) const {
+  const bool lesson_has_pane = choice_.embedded_lesson && !chosen_view();
+  if (choice_.large && (options_.embed || !panes.phone) && !lesson_has_pane) return tab_;
+  const bool one_picture = options_.embed ? choice_.embedded_lesson && panes.step_view.empty()
+                                          : panes.phone && tab_ > static_cast<int>(views_.size());
+  if (!dashboard_step_ || !one_picture) return std::nullopt;
+  const auto is_dashboard = [](const NamedView& view) { return view.id == kDashboardView; };
+  return static_cast<int>(std::find_if(views_.begin(), views_.end(), is_dashboard) - views_.begin());
 }
 
 void Workbench::tell_view(std::string_view id, std::string_view what) {
@@ -204,15 +222,14 @@ void Workbench::draw(const PanelContext& context, Panes panes, const Frame& fram
   const Notice* notice = frame.notice;
   // The hint has its own strip, so that it never covers a node.
   if (frame.hint) panes.stage.max.y -= kFirstSteps;
-  const bool lesson_has_pane = choice_.embedded_lesson && !chosen_view();
-  const bool large = choice_.large && (options_.embed || !panes.phone) && !lesson_has_pane;
+  const std::optional<int> large = tab_in_place_of_stage(panes);
   if (!notice) docked_notice_ = 0;
-  const Rect place = notice ? make_room_for_notice(context, *notice, large, panes) : Rect{};
+  const Rect place = notice ? make_room_for_notice(context, *notice, large.has_value(), panes) : Rect{};
   const auto part = [&](const char* name, const Rect& rect, const std::function<void()>& draw_it) {
     if (!rect.empty()) draw_guarded(context, name, rect, draw_it);
   };
   if (large)
-    draw_large(context, panes.stage);
+    draw_large(context, panes.stage, *large);
   else
     part(tr("The stage"), panes.stage, [&] { draw_stage(context, panes.stage, frame, commands); });
   part(tr("The lower panel"), panes.step_view, [&] { draw_step_view(context, panes.step_view); });
@@ -280,10 +297,9 @@ void Workbench::draw_side(const PanelContext& context, const char* id, Rect rect
   end_pane();
 }
 
-/// The chosen view in place of the stage.
-void Workbench::draw_large(const PanelContext& context, Rect rect) {
+void Workbench::draw_large(const PanelContext& context, Rect rect, int tab) {
   if (begin_pane(context.ui, "large", rect.min, rect.max, context.colours().surface, {0, 0}, false)) {
-    draw_tab(context, rect);
+    draw_tab(context, rect, tab);
   }
   end_pane();
 }

@@ -43,6 +43,8 @@ class Workbench {
   /// The reader asked for this view, or for the "stage"; or a lesson leads there.
   void open_view(std::string_view id);
   void lead_to(std::string_view id);
+  /// A lesson's step refers to this view.
+  void show_for_step(std::string_view id);
   /// Opens a view and shows this in it.
   void tell_view(std::string_view id, std::string_view what);
   /// Null when the phone's tab shows something other than a view.
@@ -81,14 +83,15 @@ class Workbench {
   void choose(std::string_view id);
   Rect make_room_for_notice(const PanelContext& context, const Notice& notice, bool large, Panes& panes);
   void draw_stage(const PanelContext& context, Rect rect, const Frame& frame, std::vector<Command>& commands);
-  void draw_large(const PanelContext& context, Rect rect);
+  void draw_large(const PanelContext& context, Rect rect, int tab);
   void draw_step_view(const PanelContext& context, Rect rect);
   void draw_side(const PanelContext& context, const char* id, Rect rect);
   void draw_lower(const PanelContext& context, Rect rect);
   void draw_tabs(const PanelContext& context, Rect rect);
   void draw_embed_tabs(const PanelContext& context, Rect rect) const;
   void draw_tab_tools(const PanelContext& context, float right, float y) const;
-  void draw_tab(const PanelContext& context, Rect rect);
+  void draw_tab(const PanelContext& context, Rect rect, int number);
+  std::optional<int> tab_in_place_of_stage(const Panes& panes) const;
 
   const AppOptions& options_;
   const Drawing& drawing_;
@@ -103,8 +106,9 @@ class Workbench {
   DrawLayer draw_layer_;
   int tab_ = 0;  ///< index into views_; on a phone the inspector and the lesson follow them
   bool had_console_ = false;
-  float docked_notice_ = 0;  ///< height of the notice that has taken the bottom of the stage; 0 if none has
-  float lesson_height_ = 0;  ///< of the whole lesson, when it was last drawn
+  bool dashboard_step_ = false;  ///< the lesson's step refers to the dashboard
+  float docked_notice_ = 0;      ///< height of the notice that has taken the bottom of the stage; 0 if none has
+  float lesson_height_ = 0;      ///< of the whole lesson, when it was last drawn
 };
 
 }  // namespace netsplit

@@ -54,7 +54,7 @@ void Workbench::draw_lower(const PanelContext& context, Rect rect) {
     const float tabs = kTabRow + context.ui.pressable(32) - 32;
     // A phone has no large views, so a view that was large before the window narrowed returns to this pane.
     if ((context.phone || !choice_.large) && !options_.embed)
-      draw_tab(context, {{rect.min.x, rect.min.y + tabs}, rect.max});
+      draw_tab(context, {{rect.min.x, rect.min.y + tabs}, rect.max}, tab_);
   }
   end_pane();
 }
@@ -62,7 +62,7 @@ void Workbench::draw_lower(const PanelContext& context, Rect rect) {
 void Workbench::draw_step_view(const PanelContext& context, Rect rect) {
   if (begin_pane(context.ui, "step_view", rect.min, rect.max, context.colours().surface, {0, 0}, false)) {
     draw_edge(context, rect);
-    draw_tab(context, {{rect.min.x, rect.min.y + kHandle}, rect.max});
+    draw_tab(context, {{rect.min.x, rect.min.y + kHandle}, rect.max}, tab_);
   }
   end_pane();
 }
@@ -130,16 +130,16 @@ void Workbench::draw_tab_tools(const PanelContext& context, float right, float y
   if (View* view = chosen_view()) view->draw_tools(context, right - width - 8, y);
 }
 
-void Workbench::draw_tab(const PanelContext& context, Rect rect) {
-  View* view = chosen_view();
+void Workbench::draw_tab(const PanelContext& context, Rect rect, int number) {
+  const auto tab = static_cast<std::size_t>(number);
+  View* view = tab < views_.size() ? views_[tab].view.get() : nullptr;
   const float row = view ? view->row_height() : 0;
   const float height = row > 0 ? std::floor(rect.height() / row) * row : rect.height();
   context.ui.log.add("view", rect.min, rect.max);
   ImGui::SetCursorScreenPos(rect.min);
   ImGui::PushStyleVar(ImGuiStyleVar_WindowPadding, view ? view->padding() : ImVec2(16, 4));
-  if (ImGui::BeginChild(fmt::format("tab{}", tab_).c_str(), {rect.width(), height},
+  if (ImGui::BeginChild(fmt::format("tab{}", tab).c_str(), {rect.width(), height},
                         ImGuiChildFlags_AlwaysUseWindowPadding)) {
-    const auto tab = static_cast<std::size_t>(tab_);
     const bool inspects = tab == views_.size();
     const std::string_view name = view ? views_[tab].name : inspects ? tr("The inspector") : tr("The lesson");
     const bool drawn = draw_guarded(context, name, rect, [&] {

@@ -23,13 +23,15 @@ Fields& fields() {
   return all;
 }
 
-/// True if the box is neither scrolled out of sight nor covered by a menu or a sheet.
+/// True if the box is neither scrolled out of sight nor covered by a menu, a sheet or a notice.
 bool is_free(ImVec2 min, ImVec2 max) {
   const ImGuiContext& g = *ImGui::GetCurrentContext();
   const ImGuiWindow* window = ImGui::GetCurrentWindow();
   const ImRect& clip = window->ClipRect;
   if (min.x < clip.Min.x || min.y < clip.Min.y || max.x > clip.Max.x || max.y > clip.Max.y) return false;
-  return g.OpenPopupStack.empty() || g.OpenPopupStack.back().Window == window->RootWindow;
+  if (!g.OpenPopupStack.empty()) return g.OpenPopupStack.back().Window == window->RootWindow;
+  const ImGuiWindow* notice = ImGui::FindWindowByName("notice");
+  return !notice || !notice->WasActive || !notice->Rect().Overlaps({min, max});
 }
 
 bool take_typed(const std::string& id, std::string& text) {

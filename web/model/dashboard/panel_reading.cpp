@@ -81,7 +81,8 @@ PanelReading read_panel(const LiveDashboard& dashboard, const LivePanel& panel, 
   if (truth) {
     add_true_curves(reading.curves, *truth, now);
     add_truth_notes(seen, *truth, reading.notes);
-    reading.compares = true;
+    reading.compares =
+        !truth->curves.empty() || !truth->rows.empty() || (truth->missing.empty() && truth->errors.empty());
   }
   if (panel.panel.kind == Panel::Kind::table) {
     reading.table = seen;
@@ -136,6 +137,7 @@ std::string panel_words(const LivePanel& panel, const PanelReading& reading) {
   constexpr std::size_t kMostRows = 12;
   std::vector<std::string> parts;
   for (const PanelNote& note : reading.notes) parts.push_back(note.text);
+  if (!panel.alone.empty()) parts.push_back(trf("Shown alone: {}", panel.alone));
   for (const CurvePair& curve : reading.curves) {
     const std::string seen = value_words(panel.panel, shown_value(panel.panel, curve.seen));
     const std::string truth = value_words(panel.panel, shown_value(panel.panel, curve.truth));

@@ -149,10 +149,10 @@ std::string outcome_words(const LessonGuide& guide) {
   if (!amount) return tr("This run has no answer");
   const bool right = mark == LessonGuide::Mark::right;
   const bool chosen = !guide.step().question->choices.empty();
-  std::string said = right ? tr("Right") : chosen ? tr("Not in this run") : tr("Not quite. In this run");
   // A result that is a word, such as "broken", would only repeat one of the choices.
-  if (chosen && amount->unit == Amount::Unit::word) return said;
-  return fmt::format("{}: {}", said, measured_words(guide.step().question->answer, *amount));
+  if (chosen && amount->unit == Amount::Unit::word) return right ? tr("Right") : tr("Not in this run");
+  return fmt::format("{}: {}", right ? tr("Right") : tr("Not quite. In this run"),
+                     measured_words(guide.step().question->answer, *amount));
 }
 
 std::string result_words(const LessonGuide& guide) {

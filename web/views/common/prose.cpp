@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <cmath>
 #include <span>
+#include <utility>
 #include <vector>
 
 #include "web/base/markdown.h"
@@ -19,6 +20,7 @@ constexpr float kListIndent = 18;
 constexpr float kBetweenBlocks = 8;
 constexpr float kBetweenItems = 3;
 constexpr float kCodePadding = 8;
+constexpr float kCodeMargin = 2;  ///< Around inline code, whose background would otherwise fill the space beside it.
 constexpr float kCellPadding = 4;
 constexpr float kBetweenCells = 10;
 constexpr float kSlant = 0.18f;  ///< For emphasis, because no italic font is bundled.
@@ -67,8 +69,11 @@ class LineBreaker {
     ImFont* font = font_of(context_, block_, run);
     const float space = text_width(font, " ");
     const std::string_view text = run.text;
+    const float margin = run.code ? kCodeMargin : 0;
+    if (x_ > 0) x_ += margin;
     for (std::size_t at = 0; at < text.size();) {
       if (text[at] == ' ') {
+        after_space_ = true;
         if (x_ > 0) x_ += space;
         ++at;
         ++offset_;
@@ -78,12 +83,12 @@ class LineBreaker {
       place(run, font, text.substr(at, end - at));
       at = end;
     }
+    x_ += margin;
   }
   void place(const TextRun& run, ImFont* font, std::string_view word) {
     const float width = text_width(font, word);
     // Text that follows without a space, such as a full stop after a link, stays on the same line.
-    const bool joined =
-        !pieces.empty() && x_ > 0 && pieces.back().at.y == y_ && pieces.back().at.x + pieces.back().width == x_;
+    const bool joined = !std::exchange(after_space_, false) && x_ > 0;
     if (x_ > 0 && x_ + width > width_ && !(joined && word.size() <= 2)) new_line();
     for (const std::string_view part :
          width > width_ ? wrapped_lines(font, width_, word) : std::vector<std::string_view>{word}) {
@@ -103,6 +108,7 @@ class LineBreaker {
   float x_ = 0;
   float y_ = 0;
   std::size_t offset_ = 0;
+  bool after_space_ = false;
 };
 
 void slant(ImDrawList& out, int first_vertex, float baseline) {
@@ -177,7 +183,7 @@ CellWidth width_of(const PanelContext& context, const TextBlock& cell) {
   CellWidth width;
   for (const TextRun& run : cell.runs) {
     ImFont* font = font_of(context, cell, run);
-    width.whole += text_width(font, run.text);
+    width.whole += text_width(font, run.text) + (run.code ? 2 * kCodeMargin : 0);
     for (std::string_view rest = run.text; !rest.empty();) {
       const std::size_t end = std::min(rest.find(' '), rest.size());
       width.word = std::max(width.word, text_width(font, rest.substr(0, end)) + 1);

@@ -4,13 +4,12 @@
 
 #include "web/base/time_axis.h"
 #include "web/base/words.h"
-#include "web/views/dashboard/panel_painter.h"
+#include "web/views/dashboard/legend.h"
 
 namespace netsplit::dashboard {
 namespace {
 
 constexpr float kValueGutter = 68;
-constexpr float kTextRow = 17;
 
 struct Scale {
   double low = 0;
@@ -29,7 +28,8 @@ Rows drawn_values(const PanelLook& look, std::span<const double> CurvePair::*whi
   Rows rows;
   std::vector<double> below;
   for (const CurvePair& curve : look.reading.curves) {
-    std::vector<double>& row = rows.emplace_back((curve.*which).begin(), (curve.*which).end());
+    const std::span<const double> values = look.shows(rows.size()) ? curve.*which : std::span<const double>();
+    std::vector<double>& row = rows.emplace_back(values.begin(), values.end());
     if (!look.panel.stacked) continue;
     below.resize(std::max(below.size(), row.size()));
     for (std::size_t i = 0; i < row.size(); ++i)
@@ -129,48 +129,6 @@ void draw_cursors(const PanelLook& look, const TimeTrack& track, Rect plot) {
   out.AddRectFilled({x, plot.min.y}, {x + 1, plot.max.y}, look.context.colours().accent);
 }
 
-/// Draws as many curves' names and values as fit into `rows`. Returns the rows used. Draws nothing without `out`.
-int draw_legend(const PanelLook& look, ImDrawList* out, ImVec2 origin, float width, int rows) {
-  constexpr float kSwatch = 18;
-  constexpr float kValue = 74;  // The same for all values, so that nothing moves as they change.
-  const PanelContext& context = look.context;
-  ImFont* font = context.fonts().regular12;
-  const float true_word = text_width(font, tr("true")) + 6;
-  const float values = kValue + (look.reading.compares ? kSwatch + true_word + kValue : 0);
-  int row = 0;
-  float x = 0;
-  for (std::size_t i = 0; i < look.reading.curves.size(); ++i) {
-    const CurvePair& curve = look.reading.curves[i];
-    const std::string_view name = curve.name == "Value" && look.reading.compares ? tr("seen") : curve.name;
-    const float name_width = std::min(text_width(font, name) + 1, std::max(24.0f, width - kSwatch - values - 30));
-    if (x > 0 && x + kSwatch + name_width + 6 + values > width - 24) {
-      if (row + 1 == rows) {
-        if (out)
-          draw_text_right(*out, font, {origin.x + width, origin.y + kTextRow * static_cast<float>(row)},
-                          context.colours().muted, fmt::format("+{}", look.reading.curves.size() - i));
-        break;
-      }
-      ++row;
-      x = 0;
-    }
-    ImVec2 at{origin.x + x, origin.y + kTextRow * static_cast<float>(row)};
-    x += kSwatch + name_width + 6 + values;
-    if (!out) continue;
-    const ImU32 ink = context.ui.theme.kind_hue(i);
-    out->AddRectFilled({at.x, at.y + 6}, {at.x + 13, at.y + 9}, ink);
-    draw_text_cut(*out, font, {at.x + kSwatch, at.y}, name_width, context.colours().muted, name);
-    at.x += kSwatch + name_width + 6;
-    draw_text(*out, font, at, context.colours().text, value_words(look.panel, look.value(curve.seen)));
-    if (!look.reading.compares) continue;
-    at.x += kValue;
-    for (const float dash : {0.0f, 8.0f}) out->AddRectFilled({at.x + dash, at.y + 6}, {at.x + dash + 5, at.y + 9}, ink);
-    draw_text(*out, font, {at.x + kSwatch, at.y}, context.colours().muted, tr("true"));
-    draw_text(*out, font, {at.x + kSwatch + true_word, at.y}, context.colours().text,
-              value_words(look.panel, look.value(curve.truth)));
-  }
-  return row + 1;
-}
-
 }  // namespace
 
 double PanelLook::value(std::span<const double> values) const {
@@ -183,14 +141,14 @@ double PanelLook::value(std::span<const double> values) const {
 
 TimeTrack track_in(const TimeWindow& window, Rect body) { return {window, body.min.x + kValueGutter, body.max.x}; }
 
-void draw_time_series(const PanelLook& look, Rect body) {
+std::optional<std::size_t> draw_time_series(const PanelLook& look, Rect body) {
   ImDrawList& out = *ImGui::GetWindowDrawList();
   const TimeTrack track = track_in(look.window, body);
-  const int rows = draw_legend(look, nullptr, {}, body.width(), body.height() > 170 ? 3 : body.height() > 110 ? 2 : 1);
-  const float legend = body.max.y - kTextRow * static_cast<float>(rows);
-  const Rect plot{{track.left, body.min.y + 6}, {track.right, legend - kTextRow - 2}};
-  draw_legend(look, &out, {body.min.x, legend}, body.width(), rows);
-  if (plot.empty()) return;
+  const Legend legend(look, body.width(), body.height() > 170 ? 3 : body.height() > 110 ? 2 : 1);
+  const float legend_top = body.max.y - legend.height();
+  const Rect plot{{track.left, body.min.y + 6}, {track.right, legend_top - kTextRow - 2}};
+  const std::optional<std::size_t> pointed = legend.draw({body.min.x, legend_top});
+  if (plot.empty()) return pointed;
   const Rows seen = drawn_values(look, &CurvePair::seen);
   const Rows truth = drawn_values(look, &CurvePair::truth);
   const Scale scale = scale_for(look.panel, seen, truth, plot);
@@ -207,10 +165,13 @@ void draw_time_series(const PanelLook& look, Rect body) {
   for (std::size_t i = 0; i < seen.size(); ++i) {
     const ImU32 ink = look.context.ui.theme.kind_hue(i);
     draw_curve(look, track, scale, seen[i], ink, false);
-    // The true curve has another shade, so that its dashes show where both curves coincide.
-    draw_curve(look, track, scale, truth[i], mixed(ink, look.context.colours().text, 0.5f), true);
+    // The true curve has another shade, so that its dashes show where both curves coincide. Among several, the hue
+    // must still tell whose it is.
+    draw_curve(look, track, scale, truth[i],
+               mixed(ink, look.context.colours().text, seen.size() > 1 && !look.alone ? 0.2f : 0.5f), true);
   }
   out.PopClipRect();
+  return pointed;
 }
 
 void draw_heat_map(const PanelLook& look, Rect body) {

@@ -92,6 +92,8 @@ void DashboardView::draw_bar(const PanelContext& context) {
   {
     Flow flow(context.ui, kBarHeight);
     flow.place(field);
+    const ImVec2 at = ImGui::GetCursorScreenPos();
+    bar_ = {{at.x, at.y}, {at.x + room, at.y + kBarHeight}};
     query_.draw_field(context, dashboard_, field);
     if (flow.offer("dashboard.truth", truth)) dashboard_.show_truth(!dashboard_.shows_truth());
     for (const Source source : sources)
@@ -143,8 +145,8 @@ void DashboardView::draw(const PanelContext& context) {
   window_.follow(span, context.world().now());
   dashboard_.follow(context.timeline, scenario, context.index.edition(), window_.from(), window_.to(), span);
   if (dashboard_.store() == kNobody) return draw_without_monitoring(context);
-  working_ =
-      context.verdict.health && alerts_.follow(context.world(), *context.verdict.health, context.index.edition());
+  working_ = context.verdict.health &&
+             alerts_.follow(context.timeline, scenario, *context.verdict.health, context.index.edition());
 
   scroll_by_finger(context.ui);
   if (std::exchange(to_top_, false)) ImGui::SetScrollY(0);

@@ -24,6 +24,7 @@ class DashboardView final : public View {
   void choose(std::string_view what) override;
   ImVec2 padding() const override { return {16, 4}; }
   std::vector<std::string> lines() const override { return lines_; }
+  std::span<const Box> taken() const override { return {&bar_, 1}; }
   std::string probe() const override;
 
  private:
@@ -40,6 +41,7 @@ class DashboardView final : public View {
   dashboard::QueryLine query_;
   TimeWindow window_;
   std::string scenario_;
+  Box bar_{};                         ///< The query and the switches, which a notice should not cover.
   std::optional<Time> hovered_;       ///< in the last frame
   std::optional<Time> next_hovered_;  ///< in this one
   bool all_alerts_ = false;

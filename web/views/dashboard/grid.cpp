@@ -47,12 +47,16 @@ void draw_tip(const dashboard::PanelLook& look, std::string_view title) {
       value = trf("{} (true {})", value, dashboard::value_words(unit, look.value(curve.truth)));
     say(context.colours().text, fmt::format("{}: {}", curve.name, value));
   }
+  if (look.panel.kind == Panel::Kind::time_series && look.reading.curves.size() > 1)
+    say(context.colours().muted, look.alone ? tr("Click the legend to see all curves again.")
+                                            : tr("Click a name in the legend to see its curve alone."));
   for (const dashboard::PanelNote& note : look.reading.notes) say(context.colours().muted, note.text);
   if (!look.panel.targets.empty()) say(context.colours().muted, look.panel.targets.front().query.substr(0, 400));
   end_tooltip();
 }
 
-void draw_body(const dashboard::PanelLook& look, Rect body, bool answered) {
+/// Returns the curve whose entry in the legend is under the pointer.
+std::optional<std::size_t> draw_body(const dashboard::PanelLook& look, Rect body, bool answered) {
   const PanelContext& context = look.context;
   ImDrawList& out = *ImGui::GetWindowDrawList();
   ImFont* font = context.fonts().regular12;
@@ -67,7 +71,7 @@ void draw_body(const dashboard::PanelLook& look, Rect body, bool answered) {
       at.y += draw_wrapped(&out, font, at, body.width() - 20, ink(note.tone), note.text);
     if (answered && (notes.empty() || notes.front().tone == Tone::plain))
       draw_text(out, font, at, context.colours().muted, tr("No data"));
-    return;
+    return std::nullopt;
   }
   if (!notes.empty()) {
     const std::string more = notes.size() > 1 ? trf(", and {} more", notes.size() - 1) : "";
@@ -76,11 +80,24 @@ void draw_body(const dashboard::PanelLook& look, Rect body, bool answered) {
   }
   switch (look.panel.kind) {
     case Panel::Kind::time_series: return draw_time_series(look, body);
-    case Panel::Kind::heat_map: return draw_heat_map(look, body);
-    case Panel::Kind::table: return draw_table(look, body);
+    case Panel::Kind::heat_map: draw_heat_map(look, body); break;
+    case Panel::Kind::table: draw_table(look, body); break;
     case Panel::Kind::stat:
-    case Panel::Kind::gauge: return draw_figures(look, body);
+    case Panel::Kind::gauge: draw_figures(look, body); break;
   }
+  return std::nullopt;
+}
+
+std::optional<std::size_t> curve_named(const dashboard::PanelReading& reading, std::string_view name) {
+  for (std::size_t i = 0; i < reading.curves.size(); ++i)
+    if (!name.empty() && reading.curves[i].name == name) return i;
+  return std::nullopt;
+}
+
+/// What a panel shows alone after this curve was chosen: its name, or nothing for all curves.
+std::string shown_alone(const dashboard::PanelLook& look, std::size_t chosen) {
+  const auto& curves = look.reading.curves;
+  return curves.size() < 2 || chosen >= curves.size() || look.alone == chosen ? "" : std::string(curves[chosen].name);
 }
 
 }  // namespace
@@ -98,15 +115,16 @@ void DashboardView::draw_panel(const PanelContext& context, std::size_t number, 
   const ImGuiIO& io = ImGui::GetIO();
   const Rect body{{rect.min.x, rect.min.y + kTitleHeight}, rect.max};
   const TimeTrack track = dashboard::track_in(window_, body);
-  if (has_time_axis(live.panel) && ImGui::IsItemHovered() && body.contains(io.MousePos) &&
-      io.MousePos.x >= track.left) {
+  const bool hovered = ImGui::IsItemHovered();
+  const bool on_axis =
+      has_time_axis(live.panel) && hovered && body.contains(io.MousePos) && io.MousePos.x >= track.left;
+  if (on_axis) {
     next_hovered_ = track.moment(io.MousePos.x);
     steer(window_, track, false);
-    // A touch that scrolled does not seek.
-    if (pressed && io.MouseDragMaxDistanceSqr[0] < 36) context.ask(request::Seek{*next_hovered_});
   }
   const dashboard::PanelReading reading = read_panel(dashboard_, live, context.world());
-  const dashboard::PanelLook look{context, live.panel, reading, window_, hovered_};
+  const dashboard::PanelLook look{context, live.panel, reading, window_, hovered_, curve_named(reading, live.alone)};
+  std::optional<std::size_t> pointed;
   draw_tip(look, live.title);
   // A window of its own has a draw list of its own, whose indices have 16 bits.
   ImGui::SetCursorScreenPos(rect.min);
@@ -114,9 +132,20 @@ void DashboardView::draw_panel(const PanelContext& context, std::size_t number, 
                         ImGuiWindowFlags_NoInputs | ImGuiWindowFlags_NoBackground | ImGuiWindowFlags_NoScrollbar)) {
     draw_text_cut(*ImGui::GetWindowDrawList(), live.typed ? context.fonts().mono14 : context.fonts().semibold14,
                   {rect.min.x, rect.min.y + 2}, rect.width(), context.colours().text, live.title);
-    draw_body(look, body, live.seen && live.seen->until() >= 0);
+    pointed = draw_body(look, body, live.seen && live.seen->until() >= 0);
   }
   ImGui::EndChild();
+  if (hovered && pointed && reading.curves.size() > 1) ImGui::SetMouseCursor(ImGuiMouseCursor_Hand);
+  if (!pressed) return;
+  if (!ImGui::IsMouseReleased(0)) {
+    // The keyboard goes through the curves one by one.
+    if (live.panel.kind == Panel::Kind::time_series) live.alone = shown_alone(look, look.alone ? *look.alone + 1 : 0);
+  } else if (io.MouseDragMaxDistanceSqr[0] < 36) {  // A touch that scrolled is no click.
+    if (pointed)
+      live.alone = shown_alone(look, *pointed);
+    else if (on_axis)
+      context.ask(request::Seek{*next_hovered_});
+  }
 }
 
 void DashboardView::draw_grid(const PanelContext& context, std::size_t from, std::size_t to, float height) {

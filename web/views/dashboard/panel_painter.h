@@ -12,8 +12,10 @@ struct PanelLook {
   const Panel& panel;
   const PanelReading& reading;
   const TimeWindow& window;
-  std::optional<Time> hovered;  ///< in any panel: all of them then tell their values of that moment
+  std::optional<Time> hovered;       ///< in any panel: all of them then tell their values of that moment
+  std::optional<std::size_t> alone;  ///< the one curve of a time series that is drawn
 
+  bool shows(std::size_t curve) const { return !alone || *alone == curve; }
   /// The value that the legend shows.
   double value(std::span<const double> values) const;
 };
@@ -21,7 +23,8 @@ struct PanelLook {
 /// The time axis of a time series or a heat map that is drawn in `body`.
 TimeTrack track_in(const TimeWindow& window, Rect body);
 /// Both draw into the current window, with fewer vertices than a draw list can index.
-void draw_time_series(const PanelLook& look, Rect body);
+/// The first returns the curve whose entry in the legend is under the pointer.
+std::optional<std::size_t> draw_time_series(const PanelLook& look, Rect body);
 void draw_heat_map(const PanelLook& look, Rect body);
 /// A stat or a gauge for each curve.
 void draw_figures(const PanelLook& look, Rect body);

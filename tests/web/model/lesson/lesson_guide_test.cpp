@@ -51,7 +51,7 @@ TEST_CASE("an answer is judged by what was measured, and stays as it was given")
   CHECK(guide.is_right(0, 1));
   guide.choose(1);
   CHECK(guide.step_progress().choice == 0);
-  CHECK(outcome_words(guide) == "Not in this run: 1");
+  CHECK(outcome_words(guide) == "Not quite. In this run: 1");
   CHECK(guide.score() == std::pair{0, 3});
 }
 
@@ -210,7 +210,7 @@ TEST_CASE("the elements of a lesson say all that the panel shows") {
   guide.choose(0);
   learner.measure_all();
   json = lesson_json(guide);
-  CHECK(has(json, "Not in this run"));
+  CHECK(has(json, "Not quite. In this run"));
   CHECK(has(json, "But one does."));
   CHECK(has(json, "s1 does."));
   CHECK(has(json, "one (correct in this run)"));

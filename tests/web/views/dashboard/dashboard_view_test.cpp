@@ -168,6 +168,46 @@ TEST_CASE("a dropped rule file gives a timeline whose moments can be visited", "
   CHECK(before < 300s);
 }
 
+TEST_CASE("an alert that has another cause gets no credit for an outage", "[dashboard]") {
+  Watcher desk(R"({"version": 1, "until": "400s", "nodes": [
+    {"name": "users", "role": "service.client", "config": {"servers": "api", "rate": 2}},
+    {"name": "api", "role": "service"}, {"name": "batch", "role": "service"}],
+    "faults": [{"at": "60s", "do": "cut", "from": "users", "to": "api", "for": "60s"},
+               {"at": "80s", "do": "crash", "node": "batch"}]})");
+  REQUIRE(desk.app->open_anything("groups:\n- name: mine\n  rules:\n  - {alert: Down, expr: up == 0}\n", "rules.yml"));
+  CHECK_THAT(desk.text(),
+             ContainsSubstring("0 paged, 1 missed") && ContainsSubstring("it also fires in a run without the outage"));
+}
+
+TEST_CASE("a click in the legend shows one curve alone, and does not seek", "[dashboard]") {
+  Watcher desk(shop(R"json(, {"name": "prometheus", "role": "prometheus.server",
+    "config": {"panels": [{"title": "Up", "query": "sum by (job) (up)"}]}})json"));
+  const std::string all = desk.text_at(190s);
+  const auto click_legend = [&] {
+    const Rect panel = desk.widget("dashboard.panel.0");
+    desk.click(ImVec2{panel.min.x + 100, panel.max.y - 8});
+    return desk.text();
+  };
+  CHECK_THAT(click_legend(), ContainsSubstring("Shown alone: "));
+  CHECK(Time{desk.time()} == 190s);
+  CHECK(click_legend() == all);
+}
+
+TEST_CASE("a lesson's step about the dashboard shows it in place of the stage where room is short", "[dashboard]") {
+  for (const bool embed : {false, true}) {
+    Desk desk({.embed = embed, .view = embed ? "lesson" : ""}, nullptr, kPhone);
+    REQUIRE(desk.app->open_named("monitoring/p95_never_measured"));
+    for (const auto& [step, dashboard] : {std::pair{"go.1", true}, {"go.0", false}}) {
+      desk.app->learn(step, {});
+      desk.arrive();
+      desk.rest();
+      CHECK(desk.has_widget("lesson.page"));
+      CHECK(desk.has_widget("dashboard.panel.0") == dashboard);
+      CHECK(desk.has_widget("pane.stage") != dashboard);
+    }
+  }
+}
+
 TEST_CASE("a phone and an embed have room for a panel, and a finger takes a completion", "[dashboard]") {
   {
     Watcher embed(shop(kOwnPanels), {480, 320}, {.embed = true, .view = "dashboard", .controls = "min"});

@@ -164,7 +164,7 @@ TEST_CASE("without the picture the whole of a lesson can be read and answered") 
   learner.app->learn("choose.0", {});
   learner.says(R"("text":"Yes. At 5.19 s there is one leader","id":"","on":true)");  // the choice that was made
   learner.says("No. At 5.19 s there are two leaders (correct in this run)");
-  CHECK(learner.page.status == "Not in this run: 2");
+  CHECK(learner.page.status == "Not quite. In this run: 2");
   learner.app->learn("go.2", {});
   learner.says("Your answer");
   learner.app->learn("type", "0");
