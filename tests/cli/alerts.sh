@@ -69,6 +69,16 @@ judge 2 calm.json '{alert: Broken, expr: up ==}'
 one_error_line
 says err 'line 1: expr of "Broken"'
 
+# A monitor keeps its status when its data ends, so its page for errors that began with the run is not a false one.
+echo '{"version": 1, "until": "3min", "nodes": [
+  {"name": "users", "role": "service.client", "config": {"servers": "api", "rate": 10}},
+  {"name": "api", "role": "service", "config": {"errors": 0.05}}, {"name": "agent", "role": "datadog.agent"},
+  {"name": "datadog", "role": "datadog.backend", "config": {"monitors": [
+    {"name": "Errors", "query": "sum(last_5m):sum:http.server.errors{service:api}.as_count() > 10"}]}}]}' >"$work/monitor.json"
+status 3 "$NETSPLIT" alerts "$work/monitor.json" --seeds 2
+says out 'Errors paged'
+says out 'false pages: 0'
+
 # A PrometheusRule needs no flag, and its URLs reach no series.
 printf '%s\n' 'apiVersion: monitoring.coreos.com/v1' 'kind: PrometheusRule' \
   'spec: {groups: [{name: g, rules: [{alert: A, expr: up, labels: {team: db, wiki: "https://u:secret@example.org", routing_key: secret}}]}]}' >"$work/object.yaml"

@@ -100,8 +100,9 @@ class AlertJudge {
     const OutageTimeline& outage = std::prev(later)->first;
     if (alert.pending > outage.ended + survey_.delay()) return a;
     if (!survey_.follows_change(alert, outage.began)) {
-      // It has outlasted every window that could hold the outage.
-      if (now_ > outage.ended + patience() + bounded(a.rule ? a.rule->rule->keep_firing_for : 0)) return a;
+      // It has outlasted every window that could hold the outage. That proves nothing about a monitor, which keeps its
+      // status when its data ends.
+      if (a.rule && now_ > outage.ended + patience() + bounded(a.rule->rule->keep_firing_for)) return a;
       a.doubt = Doubt::from_the_start;
     }
     const bool reads_rates = !a.rule || a.rule->reach > Duration{};
@@ -118,6 +119,15 @@ class AlertJudge {
       return alert.inactive == kForever && now_ <= alert.pending + pending_for(a) + patience();
     if (alert.muted && outages_[a.outage].first.ended != kForever) return false;
     return now_ < std::min(alert.firing + kLongestDelivery, alert.inactive + kLastDelivery);
+  }
+
+  /// For an alert that belongs to no outage. A low rate of errors becomes an outage only when enough of them have come
+  /// together, so a rule on rates can be right before the outage begins.
+  bool may_have_paged_for(const Attributed& a, const OutageTimeline& outage) const {
+    const Activation& alert = *a.alert;
+    return a.outage == kNoOutage && alert.paged != kForever && alert.pending <= outage.ended &&
+           alert.inactive > outage.began && !is_unrelated(alert) &&
+           (!a.rule || (a.rule->reach > Duration{} && !a.rule->lacks_input));
   }
 
   /// Of the alerts of an outage; null if it has none.
@@ -180,9 +190,7 @@ class AlertJudge {
       if (a.outage < index && alert.paged != kForever && alert.inactive > outage.began)
         doubt =
             fmt::format("{} was still active from an earlier outage, so this one brought no new page", alert.name());
-      // A low rate of errors becomes an outage only when enough of them have come together.
-      if (a.outage == kNoOutage && alert.paged != kForever && alert.pending <= outage.ended && !is_unrelated(alert) &&
-          alert.inactive > outage.began && (!a.rule || (a.rule->reach > Duration{} && !a.rule->lacks_input)))
+      if (may_have_paged_for(a, outage))
         doubt = fmt::format("{} paged, but was also active outside this outage", alert.name());
       if (best && best->alert->firing != kForever && !best->alert->muted && a.rule && a.rule->lacks_input &&
           alert.paged < best->alert->inactive)
@@ -190,7 +198,7 @@ class AlertJudge {
             "{} fired, but may have waited in a group that {} opened only because the run lacks its metrics",
             best->alert->name(), alert.name());
       if (a.outage != index) continue;
-      outage.open = outage.open || may_still_page(a) || (a.doubt == Doubt::from_the_start && !ongoing);
+      outage.open = outage.open || may_still_page(a) || (a.rule && a.doubt == Doubt::from_the_start && !ongoing);
       if (a.doubt == Doubt::without_clients)
         doubt = fmt::format("the clients stopped at {}, before {} could fire on their requests",
                             health_time_text(scope_.clients_stop), alert.name());
@@ -303,6 +311,8 @@ class AlertJudge {
       const bool reads_rates = !a.rule || a.rule->reach > Duration{};
       if (reads_rates && alert.firing > scope_.clients_stop + survey_.delay()) continue;
       FalsePage page{std::string(alert.name()), alert.paged};
+      for (const auto& outage : outages_)
+        if (may_have_paged_for(a, outage.first)) page.remark = "it was also active during an outage, so it may be right";
       if (a.rule && a.rule->constant) page.remark = "it fires whatever happens";
       if (a.rule && a.rule->lacks_input) page.remark = "its rule needs something that the run lacks";
       if (is_unrelated(alert)) page.remark = "it also fires in a run without the outage";
