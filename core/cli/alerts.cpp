@@ -101,8 +101,9 @@ void print_outage(const OutageTimeline& outage) {
         step);
   }
   if (outage.verdict == OutageVerdict::paged)
-    say("    paged after {}{}\n", health_time_text(outage.paged - outage.began),
-        outage.paged > outage.ended ? ", when the outage was already over" : "");
+    say("    paged after {}{}{}\n", health_time_text(outage.paged - outage.began),
+        outage.paged > outage.ended ? ", when the outage was already over" : "",
+        outage.reason.empty() ? "" : "; " + outage.reason);
   else
     say("    {}: {}\n", outage.verdict == OutageVerdict::missed ? "MISSED" : "unknown", outage.reason);
 }

@@ -40,6 +40,7 @@ says out 'outages: 2 paged, 0 missed, 0 unknown'
 judge 1 early.json "{alert: Watchdog, expr: vector(1)}, $lacking, $quiet"
 says out '2 of Watchdog: it fires whatever happens'
 says out 'rename_jobs'
+says out 'false pages: 2'
 judge 3 early.json "{alert: Always, expr: count(up) > 0}"
 says out 'may fire whatever happens'
 judge 1 short.json "{alert: Always, expr: count(up) > 0}"
@@ -69,6 +70,47 @@ judge 2 calm.json '{alert: Broken, expr: up ==}'
 one_error_line
 says err 'line 1: expr of "Broken"'
 
+judge 3 calm.json '{alert: Slow, expr: up == 1, for: 15m}'
+says out 'Slow: it is pending without an outage'
+
+# A page for one outage does not cover another that overlaps it.
+echo '{"version": 1, "until": "2min", "nodes": [{"name": "api", "role": "service"}, {"name": "shop", "role": "service"},
+  {"name": "users", "role": "service.client", "config": {"servers": "api", "gaps": "1s"}},
+  {"name": "buyers", "role": "service.client", "config": {"servers": "shop", "gaps": "1s"}}],
+  "faults": [{"at": "30s", "do": "crash", "node": "api", "for": "60s"}, {"at": "60s", "do": "crash", "node": "shop"}]}' >"$work/overlap.json"
+judge 1 overlap.json "{alert: ApiDown, expr: 'up{job=\"api\"} == 0'}"
+says out 'another cause remains in a control run (buyers'
+judge 0 overlap.json '{alert: Down, expr: up == 0}'
+
+# Nor does the page for a later fault cover an outage that is there without any.
+echo '{"version": 1, "until": "3min", "nodes": [{"name": "api", "role": "service", "config": {"errors": 0.5}},
+  {"name": "batch", "role": "service"}, {"name": "users", "role": "service.client", "config": {"servers": "api", "gaps": "500ms"}}],
+  "faults": [{"at": "100s", "do": "crash", "node": "batch"}]}' >"$work/broken.json"
+judge 1 broken.json '{alert: Down, expr: up == 0}'
+says out 'another cause remains in a control run'
+
+# An unjudged rule that has paged first delays the group's next page.
+echo 'route: {receiver: p}'$'\n''receivers: [{name: p, webhook_configs: [{url: "http://example.org"}]}]' >"$work/routes.yaml"
+judge 0 long.json "$down, for: 1m}, $lacking" --alertmanager "$work/routes.yaml"
+says out 'may have waited in a group that Gone opened'
+
+# A missed objective is no second outage, and alone it has no beginning.
+sed 's/"faults"/"expect": {"objectives": [{"name": "Fast", "latency": {"share": 0.5}, "at_most": "1us"}]}, &/' "$work/short.json" >"$work/slow.json"
+judge 0 slow.json "$down}"
+sed -i 's/"faults": .*/"faults": []}/' "$work/slow.json"
+judge 3 slow.json "$down}"
+says out 'judged over the whole run'
+
+# routed RULES CONFIGURATION: delivery depends on something that the run lacks.
+routed() {
+  echo "$2"$'\n''receivers: [{name: nobody}, {name: p, webhook_configs: [{url: "http://example.org"}]}]' >"$work/routes.yaml"
+  judge 3 short.json "$1" --alertmanager "$work/routes.yaml"
+  says out 'outages: 0 paged, 0 missed, 2 unknown'
+}
+routed "$down, labels: {site: 'https://staging.example.org'}}" 'route: {receiver: p, routes: [{receiver: nobody, matchers: ["site=~.*staging.*"]}]}'
+routed "$down}, $lacking" $'route: {receiver: p, group_by: [alertname]}\ninhibit_rules: [{source_matchers: [alertname=Gone], target_matchers: [alertname=Down]}]'
+routed "$down}" $'route: {receiver: p, routes: [{receiver: p, mute_time_intervals: [nights]}]}\ntime_intervals: [{name: nights}]'
+
 # A monitor keeps its status when its data ends, so its page for errors that began with the run is not a false one.
 echo '{"version": 1, "until": "3min", "nodes": [
   {"name": "users", "role": "service.client", "config": {"servers": "api", "rate": 10}},
@@ -83,7 +125,7 @@ says out 'false pages: 0'
 printf '%s\n' 'apiVersion: monitoring.coreos.com/v1' 'kind: PrometheusRule' \
   'spec: {groups: [{name: g, rules: [{alert: A, expr: up, labels: {team: db, wiki: "https://u:secret@example.org", routing_key: secret}}]}]}' >"$work/object.yaml"
 status 0 "$NETSPLIT" promql query "$work/calm.json" "$work/object.yaml" 'count by (team, wiki, routing_key) (ALERTS)'
-says out '{routing_key="redacted", team="db"}'
+says out '{routing_key="redacted", team="db", wiki="redacted"}'
 
 ask() { status "$1" "$NETSPLIT" promql query "$work/short.json" "${@:2}"; }
 ask 0 --at 50s 'up{job="db"}'

@@ -12,6 +12,7 @@ std::string lack_of(std::string_view query) {
   Storage storage;
   storage.append({{"__name__", "up"}, {"job", "api"}}, 0, 1.0);
   storage.append({{"__name__", "requests_total"}, {"job", "api"}, {"code", "200"}}, 0, 1.0);
+  storage.append({{"__name__", "node_status_condition"}, {"job", "api"}, {"condition", "Ready"}}, 0, 1.0);
   for (const char* bound : {"10.0", "2.5", "+Inf"})
     storage.append({{"__name__", "seconds_bucket"}, {"job", "api"}, {"le", bound}}, 0, 1.0);
   const auto file = rules::parse_rule_file(R"yaml(groups: [{name: g, rules: [
@@ -19,7 +20,8 @@ std::string lack_of(std::string_view query) {
     {record: loop, expr: "loop[1m:1m] offset 1m"}]}])yaml");
   std::vector<rules::GroupEvaluator> groups{rules::GroupEvaluator(std::get<rules::RuleFile>(file).groups.front())};
   groups.front().evaluate(storage, 0, {});
-  const rules::InputCheck check(storage, {"requests_total", "restarts_total", "seconds_bucket", "up"}, groups);
+  const rules::InputCheck check(
+      storage, {"node_status_condition", "requests_total", "restarts_total", "seconds_bucket", "up"}, groups, 600'000);
   const auto missing = check.missing(std::get<Query>(parse_query(query)));
   return missing ? missing->text() : "";
 }
@@ -28,7 +30,8 @@ std::string lack_of(std::string_view query) {
 
 TEST_CASE("what merely never occurred is not missing", "[missing_metrics]") {
   for (const char* query : {R"(requests_total{code=~"5.."})", R"(requests_total{error_type!=""})", "restarts_total > 0",
-                            R"(absent(up{job="api"}))", "nowhere or up == 0", "good == 0", R"({__name__=~"u.|x"})"}) {
+                            R"(absent(up{job="api"}))", "nowhere or up == 0", "good == 0", "up offset 5m",
+                            "up or up offset 1w", R"({__name__=~"u.|x"})"}) {
     INFO(query);
     CHECK(lack_of(query).empty());
   }
@@ -39,6 +42,8 @@ TEST_CASE("a metric, label or identity that does not exist is named", "[missing_
        {"nowhere > 0", "absent(nowhere)", "nowhere or vector(0)", "nowhere or up * 0", "up and nowhere"})
     CHECK(lack_of(query) == "the run has no metric nowhere");
   CHECK(lack_of("outer > 0") == "the run has no metric nowhere, which outer is recorded from");
+  CHECK(lack_of("up < up offset 1w") == "`offset 1w` reaches back to before the run began");
+  CHECK(lack_of(R"(node_status_condition{condition="DiskPressure"})").ends_with("(there is only Ready)"));
   CHECK(lack_of("loop > 0").starts_with("the rule that records loop fails"));
   CHECK(lack_of(R"(absent(up{job="web"}))") == R"(no series of up has job="web" (there is only api))");
   CHECK(lack_of(R"(restarts_total{job="web"})").ends_with("(there is only api)"));

@@ -15,7 +15,9 @@ namespace {
 
 /// Whether a label says what happened, so that a value may be absent only because it never occurred. Any other label says who or
 /// what is measured.
-bool tells_outcome(std::string_view label) {
+bool tells_outcome(std::string_view metric, std::string_view label) {
+  // Here `condition` names what is measured, such as DiskPressure, and `status` has its value.
+  if (label == "condition" && metric.ends_with("_status_condition")) return false;
   constexpr std::string_view kLastWords[] = {"code",    "status", "reason", "phase", "state",  "condition", "result",
                                              "outcome", "error",  "method", "verb",  "effect", "key",       "kind"};
   const std::string_view word = label.substr(label.rfind('_') + 1);
@@ -99,13 +101,15 @@ std::string MissingInput::text() const {
                            existing.size() == 1 ? "is only" : "are", short_list(existing));
       break;
     case Kind::evaluation: clause = fmt::format("the rule that records {} fails: {}", metric, detail); break;
+    case Kind::history: clause = fmt::format("`offset {}` reaches back to before the run began", detail); break;
   }
   if (!recorded_as.empty() && recorded_as != metric) clause += fmt::format(", which {} is recorded from", recorded_as);
   return one_line(clause, 1000);
 }
 
-InputCheck::InputCheck(const Storage& storage, std::vector<std::string> known, std::span<const GroupEvaluator> groups)
-    : storage_(storage), known_(std::move(known)) {
+InputCheck::InputCheck(const Storage& storage, std::vector<std::string> known, std::span<const GroupEvaluator> groups,
+                       Millis history)
+    : storage_(storage), known_(std::move(known)), history_(history) {
   for (const GroupEvaluator& group : groups)
     for (std::size_t i = 0; i < group.group().rules.size(); ++i) {
       const Rule& rule = group.group().rules[i];
@@ -134,7 +138,10 @@ bool InputCheck::follow_recordings() {
 }
 
 std::optional<MissingInput> InputCheck::missing_in(const Expr& expr) const {
-  if (expr.kind == Expr::Kind::selector) return missing_in_selector(expr);
+  if (expr.kind == Expr::Kind::selector)
+    if (auto found = missing_in_selector(expr)) return found;
+  if (expr.offset > history_)
+    return MissingInput{.kind = MissingInput::Kind::history, .metric = {}, .detail = format_millis(expr.offset)};
   if (expr.kind == Expr::Kind::binary && expr.op == BinaryOp::set_or) {
     auto left = missing_in(expr.args[0]);
     auto right = missing_in(expr.args[1]);
@@ -205,7 +212,7 @@ std::optional<MissingInput> InputCheck::missing_label(const std::string& metric,
     const auto has_label = [&](SeriesId id) { return !storage_.labels(id).get(matcher.name).empty(); };
     if (!matcher.matches("") && std::none_of(all.begin(), all.end(), has_label))
       return MissingInput{MissingInput::Kind::label, metric, matcher.name, {}, label_names_in(storage_, all)};
-    if (tells_outcome(matcher.name)) continue;
+    if (tells_outcome(metric, matcher.name)) continue;
     const auto differs = [&](SeriesId id) { return !matcher.matches(storage_.labels(id).get(matcher.name)); };
     if (std::all_of(left.begin(), left.end(), differs)) {
       std::vector<std::string> values = values_in(storage_, left, matcher.name);

@@ -19,11 +19,12 @@ struct MissingInput {
     label,       ///< No series of the metric has it.
     value,       ///< No series of the metric satisfies the matcher.
     evaluation,  ///< The recording rule that writes the metric fails.
+    history,     ///< An `offset` reaches back to before the first sample.
   };
   Kind kind = Kind::metric;
   std::string metric;  ///< Empty for a selector without a name.
   std::string label = {};
-  std::string detail = {};                 ///< value: the matcher, `job="api"`. evaluation: the error.
+  std::string detail = {};  ///< value: the matcher, `job="api"`. evaluation: the error. history: the offset.
   std::vector<std::string> existing = {};  ///< label: the metric's labels. value: the label's values. Sorted.
   std::string recorded_as = {};            ///< The recorded metric through which the query needs it, if any.
 
@@ -34,8 +35,10 @@ struct MissingInput {
 /// It must not outlive the storage or the groups.
 class InputCheck {
  public:
-  /// `known`: the metrics that have series, or would have if what they count happened; sorted.
-  InputCheck(const Storage& storage, std::vector<std::string> known, std::span<const GroupEvaluator> groups);
+  /// `known`: the metrics that have series, or would have if what they count happened; sorted. `history`: how long the storage
+  /// has existed.
+  InputCheck(const Storage& storage, std::vector<std::string> known, std::span<const GroupEvaluator> groups,
+             Millis history);
 
   /// The first thing for want of which the query's answer says nothing. Of an `or`, one side that reads data is enough.
   std::optional<MissingInput> missing(const Query& query) const { return missing_in(query.root()); }
@@ -58,6 +61,7 @@ class InputCheck {
 
   const Storage& storage_;
   std::vector<std::string> known_;
+  Millis history_;
   std::map<std::string, std::vector<Recording>, std::less<>> recorded_;
 };
 

@@ -86,7 +86,18 @@ std::optional<ImportError> add_config_files(std::span<const std::string> files, 
   return add_each(files, into, &add_config_file);
 }
 
-IgnoredInput ignored_in_configs(std::string_view, std::span<const Role> roles) {
+/// Routing may go another way than in production if it looks at a value that an import has left out.
+void add_redaction_doubts(std::string_view scenario, const Matchers& matchers, std::set<std::string>& doubts) {
+  for (const std::string& matcher : matchers.texts()) {
+    const std::string label = matcher.substr(0, matcher.find_first_of("=!"));
+    if (matcher.ends_with('~' + quoted_json(alerting::kRedacted)) ||
+        scenario.find(parts::redacted_label(label)) != std::string_view::npos)
+      doubts.insert(fmt::format("Alertmanager matches on the label {}, whose value was left out as a possible secret",
+                                in_quotes(label)));
+  }
+}
+
+IgnoredInput ignored_in_configs(std::string_view scenario, std::span<const Role> roles) {
   std::set<std::string> sections;
   std::set<std::string> doubts;
   for (const Role& role : roles) {
@@ -94,8 +105,13 @@ IgnoredInput ignored_in_configs(std::string_view, std::span<const Role> roles) {
     if (!server) continue;
     const Routing& routing = *server->config.routing;
     sections.insert(routing.ignored_sections.begin(), routing.ignored_sections.end());
+    for (const InhibitRule& rule : routing.inhibit_rules) {
+      add_redaction_doubts(scenario, rule.source, doubts);
+      add_redaction_doubts(scenario, rule.target, doubts);
+    }
     for (std::size_t i = 0; i < routing.routes.size(); ++i) {
       const Route& route = routing.routes[i];
+      add_redaction_doubts(scenario, route.matchers, doubts);
       if (route.mute_time_intervals.empty() && route.active_time_intervals.empty()) continue;
       doubts.insert(fmt::format("the route to {} has {}; a run has no calendar, so it notifies here at any time",
                                 in_quotes(routing.receiver_of(i).name),

@@ -15,6 +15,9 @@ namespace netsplit::alerting {
 /// RoleEntry::contract of a role that takes PostAlerts.
 inline constexpr std::string_view kContract = "alerts";
 
+/// The name of the claim that a page arrives. A doubt about it is a doubt about every page.
+inline constexpr std::string_view kPagedClaim = "Paged";
+
 /// What importers write in place of the value of a label that may be a secret, in rules and in routes alike.
 inline constexpr std::string_view kRedacted = "redacted";
 constexpr bool may_name_secret(std::string_view label) {

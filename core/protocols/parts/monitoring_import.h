@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "core/protocols/monitoring.h"
+#include "core/protocols/parts/alerting.h"
 
 // What the importers of monitoring systems' files share.
 namespace netsplit::parts {
@@ -13,6 +14,11 @@ inline InputError error_with_line(const std::string& message) {
   const std::size_t colon = message.starts_with("line ") ? message.find(": ") : std::string::npos;
   if (colon == std::string::npos) return {"line 1", message};
   return {message.substr(0, colon), message.substr(colon + 2)};
+}
+
+/// How a label whose value was left out stands in an imported rule.
+inline std::string redacted_label(const std::string& name) {
+  return "'" + name + "': '" + std::string(alerting::kRedacted) + "'";
 }
 
 /// Adds monitoring if the scenario has none.

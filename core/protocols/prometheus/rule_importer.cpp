@@ -22,7 +22,6 @@ using promql::rules::FileKind;
 using promql::rules::Rule;
 using promql::rules::RuleFile;
 using promql::rules::RuleGroup;
-using promql::rules::Template;
 
 constexpr std::string_view kUrlMark = "://";
 
@@ -57,19 +56,6 @@ std::string bare_query(std::string_view query) {
   return bare;
 }
 
-/// Without the words that hold a URL. An action such as `{{ $labels.pod }}` is part of its word. Empty if that breaks the template.
-std::string without_urls(const std::string& text) {
-  if (text.find(kUrlMark) == std::string::npos) return text;
-  std::string kept;
-  for (std::size_t at = 0, end = 0; at < text.size(); at = end + 1) {
-    for (end = at; end < text.size() && text[end] != ' ' && text[end] != '\n'; ++end)
-      if (text.compare(end, 2, "{{") == 0) end = std::min(text.find("}}", end), text.size() - 1);
-    if (const std::string word = text.substr(at, end + 1 - at); word.find(kUrlMark) == std::string::npos) kept += word;
-  }
-  kept.erase(kept.find_last_not_of(" \n") + 1);
-  return std::holds_alternative<Template>(Template::parse(kept)) ? kept : std::string();
-}
-
 /// Writes groups as the lines of one rule file, in a JSON array.
 class RuleLines {
  public:
@@ -100,11 +86,10 @@ class RuleLines {
     dropped_ = dropped_ || !rule.annotations.empty();
     std::string labels;
     for (const auto& [name, value] : rule.labels) {
-      const std::string text =
-          alerting::may_name_secret(name) ? std::string(alerting::kRedacted) : without_urls(value.text());
-      dropped_ = dropped_ || text != value.text();
-      if (text.empty() && !value.text().empty()) continue;
-      labels += fmt::format("{}{}: {}", labels.empty() ? "" : ", ", yaml_scalar(name), yaml_scalar(text));
+      const bool is_redacted = alerting::may_name_secret(name) || value.text().find(kUrlMark) != std::string::npos;
+      dropped_ = dropped_ || is_redacted;
+      labels += fmt::format("{}{}: {}", labels.empty() ? "" : ", ", yaml_scalar(name),
+                            yaml_scalar(is_redacted ? alerting::kRedacted : value.text()));
     }
     if (!labels.empty()) line(fmt::format("    labels: {{{}}}", labels));
   }

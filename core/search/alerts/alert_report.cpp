@@ -8,7 +8,9 @@
 
 #include "core/promql/format.h"
 #include "core/search/alerts/activations.h"
+#include "core/search/alerts/outages.h"
 #include "core/search/alerts/rule_survey.h"
+#include "core/text/plain_text.h"
 
 // README.md states these rules for users.
 namespace netsplit {
@@ -18,39 +20,14 @@ using OutageVerdict = OutageTimeline::Verdict;
 
 /// An alert that joins a group waits for Alertmanager's `group_interval`, which is 5 minutes unless it is set.
 constexpr Duration kLongestDelivery = 6min;
+/// The first page of a group waits only for `group_wait`, which is 30 s unless it is set.
+constexpr Duration kUsualDelivery = 1min;
 /// For a notification that was on its way when the alert ended.
 constexpr Duration kLastDelivery = 30s;
 /// An outage that goes on is missed if no rule has noticed it after this long, or after the longest window of a rule.
 constexpr Duration kLeastPatience = 5min;
-/// Under a light load, a lasting fault has pauses in which no request happens to meet it.
-constexpr Duration kLongestPause = 15s;
 
 Duration bounded(promql::Millis duration) { return ms(std::min<promql::Millis>(duration, kLongest / 1ms)); }
-
-std::vector<std::pair<OutageTimeline, NodeId>> merged_alarms(const World& world, const RunHealth& health) {
-  std::vector<std::pair<OutageTimeline, NodeId>> outages;
-  Severity worst = Severity::none;
-  const HealthPeriod* last = nullptr;  // The alarm with which the latest outage ends.
-  for (const HealthPeriod& period : health.periods) {
-    const bool has_node = index_of(period.node) < world.nodes();
-    // An anomaly is a wrong answer at one moment, and no time in which users went unserved.
-    if (!period.alarm || period.kind == "anomaly" || (has_node && is_monitoring(world.host(period.node)))) continue;
-    const Time end = period.ongoing ? kForever : period.to;
-    const bool same_trouble = last && last->node == period.node && last->kind == period.kind;
-    if (!last || period.from - (same_trouble ? kLongestPause : Duration{}) > outages.back().first.ended) {
-      OutageTimeline& outage = outages.emplace_back(OutageTimeline{}, period.node).first;
-      outage.began = period.from;
-      outage.ended = end;
-      worst = Severity::none;
-    }
-    OutageTimeline& outage = outages.back().first;
-    if (end >= outage.ended) last = &period;
-    outage.ended = std::max(outage.ended, end);
-    if (period.severity > worst) outage.symptom = period.symptom;
-    worst = std::max(worst, period.severity);
-  }
-  return outages;
-}
 
 class AlertJudge {
  public:
@@ -59,12 +36,13 @@ class AlertJudge {
 
   AlertReport judge(const RunHealth& health) && {
     survey_.describe(report_);
-    outages_ = merged_alarms(world_, health);
+    outages_ = outages_of(world_, health);
     const std::vector<Activation> activations = activations_of(alert_events(world_));
     for (const Activation& activation : activations) alerts_.push_back(attribute(activation));
-    for (std::size_t i = 0; i < outages_.size() && outages_[i].first.began <= scope_.end; ++i)
+    for (std::size_t i = 0; i < outages_.size() && outages_[i].timeline.began <= scope_.end; ++i)
       report_.outages.push_back(judge_outage(i));
     add_false_pages();
+    add_waiting_rules();
     return std::move(report_);
   }
 
@@ -95,9 +73,9 @@ class AlertJudge {
     if (a.rule && (a.rule->constant || a.rule->lacks_input)) return a;
     if (is_unrelated(alert)) return a;
     const auto later = std::find_if(outages_.begin(), outages_.end(),
-                                    [&](const auto& outage) { return outage.first.began > alert.pending; });
+                                    [&](const auto& outage) { return outage.timeline.began > alert.pending; });
     if (later == outages_.begin()) return a;
-    const OutageTimeline& outage = std::prev(later)->first;
+    const OutageTimeline& outage = std::prev(later)->timeline;
     if (alert.pending > outage.ended + survey_.delay()) return a;
     if (!survey_.follows_change(alert, outage.began)) {
       // It has outlasted every window that could hold the outage. That proves nothing about a monitor, which keeps its
@@ -117,17 +95,17 @@ class AlertJudge {
     if (alert.paged != kForever) return false;
     if (alert.firing == kForever)
       return alert.inactive == kForever && now_ <= alert.pending + pending_for(a) + patience();
-    if (alert.muted && outages_[a.outage].first.ended != kForever) return false;
+    if (alert.muted && outages_[a.outage].timeline.ended != kForever) return false;
     return now_ < std::min(alert.firing + kLongestDelivery, alert.inactive + kLastDelivery);
   }
 
   /// For an alert that belongs to no outage. A low rate of errors becomes an outage only when enough of them have come
-  /// together, so a rule on rates can be right before the outage begins.
+  /// together, so a rule on rates can be right before the outage begins. Other rules may see a cause before its effect.
   bool may_have_paged_for(const Attributed& a, const OutageTimeline& outage) const {
     const Activation& alert = *a.alert;
     return a.outage == kNoOutage && alert.paged != kForever && alert.pending <= outage.ended &&
            alert.inactive > outage.began && !is_unrelated(alert) &&
-           (!a.rule || (a.rule->reach > Duration{} && !a.rule->lacks_input));
+           (!a.rule || (!a.rule->lacks_input && (a.rule->reach > Duration{} || !survey_.is_from_the_start(alert))));
   }
 
   /// Of the alerts of an outage; null if it has none.
@@ -145,7 +123,7 @@ class AlertJudge {
   }
 
   OutageTimeline judge_outage(std::size_t index) const {
-    OutageTimeline outage = outages_[index].first;
+    OutageTimeline outage = outages_[index].timeline;
     const Attributed* best = furthest_alert(index);
     if (best) {
       const Activation& alert = *best->alert;
@@ -158,14 +136,27 @@ class AlertJudge {
         outage.resolved = alert.page_resolved != kForever ? alert.page_resolved : alert.inactive;
     }
     outage.scraped =
-        first_scrape(outage, best ? world_.find(best->alert->labels.get("instance")) : kNobody, outages_[index].second);
-    if (best && best->doubt == Doubt::none && outage.paged != kForever)
+        first_scrape(outage, best ? world_.find(best->alert->labels.get("instance")) : kNobody, outages_[index].node);
+    if (!outages_[index].has_beginning)
+      outage.reason = "an objective is judged over the whole run, so there is no moment from which a page was due";
+    else if (best && best->doubt == Doubt::none && outage.paged != kForever)
       outage.verdict = OutageVerdict::paged;
     else if (!report_.can_judge)
       outage.reason = report_.rules == 0 ? "there is no alerting rule" : "no rule could be judged";
     else
       judge_unpaged(index, best, outage);
+    if (outage.verdict == OutageVerdict::paged && outage.paged - outage.firing > kUsualDelivery)
+      outage.reason = wait_behind_unjudged(outage.paged);
     return outage;
+  }
+
+  /// A clause if a rule that lacks its input has paged before this moment; else empty.
+  std::string wait_behind_unjudged(Time before) const {
+    for (const Attributed& a : alerts_)
+      if (a.rule && a.rule->lacks_input && a.alert->paged < before)
+        return fmt::format("its page may have waited in a group that {} opened only because the run lacks its metrics",
+                           a.alert->name());
+    return {};
   }
 
   Time first_scrape(const OutageTimeline& outage, NodeId alerted, NodeId affected) const {
@@ -182,9 +173,12 @@ class AlertJudge {
     outage.open = now_ < (ongoing ? outage.began + patience() : outage.ended + survey_.delay());
     std::string doubt;
     if (scope_.clients_stop != kForever && outage.ended + survey_.interval() >= scope_.clients_stop &&
-        outage.began <= scope_.clients_stop)
+        outage.began <= scope_.clients_stop && (!ongoing || survey_.reads_rates()))
       doubt =
           fmt::format("the clients stopped at {}, before the outage was over", health_time_text(scope_.clients_stop));
+    if (best && best->alert->firing != kForever && !best->alert->muted)
+      if (const std::string wait = wait_behind_unjudged(best->alert->inactive); !wait.empty())
+        doubt = fmt::format("{} fired, but {}", best->alert->name(), wait);
     for (const Attributed& a : alerts_) {
       const Activation& alert = *a.alert;
       if (a.outage < index && alert.paged != kForever && alert.inactive > outage.began)
@@ -192,11 +186,9 @@ class AlertJudge {
             fmt::format("{} was still active from an earlier outage, so this one brought no new page", alert.name());
       if (may_have_paged_for(a, outage))
         doubt = fmt::format("{} paged, but was also active outside this outage", alert.name());
-      if (best && best->alert->firing != kForever && !best->alert->muted && a.rule && a.rule->lacks_input &&
-          alert.paged < best->alert->inactive)
-        doubt = fmt::format(
-            "{} fired, but may have waited in a group that {} opened only because the run lacks its metrics",
-            best->alert->name(), alert.name());
+      if (best && a.rule && a.rule->lacks_input && best->alert->muted_because.ends_with(in_quotes(alert.name())))
+        doubt = fmt::format("{} was inhibited by {}, which fires only because the run lacks its metrics",
+                            best->alert->name(), alert.name());
       if (a.outage != index) continue;
       outage.open = outage.open || may_still_page(a) || (a.rule && a.doubt == Doubt::from_the_start && !ongoing);
       if (a.doubt == Doubt::without_clients)
@@ -310,11 +302,15 @@ class AlertJudge {
       if (a.outage != kNoOutage || alert.paged == kForever || alert.pending > scope_.end) continue;
       const bool reads_rates = !a.rule || a.rule->reach > Duration{};
       if (reads_rates && alert.firing > scope_.clients_stop + survey_.delay()) continue;
+      // It is listed as unjudged: where its metrics exist, it may be silent or right.
+      if (a.rule && a.rule->lacks_input) continue;
       FalsePage page{std::string(alert.name()), alert.paged};
+      if (survey_.is_from_the_start(alert))
+        page.remark = "it became active at the start of the run, when all machines have just booted";
       for (const auto& outage : outages_)
-        if (may_have_paged_for(a, outage.first)) page.remark = "it was also active during an outage, so it may be right";
+        if (may_have_paged_for(a, outage.timeline))
+          page.remark = "it was also active during an outage, so it may be right";
       if (a.rule && a.rule->constant) page.remark = "it fires whatever happens";
-      if (a.rule && a.rule->lacks_input) page.remark = "its rule needs something that the run lacks";
       if (is_unrelated(alert)) page.remark = "it also fires in a run without the outage";
       pages.push_back(std::move(page));
     }
@@ -325,22 +321,33 @@ class AlertJudge {
                 pages.end());
   }
 
+  /// A rule whose alert belongs to no outage and is on its way to a page is not quiet.
+  void add_waiting_rules() {
+    std::vector<const RuleSurvey::Entry*> listed;
+    for (const Attributed& a : alerts_) {
+      const Activation& alert = *a.alert;
+      if (a.outage != kNoOutage || !a.rule || !a.rule->unjudged.empty() || alert.pending > scope_.end ||
+          alert.inactive != kForever || alert.firing != kForever ||
+          std::count(listed.begin(), listed.end(), a.rule) > 0)
+        continue;
+      listed.push_back(a.rule);
+      report_.unjudged.push_back(
+          {std::string(alert.name()),
+           fmt::format("it is pending without an outage, and the run ends before `for: {}` is over",
+                       promql::format_millis(a.rule->rule->pending_for))});
+    }
+  }
+
   const World& world_;
   const AlertScope& scope_;
   Time now_;
   RuleSurvey survey_;
-  std::vector<std::pair<OutageTimeline, NodeId>> outages_;  ///< Each with the node where it first showed.
+  std::vector<Outage> outages_;
   std::vector<Attributed> alerts_;
   AlertReport report_;
 };
 
 }  // namespace
-
-std::vector<OutageTimeline> outages_of(const World& world, const RunHealth& health) {
-  std::vector<OutageTimeline> outages;
-  for (auto& [outage, node] : merged_alarms(world, health)) outages.push_back(std::move(outage));
-  return outages;
-}
 
 AlertReport alert_report(const World& world, const RunHealth& health, const AlertScope& scope) {
   return AlertJudge(world, scope).judge(health);

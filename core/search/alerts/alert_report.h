@@ -21,7 +21,7 @@ struct OutageTimeline {
   std::string symptom;  ///< As health has it.
   std::string alert;    ///< The one that got furthest; empty if none became pending.
   std::string labels;   ///< Of that alert, as text.
-  std::string reason;   ///< Why nobody was paged, as a clause.
+  std::string reason;   ///< A clause: why nobody was paged, or why a page may have been late.
   Time began = kForever;
   Time scraped = kForever;
   Time pending = kForever;
@@ -29,7 +29,9 @@ struct OutageTimeline {
   Time paged = kForever;
   Time ended = kForever;
   Time resolved = kForever;
-  bool open = false;  ///< The verdict is unknown, and a longer run may settle it.
+  std::vector<std::string> clients;  ///< The groups that it affects.
+  Time widened = kForever;           ///< When the last of those groups began to be affected.
+  bool open = false;                 ///< The verdict is unknown, and a longer run may settle it.
 };
 
 /// A page that belongs to no outage.
@@ -60,9 +62,6 @@ struct AlertScope {
   /// Alerts that control runs have shown to have another cause than an outage: their labels, and when they became pending.
   std::vector<std::pair<std::string, Time>> unrelated = {};
 };
-
-/// The outages alone: when they began and ended, and their symptoms.
-std::vector<OutageTimeline> outages_of(const World& world, const RunHealth& health);
 
 /// For the run up to the moment of `world`, which is that of `health`.
 AlertReport alert_report(const World& world, const RunHealth& health, const AlertScope& scope = {});

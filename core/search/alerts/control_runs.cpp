@@ -6,7 +6,9 @@
 #include <cassert>
 
 #include "core/base/sort_stably.h"
+#include "core/protocols/parts/alerting.h"
 #include "core/search/alerts/activations.h"
+#include "core/search/alerts/outages.h"
 #include "core/search/trial.h"
 
 namespace netsplit::search {
@@ -16,6 +18,10 @@ namespace {
 constexpr std::size_t kMostSingleFaults = 8;
 /// Random errors form outages at other moments in a control run, and an alert may be about one that was so much earlier.
 constexpr Duration kOutageShift = 5min;
+/// Enough for health to raise an alarm about a group of clients.
+constexpr Duration kTimeToAlarm = 15s;
+/// Control runs start from the beginning, so they are not repeated for a smaller gain.
+constexpr Duration kLeastExtension = 15s;
 
 }  // namespace
 
@@ -56,10 +62,12 @@ void ControlRuns::advance(std::uint64_t events) {
   Trial& trial = playing_->trial;
   if (!trial.advance(events)) return;
   Control& control = controls_.emplace_back();
-  for (const OutageTimeline& outage : outages_of(trial.world(), trial.health()))
-    control.push_back({outage.began, outage.ended});
+  // An objective that is missed anyway says nothing about one moment of the run.
+  if (const auto outages = outages_of(trial.world(), trial.health()); !outages.empty() && outages.front().has_beginning)
+    control.outages = alert_report(trial.world(), trial.health()).outages;
   for (const Activation& alert : activations_of(alert_events(trial.world())))
-    if (alert.firing != kForever) control.push_back({alert.pending, alert.inactive, promql::to_string(alert.labels)});
+    if (alert.firing != kForever)
+      control.alerts.push_back({alert.pending, alert.inactive, promql::to_string(alert.labels)});
   begin_next();
 }
 
@@ -70,36 +78,77 @@ int ControlRuns::percent_done() const {
 }
 
 bool ControlRuns::fires_without(const OutageTimeline& outage) const {
+  const auto same_outage = [&](const OutageTimeline& other) {
+    return other.began <= std::min(outage.ended, outage.paged) && other.ended >= outage.began - kOutageShift;
+  };
+  const auto same_alert = [&](const Span& alert) {
+    return alert.labels == outage.labels && alert.from <= outage.firing && alert.to >= outage.pending;
+  };
   return std::any_of(controls_.begin(), controls_.end(), [&](const Control& control) {
-    const auto has = [&](const std::string& alert, Time from, Time to) {
-      return std::any_of(control.begin(), control.end(),
-                         [&](const Span& s) { return s.alert == alert && s.from <= to && s.to >= from; });
-    };
-    return !has({}, outage.began - kOutageShift, std::min(outage.ended, outage.paged)) &&
-           has(outage.labels, outage.pending, outage.firing);
+    return std::none_of(control.outages.begin(), control.outages.end(), same_outage) &&
+           std::any_of(control.alerts.begin(), control.alerts.end(), same_alert);
   });
+}
+
+const OutageTimeline* ControlRuns::unpaged_part(const OutageTimeline& outage) const {
+  const auto is_affected = [&](const std::string& group) {
+    return std::count(outage.clients.begin(), outage.clients.end(), group) > 0;
+  };
+  for (const Control& control : controls_)
+    for (const OutageTimeline& part : control.outages) {
+      if (part.paged != kForever || part.began > outage.ended || part.ended < outage.began) continue;
+      const bool has_fewer_clients = !part.clients.empty() && part.clients.size() < outage.clients.size() &&
+                                     std::all_of(part.clients.begin(), part.clients.end(), is_affected);
+      const bool needs_no_fault =
+          &control == &controls_.front() && part.began <= outage.began + kTimeToAlarm && part.ended >= outage.firing;
+      if (has_fewer_clients || needs_no_fault) return &part;
+    }
+  return nullptr;
+}
+
+void ControlRuns::check_page(Time now, OutageTimeline& outage) {
+  const OutageTimeline* part = behind() ? nullptr : unpaged_part(outage);
+  const bool too_short = until_ < std::max(outage.paged, outage.widened + kTimeToAlarm);
+  if (!behind() &&
+      (until_ < outage.paged || ((too_short || (part && part->open)) && now >= until_ + kLeastExtension))) {
+    until_ = now;
+    controls_.clear();
+    begin_next();
+    part = nullptr;
+  }
+  if (behind()) {
+    outage.verdict = OutageTimeline::Verdict::unknown;
+    outage.reason = fmt::format("{} paged, and control runs are checking whether it has another cause", outage.alert);
+  } else if (fires_without(outage)) {
+    unrelated_.emplace_back(outage.labels, outage.pending);
+  } else if (part) {
+    outage.verdict = part->verdict;
+    outage.open = part->open;
+    outage.reason = fmt::format("{} paged, but another cause remains in a control run ({}), and there {}", outage.alert,
+                                part->symptom, part->reason);
+  }
+}
+
+void ControlRuns::apply_doubts(AlertReport& report) const {
+  for (const InputDoubt& doubt : scenario_.doubts) {
+    if (std::count(doubt.claims.begin(), doubt.claims.end(), alerting::kPagedClaim) == 0) continue;
+    for (OutageTimeline& outage : report.outages) {
+      if (outage.firing == kForever || outage.verdict == OutageTimeline::Verdict::unknown) continue;
+      outage.verdict = OutageTimeline::Verdict::unknown;
+      outage.reason = fmt::format("{} fired, but {}", outage.alert, doubt.text);
+    }
+  }
 }
 
 AlertReport ControlRuns::report(const World& world, const RunHealth& health, AlertScope scope) {
   for (;;) {
     scope.unrelated = unrelated_;
     AlertReport report = alert_report(world, health, scope);
-    for (OutageTimeline& outage : report.outages) {
-      if (outage.verdict != OutageTimeline::Verdict::paged) continue;
-      if (!behind() && until_ < outage.paged) {
-        until_ = world.now();
-        controls_.clear();
-        begin_next();
-      }
-      if (behind()) {
-        outage.verdict = OutageTimeline::Verdict::unknown;
-        outage.reason =
-            fmt::format("{} paged, and control runs are checking whether it has another cause", outage.alert);
-      } else if (fires_without(outage)) {
-        unrelated_.emplace_back(outage.labels, outage.pending);
-      }
-    }
-    if (unrelated_.size() == scope.unrelated.size()) return report;
+    for (OutageTimeline& outage : report.outages)
+      if (outage.verdict == OutageTimeline::Verdict::paged) check_page(world.now(), outage);
+    if (unrelated_.size() > scope.unrelated.size()) continue;
+    apply_doubts(report);
+    return report;
   }
 }
 

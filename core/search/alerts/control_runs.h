@@ -31,13 +31,21 @@ class ControlRuns {
   struct Span {
     Time from{};
     Time to{};
-    std::string alert = {};  ///< Its labels; empty for an outage.
+    std::string labels;
   };
-  using Control = std::vector<Span>;
+  struct Control {
+    std::vector<OutageTimeline> outages;
+    std::vector<Span> alerts;  ///< Those that fired.
+  };
   struct Playing;
   std::size_t controls_wanted() const;
   void begin_next();
   bool fires_without(const OutageTimeline& outage) const;
+  /// An outage that a control run has at the same time and does not page for: that of only some of this one's clients, or one
+  /// that is there without any fault. May be null.
+  const OutageTimeline* unpaged_part(const OutageTimeline& outage) const;
+  void check_page(Time now, OutageTimeline& outage);
+  void apply_doubts(AlertReport& report) const;
 
   Scenario scenario_;  ///< Its script has the commands, too.
   std::vector<Control> controls_;

@@ -95,7 +95,7 @@ void RuleSurvey::add_store(NodeId store) {
   // A store that evaluates rule groups has this metric, even while it has no rules.
   has_monitors_ = has_monitors_ || !std::binary_search(known.begin(), known.end(), "ALERTS");
   if (view.groups.empty()) return;
-  const promql::rules::InputCheck check(*view.storage, known, view.groups);
+  const promql::rules::InputCheck check(*view.storage, known, view.groups, world_.now() / 1ms);
   const std::vector<std::string> scraped = view.storage->label_values("instance");
   for (const GroupEvaluator& evaluator : view.groups) {
     const promql::rules::RuleGroup& group = evaluator.group();
@@ -156,9 +156,8 @@ const RuleSurvey::Entry* RuleSurvey::rule_of(const Activation& alert) const {
 }
 
 bool RuleSurvey::follows_change(const Activation& alert, Time change) const {
-  // A rate needs two samples.
   const Time has_data = 2 * interval_;
-  if (alert.pending > has_data + delay_ || (alert.inactive != kForever && !alert.lost)) return true;
+  if (!is_from_the_start(alert) || (alert.inactive != kForever && !alert.lost)) return true;
   const Entry* entry = rule_of(alert);
   if (!entry) return change >= has_data;
   const StoreView view = view_of_store(world_, entry->store);

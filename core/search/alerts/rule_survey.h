@@ -37,6 +37,11 @@ class RuleSurvey {
   Duration delay() const { return delay_; }
   /// The longest of the rules that can be judged.
   Duration reach() const { return reach_; }
+  /// Whether some rule or monitor may depend on the requests that clients make.
+  bool reads_rates() const { return has_monitors_ || reach_ > Duration{}; }
+
+  /// Whether the alert became active as soon as its rule had data. A rate needs two samples.
+  bool is_from_the_start(const Activation& alert) const { return alert.pending <= 2 * interval_ + delay_; }
 
   /// Whether anything shows that the alert, which became active after `change`, would not have done so in any case. That is in
   /// doubt only at the start of a run, before a rule has had the data to be false on.

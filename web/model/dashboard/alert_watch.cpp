@@ -78,7 +78,8 @@ std::string moment_words(const OutageTimeline& outage, const AlertMoment& moment
 
 std::string outage_words(const OutageTimeline& outage) {
   using Verdict = OutageTimeline::Verdict;
-  if (outage.verdict == Verdict::paged) return trf("Paged by {}. {}", outage.alert, outage.symptom);
+  if (outage.verdict == Verdict::paged)
+    return trf("Paged by {}. {}", outage.alert + (outage.reason.empty() ? "" : "; " + outage.reason), outage.symptom);
   if (outage.verdict == Verdict::missed) return trf("Missed: {}. {}", outage.reason, outage.symptom);
   return trf("Unknown: {}. {}", outage.reason, outage.symptom);
 }
