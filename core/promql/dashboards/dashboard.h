@@ -46,6 +46,7 @@ struct Panel {
   bool stacked = false;
   std::vector<std::string> not_drawn = {};  ///< What it has that is left out: "transformation calculateField".
   std::string repeat = {};                  ///< A variable: the queries run once for each of its chosen values.
+  Millis relative_time = 0;  ///< Grafana's `timeFrom`: it shows only this much of the window's end. 0 for all of it.
   bool operator==(const Panel&) const = default;
 };
 

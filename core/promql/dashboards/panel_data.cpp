@@ -79,9 +79,10 @@ class PanelEvaluator {
   PanelEvaluator(const Panel& panel, const Storage& storage, const Window& window, const QueryOptions& options)
       : panel_(panel), storage_(storage), window_(window), options_(options) {
     window_.step = std::max<Millis>(window.step, 1);
+    if (panel.relative_time > 0) window_.from = std::max(window.from, window.to - panel.relative_time);
     last_ = multiple_at_or_before(window.to, window_.step);
     data_.step = window_.step;
-    data_.first = std::min(multiple_at_or_before(window.from + data_.step - 1, data_.step), last_);
+    data_.first = std::min(multiple_at_or_before(window_.from + data_.step - 1, data_.step), last_);
   }
 
   PanelData evaluate(std::span<const Variable> variables, Asked asked) && {

@@ -3,6 +3,7 @@
 #include <fmt/format.h>
 
 #include "core/promql/dashboards/panel_style.h"
+#include "core/promql/format.h"
 #include "core/text/plain_text.h"
 #include "core/text/refusal.h"
 
@@ -64,11 +65,13 @@ void read_column(const PanelParts& parts, std::string name, Target& target) {
   }
 }
 
-void note_time_settings(const Field& json, Panel& panel) {
-  for (const auto& [field, name] : {std::pair("interval", "minimum interval"), std::pair("timeFrom", "relative time"),
-                                    std::pair("timeShift", "time shift")})
+void read_time_settings(const Field& json, Panel& panel) {
+  for (const auto& [field, name] : {std::pair("interval", "minimum interval"), std::pair("timeShift", "time shift")})
     if (const std::string value = json[field].label(); !value.empty())
       add_once(panel.not_drawn, fmt::format("{} {}", name, value));
+  const std::string from = json["timeFrom"].label();
+  panel.relative_time = parse_millis(from.starts_with("now-") ? from.substr(4) : from).value_or(0);
+  if (panel.relative_time == 0 && !from.empty()) add_once(panel.not_drawn, "relative time " + from);
 }
 
 void read_target(const Field& json, const PanelParts& parts, const DataSources& sources, Panel& panel) {
@@ -100,7 +103,7 @@ void read_target(const Field& json, const PanelParts& parts, const DataSources& 
     read_column(parts, "Value #" + id, target);
     if (target.column == "Value #" + id && parts.queries.items().size() == 1) read_column(parts, "Value", target);
   }
-  note_time_settings(body, panel);
+  read_time_settings(body, panel);
   panel.targets.push_back(std::move(target));
 }
 
@@ -141,7 +144,7 @@ void read_panel(const Field& json, const Placement& placement, const DataSources
       add_once(panel.not_drawn,
                "transformation " +
                    step["id"].or_else(step["spec"]["id"]).or_else(step["group"]).or_else(step["kind"]).label());
-  note_time_settings(parts.query_options, panel);
+  read_time_settings(parts.query_options, panel);
   note_placement(placement, panel);
   into.panels.push_back(std::move(panel));
 }

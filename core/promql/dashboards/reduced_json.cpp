@@ -59,6 +59,7 @@ void put_panel(JsonText& json, const Panel& panel) {
   json.object().put("type", kTypes[static_cast<std::size_t>(panel.kind)]).put("title", panel.title);
   json.object("gridPos").put("w", panel.width).end();
   put_unless_empty(json, "repeat", panel.repeat);
+  if (panel.relative_time > 0) json.put("timeFrom", format_millis(panel.relative_time));
   json.array("targets");
   for (const Target& target : panel.targets) {
     json.object().put("expr", target.query);

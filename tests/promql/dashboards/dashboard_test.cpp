@@ -118,6 +118,13 @@ TEST_CASE("The default dashboard shows no errors as 0, at multiples of the step"
   CHECK(metrics_of(dashboard.panels, {}) == storage.label_values(kNameLabel));
 }
 
+TEST_CASE("A panel with a relative time reduces only the end of the window", "[dashboard]") {
+  const Dashboard dashboard = read(R"j({"panels": [{"type": "singlestat", "valueName": "avg", "timeFrom": "20s",
+    "targets": [{"expr": "http_requests_total"}]}]})j");
+  CHECK(dashboard.panels.at(0).not_drawn.empty());
+  CHECK(evaluate_panel(dashboard.panels[0], {}, served(1), kWindow, {}).curves.at(0).reduced == 115);
+}
+
 TEST_CASE("Panels have limits, and heat maps show each bucket's own count", "[dashboard]") {
   Storage storage = served(210);
   Panel panel{.title = "", .targets = {{"http_requests_total"}, {"absent_total"}}};

@@ -23,6 +23,11 @@ Fields& fields() {
   return all;
 }
 
+bool overlaps_window(const char* name, ImVec2 min, ImVec2 max) {
+  const ImGuiWindow* window = ImGui::FindWindowByName(name);
+  return window && window->WasActive && window->Rect().Overlaps({min, max});
+}
+
 /// True if the box is neither scrolled out of sight nor covered by a menu, a sheet or a notice.
 bool is_free(ImVec2 min, ImVec2 max) {
   const ImGuiContext& g = *ImGui::GetCurrentContext();
@@ -30,8 +35,7 @@ bool is_free(ImVec2 min, ImVec2 max) {
   const ImRect& clip = window->ClipRect;
   if (min.x < clip.Min.x || min.y < clip.Min.y || max.x > clip.Max.x || max.y > clip.Max.y) return false;
   if (!g.OpenPopupStack.empty()) return g.OpenPopupStack.back().Window == window->RootWindow;
-  const ImGuiWindow* notice = ImGui::FindWindowByName("notice");
-  return !notice || !notice->WasActive || !notice->Rect().Overlaps({min, max});
+  return !overlaps_window("notice", min, max);
 }
 
 bool take_typed(const std::string& id, std::string& text) {
@@ -88,7 +92,8 @@ bool frame_field(const Ui& ui, PlacedField field, std::string& text, const TextF
   const bool entered = take_typed(field.id, text);
   field.min = {min.x + kInset, min.y + 1};
   field.max = {max.x - 1, max.y - 1};
-  field.hint = look.hint;
+  // The platform draws the hint above the picture, and so above a tooltip.
+  if (!overlaps_window("##Tooltip_00", min, max)) field.hint = look.hint;
   field.ink = p.text;
   if (!place_field(std::move(field), text))
     draw_text_cut(out, font, {min.x + kInset, (min.y + max.y) / 2 - 9}, width - 2 * kInset,
@@ -177,6 +182,8 @@ void type_into_field(const std::string& id, std::string_view text) { fields().ty
 
 void press_in_field(const std::string& id, std::size_t caret, FieldKey key) {
   auto& pressed = fields().pressed[id];
+  // Typing has gone on since a Tab, whose completion would now be for another word.
+  if (pressed.second == FieldKey::tab && pressed.first != caret) pressed.second = FieldKey::none;
   pressed.first = caret;
   if (key != FieldKey::none) pressed.second = key;  // The caret may move again before the next frame.
 }

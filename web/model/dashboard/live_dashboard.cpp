@@ -55,9 +55,9 @@ void LiveDashboard::follow(const Timeline& timeline, const Scenario& scenario, R
   follow_truth(scenario);
 }
 
-/// Another run, or another future of it. The reader's choices stay while the scenario has the same name.
+/// Another run, or another future of it. The reader's choices stay while the scenario has the same title, which an import keeps.
 void LiveDashboard::open(const World& world, const Scenario& scenario) {
-  const bool same = std::exchange(scenario_, scenario.name) == scenario.name && !stores_.empty();
+  const bool same = std::exchange(scenario_, scenario.title) == scenario.title && !stores_.empty();
   stores_ = metrics_stores(world);
   replay_.reset();
   panels_.clear();

@@ -136,7 +136,7 @@ void DashboardView::write_lines(const World& world) {
 
 void DashboardView::draw(const PanelContext& context) {
   const Scenario& scenario = context.scenario;
-  if (std::exchange(scenario_, scenario.name) != scenario.name) {
+  if (std::exchange(scenario_, scenario.title) != scenario.title) {
     window_.fit();
     query_ = {};
   }

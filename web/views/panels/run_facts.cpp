@@ -111,9 +111,15 @@ void draw_claims(const PanelContext& context) {
   if (world.monitors().empty() && context.judge.empty() && context.judge.isolation().empty()) return;
   heading(context.ui, tr("Claims that must hold"));
   ImGui::PushStyleVar(ImGuiStyleVar_ItemSpacing, ImVec2(8, 2));
+  std::vector<const Label*> listed;
   for (const Monitor& monitor : world.monitors()) {
     for (const Label* claim : monitor.made()) {
       const Violation* violation = broken(world, *claim);
+      // Two systems of one kind make the same claims.
+      if (violation || !monitor.waits()) {
+        if (std::count(listed.begin(), listed.end(), claim) > 0) continue;
+        listed.push_back(claim);
+      }
       if (!violation && monitor.waits() && monitor.deadline() == kForever) {
         open_row(context, claim->name,
                  tr("A part of this run could not be judged, so it is unknown whether this holds."));

@@ -168,6 +168,18 @@ TEST_CASE("a dropped rule file gives a timeline whose moments can be visited", "
   CHECK(before < 300s);
 }
 
+TEST_CASE("a dropped file keeps the reader's choices", "[dashboard]") {
+  Watcher desk(shop());
+  REQUIRE(desk.app->open_named("monitoring/four_waits"));
+  desk.app->ask("view.dashboard");
+  desk.text();
+  desk.click("dashboard.truth");
+  const std::string chosen = desk.read("view", "/truth");
+  REQUIRE(desk.app->open_anything(kRules, "rules.yml"));
+  desk.text();
+  CHECK(desk.read("view", "/truth") == chosen);
+}
+
 TEST_CASE("an alert that has another cause gets no credit for an outage", "[dashboard]") {
   Watcher desk(R"({"version": 1, "until": "400s", "nodes": [
     {"name": "users", "role": "service.client", "config": {"servers": "api", "rate": 2}},
