@@ -62,7 +62,7 @@ std::string everyday_name(const AnomalyFound& found, const TransactionHistory& h
 
 /// The checker's sentence with "ann" in place of "T1", or "ann's T1" if several of the transactions are ann's.
 std::string with_client_names(const AnomalyFound& found, const TransactionHistory& history) {
-  std::string text = with_initial_values(found, history);
+  std::string text = TransactionWatch::plain(found.why);
   if (text.ends_with('.')) text.pop_back();
   const auto in_word = [&](std::size_t at) {
     return at < text.size() && std::isalnum(static_cast<unsigned char>(text[at])) != 0;

@@ -109,6 +109,11 @@ class Inference {
   bool committed(std::uint32_t t) const { return ends_[t] == Transaction::End::committed; }
   std::string_view text(Atom a) const { return history_.atoms.text(a); }
 
+  /// Undoes `value_of`.
+  std::string_view text_in(Atom key, Atom value) const {
+    return text(value == kNothing && !initial_.empty() ? initial_[key] : value);
+  }
+
   /// What a register held in the beginning counts as nothing, whoever wrote it again.
   Atom value_of(const Step& step) const {
     return !initial_.empty() && step.value == initial_[step.key] ? kNothing : step.value;
@@ -257,7 +262,7 @@ class Inference {
       if (is_news(Anomaly::non_repeatable_read))
         report(Anomaly::non_repeatable_read, {t},
                fmt::format("{} read {} twice and found something else there, {} after {}", name_of_transaction(t),
-                           text(mine.key), text(value), text(mine.seen)));
+                           text(mine.key), text_in(mine.key, value), text_in(mine.key, mine.seen)));
       return;
     }
     mine.read = true;
@@ -373,7 +378,8 @@ class Inference {
       if (is_news(Anomaly::lost_update))
         report(Anomaly::lost_update, {followers[0], t},
                fmt::format("{} and {} both read {} of {} and both wrote what follows it",
-                           name_of_transaction(followers[0]), name_of_transaction(t), text(mine.seen), text(mine.key)));
+                           name_of_transaction(followers[0]), name_of_transaction(t), text_in(mine.key, mine.seen),
+                           text(mine.key)));
     }
   }
 

@@ -154,7 +154,7 @@ class IsolationJudge {
     for (const Dependency& d : reason.found->cycle)
       if (d.kind == Dependency::Kind::ww) shown_by(watch_.first_seen(d.value));
     std::string& why = verdict.why;
-    why.append(reason.name).append(": ").append(with_initial_values(*reason.found, history));
+    why.append(reason.name).append(": ").append(TransactionWatch::plain(reason.found->why));
     if (!why.ends_with('.')) why += '.';
     for (const std::uint32_t t : reason.found->transactions) {
       const Transaction& transaction = history.transactions[t];
@@ -176,22 +176,6 @@ class IsolationJudge {
 };
 
 }  // namespace
-
-/// The checkers say "nothing" for what a register holds at first. Two of their sentences can, each about one key.
-std::string with_initial_values(const AnomalyFound& found, const TransactionHistory& history) {
-  constexpr std::string_view kNothingWord = " nothing";
-  std::string why = TransactionWatch::plain(found.why);
-  if (found.anomaly != Anomaly::lost_update && found.anomaly != Anomaly::non_repeatable_read) return why;
-  for (const TransactionStep& step : history.transactions[found.transactions[0]].steps) {
-    const auto initial = history.initial.find(step.key);
-    const std::size_t at = why.find(kNothingWord);
-    if (initial == history.initial.end() || at == std::string::npos) continue;
-    const std::string key(history.atoms.text(step.key));
-    if (why.find(" nothing of " + key + " and ") == at || why.find(" read " + key + " twice ") != std::string::npos)
-      why.replace(at + 1, kNothingWord.size() - 1, history.atoms.text(initial->second));
-  }
-  return why;
-}
 
 const IsolationClaim* isolation_claimed(std::string_view claim) {
   for (const IsolationClaim& each : kIsolationClaims)

@@ -41,9 +41,6 @@ inline constexpr std::string_view kStaleRead =
     "stale read";  ///< it misses what had been written, or read, before it began
 inline constexpr std::string_view kCausalReverse = "causal reverse";  ///< any other order against that of real time
 
-/// The sentence about an anomaly in a TransactionWatch's history, with the numbers that the rows really held.
-std::string with_initial_values(const AnomalyFound& found, const TransactionHistory& history);
-
 struct IsolationVerdict {
   std::string_view claim;
   Answer answer = Answer::unknown;

@@ -34,6 +34,7 @@ class EvidenceCollector {
     key.write_tried = true;
     key.first_written = std::min(key.first_written, answered);
     key.zero_tried |= value != kNothing && value == zero_;
+    key.early_tried |= value == key.early_value;
     if (value == key.early_value && invoked < key.early_answered) key.early_explained = true;
   }
   /// A read of 0 after a failed write of 0 is a read of that write, as with any other value.
@@ -52,6 +53,8 @@ class EvidenceCollector {
       if (key.read_empty) continue;
       if (key.early_value != kNothing && !key.early_explained && !evidence.early_read)
         evidence.early_read = {key.name, key.early_value, key.early_line};
+      if (key.early_value != kNothing && !key.early_tried && !key.excluded && !any_read_empty_)
+        evidence.unwritten.push_back({key.name, key.early_value, key.early_line});
       if (key.excluded || key.zero_read == kNever) continue;
       if (key.zero_tried && (any_read_empty_ || !key.zero_read_early)) continue;
       evidence.zero_keys.push_back(key.name);
@@ -70,6 +73,7 @@ class EvidenceCollector {
     bool write_tried = false;
     bool read_empty = false;
     bool excluded = false;
+    bool early_tried = false;      ///< somebody tries to write early_value
     bool early_explained = false;  ///< a write of early_value began before that read ended
     Atom early_value = kNothing;
     Moment early_answered = 0;

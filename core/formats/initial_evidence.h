@@ -23,6 +23,9 @@ struct InitialEvidence {
   };
   /// The first read of a value other than 0 from a key that nobody had tried to write.
   std::optional<EarlyRead> early_read;
+  /// Such reads of values that nobody ever tries to write, one for each key. None if some key is read as empty, which shows how
+  /// keys start.
+  std::vector<EarlyRead> unwritten;
 };
 
 InitialEvidence initial_evidence(const checkers::History& history, std::span<const checkers::Call> failed);

@@ -223,6 +223,7 @@ class FirstValuesStep {
     const InitialEvidence evidence = !operations ? initial_evidence(std::get<TransactionHistory>(read_.history))
                                      : model_->knows(Verb::write) ? initial_evidence(*operations, read_.failed_calls)
                                                                   : InitialEvidence{};
+    if (read_.first_values == FirstValues::open) consider_unwritten_values(evidence);
     if (evidence.zero_keys.empty() || read_.first_values != FirstValues::open) {
       assume(how_objects_start(model_) + hint(evidence));
       return std::nullopt;
@@ -260,6 +261,19 @@ class FirstValuesStep {
   static std::string starts(const std::string& value) { return value.empty() ? "empty" : "at " + value; }
   std::string key_name(Atom key) const { return key == kNothing ? "the register" : one_line(atoms().text(key), 60); }
   void assume(std::string text) { read_.assumed.insert(read_.assumed.begin(), {"initial", std::move(text)}); }
+
+  /// A value that nobody writes is either garbage or was there from the start.
+  void consider_unwritten_values(const InitialEvidence& evidence) {
+    if (evidence.unwritten.empty()) return;
+    StartValues values;
+    for (const auto& read : evidence.unwritten) values.by_key.emplace(atoms().text(read.key), atoms().text(read.value));
+    const auto& first = evidence.unwritten.front();
+    OtherReading started{
+        read_.history, checkers::Answer::broken,
+        fmt::format("it is broken if {} starts empty, but it may have started at {}; --initial decides it",
+                    key_name(first.key), one_line(atoms().text(first.value), 60))};
+    if (!apply_to(started.history, values)) read_.others.push_back(std::move(started));
+  }
 
   std::string hint(const InitialEvidence& evidence) const {
     if (model_ && (model_->knows(Verb::acquire) || model_->knows(Verb::request))) return {};

@@ -14,7 +14,9 @@ sample 3 register_starts_at_zero.edn "unknown: it holds if the register starts a
 sample 0 register_starts_at_zero.edn "assumed: every key starts at 0" --initial 0
 sample 0 register_starts_at_zero.edn "strongest: linearizable" --initial 0 --level strongest
 sample 1 register_starts_at_zero.edn "NOT LINEARIZABLE" --initial nil
-sample 1 preloaded_row.edn "garbage read"
+sample 3 preloaded_row.edn "it is broken if x starts empty, but it may have started at 10"
+sample 1 preloaded_row.edn "garbage read" --initial nil
+sample 1 lost_update_of_preloaded_row.edn "both read 7 of x" --initial x=7
 sample 0 preloaded_row.edn "holds     strict-serializable" --initial :x=10
 status 2 "$NETSPLIT" check tests/histories/samples/preloaded_row.edn --initial =10
 one_error_line

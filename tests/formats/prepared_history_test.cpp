@@ -59,7 +59,13 @@ TEST_CASE("a register starts at 0 only if nothing else explains a read of 0", "[
   CHECK(linearizable(op("read", "nil") + op("read", "0")) == Answer::broken);
   CHECK(linearizable(op("read", "0") + op("cas", "[0 1]") + op("read", "1")) == Answer::holds);
   CHECK(linearizable(op("write", "1") + op("read", "0")) == Answer::broken);
-  CHECK(linearizable(op("read", "7")) == Answer::broken);
+  // A value that nobody writes may be the first one, unless the history shows another start.
+  CHECK(linearizable(op("read", "7")) == Answer::unknown);
+  CHECK(linearizable(op("read", "7"), {.initial = {"nil"}}) == Answer::broken);
+  CHECK(linearizable(op("read", "7") + op("read", "nil")) == Answer::broken);
+  CHECK(linearizable(op("read", "7") + op("read", "8")) == Answer::broken);
+  CHECK(linearizable(op("read", "7") + op("write", "7")) == Answer::broken);
+  CHECK(linearizable(op("write", "1") + op("read", "7")) == Answer::broken);
   // It may be a read from the future.
   CHECK(linearizable(op("read", "0") + op("write", "0")) == Answer::unknown);
   CHECK(linearizable(op("cas", "[0 1]") + op("write", "0")) == Answer::unknown);
@@ -344,7 +350,7 @@ TEST_CASE("times that are too coarse give no verdict", "[assumptions]") {
   };
   CHECK(linearizable(table("0,0", "0,0", "0,0,1")) == Answer::unknown);
   CHECK(linearizable(table("0,0", "0,0", "0,0,2")) == Answer::unknown);
-  CHECK(linearizable(table("0,0", "0,0", "0,0,7")) == Answer::broken);
+  CHECK(linearizable(table("0,0", "0,0", "0,0,7"), {.initial = {"nil"}}) == Answer::broken);
   CHECK(linearizable(table("0,3", "0,1", "0,2,1")) == Answer::unknown);
   CHECK(linearizable(table("0,0", "1,1", "1,1,1")) == Answer::unknown);
   CHECK(linearizable(table("0,0", "1,1", "1,1,2")) == Answer::holds);
