@@ -49,6 +49,9 @@ std::vector<std::string> verdict_lines(const Trial& trial) {
   const bool all_clear = no_finding && lines.empty() && health.status == HealthStatus::healthy;
   if (all_clear) lines.emplace_back("Nothing is wrong with this run: the claims hold, and it is healthy.");
   lines.push_back("Health: " + health_line(health) + ".");
+  if (all_clear && trial.scenario().expected.starts)
+    lines.emplace_back(
+        "Your programs were not run: unless the scenario says otherwise, they are assumed to start and to answer.");
   if (trial.failed_to_start())
     lines.push_back(fmt::format("Failed to start: {}. That alone makes the run fail.", never_started(health)));
   for (const HealthPeriod& total : health.causes)

@@ -357,13 +357,18 @@ class GroupJudge {
   void find_long_tail() {
     const Duration p99{group_.latency.quantile_ppm(990'000)};
     Duration limit = std::max(limits_.tolerated, kTimesUsualForSlow * median_);
-    for (const Gap gap : expected_.all) limit = std::max(limit, 2 * gap.length());
+    for (const Gap gap : expected_.all)
+      limit = std::max(limit, gap.length() + std::min(gap.length(), limits_.tolerated));
     if (has_alarm() || group_.succeeded < 100 || p99 <= limit) return;
     Gap times{kForever, {}};
     for (const RequestBucket& b : buckets_)
       if (Duration{b.latency_us * 1000} > limits_.tolerated)
         times = {std::min(times.from, b.from), std::min(b.to, now_)};
     if (times.from == kForever) return;
+    // The buckets have the requests' ends. They began to wait in the disruption before that.
+    const Time first_end = times.from;
+    for (const HealthPeriod& earlier : periods_)
+      if (earlier.to >= first_end - limits_.tolerated) times.from = std::min(times.from, earlier.from);
     HealthPeriod p = period(HealthPeriod::kSlow, Severity::degraded, times, false);
     p.alarm = true;
     p.requests = group_.succeeded;

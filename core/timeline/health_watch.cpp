@@ -88,7 +88,7 @@ RunHealth HealthWatch::health(const World& world, const Context& context) const 
       expected.all.push_back({period.from, period.to});
       if (period.starting) expected.starts.push_back(expected.all.back());
     }
-    if (period.starting && !period.ongoing) continue;
+    if (period.starting && !period.ongoing && !period.alarm) continue;
     period.symptom = one_line(with_names(period.symptom, world), kLongestHealthText);
     period.cause = one_line(with_names(period.cause, world), kLongestHealthText);
     health.add(std::move(period));

@@ -98,8 +98,8 @@ class ProbeLog::Sample final : public ProbeReport {
 };
 
 bool ProbeLog::Open::is_alarm() const {
-  return period.severity != Severity::none && !period.starting &&
-         (once || tolerated == Duration{} || period.length() > tolerated);
+  return period.severity != Severity::none &&
+         (once || (!period.starting && (tolerated == Duration{} || period.length() > tolerated)));
 }
 
 ProbeLog::ProbeLog(const WorldSpec& spec) {
@@ -132,8 +132,9 @@ std::vector<HealthPeriod> ProbeLog::periods(Time now, bool ended) const {
   std::vector<HealthPeriod> all(ended_.begin(), ended_.end());
   for (const auto& [key, open] : open_) {
     HealthPeriod& period = all.emplace_back(open.period);
-    const bool never_started =
-        ended && period.starting && period.severity != Severity::none && period.length() >= open.tolerated;
+    // Before the end, too: the page shows health at every moment, and `why` judges that moment as an end.
+    const bool never_started = period.starting && period.severity != Severity::none &&
+                               period.length() >= open.tolerated && (ended || open.tolerated > Duration{});
     period.alarm = open.is_alarm() || never_started;
     period.ongoing = !open.once;
     if (period.ongoing) period.to = now;

@@ -104,6 +104,16 @@ TEST_CASE("A failover excuses requests that wait, but not requests that fail", "
         HealthStatus::degraded);
 }
 
+TEST_CASE("A failover does not excuse requests that wait much longer than it lasts", "[health]") {
+  const ExpectedGaps failover{.all = {checkers::Gap{60s, 69s}}};
+  const auto has_long_tail = [&](Duration tail) {
+    const RunHealth health = health_with([=](Time, int i) { return Answer{i % 50 == 7 ? tail : 10ms}; }, failover);
+    return health_line(health).find("one request in a hundred") != std::string::npos;
+  };
+  CHECK_FALSE(has_long_tail(12s));
+  CHECK(has_long_tail(16s));
+}
+
 TEST_CASE("Harm that makes no long period still adds up to an alarm", "[health]") {
   CHECK(health_with([](Time at, int) { return failing_if(at % 20s >= 10s && at % 20s < 13s); }).is_bad());
   CHECK(health_with([](Time, int i) { return failing_if(i % 25 == 7); }).is_bad());

@@ -87,14 +87,16 @@ TEST_CASE("an address or an id with which Kafka does not start leaves health ope
        {"bootstrap.servers=private", "bootstrap.servers=", "bootstrap.servers=private:1;b:2",
         "group.id=", "transactional.id=", "advertised.listeners=A://0.0.0.0:1", "listeners=A://0.0.0.0:1",
         "listeners=private:1", "listeners=A://:1\nadvertised.listeners=B://private:1",
-        "listeners=A://:1\ninter.broker.listener.name=B", "controller.quorum.voters=a:1,b:1,c:1"}) {
+        "listeners=A://:1\ninter.broker.listener.name=B", "controller.quorum.voters=a:1,b:1,c:1",
+        "process.roles=broker\nlisteners=A://:1\ncontroller.quorum.voters=1@a:1"}) {
     INFO(file);
     CHECK(left_open(file) == Lines{"health"});
     CHECK(with_file(file).text.find("private") == std::string::npos);
   }
-  for (const char* file : {"bootstrap.servers=[::1]:9092, SSL://b:1", "bootstrap.servers=${BROKERS}",
-                           "listeners=A://:1", "listeners=A://0.0.0.0:1\nadvertised.listeners=a://b:1",
-                           "ProducerConfig values:\n\tbootstrap.servers = [a:1, b:1]"}) {
+  for (const char* file :
+       {"bootstrap.servers=[::1]:9092, SSL://b:1", "bootstrap.servers=${BROKERS}", "listeners=A://:1",
+        "listeners=A://0.0.0.0:1\nadvertised.listeners=a://b:1", "process.roles=broker\nlisteners=A://:1",
+        "ProducerConfig values:\n\tbootstrap.servers = [a:1, b:1]"}) {
     INFO(file);
     CHECK(left_open(file).empty());
   }

@@ -33,7 +33,9 @@ TEST_CASE("the badge is never green for manifests that do not start, and a click
     }
     go_to(std::chrono::seconds{100});
     const std::string verdict = desk.state("verdict");
-    CHECK_THAT(verdict, ContainsSubstring(manifests == too_large ? "Not ready since" : "Down since"));
+    CHECK_THAT(verdict,
+               ContainsSubstring(manifests == too_large ? "pod/web has 0 of 1" : "service/web has no endpoint") &&
+                   ContainsSubstring("Not ready since"));
     desk.click("top.verdict");
     desk.rest(3);
     CHECK(desk.state("verdict") == verdict);

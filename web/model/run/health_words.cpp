@@ -58,7 +58,7 @@ void tell_of_current(RunVerdict& verdict, const RunHealth& health, const HealthP
   const std::string length = in_seconds(std::min(now, period.to) - period.from);
   const std::string from = moment(period.from);
   const bool just_began = now - period.from < ms(10);
-  const bool is_stuck = period.starting && period.ongoing && now - period.from >= kLongStart;
+  const bool is_stuck = period.starting && period.ongoing && (period.alarm || now - period.from >= kLongStart);
   const bool silent = period.of_clients() && now > period.to;
   if (is_total_outage(period) && !affects_everybody(health, now))
     put_before(verdict, trf("Some not served for {}", length),

@@ -168,7 +168,8 @@ bool is_allowed_word(const WordNames& allowed, const std::string& value) {
   return std::all_of(items.begin(), items.end(), [&](std::string_view item) { return is_listed(allowed.words, item); });
 }
 
-constexpr std::array<std::pair<std::string_view, std::string_view>, 8> kRequirements{{
+constexpr std::array<std::pair<std::string_view, std::string_view>, 9> kRequirements{{
+    {"process.roles", "controller.listener.names beside it"},
     {"bootstrap.servers", "a list of host:port"},
     {"controller.quorum.voters", "a list of id@host:port"},
     {"listeners",
@@ -247,6 +248,10 @@ bool is_unusable(const Property& property, std::span<const Property> file) {
   const std::string& key = property.key;
   if (requirement_of(key).empty() || is_unset(property) || has_variable(property.value)) return false;
   if (key.ends_with(".id")) return property.value.empty();
+  // Only a file with its listeners and its quorum is taken to be whole.
+  if (key == "process.roles")
+    return !value_in_file(file, "listeners").empty() && !value_in_file(file, "controller.quorum.voters").empty() &&
+           value_in_file(file, "controller.listener.names").empty();
   if (key.ends_with("listeners")) return has_unusable_listener(property, file);
   if (key == "inter.broker.listener.name") return is_not_advertised(property.value, file);
   std::vector<std::string> items = split_list(property.value);

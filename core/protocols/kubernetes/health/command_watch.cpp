@@ -55,6 +55,7 @@ void CommandWatch::report_failures(const World& world, const Kubectl& kubectl, P
                   .subject = failure.command,
                   .node = node_,
                   .tolerated = {},
+                  .starting = failure.command == CommandLine{}.text(),
                   .once_at = std::clamp(world.now() - ago, Time{}, world.now())},
                  [&] {
                    return Diagnosis{fmt::format("\"{}\" failed", failure.command), error_as_clause(failure.error)};

@@ -35,8 +35,10 @@ void check_references(std::span<const ManifestFile* const> files, std::vector<In
     for (const ObjectReference& r : file->notes->references) {
       const auto add = [&](const std::string& why) {
         std::string text = fmt::format("{} uses the {} \"{}\", {}", r.user, r.object.kind, r.object.name, why);
-        doubts.push_back(r.object.kind == "Service" ? doubt_about_requests(std::move(text))
-                                                    : doubt_about_pods(std::move(text)));
+        InputDoubt doubt =
+            r.object.kind == "Service" ? doubt_about_requests(std::move(text)) : doubt_about_pods(std::move(text));
+        // A volume refers to its object once for each of its items.
+        if (doubts.empty() || doubts.back() != doubt) doubts.push_back(std::move(doubt));
       };
       const auto found = declared.find(identity_of(r.object));
       const std::string_view effect = effect_of_missing(r);

@@ -2,7 +2,7 @@
 #include <utility>
 
 #include "core/protocols/kubernetes/manifests/manifest_kinds.h"
-#include "core/protocols/kubernetes/manifests/sleep_commands.h"
+#include "core/protocols/kubernetes/manifests/shell_commands.h"
 #include "core/protocols/kubernetes/manifests/start_doubts.h"
 
 namespace netsplit::kubernetes {

@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include "core/protocols/kubernetes/manifests/shell_commands.h"
+
 namespace netsplit::kubernetes {
 namespace {
 
@@ -22,18 +24,31 @@ bool is_forbidden_root(Yaml* of_container, Yaml* of_pod) {
   return is("runAsNonRoot", "true") && is("runAsUser", "0");
 }
 
-bool has_endless_command(Yaml& container) {
+std::string line_of(const Yaml* words) {
   std::string line;
-  for (const std::string_view name : {"command", "args"})
-    if (const Yaml* list = raw_member(&container, name))
-      for (const Yaml& word : list->items) line += word.text + ' ';
-  const std::vector<std::string_view> words = words_in(line, " \t\n;&|()'\"");
-  for (std::size_t i = 1; i < words.size(); ++i) {
-    const std::string_view program = words[i - 1].substr(words[i - 1].rfind('/') + 1);
-    if ((program == "sleep" && is_one_of(words[i], "infinity inf")) ||
-        (program == "tail" && is_one_of(words[i], "-f -F")))
-      return true;
+  if (words)
+    for (const Yaml& word : words->items) line += word.text + ' ';
+  return line;
+}
+
+/// `field` is a list of words, or the `exec` of a probe.
+void replace_command(Yaml& field, const std::vector<std::string>& words) {
+  Yaml* list = &field;
+  field.text.clear();
+  if (field.key == "exec") {
+    field.shape = Yaml::Shape::map;
+    field.items = {{Yaml::Shape::list, "command"}};
+    list = &field.items.front();
   }
+  list->shape = Yaml::Shape::list;
+  list->items.clear();
+  for (const std::string& word : words) list->items.push_back({Yaml::Shape::text, {}, word});
+}
+
+bool has_network_probe(Yaml& container) {
+  for (const std::string_view probe : {"startupProbe", "readinessProbe", "livenessProbe"})
+    for (const std::string_view handler : {"httpGet", "tcpSocket", "grpc"})
+      if (raw_member(raw_member(&container, probe), handler)) return true;
   return false;
 }
 
@@ -66,18 +81,60 @@ StartDoubts::StartDoubts(const ManifestField& spec) {
   Yaml* pod = spec ? &spec.value() : nullptr;
   Yaml* of_pod = raw_member(pod, "securityContext");
   const std::string& subject = spec.reading().subject;
-  const bool is_job = subject.starts_with("Job ") || subject.starts_with("CronJob ");
+  is_job_ = subject.starts_with("Job ") || subject.starts_with("CronJob ");
+  const Yaml* restart = raw_member(pod, "restartPolicy");
+  const bool pod_ends = is_job_ || (restart && is_one_of(restart->text, "OnFailure Never"));
+  const Yaml* containers = raw_member(pod, "containers");
+  has_one_container_ = containers && containers->items.size() == 1;
   for (const bool init : {true, false}) {
     Yaml* list = raw_member(pod, init ? "initContainers" : "containers");
     if (!list) continue;
     for (Yaml& container : list->items) {
       Yaml* own = raw_member(&container, "securityContext");
       if (is_forbidden_root(own, of_pod)) root_context_ = own ? own : of_pod;
-      if (!(init || is_job) || raw_member(&container, "restartPolicy") || !has_endless_command(container)) continue;
-      Yaml* command = raw_member(&container, "command");
-      endless_commands_.emplace_back(command ? command : raw_member(&container, "args"), init);
+      const bool is_sidecar = init && raw_member(&container, "restartPolicy");
+      look_at_command(container, init && !is_sidecar, !is_sidecar && (init || pod_ends), spec.reading().space);
+      look_at_probes(container);
     }
   }
+}
+
+void StartDoubts::look_at_command(Yaml& container, bool init, bool ends, const std::string& space) {
+  Yaml* command = raw_member(&container, "command");
+  Yaml* args = raw_member(&container, "args");
+  Yaml* field = command ? command : args;
+  const std::string line = line_of(command) + line_of(args);
+  const CommandEnd end = end_of_command(line, ends);
+  if (end == CommandEnd::fails) {
+    commands_.push_back(
+        {field, {"sh", "-c", "exit 1"}, "has a container whose command ends with an error, but here it does not"});
+  } else if (end == CommandEnd::only_prints && !ends && command) {
+    commands_.push_back({field,
+                         {"echo"},
+                         "has a container whose command only prints: it would end and be restarted again and again "
+                         "(CrashLoopBackOff), but here it keeps running"});
+  } else if (end == CommandEnd::never && (init || (ends && is_job_))) {
+    commands_.push_back(
+        {field,
+         {"sleep", "infinity"},
+         init ? "has an init container whose command may never end: the pod would not start, but here it does"
+              : "has a container whose command may never end: the Job would not complete, but here it does"});
+  } else if (!init && command && has_one_container_ && is_idle_command(line) && has_network_probe(container)) {
+    commands_.push_back({field,
+                         {"sleep", "infinity"},
+                         "has a container whose command listens on no port: its probe would fail, but here it passes",
+                         {},
+                         true});
+  } else if (const auto service = init ? awaited_service(line, space) : std::nullopt; service) {
+    commands_.push_back({field, {"nslookup", service->name + '.' + service->space + ".svc"}, {}, *service});
+  }
+}
+
+void StartDoubts::look_at_probes(Yaml& container) {
+  for (const std::string_view probe : {"startupProbe", "readinessProbe", "livenessProbe"})
+    if (Yaml* exec = raw_member(raw_member(&container, probe), "exec");
+        end_of_command(line_of(raw_member(exec, "command")), true) == CommandEnd::fails)
+      commands_.push_back({exec, {"false"}, "has a probe whose command always fails, but here the probe passes"});
 }
 
 void StartDoubts::report(const ManifestField& spec, const PodSpec& pod) const {
@@ -88,12 +145,14 @@ void StartDoubts::report(const ManifestField& spec, const PodSpec& pod) const {
     root_context_->items = {{Shape::boolean, "runAsNonRoot", "true"}, {Shape::number, "runAsUser", "0"}};
     spec.doubt("has runAsNonRoot with runAsUser 0: a kubelet starts no such container (CreateContainerConfigError)");
   }
-  for (const auto& [command, init] : endless_commands_) {
-    command->shape = Shape::list;
-    command->text.clear();
-    command->items = {{Shape::text, {}, "sleep"}, {Shape::text, {}, "infinity"}};
-    spec.doubt(init ? "has an init container whose command may never end: the pod would not start, but here it does"
-                    : "has a container whose command may never end: the Job would not complete, but here it does");
+  for (const Command& command : commands_) {
+    const std::vector<Yaml>& kept = command.field->items;
+    if (!command.keeps_sleep || kept.empty() || kept.front().text != "sleep")
+      replace_command(*command.field, command.words);
+    if (command.doubt.empty())
+      spec.reading().notes.references.push_back({"An init container of " + spec.reading().subject, command.awaited});
+    else
+      spec.doubt(std::string(command.doubt));
   }
   for (const auto* containers : {&pod.init_containers, &pod.containers})
     for (const Container& container : *containers)

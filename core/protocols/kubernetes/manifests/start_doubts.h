@@ -1,5 +1,5 @@
 #pragma once
-#include <utility>
+#include <string>
 #include <vector>
 
 #include "core/protocols/kubernetes/manifests/manifest_field.h"
@@ -17,8 +17,21 @@ class StartDoubts {
   void report(const ManifestField& spec, const PodSpec& pod) const;
 
  private:
+  /// A command, or the `exec` of a probe, with the words that stand for it after an import.
+  struct Command {
+    Yaml* field = nullptr;
+    std::vector<std::string> words;
+    std::string_view doubt;  ///< Empty if `awaited` says it.
+    ObjectName awaited = {};
+    bool keeps_sleep = false;  ///< A `sleep N` that reading has put in the command's place stays.
+  };
+  void look_at_command(Yaml& container, bool init, bool ends, const std::string& space);
+  void look_at_probes(Yaml& container);
+
   Yaml* root_context_ = nullptr;  ///< A securityContext that takes part in asking for root and forbidding it.
-  std::vector<std::pair<Yaml*, bool>> endless_commands_;  ///< True for an init container, false for a Job.
+  std::vector<Command> commands_;
+  bool is_job_ = false;
+  bool has_one_container_ = false;  ///< With several, another one may answer a probe.
 };
 
 }  // namespace netsplit::kubernetes

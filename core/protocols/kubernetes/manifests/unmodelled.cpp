@@ -107,7 +107,13 @@ void note_reference(const ManifestField& field, std::string_view kind) {
     key.append(field["port"]["name"].scalar()).append(field["port"]["number"].scalar());
     ManifestReading& reading = field.reading();
     reading.notes.references.push_back({reading.subject, {std::string(kind), reading.space, name}, key});
-    field.keep_only("name secretName claimName key port");
+    for (const ManifestField& item : field["items"].on_apply().items()) {
+      reading.notes.references.push_back(
+          {reading.subject, {std::string(kind), reading.space, name}, std::string(item["key"].scalar())});
+      item.keep_only("key path");
+      if (item["path"]) leave_out(item["path"].value());
+    }
+    field.keep_only("name secretName claimName key port items");
   } else {
     leave_out(field.value());
   }
@@ -233,6 +239,9 @@ std::string note_unmodelled_kind(const ManifestField& manifest, const std::strin
                            [&](const UnmodelledKinds& kinds) { return is_one_of(kind, kinds.harmless); });
   if (!harmless)
     reading.notes.doubts.push_back(doubt_about_pods("The kind " + listed_name + ' ' + not_modelled_text(kind)));
+  if (built_in && kind == "Ingress")
+    reading.notes.assumed.emplace(
+        "Your cluster has a controller for each Ingress and its class. Only its Services are checked.");
   if (built_in && has_body && is_one_of(kind, "ConfigMap Secret ServiceAccount PersistentVolumeClaim Ingress")) {
     const DeclaredObject& declared = reading.notes.declared.emplace_back(keep_only_declaration(manifest, kind));
     return declared.object.space + '/' + kind + '/' + declared.object.name;

@@ -7,6 +7,7 @@
 #include "core/protocols/kubernetes/health/inventory.h"
 #include "core/protocols/kubernetes/manifests/cross_checks.h"
 #include "core/protocols/kubernetes/remedies/rules.h"
+#include "core/text/json_tree.h"
 
 namespace netsplit::kubernetes::remedies {
 namespace {
@@ -237,9 +238,20 @@ void sleep_before_stopping(const Setup& setup, Patch& patch) {
   }
 }
 
+void drop_missing_resources(const Setup& setup, Patch& patch) {
+  for (const ContainerSite& site : containers_of(setup, patch))
+    for (const auto& wanted : pod_spec_in(*patch.manifest->object)->extended.value)
+      if (std::none_of(setup.machines.begin(), setup.machines.end(),
+                       [&](const Machine* machine) { return machine->extended.contains(wanted.first); }))
+        for (const char* side : {"/resources/requests", "/resources/limits"})
+          patch.remove(path_to(site.pointer + side, wanted.first));
+}
+
 constexpr std::array kContainerRules{
     Rule{"raise the memory limit of", "more memory on each node", &raise_memory_limit},
     Rule{"request the memory that is really used by", "fewer pods fit on a node", &request_used_memory},
+    Rule{"ask for no resource that the nodes lack in", "it runs without that device; if it needs one, add such nodes",
+         &drop_missing_resources},
     Rule{"add the requests that its autoscaler needs to", "fewer pods fit on a node; the amount is a guess",
          &request_for_the_autoscaler},
     Rule{"remove the CPU limit of", "a busy pod can take all idle cores of its node", &remove_cpu_limit},

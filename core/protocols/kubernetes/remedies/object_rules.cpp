@@ -75,15 +75,21 @@ void add_second_replica(const Setup& setup, Patch& patch) {
 
 void correct_scale_target(const Setup& setup, Patch& patch) {
   const Object& object = *patch.manifest->object;
-  if (object.key.kind != Kind::autoscaler ||
-      any_object(setup, [&](const Object& other) { return scales(object, other); }))
-    return;
+  if (object.key.kind != Kind::autoscaler) return;
   const Key& target = object.spec.as<AutoscalerSpec>().target;
+  const bool has_target = any_object(setup, [&](const Object& other) { return scales(object, other); });
+  // An autoscaler that was copied from another often keeps that one's target.
+  const bool is_shared = any_object(setup, [&](const Object& other) {
+    return other.key.kind == Kind::autoscaler && other.key.space == object.key.space &&
+           other.key.name != object.key.name && other.spec.as<AutoscalerSpec>().target == target;
+  });
+  if (has_target && !is_shared) return;
   std::vector<std::string_view> names;
   for (const Manifest& other : setup.manifests)
     if (other.object->key.kind == target.kind && other.object->key.space == object.key.space)
       names.push_back(other.object->key.name);
-  if (const std::string_view meant = nearest_name(target.name, names); !meant.empty())
+  if (const std::string_view meant = nearest_name(has_target ? object.key.name : target.name, names);
+      !meant.empty() && meant != target.name)
     patch.set("/spec/scaleTargetRef/name", quoted_json(meant));
 }
 

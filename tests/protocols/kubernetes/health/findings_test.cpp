@@ -95,15 +95,43 @@ TEST_CASE("a pod that a real kubelet would not start is a doubt, also after the 
     const Scenario scenario = cases::load_case(name);
     REQUIRE(scenario.doubts.size() == 1);
     CHECK(scenario.doubts[0].health);
+    CHECK_THAT(scenario.text, !ContainsSubstring("hunter2"));
     return scenario.doubts[0].text;
   };
   CHECK_THAT(doubt("invalid_image.yaml"), ContainsSubstring("InvalidImageName"));
   CHECK_THAT(doubt("forbidden_root.yaml"), ContainsSubstring("runAsNonRoot"));
   CHECK_THAT(doubt("endless_init.yaml"), ContainsSubstring("init container"));
   CHECK_THAT(doubt("endless_job.yaml"), ContainsSubstring("the Job would not complete"));
+  CHECK_THAT(doubt("failing_job.yaml"), ContainsSubstring("ends with an error"));
+  CHECK_THAT(doubt("failing_probe.yaml"), ContainsSubstring("a probe whose command always fails"));
+  CHECK_THAT(doubt("only_prints.yaml"), ContainsSubstring("CrashLoopBackOff"));
+  CHECK_THAT(doubt("waiting_init.yaml"), ContainsSubstring("the Service \"db\", which is not in the manifests"));
+  CHECK_THAT(doubt("probed_sleeper.yaml"), ContainsSubstring("listens on no port"));
+  CHECK_THAT(doubt("missing_item.yaml"), ContainsSubstring("which has no key \"b\""));
   CHECK_THAT(doubt("same_port.yaml"), ContainsSubstring("a port of another container"));
   for (const char* image : {"localhost:5000/a/b_c:V1.2", "Registry.example/web@sha256:0a1b", "nginx"})
     CHECK(cases::load_case("invalid_image.yaml", {{"containers/0/image", image}}).doubts.empty());
+}
+
+TEST_CASE("manifests that the API server refuses have failed to start", "[kubernetes][health]") {
+  const Played run("refused_pod.yaml", {{"/until", "20s"}});
+  CHECK(run.period("command failed").alarm);
+  CHECK(run.trial.failed_to_start());
+}
+
+TEST_CASE("a start that is overdue is an alarm before the run has ended", "[kubernetes][health]") {
+  const Scenario scenario = cases::load_case("missing_workload.yaml");
+  World world(scenario.spec);
+  HealthWatch watch(scenario.spec, scenario.until);
+  const auto status_at = [&](Time moment) {
+    while (watch.next_sample() <= moment) {
+      world.run_until(watch.next_sample());
+      watch.sample(world);
+    }
+    return watch.health(world, {}).status;
+  };
+  CHECK(status_at(10s) == HealthStatus::unknown);
+  CHECK(status_at(50s) == HealthStatus::down);
 }
 
 TEST_CASE("a command that sleeps delays a start or ends a container, also after the import", "[kubernetes][health]") {

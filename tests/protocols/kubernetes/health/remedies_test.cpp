@@ -62,6 +62,8 @@ TEST_CASE("remedies for autoscalers, spread constraints, paused rollouts and Sta
   CHECK(makes_healthy("autoscaler_typo.yaml", "correct the scaleTargetRef",
                       {shorter[0], {"containers/0/resources", R"({"requests": {"cpu": "100m"}})"}}));
   CHECK(makes_healthy("autoscaler_without_request.yaml", "add the requests", shorter));
+  CHECK(makes_healthy("copied_autoscaler.yaml", "correct the scaleTargetRef", shorter));
+  CHECK(makes_healthy("missing_gpu.yaml", "ask for no resource", shorter));
   CHECK(makes_healthy("paused.yaml", "remove paused", shorter));
   CHECK(makes_healthy("autoscaled_single.yaml", "run at least two replicas", {{"/until", "160s"}}));
   for (const char* remedy : {"set nodeTaintsPolicy", "set whenUnsatisfiable"})

@@ -1,4 +1,8 @@
 #pragma once
+#include <cstdint>
+#include <optional>
+#include <string_view>
+
 #include "core/protocols/kubernetes/manifests/manifest_field.h"
 
 // Of the commands in manifests, only `sleep` has a known effect. Reading one puts `sleep N` in its place, so that an imported
@@ -11,5 +15,15 @@ Duration read_hook_sleep(const ManifestField& command);
 /// How long a container's process runs because its `command` and `args` sleep; 0 if they do not tell. With `ends`, the process
 /// is meant to end, as an init container's or a Job's is. Any other is a server unless it does nothing but sleep and print.
 Duration read_container_sleep(const ManifestField& container, bool ends);
+
+enum class CommandEnd : std::uint8_t { unknown, fails, only_prints, never };
+/// What a command certainly does. `ends`: as above. Another process may be a server that never reaches its last statement.
+CommandEnd end_of_command(std::string_view line, bool ends);
+
+/// Whether the command does nothing but sleep, print and follow a file, so that it listens on no port.
+bool is_idle_command(std::string_view line);
+
+/// The Service that a command waits for with `nslookup`, `getent hosts` or `nc`. `space` is the namespace of its pod.
+std::optional<ObjectName> awaited_service(std::string_view line, const std::string& space);
 
 }  // namespace netsplit::kubernetes

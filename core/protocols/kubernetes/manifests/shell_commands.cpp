@@ -1,0 +1,174 @@
+#include "core/protocols/kubernetes/manifests/shell_commands.h"
+
+#include <algorithm>
+#include <string>
+#include <vector>
+
+#include "core/protocols/kubernetes/objects/resources.h"
+
+namespace netsplit::kubernetes {
+namespace {
+
+constexpr std::string_view kShellSeparators = " \t\n;&|()'\"";
+constexpr Duration kLongestSleep = 8760h;
+
+std::string command_line(const ManifestField& words) {
+  std::string line;
+  if (words)
+    for (const Yaml& word : words.value().items) line += word.text + ' ';
+  return line;
+}
+
+std::string_view program_name(std::string_view word) { return word.substr(word.rfind('/') + 1); }
+
+Duration total_sleep(std::string_view line) {
+  const std::vector<std::string_view> words = words_in(line, kShellSeparators);
+  Duration total{};
+  for (std::size_t i = 1; i < words.size(); ++i) {
+    if (program_name(words[i - 1]) != "sleep") continue;
+    const char unit = words[i].back();
+    const std::size_t digits = words[i].size() - (unit == 's' || unit == 'm' || unit == 'h' ? 1 : 0);
+    const std::int64_t milliseconds = parse_cpu(words[i].substr(0, digits)).value_or(0);  // in thousandths, too
+    const std::int64_t factor = unit == 'h' ? 3600 : unit == 'm' ? 60 : 1;
+    total = std::min<Duration>(kLongest, total + std::min<std::int64_t>(milliseconds * factor, kLongest / 1ms) * 1ms);
+  }
+  return total;
+}
+
+/// What a shell would run, as far as it decides how long that takes.
+struct Script {
+  bool conditional =
+      false;  ///< It has a loop, a branch or a job in the background, so a sleep may run any number of times.
+  bool only_sleeps = true;  ///< Apart from printing.
+};
+
+/// Its program and arguments, without the shell that runs it.
+std::vector<std::string_view> words_of_statement(std::string_view statement) {
+  std::vector<std::string_view> words = words_in(statement, kShellSeparators);
+  words.erase(words.begin(), std::find_if(words.begin(), words.end(), [](std::string_view word) {
+                return !word.starts_with('-') && !is_one_of(program_name(word), "sh bash ash dash exec");
+              }));
+  return words;
+}
+
+Script script_of(std::string_view line) {
+  Script script;
+  const std::vector<std::string_view> words = words_in(line, " \t\n;");
+  script.conditional = std::any_of(words.begin(), words.end(), [](std::string_view word) {
+    return word == "||" || (word.ends_with('&') && !word.ends_with("&&"));
+  });
+  for (const std::string_view statement : words_in(line, "\n;&|")) {
+    const std::vector<std::string_view> parts = words_of_statement(statement);
+    if (parts.empty()) continue;
+    const std::string_view name = program_name(parts.front());
+    if (is_one_of(name, "while until for if case")) script.conditional = true;
+    if (name == "sleep" ? total_sleep(statement) == Duration{} : !is_one_of(name, "echo printf date set"))
+      script.only_sleeps = false;
+  }
+  return script;
+}
+
+void replace_by_sleep(const ManifestField& words, Duration sleep) {
+  words.digest();
+  std::string seconds = std::to_string(sleep / 1s);
+  if (sleep % 1s != Duration{}) seconds += '.' + std::to_string(1000 + sleep % 1s / 1ms).substr(1);
+  words.value().items = {{Yaml::Shape::text, {}, "sleep"}, {Yaml::Shape::text, {}, seconds}};
+}
+
+bool never_ends(const std::vector<std::string_view>& words) {
+  const bool may_leave_loop =
+      std::any_of(words.begin(), words.end(), [](auto w) { return is_one_of(w, "break exit"); });
+  for (std::size_t i = 1; i < words.size(); ++i) {
+    const std::string_view program = program_name(words[i - 1]);
+    if ((program == "sleep" && is_one_of(words[i], "infinity inf")) ||
+        (program == "tail" && is_one_of(words[i], "-f -F")) ||
+        (program == "while" && is_one_of(words[i], "true :") && !may_leave_loop))
+      return true;
+  }
+  return false;
+}
+
+bool is_failure(const std::vector<std::string_view>& statement) {
+  if (statement.size() == 1) return program_name(statement[0]) == "false";
+  return statement.size() == 2 && statement[0] == "exit" && parse_memory(statement[1]).value_or(0) > 0;
+}
+
+}  // namespace
+
+CommandEnd end_of_command(std::string_view line, bool ends) {
+  const std::vector<std::string_view> words = words_in(line, kShellSeparators);
+  if (never_ends(words)) return CommandEnd::never;
+  line = line.substr(0, line.find_last_not_of(" \t\n;") + 1);
+  if (words_of_statement(line).empty()) return CommandEnd::unknown;
+  const std::size_t separator = line.find_last_of(";\n&");
+  const std::string_view before = line.substr(0, separator + 1);
+  const std::vector<std::string_view> last = words_of_statement(line.substr(separator + 1));
+  const auto exits = std::count(words.begin(), words.end(), "exit");
+  if (is_failure(last) && exits == std::ssize(last) - 1 && (ends || script_of(before).only_sleeps))
+    return CommandEnd::fails;
+  const Script script = script_of(line);
+  const bool runs_more = script.conditional || line.find("$(") != std::string_view::npos;
+  return script.only_sleeps && !runs_more && total_sleep(line) == Duration{} ? CommandEnd::only_prints
+                                                                             : CommandEnd::unknown;
+}
+
+bool is_idle_command(std::string_view line) {
+  bool any = false;
+  for (const std::string_view statement : words_in(line, "\n;&|")) {
+    std::vector<std::string_view> words = words_of_statement(statement);
+    if (!words.empty() && is_one_of(words.front(), "while do")) words.erase(words.begin());
+    if (words.empty()) continue;
+    if (!is_one_of(program_name(words.front()), "sleep echo printf date set tail true : done")) return false;
+    any = true;
+  }
+  return any;
+}
+
+std::optional<ObjectName> awaited_service(std::string_view line, const std::string& space) {
+  const std::vector<std::string_view> words = words_in(line, kShellSeparators);
+  const auto program = std::find_if(words.begin(), words.end(), [](std::string_view word) {
+    return is_one_of(program_name(word), "nslookup nc getent");
+  });
+  if (program == words.end()) return std::nullopt;
+  const auto host = std::find_if(program + 1, words.end(), [](std::string_view word) {
+    return word != "hosts" && !word.starts_with('-') && word.find_first_not_of("0123456789") != std::string_view::npos;
+  });
+  if (host == words.end()) return std::nullopt;
+  const std::vector<std::string_view> labels = words_in(*host, ".");
+  const auto is_label = [](std::string_view text) {
+    return text.size() < 64 &&
+           text.find_first_not_of("abcdefghijklmnopqrstuvwxyz0123456789-") == std::string_view::npos;
+  };
+  if (labels.empty() || !is_label(labels[0]) || labels[0] == "localhost") return std::nullopt;
+  // `name.$(cat .../namespace)` is the pod's own namespace.
+  if (labels.size() == 1 || labels[1] == "$") return ObjectName{"Service", space, std::string(labels[0])};
+  if (labels.size() < 3 || labels[2] != "svc" || !is_label(labels[1])) return std::nullopt;
+  return ObjectName{"Service", std::string(labels[1]), std::string(labels[0])};
+}
+
+Duration read_hook_sleep(const ManifestField& command) {
+  const Duration sleep = total_sleep(command_line(command));
+  sleep == Duration{} ? command.ignore() : replace_by_sleep(command, sleep);
+  return sleep;
+}
+
+Duration read_container_sleep(const ManifestField& container, bool ends) {
+  const ManifestField command = container["command"];
+  const ManifestField args = container["args"];
+  const std::string line = command_line(command) + command_line(args);
+  const Script script = script_of(line);
+  const bool known = !script.conditional && (ends || script.only_sleeps);
+  const Duration sleep = known ? std::min(total_sleep(line), kLongestSleep) : Duration{};
+  if (sleep == Duration{}) {
+    command.ignore();
+    args.ignore();
+  } else if (command_line(command).empty()) {
+    replace_by_sleep(args, sleep);
+  } else {
+    replace_by_sleep(command, sleep);
+    args.ignore();
+  }
+  return sleep;
+}
+
+}  // namespace netsplit::kubernetes
