@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "core/base/label.h"
+#include "core/protocols/parts/alerting.h"
 #include "core/sim/monitor.h"
 
 namespace netsplit::alertmanager {
@@ -27,8 +28,7 @@ inline constexpr Label kNoEarlyRepeat{
 inline constexpr Label kLoggedMeansDelivered{
     "Logged Means Delivered", "A notification was logged before it arrived",
     told_as("A notification enters the log only after it has arrived, so no peer holds back a page that was lost.")};
-inline constexpr Label kPaged{"Paged", "Nobody was paged in time",
-                              told_as("By a deadline, a page has reached the person on call.")};
+using alerting::kPaged;
 
 /// Each claim is about what one server knows. So duplicate pages from the two sides of a partition break none.
 struct PipelineMonitor {

@@ -97,8 +97,6 @@ void add_redaction_doubts(std::string_view scenario, const Matchers& matchers, s
   }
 }
 
-static_assert(kPaged.name == alerting::kPagedClaim);
-
 IgnoredInput ignored_in_configs(std::string_view scenario, std::span<const Role> roles) {
   std::set<std::string> sections;
   std::set<std::string> doubts;

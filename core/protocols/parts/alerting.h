@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "core/base/append_log.h"
+#include "core/base/label.h"
 #include "core/protocols/monitoring.h"
 
 // What those who evaluate alerts and those who deliver them have in common.
@@ -15,8 +16,9 @@ namespace netsplit::alerting {
 /// RoleEntry::contract of a role that takes PostAlerts.
 inline constexpr std::string_view kContract = "alerts";
 
-/// The name of the claim that a page arrives. A doubt about it is a doubt about every page.
-inline constexpr std::string_view kPagedClaim = "Paged";
+/// A doubt about this claim is a doubt about every page.
+inline constexpr Label kPaged{"Paged", "Nobody was paged in time",
+                              told_as("By a deadline, a page has reached the person on call.")};
 
 /// What importers write in place of the value of a label that may be a secret, in rules and in routes alike.
 inline constexpr std::string_view kRedacted = "redacted";
