@@ -12,12 +12,7 @@ namespace {
 constexpr std::string_view kShellSeparators = " \t\n;&|()'\"";
 constexpr Duration kLongestSleep = 8760h;
 
-std::string command_line(const ManifestField& words) {
-  std::string line;
-  if (words)
-    for (const Yaml& word : words.value().items) line += word.text + ' ';
-  return line;
-}
+std::string command_line(const ManifestField& words) { return joined_words(words ? &words.value() : nullptr); }
 
 std::string_view program_name(std::string_view word) { return word.substr(word.rfind('/') + 1); }
 
@@ -95,6 +90,13 @@ bool is_failure(const std::vector<std::string_view>& statement) {
 
 }  // namespace
 
+std::string joined_words(const Yaml* words) {
+  std::string line;
+  if (words)
+    for (const Yaml& word : words->items) line += word.text + ' ';
+  return line;
+}
+
 CommandEnd end_of_command(std::string_view line, bool ends) {
   const std::vector<std::string_view> words = words_in(line, kShellSeparators);
   if (never_ends(words)) return CommandEnd::never;
@@ -103,9 +105,9 @@ CommandEnd end_of_command(std::string_view line, bool ends) {
   const std::size_t separator = line.find_last_of(";\n&");
   const std::string_view before = line.substr(0, separator + 1);
   const std::vector<std::string_view> last = words_of_statement(line.substr(separator + 1));
-  const auto exits = std::count(words.begin(), words.end(), "exit");
-  if (is_failure(last) && exits == std::ssize(last) - 1 && (ends || script_of(before).only_sleeps))
-    return CommandEnd::fails;
+  const bool may_exit_earlier =
+      std::count(words.begin(), words.end(), "exit") > std::count(last.begin(), last.end(), "exit");
+  if (is_failure(last) && !may_exit_earlier && (ends || script_of(before).only_sleeps)) return CommandEnd::fails;
   const Script script = script_of(line);
   const bool runs_more = script.conditional || line.find("$(") != std::string_view::npos;
   return script.only_sleeps && !runs_more && total_sleep(line) == Duration{} ? CommandEnd::only_prints

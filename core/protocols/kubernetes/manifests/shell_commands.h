@@ -5,9 +5,12 @@
 
 #include "core/protocols/kubernetes/manifests/manifest_field.h"
 
-// Of the commands in manifests, only `sleep` has a known effect. Reading one puts `sleep N` in its place, so that an imported
-// scenario keeps the time and nothing else of the command.
+// What the text of a command in a manifest tells. Only `sleep` has an effect on a run: reading such a command puts `sleep N` in
+// its place, so that an imported scenario keeps the time and nothing else. The other findings become doubts.
 namespace netsplit::kubernetes {
+
+/// The words of a list, each followed by a space. Empty for null.
+std::string joined_words(const Yaml* words);
 
 /// The sum of each `sleep N` in the command of a hook, also within the script of a shell.
 Duration read_hook_sleep(const ManifestField& command);

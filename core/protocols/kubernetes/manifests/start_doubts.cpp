@@ -24,13 +24,6 @@ bool is_forbidden_root(Yaml* of_container, Yaml* of_pod) {
   return is("runAsNonRoot", "true") && is("runAsUser", "0");
 }
 
-std::string line_of(const Yaml* words) {
-  std::string line;
-  if (words)
-    for (const Yaml& word : words->items) line += word.text + ' ';
-  return line;
-}
-
 /// `field` is a list of words, or the `exec` of a probe.
 void replace_command(Yaml& field, const std::vector<std::string>& words) {
   Yaml* list = &field;
@@ -103,7 +96,7 @@ void StartDoubts::look_at_command(Yaml& container, bool init, bool ends, const s
   Yaml* command = raw_member(&container, "command");
   Yaml* args = raw_member(&container, "args");
   Yaml* field = command ? command : args;
-  const std::string line = line_of(command) + line_of(args);
+  const std::string line = joined_words(command) + joined_words(args);
   const CommandEnd end = end_of_command(line, ends);
   if (end == CommandEnd::fails) {
     commands_.push_back(
@@ -133,7 +126,7 @@ void StartDoubts::look_at_command(Yaml& container, bool init, bool ends, const s
 void StartDoubts::look_at_probes(Yaml& container) {
   for (const std::string_view probe : {"startupProbe", "readinessProbe", "livenessProbe"})
     if (Yaml* exec = raw_member(raw_member(&container, probe), "exec");
-        end_of_command(line_of(raw_member(exec, "command")), true) == CommandEnd::fails)
+        end_of_command(joined_words(raw_member(exec, "command")), true) == CommandEnd::fails)
       commands_.push_back({exec, {"false"}, "has a probe whose command always fails, but here the probe passes"});
 }
 
