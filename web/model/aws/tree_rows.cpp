@@ -1,6 +1,7 @@
 #include "web/model/aws/tree_rows.h"
 
 #include <algorithm>
+#include <utility>
 
 #include "core/aws/cloud/report.h"
 #include "core/base/ascii.h"
@@ -47,7 +48,7 @@ std::string would_be(Level level) {
 
 }  // namespace
 
-TreeRows::TreeRows(const aws::Cloud& cloud) : tree_(aws::tree_of(cloud)), folded_(tree_.size()) {
+TreeRows::TreeRows(const aws::Cloud& cloud) : tree_(aws::tree_of(cloud)), folded_(tree_.size()), absent_(tree_.size()) {
   std::vector<std::size_t> at_depth;
   for (aws::TreeItem& item : tree_) {
     if (item.machines.size() == 1) item.name = cloud.machines[item.machines[0]].name;
@@ -66,7 +67,27 @@ TreeRows::TreeRows(const aws::Cloud& cloud) : tree_(aws::tree_of(cloud)), folded
 }
 
 bool TreeRows::holds_others(std::size_t item) const {
-  return item + 1 < tree_.size() && tree_[item + 1].parent == item;
+  for (std::size_t i = item + 1; i < tree_.size() && tree_[i].parent == item; i = aws::end_of(tree_, i))
+    if (!is_left_out(i)) return true;
+  return false;
+}
+
+bool TreeRows::is_left_out(std::size_t item) const {
+  if (!absent_[item] || !filter_.empty()) return false;
+  return !selected_ || *selected_ < item || *selected_ >= aws::end_of(tree_, item);
+}
+
+void TreeRows::leave_out_absent(const CloudMoment& moment) {
+  std::vector<bool> absent(tree_.size());
+  std::vector<bool> has_content(tree_.size());
+  for (std::size_t i = tree_.size(); i-- > 0;) {
+    const aws::TreeItem& item = tree_[i];
+    // A region is in the tree only because of what is in it.
+    absent[i] = item.machines.empty() ? item.kind == aws::TreeItem::Kind::region && !has_content[i]
+                                      : count_in(moment, item.machines, HostState::absent) == item.machines.size();
+    if (!absent[i] && item.parent) has_content[*item.parent] = true;
+  }
+  if (std::exchange(absent_, absent) != absent) list_rows();
 }
 
 void TreeRows::list_rows() {
@@ -77,8 +98,8 @@ void TreeRows::list_rows() {
       wanted[i] = wanted[item.parent.value_or(i)] = true;
   }
   rows_.clear();
-  for (std::size_t i = 0; i < tree_.size(); i = is_folded(i) ? aws::end_of(tree_, i) : i + 1)
-    if (wanted[i]) rows_.push_back(i);
+  for (std::size_t i = 0; i < tree_.size(); i = is_folded(i) || is_left_out(i) ? aws::end_of(tree_, i) : i + 1)
+    if (wanted[i] && !is_left_out(i)) rows_.push_back(i);
 }
 
 void TreeRows::fold(std::size_t item, bool folded) {

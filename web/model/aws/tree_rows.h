@@ -31,6 +31,9 @@ class TreeRows {
   /// Shows only the items that have this text, with those that they are in.
   void filter(std::string_view text);
 
+  /// As on the stage, a resource that does not exist now is left out, unless it is selected or searched for.
+  void leave_out_absent(const CloudMoment& moment);
+
   /// As aws::find_item.
   std::optional<std::size_t> find(const std::string& name) const;
   /// Also unfolds the way to it. Without an item, nothing is selected.
@@ -51,9 +54,11 @@ class TreeRows {
 
  private:
   void list_rows();
+  bool is_left_out(std::size_t item) const;
 
   aws::Tree tree_;
   std::vector<bool> folded_;
+  std::vector<bool> absent_;
   std::string filter_;  ///< In lower case.
   std::vector<std::size_t> rows_;
   std::optional<std::size_t> selected_;

@@ -96,6 +96,7 @@ void AwsView::read_run(const PanelContext& context, const CloudReader& reader) {
   const auto before = std::exchange(moment_.state, reader.state(world)).switched_off;
   moment_.machines.clear();
   for (std::size_t i = 0; i < world.nodes(); ++i) moment_.machines.push_back(world.state(node_id(i)));
+  tree_.leave_out_absent(moment_);
   if (before != moment_.state.switched_off) tree_.follow(moment_);
   std::erase_if(what_if_,
                 [&](const auto& entry) { return entry.second == moment_.state.switched_off.contains(entry.first); });
