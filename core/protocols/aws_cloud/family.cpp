@@ -22,7 +22,7 @@ constexpr std::array kRoles{
     RoleEntry{.name = "aws.organization",
               .doc = "Puts the other nodes into accounts, VPCs and subnets, where their calls are subject to policies, "
                      "routes and quotas. The node itself is the control plane of IAM.",
-              .glyph = "scheduler",
+              .glyph = "lock",
               .draft = &make_draft<Organization>,
               .requests = kOrganizationRequests,
               .mutations = kMutations,
