@@ -27,8 +27,9 @@ ButtonLook heal_look(std::size_t cuts) {
 }
 
 /// A position for a cut's button that covers no node or tool: along the cut's line, or near the preferred position.
-/// Avoids `names` too if possible.
-Point free_handle(const CutView& cut, const Box& pane, Point size, std::span<const Box> taken, std::vector<Box> names) {
+/// Avoids `names` too if possible, and then the `labels` of nodes.
+Point free_handle(const CutView& cut, const Box& pane, Point size, std::span<const Box> taken, std::vector<Box> names,
+                  std::vector<Box> labels) {
   constexpr int kSteps = 24;
   const Box room{pane.min + size * 0.5f + Point{8, 8}, pane.max - size * 0.5f - Point{8, 8}};
   std::vector<Box> places;
@@ -42,9 +43,26 @@ Point free_handle(const CutView& cut, const Box& pane, Point size, std::span<con
     places.push_back({at - size * 0.5f, at + size * 0.5f});
   }
   names.insert(names.end(), taken.begin(), taken.end());
-  std::size_t free = first_free(places, names);
+  labels.insert(labels.end(), names.begin(), names.end());
+  std::size_t free = first_free(places, labels);
+  if (free >= places.size()) free = first_free(places, names);
   if (free >= places.size()) free = first_free(places, taken);
   return places[free < places.size() ? free : 0].centre();
+}
+
+/// Where the names of few nodes usually stand, with a line below each. The size is fixed, so that no button moves when a word changes.
+std::vector<Box> usual_labels(const Layout& layout, const Frame& frame) {
+  constexpr std::size_t kMostLabelled = 24;
+  constexpr Point kLabel{72, 40};
+  std::vector<Box> labels;
+  for (std::size_t i = 0; layout.seen() <= kMostLabelled && i < frame.stations.size(); ++i) {
+    const Station& s = frame.stations[i];
+    if (!s.seen()) continue;
+    const float out = s.radius + ring_room(s.radius);
+    const Point min = s.centre + Point{-kLabel.x / 2, layout.name_above[i] ? -out - kLabel.y : out};
+    labels.push_back({min, min + kLabel});
+  }
+  return labels;
 }
 
 /// The places for the selected node's button: beside the node and away from its name first, then on growing circles.
@@ -156,7 +174,7 @@ void Stage::Scene::place_buttons(const StageContext& context) {
     names.push_back({{pane.min.x, pane.max.y - kLegend}, pane.max});
   }
   for (CutView& cut : frame.cuts) {
-    cut.handle = free_handle(cut, pane, heal, around, names);
+    cut.handle = free_handle(cut, pane, heal, around, names, usual_labels(layout, frame));
     around.push_back({cut.handle - heal * 0.5f, cut.handle + heal * 0.5f});
     buttons.push_back(around.back());
   }
