@@ -224,7 +224,9 @@ const ScriptedCommand* draw_plans(const PanelContext& context, const Track& trac
 void draw_ticks(const PanelContext& context, const Track& track, float y) {
   ImDrawList& out = *ImGui::GetWindowDrawList();
   const int most = std::max(2, static_cast<int>(track.rect.width() / 110));
-  const Duration step = tick_step(track.span, most);
+  Duration step = tick_step(track.span, most);
+  // With 0 as its only label, the scrubber would have no scale.
+  if (step > track.span) step = tick_step(track.span, most + 1);
   for (Time t{}; t <= track.span; t += step) {
     const float x = context.ui.theme.snap(track.x(t));
     out.AddRectFilled({x, track.rect.max.y}, {x + context.ui.theme.hairline(), track.rect.max.y + 4},
@@ -235,6 +237,7 @@ void draw_ticks(const PanelContext& context, const Track& track, float y) {
     // The label needs a background, because a branch's line may pass behind it.
     out.AddRectFilled({left - 2, y + 1}, {left + width + 2, y + 14}, context.colours().surface);
     draw_text(out, context.fonts().regular12, {std::round(left), y}, context.colours().muted, label);
+    context.ui.log.add("scrubber.tick." + label, {left, y}, {left + width, y + kTicks});
   }
 }
 

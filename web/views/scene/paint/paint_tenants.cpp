@@ -79,6 +79,7 @@ class TenantKey {
     if (at_.x + width > room_.max.x) break_line();
     if (at_.y + kLineOfTenantKey > room_.max.y + 1) return std::nullopt;
     draw_text(list_, p_.fonts().regular12, {at_.x + sign + 5, at_.y + 1}, p_.colours().muted, words);
+    p_.context.ui.log.add("stage.key." + std::string(words), px(at_), px(at_ + Point{width, kLineOfTenantKey}));
     const Point min{std::round(at_.x), at_.y + 4};
     at_.x += width + 12;
     return Box{min, min + Point{sign, 10}};
@@ -107,11 +108,24 @@ bool shows_part(const Picture& p, LoopPart part, bool on_stage = false) {
   return p.legend->shows(static_cast<std::uint64_t>(part), on_stage);
 }
 
-void add_loop_key(const Picture& p, ImDrawList& list, TenantKey& key, bool any_tenant, bool any_over) {
+void add_link_key(const Picture& p, ImDrawList& list, TenantKey& key) {
   const auto line = [&](std::string_view words, LoopPart part, float dash) {
     if (const auto at = shows_part(p, part) ? key.add(words, 16) : std::nullopt)
       paint_dashed(list, {at->min.x, at->centre().y}, {at->max.x, at->centre().y}, loop_hue(p.theme(), part), 2, dash);
   };
+  line(tr("Watch event"), LoopPart::watch, 3.2f);
+  line(tr("Write"), LoopPart::write, 16);
+}
+
+/// For machines that are too small to name their two bars.
+void add_lane_key(const Picture& p, ImDrawList& list, TenantKey& key) {
+  const auto at = key.add(tr("CPU above, memory below"), 14);
+  if (!at) return;
+  fill_box(list, {at->min, {at->max.x, at->min.y + 4}}, faded(p.colours().muted, 0.6f));
+  fill_box(list, {{at->min.x, at->max.y - 4}, at->max}, faded(p.colours().muted, 0.3f));
+}
+
+void add_loop_key(const Picture& p, ImDrawList& list, TenantKey& key, bool any_tenant, bool any_over) {
   const auto head = [&](std::string_view words, LoopPart part, float size) {
     const auto at = shows_part(p, part) && key.fits(words) ? key.add(words) : std::nullopt;
     if (!at) return;
@@ -119,8 +133,7 @@ void add_loop_key(const Picture& p, ImDrawList& list, TenantKey& key, bool any_t
     list.AddTriangleFilled({c.x + size, c.y}, {c.x - size, c.y + size * 0.8f}, {c.x - size, c.y - size * 0.8f},
                            loop_hue(p.theme(), part));
   };
-  line(tr("Watch event"), LoopPart::watch, 3.2f);
-  line(tr("Write"), LoopPart::write, 16);
+  add_link_key(p, list, key);
   if (const auto at = any_tenant ? key.add(tr("Requested")) : std::nullopt)
     paint_share(p, list, *at, p.colours().muted, 0);
   if (const auto at = any_tenant ? key.add(tr("Used")) : std::nullopt)
@@ -235,6 +248,8 @@ void Tenants::paint_machine(const Picture& p, ImDrawList& list, const Machine& m
     if (!shape.words) continue;
     const float y = p.theme().snap(all.centre().y - 7.5f);
     draw_text(list, p.fonts().regular12, {shape.chips.min.x, y}, p.colours().muted, lane == 0 ? tr("CPU") : tr("Mem"));
+    p.context.ui.log.add(fmt::format("stage.lane.{}.{}", p.world().host(m.node).name, lane), px(all.min), px(all.max));
+    if (!shape.figures) continue;
     draw_text_right(list, p.fonts().mono12, {shape.chips.max.x, y}, p.colours().muted,
                     std::to_string(room > 0 ? requested * 100 / room : 0) + '%');
   }
@@ -266,8 +281,9 @@ void Tenants::paint_key(const Picture& p, ImDrawList& list) const {
       for (const std::size_t lane : {0u, 1u})
         any_over = any_over || fraction_of(amount_of(t.used, lane), amount_of(t.requested, lane)) > 1;
     }
-  // If there is only one line, the workloads get it.
-  if (legend_.size().y >= 2 * kLineOfTenantKey) {
+  // If there is only one line, the workloads come first.
+  const bool one_line = legend_.size().y < 2 * kLineOfTenantKey;
+  if (!one_line) {
     add_loop_key(p, list, key, any_tenant, any_over);
     key.break_line();
   }
@@ -300,6 +316,9 @@ void Tenants::paint_key(const Picture& p, ImDrawList& list) const {
   state(tr("Not ready"), Tone::waiting, false);
   state(tr("Failing"), Tone::bad, false);
   state(tr("Terminating"), Tone::waiting, true);
+  const auto has_unnamed_lanes = [](const Machine& m) { return m.shape.box.size().y >= 14 && !m.shape.words; };
+  if (std::any_of(machines_.begin(), machines_.end(), has_unnamed_lanes)) add_lane_key(p, list, key);
+  if (one_line) add_link_key(p, list, key);
 }
 
 void Tenants::paint_tip(const Picture& p) const {

@@ -26,13 +26,14 @@ TenantShape tenant_shape(const Box& room, std::size_t tenants) {
   TenantShape s;
   s.box = {{std::round(room.min.x), std::round(room.min.y)}, {std::round(room.max.x), std::round(room.max.y)}};
   const Point size = s.box.size();
-  s.words = size.x >= 170 && size.y >= 58;
+  s.words = size.x >= 100 && size.y >= 56;
+  s.figures = s.words && size.x >= 170;
   const Box inner = s.box.grown(-std::round(std::clamp(size.y * 0.08f, 1.0f, 8.0f)));
   const float lane = std::round(std::clamp(size.y * 0.16f, s.words ? 11.0f : 1.0f, 24.0f));
   const float gap = std::round(std::clamp(size.y * 0.04f, 1.0f, 5.0f));
   for (const std::size_t i : {0u, 1u}) {
     const float bottom = inner.max.y - (i == 0 ? lane + gap : 0);
-    s.lanes[i] = {{inner.min.x + (s.words ? 32 : 0), bottom - lane}, {inner.max.x - (s.words ? 34 : 0), bottom}};
+    s.lanes[i] = {{inner.min.x + (s.words ? 32 : 0), bottom - lane}, {inner.max.x - (s.figures ? 34 : 0), bottom}};
   }
   s.chips = {inner.min, {inner.max.x, s.lanes[0].min.y - gap}};
   const Point free = s.chips.size();

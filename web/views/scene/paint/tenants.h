@@ -14,8 +14,9 @@ struct TenantShape {
   Box chips;        ///< a square for each tenant, in rows
   float pitch = 0;  ///< from one square to the next; 0: there is no room for them
   std::size_t columns = 1;
-  Box lanes[2];  ///< all of its CPU, and of its memory
-  bool words = false;
+  Box lanes[2];          ///< all of its CPU, and of its memory
+  bool words = false;    ///< The lanes have names.
+  bool figures = false;  ///< They also say how much is requested.
 
   Box chip(std::size_t i) const;
 };
