@@ -7,6 +7,7 @@
 #include "imgui_internal.h"
 #include "web/base/words.h"
 #include "web/model/futures/future_lanes.h"
+#include "web/model/lesson/lesson_words.h"
 #include "web/views/common/fault_boundary.h"
 
 namespace netsplit {
@@ -228,7 +229,8 @@ ActionContext App::here() const {
           &drawing_,
           &futures_,
           &cures_,
-          run_.verdict().tone == Tone::bad};
+          run_.verdict().tone == Tone::bad,
+          wants_logs(tutor_.lesson())};
 }
 
 void App::ask(std::string_view action) {

@@ -11,6 +11,7 @@
 #include "web/base/words.h"
 #include "web/model/nodes/exhibits.h"
 #include "web/model/nodes/gauges.h"
+#include "web/model/nodes/replica_logs.h"
 #include "web/model/nodes/shown_node.h"
 #include "web/model/nodes/traffic.h"
 #include "web/model/run/story.h"
@@ -120,8 +121,13 @@ std::string selection_text(const Timeline& timeline, const Selection& selection)
 }
 
 /// The data on the stage, the chosen view's findings, the parts of this run that are no longer kept, and the run's other futures.
-std::string edges_json(const Timeline& timeline, const ViewReport* view) {
+std::string edges_json(const ActionContext& here) {
+  const Timeline& timeline = here.timeline;
+  const ViewReport* view = here.view;
   List out;
+  if (const ReplicaLogs logs = here.shows_logs ? replica_logs_of(timeline.world()) : ReplicaLogs{};
+      !logs.copies.empty())
+    out.add_text(replica_logs_in_words(logs));
   for (const Exhibit& exhibit : exhibits_of(timeline))
     if (exhibit.room > 0) out.add_text(exhibit_in_words(exhibit));
   if (view)
@@ -206,7 +212,7 @@ std::string mirror_json(const ActionContext& here, const RunVerdict& verdict, co
                      to_json(cure_actions(here)), to_json(future_actions(here)));
   out += fmt::format(R"(,"sweep":{},"sweep_runs":{})", here.sweeper ? sweep_json(*here.sweeper, figures) : "[]",
                      to_json(sweep_actions(here)));
-  out += fmt::format(R"(,"edges":{},"selection":{},"events":{},"all_events":{}}})", edges_json(timeline, here.view),
+  out += fmt::format(R"(,"edges":{},"selection":{},"events":{},"all_events":{}}})", edges_json(here),
                      quoted_json(selection_text(timeline, here.selection)), events_json(timeline, events.that_matter()),
                      events_json(timeline, events.all()));
   return out;

@@ -98,7 +98,8 @@ void SecondStage::draw(const PanelContext& context, const ComparedRun& beside, R
                              .reduced_motion = frame.reduced_motion,
                              .embed = context.phone,
                              .bare = false,
-                             .past = !beside.timeline().at_live_edge()};
+                             .past = !beside.timeline().at_live_edge(),
+                             .paused = !context.playback.playing()};
     stage_->draw(stage, rect.min, rect.max, commands);
     ImGui::GetWindowDrawList()->AddRectFilled(rect.min, {rect.min.x + 1, rect.max.y}, context.colours().hairline);
     mark_differences(context, beside.timeline().world());

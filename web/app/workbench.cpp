@@ -8,6 +8,7 @@
 
 #include "core/text/plain_text.h"
 #include "web/base/words.h"
+#include "web/model/lesson/lesson_words.h"
 #include "web/views/aws/aws_view.h"
 #include "web/views/common/fault_boundary.h"
 #include "web/views/common/withheld_verdict.h"
@@ -278,7 +279,9 @@ void Workbench::draw_stage(const PanelContext& context, Rect rect, const Frame& 
                              .badge = alarming ? std::string_view(verdict.badge) : std::string_view(),
                              .badge_tone = verdict.tone,
                              .asked = &asked,
-                             .hides_violations = withheld};
+                             .hides_violations = withheld,
+                             .shows_logs = wants_logs(context.lesson),
+                             .paused = !context.playback.playing()};
     stage_.draw(stage, rect.min, rect.max, commands);
     if (!asked.empty() && !options_.embed) tell_view(kConsoleView, asked);
     if (drawing_.on()) draw_layer_.draw(context, stage_, rect);

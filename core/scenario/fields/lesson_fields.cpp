@@ -148,8 +148,8 @@ void step_fields(Fields& f, LessonStep& step, const Directory& directory) {
   speed_field(f, step.speed, "How many virtual seconds pass in a real second.");
   f.text("view", step.view, kLongestHeading,
          "The view that is shown besides the stage, by its name in links, such as `events`; or `inspector`; or `stage` "
-         "for none. `dashboard/2` scrolls to the second panel. `/plain` at the end hides the controls of `dashboard` "
-         "and `traces`.");
+         "for none. `stage/logs` draws the servers' replicated log on the stage. `dashboard/2` scrolls to the second "
+         "panel. `/plain` at the end hides the controls of `dashboard` and `traces`.");
   f.node("focus", step.focus, "The node that is selected.");
   const auto slider = [&](Fields& g) {
     LessonSlider s;

@@ -61,7 +61,8 @@ void check_step(const Desk& desk, const LessonStep& step, const Screen& screen) 
   CHECK(all.at("lesson.story").height() >= 38);
   const Rect picture = all.at(all.contains("pane.stage") ? "pane.stage" : "pane.large");
   CHECK(picture.height() >= 200);
-  if (step.view == "stage") CHECK((!all.contains("pane.lower") && !all.contains("pane.inspector")));
+  if (step.view.starts_with("stage")) CHECK((!all.contains("pane.lower") && !all.contains("pane.inspector")));
+  CHECK(all.contains("stage.logs") == (step.view == "stage/logs"));
   for (const std::string& id : task_of(step)) {
     INFO(id);
     REQUIRE(all.contains(id));

@@ -77,6 +77,87 @@ TEST_CASE("Servers with many keys show none", "[tour]") {
   CHECK(student.widgets("stage.value.").empty());
 }
 
+TEST_CASE("The stage shows the logs of a step that asks for them", "[tour]") {
+  Student student(GENERATE(kDesktop, kPhone));
+  student.open("tour/consensus", 1);
+  student.go_to(4900ms);
+  const Rect card = student.widget("stage.logs");
+  for (const std::string db : {"db1", "db2", "db3"}) {
+    CHECK(student.widgets("stage.entry." + db + '.').size() == 4);
+    CHECK(student.has_widget("stage.entry." + db + ".1.no-op"));
+    CHECK(student.widget("stage.entry." + db + ".2.x=a1").min.x == student.widget("stage.entry.db1.2.x=a1").min.x);
+    CHECK(student.widget("stage.name." + db).max.y <= card.min.y);
+  }
+  student.open("tour/consensus", 3);
+  student.go_to(8900ms);
+  student.idle(2);
+  CHECK(student.has_widget("stage.entry.db3.5.t2 no-op"));
+  CHECK(student.widgets("stage.entry.db1.5.").empty());
+  CHECK(has(student.page.mirror, "The log of db1 (down) ends with index 4, term 1"));
+  student.learn("leave");
+  student.idle(2);
+  CHECK_FALSE(student.has_widget("stage.logs"));
+  CHECK_FALSE(has(student.page.mirror, "The log of"));
+}
+
+TEST_CASE("The logs show two entries that claim one position", "[tour]") {
+  Student student(GENERATE(kDesktop, kPhone));
+  student.open("raft/figure_8", 3);
+  student.go_to(1480ms);
+  CHECK(student.widgets("stage.entry.s1.2.t1 ").size() == 1);
+  CHECK(student.widgets("stage.entry.s3.2.").empty());
+  CHECK(student.widgets("stage.entry.s5.2.t2 ").size() == 1);
+}
+
+TEST_CASE("A paused stage names only the messages that are on it", "[tour]") {
+  Student student;
+  student.open("tour/clocks", 2);
+  student.go_to(3520ms);
+  student.pause();
+  student.rest();
+  CHECK(student.widgets("stage.kind.").size() == 1);
+  student.go_to(3400ms);
+  CHECK(student.widgets("stage.kind.").empty());
+}
+
+TEST_CASE("On a phone, the bars of a machine and the colours of its links have names", "[tour]") {
+  Student student(kPhone);
+  student.open("tour/kubernetes", 1);
+  student.go_to(9s);
+  CHECK(student.widgets("stage.lane.").size() == 4);
+  CHECK(student.has_widget("stage.key.Watch event"));
+  CHECK(student.has_widget("stage.key.Write"));
+  CHECK(student.has_widget("scrubber.tick.20 s"));
+  student.open("tour/kubernetes", 3);
+  student.go_to(25s);
+  CHECK(student.has_widget("stage.key.CPU above, memory below"));
+}
+
+TEST_CASE("The button of a cut leaves the names below their nodes", "[tour]") {
+  Student student(kPhone);
+  student.open("tour/cap", GENERATE(2, 3, 4));
+  student.go_to(3600ms);
+  REQUIRE(student.has_widget("stage/heal/ocean cable"));
+  for (const std::string db : {"db1", "db2", "db3"}) {
+    const Rect name = student.widget("stage.name." + db);
+    CHECK((name.min.x < student.node(db).x && student.node(db).x < name.max.x));
+  }
+}
+
+TEST_CASE("The tree of AWS has a resource only once it exists", "[tour]") {
+  Student student;
+  student.open("tour/aws", 2);
+  CHECK(has(student.read("view", "/text"), "S3 bucket photos in"));
+  CHECK_FALSE(has(student.read("view", "/text"), "photos-eu"));
+  student.learn("go.2");
+  student.act(1, 12s);
+  student.pause();
+  student.learn("leave");
+  student.app->ask("view.aws");
+  student.settle();
+  CHECK(has(student.read("view", "/text"), "S3 bucket photos-eu in"));
+}
+
 TEST_CASE("A mesh shows its proxies, and who fails or is ejected", "[tour]") {
   Student student(GENERATE(kDesktop, kPhone));
   student.open("tour/mesh", 3);

@@ -68,7 +68,8 @@ struct ActionContext {
   const Drawing* drawing = nullptr;
   const Futures* futures = nullptr;
   const Cures* cures = nullptr;
-  bool wrong = false;  ///< a claim is broken at the moment shown, or nobody is served
+  bool wrong = false;       ///< a claim is broken at the moment shown, or nobody is served
+  bool shows_logs = false;  ///< the stage has the servers' logs
 };
 
 /// What the scrubber spans.

@@ -139,6 +139,11 @@ void add_goal(Elements& out, const LessonGuide& guide) {
   guide.hint_shown() ? out.prose(goal.hint) : out.add("button", tr("Show a hint"), "hint");
 }
 
+std::string_view view_of_step(const LessonGuide& guide) {
+  if (!guide.active() || guide.steps() == 0) return {};
+  return (guide.at_verdict() ? guide.lesson()->steps.back() : guide.step()).view;
+}
+
 }  // namespace
 
 std::string plain_lesson_text(std::string_view markdown) {
@@ -160,10 +165,9 @@ std::string step_words(const LessonGuide& guide) {
   return told(guide.step().text, [&](std::string_view name) { return guide.figure(name); });
 }
 
-bool wants_plain_view(const LessonGuide& guide) {
-  if (!guide.active() || guide.steps() == 0) return false;
-  return (guide.at_verdict() ? guide.lesson()->steps.back() : guide.step()).view.ends_with(kPlainView);
-}
+bool wants_plain_view(const LessonGuide& guide) { return view_of_step(guide).ends_with(kPlainView); }
+
+bool wants_logs(const LessonGuide& guide) { return view_of_step(guide) == "stage/logs"; }
 
 std::string explanation_words(const LessonGuide& guide) {
   return guide.step().question ? told_of_the_scenario(guide, guide.step().question->explain) : std::string();

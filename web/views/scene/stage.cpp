@@ -82,7 +82,11 @@ void Stage::Scene::refresh(const StageContext& context) {
   used.follow(context.timeline.recorder(), world.nodes());
   load.follow(context.timeline, load_window(context.scenario), context.index.edition());
   const Duration played{static_cast<std::int64_t>(LegendMemory::kSeconds * context.scenario.view.speed * 1e9)};
-  legend.follow(world.now(), std::max(played, load_window(context.scenario)), context.real_seconds);
+  // A picture that stands still cannot flicker, so its legend needs no memory.
+  if (context.paused)
+    legend = LegendMemory();
+  else
+    legend.follow(world.now(), std::max(played, load_window(context.scenario)), context.real_seconds);
   const float margin = context.embed || shelves || tenants || pane.size().x < 420 ? 6.0f : 24.0f;
   clear = pane;
   clear.max.y -=
@@ -220,9 +224,13 @@ Stage::~Stage() = default;
 void Stage::draw(const StageContext& context, ImVec2 min, ImVec2 max, std::vector<Command>& commands) {
   if (max.x - min.x < 8 || max.y - min.y < 8) return;
   Scene& s = *scene_;
-  if (fingerprint_of(context) != s.fingerprint) s.showcase = Showcase();
-  s.pane = s.showcase.follow(context, pane_of(min, max));
+  if (fingerprint_of(context) != s.fingerprint) {
+    s.showcase = Showcase();
+    s.log_card = LogCard();
+  }
+  s.pane = s.log_card.follow(context, s.showcase.follow(context, pane_of(min, max)));
   s.showcase.draw(context);
+  s.log_card.draw(context);
   max = px(s.pane.max);
   s.refresh(context);
   s.showcase.correct(s.standings);
@@ -246,6 +254,7 @@ void Stage::draw(const StageContext& context, ImVec2 min, ImVec2 max, std::vecto
   s.place_buttons(context);
   s.paint(context);
   s.showcase.add_boxes(s.taken);
+  s.log_card.add_boxes(s.taken);
   s.draw_buttons(context, commands);
   s.menus.draw(context, s.load, commands);
   if (const auto message = s.menus.take_followed()) {

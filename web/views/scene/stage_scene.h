@@ -6,6 +6,7 @@
 #include "web/views/scene/gestures.h"
 #include "web/views/scene/layout/overlay.h"
 #include "web/views/scene/menus.h"
+#include "web/views/scene/paint/log_card.h"
 #include "web/views/scene/paint/shelves.h"
 #include "web/views/scene/paint/showcase.h"
 #include "web/views/scene/paint/tenants.h"
@@ -41,6 +42,7 @@ struct Stage::Scene {
   std::unique_ptr<Shelves> shelves;  ///< null unless nodes keep logs
   std::unique_ptr<Tenants> tenants;  ///< null unless there is a cluster with a console
   Showcase showcase;
+  LogCard log_card;
   Traffic traffic;
   UsedLinks used;
   LinkLoad load;

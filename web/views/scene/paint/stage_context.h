@@ -27,6 +27,8 @@ struct StageContext {
   Tone badge_tone = Tone::plain;
   std::string* asked = nullptr;   ///< takes the console's line about what was clicked; may be null
   bool hides_violations = false;  ///< a lesson has still to ask about them
+  bool shows_logs = false;        ///< the lesson's step is about the servers' logs
+  bool paused = false;
 };
 
 }  // namespace netsplit

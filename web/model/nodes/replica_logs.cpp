@@ -1,0 +1,41 @@
+#include "web/model/nodes/replica_logs.h"
+
+#include <algorithm>
+#include <utility>
+
+#include "core/timeline/description.h"
+#include "web/base/words.h"
+
+namespace netsplit {
+
+ReplicaLogs replica_logs_of(const World& world) {
+  if (world.nodes() > ReplicaLogs::kMostNodes) return {};
+  ReplicaLogs logs;
+  for (std::size_t i = 0; i < world.nodes(); ++i) {
+    const NodeId node = node_id(i);
+    if (world.state(node) == HostState::absent) continue;
+    if (!logs.copies.empty() && world.host(node).role_name != world.host(logs.copies.front().node).role_name) continue;
+    Described role = describe_node(world, node).role;
+    const auto is_log = [](const Described& item) { return item.kind == Described::Kind::log; };
+    const auto log = std::find_if(role.children.begin(), role.children.end(), is_log);
+    if (log == role.children.end()) continue;
+    if (!log->log.empty()) logs.last = std::max(logs.last, log->log.back().position);
+    logs.copies.push_back({node, world.host(node).name, is_off(world.state(node)), std::move(log->log)});
+    for (const std::string_view name : {"epoch", "view", "term"})
+      if (role.find(name)) logs.group_name = name;
+  }
+  return logs.copies.size() > ReplicaLogs::kMostCopies ? ReplicaLogs{} : logs;
+}
+
+std::string replica_logs_in_words(const ReplicaLogs& logs) {
+  std::string all;
+  for (const ReplicaLogs::Copy& copy : logs.copies) {
+    if (!all.empty()) all += ' ';
+    const std::string name = copy.down ? trf("{} (down)", copy.name) : copy.name;
+    all += copy.entries.empty() ? trf("The log of {} is empty.", name)
+                                : trf("The log of {} ends with {}.", name, copy.entries.back().detail);
+  }
+  return all;
+}
+
+}  // namespace netsplit
