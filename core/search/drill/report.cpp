@@ -68,7 +68,8 @@ std::string Report::summary() const {
   if (!complete) return fmt::format("Not finished: {} so far{}", counted(findings(), "finding"), besides);
   if (verdict() == Verdict::unknown)
     return fmt::format("Unknown: no finding{} in {}, but not everything could be checked", besides, scope);
-  return fmt::format("{}{} in {}", findings() == 0 ? "No finding" : counted(findings(), "finding"), besides, scope);
+  if (findings() > 0) return fmt::format("{}{} in {}", counted(findings(), "finding"), besides, scope);
+  return fmt::format("No finding{} in {}{}", besides, scope, provided.empty() ? "" : ", but only if " + provided);
 }
 
 std::string report_json(const Report& report) {

@@ -55,6 +55,12 @@ std::string patch_for(std::vector<UserFile> files) {
 
 UserFile sample(const std::string& name) { return {name, sample_settings(name)}; }
 
+TEST_CASE("a clean drill of clients alone says in its summary what it assumed of the brokers", "[kafka][drill]") {
+  const UserFile client{"producer.properties", "acks=all\n"};
+  CHECK(drilled({client}, true).summary().find("but only if your topics have three copies") != std::string::npos);
+  CHECK(drilled({client, kSafeBrokers}, true).summary().ends_with("each with 1 seed"));
+}
+
 TEST_CASE("a drill finds each unsafe row of the table of settings, and nothing in the safe ones", "[kafka][drill]") {
   const std::pair<const char*, const char*> producers[] = {{"acks=all", ""},
                                                            {"acks=1", "acks:producer"},

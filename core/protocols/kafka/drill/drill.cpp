@@ -141,10 +141,13 @@ void assume_safe_brokers(const WorldSpec&, DrillSetup& setup) {
          "group is billing unless a file names another.");
   if (!is_untouched || std::erase_if(scenario.assumed, warns_of_one_copy) == 0) return;
   if (scenario.set("/nodes/1/config/default.replication.factor", "3") &&
-      scenario.set("/nodes/1/config/min.insync.replicas", "2"))
+      scenario.set("/nodes/1/config/min.insync.replicas", "2")) {
     assume(scenario,
            "No file describes the brokers, so there are three, and the topic orders has three copies and "
            "min.insync.replicas=2.");
+    setup.provided =
+        "your topics have three copies and min.insync.replicas=2 (Kafka's default of one copy can lose records)";
+  }
 }
 
 void prepare_kafka(const WorldSpec& spec, DrillSetup& setup) {
