@@ -45,6 +45,33 @@ ButtonColours colours_of(const Ui& ui, const ButtonLook& look, bool hovered, boo
   return c;
 }
 
+bool open_tooltip() {
+  ImGui::PushStyleVar(ImGuiStyleVar_WindowPadding, ImVec2(10, 7));
+  if (ImGui::BeginTooltip()) return true;
+  ImGui::PopStyleVar();
+  return false;
+}
+
+/// A finger cannot hover, so a tap keeps the meaning of a word open until the next press.
+bool is_tapped_word(ImGuiID item) {
+  constexpr float kLongestTap = 10;
+  int& tapped = *ImGui::GetStateStorage()->GetIntRef(ImHashStr("tapped word"));
+  if (ImGui::IsMouseClicked(0)) tapped = 0;
+  if (ImGui::IsMouseReleased(0) && ImGui::IsItemHovered() &&
+      ImGui::GetIO().MouseDragMaxDistanceSqr[0] < kLongestTap * kLongestTap)
+    tapped = static_cast<int>(item);
+  return tapped == static_cast<int>(item) && ImGui::IsItemVisible();
+}
+
+/// Above or below the word, wherever there is more room.
+bool begin_tooltip_beside(ImVec2 min, ImVec2 max) {
+  const ImVec2 screen = ImGui::GetIO().DisplaySize;
+  const bool above = min.y > screen.y / 2;
+  const float x = std::max(4.0f, std::min(min.x, screen.x - kTooltipWidth - 24));
+  ImGui::SetNextWindowPos({x, above ? min.y - 4 : max.y + 4}, ImGuiCond_Always, {0, above ? 1.0f : 0.0f});
+  return open_tooltip();
+}
+
 }  // namespace
 
 void focus_ring(const Ui& ui, ImVec2 min, ImVec2 max, float corner) {
@@ -162,11 +189,7 @@ void heading(const Ui& ui, std::string_view text) {
 }
 
 bool begin_tooltip(const Ui&) {
-  if (!ImGui::IsItemHovered(ImGuiHoveredFlags_DelayNormal | ImGuiHoveredFlags_AllowWhenDisabled)) return false;
-  ImGui::PushStyleVar(ImGuiStyleVar_WindowPadding, ImVec2(10, 7));
-  if (ImGui::BeginTooltip()) return true;
-  ImGui::PopStyleVar();
-  return false;
+  return ImGui::IsItemHovered(ImGuiHoveredFlags_DelayNormal | ImGuiHoveredFlags_AllowWhenDisabled) && open_tooltip();
 }
 
 void end_tooltip() {
@@ -177,14 +200,15 @@ void end_tooltip() {
 void explained(const Ui& ui, ImVec2 min, ImVec2 max, std::string_view word, std::string_view meaning) {
   const std::string id = "term." + std::string(word);
   ImGui::PushID(static_cast<int>(min.y));
-  ImGui::ItemAdd({min, max}, ImGui::GetID(id.c_str()));
+  const ImGuiID item = ImGui::GetID(id.c_str());
+  ImGui::ItemAdd({min, max}, item);
   ImGui::PopID();
   const ImU32 ink = ImGui::IsItemHovered() ? ui.theme.colours.accent : ui.theme.colours.faint;
   for (float x = min.x; x < max.x; x += 4)
     ImGui::GetWindowDrawList()->AddRectFilled({x, max.y - 1}, {std::min(x + 1.5f, max.x), max.y}, ink);
   focus_ring(ui, min, max, 2);
   ui.log.add(id, min, max);
-  if (!begin_tooltip(ui)) return;
+  if (!(is_tapped_word(item) ? begin_tooltip_beside(min, max) : begin_tooltip(ui))) return;
   std::string title(word);
   title[0] = static_cast<char>(std::toupper(static_cast<unsigned char>(title[0])));
   paragraph(ui, ui.theme.fonts.semibold14, ui.theme.colours.text, title);
