@@ -86,7 +86,7 @@ void Gallery::draw_tour(const PanelContext& context, ImVec2 min, ImVec2 max) {
   const std::string text =
       fresh   ? trf("{} short lessons, about an hour: from one server to clocks, consensus and the cloud.", tile->cards)
       : tour_ ? trf("Next: {}", entry.title)
-              : tr("You have finished the tour. The map below has much more on each subject.");
+              : tr("You have finished the tour. Taking it again clears your answers. The map below has much more.");
   const ButtonLook look{.icon = ICON_PLAY, .label = tour_words(tour_), .kind = ButtonKind::primary};
   const float foot = max.y - kInset - button_height(context.ui, look);
   draw_text(out, context.fonts().semibold12, {left, min.y + 12}, p.accent, label);
@@ -100,6 +100,9 @@ void Gallery::draw_tour(const PanelContext& context, ImVec2 min, ImVec2 max) {
   ImGui::SetCursorScreenPos({left, foot});
   if (pressed(button(context.ui, "gallery.tour", look))) {
     follow(tour_path());
+    if (!tour_)
+      for (const GallerySection& section : tile->sections)
+        for (const std::size_t lesson : section.entries) keep_(place_of_lesson(entries_[lesson].name), {});
     begin_lesson(context, entry);
   }
   here(nullptr, label + ": " + std::string(look.label) + ". " + text, "tour");

@@ -148,6 +148,23 @@ TEST_CASE("the tour begins at once, is followed, and goes on at the next visit",
   CHECK_THAT(page.lesson, ContainsSubstring("Step 2 of"));
 }
 
+TEST_CASE("taking the tour again clears the progress of its lessons only", "[gallery]") {
+  Page page;
+  const std::vector<std::string_view> tour = lessons_of(tour_path());
+  {
+    Visit desk(&page);
+    desk.go_to_step("raft/leader_crash", 1);
+    for (const std::string_view lesson : tour) desk.go_to_step(lesson, kVerdict);
+  }
+  Visit again(&page);
+  REQUIRE_THAT(again.app->probe("gallery"), ContainsSubstring("Take the tour again"));
+  again.click("gallery.tour");
+  CHECK(again.state("scenario") == tour[0]);
+  CHECK_THAT(page.lesson, ContainsSubstring("Step 1 of"));
+  CHECK(page.notes["lesson/tour/kafka"].empty());
+  CHECK_FALSE(page.notes["lesson/raft/leader_crash"].empty());
+}
+
 TEST_CASE("a lesson in two parts is one card, which goes on in the part where the reader stopped", "[gallery]") {
   Visit desk;
   desk.go_to_step("cdn/stampede", kVerdict);
