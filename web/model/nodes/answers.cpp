@@ -12,7 +12,7 @@ constexpr Duration kRecent = std::chrono::seconds{1};
 constexpr std::size_t kSecondsRemembered = 5;
 
 /// The names of the roles' request counters.
-constexpr std::string_view kServed[] = {"ok", "known to be kept", "answered"};
+constexpr std::string_view kServed[] = {"ok", "known to be kept", "answered", "confirmed"};
 constexpr std::string_view kFailed[] = {"failed", "unknown", "given up"};
 constexpr std::string_view kRefused[] = {"turned away"};
 
@@ -28,6 +28,8 @@ std::int64_t counter_increase(const FieldHistory::Field& field, std::size_t from
 
 Answers answers_between(const FieldHistory& fields, NodeId node, std::size_t from, std::size_t to) {
   Answers answers;
+  bool counts_confirmed = false;
+  std::int64_t without_success = 0;
   for (const FieldHistory::Field& field : fields.fields(node)) {
     const auto is_one_of = [&](const auto& names) {
       return std::find(std::begin(names), std::end(names), field.path) != std::end(names);
@@ -35,7 +37,11 @@ Answers answers_between(const FieldHistory& fields, NodeId node, std::size_t fro
     if (is_one_of(kServed)) answers.served += counter_increase(field, from, to);
     if (is_one_of(kFailed)) answers.failed += counter_increase(field, from, to);
     if (is_one_of(kRefused)) answers.refused += counter_increase(field, from, to);
+    counts_confirmed = counts_confirmed || field.path == "confirmed";
+    if (field.path == "without success") without_success = counter_increase(field, from, to);
   }
+  // Some clients count only these, and would seem to have no success at all.
+  if (counts_confirmed) answers.failed += without_success;
   return answers;
 }
 

@@ -23,6 +23,21 @@ struct Storm {
 
 }  // namespace
 
+TEST_CASE("A scripted user's ring shows a refused read", "[traffic]") {
+  const RunningSystem system(R"({"version": 1, "until": "5s", "nodes": [
+      {"name": "db1..db3", "role": "dynamo.server", "config": {"read_quorum": 3, "quorum": "strict", "timeout": "200ms"}},
+      {"name": "ben", "role": "time.user", "config": {"carries_clock": false, "steps": [
+        {"wait": "500ms", "do": "get", "key": "x", "to": "db1"}, {"wait": "2s", "do": "get", "key": "x", "to": "db1"}]}}],
+      "faults": [{"at": "2s", "do": "crash", "node": "db2"}]})");
+  AnswerRings rings;
+  system.timeline->seek(1s);
+  rings.follow(*system.timeline);
+  CHECK(rings.of(system.node("ben")) == Answers{.served = 1});
+  system.timeline->seek(3s);
+  rings.follow(*system.timeline);
+  CHECK(rings.of(system.node("ben")) == Answers{.failed = 1});
+}
+
 TEST_CASE("Before a storm few requests are at a server, and in it most are of callers who have left") {
   Storm storm;
   storm.seek(9 * kSecond);
