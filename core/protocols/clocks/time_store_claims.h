@@ -12,7 +12,7 @@
 namespace netsplit::clocks {
 
 inline constexpr Label kClockCondition{
-    "Clock Condition", "An effect is stamped before its cause",
+    "Clock Condition", "A newer write has an older timestamp",
     told_as("A write gets a later timestamp than every write that its writer knew of (Lamport "
             "1978). Concurrent writes may get any order.")};
 inline constexpr Label kExternalConsistency{
