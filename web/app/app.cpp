@@ -7,7 +7,6 @@
 #include "imgui_internal.h"
 #include "web/base/words.h"
 #include "web/model/futures/future_lanes.h"
-#include "web/model/lesson/lesson_words.h"
 #include "web/views/common/fault_boundary.h"
 
 namespace netsplit {
@@ -153,7 +152,10 @@ void App::draw() {
     platform_.text_runs(run_.scenario().text);
   }
   workbench_.make_room_to_read(static_cast<bool>(tutor_.lesson().lesson()), tutor_.lesson().active());
-  const bool without_futures = options_.embed || (tutor_.lesson().active() && workbench_.phone());
+  // The future that a goal's button replaces is not the reader's concern.
+  const LessonGuide& lesson = tutor_.lesson();
+  const bool without_futures =
+      options_.embed || (lesson.active() && (workbench_.phone() || lesson.at_verdict() || lesson.step().goal));
   workbench_.make_room_for_futures(
       without_futures ? 0 : future_lanes(run_.timeline(), futures_, workbench_.phone() ? 1 : kMostFutureLanes).size());
   const Panes panes = workbench_.panes();
@@ -230,7 +232,7 @@ ActionContext App::here() const {
           &futures_,
           &cures_,
           run_.verdict().tone == Tone::bad,
-          wants_logs(tutor_.lesson())};
+          workbench_.shows_logs()};
 }
 
 void App::ask(std::string_view action) {

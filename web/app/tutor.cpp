@@ -33,6 +33,7 @@ void Tutor::open() {
   pending_.reset();
   earlier_.clear();
   speed_before_.reset();
+  workbench_.forget_step_view();
   if (lesson_.active() && !options_.embed) platform_.keep(kOpenLesson, {});
   const std::string_view other = other_part_of(scenario.name);
   std::erase_if(in_embed_, [&](const auto& part) {
@@ -123,10 +124,13 @@ void Tutor::handle(const request::Learn& asked) {
   switch (asked.what) {
     case What::go: {
       const bool continues = !lesson_.active() && asked.number == lesson_.progress().step;
+      const bool makes_up = skips_needed_goal(asked.number);
       first_steps_.end();  // Only one guide gives instructions at a time.
+      if (makes_up) run_.rewind(commands_before_, goal_begins_);
       lesson_.go(asked.number);
       enter_step();
-      if (continues) repeat_earlier_steps();
+      if (makes_up) take_steps_again(static_cast<std::size_t>(asked.number - 1));
+      if (continues) lesson_.at_verdict() ? show_last_step() : repeat_earlier_steps();
       break;
     }
     case What::again:
@@ -156,8 +160,10 @@ void Tutor::handle(const request::Learn& asked) {
       }
       break;
     case What::watch:
-      if (lesson_.active() && !lesson_.at_verdict() && lesson_.step().question && lesson_.step().question->show)
-        run_.watch(lesson_.step().at, *lesson_.step().question->show);
+      if (!lesson_.active() || lesson_.at_verdict() || !lesson_.step().question || !lesson_.step().question->show)
+        break;
+      workbench_.show_motion();
+      run_.watch(lesson_.step().at, *lesson_.step().question->show);
       break;
   }
   answered_here_ = answered_here_ || asked.what == What::choose || asked.what == What::type;
@@ -185,16 +191,38 @@ void Tutor::announce_step() { notifier_.say(trf("Step {}. {}", position_words(le
 
 /// A step without a moment of its own takes the run as the steps before it left it, which a new run does not know.
 void Tutor::repeat_earlier_steps() {
-  if (lesson_.at_verdict() || !run_.timeline().commands().empty()) return;
+  if (!run_.timeline().commands().empty()) return;
   const std::vector<LessonStep>& steps = lesson_.lesson()->steps;
   const auto shown = static_cast<std::size_t>(lesson_.progress().step);
   std::size_t first = shown;
   while (first > 0 && !steps[first].at) --first;
   if (first == shown) return;
   run_.show_script(steps[first].at.value_or(run_.world().now()));
-  for (std::size_t i = first; i < shown; ++i) {
+  take_steps_again(first);
+}
+
+/// Whether going to this step leaves a goal open that the step builds on.
+bool Tutor::skips_needed_goal(int step) const {
+  if (!lesson_.active() || step != lesson_.progress().step + 1 || step >= lesson_.steps()) return false;
+  const bool builds_on_it = !lesson_.lesson()->steps[static_cast<std::size_t>(step)].at;
+  return builds_on_it && lesson_.next_action() && !lesson_.just_reached() && earlier_.empty();
+}
+
+/// The summary of a lesson that is opened at its end stands beside the picture of its last step.
+void Tutor::show_last_step() {
+  if (lesson_.steps() == 0) return;
+  const LessonStep& last = lesson_.lesson()->steps.back();
+  workbench_.begin_step(last.view);
+  if (last.at && run_.timeline().commands().empty()) run_.show_script(last.to.value_or(*last.at));
+  run_.stop_at(std::nullopt);
+}
+
+/// Plays the steps from `first` up to the one that is shown, and takes the actions that their goals need.
+void Tutor::take_steps_again(std::size_t first) {
+  const std::vector<LessonStep>& steps = lesson_.lesson()->steps;
+  for (std::size_t i = first; i < static_cast<std::size_t>(lesson_.progress().step); ++i) {
     earlier_.push_back({steps[i].to.value_or(Time{})});
-    if (!steps[i].goal || !lesson_.progress().steps[i].reached) continue;
+    if (!steps[i].goal) continue;
     for (const GoalAction& action : steps[i].goal->actions)
       if (!action.distractor) earlier_.push_back({action.at.value_or(Time{}), &action});
   }
@@ -259,7 +287,7 @@ void Tutor::follow_commands() {
   const std::vector<PlacedCommand>& commands = run_.timeline().commands();
   if (std::exchange(commands_seen_, commands.size()) + 1 != commands.size() || run_.busy()) return;
   const GoalAction* next = lesson_.next_action();
-  if (!next || next->commands.size() != 1 || lesson_.step_progress().reached) return;
+  if (!next || next->commands.size() != 1 || lesson_.just_reached()) return;
   const Command& given = commands.back().command;
   const Command& needed = next->commands.front();
   if (given.index() != needed.index() || node_of(given) != node_of(needed)) return;

@@ -58,6 +58,9 @@ class Tutor {
   void show_step();
   void announce_step();
   void repeat_earlier_steps();
+  bool skips_needed_goal(int step) const;
+  void show_last_step();
+  void take_steps_again(std::size_t first);
   void catch_up();
   void begin_action(int number);
   void finish_action(int number);

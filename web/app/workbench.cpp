@@ -8,7 +8,6 @@
 
 #include "core/text/plain_text.h"
 #include "web/base/words.h"
-#include "web/model/lesson/lesson_words.h"
 #include "web/views/aws/aws_view.h"
 #include "web/views/common/fault_boundary.h"
 #include "web/views/common/withheld_verdict.h"
@@ -64,6 +63,7 @@ Panes Workbench::panes() const {
   if (choice.presenting && !choice.reading) choice.lesson = choice.inspector = choice.lower = false;
   choice.tall_view = shows_map();
   choice.lesson_needs = choice.reading ? lesson_.least_height() : 0;
+  choice.lesson_beside_logs = shows_logs_ ? lesson_height_ : 0;
   return arrange_panes(size, choice);
 }
 
@@ -99,6 +99,7 @@ float Workbench::liked_height() const {
 
 /// Selects the tab with this id. The stage has no tab.
 void Workbench::choose(std::string_view id) {
+  tab_is_of_step_ = false;
   if (id == kStageView) choice_.large = false;
   if ((id == kDashboardView || is_map(id)) && !choice_.reading)
     choice_.lower_height = std::max(choice_.lower_height, std::round(ImGui::GetIO().DisplaySize.y * kDashboardShare));
@@ -280,7 +281,7 @@ void Workbench::draw_stage(const PanelContext& context, Rect rect, const Frame& 
                              .badge_tone = verdict.tone,
                              .asked = &asked,
                              .hides_violations = withheld,
-                             .shows_logs = wants_logs(context.lesson),
+                             .shows_logs = shows_logs_,
                              .paused = !context.playback.playing()};
     stage_.draw(stage, rect.min, rect.max, commands);
     if (!asked.empty() && !options_.embed) tell_view(kConsoleView, asked);

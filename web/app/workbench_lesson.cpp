@@ -39,7 +39,7 @@ void Workbench::end_lesson() {
   choice_.inspector = before.inspector;
   choice_.lower = before.lower;
   choice_.lower_height = before.lower_height;
-  choice_.reading = choice_.step_view = false;
+  choice_.reading = choice_.step_view = shows_logs_ = false;
   step_view_ = {};
   if (phone() && !options_.embed) choose(kLessonView);
 }
@@ -51,6 +51,7 @@ void Workbench::begin_step(std::string_view view) {
   }
   choice_.reading = choice_.lesson = true;
   if (view.empty()) return;
+  shows_logs_ = view == "stage/logs";
   if (view.ends_with(kPlainView)) view.remove_suffix(kPlainView.size());
   const std::string_view id = view.substr(0, view.find('/'));
   const std::string_view part = view.substr(std::min(id.size() + 1, view.size()));
@@ -59,13 +60,23 @@ void Workbench::begin_step(std::string_view view) {
     if (named.id == id && (id == kDashboardView || is_map(id) || of_trace)) named.view->choose(part);
     if (named.id == kTracesView) static_cast<TraceSearchView&>(*named.view).illustrates_step = of_trace;
   }
+  const bool was_of_step = tab_is_of_step_;
   show_step_view(id);
+  tab_is_of_step_ = was_of_step || !step_view_.empty();
   step_view_in_front_ = !is_list(id);
   choice_.large = false;  // A step may ask for a click on a node, so the stage stays.
   choice_.inspector = id == kInspectorView;
   choice_.lower = !step_view_.empty() && !choice_.inspector;
   choice_.lower_height = std::round(ImGui::GetIO().DisplaySize.y * (is_list(id) ? kStepListShare : kStepPictureShare));
   choice_.step_view = options_.embed && !step_view_.empty() && !is_map(id);
+}
+
+void Workbench::show_motion() {
+  if (step_view_ == kAwsView) step_view_in_front_ = false;
+}
+
+void Workbench::forget_step_view() {
+  if (std::exchange(tab_is_of_step_, false) && !phone() && !options_.embed) tab_ = 0;
 }
 
 void Workbench::show_step_view(std::string_view id) {

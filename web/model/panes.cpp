@@ -80,8 +80,13 @@ Panes stacked_lesson(ImVec2 size, const PaneChoice& choice) {
   out.phone = true;
   const float top = choice.presenting ? 0 : kTop;
   const float room = size.y - top - kTransportReading;
-  const float stage_end =
-      top + (choice.reading ? picture_above_lesson(room * 0.39f, room - choice.lesson_needs) : room);
+  // The logs get what the text leaves free, in coarse steps, so that a figure in the text does not move the picture.
+  constexpr float kStep = 30;
+  constexpr float kMostForLogs = 4 * kStep;
+  const float usual = room * 0.39f;
+  const float free = choice.lesson_beside_logs > 0 ? room - usual - choice.lesson_beside_logs - kStep / 2 : 0;
+  const float liked = usual + std::clamp(std::floor(free / kStep) * kStep, 0.0f, kMostForLogs);
+  const float stage_end = top + (choice.reading ? picture_above_lesson(liked, room - choice.lesson_needs) : room);
   out.top = {{0, 0}, {size.x, top}};
   out.stage = {{0, top}, {size.x, stage_end}};
   out.transport = {{0, stage_end}, {size.x, stage_end + kTransportReading}};

@@ -109,6 +109,101 @@ TEST_CASE("The logs show two entries that claim one position", "[tour]") {
   CHECK(student.widgets("stage.entry.s5.2.t2 ").size() == 1);
 }
 
+TEST_CASE("A server without a disk loses its log, and a snapshot is not an empty log", "[tour]") {
+  Student student;
+  student.open("agreement/view_change", 2);
+  student.go_to(900ms);
+  CHECK_FALSE(student.widgets("stage.entry.s1.").empty());
+  student.go_to(1100ms);
+  student.idle(2);
+  CHECK(student.widgets("stage.entry.s1.").empty());
+  CHECK(has(student.page.mirror, "The log of s1 (down) is lost in the crash."));
+  student.app->open_anything(R"({"version": 1, "until": "3s", "nodes": [
+      {"name": "s1..s3", "role": "raft.server", "config": {"snapshot_threshold": 1, "snapshot_keep": 0}}],
+      "lesson": {"steps": [{"text": "Look.", "at": "2s", "view": "stage/logs"}]}})",
+                             "snapshots.json");
+  student.learn("go.0");
+  student.idle(2);
+  CHECK(has(student.page.mirror, "The log of s1 is in a snapshot up to 1."));
+}
+
+TEST_CASE("On a phone, the logs get the room that the text leaves", "[tour]") {
+  Student student(kPhone);
+  student.open("raft/figure_8", 3);
+  student.go_to(1480ms);
+  CHECK(student.widget("stage.logs").min.y - student.widget("pane.stage").min.y >= 250);
+  student.open("tour/consensus", 2);
+  CHECK(student.widget("story.end").max.y <= student.widget("lesson.story").max.y + 1);
+}
+
+TEST_CASE("A tap on a term keeps its meaning open until the next tap", "[tour]") {
+  Student student(kPhone);
+  student.open("tour/consensus", 1);
+  student.click("term.leader");
+  student.move({-1000, -1000});
+  student.rest(4);
+  const Rect tip = student.widget("tip.leader");
+  CHECK((tip.min.x >= 0 && tip.max.x <= kPhone.x && tip.min.y >= 0 && tip.max.y <= kPhone.y));
+  student.click(ImVec2{200, 760});
+  student.rest(4);
+  CHECK_FALSE(student.has_widget("tip.leader"));
+}
+
+TEST_CASE("A goal is open again on a second visit, and a screen reader hears why an action was wrong", "[tour]") {
+  Student student;
+  student.open("tour/consensus", 4);
+  student.act(1, 19s);
+  REQUIRE(student.has_widget("lesson.reached"));
+  CHECK(student.widgets("future.").empty());
+  student.learn("go.2");
+  student.learn("go.3");
+  CHECK_FALSE(student.has_widget("lesson.reached"));
+  CHECK(has(student.page.lesson, "You have reached this goal before."));
+  student.act(0, 15s);
+  CHECK_FALSE(student.has_widget("lesson.reached"));
+  CHECK(has(student.page.lesson, "It is still alone."));
+  student.act(1, 19s);
+  CHECK(student.has_widget("lesson.reached"));
+}
+
+TEST_CASE("A step that builds on a skipped goal gets what the goal would have built", "[tour]") {
+  Student student;
+  student.open("tour/one_server", 3);
+  if (GENERATE(false, true)) student.act(2, 13s);
+  student.learn("go.3");
+  CHECK(student.standing("lb") != "absent");
+  student.act(2, 26s);
+  CHECK(student.has_widget("lesson.reached"));
+  student.learn("go.4");
+  CHECK(has(student.page.lesson, "Goals reached: 1 of 2."));
+}
+
+TEST_CASE("A finished lesson opens its summary beside its last step, and leaves no view behind", "[tour]") {
+  Student student;
+  student.open("tour/aws", 2);
+  REQUIRE(student.has_widget("aws.page.may"));
+  student.learn("go.3");
+  REQUIRE(student.app->open_named("tour/clocks"));
+  student.settle();
+  CHECK(student.has_widget("pane.lower"));
+  CHECK_FALSE(student.has_widget("tabs.AWS"));
+  REQUIRE(student.app->open_named("tour/aws"));
+  student.settle();
+  student.click("lesson.begin");
+  student.settle();
+  CHECK(student.state("playing") == "false");
+  CHECK(student.time() == Time(12s).count());
+}
+
+TEST_CASE("On a phone, the stage shows what a policy does", "[tour]") {
+  Student student(kPhone);
+  student.open("tour/aws", 2);
+  REQUIRE_FALSE(student.has_widget("pane.stage"));
+  student.learn("choose.2");
+  student.learn("watch");
+  CHECK(student.has_widget("pane.stage"));
+}
+
 TEST_CASE("A paused stage names only the messages that are on it", "[tour]") {
   Student student;
   student.open("tour/clocks", 2);

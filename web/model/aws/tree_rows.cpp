@@ -211,9 +211,9 @@ Lines refusal_lines(const CloudMoment& moment) {
                           trf("{} to {}: {}", moment.cloud->machines[refusal.from].name,
                               moment.cloud->machines[refusal.to].name, refusal.error),
                           Tone::bad);
-    line.detail = one_line(trf("{} so far, the last at {}: {}", format_count(refusal.count),
-                               format_moment_short(refusal.last), refusal.cause),
-                           800);
+    line.detail = one_line(
+        trf("{} so far, the last at {}: {}", format_count(refusal.count), short_duration(refusal.last), refusal.cause),
+        800);
     if (!refusal.action.empty() || is_about_route(*moment.cloud, refusal)) line.target = fmt::format("refusal/{}", i);
   }
   if (refusals.size() > kMostListed) add_line(lines, Style::note, trf("and {} more", refusals.size() - kMostListed));

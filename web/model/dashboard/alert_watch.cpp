@@ -81,7 +81,9 @@ std::string outage_words(const OutageTimeline& outage) {
   if (outage.verdict == Verdict::paged)
     return trf("Paged by {}. {}", outage.alert + (outage.reason.empty() ? "" : "; " + outage.reason), outage.symptom);
   if (outage.verdict == Verdict::missed) return trf("Missed: {}. {}", outage.reason, outage.symptom);
-  if (outage.open) return trf("Unknown: {}. A longer run may settle it: play on. {}", outage.reason, outage.symptom);
+  if (outage.open)
+    return trf("Unknown: {}. A longer run may settle it: play on, or raise \"until\" under The run. {}", outage.reason,
+               outage.symptom);
   return trf("Unknown: {}. {}", outage.reason, outage.symptom);
 }
 

@@ -147,7 +147,7 @@ void LessonGuide::go(int step) {
   active_ = true;
   progress_.step = std::clamp(step, 0, steps());
   progress_.furthest = std::max(progress_.furthest, progress_.step);
-  hint_shown_ = false;
+  hint_shown_ = just_reached_ = false;
   taken_.clear();
   watch();
 }
@@ -264,7 +264,7 @@ void LessonGuide::watch() {
         gauges_.emplace_back(named.measure);
       }
   goal_.reset();
-  if (!active_ || at_verdict() || !step().goal || step_progress().reached) return;
+  if (!active_ || at_verdict() || !step().goal || just_reached_) return;
   goal_.emplace(step().goal->when);
 }
 
@@ -288,7 +288,7 @@ bool LessonGuide::check_goal(const Timeline& timeline) {
   // Goals are checked only at the live edge of the run, so rewinding changes nothing.
   if (!goal_ || !timeline.at_live_edge()) return false;
   if (!goal_->holds(timeline) || (!step().goal->alone && timeline.commands().empty())) return false;
-  changed_step()->reached = true;
+  changed_step()->reached = just_reached_ = true;
   goal_.reset();
   return true;
 }

@@ -73,6 +73,8 @@ class LessonGuide {
     return progress_.steps[static_cast<std::size_t>(progress_.step)];
   }
   bool hint_shown() const { return hint_shown_; }
+  /// The goal was reached since the step was entered. One that was reached on an earlier visit counts, but is open again.
+  bool just_reached() const { return just_reached_; }
   /// Null when the step that is shown has no such slider.
   const LessonSlider* slider(int number) const;
 
@@ -143,6 +145,7 @@ class LessonGuide {
   LessonProgress progress_;
   bool active_ = false;
   bool hint_shown_ = false;
+  bool just_reached_ = false;
   int steps_before_ = 0;
   int steps_after_ = 0;
   std::unique_ptr<OtherPart> other_;              ///< null unless the lesson has two parts

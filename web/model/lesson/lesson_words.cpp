@@ -122,10 +122,11 @@ void add_question(Elements& out, const LessonGuide& guide) {
 
 void add_goal(Elements& out, const LessonGuide& guide) {
   const LessonGoal& goal = *guide.step().goal;
-  const bool reached = guide.step_progress().reached;
+  const bool reached = guide.just_reached();
   out.add("heading", reached ? tr("You did it") : tr("Your goal"));
   out.prose(goal.say);
   if (reached) return out.prose(goal.done);
+  if (guide.step_progress().reached) out.add("text", tr("You have reached this goal before."));
   for (int i = 0; guide.action(i); ++i) {
     const GoalAction& action = *guide.action(i);
     if (guide.is_taken(i))
@@ -136,12 +137,7 @@ void add_goal(Elements& out, const LessonGuide& guide) {
   }
   out.add("button", tr("Try it from the start of this step"), "retry");
   if (goal.hint.empty()) return;
-  guide.hint_shown() ? out.prose(goal.hint) : out.add("button", tr("Show a hint"), "hint");
-}
-
-std::string_view view_of_step(const LessonGuide& guide) {
-  if (!guide.active() || guide.steps() == 0) return {};
-  return (guide.at_verdict() ? guide.lesson()->steps.back() : guide.step()).view;
+  guide.hint_shown() || guide.took_distractor() ? out.prose(goal.hint) : out.add("button", tr("Show a hint"), "hint");
 }
 
 }  // namespace
@@ -165,9 +161,10 @@ std::string step_words(const LessonGuide& guide) {
   return told(guide.step().text, [&](std::string_view name) { return guide.figure(name); });
 }
 
-bool wants_plain_view(const LessonGuide& guide) { return view_of_step(guide).ends_with(kPlainView); }
-
-bool wants_logs(const LessonGuide& guide) { return view_of_step(guide) == "stage/logs"; }
+bool wants_plain_view(const LessonGuide& guide) {
+  if (!guide.active() || guide.steps() == 0) return false;
+  return (guide.at_verdict() ? guide.lesson()->steps.back() : guide.step()).view.ends_with(kPlainView);
+}
 
 std::string explanation_words(const LessonGuide& guide) {
   return guide.step().question ? told_of_the_scenario(guide, guide.step().question->explain) : std::string();

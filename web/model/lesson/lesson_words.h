@@ -17,8 +17,6 @@ std::string verdict_words(const LessonGuide& guide);
 inline constexpr std::string_view kPlainView = "/plain";
 /// Whether the lesson's step asks for that. The verdict keeps the view of the last step.
 bool wants_plain_view(const LessonGuide& guide);
-/// The same for the stage with the servers' logs below them.
-bool wants_logs(const LessonGuide& guide);
 /// "3 of 7". REQUIRES: active, and not at the verdict.
 std::string position_words(const LessonGuide& guide);
 const char* verdict_title(const LessonGuide& guide);

@@ -7,6 +7,15 @@
 #include "web/base/words.h"
 
 namespace netsplit {
+namespace {
+
+std::string empty_log_words(const Described& role) {
+  const Described* snapshot = role.find("snapshot");
+  const Described* last = snapshot ? snapshot->find("last index") : nullptr;
+  return last && last->number ? trf("in a snapshot up to {}", *last->number) : tr("empty");
+}
+
+}  // namespace
 
 ReplicaLogs replica_logs_of(const World& world) {
   if (world.nodes() > ReplicaLogs::kMostNodes) return {};
@@ -19,8 +28,12 @@ ReplicaLogs replica_logs_of(const World& world) {
     const auto is_log = [](const Described& item) { return item.kind == Described::Kind::log; };
     const auto log = std::find_if(role.children.begin(), role.children.end(), is_log);
     if (log == role.children.end()) continue;
+    const bool down = is_off(world.state(node));
+    const bool lost = down && !world.durable(node);
+    if (lost) log->log.clear();
     if (!log->log.empty()) logs.last = std::max(logs.last, log->log.back().position);
-    logs.copies.push_back({node, world.host(node).name, is_off(world.state(node)), std::move(log->log)});
+    logs.copies.push_back({node, world.host(node).name, down, std::move(log->log),
+                           lost ? tr("lost in the crash") : empty_log_words(role)});
     for (const std::string_view name : {"epoch", "view", "term"})
       if (role.find(name)) logs.group_name = name;
   }
@@ -32,7 +45,7 @@ std::string replica_logs_in_words(const ReplicaLogs& logs) {
   for (const ReplicaLogs::Copy& copy : logs.copies) {
     if (!all.empty()) all += ' ';
     const std::string name = copy.down ? trf("{} (down)", copy.name) : copy.name;
-    all += copy.entries.empty() ? trf("The log of {} is empty.", name)
+    all += copy.entries.empty() ? trf("The log of {} is {}.", name, copy.without_entries)
                                 : trf("The log of {} ends with {}.", name, copy.entries.back().detail);
   }
   return all;

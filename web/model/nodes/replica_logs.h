@@ -17,8 +17,9 @@ struct ReplicaLogs {
   struct Copy {
     NodeId node = kNobody;
     std::string name;
-    bool down = false;          ///< The entries are those that it had when it crashed.
-    std::vector<Cell> entries;  ///< the last ones
+    bool down = false;            ///< The entries are those that it had when it crashed.
+    std::vector<Cell> entries;    ///< the last ones
+    std::string without_entries;  ///< what it has in their place: "empty", "lost in the crash"
   };
   std::vector<Copy> copies;
   std::uint64_t last = 0;       ///< the highest position in any copy

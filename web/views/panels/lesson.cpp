@@ -84,7 +84,7 @@ void draw_begin(const PanelContext& context, const LessonGuide& guide) {
   const bool begun = guide.progress().step > 0;
   const std::string words = !begun ? std::string(tr("Begin"))
                             : guide.progress().step >= guide.steps()
-                                ? std::string(tr("See how it ended"))
+                                ? std::string(tr("Read the summary"))
                                 : trf("Continue with step {}", guide.steps_before() + guide.progress().step + 1);
   if (button(context.ui, "lesson.begin",
              {.icon = ICON_PLAY, .label = words, .kind = ButtonKind::primary, .width = begun ? 0.0f : 112.0f}))
@@ -99,7 +99,9 @@ void draw_begin(const PanelContext& context, const LessonGuide& guide) {
 void draw_step_text(const PanelContext& context) {
   const LessonStep& step = context.lesson.step();
   if (!step.title.empty()) paragraph(context.ui, context.fonts().semibold17, context.colours().text, step.title);
-  draw_prose(context, "lesson.text", step_words(context.lesson), context.colours().text);
+  // Once the goal is reached, the text describes the past.
+  const ImU32 ink = context.lesson.just_reached() ? context.colours().muted : context.colours().text;
+  draw_prose(context, "lesson.text", step_words(context.lesson), ink);
   if (!step.sliders.empty()) gap(2);
   for (std::size_t i = 0; i < step.sliders.size(); ++i) draw_slider(context, step.sliders[i], static_cast<int>(i));
 }

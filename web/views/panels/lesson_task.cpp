@@ -157,19 +157,18 @@ void draw_actions(const PanelContext& context) {
 void draw_goal(const PanelContext& context) {
   const LessonGuide& guide = context.lesson;
   const LessonGoal& goal = *guide.step().goal;
-  const bool reached = guide.step_progress().reached;
+  const bool reached = guide.just_reached();
   const ImVec2 min = ImGui::GetCursorScreenPos();
   const ImU32 fill = reached ? context.ui.theme.tone_soft(Tone::good) : context.colours().accent_soft;
   card(fill, [&] {
     const ImU32 ink = reached ? context.ui.theme.tone(Tone::good) : context.colours().accent;
-    label(context, reached ? ICON_CIRCLE_CHECK : ICON_TARGET, ink, reached ? tr("You did it") : tr("Your goal"));
+    const char* open = guide.step_progress().reached ? tr("Your goal, which you reached before") : tr("Your goal");
+    label(context, reached ? ICON_CIRCLE_CHECK : ICON_TARGET, ink, reached ? tr("You did it") : open);
     draw_prose(context, "lesson.goal", goal.say, context.colours().text);
   });
   context.ui.log.add(reached ? "lesson.reached" : "lesson.goal", min, ImGui::GetItemRectMax());
   if (reached) {
     draw_prose(context, "lesson.done", goal.done, context.colours().text);
-    // A goal that was reached on an earlier visit can be played again.
-    if (!guide.took_action()) draw_actions(context);
     return;
   }
   draw_actions(context);
@@ -200,7 +199,7 @@ bool has_open_task(const LessonGuide& guide) {
 
 bool has_missed_goal(const PanelContext& context) {
   const LessonGuide& guide = context.lesson;
-  if (guide.at_verdict() || !guide.step().goal || guide.step_progress().reached || context.seeking) return false;
+  if (guide.at_verdict() || !guide.step().goal || guide.just_reached() || context.seeking) return false;
   const bool ended = context.timeline.finished() && context.timeline.at_live_edge();
   return (ended && !(guide.next_action() && guide.next_action()->at)) ||
          (guide.took_distractor() && !context.playback.playing());

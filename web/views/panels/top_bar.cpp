@@ -234,7 +234,7 @@ RunVerdict shown_verdict(const PanelContext& context) {
   if (withholds_verdict(context))
     return {.badge = tr("Predict first"), .sentence = tr("The verdict would give the next question away.")};
   // A claim that breaks while the reader reaches a goal is intended or harmless, so success is not marked red.
-  const bool reached = lesson.active() && !lesson.at_verdict() && lesson.step_progress().reached;
+  const bool reached = lesson.active() && lesson.just_reached();
   if (reached && verdict.tone == Tone::bad) verdict.tone = Tone::waiting;
   return verdict;
 }

@@ -117,7 +117,7 @@ void LogCard::draw_copy(const StageContext& context, const Columns& columns, std
                 context.selection.is_node(copy.node) ? theme.colours.accent : name_ink, copy.name);
   if (copy.entries.empty() || copy.entries.back().position < columns.first)
     draw_text(list, font, {columns.left, y}, theme.colours.muted,
-              copy.entries.empty() ? std::string(tr("empty")) : trf("ends at {}", copy.entries.back().position));
+              copy.entries.empty() ? copy.without_entries : trf("ends at {}", copy.entries.back().position));
   const Point pointer = point(ImGui::GetIO().MousePos);
   const bool hovered = ImGui::IsWindowHovered() && line.contains(pointer);
   for (const Cell& entry : copy.entries) {
@@ -156,13 +156,13 @@ void LogCard::draw(const StageContext& context) const {
   }
   for (std::size_t i = 0; i < logs_.copies.size(); ++i) draw_copy(context, c, i);
   if (logs_.last == 0) return;
-  Point at{c.left, row(rows_).min.y + std::min(padding_ - 2, 4.0f)};
+  Point at{row(0).min.x, row(rows_).min.y + std::min(padding_ - 2, 4.0f)};
   const auto name = [&](bool committed, std::string_view words) {
     paint_log_entry(theme, list, {at + Point{0, 3}, at + Point{14, 13}}, theme.colours.muted, committed);
     draw_text(list, font, px(at + Point{18, 0}), theme.colours.muted, words);
     at.x += std::round(text_width(font, words)) + 30;
   };
-  name(true, tr("committed"));
+  name(true, tr("known as committed"));
   if (c.any_uncommitted) name(false, tr("not yet"));
   if (!c.tagged) return;
   draw_text_cut(list, font, px(at), row(0).max.x - at.x, theme.colours.muted,
