@@ -21,6 +21,9 @@ namespace {
 constexpr std::uint64_t kMeasuredAFrame = 3'000;  ///< Events of a background run per frame: at most 1 to 2 ms.
 constexpr double kSecondsAfterDistractor = 5;     ///< This and the next are real seconds.
 constexpr double kSecondsAfterInstantGoal = 2;
+/// An earlier goal is looked at this often, in the real seconds that it would play, and at most this many times.
+constexpr double kSecondsBetweenLooks = 0.5;
+constexpr int kMostLooks = 60;
 /// The stored name of the lesson that is under way.
 constexpr const char* kOpenLesson = "open_lesson";
 
@@ -130,7 +133,7 @@ void Tutor::handle(const request::Learn& asked) {
       lesson_.go(asked.number);
       enter_step();
       if (makes_up) take_steps_again(static_cast<std::size_t>(asked.number - 1));
-      if (continues) lesson_.at_verdict() ? show_last_step() : repeat_earlier_steps();
+      if (continues) repeat_earlier_steps();
       break;
     }
     case What::again:
@@ -189,12 +192,13 @@ void Tutor::enter_step() {
 
 void Tutor::announce_step() { notifier_.say(trf("Step {}. {}", position_words(lesson_), lesson_.step().title)); }
 
-/// A step without a moment of its own takes the run as the steps before it left it, which a new run does not know.
+/// The summary, and a step without a moment of its own, take the run as the steps before left it. A new run does not know that.
 void Tutor::repeat_earlier_steps() {
-  if (!run_.timeline().commands().empty()) return;
+  if (lesson_.steps() == 0 || !run_.timeline().commands().empty()) return;
   const std::vector<LessonStep>& steps = lesson_.lesson()->steps;
   const auto shown = static_cast<std::size_t>(lesson_.progress().step);
-  std::size_t first = shown;
+  if (lesson_.at_verdict()) workbench_.begin_step(steps.back().view);
+  std::size_t first = std::min(shown, steps.size() - 1);
   while (first > 0 && !steps[first].at) --first;
   if (first == shown) return;
   run_.show_script(steps[first].at.value_or(run_.world().now()));
@@ -208,28 +212,33 @@ bool Tutor::skips_needed_goal(int step) const {
   return builds_on_it && lesson_.next_action() && !lesson_.just_reached() && earlier_.empty();
 }
 
-/// The summary of a lesson that is opened at its end stands beside the picture of its last step.
-void Tutor::show_last_step() {
-  if (lesson_.steps() == 0) return;
-  const LessonStep& last = lesson_.lesson()->steps.back();
-  workbench_.begin_step(last.view);
-  if (last.at && run_.timeline().commands().empty()) run_.show_script(last.to.value_or(*last.at));
-  run_.stop_at(std::nullopt);
-}
-
 /// Plays the steps from `first` up to the one that is shown, and takes the actions that their goals need.
 void Tutor::take_steps_again(std::size_t first) {
   const std::vector<LessonStep>& steps = lesson_.lesson()->steps;
   for (std::size_t i = first; i < static_cast<std::size_t>(lesson_.progress().step); ++i) {
     earlier_.push_back({steps[i].to.value_or(Time{})});
-    if (!steps[i].goal) continue;
-    for (const GoalAction& action : steps[i].goal->actions)
+    earlier_goal_.reset();
+    if (!steps[i].goal || steps[i].goal->actions.empty()) continue;
+    const LessonGoal& goal = *steps[i].goal;
+    for (const GoalAction& action : goal.actions)
       if (!action.distractor) earlier_.push_back({action.at.value_or(Time{}), &action});
+    const double speed = goal.speed > 0 ? goal.speed : steps[i].speed > 0 ? steps[i].speed : run_.playback().speed();
+    earlier_goal_ =
+        EarlierGoal{ConditionWatch(goal.when), Duration{std::llround(speed * kSecondsBetweenLooks * 1e9)}, kMostLooks};
+    earlier_.emplace_back();
   }
+}
+
+bool Tutor::awaits_earlier_goal() {
+  if (!earlier_goal_ || run_.world().taken_over() || earlier_goal_->looks_left-- == 0) return false;
+  if (earlier_goal_->watch.holds(run_.timeline()) || run_.timeline().finished()) return false;
+  run_.go_to(run_.world().now() + earlier_goal_->every);
+  return true;
 }
 
 void Tutor::catch_up() {
   if (run_.seeking()) return;
+  if (earlier_.size() == 1 && awaits_earlier_goal()) return;
   Earlier& next = earlier_.front();
   if (next.at > run_.world().now() && !std::exchange(next.sought, true)) return run_.go_to(next.at);
   if (next.action)
@@ -239,6 +248,7 @@ void Tutor::catch_up() {
   commands_seen_ = run_.timeline().commands().size();
   notifier_.dismiss();
   lesson_.run_changed();
+  if (lesson_.at_verdict()) return;
   show_step();
   announce_step();
 }

@@ -59,9 +59,9 @@ class Tutor {
   void announce_step();
   void repeat_earlier_steps();
   bool skips_needed_goal(int step) const;
-  void show_last_step();
   void take_steps_again(std::size_t first);
   void catch_up();
+  bool awaits_earlier_goal();
   void begin_action(int number);
   void finish_action(int number);
   void play_after_action(int number);
@@ -94,6 +94,13 @@ class Tutor {
     bool sought = false;
   };
   std::vector<Earlier> earlier_;
+  /// The goal whose actions are the last of `earlier_`. The run goes on in steps of `every` until it is reached.
+  struct EarlierGoal {
+    ConditionWatch watch;
+    Duration every{};
+    int looks_left = 0;
+  };
+  std::optional<EarlierGoal> earlier_goal_;
   std::vector<PlacedCommand> commands_before_;  ///< this and the next are what "Try again" returns to
   Time goal_begins_{};
   std::size_t commands_seen_ = 0;

@@ -19,6 +19,10 @@ struct Student : Desk {
   void settle() {
     for (int i = 0; i < 6; ++i) arrive();
   }
+  /// Long enough for the page to repeat the steps that the one shown builds on.
+  void catch_up() {
+    for (int i = 0; i < 8; ++i) settle();
+  }
   /// Steps count from 1.
   void open(const char* lesson, int step) {
     REQUIRE(app->open_named(lesson));
@@ -132,7 +136,9 @@ TEST_CASE("On a phone, the logs get the room that the text leaves", "[tour]") {
   student.open("raft/figure_8", 3);
   student.go_to(1480ms);
   CHECK(student.widget("stage.logs").min.y - student.widget("pane.stage").min.y >= 250);
-  student.open("tour/consensus", 2);
+  student.open("tour/consensus", 3);
+  student.go_to(8900ms);
+  CHECK(student.widget("stage.name.db3").min.y > student.node("db3").y);
   CHECK(student.widget("story.end").max.y <= student.widget("lesson.story").max.y + 1);
 }
 
@@ -171,7 +177,11 @@ TEST_CASE("A step that builds on a skipped goal gets what the goal would have bu
   student.open("tour/one_server", 3);
   if (GENERATE(false, true)) student.act(2, 13s);
   student.learn("go.3");
+  student.catch_up();
   CHECK(student.standing("lb") != "absent");
+  CHECK(student.time() >= Time(16s).count());
+  CHECK(student.time() <= Time(18s).count());
+  CHECK_FALSE(student.has_widget("stage.word.lb.no servers"));
   student.act(2, 26s);
   CHECK(student.has_widget("lesson.reached"));
   student.learn("go.4");
@@ -190,9 +200,11 @@ TEST_CASE("A finished lesson opens its summary beside its last step, and leaves 
   REQUIRE(student.app->open_named("tour/aws"));
   student.settle();
   student.click("lesson.begin");
-  student.settle();
+  student.catch_up();
   CHECK(student.state("playing") == "false");
-  CHECK(student.time() == Time(12s).count());
+  CHECK(student.standing("photos-eu") != "absent");
+  CHECK(student.time() >= Time(15s).count());
+  CHECK(has(student.page.lesson, "Goals reached: 0 of 1."));
 }
 
 TEST_CASE("On a phone, the stage shows what a policy does", "[tour]") {
@@ -311,7 +323,7 @@ TEST_CASE("A reload returns to the step, with what earlier goals have built", "[
   {
     Student student(kDesktop, &browser);
     student.app->open_address("tour/one_server");
-    student.settle();
+    student.catch_up();
     CHECK(browser.status == "Step 4 of 4. Now break it");
     CHECK(student.standing("lb") != "absent");
     student.act(2, 26s);

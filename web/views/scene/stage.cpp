@@ -17,6 +17,7 @@ namespace {
 
 constexpr double kTipDelay = 0.35;  ///< seconds of hovering before a node or link shows its tooltip
 constexpr float kRoomStep = 16;
+constexpr float kAboveLogs = 14;
 
 Box pane_of(ImVec2 min, ImVec2 max) { return {point(min), point(max)}; }
 
@@ -91,6 +92,8 @@ void Stage::Scene::refresh(const StageContext& context) {
   clear = pane;
   clear.max.y -=
       follow.on() && !context.bare ? follow_height(context, pane.size().x) : legend_height(context, pane.size().x);
+  // Without a legend between them, the names of the lowest nodes need room above the logs.
+  if (context.shows_logs && clear.max.y == pane.max.y) clear.max.y -= kAboveLogs;
   if (shelves) shelves->place_legend(context, clear);
   if (tenants) tenants->follow(context, layout, standings, clear);
   place_tools(context, margin);
