@@ -243,10 +243,10 @@ void Tutor::catch_up() {
   if (next.at > run_.world().now() && !std::exchange(next.sought, true)) return run_.go_to(next.at);
   if (next.action)
     for (const Command& command : next.action->commands) run_.act(command);
+  notifier_.dismiss();  // The reader did not give these commands.
   earlier_.erase(earlier_.begin());
   if (!earlier_.empty()) return;
   commands_seen_ = run_.timeline().commands().size();
-  notifier_.dismiss();
   lesson_.run_changed();
   if (lesson_.at_verdict()) return;
   show_step();
