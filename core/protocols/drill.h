@@ -37,8 +37,8 @@ struct DrillSetup {
   std::vector<std::string> ignored_subjects = {};
   Duration longest = 2min;  ///< a run goes on for up to this long after `settled` while an outage lasts
   std::span<const UserFile> files = {};
-  /// An assumption that is kinder than the real default, as a clause. A clean result names it in its summary.
-  std::string provided = {};
+  /// A safer setting than the real default, which the drill assumed. It follows "but only if" in the summary of a clean result.
+  std::string caveat = {};
 };
 
 /// One step of a fault.

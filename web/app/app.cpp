@@ -152,7 +152,7 @@ void App::draw() {
     platform_.text_runs(run_.scenario().text);
   }
   workbench_.make_room_to_read(static_cast<bool>(tutor_.lesson().lesson()), tutor_.lesson().active());
-  // The future that a goal's button replaces is not the reader's concern.
+  // A goal's buttons branch the timeline, and the lane of the old branch would only confuse the reader.
   const LessonGuide& lesson = tutor_.lesson();
   const bool without_futures =
       options_.embed || (lesson.active() && (workbench_.phone() || lesson.at_verdict() || lesson.step().goal));

@@ -21,9 +21,9 @@ namespace {
 constexpr std::uint64_t kMeasuredAFrame = 3'000;  ///< Events of a background run per frame: at most 1 to 2 ms.
 constexpr double kSecondsAfterDistractor = 5;     ///< This and the next are real seconds.
 constexpr double kSecondsAfterInstantGoal = 2;
-/// An earlier goal is looked at this often, in the real seconds that it would play, and at most this many times.
-constexpr double kSecondsBetweenLooks = 0.5;
-constexpr int kMostLooks = 60;
+/// How often a replayed goal is checked, in real seconds at its playing speed, and how many checks it gets.
+constexpr double kSecondsBetweenGoalChecks = 0.5;
+constexpr int kMostGoalChecks = 60;
 /// The stored name of the lesson that is under way.
 constexpr const char* kOpenLesson = "open_lesson";
 
@@ -127,12 +127,12 @@ void Tutor::handle(const request::Learn& asked) {
   switch (asked.what) {
     case What::go: {
       const bool continues = !lesson_.active() && asked.number == lesson_.progress().step;
-      const bool makes_up = skips_needed_goal(asked.number);
+      const bool replays_goal = skips_needed_goal(asked.number);
       first_steps_.end();  // Only one guide gives instructions at a time.
-      if (makes_up) run_.rewind(commands_before_, goal_begins_);
+      if (replays_goal) run_.rewind(commands_before_, goal_begins_);
       lesson_.go(asked.number);
       enter_step();
-      if (makes_up) take_steps_again(static_cast<std::size_t>(asked.number - 1));
+      if (replays_goal) replay_steps_from(static_cast<std::size_t>(asked.number - 1));
       if (continues) repeat_earlier_steps();
       break;
     }
@@ -165,7 +165,7 @@ void Tutor::handle(const request::Learn& asked) {
     case What::watch:
       if (!lesson_.active() || lesson_.at_verdict() || !lesson_.step().question || !lesson_.step().question->show)
         break;
-      workbench_.show_motion();
+      workbench_.show_stage_over_static_view();
       run_.watch(lesson_.step().at, *lesson_.step().question->show);
       break;
   }
@@ -192,7 +192,7 @@ void Tutor::enter_step() {
 
 void Tutor::announce_step() { notifier_.say(trf("Step {}. {}", position_words(lesson_), lesson_.step().title)); }
 
-/// The summary, and a step without a moment of its own, take the run as the steps before left it. A new run does not know that.
+/// The summary and any step without `at` continue the run of the steps before them, so a new run has to replay those steps.
 void Tutor::repeat_earlier_steps() {
   if (lesson_.steps() == 0 || !run_.timeline().commands().empty()) return;
   const std::vector<LessonStep>& steps = lesson_.lesson()->steps;
@@ -202,7 +202,7 @@ void Tutor::repeat_earlier_steps() {
   while (first > 0 && !steps[first].at) --first;
   if (first == shown) return;
   run_.show_script(steps[first].at.value_or(run_.world().now()));
-  take_steps_again(first);
+  replay_steps_from(first);
 }
 
 /// Whether going to this step leaves a goal open that the step builds on.
@@ -213,7 +213,7 @@ bool Tutor::skips_needed_goal(int step) const {
 }
 
 /// Plays the steps from `first` up to the one that is shown, and takes the actions that their goals need.
-void Tutor::take_steps_again(std::size_t first) {
+void Tutor::replay_steps_from(std::size_t first) {
   const std::vector<LessonStep>& steps = lesson_.lesson()->steps;
   for (std::size_t i = first; i < static_cast<std::size_t>(lesson_.progress().step); ++i) {
     earlier_.push_back({steps[i].to.value_or(Time{})});
@@ -223,14 +223,14 @@ void Tutor::take_steps_again(std::size_t first) {
     for (const GoalAction& action : goal.actions)
       if (!action.distractor) earlier_.push_back({action.at.value_or(Time{}), &action});
     const double speed = goal.speed > 0 ? goal.speed : steps[i].speed > 0 ? steps[i].speed : run_.playback().speed();
-    earlier_goal_ =
-        EarlierGoal{ConditionWatch(goal.when), Duration{std::llround(speed * kSecondsBetweenLooks * 1e9)}, kMostLooks};
+    earlier_goal_ = EarlierGoal{ConditionWatch(goal.when),
+                                Duration{std::llround(speed * kSecondsBetweenGoalChecks * 1e9)}, kMostGoalChecks};
     earlier_.emplace_back();
   }
 }
 
 bool Tutor::awaits_earlier_goal() {
-  if (!earlier_goal_ || run_.world().taken_over() || earlier_goal_->looks_left-- == 0) return false;
+  if (!earlier_goal_ || run_.world().taken_over() || earlier_goal_->checks_left-- == 0) return false;
   if (earlier_goal_->watch.holds(run_.timeline()) || run_.timeline().finished()) return false;
   run_.go_to(run_.world().now() + earlier_goal_->every);
   return true;

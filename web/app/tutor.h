@@ -59,7 +59,7 @@ class Tutor {
   void announce_step();
   void repeat_earlier_steps();
   bool skips_needed_goal(int step) const;
-  void take_steps_again(std::size_t first);
+  void replay_steps_from(std::size_t first);
   void catch_up();
   bool awaits_earlier_goal();
   void begin_action(int number);
@@ -98,7 +98,7 @@ class Tutor {
   struct EarlierGoal {
     ConditionWatch watch;
     Duration every{};
-    int looks_left = 0;
+    int checks_left = 0;
   };
   std::optional<EarlierGoal> earlier_goal_;
   std::vector<PlacedCommand> commands_before_;  ///< this and the next are what "Try again" returns to

@@ -63,7 +63,7 @@ Panes Workbench::panes() const {
   if (choice.presenting && !choice.reading) choice.lesson = choice.inspector = choice.lower = false;
   choice.tall_view = shows_map();
   choice.lesson_needs = choice.reading ? lesson_.least_height() : 0;
-  choice.lesson_beside_logs = shows_logs_ ? lesson_height_ : 0;
+  choice.lesson_height_with_logs = shows_logs_ ? lesson_height_ : 0;
   return arrange_panes(size, choice);
 }
 
@@ -99,7 +99,7 @@ float Workbench::liked_height() const {
 
 /// Selects the tab with this id. The stage has no tab.
 void Workbench::choose(std::string_view id) {
-  tab_is_of_step_ = false;
+  step_chose_tab_ = false;
   if (id == kStageView) choice_.large = false;
   if ((id == kDashboardView || is_map(id)) && !choice_.reading)
     choice_.lower_height = std::max(choice_.lower_height, std::round(ImGui::GetIO().DisplaySize.y * kDashboardShare));

@@ -66,7 +66,7 @@ class Workbench {
   /// Whether the stage has the servers' logs below them.
   bool shows_logs() const { return shows_logs_; }
   /// The run is about to play. Where there is room for only one picture, the stage replaces a view in which nothing moves.
-  void show_motion();
+  void show_stage_over_static_view();
   /// Another scenario has no use for the view that a step of this one chose.
   void forget_step_view();
   /// The lesson made this selection. One that the reader makes opens the inspector.
@@ -150,7 +150,7 @@ class Workbench {
   std::optional<PaneChoice> before_lesson_;  ///< the reader's panes, while a lesson has its own
   std::string_view step_view_;  ///< the view or the inspector that the step shows besides the stage; empty for none
   bool step_view_in_front_ = false;  ///< it replaces the stage where there is room for only one picture
-  bool tab_is_of_step_ = false;      ///< a step chose it, and not the reader
+  bool step_chose_tab_ = false;
   bool shows_logs_ = false;
   Selection selection_seen_;
   float docked_notice_ = 0;  ///< height of the notice that has taken the bottom of the stage; 0 if none has

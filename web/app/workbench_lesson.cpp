@@ -60,9 +60,9 @@ void Workbench::begin_step(std::string_view view) {
     if (named.id == id && (id == kDashboardView || is_map(id) || of_trace)) named.view->choose(part);
     if (named.id == kTracesView) static_cast<TraceSearchView&>(*named.view).illustrates_step = of_trace;
   }
-  const bool was_of_step = tab_is_of_step_;
+  const bool chosen_by_step = step_chose_tab_;
   show_step_view(id);
-  tab_is_of_step_ = was_of_step || !step_view_.empty();
+  step_chose_tab_ = chosen_by_step || !step_view_.empty();
   step_view_in_front_ = !is_list(id);
   choice_.large = false;  // A step may ask for a click on a node, so the stage stays.
   choice_.inspector = id == kInspectorView;
@@ -71,12 +71,12 @@ void Workbench::begin_step(std::string_view view) {
   choice_.step_view = options_.embed && !step_view_.empty() && !is_map(id);
 }
 
-void Workbench::show_motion() {
+void Workbench::show_stage_over_static_view() {
   if (step_view_ == kAwsView) step_view_in_front_ = false;
 }
 
 void Workbench::forget_step_view() {
-  if (std::exchange(tab_is_of_step_, false) && !phone() && !options_.embed) tab_ = 0;
+  if (std::exchange(step_chose_tab_, false) && !phone() && !options_.embed) tab_ = 0;
 }
 
 void Workbench::show_step_view(std::string_view id) {

@@ -84,7 +84,7 @@ Panes stacked_lesson(ImVec2 size, const PaneChoice& choice) {
   constexpr float kStep = 30;
   constexpr float kMostForLogs = 4 * kStep;
   const float usual = room * 0.39f;
-  const float free = choice.lesson_beside_logs > 0 ? room - usual - choice.lesson_beside_logs - kStep / 2 : 0;
+  const float free = choice.lesson_height_with_logs > 0 ? room - usual - choice.lesson_height_with_logs - kStep / 2 : 0;
   const float liked = usual + std::clamp(std::floor(free / kStep) * kStep, 0.0f, kMostForLogs);
   const float stage_end = top + (choice.reading ? picture_above_lesson(liked, room - choice.lesson_needs) : room);
   out.top = {{0, 0}, {size.x, top}};

@@ -31,7 +31,7 @@ struct PaneChoice {
   bool step_view = false;                       ///< and the view that the lesson's step refers to, where there is room
   bool presenting = false;                      ///< only the stage, the transport and the lesson are shown
   float lesson_needs = 0;                       ///< the least height that shows the step's question or goal
-  float lesson_beside_logs = 0;  ///< the height of the whole lesson while the stage also shows logs; else 0
+  float lesson_height_with_logs = 0;  ///< the height of the whole lesson while the stage also shows logs; else 0
 };
 
 /// Where everything goes. An empty rectangle is not drawn.

@@ -349,7 +349,7 @@ Report DrillSearch::report() const {
   Report report{.seeds = first.plan.seeds,
                 .runs = runs_,
                 .assumed = first.plan.assumed,
-                .provided = first.plan.provided,
+                .caveat = first.plan.caveat,
                 .unknown = first.unknown(),
                 .warnings = warnings_,
                 .diff = diff_of(first.sources, patched()),

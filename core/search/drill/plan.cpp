@@ -239,7 +239,7 @@ Expected<Plan> plan_drill(const Sources& sources) {
                  std::move(setup.ignored_subjects)};
   plan.seeds = sources.seeds > 0 ? sources.seeds : setup.seeds;
   plan.assumed = std::move(setup.scenario.assumed);
-  plan.provided = std::move(setup.provided);
+  plan.caveat = std::move(setup.caveat);
   plan.unknown = std::move(setup.unknown);
   list_faults(sources, *current(), setup.longest, plan);
   return plan;

@@ -40,7 +40,7 @@ struct Plan {
   Script script;
   int seeds = 1;
   std::vector<std::string> assumed;
-  std::string provided;  ///< as in DrillSetup
+  std::string caveat;  ///< as in DrillSetup
   std::vector<std::string> unknown;
   std::vector<const Drill*> families;    ///< those that own a node
   std::shared_ptr<const World> settled;  ///< with the first seed

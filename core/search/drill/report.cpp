@@ -69,7 +69,7 @@ std::string Report::summary() const {
   if (verdict() == Verdict::unknown)
     return fmt::format("Unknown: no finding{} in {}, but not everything could be checked", besides, scope);
   if (findings() > 0) return fmt::format("{}{} in {}", counted(findings(), "finding"), besides, scope);
-  return fmt::format("No finding{} in {}{}", besides, scope, provided.empty() ? "" : ", but only if " + provided);
+  return fmt::format("No finding{} in {}{}", besides, scope, caveat.empty() ? "" : ", but only if " + caveat);
 }
 
 std::string report_json(const Report& report) {

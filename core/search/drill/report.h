@@ -56,7 +56,7 @@ struct Report {
   int seeds = 0;
   std::size_t runs = 0;
   std::vector<std::string> assumed;
-  std::string provided = {};  ///< the assumption that a clean result depends on, as a clause; may be empty
+  std::string caveat = {};  ///< the assumption that a clean result depends on, as a clause; may be empty
   std::vector<std::string> unknown;
   std::vector<std::string> warnings;
   std::string diff;  ///< all patches together

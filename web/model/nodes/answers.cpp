@@ -40,7 +40,7 @@ Answers answers_between(const FieldHistory& fields, NodeId node, std::size_t fro
     counts_confirmed = counts_confirmed || field.path == "confirmed";
     if (field.path == "without success") without_success = counter_increase(field, from, to);
   }
-  // Some clients count only these, and would seem to have no success at all.
+  // A role that counts failures but not successes would get an all-red ring, so its failures are left out.
   if (counts_confirmed) answers.failed += without_success;
   return answers;
 }

@@ -145,7 +145,7 @@ void assume_safe_brokers(const WorldSpec&, DrillSetup& setup) {
     assume(scenario,
            "No file describes the brokers, so there are three, and the topic orders has three copies and "
            "min.insync.replicas=2.");
-    setup.provided =
+    setup.caveat =
         "your topics have three copies and min.insync.replicas=2 (Kafka's default of one copy can lose records)";
   }
 }
