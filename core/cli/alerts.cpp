@@ -103,6 +103,7 @@ void print_outage(OutageTimeline outage, Time clients_stop) {
                             : outage.alert,
         step == "page_resolved" ? "reported as resolved" : step);
   }
+  if (!outage.lasting.empty()) say("    not over: {}\n", outage.lasting);
   if (outage.verdict == OutageVerdict::paged && outage.paged < outage.began)
     say("    paged {} before it began\n", health_time_text(outage.began - outage.paged));
   else if (outage.verdict == OutageVerdict::paged)

@@ -230,6 +230,7 @@ class AlertJudge {
       outage.labels = promql::to_string(alert.labels);
       outage.pending = alert.pending;
       outage.firing = alert.firing;
+      if (alert.firing == kForever) outage.cleared = alert.inactive;
       outage.paged = alert.paged;
       if (alert.firing != kForever && !alert.lost) {
         outage.resolved = alert.inactive;

@@ -24,12 +24,14 @@ struct OutageTimeline {
   Verdict verdict = Verdict::unknown;
   Extent extent = Extent::few_errors;
   std::string symptom;  ///< As health has it.
+  std::string lasting;  ///< What is still wrong at the end, if that is another symptom.
   std::string alert;    ///< The one that got furthest; empty if none became pending.
   std::string labels;   ///< Of that alert, as text.
   std::string reason;   ///< A clause: why nobody was paged, or why a page may have been late.
   Time began = kForever;
   Time scraped = kForever;
   Time pending = kForever;
+  Time cleared = kForever;  ///< The alert stopped being pending, without having fired.
   Time firing = kForever;
   Time paged = kForever;
   Time ended = kForever;

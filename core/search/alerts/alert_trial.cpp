@@ -16,27 +16,36 @@ AlertTrial::AlertTrial(const Scenario& scenario, std::vector<PlacedCommand> comm
 }
 
 bool AlertTrial::advance(std::uint64_t events) {
-  const Time moment = std::min(watch_.next_sample(), next_look_);
-  if (!run_.advance_to(moment, events)) return false;
-  if (!run_.stopped_because()) {
-    World& world = run_.world_between_events();
-    if (moment == watch_.next_sample()) watch_.sample(world);
-    if (moment < next_look_) return false;
-    if (!world.taken_over()) world.advance_to(moment);
+  if (!health_) {
+    if (!play(events)) return false;
+    take_health();
   }
-  judge();
+  if (!judge(events)) return false;
+  health_.reset();
   const auto& outages = result_.report.outages;
-  if (run_.stopped_because() || moment >= run_.until() ||
+  if (run_.stopped_because() || next_look_ >= run_.until() ||
       std::none_of(outages.begin(), outages.end(), [](const OutageTimeline& outage) { return outage.open; }))
     return true;
-  next_look_ = std::min(run_.until(), moment + std::max<Duration>(15s, (moment - end_) / 8));
+  next_look_ = std::min(run_.until(), next_look_ + std::max<Duration>(15s, (next_look_ - end_) / 8));
   return false;
 }
 
-void AlertTrial::judge() {
+/// True once the run has reached the next moment at which it is judged, or has been stopped.
+bool AlertTrial::play(std::uint64_t events) {
+  const Time moment = std::min(watch_.next_sample(), next_look_);
+  if (!run_.advance_to(moment, events)) return false;
+  if (run_.stopped_because()) return true;
+  World& world = run_.world_between_events();
+  if (moment == watch_.next_sample()) watch_.sample(world);
+  if (moment < next_look_) return false;
+  if (!world.taken_over()) world.advance_to(moment);
+  return true;
+}
+
+void AlertTrial::take_health() {
   const World& world = run_.world();
-  RunHealth health =
-      watch_.health(world, {.ended = true, .stopped = run_.stopped_because(), .doubts = scenario_.doubts});
+  RunHealth& health = health_.emplace(
+      watch_.health(world, {.ended = true, .stopped = run_.stopped_because(), .doubts = scenario_.doubts}));
   if (!health_at_end_) {
     health_at_end_ = health;
     result_.unknown_because = health.unknown_because;
@@ -53,12 +62,16 @@ void AlertTrial::judge() {
   const bool stopped = last_request_ <= end_ && run_.operations(Outcome::pending) == 0 &&
                        world.now() - last_request_ >= 15s && world.now() > end_;
   result_.clients_stop = stopped ? last_request_ : kForever;
-  do {
-    while (controls_.behind()) controls_.advance(1'000'000);
-    result_.report = controls_.report(world, health, {.end = end_, .clients_stop = result_.clients_stop});
-  } while (controls_.behind());
   result_.reached = world.now();
   result_.stopped = run_.stopped_because().value_or("");
+}
+
+/// False while the report waits for control runs.
+bool AlertTrial::judge(std::uint64_t events) {
+  if (controls_.behind()) controls_.advance(events);
+  if (controls_.behind()) return false;
+  result_.report = controls_.report(run_.world(), *health_, {.end = end_, .clients_stop = result_.clients_stop});
+  return !controls_.behind();
 }
 
 }  // namespace netsplit::search

@@ -41,7 +41,9 @@ class AlertTrial final : public RecordSink {
   }
 
  private:
-  void judge();
+  bool play(std::uint64_t events);
+  void take_health();
+  bool judge(std::uint64_t events);
 
   const Scenario& scenario_;
   Time end_;  ///< Of the part that is judged.
@@ -49,6 +51,7 @@ class AlertTrial final : public RecordSink {
   Time last_request_ = kForever;
   HealthWatch watch_;
   std::optional<RunHealth> health_at_end_;
+  std::optional<RunHealth> health_;  ///< Set while the run stands still to be judged.
   AlertResult result_;
   ControlRuns controls_;
   ScenarioRun run_;  ///< Last: it records into what stands above.

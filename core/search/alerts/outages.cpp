@@ -95,10 +95,13 @@ std::vector<Outage> merged(const std::vector<HealthPeriod>& alarms) {
     OutageTimeline& outage = outages.back().timeline;
     outage.ended = std::max(outage.ended, end);
     if (period.severity > worst) outage.symptom = period.symptom;
+    if (period.ongoing && (outage.lasting.empty() || period.severity > worst)) outage.lasting = period.symptom;
     worst = std::max(worst, period.severity);
     outage.extent = std::max(outage.extent, extent_of(period));
     add_clients(period, outage);
   }
+  for (Outage& outage : outages)
+    if (outage.timeline.lasting == outage.timeline.symptom) outage.timeline.lasting.clear();
   return outages;
 }
 

@@ -9,6 +9,9 @@
 namespace netsplit::dashboard {
 namespace {
 
+constexpr std::uint64_t kEventsBetweenClockReads = 200;
+constexpr Duration kBackgroundTimeAFrame = 6ms;
+
 RunHealth health_until(RunHealth health, Time now) {
   if (health.at <= now) return health;
   health.at = now;
@@ -36,21 +39,41 @@ bool AlertWatch::follow(const Timeline& timeline, const Scenario& scenario, cons
     play_controls();
   }
   const auto began = std::chrono::steady_clock::now();
-  if (same_run && (world.now() <= until_ || began < due_)) return judged_ || world.now() > until_;
+  if (same_run && world.now() <= until_) return judged_ || extend(timeline, scenario);
+  if (same_run && began < due_) return true;
+  extension_.reset();
+  extended_to_.reset();
   until_ = world.now();
   RunHealth so_far = health_until(health, until_);
   report_ = controls_->report(world, so_far);
   judged_.reset();
   if (controls_->behind()) judged_.emplace(Judged{world, std::move(so_far)});
   due_ = began + 20 * (std::chrono::steady_clock::now() - began);  // At most a twentieth of the time.
-  return judged_.has_value();
+  return judged_ || extend(timeline, scenario);
+}
+
+/// Returns true while there is more to play.
+bool AlertWatch::extend(const Timeline& timeline, const Scenario& scenario) {
+  const auto is_open = [](const OutageTimeline& outage) { return outage.open; };
+  if (!extended_to_ && until_ >= scenario.until && std::any_of(report_.outages.begin(), report_.outages.end(), is_open))
+    extension_ = std::make_unique<Extension>(scenario, timeline.commands());
+  if (!extension_) return false;
+  search::AlertTrial& trial = extension_->trial;
+  const auto end = std::chrono::steady_clock::now() + 2 * kBackgroundTimeAFrame;
+  bool done = false;
+  while (!done && std::chrono::steady_clock::now() < end) done = trial.advance(kEventsBetweenClockReads);
+  extended_to_ = trial.now();
+  if (!done) return true;
+  for (OutageTimeline& outage : report_.outages)
+    for (const OutageTimeline& later : trial.result().report.outages)
+      if (outage.open && later.began <= outage.began && outage.began <= later.ended) outage = later;
+  extension_.reset();
+  return false;
 }
 
 void AlertWatch::play_controls() {
-  constexpr std::uint64_t kEventsInASlice = 200;
-  constexpr Duration kTimeInAFrame = 6ms;
-  const auto end = std::chrono::steady_clock::now() + kTimeInAFrame;
-  while (controls_->behind() && std::chrono::steady_clock::now() < end) controls_->advance(kEventsInASlice);
+  const auto end = std::chrono::steady_clock::now() + kBackgroundTimeAFrame;
+  while (controls_->behind() && std::chrono::steady_clock::now() < end) controls_->advance(kEventsBetweenClockReads);
   if (controls_->behind()) return;
   report_ = controls_->report(judged_->world, judged_->health);
   if (!controls_->behind()) judged_.reset();
@@ -78,13 +101,13 @@ std::string moment_words(const OutageTimeline& outage, const AlertMoment& moment
 
 std::string outage_words(const OutageTimeline& outage) {
   using Verdict = OutageTimeline::Verdict;
+  const std::string what = trf("The outage: {}.", outage.symptom) +
+                           (outage.lasting.empty() ? "" : trf(" It is not over: {}.", outage.lasting));
   if (outage.verdict == Verdict::paged)
-    return trf("Paged by {}. {}", outage.alert + (outage.reason.empty() ? "" : "; " + outage.reason), outage.symptom);
-  if (outage.verdict == Verdict::missed) return trf("Missed: {}. {}", outage.reason, outage.symptom);
-  if (outage.open)
-    return trf("Unknown: {}. A longer run may settle it: play on, or raise \"until\" under The run. {}", outage.reason,
-               outage.symptom);
-  return trf("Unknown: {}. {}", outage.reason, outage.symptom);
+    return trf("Paged by {}. {}", outage.alert + (outage.reason.empty() ? "" : "; " + outage.reason), what);
+  if (outage.verdict == Verdict::missed) return trf("Missed: {}. {}", outage.reason, what);
+  if (outage.open) return trf("Unknown: {}. A longer run may settle it. {}", outage.reason, what);
+  return trf("Unknown: {}. {}", outage.reason, what);
 }
 
 std::string false_page_words(const FalsePage& page) {
@@ -107,9 +130,15 @@ std::string alert_summary(const AlertWatch& watch) {
                                               : trf("Rules that can be judged: {} of {}.",
                                                     report.rules - report.unjudged.size(), report.rules);
   const std::optional<int> percent = watch.control_percent();
+  const std::optional<Time> extended = watch.extended_to();
+  const std::string extension =
+      !extended ? ""
+      : watch.extending()
+          ? trf(" Playing on past the end, to see whether a page comes: {}.", short_duration(*extended / 1s * 1s))
+          : trf(" The run was played on to {}, to see whether a page comes.", short_duration(*extended / 1s * 1s));
   return trf("Up to {}, {}. False pages: {}. {}", short_duration(watch.until()), outages, report.false_pages.size(),
              rules) +
-         (percent ? trf(" Control runs: {} %.", *percent) : "");
+         (percent ? trf(" Control runs: {} %.", *percent) : "") + extension;
 }
 
 std::vector<std::string> alert_lines(const AlertWatch& watch) {

@@ -1,10 +1,12 @@
 #pragma once
 #include <chrono>
+#include <memory>
 #include <optional>
 #include <string>
+#include <utility>
 #include <vector>
 
-#include "core/search/alerts/control_runs.h"
+#include "core/search/alerts/alert_trial.h"
 #include "core/timeline/timeline.h"
 #include "web/model/run/run_index.h"
 
@@ -14,12 +16,15 @@ namespace netsplit::dashboard {
 class AlertWatch {
  public:
   /// `health` reaches to the live edge. Returns true if the report is behind, and a later call will renew it.
-  /// Does one frame's share of the control runs.
+  /// Does one frame's share of the control runs, or of the longer run that settles what is open at the scenario's end.
   bool follow(const Timeline& timeline, const Scenario& scenario, const RunHealth& health, RunIndex::Edition edition);
   const AlertReport& report() const { return report_; }
   Time until() const { return until_; }
   /// Empty unless the report waits for control runs.
   std::optional<int> control_percent() const;
+  /// How far the longer run has come; empty if there is none.
+  std::optional<Time> extended_to() const { return extended_to_; }
+  bool extending() const { return extension_ != nullptr; }
 
  private:
   /// What the report was made from, for as long as it waits for control runs.
@@ -27,10 +32,20 @@ class AlertWatch {
     World world;
     RunHealth health;
   };
+  /// The same run, played past the scenario's end, as `netsplit alerts` does.
+  struct Extension {
+    Extension(Scenario of, std::vector<PlacedCommand> commands)
+        : scenario(std::move(of)), trial(scenario, std::move(commands), std::nullopt) {}
+    Scenario scenario;
+    search::AlertTrial trial;
+  };
   void play_controls();
+  bool extend(const Timeline& timeline, const Scenario& scenario);
 
   std::optional<search::ControlRuns> controls_;
   std::optional<Judged> judged_;
+  std::unique_ptr<Extension> extension_;
+  std::optional<Time> extended_to_;
   std::size_t commands_ = 0;  ///< How many of the reader's commands `controls_` has.
   AlertReport report_;
   std::optional<RunIndex::Edition> edition_;

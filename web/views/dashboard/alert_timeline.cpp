@@ -36,7 +36,7 @@ void draw_lanes(const PanelContext& context, const AlertWatch& watch, TimeWindow
     y += kLane;
   }
   const auto bar = [&](float lane, Time from, Time to, Tone tone, float thick) {
-    if (from == kForever) return;
+    if (from > watch.until()) return;
     const float middle = lanes.min.y + kLane * (lane + 0.5f);
     out.AddRectFilled({track.x(from), middle - thick / 2},
                       {std::max(track.x(from) + 3, track.x(std::min(to, watch.until()))), middle + thick / 2},
@@ -44,7 +44,7 @@ void draw_lanes(const PanelContext& context, const AlertWatch& watch, TimeWindow
   };
   out.PushClipRect(lanes.min, lanes.max, true);
   for (const OutageTimeline& outage : watch.report().outages) {
-    const Time over = outage.firing == kForever ? outage.ended : outage.resolved;
+    const Time over = outage.firing == kForever ? outage.cleared : outage.resolved;
     bar(0, outage.began, outage.ended, Tone::bad, 10);
     bar(1, outage.scraped, outage.scraped, Tone::plain, 12);
     bar(1, outage.pending, std::min(outage.firing, over), Tone::waiting, 4);

@@ -204,7 +204,7 @@ void DashboardView::draw(const PanelContext& context) {
   hovered_ = std::exchange(next_hovered_, std::nullopt);
   if (plain) {
     bar_ = {};
-    draw_grid(context, 0, dashboard_.panels().size(), std::clamp(ImGui::GetWindowHeight() - 20, 150.0f, 320.0f));
+    draw_grid(context, 0, dashboard_.panels().size(), std::clamp(ImGui::GetWindowHeight() - 8, 150.0f, 320.0f));
   } else {
     draw_with_controls(context);
   }

@@ -195,6 +195,15 @@ TEST_CASE("an outage that cannot be judged yet says that a longer run may settle
              ContainsSubstring("too early to tell") && ContainsSubstring("A longer run may settle it"));
 }
 
+TEST_CASE("an outage that is open at the scenario's end is settled by playing on", "[dashboard]") {
+  Watcher desk(shop());
+  REQUIRE(desk.app->open_named("services/store_outage"));
+  REQUIRE(desk.app->open_anything("groups: [{name: a, rules: [{alert: Down, expr: up == 0, for: 5m}]}]", "rules.yml"));
+  CHECK_THAT(desk.text_at(60s), ContainsSubstring("Missed: Down was pending for 14 s") &&
+                                    ContainsSubstring("played on to 5 min") &&
+                                    ContainsSubstring("It is not over: jobs has moved"));
+}
+
 TEST_CASE("the export sheet saves the samples as OpenMetrics, also those after the moment shown", "[dashboard]") {
   Watcher desk(shop());
   const auto save = [&] {
