@@ -18,6 +18,7 @@ namespace {
 
 constexpr Duration kRecently = 15s;
 constexpr Duration kRenewalOverdue = 30s;
+constexpr Duration kLongestCall = 500ms;
 
 /// A mistake in the configuration is an alarm even if no client shows it. Limits only explain what clients report.
 Severity severity_of(Error error) { return error < Error::throttled ? Severity::degraded : Severity::none; }
@@ -39,8 +40,9 @@ class CloudProbe {
         Refused& sum = refused[{first_beside(key.from), first_beside(key.to), key.error}];
         sum.count += entry.count;
         const bool has_risen = std::exchange(seen_[key], entry.count) != entry.count;
+        const bool is_expected = !is_replaced(key, entry, now, world) && entry.goes_on(now);
         if (sum.goes_on) continue;
-        sum = {sum.count, &entry, key, has_risen || entry.goes_on(now)};
+        sum = {sum.count, &entry, key, has_risen || is_expected};
       }
       if (world.state(agent.self) != HostState::up) continue;
       report_gateways(agent, now, world, report);
@@ -62,6 +64,15 @@ class CloudProbe {
     Refusals::Key key;
     bool goes_on = false;
   };
+
+  /// Whether the callee's address has moved to another node, and only calls that were on their way have been refused since.
+  bool is_replaced(const Refusals::Key& key, const Refusals::Entry& entry, Time now, const World& world) {
+    if (world.addresses().holder(key.to) == key.to) {
+      replaced_at_.erase(key);
+      return false;
+    }
+    return entry.last <= replaced_at_.try_emplace(key, now).first->second + kLongestCall;
+  }
 
   NodeId first_beside(NodeId node) const {
     return setup_->resource(node) ? node_id(setup_->resource(node)->machines.front()) : node;
@@ -169,6 +180,7 @@ class CloudProbe {
 
   Immutable<Setup> setup_;
   std::map<Refusals::Key, std::uint64_t> seen_;
+  std::map<Refusals::Key, Time> replaced_at_;
   std::set<std::string> subjects_;
   std::vector<Time> scripted_changes_;
 };

@@ -81,11 +81,15 @@ void Organization::timeout(Timer timer, Outbox& out) {
 }
 
 void Organization::describe(Describer& d) const {
-  const auto behind = std::count_if(applied.begin(), applied.end(),
-                                    [&](const auto& entry) { return entry.second < published.version; });
+  std::int64_t behind = 0;
+  std::int64_t not_created = 0;
+  for (const auto& [node, version] : applied)
+    if (version < published.version)
+      ++(version == 0 && config.setup->machines[index_of(node)].starts_absent ? not_created : behind);
   d.standing(behind > 0 ? "propagating" : "in sync", behind > 0 ? Tone::waiting : Tone::good);
   d.number("policy changes", disk.policies.version);
   d.number("resources with old policies", behind, {}, behind > 0 ? Tone::waiting : Tone::plain);
+  if (not_created > 0) d.number("new resources that have not answered yet", not_created);
 }
 
 }  // namespace netsplit::aws_cloud

@@ -131,7 +131,7 @@ void add_machines(const OrganizationConfig& config, std::span<const Role> roles,
                                       "intercept each call",
                                       hosts[i].name));
     Setup::Machine& machine = setup.machines.emplace_back();
-    machine = {.vcpus = hosts[i].cores, .is_monitoring = is_monitoring(entry)};
+    machine = {.vcpus = hosts[i].cores, .is_monitoring = is_monitoring(entry), .starts_absent = hosts[i].absent};
     const std::optional<std::size_t> resource = setup.cloud->machines[i].resource;
     if (!resource || *resource >= config.resources.size()) continue;
     machine.requests_per_second = config.resources[*resource].requests_per_second;

@@ -21,6 +21,7 @@ struct Setup {
     Duration credentials_last{};           ///< Those of its STS.
     NodeId launched_by = kNobody;          ///< Of an instance: EC2's control plane in its region, if there is one.
     bool is_monitoring = false;  ///< Its messages are for other instruments, so no NAT gateway can carry them.
+    bool starts_absent = false;
     /// Equal for machines that the network treats alike: in the same resource and subnets, and let in by the same resources.
     std::uint64_t route_class = 0;
   };
