@@ -88,10 +88,14 @@ class StepWriter {
   std::set<std::uint32_t> offered_;
 };
 
+void add_context_button(Lines& lines, const std::string& key) {
+  add_line(lines, Style::button, trf("Give {}", key)).target = "context/" + key;
+}
+
 void add_doubts(Lines& lines, const aws::Truth& allowed, const std::string& reason) {
   for (const aws::Doubt& doubt : allowed.doubts()) {
     if (reason.find(doubt.text) == std::string::npos) add_line(lines, Style::plain, trf("Missing: {}", doubt.text));
-    if (!doubt.key.empty()) add_line(lines, Style::button, trf("Give {}", doubt.key)).target = "context/" + doubt.key;
+    if (!doubt.key.empty()) add_context_button(lines, doubt.key);
   }
 }
 
@@ -183,8 +187,17 @@ Reply ask_who(const CloudMoment& moment, const MayQuestion& question, const What
   const auto& answer = std::get<aws::WhoAnswer>(asked);
   Reply reply;
   std::size_t doubtful = 0;
+  std::set<std::string> missing_keys;
+  std::string for_anybody;
   for (const aws::WhoAnswer::Entry& entry : answer.entries) {
     doubtful += entry.allowed.is_unknown() ? 1 : 0;
+    for (const aws::Doubt& doubt : entry.allowed.doubts())
+      if (!doubt.key.empty()) missing_keys.insert(doubt.key);
+    if (entry.principal == "anonymous")
+      for_anybody = entry.allowed.is_true() ? tr("Public: anybody is allowed, even without credentials.")
+                                            : trf("This may be public. Whether anybody is allowed, even without "
+                                                  "credentials, is open: {}.",
+                                                  entry.allowed.doubts().begin()->text);
     if (reply.details.size() == kMostPrincipals) continue;
     Line& line = add_line(reply.details, Style::plain, entry.principal, tone_of(entry.allowed));
     line.target = "principal/" + entry.principal;
@@ -199,9 +212,13 @@ Reply ask_who(const CloudMoment& moment, const MayQuestion& question, const What
     add_line(reply.details, Style::note,
              trf("and {} more, which netsplit aws who lists", answer.entries.size() - kMostPrincipals));
   add_notes(reply.details, tr("Assumed"), aws::assumed(answer.not_given, answer.assumptions));
-  add_line(reply.verdict, Style::verdict,
-           trf("Allowed: {}. Cannot tell: {}.", answer.entries.size() - doubtful, doubtful),
-           doubtful > 0 || !answer.gaps.empty() ? Tone::waiting : Tone::active);
+  const std::size_t allowed = answer.entries.size() - doubtful;
+  if (!for_anybody.empty()) add_line(reply.verdict, Style::verdict, for_anybody, Tone::waiting);
+  add_line(
+      reply.verdict, for_anybody.empty() ? Style::verdict : Style::plain,
+      doubtful == 0 ? trf("Allowed: {}.", allowed) : trf("Always allowed: {}. May be allowed: {}.", allowed, doubtful),
+      doubtful > 0 || !answer.gaps.empty() ? Tone::waiting : Tone::active);
+  for (const std::string& key : missing_keys) add_context_button(reply.verdict, key);
   if (!what_if.empty()) add_line(reply.verdict, Style::button, tr("Reset the switches")).target = "reset";
   add_notes(reply.verdict, tr("The list may be incomplete"), answer.gaps);
   return reply;

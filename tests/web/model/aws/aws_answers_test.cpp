@@ -61,6 +61,20 @@ TEST_CASE("files add up, unless they contradict each other", "[aws view]") {
   CHECK(files_of(add_files(files, {{"other.json", sample_files()[0].text + '\n'}})).files.size() == 1);
 }
 
+TEST_CASE("a bucket that is public over HTTPS is said to be", "[aws view]") {
+  const CloudMoment moment = moment_of({{"bucket.json", R"({"Statement": [
+    {"Effect": "Allow", "Principal": "*", "Action": "s3:GetObject", "Resource": "arn:aws:s3:::books/*"},
+    {"Effect": "Deny", "Principal": "*", "Action": "s3:*", "Resource": "arn:aws:s3:::books/*",
+     "Condition": {"Bool": {"aws:SecureTransport": "false"}}}]})"}});
+  MayQuestion question = first_may_question(moment);
+  const auto verdict = [&] { return text_of(ask_who(moment, question, {}).verdict); };
+  CHECK_THAT(verdict(), StartsWith("This may be public") && ContainsSubstring("context/aws:securetransport"));
+  question.context = "aws:SecureTransport=true";
+  CHECK_THAT(verdict(), StartsWith("Public"));
+  question.context = "aws:SecureTransport=false";
+  CHECK_THAT(verdict(), StartsWith("Allowed: 0."));
+}
+
 TEST_CASE("a missing key is named, and the answer follows the context and the switches", "[aws view]") {
   const CloudMoment moment = moment_of({{"office.json", kOffice}});
   MayQuestion question = first_may_question(moment);
