@@ -37,6 +37,9 @@ bool looks_like_link(std::string_view text) {
   return mark != std::string_view::npos && text.find('{') == std::string_view::npos;
 }
 
+/// A scenario with a mistake still begins with a bracket or a comment, and the loader says where the mistake is.
+bool looks_like_json(std::string_view text) { return text.find_first_not_of(" \t\r\n") == text.find_first_of("{[/\""); }
+
 /// What else was meant to be opened, in words; empty when it may be a scenario.
 std::string no_scenario(std::string_view text) {
   constexpr std::string_view kBinary{"\0\x01\x02\x03\x04", 5};
@@ -255,7 +258,13 @@ bool App::open_anything(std::string_view bytes, std::string_view name) {
     return true;
   }
   if (looks_like_link(text)) return open_link(text);
-  const bool opened = looks_like_history(text) ? open_history(text, name) : open_text(text, name);
+  const bool is_history = looks_like_history(text);
+  if (!is_history && !looks_like_json(text)) {
+    refuse(name, tr("found text in no known format, expected a scenario, manifests, settings, traces, alert rules, AWS "
+                    "policies, a history or a link"));
+    return false;
+  }
+  const bool opened = is_history ? open_history(text, name) : open_text(text, name);
   if (opened) platform_.set_address_hash({});
   return opened;
 }

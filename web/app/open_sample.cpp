@@ -22,11 +22,11 @@ void App::open_sample(std::string_view kind) {
     }
     const std::string text = sample.text();
     const Importer* importer = importer_for(text);
-    if (!importer) return static_cast<void>(open_anything(text, sample.name));
-    if (!open_imported(*importer, text, sample.name, false)) return;
+    if (!(importer ? open_imported(*importer, text, sample.name, false) : open_anything(text, sample.name))) return;
     // Such a sample is written for its importer's own scenario, whose end has the answer.
-    run_.seek(run_.scenario().until);
-    notifier_.tell({.tone = Tone::active, .title = tr(sample.shows), .text = tr(sample.answer)});
+    if (importer) run_.seek(run_.scenario().until);
+    if (*sample.answer != '\0')
+      notifier_.tell({.tone = Tone::active, .title = tr(sample.shows), .text = tr(sample.answer)});
   }
 }
 

@@ -90,7 +90,17 @@ bool is_misspelled_rule_object(const Yaml& object) {
   return !kind || (kind->text != kKind[0] && !nearest_name(kind->text, kKind).empty());
 }
 
+bool has_prometheus1_alert(std::string_view text) {
+  const auto has_condition = [](std::string_view line) {
+    return line.starts_with("IF ") || (line.starts_with("ALERT ") && line.find(" IF ") != std::string_view::npos);
+  };
+  // YAML may hold such lines as the value of a field, as a ConfigMap does.
+  const bool at_top = text.starts_with("ALERT ") || text.find("\nALERT ") != std::string_view::npos;
+  return at_top && any_line(text, has_condition);
+}
+
 FileKind kind_of_file(std::string_view text) {
+  if (has_prometheus1_alert(text)) return FileKind::rules;
   const auto mentions = [&](std::string_view word) { return text.find(word) != std::string_view::npos; };
   const bool has_checks = mentions("alert_rule_test") || mentions("promql_expr_test") || mentions("input_series");
   std::vector<Yaml> documents;

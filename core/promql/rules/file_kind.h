@@ -20,6 +20,9 @@ enum class FileKind : std::uint8_t {
 /// can say what is wrong.
 FileKind kind_of_file(std::string_view text);
 
+/// Whether a text has an alert as Prometheus 1 wrote it: "ALERT name IF condition".
+bool has_prometheus1_alert(std::string_view text);
+
 /// Whether a manifest has the spec of a PrometheusRule, and a kind that is missing or almost that.
 bool is_misspelled_rule_object(const Yaml& object);
 

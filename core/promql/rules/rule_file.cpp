@@ -141,6 +141,11 @@ std::size_t RuleFile::count(Rule::Kind kind) const {
 }
 
 OrFileError<RuleFile> parse_rule_file(std::string_view text) try {
+  if (has_prometheus1_alert(text))
+    return FileError{
+        "found rules in the syntax of Prometheus 1 (ALERT ... IF ...), expected YAML with `groups`; write each as "
+        "`alert`, `expr` and `for`",
+        {}};
   RuleFile file;
   std::size_t plain = 0;
   std::size_t objects = 0;

@@ -140,6 +140,7 @@ std::optional<ImportError> add_rule_files(std::span<const std::string> files, Im
 
 Importer::Match recognise_rules(std::string_view file) {
   const auto has = [&](std::string_view part) { return file.find(part) != std::string_view::npos; };
+  if (promql::rules::has_prometheus1_alert(file)) return Importer::Match::certain;
   // Other tools have `groups`, too, and so may a scenario with a syntax error.
   if (!has("expr") || (has("\"nodes\"") && has("\"role\""))) return Importer::Match::no;
   const FileKind kind = promql::rules::kind_of_file(file);

@@ -84,8 +84,10 @@ constexpr SampleFile kSamples[] = {
      "sample.properties", sample_settings,
      later("Not this one. The leader lost power at 20 s, but the other two brokers had every acknowledged record. The "
            "producer had to wait for 16 s.")},
-    {"traces", later("Traces"), later("Traces of a checkout become a system that you can break."), "sample-traces.json",
-     sample_traces},
+    {"traces", later("Traces"), later("Traces of a checkout: which service makes it slow?"), "sample-traces.json",
+     sample_traces,
+     later("The payment service, which takes 300 ms in every fifth checkout. These 30 traces now run as a system that "
+           "you can break. The side panel has the report.")},
     {"rules", later("Alert rules"), later("Two rules: would they page you in an outage, and how late?"),
      "sample-rules.yml", sample_rules,
      later("Yes, but 31 s late. OrdersPileUp pages you. DatabaseDown never does, because it waits for a minute and the "

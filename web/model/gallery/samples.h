@@ -12,7 +12,7 @@ struct SampleFile {
   const char* shows;
   std::string_view name;
   std::string (*text)();    ///< null for policies, which the AWS view has
-  const char* answer = "";  ///< to the question in `shows`, for the files that go into a scenario; in English
+  const char* answer = "";  ///< to the question in `shows`, unless a view gives it; in English
 };
 std::span<const SampleFile> sample_kinds();
 

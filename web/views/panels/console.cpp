@@ -28,6 +28,22 @@ std::string label_of_line(std::string_view line) {
   return title_case(line.substr(0, line.find(' ')));
 }
 
+bool has_table(const Printout& printout) {
+  return std::any_of(printout.blocks.begin(), printout.blocks.end(),
+                     [](const Printout::Block& block) { return !block.columns.empty(); });
+}
+
+/// A `get` that finds nothing in its namespace also shows what the others have, because manifests often name their own.
+Printout answer_to(const Console& console, const World& world, const std::string& line) {
+  Printout printout = ask_console(console, world, line, kRowsPrinted);
+  if (!line.starts_with("get ") || !printout.error.empty() || has_table(printout)) return printout;
+  Printout others = ask_console(console, world, line + " -A", kRowsPrinted);
+  if (!has_table(others)) return printout;
+  others.blocks.front().title = trf("In other namespaces ({} -A)", line);
+  for (Printout::Block& block : others.blocks) printout.blocks.push_back(std::move(block));
+  return printout;
+}
+
 /// The left edges of a block's columns. The last column wraps if it does not fit.
 struct PrintedColumns {
   std::vector<float> lefts;
@@ -95,7 +111,7 @@ void ConsoleView::follow(const PanelContext& context, const Console& console) {
   if (h.value() == answered_) return;
   if (answered_ != 0 && ImGui::GetTime() < again_at_) return context.ask(request::Work{});
   const auto began = std::chrono::steady_clock::now();
-  printout_ = refusal_.empty() ? ask_console(console, world, line_, kRowsPrinted) : Printout{{}, refusal_};
+  printout_ = refusal_.empty() ? answer_to(console, world, line_) : Printout{{}, refusal_};
   // Show the newest rows first, because a pane is read from the top.
   for (Printout::Block& block : printout_.blocks)
     if (block.by_time) std::reverse(block.rows.begin(), block.rows.end());

@@ -207,6 +207,31 @@ TEST_CASE("each sample of a file gets an answer, also from the list for screen r
   }
 }
 
+TEST_CASE("a file that cannot be used is refused by its name, with the reason", "[gallery]") {
+  Visit desk;
+  CHECK_FALSE(desk.app->open_anything("ALERT down\n  IF up == 0\n", "old.rules"));
+  desk.rest();
+  CHECK_THAT(desk.page.mirror, ContainsSubstring("old.rules") && ContainsSubstring("syntax of Prometheus 1"));
+  CHECK_FALSE(desk.app->open_anything("Dear reader,\n", "letter.txt"));
+  desk.rest();
+  CHECK_THAT(desk.page.mirror, ContainsSubstring("letter.txt") && ContainsSubstring("no known format"));
+}
+
+TEST_CASE("kubectl shows the pods of manifests that name their own namespace", "[gallery]") {
+  Visit desk;
+  REQUIRE(desk.app->open_anything(R"(apiVersion: v1
+kind: Pod
+metadata: {name: till, namespace: shop}
+spec: {containers: [{name: till, image: "till:1"}]}
+)",
+                                  "pod.yaml"));
+  desk.app->ask("view.kubectl");
+  desk.app->seek_to(std::chrono::seconds{30});
+  desk.arrive();
+  desk.rest(30);
+  CHECK_THAT(desk.read("view", "/text"), ContainsSubstring("In other namespaces") && ContainsSubstring("till"));
+}
+
 TEST_CASE("the sample of policies has no run playing beside it", "[gallery]") {
   Visit desk;
   desk.app->ask("press.sample.policies");
@@ -228,6 +253,8 @@ TEST_CASE("a sample's notice answers its question as the run does, and leaves th
   CHECK_THAT(desk.state("notice"), ContainsSubstring("can a power cut lose a record?") && ContainsSubstring("16 s"));
   CHECK(desk.read("host", "/verdict/badge") == "Served again after 16 s");
   CHECK_THAT(desk.state("verdict"), ContainsSubstring("claims held"));
+  open("traces");
+  CHECK_THAT(desk.state("notice"), ContainsSubstring("The payment service"));
   open("manifests");
   CHECK_THAT(desk.state("notice"), ContainsSubstring("stays Pending"));
   const Rect notice = desk.widget("notice"), row = desk.widget("console.row.1");
