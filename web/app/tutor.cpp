@@ -21,9 +21,6 @@ namespace {
 constexpr std::uint64_t kMeasuredAFrame = 3'000;  ///< Events of a background run per frame: at most 1 to 2 ms.
 constexpr double kSecondsAfterDistractor = 5;     ///< This and the next are real seconds.
 constexpr double kSecondsAfterInstantGoal = 2;
-/// How often a replayed goal is checked, in real seconds at its playing speed, and how many checks it gets.
-constexpr double kSecondsBetweenGoalChecks = 0.5;
-constexpr int kMostGoalChecks = 60;
 /// The stored name of the lesson that is under way.
 constexpr const char* kOpenLesson = "open_lesson";
 
@@ -34,7 +31,7 @@ void Tutor::open() {
   // If the same text is opened again, perhaps with another seed, a slider may have changed it, so keep the original.
   if (!run_.before() || run_.before()->scenario.text != scenario.text) own_text_ = scenario.text;
   pending_.reset();
-  earlier_.clear();
+  replay_.cancel();
   speed_before_.reset();
   workbench_.forget_step_view();
   if (lesson_.active() && !options_.embed) platform_.keep(kOpenLesson, {});
@@ -152,7 +149,7 @@ void Tutor::handle(const request::Learn& asked) {
     case What::follow_on:
     case What::go_back: break;  // See destination_of().
     case What::leave:
-      earlier_.clear();
+      replay_.cancel();
       lesson_.leave();
       notifier_.say(tr("You have left the lesson."));
       break;
@@ -176,7 +173,7 @@ void Tutor::handle(const request::Learn& asked) {
 /// Applies the step's view, time, speed and focus.
 void Tutor::enter_step() {
   pending_.reset();
-  earlier_.clear();
+  replay_.cancel();
   answered_here_ = false;
   notifier_.tell_step({});  // Drops what was still to be said about the step before.
   if (const auto speed = std::exchange(speed_before_, std::nullopt)) run_.playback().set_speed(*speed);
@@ -209,43 +206,19 @@ void Tutor::repeat_earlier_steps() {
 bool Tutor::skips_needed_goal(int step) const {
   if (!lesson_.active() || step != lesson_.progress().step + 1 || step >= lesson_.steps()) return false;
   const bool builds_on_it = !lesson_.lesson()->steps[static_cast<std::size_t>(step)].at;
-  return builds_on_it && lesson_.next_action() && !lesson_.just_reached() && earlier_.empty();
+  return builds_on_it && lesson_.next_action() && !lesson_.just_reached() && !replay_.active();
 }
 
-/// Plays the steps from `first` up to the one that is shown, and takes the actions that their goals need.
+/// Up to the step that is shown.
 void Tutor::replay_steps_from(std::size_t first) {
-  const std::vector<LessonStep>& steps = lesson_.lesson()->steps;
-  for (std::size_t i = first; i < static_cast<std::size_t>(lesson_.progress().step); ++i) {
-    earlier_.push_back({steps[i].to.value_or(Time{})});
-    earlier_goal_.reset();
-    if (!steps[i].goal || steps[i].goal->actions.empty()) continue;
-    const LessonGoal& goal = *steps[i].goal;
-    for (const GoalAction& action : goal.actions)
-      if (!action.distractor) earlier_.push_back({action.at.value_or(Time{}), &action});
-    const double speed = goal.speed > 0 ? goal.speed : steps[i].speed > 0 ? steps[i].speed : run_.playback().speed();
-    earlier_goal_ = EarlierGoal{ConditionWatch(goal.when),
-                                Duration{std::llround(speed * kSecondsBetweenGoalChecks * 1e9)}, kMostGoalChecks};
-    earlier_.emplace_back();
-  }
-}
-
-bool Tutor::awaits_earlier_goal() {
-  if (!earlier_goal_ || run_.world().taken_over() || earlier_goal_->checks_left-- == 0) return false;
-  if (earlier_goal_->watch.holds(run_.timeline()) || run_.timeline().finished()) return false;
-  run_.go_to(run_.world().now() + earlier_goal_->every);
-  return true;
+  const auto shown = static_cast<std::size_t>(lesson_.progress().step);
+  replay_.begin(std::span(lesson_.lesson()->steps).subspan(first, shown - first), run_.playback().speed());
 }
 
 void Tutor::catch_up() {
-  if (run_.seeking()) return;
-  if (earlier_.size() == 1 && awaits_earlier_goal()) return;
-  Earlier& next = earlier_.front();
-  if (next.at > run_.world().now() && !std::exchange(next.sought, true)) return run_.go_to(next.at);
-  if (next.action)
-    for (const Command& command : next.action->commands) run_.act(command);
-  notifier_.dismiss();  // The reader did not give these commands.
-  earlier_.erase(earlier_.begin());
-  if (!earlier_.empty()) return;
+  replay_.advance(run_);
+  notifier_.dismiss();  // The reader did not give the replay's commands.
+  if (replay_.active()) return;
   commands_seen_ = run_.timeline().commands().size();
   lesson_.run_changed();
   if (lesson_.at_verdict()) return;
@@ -277,7 +250,7 @@ void Tutor::try_again() {
 /// An action without a moment of its own is not taken before the step has played to its end.
 void Tutor::begin_action(int number) {
   const GoalAction* action = lesson_.action(number);
-  if (!action || lesson_.is_taken(number) || pending_ || !earlier_.empty()) return;
+  if (!action || lesson_.is_taken(number) || pending_ || replay_.active()) return;
   if (lesson_.took_distractor()) try_again();
   Time at = action->at.value_or(run_.world().now());
   if (!action->at && !lesson_.took_action()) at = run_.seeking() ? goal_begins_ : std::max(at, goal_begins_);
@@ -342,7 +315,7 @@ void Tutor::follow(const FirstSteps::Now& reader) {
     lesson_.run_changed();
   }
   measuring_ = lesson_.measure(kMeasuredAFrame);
-  if (!earlier_.empty()) return catch_up();
+  if (replay_.active()) return catch_up();
   if (pending_ && !run_.seeking()) {
     const PendingAction pending = *std::exchange(pending_, std::nullopt);
     // The reader may have gone elsewhere meanwhile.

@@ -5,6 +5,7 @@
 #include <utility>
 #include <vector>
 
+#include "web/app/step_replay.h"
 #include "web/app/workbench.h"
 #include "web/base/platform.h"
 #include "web/model/lesson/first_steps.h"
@@ -48,7 +49,7 @@ class Tutor {
   /// Called after `follow` failed halfway. Restarts the measurement in progress.
   void measure_anew() { lesson_.measure_anew(); }
   /// Something is being measured for the lesson: the next frames are needed.
-  bool working() const { return measuring_ || pending_ || !earlier_.empty(); }
+  bool working() const { return measuring_ || pending_ || replay_.active(); }
 
  private:
   std::string kept(std::string_view scenario) const;
@@ -61,7 +62,6 @@ class Tutor {
   bool skips_needed_goal(int step) const;
   void replay_steps_from(std::size_t first);
   void catch_up();
-  bool awaits_earlier_goal();
   void begin_action(int number);
   void finish_action(int number);
   void play_after_action(int number);
@@ -87,20 +87,7 @@ class Tutor {
     Time at{};
   };
   std::optional<PendingAction> pending_;
-  /// What is left to repeat of the steps that the one shown builds on.
-  struct Earlier {
-    Time at{};
-    const GoalAction* action = nullptr;  ///< null if the run only has to go there
-    bool sought = false;
-  };
-  std::vector<Earlier> earlier_;
-  /// The goal whose actions are the last of `earlier_`. The run goes on in steps of `every` until it is reached.
-  struct EarlierGoal {
-    ConditionWatch watch;
-    Duration every{};
-    int checks_left = 0;
-  };
-  std::optional<EarlierGoal> earlier_goal_;
+  StepReplay replay_;                           ///< of the steps that the one shown builds on
   std::vector<PlacedCommand> commands_before_;  ///< this and the next are what "Try again" returns to
   Time goal_begins_{};
   std::size_t commands_seen_ = 0;
