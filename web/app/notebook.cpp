@@ -33,6 +33,15 @@ HomeworkList::Row row_of_work(const homework::Work& work) {
   return row;
 }
 
+/// The first step whose question or goal is still to be done; the number of steps if there is none.
+int first_open_task(const Lesson& lesson, const homework::Work& work) {
+  std::size_t step = 0;
+  for (; step < lesson.steps.size(); ++step)
+    if ((lesson.steps[step].question && !work.answer_at(step)) || (lesson.steps[step].goal && !work.goal_at(step)))
+      break;
+  return static_cast<int>(step);
+}
+
 }  // namespace
 
 std::string LessonStorage::key_of(const std::string& name) const {
@@ -157,6 +166,7 @@ void Notebook::open(const Scenario& scenario) {
   LessonProgress progress = stored;
   for (std::size_t step = 0; step < seen_.size(); ++step)
     seen_[step].reached = progress.steps[step].reached = stored.steps[step].reached && work->goal_at(step);
+  if (progress.step == std::ssize(seen_)) progress.step = first_open_task(*scenario.lesson, *work);
   if (progress != stored) platform_.keep(place, progress.to_text(*scenario.lesson));
 }
 

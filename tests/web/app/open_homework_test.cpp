@@ -113,6 +113,18 @@ TEST_CASE("the palette finds homework by the words that teachers use", "[homewor
   }
 }
 
+TEST_CASE("a lesson that was left at its summary continues with the first open task", "[homework]") {
+  Desk desk;
+  start(desk);
+  answer(desk, 1);
+  learn(desk, "go.99");
+  show_homework(desk);
+  desk.click("homework.go_on");
+  desk.click("lesson.begin");
+  desk.rest();
+  CHECK(has(desk.page.lesson, "Your goal"));
+}
+
 TEST_CASE("a student's work outlasts the visit, and is graded beside a bad file", "[homework]") {
   Page page;
   {
