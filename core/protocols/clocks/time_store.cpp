@@ -185,8 +185,10 @@ void TimeStore::apply(const Write& write, Outbox& out) {
   if (const auto better = std::find_if(kept.begin(), kept.end(), is_better); better != kept.end()) {
     out.emit(WriteLost{write.stamp, better->stamp});
     ++passed_over;
+    discarded.value = write;
     return out.note(kPassedOver, write.stamp.number());
   }
+  if (discarded.value && discarded.value->key == write.key) discarded.value.reset();
   const auto is_older = [&](const Write& k) { return is_later(write.stamp, k.stamp); };
   for (const Write& k : kept)
     if (is_older(k)) out.emit(WriteLost{k.stamp, write.stamp});

@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "core/base/append_log.h"
+#include "core/base/derived.h"
 #include "core/base/options.h"
 #include "core/protocols/clocks/events.h"
 #include "core/protocols/clocks/stamp.h"
@@ -89,8 +90,10 @@ struct TimeStore {
   std::uint64_t taken = 0;  ///< writes of clients
   std::uint64_t refused = 0;
   std::uint64_t passed_over = 0;  ///< writes that came in and were not the latest
-  Duration commit_wait{};         ///< the last one
-  Reading reading;                ///< truetime: what its clock showed last
+  /// The last of those, until its key gets a new value. It is only shown.
+  Derived<std::optional<Write>> discarded;
+  Duration commit_wait{};  ///< the last one
+  Reading reading;         ///< truetime: what its clock showed last
 
   void start(Outbox& out);
   bool receive(NodeId from, const Value& message, Outbox& out);

@@ -10,7 +10,14 @@ namespace {
 
 constexpr std::size_t kKeysShown = 20;
 
-/// Only the stamps that decide which write is kept. A time of day is given to the millisecond.
+/// A time of day is given to the millisecond.
+std::string short_text_of(const Stamp& stamp, OrderBy order, Describer& d) {
+  const std::int64_t wall = stamp.time.wall / ms(1);
+  const bool is_time = (order == OrderBy::wall_clock || order == OrderBy::truetime) && wall >= 0;
+  return is_time ? fmt::format("{}.{:03} s", wall / 1000, wall % 1000) : text_of(stamp, order, d);
+}
+
+/// Only the stamps that decide which write is kept.
 void describe_stamps(const TimeStore& store, Describer& d) {
   const OrderBy order = store.config.order_by;
   if (order == OrderBy::arrival || order == OrderBy::vector) return;
@@ -18,12 +25,15 @@ void describe_stamps(const TimeStore& store, Describer& d) {
   std::size_t keys = 0;
   for (const auto& [key, kept] : store.disk.values) {
     if (++keys > kKeysShown) break;
-    if (kept.size() != 1) continue;
-    const Stamp& stamp = kept.front().stamp;
-    const std::int64_t wall = stamp.time.wall / ms(1);
-    const bool is_time = (order == OrderBy::wall_clock || order == OrderBy::truetime) && wall >= 0;
-    d.text(key, is_time ? fmt::format("{}.{:03} s", wall / 1000, wall % 1000) : text_of(stamp, order, d));
+    if (kept.size() == 1) d.text(key, short_text_of(kept.front().stamp, order, d));
   }
+  d.end();
+  const std::optional<Write>& discarded = store.discarded.value;
+  if (!discarded) return;
+  d.begin("discarded write");
+  d.text("key", discarded->key);
+  d.text("value", discarded->erases ? "erased" : discarded->value, Tone::waiting);
+  d.text("stamp", short_text_of(discarded->stamp, order, d));
   d.end();
 }
 

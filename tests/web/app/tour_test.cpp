@@ -1,6 +1,7 @@
 // What a student sees in the tour, and finds after a reload.
 #include <catch2/catch_test_macros.hpp>
 #include <catch2/generators/catch_generators.hpp>
+#include <cmath>
 #include <string>
 
 #include "tests/web/app/desk.h"
@@ -59,6 +60,78 @@ TEST_CASE("Servers show the values that they store, and the stamps that decide",
   CHECK(student.has_widget("stage.value.db1.price: $20"));
   CHECK(student.has_widget("stage.value.db2.price: $20"));
   CHECK(student.has_widget("stage.value.db3.price: $10"));
+}
+
+TEST_CASE("A server shows the write that it has discarded, and only then", "[tour]") {
+  Student student(GENERATE(kDesktop, kPhone));
+  student.open("tour/clocks", 4);
+  CHECK(student.has_widget("stage.value.db2.discarded: cherry"));
+  CHECK(student.widgets("stage.value.db2.stamp 3.6").size() == 1);
+  student.app->learn("slide.0", "400");
+  student.settle();
+  CHECK(student.widgets("stage.value.db2.discarded").empty());
+}
+
+TEST_CASE("A node that replaces another stands in its place", "[tour]") {
+  Student student(GENERATE(kDesktop, kPhone));
+  student.open("tour/partial_failure", 3);
+  const ImVec2 shop = student.node("shop");
+  student.act(0, 3s);
+  CHECK(std::abs(student.node("new-shop").x - shop.x) < 2);
+  CHECK(std::abs(student.node("new-shop").y - shop.y) < 2);
+}
+
+TEST_CASE("The copies of a zone are in order", "[tour]") {
+  Student desktop;
+  desktop.open("tour/databases", 1);
+  CHECK(desktop.node("disk1").x < desktop.node("disk2").x);
+}
+
+TEST_CASE("On a phone, zones stand side by side above a card", "[tour]") {
+  Student phone(kPhone);
+  phone.open("tour/databases", 1);
+  CHECK(phone.node("disk1").y < phone.node("disk2").y);
+  CHECK(phone.node("disk1").x < phone.node("disk3").x);
+  CHECK(phone.node("disk3").x < phone.node("disk5").x);
+}
+
+TEST_CASE("Once another bucket has the address, nothing is said to fail or to propagate", "[tour]") {
+  Student student;
+  student.open("tour/aws", 3);
+  CHECK(student.standing("iam") == "in sync");
+  student.act(1, 13500ms);
+  CHECK(has(student.read("host", "/verdict/badge"), "Served again"));
+}
+
+TEST_CASE("The logs show how far each snapshot reaches", "[tour]") {
+  Student student(GENERATE(kDesktop, kPhone));
+  student.open("raft/slow_follower_snapshot", 4);
+  const auto reach = [&](const std::string& server) {
+    const auto found = student.widgets("stage.snapshot." + server + '.');
+    return found.empty() ? 0 : std::stoi(found.begin()->first.substr(found.begin()->first.rfind('.') + 1));
+  };
+  student.go_to(11900ms);
+  const int before = reach("s5");
+  CHECK(before + 100 < reach("s1"));
+  student.go_to(13s);
+  CHECK(reach("s5") > before + 100);
+}
+
+TEST_CASE("On a phone, the figures of a question stay in sight after the answer", "[tour]") {
+  Student student(kPhone);
+  student.open(GENERATE("tour/kafka", "tour/kubernetes", "tour/aws"), 2);
+  student.learn("choose.1");
+  student.rest(30);
+  CHECK(student.widget("lesson.figures").min.y >= student.widget("lesson.story").min.y);
+  CHECK(student.widget("lesson.watch").max.y <= student.widget("lesson.story").max.y);
+}
+
+TEST_CASE("The end of a lesson says where in the tour the next one is", "[tour]") {
+  Student student;
+  student.open("tour/consensus", 5);
+  CHECK(has(student.page.lesson, "Next lesson (6 of 12): CAP"));
+  student.learn("leave");
+  CHECK(has(student.page.lesson, "Read the summary"));
 }
 
 TEST_CASE("The values on the stage follow a slider", "[tour]") {

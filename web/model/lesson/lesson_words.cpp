@@ -157,6 +157,20 @@ std::string share_words(Ratio share) {
   return checkers::percent({(share.ppb + step / 2) / step * step});
 }
 
+std::string figures_words(const LessonGuide& guide) {
+  const std::string_view text = guide.step().text;
+  const std::string_view last_line = text.substr(text.rfind('\n') + 1);
+  if (last_line.find('{') == std::string_view::npos) return {};
+  return told(last_line, [&](std::string_view name) { return guide.figure(name); });
+}
+
+std::string next_lesson_words(const std::string& next) {
+  const std::vector<std::string_view> tour = lessons_of(tour_path());
+  const auto place = std::find(tour.begin(), tour.end(), next);
+  if (place == tour.end()) return tr("Next lesson: ") + title_of(next);
+  return trf("Next lesson ({} of {}): {}", place - tour.begin() + 1, tour.size(), title_of(next));
+}
+
 std::string step_words(const LessonGuide& guide) {
   return told(guide.step().text, [&](std::string_view name) { return guide.figure(name); });
 }
@@ -242,7 +256,10 @@ std::string lesson_json(const LessonGuide& guide) {
   if (!guide.active()) {
     out.add("heading", trf("A lesson of {} minutes", lesson.minutes));
     for (const std::string& what : lesson.teaches) out.add("item", what);
-    out.add("button", step > 0 ? tr("Continue the lesson") : tr("Begin the lesson"), go(std::max(0, step)));
+    const char* words = step <= 0              ? tr("Begin the lesson")
+                        : step < guide.steps() ? tr("Continue the lesson")
+                                               : tr("Read the summary");
+    out.add("button", words, go(std::max(0, step)));
     if (step > 0) out.add("button", tr("Start again"), "again");
     return out.done();
   }
@@ -253,7 +270,7 @@ std::string lesson_json(const LessonGuide& guide) {
     if (guide.steps_after() > 0)
       out.add("button", tr("Continue with the remedy"), "next");
     else if (!lesson.next.empty())
-      out.add("button", tr("Next lesson: ") + title_of(lesson.next), "next");
+      out.add("button", next_lesson_words(lesson.next), "next");
     out.add("button", tr("Start again"), "again");
   } else {
     out.add("heading", trf("Step {}. {}", position_words(guide), guide.step().title));

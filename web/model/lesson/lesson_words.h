@@ -10,6 +10,10 @@ namespace netsplit {
 /// The text of the step that is shown, with the values of its measures filled in. REQUIRES: active, and not at the
 /// verdict.
 std::string step_words(const LessonGuide& guide);
+/// The last line of that text if it has figures; otherwise empty.
+std::string figures_words(const LessonGuide& guide);
+/// Names the scenario that follows, with its number if it belongs to the tour.
+std::string next_lesson_words(const std::string& next);
 /// The same for the explanation after that step's question, and for the verdict.
 std::string explanation_words(const LessonGuide& guide);
 std::string verdict_words(const LessonGuide& guide);

@@ -9,10 +9,10 @@
 namespace netsplit {
 namespace {
 
-std::string empty_log_words(const Described& role) {
+std::uint64_t end_of_snapshot(const Described& role) {
   const Described* snapshot = role.find("snapshot");
   const Described* last = snapshot ? snapshot->find("last index") : nullptr;
-  return last && last->number ? trf("in a snapshot up to {}", *last->number) : tr("empty");
+  return last && last->number ? static_cast<std::uint64_t>(*last->number) : 0;
 }
 
 }  // namespace
@@ -32,8 +32,11 @@ ReplicaLogs replica_logs_of(const World& world) {
     const bool lost = down && !world.durable(node);
     if (lost) log->log.clear();
     if (!log->log.empty()) logs.last = std::max(logs.last, log->log.back().position);
-    logs.copies.push_back({node, world.host(node).name, down, std::move(log->log),
-                           lost ? tr("lost in the crash") : empty_log_words(role)});
+    const std::uint64_t snapshot = lost ? 0 : end_of_snapshot(role);
+    const std::string without_entries = lost           ? tr("lost in the crash")
+                                        : snapshot > 0 ? trf("in a snapshot up to {}", snapshot)
+                                                       : tr("empty");
+    logs.copies.push_back({node, world.host(node).name, down, std::move(log->log), without_entries, snapshot});
     for (const std::string_view name : {"epoch", "view", "term"})
       if (role.find(name)) logs.group_name = name;
   }
@@ -47,6 +50,7 @@ std::string replica_logs_in_words(const ReplicaLogs& logs) {
     const std::string name = copy.down ? trf("{} (down)", copy.name) : copy.name;
     all += copy.entries.empty() ? trf("The log of {} is {}.", name, copy.without_entries)
                                 : trf("The log of {} ends with {}.", name, copy.entries.back().detail);
+    if (copy.snapshot > 0 && !copy.entries.empty()) all += trf(" Its snapshot reaches to entry {}.", copy.snapshot);
   }
   return all;
 }

@@ -20,6 +20,7 @@ struct ReplicaLogs {
     bool down = false;            ///< The entries are those that it had when it crashed.
     std::vector<Cell> entries;    ///< the last ones
     std::string without_entries;  ///< what it has in their place: "empty", "lost in the crash"
+    std::uint64_t snapshot = 0;   ///< the last position that its snapshot covers; 0 without one
   };
   std::vector<Copy> copies;
   std::uint64_t last = 0;       ///< the highest position in any copy

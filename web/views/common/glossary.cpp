@@ -117,10 +117,11 @@ constexpr std::array kTerms{
     GlossaryTerm{"fsync",
                  later("The request to put written data safely on disk, where it survives a power failure. Until it "
                        "has finished, a crash may lose the data.")},
-    GlossaryTerm{
-        "partition",
-        later("A cut through the network: the nodes on both sides keep running, but hear nothing from the other side. "
-              "For a message broker it means something else: one of the logs that a topic is divided into.")},
+    GlossaryTerm{"network partition", later("A cut through the network: the nodes on both sides keep running, but hear "
+                                            "nothing from the other side.")},
+    GlossaryTerm{"partition",
+                 later("This word has two meanings. In Kafka, it is one of the logs that a topic is divided into. In a "
+                       "network, it is a cut: the nodes on both sides keep running, but cannot hear each other.")},
     GlossaryTerm{"latency",
                  later("How long something takes: a message on its way, or a request until it is answered.")},
     GlossaryTerm{"owner",

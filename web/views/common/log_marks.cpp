@@ -73,6 +73,13 @@ std::string logs_in_words(const Described& role) {
   return out;
 }
 
+void draw_entry_box(ImDrawList& out, const Theme& theme, ImVec2 min, ImVec2 max, ImU32 hue, bool committed,
+                    ImU32 outline) {
+  const ImU32 usual = faded(committed ? hue : mixed(hue, theme.colours.text, 0.3f), 0.9f);
+  if (committed) out.AddRectFilled(min, max, faded(hue, 0.34f), 3);
+  out.AddRect(min, max, outline ? outline : usual, 3, 0, outline ? 2.0f : 1.0f);
+}
+
 void draw_offset(ImDrawList& out, const Theme& theme, LogMark::Kind kind, float x, float top, float bottom, float size,
                  ImU32 reader) {
   using Kind = LogMark::Kind;

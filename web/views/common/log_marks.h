@@ -41,6 +41,9 @@ std::string marks_in_words(const Described& group);
 /// The same for each of a role's logs, after its name. Empty for a role without logs.
 std::string logs_in_words(const Described& role);
 
+/// Draws the box of a log entry: filled once it is committed. `outline` replaces the usual one, to mark the entry.
+void draw_entry_box(ImDrawList& out, const Theme& theme, ImVec2 min, ImVec2 max, ImU32 hue, bool committed,
+                    ImU32 outline = 0);
 /// Draws an offset's marker at `x`, on cells from `top` to `bottom`. It extends beyond them by `size`.
 void draw_offset(ImDrawList& out, const Theme& theme, LogMark::Kind kind, float x, float top, float bottom, float size,
                  ImU32 reader);

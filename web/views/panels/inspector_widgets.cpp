@@ -133,12 +133,10 @@ void draw_cells(const PanelContext& context, const Described& item, std::span<co
     const ImVec2 max{min.x + wide, min.y + kCell};
     const auto& fresh = item.changed_positions;
     const bool marked = std::find(fresh.begin(), fresh.end(), cell.position) != fresh.end();
-    const ImU32 hue = context.ui.theme.kind_hue(cell.group);
     ImGui::SetCursorScreenPos(min);
     ImGui::Dummy({wide, kCell});
-    out.AddRectFilled(min, max, faded(hue, cell.settled ? 0.38f : 0.08f), 3);
-    out.AddRect(min, max, marked ? context.colours().accent : faded(hue, cell.settled ? 0.9f : 0.6f), 3, 0,
-                marked ? 2.0f : 1.0f);
+    draw_entry_box(out, context.ui.theme, min, max, context.ui.theme.kind_hue(cell.group), cell.settled,
+                   marked ? context.colours().accent : 0);
     const float width = std::min(text_width(context.fonts().mono12, cell.text), wide - 4);
     draw_text_cut(out, context.fonts().mono12, {min.x + (wide - width) / 2, min.y + 5}, wide - 3,
                   context.colours().text, cell.text);

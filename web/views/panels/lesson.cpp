@@ -10,7 +10,6 @@
 #include "imgui_internal.h"
 #include "web/base/widgets/card.h"
 #include "web/base/words.h"
-#include "web/model/gallery/paths.h"
 #include "web/model/lesson/lesson_words.h"
 #include "web/views/common/glossary.h"
 #include "web/views/common/prose.h"
@@ -72,7 +71,7 @@ void draw_verdict(const PanelContext& context, const LessonGuide& guide) {
   }
   gap(2);
   if (const std::string& next = guide.lesson()->next; !next.empty() && guide.steps_after() == 0)
-    paragraph(context.ui, context.fonts().semibold14, context.colours().text, tr("Next: ") + title_of(next));
+    paragraph(context.ui, context.fonts().semibold14, context.colours().text, next_lesson_words(next));
   if (button(context.ui, "lesson.again",
              {.icon = ICON_ROTATE_CCW, .label = tr("Start again"), .kind = ButtonKind::quiet}))
     learn(context, LessonAction::again);
@@ -194,8 +193,7 @@ float LessonPanel::draw_pinned(const PanelContext& context, float room, bool ano
   begin_scrolling(context, "step", text, another);
   draw_step_text(context);
   // Once the reader acts, the figures at the end of the text matter more than its beginning.
-  const std::string& written = context.lesson.step().text;
-  const bool counts = context.lesson.took_action() && written.find('{', written.rfind('\n') + 1) != std::string::npos;
+  const bool counts = context.lesson.took_action() && !figures_words(context.lesson).empty();
   const float hidden = counts ? ImGui::GetScrollMaxY() : 0;
   if (std::exchange(hidden_text_, hidden) != hidden && counts) ImGui::SetScrollY(hidden);
   context.ui.log.add("story.end", ImGui::GetItemRectMin(), ImGui::GetItemRectMax());

@@ -90,6 +90,11 @@ void draw_outcome(const PanelContext& context, const LessonGuide& guide, const L
   }
   if (!question.show) return;
   gap(2);
+  // On a phone, the answer has pushed the step's figures out of sight, and they are what changes while the run plays.
+  if (const std::string figures = context.phone ? figures_words(guide) : ""; !figures.empty()) {
+    draw_prose(context, "lesson.figures", figures, context.colours().text);
+    context.ui.log.add("lesson.figures", ImGui::GetItemRectMin(), ImGui::GetItemRectMax());
+  }
   if (button(context.ui, "lesson.watch",
              {.icon = ICON_PLAY, .label = tr("Watch it happen"), .tip = tr("Play on to the moment when it happens")}))
     learn(context, LessonAction::watch);

@@ -112,7 +112,7 @@ void Stage::Scene::place_tools(const StageContext& context, float margin) {
   fitted.set_pane(overlay.picture, layout.box);
   std::vector<Box> around = cells(layout, fitted);
   around.push_back(overlay.tools);
-  std::size_t free = first_free(places, around);
+  std::size_t free = best_free(places, around, layout, fitted);
   if (free == places.size()) {
     picture.min.y = places.front().max.y + 2;
     fill(picture);

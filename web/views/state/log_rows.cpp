@@ -64,14 +64,10 @@ Columns columns_of(const PanelContext& context, std::span<const LogRow> rows, Im
 void draw_cell(const PanelContext& context, const LogRow& row, const Cell& cell, ImVec2 min, float width) {
   ImDrawList& out = *ImGui::GetWindowDrawList();
   const ImVec2 max{min.x + width - 3, min.y + kCellHeight};
-  const ImU32 hue = context.ui.theme.kind_hue(cell.group);
-  out.AddRectFilled(min, max, faded(hue, cell.settled ? 0.34f : 0.07f), 3);
   const bool differs = contains(row.differing, cell.position);
   const bool fresh = contains(row.log->changed_positions, cell.position);
-  const ImU32 line = differs ? context.ui.theme.tone(Tone::bad)
-                     : fresh ? context.colours().accent
-                             : faded(hue, cell.settled ? 0.9f : 0.6f);
-  out.AddRect(min, max, line, 3, 0, differs || fresh ? 2.0f : 1.0f);
+  const ImU32 outline = differs ? context.ui.theme.tone(Tone::bad) : fresh ? context.colours().accent : 0;
+  draw_entry_box(out, context.ui.theme, min, max, context.ui.theme.kind_hue(cell.group), cell.settled, outline);
   const float middle = (min.x + max.x) / 2;
   const std::string group = fmt::format("{}", cell.group);
   draw_text(out, context.fonts().regular12, {middle - text_width(context.fonts().regular12, group) / 2, min.y + 2},

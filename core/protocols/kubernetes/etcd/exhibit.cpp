@@ -37,7 +37,10 @@ void add_exhibits(const ExhibitSource& source, std::vector<Exhibit>& all) {
   const std::int64_t pending = newest->pod_counts.value.unscheduled;
   Exhibit& exhibit = all.emplace_back();
   exhibit.title = fmt::format("Pods without a node: {}", pending);
-  if (pending == 0) return;
+  if (pending == 0) {
+    exhibit.rows.push_back({{{"No pod is waiting"}}});
+    return;
+  }
   bool refused = false;
   for (const auto& [key, pod] : newest->store.all(Kind::pod)) {
     if (!pod->node.empty() || !is_active(*pod)) continue;

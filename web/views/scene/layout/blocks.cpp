@@ -53,6 +53,7 @@ std::vector<Point> disc_places(std::size_t count) {
 void Block::add(const Block& o, Point by) {
   const std::size_t first_cluster = clusters.size();
   const bool was_empty = nodes.empty();
+  has_clients = has_clients || o.has_clients;
   for (const Place& p : o.nodes) nodes.push_back({p.node, p.at + by, p.name_above});
   for (std::size_t c : o.cluster_of) cluster_of.push_back(first_cluster + c);
   for (LayoutCluster c : o.clusters) {
@@ -68,7 +69,8 @@ void Block::add(const Block& o, Point by) {
   box = was_empty ? moved : box.joined(moved);
 }
 
-Block Block::mirrored() const {
+Block Block::with_clients_on_the_right() const {
+  if (!has_clients) return *this;
   const auto flip = [](Box b) { return Box{{-b.max.x, b.min.y}, {-b.min.x, b.max.y}}; };
   Block m = *this;
   for (Place& p : m.nodes) p.at.x = -p.at.x;

@@ -27,10 +27,11 @@ struct Block {
   std::vector<LayoutArea> areas;
   Box box{};
   bool round = false;
+  bool has_clients = false;
 
   void add(const Block& o, Point by);
-  /// Left becomes right.
-  Block mirrored() const;
+  /// Left becomes right if it has clients, which puts them on the right of their servers.
+  Block with_clients_on_the_right() const;
   /// Moves the origin to the middle.
   void centre();
 };

@@ -90,6 +90,20 @@ void add_calls(Calls& calls, std::span<const LayoutNode> nodes, std::span<const 
     }
 }
 
+/// A node that nobody calls by name stands in the column of an absent one of its role, whose address it has taken over.
+void add_calls_to_replacements(Calls& calls, std::span<const LayoutNode> nodes, const std::vector<Caller>& kinds) {
+  for (std::size_t gone = 0; gone < kinds.size(); ++gone) {
+    if (kinds[gone].first >= nodes.size() || !nodes[kinds[gone].first].absent) continue;
+    for (std::size_t kind = 0; kind < kinds.size(); ++kind) {
+      if (kinds[kind].first >= nodes.size() || nodes[kinds[kind].first].role != nodes[kinds[gone].first].role ||
+          calls.is_asked(kind))
+        continue;
+      for (std::size_t from = 0; from < kinds.size(); ++from)
+        if (std::count(calls.to[from].begin(), calls.to[from].end(), gone) > 0) calls.add(from, kind);
+    }
+  }
+}
+
 /// Request steps reach a database through a connection pool.
 bool has_pool(std::span<const LayoutNode> nodes, const Caller& caller) {
   const RoleEntry* role = caller.first < nodes.size() ? find_role(nodes[caller.first].role) : nullptr;
@@ -307,6 +321,7 @@ void find_columns(std::vector<LayoutNode>& nodes, const std::vector<Caller>& cal
       if (callers[k].first + i < nodes.size()) kind_of[callers[k].first + i] = k;
   Calls calls(callers.size());
   for (const Caller& caller : callers) add_calls(calls, nodes, kind_of, caller);
+  add_calls_to_replacements(calls, nodes, callers);
   calls.find_columns();
   if (callers.empty() || *std::max_element(calls.column.begin(), calls.column.end()) + 1 < kLeastColumns) return;
   const std::vector<int> place = places_in_columns(calls);

@@ -38,9 +38,9 @@ Block around(const std::vector<Block>& blocks, float aspect, float gap) {
       centres[i] = {on.x * std::sqrt(aspect), on.y / std::sqrt(aspect)};
     }
   Block all;
-  // Clients are on the left of their servers, so mirror the blocks on the right to keep clients on the outside.
+  // Clients stay on the outside.
   for (std::size_t i = 0; i < blocks.size(); ++i)
-    all.add(centres[i].x > 1 ? blocks[i].mirrored() : blocks[i], centres[i]);
+    all.add(centres[i].x > 1 ? blocks[i].with_clients_on_the_right() : blocks[i], centres[i]);
   return all;
 }
 
@@ -146,6 +146,7 @@ Block with_clients(std::span<const LayoutNode> nodes, Block core, const Members&
   };
   add(0, left, -1);
   add(left, clients.size(), 1);
+  core.has_clients = true;
   return core;
 }
 
@@ -186,8 +187,11 @@ Block place(std::span<const LayoutNode> nodes, const Members& members, float asp
   Members clients;
   for (std::size_t m : members) (nodes[m].outside ? clients : servers).push_back(m);
   std::vector<Block> clusters;
-  for (const Members& g : groups(servers, [&](std::size_t n) { return nodes[n].role; }))
-    clusters.push_back(cluster(nodes, g));
+  for (const Members& g : groups(servers, [&](std::size_t n) { return nodes[n].role; })) {
+    // In a strip, zones stand side by side, so each has to be narrow.
+    const bool upright = aspect >= kStripAspect && g.size() == 2 && !nodes[g.front()].zone.empty();
+    clusters.push_back(upright ? block_of(nodes[g.front()].role, g, {{0, 0}, {0, kCell}}, false) : cluster(nodes, g));
+  }
   return with_clients(nodes, clusters.empty() ? Block{} : together(clusters, aspect, 24), clients, aspect);
 }
 
@@ -239,9 +243,8 @@ std::optional<Block> on_map(const std::vector<Block>& regions, const std::vector
   float middle = 0;
   for (const Point c : centres) middle += c.x / static_cast<float>(centres.size());
   Block all;
-  // As elsewhere, mirror blocks to keep clients on the outside.
   for (std::size_t i = 0; i < regions.size(); ++i) {
-    const Block block = centres[i].x > middle + 1 ? regions[i].mirrored() : regions[i];
+    const Block block = centres[i].x > middle + 1 ? regions[i].with_clients_on_the_right() : regions[i];
     all.add(block, centres[i] - block.box.centre());
   }
   all.centre();
@@ -334,7 +337,7 @@ Layout layout_of(Block scene, std::span<const LayoutNode> nodes) {
 
 Layout lay_out(std::span<const LayoutNode> nodes, Arrangement arrangement, float aspect) {
   if (nodes.empty()) return {};
-  const float shape = aspect > 1.25f ? 1.5f : aspect < 0.8f ? 0.65f : 1.0f;
+  const float shape = aspect >= kStripAspect ? kStripAspect : aspect > 1.25f ? 1.5f : aspect < 0.8f ? 0.65f : 1.0f;
   Members all;
   for (std::size_t i = 0; i < nodes.size(); ++i)
     if (!nodes[i].absent) all.push_back(i);

@@ -33,6 +33,9 @@ enum class Arrangement : unsigned char {
 };
 Arrangement arrangement_of(std::string_view name);
 
+/// A stage that is this much wider than high is a strip, like that above a card on a phone.
+inline constexpr float kStripAspect = 4;
+
 /// A place with a name, drawn as a soft shape.
 struct LayoutArea {
   std::string name;

@@ -28,11 +28,12 @@ std::vector<Box> cells(const Layout& layout, const Camera& camera) {
   // The height of two lines of text does not depend on the zoom.
   constexpr float kText = 38;
   constexpr float kHalfText = 36;
+  constexpr float kAnswerRing = 4;
   std::vector<Box> found;
   for (std::size_t i = 0; i < layout.nodes.size(); ++i) {
     if (layout.radii[i] <= 0) continue;
     const Point at = camera.to_screen(layout.nodes[i]);
-    const float r = layout.radii[i] * camera.zoom();
+    const float r = layout.radii[i] * camera.zoom() + kAnswerRing;
     const float wide = std::max(r + 4, kHalfText);
     const bool above = layout.name_above[i];
     if (layout.name_left[i])
@@ -51,6 +52,15 @@ std::size_t first_free(std::span<const Box> places, std::span<const Box> taken) 
   return places.size();
 }
 
+std::size_t best_free(std::span<const Box> places, std::span<const Box> taken, const Layout& layout,
+                      const Camera& camera) {
+  std::vector<Box> with_areas(taken.begin(), taken.end());
+  for (const LayoutArea& area : layout.areas)
+    with_areas.push_back({camera.to_screen(area.box.min), camera.to_screen(area.box.max)});
+  const std::size_t outside = first_free(places, with_areas);
+  return outside < places.size() ? outside : first_free(places, taken);
+}
+
 Overlay place_overlay(const Box& pane, const Box& picture, const Layout& layout, std::size_t count, float tool) {
   const float length = static_cast<float>(count) * (tool + Overlay::kGap) - Overlay::kGap;
   const Point column{tool, length};
@@ -62,7 +72,7 @@ Overlay place_overlay(const Box& pane, const Box& picture, const Layout& layout,
   const std::array places{in_corner(pane, column, true, false),  in_corner(pane, row, true, false),
                           in_corner(pane, column, true, true),   in_corner(pane, row, true, true),
                           in_corner(pane, column, false, false), in_corner(pane, column, false, true)};
-  const std::size_t free = first_free(places, taken);
+  const std::size_t free = best_free(places, taken, layout, camera);
   if (free < places.size()) return {picture, places[free], places[free].size().x > tool};
   Box beside = picture;
   beside.max.x = std::min(beside.max.x, places[0].min.x - kApart);

@@ -16,6 +16,7 @@ void Captions::read_values(const World& world, NodeId node) {
   Caption& caption = captions_[index_of(node)];
   caption.values.clear();
   caption.stamp.clear();
+  caption.discarded.clear();
   const RoleEntry* role = find_role(world.host(node).role_name);
   if (!role || role->contract != "kv" || is_off(world.state(node))) return;
   const Described described = describe_briefly(world, node).role;
@@ -27,6 +28,10 @@ void Captions::read_values(const World& world, NodeId node) {
   const Described* stamps = described.find("stamp");
   if (stamps && stamps->children.size() == 1 && caption.values.size() == 1)
     caption.stamp = trf("stamp {}", one_line(stamps->children.front().text, kLongestValue));
+  const Described* discarded = caption.stamp.empty() ? nullptr : described.find("discarded write");
+  if (!discarded) return;
+  caption.discarded = {trf("discarded: {}", one_line(discarded->find("value")->text, kLongestValue)),
+                       trf("stamp {}", one_line(discarded->find("stamp")->text, kLongestValue))};
 }
 
 void Captions::follow(const World& world, const Standings& standings) {

@@ -8,13 +8,15 @@ namespace netsplit {
 
 /// What the stage shows at a node besides its name and its standing.
 struct Caption {
-  std::vector<std::string> values;  ///< "price: $10"; none if the servers store too many keys to show
-  std::string stamp;                ///< of the only value, where the store orders writes by it
+  std::vector<std::string> values;     ///< "price: $10"; none if the servers store too many keys to show
+  std::string stamp;                   ///< of the only value, where the store orders writes by it
+  std::vector<std::string> discarded;  ///< lines about a write that lost to that value
   bool has_sidecar = false;
   bool ejected = false;  ///< by the proxy of a caller
 };
 
 /// A role offers its data as the group "value", with a field for each key, and their timestamps as the group "stamp".
+/// The group "discarded write" has the value and the stamp of a write that it did not keep.
 class Captions {
  public:
   static constexpr std::size_t kMostNodes = 24;

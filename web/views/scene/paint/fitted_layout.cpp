@@ -56,7 +56,7 @@ Layout lay_out_to_fit(const World& world, const Scenario& scenario, Point stage,
   float to_beat = zoom_to_fit(best, room) * kWorthAnotherShape;
   // A stage that is large enough for it keeps its direction: from left to right, or downwards.
   if (zoom_to_fit(best, room) < 0.6f)
-    for (const float shape : {1.5f, 1.0f, 0.65f}) {
+    for (const float shape : {1.5f, 1.0f, 0.65f, kStripAspect}) {
       Layout other = made(shape, 1);
       if (zoom_to_fit(other, room) <= to_beat) continue;
       to_beat = zoom_to_fit(other, room);

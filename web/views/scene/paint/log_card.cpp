@@ -5,6 +5,7 @@
 #include <string>
 
 #include "web/base/words.h"
+#include "web/views/common/log_marks.h"
 
 namespace netsplit {
 namespace {
@@ -17,18 +18,13 @@ std::string group_tag(const ReplicaLogs& logs, const Cell& entry) {
   return logs.group_name.empty() ? "" : fmt::format("{}{} ", logs.group_name.front(), entry.group);
 }
 
-/// A committed entry is filled. Another has only an outline.
-void paint_log_entry(const Theme& theme, ImDrawList& list, const Box& box, ImU32 hue, bool committed) {
-  if (committed) list.AddRectFilled(px(box.min), px(box.max), faded(hue, 0.34f), 3);
-  list.AddRect(px(box.min), px(box.max), faded(committed ? hue : mixed(hue, theme.colours.text, 0.3f), 0.9f), 3);
-}
-
 }  // namespace
 
 /// The positions in sight, and where they stand.
 struct LogCard::Columns {
   std::uint64_t first = 1;
   std::uint64_t count = 0;
+  float snapshots = 0;  ///< the left edge of their column, which stands before the entries
   float left = 0;
   float width = 0;
   const Cell* tagged = nullptr;  ///< The newest entry, if those in sight differ in their terms and so show them.
@@ -47,6 +43,8 @@ void LogCard::look(const StageContext& context) {
   entry_width_ = std::max(entry_width_, text_width(fonts.regular12, "t1 k0=a10"));
   for (const ReplicaLogs::Copy& copy : logs_.copies) {
     name_width_ = std::max(name_width_, std::min(text_width(fonts.semibold12, copy.name), kWidestName));
+    if (copy.snapshot > 0)
+      snapshot_width_ = std::max(snapshot_width_, text_width(fonts.regular12, tr("snapshot")) + 2 * kInLogEntry);
     for (const Cell& entry : copy.entries) {
       const float width = text_width(fonts.regular12, group_tag(logs_, entry) + entry.text);
       entry_width_ = std::max(entry_width_, std::min(width, kWidestEntry));
@@ -87,7 +85,8 @@ Box LogCard::row(std::size_t i) const {
 
 LogCard::Columns LogCard::columns() const {
   Columns c;
-  c.left = std::round(row(0).min.x + name_width_ + 10);
+  c.snapshots = std::round(row(0).min.x + name_width_ + 10);
+  c.left = c.snapshots + (snapshot_width_ > 0 ? std::round(snapshot_width_) + 10 : 0);
   c.width = std::ceil(entry_width_) + 2 * kInLogEntry + 2;
   c.count = static_cast<std::uint64_t>(std::max(1.0f, (row(0).max.x - c.left) / c.width));
   c.first = logs_.last > c.count ? logs_.last - c.count + 1 : 1;
@@ -115,6 +114,13 @@ void LogCard::draw_copy(const StageContext& context, const Columns& columns, std
   const ImU32 name_ink = copy.down ? theme.tone(Tone::bad) : ink;
   draw_text_cut(list, theme.fonts.semibold12, {line.min.x, y}, name_width_ + 1,
                 context.selection.is_node(copy.node) ? theme.colours.accent : name_ink, copy.name);
+  if (copy.snapshot > 0) {
+    const Box box{{columns.snapshots, line.min.y + 1}, {columns.left - 10, line.max.y - 1}};
+    const std::string text = trf("to {}", copy.snapshot);
+    draw_entry_box(list, theme, px(box.min), px(box.max), theme.colours.muted, true);
+    draw_text_cut(list, font, {box.min.x + kInLogEntry, y}, box.size().x - kInLogEntry, ink, text);
+    context.ui.log.add(fmt::format("stage.snapshot.{}.{}", copy.name, copy.snapshot), px(box.min), px(box.max));
+  }
   if (copy.entries.empty() || copy.entries.back().position < columns.first)
     draw_text(list, font, {columns.left, y}, theme.colours.muted,
               copy.entries.empty() ? copy.without_entries : trf("ends at {}", copy.entries.back().position));
@@ -124,7 +130,8 @@ void LogCard::draw_copy(const StageContext& context, const Columns& columns, std
     if (entry.position < columns.first) continue;
     const float x = columns.x(entry.position);
     const Box box{{x, line.min.y + 1}, {x + columns.width - 2, line.max.y - 1}};
-    paint_log_entry(theme, list, box, faded(theme.kind_hue(entry.group), copy.down ? 0.5f : 1.0f), entry.settled);
+    draw_entry_box(list, theme, px(box.min), px(box.max), faded(theme.kind_hue(entry.group), copy.down ? 0.5f : 1.0f),
+                   entry.settled);
     const std::string text = (columns.tagged ? group_tag(logs_, entry) : "") + entry.text;
     const float width = std::min(text_width(font, text), entry_width_);
     draw_text_cut(list, font, {theme.snap(box.centre().x - width / 2), y}, entry_width_ + 1, ink, text);
@@ -149,6 +156,7 @@ void LogCard::draw(const StageContext& context) const {
   const Columns c = columns();
   const float top = box_.min.y + padding_;
   draw_text(list, theme.fonts.semibold12, {row(0).min.x, top}, theme.colours.text, tr("Logs"));
+  if (snapshot_width_ > 0) draw_text(list, font, {c.snapshots + kInLogEntry, top}, theme.colours.muted, tr("snapshot"));
   for (std::uint64_t position = c.first; position < c.first + c.count; ++position) {
     const std::string number = std::to_string(position);
     const float x = theme.snap(c.x(position) + (c.width - 2 - text_width(font, number)) / 2);
@@ -158,7 +166,7 @@ void LogCard::draw(const StageContext& context) const {
   if (logs_.last == 0) return;
   Point at{row(0).min.x, row(rows_).min.y + std::min(padding_ - 2, 4.0f)};
   const auto name = [&](bool committed, std::string_view words) {
-    paint_log_entry(theme, list, {at + Point{0, 3}, at + Point{14, 13}}, theme.colours.muted, committed);
+    draw_entry_box(list, theme, px(at + Point{0, 3}), px(at + Point{14, 13}), theme.colours.muted, committed);
     draw_text(list, font, px(at + Point{18, 0}), theme.colours.muted, words);
     at.x += std::round(text_width(font, words)) + 30;
   };

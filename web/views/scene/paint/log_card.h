@@ -30,6 +30,7 @@ class LogCard {
   std::size_t rows_ = 0;
   float name_width_ = 0;
   float entry_width_ = 0;
+  float snapshot_width_ = 0;  ///< 0 until a copy has a snapshot
 
   Box box_;  ///< empty: it is not shown
   float padding_ = 0;

@@ -57,6 +57,8 @@ Point size_of_values(const Picture& p, const Caption& caption) {
   Point size{text_width(small, caption.stamp), caption.stamp.empty() ? 0.0f : kSmallLine};
   for (const std::string& value : caption.values)
     size = {std::max(size.x, text_width(small, value) + 2 * kValueMargin), size.y + kValueLine};
+  for (const std::string& line : caption.discarded)
+    size = {std::max(size.x, text_width(small, line)), size.y + kSmallLine};
   return size;
 }
 
@@ -229,8 +231,13 @@ void paint_values(const Picture& p, ImDrawList& list, const Name& name, Point to
     top.y += kValueLine;
   }
   if (name.caption->stamp.empty()) return;
-  paint_small_line(p, list, top, p.colours().muted, name.caption->stamp);
-  p.context.ui.log.add(id + name.caption->stamp, px(top), px(top + Point{1, kSmallLine}));
+  const auto add_line = [&](ImU32 ink, const std::string& line) {
+    paint_small_line(p, list, top, ink, line);
+    p.context.ui.log.add(id + line, px(top), px(top + Point{1, kSmallLine}));
+    top.y += kSmallLine;
+  };
+  add_line(p.colours().muted, name.caption->stamp);
+  for (const std::string& line : name.caption->discarded) add_line(p.theme().tone(Tone::waiting), line);
 }
 
 void paint_name(const Picture& p, ImDrawList& list, const Name& name, const LabelWish& wish, const PlacedLabel& label) {

@@ -25,7 +25,7 @@ Box TenantShape::chip(std::size_t i) const {
 TenantShape tenant_shape(const Box& room, std::size_t tenants) {
   TenantShape s;
   s.box = {{std::round(room.min.x), std::round(room.min.y)}, {std::round(room.max.x), std::round(room.max.y)}};
-  const Point size = s.box.size();
+  const Point size = room.size();  // Before rounding, so that machines of one size get the same labels.
   s.words = size.x >= 100 && size.y >= 56;
   s.figures = s.words && size.x >= 170;
   const Box inner = s.box.grown(-std::round(std::clamp(size.y * 0.08f, 1.0f, 8.0f)));
