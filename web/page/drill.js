@@ -102,12 +102,12 @@
     if (same) return;
     summary.className = report.complete || report.findings.length ? report.verdict : "";
     const count = report.complete ? report.summary : trf("Findings so far: {}", report.findings.length);
-    summary.textContent = report.findings.length ? trf("{}. Worst: {}", count, report.findings[0].text) : report.complete ? count : tr("Trying every ordinary fault on your files");
+    summary.textContent = report.findings.length ? trf("{}. Worst, in a run of its own: {}", count, report.findings[0].text) : report.complete ? count : tr("Trying every ordinary fault on your files");
     const headings = [tr("Fault"), tr("Who is hurt"), tr("Cause"), tr("Fix")].map((name) => make("th", { scope: "col" }, name));
     const table = make("table", {}, make("thead", {}, make("tr", {}, ...headings)), make("tbody", {}, ...report.findings.map(rowOf)));
     const save = make("button", { id: "drill-save", type: "button" }, tr("Save the patches as a diff"));
     save.addEventListener("click", () => netsplitPage.download("drill.diff", "text/x-diff", new TextEncoder().encode(report.diff)));
-    details.replaceChildren(make("p", {}, `${report.summary}.`), ...report.complete && report.diff ? [save] : [], ...report.findings.length ? [table] : [],
+    details.replaceChildren(make("p", {}, trf("{}. The drill has its own runs, which may have more nodes than the stage. Press a fault to see its run.", report.summary)), ...report.complete && report.diff ? [save] : [], ...report.findings.length ? [table] : [],
       ...section(tr("Could change the answer"), report.unknown), ...section(tr("Warnings"), report.warnings),
       ...section(tr("Faults in this drill"), report.tried.map(({ kind, faults }) => `${kind}: ${faults.length}`)),
       ...section(tr("Assumed"), report.assumed), ...section(tr("Files"), files.map(({ name }) => name).filter(Boolean)));

@@ -217,8 +217,12 @@ class Examiner {
     const Object* autoscaler = cluster_.autoscaler_of(*workload.object);
     const bool has_state = keeps_state(workload);
     const std::string callers = callers_of(workload);
+    const char* volume = mentions(harm_.cause, "Multi-Attach") ? ", and its volume stays attached to the old node"
+                         : mentions(harm_.cause, "volume node affinity")
+                             ? ", and its volume cannot move to another node"
+                             : "";
     blame(workload.object, "one-replica", "/spec/replicas",
-          (autoscaler ? "its autoscaler goes down to one replica" : "it has one replica") + callers);
+          (autoscaler ? "its autoscaler goes down to one replica" : "it has one replica") + callers + volume);
     if (has_state) return fix_stateful_replica();
     if (!autoscaler || !patch_.manifest->at("/spec/replicas").empty()) patch_.set("/spec/replicas", "2");
     spread_over(workload, false);
@@ -330,8 +334,11 @@ class Examiner {
       fix("add a preStop sleep of 5 s", "each pod takes that much longer to stop");
       return;
     }
+    const bool is_assumed =
+        health::long_start(container, image_named(cluster_.images, container.image)) == kUnprobedStart;
     blame(workload.object, "no-readiness-probe", pointer,
-          "it has no readiness probe, so an old pod stops before the new one listens");
+          fmt::format("it has no readiness probe, so an old pod stops before the new one listens{}",
+                      is_assumed ? fmt::format(" (assumed to take {} s)", kUnprobedStart / 1s) : ""));
     std::int64_t port = 0;
     for (const health::SelectingService& service : cluster_.inventory.services)
       for (const Port& target : service.object->spec.as<ServiceSpec>().targets)

@@ -180,6 +180,32 @@ spec:
   CHECK_THAT(result.report.diff, !ContainsSubstring("replicas"));
 }
 
+TEST_CASE("a finding names the volume that prolongs an outage, and a start time that was assumed") {
+  const Drilled result = drill_of(R"(apiVersion: apps/v1
+kind: Deployment
+metadata: {name: db}
+spec:
+  selector: {matchLabels: {app: db}}
+  template:
+    metadata: {labels: {app: db}}
+    spec:
+      containers: [{name: db, image: "postgres:16", volumeMounts: [{name: data, mountPath: /data}]}]
+      volumes: [{name: data, persistentVolumeClaim: {claimName: data}}]
+---
+apiVersion: v1
+kind: PersistentVolumeClaim
+metadata: {name: data}
+spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}
+)");
+  REQUIRE_FALSE(result.report.rows.empty());
+  CHECK_THAT(result.report.rows[0].sentence(), ContainsSubstring("it has one replica, and its volume"));
+  const Drilled unprobed = drill_of(
+      replaced(well_made("two_tiers"),
+               "        readinessProbe:\n          tcpSocket: {port: 8080}\n          initialDelaySeconds: 20\n", ""));
+  REQUIRE_FALSE(unprobed.report.rows.empty());
+  CHECK_THAT(unprobed.report.rows[0].sentence(), ContainsSubstring("(assumed to take 15 s)"));
+}
+
 TEST_CASE("a database on a hostPath gets no patch, since its pod would move without its data") {
   const std::string text = R"(apiVersion: apps/v1
 kind: Deployment
