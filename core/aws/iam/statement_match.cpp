@@ -123,7 +123,8 @@ void match_statement(const Subject& subject, const Context& context, Finding& fi
   for (const Condition& condition : statement.conditions) {
     finding.applies &= condition_holds(condition, context);
     if (finding.applies.is_false())
-      return fails(condition.operator_name + " on " + one_line(condition.written_key.written, 200) + " is false");
+      return fails("its condition " + condition.operator_name + " on " + one_line(condition.written_key.written, 200) +
+                   " is not met");
   }
   finding.naming = {naming.directly & finding.applies, naming.by_role & finding.applies,
                     naming.by_account & finding.applies};

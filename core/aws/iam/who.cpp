@@ -188,7 +188,8 @@ Expected<WhoAnswer> who(const Organization& organization, const Request& request
   for (const LoosePolicies::Owned& given : request.loose.identity)
     if (given.owner.empty())
       return InputError{one_line(given.policy->file, 200),
-                        "found a policy that belongs to nobody, expected accounts, or a policy with Principal"};
+                        "found an identity policy, which does not say who has it, expected the details of an account "
+                        "or a policy with Principal; ask about one caller instead"};
   Request asked = request;
   const bool owner_is_unknown =
       request.resource.find(":s3:::") != std::string::npos && resource_owner(organization, request).empty();

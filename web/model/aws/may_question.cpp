@@ -101,6 +101,26 @@ const aws::Statement* first_statement(const aws::Policies& policies) {
   return first;
 }
 
+/// The first statement that allows something to everybody; null if there is none.
+const aws::Statement* public_statement(const aws::Policies& policies) {
+  const auto is_everyone = [](const aws::NamedPrincipal& p) { return p.type == aws::NamedPrincipal::Type::everyone; };
+  for (const aws::SharedPolicy& policy : policies)
+    for (const aws::Statement& statement : policy->statements)
+      if (!statement.denies && !statement.not_principal &&
+          std::any_of(statement.principals.begin(), statement.principals.end(), is_everyone))
+        return &statement;
+  return nullptr;
+}
+
+/// Any caller can choose HTTPS, so a first question uses it if a policy asks.
+std::string first_context(const aws::Policies& policies) {
+  for (const aws::SharedPolicy& policy : policies)
+    for (const aws::Statement& statement : policy->statements)
+      for (const aws::Condition& condition : statement.conditions)
+        if (lower_case(condition.written_key.written) == "aws:securetransport") return "aws:SecureTransport=true";
+  return {};
+}
+
 std::optional<InputError> read_context(std::string_view text, aws::Context& context) {
   std::string* value = nullptr;
   for (const std::string& word : words_of(text)) {
@@ -158,11 +178,13 @@ MayQuestion first_may_question(const CloudMoment& moment) {
   const aws::Cloud& cloud = *moment.cloud;
   if (const auto calls = api_calls(cloud); !calls.empty()) return question_of_call(moment, calls.front());
   const aws::Statement none;
-  const aws::Statement* found = first_statement(cloud.iam.policies);
+  const aws::Statement* for_anybody = public_statement(cloud.iam.policies);
+  const aws::Statement* found = for_anybody ? for_anybody : first_statement(cloud.iam.policies);
   const aws::Statement& statement = found ? *found : none;
   const std::string action = action_of(statement);
   const std::string resource = resource_for(cloud, statement, action);
-  return {principal_for(cloud, statement, resource), action, resource};
+  return {for_anybody ? "anonymous" : principal_for(cloud, statement, resource), action, resource,
+          first_context(cloud.iam.policies)};
 }
 
 MayQuestion named_may_question(const CloudMoment& moment, std::string principal, std::string action,

@@ -68,9 +68,11 @@ TEST_CASE("a bucket that is public over HTTPS is said to be", "[aws view]") {
      "Condition": {"Bool": {"aws:SecureTransport": "false"}}}]})"}});
   MayQuestion question = first_may_question(moment);
   const auto verdict = [&] { return text_of(ask_who(moment, question, {}).verdict); };
-  CHECK_THAT(verdict(), StartsWith("This may be public") && ContainsSubstring("context/aws:securetransport"));
-  question.context = "aws:SecureTransport=true";
+  CHECK(question.principal == "anonymous");
+  CHECK_THAT(text_of(ask_may(moment, question, {}).verdict), StartsWith("Allowed"));
   CHECK_THAT(verdict(), StartsWith("Public"));
+  question.context.clear();
+  CHECK_THAT(verdict(), StartsWith("This may be public") && ContainsSubstring("context/aws:securetransport"));
   question.context = "aws:SecureTransport=false";
   CHECK_THAT(verdict(), StartsWith("Allowed: 0."));
 }
