@@ -89,6 +89,8 @@ void App::do_homework(const request::Homework& asked) {
   } else if (asked.action == "save" && result) {
     notebook_.sign(asked.text);  // This also picks up what another tab has done.
     platform_.save_file(homework_file_name(result->student, ".json"), homework::result_text(*result));
+  } else if (asked.action == "resume") {
+    if (open_chosen(asked.text)) tutor_.resume();
   } else if (asked.action == "put_away") {
     notebook_.put_away();
     platform_.set_address_hash({});

@@ -133,7 +133,11 @@ bool Notebook::includes(const Scenario& scenario) const {
 void Notebook::lead_along(Scenario& scenario) const {
   if (!includes(scenario)) return;
   std::size_t next = index_of(scenario.name) + 1;
-  while (next < result_->work.size() && !find_embedded(result_->work[next].scenario)) ++next;
+  const auto is_open = [&](const homework::Work& work) {
+    const HomeworkList::Row row = row_of_work(work);
+    return row.known && (work.scenario == second_part_of(scenario.name) || row.tasks == 0 || row.done < row.tasks);
+  };
+  while (next < result_->work.size() && !is_open(result_->work[next])) ++next;
   auto lesson = std::make_shared<Lesson>(*scenario.lesson);
   lesson->next = next < result_->work.size() ? result_->work[next].scenario : list_name();
   scenario.lesson = std::move(lesson);

@@ -59,7 +59,7 @@ class Notebook {
   void sign(std::string_view student);
   HomeworkList list();
 
-  /// Sets the lesson's `next` to what follows it in the homework.
+  /// Sets the lesson's `next` to its second part, or else to the homework's next unfinished lesson, or else to the list.
   void lead_along(Scenario& scenario) const;
   /// Called when another run opens, before the tutor reads its progress.
   void open(const Scenario& scenario);

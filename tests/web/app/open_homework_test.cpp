@@ -120,9 +120,21 @@ TEST_CASE("a lesson that was left at its summary continues with the first open t
   learn(desk, "go.99");
   show_homework(desk);
   desk.click("homework.go_on");
-  desk.click("lesson.begin");
   desk.rest();
   CHECK(has(desk.page.lesson, "Your goal"));
+}
+
+TEST_CASE("the end of a lesson leads past finished lessons to the list", "[homework]") {
+  Desk desk;
+  REQUIRE(desk.app->open_link(homework::link_to({"Week 3", {"tour/cap", kLesson}})));
+  REQUIRE(desk.app->open_named(kLesson));
+  answer(desk, 1);
+  reach_goal(desk);
+  REQUIRE(desk.app->open_named("tour/cap"));
+  learn(desk, "go.99");
+  CHECK(has(desk.page.lesson, "Next: Your homework list"));
+  learn(desk, "next");
+  CHECK(desk.has_widget("sheet.homework"));
 }
 
 TEST_CASE("a student's work outlasts the visit, and is graded beside a bad file", "[homework]") {

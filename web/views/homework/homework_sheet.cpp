@@ -162,7 +162,7 @@ void HomeworkSheet::draw_list(const PanelContext& context) {
          Tone::waiting);
   const ButtonLook go_on{
       .icon = ICON_PLAY, .label = done > 0 ? tr("Continue") : tr("Start"), .kind = ButtonKind::primary};
-  if (next && press(ui, "homework.go_on", go_on)) context.ask(request::Open{next->scenario});
+  if (next && press(ui, "homework.go_on", go_on)) context.ask(request::Homework{"resume", next->scenario});
   for (const HomeworkList::Row& each : list_.rows) {
     const bool finished = each.known && each.done >= each.tasks;
     const std::string detail = !each.known    ? tr("not in this version")
