@@ -277,12 +277,19 @@ RunVerdict judge(const Timeline& timeline, const Scenario& scenario, const Store
         Tone::plain, {}, tr("Nothing checked"), tr("This scenario makes no claims that could be checked."), kNoRecord};
   const bool over = timeline.finished() && timeline.at_live_edge();
   if (claims == 1 && !store.empty() && is_history(scenario)) return verdict_on_history(store, over);
-  const char* when = over ? tr("held in this run") : tr("hold so far");
+  if (!store.empty() && store.store().undecided() > 0)
+    return {Tone::waiting,
+            {},
+            tr("Verdict unknown"),
+            tr("No claim is broken, but linearizability could not be judged: there are too many orders to try."),
+            kNoRecord};
+  const bool is_final = over && store.store().up_to_date();
+  const char* when = is_final ? tr("held in this run") : tr("hold so far");
   if (claims == 1) {
     return {Tone::good,
             {},
             tr("1 claim holds"),
-            over ? tr("The claim held in this run.") : tr("The claim holds so far."),
+            is_final ? tr("The claim held in this run.") : tr("The claim holds so far."),
             kNoRecord};
   }
   return {Tone::good, {}, trf("{} claims hold", claims), trf("All {} claims {}.", claims, when), kNoRecord};

@@ -89,7 +89,7 @@ void HistoryView::draw_bar_words(const PanelContext& context, const Bar& bar, co
   const float middle = (top + bottom) / 2;
   if (has_icon)
     draw_icon(out, context.fonts().icon16, {bar.left + room - 10, middle}, ink,
-              mark ? Theme::tone_icon(mark->tone) : ending_of(bar.outcome).icon);
+              mark && mark->tone == Tone::bad ? Theme::tone_icon(Tone::bad) : ending_of(bar.outcome).icon);
   const float words = room - (has_icon ? 26 : 10);
   const float left = std::max(bar.left, window_->fitted() ? bar.left : kLabels) + 6;
   const float inside = words - (left - 6 - bar.left);

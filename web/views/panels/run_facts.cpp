@@ -45,6 +45,7 @@ const Violation* broken(const World& world, const Label& claim) {
 /// The row of a claim of which it is not known whether it holds.
 void open_row(const PanelContext& context, std::string_view claim, std::string_view why) {
   icon_row(context, ICON_CLOCK, context.ui.theme.tone(Tone::waiting), title_case(claim), context.colours().text);
+  context.ui.log.add(fmt::format("claim.open.{}", claim), ImGui::GetItemRectMin(), ImGui::GetItemRectMax());
   tooltip(context.ui, why);
 }
 
@@ -144,8 +145,16 @@ void draw_claims(const PanelContext& context) {
   }
   if (!context.judge.empty()) {
     const checkers::Witness* witness = context.judge.broken(world);
-    claim_row(context, checkers::kLinearizability.name, witness ? context.judge.store().why(world) : "",
-              witness ? witness->stuck.answered : kNoRecord);
+    const checkers::StoreWatch& store = context.judge.store();
+    const std::string_view claim = checkers::kLinearizability.name;
+    if (witness)
+      claim_row(context, claim, store.why(world), witness->stuck.answered);
+    else if (store.undecided() > 0)
+      open_row(context, claim, tr("There are too many orders to try."));
+    else if (!store.up_to_date() && !context.playback.playing())
+      open_row(context, claim, tr("The search for an order is still running."));
+    else
+      claim_row(context, claim, "", kNoRecord);
   }
   for (const LevelVerdict& v : context.judge.weaker()) {
     const bool broken_by_now = v.answer == checkers::Answer::broken && v.seen < world.records();

@@ -217,6 +217,28 @@ TEST_CASE("a file that cannot be used is refused by its name, with the reason", 
   CHECK_THAT(desk.page.mirror, ContainsSubstring("letter.txt") && ContainsSubstring("no known format"));
 }
 
+TEST_CASE("a broken history has no tick while it is being checked", "[gallery]") {
+  constexpr int kWriters = 22;
+  std::string history;
+  const auto add = [&](int process, const std::string& type, const std::string& f, int value) {
+    history += "{:process " + std::to_string(process) + ", :type :" + type + ", :f :" + f + ", :value " +
+               std::to_string(value) + "}\n";
+  };
+  for (const char* type : {"invoke", "ok"})
+    for (int process = 0; process < kWriters; ++process) add(process, type, "write", process / 2);
+  for (const int value : {1, 2})
+    for (const char* type : {"invoke", "ok"}) add(kWriters, type, "read", value);
+  Visit desk;
+  REQUIRE(desk.app->open_anything(history, "broken.edn"));
+  desk.arrive();
+  for (int frame = 0; frame < 20; ++frame) {
+    desk.rest(2);
+    const std::string badge = desk.read("host", "/verdict/badge");
+    INFO(badge);
+    CHECK((badge == "Not linearizable" || desk.has_widget("claim.open.Linearizability")));
+  }
+}
+
 TEST_CASE("kubectl shows the pods of manifests that name their own namespace", "[gallery]") {
   Visit desk;
   REQUIRE(desk.app->open_anything(R"(apiVersion: v1
