@@ -18,6 +18,8 @@ constexpr int kInName = 30;
 constexpr int kInSummary = 25;
 constexpr int kInText = 6;
 constexpr int kSearchPhrase = 1000;
+constexpr int kBeginsTitle = 10'000;
+constexpr int kLeastWordsOfTitle = 4;  ///< Fewer words are a subject, for which another lesson may be the better one.
 constexpr int kPerWordOfPhrase = 100;
 constexpr int kPerRank = 150;
 constexpr std::size_t kShortestPrefix = 3;
@@ -138,7 +140,9 @@ Findings look_up(std::span<const GalleryEntry> entries, std::string_view asked) 
       by_phrase[*entry] = std::max(by_phrase[*entry], sum);
     }
   }
-  for (auto& [rank, i] : ranks) rank += by_phrase[i];
+  const bool is_long = std::count(query.begin(), query.end(), ' ') > kLeastWordsOfTitle;
+  for (auto& [rank, i] : ranks)
+    rank += by_phrase[i] + (is_long && plain(entries[i].title).starts_with(query) ? kBeginsTitle : 0);
   sort_stably(ranks, [](const auto& a, const auto& b) { return a.first > b.first; });
   for (const auto& [rank, i] : ranks)
     if (rank > 0) out.entries.push_back(i);

@@ -111,6 +111,12 @@ TEST_CASE("what people call it finds the lesson that shows it") {
   }
 }
 
+TEST_CASE("the beginning of a title finds its lesson first") {
+  CHECK(found("CAP: when the network splits").front() == "tour/cap");
+  CHECK(found("From one server to many").front() == "tour/one_server");
+  CHECK(found("Partial failure: a crash in the middle").front() == "tour/partial_failure");
+}
+
 TEST_CASE("a lesson in two parts is found once, also by the title of its second part") {
   for (const GalleryEntry& entry : shelf()) CHECK(first_part_of(entry.name).empty());
   CHECK(found(title_of("services/retry_storm_cured")).front() == "services/retry_storm");
