@@ -126,11 +126,12 @@ Expected<OpenedTraces> scenario_of_traces(std::string_view text, std::string_vie
   auto imported = traces::import_traces(analysis);
   if (const auto* error = std::get_if<InputError>(&imported)) return *error;
   const std::vector<std::string> notes = traces::reading_notes(analysis, traces::Audience::scenario);
-  return OpenedTraces{std::move(std::get<traces::ImportedTraces>(imported).scenario),
-                      {.tone = notes.empty() ? Tone::active : Tone::waiting,
-                       .title = tr("Your traces are running as a system"),
-                       .text = (notes.empty() ? "" : notes.front() + '\n') +
-                               trf("{}. The lesson panel has the report.", traces::counts_line(analysis))}};
+  return OpenedTraces{
+      std::move(std::get<traces::ImportedTraces>(imported).scenario),
+      {.tone = notes.empty() ? Tone::active : Tone::waiting,
+       .title = tr("Your traces are running as a system"),
+       .text = (notes.empty() ? "" : notes.front() + '\n') +
+               trf("{}. Press Begin in the side panel to read the report.", traces::counts_line(analysis))}};
 }
 
 }  // namespace
@@ -297,6 +298,7 @@ bool App::open_aws_files(std::vector<aws_view::File> files, const std::string& u
     return false;
   }
   sheets_.close();
+  tutor_.end_first_steps();
   workbench_.open_aws_files();
   set_playing(false);
   frames_.need(2);
@@ -324,6 +326,7 @@ bool App::open_imported(const Importer& importer, std::string_view text, std::st
   const auto& imported = std::get<Imported>(result);
   if (!open_with_monitoring(imported.scenario, into + ".json", name, here)) return false;
   platform_.set_address_hash({});
+  tutor_.end_first_steps();
   if (mesh_reader_of(run_.world()) && metrics_stores(run_.world()).empty()) {
     constexpr Duration kTestTrafficRuns = 99s;
     workbench_.open_view(kMeshView);

@@ -63,7 +63,7 @@ Panes Workbench::panes() const {
   if (choice.presenting && !choice.reading) choice.lesson = choice.inspector = choice.lower = false;
   choice.tall_view = shows_map();
   choice.lesson_needs = choice.reading ? lesson_.least_height() : 0;
-  choice.lesson_height_with_logs = shows_logs_ ? lesson_height_ : 0;
+  choice.lesson_height_with_logs = shows_logs_ ? lesson_.height_before_answer() : 0;
   return arrange_panes(size, choice);
 }
 

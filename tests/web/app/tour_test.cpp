@@ -129,9 +129,43 @@ TEST_CASE("On a phone, the figures of a question stay in sight after the answer"
 TEST_CASE("The end of a lesson says where in the tour the next one is", "[tour]") {
   Student student;
   student.open("tour/consensus", 5);
-  CHECK(has(student.page.lesson, "Next lesson (6 of 12): CAP"));
+  CHECK(has(student.page.lesson, "Next lesson (6 of 12 in the tour): CAP"));
   student.learn("leave");
   CHECK(has(student.page.lesson, "Read the summary"));
+}
+
+TEST_CASE("The badge tells a pending request, slowness and errors apart", "[tour]") {
+  Student student;
+  const auto badge = [&] { return student.read("host", "/verdict/badge"); };
+  REQUIRE(student.app->open_named("tour/partial_failure"));
+  student.go_to(1600ms);
+  CHECK(badge() == "No answer yet");
+  student.open("tour/fallacies", 4);
+  student.act(0, 12s);
+  CHECK(has(badge(), "Slow for"));
+  student.open("tour/mesh", 2);
+  student.go_to(13s);
+  CHECK(has(badge(), "Degraded for"));
+  student.open("tour/kubernetes", 3);
+  student.go_to(25s);
+  CHECK(badge() == "Disrupted: pods not ready");
+}
+
+TEST_CASE("On a phone, an answer leaves the stage as it is, and the mark below a text scrolls it", "[tour]") {
+  Student student(kPhone);
+  student.open("tour/consensus", 2);
+  student.rest(30);
+  const float bottom = student.widget("stage.logs").max.y;
+  student.learn("choose.0");
+  student.rest(30);
+  CHECK(student.widget("stage.logs").max.y == bottom);
+  student.open("tour/one_server", 3);
+  student.act(0, 20s);
+  student.rest(30);
+  const float end = student.widget("story.end").max.y;
+  student.click("lesson.more");
+  student.rest();
+  CHECK(student.widget("story.end").max.y < end);
 }
 
 TEST_CASE("The values on the stage follow a slider", "[tour]") {

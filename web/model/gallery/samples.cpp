@@ -87,7 +87,7 @@ constexpr SampleFile kSamples[] = {
     {"traces", later("Traces"), later("Traces of a checkout: which service makes it slow?"), "sample-traces.json",
      sample_traces,
      later("The payment service, which takes 300 ms in every fifth checkout. These 30 traces now run as a system that "
-           "you can break. The side panel has the report.")},
+           "you can break. Press Begin in the side panel to read the report.")},
     {"rules", later("Alert rules"), later("Two rules: would they page you in an outage, and how late?"),
      "sample-rules.yml", sample_rules,
      later("Yes, but 31 s late. OrdersPileUp pages you. DatabaseDown never does, because it waits for a minute and the "

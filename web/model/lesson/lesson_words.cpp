@@ -9,6 +9,7 @@
 #include "core/scenario/per_cent.h"
 #include "core/text/json_text.h"
 #include "core/timeline/bill.h"
+#include "web/base/built_in.h"
 #include "web/base/format.h"
 #include "web/base/markdown.h"
 #include "web/base/words.h"
@@ -164,11 +165,24 @@ std::string figures_words(const LessonGuide& guide) {
   return told(last_line, [&](std::string_view name) { return guide.figure(name); });
 }
 
+std::string action_words(const LessonStep& step, std::size_t number) {
+  const std::vector<GoalAction>& actions = step.goal->actions;
+  const GoalAction& action = actions[number];
+  const auto all = [&](auto fits) { return std::all_of(actions.begin(), actions.end(), fits); };
+  const bool is_sequence = actions.size() > 1 && all([](const GoalAction& a) { return !a.distractor; });
+  const bool share_moment = actions.size() > 1 && all([&](const GoalAction& a) { return a.at == action.at; });
+  const std::optional<Time> shown = step.to ? step.to : step.at;
+  const bool has_own_moment = action.at && action.at != shown && (shown || !share_moment);
+  return (is_sequence ? fmt::format("{}. ", number + 1) : "") +
+         (has_own_moment ? trf("{} (at {})", action.label, short_duration(*action.at)) : action.label);
+}
+
 std::string next_lesson_words(const std::string& next) {
+  if (!find_embedded(next)) return tr("Next: ") + next;
   const std::vector<std::string_view> tour = lessons_of(tour_path());
   const auto place = std::find(tour.begin(), tour.end(), next);
   if (place == tour.end()) return tr("Next lesson: ") + title_of(next);
-  return trf("Next lesson ({} of {}): {}", place - tour.begin() + 1, tour.size(), title_of(next));
+  return trf("Next lesson ({} of {} in the tour): {}", place - tour.begin() + 1, tour.size(), title_of(next));
 }
 
 std::string step_words(const LessonGuide& guide) {

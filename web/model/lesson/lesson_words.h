@@ -12,6 +12,8 @@ namespace netsplit {
 std::string step_words(const LessonGuide& guide);
 /// The last line of that text if it has figures; otherwise empty.
 std::string figures_words(const LessonGuide& guide);
+/// The label of a goal's button. It is numbered if all buttons are needed, and names its moment if that is another one.
+std::string action_words(const LessonStep& step, std::size_t number);
 /// Names the scenario that follows, with its number if it belongs to the tour.
 std::string next_lesson_words(const std::string& next);
 /// The same for the explanation after that step's question, and for the verdict.

@@ -31,6 +31,8 @@ ReplicaLogs replica_logs_of(const World& world) {
     const bool down = is_off(world.state(node));
     const bool lost = down && !world.durable(node);
     if (lost) log->log.clear();
+    // Values are padded with dots to their configured size.
+    for (Cell& entry : log->log) entry.text.erase(entry.text.find_last_not_of('.') + 1);
     if (!log->log.empty()) logs.last = std::max(logs.last, log->log.back().position);
     const std::uint64_t snapshot = lost ? 0 : end_of_snapshot(role);
     const std::string without_entries = lost           ? tr("lost in the crash")

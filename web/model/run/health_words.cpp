@@ -6,6 +6,7 @@
 #include <tuple>
 
 #include "core/protocols/family.h"
+#include "core/text/plain_text.h"
 #include "web/base/format.h"
 #include "web/base/words.h"
 
@@ -14,6 +15,7 @@ namespace {
 
 /// Health calls a start failed only when the run has ended. The badge does not wait for that.
 constexpr Duration kLongStart = std::chrono::minutes{1};
+constexpr std::size_t kLongestInBadge = 24;
 
 /// In whole seconds, or hundredths of less, so that it can be read while time runs.
 std::string in_seconds(Duration d) {
@@ -47,6 +49,11 @@ bool is_total_outage(const HealthPeriod& period) {
   return period.kind == HealthPeriod::kOutage && period.severity == Severity::down;
 }
 
+/// Nothing has failed, and the wait is too short for an alarm.
+bool awaits_first_answer(const HealthPeriod& period) {
+  return is_total_outage(period) && period.starting && !period.alarm && period.failed == 0;
+}
+
 /// The outage is also that of all other groups of clients.
 bool affects_everybody(const RunHealth& health, Time now) {
   const auto out = std::count_if(health.periods.begin(), health.periods.end(), [&](const HealthPeriod& p) {
@@ -72,8 +79,14 @@ void tell_of_current(RunVerdict& verdict, const RunHealth& health, const HealthP
   const bool just_began = now - start < ms(10);
   const bool is_stuck = period.starting && period.ongoing && (period.alarm || now - period.from >= kLongStart);
   const bool silent = period.of_clients() && now > period.to;
+  if (awaits_first_answer(period)) {
+    put_before(verdict, tr("No answer yet"), trf("The first request of {} is still pending.", period.subject));
+    if (verdict.tone == Tone::good) verdict.tone = Tone::plain;
+    return;
+  }
+  const std::string group = one_line(period.subject, kLongestInBadge);
   if (is_total_outage(period) && !affects_everybody(health, now))
-    put_before(verdict, just_began ? tr("Some not served") : trf("Some not served for {}", length),
+    put_before(verdict, just_began ? trf("{} not served", group) : trf("{} not served for {}", group, length),
                trf("No request of {} has succeeded for {}, since {} into the run.", period.subject, length, from));
   else if (is_total_outage(period) && silent)
     put_before(verdict, tr("Nobody was served"),
@@ -84,8 +97,12 @@ void tell_of_current(RunVerdict& verdict, const RunHealth& health, const HealthP
   else if (is_stuck && !period.alarm)
     put_before(verdict, trf("Not ready for {}", length),
                trf("Not ready since {} into the run: {}.", from, period.symptom));
+  else if (period.kind == HealthPeriod::kSlow)
+    put_before(verdict, just_began ? tr("Slow") : trf("Slow for {}", length),
+               trf("Slow since {} into the run: {}.", from, period.symptom));
   else if (!period.alarm && !period.starting)
-    put_before(verdict, tr("Disrupted"), trf("Disrupted since {} into the run: {}.", from, period.symptom));
+    put_before(verdict, trf("Disrupted: {}", one_line(period.kind, kLongestInBadge)),
+               trf("Disrupted since {} into the run: {}.", from, period.symptom));
   else if (!period.alarm)
     put_before(verdict, tr("Not ready yet"), trf("Not ready yet: {}.", period.symptom));
   else if (period.severity == Severity::down)
@@ -124,6 +141,8 @@ void tell_of_past(RunVerdict& verdict, const HealthPeriod& period, const Timelin
                trf("Clients are served again. Before that, {}.", period_text(period)));
   else if (period.length() == Duration{})
     put_before(verdict, tr("Something failed"), trf("Something failed: {}.", period_text(period)));
+  else if (period.kind == HealthPeriod::kSlow)
+    put_before(verdict, trf("Was slow for {}", length), trf("It was slow: {}.", period_text(period)));
   else if (period.severity == Severity::down)
     put_before(verdict, trf("Was down for {}", length), trf("It was down: {}.", period_text(period)));
   else

@@ -124,9 +124,10 @@ void begin_scrolling(const PanelContext& context, const char* id, float height, 
   scroll_by_finger(context.ui);
 }
 
-/// Marks content that continues below the edge, since a scroll bar is easily missed.
+/// Marks content that continues below the edge, since a scroll bar is easily missed. A press on the mark scrolls.
 void draw_more_below(const PanelContext& context) {
   constexpr float kFade = 22;
+  constexpr float kSlack = 10;
   if (ImGui::GetScrollY() >= ImGui::GetScrollMaxY() - 4) return;
   const ImRect inner = ImGui::GetCurrentWindow()->InnerRect;
   const ImU32 fill = context.colours().surface;
@@ -134,7 +135,16 @@ void draw_more_below(const PanelContext& context) {
   out.AddRectFilledMultiColor({inner.Min.x, inner.Max.y - kFade}, inner.Max, faded(fill, 0), faded(fill, 0), fill,
                               fill);
   const ImVec2 centre{inner.GetCenter().x, inner.Max.y - 10};
-  out.AddRectFilled({centre.x - 18, centre.y - 9}, {centre.x + 18, centre.y + 9}, context.colours().pressed, 9);
+  const ImRect pill{{centre.x - 18, centre.y - 9}, {centre.x + 18, centre.y + 9}};
+  context.ui.log.add("lesson.more", pill.Min, pill.Max);
+  const ImGuiIO& io = ImGui::GetIO();
+  const bool tapped = ImGui::IsMouseReleased(0) && io.MouseDragMaxDistanceSqr[0] < kSlack * kSlack;
+  ImRect target = pill;
+  target.Expand(kSlack);
+  if (tapped && target.Contains(io.MouseClickedPos[0]) &&
+      ImGui::IsWindowHovered(ImGuiHoveredFlags_AllowWhenBlockedByActiveItem))
+    ImGui::SetScrollY(ImGui::GetScrollY() + inner.GetHeight() - kFade);
+  out.AddRectFilled(pill.Min, pill.Max, context.colours().pressed, 9);
   draw_icon(out, context.fonts().icon16, centre, context.colours().text, ICON_CHEVRON_DOWN);
 }
 
@@ -175,6 +185,8 @@ void LessonPanel::draw(const PanelContext& context, const OtherPicture& other) {
   } else {
     height_ = around + draw_page(context, room.y, another);
   }
+  const bool answered = guide.active() && !guide.at_verdict() && guide.answered(step);
+  if (another || !answered) height_before_answer_ = height_;
   // The heights of this frame decide the layout of the next, and its scroll bar that of the one after.
   frames_to_settle_ = height_ != before || another ? 2 : std::max(0, frames_to_settle_ - 1);
   if (frames_to_settle_ > 0) context.ask(request::Work{});

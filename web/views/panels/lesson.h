@@ -18,6 +18,8 @@ class LessonPanel {
   void draw(const PanelContext& context, const OtherPicture& other);
   /// Of all that there is to be read, when it was drawn last.
   float height() const { return height_; }
+  /// The same without what an answer has added since the step was entered.
+  float height_before_answer() const { return height_before_answer_; }
   /// Of a pane that shows the step's whole question or goal. It never shrinks within a step, so that the stage keeps still.
   float least_height() const { return least_height_; }
 
@@ -40,6 +42,7 @@ class LessonPanel {
   float task_height_ = 0;
   float least_height_ = 0;
   float height_ = 0;
+  float height_before_answer_ = 0;
 };
 
 /// What must hold in this run and whether it does, and how large the run is. Below a broken claim: the way to the smallest

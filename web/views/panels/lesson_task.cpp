@@ -4,7 +4,6 @@
 #include <algorithm>
 
 #include "icons.h"
-#include "web/base/format.h"
 #include "web/base/widgets/card.h"
 #include "web/base/widgets/text_fields.h"
 #include "web/base/words.h"
@@ -75,9 +74,13 @@ void draw_outcome(const PanelContext& context, const LessonGuide& guide, const L
   const bool right = mark == LessonGuide::Mark::right;
   label(context, right ? ICON_CIRCLE_CHECK : ICON_CIRCLE_X, context.ui.theme.tone(right ? Tone::good : Tone::waiting),
         outcome_words(guide));
-  if (question.choices.empty())
+  if (question.choices.empty()) {
+    const std::string said = guide.typed(step) + (question.unit.empty() ? "" : " ") + question.unit;
+    const auto typed = typed_amount(guide.typed(step), question.unit);
+    const bool is_close = right && typed && typed->number != amount->number;
     paragraph(context.ui, context.fonts().regular14, context.colours().muted,
-              trf("You said {}{}{}.", guide.typed(step), question.unit.empty() ? "" : " ", question.unit));
+              is_close ? trf("You said {}, which is close enough.", said) : trf("You said {}.", said));
+  }
   const int choice = guide.step_progress().choice;
   if (choice >= 0)
     draw_prose(context, "lesson.reply", question.choices[static_cast<std::size_t>(choice)].reply,
@@ -92,8 +95,9 @@ void draw_outcome(const PanelContext& context, const LessonGuide& guide, const L
   gap(2);
   // On a phone, the answer has pushed the step's figures out of sight, and they are what changes while the run plays.
   if (const std::string figures = context.phone ? figures_words(guide) : ""; !figures.empty()) {
+    const ImVec2 min = ImGui::GetCursorScreenPos();
     draw_prose(context, "lesson.figures", figures, context.colours().text);
-    context.ui.log.add("lesson.figures", ImGui::GetItemRectMin(), ImGui::GetItemRectMax());
+    context.ui.log.add("lesson.figures", min, {min.x + ImGui::GetContentRegionAvail().x, ImGui::GetItemRectMax().y});
   }
   if (button(context.ui, "lesson.watch",
              {.icon = ICON_PLAY, .label = tr("Watch it happen"), .tip = tr("Play on to the moment when it happens")}))
@@ -148,10 +152,8 @@ void draw_actions(const PanelContext& context) {
     const bool taken = guide.is_taken(i);
     const bool wrong = taken && action.distractor && stopped;
     const bool enabled = !taken;
-    const bool has_own_moment = action.at && action.at != (guide.step().to ? guide.step().to : guide.step().at);
-    const std::string text =
-        has_own_moment ? trf("{} (at {})", action.label, short_duration(*action.at)) : action.label;
-    const char* icon = wrong ? ICON_CIRCLE_X : taken ? ICON_CHECK : ICON_ZAP;
+    const std::string text = action_words(guide.step(), static_cast<std::size_t>(i));
+    const char* icon = wrong ? ICON_CIRCLE_X : !taken ? ICON_ZAP : stopped ? ICON_CHECK : ICON_CIRCLE_DOT;
     const ImU32 ink = wrong ? context.ui.theme.tone(Tone::bad) : enabled ? p.accent : p.muted;
     if (choice_button(context, fmt::format("lesson.action{}", i), text, icon, ink, p.hovered, enabled))
       learn(context, LessonAction::act, i);

@@ -7,6 +7,7 @@
 #include "icons.h"
 #include "web/base/words.h"
 #include "web/model/actions/actions.h"
+#include "web/model/gallery/paths.h"
 #include "web/model/lesson/lesson_words.h"
 #include "web/views/common/withheld_verdict.h"
 
@@ -201,7 +202,8 @@ void draw_verdict(const PanelContext& context, const RunVerdict& verdict, ImVec2
 void draw_shrink(const PanelContext& context, const RunVerdict& verdict, ImVec2 at, float room) {
   using What = request::Shrink::What;
   const bool working = context.shrinking.working();
-  const bool offered = !verdict.claim.empty() && !context.shrinking.story();
+  const bool in_tour = context.lesson.active() && context.scenario.topic == tour_path().id;
+  const bool offered = !verdict.claim.empty() && !context.shrinking.story() && !in_tour;
   if (context.panes.embed || !(working || offered)) return;
   ButtonLook look{.icon = working ? ICON_X : ICON_MINIMIZE,
                   .label = working ? tr("Cancel") : tr("Shrink"),
@@ -229,14 +231,9 @@ void draw_run(const PanelContext& context, Rect room) {
 }  // namespace
 
 RunVerdict shown_verdict(const PanelContext& context) {
-  const LessonGuide& lesson = context.lesson;
-  RunVerdict verdict = context.verdict;
   if (withholds_verdict(context))
     return {.badge = tr("Predict first"), .sentence = tr("The verdict would give the next question away.")};
-  // A claim that breaks while the reader reaches a goal is intended or harmless, so success is not marked red.
-  const bool reached = lesson.active() && lesson.just_reached();
-  if (reached && verdict.tone == Tone::bad) verdict.tone = Tone::waiting;
-  return verdict;
+  return context.verdict;
 }
 
 void draw_top_bar(const PanelContext& context, Rect rect, std::string_view other_subject) {

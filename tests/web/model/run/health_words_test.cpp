@@ -139,7 +139,7 @@ TEST_CASE("No badge gives a length of 0, and no disruption that is still on is c
   CAPTURE(health_headline(health));
   CHECK(begins(health_headline(health), "too soon to tell: anna"));
   REQUIRE_FALSE(health.periods.empty());
-  CHECK(run.verdict_at(health.periods.front().from).badge == "Some not served");
+  CHECK(run.verdict_at(health.periods.front().from).badge == "anna not served");
 }
 
 TEST_CASE("A normal failover leaves the badge green") {
@@ -161,7 +161,7 @@ TEST_CASE("Publishers whose queue is gone are told of although others are served
     {"name": "api", "role": "service"}, {"name": "people", "role": "service.client", "config": {"servers": "api"}}],
     "faults": [{"at": "5s", "do": "crash", "node": "q"}])");
   const RunVerdict verdict = run.verdict_at(16 * kSecond);
-  CHECK(verdict.badge == "Some not served for 10 s");
+  CHECK(verdict.badge == "p not served for 10 s");
   CHECK(begins(verdict.sentence, "No request of p has succeeded for 10 s"));
 }
 

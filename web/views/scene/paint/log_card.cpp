@@ -27,6 +27,7 @@ struct LogCard::Columns {
   float snapshots = 0;  ///< the left edge of their column, which stands before the entries
   float left = 0;
   float width = 0;
+  std::uint64_t newest_group = 0;
   const Cell* tagged = nullptr;  ///< The newest entry, if those in sight differ in their terms and so show them.
   bool any_uncommitted = false;
 
@@ -99,6 +100,7 @@ LogCard::Columns LogCard::columns() const {
       differ = differ || (newest && newest->group != entry.group);
       if (!newest || entry.group > newest->group) newest = &entry;
     }
+  if (newest) c.newest_group = newest->group;
   if (differ && !logs_.group_name.empty()) c.tagged = newest;
   return c;
 }
@@ -166,11 +168,12 @@ void LogCard::draw(const StageContext& context) const {
   if (logs_.last == 0) return;
   Point at{row(0).min.x, row(rows_).min.y + std::min(padding_ - 2, 4.0f)};
   const auto name = [&](bool committed, std::string_view words) {
-    draw_entry_box(list, theme, px(at + Point{0, 3}), px(at + Point{14, 13}), theme.colours.muted, committed);
+    draw_entry_box(list, theme, px(at + Point{0, 3}), px(at + Point{14, 13}), theme.kind_hue(c.newest_group),
+                   committed);
     draw_text(list, font, px(at + Point{18, 0}), theme.colours.muted, words);
     at.x += std::round(text_width(font, words)) + 30;
   };
-  name(true, tr("known as committed"));
+  name(true, tr("known to be committed"));
   if (c.any_uncommitted) name(false, tr("not yet"));
   if (!c.tagged) return;
   draw_text_cut(list, font, px(at), row(0).max.x - at.x, theme.colours.muted,

@@ -56,13 +56,17 @@ PileShape shape_of(const Picture& p, NodeId id) {
   s.height = std::round(std::clamp(r * 0.2f, 2.0f, 5.0f));
   s.foot = {std::round(station.centre.x + r + (r < kLeastNumber ? 4.0f : 10.0f)),
             std::round(station.centre.y + r * 0.9f)};
+  constexpr int kLeastRows = 4;
+  constexpr float kNumberHeight = 16;
+  const auto rows_in_sight = static_cast<int>((s.foot.y - p.pane.min.y - kNumberHeight) / s.height);
+  if (rows_in_sight >= kLeastRows) s.rows = std::min(s.rows, rows_in_sight);
   const int columns = (s.bricks + s.rows - 1) / s.rows;
   const int rows = std::min(s.bricks, s.rows);
   s.box = {s.foot - Point{0, s.height * static_cast<float>(rows)},
            s.foot + Point{s.width * static_cast<float>(columns), 0}};
   if (s.pile.size() > kSingle && r >= kLeastNumber) {
     s.number = format_count(s.pile.size());
-    s.box.min.y -= 16;
+    s.box.min.y -= kNumberHeight;
     s.box.max.x = std::max(s.box.max.x, s.foot.x + text_width(p.fonts().mono12, s.number));
   }
   return s;

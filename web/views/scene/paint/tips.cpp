@@ -102,9 +102,10 @@ void link_tip(const Picture& p, NodeId from, NodeId to) {
         trf("Over the last {}. The more bytes, the wider the line.", short_duration(p.load.covered())));
 }
 
-/// The kinds of messages that are on the stage or were just now. Those that were only background come last.
+/// The kinds of messages that are on the stage or were just now. Background kinds come last, and only if they are few.
 std::vector<LegendEntry> recent_kinds(const Picture& p) {
   constexpr RecordId kMostRecords = 4000;
+  constexpr std::size_t kMostInBackground = 2;
   const Recorder& recorder = p.context.timeline.recorder();
   std::vector<const Label*> seen[2];  // in the foreground, and in the background
   const auto was_seen = [&](const Label* kind, bool background) {
@@ -130,7 +131,7 @@ std::vector<LegendEntry> recent_kinds(const Picture& p) {
   }
   if (p.legend->shows(fnv1a("dimmed"), !seen[1].empty()))
     entries.push_back({faded(p.colours().muted, kBackgroundInk), tr("faint: heartbeats and the like")});
-  entries.insert(entries.end(), last.begin(), last.end());
+  if (last.size() <= kMostInBackground) entries.insert(entries.end(), last.begin(), last.end());
   return entries;
 }
 
