@@ -169,13 +169,17 @@ bool StoreWatch::advance(std::uint64_t steps, bool thorough) {
 
 std::string StoreWatch::why(const World& world) const {
   assert(broken());
+  std::vector<const Call*> calls;
+  for (const Call& call : broken_->calls)
+    if (call.origin != broken_->stuck.origin) calls.push_back(&call);
+  // The latest ones contradict the answer. The earlier ones only fail to explain it, so a long list begins at its end.
+  const std::size_t left_out = calls.size() - std::min<std::size_t>(calls.size(), kToldAtMost);
   std::string others;
-  std::size_t named = 0;
-  for (const Call& call : broken_->calls) {
-    if (call.origin == broken_->stuck.origin || named++ >= kToldAtMost) continue;
+  for (std::size_t i = 0; i < calls.size() - left_out; ++i) {
+    const Call& call = *calls[left_out > 0 ? calls.size() - 1 - i : i];
     others.append(others.empty() ? "" : ", ").append(told(call, atoms_, world));
   }
-  if (named > kToldAtMost) others += fmt::format(" and {} more", named - kToldAtMost);
+  if (left_out > 0) others += fmt::format(" and {} earlier", left_out);
   return fmt::format("no order of the operations explains {}; it does not go together with {}",
                      told(broken_->stuck, atoms_, world), others);
 }

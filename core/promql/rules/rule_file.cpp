@@ -143,8 +143,8 @@ std::size_t RuleFile::count(Rule::Kind kind) const {
 OrFileError<RuleFile> parse_rule_file(std::string_view text) try {
   if (has_prometheus1_alert(text))
     return FileError{
-        "found rules in the syntax of Prometheus 1 (ALERT ... IF ...), expected YAML with `groups`; write each as "
-        "`alert`, `expr` and `for`",
+        "found rules in the syntax of Prometheus 1 (ALERT ... IF ...), expected YAML with groups; give each rule "
+        "the fields alert, expr and for",
         {}};
   RuleFile file;
   std::size_t plain = 0;

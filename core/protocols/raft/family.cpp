@@ -63,8 +63,8 @@ constexpr std::array kTerms{
     term_of(kLeaderCompleteness),
     term_of(kFreshReads),
     term_of(kStateMachineSafety),
-    term_of(kLeaderElected),
-    term_of(kServersAgree),
+    GlossaryTerm{kLeaderElected.name, kLeaderElected.meaning, /*everyday=*/true},
+    GlossaryTerm{kServersAgree.name, kServersAgree.meaning, /*everyday=*/true},
     GlossaryTerm{"leader",
                  told_as("The server that takes commands from clients and sends them to the others. In Raft, each term "
                          "has at most one.")},

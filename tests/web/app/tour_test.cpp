@@ -143,6 +143,11 @@ TEST_CASE("The badge tells a pending request, slowness and errors apart", "[tour
   student.open("tour/fallacies", 4);
   student.act(0, 12s);
   CHECK(has(badge(), "Slow for"));
+  student.open("tour/one_server", 3);
+  student.act(1, 17600ms);
+  student.learn("go.3");
+  student.act(0, 23s);
+  CHECK(has(badge(), "Earlier outage"));
   student.open("tour/mesh", 2);
   student.go_to(13s);
   CHECK(has(badge(), "Degraded for"));

@@ -162,6 +162,9 @@ Reply ask_may(const CloudMoment& moment, const MayQuestion& question, const What
            trf("{}{}: {}", verdict_of(answer.allowed), what_if.empty() ? "" : tr(" with your switches"),
                answer.decisive().reason),
            tone_of(answer.allowed));
+  if (principal == "anonymous" && answer.allowed.is_true())
+    add_line(reply.verdict, Style::plain, tr("This is public: anybody can do it, even without credentials."),
+             Tone::waiting);
   StepWriter steps(moment, request, answer, reply);
   if (real.deciding && real.deciding->statement->denies) steps.offer_first(*real.deciding);
   for (const aws::Evaluation& evaluation : answer.evaluations) {

@@ -132,12 +132,22 @@ bool is_first_outage(const HealthPeriod& period, const Timeline& timeline) {
   return has_asked;
 }
 
+/// The reader has crashed a node since then, and would take an earlier outage for the result.
+bool has_crash_since(Time since, const Timeline& timeline) {
+  return std::any_of(timeline.commands().begin(), timeline.commands().end(), [&](const PlacedCommand& placed) {
+    return placed.at > since && placed.at <= timeline.world().now() &&
+           std::holds_alternative<command::Crash>(placed.command);
+  });
+}
+
 void tell_of_past(RunVerdict& verdict, const HealthPeriod& period, const Timeline& timeline) {
   const std::string length = in_seconds(period.length());
   if (is_first_outage(period, timeline))
     put_before(verdict, trf("Not served for the first {}", length), trf("At first, {}.", period_text(period)));
   else if (is_total_outage(period))
-    put_before(verdict, trf("Served again after {}", length),
+    put_before(verdict,
+               has_crash_since(period.to, timeline) ? trf("Earlier outage of {}", length)
+                                                    : trf("Served again after {}", length),
                trf("Clients are served again. Before that, {}.", period_text(period)));
   else if (period.length() == Duration{})
     put_before(verdict, tr("Something failed"), trf("Something failed: {}.", period_text(period)));

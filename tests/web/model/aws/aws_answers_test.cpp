@@ -69,7 +69,8 @@ TEST_CASE("a bucket that is public over HTTPS is said to be", "[aws view]") {
   MayQuestion question = first_may_question(moment);
   const auto verdict = [&] { return text_of(ask_who(moment, question, {}).verdict); };
   CHECK(question.principal == "anonymous");
-  CHECK_THAT(text_of(ask_may(moment, question, {}).verdict), StartsWith("Allowed"));
+  CHECK_THAT(text_of(ask_may(moment, question, {}).verdict),
+             StartsWith("Allowed") && ContainsSubstring("This is public"));
   CHECK_THAT(verdict(), StartsWith("Public"));
   question.context.clear();
   CHECK_THAT(verdict(), StartsWith("This may be public") && ContainsSubstring("context/aws:securetransport"));

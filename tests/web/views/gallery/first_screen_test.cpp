@@ -239,6 +239,22 @@ TEST_CASE("a broken history has no tick while it is being checked", "[gallery]")
   }
 }
 
+TEST_CASE("the reason for a stale read begins with the write that replaced its value", "[gallery]") {
+  std::string history;
+  const auto add = [&](const std::string& f, int value) {
+    for (const std::string type : {"invoke", "ok"})
+      history += "{:process 0, :type :" + type + ", :f :" + f + ", :value " + std::to_string(value) + "}\n";
+  };
+  for (int i = 0; i < 12; ++i) add("write", 0);
+  add("write", 2);
+  add("read", 0);
+  Visit desk;
+  REQUIRE(desk.app->open_anything(history, "stale.edn"));
+  desk.arrive();
+  for (int i = 0; i < 300 && desk.state("verdict").find("earlier") == std::string::npos; ++i) desk.rest();
+  CHECK_THAT(desk.state("verdict"), ContainsSubstring("go together with write 2") && ContainsSubstring("earlier"));
+}
+
 TEST_CASE("kubectl shows the pods of manifests that name their own namespace", "[gallery]") {
   Visit desk;
   REQUIRE(desk.app->open_anything(R"(apiVersion: v1

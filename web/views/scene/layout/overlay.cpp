@@ -68,10 +68,10 @@ Overlay place_overlay(const Box& pane, const Box& picture, const Layout& layout,
   Camera camera;
   camera.set_pane(picture, layout.box);
   const std::vector<Box> taken = cells(layout, camera);
-  // On the right first, where a reader looks for them.
-  const std::array places{in_corner(pane, column, true, false),  in_corner(pane, row, true, false),
-                          in_corner(pane, column, true, true),   in_corner(pane, row, true, true),
-                          in_corner(pane, column, false, false), in_corner(pane, column, false, true)};
+  // On the right first, where a reader looks for them. The top left corner is the badge's first choice.
+  const std::array places{in_corner(pane, column, true, false), in_corner(pane, row, true, false),
+                          in_corner(pane, column, true, true),  in_corner(pane, row, true, true),
+                          in_corner(pane, column, false, true), in_corner(pane, column, false, false)};
   const std::size_t free = best_free(places, taken, layout, camera);
   if (free < places.size()) return {picture, places[free], places[free].size().x > tool};
   Box beside = picture;

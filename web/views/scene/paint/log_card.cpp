@@ -123,9 +123,10 @@ void LogCard::draw_copy(const StageContext& context, const Columns& columns, std
     draw_text_cut(list, font, {box.min.x + kInLogEntry, y}, box.size().x - kInLogEntry, ink, text);
     context.ui.log.add(fmt::format("stage.snapshot.{}.{}", copy.name, copy.snapshot), px(box.min), px(box.max));
   }
-  if (copy.entries.empty() || copy.entries.back().position < columns.first)
+  const std::uint64_t end = copy.entries.empty() ? copy.snapshot : copy.entries.back().position;
+  if (copy.entries.empty() || end < columns.first)
     draw_text(list, font, {columns.left, y}, theme.colours.muted,
-              copy.entries.empty() ? copy.without_entries : trf("ends at {}", copy.entries.back().position));
+              end == 0 ? copy.without_entries : trf("ends at {}", end));
   const Point pointer = point(ImGui::GetIO().MousePos);
   const bool hovered = ImGui::IsWindowHovered() && line.contains(pointer);
   for (const Cell& entry : copy.entries) {
