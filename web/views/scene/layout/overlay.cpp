@@ -28,12 +28,11 @@ std::vector<Box> cells(const Layout& layout, const Camera& camera) {
   // The height of two lines of text does not depend on the zoom.
   constexpr float kText = 38;
   constexpr float kHalfText = 36;
-  constexpr float kAnswerRing = 4;
   std::vector<Box> found;
   for (std::size_t i = 0; i < layout.nodes.size(); ++i) {
     if (layout.radii[i] <= 0) continue;
     const Point at = camera.to_screen(layout.nodes[i]);
-    const float r = layout.radii[i] * camera.zoom() + kAnswerRing;
+    const float r = layout.radii[i] * camera.zoom();
     const float wide = std::max(r + 4, kHalfText);
     const bool above = layout.name_above[i];
     if (layout.name_left[i])
@@ -54,7 +53,10 @@ std::size_t first_free(std::span<const Box> places, std::span<const Box> taken) 
 
 std::size_t best_free(std::span<const Box> places, std::span<const Box> taken, const Layout& layout,
                       const Camera& camera) {
-  std::vector<Box> with_areas(taken.begin(), taken.end());
+  constexpr float kAnswerRing = 4;
+  std::vector<Box> with_areas;
+  with_areas.reserve(taken.size() + layout.areas.size());
+  for (const Box& box : taken) with_areas.push_back(box.grown(kAnswerRing));
   for (const LayoutArea& area : layout.areas)
     with_areas.push_back({camera.to_screen(area.box.min), camera.to_screen(area.box.max)});
   const std::size_t outside = first_free(places, with_areas);

@@ -32,7 +32,7 @@ std::vector<Box> cells(const Layout& layout, const Camera& camera);
 
 /// The first of the places that none of the boxes overlaps; as many as there are when all are taken.
 std::size_t first_free(std::span<const Box> places, std::span<const Box> taken);
-/// The same, but a place outside all regions and zones comes before one that covers a part of them.
+/// The same, but a place is preferred that also keeps clear of regions, zones and the rings around nodes.
 std::size_t best_free(std::span<const Box> places, std::span<const Box> taken, const Layout& layout,
                       const Camera& camera);
 
