@@ -260,7 +260,7 @@ bool App::open_anything(std::string_view bytes, std::string_view name) {
   }
   if (looks_like_link(text)) return open_link(text);
   const bool is_history = looks_like_history(text);
-  if (!is_history && !looks_like_json(text)) {
+  if (!is_history && !name.ends_with(".json") && !looks_like_json(text)) {
     refuse(name, tr("found text in no known format, expected a scenario, manifests, settings, traces, alert rules, AWS "
                     "policies, a history or a link"));
     return false;

@@ -120,7 +120,7 @@ constexpr std::array kTerms{
     GlossaryTerm{"network partition", later("A cut through the network: the nodes on both sides keep running, but hear "
                                             "nothing from the other side.")},
     GlossaryTerm{"partition",
-                 later("This word has two meanings. In Kafka, it is one of the logs that a topic is divided into. In a "
+                 later("This word has two meanings. In a message broker, it is one of the logs of a topic. In a "
                        "network, it is a cut: the nodes on both sides keep running, but cannot hear each other.")},
     GlossaryTerm{"latency",
                  later("How long something takes: a message on its way, or a request until it is answered.")},
