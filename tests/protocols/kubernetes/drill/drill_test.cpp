@@ -50,6 +50,19 @@ void check_one_fixed(const std::string& text, const std::string& id, std::string
   CHECK(result.patched.files[0].text.starts_with(lines_of_file(text)[0]));
 }
 
+/// SOURCE stands for the volume's source.
+const std::string kDatabaseWithVolume = R"(apiVersion: apps/v1
+kind: Deployment
+metadata: {name: db}
+spec:
+  selector: {matchLabels: {app: db}}
+  template:
+    metadata: {labels: {app: db}}
+    spec:
+      containers: [{name: db, image: "postgres:16", volumeMounts: [{name: data, mountPath: /data}]}]
+      volumes: [{name: data, SOURCE}]
+)";
+
 }  // namespace
 
 TEST_CASE("a well-made deployment has no finding") {
@@ -180,18 +193,9 @@ spec:
   CHECK_THAT(result.report.diff, !ContainsSubstring("replicas"));
 }
 
-TEST_CASE("a finding names the volume that prolongs an outage, and a start time that was assumed") {
-  const Drilled result = drill_of(R"(apiVersion: apps/v1
-kind: Deployment
-metadata: {name: db}
-spec:
-  selector: {matchLabels: {app: db}}
-  template:
-    metadata: {labels: {app: db}}
-    spec:
-      containers: [{name: db, image: "postgres:16", volumeMounts: [{name: data, mountPath: /data}]}]
-      volumes: [{name: data, persistentVolumeClaim: {claimName: data}}]
----
+TEST_CASE("a finding names the volume that prolongs an outage") {
+  const Drilled result =
+      drill_of(replaced(kDatabaseWithVolume, "SOURCE", "persistentVolumeClaim: {claimName: data}") + R"(---
 apiVersion: v1
 kind: PersistentVolumeClaim
 metadata: {name: data}
@@ -199,6 +203,9 @@ spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}
 )");
   REQUIRE_FALSE(result.report.rows.empty());
   CHECK_THAT(result.report.rows[0].sentence(), ContainsSubstring("it has one replica, and its volume"));
+}
+
+TEST_CASE("a finding says that a start time was assumed") {
   const Drilled unprobed = drill_of(
       replaced(well_made("two_tiers"),
                "        readinessProbe:\n          tcpSocket: {port: 8080}\n          initialDelaySeconds: 20\n", ""));
@@ -207,17 +214,7 @@ spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}
 }
 
 TEST_CASE("a database on a hostPath gets no patch, since its pod would move without its data") {
-  const std::string text = R"(apiVersion: apps/v1
-kind: Deployment
-metadata: {name: db}
-spec:
-  selector: {matchLabels: {app: db}}
-  template:
-    metadata: {labels: {app: db}}
-    spec:
-      containers: [{name: db, image: "postgres:16", volumeMounts: [{name: data, mountPath: /data}]}]
-      volumes: [{name: data, SOURCE}]
----
+  const std::string text = kDatabaseWithVolume + R"(---
 apiVersion: v1
 kind: PersistentVolumeClaim
 metadata: {name: data}
