@@ -4,16 +4,17 @@ project(netsplit VERSION 0.1.0 LANGUAGES C CXX)
 set(CMAKE_CXX_STANDARD 20)
 set(CMAKE_CXX_STANDARD_REQUIRED ON)
 set(CMAKE_CXX_EXTENSIONS OFF)
+set(CMAKE_CXX_SCAN_FOR_MODULES OFF)
 set(CMAKE_POSITION_INDEPENDENT_CODE OFF)
 
 option(NETSPLIT_ASAN "Address and undefined-behaviour sanitizers, asserts on" OFF)
 option(NETSPLIT_FUZZ "Build tests/fuzz with libFuzzer, too (clang only)" OFF)
 option(NETSPLIT_UI "Build the user interface" ${PROJECT_IS_TOP_LEVEL})
-set(NETSPLIT_DEPS "debian" CACHE STRING "Where dependencies come from: debian (tested) or upstream (FetchContent)")
-set_property(CACHE NETSPLIT_DEPS PROPERTY STRINGS debian upstream)
+option(NETSPLIT_WERROR "Warnings in our own sources are errors" OFF)
 
 list(APPEND CMAKE_MODULE_PATH "${PROJECT_SOURCE_DIR}/web/toolchain/cmake")
 include(flags)
+include(optimisation)
 include(deps)
 include(embed)
 include(unity)
@@ -35,44 +36,22 @@ endfunction()
 # ---- core -----------------------------------------------------------------------------------------------------------
 netsplit_sources(core_sources IN core/*.cpp EXCEPT core/cli)
 netsplit_embed_scenarios(netsplit_scenarios)
-add_library(netsplit_core STATIC)
-target_include_directories(netsplit_core PUBLIC "${PROJECT_SOURCE_DIR}")
-target_link_libraries(netsplit_core PUBLIC dep_fmt dep_zlib dep_yaml netsplit_scenarios PRIVATE dep_re2 dep_math)
-
 set(yaml_reader "${PROJECT_SOURCE_DIR}/core/text/yaml.cpp")
 set_source_files_properties("${yaml_reader}" PROPERTIES INCLUDE_DIRECTORIES "${libyaml_dir}/include")
 set(regex_matcher "${PROJECT_SOURCE_DIR}/core/promql/regex.cpp")
 set_source_files_properties("${regex_matcher}" PROPERTIES COMPILE_OPTIONS "-isystem${re2_dir}" COMPILE_DEFINITIONS ${re2_definitions})
 
-# netsplit_core_part(TARGET SOURCE...)
-function(netsplit_core_part target)
-  add_library(${target} OBJECT ${ARGN})
-  target_include_directories(${target} PUBLIC "${PROJECT_SOURCE_DIR}")
-  target_link_libraries(${target} PRIVATE dep_fmt dep_zlib netsplit_scenarios netsplit_flags)
-  netsplit_unity(${target} "${yaml_reader}" "${PROJECT_SOURCE_DIR}/core/aws/iam/other_actions.cpp")
-  target_sources(netsplit_core PRIVATE $<TARGET_OBJECTS:${target}>)
-endfunction()
-
-if(EMSCRIPTEN)
-  include(seldom_run)
-  list(REMOVE_ITEM core_sources ${seldom_run})
-  netsplit_core_part(netsplit_engine ${core_sources})
-  netsplit_core_part(netsplit_seldom_run ${seldom_run})
-  target_compile_options(netsplit_engine PRIVATE -Os)
-  target_compile_options(netsplit_seldom_run PRIVATE ${NETSPLIT_SMALL})
-  # Not searches, checkers and queries: they hold much memory when they run out of it.
-  foreach(part netsplit_engine netsplit_seldom_run)
-    netsplit_without_cleanups(${part} "core_(protocols|contracts|mesh|aws|scenario|edit|formats|sessions|link|sim|homework)")
-  endforeach()
-else()
-  netsplit_core_part(netsplit_engine ${core_sources})
-endif()
+netsplit_library(netsplit_core SOURCES ${core_sources} USES dep_fmt dep_zlib dep_yaml netsplit_scenarios
+  ALONE "${yaml_reader}" "${PROJECT_SOURCE_DIR}/core/aws/iam/other_actions.cpp")
+target_link_libraries(netsplit_core PRIVATE dep_re2 dep_math)
 if(NETSPLIT_FUZZ)
   # Inputs are led by what they reach in here. The tests run on the same objects.
-  get_target_property(readers netsplit_engine SOURCES)
-  list(FILTER readers INCLUDE REGEX
-    "core[/_](text|promql|traces|mesh|aws|scenario|sessions|edit|link|homework|formats|protocols[/_](kubernetes|kafka))")
-  set_property(SOURCE ${readers} APPEND PROPERTY COMPILE_OPTIONS -fsanitize=fuzzer-no-link)
+  foreach(part netsplit_core_hot netsplit_core_cold)
+    get_target_property(readers ${part} SOURCES)
+    list(FILTER readers INCLUDE REGEX
+      "core[/_](text|promql|traces|mesh|aws|scenario|sessions|edit|link|homework|formats|protocols[/_](kubernetes|kafka))")
+    set_property(SOURCE ${readers} APPEND PROPERTY COMPILE_OPTIONS -fsanitize=fuzzer-no-link)
+  endforeach()
 endif()
 if(NOT EMSCRIPTEN)
   # Sweeps run on all cores.
@@ -93,10 +72,12 @@ list(REMOVE_ITEM cli_sources ${cli_programs})
 add_library(netsplit_cli STATIC ${cli_sources})
 netsplit_unity(netsplit_cli "${PROJECT_SOURCE_DIR}/core/cli/check_transactions.cpp")
 target_link_libraries(netsplit_cli PUBLIC netsplit_flags netsplit_core netsplit_scenarios)
+target_include_directories(netsplit_cli SYSTEM PUBLIC "${cli11_dir}/include")
 add_executable(netsplit core/cli/main.cpp)
 target_link_libraries(netsplit PRIVATE netsplit_cli dep_allocator)
 target_compile_definitions(netsplit PRIVATE "NETSPLIT_VERSION=\"${PROJECT_VERSION}\"")
-target_compile_options(netsplit_cli PUBLIC ${NETSPLIT_SMALL})
+target_compile_options(netsplit_cli PUBLIC ${NETSPLIT_OPTIONS_cold})
+netsplit_hot_first(netsplit netsplit_core)
 netsplit_node_program(netsplit)
 
 # The same sweep over the ranks of an MPI job, where there is MPI.
@@ -105,6 +86,7 @@ if(NOT EMSCRIPTEN AND NOT NETSPLIT_ASAN)
   if(MPI_C_FOUND)
     add_executable(netsplit-sweep-mpi core/cli/sweep_mpi.cpp)
     target_link_libraries(netsplit-sweep-mpi PRIVATE netsplit_cli MPI::MPI_C)
+    netsplit_hot_first(netsplit-sweep-mpi netsplit_core)
   endif()
 endif()
 
@@ -118,40 +100,40 @@ if(NOT EMSCRIPTEN AND NOT NETSPLIT_ASAN)
 endif()
 
 # ---- tests ----------------------------------------------------------------------------------------------------------
-# netsplit_tests(TARGET LIBRARY SOURCE...): a program of Catch2 tests of that library.
-function(netsplit_tests target library)
+# netsplit_tests(TARGET LIBRARIES ... PRECOMPILE ... SOURCES ...): a program of Catch2 tests of those libraries.
+function(netsplit_tests target)
+  cmake_parse_arguments(PARSE_ARGV 1 arg "" "" "LIBRARIES;PRECOMPILE;SOURCES")
   set(main "${PROJECT_SOURCE_DIR}/web/toolchain/test_main.cpp")
-  add_executable(${target} EXCLUDE_FROM_ALL ${ARGN} "${main}")
+  add_executable(${target} EXCLUDE_FROM_ALL ${arg_SOURCES} "${main}")
   target_compile_definitions(${target} PRIVATE "NETSPLIT_SOURCE_DIR=\".\"")
-  target_link_libraries(${target} PRIVATE netsplit_flags ${library} netsplit_scenarios dep_catch2)
-  # Tests ask much of the compiler and little of the machine, so they are not optimised. What a header of the core defines is in
-  # both, and the linker keeps the first copy that it meets: the core comes before the tests.
+  target_link_libraries(${target} PRIVATE netsplit_flags ${arg_LIBRARIES} dep_catch2 dep_allocator)
   target_compile_options(${target} PRIVATE -O0 -UNDEBUG)
-  if(CMAKE_SYSTEM_NAME STREQUAL "Linux")
-    set(first netsplit_core ${library})
-    list(REMOVE_DUPLICATES first)
-    list(TRANSFORM first REPLACE "(.+)" "$<TARGET_FILE:\\1>")
-    target_link_options(${target} PRIVATE -Wl,--whole-archive ${first} -Wl,--no-whole-archive)
-  endif()
+  netsplit_precompile(${target} fstream sstream catch2/catch_test_macros.hpp catch2/matchers/catch_matchers_string.hpp
+    ${arg_PRECOMPILE})
   netsplit_unity(${target} "${main}")
+  netsplit_hot_first(${target} ${arg_LIBRARIES})
   netsplit_node_program(${target})
 endfunction()
 
 # The program goes to the root of the checkout by itself, so paths in tests are relative and no object names a machine.
 set_source_files_properties(web/toolchain/test_main.cpp PROPERTIES COMPILE_DEFINITIONS
   "NETSPLIT_CHECKOUT=\"${PROJECT_SOURCE_DIR}\"")
-# WebAssembly has the standard library and the compiler of the sanitizers' build, where all tests run, but other sizes of numbers
-# and pointers: there the engine is tested, and every scenario by its hash.
+# WebAssembly has libc++ like the sanitizers' build, where all tests run, but other sizes of numbers and pointers: there the engine
+# is tested, and every scenario by its hash. The build of web/play has only the hashes.
 set(logic_tests "")
 if(EMSCRIPTEN)
   set(logic_tests tests/checkers tests/protocols tests/search tests/sessions)
 endif()
 netsplit_sources(test_sources IN tests/*.cpp EXCEPT tests/bench tests/fuzz tests/web tests/browser tests/install
   ${logic_tests})
-netsplit_tests(netsplit-tests netsplit_core ${test_sources})
+if(EMSCRIPTEN AND CMAKE_BUILD_TYPE STREQUAL "Dev")
+  netsplit_sources(test_sources IN tests/scenario/golden_test.cpp)
+endif()
+netsplit_tests(netsplit-tests LIBRARIES netsplit_core PRECOMPILE core/scenario/run.h core/search/trial.h SOURCES ${test_sources})
+target_include_directories(netsplit-tests SYSTEM PRIVATE "${valijson_dir}/include")
 if(TARGET netsplit_ui AND NOT EMSCRIPTEN)  # as WebAssembly, browsers test the page
   netsplit_sources(ui_test_sources IN tests/web/*.cpp)
-  netsplit_tests(netsplit-ui-tests netsplit_ui ${ui_test_sources})
+  netsplit_tests(netsplit-ui-tests LIBRARIES netsplit_core netsplit_ui PRECOMPILE ${ui_headers} SOURCES ${ui_test_sources})
 endif()
 
 netsplit_sources(bench_sources IN tests/bench/*.cpp)
@@ -160,6 +142,7 @@ if(bench_sources)
   netsplit_unity(netsplit-bench)
   target_compile_definitions(netsplit-bench PRIVATE "NETSPLIT_SOURCE_DIR=\"${PROJECT_SOURCE_DIR}\"")
   target_link_libraries(netsplit-bench PRIVATE netsplit_flags netsplit_core netsplit_scenarios dep_allocator)
+  netsplit_hot_first(netsplit-bench netsplit_core)
   netsplit_node_program(netsplit-bench)
   if(EMSCRIPTEN)
     target_link_options(netsplit-bench PRIVATE -O2)

@@ -6,6 +6,7 @@
 #include <algorithm>
 #include <csignal>
 #include <cstdint>
+#include <filesystem>
 
 namespace netsplit::cli {
 namespace {
@@ -28,7 +29,14 @@ bool memory_is_short() {
 #else
   auto most = static_cast<std::uint64_t>(sysconf(_SC_PHYS_PAGES)) * static_cast<std::uint64_t>(sysconf(_SC_PAGE_SIZE));
   rlimit allowed{};
-  if (getrlimit(RLIMIT_AS, &allowed) == 0) most = std::min<std::uint64_t>(most, allowed.rlim_cur);
+  // All of the program counts against this limit, also the code that is never read into memory.
+  static const std::uint64_t program = [] {
+    std::error_code unknown;
+    const std::uintmax_t size = std::filesystem::file_size("/proc/self/exe", unknown);
+    return unknown ? 0 : size;
+  }();
+  if (getrlimit(RLIMIT_AS, &allowed) == 0)
+    most = std::min<std::uint64_t>(most, allowed.rlim_cur - std::min<std::uint64_t>(allowed.rlim_cur, program));
   rusage used{};
   return getrusage(RUSAGE_SELF, &used) == 0 && static_cast<std::uint64_t>(used.ru_maxrss) * 1024 > most / 2;
 #endif

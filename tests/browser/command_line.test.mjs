@@ -7,7 +7,7 @@ import { open, root } from "./harness.mjs";
 import { click, leader, pause, press, probe, scrubTo, state, until, widget } from "./hands.mjs";
 
 const netsplit = (...args) =>
-  execFileSync("node", ["--no-experimental-fetch", join(root, "build/wasm/netsplit.cjs"), ...args], { encoding: "utf8" });
+  execFileSync("node", [join(root, "build/wasm/netsplit.cjs"), ...args], { encoding: "utf8" });
 
 test("a link made in the page after a crash by hand gives the same hash from netsplit open", async (t) => {
   const { page, errors } = await open(t, { query: "scenario=raft/steady_state" });

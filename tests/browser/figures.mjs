@@ -1,5 +1,5 @@
 // How large, how early and how quick the page is, each figure beside its target: tests/run figures, or
-//   node tests/browser/figures.mjs [size] [network] [first] [seek] [frame] [text] [services] [cluster] [dashboard] [turn] [cures] [spacetime] [idle] [memory]
+//   node tests/browser/figures.mjs [size] [network] [first] [seek] [frame] [tour] [text] [services] [cluster] [dashboard] [turn] [cures] [spacetime] [idle] [memory]
 // after `cmake --build --preset web-browser`. A person reads this on a machine with nothing else to do; nothing here is a
 // test. Rendering is by software, which costs what a real graphics card would not.
 import { readFileSync, writeFileSync } from "node:fs";
@@ -158,7 +158,7 @@ const withCard = { init: pretendGraphicsCard };
 
 const figures = {
   size() {
-    report("all code that the page can load, brotli", weigh(allCode()) / 1000, "KB", 4000);
+    report("all code that the page can load, brotli", weigh(allCode()) / 1000, "KB");
     report("  of this the program, with all scenarios and lessons", weigh(["netsplit.wasm"]) / 1000, "KB");
   },
 

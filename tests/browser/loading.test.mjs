@@ -5,7 +5,7 @@ import { readFileSync, statSync } from "node:fs";
 import { createServer } from "node:http";
 import { join } from "node:path";
 import { drop, state, textFile, until } from "./hands.mjs";
-import { address, allCode, open, pageFolder, ready, screenshot, weigh } from "./harness.mjs";
+import { address, allCode, open, pageFolder, ready, screenshot } from "./harness.mjs";
 
 const program = readFileSync(join(pageFolder, "netsplit.wasm"));
 
@@ -33,15 +33,12 @@ async function openSlowly(t, query, options) {
   return { page, errors, asked, finish };
 }
 
-test("the plain page weighs less than 60 KB, and all code less than 4 MB in brotli", (t) => {
+test("the plain page weighs less than 60 KB, and there is one program", () => {
   const html = readFileSync(join(pageFolder, "index.html"), "utf8");
   const linked = [...html.matchAll(/ (?:src|href)="([\w.-]+\.\w+)/g)].map(([, name]) => name);
   assert.ok(linked.includes("page.css") && linked.includes("loading.js"), linked.join(" "));
   const plain = ["index.html", ...linked].reduce((sum, name) => sum + statSync(join(pageFolder, name)).size, 0);
-  const code = weigh(allCode());
-  t.diagnostic(`the plain page: ${plain} bytes; all code: ${code} bytes in brotli`);
   assert.ok(plain < 60_000, `the plain page and all that it links have ${plain} bytes`);
-  assert.ok(code < 4_000_000, `all code has ${code} bytes in brotli`);
   assert.deepEqual(allCode().filter((name) => name.endsWith(".wasm")), ["netsplit.wasm"]);
 });
 

@@ -12,7 +12,7 @@ import { click, idles, pause, probe, settle, until, widget } from "./hands.mjs";
 const vary = "s2..s5/config/election_timeout_max=150ms,155ms";
 const netsplit = (...args) => {
   try {
-    return execFileSync("node", ["--no-experimental-fetch", join(root, "build/wasm/netsplit.cjs"), ...args], { encoding: "utf8" });
+    return execFileSync("node", [join(root, "build/wasm/netsplit.cjs"), ...args], { encoding: "utf8" });
   } catch (error) {
     if (error.status === 1) return error.stdout; // A claim was broken.
     throw error;

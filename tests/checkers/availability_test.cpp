@@ -41,7 +41,7 @@ TEST_CASE("what may still be answered in time is left out, and what is too late 
 }
 
 TEST_CASE("99.9 % of 2,000 leave 2 to be lost") {
-  const Objective objective{Ratio{999'000'000}, 200ms};
+  const checkers::Objective objective{Ratio{999'000'000}, 200ms};
   const ErrorBudget kept = error_budget(run(2'000, 1), objective, 1s);
   CHECK(kept.answer == Answer::holds);
   CHECK(kept.allowed == 2);

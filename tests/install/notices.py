@@ -12,18 +12,17 @@ from pathlib import Path
 
 ROOT = Path(__file__).resolve().parents[2]
 NOT_SHIPPED = ("catch2", "valijson", "esbuild", "@esbuild/")
-HEADERS = {"nlohmann": "nlohmann/json", "fmt": "{fmt}", "CLI": "CLI11"}
+TITLES = {"fmt": "{fmt}"}
 
 
 def dependencies():
-    """As the build names them: pinned sources with their versions, header-only libraries, fonts and npm packages."""
+    """As the build names them: pinned sources with their versions, fonts and npm packages."""
     toolchain = ROOT / "web/toolchain"
-    sources = re.findall(r"(?m)^(\S+) +(\S+) .* [0-9a-f]{64}$", (toolchain / "versions.sh").read_text())
-    headers = re.search(r"for library in (.*); do", (toolchain / "setup.sh").read_text())[1].split()
-    fonts = re.findall(r"fonts-([a-z-]+)", (toolchain / "setup.sh").read_text())
+    sources = json.loads((toolchain / "sources.json").read_text())
+    fonts = re.findall(r" fonts-([a-z-]+)", (toolchain / "prerequisites.txt").read_text())
     locked = json.loads((toolchain / "npm/package-lock.json").read_text())["packages"]
-    assert sources and headers and fonts and locked
-    names = [f"{name} {version}" for name, version in sources] + [HEADERS.get(name, name) for name in headers]
+    assert sources and fonts and locked
+    names = [f"{TITLES.get(name, name)} {pin['version']}" for name, pin in sources.items()]
     names += [name.replace("-", " ") for name in fonts] + [path.removeprefix("node_modules/") for path in locked if path]
     return [name for name in names if not name.startswith(NOT_SHIPPED)]
 

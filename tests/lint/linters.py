@@ -8,6 +8,7 @@ import hashlib
 import json
 import os
 import re
+import shlex
 import shutil
 import subprocess
 import sys
@@ -21,8 +22,9 @@ ROOT = Path(__file__).resolve().parents[2]
 KEPT = Path(os.environ.get("XDG_CACHE_HOME") or Path.home() / ".cache") / "netsplit" / "tidy"
 KEPT_DAYS = 30
 
-# clang-tidy reads the C++ files that were added or changed since this commit. It had no findings in the others.
-LINTED_AT = "670d35ce"
+# clang-tidy reads the C++ files that were added or changed since this commit, or all with --all. A clean clone cannot tell which
+# commits have passed CI, so move this to the last one that has when you begin a change.
+LINTED_AT = "4ba03376"
 CLANG_TIDY = "clang-tidy-22"
 
 # Rules of shellcheck that are off:
@@ -147,19 +149,24 @@ def changed_cpp(all_files: list[str]) -> list[str]:
     def listed(*arguments: str) -> subprocess.CompletedProcess[str]:
         return subprocess.run(["git", *arguments], cwd=ROOT, capture_output=True, text=True, check=False)
 
-    before = set(listed("ls-tree", "-r", "--name-only", LINTED_AT).stdout.splitlines())
+    before = set() if "--all" in sys.argv else set(listed("ls-tree", "-r", "--name-only", LINTED_AT).stdout.splitlines())
     changed = set(listed("diff", "--name-only", "--no-renames", LINTED_AT).stdout.splitlines())
     return [name for name in all_files if name.endswith((".h", ".cpp")) and (name in changed or name not in before)]
 
 
-def dev_bundles() -> dict[str, Path]:
-    """For each source, the bundle in which build/dev compiles it."""
+def compiler_flags() -> dict[str, list[str]]:
+    """For each source of build/dev, its macros and folders of headers. clang-tidy cannot read that build's precompiled headers."""
     headers = ["--build", "build/dev", "--target", "netsplit_fonts_headers", "netsplit_shaders_header"]
     for command in (["--preset", "dev"], headers):
         subprocess.run(["cmake", *command], cwd=ROOT, stdin=subprocess.DEVNULL, stdout=subprocess.DEVNULL, check=True)
-    compiled = [Path(one["file"]) for one in json.loads((ROOT / "build/dev/compile_commands.json").read_text())]
-    return {source: bundle for bundle in compiled if "bundles" in bundle.parts
-            for source in re.findall(r'^#include "(.*\.cpp)"$', bundle.read_text(), re.M)}
+    flags = {}
+    for unit in json.loads((ROOT / "build/dev/compile_commands.json").read_text()):
+        file = Path(unit["file"])
+        words = shlex.split(unit["command"].replace("-isystem ", "-isystem").replace(str(ROOT), "."))
+        bundled = re.findall(r'^#include "(.*\.cpp)"$', file.read_text(), re.M) if "bundles" in file.parts else []
+        for source in bundled or [os.path.relpath(file, ROOT)]:
+            flags[source] = [word for word in words if word.startswith(("-D", "-U", "-I", "-isystem", "-std="))]
+    return flags
 
 
 def nearness(one: str, other: str) -> int:
@@ -167,50 +174,35 @@ def nearness(one: str, other: str) -> int:
     return next((i for i, (a, b) in enumerate(zip(one, other, strict=False)) if a != b), min(len(one), len(other)))
 
 
-def source_that_includes(header: str, sources: list[str]) -> str | None:
-    """Of those that include the header directly, the first in the nearest folder."""
-    line = f'#include "{header}"'
-    users = [name for name in sources if line in text_of(name)]
-    return max(users, key=lambda name: nearness(name, header), default=None)
+def cpp_findings(name: str, flags: list[str]) -> list[str]:
+    """Of one source or header. The path analyser ignores included files, so it would find nothing in a bundle."""
+    # CHECK(text == "") shows the text.
+    checks = ["--checks=-readability-container-size-empty"] if name.startswith("tests/") else []
+    language = "-xc++-header" if name.endswith(".h") else "-xc++"
+    # For the sources that only the page compiles.
+    page_headers = "-idirafter/usr/share/emscripten/cache/sysroot/include"
+    # Paths through the standard library take most of the analyser's time, and it reports nothing there.
+    analyser = ["-Xclang", "-analyzer-config", "-Xclang", "c++-stdlib-inlining=false,max-nodes=75000"]
+    options = ["--quiet", "--config-file=.clang-tidy", *checks, name, "--", language, "-w", *flags, page_headers, *analyser]
+    return findings(CLANG_TIDY, options, [".clang-tidy", name], r"(?!\S+:\d+: (warning|error): )")
 
 
-@functools.cache
-def text_of(name: str) -> str:
-    return (ROOT / name).read_text()
-
-
-def cpp_findings(unit: str, read: list[str]) -> list[str]:
-    """Of a bundle or a source. One that is not compiled natively gets a neighbour's flags, and the page's headers."""
-    # Warnings are the compilers' matter. That sources are included is what a bundle is. CHECK(text == "") shows the text.
-    is_test = any(name.startswith("tests/") for name in read) or "-tests/" in unit
-    off = "-bugprone-suspicious-include" + (",-readability-container-size-empty" if is_test else "")
-    imgui = [folder / inside for folder in sorted(KEPT.parent.glob("src/imgui-*")) for inside in ("", "backends")]
-    headers = ["/usr/include/SDL2", "/usr/share/emscripten/cache/sysroot/include", *imgui]
-    options = ["-p=build/dev", "--quiet", f"--checks={off}", "--extra-arg=-w",
-               *(f"--extra-arg=-idirafter{folder}" for folder in headers)]
-    return findings(CLANG_TIDY, [*options, unit], [".clang-tidy", *read], r"(?!\S+:\d+: (warning|error): )")
+def analyser_finds_a_planted_fault() -> bool:
+    with tempfile.NamedTemporaryFile("w", suffix=".cpp") as source:
+        source.write("int first(const int* numbers) { return numbers == nullptr ? *numbers : 0; }\n")
+        source.flush()
+        return any("NullDereference" in line for line in cpp_findings(source.name, []))
 
 
 def check_cpp(all_files: list[str]) -> Iterator[str]:
-    """The changed files of a bundle are read together, and again when one of them changes."""
+    if not analyser_finds_a_planted_fault():
+        yield f"tests/tidy:1: {CLANG_TIDY} is missing, or does not find a null pointer that is followed"
     changed = changed_cpp(all_files)
-    bundles = dev_bundles() if changed else {}
-    sources = [name for name in all_files if name.endswith(".cpp")]
-    units: dict[Path, list[str]] = {}
-    for name in changed:
-        source = name
-        if name.endswith(".h"):
-            nearest = max(sources, key=lambda other: nearness(other, name))
-            source = source_that_includes(name, sources) or nearest
-        units.setdefault(bundles.get(source, ROOT / source), []).append(name)
+    flags = compiler_flags() if changed else {}
 
-    def read(unit: Path) -> list[str]:
-        names = units[unit]
-        if "bundles" in unit.parts:
-            # clang-tidy takes the flags of the bundle beside it.
-            unit = unit.with_name(f"{unit.stem}_changed.cpp")
-            unit.write_text("".join(f'#include "{name}"\n' for name in sorted(names, key=lambda name: name.endswith(".cpp"))))
-        return cpp_findings(os.path.relpath(unit, ROOT), names)
+    def read(name: str) -> list[str]:
+        """A header, and a source that is not compiled natively, gets its nearest neighbour's flags."""
+        return cpp_findings(name, flags[max(flags, key=lambda source: nearness(source, name))])
 
     with ThreadPoolExecutor(os.cpu_count()) as pool:
-        yield from sorted({line for lines in pool.map(read, units) for line in lines})
+        yield from sorted({line for lines in pool.map(read, changed) for line in lines})

@@ -30,7 +30,5 @@ if (process.argv[2] === "serve") {
     process.exitCode = 2;
   }
 } else {
-  // Emscripten would fetch its file from a place that no address names.
-  Reflect.deleteProperty(globalThis, "fetch");
   createRequire(import.meta.url)("../program/netsplit.cjs");
 }

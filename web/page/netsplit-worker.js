@@ -42,11 +42,19 @@ function runTrials(/** @type {Program} */ program) {
   if (!done) setTimeout(() => runTrials(program));
 }
 
+/** Copies a text into the program's memory. @type {(program: Program, text: string) => Address} */
+function copyIn(program, text) {
+  const size = program.lengthBytesUTF8(text) + 1;
+  const address = program._malloc(size);
+  program.stringToUTF8(text, address, size);
+  return address;
+}
+
 /** @type {(program: Program, request: DrillRequest) => void} */
 function drill(program, { files = [], lines, task = -1, report }) {
   /** @type {(name: string, ...texts: string[]) => any} */
   const ask = (name, ...texts) => {
-    const addresses = texts.map((text) => program.allocateUTF8(text));
+    const addresses = texts.map((text) => copyIn(program, text));
     const answer = JSON.parse(program.UTF8ToString(program[`_netsplit_drill_${name}`]?.(...addresses)));
     addresses.forEach((address) => program._free(address));
     if (answer.error) fail(answer.error);
@@ -64,10 +72,10 @@ function drill(program, { files = [], lines, task = -1, report }) {
 function begin(program, task) {
   if ("drill" in task) return drill(program, task.drill);
   if ("run" in task) {
-    const answer = program.UTF8ToString(program._netsplit_run_to_end(...task.run.map((text) => program.allocateUTF8(text))));
+    const answer = program.UTF8ToString(program._netsplit_run_to_end(...task.run.map((text) => copyIn(program, text))));
     return postMessage(answer.startsWith("{") ? { report: answer } : { failed: answer });
   }
-  const header = program.allocateUTF8(task.header);
+  const header = copyIn(program, task.header);
   const wrong = program.UTF8ToString(program._netsplit_sweep_begin(header, task.from));
   program._free(header);
   if (wrong) fail(wrong);

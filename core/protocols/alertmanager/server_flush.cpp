@@ -89,7 +89,7 @@ void Server::on_group_timer(Timer timer, Outbox& out) {
 
 void Server::begin_flush(Group& group, Outbox& out) {
   out.arm({kFlushTimer, group.id}, config.routing->routes[group.route].options.group_interval);
-  Flush& flush = group.flush.emplace();
+  Flush& flush = group.flush.emplace(Flush{});
   flush.began = out.now();
   for (const promql::Labels& labels : group.alerts) {
     const Alert& alert = alerts.at(labels);

@@ -68,7 +68,7 @@ class MissProbe {
     count_clients(world, fresh);
     const bool disrupted = look_at_servers(world, fresh);
     if (fresh.completed_loads > 0) fastest_load_us_ = std::min(fastest_load_us_, fresh.mean_load_us());
-    if (!episode_ && (disrupted || has_risen(fresh))) episode_.emplace();
+    if (!episode_ && (disrupted || has_risen(fresh))) episode_ = Episode{};
     if (!episode_) return add_to_baseline(fresh);
     episode_->all.add(fresh);
     episode_->window.add(fresh);

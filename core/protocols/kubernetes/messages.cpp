@@ -16,10 +16,10 @@ void describe_filter(const Filter& filter, Describer& d) {
 }  // namespace
 
 std::string_view name_of(Status status) {
-  static constexpr std::array<std::string_view, 10> kNames{
+  static constexpr std::array<std::string_view, 10> kStatusNames{
       "OK",        "NotFound",        "AlreadyExists", "Conflict",           "Invalid",
       "Forbidden", "TooManyRequests", "InternalError", "ServiceUnavailable", "Timeout"};
-  return kNames[static_cast<std::size_t>(status)];
+  return kStatusNames[static_cast<std::size_t>(status)];
 }
 
 Request request_for(Verb verb, Key key) { return {verb, Ref(Object{.key = std::move(key)})}; }

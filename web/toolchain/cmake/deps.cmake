@@ -1,10 +1,10 @@
 # Dependencies as targets: dep_headers, dep_fmt, dep_zlib, dep_yaml, dep_re2, dep_math, dep_catch2, dep_imgui, dep_imgui_sdl2,
 # dep_implot, dep_md4c, dep_allocator.
-# `debian` takes what web/toolchain/setup.sh keeps in its cache; `upstream` fetches from the projects themselves.
+# web/toolchain/sources.json pins their sources.
 
 set(NETSPLIT_SETUP "${PROJECT_SOURCE_DIR}/web/toolchain/setup.sh")
 
-# netsplit_setup(OUT ARGUMENTS...): runs setup.sh and keeps the folder that it prints.
+# netsplit_setup(OUT ARGUMENTS...): runs setup.sh and keeps what it prints.
 function(netsplit_setup out)
   execute_process(COMMAND bash "${NETSPLIT_SETUP}" ${ARGN} OUTPUT_VARIABLE folder
     OUTPUT_STRIP_TRAILING_WHITESPACE RESULT_VARIABLE status)
@@ -20,40 +20,32 @@ if(PROJECT_IS_TOP_LEVEL AND CMAKE_SYSTEM_NAME STREQUAL "Linux" AND NOT NETSPLIT_
   set(uses_mimalloc ON)
 endif()
 
-if(NETSPLIT_DEPS STREQUAL "upstream")
-  # Not tried where this was written, for want of a network: see web/toolchain/README.md.
-  include(deps_upstream)
-elseif(NETSPLIT_DEPS STREQUAL "debian")
-  netsplit_setup(headers_dir headers)
-  netsplit_setup(zlib_dir sources zlib)
-  netsplit_setup(libyaml_dir sources libyaml)
-  netsplit_setup(re2_dir sources re2)
-  netsplit_setup(musl_dir sources musl)
-  if(PROJECT_IS_TOP_LEVEL)
-    netsplit_setup(catch2_dir sources catch2)
-  endif()
-  if(uses_mimalloc)
-    netsplit_setup(mimalloc_dir sources mimalloc)
-  endif()
-  if(NETSPLIT_UI)
-    netsplit_setup(imgui_dir sources imgui)
-    netsplit_setup(implot_dir sources implot)
-    netsplit_setup(md4c_dir sources md4c)
-    if(EMSCRIPTEN)
-      netsplit_setup(sdl2_dir sources sdl2)
-    endif()
-  endif()
-else()
-  message(FATAL_ERROR "NETSPLIT_DEPS is '${NETSPLIT_DEPS}'; it must be debian or upstream.")
+set(needed json fmt zlib libyaml re2 musl)
+if(PROJECT_IS_TOP_LEVEL)
+  list(APPEND needed cli11 catch2 valijson)
 endif()
+if(uses_mimalloc)
+  list(APPEND needed mimalloc)
+endif()
+if(NETSPLIT_UI)
+  list(APPEND needed imgui implot md4c)
+  if(EMSCRIPTEN)
+    list(APPEND needed sdl2)
+  endif()
+endif()
+netsplit_setup(folders sources ${needed})
+string(REPLACE "\n" ";" folders "${folders}")
+foreach(name folder IN ZIP_LISTS needed folders)
+  set(${name}_dir "${folder}")
+endforeach()
 
-# Header-only: nlohmann/json, CLI11, valijson. And fmt, which is compiled once to spare every source that.
+# nlohmann/json is header-only. fmt is compiled once, to spare every source that.
 add_library(dep_headers INTERFACE)
-target_include_directories(dep_headers SYSTEM INTERFACE "${headers_dir}")
+target_include_directories(dep_headers SYSTEM INTERFACE "${json_dir}/include" "${fmt_dir}/include")
 add_library(dep_fmt STATIC "${PROJECT_SOURCE_DIR}/web/toolchain/fmt.cpp")
 # No number here has 128 bits, and the page need not load what would print one.
 target_compile_definitions(dep_fmt PUBLIC "FMT_STATIC_THOUSANDS_SEPARATOR=','" FMT_USE_INT128=0)
-target_compile_options(dep_fmt PRIVATE -w ${NETSPLIT_SMALL})
+target_compile_options(dep_fmt PRIVATE -w ${NETSPLIT_OPTIONS_hot})
 target_link_libraries(dep_fmt PUBLIC dep_headers)
 
 # The few files of zlib that inflate and deflate need. The same source everywhere: links must come out alike.
@@ -82,7 +74,7 @@ add_library(dep_yaml STATIC ${libyaml_files})
 target_include_directories(dep_yaml SYSTEM PRIVATE "${libyaml_dir}/include")
 target_compile_definitions(dep_yaml PRIVATE YAML_VERSION_MAJOR=0 YAML_VERSION_MINOR=2 YAML_VERSION_PATCH=5
   "YAML_VERSION_STRING=\"0.2.5\"")
-target_compile_options(dep_yaml PRIVATE -w ${NETSPLIT_SMALL})
+target_compile_options(dep_yaml PRIVATE -w ${NETSPLIT_OPTIONS_hot})
 
 # RE2 has a namespace of our own, so that a program that uses the core can link another RE2 too.
 set(re2_definitions re2=netsplit_re2)
@@ -91,9 +83,9 @@ target_include_directories(dep_re2 SYSTEM PRIVATE "${re2_dir}")
 target_compile_definitions(dep_re2 PRIVATE ${re2_definitions} NDEBUG)
 target_compile_options(dep_re2 PRIVATE "-ffile-prefix-map=${re2_dir}/=")  # Its messages name their files.
 if(EMSCRIPTEN)
-  target_compile_options(dep_re2 PRIVATE -w ${NETSPLIT_SMALL})
+  target_compile_options(dep_re2 PRIVATE -w ${NETSPLIT_OPTIONS_cold})
 else()
-  target_compile_options(dep_re2 PRIVATE -w $<IF:$<OR:$<CONFIG:Debug,Dev>,$<BOOL:${NETSPLIT_ASAN}>>,-O0,-O1>)
+  target_compile_options(dep_re2 PRIVATE -w $<IF:$<CONFIG:Debug,Dev>,-O0,-O1>)
 endif()
 
 # Logarithms, powers and trigonometry from musl: those of the platforms differ in their last bits. Each bundle holds sources whose
@@ -129,5 +121,5 @@ configure_file("${catch2_dir}/src/catch2/catch_user_config.hpp.in"
   "${PROJECT_BINARY_DIR}/generated/catch2/catch2/catch_user_config.hpp")
 add_library(dep_catch2 STATIC EXCLUDE_FROM_ALL "${catch2_dir}/extras/catch_amalgamated.cpp")
 target_compile_definitions(dep_catch2 PRIVATE CATCH_AMALGAMATED_CUSTOM_MAIN)
-target_compile_options(dep_catch2 PRIVATE $<IF:$<BOOL:${NETSPLIT_ASAN}>,-O0,-O1> -w)
+target_compile_options(dep_catch2 PRIVATE $<IF:$<OR:$<BOOL:${NETSPLIT_ASAN}>,$<BOOL:${EMSCRIPTEN}>>,-O0,-O1> -w)
 target_include_directories(dep_catch2 SYSTEM PUBLIC "${catch2_dir}/src" "${PROJECT_BINARY_DIR}/generated/catch2")

@@ -92,9 +92,12 @@ const unsigned short* text_ranges();
       COMMAND "${python}" "${tools}/fonts.py" "${from}" "${folder}/${name}.font" "${codepoints}" ${ARGN}
       DEPENDS "${tools}/fonts.py" "${codepoints}" VERBATIM)
   endfunction()
-  subset(inter_regular "${NETSPLIT_INTER_DIR}/Inter-Regular.otf" "${tools}/glyphs.txt" --tabular)
-  subset(inter_semibold "${NETSPLIT_INTER_DIR}/Inter-SemiBold.otf" "${tools}/glyphs.txt" --tabular)
-  subset(mono "${NETSPLIT_MONO_DIR}/JetBrainsMono-Regular.ttf" "${tools}/glyphs.txt")
+  netsplit_setup(regular font Inter-Regular.otf)
+  netsplit_setup(semibold font Inter-SemiBold.otf)
+  netsplit_setup(mono font JetBrainsMono-Regular.ttf)
+  subset(inter_regular "${regular}" "${tools}/glyphs.txt" --tabular)
+  subset(inter_semibold "${semibold}" "${tools}/glyphs.txt" --tabular)
+  subset(mono "${mono}" "${tools}/glyphs.txt")
   subset(icons "${lucide}/lucide.ttf" "${folder}/icons.codepoints")
   set(pairs "")
   set(inputs "")
@@ -114,6 +117,3 @@ const unsigned short* text_ranges();
   add_dependencies(${target} ${target}_headers)
   set(npm_dir "${npm_dir}" PARENT_SCOPE)
 endfunction()
-
-set(NETSPLIT_INTER_DIR /usr/share/fonts/opentype/inter CACHE PATH "Folder of Inter-Regular.otf and Inter-SemiBold.otf")
-set(NETSPLIT_MONO_DIR /usr/share/fonts/truetype/jetbrains-mono CACHE PATH "Folder of JetBrainsMono-Regular.ttf")

@@ -1,12 +1,12 @@
-# Toolchain file of the `web` preset: finds Emscripten, Debian's package or an activated emsdk, and makes it link.
-if(DEFINED ENV{EMSDK} AND EXISTS "$ENV{EMSDK}/upstream/emscripten")
-  set(NETSPLIT_EMSCRIPTEN "$ENV{EMSDK}/upstream/emscripten")
-else()
-  find_program(NETSPLIT_EM_CONFIG em-config)
-  if(NETSPLIT_EM_CONFIG)
-    execute_process(COMMAND "${NETSPLIT_EM_CONFIG}" EMSCRIPTEN_ROOT OUTPUT_VARIABLE NETSPLIT_EMSCRIPTEN
-      OUTPUT_STRIP_TRAILING_WHITESPACE ERROR_QUIET)
-  endif()
+# Toolchain file of the presets `web` and `play`: finds the Emscripten whose emcc is first on the PATH, and makes it link.
+find_program(NETSPLIT_EMCC emcc PATHS "$ENV{EMSDK}/upstream/emscripten")
+if(NETSPLIT_EMCC)
+  file(REAL_PATH "${NETSPLIT_EMCC}" real_emcc)
+  cmake_path(GET NETSPLIT_EMCC PARENT_PATH emcc_folder)
+  cmake_path(GET real_emcc PARENT_PATH real_emcc_folder)
+  find_program(NETSPLIT_EM_CONFIG em-config HINTS "${emcc_folder}" "${real_emcc_folder}")
+  execute_process(COMMAND "${NETSPLIT_EM_CONFIG}" EMSCRIPTEN_ROOT OUTPUT_VARIABLE NETSPLIT_EMSCRIPTEN
+    OUTPUT_STRIP_TRAILING_WHITESPACE ERROR_QUIET)
 endif()
 if(NOT EXISTS "${NETSPLIT_EMSCRIPTEN}/cmake/Modules/Platform/Emscripten.cmake")
   message(FATAL_ERROR "Emscripten was not found: run web/play, or activate an emsdk.")

@@ -1,6 +1,12 @@
 # The page: a plain static folder, fit for any static host or subfolder.
 set(NETSPLIT_PAGE_DIR "${PROJECT_SOURCE_DIR}/build/web" CACHE PATH "Where the page is put")
 
+# What the page's scripts and EM_JS call. Later versions of Emscripten leave out whatever is not named.
+set(runtime_methods UTF8ToString,stringToUTF8,lengthBytesUTF8,stackSave,stackRestore,callMain)
+if(EMSCRIPTEN_VERSION VERSION_GREATER_EQUAL 4.0.7)
+  string(APPEND runtime_methods ,HEAPU8)
+endif()
+
 # netsplit_page_program(TARGET FOLDER SOURCES...): netsplit.js and netsplit.wasm in FOLDER.
 # A folder of its own, because the command line program for node is called netsplit too.
 function(netsplit_page_program target folder)
@@ -13,8 +19,11 @@ function(netsplit_page_program target folder)
     -sALLOW_MEMORY_GROWTH=1 -sMEMORY_GROWTH_GEOMETRIC_STEP=0.05 -sINITIAL_MEMORY=67108864 -sMAXIMUM_MEMORY=2147483648
     -sDYNAMIC_EXECUTION=0
     -sEXPORTED_FUNCTIONS=_main,_malloc,_free
-    -sEXPORTED_RUNTIME_METHODS=UTF8ToString,allocateUTF8,callMain
-    -O1)
+    -sEXPORTED_RUNTIME_METHODS=${runtime_methods}
+    -sTOTAL_STACK=8388608 -O1)
+  if(CMAKE_BUILD_TYPE STREQUAL "Dev")
+    return()
+  endif()
   # From -O2 on, Binaryen runs all its passes, for minutes. These give nearly the same size and speed in seconds: merging equal
   # functions, inlining tiny ones, and tidying locals and branches. Inlining larger ones would make the program compress a fifth worse.
   set(passes duplicate-function-elimination inlining
@@ -33,11 +42,13 @@ set(page_program "${PROJECT_BINARY_DIR}/page")
 netsplit_page_program(netsplit-page "${page_program}" ${program_sources})
 target_link_libraries(netsplit-page PRIVATE netsplit_ui dep_imgui_backend)
 netsplit_unity(netsplit-page)
-netsplit_engine_first(netsplit-page)
-target_compile_options(netsplit-page PRIVATE ${NETSPLIT_SMALL})
+netsplit_hot_first(netsplit-page netsplit_core netsplit_ui)
+target_compile_options(netsplit-page PRIVATE ${NETSPLIT_OPTIONS_cold})
 find_program(NETSPLIT_NODE node REQUIRED)
-add_custom_command(TARGET netsplit-page POST_BUILD
-  COMMAND "${NETSPLIT_NODE}" "${PROJECT_SOURCE_DIR}/web/toolchain/sort_functions.mjs" "${page_program}/netsplit.wasm" VERBATIM)
+if(NOT CMAKE_BUILD_TYPE STREQUAL "Dev")
+  add_custom_command(TARGET netsplit-page POST_BUILD
+    COMMAND "${NETSPLIT_NODE}" "${PROJECT_SOURCE_DIR}/web/toolchain/sort_functions.mjs" "${page_program}/netsplit.wasm" VERBATIM)
+endif()
 
 # The format of scenarios is published too. Only the few functions that write it are compiled, and only once.
 add_custom_command(OUTPUT "${page_program}/schema.json"

@@ -21,11 +21,7 @@ target_compile_options(dep_md4c PRIVATE -w)
 
 # SDL2 and OpenGL: headers and libraries of the platform. For the page SDL2 is compiled here: window and input alone, as its
 # own header describes Emscripten. (Its own CMake asks the compiler for two minutes what that header knows.)
-if(EMSCRIPTEN AND NETSPLIT_DEPS STREQUAL "upstream")
-  add_library(dep_sdl2 INTERFACE)
-  target_compile_options(dep_sdl2 INTERFACE -sUSE_SDL=2)
-  target_link_options(dep_sdl2 INTERFACE -sUSE_SDL=2)
-elseif(EMSCRIPTEN)
+if(EMSCRIPTEN)
   set(sdl2_folders . atomic cpuinfo dynapi events file filesystem/emscripten joystick joystick/dummy joystick/emscripten
     loadso/dlopen locale locale/emscripten misc misc/emscripten power power/emscripten render stdlib thread thread/generic
     timer timer/unix video video/emscripten video/yuv2rgb)
@@ -39,10 +35,7 @@ elseif(EMSCRIPTEN)
   # Nothing is drawn by SDL: its fast ways of copying pixels are a hundred kilobytes.
   target_compile_definitions(dep_sdl2 PRIVATE SDL_LEAN_AND_MEAN=1 SDL_AUDIO_DISABLED=1 SDL_HAPTIC_DISABLED=1
     SDL_JOYSTICK_DISABLED=1 SDL_RENDER_DISABLED=1 SDL_SENSOR_DISABLED=1)
-  target_compile_options(dep_sdl2 PRIVATE ${NETSPLIT_SMALL} -w)
-elseif(NETSPLIT_DEPS STREQUAL "upstream")
-  add_library(dep_sdl2 INTERFACE)
-  target_link_libraries(dep_sdl2 INTERFACE SDL2::SDL2-static)
+  target_compile_options(dep_sdl2 PRIVATE ${NETSPLIT_OPTIONS_cold} -w)
 else()
   add_library(dep_sdl2 INTERFACE)
   find_package(SDL2 2.26 REQUIRED)
@@ -76,34 +69,29 @@ netsplit_embed_shaders(netsplit_shaders)
 netsplit_embed_fonts(netsplit_fonts)
 
 netsplit_sources(ui_sources IN web/*.cpp EXCEPT web/platform web/toolchain web/page)
-add_library(netsplit_ui STATIC ${ui_sources})
-foreach(target dep_imgui dep_imgui_backend dep_implot dep_md4c netsplit_ui)
-  target_compile_options(${target} PRIVATE ${NETSPLIT_SMALL})
+target_compile_options(dep_imgui PRIVATE ${NETSPLIT_OPTIONS_hot})
+foreach(target dep_imgui_backend dep_implot dep_md4c)
+  target_compile_options(${target} PRIVATE ${NETSPLIT_OPTIONS_cold})
 endforeach()
-# What each frame does for each message, or for each pixel, is fast.
-set_source_files_properties("${PROJECT_SOURCE_DIR}/web/views/scene/paint/frame.cpp" "${PROJECT_SOURCE_DIR}/web/views/scene/layout/ways.cpp"
-  "${PROJECT_SOURCE_DIR}/web/views/scene/paint/paint_marks.cpp" "${PROJECT_SOURCE_DIR}/web/base/raster/raster.cpp"
-  "${PROJECT_SOURCE_DIR}/web/base/raster/marks.cpp" PROPERTIES COMPILE_OPTIONS "-O2")
 # The background messages of all families, as one table.
 file(GLOB background_rows CONFIGURE_DEPENDS RELATIVE "${PROJECT_SOURCE_DIR}" "${PROJECT_SOURCE_DIR}/core/protocols/*/background.def")
 list(TRANSFORM background_rows REPLACE "(.+)" "#include \"\\1\"\n")
 string(JOIN "" background_rows ${background_rows})
 file(CONFIGURE OUTPUT "${NETSPLIT_GENERATED}/background/background_messages.def" CONTENT "${background_rows}" @ONLY)
-set_source_files_properties("${PROJECT_SOURCE_DIR}/web/views/common/background.cpp" PROPERTIES COMPILE_OPTIONS
-  "-O2;-I${NETSPLIT_GENERATED}/background")
-netsplit_unity(netsplit_ui)
-netsplit_without_cleanups(netsplit_ui "web_(model|views_[a-df-z][a-z]*)")  # Not export and explore, which hold much memory.
-target_link_libraries(netsplit_ui PUBLIC netsplit_flags netsplit_core netsplit_scenarios netsplit_shaders netsplit_fonts
-  dep_imgui dep_implot dep_md4c dep_opengl)
+set(ui_headers imgui.h web/views/common/panel.h)
+netsplit_library(netsplit_ui SOURCES ${ui_sources} PRECOMPILE ${ui_headers}
+  USES netsplit_flags netsplit_core netsplit_shaders netsplit_fonts dep_imgui dep_implot dep_md4c dep_opengl)
+target_include_directories(netsplit_ui_hot PRIVATE "${NETSPLIT_GENERATED}/background")
 
 if(NOT EMSCRIPTEN)
   # Where a null pointer would be followed, an index is beyond the end or a precondition fails, tests stop at once; WebAssembly goes on.
-  target_compile_definitions(netsplit_ui PRIVATE _GLIBCXX_ASSERTIONS)
-  target_compile_options(netsplit_ui PRIVATE -UNDEBUG)
+  foreach(part netsplit_ui_hot netsplit_ui_cold)
+    target_compile_options(${part} PRIVATE -D_GLIBCXX_ASSERTIONS -UNDEBUG)
+  endforeach()
   netsplit_sources(desktop_sources IN web/platform/desktop/*.cpp)
   if(desktop_sources)
     add_executable(netsplit-desktop ${desktop_sources})
-    target_link_libraries(netsplit-desktop PRIVATE netsplit_ui dep_imgui_backend)
+    target_link_libraries(netsplit-desktop PRIVATE netsplit_cli netsplit_ui dep_imgui_backend)
   endif()
 else()
   include(page)

@@ -12,7 +12,7 @@ set(NETSPLIT_ALONE "^$" CACHE STRING "Sources whose paths match this regular exp
 if(EMSCRIPTEN)
   set(NETSPLIT_BUNDLE 140)
 else()
-  set(NETSPLIT_BUNDLE 40)
+  set(NETSPLIT_BUNDLE 60)
 endif()
 
 # netsplit_bundle(LIST TARGET NAME SOURCE...): writes the file that includes these sources, and appends it to LIST.
@@ -24,17 +24,6 @@ function(netsplit_bundle list target name)
   set(file "${PROJECT_BINARY_DIR}/bundles/${target}/${name}.cpp")
   file(CONFIGURE OUTPUT "${file}" CONTENT "${text}" @ONLY)
   set(${list} ${${list}} "${file}" PARENT_SCOPE)
-endfunction()
-
-# netsplit_without_cleanups(TARGET REGEX): in the bundles whose names match, an exception passes without running destructors. That
-# makes WebAssembly a tenth smaller, and leaks the locals of those frames. A `catch` would be ignored too, so netsplit_unity keeps
-# sources with one out of the bundles.
-function(netsplit_without_cleanups target regex)
-  get_target_property(bundles ${target} SOURCES)
-  list(FILTER bundles INCLUDE REGEX "/bundles/${target}/(${regex})_")
-  if(EMSCRIPTEN)
-    set_property(SOURCE ${bundles} APPEND PROPERTY COMPILE_OPTIONS -fignore-exceptions)
-  endif()
 endfunction()
 
 # netsplit_unity(TARGET [SOURCE...]): bundles sources by family, by view, or by their upper two folders, in equal parts of at most
@@ -49,9 +38,6 @@ function(netsplit_unity target)
   foreach(source IN LISTS sources)
     get_source_file_property(options "${source}" COMPILE_OPTIONS)
     string(REPLACE "${PROJECT_SOURCE_DIR}/" "" name "${source}")
-    if(EMSCRIPTEN AND NOT options AND name MATCHES "^(core|web)/.*\\.cpp$" AND NOT name MATCHES "^core/(cli|promql)/")
-      file(STRINGS "${source}" options REGEX "catch \\(" LIMIT_COUNT 1)
-    endif()
     if(options OR source IN_LIST ARGN OR name MATCHES "${NETSPLIT_ALONE}"
        OR NOT name MATCHES "^([a-z]+/(protocols/|views/)?[a-z0-9_]+)/.*\\.cpp$")
       list(APPEND compiled "${source}")

@@ -7,7 +7,8 @@ type Address = number;
 interface Program {
   HEAPU8: Uint8Array;
   UTF8ToString(text: Address | undefined): string;
-  allocateUTF8(text: string): Address;
+  lengthBytesUTF8(text: string): number;
+  stringToUTF8(text: string, address: Address, size: number): void;
   callMain(words: string[]): number;
   _malloc(bytes: number): Address;
   _free(memory: Address): void;
