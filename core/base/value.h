@@ -62,8 +62,11 @@ constexpr auto tampering_of() -> Value (*)(const void*, std::uint64_t) {
     return nullptr;
 }
 
-template <Describable T>
+/// A type is identified by the address of this static, so all compilers must give it one symbol. T is therefore unconstrained:
+/// Clang 18 and later put a constraint into the symbol's name, and GCC 12 does not.
+template <class T>
 const ValueType& value_type() {
+  static_assert(Describable<T>);
   static constexpr ValueType type{
       Label{T::kName},
       static_cast<std::uint32_t>(sizeof(T)),

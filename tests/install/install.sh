@@ -10,7 +10,6 @@ trap 'rm -rf "$work"' EXIT
 cmake --install build/native --prefix "$work/first" >/dev/null
 mv "$work/first" "$work/netsplit"
 export PATH="$work/netsplit/bin:$PATH"
-cp -r tests/install "$work/example"
 cd "$work"
 [ "$(command -v netsplit)" = "$work/netsplit/bin/netsplit" ]
 netsplit run raft/leader_crash >/dev/null
@@ -33,11 +32,8 @@ COMP_WORDS=(netsplit run raft/leader_c) COMP_CWORD=2
 _netsplit
 [ "${COMPREPLY[*]}" = raft/leader_crash ]
 
-cmake -S example -B example/build -DCMAKE_PREFIX_PATH="$work/netsplit" -DCMAKE_BUILD_TYPE=Release >/dev/null
-cmake --build example/build >example/log 2>&1 || { tail -n 20 example/log; exit 1; }
-timeout 60 example/build/example >example/said
-grep -q "ben caught the ball 500 times" example/said
-grep -q "Election Safety holds" example/said
+# g++ has built the library.
+for compiler in g++ clang++-19; do "$root/tests/install/example.sh" "$work/netsplit" "$compiler"; done
 
 (cd "$root/build/native" && cpack -B "$work/packages" >/dev/null)
 tar -tzf packages/*.tar.gz >packages/files

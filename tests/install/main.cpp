@@ -1,8 +1,10 @@
-// A role of one's own in a scenario of one's own: two nodes that throw a ball to each other. And a built-in scenario, judged.
+// A role of one's own in a scenario of one's own: two nodes that throw a ball to each other. A store of one's own for a
+// built-in client. And a built-in scenario, judged.
 #include <cstdint>
 #include <iostream>
 #include <string_view>
 
+#include "core/contracts/kv.h"
 #include "core/scenario/run.h"
 
 namespace {
@@ -51,10 +53,39 @@ std::uint64_t play_ball() {
   return world.role(node_id(1)).as<Player>()->caught;
 }
 
+/// Counts the requests of the library's own client.
+struct SilentStore {
+  struct Config {
+    bool operator==(const Config&) const = default;
+  };
+  Config config;
+  std::uint64_t requests = 0;
+
+  void start(Outbox&) {}
+  bool receive(NodeId, const Value& message, Outbox&) {
+    return match(message, [&](const kv::Request&) { ++requests; });
+  }
+  void timeout(Timer, Outbox&) {}
+  void describe(Describer& d) const { d.number("requests", as_number(requests)); }
+  bool operator==(const SilentStore&) const = default;
+};
+
+std::uint64_t count_requests() {
+  constexpr std::string_view kScenario =
+      R"({"version": 1, "nodes": [{"name": "s1", "role": "raft.server"}, {"name": "c1", "role": "kv.client"}]})";
+  WorldSpec spec = std::get<Scenario>(load_scenario(kScenario, "own store")).spec;
+  spec.roles[0] = Role::of(SilentStore{});
+  spec.monitors.clear();
+  World world(spec);
+  world.run_until(std::chrono::seconds{5});
+  return world.role(node_id(0)).as<SilentStore>()->requests;
+}
+
 }  // namespace
 
 int main() {
   std::cout << "ben caught the ball " << play_ball() << " times in a second\n";
+  std::cout << "the store got " << count_requests() << " requests\n";
   const auto loaded = load_builtin("raft/leader_crash");
   if (const auto* error = std::get_if<InputError>(&loaded)) {
     std::cerr << error->line() << '\n';
