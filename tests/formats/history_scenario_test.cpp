@@ -2,7 +2,6 @@
 #include "core/formats/history_scenario.h"
 
 #include <catch2/catch_test_macros.hpp>
-#include <cstdlib>
 #include <filesystem>
 #include <fstream>
 #include <sstream>
@@ -12,6 +11,7 @@
 #include "core/contracts/recorded_calls.h"
 #include "core/formats/prepared_history.h"
 #include "core/scenario/run.h"
+#include "tests/corpora.h"
 
 namespace netsplit::history_scenario_test {
 
@@ -179,8 +179,7 @@ TEST_CASE("a table that somebody wrote is a history, and no lesson is one") {
 
 TEST_CASE("the files that other people published give the same verdict as runs") {
   // None of them is ours to keep here.
-  const char* folder = std::getenv("NETSPLIT_HISTORIES");
-  if (!folder) SKIP("NETSPLIT_HISTORIES names no folder");
+  const std::string folder = corpus_folder("histories");
   for (const auto& entry : std::filesystem::directory_iterator(folder)) {
     if (entry.path().extension() == ".md") continue;
     std::ifstream file(entry.path(), std::ios::binary);

@@ -1,4 +1,3 @@
-#include <cstdlib>
 #include <filesystem>
 #include <fstream>
 #include <set>
@@ -7,6 +6,7 @@
 #include "core/base/ascii.h"
 #include "core/mesh/analysis.h"
 #include "core/mesh/explanation.h"
+#include "tests/corpora.h"
 #include "tests/mesh/samples.h"
 
 // Public configuration with the answers of its own projects' tests.
@@ -14,11 +14,7 @@ namespace netsplit::mesh::corpus_test {
 using namespace samples;
 namespace {
 
-std::filesystem::path corpus() {
-  const char* folder = std::getenv("NETSPLIT_MESH");
-  if (!folder) SKIP("NETSPLIT_MESH names no folder");
-  return folder;
-}
+std::filesystem::path corpus() { return corpus_folder("mesh"); }
 
 std::string text_of(const std::filesystem::path& path) {
   std::stringstream text;

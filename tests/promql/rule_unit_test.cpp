@@ -1,7 +1,7 @@
 #include <catch2/catch_test_macros.hpp>
-#include <cstdlib>
 
 #include "core/promql/rules/unit_test.h"
+#include "tests/corpora.h"
 #include "tests/kept_table.h"
 #include "tests/thorough.h"
 
@@ -207,9 +207,7 @@ TEST_CASE("Unit tests that check nothing or cannot be read are no pass", "[promq
 }
 
 TEST_CASE("Public rule files load, and their unit tests pass", "[promql][rules]") {
-  const char* root = std::getenv("NETSPLIT_RULES");
-  if (!root) SKIP("NETSPLIT_RULES names no folder");
-  const std::string folder = std::string(root) + '/';
+  const std::string folder = corpus_folder("rules") + '/';
   struct Counts {
     const char* path;
     std::size_t alerts;

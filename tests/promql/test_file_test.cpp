@@ -7,6 +7,8 @@
 #include <fstream>
 #include <sstream>
 
+#include "tests/corpora.h"
+
 namespace netsplit::promql::test_file_test {
 namespace {
 
@@ -18,19 +20,39 @@ std::string failure(const std::string& rest) {
   return fmt::format("{}: {}", report.failed[0].line, report.failed[0].message);
 }
 
-TEST_CASE("Every case of our own PromQL test files passes", "[promql]") {
+struct Totals {
   int files = 0;
-  for (const auto& entry : std::filesystem::directory_iterator(NETSPLIT_SOURCE_DIR "/tests/promql")) {
+  int passed = 0;
+  int skipped = 0;
+};
+
+/// Runs the folder's test files. No case may fail.
+Totals run_folder(const std::string& folder) {
+  Totals totals;
+  for (const auto& entry : std::filesystem::directory_iterator(folder)) {
     if (entry.path().extension() != ".test") continue;
     std::ostringstream text;
     text << std::ifstream(entry.path()).rdbuf();
     const TestReport report = run_test_file(text.str());
-    for (const auto* findings : {&report.failed, &report.skipped})
-      for (const TestReport::Finding& finding : *findings)
-        FAIL_CHECK(fmt::format("{}:{}: {}", entry.path().string(), finding.line, finding.message));
-    ++files;
+    for (const TestReport::Finding& finding : report.failed)
+      FAIL_CHECK(fmt::format("{}:{}: {}", entry.path().string(), finding.line, finding.message));
+    ++totals.files;
+    totals.passed += report.passed;
+    totals.skipped += static_cast<int>(report.skipped.size());
   }
-  CHECK(files >= 3);
+  return totals;
+}
+
+TEST_CASE("Every case of our own PromQL test files passes", "[promql]") {
+  const Totals totals = run_folder(NETSPLIT_SOURCE_DIR "/tests/promql");
+  CHECK(totals.files >= 3);
+  CHECK(totals.skipped == 0);
+}
+
+TEST_CASE("Prometheus' own test files pass, except for experimental features", "[promql]") {
+  const Totals totals = run_folder(corpus_folder("promql"));
+  CHECK(totals.passed + totals.skipped >= 1746);
+  CHECK(totals.passed >= 1375);
 }
 
 TEST_CASE("A PromQL test file fails for each way in which an answer can differ", "[promql]") {

@@ -1,7 +1,7 @@
 #include <catch2/catch_test_macros.hpp>
-#include <cstdlib>
 
 #include "core/traces/operation_names.h"
+#include "tests/corpora.h"
 #include "tests/traces/made_traces.h"
 #include "tests/traces/sample_files.h"
 
@@ -153,8 +153,7 @@ TEST_CASE("Names of operations lose ids, literals and queries", "[traces]") {
 }
 
 TEST_CASE("Public traces give their counts", "[traces]") {
-  const char* folder = std::getenv("NETSPLIT_TRACES");
-  if (!folder) SKIP("NETSPLIT_TRACES names no folder");
+  const std::string folder = corpus_folder("traces");
   for (const auto& [file, counts] :
        {std::pair("jaeger/authenticate_error.json", "1 3 2 0 0 0 0"), std::pair("jaeger/hotrod.json", "1 51 6 0 0 0 0"),
         std::pair("jaeger/otlp2jaeger-out.json", "1 2 1 2 1 0 0"),
@@ -167,7 +166,7 @@ TEST_CASE("Public traces give their counts", "[traces]") {
         std::pair("zipkin/smartthings-oauth-authorization.json", "1 175 8 0 41 0 24"),
         std::pair("zipkin/yelp.json", "1 16 6 0 3 0 0")}) {
     INFO(file);
-    CHECK(counts_of(analysed(test::text_of_trace_file(std::string(folder) + '/' + file))) == counts);
+    CHECK(counts_of(analysed(test::text_of_trace_file(folder + '/' + file))) == counts);
   }
 }
 

@@ -5,6 +5,7 @@
 
 #include "tests/aws/iam/iam_question.h"
 #include "tests/aws/iam/made_cases.h"
+#include "tests/corpora.h"
 #include "tests/thorough.h"
 
 namespace netsplit::oracle_test {
@@ -72,10 +73,9 @@ TEST_CASE("An answer without some context keys holds for every value of them", "
 }
 
 TEST_CASE("The worked examples of the IAM User Guide get their answers", "[iam]") {
-  const char* folder = std::getenv("NETSPLIT_AWS");
-  if (!folder) SKIP("NETSPLIT_AWS names no folder");
+  const std::string folder = corpus_folder("aws");
   std::stringstream text;
-  text << std::ifstream(folder + std::string("/iam/cases.json")).rdbuf();
+  text << std::ifstream(folder + "/iam/cases.json").rdbuf();
   const auto tree = std::get<JsonTree>(JsonTree::parse(text.str()));
   const auto cases = aws::LocatedJson(tree.root()).items();
   CHECK(cases.size() == 26);

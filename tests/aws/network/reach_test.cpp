@@ -1,11 +1,11 @@
 #include <fmt/format.h>
 
-#include <cstdlib>
 #include <filesystem>
 
 #include "core/aws/network/node.h"
 #include "core/base/rng.h"
 #include "tests/aws/network/asking.h"
+#include "tests/corpora.h"
 #include "tests/thorough.h"
 
 namespace netsplit::aws::network::reach_test {
@@ -256,9 +256,7 @@ TEST_CASE("A name that is wrong or ambiguous is refused", "[vpc]") {
 }
 
 TEST_CASE("The packets of Batfish's tests end where they end there", "[vpc]") {
-  const char* corpus = std::getenv("NETSPLIT_AWS");
-  if (!corpus) SKIP("NETSPLIT_AWS names no folder");
-  const std::string folder = std::string(corpus) + "/vpc/";
+  const std::string folder = corpus_folder("aws") + "/vpc/";
   const std::vector<Node> packets = parse_documents("expected.json", text_of(folder + "expected.json"));
   CHECK(packets.size() == 13);
   for (const Node& packet : packets) {

@@ -11,6 +11,7 @@
 #include "core/scenario/settings.h"
 #include "core/scenario/slider_field.h"
 #include "core/timeline/trace.h"
+#include "tests/corpora.h"
 #include "tests/protocols/probed_run.h"
 #include "tests/traces/made_traces.h"
 #include "tests/traces/sample_files.h"
@@ -341,8 +342,7 @@ TEST_CASE("A fan-out meets the slow tail as often as it did in the traces", "[tr
 }
 
 TEST_CASE("HotROD and the OpenTelemetry demo run about as they were recorded", "[traces]") {
-  const char* folder = std::getenv("NETSPLIT_TRACES");
-  if (!folder) SKIP("NETSPLIT_TRACES names no folder");
+  const std::string folder = corpus_folder("traces");
   for (const auto& [file, route] :
        {std::pair("/jaeger/hotrod.json", "HTTP GET /dispatch"), std::pair("/otlp/otel_demo.jsonl", "ingress")}) {
     const ImportedTraces imported = imported_from(analysed(test::text_of_trace_file(folder + std::string(file))));

@@ -2,7 +2,6 @@
 
 #include <catch2/catch_test_macros.hpp>
 #include <cmath>
-#include <cstdlib>
 #include <ctime>
 #include <filesystem>
 #include <fstream>
@@ -11,6 +10,7 @@
 
 #include "core/promql/completion.h"
 #include "core/promql/dashboards/panel_data.h"
+#include "tests/corpora.h"
 
 namespace netsplit::promql::dashboards::dashboard_test {
 namespace {
@@ -193,8 +193,7 @@ TEST_CASE("Completion offers what fits the place", "[dashboard]") {
 }
 
 TEST_CASE("Public dashboards load, and their queries run", "[dashboard]") {
-  const char* folder = std::getenv("NETSPLIT_DASHBOARDS");
-  if (!folder) SKIP("NETSPLIT_DASHBOARDS names no folder");
+  const std::string folder = corpus_folder("dashboards");
   const Storage storage = served(1);
   // Panels and queries, without rows, text panels and hidden queries.
   const std::map<std::string, std::pair<std::size_t, std::size_t>> known{{"node-exporter.json", {8, 17}},

@@ -1,9 +1,9 @@
-#include <cstdlib>
 #include <fstream>
 #include <set>
 #include <sstream>
 
 #include "core/promql/dashboards/panel_data.h"
+#include "tests/corpora.h"
 #include "tests/protocols/prometheus/monitored_run.h"
 #include "tests/protocols/service_mesh/observed_mesh.h"
 
@@ -130,12 +130,11 @@ Titles empty_panels(const std::string& file, const ObservedMesh& mesh) {
 }
 
 TEST_CASE("The public dashboards of Istio and Linkerd have data", "[mesh]") {
-  const char* folder = std::getenv("NETSPLIT_DASHBOARDS");
-  if (!folder) SKIP("NETSPLIT_DASHBOARDS names no folder");
-  const std::string istio = std::string(folder) + "/istio-mesh.json";
+  const std::string folder = corpus_folder("dashboards");
+  const std::string istio = folder + "/istio-mesh.json";
   CHECK(empty_panels(istio, {}) == Titles{"TCP Workloads"});
   CHECK(empty_panels(istio, ObservedMesh::ambient()) == Titles{});
-  CHECK(empty_panels(std::string(folder) + "/linkerd-top-line.json", linkerd()) == Titles{});
+  CHECK(empty_panels(folder + "/linkerd-top-line.json", linkerd()) == Titles{});
 }
 
 }  // namespace
