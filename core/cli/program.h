@@ -40,7 +40,7 @@ inline int bad_input(const Input& input, const InputError& error) { return bad_i
 /// If a budget has stopped the run, says so in one line on standard error.
 void say_if_stopped(const ScenarioRun& run);
 
-/// If `source` is a link whose run other rules change, or may change, says so in one line on standard error. Returns that line,
+/// If `source` is a link or a file whose run other rules change, or may change, says so in one line on standard error. Returns that line,
 /// or an empty one. Every command that takes a link calls it. It may replay the link.
 std::string warn_of_other_rules(const Source& source);
 

@@ -1,5 +1,6 @@
 #include "core/scenario/run.h"
 #include "core/link/aws_ids.h"
+#include "core/link/corrected_files.h"
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>
@@ -249,6 +250,16 @@ std::string warn_of_corrections(const Scenario& scenario, const search::Trial& t
   return warning;
 }
 
+std::string warn_of_released_file(const Scenario& scenario) {
+  const Corrections corrected = corrections_of_released_file(scenario);
+  if (corrected.empty()) return {};
+  std::string warning = fmt::format(
+      "This file is from an earlier release, and gives another run today, because rules were corrected: {}.",
+      corrections_text(corrected));
+  complain(warning + '\n');
+  return warning;
+}
+
 /// Where a link's replay ends. A link that has neither a moment nor a hash stands for the whole scenario.
 Time end_of(const Link& link, const Scenario& scenario) {
   return link.reached > Time::zero() || link.has_hash() ? link.reached : scenario.until;
@@ -288,7 +299,7 @@ int run(const RunRequest& request) {
                       request.until.value_or(scenario.until),
                       lines ? static_cast<RecordSink*>(&transcript) : &timeouts);
   play(trial);
-  if (runs_file_as_written(request, source)) warning = warn_of_corrections(scenario, trial);
+  if (warning.empty() && runs_file_as_written(request, source)) warning = warn_of_corrections(scenario, trial);
   if (request.format == Format::json) {
     const std::string json = with_ignored_input(trial.json(), scenario);
     print(with_warning(
@@ -307,7 +318,7 @@ void say_if_stopped(const ScenarioRun& run) {
 }
 
 std::string warn_of_other_rules(const Source& source) {
-  if (!source.link) return {};
+  if (!source.link) return warn_of_released_file(source.scenario);
   const Link& link = *source.link;
   Verification verification = before_replay(link, source.scenario.spec);
   if (link.has_hash() && !rules_warning(verification).empty()) {

@@ -1,15 +1,17 @@
 // What earlier releases kept in browsers, and what people wrote into their pages for them: tests/promises/README.md.
 import assert from "node:assert/strict";
+import { execFileSync } from "node:child_process";
 import { cpSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import test from "node:test";
 import { serve } from "../../web/toolchain/serve.mjs";
 import { open, pageFolder, ready, root } from "./harness.mjs";
-import { drop, textFile, until } from "./hands.mjs";
+import { click, drop, textFile, until } from "./hands.mjs";
 
 const first = join(root, "tests/promises/first_release");
 const second = join(root, "tests/promises/second_release");
+const third = join(root, "tests/promises/third_release");
 const myScenarios = readFileSync(join(second, "my-scenarios.json"), "utf8");
 const linkOf = (release, name) =>
   readFileSync(join(release, "links.txt"), "utf8").split("\n").find((line) => line.startsWith(`${name} `)).split("#")[1];
@@ -62,6 +64,23 @@ test("an old link opens calmly, and one that a correction changes says so", asyn
   const corrected = await open(t, { hash: linkOf(first, "sharding/stale_router") });
   assert.match((await until(corrected.page, judged, "the notice")).notice, /not the same run.*corrected after the link was made.*\(12\)/);
   assert.deepEqual([...calm.errors, ...corrected.errors], []);
+});
+
+test("an old scenario file that a correction changes says so", async (t) => {
+  const text = execFileSync("tar", ["-xOf", join(second, "scenarios.tar.xz"), "kubernetes/rollout_loses_requests.json"], { encoding: "utf8" });
+  const { page } = await open(t);
+  await drop(page, { files: [textFile("rollout.json", text)] });
+  await until(page, (s) => /another run today.*\(26\)/.test(s.notice), "the notice");
+});
+
+test("a homework link of the third release leads to its lesson, and its result keeps its points", async (t) => {
+  const { page, errors } = await open(t, { hash: readFileSync(join(third, "homework.txt"), "utf8").trim().split("#")[1], reduced: true });
+  await click(page, "homework.go_on");
+  await until(page, (s) => s.scenario === "agreement/adopted_value", "the lesson");
+  await drop(page, { files: [textFile("result.json", readFileSync(join(third, "homework_result.json"), "utf8"))] });
+  const [saved] = await Promise.all([page.waitForEvent("download"), click(page, "homework.csv")]);
+  assert.match(readFileSync(await saved.path(), "utf8"), /"result.json",2,2,2,0,0,/);
+  assert.deepEqual(errors, []);
 });
 
 test("whoever left a lesson in the first release goes on where they were", async (t) => {

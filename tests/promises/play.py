@@ -19,12 +19,18 @@ from functools import partial
 from pathlib import Path
 
 HERE = Path(__file__).resolve().parent
-FIRST, SECOND = HERE / "first_release", HERE / "second_release"
+FIRST, SECOND, THIRD = HERE / "first_release", HERE / "second_release", HERE / "third_release"
 NETSPLIT = Path(sys.argv[1]).resolve()
 THOROUGH = os.environ.get("NETSPLIT_THOROUGH") == "1"
 SHORT_RUN = 3000  # records
 # For each built-in scenario that a correction has changed, the last release that ran it differently.
 CORRECTED = dict(line.split() for line in (HERE / "corrected.txt").read_text().splitlines())
+# The second release's files that give another run today, although their links do not: today's files set what was the default.
+CHANGED_DEFAULTS = {"agreement/zookeeper_lock", "kubernetes/dns_outage", "kubernetes/dns_outage_cured",
+                    "kubernetes/five_second_dns", "kubernetes/five_second_dns_cured", "kubernetes/liveness_probe",
+                    "kubernetes/rollout_loses_requests"}
+# The fields of outputs.jsonl whose values scripts rely on. All others must keep their types.
+STABLE_FIELDS = {"id", "ruleId", "partialFingerprints", "verdict", "accepted", "file", "line", "marks", "points", "version"}
 
 Problems = Iterator[str]
 Check = Callable[[], Problems]
@@ -74,13 +80,33 @@ def check_scenario_file(name: str, file: Path, records_hash: str) -> Problems:
     answer = netsplit("run", file, "--format=json")
     if answer.status not in (0, 1):
         yield f"{name}: its file ends with {answer}"
-    elif name not in CORRECTED and json.loads(answer.out)["records_hash"] != records_hash:
-        yield f"{name}: its file gives other records than {records_hash}"
+    elif json.loads(answer.out)["records_hash"] != records_hash:
+        yield f"{file}: it gives other records than {records_hash}"
+    elif "gives another run" in answer.err:
+        yield f"{file}: it gives the same run, but says: {answer.err}"
 
 
-def scenario_checks(folder: Path) -> Iterator[Check]:
-    with tarfile.open(FIRST / "scenarios.tar.gz") as packed:
-        packed.extractall(folder)
+def check_corrected_file(file: Path) -> Problems:
+    answer = netsplit("run", file, "--format=json", *([] if THOROUGH else ["--until=1ms"]))
+    warning = json.loads(answer.out).get("warning", "") if answer.status in (0, 1) else ""
+    if not re.search(r"gives another run today.*: \(\d+\)", warning) or warning not in answer.err:
+        yield f"{file}: a correction changes its run, which ends with {answer}"
+
+
+def file_checks(release: Path, folder: Path, hashes: Path, corrected: set[str]) -> Iterator[Check]:
+    """The release's built-in scenarios, as files that somebody copied."""
+    with tarfile.open(next(release.glob("scenarios.tar.*"))) as packed:
+        packed.extractall(folder / release.name)
+    names = {row[0] for row in rows(release / "links.txt")}
+    for name, records_hash, records, _ in rows(hashes / "links.txt"):
+        file = folder / release.name / f"{name}.json"
+        if name in names and name in corrected:
+            yield partial(check_corrected_file, file)
+        elif name in names and (THOROUGH or int(records) <= SHORT_RUN):
+            yield partial(check_scenario_file, name, file, records_hash)
+
+
+def link_checks() -> Iterator[Check]:
     first, second = dict(rows(FIRST / "links.txt")), rows(SECOND / "links.txt")
     if len(first) != 169 or len(second) != 270 or not set(CORRECTED) | set(first) <= {row[0] for row in second}:
         sys.exit("links.txt or corrected.txt is incomplete")
@@ -95,8 +121,9 @@ def scenario_checks(folder: Path) -> Iterator[Check]:
             yield partial(check_corrected_link, name, first[name])
         elif first.get(name, link) != link:
             yield partial(check_link, name, first[name], records_hash)
-        if name in first:
-            yield partial(check_scenario_file, name, folder / f"{name}.json", records_hash)
+    for name, records_hash, records, link in rows(THIRD / "links.txt"):
+        if THOROUGH or int(records) <= SHORT_RUN:
+            yield partial(check_link, name, link, records_hash)
 
 
 def check_saved_run(file: Path, transcript_digest: str) -> Problems:
@@ -135,7 +162,7 @@ def differences(old: object, new: object, place: str) -> Problems:
 
 
 def check_report(release: Path) -> Problems:
-    report = json.loads(netsplit("run", release / "own.json", "--format=json").out)
+    report = json.loads(netsplit("run", release / ("own.yaml" if release == THIRD else "own.json"), "--format=json").out)
     yield from differences(json.loads((release / "report.json").read_text()), report, f"{release}/report.json: ")
 
 
@@ -145,14 +172,42 @@ def check_command(status: str, *words: str) -> Problems:
         yield f"netsplit {' '.join(words)}: ended with {status}, and ends with {answer}"
 
 
+def promised_parts(value: object, place: str = "") -> Iterator[str]:
+    """Each field with its type, or with its value if that is stable. The entries of a list share one place."""
+    if place.rpartition("/")[2] in STABLE_FIELDS:
+        yield f"{place} = {json.dumps(value)}"
+    elif isinstance(value, dict):
+        for key, inner in value.items():
+            yield from promised_parts(inner, f"{place}/{key}")
+    elif value is not None:
+        yield f"{place}: {'number' if type(value) in (int, float) else type(value).__name__}"
+        for inner in value if isinstance(value, list) else []:
+            yield from promised_parts(inner, f"{place}[]")
+
+
+def check_output(command: str, status: int, output: object) -> Problems:
+    answer = netsplit(*command.split())
+    if answer.status != status:
+        yield f"netsplit {command}: ended with {status}, and ends with {answer}"
+    elif lost := set(promised_parts(output)) - set(promised_parts(json.loads(answer.out))):
+        yield f"netsplit {command}: its output lacks {', '.join(sorted(lost))}"
+
+
 def all_checks(folder: Path) -> Iterator[Check]:
-    for release in (FIRST, SECOND):
+    for release in (FIRST, SECOND, THIRD):
         yield from (partial(check_command, *row) for row in rows(release / "commands.txt"))
         yield partial(check_report, release)
-    yield from (partial(check_saved_run, HERE / file, digest) for digest, file in rows(SECOND / "transcripts.txt"))
+    for release in (SECOND, THIRD):
+        yield from (partial(check_saved_run, HERE / file, digest) for digest, file in rows(release / "transcripts.txt"))
+    yield from (partial(check_output, **json.loads(line)) for line in (THIRD / "outputs.jsonl").read_text().splitlines())
     yield partial(check_sweep, FIRST, folder, "raft/split_votes", "--seeds=1..22")
     yield partial(check_sweep, SECOND, folder, "sharding/stale_router", "--seeds=1..4", "--vary=until=8s,9s")
-    yield from scenario_checks(folder)
+    yield partial(check_sweep, THIRD, folder, "raft/split_votes", "--seeds=1..6")
+    yield from link_checks()
+    yield from file_checks(FIRST, folder, SECOND, set(CORRECTED))
+    corrected_after_second = {name for name, last in CORRECTED.items() if last == "670d35ce"}
+    yield from file_checks(SECOND, folder, SECOND, CHANGED_DEFAULTS | corrected_after_second)
+    yield from file_checks(THIRD, folder, THIRD, set())
 
 
 def main() -> None:

@@ -7,6 +7,7 @@
 #include "core/edit/draft.h"
 #include "core/formats/history_scenario.h"
 #include "core/formats/traces/trace_import.h"
+#include "core/link/corrected_files.h"
 #include "core/protocols/importer.h"
 #include "core/protocols/monitoring.h"
 #include "core/protocols/named_file.h"
@@ -196,8 +197,15 @@ bool App::open_text(std::string_view text, std::string_view name) {
   notifier_.dismiss();
   auto& scenario = std::get<Scenario>(loaded);
   scenario.name = keep_place(platform_, short_name, built_in ? std::string_view() : text);
+  const Corrections corrected = corrections_of_released_file(scenario);
   start(std::move(scenario), {});
   run_.begin_warm();
+  if (!corrected.empty())
+    notifier_.tell({.tone = Tone::waiting,
+                    .title = tr("This file gives another run today"),
+                    .text = trf("It is from an earlier release, and these rules were corrected: {}.",
+                                corrections_text(corrected, &tr))},
+                   Notifier::kLong);
   if (!options_.embed && options_.view.empty() && (side_by_side_in(text) || has_lanes(text))) {
     constexpr float kRoomForLab = 300;
     workbench_.open_view(kLabView);
