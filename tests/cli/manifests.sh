@@ -35,7 +35,7 @@ says err "expected one such as $mine"
 cat >"$work/two_faults.yaml" <<'YAML'
 {apiVersion: v1, kind: Pod, metadata: {name: web, labels: {app: web}}, spec: {containers: [{name: a, image: nginx}]}}
 ---
-{apiVersion: v1, kind: Service, metadata: {name: web}, spec: {selector: {app: wbe}, ports: [{port: 81}]}}
+{apiVersion: v1, kind: Service, metadata: {name: web, namespace: kube-public}, spec: {selector: {app: web}, ports: [{port: 81}]}}
 YAML
 brief=(--set /faults= --set /lesson= --set until=40s)
 status 3 "$NETSPLIT" cure "$work/two_faults.yaml" "${brief[@]}" --seeds 1

@@ -104,9 +104,19 @@ class Examiner {
       for (const Harm& other : *harm_.run)
         if (other.alarm && other.subject == cluster_.inventory.workloads[i].name && other.severity == Severity::down)
           return Judgement::ordinary;
-    if (!harm_.fault) return blame_by_rules(service.object, "no-endpoints", {"correct the"});
+    if (!harm_.fault) return blame_endpoints(service);
     for (const std::size_t i : service.workloads) explain_outage(cluster_.inventory.workloads[i]);
     return weaknesses_.empty() ? Judgement::unexplained : Judgement::explained;
+  }
+
+  /// A selector gets no patch: a controller may set its labels on the pods at run time, such as the leader's.
+  Judgement blame_endpoints(const health::SelectingService& service) {
+    blame_by_rules(service.object, "no-endpoints", {"correct the"});
+    if (!weaknesses_.back().fix.empty() || !service.workloads.empty()) return Judgement::explained;
+    if (source_) weaknesses_.back().line = source_->line_of("/spec/selector");
+    return fix(
+        "compare its selector with the labels of its pods; if a controller adds those at run time, accept this finding",
+        {});
   }
 
   Judgement judge_workload(const Workload& workload) {

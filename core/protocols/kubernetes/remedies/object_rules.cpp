@@ -238,23 +238,6 @@ void lower_ndots(const Setup& setup, Patch& patch) {
     add_dns_option(setup, patch, R"({"name": "ndots", "value": "2"})");
 }
 
-void correct_selector(const Setup& setup, Patch& patch) {
-  const Object& service = *patch.manifest->object;
-  const Selector& selector = service.spec.as<ServiceSpec>().selector;
-  if (selector.empty() || any_object(setup, [&](const Object& other) { return selects(service, other); })) return;
-  std::vector<const Object*> candidates;
-  for (const Manifest& other : setup.manifests)
-    if (pod_spec_in(*other.object) && health::is_meant_for(service, other.object->key, pod_labels_in(*other.object)))
-      candidates.push_back(&*other.object);
-  const bool several = candidates.size() > 1;
-  std::erase_if(candidates, [&](const Object* other) { return several && other->key.name != service.key.name; });
-  if (candidates.empty()) return;
-  const Labels& labels = pod_labels_in(*candidates[0]);
-  for (const Requirement& requirement : selector)
-    if (!labels.contains(requirement.key)) patch.remove(path_to("/spec/selector", requirement.key));
-  for (const auto& [key, value] : labels) patch.set(path_to("/spec/selector", key), quoted_json(value));
-}
-
 void move_service(const Setup& setup, Patch& patch) {
   const Object& service = *patch.manifest->object;
   const Selector& selector = service.spec.as<ServiceSpec>().selector;
@@ -372,7 +355,6 @@ constexpr std::array kObjectRules{
     Rule{"set activeDeadlineSeconds in", "a Job that is only slow fails, too", &limit_job_time},
     Rule{"set single-request-reopen in", "the two queries of a lookup go one after the other", &query_one_by_one},
     Rule{"set ndots: 2 in", "a name with two dots is first tried outside the cluster", &lower_ndots},
-    Rule{"correct the selector of", "nothing", &correct_selector},
     Rule{"correct the namespace of", "callers that name its namespace must change, too", &move_service},
     Rule{"correct the targetPort of", "nothing", &correct_target_port},
     Rule{"raise", "the namespace can take more of the cluster", &raise_quota, true},

@@ -1,11 +1,11 @@
 #include <catch2/generators/catch_generators.hpp>
 #include <catch2/matchers/catch_matchers_string.hpp>
 
-#include <cstdlib>
 #include <fstream>
 #include <sstream>
 
 #include "core/sim/world.h"
+#include "tests/corpora.h"
 #include "tests/search/drill/drilled.h"
 #include "tests/thorough.h"
 
@@ -122,9 +122,16 @@ TEST_CASE("each weakness of a manifest is found at its line, and its patch remov
     check_one_fixed(replaced(well_made("two_tiers"), "/actuator/health/readiness", "/actuator/health"),
                     "deep-probe:shop/deployment/front", "readinessProbe");
   }
-  SECTION("a Service that selects nothing") {
-    check_one_fixed(replaced(well_made("web"), "selector: {app: web}", "selector: {app: wbe}"),
-                    "no-endpoints:service/web", "selector");
+}
+
+TEST_CASE("a Service that selects nothing gets advice and no patch, since labels may be added at run time") {
+  for (const char* selector : {"selector: {app: wbe}", "selector: {app: web, role: leader}"}) {
+    const Drilled result =
+        drill::drilled({.files = {{"app.yaml", replaced(well_made("web"), "selector: {app: web}", selector)}}});
+    REQUIRE(result.report.rows.size() == 1);
+    CHECK(result.report.rows[0].id == "no-endpoints:service/web");
+    CHECK_THAT(result.report.rows[0].fix, ContainsSubstring("compare its selector"));
+    CHECK(result.report.diff.empty());
   }
 }
 
@@ -270,10 +277,8 @@ TEST_CASE("two files that define one object differently make the drill unknown")
 }
 
 TEST_CASE("on Online Boutique the drill finds the single replicas") {
-  const char* folder = std::getenv("NETSPLIT_MANIFESTS");
-  if (!folder) SKIP("NETSPLIT_MANIFESTS names no folder with online-boutique.yaml");
-  const Drilled result =
-      drill::drilled({.files = {{"app.yaml", text_of(std::string(folder) + "/online-boutique.yaml")}}});
+  const std::string folder = corpus_folder("manifests");
+  const Drilled result = drill::drilled({.files = {{"app.yaml", text_of(folder + "/online-boutique.yaml")}}});
   CHECK(result.report.rows.size() == 11);
   for (const Row& row : result.report.rows) {
     CHECK(row.id.starts_with("one-replica:"));

@@ -47,7 +47,6 @@ std::string patch_of(const Remedy& remedy) { return fmt::format("\n{}", fmt::joi
 TEST_CASE("the usual remedies cure the usual mistakes in manifests", "[kubernetes][health]") {
   const Settings shorter{{"/until", "100s"}};
   CHECK(makes_healthy("memory_limit.json", "raise the memory limit", {{"/until", "45s"}}));
-  CHECK(makes_healthy("selector_typo.json", "correct the selector"));
   CHECK(makes_healthy("wrong_target_port.json", "correct the targetPort"));
   CHECK(makes_healthy("slow_start.json", "add a startupProbe", shorter));
   CHECK(makes_healthy("rollout_deadlock.json", "set maxUnavailable: 1"));
@@ -125,20 +124,14 @@ TEST_CASE("more replicas than nodes run without their host port", "[kubernetes][
   CHECK(makes_healthy("host_port.yaml", "use no hostPort", on_host));
 }
 
-TEST_CASE("a Service is pointed at the pods whose app it is named after", "[kubernetes][health]") {
-  const Settings settings{{"/until", "50s"},
-                          {"manifests/0/metadata/name", "checkout"},
-                          {"manifests/1/spec/selector/app", "other"},
-                          {"/faults", "[]"}};
-  CHECK(makes_healthy("one_replica.yaml", "correct the selector", settings));
-}
-
-TEST_CASE("a Service is not pointed at a workload that it was not meant for", "[kubernetes][health]") {
-  const Scenario scenario = load_case("missing_workload.yaml");
-  std::vector<Remedy> all;
-  list_remedies(scenario.text, scenario.spec, all);
-  REQUIRE_FALSE(all.empty());
-  for (const Remedy& remedy : all) CHECK_FALSE(remedy.name.starts_with("correct the selector"));
+TEST_CASE("no remedy changes the selector of a Service", "[kubernetes][health]") {
+  for (const char* name : {"missing_workload.yaml", "selector_typo.json"}) {
+    const Scenario scenario = load_case(name);
+    std::vector<Remedy> all;
+    list_remedies(scenario.text, scenario.spec, all);
+    REQUIRE_FALSE(all.empty());
+    for (const Remedy& remedy : all) CHECK_FALSE(remedy.name.starts_with("correct the selector"));
+  }
 }
 
 TEST_CASE("remedies for probes and rollouts end the outage of a slow or hanging container", "[kubernetes][health]") {
