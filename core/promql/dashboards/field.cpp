@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <cmath>
 
+#include "core/promql/credentials.h"
 #include "core/promql/format.h"
 #include "core/text/plain_text.h"
 
@@ -21,13 +22,13 @@ std::vector<Field> Field::items() const {
 
 std::string short_label(std::string_view text) {
   constexpr std::size_t kLongestLabel = 200;
-  const std::string whole = without_urls(one_line(without_padding(text), 4096));
+  const std::string whole = without_secrets(one_line(without_padding(text), 4096));
   std::size_t end = std::min(whole.size(), kLongestLabel);
   while (end < whole.size() && (static_cast<unsigned char>(whole[end]) & 0xc0) == 0x80) --end;
   return std::string(without_padding(std::string_view(whole).substr(0, end)));
 }
 
-std::string without_urls(std::string_view text) {
+std::string without_secrets(std::string_view text) {
   std::string kept;
   for (std::size_t mark = text.find("://"); mark != std::string_view::npos; mark = text.find("://")) {
     std::size_t begin = mark;
@@ -43,7 +44,7 @@ std::string without_urls(std::string_view text) {
     }
     text.remove_prefix(end);
   }
-  return kept.append(text);
+  return without_credentials(kept.append(text));
 }
 
 std::string_view without_padding(std::string_view text) {

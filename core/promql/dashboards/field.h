@@ -38,8 +38,8 @@ class Field {
   std::optional<Json> json_;
 };
 
-/// The text with the word URL in the place of each, because a URL may hold a secret.
-std::string without_urls(std::string_view text);
+/// The text with the word URL in the place of each URL, which may hold a secret, and without credentials.
+std::string without_secrets(std::string_view text);
 std::string_view without_padding(std::string_view text);
 /// Appends a line that the list does not have yet.
 void add_once(std::vector<std::string>& lines, std::string line);

@@ -91,9 +91,9 @@ void read_target(const Field& json, const PanelParts& parts, const DataSources& 
   const std::string_view written = without_padding(body["expr"].text());
   if (written.empty()) return add_once(panel.not_drawn, name + ", which has no PromQL");
 
-  Target target{.query = without_urls(written),
+  Target target{.query = without_secrets(written),
                 .legend = body["legendFormat"].label(),
-                .true_query = without_urls(body["trueExpr"].text()),
+                .true_query = without_secrets(body["trueExpr"].text()),
                 .instant = body["instant"].is_true() && !body["range"].is_true(),
                 .column = body["columnTitle"].label(),
                 .unit = body["columnUnit"].label(),

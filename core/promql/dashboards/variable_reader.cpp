@@ -6,6 +6,7 @@
 #include <set>
 
 #include "core/base/ascii.h"
+#include "core/promql/credentials.h"
 #include "core/promql/dashboards/variables.h"
 #include "core/text/plain_text.h"
 #include "core/text/refusal.h"
@@ -42,7 +43,8 @@ std::vector<std::string> listed_options(std::string_view list) {
   }
   for (std::string& option : options) {
     const std::size_t colon = option.rfind(" : ");
-    option = without_urls(without_padding(std::string_view(option).substr(colon == std::string::npos ? 0 : colon + 3)));
+    option =
+        without_secrets(without_padding(std::string_view(option).substr(colon == std::string::npos ? 0 : colon + 3)));
   }
   std::erase(options, "");
   return options;
@@ -50,7 +52,7 @@ std::vector<std::string> listed_options(std::string_view list) {
 
 std::string saved_value(const Field& value) {
   // Grafana's "auto" follows the width of the window. So does this, and it never is too short for a rate.
-  return value.text().starts_with("$__auto") ? "$__rate_interval" : without_urls(value.text());
+  return value.text().starts_with("$__auto") ? "$__rate_interval" : without_secrets(value.text());
 }
 
 void read_choice(const Field& body, Variable& variable) {
@@ -62,7 +64,7 @@ void read_choice(const Field& body, Variable& variable) {
 }
 
 std::vector<std::string> fixed_options(const Field& body, std::string_view type, const Variable& variable) {
-  const std::string query = without_urls(body["query"].text());
+  const std::string query = without_secrets(body["query"].text());
   if (type == "constant") return {body["query"].exists() ? query : variable.chosen};
   if (type == "textbox" || type == "text") return {variable.chosen.empty() ? query : variable.chosen};
   if (type == "switch")
@@ -89,9 +91,9 @@ std::string read_variable_query(const Field& body, const DataSources& sources, V
   if (!DataSources::answers_promql(plugin)) return "it asks the data source " + plugin;
   const Field text = query["spec"]["query"].or_else(query["spec"]["__legacyStringValue"]).or_else(query["query"]);
   const std::string_view written = text.or_else(query).text();
-  variable.query = without_urls(without_padding(written.empty() ? body["definition"].text() : written));
+  variable.query = without_secrets(without_padding(written.empty() ? body["definition"].text() : written));
   if (variable.query.empty()) return "it has no query";
-  variable.regex = without_urls(body["regex"].text());
+  variable.regex = without_secrets(body["regex"].text());
   return {};
 }
 
@@ -103,11 +105,13 @@ DeclaredVariable read_variable(const Field& json, const DataSources& sources) {
   variable.multi = body["multi"].is_true();
   // Grafana lets a reader tick every value of such a variable, and All stands for that here.
   variable.offers_all = body["includeAll"].is_true() || (variable.multi && type == "query");
-  if (body["includeAll"].is_true()) variable.all_value = without_urls(body["allValue"].text());
+  if (body["includeAll"].is_true()) variable.all_value = without_secrets(body["allValue"].text());
   variable.hidden = body["hide"].text() == "2" || body["hide"].text() == "hideVariable" || type == "constant";
   read_choice(body, variable);
   if (declared.picks_source) {
     variable = {.name = variable.name, .options = {"default"}, .chosen = "default", .hidden = true};
+  } else if (type != "query" && names_credential(variable.name)) {
+    variable = {.name = variable.name, .options = {"redacted"}, .chosen = "redacted", .hidden = true};
   } else if (type == "query") {
     declared.problem = read_variable_query(body, sources, variable);
     if (!declared.problem.empty()) set_options(variable, {});

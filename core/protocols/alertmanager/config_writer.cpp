@@ -1,6 +1,8 @@
 #include <set>
 #include <utility>
 
+#include "core/base/ascii.h"
+#include "core/promql/credentials.h"
 #include "core/promql/format.h"
 #include "core/protocols/alertmanager/config_file.h"
 #include "core/protocols/alertmanager/setting_values.h"
@@ -25,7 +27,7 @@ void put_matchers(JsonText& json, std::string_view name, std::vector<std::string
   for (std::string& matcher : matchers) {
     const std::size_t value = matcher.find_first_not_of("=!~", matcher.find_first_of("=!"));
     if (value != std::string::npos &&
-        (alerting::may_name_secret(matcher.substr(0, value)) || matcher.find("://") != std::string::npos))
+        (alerting::may_name_secret(lower_case(matcher.substr(0, value))) || promql::may_hold_credentials(matcher)))
       matcher.replace(value, std::string::npos, quoted_json(alerting::kRedacted));
   }
   put_if_any(json, name, matchers);

@@ -6,7 +6,9 @@
 #include <set>
 #include <utility>
 
+#include "core/base/ascii.h"
 #include "core/base/label.h"
+#include "core/promql/credentials.h"
 #include "core/promql/format.h"
 #include "core/promql/rules/file_kind.h"
 #include "core/promql/rules/rule_file.h"
@@ -79,14 +81,17 @@ class RuleLines {
 
   void add(const Rule& rule) {
     line((rule.kind == Rule::Kind::alerting ? "  - alert: " : "  - record: ") + yaml_scalar(rule.name));
-    line("    expr: " + yaml_scalar(bare_query(rule.query.text())));
-    dropped_ = dropped_ || rule.query.text().find(kUrlMark) != std::string::npos;
+    const std::string query = bare_query(rule.query.text());
+    const std::string redacted = promql::without_credentials(query);
+    line("    expr: " + yaml_scalar(redacted));
+    dropped_ = dropped_ || redacted != query || rule.query.text().find(kUrlMark) != std::string::npos;
     if (rule.pending_for != 0) line("    for: " + promql::format_millis(rule.pending_for));
     if (rule.keep_firing_for != 0) line("    keep_firing_for: " + promql::format_millis(rule.keep_firing_for));
     dropped_ = dropped_ || !rule.annotations.empty();
     std::string labels;
     for (const auto& [name, value] : rule.labels) {
-      const bool is_redacted = alerting::may_name_secret(name) || value.text().find(kUrlMark) != std::string::npos;
+      const bool is_redacted =
+          alerting::may_name_secret(lower_case(name)) || promql::may_hold_credentials(value.text());
       dropped_ = dropped_ || is_redacted;
       labels += fmt::format("{}{}: {}", labels.empty() ? "" : ", ", yaml_scalar(name),
                             yaml_scalar(is_redacted ? alerting::kRedacted : value.text()));
@@ -134,7 +139,8 @@ std::optional<ImportError> add_rule_files(std::span<const std::string> files, Im
   into.taken.push_back(fmt::format("{} alert{} and {} recording rule{}, in place of any earlier rules", alerts,
                                    alerts == 1 ? "" : "s", recordings, recordings == 1 ? "" : "s"));
   if (lines.dropped_something())
-    into.assumed.emplace_back("Annotations, URLs and the values of labels such as routing_key are left out.");
+    into.assumed.emplace_back(
+        "Annotations, URLs, credentials and the values of labels such as routing_key are left out.");
   return std::nullopt;
 }
 

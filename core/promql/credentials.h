@@ -1,0 +1,19 @@
+#pragma once
+#include <string>
+#include <string_view>
+
+namespace netsplit::promql {
+
+/// A query, a matcher or a label's value, with "redacted" for each credential in it: `user:password@` in a connection string,
+/// `password=...` within a string, and what a label such as `api_key` is compared with. A query stays valid.
+std::string without_credentials(std::string_view text);
+
+/// Whether it has any of those, or a URL.
+inline bool may_hold_credentials(std::string_view text) {
+  return text.find("://") != std::string_view::npos || without_credentials(text) != text;
+}
+
+/// Whether a label or a variable is named like `api_key`.
+inline bool names_credential(const std::string& name) { return may_hold_credentials(name + "=x"); }
+
+}  // namespace netsplit::promql
