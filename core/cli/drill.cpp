@@ -3,13 +3,13 @@
 #include <fmt/format.h>
 
 #include <charconv>
-#include <fstream>
 #include <map>
 
 #include "core/base/label.h"
 #include "core/cli/drill_formats.h"
 #include "core/cli/options.h"
 #include "core/cli/output.h"
+#include "core/cli/output_file.h"
 #include "core/cli/program.h"
 #include "core/cli/progress.h"
 #include "core/cli/stop.h"
@@ -17,6 +17,7 @@
 #include "core/search/drill/drill.h"
 #include "core/search/sweep/in_order.h"
 #include "core/search/sweep/sweep_plan.h"
+#include "core/text/plain_text.h"
 
 namespace netsplit::cli {
 namespace {
@@ -27,6 +28,18 @@ using drill::RunResult;
 using StoredRuns = std::map<std::uint64_t, RunResult>;
 
 constexpr char kUsualRisksFile[] = ".netsplit-drill.yaml";
+
+/// A clean drill writes an empty diff. An empty manifest is a failed render, which `--fix *.yaml` must not hide.
+bool is_earlier_diff(std::string_view path, std::string_view start) {
+  constexpr std::string_view kInputEndings[] = {".yaml", ".yml", ".json", ".properties"};
+  const std::vector<std::string_view> lines = lines_of_file(start);
+  if (lines.empty()) return !has_ending(path, kInputEndings);
+  return lines.size() > 2 && lines[0].starts_with("--- ") && lines[1].starts_with("+++ ") &&
+         lines[2].starts_with("@@ ");
+}
+constexpr OutputKind kDiffFile{"an earlier diff, as in --fix drill.diff", &is_earlier_diff};
+
+bool writes_diff_file(const DrillRequest& request) { return !request.fix.empty() && request.fix != kStandardInput; }
 
 bool is_drill_stopped() { return stop_when_asked().load(); }
 
@@ -120,14 +133,15 @@ std::optional<drill::AcceptedRisks> accepted_risks(const DrillRequest& request) 
 }
 
 int print_drill_report(const DrillRequest& request, const drill::Report& report, const std::string& first_file) {
-  if (!request.fix.empty() && request.fix != kStandardInput && report.complete) {
-    std::ofstream file(request.fix, std::ios::binary);
-    if (!(file << report.diff << std::flush)) return bad_input(request.fix, {"", "this file cannot be written"});
-  }
+  if (writes_diff_file(request) && report.complete)
+    if (const auto error = write_output(request.fix, kDiffFile, report.diff))
+      return bad_input(request.fix, {"--fix", error->message});
+  if (request.fix == kStandardInput)
+    for (const std::string& warning : report.warnings) complain(one_line(warning, std::string::npos) + '\n');
   if (request.fix == kStandardInput)
     print(report.diff);
   else if (request.format == "json")
-    print(drill::report_json(report));
+    print(drill::report_json(report, request.fix.empty() ? drill::ShownDiff::redacted : drill::ShownDiff::full));
   else if (request.format == "markdown")
     print(drill_markdown(report, request.page));
   else if (request.format == "junit")
@@ -182,6 +196,8 @@ int run_drill(const DrillRequest& request, const DrillWork& work, bool quiet) {
   std::optional<drill::Sources> sources = read_drill_sources(request, notes);
   std::optional<drill::AcceptedRisks> risks = sources ? accepted_risks(request) : std::nullopt;
   if (!risks) return kBadInput;
+  if (const auto error = writes_diff_file(request) ? check_output(request.fix, kDiffFile) : std::nullopt)
+    return bad_input(request.fix, {"--fix", error->message});
   const std::string first_file = sources->scenario.text.empty() ? sources->files[0].name : sources->scenario.name;
   const std::size_t given_files = sources->files.size();
   auto begun = DrillSearch::begin(*std::move(sources), *std::move(risks));

@@ -12,6 +12,8 @@
 #include "core/scenario/yaml_scenario.h"
 #include "core/search/drill/plan.h"
 #include "core/text/plain_text.h"
+#include "core/text/text_encoding.h"
+#include "core/text/yaml.h"
 #include "core/traces/reader.h"
 
 namespace netsplit::cli {
@@ -41,7 +43,7 @@ std::string name_in_reports(const std::string& path) {
 }
 
 bool is_surely_input(const std::string& path) {
-  const auto read = read_user_file(path);
+  const auto read = decode_text(peek_file(path, kLongestYaml).value_or(""));
   const auto* text = std::get_if<std::string>(&read);
   const Importer* importer = text ? importer_of_text(*text) : nullptr;
   return importer && (importer->recognise(*text) == Importer::Match::certain ||
@@ -88,19 +90,25 @@ class SourceReader {
   void add_file(const std::string& path, bool in_folder) {
     if (++files_ > kMostDrillFiles)
       throw BadDrillInput{path, {"", fmt::format("found more than {} files, expected fewer", kMostDrillFiles)}};
-    auto read = read_user_file(path);
+    std::string stored;
+    auto read = read_user_file(path, &stored);
     if (const auto* error = std::get_if<InputError>(&read)) throw BadDrillInput{path, *error};
     const std::string name = name_in_reports(path);
     UserFile file{name, std::get<std::string>(std::move(read))};
     if (path != kStandardInput && traces::looks_like_traces(file.text)) return traces_.push_back({path});
     if (traces::looks_like_traces(file.text)) return traces_.push_back({path, &(piped_ = std::move(file.text))});
+    if (stored != file.text) sources.stored_bytes[name] = std::move(stored);
     if (importer_of_text(file.text) || (!is_scenario_text(file.text) && !in_folder && drill::importer_of_file(file)))
       return sources.files.push_back(std::move(file));
     // An object that no importer recognises is damaged. It gets its error, since the drill would be another without it.
     const bool damaged = file.text.starts_with("kind:") || file.text.find("\nkind:") != std::string::npos;
-    if (in_folder && !damaged && !is_scenario_text(file.text)) return left_out.push_back(name);
+    if (in_folder && !damaged && !is_scenario_text(file.text)) {
+      if (auto error = failed_render(path, file.text)) throw BadDrillInput{path, *std::move(error)};
+      return left_out.push_back(name);
+    }
     auto opened = open_text(file.text, name, {});
     if (const auto* error = std::get_if<InputError>(&opened)) throw BadDrillInput{path, *error};
+    warn_of_other_rules(std::get<Source>(opened));
     std::string& text = std::get<Source>(opened).scenario.text;
     const bool as_written = text == file.text;
     set_scenario(path, {as_written ? name : std::string(kGeneratedScenario), std::move(text)}, as_written);

@@ -1,10 +1,12 @@
 #include "core/cli/files.h"
 
+#include <fmt/format.h>
+
 #include <algorithm>
 #include <cctype>
 #include <cstdio>
 #include <filesystem>
-#include <memory>
+#include <mutex>
 #include <utility>
 
 #include "core/base/ascii.h"
@@ -12,11 +14,49 @@
 #include "core/text/yaml.h"
 
 namespace netsplit::cli {
+namespace {
+
+// Kept for the whole process, so that no command can forget to protect one of its inputs.
+std::mutex read_paths_mutex;
+std::vector<std::string> read_paths;
+
+/// What is there in place of YAML objects; empty if there are some.
+std::string instead_of_objects(std::string_view text) {
+  std::vector<Yaml> documents;
+  std::vector<std::string> repeated_keys;
+  if (const auto error = parse_yaml(text, documents, &repeated_keys))
+    return fmt::format("unreadable YAML ({})", *error);
+  if (documents.empty()) return "an empty file";
+  for (const Yaml& document : documents) {
+    // The items of a list count as documents.
+    if (document.shape == Yaml::Shape::text && documents.size() == 1) return "plain text";
+    for (const Yaml& field : document.items)
+      if (const std::string key = lower_case(field.key) + ' '; key.starts_with("error ") && field.items.empty())
+        return "an error message";
+  }
+  return "";
+}
+
+}  // namespace
 
 std::optional<std::string> read_file(const std::string& path, std::size_t most) {
+  {
+    const std::lock_guard lock(read_paths_mutex);
+    read_paths.push_back(path == kStandardInput ? "/dev/stdin" : path);
+  }
+  return peek_file(path, most);
+}
+
+bool was_read(const std::string& path) {
+  const std::lock_guard lock(read_paths_mutex);
+  std::error_code unknown;
+  return std::any_of(read_paths.begin(), read_paths.end(),
+                     [&](const std::string& read) { return std::filesystem::equivalent(read, path, unknown); });
+}
+
+std::optional<std::string> peek_file(const std::string& path, std::size_t most) {
   const bool piped = path == kStandardInput;
-  const std::unique_ptr<std::FILE, int (*)(std::FILE*)> opened(piped ? nullptr : std::fopen(path.c_str(), "rb"),
-                                                               &std::fclose);
+  const File opened(piped ? nullptr : std::fopen(path.c_str(), "rb"), &std::fclose);
   std::FILE* const file = piped ? stdin : opened.get();
   if (!file) return std::nullopt;
   constexpr std::size_t kPiece = 64 * 1024;
@@ -39,12 +79,22 @@ std::string why_unreadable(const std::string& path) {
   return is_folder(path) ? "this is a folder, not a file" : "this file cannot be read";
 }
 
-Expected<std::string> read_user_file(const std::string& path) {
+Expected<std::string> read_user_file(const std::string& path, std::string* stored) {
   auto bytes = read_file(path, kLongestYaml);
   if (!bytes) return InputError{"", why_unreadable(path)};
+  if (stored) *stored = *bytes;
   // A file that was cut off stays undecoded: decoding could shrink it below the limit, and hide that its end is missing.
   if (bytes->size() > kLongestYaml) return std::move(*bytes);
   return decode_text(std::move(*bytes));
+}
+
+std::optional<InputError> failed_render(const std::string& path, std::string_view text) {
+  constexpr std::string_view kYamlEndings[] = {".yaml", ".yml"};
+  const std::string found = has_ending(path, kYamlEndings) ? instead_of_objects(text) : "";
+  if (found.empty()) return std::nullopt;
+  return InputError{"", fmt::format("found {}, as after a failed render, expected objects; render it again, or name "
+                                    "the other files instead of their folder",
+                                    found)};
 }
 
 bool path_exists(const std::string& path) {

@@ -1,4 +1,6 @@
 #pragma once
+#include <cstdio>
+#include <memory>
 #include <optional>
 #include <span>
 #include <string>
@@ -13,12 +15,21 @@ namespace netsplit::cli {
 /// Stands for standard input wherever a file is read.
 inline constexpr std::string_view kStandardInput = "-";
 
+using File = std::unique_ptr<std::FILE, int (*)(std::FILE*)>;
+
 /// The file's bytes, or nothing when it can't be read. Stops one byte after `most`.
 std::optional<std::string> read_file(const std::string& path, std::size_t most);
+/// The same for a file that is only examined, and is no input of the command.
+std::optional<std::string> peek_file(const std::string& path, std::size_t most);
+/// Whether `read_file` has read this file, under any name.
+bool was_read(const std::string& path);
 /// Why a file could not be read, as a clause.
 std::string why_unreadable(const std::string& path);
-/// The decoded text of a scenario, a saved link or a file to import.
-Expected<std::string> read_user_file(const std::string& path);
+/// The decoded text of a scenario, a saved link or a file to import. `stored`, if given, gets the bytes on disk.
+Expected<std::string> read_user_file(const std::string& path, std::string* stored = nullptr);
+/// An error if this YAML file of a folder is empty, unreadable or an error message, as after a failed `helm template >`.
+/// To skip it like another tool's file would let the rest of the system pass without it.
+std::optional<InputError> failed_render(const std::string& path, std::string_view text);
 
 /// Whether there is a file, a folder or a pipe at this path, or it stands for standard input.
 bool path_exists(const std::string& path);

@@ -191,6 +191,8 @@ class InputBuilder {
       const Importer* importer = importer_of_text(text);
       // An object that no importer recognises is damaged. It gets its error, since the run would be another without it.
       const bool damaged = !importer && (text.starts_with("kind:") || text.find("\nkind:") != std::string::npos);
+      if (const auto error = damaged || importer || is_scenario_text(text) ? std::nullopt : failed_render(path, text))
+        throw BadArgument{path, *error};
       if (damaged || (flag ? importer == flag : importer || is_scenario_text(text)))
         add_file(path, flag, true);
       else

@@ -10,6 +10,7 @@
 
 #include "core/cli/files.h"
 #include "core/cli/output.h"
+#include "core/cli/output_file.h"
 #include "core/cli/program.h"
 #include "core/cli/result_file.h"
 #include "core/cli/sweep.h"
@@ -20,8 +21,6 @@
 
 namespace netsplit::cli {
 namespace {
-
-using File = std::unique_ptr<std::FILE, int (*)(std::FILE*)>;
 
 /// Where a result stands.
 struct Place {
@@ -220,26 +219,24 @@ int merge(const MergeRequest& request) {
   }
   Parts parts(names);
   if (!parts.good()) return kBadInput;
-  File out(nullptr, &std::fclose);
-  if (!request.out.empty()) {
-    // Never over something that is there: it may be a part, or hold what is in none.
-    out.reset(std::fopen(request.out.c_str(), "wbx"));
-    if (!out)
-      return bad_input(request.out,
-                       {"", "this file cannot be created: it must be new, in a folder that can be written"});
-  }
+  // Never over something that is there: it may be a part, or hold what is in none.
+  if (const auto error = request.out.empty() ? std::nullopt : check_output(request.out, kNewFile))
+    return bad_input(request.out, *error);
   const search::SweepHeader& header = parts.header();
   search::SweepSummary summary(header);
-  bool kept = !out || write_line(out.get(), search::write_header(header));
   const bool read = parts.for_each([&](const std::string& line) {
     const auto result = search::read_result(header, line);
-    if (!std::holds_alternative<search::TrialResult>(result)) return false;
-    summary.add(std::get<search::TrialResult>(result));
-    kept = kept && (!out || write_line(out.get(), line));
-    return kept;
+    if (const auto* trial = std::get_if<search::TrialResult>(&result)) summary.add(*trial);
+    return std::holds_alternative<search::TrialResult>(result);
   });
-  if (!kept) return bad_input(request.out, {"", "not all results could be written; is the disk full?"});
   if (!read) return bad_input("netsplit merge", {"", "a part changed while it was being merged"});
+  if (!request.out.empty()) {
+    const auto written = write_output(request.out, kNewFile, [&](std::FILE* out) {
+      return write_line(out, search::write_header(header)) &&
+             parts.for_each([&](const std::string& line) { return write_line(out, line); });
+    });
+    if (const auto* error = std::get_if<InputError>(&written)) return bad_input(request.out, *error);
+  }
   if (const std::string warning = search::rules_warning(header); !warning.empty()) complain(warning + '\n');
   say_lines(summary.text(summary.what()));
   return exit_status(summary, request.require_healthy);

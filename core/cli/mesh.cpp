@@ -37,6 +37,8 @@ bool add_mesh_path(const std::string& path, MeshFiles& files) {
     complain(one_line("skipped: " + inner + ": a folder is read only if you name it", 500) + '\n');
   for (const std::string& file : listing.files) {
     auto text = read_user_file(file);
+    if (const auto* read = std::get_if<std::string>(&text); read && folder)
+      if (auto error = failed_render(file, *read)) text = *std::move(error);
     if (const auto* error = std::get_if<InputError>(&text)) {
       bad_input(file, *error);
       return false;

@@ -7,6 +7,7 @@
 #include <memory>
 
 #include "core/cli/output.h"
+#include "core/cli/output_file.h"
 #include "core/cli/program.h"
 #include "core/cli/progress.h"
 #include "core/search/shrink/shrink.h"
@@ -100,25 +101,12 @@ Expected<std::string> link_to(const search::FailingRun& run) {
   return text;
 }
 
-using File = std::unique_ptr<std::FILE, int (*)(std::FILE*)>;
-File open_file(const std::string& path, const char* how) { return {std::fopen(path.c_str(), how), &std::fclose}; }
-
-int not_writable(const std::string& path) { return bad_input(path, {"--out", "this file cannot be written"}); }
-
-/// A file that is there is left as it is, and none is left behind where there was none.
-bool can_write(const std::string& path) {
-  const bool there = open_file(path, "rb") != nullptr;
-  const bool good = open_file(path, "ab") != nullptr;
-  if (good && !there) std::remove(path.c_str());
-  return good;
+/// Not any scenario, or `--out *.json` would replace the first of the user's own.
+bool is_shrunk_scenario(std::string_view, std::string_view start) {
+  return start.empty() ||
+         start.find(fmt::format(R"("title": "{})", search::kShrunkTitlePrefix)) != std::string_view::npos;
 }
-
-int write_to(const std::string& path, const std::string& text) {
-  File file = open_file(path, "wb");
-  const bool written = file && std::fwrite(text.data(), 1, text.size(), file.get()) == text.size();
-  // What did not fit on the disk may show only when the file is closed.
-  return file && std::fclose(file.release()) == 0 && written ? kClaimsHold : not_writable(path);
-}
+constexpr OutputKind kShrunkFile{"a scenario that shrink wrote", &is_shrunk_scenario};
 
 int report(const ShrinkRequest& request, const search::Shrinker& shrinker, bool out_of_time) {
   const search::FailingRun& best = *shrinker.best();
@@ -131,7 +119,8 @@ int report(const ShrinkRequest& request, const search::Shrinker& shrinker, bool 
   const auto link = link_to(best);
   if (const auto* error = std::get_if<InputError>(&link)) return bad_input(request.what, *error);
   say_lines(fmt::format("\n{}\n\n{}", std::get<std::string>(link), search::to_text(search::tell_story(best))));
-  return request.out.empty() ? kClaimsHold : write_to(request.out, best.scenario.text);
+  const auto error = request.out.empty() ? std::nullopt : write_output(request.out, kShrunkFile, best.scenario.text);
+  return error ? bad_input(request.out, {"--out", error->message}) : kClaimsHold;
 }
 
 }  // namespace
@@ -139,7 +128,8 @@ int report(const ShrinkRequest& request, const search::Shrinker& shrinker, bool 
 int shrink(const ShrinkRequest& request) {
   auto opened = open_source(request.what, request.load);
   if (const auto* error = std::get_if<InputError>(&opened)) return bad_input(request.what, *error);
-  if (!request.out.empty() && !can_write(request.out)) return not_writable(request.out);
+  if (const auto error = request.out.empty() ? std::nullopt : check_output(request.out, kShrunkFile))
+    return bad_input(request.out, {"--out", error->message});
   const Source& source = std::get<Source>(opened);
   warn_of_other_rules(source);
   const std::vector<PlacedCommand> commands = source.link ? source.link->commands : std::vector<PlacedCommand>{};

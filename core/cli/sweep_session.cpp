@@ -2,16 +2,15 @@
 
 #include <fmt/format.h>
 #include <sys/file.h>
-#include <sys/stat.h>
 #include <unistd.h>
 
 #include <algorithm>
 #include <array>
-#include <cstdlib>
 #include <thread>
 #include <utility>
 
 #include "core/cli/output.h"
+#include "core/cli/output_file.h"
 #include "core/cli/program.h"
 #include "core/cli/result_file.h"
 #include "core/scenario/settings.h"
@@ -94,6 +93,7 @@ Expected<search::SweepPlan> plan_of(const SweepRequest& request) {
   if (source.link)
     return InputError{"",
                       "a link cannot be swept, because a sweep has its own seeds; give a file or a built-in scenario"};
+  warn_of_other_rules(source);
   plan.name = std::move(source.scenario.name);
   plan.text = std::move(source.scenario.text);
   if (auto problem = plan.problem()) return *std::move(problem);
@@ -121,10 +121,9 @@ Expected<std::unique_ptr<SweepSession>> SweepSession::open(const SweepRequest& r
 }
 
 std::optional<InputError> SweepSession::open_file() {
-  // One that is there is read and written on; a new one is made.
-  file_.reset(std::fopen(request_.out.c_str(), "r+b"));
-  if (!file_) file_.reset(std::fopen(request_.out.c_str(), "w+b"));
-  if (!file_) return InputError{"", "this file cannot be written"};
+  auto opened = open_journal(request_.out);
+  if (const auto* error = std::get_if<InputError>(&opened)) return *error;
+  file_ = std::get<File>(std::move(opened));
   if (!lock(file_.get())) return InputError{"", "another sweep is writing to this file"};
   return read_file();
 }
@@ -186,19 +185,11 @@ std::optional<InputError> SweepSession::read_file() {
 /// The results that are there, from `first` to `end`, under the header of this sweep: in a new file that takes the place of
 /// the old one when it is whole, so that neither a kill nor a full disk costs anything.
 std::optional<InputError> SweepSession::replace_header(std::uint64_t first, std::uint64_t end) {
-  const std::unique_ptr<char, decltype(&std::free)> place(realpath(request_.out.c_str(), nullptr), &std::free);
-  std::string name = (place ? place.get() : request_.out) + ".XXXXXX";
-  const int made = mkstemp(name.data());
-  File longer(made < 0 ? nullptr : fdopen(made, "w+b"), &std::fclose);
-  struct stat old {};
-  const bool whole = place && longer && lock(longer.get()) && fstat(fileno(file_.get()), &old) == 0 &&
-                     fchmod(made, old.st_mode) == 0 && write_line(longer.get(), search::write_header(header_)) &&
-                     copy(file_.get(), first, end, longer.get()) && std::rename(name.c_str(), place.get()) == 0;
-  if (!whole) {
-    if (made >= 0) std::remove(name.c_str());
-    return InputError{"", "a new file cannot be written beside it; is the disk full, or the folder read-only?"};
-  }
-  replaced_ = std::exchange(file_, std::move(longer));
+  auto written = write_output(request_.out, kKnownFile, [&](std::FILE* longer) {
+    return lock(longer) && write_line(longer, search::write_header(header_)) && copy(file_.get(), first, end, longer);
+  });
+  if (const auto* error = std::get_if<InputError>(&written)) return *error;
+  replaced_ = std::exchange(file_, std::get<File>(std::move(written)));
   return std::nullopt;
 }
 

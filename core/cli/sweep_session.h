@@ -6,6 +6,7 @@
 #include <string>
 #include <vector>
 
+#include "core/cli/files.h"
 #include "core/cli/input.h"
 #include "core/cli/progress.h"
 #include "core/search/sweep/sweep_rules.h"
@@ -59,7 +60,6 @@ class SweepSession {
   int finish(const std::string& program);
 
  private:
-  using File = std::unique_ptr<std::FILE, int (*)(std::FILE*)>;
   SweepSession(SweepRequest request, search::SweepHeader header);
   std::optional<InputError> open_file();
   std::optional<InputError> read_file();

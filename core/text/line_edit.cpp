@@ -1,54 +1,12 @@
 #include "core/text/line_edit.h"
 
-#include <fmt/format.h>
-
 #include <algorithm>
 #include <tuple>
 #include <utility>
 
+#include "core/text/diff.h"
+
 namespace netsplit {
-namespace {
-
-/// With their line ends, so that a missing last one is a difference.
-std::vector<std::string_view> whole_lines(std::string_view text) {
-  std::vector<std::string_view> lines;
-  while (!text.empty()) {
-    const std::size_t length = std::min(text.find('\n'), text.size() - 1) + 1;
-    lines.push_back(text.substr(0, length));
-    text.remove_prefix(length);
-  }
-  return lines;
-}
-
-struct DiffLine {
-  char mark;
-  std::string_view text;
-};
-
-/// After a difference, it goes on at the nearest pair of equal lines. That is not always the shortest diff, but a right one.
-std::vector<DiffLine> diff_lines(std::span<const std::string_view> before, std::span<const std::string_view> after) {
-  std::vector<DiffLine> lines;
-  const auto agree = [&](std::size_t i, std::size_t k) {
-    if (i >= before.size() || k >= after.size()) return i == before.size() && k == after.size();
-    return before[i] == after[k];
-  };
-  for (std::size_t i = 0, k = 0; i < before.size() || k < after.size();) {
-    std::size_t removed = 0;
-    std::size_t added = 0;
-    while (!agree(i + removed, k + added)) {
-      if (added == 0)
-        added = std::exchange(removed, 0) + 1;
-      else
-        --added, ++removed;
-    }
-    for (; removed > 0; --removed) lines.push_back({'-', before[i++]});
-    for (; added > 0; --added) lines.push_back({'+', after[k++]});
-    if (i < before.size()) lines.push_back({' ', before[i++]}), ++k;
-  }
-  return lines;
-}
-
-}  // namespace
 
 std::vector<std::string_view> lines_of_file(std::string_view text) {
   std::vector<std::string_view> lines = whole_lines(text);
@@ -93,36 +51,6 @@ std::vector<LineEdit> edits_between(std::string_view before, std::string_view af
     if (line.mark != '+') ++first_line;
   }
   return edits;
-}
-
-std::string unified_diff(std::string_view name, std::string_view before, std::string_view after, bool is_new) {
-  constexpr std::size_t kContext = 3;
-  if (before == after) return "";
-  const std::vector<DiffLine> lines = diff_lines(whole_lines(before), whole_lines(after));
-  std::vector<bool> shown(lines.size());
-  for (std::size_t i = 0; i < lines.size(); ++i)
-    for (std::size_t k = i - std::min(i, kContext); lines[i].mark != ' ' && k <= i + kContext && k < lines.size(); ++k)
-      shown[k] = true;
-  std::string diff = fmt::format("--- {}\n+++ b/{}\n", is_new ? "/dev/null" : fmt::format("a/{}", name), name);
-  std::size_t old_line = 0;
-  std::size_t new_line = 0;
-  for (std::size_t i = 0; i < lines.size();) {
-    const std::size_t old_start = old_line;
-    const std::size_t new_start = new_line;
-    const bool in_hunk = shown[i];
-    std::string hunk;
-    for (; i < lines.size() && shown[i] == in_hunk; ++i) {
-      old_line += lines[i].mark != '+';
-      new_line += lines[i].mark != '-';
-      if (!in_hunk) continue;
-      (hunk += lines[i].mark) += lines[i].text;
-      if (!hunk.ends_with('\n')) hunk += "\n\\ No newline at end of file\n";
-    }
-    if (in_hunk)
-      diff += fmt::format("@@ -{},{} +{},{} @@\n{}", old_start + (old_line > old_start), old_line - old_start,
-                          new_start + (new_line > new_start), new_line - new_start, hunk);
-  }
-  return diff;
 }
 
 }  // namespace netsplit

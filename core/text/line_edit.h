@@ -5,7 +5,7 @@
 #include <string_view>
 #include <vector>
 
-// Changes to whole lines of a user's file, which leave all other lines as they are, and their diff.
+// Changes to whole lines of a user's file, which leave all other lines as they are.
 namespace netsplit {
 
 struct LineEdit {
@@ -27,8 +27,5 @@ std::string with_edits(std::string_view text, std::span<const LineEdit> edits);
 
 /// The edits that turn one text into the other. `first_line`: the number of the first line of `before`.
 std::vector<LineEdit> edits_between(std::string_view before, std::string_view after, std::size_t first_line = 1);
-
-/// A unified diff with three lines of context, as `patch -p1` and `git apply` take it. Empty if the texts are equal.
-std::string unified_diff(std::string_view name, std::string_view before, std::string_view after, bool is_new = false);
 
 }  // namespace netsplit

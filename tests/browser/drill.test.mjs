@@ -8,7 +8,7 @@ import { drop, paste, state, textFile, until } from "./hands.mjs";
 
 const wellMade = readFileSync(join(root, "tests/protocols/kubernetes/drill/well_made/two_tiers.yaml"), "utf8");
 const oneReplica = wellMade.replace("replicas: 2", "replicas: 1");
-const finished = (page) => page.waitForSelector("#drill:not([hidden]) #drill-cancel[hidden]", { state: "attached", timeout: 180_000 });
+const finished = (page, timeout = 180_000) => page.waitForSelector("#drill:not([hidden]) #drill-cancel[hidden]", { state: "attached", timeout });
 
 test("dropped manifests are drilled, a row plays its fault, and the patches can be saved", async (t) => {
   const { page, errors } = await open(t, { reduced: true });
@@ -35,6 +35,27 @@ test("dropped manifests are drilled, a row plays its fault, and the patches can 
   await page.setViewportSize({ width: 390, height: 844 });
   await screenshot(page, "drill_phone");
   assert.ok(await page.$eval("#drill-details", (details) => details.scrollWidth <= details.clientWidth));
+  assert.deepEqual(errors, []);
+});
+
+test("saved patches keep a file's byte-order mark and CRLF", async (t) => {
+  const { page } = await open(t, { reduced: true });
+  await state(page);
+  await drop(page, { files: [textFile("producer.properties", "\ufeffacks=1\r\nenable.idempotence=false\r\n")] });
+  await finished(page);
+  await page.click("#drill-toggle");
+  const [saved] = await Promise.all([page.waitForEvent("download"), page.click("#drill-save")]);
+  assert.match(readFileSync(await saved.path(), "utf8"), /\n-\ufeffacks=1\r\n.*\+\ufeffacks=all\r\n/s);
+});
+
+const corpora = process.env.NETSPLIT_CORPORA;
+test("Online Boutique's drill finds its single replicas", { skip: !corpora && "NETSPLIT_CORPORA names no folder" }, async (t) => {
+  const { page, errors } = await open(t, { reduced: true, reader: true });
+  await state(page);
+  await drop(page, { files: [textFile("online-boutique.yaml", readFileSync(join(corpora, "manifests/online-boutique.yaml"), "utf8"))] });
+  await finished(page, 600_000);
+  assert.match(await page.textContent("#drill-summary"), /^11 findings in 32 faults/);
+  await screenshot(page, "drill_boutique");
   assert.deepEqual(errors, []);
 });
 

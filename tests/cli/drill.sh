@@ -94,4 +94,16 @@ for input in bad.yaml missing.yaml rules.yaml app/Chart.yaml; do
   one_error_line
   says err "$input"
 done
+
+mkdir render
+cp "$good/web.yaml" render
+for failed in '' '---\n# Source: app.yaml\n' 'Error: Chart.yaml file is missing\n' 'sh: 1: helm: not found\n' 'Killed\n' 'a: [1\n'; do
+  printf '%b' "$failed" >render/rendered.yaml
+  for command in drill run 'mesh analyze'; do
+    # shellcheck disable=SC2086 # one word or two
+    status 2 "$NETSPLIT" $command render
+    one_error_line
+    says err render/rendered.yaml
+  done
+done
 exit "$failures"

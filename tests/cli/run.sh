@@ -77,10 +77,10 @@ says err "--out: this file cannot be written"
 # That is looked at before anything is searched, and leaves what is there as it was.
 status 2 "$NETSPLIT" shrink raft/steady_state --out "$work/no/such/folder.json"
 says err "--out: this file cannot be written"
-echo mine >"$work/mine.json"
+cp "$work/smallest.json" "$work/mine.json"
 status 2 "$NETSPLIT" shrink raft/steady_state --out "$work/mine.json"
 says err "this run breaks no claim"
-[ "$(cat "$work/mine.json")" = mine ] || fail "a search that finds nothing writes over a file"
+same "$work/smallest.json" "$work/mine.json" "a search that finds nothing writes over a file"
 status 2 "$NETSPLIT" shrink raft/steady_state --out "$work/nothing.json"
 [ ! -e "$work/nothing.json" ] || fail "a search that finds nothing leaves a file"
 

@@ -143,6 +143,13 @@ def sweeping():
 
 
 def refusals():
+    with tempfile.NamedTemporaryFile("w+", suffix=".json") as scenario:
+        scenario.write(SCENARIO % "Mine")
+        scenario.flush()
+        done = subprocess.run([DESKTOP, "--frames", "1", "--screenshot", scenario.name], env=ENVIRONMENT, capture_output=True,
+                              timeout=PATIENCE, check=False)
+        with open(scenario.name, errors="replace") as after:
+            check("--screenshot replaces only a picture", done.returncode == 1 and after.read() == SCENARIO % "Mine")
     for arguments, status in ([["--size", "10x10"], 2], [["--no-such-option"], 2], [["--help"], 0]):
         done = subprocess.run([DESKTOP, *arguments], env=ENVIRONMENT, capture_output=True, timeout=PATIENCE, check=False)
         check(f"{arguments} ends with status {status}", done.returncode == status, done.returncode)

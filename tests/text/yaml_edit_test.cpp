@@ -2,6 +2,7 @@
 
 #include <catch2/catch_test_macros.hpp>
 
+#include "core/text/diff.h"
 #include "core/text/line_edit.h"
 
 namespace netsplit::yaml_edit_test {

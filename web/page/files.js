@@ -11,8 +11,10 @@
   let pastes = 0;
   /** @type {(name: string, text: string) => DrillFile} */
   const forDrill = (name, text) => ({ name, text, group: netsplitPage.isRunning() ? netsplitPage.text("netsplit_drill_group", text) : "" });
+  // Patches must fit the file on disk, and `file.text()` would drop a byte-order mark.
+  const exactText = async (/** @type {File} */ file) => new TextDecoder("utf-8", { ignoreBOM: true }).decode(await file.arrayBuffer());
   const readForDrill = (/** @type {File[]} */ files) =>
-    Promise.all(files.map(async (file) => forDrill(file.name, file.size > largestFile ? "" : await file.text().catch(() => ""))));
+    Promise.all(files.map(async (file) => forDrill(file.name, file.size > largestFile ? "" : await exactText(file).catch(() => ""))));
 
   function drill(/** @type {DrillFile[]} */ files) {
     if (isEmbed || netsplitPage.workers() === 0 || !files.every((file) => file.group)) return;

@@ -8,6 +8,7 @@
 
 #include "core/link/link.h"
 #include "core/protocols/monitoring.h"
+#include "core/search/drill/diff.h"
 
 namespace netsplit::drill {
 namespace {
@@ -64,18 +65,6 @@ Sources with_file_edits(Sources sources, std::vector<FileEdit> edits) {
     text = with_edits(text, of_file);
   }
   return sources;
-}
-
-std::string diff_of(const Sources& before, const Sources& after) {
-  std::string diff;
-  if (before.scenario.text != after.scenario.text)
-    diff = unified_diff(after.scenario.name, before.scenario_is_a_file ? before.scenario.text : "", after.scenario.text,
-                        !before.scenario_is_a_file);
-  for (std::size_t i = 0; i < after.files.size(); ++i) {
-    const bool is_new = i >= before.files.size();
-    diff += unified_diff(after.files[i].name, is_new ? "" : before.files[i].text, after.files[i].text, is_new);
-  }
-  return diff;
 }
 
 std::string harm_clause(const Finding& finding) {
@@ -346,14 +335,20 @@ std::string DrillSearch::link_to(const Finding& finding) const {
 Report DrillSearch::report() const {
   const Pass& first = *passes_.front();
   const Script& script = first.plan.script;
+  Diff diff = diff_of(first.sources, patched(), script.scenario);
   Report report{.seeds = first.plan.seeds,
                 .runs = runs_,
                 .assumed = first.plan.assumed,
                 .caveat = first.plan.caveat,
                 .unknown = first.unknown(),
                 .warnings = warnings_,
-                .diff = diff_of(first.sources, patched()),
+                .diff = std::move(diff.full),
+                .redacted_diff = std::move(diff.redacted),
                 .complete = stage_ == Stage::done};
+  for (const std::string& name : diff.unpatchable)
+    report.warnings.push_back(fmt::format(
+        "There can be no diff for {}, which is in UTF-16 or has CR as line ends. Save it as UTF-8 with LF or CRLF.",
+        name));
   for (std::size_t i = 1; i < script.faults.size(); ++i) {
     const auto is_its_kind = [&](const Report::Tried& sort) { return sort.kind == script.faults[i].kind; };
     const auto sort = std::find_if(report.tried.begin(), report.tried.end(), is_its_kind);

@@ -109,6 +109,19 @@ Expected<std::string> first_scenario(const Sources& sources) {
                     "found nothing that runs, expected manifests, settings, traces or a scenario"};
 }
 
+/// The other names in `holds` stay, since they ask for checks such as a level of isolation.
+std::string without_objectives_in_holds(std::string scenario) {
+  std::vector<std::string> names;
+  for (const auto& [list, field] : {std::pair("/expect/objectives", "name"), std::pair("/expect/eventually", "claim")})
+    for (std::size_t i = 0; i < json_size(scenario, list); ++i)
+      names.emplace_back(json_at(scenario, fmt::format("{}/{}/{}", list, i, field)));
+  for (std::size_t i = json_size(scenario, "/expect/holds"); i-- > 0;)
+    if (const std::string place = fmt::format("/expect/holds/{}", i);
+        std::count(names.begin(), names.end(), json_at(scenario, place)) > 0)
+      scenario = without_json(scenario, place);
+  return scenario;
+}
+
 /// The user's system without the story that its scenario tells.
 Expected<DrillSetup> system_of(const Sources& sources) {
   auto first = first_scenario(sources);
@@ -120,6 +133,7 @@ Expected<DrillSetup> system_of(const Sources& sources) {
     return in_file(sources.scenario.name, *error);
   if (!sources.scenario.text.empty() && json_size(system.scenario, "/faults") > 0)
     system.assumed.emplace_back("The scenario's own faults are left out.");
+  system.scenario = without_objectives_in_holds(std::move(system.scenario));
   for (const char* path : {"/faults", "/compare/fault", "/lesson", "/gallery", "/measures", "/hint", "/summary",
                            "/expect/broken", "/expect/eventually", "/expect/objectives"})
     system.scenario = without_json(system.scenario, path);

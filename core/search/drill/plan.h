@@ -1,5 +1,6 @@
 #pragma once
 #include <cstdint>
+#include <map>
 #include <memory>
 #include <string>
 #include <vector>
@@ -20,6 +21,8 @@ struct Sources {
   std::vector<UserFile> files;
   std::vector<Setting> settings;
   int seeds = 0;  ///< 0: as many as the families ask for
+  /// By name, the files whose bytes on disk differ from their decoded text.
+  std::map<std::string, std::string> stored_bytes = {};
 };
 
 /// The runs of a drill, as plain values that may go to another thread.

@@ -72,7 +72,7 @@ std::string Report::summary() const {
   return fmt::format("No finding{} in {}{}", besides, scope, caveat.empty() ? "" : ", but only if " + caveat);
 }
 
-std::string report_json(const Report& report) {
+std::string report_json(const Report& report, ShownDiff shown) {
   constexpr std::string_view kVerdicts[] = {"clean", "findings", "unknown"};
   JsonText json;
   json.object().put("version", 1).put("verdict", kVerdicts[static_cast<std::size_t>(report.verdict())]);
@@ -88,7 +88,8 @@ std::string report_json(const Report& report) {
   put_texts(json, "assumed", report.assumed);
   put_texts(json, "unknown", report.unknown);
   put_texts(json, "warnings", report.warnings);
-  return std::move(json.break_line().put("diff", report.diff).end()).take() + '\n';
+  json.break_line().put("diff", shown == ShownDiff::full ? report.diff : report.redacted_diff);
+  return std::move(json.end()).take() + '\n';
 }
 
 }  // namespace netsplit::drill

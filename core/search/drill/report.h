@@ -59,7 +59,8 @@ struct Report {
   std::string caveat = {};  ///< the assumption that a clean result depends on, as a clause; may be empty
   std::vector<std::string> unknown;
   std::vector<std::string> warnings;
-  std::string diff;  ///< all patches together
+  std::string diff;           ///< all patches together, with lines of the user's files
+  std::string redacted_diff;  ///< the same without anything that may be a secret
   bool complete = false;
 
   std::size_t findings() const;
@@ -68,6 +69,8 @@ struct Report {
   std::string summary() const;
 };
 
-std::string report_json(const Report& report);
+/// The full diff is only for a user who has asked for the patches.
+enum class ShownDiff : bool { redacted, full };
+std::string report_json(const Report& report, ShownDiff shown = ShownDiff::redacted);
 
 }  // namespace netsplit::drill

@@ -237,7 +237,7 @@ void Shrinker::keep(Size size) {
   best_run_->messages = attempt_->messages().messages();
   best_run_->hosts = attempt_->hosts();
   best_run_->until = attempt_->until();
-  const std::string title = "Smallest known: " + claim_ + " broken";
+  const std::string title = kShrunkTitlePrefix + claim_ + " broken";
   auto loaded = load_scenario(condensed(best_run_->draft.text, title), "shrunk");
   if (auto* scenario = std::get_if<Scenario>(&loaded))
     best_ = FailingRun{std::move(*scenario), best_run_->placed, attempt_->until(), *attempt_->broken(), size};

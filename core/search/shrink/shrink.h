@@ -12,6 +12,9 @@
 
 namespace netsplit::search {
 
+/// The title of every shrunk scenario begins with this.
+inline constexpr char kShrunkTitlePrefix[] = "Smallest known: ";
+
 /// The size of a failing run. What a reader must keep in mind weighs most: nodes, faults and random settings.
 struct Size {
   std::size_t nodes = 0;

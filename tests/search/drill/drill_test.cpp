@@ -2,7 +2,9 @@
 
 #include "core/link/link.h"
 #include "core/search/trial.h"
+#include "scenarios_embedded.h"
 #include "tests/search/drill/drilled.h"
+#include "tests/thorough.h"
 
 namespace netsplit::drill::drill_test {
 namespace {
@@ -108,6 +110,18 @@ accept:
              ContainsSubstring("line 2") && ContainsSubstring("did you mean \"tolerate\""));
   CHECK_THAT(error_in_risks("tolerate: 30\naccept: []"), ContainsSubstring("expected a duration"));
   CHECK_THAT(error_in_risks("accept:\n- because: x"), ContainsSubstring("without an id"));
+}
+
+TEST_CASE("a drill takes every built-in scenario, also those that expect their objectives to hold") {
+  int planned = 0;
+  for (const EmbeddedScenario& scenario : embedded_scenarios()) {
+    if (thorough(false, true) && !(scenario.name.starts_with("services/") && scenario.name.ends_with("_cured")))
+      continue;
+    const auto plan = plan_drill({.scenario = {std::string(scenario.name), std::string(scenario.text)}});
+    if (const auto* error = std::get_if<InputError>(&plan)) FAIL_CHECK(error->line());
+    ++planned;
+  }
+  CHECK(planned > 0);
 }
 
 }  // namespace netsplit::drill::drill_test

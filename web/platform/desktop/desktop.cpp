@@ -7,10 +7,11 @@
 #include <cctype>
 #include <cmath>
 #include <cstdlib>
-#include <fstream>
+#include <filesystem>
 #include <iostream>
 #include <stdexcept>
 
+#include "core/cli/output_file.h"
 #include "imgui.h"
 #include "imgui_impl_opengl3.h"
 #include "imgui_impl_sdl2.h"
@@ -21,6 +22,23 @@
 
 namespace netsplit {
 namespace {
+
+bool is_picture(std::string_view, std::string_view start) { return start.empty() || start.starts_with("\x89PNG"); }
+constexpr cli::OutputKind kPictureFile{"a PNG picture", &is_picture};
+
+bool write_or_complain(const std::string& path, const cli::OutputKind& kind, std::string_view bytes) {
+  const std::optional<InputError> error = cli::write_output(path, kind, bytes);
+  if (error) std::cerr << path << ": " << error->message << '\n';
+  return !error;
+}
+
+/// As a browser names a download: "run (1).json" if "run.json" exists.
+std::string unused_name(const std::filesystem::path& wanted) {
+  std::string name = wanted.string();
+  for (int copy = 1; cli::path_exists(name); ++copy)
+    name = wanted.stem().string() + " (" + std::to_string(copy) + ')' + wanted.extension().string();
+  return name;
+}
 
 constexpr double kWatchEvery = 0.25;  ///< Seconds between checks of the file on disk.
 constexpr int kRestMilliseconds = 50;
@@ -46,8 +64,8 @@ class DesktopPlatform final : public Platform {
                              "Drop a scenario file on the window, or give it on the command line.", window_);
   }
   void save_file(const std::string& name, const std::string& text) override {
-    std::ofstream(name, std::ios::binary) << text;
-    std::cout << name << "\n";
+    if (const std::string path = unused_name(name); write_or_complain(path, cli::kNewFile, text))
+      std::cout << path << "\n";
   }
   void browse(const std::string& address) override { SDL_OpenURL(address.c_str()); }
   std::string base_address() const override { return "http://localhost:8080/"; }
@@ -61,7 +79,7 @@ class DesktopPlatform final : public Platform {
   }
   void set_mirror(const std::string&) override {}
   void keep(const std::string& name, const std::string& text) override {
-    std::ofstream(place_of(name), std::ios::binary) << text;
+    write_or_complain(place_of(name), cli::kKnownFile, text);
   }
   std::string kept(const std::string& name) override { return read_file(place_of(name)).value_or(std::string()); }
 
@@ -162,7 +180,7 @@ struct Window {
       glReadPixels(0, height - 1 - y, width, 1, GL_RGB, GL_UNSIGNED_BYTE,
                    picture.rgb.data() + static_cast<std::size_t>(y) * row);
     }
-    return static_cast<bool>(std::ofstream(file, std::ios::binary) << png_of(picture));
+    return write_or_complain(file, kPictureFile, png_of(picture));
   }
 };
 

@@ -9,6 +9,7 @@
 
 #include "core/link/source.h"
 #include "core/text/json_text.h"
+#include "core/text/text_encoding.h"
 
 namespace netsplit::drill {
 namespace {
@@ -24,19 +25,23 @@ const char* error_reply(const InputError& error) {
   return (reply = std::move(json).take()).c_str();
 }
 
+/// The browser has made UTF-8 of the file, which cannot fail to decode.
+std::string decoded(const char* text) { return std::get<std::string>(decode_text(text)); }
+
 }  // namespace
 
 extern "C" {
 
 /// Files with the same answer are drilled together, and "*" goes with any. Empty for a file that starts no drill.
 EMSCRIPTEN_KEEPALIVE const char* netsplit_drill_group(const char* text) {
-  return (reply = group_of_file(text)).c_str();
+  return (reply = group_of_file(decoded(text))).c_str();
 }
 
 /// Adds a file, or the link to a scenario.
 EMSCRIPTEN_KEEPALIVE const char* netsplit_drill_add(const char* name, const char* text) {
   if (*name != '\0') {
-    given.files.push_back({name, text});
+    given.files.push_back({name, decoded(text)});
+    if (given.files.back().text != text) given.stored_bytes[name] = text;
     return "{}";
   }
   auto opened = open_named(text, {});
@@ -67,7 +72,9 @@ EMSCRIPTEN_KEEPALIVE const char* netsplit_drill_run(int task) {
   return (reply = result_line(runner->run(static_cast<std::size_t>(task)))).c_str();
 }
 
-EMSCRIPTEN_KEEPALIVE const char* netsplit_drill_report() { return (reply = report_json(under_way->report())).c_str(); }
+EMSCRIPTEN_KEEPALIVE const char* netsplit_drill_report() {
+  return (reply = report_json(under_way->report(), ShownDiff::full)).c_str();
+}
 }
 
 }  // namespace netsplit::drill

@@ -1,0 +1,60 @@
+#!/usr/bin/env bash
+# The drill's diffs fit the bytes on disk, for real `patch` and `git apply`.
+set -u
+. "$(dirname "${BASH_SOURCE[0]}")/expect.bash"
+NETSPLIT="$(realpath "$NETSPLIT")"
+sed 's/replicas: 3/replicas: 1/' tests/protocols/kubernetes/drill/well_made/web.yaml >"$work/manifest"
+cd "$work" || exit
+printf 'acks=1\nclient.id=shop\nenable.idempotence=false\n' >settings
+drill() { "$NETSPLIT" drill --seeds 1 "$@"; }
+
+# Ways to store a text.
+crlf() { sed 's/$/\r/'; }
+with_mark() { printf '\xef\xbb\xbf'; cat; }
+notepad() { crlf | with_mark; }
+mixed() { sed '2s/$/\r/'; }
+unended() { printf '%s' "$(cat)"; }
+
+# patched TEXT NAME: keeps the plain text with its patches as TEXT.fixed.
+patched() {
+  cp "$1" "$2"
+  drill "$2" --fix - 2>err | patch -s -p1
+  cmp -s "$1" "$2" && fail "$1 has no patch"
+  mv "$2" "$1.fixed"
+}
+# applies TEXT NAME STORE: each tool makes the stored text the stored fixed text.
+applies() {
+  local tool
+  "$3" <"$1" >"$2"
+  status 1 drill "$2" --fix drill.diff
+  for tool in 'patch -p1 --fuzz=0 -i' 'git apply'; do
+    "$3" <"$1" >"$2"
+    # shellcheck disable=SC2086 # a program with its options
+    status 0 $tool drill.diff
+    same "$2" <("$3" <"$1.fixed") "$tool, $3"
+  done
+}
+patched manifest app.yaml
+patched settings producer.properties
+mkdir 'my app'
+applies manifest 'my app/a copy.yaml' crlf
+applies manifest $'quo"te\tand\\é.yaml' mixed
+applies manifest app.yaml unended
+applies settings producer.properties notepad
+
+iconv -t UTF-16 manifest >app.yaml
+status 1 drill app.yaml --fix drill.diff
+says out 'There can be no diff for app.yaml'
+[ ! -s drill.diff ] || fail "a diff for UTF-16"
+
+# Without --fix, the diff in JSON hides its context. patch takes it all the same, and git does not misplace it.
+for pair in manifest:app.yaml settings:producer.properties; do
+  text="${pair%:*}" name="${pair#*:}"
+  cp "$text" "$name"
+  drill "$name" --format json 2>err | python3 -c 'import json, sys; print(json.load(sys.stdin)["diff"], end="")' >redacted.diff
+  grep '^ ' redacted.diff | grep -qvxF ' ...' && fail "unchanged lines are shown"
+  status 1 git apply redacted.diff
+  status 0 patch -p1 -i redacted.diff
+  same "$name" "$text.fixed"
+done
+exit "$failures"
