@@ -38,6 +38,9 @@ string(REPLACE "\n" ";" folders "${folders}")
 foreach(name folder IN ZIP_LISTS needed folders)
   set(${name}_dir "${folder}")
 endforeach()
+# Assertions and messages name their files, and must not name this machine's cache.
+cmake_path(GET json_dir PARENT_PATH sources_dir)
+add_compile_options("-ffile-prefix-map=${sources_dir}/=")
 
 # nlohmann/json is header-only. fmt is compiled once, to spare every source that.
 add_library(dep_headers INTERFACE)
@@ -81,7 +84,6 @@ set(re2_definitions re2=netsplit_re2)
 add_library(dep_re2 STATIC "${PROJECT_SOURCE_DIR}/web/toolchain/re2.cpp")
 target_include_directories(dep_re2 SYSTEM PRIVATE "${re2_dir}")
 target_compile_definitions(dep_re2 PRIVATE ${re2_definitions} NDEBUG)
-target_compile_options(dep_re2 PRIVATE "-ffile-prefix-map=${re2_dir}/=")  # Its messages name their files.
 if(EMSCRIPTEN)
   target_compile_options(dep_re2 PRIVATE -w ${NETSPLIT_OPTIONS_cold})
 else()
