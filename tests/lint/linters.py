@@ -155,7 +155,7 @@ def changed_cpp(all_files: list[str]) -> list[str]:
 
 
 def compiler_flags() -> dict[str, list[str]]:
-    """For each source of build/dev, its macros and folders of headers. clang-tidy cannot read that build's precompiled headers."""
+    """The macros and include paths of each source of build/dev. clang-tidy cannot read that build's precompiled headers."""
     headers = ["--build", "build/dev", "--target", "netsplit_fonts_headers", "netsplit_shaders_header"]
     for command in (["--preset", "dev"], headers):
         subprocess.run(["cmake", *command], cwd=ROOT, stdin=subprocess.DEVNULL, stdout=subprocess.DEVNULL, check=True)

@@ -1,8 +1,8 @@
 #!/usr/bin/env python3
 """Fetches pinned sources into the cache and prints the folder of each: sources.py PINS.json NAME...
 
-A source has two archives, each with its SHA-256: Debian's and its own project's. The machine's Debian mirror is tried first, if it
-has one. Debian's archives are named by the upstream version alone, so they outlast the revisions of a package.
+A source has two archives, each with its SHA-256: Debian's and its own project's. The machine's Debian mirror is tried first,
+if it has one. Debian's archives are named by the upstream version alone, so they outlast the revisions of a package.
 """
 import fcntl
 import hashlib
