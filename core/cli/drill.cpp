@@ -3,6 +3,7 @@
 #include <fmt/format.h>
 
 #include <charconv>
+#include <filesystem>
 #include <map>
 
 #include "core/base/label.h"
@@ -34,8 +35,13 @@ bool is_earlier_diff(std::string_view path, std::string_view start) {
   constexpr std::string_view kInputEndings[] = {".yaml", ".yml", ".json", ".properties"};
   const std::vector<std::string_view> lines = lines_of_file(start);
   if (lines.empty()) return !has_ending(path, kInputEndings);
-  return lines.size() > 2 && lines[0].starts_with("--- ") && lines[1].starts_with("+++ ") &&
-         lines[2].starts_with("@@ ");
+  if (lines.size() < 3 || !lines[0].starts_with("--- ") || !lines[1].starts_with("+++ ") ||
+      !lines[2].starts_with("@@ "))
+    return false;
+  // A patch of somebody's source code is a file of another kind. The names of pipes have no ending.
+  const std::string_view header = lines[1].substr(0, lines[1].find_last_not_of("\t\"") + 1);
+  const std::string patched(header.substr(std::min(header.find("b/"), header.size() - 2) + 2));
+  return has_ending(patched, kInputEndings) || was_read(patched) || !std::filesystem::path(patched).has_extension();
 }
 constexpr OutputKind kDiffFile{"an earlier diff, as in --fix drill.diff", &is_earlier_diff};
 
@@ -132,6 +138,28 @@ std::optional<drill::AcceptedRisks> accepted_risks(const DrillRequest& request) 
   return std::nullopt;
 }
 
+/// Warns of each file whose part of the diff `patch` and `git apply` would refuse.
+void warn_of_paths(const drill::Sources& given, const drill::Sources& patched, bool wants_diff,
+                   std::vector<std::string>& warnings) {
+  const auto check = [&](const UserFile& before, const UserFile& after) {
+    const std::filesystem::path path = before.name;
+    std::error_code unknown;
+    if (wants_diff && before.text != after.text &&
+        (path.is_absolute() || before.name.starts_with("../") || std::filesystem::is_symlink(path, unknown)))
+      warnings.push_back(fmt::format(
+          "patch and git apply will refuse the diff of {}, which is a symbolic link or outside the current folder. "
+          "Name the file itself, from a folder above it.",
+          before.name));
+  };
+  if (given.scenario_is_a_file) check(given.scenario, patched.scenario);
+  for (std::size_t i = 0; i < patched.files.size(); ++i)
+    if (i < given.files.size())
+      check(given.files[i], patched.files[i]);
+    else if (const std::string& name = patched.files[i].name; path_exists(name))
+      warnings.push_back(
+          fmt::format("The diff creates {0}, which exists already. Add {0} to the drill's files.", name));
+}
+
 int print_drill_report(const DrillRequest& request, const drill::Report& report, const std::string& first_file) {
   if (writes_diff_file(request) && report.complete)
     if (const auto error = write_output(request.fix, kDiffFile, report.diff))
@@ -162,12 +190,20 @@ int print_drill_report(const DrillRequest& request, const drill::Report& report,
 }  // namespace
 
 void describe_drill(CLI::App& command, DrillRequest& request) {
-  command
-      .add_option("what", request.words,
-                  "Manifests, settings, traces, alert rules or a scenario: files, folders, or - for standard input")
-      ->required();
+  const CLI::Option* what =
+      command
+          .add_option("what", request.words,
+                      "Manifests, settings, traces, alert rules or a scenario: files, folders, or - for standard input")
+          ->required();
+  // A linter's --fix takes no value, so people type `drill --fix app.yaml`.
+  const auto leaves_an_input = [what](const std::string&) -> std::string {
+    return what->count() > 0
+               ? ""
+               : "this names the diff to write; expected the inputs too, as in: drill k8s/ --fix drill.diff";
+  };
   command.add_option("--fix", request.fix, "Write the patches as a diff to this file; - prints only the diff")
-      ->type_name("FILE");
+      ->type_name("FILE")
+      ->check(leaves_an_input);
   command.add_option("--format", request.format, "text, json, markdown, junit or sarif")
       ->check(CLI::IsMember({"text", "json", "markdown", "junit", "sarif"}));
   command
@@ -199,7 +235,7 @@ int run_drill(const DrillRequest& request, const DrillWork& work, bool quiet) {
   if (const auto error = writes_diff_file(request) ? check_output(request.fix, kDiffFile) : std::nullopt)
     return bad_input(request.fix, {"--fix", error->message});
   const std::string first_file = sources->scenario.text.empty() ? sources->files[0].name : sources->scenario.name;
-  const std::size_t given_files = sources->files.size();
+  const drill::Sources given = *sources;
   auto begun = DrillSearch::begin(*std::move(sources), *std::move(risks));
   if (const auto* error = std::get_if<InputError>(&begun)) return bad_input(error->path, {"", error->message});
   DrillSearch& search = *std::get<std::unique_ptr<DrillSearch>>(begun);
@@ -215,10 +251,7 @@ int run_drill(const DrillRequest& request, const DrillWork& work, bool quiet) {
   }
   if (quiet) return kClaimsHold;
   drill::Report report = search.report();
-  for (std::size_t i = given_files; i < search.patched().files.size(); ++i)
-    if (const std::string& name = search.patched().files[i].name; path_exists(name))
-      report.warnings.push_back(
-          fmt::format("The diff creates {0}, which exists already. Add {0} to the drill's files.", name));
+  warn_of_paths(given, search.patched(), !request.fix.empty(), report.warnings);
   report.assumed.insert(report.assumed.end(), notes.begin(), notes.end());
   return print_drill_report(request, report, first_file);
 }

@@ -4,6 +4,7 @@
 
 #include <algorithm>
 #include <filesystem>
+#include <set>
 
 #include "core/cli/drill.h"
 #include "core/cli/program.h"
@@ -38,8 +39,12 @@ std::string name_in_reports(const std::string& path) {
   if (path == kStandardInput) return "standard-input";
   std::error_code error;
   const std::filesystem::path given = std::filesystem::path(path).lexically_normal();
-  const std::string relative = given.lexically_relative(std::filesystem::current_path(error)).generic_string();
-  return given.is_absolute() && !relative.empty() && !relative.starts_with("..") ? relative : given.generic_string();
+  // `git apply` follows no symbolic link.
+  const std::filesystem::path folder =
+      std::filesystem::canonical(std::filesystem::absolute(path, error).parent_path(), error);
+  const std::filesystem::path relative =
+      (folder / given.filename()).lexically_relative(std::filesystem::current_path(error));
+  return (relative.empty() || *relative.begin() == ".." ? given : relative).generic_string();
 }
 
 bool is_surely_input(const std::string& path) {
@@ -88,12 +93,13 @@ class SourceReader {
   }
 
   void add_file(const std::string& path, bool in_folder) {
-    if (++files_ > kMostDrillFiles)
+    const std::string name = name_in_reports(path);
+    if (!names_.insert(name).second) return;
+    if (names_.size() > kMostDrillFiles)
       throw BadDrillInput{path, {"", fmt::format("found more than {} files, expected fewer", kMostDrillFiles)}};
     std::string stored;
     auto read = read_user_file(path, &stored);
     if (const auto* error = std::get_if<InputError>(&read)) throw BadDrillInput{path, *error};
-    const std::string name = name_in_reports(path);
     UserFile file{name, std::get<std::string>(std::move(read))};
     if (path != kStandardInput && traces::looks_like_traces(file.text)) return traces_.push_back({path});
     if (traces::looks_like_traces(file.text)) return traces_.push_back({path, &(piped_ = std::move(file.text))});
@@ -123,7 +129,7 @@ class SourceReader {
 
   std::vector<TraceFile> traces_;
   std::string piped_;
-  std::size_t files_ = 0;
+  std::set<std::string> names_;  ///< A file that is given twice is read once.
 };
 
 }  // namespace

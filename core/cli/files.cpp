@@ -20,21 +20,37 @@ namespace {
 std::mutex read_paths_mutex;
 std::vector<std::string> read_paths;
 
-/// What is there in place of YAML objects; empty if there are some.
-std::string instead_of_objects(std::string_view text) {
+bool is_http_error(std::string_view word) { return word.size() == 3 && word >= "400" && word <= "599"; }
+
+/// Many error messages are valid YAML: "Error: no chart", "404: Not Found", "Unable to connect to the server: EOF", {"status": 404}.
+bool is_error_message(const Yaml& document) {
+  constexpr std::size_t kMostFields = 6;
+  const std::vector<Yaml>& fields = document.items;
+  const bool is_short = fields.size() <= kMostFields &&
+                        std::all_of(fields.begin(), fields.end(), [](const Yaml& one) { return one.items.empty(); });
+  return std::any_of(fields.begin(), fields.end(), [&](const Yaml& field) {
+    const std::string key = lower_case(field.key);
+    if (key == "error" || key.starts_with("error ")) return field.items.empty();
+    return is_short && (key == "fatal" || key == "panic" || key.find(' ') != std::string::npos || is_http_error(key) ||
+                        ((key == "status" || key == "code") && is_http_error(field.text)));
+  });
+}
+
+/// What is there in place of objects; empty if there are some.
+std::string instead_of_objects(std::string_view text, bool is_json) {
+  if (text.find_first_not_of(" \t\r\n") == std::string_view::npos) return "an empty file";
+  // Other tools' JSON may have comments, be an empty list, or hold a table of messages.
+  constexpr std::size_t kLongestJsonError = 512;
+  if (is_json && text.size() > kLongestJsonError) return "";
   std::vector<Yaml> documents;
   std::vector<std::string> repeated_keys;
-  if (const auto error = parse_yaml(text, documents, &repeated_keys))
-    return fmt::format("unreadable YAML ({})", *error);
-  if (documents.empty()) return "an empty file";
-  for (const Yaml& document : documents) {
-    // The items of a list count as documents.
-    if (document.shape == Yaml::Shape::text && documents.size() == 1) return "plain text";
-    for (const Yaml& field : document.items)
-      if (const std::string key = lower_case(field.key) + ' '; key.starts_with("error ") && field.items.empty())
-        return "an error message";
-  }
-  return "";
+  const auto error = parse_yaml(text, documents, &repeated_keys);
+  if (std::any_of(documents.begin(), documents.end(), is_error_message)) return "an error message";
+  if (is_json) return "";
+  if (error) return fmt::format("unreadable YAML ({})", *error);
+  if (documents.empty()) return "only comments or empty documents";
+  // The items of a list count as documents.
+  return documents.size() == 1 && documents[0].shape == Yaml::Shape::text ? "plain text" : "";
 }
 
 }  // namespace
@@ -90,7 +106,9 @@ Expected<std::string> read_user_file(const std::string& path, std::string* store
 
 std::optional<InputError> failed_render(const std::string& path, std::string_view text) {
   constexpr std::string_view kYamlEndings[] = {".yaml", ".yml"};
-  const std::string found = has_ending(path, kYamlEndings) ? instead_of_objects(text) : "";
+  constexpr std::string_view kJsonEnding[] = {".json"};
+  const bool is_json = has_ending(path, kJsonEnding);
+  const std::string found = is_json || has_ending(path, kYamlEndings) ? instead_of_objects(text, is_json) : "";
   if (found.empty()) return std::nullopt;
   return InputError{"", fmt::format("found {}, as after a failed render, expected objects; render it again, or name "
                                     "the other files instead of their folder",

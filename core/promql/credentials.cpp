@@ -8,8 +8,8 @@ std::string without_credentials(std::string_view text) {
   if (text.find_first_of("=@") == std::string_view::npos) return std::string(text);
   const auto compile = [](const std::string& pattern) { return std::get<Regex>(Regex::compile_unanchored(pattern)); };
   static const std::string name =
-      "(?i:password|passwd|pwd|token|secret|authorization|(?:api|access|account|secret|"
-      "private|routing|service)[_.-]?key)";
+      R"((?i:password|passwd|passphrase|pwd|token|secret|authorization|credentials?|(?:\b|_)(?:auth|pass)|)"
+      "(?:api|access|account|secret|private|routing|service)[_.-]?key)";
   // An empty value, a wildcard and a dashboard's variable are no secrets, and decide what a query selects.
   static const Regex matcher = compile('(' + name +
                                        R"re(\s*(?:=~?|![=~])\s*)(?:"[^"$\w]*\w(?:\\.|[^"\\])*"|)re"

@@ -6,6 +6,7 @@
 #include <cmath>
 
 #include "core/base/ascii.h"
+#include "core/promql/credentials.h"
 #include "core/promql/durations.h"
 #include "core/promql/format.h"
 #include "core/promql/functions.h"
@@ -337,8 +338,11 @@ class QueryParser {
     if (++regexes_ > kMaxRegexes)
       fail(in_.since(begin), fmt::format("a query may have {} regular expressions", kMaxRegexes));
     auto compiled = Regex::compile(made.value);
-    if (const auto* why = std::get_if<std::string>(&compiled))
-      fail(in_.since(begin), "invalid regular expression: " + *why);
+    if (const auto* why = std::get_if<std::string>(&compiled)) {
+      // The reason quotes the expression.
+      const bool is_secret = names_credential(made.name) || may_hold_credentials(made.value);
+      fail(in_.since(begin), "invalid regular expression" + (is_secret ? " for the label " + made.name : ": " + *why));
+    }
     made.regex = std::get<Regex>(std::move(compiled));
     return made;
   }

@@ -97,7 +97,8 @@ done
 
 mkdir render
 cp "$good/web.yaml" render
-for failed in '' '---\n# Source: app.yaml\n' 'Error: Chart.yaml file is missing\n' 'sh: 1: helm: not found\n' 'Killed\n' 'a: [1\n'; do
+for failed in '' '---\n# Source: app.yaml\n' 'Error: Chart.yaml file is missing\n' 'sh: 1: helm: not found\n' 'Killed\n' 'a: [1\n' \
+  '404: Not Found' 'Unable to connect to the server: EOF\n' 'fatal: not a git repository\n' '{"message":"Not Found","status":"404"}'; do
   printf '%b' "$failed" >render/rendered.yaml
   for command in drill run 'mesh analyze'; do
     # shellcheck disable=SC2086 # one word or two
@@ -106,4 +107,11 @@ for failed in '' '---\n# Source: app.yaml\n' 'Error: Chart.yaml file is missing\
     says err render/rendered.yaml
   done
 done
+rm render/rendered.yaml
+touch render/rendered.json
+status 2 drill render
+says err 'render/rendered.json: found an empty file'
+echo '[]' >render/rendered.json
+printf 'replicaCount: 2\nmessage: Hello there\nport: 443\n' >render/values.yaml
+status 0 drill render
 exit "$failures"

@@ -42,6 +42,20 @@ applies manifest $'quo"te\tand\\é.yaml' mixed
 applies manifest app.yaml unended
 applies settings producer.properties notepad
 
+# A file has one name in the diff, however it is reached. Where no name would do, the drill says so.
+mkdir real
+cp manifest real/app.yaml
+ln -s real linked
+status 1 drill real --fix plain.diff
+status 1 drill "$PWD/linked" "../${PWD##*/}/real/app.yaml" --fix drill.diff
+same plain.diff drill.diff
+grep -q 'will refuse' out && fail "a needless warning"
+ln -s real/app.yaml link.yaml
+status 1 drill link.yaml --fix drill.diff
+says out 'will refuse the diff of link.yaml'
+status 1 env -C 'my app' "$NETSPLIT" drill --seeds 1 ../real --fix drill.diff
+says out 'will refuse the diff of ../real/app.yaml'
+
 iconv -t UTF-16 manifest >app.yaml
 status 1 drill app.yaml --fix drill.diff
 says out 'There can be no diff for app.yaml'

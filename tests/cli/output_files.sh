@@ -52,7 +52,11 @@ for pair in drill:a.yaml shrink:shrink.out sweep:other.json merge:sweep.out; do
 done
 refused "$NETSPLIT" drill --fix ./?.yaml
 says err './a.yaml: --fix: found a file of another kind'
+status 2 "$NETSPLIT" drill --fix a.yaml
+says err 'as in: drill k8s/ --fix drill.diff'
 refused drill b.yaml rendered.yaml
+printf -- '--- a/main.c\n+++ b/main.c\n@@ -1 +1 @@\n-a\n+b\n' >mine.patch
+refused drill a.yaml mine.patch
 refused bash -c '"$0" shrink - --out shrink.out <shrink.out' "$NETSPLIT"
 says err 'is an input'
 

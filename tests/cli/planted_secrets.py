@@ -30,7 +30,7 @@ spec:
     spec:
       containers:
       - name: desk
-        image: example.org/desk:1
+        image: app:walnutImage@example.org/desk:1
         ports: [{containerPort: 8080}]
         command: [desk, --password=walnutCommand]
         args: [--token, walnutArgument]
@@ -79,7 +79,9 @@ spec:
                    "      KAFKA_SSL_KEY_PASSWORD: walnutCompose\n",
     "rules.yaml": json.dumps({"groups": [{"name": "db", "rules": [{
         "alert": "Gone", "expr": QUERY + " # walnutComment", "annotations": {"runbook": "walnutAnnotation"},
-        "labels": {"ROUTING_KEY": "walnutLabel", "db": "app:walnutLabelDsn@db"}}]}]}, indent=1),
+        "labels": {"ROUTING_KEY": "walnutLabel", "db": "app:walnutLabelDsn@db", "authorization": "Bearer walnutBearer",
+                   "auth": "walnutAuth", "db_pass": "walnutPass", "credentials": "walnutCredentials"}}]}]}, indent=1),
+    "damaged_rules.yaml": "groups:\n- name: db\n  rules:\n  - alert: Gone\n    expr: up{dsn=~'app:walnutRegex@tcp(db/'}\n",
     "alertmanager.yml": """global: {smtp_auth_password: walnutSmtp}
 route:
   receiver: pager
@@ -153,7 +155,7 @@ def problems(folder):
 
     for name, text in FILES.items():
         (folder / name).write_text(text)
-    for command in [*COMMANDS, "run damaged.yaml"]:
+    for command in [*COMMANDS, "run damaged.yaml", "link services/store_outage --rules damaged_rules.yaml"]:
         done = netsplit(command)
         if done.returncode not in ((2,) if "damaged" in command else (0, 1, 3)):
             yield f"{command}: status {done.returncode}: {done.stdout[-300:]}"

@@ -16,7 +16,7 @@ TEST_CASE("What only resembles a credential stays in a query", "[promql]") {
   for (const char* query :
        {R"(up{token="", job="a"})", R"(up{secret=~".+", job="a"})", R"(up{secret="$name"})", "token==1",
         "sum(job:up:sum@100)", "job:up[5m:1m]@end()", R"(kube_node_spec_taint{key="node.kubernetes.io/unreachable"})",
-        R"(up{owner="ops@example.org"})"})
+        R"(up{owner="ops@example.org"})", R"(up{bypass="true", author="ann", result="pass"})"})
     CHECK(without_credentials(query) == query);
 }
 

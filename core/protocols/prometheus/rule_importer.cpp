@@ -90,8 +90,8 @@ class RuleLines {
     dropped_ = dropped_ || !rule.annotations.empty();
     std::string labels;
     for (const auto& [name, value] : rule.labels) {
-      const bool is_redacted =
-          alerting::may_name_secret(lower_case(name)) || promql::may_hold_credentials(value.text());
+      const bool is_redacted = alerting::may_name_secret(lower_case(name)) || promql::names_credential(name) ||
+                               promql::may_hold_credentials(value.text());
       dropped_ = dropped_ || is_redacted;
       labels += fmt::format("{}{}: {}", labels.empty() ? "" : ", ", yaml_scalar(name),
                             yaml_scalar(is_redacted ? alerting::kRedacted : value.text()));

@@ -249,6 +249,15 @@ bool is_latest(std::string_view image) {
   return last.substr(0, last.find('@')).ends_with(":latest") || last.find(':') == std::string_view::npos;
 }
 
+/// An import drops "user:password@" before the registry. In a valid reference, only the digest follows an @.
+std::string read_image(const ManifestField& f) {
+  std::string image = f.text();
+  const std::size_t slash = image.rfind('/');
+  const std::size_t at = slash == std::string::npos ? slash : image.rfind('@', slash);
+  if (at != std::string::npos && f.reading().from_user_file) f.value().text = image.erase(0, at + 1);
+  return image;
+}
+
 Container read_container(const ManifestField& f, bool init, bool pod_ends) {
   f.with(
       "name image imagePullPolicy restartPolicy resources ports livenessProbe readinessProbe startupProbe lifecycle "
@@ -256,7 +265,7 @@ Container read_container(const ManifestField& f, bool init, bool pod_ends) {
       "workingDir envFrom env resizePolicy restartPolicyRules volumeMounts volumeDevices "
       "securityContext stdin stdinOnce tty",
       "terminationMessagePath terminationMessagePolicy");
-  Container c{f["name"].required().name(true), f["image"].required().text()};
+  Container c{f["name"].required().name(true), read_image(f["image"].required())};
   c.always_pull = f["imagePullPolicy"].text().empty() ? is_latest(c.image)
                                                       : f["imagePullPolicy"].choice("Always IfNotPresent Never") == 0;
   c.sidecar = init && f["restartPolicy"].text() == "Always";
