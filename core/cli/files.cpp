@@ -10,6 +10,7 @@
 #include <utility>
 
 #include "core/base/ascii.h"
+#include "core/text/line_edit.h"
 #include "core/text/text_encoding.h"
 #include "core/text/yaml.h"
 
@@ -36,6 +37,13 @@ bool is_error_message(const Yaml& document) {
   });
 }
 
+/// No failed render writes one, so such a file is a placeholder or was commented out. "# Source:" is Helm's.
+bool has_own_comment(std::string_view text) {
+  const std::vector<std::string_view> lines = lines_of_file(text);
+  return std::any_of(lines.begin(), lines.end(),
+                     [](std::string_view line) { return line.starts_with('#') && !line.starts_with("# Source:"); });
+}
+
 /// What is there in place of objects; empty if there are some.
 std::string instead_of_objects(std::string_view text, bool is_json) {
   if (text.find_first_not_of(" \t\r\n") == std::string_view::npos) return "an empty file";
@@ -48,7 +56,7 @@ std::string instead_of_objects(std::string_view text, bool is_json) {
   if (std::any_of(documents.begin(), documents.end(), is_error_message)) return "an error message";
   if (is_json) return "";
   if (error) return fmt::format("unreadable YAML ({})", *error);
-  if (documents.empty()) return "only comments or empty documents";
+  if (documents.empty()) return has_own_comment(text) ? "" : "only empty documents";
   // The items of a list count as documents.
   return documents.size() == 1 && documents[0].shape == Yaml::Shape::text ? "plain text" : "";
 }

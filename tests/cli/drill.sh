@@ -113,5 +113,7 @@ status 2 drill render
 says err 'render/rendered.json: found an empty file'
 echo '[]' >render/rendered.json
 printf 'replicaCount: 2\nmessage: Hello there\nport: 443\n' >render/values.yaml
+echo '# kind: Ingress' >render/disabled.yaml
 status 0 drill render
+says out 'left out: render/disabled.yaml'
 exit "$failures"
