@@ -176,8 +176,9 @@ def nearness(one: str, other: str) -> int:
 
 def cpp_findings(name: str, flags: list[str]) -> list[str]:
     """Of one source or header. The path analyser ignores included files, so it would find nothing in a bundle."""
-    # CHECK(text == "") shows the text.
-    checks = ["--checks=-readability-container-size-empty"] if name.startswith("tests/") else []
+    # CHECK(text == "") shows the text, and CHECK_FALSE combines flags of an enum.
+    off_in_tests = "-readability-container-size-empty,-clang-analyzer-optin.core.EnumCastOutOfRange"
+    checks = [f"--checks={off_in_tests}"] if name.startswith("tests/") else []
     language = "-xc++-header" if name.endswith(".h") else "-xc++"
     # For the sources that only the page compiles.
     page_headers = "-idirafter/usr/share/emscripten/cache/sysroot/include"
