@@ -22,6 +22,8 @@ function(netsplit_page_program target folder)
     -sEXPORTED_RUNTIME_METHODS=${runtime_methods}
     -sTOTAL_STACK=8388608 -O1)
   if(CMAKE_BUILD_TYPE STREQUAL "Dev")
+    # The names of functions that are not inlined would be two thirds of the file.
+    target_link_options(${target} PRIVATE -Wl,--strip-all)
     return()
   endif()
   # From -O2 on, Binaryen runs all its passes, for minutes. These give nearly the same size and speed in seconds: merging equal
