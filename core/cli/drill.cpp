@@ -3,6 +3,7 @@
 #include <fmt/format.h>
 
 #include <charconv>
+#include <cstdio>
 #include <filesystem>
 #include <map>
 
@@ -164,7 +165,9 @@ int print_drill_report(const DrillRequest& request, const drill::Report& report,
   if (writes_diff_file(request) && report.complete)
     if (const auto error = write_output(request.fix, kDiffFile, report.diff))
       return bad_input(request.fix, {"--fix", error->message});
-  if (request.fix == kStandardInput)
+  const bool output_lacks_warnings =
+      request.fix == kStandardInput || request.format == "sarif" || request.format == "junit";
+  if (output_lacks_warnings)
     for (const std::string& warning : report.warnings) complain(one_line(warning, std::string::npos) + '\n');
   if (request.fix == kStandardInput)
     print(report.diff);
@@ -178,6 +181,7 @@ int print_drill_report(const DrillRequest& request, const drill::Report& report,
     print(drill_sarif(report, request.page, first_file));
   else
     print(drill_text(report, request.page));
+  std::fflush(stdout);  // In a log of both streams, the hint would otherwise split a link.
   if (request.format == "text" && request.fix.empty() && !report.diff.empty())
     complain("To get the patches, add --fix drill.diff; then apply them with: patch -p1 < drill.diff\n");
   if (!report.complete) return kStopped;

@@ -94,8 +94,10 @@ class SourceReader {
 
   void add_file(const std::string& path, bool in_folder) {
     const std::string name = name_in_reports(path);
-    if (!names_.insert(name).second) return;
-    if (names_.size() > kMostDrillFiles)
+    std::error_code is_pipe;
+    const std::string real = std::filesystem::canonical(path, is_pipe).string();
+    if (!files_.insert(is_pipe ? name : real).second) return;
+    if (files_.size() > kMostDrillFiles)
       throw BadDrillInput{path, {"", fmt::format("found more than {} files, expected fewer", kMostDrillFiles)}};
     std::string stored;
     auto read = read_user_file(path, &stored);
@@ -129,7 +131,7 @@ class SourceReader {
 
   std::vector<TraceFile> traces_;
   std::string piped_;
-  std::set<std::string> names_;  ///< A file that is given twice is read once.
+  std::set<std::string> files_;  ///< By real path, so that a file that is given twice is read once.
 };
 
 }  // namespace

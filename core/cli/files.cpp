@@ -7,6 +7,7 @@
 #include <cstdio>
 #include <filesystem>
 #include <mutex>
+#include <set>
 #include <utility>
 
 #include "core/base/ascii.h"
@@ -24,17 +25,19 @@ std::vector<std::string> read_paths;
 bool is_http_error(std::string_view word) { return word.size() == 3 && word >= "400" && word <= "599"; }
 
 /// Many error messages are valid YAML: "Error: no chart", "404: Not Found", "Unable to connect to the server: EOF", {"status": 404}.
-bool is_error_message(const Yaml& document) {
-  constexpr std::size_t kMostFields = 6;
-  const std::vector<Yaml>& fields = document.items;
-  const bool is_short = fields.size() <= kMostFields &&
-                        std::all_of(fields.begin(), fields.end(), [](const Yaml& one) { return one.items.empty(); });
-  return std::any_of(fields.begin(), fields.end(), [&](const Yaml& field) {
+/// Any other field makes it another tool's file, such as a table of translations.
+bool is_error_message(const Yaml& document, bool is_json) {
+  static const std::set<std::string> errors{"error", "fatal", "panic", "documentation_url"};
+  static const std::set<std::string> details{"message", "warning", "status", "code", "reason", "detail", "usage"};
+  bool has_error = false;
+  for (const Yaml& field : document.items) {
     const std::string key = lower_case(field.key);
-    if (key == "error" || key.starts_with("error ")) return field.items.empty();
-    return is_short && (key == "fatal" || key == "panic" || key.find(' ') != std::string::npos || is_http_error(key) ||
-                        ((key == "status" || key == "code") && is_http_error(field.text)));
-  });
+    const bool is_sentence = !is_json && key.find(' ') != std::string::npos;
+    const bool is_error = errors.contains(key) || is_http_error(key) || is_sentence;
+    if (!field.items.empty() || (!is_error && !details.contains(key))) return false;
+    has_error = has_error || is_error || is_http_error(field.text);
+  }
+  return has_error;
 }
 
 /// No failed render writes one, so such a file is a placeholder or was commented out. "# Source:" is Helm's.
@@ -46,15 +49,18 @@ bool has_own_comment(std::string_view text) {
 
 /// What is there in place of objects; empty if there are some.
 std::string instead_of_objects(std::string_view text, bool is_json) {
-  if (text.find_first_not_of(" \t\r\n") == std::string_view::npos) return "an empty file";
-  // Other tools' JSON may have comments, be an empty list, or hold a table of messages.
-  constexpr std::size_t kLongestJsonError = 512;
-  if (is_json && text.size() > kLongestJsonError) return "";
+  const std::size_t start = text.find_first_not_of(" \t\r\n");
+  if (start == std::string_view::npos) return "an empty file";
   std::vector<Yaml> documents;
   std::vector<std::string> repeated_keys;
   const auto error = parse_yaml(text, documents, &repeated_keys);
-  if (std::any_of(documents.begin(), documents.end(), is_error_message)) return "an error message";
-  if (is_json) return "";
+  for (const Yaml& document : documents)
+    if (is_error_message(document, is_json)) return "an error message";
+  if (is_json) {
+    // Other tools' JSON may have comments, or be an empty list.
+    if (std::string_view("{[/").find(text[start]) == std::string_view::npos) return "text that is not JSON";
+    return error && text.find("\"apiVersion\"") != std::string_view::npos ? "objects that are cut off or damaged" : "";
+  }
   if (error) return fmt::format("unreadable YAML ({})", *error);
   if (documents.empty()) return has_own_comment(text) ? "" : "only empty documents";
   // The items of a list count as documents.

@@ -4,6 +4,7 @@
 #include "core/base/ascii.h"
 #include "core/mesh/documents.h"
 #include "core/mesh/reading.h"
+#include "core/promql/credentials.h"
 
 namespace netsplit::mesh {
 namespace {
@@ -32,21 +33,7 @@ void hide(Yaml& value) {
     if (!is_among(item.key, "name type key")) hide(item);
 }
 
-/// Whether it has a long run of letters and digits, as generated keys have, or a UUID.
-bool has_key(std::string_view text) {
-  constexpr std::size_t kShortestKey = 16, kUuidDigits = 32;
-  std::size_t length = 0, digits = 0, hex_digits = 0;
-  for (const char written : text) {
-    const char c = lower_case(written);
-    const bool is_digit = c >= '0' && c <= '9';
-    const bool goes_on = is_digit || (c >= 'a' && c <= 'z');
-    length = goes_on ? length + 1 : 0;
-    digits = goes_on ? digits + (is_digit ? 1 : 0) : 0;
-    if (c != '-') hex_digits = goes_on && c <= 'f' ? hex_digits + 1 : 0;
-    if ((length >= kShortestKey && digits > 0) || hex_digits == kUuidDigits) return true;
-  }
-  return false;
-}
+bool has_key(std::string_view text) { return promql::has_generated_key(text, 16); }
 
 bool looks_generated(const Yaml& value) {
   return has_key(value.text) || std::any_of(value.items.begin(), value.items.end(), looks_generated);

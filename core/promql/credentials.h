@@ -16,4 +16,10 @@ inline bool may_hold_credentials(std::string_view text) {
 /// Whether a label or a variable is named like `api_key`.
 inline bool names_credential(const std::string& name) { return may_hold_credentials(name + "=x"); }
 
+/// Whether it has a UUID, or a run of at least `shortest` letters and digits with a digit among them.
+bool has_generated_key(std::string_view text, std::size_t shortest);
+
+/// Whether an importer must drop this value of an alert's label. Rules and routes ask alike, so that they still match.
+bool is_secret_label(std::string_view name, std::string_view value);
+
 }  // namespace netsplit::promql

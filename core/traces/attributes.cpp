@@ -47,6 +47,16 @@ bool is_grpc_failure(std::string_view code) {
   return std::find(std::begin(kCodes), std::end(kCodes), code) != std::end(kCodes);
 }
 
+/// Some tracers name a peer or a topic by its URL, whose user and query may be secret.
+std::uint32_t number_without_secrets(std::string_view name, Names& names) {
+  const std::size_t scheme = name.find("://");
+  if (scheme == std::string_view::npos) return names.number(name);
+  std::string_view rest = name.substr(scheme + 3);
+  rest = rest.substr(0, rest.find('?'));
+  rest.remove_prefix(rest.rfind('@') + 1);
+  return names.number(std::string(name.substr(0, scheme + 3)).append(rest));
+}
+
 }  // namespace
 
 void SpanDraft::take_kind(std::string_view kind) {
@@ -67,7 +77,7 @@ void SpanDraft::take_kind(std::string_view kind) {
 void SpanDraft::take_peer(std::uint8_t rank, std::string_view name, Names& names) {
   if (rank <= peer_rank || name.empty()) return;
   peer_rank = rank;
-  span.peer = names.number(name);
+  span.peer = number_without_secrets(name, names);
 }
 
 void SpanDraft::take_remote_service(std::string_view name, Names& names) {
@@ -90,7 +100,7 @@ void SpanDraft::take_address(std::uint8_t rank, std::string_view address, Names&
 void SpanDraft::take_host(std::uint8_t rank, std::string_view name, Names& names) {
   if (rank <= host_rank || name.empty()) return;
   host_rank = rank;
-  span.host = names.number(name);
+  span.host = number_without_secrets(name, names);
 }
 
 void SpanDraft::take_target(std::string_view text) {
@@ -153,7 +163,7 @@ void SpanDraft::take_attribute(std::uint64_t key, std::string_view value, Names&
     case field_key("messaging.destination.name"):
     case field_key("messaging.destination"):
     case field_key("message_bus.destination"):
-    case field_key("kafka.topic"): span.topic = names.number(value); break;
+    case field_key("kafka.topic"): span.topic = number_without_secrets(value, names); break;
     default: break;
   }
 }

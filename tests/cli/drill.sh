@@ -108,9 +108,12 @@ for failed in '' '---\n# Source: app.yaml\n' 'Error: Chart.yaml file is missing\
   done
 done
 rm render/rendered.yaml
-touch render/rendered.json
-status 2 drill render
-says err 'render/rendered.json: found an empty file'
+for failed in '' '<html>502 Bad Gateway</html>' '{"apiVersion": "apps/v1", "ki' '{"message": "Bad credentials", "documentation_url": ""}'; do
+  echo "$failed" >render/rendered.json
+  status 2 drill render
+  says err render/rendered.json
+done
+echo '{"error": "Something went wrong", "save file": "Save"}' >render/en.json
 echo '[]' >render/rendered.json
 printf 'replicaCount: 2\nmessage: Hello there\nport: 443\n' >render/values.yaml
 echo '# kind: Ingress' >render/disabled.yaml

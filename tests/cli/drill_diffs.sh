@@ -51,8 +51,8 @@ status 1 drill "$PWD/linked" "../${PWD##*/}/real/app.yaml" --fix drill.diff
 same plain.diff drill.diff
 grep -q 'will refuse' out && fail "a needless warning"
 ln -s real/app.yaml link.yaml
-status 1 drill link.yaml --fix drill.diff
-says out 'will refuse the diff of link.yaml'
+status 1 drill link.yaml real --fix drill.diff --format sarif
+says err 'will refuse the diff of link.yaml'
 status 1 env -C 'my app' "$NETSPLIT" drill --seeds 1 ../real --fix drill.diff
 says out 'will refuse the diff of ../real/app.yaml'
 

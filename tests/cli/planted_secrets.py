@@ -54,6 +54,9 @@ QUERY = 'up{dsn="app:walnutDsn@tcp(db:3306)/"} or up{api_key="walnutMatcher"} or
 SPAN = {"traceId": "a" * 16, "id": "b" * 16, "kind": "SERVER", "name": "GET /cart?token=walnutName", "timestamp": 10**15,
         "duration": 5000, "localEndpoint": {"serviceName": "desk"},
         "tags": {"http.url": "https://app:walnutUrl@example.org/", "db.statement": "SELECT 'walnutSql'", "cookie": "walnutTag"}}
+CALL = {**SPAN, "id": "c" * 16, "parentId": SPAN["id"], "kind": "CLIENT", "duration": 2000,
+        "tags": {"peer.service": "redis://:walnutPeer@cache:6379?password=walnutPeerQuery"}}
+MESSAGE = {**CALL, "id": "d" * 16, "kind": "PRODUCER", "tags": {"messaging.destination.name": "amqp://app:walnutTopic@mq/orders"}}
 
 FILES = {
     "app.yaml": OTHER_OBJECTS + MANIFEST + "\n",
@@ -80,7 +83,8 @@ spec:
     "rules.yaml": json.dumps({"groups": [{"name": "db", "rules": [{
         "alert": "Gone", "expr": QUERY + " # walnutComment", "annotations": {"runbook": "walnutAnnotation"},
         "labels": {"ROUTING_KEY": "walnutLabel", "db": "app:walnutLabelDsn@db", "authorization": "Bearer walnutBearer",
-                   "auth": "walnutAuth", "db_pass": "walnutPass", "credentials": "walnutCredentials"}}]}]}, indent=1),
+                   "auth": "walnutAuth", "db_pass": "walnutPass", "credentials": "walnutCredentials",
+                   "slack": "T0/B0/walnutGenerated123456789"}}]}]}, indent=1),
     "damaged_rules.yaml": "groups:\n- name: db\n  rules:\n  - alert: Gone\n    expr: up{dsn=~'app:walnutRegex@tcp(db/'}\n",
     "alertmanager.yml": """global: {smtp_auth_password: walnutSmtp}
 route:
@@ -96,7 +100,7 @@ receivers:
         "templating": {"list": [{"name": "api_token", "type": "constant", "query": "walnutConstant"}]},
         "panels": [{"type": "timeseries", "title": "Up", "description": "walnutDescription",
                     "targets": [{"expr": QUERY}, {"expr": 'up{token="$api_token"}'}]}]}),
-    "traces.json": json.dumps([SPAN]),
+    "traces.json": json.dumps([SPAN, CALL, MESSAGE]),
     "policy.json": json.dumps({"Version": "2012-10-17", "Statement": [{
         "Effect": "Allow", "Principal": "*", "Action": "s3:GetObject", "Resource": "arn:aws:s3:::receipts/*",
         "Condition": {"StringEquals": {"aws:Referer": "walnutReferer"}}}]}),

@@ -20,4 +20,11 @@ TEST_CASE("What only resembles a credential stays in a query", "[promql]") {
     CHECK(without_credentials(query) == query);
 }
 
+TEST_CASE("A label is secret by its name or by a generated value", "[promql]") {
+  CHECK(is_secret_label("Auth", "x"));
+  CHECK(is_secret_label("pagerduty", "e93facc04764012d7bfb002500d5d1a6"));
+  CHECK_FALSE(is_secret_label("alertname", "Http5xxErrorRateIsMuchTooHigh"));
+  CHECK_FALSE(is_secret_label("service", "paymentgatewayv2"));
+}
+
 }  // namespace netsplit::promql::credentials_test

@@ -1,7 +1,6 @@
 #include <set>
 #include <utility>
 
-#include "core/base/ascii.h"
 #include "core/promql/credentials.h"
 #include "core/promql/format.h"
 #include "core/protocols/alertmanager/config_file.h"
@@ -25,9 +24,10 @@ void put_if_any(JsonText& json, std::string_view name, const std::vector<std::st
 /// A value that may be a secret is replaced, as it is in imported rules.
 void put_matchers(JsonText& json, std::string_view name, std::vector<std::string> matchers) {
   for (std::string& matcher : matchers) {
-    const std::size_t value = matcher.find_first_not_of("=!~", matcher.find_first_of("=!"));
-    if (value != std::string::npos &&
-        (alerting::may_name_secret(lower_case(matcher.substr(0, value))) || promql::may_hold_credentials(matcher)))
+    const std::size_t name_end = matcher.find_first_of("=!");
+    const std::size_t value = matcher.find_first_not_of("=!~", name_end);
+    // The operator stays with the value, since it marks where a connection string may begin.
+    if (value != std::string::npos && promql::is_secret_label(matcher.substr(0, name_end), matcher.substr(name_end)))
       matcher.replace(value, std::string::npos, quoted_json(alerting::kRedacted));
   }
   put_if_any(json, name, matchers);

@@ -22,11 +22,6 @@ inline constexpr Label kPaged{"Paged", "Nobody was paged in time",
 
 /// What importers write in place of the value of a label that may be a secret, in rules and in routes alike.
 inline constexpr std::string_view kRedacted = "redacted";
-constexpr bool may_name_secret(std::string_view label) {
-  for (const std::string_view word : {"key", "token", "secret", "password", "webhook"})
-    if (label.find(word) != std::string_view::npos) return true;
-  return false;
-}
 
 /// Times are on the sender's wall clock.
 struct PostedAlert {

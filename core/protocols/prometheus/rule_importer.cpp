@@ -6,7 +6,6 @@
 #include <set>
 #include <utility>
 
-#include "core/base/ascii.h"
 #include "core/base/label.h"
 #include "core/promql/credentials.h"
 #include "core/promql/format.h"
@@ -90,8 +89,7 @@ class RuleLines {
     dropped_ = dropped_ || !rule.annotations.empty();
     std::string labels;
     for (const auto& [name, value] : rule.labels) {
-      const bool is_redacted = alerting::may_name_secret(lower_case(name)) || promql::names_credential(name) ||
-                               promql::may_hold_credentials(value.text());
+      const bool is_redacted = promql::is_secret_label(name, value.text());
       dropped_ = dropped_ || is_redacted;
       labels += fmt::format("{}{}: {}", labels.empty() ? "" : ", ", yaml_scalar(name),
                             yaml_scalar(is_redacted ? alerting::kRedacted : value.text()));
