@@ -200,8 +200,8 @@ LevelsFound strongest_levels(const History& history, const ModelEntry& model, Bu
   for (std::size_t i = kAllLevels.size(); i-- > 1;) settle(kAllLevels[i]);
   for (LevelResult& result : found.levels) {
     if (result.answer != Answer::unknown) continue;
-    std::any_of(found.levels.begin(), found.levels.end(),
-                [&](const LevelResult& other) { return other.level != result.level && follow(result, other); });
+    for (const LevelResult& other : found.levels)
+      if (other.level != result.level && follow(result, other)) break;
   }
   const auto holds = [&](Level level) { return found.of(level).answer == Answer::holds; };
   for (const Level level : kAllLevels)
