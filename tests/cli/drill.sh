@@ -49,7 +49,7 @@ same whole.txt out "shards"
 status 2 drill "$good/web.yaml" --from part1
 says err 'no results of this drill'
 export OMPI_ALLOW_RUN_AS_ROOT=1 OMPI_ALLOW_RUN_AS_ROOT_CONFIRM=1 OMPI_MCA_btl=self,vader OMPI_MCA_mpi_yield_when_idle=1
-status 1 timeout 120 mpirun -q -n 2 --oversubscribe "$mpi_program" drill --seeds 1 app
+status 1 timeout 120 mpirun -n 2 --oversubscribe "$mpi_program" drill --seeds 1 app
 same whole.txt out "MPI"
 
 cat >rules.yaml <<'YAML'

@@ -96,7 +96,7 @@ for signal in INT TERM KILL; do
   if [ "$signal" != KILL ]; then
     [ "$got" = 4 ] || fail "stopped by $signal: status $got, expected 4"
     says err "stopped after $((lines - 1)) of 300000 runs; the same command goes on from there"
-    [ "$(tail -c 1 "$work/$signal.jsonl" | xxd -p)" = 0a ] || fail "stopped by $signal: the last line is cut"
+    [ "$(tail -c 1 "$work/$signal.jsonl" | od -An -tx1 | tr -d " ")" = 0a ] || fail "stopped by $signal: the last line is cut"
   fi
   # What it has is a beginning of the sweep: checked against a short one.
   sed -n 2,41p "$work/$signal.jsonl" >"$work/a"

@@ -8,7 +8,7 @@ if [ ! -x "$program" ]; then echo "FAILED: $program was not built: is Open MPI i
 
 # A machine of few cores, perhaps as root, perhaps without a network.
 export OMPI_ALLOW_RUN_AS_ROOT=1 OMPI_ALLOW_RUN_AS_ROOT_CONFIRM=1 OMPI_MCA_btl=self,vader OMPI_MCA_mpi_yield_when_idle=1
-mpi() { local ranks="$1"; shift; timeout 120 mpirun -q -n "$ranks" --oversubscribe "$program" "$@"; }
+mpi() { local ranks="$1"; shift; timeout 120 mpirun -n "$ranks" --oversubscribe "$program" "$@"; }
 
 vary=(--vary "s2..s5/config/election_timeout_max=150ms,155ms" --vary until=40s)
 plan=(raft/split_votes --seeds 1..60 "${vary[@]}")
@@ -45,7 +45,7 @@ for victim in 1 0; do
   [ "$lines" -lt "$(wc -l <"$work/whole.jsonl")" ] || fail "rank $victim was killed too late to matter"
   head -n "$lines" "$out" >"$work/a"; head -n "$lines" "$work/whole.jsonl" >"$work/b"
   same "$work/a" "$work/b" "what a job left whose rank $victim was killed"
-  says err "mpirun noticed that process rank $victim"
+  says err "noticed that process rank $victim"
   mpi 3 "${plan[@]}" --out "$out" >"$work/out" 2>"$work/err" </dev/null
   same "$work/whole.jsonl" "$out" "gone on with after rank $victim was killed"
   same "$work/whole.txt" "$work/out" "gone on with after rank $victim was killed"
