@@ -3,7 +3,6 @@
 #include "core/protocols/kubernetes/manifests/importer.h"
 #include "core/protocols/kubernetes/manifests/loading.h"
 #include "core/protocols/kubernetes/manifests/manifest_objects.h"
-#include "core/protocols/kubernetes/manifests/shell_commands.h"
 #include "core/protocols/kubernetes/objects/cluster_objects.h"
 #include "core/protocols/kubernetes/objects/policies.h"
 #include "tests/protocols/imported.h"
@@ -125,21 +124,6 @@ TEST_CASE("a server ends only if its command does nothing but sleep and print", 
   for (const std::string script : {"sleep 5; nginx", "while true; do sleep 5; done", "sleep 5; sleep infinity",
                                    "sleep 5 & sleep 6", "echo a || sleep 5", "sleep $DELAY", "echo done"})
     CHECK(sleeps("command: [sh, -c, '" + script + "']") == 0s);
-}
-
-TEST_CASE("a command's end is known only where its text leaves no doubt", "[kubernetes]") {
-  for (const char* line : {"false", "sh -c exit 1", "sh -c echo a && sleep 5 && exit 2;"})
-    CHECK(end_of_command(line, false) == CommandEnd::fails);
-  CHECK(end_of_command("sh -c migrate; exit 1", true) == CommandEnd::fails);
-  CHECK(end_of_command("sh -c nginx; exit 1", false) == CommandEnd::unknown);
-  CHECK(end_of_command("sh -c while :; do sleep 1; done", true) == CommandEnd::never);
-  CHECK(end_of_command("/bin/echo hello", false) == CommandEnd::only_prints);
-  for (const char* line : {"", "bash", "sh -c check || exit 1", "sh -c check && exit 0; exit 1", "server --tls false",
-                           "sh -c if a; then exit 1; fi", "sh -c while true; do check && break; done",
-                           "sh -c echo $(server)", "sh -c echo a; exec server"}) {
-    INFO(line);
-    CHECK(end_of_command(line, true) == CommandEnd::unknown);
-  }
 }
 
 TEST_CASE("preStop takes as long as it sleeps", "[kubernetes]") {

@@ -3,6 +3,8 @@
 
 #include <catch2/matchers/catch_matchers_string.hpp>
 
+#include "core/protocols/kubernetes/manifests/known_images.h"
+#include "core/protocols/kubernetes/manifests/manifest_field.h"
 #include "core/protocols/kubernetes/manifests/service_addresses.h"
 #include "core/search/verdict_words.h"
 #include "tests/protocols/kubernetes/health/cases.h"
@@ -51,18 +53,14 @@ std::string assumptions_of(const std::string& manifests) {
 }  // namespace
 
 TEST_CASE("only names within the cluster are taken from a command", "[kubernetes]") {
-  const auto calls = [](std::string_view line) { return called_addresses(line, "shop"); };
-  CHECK(calls("until nc -z -w 1 db 5432; do sleep 1; done") == Texts{"db:5432"});
-  CHECK(calls("getent hosts db-0.db.data.svc.cluster.local") == Texts{"db.data.svc"});
-  CHECK(calls("nslookup db.$(cat namespace).svc") == Texts{"db"});
-  CHECK(calls("wget -q -O- http://api/a 2>&1; curl -s api.shop:81 >/dev/null") == Texts{"api:80", "api.shop:81"});
-  CHECK(calls("pg_isready -h db -p 5432 || echo failed") == Texts{"db"});
-  CHECK(calls("psql postgres://me:hunter2@db:5433/shop") == Texts{"db:5433"});
-  for (const char* line :
-       {"nslookup example.org", "nc -z $HOST 80", "nc -z localhost 80", "cat hosts db", "nc", "nc -l -p 80 -e reply",
-        "echo try curl http://api", "curl $URL -u me:1234", "curl -o file https://example.org", "apk add curl bash"}) {
+  const auto named = [](std::string_view line) { return addresses_in_command(line, "shop"); };
+  CHECK(named("until getent hosts db-0.db.data.svc.cluster.local; do sleep 1; done") == Texts{"db.data.svc"});
+  CHECK(named("wget -q -O- 'http://api/a' 2>&1; fetch http://api.shop:81;") == Texts{"api:80", "api.shop:81"});
+  CHECK(named("psql postgres://me:hun;ter2@db:5433/shop") == Texts{"db:5433"});
+  for (const char* line : {"", "nc -z $HOST 80", "curl http://localhost", "cat hosts db", "curl $URL -u me:1234",
+                           "curl -o file https://example.org", "--listen=http://web:80"}) {
     INFO(line);
-    CHECK(calls(line).empty());
+    CHECK(named(line).empty());
   }
 }
 
@@ -83,7 +81,7 @@ TEST_CASE("a setting is an address by its scheme or by its name", "[kubernetes]"
 TEST_CASE("an address that leads nowhere is a doubt, and names what was meant", "[kubernetes]") {
   const std::string_view calls = "image: app, args: [sh, -c, 'wget http://me:hunter2@api']";
   CHECK(doubts_of(pod(calls, service_in("default", "api", 80))).empty());
-  CHECK_THAT(doubts_of(pod(calls)), ContainsSubstring("the Service \"api\", which is not in the manifests"));
+  CHECK_THAT(assumptions_of(pod(calls)), ContainsSubstring("the Service \"api\", which is not in the manifests"));
   CHECK_THAT(doubts_of(pod(calls, service_in("back", "api", 80))), ContainsSubstring("so the name is api.back"));
   CHECK_THAT(doubts_of(pod(calls, service_in("default", "api", 81))), ContainsSubstring("port 80, but it has only 81"));
 
@@ -111,20 +109,9 @@ TEST_CASE("what makes a well-known program fail is a doubt, and its remedy is no
       {"image: nginx, livenessProbe: {httpGet: {path: /healthz, port: 80}}", mount, "404"},
       {"image: nginx, livenessProbe: {tcpSocket: {port: 81}}", mount, "a probe asks TCP port 81"},
       {"image: nginx, securityContext: {runAsUser: 1000}", mount, "/var/cache/nginx"},
-      {"image: app, command: [sh, -c, 'cd /; curl https://example.org']", "", "ends when its work is done"},
-      {"image: bash, args: [sh, -c, 'if test $A; then sleep 1d; fi']", "", "which is not evaluated"},
-      {"image: python, command: [python, -c, 'a = bytearray(9999999999)']", "", "which is not evaluated"},
-      {"image: busybox, command: [tail, /dev/zero]", "", "which is not evaluated"},
-      {"image: nginx, command: [foo]", "", "check its spelling"},
-      {"image: nginx, command: [sh, -c, 'ngInx -g hunter2']", "", "check its spelling"},
-      {"image: app, lifecycle: {postStart: {exec: {command: [sh, -c, 'echo hunter2; exit 3']}}}", "", "postStart"},
-      {"image: app, lifecycle: {postStart: {exec: {command: [sleep, infinity]}}}", "", "postStart"},
       {"image: app, lifecycle: {postStart: {httpGet: {port: 9090}}}", "", "postStart"},
       {"image: app, resources: {limits: {memory: 10Mi}}", "", "only a very small program"},
       {"image: app, imagePullPolicy: Never", "", "ErrImageNeverPull"},
-      {"image: app, args: [sh, -c, 'test -f hunter2 || exit 1; serve']", "", "under some condition"},
-      {"image: app, args: [kubectl, get, pods]", "", "ServiceAccount"},
-      {"image: app, args: ['touch /ok; serve; rm /ok'], livenessProbe: {exec: {command: [cat, /ok]}}", "", "removes"},
       {"image: app, env: [{name: A, value: -Xmx1g}], resources: {limits: {memory: 512Mi}}", "", "OOMKilled"},
       {"image: app, args: [--vm-bytes, 250M], resources: {limits: {memory: 100Mi}}", "", "OOMKilled"}};
   for (const Case& c : all) {
@@ -132,14 +119,45 @@ TEST_CASE("what makes a well-known program fail is a doubt, and its remedy is no
     CHECK_THAT(doubts_of(pod(c.wrong)), ContainsSubstring(c.says));
     if (!c.remedy.empty()) CHECK(doubts_of(pod(c.wrong + c.remedy)).empty());
   }
-  const std::string_view idle = "image: busybox, command: [sh, -c, 'echo a && sleep 1d']";
-  CHECK(doubts_of(pod(idle)).empty());
-  CHECK(doubts_of(pod("image: busybox, args: [sh, -c, 'while true; do date 2>&1; sleep 5; done']")).empty());
-  CHECK_THAT(doubts_of(pod(idle, service_in("default", "web", 80))), ContainsSubstring("listens on no port"));
-  CHECK(doubts_of(pod("image: nginx, command: [sh, -c, 'cp a b; exec nginx -g \"daemon off;\"']")).empty());
   const std::string own_image = pod("image: shop/nginx, securityContext: {runAsNonRoot: true}");
   CHECK(doubts_of(own_image).empty());
   CHECK_THAT(assumptions_of(own_image), ContainsSubstring("name a numeric user"));
+}
+
+TEST_CASE("the words of a script decide nothing, and the import says that it is not read", "[kubernetes]") {
+  for (const char* words :
+       {"hello", "random", "\"up; waiting\"", "\"use kubectl logs\"", "hunter2; test -f a || exit 1"}) {
+    INFO(words);
+    const std::string text =
+        pod(fmt::format("image: busybox, command: [sh, -c, 'while true; do echo {}; sleep 5; done']", words));
+    CHECK(doubts_of(text).empty());
+    CHECK_THAT(assumptions_of(text), ContainsSubstring("of a command only `sleep N` is read"));
+  }
+}
+
+TEST_CASE("a well-known image is the same in every registry, and only the official one has its defaults",
+          "[kubernetes]") {
+  for (const char* image : {"postgres:16", "busybox"}) {
+    const std::string expected = doubts_of(pod(fmt::format("image: '{}'", image)));
+    CHECK_THAT(expected, ContainsSubstring("CrashLoopBackOff"));
+    for (const char* registry : {"docker.io/", "mirror.example/library/", "localhost:5000/", "a.example/hub/library/"})
+      CHECK(doubts_of(pod(fmt::format("image: '{}{}'", registry, image))) == expected);
+  }
+  CHECK(known_image("quay.example/bitnami/postgresql:16@sha256:0a") == known_image("postgres"));
+  CHECK_FALSE(official_image("bitnami/postgresql"));
+  CHECK(known_image("a.example/mssql/server")->keeps_data());
+  for (const char* other : {"", "server", "my-postgres", "postgres-exporter", "redis/tools", "postgres.example/app"})
+    CHECK_FALSE(known_image(other));
+  for (const KnownImage& row : known_images()) {
+    CHECK_FALSE(row.source.empty());
+    for (const std::string_view name : words_in(row.names)) CHECK(known_image(name) == &row);
+  }
+}
+
+TEST_CASE("a stored scenario with a note that is no longer written opens", "[kubernetes]") {
+  std::string text = std::get<Imported>(imported(pod("image: app, imagePullPolicy: Never"))).scenario;
+  text.replace(text.find("never pulls"), std::string_view("never pulls").size(), "uses the API");
+  CHECK(std::get<Scenario>(load_scenario(text, "stored")).doubts.empty());
 }
 
 TEST_CASE("what is assumed of a hook and of a Job is said, and a Job's short deadline is a doubt", "[kubernetes]") {

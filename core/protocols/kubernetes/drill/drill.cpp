@@ -43,11 +43,6 @@ std::int64_t Snapshot::fewest_pods(const Object& workload) const {
   return autoscaler ? autoscaler->spec.as<AutoscalerSpec>().min_replicas : workload.replicas;
 }
 
-bool is_load_generator(const Object& workload) {
-  const std::string& name = workload.key.name;
-  return name.find("loadgen") != std::string::npos || name.find("load-gen") != std::string::npos;
-}
-
 std::string entry_with_role(std::string_view scenario, std::string_view role) {
   const std::string_view nodes = json_at(scenario, "/nodes");
   for (std::size_t i = 0, count = json_size(scenario, "/nodes"); i < count; ++i)

@@ -40,9 +40,6 @@ struct Snapshot {
   std::int64_t fewest_pods(const Object& workload) const;
 };
 
-/// By its name. Nobody is hurt while such a workload is down.
-bool is_load_generator(const Object& workload);
-
 /// The pointer to the first entry of the scenario's nodes with this role; empty if there is none.
 std::string entry_with_role(std::string_view scenario, std::string_view role);
 

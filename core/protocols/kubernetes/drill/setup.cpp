@@ -268,9 +268,10 @@ void doubt_copies_of_data(const Snapshot& cluster, DrillSetup& setup) {
     if (source && source->manifest.json.find("\"persistentVolumeClaim\"") != std::string::npos)
       setup.unknown.push_back(workload.name +
                               " has several pods, and its volume may be a hostPath, of which each node has its own");
-    else if (remedies::runs_a_database(object))
-      setup.unknown.push_back(workload.name +
-                              " has several pods of a database, and it is not known whether they replicate their data");
+    else if (remedies::runs_a_store(object))
+      setup.unknown.push_back(
+          workload.name +
+          " has several pods of a database or queue, and it is not known whether they replicate their data");
   }
 }
 
@@ -327,8 +328,6 @@ void prepare(const WorldSpec& spec, DrillSetup& setup) {
       "Kubernetes needs about 50 s to notice a lost node. Requests that fail meanwhile are no finding, since no "
       "manifest prevents that.");
   for (const health::Workload& workload : cluster.inventory.workloads) {
-    if (is_load_generator(*workload.object))
-      setup.scenario.assumed.push_back(workload.name + " only generates load, so its downtime is no finding.");
     if (workload.object->key.kind != Kind::cron_job) continue;
     setup.ignored_subjects.push_back(workload.name);
     add_sentence(setup, "CronJobs are not drilled, unless they happen to run.");

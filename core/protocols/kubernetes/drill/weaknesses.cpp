@@ -9,6 +9,7 @@
 #include "core/protocols/kubernetes/drill/user_manifest.h"
 #include "core/protocols/kubernetes/manifests/cross_checks.h"
 #include "core/protocols/kubernetes/manifests/guessed_calls.h"
+#include "core/protocols/kubernetes/manifests/known_images.h"
 #include "core/protocols/kubernetes/manifests/machines.h"
 #include "core/protocols/kubernetes/remedies/rules.h"
 #include "core/text/json_edit.h"
@@ -29,16 +30,15 @@ bool overlaps(const Harm& a, const Harm& b) {
   return a.from <= b.from + b.length + 2s && b.from <= a.from + a.length + 2s;
 }
 
-/// By its image, its name or its port.
-bool looks_like_a_store(const Workload& workload) {
-  constexpr std::int64_t kPorts[] = {1433, 1521, 2181, 2379, 3306, 4222,  5432,  5672, 5984,
-                                     6379, 7687, 9042, 9092, 9200, 11211, 26257, 27017};
-  const std::string name = '-' + workload.object->key.name + '-';
+/// By its image, or by a port that is typical of such an image.
+bool may_keep_data(const Workload& workload) {
+  const KnownImage* own = known_image(workload.spec().containers[0].image);
   const std::vector<Port>& ports = workload.spec().ports.all;
-  return remedies::runs_a_database(*workload.object) || mentions(name, "db-") || mentions(name, "-database-") ||
-         std::any_of(ports.begin(), ports.end(), [&](const Port& port) {
-           return std::count(std::begin(kPorts), std::end(kPorts), port.number) > 0;
-         });
+  return std::any_of(known_images().begin(), known_images().end(), [&](const KnownImage& image) {
+    const auto is_its = [&](const Port& port) { return port.number == image.port; };
+    return image.keeps_data() &&
+           (&image == own || (image.port != 0 && std::any_of(ports.begin(), ports.end(), is_its)));
+  });
 }
 
 /// Judges one harm.
@@ -111,7 +111,7 @@ class Examiner {
 
   /// A selector gets no patch: a controller may set its labels on the pods at run time, such as the leader's.
   Judgement blame_endpoints(const health::SelectingService& service) {
-    blame_by_rules(service.object, "no-endpoints", {"correct the"});
+    blame_by_rules(service.object, "no-endpoints", remedies::Repairs::service);
     if (!weaknesses_.back().fix.empty() || !service.workloads.empty()) return Judgement::explained;
     if (source_) weaknesses_.back().line = source_->line_of("/spec/selector");
     return fix(
@@ -121,7 +121,6 @@ class Examiner {
 
   Judgement judge_workload(const Workload& workload) {
     if (!harm_.fault) return blame_start(workload);
-    if (is_load_generator(*workload.object)) return Judgement::ordinary;
     if (harm_.kind == "rollout stuck") return blame_stuck_rollout(workload);
     const bool some_serve = harm_.kind == "pods not ready" || harm_.kind == "one replica left";
     if (some_serve && (loses_nodes() || is(kDrain))) return Judgement::ordinary;
@@ -212,7 +211,7 @@ class Examiner {
   /// Whether a second pod would get in the first one's way.
   bool keeps_state(const Workload& workload) {
     const Object& object = *workload.object;
-    return has_volume(workload) || object.key.kind == Kind::stateful_set || looks_like_a_store(workload) ||
+    return has_volume(workload) || object.key.kind == Kind::stateful_set || may_keep_data(workload) ||
            workload_spec(object).strategy.type == UpdateStrategy::Type::recreate;
   }
 
@@ -438,21 +437,18 @@ class Examiner {
           return other.alarm && other.subject == harm_.subject && other.severity == Severity::down;
         }))
       return Judgement::ordinary;
-    return blame_by_rules(workload.object, "does-not-run",
-                          {"raise the memory", "add a startupProbe", "allow a longer start", "add the requests"});
+    return blame_by_rules(workload.object, "does-not-run", remedies::Repairs::workload);
   }
 
-  /// Takes the first of `cure`'s rules whose name begins like one of these, and which applies to the object.
-  Judgement blame_by_rules(const Ref& object, std::string_view sort, std::initializer_list<std::string_view> names) {
+  /// Takes the first of `cure`'s rules that repairs such objects, and applies to this one.
+  Judgement blame_by_rules(const Ref& object, std::string_view sort, remedies::Repairs repairs) {
     blame(object, sort, "/spec", harm_.cause.empty() ? harm_.symptom : harm_.cause);
     if (!source_) return Judgement::explained;
     const remedies::Manifests all = remedies::Manifests::in(subject_.scenario);
     setup_.manifests = all.all;
     for (const auto rules : {remedies::container_rules(), remedies::object_rules()})
       for (const remedies::Rule& rule : rules) {
-        if (std::none_of(names.begin(), names.end(),
-                         [&](std::string_view name) { return rule.name.starts_with(name); }))
-          continue;
+        if (rule.repairs != repairs) continue;
         rule.apply(setup_, patch_);
         if (patch_.fields.empty()) continue;
         weaknesses_.back().line = source_->line_of(patch_.fields[0].pointer);

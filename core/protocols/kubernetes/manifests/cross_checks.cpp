@@ -97,14 +97,6 @@ bool has_note(const Object& workload, std::string_view note, std::span<const Man
   return false;
 }
 
-void check_listener(const Object& service, const Object& workload, std::span<const ManifestFile* const> files,
-                    std::vector<InputDoubt>& doubts) {
-  if (has_note(workload, kListensOnNoPort, files))
-    doubts.push_back(doubt_about_requests(
-        fmt::format("Service \"{}\" leads to {}, whose command listens on no port: its requests fail", service.key.name,
-                    workload.key.text())));
-}
-
 /// A deadline of more than a few minutes is a safety net, and lies beyond the end of the usual run.
 void check_job_deadline(const Object& workload, std::span<const ManifestFile* const> files, const Images& images,
                         std::vector<InputDoubt>& doubts) {
@@ -251,7 +243,6 @@ std::vector<InputDoubt> doubts_in(std::span<const ManifestFile* const> files, co
     for (const Object* workload : objects.workloads) {
       if (service->spec.as<ServiceSpec>().headless || !selects(*service, *workload)) continue;
       check_target_ports(*service, *workload, doubts);
-      check_listener(*service, *workload, files, doubts);
     }
     check_traffic_policy(*service, objects, images, doubts);
     check_selector(*service, files, doubts);

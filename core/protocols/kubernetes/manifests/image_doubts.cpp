@@ -7,6 +7,7 @@
 #include <set>
 
 #include "core/protocols/kubernetes/manifests/cross_checks.h"
+#include "core/protocols/kubernetes/manifests/known_images.h"
 #include "core/protocols/kubernetes/network/pod_network.h"
 #include "core/text/plain_text.h"
 
@@ -14,13 +15,6 @@ namespace netsplit::kubernetes {
 namespace {
 
 bool has_steps(const Image& image) { return !image.service.steps.empty(); }
-
-/// The image's name without its tag or digest.
-std::string_view repository_of(std::string_view image) {
-  image = image.substr(0, image.find('@'));
-  const std::size_t tag = image.find_last_of(":/");
-  return tag != std::string_view::npos && image[tag] == ':' ? image.substr(0, tag) : image;
-}
 
 bool entry_matches(std::string_view entry, std::string_view image) {
   const Images only(std::vector<Image>{Image{.name = std::string(entry)}});

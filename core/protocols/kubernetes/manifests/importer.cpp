@@ -194,7 +194,8 @@ void add_assumptions(const ManifestFile& all, bool own_nodes, std::vector<std::s
       own_nodes ? "Your nodes run only the pods of these manifests, and the faults are those of the scenario."
                 : "The nodes and the faults are those of the scenario, not those of your cluster.");
   assumed.emplace_back(
-      "Your programs are not run. Each container gets its image, starts in 1 s, uses 20 MiB and passes its probes. "
+      "Your programs are not run, and of a command only `sleep N` is read. Each container gets its image, starts in 1 "
+      "s, uses 20 MiB and passes its probes. "
       "The scenario's option `images` can change that.");
   assumed.insert(assumed.end(), all.notes->assumed.begin(), all.notes->assumed.end());
   const ManifestFile* const files[] = {&all};

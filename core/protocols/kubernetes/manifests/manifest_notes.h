@@ -36,11 +36,10 @@ struct DeclaredObject {
 
 /// A host name within the cluster, found in a container's command or settings.
 struct ServiceAddress {
-  std::string user;        ///< `A command of Pod "web"`
-  std::string space;       ///< The namespace of that user.
-  std::string host;        ///< "db", "db.shop" or "db.shop.svc"
-  std::string port;        ///< Empty if none is given.
-  bool is_called = false;  ///< A command calls it. A setting may be unused.
+  std::string user;   ///< `Container app of Pod "web"`
+  std::string space;  ///< The namespace of that user.
+  std::string host;   ///< "db", "db.shop" or "db.shop.svc"
+  std::string port;   ///< Empty if none is given.
   bool operator==(const ServiceAddress&) const = default;
 };
 

@@ -5,7 +5,7 @@
 #include "core/protocols/kubernetes/manifests/manifest_kinds.h"
 #include "core/protocols/kubernetes/manifests/program_notes.h"
 #include "core/protocols/kubernetes/manifests/shell_commands.h"
-#include "core/protocols/kubernetes/manifests/start_doubts.h"
+#include "core/protocols/kubernetes/manifests/start_checks.h"
 
 namespace netsplit::kubernetes {
 namespace {
@@ -380,7 +380,7 @@ Taint::Effect read_effect(const ManifestField& field) {
 PodSpec read_pod_spec(const ManifestField& spec) {
   spec.drop("priority preemptionPolicy");
   write_program_notes(spec);
-  const StartDoubts start_doubts(spec);
+  const StartChecks start_checks(spec);
   spec.required().with(
       "containers initContainers restartPolicy terminationGracePeriodSeconds priorityClassName nodeName nodeSelector "
       "affinity tolerations topologySpreadConstraints dnsConfig hostNetwork resources netsplitNotes",
@@ -413,7 +413,7 @@ PodSpec read_pod_spec(const ManifestField& spec) {
     if (const std::string name(volume["persistentVolumeClaim"]["claimName"].scalar()); !name.empty())
       pod.claims.value.push_back({name});
   pod.rest = spec.reading().rest;
-  start_doubts.report(spec, pod);
+  start_checks.report(spec, pod);
   report_program_notes(spec);
   return pod;
 }

@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "core/protocols/kubernetes/manifests/guessed_calls.h"
+#include "core/protocols/kubernetes/manifests/known_images.h"
 #include "core/protocols/kubernetes/manifests/service_addresses.h"
 #include "core/protocols/kubernetes/manifests/shell_commands.h"
 #include "core/protocols/kubernetes/objects/image.h"
@@ -20,7 +21,7 @@ constexpr std::string_view kNames = "names";
 constexpr std::string_view kUnknownUser = "unknown user";
 constexpr std::string_view kStartHook = "start hook";
 
-/// Each continues "Container web of Pod "web" ...".
+/// Each continues "Container web of Pod "web" ...". Stored scenarios may have other notes, which mean nothing.
 constexpr std::pair<std::string_view, std::string_view> kNoteDoubts[] = {
     {"root image",
      "has runAsNonRoot and no runAsUser, and its image names no numeric user other than 0: a kubelet does not start it "
@@ -28,12 +29,6 @@ constexpr std::pair<std::string_view, std::string_view> kNoteDoubts[] = {
     {"no program",
      "has no command, and its image only starts a shell: it would end at once and be restarted again and again "
      "(CrashLoopBackOff)"},
-    {"ends at once",
-     "has a command that ends when its work is done: it would be restarted again and again (CrashLoopBackOff), but "
-     "here it keeps running"},
-    {"own program",
-     "runs a program that its command spells out, which is not evaluated: it may end, fail or use much memory"},
-    {"unknown program", "starts a program that its image is not known to have; check its spelling"},
     {"no password",
      "has none of the variables that give its database a password, such as POSTGRES_PASSWORD or MYSQL_ROOT_PASSWORD: "
      "with an empty volume it ends at once (CrashLoopBackOff)"},
@@ -43,59 +38,13 @@ constexpr std::pair<std::string_view, std::string_view> kNoteDoubts[] = {
      "runs nginx as another user or on a read-only file system, without a volume for /var/cache/nginx: it ends at once "
      "(CrashLoopBackOff)"},
     {"never pulls", "has imagePullPolicy Never: it starts only on a node that has its image (ErrImageNeverPull)"},
-    {"may fail", "has a script that ends with an error under some condition, which is not evaluated here"},
-    {"uses the API", "runs kubectl, and whether its ServiceAccount may do that is not checked"},
-    {"removes probed file", "removes a file that its probe reads: the probe then fails, but here it passes"},
     {"failing hook",
-     "has a postStart hook that may fail or never end: the container would be killed or never be ready, but here "
-     "the hook does not run"},
+     "has a postStart hook that may fail: the container would be killed, but here the hook does not run"},
     {"small limit",
      "has a memory limit that only a very small program keeps: it may be OOMKilled; say what it uses with memory_mi "
      "in `images`"},
     {"above limit", "may take more memory (-Xmx, --vm-bytes) than its limit allows: it would be OOMKilled"},
 };
-
-constexpr std::string_view kSystemImages = "busybox alpine bash ubuntu debian centos fedora rockylinux amazonlinux";
-constexpr std::string_view kLanguageImages = "python node golang ruby openjdk";
-
-constexpr std::string_view kShortPrograms =
-    "echo printf date set export cd ls cp mv rm ln mkdir touch chmod chown sed env printenv hostname id whoami uname "
-    "pwd true curl wget nslookup dig";
-/// What waits or repeats, and takes little memory and CPU.
-constexpr std::string_view kLightPrograms =
-    "while until for trap : # sleep tail watch ping nc getent httpd pg_isready done";
-/// With those above, what the official images are usually asked to start.
-constexpr std::string_view kOtherUsualPrograms =
-    "if case [ [[ test { cat yes dd top timeout sysctl ulimit tar gzip find grep awk seq head tee false exit login "
-    "crond "
-    "apk apt apt-get yum dnf envsubst nginx nginx-debug httpd-foreground apachectl redis-server redis-cli "
-    "redis-sentinel memcached mongod mongo mongosh postgres psql pg_dump mysqld mysql mysqladmin mysqldump mariadbd "
-    "mariadb";
-
-/// An official image whose entry point starts a server.
-struct ServerImage {
-  std::string_view name;
-  std::string_view port;
-  std::string_view passwords = {};  ///< The prefixes of the variables of which it needs one.
-};
-constexpr ServerImage kServerImages[] = {
-    {"nginx", "80"},
-    {"httpd", "80"},
-    {"redis", "6379"},
-    {"memcached", "11211"},
-    {"mongo", "27017"},
-    {"postgres", "5432", "POSTGRES_PASSWORD POSTGRES_HOST_AUTH_METHOD"},
-    {"mysql", "3306", "MYSQL_ROOT_PASSWORD MYSQL_ALLOW_EMPTY MYSQL_RANDOM_ROOT"},
-    {"mariadb", "3306",
-     "MYSQL_ROOT_PASSWORD MYSQL_ALLOW_EMPTY MYSQL_RANDOM_ROOT MARIADB_ROOT_PASSWORD MARIADB_ALLOW_EMPTY "
-     "MARIADB_RANDOM_ROOT"}};
-
-/// "nginx" of "docker.io/library/nginx:1.27". Any other registry or owner stays.
-std::string_view name_on_docker_hub(std::string_view image) {
-  for (const std::string_view prefix : {"docker.io/", "library/"})
-    if (image.starts_with(prefix)) image.remove_prefix(prefix.size());
-  return image.find('/') == std::string_view::npos ? image.substr(0, image.find_first_of(":@")) : image;
-}
 
 std::string_view text_of_member(Yaml* map, std::string_view name) {
   const Yaml* member = raw_member(map, name);
@@ -130,11 +79,11 @@ class ContainerNotes {
       : pod_(&pod),
         container_(&container),
         notes_(notes),
-        image_(name_on_docker_hub(text_of_member(&container, "image"))),
+        image_(official_image(text_of_member(&container, "image"))),
         line_(joined_words(raw_member(&container, "command")) + joined_words(raw_member(&container, "args"))) {}
 
   void note_addresses(std::string_view space) {
-    for (const std::string& address : called_addresses(line_, space)) add(kCalls, address);
+    for (const std::string& address : addresses_in_command(line_, space)) add(kCalls, address);
     for (Yaml& variable : items_of_member(container_, "env")) {
       const std::string_view name = text_of_member(&variable, "name");
       for (const std::string& address : configured_addresses(name, text_of_member(&variable, "value"), space))
@@ -165,116 +114,52 @@ class ContainerNotes {
 
   /// `ends`: its process is meant to end.
   void note_program(bool ends) {
-    const auto* server = std::find_if(std::begin(kServerImages), std::end(kServerImages),
-                                      [&](const ServerImage& known) { return known.name == image_; });
-    const bool is_server = server != std::end(kServerImages);
-    const bool is_system = is_one_of(image_, kSystemImages);
-    const bool is_shell = is_system || is_one_of(image_, kLanguageImages);
-    if (security("runAsNonRoot") == "true" && security("runAsUser").empty())
-      add(is_server || is_shell ? "root image" : kUnknownUser);
-    if (is_shell && !ends &&
-        is_one_of(line_.empty() ? "sh" : line_.substr(0, line_.size() - 1), "sh bash /bin/sh /bin/bash") &&
-        text_of_member(container_, "stdin") != "true" && text_of_member(container_, "tty") != "true")
+    const bool is_shell = image_ && image_->kind == KnownImage::Kind::shell;
+    if (security("runAsNonRoot") == "true" && security("runAsUser").empty()) add(image_ ? "root image" : kUnknownUser);
+    if (is_shell && !ends && line_.empty() && text_of_member(container_, "stdin") != "true" &&
+        text_of_member(container_, "tty") != "true")
       add("no program");
     if (text_of_member(container_, "imagePullPolicy") == "Never") add("never pulls");
     if (ends) add(kEndsByItself);
-    note_command(ends);
+    note_memory_limit();
     note_start_hook();
-    // Without `command`, the arguments go to the image's entry point. These images have none that matters.
-    if (is_shell || raw_member(container_, "command")) note_script(ends, is_system || is_server, is_shell);
-    if (is_server && !ends && line_.empty()) note_server(*server);
+    if (image_ && !is_shell && !ends && line_.empty()) note_server(*image_);
   }
 
  private:
-  static constexpr std::string_view kWordEnds = " \t\n;&|()'\"";
-
-  static bool has_error_exit(std::string_view line) {
-    const std::vector<std::string_view> words = words_in(line, kWordEnds);
-    const auto is_error_exit = [](std::string_view a, std::string_view b) {
-      return a == "exit" && parse_memory(b).value_or(0) > 0;
-    };
-    return std::adjacent_find(words.begin(), words.end(), is_error_exit) != words.end();
-  }
-
   /// The kubelet makes the request of a hook once, and does not wait until the container listens.
   void note_start_hook() {
-    Yaml* hook = raw_member(raw_member(container_, "lifecycle"), "postStart");
-    if (!hook) return;
-    const std::string line = joined_words(raw_member(raw_member(hook, "exec"), "command"));
-    const CommandEnd end = end_of_command(line, true);
-    const bool may_fail = raw_member(hook, "httpGet") || raw_member(hook, "tcpSocket") || has_error_exit(line) ||
-                          end == CommandEnd::fails || end == CommandEnd::never;
-    add(may_fail ? "failing hook" : kStartHook);
+    if (Yaml* hook = raw_member(raw_member(container_, "lifecycle"), "postStart"))
+      add(raw_member(hook, "httpGet") || raw_member(hook, "tcpSocket") ? "failing hook" : kStartHook);
   }
 
-  void note_command(bool ends) {
-    const std::vector<std::string_view> words = words_in(line_, kWordEnds);
-    const auto has = [&](std::string_view word) { return std::count(words.begin(), words.end(), word) > 0; };
-    if (has_error_exit(line_) && end_of_command(line_, ends) != CommandEnd::fails) add("may fail");
-    if (has("kubectl")) add("uses the API");
-    const auto removal = std::find(words.begin(), words.end(), "rm");
-    for (Yaml* exec : probe_handlers("exec"))
-      if (const std::string probe = joined_words(raw_member(exec, "command")); !words_in(probe).empty())
-        if (const std::string_view file = words_in(probe).back();
-            file.starts_with('/') && std::find(removal, words.end(), file) != words.end())
-          add("removes probed file");
+  void note_memory_limit() {
     std::string settings = line_;
     for (Yaml& variable : items_of_member(container_, "env"))
       settings.append(text_of_member(&variable, "value")).push_back(' ');
-    const auto limit =
-        parse_memory(text_of_member(raw_member(raw_member(container_, "resources"), "limits"), "memory"));
-    if (limit.value_or(0) > 0 && memory_asked_for(settings) > limit.value_or(0))
-      add("above limit", fmt::format("it asks for {}, and its limit is {}", memory_text(memory_asked_for(settings)),
-                                     memory_text(limit.value_or(0))));
-    else if (is_small_memory_limit(limit.value_or(0)) && !is_idle_command(line_))
-      add("small limit", memory_text(limit.value_or(0)));
+    const std::int64_t asked = memory_asked_for(settings);
+    const std::int64_t limit =
+        parse_memory(text_of_member(raw_member(raw_member(container_, "resources"), "limits"), "memory")).value_or(0);
+    if (limit > 0 && asked > limit)
+      add("above limit", fmt::format("it asks for {}, and its limit is {}", memory_text(asked), memory_text(limit)));
+    else if (is_small_memory_limit(limit) && !line_.starts_with("sleep "))
+      add("small limit", memory_text(limit));
   }
 
-  /// `is_known`: the image's programs are. `is_bare`: it has no server of its own, so the script is all that runs.
-  void note_script(bool ends, bool is_known, bool is_bare) {
-    const std::vector<std::string_view> programs = programs_of(line_);
-    if (programs.empty()) return;
-    const auto is_short = [](std::string_view program) { return is_one_of(program, kShortPrograms); };
-    const auto is_light = [&](std::string_view program) {
-      return is_short(program) || is_one_of(program, kLightPrograms);
-    };
-    const std::string_view first = programs.front().substr(programs.front().rfind('/') + 1);
-    const bool has_own_files = raw_member(container_, "volumeMounts") && programs.front() != first;
-    // What only prints is reported as such. `env` may start a server.
-    const bool ends_at_once = std::all_of(programs.begin(), programs.end(), is_short) && programs.back() != "env" &&
-                              end_of_command(line_, ends) == CommandEnd::unknown &&
-                              line_.find("$(") == std::string::npos;
-    if (is_known && !has_own_files && first.find_first_of(".=$") == std::string_view::npos && !is_light(first) &&
-        !is_one_of(first, kOtherUsualPrograms))
-      add("unknown program");
-    else if (ends)
-      return;
-    else if (ends_at_once)
-      add("ends at once");
-    else if (items_of_member(pod_, "containers").size() == 1 && is_idle_command(line_) && !reads_endless_device())
-      add(kListensOnNoPort);
-    else if (is_bare && (!std::all_of(programs.begin(), programs.end(), is_light) || reads_endless_device()))
-      add("own program");
-  }
-
-  bool reads_endless_device() const {
-    return line_.find("/dev/zero") != std::string::npos || line_.find("random") != std::string::npos;
-  }
-
-  void note_server(const ServerImage& server) {
+  void note_server(const KnownImage& server) {
     const bool has_hidden_variables = raw_member(container_, "envFrom") != nullptr;
     if (!server.passwords.empty() && !has_hidden_variables && !has_variable(server.passwords)) add("no password");
     // A mounted file, a hook or a variable can configure anything else.
     if (raw_member(container_, "volumeMounts") || raw_member(container_, "lifecycle") || has_hidden_variables ||
         has_variable("PGPORT MYSQL_TCP_PORT"))
       return;
-    note_port(server.port);
-    if (server.port != "80") return;
+    note_port(std::to_string(server.port));
+    if (server.port != 80) return;
     for (Yaml* get : probe_handlers("httpGet"))
       if (const std::string_view path = text_of_member(get, "path"); !path.empty() && !is_one_of(path, "/ /index.html"))
         add("no page");
     const std::string_view user = security("runAsUser");
-    if (server.name == "nginx" && ((!user.empty() && user != "0") || security("readOnlyRootFilesystem") == "true"))
+    if (server.names == "nginx" && ((!user.empty() && user != "0") || security("readOnlyRootFilesystem") == "true"))
       add("cannot write");
   }
 
@@ -322,8 +207,8 @@ class ContainerNotes {
   Yaml* pod_;
   Yaml* container_;
   std::vector<Yaml>& notes_;
-  std::string image_;
-  std::string line_;  ///< The command and its arguments.
+  const KnownImage* image_;  ///< Null unless its defaults are known.
+  std::string line_;         ///< The command and its arguments.
 };
 
 }  // namespace
@@ -356,19 +241,19 @@ void report_program_notes(const ManifestField& spec) {
     const std::string_view note = entry.with("container note setting value")["note"].scalar();
     const std::string_view value = entry["value"].scalar();
     const std::string container = fmt::format("Container {} of {}", entry["container"].scalar(), reading.subject);
-    if (note == kCalls) note_address(reading.notes, container, reading.space, value, true);
+    if (note == kCalls) note_address(reading.notes, container, reading.space, value);
     if (note == kSetting)
       note_address(reading.notes, fmt::format("{} of {}", entry["setting"].scalar(), reading.subject), reading.space,
-                   value, false);
-    if (note == kCalls || note == kSetting || note == kNames)
+                   value);
+    if (note == kSetting || note == kNames)
       reading.notes.named.push_back(
           {reading.subject, reading.space, std::string(value), std::string(entry["setting"].scalar())});
-    if (note == kListensOnNoPort || note == kEndsByItself)
+    if (note == kEndsByItself) {
       reading.notes.declared.push_back({{std::string(note), reading.space, reading.subject}});
-    if (note == kEndsByItself)
       reading.notes.assumed.emplace(
           "An init container or a Job succeeds after 2 s, unless its command sleeps. The scenario's option `images` "
           "can change that.");
+    }
     if (note == kStartHook) reading.notes.assumed.emplace("A postStart hook succeeds at once.");
     if (note == kUnknownUser)
       reading.notes.assumed.emplace("Images that have runAsNonRoot and no runAsUser name a numeric user other than 0.");

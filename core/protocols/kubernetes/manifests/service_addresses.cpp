@@ -16,7 +16,6 @@ namespace {
 
 constexpr std::string_view kSchemes =
     "http https tcp grpc ws postgres postgresql mysql mariadb redis mongodb amqp nats kafka";
-constexpr std::string_view kDatabaseClients = "pg_isready psql pg_dump mysql mysqladmin redis-cli mongo mongosh";
 
 bool is_port_number(std::string_view text) {
   return !text.empty() && text.size() <= 5 && text.find_first_not_of("0123456789") == std::string_view::npos;
@@ -30,8 +29,6 @@ bool is_service_label(std::string_view text) {
 /// Empty unless the host is one within the cluster.
 std::string cluster_address(std::string_view host, std::string_view port, std::string_view space) {
   std::vector<std::string_view> labels = words_in(host, ".");
-  // `name.$(cat .../namespace)` is the pod's own namespace.
-  if (labels.size() == 2 && labels[1] == "$") labels.pop_back();
   // The name of one pod is followed by that of its Service.
   if (labels.size() > 3 && labels[3] == "svc") labels.erase(labels.begin());
   if (labels.size() > 2 && labels[2] == "svc") labels.resize(3);
@@ -46,7 +43,8 @@ std::string cluster_address(std::string_view host, std::string_view port, std::s
 }
 
 /// Of "host", "host:port/path" or "scheme://user:password@host:port/path".
-std::string address_of_url(std::string_view url, std::string_view space, std::string_view port = {}) {
+std::string address_of_url(std::string_view url, std::string_view space) {
+  std::string_view port;
   if (const std::size_t end = url.find("://"); end != std::string_view::npos) {
     const std::vector<std::string_view> before = words_in(url.substr(0, end), ":=");
     if (before.empty() || !is_one_of(before.back().substr(0, before.back().find('+')), kSchemes)) return {};
@@ -60,33 +58,6 @@ std::string address_of_url(std::string_view url, std::string_view space, std::st
 }
 
 bool has_scheme(std::string_view word) { return word.find("://") != std::string_view::npos; }
-
-std::string address_of_download(std::span<const std::string_view> args, std::string_view space) {
-  if (const auto url = std::find_if(args.begin(), args.end(), has_scheme); url != args.end())
-    return address_of_url(*url, space);
-  // Without a scheme, the last word is the URL unless it is the value of an option.
-  const std::string_view before = args.size() > 1 ? args[args.size() - 2] : "";
-  const bool follows_flag = is_one_of(before, "- -s -f -q -sf -fs -sS -v -O- -qO- --spider --silent --fail");
-  return args.size() == 1 || follows_flag ? address_of_url(args.back(), space, "80") : "";
-}
-
-std::string address_of_call(std::string_view program, std::span<const std::string_view> args, std::string_view space) {
-  if (args.empty()) return {};
-  if (is_one_of(program, "curl wget")) return address_of_download(args, space);
-  if (is_one_of(program, kDatabaseClients)) {
-    for (std::size_t i = 0; i < args.size(); ++i) {
-      if (is_one_of(args[i], "-h --host") && i + 1 < args.size()) return address_of_url(args[i + 1], space);
-      if (args[i].starts_with("--host=")) return address_of_url(args[i].substr(7), space);
-      if (has_scheme(args[i])) return address_of_url(args[i], space);
-    }
-    return {};
-  }
-  if (!is_one_of(program, "nslookup getent nc telnet") || std::count(args.begin(), args.end(), "-l") > 0) return {};
-  const auto host = std::find_if(args.begin(), args.end(), [](std::string_view word) {
-    return word != "hosts" && !word.starts_with('-') && !is_port_number(word);
-  });
-  return host == args.end() ? "" : address_of_url(*host, space, host + 1 == args.end() ? "" : host[1]);
-}
 
 /// Whether one name is the other with a word added, as "db" and "db-service" are.
 bool extends_name(std::string_view longer, std::string_view name) {
@@ -134,7 +105,7 @@ void check_address(const ServiceAddress& address, const ManifestObjects& objects
     return;
   }
   const std::string hint = likely_target(wanted, objects);
-  if (hint.empty() && !address.is_called)
+  if (hint.empty())
     findings.assumed.push_back(fmt::format(
         "{}, which is not in the manifests: the namespace {} has it, or it is not needed.", uses, wanted.space));
   else
@@ -145,19 +116,15 @@ void check_address(const ServiceAddress& address, const ManifestObjects& objects
 
 }  // namespace
 
-std::vector<std::string> called_addresses(std::string_view line, std::string_view space) {
+std::vector<std::string> addresses_in_command(std::string_view line, std::string_view space) {
   std::vector<std::string> addresses;
-  for (const std::string_view statement : words_in(line, "\n;&|")) {
-    std::vector<std::string_view> words = words_in(statement, " \t()'\"`");
-    const auto is_redirection = [](std::string_view word) { return word.find('>') != std::string_view::npos; };
-    words.erase(std::find_if(words.begin(), words.end(), is_redirection), words.end());
-    for (std::size_t i = 0; i < words.size() && !is_one_of(words[i], "echo printf # apk apt apt-get yum"); ++i) {
-      const std::string_view program = words[i].substr(words[i].rfind('/') + 1);
-      std::string address = address_of_call(program, std::span(words).subspan(i + 1), space);
-      if (address.empty()) continue;
-      addresses.push_back(std::move(address));
-      break;
-    }
+  // A password may have any other character, so a URL is not split at one.
+  for (std::string_view word : words_in(line, " \t\n")) {
+    word.remove_prefix(std::min(word.find_first_not_of("'\"("), word.size()));
+    word = word.substr(0, word.find_last_not_of("'\");") + 1);
+    // A long option is a setting, whose name says whether it is the container's own address.
+    if (word.starts_with("--") || (!has_scheme(word) && word.find(".svc") == std::string_view::npos)) continue;
+    if (std::string address = address_of_url(word, space); !address.empty()) addresses.push_back(std::move(address));
   }
   return addresses;
 }
@@ -182,10 +149,10 @@ std::vector<std::string> configured_addresses(std::string_view name, std::string
   return addresses;
 }
 
-void note_address(ManifestNotes& notes, std::string user, std::string space, std::string_view address, bool is_called) {
+void note_address(ManifestNotes& notes, std::string user, std::string space, std::string_view address) {
   const std::size_t colon = std::min(address.find(':'), address.size());
   notes.addresses.push_back({std::move(user), std::move(space), std::string(address.substr(0, colon)),
-                             std::string(address.substr(std::min(colon + 1, address.size()))), is_called});
+                             std::string(address.substr(std::min(colon + 1, address.size())))});
 }
 
 AddressFindings check_addresses(std::span<const ManifestFile* const> files) {

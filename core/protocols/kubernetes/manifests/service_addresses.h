@@ -10,13 +10,13 @@
 // "db.shop.svc". Nothing else of the text is returned, since it may have a password.
 namespace netsplit::kubernetes {
 
-/// What a command calls with curl, wget, nc, nslookup or the client of a database. `space` is the namespace of its pod.
-std::vector<std::string> called_addresses(std::string_view line, std::string_view space);
+/// The URLs and the names with `.svc` among the words of a command. `space` is the namespace of its pod.
+std::vector<std::string> addresses_in_command(std::string_view line, std::string_view space);
 /// Those in the value of a variable, a flag or a ConfigMap's key. Without a scheme, only a name such as DB_HOST makes it one.
 std::vector<std::string> configured_addresses(std::string_view name, std::string_view value, std::string_view space);
 
 /// Adds the address to what the file uses.
-void note_address(ManifestNotes& notes, std::string user, std::string space, std::string_view address, bool is_called);
+void note_address(ManifestNotes& notes, std::string user, std::string space, std::string_view address);
 
 struct AddressFindings {
   std::vector<InputDoubt> doubts;

@@ -32,8 +32,8 @@ Duration total_sleep(std::string_view line) {
 
 /// What a shell would run, as far as it decides how long that takes.
 struct Script {
-  bool conditional =
-      false;  ///< It has a loop, a branch or a job in the background, so a sleep may run any number of times.
+  /// It has a loop, a branch or a job in the background, so a sleep may run any number of times.
+  bool conditional = false;
   bool only_sleeps = true;  ///< Apart from printing.
 };
 
@@ -70,24 +70,6 @@ void replace_by_sleep(const ManifestField& words, Duration sleep) {
   words.value().items = {{Yaml::Shape::text, {}, "sleep"}, {Yaml::Shape::text, {}, seconds}};
 }
 
-bool never_ends(const std::vector<std::string_view>& words) {
-  const bool may_leave_loop =
-      std::any_of(words.begin(), words.end(), [](auto w) { return is_one_of(w, "break exit"); });
-  for (std::size_t i = 1; i < words.size(); ++i) {
-    const std::string_view program = program_name(words[i - 1]);
-    if ((program == "sleep" && is_one_of(words[i], "infinity inf")) ||
-        (program == "tail" && is_one_of(words[i], "-f -F")) ||
-        (program == "while" && is_one_of(words[i], "true :") && !may_leave_loop))
-      return true;
-  }
-  return false;
-}
-
-bool is_failure(const std::vector<std::string_view>& statement) {
-  if (statement.size() == 1) return program_name(statement[0]) == "false";
-  return statement.size() == 2 && statement[0] == "exit" && parse_memory(statement[1]).value_or(0) > 0;
-}
-
 }  // namespace
 
 Yaml* raw_member(Yaml* map, std::string_view name) {
@@ -102,46 +84,6 @@ std::string joined_words(const Yaml* words) {
   if (words)
     for (const Yaml& word : words->items) line += word.text + ' ';
   return line;
-}
-
-CommandEnd end_of_command(std::string_view line, bool ends) {
-  const std::vector<std::string_view> words = words_in(line, kShellSeparators);
-  if (never_ends(words)) return CommandEnd::never;
-  line = line.substr(0, line.find_last_not_of(" \t\n;") + 1);
-  if (words_of_statement(line).empty()) return CommandEnd::unknown;
-  const std::size_t separator = line.find_last_of(";\n&");
-  const std::string_view before = line.substr(0, separator + 1);
-  const std::vector<std::string_view> last = words_of_statement(line.substr(separator + 1));
-  const bool may_exit_earlier =
-      std::count(words.begin(), words.end(), "exit") > std::count(last.begin(), last.end(), "exit");
-  if (is_failure(last) && !may_exit_earlier && (ends || script_of(before).only_sleeps)) return CommandEnd::fails;
-  const Script script = script_of(line);
-  const bool runs_more = script.conditional || line.find("$(") != std::string_view::npos;
-  return script.only_sleeps && !runs_more && total_sleep(line) == Duration{} ? CommandEnd::only_prints
-                                                                             : CommandEnd::unknown;
-}
-
-std::vector<std::string_view> programs_of(std::string_view line) {
-  std::vector<std::string_view> programs;
-  for (const std::string_view statement : words_in(line, "\n;&|"))
-    if (const std::vector<std::string_view> words = words_of_statement(statement); !words.empty()) {
-      // The 1 of `2>&1` is no program.
-      const std::string_view first = words[words.size() > 1 && words[0] == "do" ? 1 : 0];
-      if (first != "do" && first != "1" && first != "2") programs.push_back(first);
-    }
-  return programs;
-}
-
-bool is_idle_command(std::string_view line) {
-  bool any = false;
-  for (const std::string_view statement : words_in(line, "\n;&|")) {
-    std::vector<std::string_view> words = words_of_statement(statement);
-    if (!words.empty() && is_one_of(words.front(), "while do")) words.erase(words.begin());
-    if (words.empty()) continue;
-    if (!is_one_of(program_name(words.front()), "sleep echo printf date set tail true : done")) return false;
-    any = true;
-  }
-  return any;
 }
 
 Duration read_hook_sleep(const ManifestField& command) {

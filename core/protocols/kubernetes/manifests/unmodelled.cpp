@@ -176,7 +176,7 @@ void keep_only_address(Yaml& entry, ManifestReading& reading) {
   leave_out(entry);
   if (!addresses.empty()) {
     entry.text = "tcp://" + addresses.front();
-    note_address(reading.notes, entry.key + " of " + reading.subject, reading.space, addresses.front(), false);
+    note_address(reading.notes, entry.key + " of " + reading.subject, reading.space, addresses.front());
     reading.notes.named.push_back({reading.subject, reading.space, addresses.front(), entry.key});
   }
   if (named.size() > std::min<std::size_t>(addresses.size(), 1))

@@ -7,6 +7,7 @@
 #include "core/protocols/kubernetes/health/inventory.h"
 #include "core/protocols/kubernetes/kubectl/printers.h"
 #include "core/protocols/kubernetes/manifests/cross_checks.h"
+#include "core/protocols/kubernetes/manifests/known_images.h"
 #include "core/protocols/kubernetes/manifests/manifest_field.h"
 #include "core/protocols/kubernetes/objects/cluster_objects.h"
 #include "core/protocols/kubernetes/objects/policies.h"
@@ -78,7 +79,7 @@ bool is_single(const Setup& setup, const Object& object) {
 
 void add_second_replica(const Setup& setup, Patch& patch) {
   const Object& object = *patch.manifest->object;
-  if (!is_single(setup, object) || runs_a_database(object)) return;
+  if (!is_single(setup, object) || runs_a_store(object)) return;
   if (object.key.kind != Kind::autoscaler) return patch.set("/spec/replicas", "2");
   patch.set("/spec/minReplicas", "2");
   if (object.spec.as<AutoscalerSpec>().max_replicas < 2) patch.set("/spec/maxReplicas", "2");
@@ -134,7 +135,7 @@ void resume_rollout(const Setup&, Patch& patch) {
 }
 
 void survive_a_lost_node(const Setup& setup, Patch& patch) {
-  if (!any_object(setup, [&](const Object& object) { return is_single(setup, object) && !runs_a_database(object); }))
+  if (!any_object(setup, [&](const Object& object) { return is_single(setup, object) && !runs_a_store(object); }))
     return;
   add_second_replica(setup, patch);
   replace_pods_sooner(setup, patch);
@@ -355,8 +356,9 @@ constexpr std::array kObjectRules{
     Rule{"set activeDeadlineSeconds in", "a Job that is only slow fails, too", &limit_job_time},
     Rule{"set single-request-reopen in", "the two queries of a lookup go one after the other", &query_one_by_one},
     Rule{"set ndots: 2 in", "a name with two dots is first tried outside the cluster", &lower_ndots},
-    Rule{"correct the namespace of", "callers that name its namespace must change, too", &move_service},
-    Rule{"correct the targetPort of", "nothing", &correct_target_port},
+    Rule{"correct the namespace of", "callers that name its namespace must change, too", &move_service, false,
+         Repairs::service},
+    Rule{"correct the targetPort of", "nothing", &correct_target_port, false, Repairs::service},
     Rule{"raise", "the namespace can take more of the cluster", &raise_quota, true},
     Rule{"allow one eviction in", "a drain may leave one pod fewer for a while", &let_one_pod_be_evicted},
     Rule{"add a namespaceSelector that exempts the webhook's own namespace to",
@@ -386,13 +388,10 @@ void replace_pods_sooner(const Setup&, Patch& patch) {
                         kept, kUnreachableTaint, kShortToleration / 1s));
 }
 
-bool runs_a_database(const Object& object) {
-  constexpr std::string_view kDatabases = "postgres postgresql mysql mariadb mongo mongodb redis valkey";
+bool runs_a_store(const Object& object) {
   const PodSpec* pod = pod_spec_in(object);
-  if (!pod) return false;
-  std::string_view image = pod->containers[0].image;
-  image.remove_prefix(image.rfind('/') + 1);
-  return is_one_of(image.substr(0, image.find_first_of(":@")), kDatabases);
+  const KnownImage* image = pod ? known_image(pod->containers[0].image) : nullptr;
+  return image && image->kind == KnownImage::Kind::store;
 }
 
 std::string pod_spec_pointer(const Object& object) {

@@ -21,6 +21,9 @@ struct Setup {
   const Image& image_of(const Container& container) const { return image_named(machines[0]->images, container.image); }
 };
 
+/// What is broken without any fault.
+enum class Repairs : std::uint8_t { nothing, workload, service };
+
 struct Rule {
   std::string_view name;  ///< The names of the changed objects follow.
   std::string_view costs;
@@ -28,6 +31,7 @@ struct Rule {
   void (*apply)(const Setup& setup, Patch& patch);
   /// It removes one reason for which a pod does not start. A pod with two such reasons gains nothing from one rule alone.
   bool helps_start = false;
+  Repairs repairs = Repairs::nothing;  ///< The drill offers it for such an object.
 };
 
 /// For containers: their resources, probes and hooks.
@@ -37,8 +41,8 @@ std::span<const Rule> object_rules();
 
 /// Shortens the time for which pods tolerate an unreachable node.
 void replace_pods_sooner(const Setup& setup, Patch& patch);
-/// A second pod of such an image would be another, empty database behind the same Service.
-bool runs_a_database(const Object& object);
+/// A second pod of such an image would be another, empty store behind the same Service.
+bool runs_a_store(const Object& object);
 /// Where a manifest that makes pods has their spec.
 std::string pod_spec_pointer(const Object& object);
 

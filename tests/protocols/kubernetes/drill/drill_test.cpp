@@ -279,7 +279,7 @@ TEST_CASE("two files that define one object differently make the drill unknown")
 TEST_CASE("on Online Boutique the drill finds the single replicas") {
   const std::string folder = corpus_folder("manifests");
   const Drilled result = drill::drilled({.files = {{"app.yaml", text_of(folder + "/online-boutique.yaml")}}});
-  CHECK(result.report.rows.size() == 11);
+  CHECK(result.report.rows.size() == 12);
   for (const Row& row : result.report.rows) {
     CHECK(row.id.starts_with("one-replica:"));
     CHECK(row.proof == (row.id.ends_with("redis-cart") ? Row::Proof::improved : Row::Proof::fixed));

@@ -102,13 +102,6 @@ TEST_CASE("a pod that a real kubelet would not start is a doubt, also after the 
   };
   CHECK_THAT(doubt("invalid_image.yaml"), ContainsSubstring("InvalidImageName"));
   CHECK_THAT(doubt("forbidden_root.yaml"), ContainsSubstring("runAsNonRoot"));
-  CHECK_THAT(doubt("endless_init.yaml"), ContainsSubstring("init container"));
-  CHECK_THAT(doubt("endless_job.yaml"), ContainsSubstring("the Job would not complete"));
-  CHECK_THAT(doubt("failing_job.yaml"), ContainsSubstring("ends with an error"));
-  CHECK_THAT(doubt("failing_probe.yaml"), ContainsSubstring("a probe whose command always fails"));
-  CHECK_THAT(doubt("only_prints.yaml"), ContainsSubstring("CrashLoopBackOff"));
-  CHECK_THAT(doubt("waiting_init.yaml"), ContainsSubstring("the Service \"db\", which is not in the manifests"));
-  CHECK_THAT(doubt("probed_sleeper.yaml"), ContainsSubstring("listens on no port"));
   CHECK_THAT(doubt("missing_item.yaml"), ContainsSubstring("which has no key \"b\""));
   CHECK_THAT(doubt("same_port.yaml"), ContainsSubstring("a port of another container"));
   for (const char* image : {"localhost:5000/a/b_c:V1.2", "Registry.example/web@sha256:0a1b", "nginx"})

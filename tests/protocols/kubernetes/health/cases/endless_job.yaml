@@ -1,1 +1,0 @@
-{"apiVersion": "batch/v1", "kind": "Job", "metadata": {"name": "load"}, "spec": {"template": {"spec": {"restartPolicy": "Never", "containers": [{"name": "app", "image": "busybox:1", "command": ["sleep", "infinity"]}]}}}}

@@ -1,1 +1,0 @@
-{"apiVersion": "batch/v1", "kind": "Job", "metadata": {"name": "load"}, "spec": {"template": {"spec": {"restartPolicy": "Never", "containers": [{"name": "app", "image": "web:1", "command": ["sh", "-c"], "args": ["login hunter2; sleep 5; exit 1"]}]}}}}

@@ -1,1 +1,0 @@
-{"apiVersion": "v1", "kind": "Pod", "metadata": {"name": "web"}, "spec": {"containers": [{"name": "app", "image": "web:1", "command": ["sh", "-c", "while true; do echo hunter2; sleep 5; done"], "readinessProbe": {"tcpSocket": {"port": 80}}}]}}
