@@ -7,6 +7,7 @@
 #include "core/scenario/settings.h"
 #include "core/text/in_place.h"
 #include "scenarios_embedded.h"
+#include "tests/thorough.h"
 
 namespace netsplit::knobs_test {
 namespace {
@@ -112,7 +113,9 @@ TEST_CASE("a field that was not there is added in the way of its neighbours") {
 /// The value as it is, written where it stands, gives the same scenario: so every pointer leads to its field.
 TEST_CASE("each knob of the built-in scenarios stands where its path says") {
   std::size_t knobs = 0;
+  std::size_t number = 0;
   for (const EmbeddedScenario& embedded : embedded_scenarios()) {
+    if (number++ % thorough<std::size_t>(1, 4) != 0) continue;
     if (embedded.text.empty() || embedded.text.front() == '\0') continue;
     INFO(embedded.name);
     const auto groups = knobs_of(embedded.text);

@@ -3,6 +3,7 @@
 
 #include "core/scenario/listing.h"
 #include "scenarios_embedded.h"
+#include "tests/thorough.h"
 #include "tests/web/app/hands.h"
 
 namespace netsplit::everything_test {
@@ -37,7 +38,9 @@ TEST_CASE("every chapter can be chosen, and every scenario but a second part has
 
 TEST_CASE("every scenario can be drawn before its first event") {
   Desk desk;
+  std::size_t number = 0;
   for (const EmbeddedScenario& embedded : embedded_scenarios()) {
+    if (number++ % thorough<std::size_t>(1, 4) != 0) continue;
     INFO(embedded.name);
     REQUIRE(desk.app->open_named(embedded.name));
     desk.press(ImGuiKey_Home);

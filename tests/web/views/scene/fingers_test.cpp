@@ -2,6 +2,7 @@
 #include <catch2/catch_test_macros.hpp>
 #include <string_view>
 
+#include "tests/thorough.h"
 #include "tests/web/app/hands.h"
 #include "web/base/built_in.h"
 
@@ -69,7 +70,9 @@ void check_fingers_hit(const Desk& desk, float width) {
 }  // namespace
 
 TEST_CASE("on a phone no tool covers a node of any scenario, and all can be hit by a finger") {
+  std::size_t number = 0;
   for (const EmbeddedScenario& scenario : embedded_scenarios()) {
+    if (number++ % thorough<std::size_t>(1, 4) != 0) continue;
     INFO(scenario.name);
     Desk desk({}, nullptr, kPhone);
     REQUIRE(desk.app->open_named(scenario.name));
