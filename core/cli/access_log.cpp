@@ -51,7 +51,7 @@ std::string access_log_line(const MeshHop& hop) {
 }  // namespace
 
 int write_access_log(const std::string& source, Timeline& timeline, Stretch stretch) {
-  const std::string option = fmt::format("--as {}", kAccessLog);
+  const std::string option = fmt::format("--format {}", kAccessLog);
   const MeshReader* reader = mesh_reader_of(timeline.world());
   if (!reader) return bad_input(source, {option, "found a run without a service mesh, expected one with proxies"});
   const MeshReader::LogTail tail = reader->tail();

@@ -259,6 +259,7 @@ int alerts(const AlertsRequest& request) {
   const auto seeds = alert_seeds(request, source);
   if (const auto* error = std::get_if<InputError>(&seeds)) return bad_input("netsplit", *error);
   warn_of_other_rules(source);
+  say_if_one_seed(request.seeds);
   const AlertTotals totals = run_alert_seeds(request, std::get<search::SeedRange>(seeds));
   const std::uint64_t all = std::get<search::SeedRange>(seeds).size();
   const bool complete = totals.runs.size() == all;

@@ -4,10 +4,9 @@
 
 #include "core/checkers/model.h"
 #include "core/cli/access_log.h"
+#include "core/cli/help.h"
 #include "core/formats/formats.h"
 #include "core/formats/traces/jaeger_export.h"
-#include "core/search/sweep/sweep_plan.h"
-#include "core/text/plain_text.h"
 
 namespace netsplit::cli {
 namespace {
@@ -21,6 +20,18 @@ void add_choice(CLI::App& app, const std::string& option, Value& chosen, const s
       ->check(CLI::IsMember(values));
 }
 
+void add_seed(CLI::App& app, Arguments& a) {
+  add_number<std::uint64_t>(app, "--seed", a.seed, "Another seed than the scenario's");
+}
+
+void add_mutation(CLI::App& app, Arguments& a) {
+  app.add_option("--mutation", a.mutation, "Break the code on purpose, or none");
+}
+
+void add_until(CLI::App& app, Arguments& a) {
+  app.add_option("--until", a.until, "Another length than the scenario's, such as 90s");
+}
+
 void describe_export(CLI::App& app, Arguments& a) {
   std::vector<std::string> names;
   for (const FormatEntry& format : export_formats()) names.emplace_back(format.name);
@@ -30,10 +41,10 @@ void describe_export(CLI::App& app, Arguments& a) {
   names.emplace_back(kPostmortem);
   auto* written = app.add_subcommand("export", "Play a scenario or a link and print the run in another tool's format");
   add_input(*written, a.input, a.settings);
-  add_number<std::uint64_t>(*written, "--seed", a.seed, "Another seed than the scenario's");
-  written->add_option("--mutation", a.mutation, "Break the code on purpose, or none");
-  written->add_option("--as", a.export_request.format, "The format")->required()->check(CLI::IsMember(names));
-  written->add_option("--from", a.from, "Leave out what came before, such as 2s");
+  add_seed(*written, a);
+  add_mutation(*written, a);
+  written->add_option("--format,--as", a.export_request.format, "The format")->required()->check(CLI::IsMember(names));
+  written->add_option("--since,--from", a.from, "Leave out what came before, such as 2s");
   written->add_option("--until", a.until, "Stop there, such as 3s");
   written->add_option("--page", a.export_request.page,
                       "Of a post-mortem: the address where the playground is served, to show the run in the page");
@@ -68,7 +79,7 @@ void describe_check(CLI::App& app, Arguments& a) {
                             "Steps that may be spent before the answer is \"unknown\"");
   check->add_flag("--shortest", a.check.shortest,
                   "Wait for the shortest reason, where a good one is found much sooner");
-  check->add_option("--format", a.what, "text or json")->check(CLI::IsMember({"text", "json"}));
+  add_format(*check, a.format);
 }
 
 void describe_traces(CLI::App& app, Arguments& a) {
@@ -76,7 +87,7 @@ void describe_traces(CLI::App& app, Arguments& a) {
   auto* report = app.add_subcommand(
       "traces", "Read traces, and report critical paths, N+1 calls, retries, lost spans and clock skew");
   report->add_option("files", a.trace_files, files)->required();
-  report->add_option("--format", a.what, "text or json")->check(CLI::IsMember({"text", "json"}));
+  add_format(*report, a.format);
   auto* import = app.add_subcommand("import", "Read traces, and print a scenario that behaves as they do");
   import->add_option("files", a.trace_files, files)->required();
   import->footer("Standard error says what was assumed, and shows recorded beside simulated latency.");
@@ -92,30 +103,32 @@ void describe_compare(CLI::App& app, Arguments& a) {
   compare->add_option("--other-mutation", a.other_mutation, "A mutation, or none, for the second one");
   compare->add_option("--other-set", a.other_settings, "PATH=VALUE: another value of this field in the second one")
       ->allow_extra_args(false);
-  compare->add_option("--until", a.until, "Another length than the scenario's, such as 90s");
-  compare->add_option("--format", a.what, "text or json")->check(CLI::IsMember({"text", "json"}));
+  add_until(*compare, a);
+  add_format(*compare, a.format);
 }
 
 void describe_shrink(CLI::App& app, Arguments& a) {
   auto* shrink =
       app.add_subcommand("shrink", "Make a run that breaks a claim as small as possible, and tell its story");
   add_input(*shrink, a.input, a.settings);
-  add_number<std::uint64_t>(*shrink, "--seed", a.seed, "Another seed than the scenario's");
-  shrink->add_option("--mutation", a.mutation, "Break the code on purpose, or none");
+  add_seed(*shrink, a);
+  add_mutation(*shrink, a);
   shrink->add_option("--claim", a.shrink.claim, "The claim to keep broken; the first that is, when it isn't given");
   add_number<std::uint64_t>(*shrink, "--budget", a.shrink.events, "Events that may be simulated");
   shrink->add_option("--time", a.time, "Stop after so long, such as 60s, with the smallest known by then");
   shrink->add_option("--out", a.shrink.out, "Write the scenario to this file, too");
+  add_format(*shrink, a.format);
 }
 
 void describe_why(CLI::App& app, Arguments& a) {
   auto* why = app.add_subcommand("why", "Say in sentences why claims are broken, or why nobody is served any more");
   add_input(*why, a.input, a.settings);
-  add_number<std::uint64_t>(*why, "--seed", a.seed, "Another seed than the scenario's");
-  why->add_option("--mutation", a.mutation, "Break the code on purpose, or none");
-  add_require(*why, a.why.require_healthy);
-  why->add_option("--until", a.until, "Another length than the scenario's, such as 90s");
-  why->add_option("--format", a.what, "text or json")->check(CLI::IsMember({"text", "json"}));
+  add_seed(*why, a);
+  add_mutation(*why, a);
+  why->add_flag("--verbose", a.why.verbose, "Add the evidence");
+  add_require(*why, a.why.require);
+  add_until(*why, a);
+  add_format(*why, a.format);
 }
 
 void describe_console(CLI::App& app, Arguments& a) {
@@ -123,9 +136,9 @@ void describe_console(CLI::App& app, Arguments& a) {
   // Only the first word is declared, so that the others and the line's options stay in their order.
   add_input(*console, a.input, a.settings)->expected(1)->allow_extra_args(false);
   console->add_option("--at", a.until, "The moment, such as 2m; the end when it isn't given");
-  add_number<std::uint64_t>(*console, "--seed", a.seed, "Another seed than the scenario's");
-  console->add_option("--mutation", a.mutation, "Break the code on purpose, or none");
-  console->add_option("--format", a.what, "text or json")->check(CLI::IsMember({"text", "json"}));
+  add_seed(*console, a);
+  add_mutation(*console, a);
+  add_format(*console, a.format);
   console->allow_extras()->footer("All other words are the line: get pods -o wide, get events -A, describe pod web-0");
 }
 
@@ -136,7 +149,7 @@ void describe_sessions(CLI::App& app, Arguments& a) {
   sessions->add_option("--products", a.sessions.products, "The databases, with commas, or all");
   sessions->add_option("--levels", a.sessions.levels,
                        "Isolation levels, with commas; all of them, unless the script sets its own");
-  sessions->add_option("--format", a.what, "text or json")->check(CLI::IsMember({"text", "json"}));
+  add_format(*sessions, a.format);
   sessions->footer(
       "A script has one statement a line: rows x = 10 | T1: begin | T1: read x | T2: write x 11 | T1: commit\n"
       "SQL works too: update test set value = 11 where id = 1; -- T2");
@@ -148,9 +161,7 @@ void describe_grade(CLI::App& app, GradeRequest& request) {
   grade->add_option_function<std::string>(
       "--homework", [&request](const std::string& link) { request.homework = link; },
       "The link that you handed out; results of other homework are refused");
-  grade->add_option("--format", request.format, "text, csv or json")->check(CLI::IsMember({"text", "csv", "json"}));
-  grade->add_flag_callback(
-      "--json", [&request] { request.format = "json"; }, "The same as --format json");
+  add_format(*grade, request.format, {"csv"});
   grade->footer(
       "Exit status: 0 all is graded; 1 a result claims a goal that its commands do not reach; 2 a file was refused; 3 "
       "something cannot be checked.");
@@ -162,20 +173,20 @@ void describe_promql(CLI::App& app, Arguments& a) {
   auto* test =
       promql->add_subcommand("test", "Run .test files and promtool's unit tests, and check that rule files load");
   test->add_option("files", a.promql_test.paths, "Files and folders, or - for standard input")->required();
-  test->add_option("--format", a.what, "text or json")->check(CLI::IsMember({"text", "json"}));
+  add_format(*test, a.format);
   test->footer("Exit status: 0 all tests passed; 1 one failed; 2 a file was refused; 3 no test was run.");
   auto* query = promql->add_subcommand("query", "Play a scenario up to a moment, and answer a query about its metrics");
   add_input(*query, a.input, a.settings, "What to run, as for netsplit run; and last, the query");
   query->add_option("--at", a.until, "The moment, such as 2m; the end when it isn't given");
-  query->add_option("--from", a.from, "Evaluate at every step from this moment to --at");
-  query->add_option("--step", a.step, "Of --from; the interval between samples when it isn't given");
+  query->add_option("--since,--from", a.from, "Evaluate at every step from this moment to --at");
+  query->add_option("--step", a.step, "Of --since; the interval between samples when it isn't given");
   query->add_flag("--true", a.query.truth, "Ask what a perfect monitoring system would have stored");
   query->add_option("--node", a.query.node,
                     "The node that is asked; the first that stores metrics when it isn't given");
   add_number<std::uint64_t>(*query, "--budget", a.query.samples, "Samples that the query may read", 1, 1'000'000'000);
-  add_number<std::uint64_t>(*query, "--seed", a.seed, "Another seed than the scenario's");
-  query->add_option("--mutation", a.mutation, "Break the code on purpose, or none");
-  query->add_option("--format", a.what, "text or json")->check(CLI::IsMember({"text", "json"}));
+  add_seed(*query, a);
+  add_mutation(*query, a);
+  add_format(*query, a.format);
 }
 
 void describe_alerts(CLI::App& app, Arguments& a) {
@@ -184,11 +195,10 @@ void describe_alerts(CLI::App& app, Arguments& a) {
   add_input(*alerts, a.input, a.settings);
   alerts->add_option("--seeds", a.alerts.seeds, "From the first to the last; 1..20 when it isn't given");
   add_number<std::uint64_t>(*alerts, "--seed", a.seed, "Only this seed");
-  alerts->add_option("--mutation", a.mutation, "Break the code on purpose, or none");
+  add_mutation(*alerts, a);
   alerts->add_option("--until", a.until, "Stop there; otherwise a run goes on while an outage may still be paged");
-  add_number<unsigned>(*alerts, "--jobs", a.alerts.jobs,
-                       "Runs at the same time; as many as there are cores when it isn't given", 1, 1024);
-  alerts->add_option("--format", a.what, "text or json")->check(CLI::IsMember({"text", "json"}));
+  add_jobs(*alerts, a.alerts.jobs);
+  add_format(*alerts, a.format);
   alerts->footer("Exit status: 0 no outage was missed; 1 one was; 2 bad input; 3 unknown; 4 stopped.");
 }
 
@@ -197,24 +207,15 @@ void describe_cure(CLI::App& app, Arguments& a) {
       app.add_subcommand("cure", "Try the usual cures on a run that goes wrong, and rank what would have saved it");
   add_input(*cure, a.input, a.settings);
   add_number<std::uint64_t>(*cure, "--seed", a.seed, "Another seed than the scenario's; those after it are tried, too");
-  cure->add_option("--mutation", a.mutation, "Break the code on purpose, or none");
-  const auto take_seeds = [&a](const std::string& typed) {
-    const auto read = search::parse_seeds(typed);
-    const auto* range = std::get_if<search::SeedRange>(&read);
-    const bool is_range = typed.find("..") != std::string::npos;
-    const std::uint64_t count = !range ? 0 : is_range ? range->last - range->first + 1 : range->first;
-    if (count < 1 || count > 10'000)
-      throw CLI::ValidationError(
-          "--seeds",
-          fmt::format("found {}, expected a whole number from 1 to 10000, or a range of so many", in_quotes(typed)));
-    a.cure.seeds = count;
-    if (is_range) a.cure.load.seed = range->first;
-  };
-  cure->add_option_function<std::string>("--seeds", take_seeds,
-                                         "So many seeds for each cure that is worth it, or a range such as 1..20");
-  add_number<unsigned>(*cure, "--jobs", a.cure.jobs,
-                       "Runs at the same time; as many as there are cores when it isn't given", 1, 1024);
-  cure->add_option("--format", a.what, "text or json")->check(CLI::IsMember({"text", "json"}));
+  add_mutation(*cure, a);
+  add_seed_count(*cure, "So many seeds for each cure that is worth it", 10'000,
+                 [&a](std::uint64_t count, std::optional<std::uint64_t> first) {
+                   a.cure.seeds = count;
+                   if (first) a.cure.load.seed = first;
+                 });
+  cure->add_flag("--verbose", a.cure.verbose, "Show the costs and changes of all cures, not only of the best three");
+  add_jobs(*cure, a.cure.jobs);
+  add_format(*cure, a.format);
 }
 
 void describe_explore(CLI::App& app, Arguments& a) {
@@ -242,8 +243,9 @@ void describe_explore(CLI::App& app, Arguments& a) {
                     "Whether what the scenario expects to come to be does so in the end, whatever happens");
   add_number<std::uint64_t>(*explore, "--walks", options.walks, "How many random walks");
   add_number<std::uint64_t>(*explore, "--seed", options.seed, "Of the random walks");
-  explore->add_option("--mutation", a.mutation, "Break the code on purpose, or none");
+  add_mutation(*explore, a);
   add_number<unsigned>(*explore, "--jobs", a.explore.jobs, "Threads", 1, 256);
+  add_format(*explore, a.format);
 }
 
 }  // namespace
@@ -252,23 +254,23 @@ void describe_commands(CLI::App& app, Arguments& a) {
   app.require_subcommand(1);
   auto* run = app.add_subcommand("run", "Play a scenario to its end and say which claims held");
   add_input(*run, a.input, a.settings);
-  add_number<std::uint64_t>(*run, "--seed", a.seed, "Another seed than the scenario's");
-  run->add_option("--until", a.until, "Another length than the scenario's, such as 90s");
-  run->add_option("--mutation", a.mutation, "Break the code on purpose, or none");
-  add_require(*run, a.run.require_healthy);
-  add_choice<Format>(*run, "--format", a.run.format, "How to tell; transcript: a line for each record",
-                     {{"text", Format::text}, {"json", Format::json}, {"transcript", Format::transcript}});
-  app.add_subcommand("list", "Name the built-in scenarios");
+  add_seed(*run, a);
+  add_mutation(*run, a);
+  add_until(*run, a);
+  add_require(*run, a.run.require);
+  add_format(*run, a.format, {"transcript"});
+  add_format(*app.add_subcommand("list", "Name the built-in scenarios"), a.format);
   auto* schema = app.add_subcommand("schema", "Print the JSON Schema of scenarios");
   schema->add_flag("--markdown", a.markdown, "The format's reference as Markdown instead");
   auto* link = app.add_subcommand("link", "Print the link that opens a scenario in the page");
   add_input(*link, a.input, a.settings);
-  add_number<std::uint64_t>(*link, "--seed", a.seed, "Another seed than the scenario's");
-  link->add_option("--mutation", a.mutation, "Break the code on purpose, or none");
+  add_seed(*link, a);
+  add_mutation(*link, a);
   auto* open = app.add_subcommand("open", "Replay a link and check that it is the same run");
-  open->add_option("link", a.what,
+  open->add_option("link", a.link,
                    "A link, the part of it from #v1. on, a file that the page wrote, or - for standard input")
       ->required();
+  add_format(*open, a.format);
   describe_export(app, a);
   describe_check(app, a);
   describe_traces(app, a);
@@ -290,7 +292,9 @@ void describe_commands(CLI::App& app, Arguments& a) {
   auto* merge = app.add_subcommand("merge", "Make one file of results out of those of a sweep's shards");
   merge->add_option("parts", a.merge.parts, "The files or their folders, in any order")->required();
   merge->add_option("--out", a.merge.out, "The new file: byte by byte that of the whole sweep");
-  add_require(*merge, a.merge.require_healthy);
+  add_require(*merge, a.merge.require);
+  add_format(*merge, a.merge.format);
+  add_tasks_and_examples(app);
 }
 
 }  // namespace netsplit::cli

@@ -50,8 +50,11 @@ struct Arguments {
   std::string step;
   std::string time;
   std::string failed_cas;
-  std::string what;
+  std::string link;
+  std::string format = "text";
   bool markdown = false;
+
+  bool json() const { return format == "json"; }
 };
 
 /// Declares all commands and their options.

@@ -9,6 +9,7 @@
 #include "core/base/ascii.h"
 #include "core/cli/aws_input.h"
 #include "core/cli/files.h"
+#include "core/cli/options.h"
 #include "core/cli/output.h"
 #include "core/cli/program.h"
 #include "core/text/plain_text.h"
@@ -204,7 +205,7 @@ void describe_iam_request(CLI::App& command, IamArguments& a) {
   command.add_option("action", a.action, "Such as s3:GetObject")->required();
   command.add_option("resource", a.resource, "An ARN, '*', or a scenario's resource")->required();
   command
-      .add_option("--from", a.files,
+      .add_option("--input,--from", a.files,
                   "A scenario, or policies, account details or an organization: files, folders, or -")
       ->type_name("FILE");
   describe_aws_imports(command, a.imports);
@@ -223,9 +224,7 @@ void describe_iam_request(CLI::App& command, IamArguments& a) {
   add_list("--off", a.switched_off, "STATEMENT",
            "Leave out a statement: its Sid, FILE:LINE, POLICY#NUMBER, or a whole policy");
   command.add_flag("--unlisted-action", a.unlisted_action, "Take an action that is not in the list of AWS's actions");
-  command.add_option("--format", a.format, "text or json")->check(CLI::IsMember({"text", "json"}));
-  command.add_flag_callback(
-      "--json", [&a] { a.format = "json"; }, "The same as --format json");
+  add_format(command, a.format);
 }
 
 }  // namespace

@@ -104,7 +104,7 @@ AwsInput read_aws_input(const std::vector<std::string>& words, const std::vector
       refuse(word, "found a scenario among other files, expected it alone; add policies to it with --aws");
   }
   if (!input.cloud && !imports.empty())
-    refuse("--aws", "found no scenario, expected one to add these files to; without one, give them with --from");
+    refuse("--aws", "found no scenario, expected one to add these files to; without one, give them with --input");
   return input;
 }
 

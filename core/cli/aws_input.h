@@ -9,7 +9,7 @@
 #include "core/aws/network/load.h"
 #include "core/text/refusal.h"
 
-// What `--from` of `netsplit aws` names. The functions throw a Refusal whose path is the file or the option at fault.
+// What `--input` of `netsplit aws` names. The functions throw a Refusal whose path is the file or the option at fault.
 namespace netsplit::cli {
 
 /// The cloud of one scenario, or else files.

@@ -5,6 +5,7 @@
 #include "core/aws/cloud/calls.h"
 #include "core/aws/network/report.h"
 #include "core/cli/aws_input.h"
+#include "core/cli/options.h"
 #include "core/cli/output.h"
 #include "core/cli/program.h"
 
@@ -91,7 +92,8 @@ void describe_aws_reach(CLI::App& aws, ReachArguments& arguments) {
   c.add_option("FROM", arguments.from, "An id, a Name tag, a logical id, an address, a subnet, or internet")
       ->required();
   c.add_option("TO", arguments.to, "The same, or a service such as s3")->required();
-  c.add_option("--from", arguments.paths, "A scenario, or files and folders: aws ec2 describe-*, CloudFormation")
+  c.add_option("--input,--from", arguments.paths,
+               "A scenario, or files and folders: aws ec2 describe-*, CloudFormation")
       ->required()
       ->type_name("PATH");
   describe_aws_imports(c, arguments.imports);
@@ -108,9 +110,7 @@ void describe_aws_reach(CLI::App& aws, ReachArguments& arguments) {
       ->allow_extra_args(false);
   c.add_option("--to-group", arguments.to_groups, "The same for TO")->type_name("GROUP")->allow_extra_args(false);
   c.add_flag("--ipv4", arguments.ipv4, "Ask about IPv4 alone, even if both ends have IPv6");
-  c.add_option("--format", arguments.format, "text or json")->check(CLI::IsMember({"text", "json"}));
-  c.add_flag_callback(
-      "--json", [&arguments] { arguments.format = "json"; }, "The same as --format json");
+  add_format(c, arguments.format);
   c.footer("Exit status: 0 reaches; 1 does not; 2 bad input; 3 cannot tell, or only for some ports or addresses.");
 }
 

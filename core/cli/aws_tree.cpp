@@ -4,6 +4,7 @@
 
 #include "core/aws/cloud/report.h"
 #include "core/cli/aws_input.h"
+#include "core/cli/options.h"
 #include "core/cli/output.h"
 #include "core/cli/program.h"
 
@@ -63,7 +64,7 @@ std::size_t item_to_lose(const aws::Cloud& cloud, const aws::Tree& tree, const s
 
 void describe_aws_tree(CLI::App& aws, TreeArguments& arguments) {
   CLI::App& c = *aws.add_subcommand("tree", "Show accounts, regions, zones and resources, and what a loss takes along");
-  c.add_option("--from", arguments.paths, "A scenario, or the files and folders that may and reach read")
+  c.add_option("--input,--from", arguments.paths, "A scenario, or the files and folders that may and reach read")
       ->required()
       ->type_name("PATH");
   describe_aws_imports(c, arguments.imports);
@@ -72,9 +73,7 @@ void describe_aws_tree(CLI::App& aws, TreeArguments& arguments) {
   c.add_option("--parameter", arguments.parameters, "A template's parameter, AWS::Region, or an export")
       ->type_name("NAME=VALUE")
       ->allow_extra_args(false);
-  c.add_option("--format", arguments.format, "text or json")->check(CLI::IsMember({"text", "json"}));
-  c.add_flag_callback(
-      "--json", [&arguments] { arguments.format = "json"; }, "The same as --format json");
+  add_format(c, arguments.format);
   c.footer("Exit status: 0 the tree was printed, whatever fails in it; 2 bad input.");
 }
 
@@ -86,7 +85,7 @@ int aws_tree(const TreeArguments& arguments) try {
         std::make_shared<const aws::Cloud>(cloud_of_files(input.files, template_parameters(arguments.parameters)));
   const aws::Cloud& cloud = *input.cloud;
   const aws::Tree tree = aws::tree_of(cloud);
-  if (tree.empty()) refuse("--from", "found no account, policy or VPC in the files, expected at least one");
+  if (tree.empty()) refuse("--input", "found no account, policy or VPC in the files, expected at least one");
   std::optional<aws::TriedLoss> loss;
   if (arguments.lose) {
     const std::size_t item = item_to_lose(cloud, tree, *arguments.lose);

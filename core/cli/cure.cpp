@@ -15,6 +15,8 @@
 namespace netsplit::cli {
 namespace {
 
+constexpr std::size_t kCuresInFull = 3;
+
 std::string other_seeds_text(const CureRequest& request, std::uint64_t seed) {
   return fmt::format(
       "Only seed {} was run, and other seeds may go wrong. To find one, and then cure it with --seed:\n"
@@ -36,11 +38,12 @@ int cure(const CureRequest& request) {
     Progress progress;
     while (!trial.advance(kEventsBetweenLooks)) progress.show(trial.world().now(), source.scenario.until);
   }
+  const search::Assessment assessment = search::assess(trial);
   if (!request.json) {
-    for (const std::string& line : search::verdict_lines(trial)) say("{}\n", line);
+    for (const std::string& line : search::verdict_lines(trial)) say_wrapped({}, line);
     if (trial.broken().empty() && !trial.health().is_bad()) {
       if (request.seeds > 1) say_lines(other_seeds_text(request, source.scenario.seed));
-      return exit_status(trial, false);
+      return exit_status(assessment.status());
     }
   }
   const unsigned jobs = jobs_or_cores(request.jobs);
@@ -63,10 +66,12 @@ int cure(const CureRequest& request) {
   const bool has_doubts =
       std::any_of(doubts.begin(), doubts.end(), [](const InputDoubt& doubt) { return doubt.health; });
   if (request.json) {
-    const std::string json = search::cures_json(search);
-    print(with_value_at(json, "/health", health_json(trial.health())).value_or(json));
+    std::string json = search::cures_json(search);
+    json = with_value_at(json, "/health", health_json(trial.health())).value_or(json);
+    print(with_value_at(json, "/assessment", assessment.json().take()).value_or(json));
   } else {
-    say_lines(search::cures_text(search, run_arguments(request.what, request.load)));
+    say_lines(search::cures_text(search, run_arguments(request.what, request.load),
+                                 request.verbose ? SIZE_MAX : kCuresInFull));
     if (has_doubts)
       say("These cures were tried only against what is modelled. With them, the answer is still unknown: see the first "
           "lines.\n");
@@ -74,7 +79,7 @@ int cure(const CureRequest& request) {
       say("No cure helped early on, so the search ended after {} of {} seeds.\n", runs, request.seeds);
   }
   if (stop) return kStopped;
-  if (search.nothing_to_cure()) return exit_status(trial, false);
+  if (search.nothing_to_cure()) return exit_status(assessment.status());
   return search.best().empty() ? kClaimViolated : has_doubts ? kUndecided : kClaimsHold;
 }
 

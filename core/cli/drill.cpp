@@ -186,9 +186,9 @@ int print_drill_report(const DrillRequest& request, const drill::Report& report,
     complain("To get the patches, add --fix drill.diff; then apply them with: patch -p1 < drill.diff\n");
   if (!report.complete) return kStopped;
   using Verdict = drill::Report::Verdict;
-  return report.verdict() == Verdict::findings  ? kClaimViolated
-         : report.verdict() == Verdict::unknown ? kUndecided
-                                                : kClaimsHold;
+  return exit_status(report.verdict() == Verdict::findings  ? search::Status::violated
+                     : report.verdict() == Verdict::unknown ? search::Status::unknown
+                                                            : search::Status::holds);
 }
 
 }  // namespace
@@ -208,23 +208,25 @@ void describe_drill(CLI::App& command, DrillRequest& request) {
   command.add_option("--fix", request.fix, "Write the patches as a diff to this file; - prints only the diff")
       ->type_name("FILE")
       ->check(leaves_an_input);
-  command.add_option("--format", request.format, "text, json, markdown, junit or sarif")
-      ->check(CLI::IsMember({"text", "json", "markdown", "junit", "sarif"}));
+  add_format(command, request.format, {"markdown", "junit", "sarif"});
   command
       .add_option("--accept", request.accept,
                   fmt::format("Accepted risks and tolerated downtime; {} if it exists", kUsualRisksFile))
       ->type_name("FILE");
-  command.add_option("--assume", request.assumptions, "NAME=VALUE: what your settings don't say, such as brokers=5")
-      ->allow_extra_args(false);
-  command.add_option("--set", request.settings, "PATH=VALUE: another value of this field of the scenario")
-      ->allow_extra_args(false);
+  add_assume(command, request.assumptions);
+  add_set(command, request.settings);
   command.add_option("--page", request.page, "The address of the playground, which links then begin with");
-  add_number<int>(command, "--seeds", request.seeds, "Seeds for each fault; usually 3", 1, 1'000);
-  add_number<unsigned>(command, "--jobs", request.jobs,
-                       "Runs at the same time; as many as there are cores when it isn't given", 1, 1024);
+  add_seed_count(command, "So many seeds for each fault (usually 3)", 1'000,
+                 [&request](std::uint64_t count, std::optional<std::uint64_t> first) {
+                   request.seeds = static_cast<int>(count);
+                   request.first_seed = first;
+                 });
+  add_jobs(command, request.jobs);
   auto* shard = command.add_option("--shard", request.shard,
-                                   "I/N: do only this share of the faults, and print its results for --from");
-  command.add_option("--from", request.parts, "The results of a shard; runs that are missing are done here")
+                                   "I/N: do only this share of the faults, and print its results for --shard-results");
+  command
+      .add_option("--shard-results,--from", request.parts,
+                  "The results of a shard; runs that are missing are done here")
       ->type_name("FILE")
       ->allow_extra_args(false)
       ->excludes(shard);

@@ -1,4 +1,5 @@
 #pragma once
+#include <cstdint>
 #include <functional>
 #include <optional>
 #include <string>
@@ -25,6 +26,7 @@ struct DrillRequest {
   std::string page;
   std::string shard;
   int seeds = 0;
+  std::optional<std::uint64_t> first_seed;  ///< the scenario's unless given
   unsigned jobs = 0;
 };
 void describe_drill(CLI::App& command, DrillRequest& request);

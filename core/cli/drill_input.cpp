@@ -7,6 +7,7 @@
 #include <set>
 
 #include "core/cli/drill.h"
+#include "core/cli/folder_file.h"
 #include "core/cli/program.h"
 #include "core/cli/traces.h"
 #include "core/scenario/settings.h"
@@ -60,6 +61,7 @@ class SourceReader {
   drill::Sources sources;
   std::vector<std::string> left_out;
   std::vector<std::string> notes;
+  std::optional<BadDrillInput> unsupported;  ///< The first file that was left out and is of a well-known kind.
 
   void add(const std::string& word) {
     if (is_folder(word)) return add_folder(word, 0);
@@ -86,7 +88,7 @@ class SourceReader {
       if (has_ending(path, kDrillEndings) || (has_ending(path, kOtherEndings) && is_surely_input(path)))
         add_file(path, true);
       else
-        left_out.push_back(name_in_reports(path));
+        leave_out(name_in_reports(path), unsupported_file(path, {}));
     if (!listing.folders.empty() && depth == kDeepestFolder)
       throw BadDrillInput{folder, {"", fmt::format("found folders more than {} deep, expected fewer", kDeepestFolder)}};
     for (const std::string& inner : listing.folders) add_folder(inner, depth + 1);
@@ -105,21 +107,25 @@ class SourceReader {
     UserFile file{name, std::get<std::string>(std::move(read))};
     if (path != kStandardInput && traces::looks_like_traces(file.text)) return traces_.push_back({path});
     if (traces::looks_like_traces(file.text)) return traces_.push_back({path, &(piped_ = std::move(file.text))});
+    const Expected<FolderFile> sorted = sort_folder_file(path, file.text);
+    const auto* kind = std::get_if<FolderFile>(&sorted);
+    if (in_folder && !kind) throw BadDrillInput{path, std::get<InputError>(sorted)};
+    if (in_folder && !kind->is_read) return leave_out(name, kind->unsupported);
+    if (const UnsupportedFile* other = unsupported_file(path, file.text)) throw BadDrillInput{path, other->error()};
     if (stored != file.text) sources.stored_bytes[name] = std::move(stored);
-    if (importer_of_text(file.text) || (!is_scenario_text(file.text) && !in_folder && drill::importer_of_file(file)))
+    if ((kind && kind->importer) || (!is_scenario_text(file.text) && !in_folder && drill::importer_of_file(file)))
       return sources.files.push_back(std::move(file));
-    // An object that no importer recognises is damaged. It gets its error, since the drill would be another without it.
-    const bool damaged = file.text.starts_with("kind:") || file.text.find("\nkind:") != std::string::npos;
-    if (in_folder && !damaged && !is_scenario_text(file.text)) {
-      if (auto error = failed_render(path, file.text)) throw BadDrillInput{path, *std::move(error)};
-      return left_out.push_back(name);
-    }
     auto opened = open_text(file.text, name, {});
     if (const auto* error = std::get_if<InputError>(&opened)) throw BadDrillInput{path, *error};
     warn_of_other_rules(std::get<Source>(opened));
     std::string& text = std::get<Source>(opened).scenario.text;
     const bool as_written = text == file.text;
     set_scenario(path, {as_written ? name : std::string(kGeneratedScenario), std::move(text)}, as_written);
+  }
+
+  void leave_out(const std::string& name, const UnsupportedFile* kind) {
+    left_out.push_back(name);
+    if (kind && !unsupported) unsupported = BadDrillInput{name, kind->error()};
   }
 
   void set_scenario(const std::string& word, UserFile scenario, bool is_a_file) {
@@ -141,16 +147,16 @@ std::optional<drill::Sources> read_drill_sources(const DrillRequest& request, st
   for (const std::string& word : request.words) reader.add(word);
   reader.add_traces();
   if (reader.sources.files.empty() && reader.sources.scenario.text.empty())
-    throw BadDrillInput{request.words[0],
-                        {"", "found nothing to drill, expected manifests, settings, traces or a scenario"}};
+    throw reader.unsupported.value_or(BadDrillInput{
+        request.words[0], {"", "found nothing to drill, expected manifests, settings, traces or a scenario"}});
   if (!request.assumptions.empty())
-    reader.sources.files.push_back(
-        {"assumptions", fmt::format("netsplit.{}\n", fmt::join(request.assumptions, "\nnetsplit."))});
+    reader.sources.files.push_back({"assumptions", assumptions_file(request.assumptions)});
   for (const std::string& typed : request.settings) {
     auto setting = parse_setting(typed);
     if (const auto* error = std::get_if<InputError>(&setting)) throw BadDrillInput{"--set", {"", error->message}};
     reader.sources.settings.push_back(std::get<Setting>(std::move(setting)));
   }
+  if (request.first_seed) reader.sources.settings.push_back({"/seed", std::to_string(*request.first_seed)});
   reader.sources.seeds = request.seeds;
   skipped = std::move(reader.notes);
   if (!reader.left_out.empty())

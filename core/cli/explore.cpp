@@ -1,5 +1,6 @@
 #include <fmt/format.h>
 
+#include <algorithm>
 #include <charconv>
 #include <chrono>
 #include <cstdio>
@@ -133,7 +134,6 @@ std::string word_of(const FaultBudget& faults, std::size_t nodes) {
 std::string_view why_open() {
   return stop_when_asked() ? "stopped when asked to" : "stopped before its states fill the memory";
 }
-int open_status() { return stop_when_asked() ? kStopped : kUndecided; }
 
 std::string_view word_of(Explorer::End end) {
   switch (end) {
@@ -197,7 +197,8 @@ Start begin(const ExploreRequest& request, Source&& opened) {
   return start;
 }
 
-void print_link(const Start& start, const Way& way) {
+/// Empty if the way is too long for a link.
+std::string link_along(const Start& start, const Way& way) {
   const Source& source = start.source;
   Link link = link_of(start.request.what, start.request.load, source);
   link.seed = source.scenario.seed;
@@ -209,8 +210,7 @@ void print_link(const Start& start, const Way& way) {
   ScenarioRun run(source.scenario, link.commands, way.end);
   while (!run.advance(kStatesBetweenLooks)) {}
   link.identify(run.world());
-  const std::string text = encode_link(link, source.scenario);
-  if (!text.empty()) say("the link that opens it\n  {}\n", text);
+  return encode_link(link, source.scenario);
 }
 
 /// `repeats_from`: after so many choices it begins to repeat.
@@ -220,7 +220,27 @@ void print_way(const Start& start, const Way& way, std::size_t repeats_from = SI
     if (i == repeats_from) say("      and from here on again and again\n");
     say("  {:2}. {}\n", i + 1, way.story[i]);
   }
-  print_link(start, way);
+  if (const std::string link = link_along(start, way); !link.empty()) say("the link that opens it\n  {}\n", link);
+}
+
+/// Adds fields to the open object.
+void put_way(JsonText& json, const Start& start, const Way& way, std::size_t repeats_from = SIZE_MAX) {
+  json.array("steps");
+  for (const std::string& step : way.story) json.break_line().put({}, step);
+  json.end().put("link", link_along(start, way));
+  if (repeats_from != SIZE_MAX) json.put("repeats_from", repeats_from);
+}
+
+/// `json` has the search's own fields, and is still open.
+void print_search_json(JsonText json, const Scenario& scenario, const Assessment& assessment) {
+  json.put("scenario", scenario.name).put("assessment", assessment.json()).array("doubts");
+  for (const InputDoubt& doubt : scenario.doubts) json.put({}, doubt.text);
+  print(std::move(json.end().end()).take() + '\n');
+}
+
+int search_status(const Assessment& assessment, bool is_open) {
+  const Status status = assessment.status();
+  return is_open && status == Status::unknown && stop_when_asked() ? kStopped : exit_status(status);
 }
 
 Duration pace_of(const Scenario& scenario) { return std::min(kPace, scenario.until / 1000); }
@@ -271,31 +291,44 @@ void print_allowed(const Start& start, const ExploreOptions& options) {
 
 /// Whether what the scenario expects to come to be does so.
 int explore_eventually(const Start& start, const ExploreOptions& options) {
-  int status = kClaimsHold;
-  bool any = false;
-  print_doubts(start.source.scenario);
-  print_allowed(start, options);
+  const Scenario& scenario = start.source.scenario;
+  const auto& monitors = start.world.monitors();
+  if (std::none_of(monitors.begin(), monitors.end(), [](const Monitor& m) { return m.is_aim(); }))
+    return bad_input(start.request.what, {"/expect/eventually", "--eventually needs at least one entry here"});
+  const bool as_text = !start.request.json;
+  if (as_text) {
+    print_doubts(scenario);
+    print_allowed(start, options);
+  }
+  RunFacts facts{.has_unsupported_input = !scenario.doubts.empty()};
+  JsonText json;
+  json.object().array("claims");
   const std::atomic<bool>& stop = stop_when_asked();
-  for (const Monitor& aim : start.world.monitors()) {
+  for (const Monitor& aim : monitors) {
     if (!aim.is_aim()) continue;
-    any = true;
+    const std::string_view claim = aim.claims().front()->name;
     Liveness liveness(start.world, options, aim);
     Report report;
     while (!stop && !memory_is_short() && liveness.advance(between_looks(kStatesBetweenLooks, start.world)))
-      report.show(liveness, aim.claims().front()->name);
+      report.show(liveness, claim);
     report.clear();
-    say("  {}  {}: {} ({} states)\n", word_of(liveness.answer()), aim.claims().front()->name, explained(liveness),
-        counted(liveness.states()));
-    if (status == kClaimsHold && liveness.answer() == Liveness::Answer::open) status = open_status();
-    if (status == kClaimsHold && liveness.answer() == Liveness::Answer::undecided) status = kUndecided;
-    if (liveness.path().empty()) continue;
-    status = kClaimViolated;
-    const Duration pace = pace_of(start.source.scenario);
-    if (const auto way = follow(start.world, options, liveness.path(), pace, liveness.round()))
-      print_way(start, *way, liveness.round().from);
+    if (as_text)
+      say("  {}  {}: {} ({} states)\n", word_of(liveness.answer()), claim, explained(liveness),
+          counted(liveness.states()));
+    json.break_line().object().put("claim", claim).put("why", explained(liveness)).put("states", liveness.states());
+    facts.stopped = facts.stopped || liveness.answer() == Liveness::Answer::open;
+    if (liveness.answer() == Liveness::Answer::open || liveness.answer() == Liveness::Answer::undecided)
+      facts.unknown.emplace_back(claim);
+    if (!liveness.path().empty()) {
+      facts.broken.emplace_back(claim);
+      const auto way = follow(start.world, options, liveness.path(), pace_of(scenario), liveness.round());
+      if (way && as_text) print_way(start, *way, liveness.round().from);
+      if (way && !as_text) put_way(json, start, *way, liveness.round().from);
+    }
+    json.end();
   }
-  if (any) return status == kClaimsHold && !start.source.scenario.doubts.empty() ? kUndecided : status;
-  return bad_input(start.request.what, {"/expect/eventually", "--eventually needs at least one entry here"});
+  if (!as_text) print_search_json(std::move(json.end()), scenario, assess(facts));
+  return search_status(assess(facts), facts.stopped);
 }
 
 /// An option that this search would not heed.
@@ -362,27 +395,48 @@ std::optional<InputError> unfit(const Scenario& scenario, const FaultBudget& fau
   return std::nullopt;
 }
 
+Assessment assess_search(const Explorer& explorer, const Scenario& scenario) {
+  if (const Explorer::Broken* broken = explorer.broken())
+    return assess(RunFacts{.broken = {std::string(broken->finding.claim->name)}});
+  const Explorer::End end = explorer.end();
+  return assess(RunFacts{
+      .stopped = end == Explorer::End::open || end == Explorer::End::out_of_states || end == Explorer::End::sampled,
+      .has_unsupported_input = !scenario.doubts.empty()});
+}
+
+JsonText outcome_json(const Start& start, const Explorer& explorer, const std::optional<Way>& way) {
+  const Explorer::Counts& counts = explorer.counts();
+  JsonText json;
+  json.object().put("states", counts.distinct).put("generated", counts.generated).put("depth", counts.depth);
+  json.put("end", word_of(explorer.end())).array("claims");
+  if (const Explorer::Broken* broken = explorer.broken()) {
+    json.object().put("claim", broken->finding.claim->name).put("why", with_names(broken->finding.why, start.world));
+    if (way) put_way(json, start, *way);
+    json.end();
+  }
+  json.end();
+  return json;
+}
+
 /// What became of a search that is over, or was stopped.
 int print_outcome(const Start& start, const Explorer& explorer, const ExploreOptions& options, double seconds) {
   const Scenario& scenario = start.source.scenario;
-  say("{}: {}\n", scenario.name, scenario.title);
-  print_doubts(scenario);
-  print_allowed(start, options);
-  if (options.symmetry) print_symmetry(explorer);
-  print_counts(explorer, seconds);
-  say("claims\n");
-  print_claims(explorer, start.world, scenario);
-  if (explorer.broken()) {
-    const auto way = follow(start.world, options, explorer.path(), pace_of(scenario));
+  const Assessment assessment = assess_search(explorer, scenario);
+  const std::optional<Way> way =
+      explorer.broken() ? follow(start.world, options, explorer.path(), pace_of(scenario)) : std::nullopt;
+  if (start.request.json) {
+    print_search_json(outcome_json(start, explorer, way), scenario, assessment);
+  } else {
+    say("{}: {}\n", scenario.name, scenario.title);
+    print_doubts(scenario);
+    print_allowed(start, options);
+    if (options.symmetry) print_symmetry(explorer);
+    print_counts(explorer, seconds);
+    say("claims\n");
+    print_claims(explorer, start.world, scenario);
     if (way) print_way(start, *way);
-    return kClaimViolated;
   }
-  switch (explorer.end()) {
-    case Explorer::End::open: return open_status();
-    case Explorer::End::out_of_states:
-    case Explorer::End::sampled: return kUndecided;
-    default: return scenario.doubts.empty() ? kClaimsHold : kUndecided;
-  }
+  return search_status(assessment, explorer.end() == Explorer::End::open);
 }
 
 }  // namespace

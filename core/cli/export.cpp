@@ -24,7 +24,7 @@ void play(Timeline& timeline, Time until) {
 }
 
 int write_postmortem(const ExportRequest& request, const Source& source) {
-  if (request.from) return bad_input("--from", {"", "a post-mortem always covers the whole run"});
+  if (request.from) return bad_input("--since", {"", "a post-mortem always covers the whole run"});
   if (!request.page.empty() && !search::is_page_address(request.page))
     return bad_input("--page", {"", fmt::format("found {}, expected an address such as https://example.org/netsplit/",
                                                 in_quotes(request.page))});
@@ -40,8 +40,8 @@ int write_postmortem(const ExportRequest& request, const Source& source) {
 
 int write_jaeger(const ExportRequest& request, const Source& source, const Timeline& timeline, Stretch stretch) {
   const traces::JaegerExport exported = traces::jaeger_export(source.scenario, timeline, stretch);
-  if (!exported.refusal.empty()) return bad_input(request.what, {"--as " + request.format, exported.refusal});
-  if (!exported.missing.empty()) complain(fmt::format("--as {}: {}\n", request.format, exported.missing));
+  if (!exported.refusal.empty()) return bad_input(request.what, {"--format " + request.format, exported.refusal});
+  if (!exported.missing.empty()) complain(fmt::format("--format {}: {}\n", request.format, exported.missing));
   traces::write_jaeger_json(exported.set, print);
   return kClaimsHold;
 }
@@ -54,7 +54,7 @@ int export_run(const ExportRequest& request) {
   const Source& source = std::get<Source>(opened);
   warn_of_other_rules(source);
   if (request.format == kPostmortem) return write_postmortem(request, source);
-  if (!request.page.empty()) return bad_input("--page", {"", "needs --as postmortem"});
+  if (!request.page.empty()) return bad_input("--page", {"", "needs --format postmortem"});
   if (request.format == kOpenMetrics) return export_metrics(request, source);
   const Time until = request.to.value_or(source.scenario.until);
   Timeline timeline(source.scenario.spec, {source.scenario.limits(source.scenario.until)});
@@ -66,9 +66,9 @@ int export_run(const ExportRequest& request) {
   if (request.format == traces::kJaegerFormat) return write_jaeger(request, source, timeline, stretch);
   const FormatEntry& format = *find_export_format(request.format);
   if (const std::string why = why_not_to_export(format, timeline, stretch); !why.empty())
-    return bad_input(request.what, {"--as " + request.format, why});
+    return bad_input(request.what, {"--format " + request.format, why});
   if (const std::string missing = missing_from_export(format, timeline, stretch); !missing.empty())
-    complain(fmt::format("--as {}: {}\n", request.format, missing));
+    complain(fmt::format("--format {}: {}\n", request.format, missing));
   format.write_to(timeline, source.scenario.seed, stretch, print);
   return kClaimsHold;
 }

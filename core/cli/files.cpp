@@ -1,17 +1,12 @@
 #include "core/cli/files.h"
 
-#include <fmt/format.h>
-
 #include <algorithm>
-#include <cctype>
 #include <cstdio>
 #include <filesystem>
 #include <mutex>
-#include <set>
 #include <utility>
 
 #include "core/base/ascii.h"
-#include "core/text/line_edit.h"
 #include "core/text/text_encoding.h"
 #include "core/text/yaml.h"
 
@@ -21,51 +16,6 @@ namespace {
 // Kept for the whole process, so that no command can forget to protect one of its inputs.
 std::mutex read_paths_mutex;
 std::vector<std::string> read_paths;
-
-bool is_http_error(std::string_view word) { return word.size() == 3 && word >= "400" && word <= "599"; }
-
-/// Many error messages are valid YAML: "Error: no chart", "404: Not Found", "Unable to connect to the server: EOF", {"status": 404}.
-/// Any other field makes it another tool's file, such as a table of translations.
-bool is_error_message(const Yaml& document, bool is_json) {
-  static const std::set<std::string> errors{"error", "fatal", "panic", "documentation_url"};
-  static const std::set<std::string> details{"message", "warning", "status", "code", "reason", "detail", "usage"};
-  bool has_error = false;
-  for (const Yaml& field : document.items) {
-    const std::string key = lower_case(field.key);
-    const bool is_sentence = !is_json && key.find(' ') != std::string::npos;
-    const bool is_error = errors.contains(key) || is_http_error(key) || is_sentence;
-    if (!field.items.empty() || (!is_error && !details.contains(key))) return false;
-    has_error = has_error || is_error || is_http_error(field.text);
-  }
-  return has_error;
-}
-
-/// No failed render writes one, so such a file is a placeholder or was commented out. "# Source:" is Helm's.
-bool has_own_comment(std::string_view text) {
-  const std::vector<std::string_view> lines = lines_of_file(text);
-  return std::any_of(lines.begin(), lines.end(),
-                     [](std::string_view line) { return line.starts_with('#') && !line.starts_with("# Source:"); });
-}
-
-/// What is there in place of objects; empty if there are some.
-std::string instead_of_objects(std::string_view text, bool is_json) {
-  const std::size_t start = text.find_first_not_of(" \t\r\n");
-  if (start == std::string_view::npos) return "an empty file";
-  std::vector<Yaml> documents;
-  std::vector<std::string> repeated_keys;
-  const auto error = parse_yaml(text, documents, &repeated_keys);
-  for (const Yaml& document : documents)
-    if (is_error_message(document, is_json)) return "an error message";
-  if (is_json) {
-    // Other tools' JSON may have comments, or be an empty list.
-    if (std::string_view("{[/").find(text[start]) == std::string_view::npos) return "text that is not JSON";
-    return error && text.find("\"apiVersion\"") != std::string_view::npos ? "objects that are cut off or damaged" : "";
-  }
-  if (error) return fmt::format("unreadable YAML ({})", *error);
-  if (documents.empty()) return has_own_comment(text) ? "" : "only empty documents";
-  // The items of a list count as documents.
-  return documents.size() == 1 && documents[0].shape == Yaml::Shape::text ? "plain text" : "";
-}
 
 }  // namespace
 
@@ -116,17 +66,6 @@ Expected<std::string> read_user_file(const std::string& path, std::string* store
   // A file that was cut off stays undecoded: decoding could shrink it below the limit, and hide that its end is missing.
   if (bytes->size() > kLongestYaml) return std::move(*bytes);
   return decode_text(std::move(*bytes));
-}
-
-std::optional<InputError> failed_render(const std::string& path, std::string_view text) {
-  constexpr std::string_view kYamlEndings[] = {".yaml", ".yml"};
-  constexpr std::string_view kJsonEnding[] = {".json"};
-  const bool is_json = has_ending(path, kJsonEnding);
-  const std::string found = is_json || has_ending(path, kYamlEndings) ? instead_of_objects(text, is_json) : "";
-  if (found.empty()) return std::nullopt;
-  return InputError{"", fmt::format("found {}, as after a failed render, expected objects; render it again, or name "
-                                    "the other files instead of their folder",
-                                    found)};
 }
 
 bool path_exists(const std::string& path) {

@@ -27,9 +27,6 @@ bool was_read(const std::string& path);
 std::string why_unreadable(const std::string& path);
 /// The decoded text of a scenario, a saved link or a file to import. `stored`, if given, gets the bytes on disk.
 Expected<std::string> read_user_file(const std::string& path, std::string* stored = nullptr);
-/// An error if this YAML or JSON file of a folder is empty, unreadable or an error message, as after a failed `helm template >`.
-/// To skip it like another tool's file would let the rest of the system pass without it.
-std::optional<InputError> failed_render(const std::string& path, std::string_view text);
 
 /// Whether there is a file, a folder or a pipe at this path, or it stands for standard input.
 bool path_exists(const std::string& path);

@@ -7,6 +7,7 @@
 #include <utility>
 
 #include "core/cli/files.h"
+#include "core/cli/folder_file.h"
 #include "core/cli/output.h"
 #include "core/cli/program.h"
 #include "core/cli/traces.h"
@@ -29,6 +30,8 @@ constexpr std::string_view kFileEndings[] = {".yaml", ".yml",  ".json", ".proper
                                              ".sql",  ".test", "/"};
 constexpr std::size_t kMostFilesInFolder = 1'000;
 constexpr std::size_t kLongestNote = 2'000;
+/// Stands for the path of assumptions_file.
+constexpr char kAssumeOption[] = "--assume";
 
 /// Thrown with the argument or the file that is at fault.
 struct BadArgument {
@@ -109,6 +112,7 @@ class InputBuilder {
       throw BadArgument{"netsplit", {"", "say what to run: a file, a folder, a link, or a name from `netsplit list`"}};
     if (!trace_files_.empty()) import_traces();
     if (!has_scenario()) refuse_rules_alone();
+    if (!arguments.assumptions.empty()) add_assumptions(arguments.assumptions);
     if (!imports_.empty() || arguments.monitored) import_all(arguments.monitored);
     return std::move(input_);
   }
@@ -149,6 +153,14 @@ class InputBuilder {
       add_file(word, flag, false);
   }
 
+  void add_assumptions(const std::vector<std::string>& assumptions) {
+    const Importer* importer = importer_of_text(texts_[kAssumeOption] = assumptions_file(assumptions));
+    if (!importer)
+      throw BadArgument{kAssumeOption, {"", "found no assumption, expected NAME=VALUE, such as brokers=5"}};
+    imports_.push_back({importer, kAssumeOption, true});
+    input_.arguments += assume_arguments(assumptions);
+  }
+
   /// Rules say nothing about the system that they watch.
   void refuse_rules_alone() {
     const auto are_rules = [](const Import& file) { return file.importer->name == "rules"; };
@@ -167,6 +179,8 @@ class InputBuilder {
   void add_file(const std::string& path, const Importer* flag, bool in_folder) {
     const std::string& text = text_of(path);
     if (!flag && !in_folder && traces::looks_like_traces(text)) return trace_files_.push_back({path, &text});
+    if (const UnsupportedFile* unsupported = flag ? nullptr : unsupported_file(path, text))
+      throw BadArgument{path, unsupported->error()};
     const Importer* importer = flag ? flag : importer_of_text(text);
     if (!importer && !is_scenario_text(text)) importer = importer_by_ending(path);
     if (!flag && !in_folder && !(importer && importer->name == "rules") && !is_scenario_text(text))
@@ -186,20 +200,20 @@ class InputBuilder {
     if (listing.files.size() > kMostFilesInFolder)
       throw BadArgument{folder, {"", fmt::format("this folder has more than {} files to read", kMostFilesInFolder)}};
     std::vector<std::string> left_out;
+    std::optional<BadArgument> unsupported;
     for (const std::string& path : listing.files) {
-      const std::string& text = text_of(path);
-      const Importer* importer = importer_of_text(text);
-      // An object that no importer recognises is damaged. It gets its error, since the run would be another without it.
-      const bool damaged = !importer && (text.starts_with("kind:") || text.find("\nkind:") != std::string::npos);
-      if (const auto error = damaged || importer || is_scenario_text(text) ? std::nullopt : failed_render(path, text))
-        throw BadArgument{path, *error};
-      if (damaged || (flag ? importer == flag : importer || is_scenario_text(text)))
+      const Expected<FolderFile> sorted = sort_folder_file(path, text_of(path));
+      if (const auto* error = std::get_if<InputError>(&sorted)) throw BadArgument{path, *error};
+      const FolderFile& file = std::get<FolderFile>(sorted);
+      if (file.unsupported && !unsupported) unsupported = BadArgument{path, file.unsupported->error()};
+      if (file.is_damaged || (flag ? file.importer == flag : file.is_read))
         add_file(path, flag, true);
       else
         left_out.push_back(path);
     }
     if (left_out.size() == listing.files.size() && !flag && has_trace_files(folder))
       return trace_files_.push_back({folder});
+    if (left_out.size() == listing.files.size() && unsupported) throw BadArgument(*unsupported);
     const std::string folders = file_names_of(listing.folders);
     if (left_out.size() == listing.files.size())
       throw BadArgument{
@@ -328,9 +342,15 @@ class InputBuilder {
       }
       files.push_back(file);
       texts.push_back(with_file_name(importer, text_of(file.path), file.path));
-      input_.files.push_back({file.flagged ? fmt::format("--{}", importer.name) : "", file.path});
+      if (file.path != kAssumeOption)
+        input_.files.push_back({file.flagged ? fmt::format("--{}", importer.name) : "", file.path});
     }
     if (files.empty()) return;
+    if (!accepted && files.front().path == kAssumeOption)
+      throw BadArgument{kAssumeOption,
+                        {"", fmt::format("found a run without {0}, expected one with {0}; what is assumed of other "
+                                         "systems is changed with --set",
+                                         importer.needs)}};
     if (!accepted && !given)
       throw BadArgument{
           files.front().path,
@@ -394,6 +414,16 @@ std::optional<Input> build_input(const InputArguments& arguments, FileTexts& tex
 
 }  // namespace
 
+std::string assumptions_file(const std::vector<std::string>& assumptions) {
+  return fmt::format("netsplit.{}\n", fmt::join(assumptions, "\nnetsplit."));
+}
+
+std::string assume_arguments(const std::vector<std::string>& assumptions) {
+  std::string arguments;
+  for (const std::string& assumption : assumptions) arguments += " --assume " + shell_word(assumption);
+  return arguments;
+}
+
 std::optional<Input> read_input(const InputArguments& arguments) {
   FileTexts texts;
   return build_input(arguments, texts);
@@ -403,7 +433,7 @@ std::optional<std::vector<Input>> read_each_input(const InputArguments& argument
   FileTexts texts;
   std::vector<Input> inputs;
   for (const std::string& word : arguments.words) {
-    auto input = build_input({{word}, arguments.imports}, texts);
+    auto input = build_input({{word}, arguments.imports, false, arguments.assumptions}, texts);
     if (!input) return std::nullopt;
     inputs.push_back(*std::move(input));
   }

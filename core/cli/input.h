@@ -15,7 +15,13 @@ struct InputArguments {
   std::vector<std::string> words;
   std::map<std::string_view, std::vector<std::string>> imports;  ///< the values of importers' flags, by importer
   bool monitored = false;                                        ///< a scenario that stores no metrics gets monitoring
+  std::vector<std::string> assumptions = {};                     ///< NAME=VALUE
 };
+
+/// The values of --assume as a file of settings.
+std::string assumptions_file(const std::vector<std::string>& assumptions);
+/// The same as arguments for a shell, each after a space.
+std::string assume_arguments(const std::vector<std::string>& assumptions);
 
 /// One scenario with the user's files imported into it, before seed, mutation and settings are applied.
 struct Input {

@@ -3,6 +3,7 @@
 #include <utility>
 
 #include "core/cli/arguments.h"
+#include "core/cli/help.h"
 #include "core/cli/output.h"
 #include "core/cli/traces.h"
 #include "core/scenario/settings.h"
@@ -51,6 +52,7 @@ bool read_what(const Arguments& a, Input& what) {
 
 int run_with(const CLI::App& command, Arguments& a) {
   if (!load_options(command, a, a.run.load) || !read_what(a, a.run.what)) return kBadInput;
+  a.run.format = a.json() ? Format::json : a.format == "transcript" ? Format::transcript : Format::text;
   return read_time(command, "--until", a.until, a.run.until) ? cli::run(a.run) : kBadInput;
 }
 
@@ -71,18 +73,19 @@ int compare_with(const CLI::App& command, Arguments& a) {
   } else if (!read_what(a, a.compare.what)) {
     return kBadInput;
   }
-  a.compare.json = a.what == "json";
+  a.compare.json = a.json();
   return read_time(command, "--until", a.until, a.compare.until) ? compare(a.compare) : kBadInput;
 }
 
 int shrink_with(const CLI::App& command, Arguments& a) {
   if (!load_options(command, a, a.shrink.load) || !read_what(a, a.shrink.what)) return kBadInput;
+  a.shrink.json = a.json();
   return read_time(command, "--time", a.time, a.shrink.time) ? shrink(a.shrink) : kBadInput;
 }
 
 int why_with(const CLI::App& command, Arguments& a) {
   if (!load_options(command, a, a.why.load) || !read_what(a, a.why.what)) return kBadInput;
-  a.why.json = a.what == "json";
+  a.why.json = a.json();
   return read_time(command, "--until", a.until, a.why.until) ? why(a.why) : kBadInput;
 }
 
@@ -98,7 +101,7 @@ int console_with(const CLI::App& command, Arguments& a) {
     else
       a.console.line += word + ' ';
   if (!load_options(command, a, a.console.load) || !read_what(a, a.console.what)) return kBadInput;
-  a.console.json = a.what == "json";
+  a.console.json = a.json();
   return read_time(command, "--at", a.until, a.console.at) ? ask_cluster(a.console) : kBadInput;
 }
 
@@ -107,6 +110,7 @@ int explore_with(const CLI::App& command, Arguments& a) {
   for (const char* option : {"--depth", "--jobs", "--seed", "--symmetry", "--walks"})
     if (command.count(option) > 0) a.explore.typed.insert(option);
   if (!read_what(a, a.explore.what)) return kBadInput;
+  a.explore.json = a.json();
   return read_settings("--set", a.settings, a.explore.load.settings) ? explore(a.explore) : kBadInput;
 }
 
@@ -116,11 +120,11 @@ int query_with(const CLI::App& command, Arguments& a) {
     return bad_input("netsplit", {"query", "found no query, expected one after the scenario, such as 'sum(up)'"});
   a.query.query = words.back();
   words.pop_back();
-  a.query.json = a.what == "json";
+  a.query.json = a.json();
   a.input.monitored = true;
   const bool understood = load_options(command, a, a.query.load) && read_what(a, a.query.what) &&
                           read_time(command, "--at", a.until, a.query.at) &&
-                          read_time(command, "--from", a.from, a.query.from) &&
+                          read_time(command, "--since", a.from, a.query.from) &&
                           read_time(command, "--step", a.step, a.query.step);
   return understood ? query_metrics(a.query) : kBadInput;
 }
@@ -128,14 +132,14 @@ int query_with(const CLI::App& command, Arguments& a) {
 int alerts_with(const CLI::App& command, Arguments& a) {
   a.input.monitored = true;
   if (!load_options(command, a, a.alerts.load) || !read_what(a, a.alerts.what)) return kBadInput;
-  a.alerts.json = a.what == "json";
+  a.alerts.json = a.json();
   return read_time(command, "--until", a.until, a.alerts.until) ? alerts(a.alerts) : kBadInput;
 }
 
 int export_with(const CLI::App& command, Arguments& a) {
   a.input.monitored = a.export_request.format == kOpenMetrics;
   const bool understood = load_options(command, a, a.export_request.load) && read_what(a, a.export_request.what) &&
-                          read_time(command, "--from", a.from, a.export_request.from) &&
+                          read_time(command, "--since", a.from, a.export_request.from) &&
                           read_time(command, "--until", a.until, a.export_request.to);
   return understood ? export_run(a.export_request) : kBadInput;
 }
@@ -151,18 +155,18 @@ int dispatch(const CLI::App& app, Arguments& a) {
   const std::string& name = command.get_name();
   if (name == "run") return run_with(command, a);
   if (name == "check") {
-    a.check.json = a.what == "json";
+    a.check.json = a.json();
     a.check.failed_cas_differed = a.failed_cas == "differed";
     return check(a.check, a.histories);
   }
-  if (name == "traces") return report_traces(a.trace_files, a.what == "json");
+  if (name == "traces") return report_traces(a.trace_files, a.json());
   if (name == "import") return print_imported_traces(a.trace_files);
   if (name == "compare") return compare_with(command, a);
   if (name == "shrink") return shrink_with(command, a);
   if (name == "why") return why_with(command, a);
   if (name == "kubectl") return console_with(command, a);
   if (name == "sessions") {
-    a.sessions.json = a.what == "json";
+    a.sessions.json = a.json();
     return play_sessions(a.sessions);
   }
   if (name == "grade") return grade(a.grade);
@@ -171,12 +175,12 @@ int dispatch(const CLI::App& app, Arguments& a) {
   if (name == "promql") {
     if (const CLI::App& inner = *command.get_subcommands().front(); inner.get_name() == "query")
       return query_with(inner, a);
-    a.promql_test.json = a.what == "json";
+    a.promql_test.json = a.json();
     return promql_test(a.promql_test);
   }
   if (name == "aws") return run_aws(command, a.aws);
   if (name == "cure") {
-    a.cure.json = a.what == "json";
+    a.cure.json = a.json();
     return load_options(command, a, a.cure.load) && read_what(a, a.cure.what) ? cure(a.cure) : kBadInput;
   }
   if (name == "drill") return run_drill(a.drill);
@@ -184,13 +188,13 @@ int dispatch(const CLI::App& app, Arguments& a) {
   if (name == "export") return export_with(command, a);
   if (name == "sweep") return sweep(a.sweep);
   if (name == "merge") return merge(a.merge);
-  if (name == "list") return list();
+  if (name == "list") return list(a.json());
   if (name == "schema") {
     print(a.markdown ? scenario_reference() : scenario_schema());
     return kClaimsHold;
   }
   if (name == "link") return link_with(command, a);
-  return open_link(a.what);
+  return open_link(a.link, a.json());
 }
 
 }  // namespace
@@ -208,6 +212,8 @@ int main(int argc, char** argv) {
   netsplit::cli::Arguments arguments;
   netsplit::cli::describe_commands(app, arguments);
   return netsplit::cli::guarded([&] {
+    if (const auto error = netsplit::cli::unknown_command(app, {argv + std::min(argc, 1), argv + argc}))
+      return netsplit::cli::bad_input("netsplit", *error);
     try {
       app.parse(argc, argv);
     } catch (const CLI::ParseError& error) {

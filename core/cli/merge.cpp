@@ -238,8 +238,11 @@ int merge(const MergeRequest& request) {
     if (const auto* error = std::get_if<InputError>(&written)) return bad_input(request.out, *error);
   }
   if (const std::string warning = search::rules_warning(header); !warning.empty()) complain(warning + '\n');
-  say_lines(summary.text(summary.what()));
-  return exit_status(summary, request.require_healthy);
+  if (request.format == "json")
+    print(search::summary_json(summary, request.require));
+  else
+    say_lines(summary.text(summary.what()));
+  return exit_status(summary.assessment().status(request.require));
 }
 
 }  // namespace netsplit::cli

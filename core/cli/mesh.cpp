@@ -1,6 +1,7 @@
 #include "core/cli/mesh.h"
 
 #include "core/cli/files.h"
+#include "core/cli/folder_file.h"
 #include "core/cli/mesh_files.h"
 #include "core/cli/output.h"
 #include "core/cli/program.h"
@@ -16,9 +17,7 @@ void add_mesh_input(CLI::App& command, MeshRequest& request) {
       ->required();
   command.add_option("--product", request.product, "The mesh; the files decide when it isn't given")
       ->check(CLI::IsMember({"istio", "linkerd"}));
-  command.add_option("--format", request.format, "text or json")->check(CLI::IsMember({"text", "json"}));
-  command.add_flag_callback(
-      "--json", [&request] { request.format = "json"; }, "The same as --format json");
+  add_format(command, request.format);
 }
 
 /// False, and said, when a file cannot be read.
@@ -67,7 +66,7 @@ void describe_mesh(CLI::App& app, MeshRequest& request) {
   add_number<std::int64_t>(*route, "--port", request.port,
                            "Of the Service or the gateway; its first when it isn't given", 1, 65535);
   auto* from =
-      route->add_option("--from", request.from,
+      route->add_option("--caller,--from", request.from,
                         "The caller: a workload, a namespace or NAMESPACE/NAME. Adds mutual TLS and authorization");
   route->add_option("--gateway", request.gateway, "The gateway at which the request arrives")->excludes(from);
   route->add_option("--backend-delay", request.backend_delay, "The backend takes this long to answer, such as 2s");

@@ -191,15 +191,15 @@ int query_metrics(const QueryRequest& request) {
   if (const auto* error = std::get_if<promql::QueryError>(&parsed))
     return refuse_query(request, "bad_data", error->line(request.query), kBadInput);
   if (request.step && (!request.from || *request.step < 1ms))
-    return bad_input("netsplit", {"--step", request.from ? "found less than 1ms, expected more" : "needs --from"});
+    return bad_input("netsplit", {"--step", request.from ? "found less than 1ms, expected more" : "needs --since"});
   const auto opened = open_source(request.what, request.load);
   if (const auto* error = std::get_if<InputError>(&opened)) return bad_input(request.what, *error);
   const auto& [scenario, link] = std::get<Source>(opened);
   warn_of_other_rules(std::get<Source>(opened));
   const Time at = request.at.value_or(link && link->reached > Time::zero() ? link->reached : scenario.until);
   if (request.from && *request.from > at)
-    return bad_input("netsplit", {"--from", fmt::format("found {}, expected a moment up to --at, {}",
-                                                        format_duration(*request.from), format_duration(at))});
+    return bad_input("netsplit", {"--since", fmt::format("found {}, expected a moment up to --at, {}",
+                                                         format_duration(*request.from), format_duration(at))});
   ScenarioRun run(scenario, link ? link->commands : std::vector<PlacedCommand>{}, at);
   const auto chosen = chosen_store(run.world(), request.node);
   if (const auto* error = std::get_if<InputError>(&chosen)) return bad_input(request.what, *error);
@@ -235,14 +235,15 @@ int export_metrics(const ExportRequest& request, const Source& source) {
       write_openmetrics(*view_of_store(run.world(), store).storage, {request.from.value_or(Time{}), kForever}, print);
   if (counts.samples == 0)
     return bad_input(request.what,
-                     {"--as openmetrics", fmt::format("the export would be empty: {} has no sample of that time",
-                                                      run.world().host(store).name)});
+                     {"--format openmetrics", fmt::format("the export would be empty: {} has no sample of that time",
+                                                          run.world().host(store).name)});
   if (counts.staleness_markers > 0)
     complain(fmt::format(
-        "--as openmetrics: {} staleness markers are left out, so series that ended stay visible for 5 min\n",
+        "--format openmetrics: {} staleness markers are left out, so series that ended stay visible for 5 min\n",
         counts.staleness_markers));
   if (counts.native_histograms > 0)
-    complain(fmt::format("--as openmetrics: {} samples of native histograms are left out\n", counts.native_histograms));
+    complain(
+        fmt::format("--format openmetrics: {} samples of native histograms are left out\n", counts.native_histograms));
   return kClaimsHold;
 }
 

@@ -3,14 +3,18 @@
 #include <CLI/CLI.hpp>
 
 #include <charconv>
+#include <functional>
 #include <limits>
+#include <optional>
 #include <string>
 #include <system_error>
+#include <vector>
 
 #include "core/cli/input.h"
-#include "core/protocols/importer.h"
+#include "core/search/assessment.h"
 #include "core/text/plain_text.h"
 
+// The options that several commands have, each declared once. Of two names, the second is an earlier spelling.
 namespace netsplit::cli {
 
 /// An option that is a whole number from `least` to `most`. (The library's own would take -1 for the largest there is.)
@@ -29,23 +33,19 @@ CLI::Option* add_number(CLI::App& app, const std::string& name, Taken& taken, co
   return app.add_option_function<std::string>(name, take, doc)->type_name("NUMBER");
 }
 
-/// Declares what to run: the words, the importers' flags and --set. Returns the option of the words.
-inline CLI::Option* add_input(
+/// Declares what to run: the words, the importers' flags, --set and --assume. Returns the option of the words.
+CLI::Option* add_input(
     CLI::App& app, InputArguments& input, std::vector<std::string>& settings,
-    const std::string& doc = "A built-in scenario or a link; or files and folders, and - for standard input") {
-  app.add_option("--set", settings, "PATH=VALUE: another value of this field of the scenario")->allow_extra_args(false);
-  for (const Importer* importer : importers())
-    app.add_option("--" + std::string(importer->name), input.imports[importer->name], std::string(importer->help))
-        ->type_name("FILE")
-        ->allow_extra_args(false);
-  return app.add_option("what", input.words, doc);
-}
+    const std::string& doc = "A built-in scenario or a link; or files and folders, and - for standard input");
+void add_set(CLI::App& app, std::vector<std::string>& settings);
+void add_assume(CLI::App& app, std::vector<std::string>& assumptions);
+void add_require(CLI::App& app, search::Require& require);
+void add_jobs(CLI::App& app, unsigned& jobs);
+/// --format with text, json and these others; and --json.
+void add_format(CLI::App& app, std::string& format, const std::vector<std::string>& others = {});
 
-inline void add_require(CLI::App& app, bool& require_healthy) {
-  app.add_option_function<std::string>(
-         "--require", [&require_healthy](const std::string&) { require_healthy = true; },
-         "End with status 1 if health is degraded or down, and with 3 if it is unknown")
-      ->check(CLI::IsMember({"healthy"}));
-}
+/// --seeds where a number alone is a count. `take` gets the count, and the first seed if a range was given.
+void add_seed_count(CLI::App& app, const std::string& doc, std::uint64_t most,
+                    const std::function<void(std::uint64_t count, std::optional<std::uint64_t> first)>& take);
 
 }  // namespace netsplit::cli

@@ -1,8 +1,10 @@
 #include "core/cli/output.h"
 
+#include <sys/ioctl.h>
 #include <sys/stat.h>
 #include <unistd.h>
 
+#include <algorithm>
 #include <cerrno>
 #include <csignal>
 #include <cstdio>
@@ -25,11 +27,36 @@ bool reader_is_gone(const CannotWrite& failed) {
   return failed.error == EPIPE || (failed.error == 0 && fstat(STDOUT_FILENO, &output) == 0 && S_ISFIFO(output.st_mode));
 }
 
+/// 0 if standard output is no terminal, or does not say.
+std::size_t terminal_columns() {
+  winsize size{};
+  return to_terminal() && ioctl(STDOUT_FILENO, TIOCGWINSZ, &size) == 0 ? size.ws_col : 0;
+}
+
 }  // namespace
 
 bool to_terminal() { return isatty(STDOUT_FILENO) == 1; }
 void print(std::string_view text) { to_terminal() ? write(printable(text)) : write(text); }
 void say_lines(std::string_view lines) { write(printable(lines)); }
+
+void say_wrapped(std::string_view lead, std::string_view text) {
+  constexpr std::size_t kLeastRoom = 20;
+  const std::size_t columns = terminal_columns();
+  const std::size_t room = columns == 0 ? SIZE_MAX : std::max(columns, lead.size() + kLeastRoom) - lead.size();
+  const std::string line = one_line(text, std::string_view::npos);
+  std::string_view rest = line;
+  std::string indent(lead);
+  while (rest.size() > room) {
+    // A word that is longer than the room, such as a link, stays whole.
+    const std::size_t last_fit = rest.rfind(' ', room);
+    const std::size_t space = last_fit == std::string_view::npos ? rest.find(' ') : last_fit;
+    if (space == std::string_view::npos) break;
+    write(fmt::format("{}{}\n", indent, rest.substr(0, space)));
+    rest.remove_prefix(space + 1);
+    indent.assign(lead.size(), ' ');
+  }
+  write(fmt::format("{}{}\n", indent, rest));
+}
 
 void complain(std::string_view text) {
   std::fwrite(text.data(), 1, text.size(), stderr);

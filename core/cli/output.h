@@ -42,6 +42,8 @@ void say(fmt::format_string<detail::Said<T>...> format, const T&... parts) {
 }
 /// Writes lines that were put together elsewhere, of parts that are one line each.
 void say_lines(std::string_view lines);
+/// Writes `lead` and the text. At a terminal, the text is wrapped to its width and indented like its first line.
+void say_wrapped(std::string_view lead, std::string_view text);
 
 /// Writes to standard error, where there is one.
 void complain(std::string_view text);

@@ -8,15 +8,12 @@
 
 #include "core/cli/files.h"
 #include "core/cli/input.h"
+#include "core/search/assessment.h"
 #include "core/search/explore/options.h"
 
 namespace netsplit {
 class ScenarioRun;
 }
-namespace netsplit::search {
-class SweepSummary;
-class Trial;
-}  // namespace netsplit::search
 
 namespace netsplit::cli {
 
@@ -29,9 +26,7 @@ inline constexpr int kStopped = 4;
 inline constexpr int kNothingDiffers = 0;  ///< of two runs, as far as both go
 inline constexpr int kTheyPart = 1;
 
-/// The status for a run that is over and judged, and for a sweep. `require_healthy`: bad health is a failure, too.
-int exit_status(const search::Trial& trial, bool require_healthy);
-int exit_status(const search::SweepSummary& summary, bool require_healthy);
+int exit_status(search::Status status);
 
 /// Writes one line to standard error.
 int bad_input(std::string_view what, const InputError& error);
@@ -50,11 +45,11 @@ struct RunRequest {
   LoadOptions load;
   std::optional<Time> until;
   Format format = Format::text;
-  bool require_healthy = false;
+  search::Require require = search::Require::claims;
 };
 int run(const RunRequest& request);
 /// Replays a link, or the one in a file, to where its hash was taken, and verifies it.
-int open_link(const std::string& what);
+int open_link(const std::string& what, bool json);
 struct ExportRequest {
   Input what;
   LoadOptions load;
@@ -100,6 +95,7 @@ struct ShrinkRequest {
   std::uint64_t events = 20'000'000;
   std::optional<Duration> time;  ///< of the wall clock
   std::string out;               ///< a file for the scenario; empty: none
+  bool json = false;
 };
 /// Makes a failing run as small as it finds it to be, and tells its story.
 int shrink(const ShrinkRequest& request);
@@ -108,7 +104,8 @@ struct WhyRequest {
   LoadOptions load;
   std::optional<Time> until;
   bool json = false;
-  bool require_healthy = false;
+  bool verbose = false;
+  search::Require require = search::Require::claims;
 };
 /// Plays a run and says in sentences why its claims are broken, or why it serves nobody any more.
 int why(const WhyRequest& request);
@@ -127,6 +124,7 @@ struct CureRequest {
   std::uint64_t seeds = 100;  ///< that each cure is tried with
   unsigned jobs = 0;          ///< as many as there are cores
   bool json = false;
+  bool verbose = false;
 };
 /// Tries the usual cures on a run that goes wrong, and says which would have saved it, and what they cost.
 int cure(const CureRequest& request);
@@ -138,10 +136,11 @@ struct ExploreRequest {
   bool eventually = false;  ///< asks of what the scenario expects to come to be
   unsigned jobs = 1;
   std::set<std::string_view> typed;  ///< of the options that not every search heeds, those that were given
+  bool json = false;
 };
 /// Looks at all interleavings of what can happen from the start of a scenario.
 int explore(const ExploreRequest& request);
-int list();
+int list(bool json);
 /// Prints the link that holds this file or names this built-in scenario. Of a link, it prints one to the same run under today's rules.
 int print_link(const Input& what, const LoadOptions& load);
 

@@ -113,6 +113,7 @@ std::string kubernetes(const SweepRequest& request) {
     what += fmt::format("{}{}{}/scenario/{}", what.empty() ? "" : " ", file.flag, file.flag.empty() ? "" : " ", key);
     from_files += fmt::format(" --from-file={}={}", key, one_line(shell_word(file.path), std::string_view::npos));
   }
+  what += assume_arguments(request.arguments.assumptions);
   return fmt::format(
       kKubernetes, fmt::arg("shards", request.shards.value_or(SweepRequest::kShards)),
       fmt::arg("sweep", command_of(request, what)),

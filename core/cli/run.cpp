@@ -219,9 +219,16 @@ void print_report(const Scenario& scenario, const search::Trial& trial, Scoreboa
   if (board) say_lines("side by side\n" + score_table(final_scores(*board, trial)));
 }
 
-std::string with_warning(const std::string& report, const std::string& warning) {
-  if (warning.empty()) return report;
-  return with_value_at(report, "/warning", quoted_json(warning)).value_or(report);
+std::string with_field(const std::string& report, std::string_view pointer, const std::string& json) {
+  return with_value_at(report, pointer, json).value_or(report);
+}
+
+std::string report_json(const search::Trial& trial, Scoreboard* board, search::Require require,
+                        const std::string& warning) {
+  std::string json = with_ignored_input(trial.json(), trial.scenario());
+  json = with_field(json, "/assessment", search::assess(trial).json(require).take());
+  if (board) json = with_field(json, "/compare", score_json(final_scores(*board, trial)));
+  return warning.empty() ? json : with_field(json, "/warning", quoted_json(warning));
 }
 
 bool runs_file_as_written(const RunRequest& request, const Source& source) {
@@ -301,15 +308,12 @@ int run(const RunRequest& request) {
   play(trial);
   if (warning.empty() && runs_file_as_written(request, source)) warning = warn_of_corrections(scenario, trial);
   if (request.format == Format::json) {
-    const std::string json = with_ignored_input(trial.json(), scenario);
-    print(with_warning(
-        board ? with_value_at(json, "/compare", score_json(final_scores(*board, trial))).value_or(json) : json,
-        warning));
+    print(report_json(trial, board.get(), request.require, warning));
   } else if (!lines) {
     print_report(scenario, trial, board.get(), timeouts);
   }
   if (lines) say_if_stopped(trial.run());
-  return exit_status(trial, request.require_healthy);
+  return exit_status(search::assess(trial).status(request.require));
 }
 
 void say_if_stopped(const ScenarioRun& run) {
@@ -331,7 +335,7 @@ std::string warn_of_other_rules(const Source& source) {
   return warning;
 }
 
-int open_link(const std::string& what) {
+int open_link(const std::string& what, bool json) {
   const bool is_file = path_exists(what) || what.ends_with(".netsplit");
   const Expected<std::string> text = is_file ? read_user_file(what) : what;
   if (const auto* error = std::get_if<InputError>(&text)) return bad_input(what, *error);
@@ -342,20 +346,34 @@ int open_link(const std::string& what) {
   Timeouts timeouts(board.get());
   search::Trial trial(scenario, link.commands, end_of(link, scenario), &timeouts);
   play(trial);
-  print_report(scenario, trial, board.get(), timeouts);
-  say("{} commands by hand\n", link.commands.size());
   const Verification verification = verify(link, scenario.spec, trial.world());
   const std::string warning = rules_warning(verification);
-  say("{}{}{}\n", verification_text(verification, link, trial.world()), warning.empty() ? "" : " ", warning);
-  return verification.result == Verification::Result::different ? kClaimViolated : exit_status(trial, false);
+  if (json) {
+    constexpr std::string_view kResults[] = {"same", "different", "unverified", "no_hash"};
+    print(with_field(report_json(trial, board.get(), search::Require::claims, warning), "/verification",
+                     quoted_json(kResults[static_cast<std::size_t>(verification.result)])));
+  } else {
+    print_report(scenario, trial, board.get(), timeouts);
+    say("{} commands by hand\n", link.commands.size());
+    say("{}{}{}\n", verification_text(verification, link, trial.world()), warning.empty() ? "" : " ", warning);
+  }
+  return verification.result == Verification::Result::different ? kClaimViolated
+                                                                : exit_status(search::assess(trial).status());
 }
 
-int list() {
+int list(bool json) {
+  JsonText all;
+  all.object().array("scenarios");
   for (const EmbeddedScenario& embedded : embedded_scenarios()) {
     const auto loaded = load_scenario(embedded.text, embedded.name);
     if (const auto* error = std::get_if<InputError>(&loaded)) return bad_input(embedded.name, *error);
-    say("{:34}  {}\n", embedded.name, std::get<Scenario>(loaded).title);
+    const std::string& title = std::get<Scenario>(loaded).title;
+    if (json)
+      all.break_line().object().put("name", embedded.name).put("title", title).end();
+    else
+      say("{:34}  {}\n", embedded.name, title);
   }
+  if (json) print(std::move(all.end().end()).take() + '\n');
   return 0;
 }
 

@@ -12,6 +12,7 @@
 #include "core/cli/progress.h"
 #include "core/search/shrink/shrink.h"
 #include "core/search/shrink/story.h"
+#include "core/text/json_text.h"
 #include "core/text/plain_text.h"
 #include "core/timeline/description.h"
 
@@ -108,7 +109,26 @@ bool is_shrunk_scenario(std::string_view, std::string_view start) {
 }
 constexpr OutputKind kShrunkFile{"a scenario that shrink wrote", &is_shrunk_scenario};
 
-int report(const ShrinkRequest& request, const search::Shrinker& shrinker, bool out_of_time) {
+void put_size(JsonText& json, std::string_view name, const search::Size& size) {
+  json.object(name).put("nodes", size.nodes).put("faults", size.faults).put("operations", size.operations);
+  json.put("events", size.events).put("time_ns", size.time.count()).end();
+}
+
+std::string shrunk_json(const search::Shrinker& shrinker, const std::string& link) {
+  const search::FailingRun& best = *shrinker.best();
+  JsonText json;
+  json.object().put("claim", best.broken.claim).put("at_ns", best.broken.at.count()).put("why", best.broken.why);
+  json.put("complete", shrinker.exhausted());
+  put_size(json, "before", *shrinker.before());
+  put_size(json, "after", best.size);
+  json.break_line().put("scenario_text", best.scenario.text).put("commands", best.commands.size());
+  json.break_line().put("link", link).array("story");
+  for (const search::StoryStep& step : search::tell_story(best).steps)
+    json.break_line().object().put("at_ns", step.at.count()).put("text", step.what).end();
+  return std::move(json.end().end()).take() + '\n';
+}
+
+void print_shrunk(const ShrinkRequest& request, const search::Shrinker& shrinker, bool out_of_time) {
   const search::FailingRun& best = *shrinker.best();
   say("{}: {} is broken at {}\n", one_line(request.what.name, 80), best.broken.claim, duration_text(best.broken.at));
   print_work(shrinker, out_of_time);
@@ -116,9 +136,17 @@ int report(const ShrinkRequest& request, const search::Shrinker& shrinker, bool 
   if (!best.commands.empty())
     say("and {} by hand, which only the link has\n",
         best.commands.size() == 1 ? std::string("a command") : fmt::format("{} commands", best.commands.size()));
+}
+
+int report(const ShrinkRequest& request, const search::Shrinker& shrinker, bool out_of_time) {
+  const search::FailingRun& best = *shrinker.best();
+  if (!request.json) print_shrunk(request, shrinker, out_of_time);
   const auto link = link_to(best);
   if (const auto* error = std::get_if<InputError>(&link)) return bad_input(request.what, *error);
-  say_lines(fmt::format("\n{}\n\n{}", std::get<std::string>(link), search::to_text(search::tell_story(best))));
+  if (request.json)
+    print(shrunk_json(shrinker, std::get<std::string>(link)));
+  else
+    say_lines(fmt::format("\n{}\n\n{}", std::get<std::string>(link), search::to_text(search::tell_story(best))));
   const auto error = request.out.empty() ? std::nullopt : write_output(request.out, kShrunkFile, best.scenario.text);
   return error ? bad_input(request.out, {"--out", error->message}) : kClaimsHold;
 }

@@ -20,13 +20,13 @@ void describe_sweep_plan(CLI::App& app, SweepRequest& request) {
                  "s1..s5/config/heartbeat")
       ->allow_extra_args(false);
   app.add_option("--out", request.out, "Keep the results in this file, and go on with what is in it already");
-  add_require(app, request.require_healthy);
+  add_require(app, request.require);
+  add_format(app, request.format);
 }
 
 void describe_sweep(CLI::App& app, SweepRequest& request) {
   describe_sweep_plan(app, request);
-  add_number<unsigned>(app, "--jobs", request.jobs,
-                       "Runs at the same time; as many as there are cores when it isn't given", 1, 1024);
+  add_jobs(app, request.jobs);
   app.add_option("--shard", request.shard, "I/N: of every N seeds only the Ith, for one of N machines");
   app.add_option("--recipe", request.recipe, "Print how to run it on many machines instead")
       ->check(CLI::IsMember(recipes()));
@@ -50,6 +50,7 @@ std::optional<InputError> idle_option(const SweepRequest& request) {
   if (request.shard != plain.shard)
     return InputError{"--shard", with_recipe + "which makes its own shards, as many as --shards says"};
   if (!request.out.empty()) return InputError{"--out", with_recipe + "in which each shard has its own file"};
+  if (request.format != plain.format) return InputError{"--format", with_recipe + "which prints a script"};
   if (request.jobs != plain.jobs)
     return InputError{"--jobs", with_recipe + "in which each machine decides how many run at once"};
   return std::nullopt;

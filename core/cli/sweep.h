@@ -18,7 +18,8 @@ int sweep(SweepRequest request);
 struct MergeRequest {
   std::vector<std::string> parts;
   std::string out;
-  bool require_healthy = false;
+  search::Require require = search::Require::claims;
+  std::string format = "text";
 };
 /// Makes one file of results out of those of shards, in any order: byte by byte that of the whole sweep.
 int merge(const MergeRequest& request);

@@ -49,6 +49,12 @@ bool copy(std::FILE* from, std::uint64_t first, std::uint64_t end, std::FILE* to
 
 }  // namespace
 
+void say_if_one_seed(const std::string& seeds) {
+  if (seeds.empty() || seeds == "1" || seeds.find("..") != std::string::npos) return;
+  complain(fmt::format("note: --seeds {0} means only seed {0} here; for several seeds, give a range such as 1..{1}\n",
+                       seeds, seeds == "0" ? "20" : seeds));
+}
+
 unsigned jobs_or_cores([[maybe_unused]] unsigned jobs) {
 #ifdef __EMSCRIPTEN__
   return 1;
@@ -213,15 +219,19 @@ int SweepSession::finish(const std::string& program) {
   if (const std::string warning = search::rules_warning(header_); !warning.empty()) complain(warning + '\n');
   std::string arguments = request_.what.arguments;
   for (const std::string& setting : request_.settings) arguments += " --set " + shell_word(setting);
-  say_lines(summary_->text(arguments));
+  if (request_.format == "json")
+    print(search::summary_json(*summary_, request_.require));
+  else
+    say_lines(summary_->text(arguments));
   std::fflush(stdout);
+  say_if_one_seed(request_.seeds);
   if (!kept_) return bad_input(request_.out, {"", "not all results could be written; is the disk full?"});
   if (done() < all()) {
     complain(fmt::format("{}: stopped after {} of {} runs; {}\n", program, done(), all(),
                          file_ ? "the same command goes on from there" : "they are not kept without --out"));
     return kStopped;
   }
-  return exit_status(*summary_, request_.require_healthy);
+  return exit_status(summary_->assessment().status(request_.require));
 }
 
 }  // namespace netsplit::cli

@@ -23,7 +23,8 @@ struct SweepRequest {
   std::string shard = "1/1";
   std::string out;  ///< the file of results; empty: they are not kept
   unsigned jobs = 0;
-  bool require_healthy = false;
+  search::Require require = search::Require::claims;
+  std::string format = "text";
   std::string recipe;  ///< one of recipes(): how to run it on many machines is printed, and nothing is run
   std::optional<std::uint64_t> shards;  ///< of a recipe; kShards unless said
   static constexpr std::uint64_t kShards = 8;
@@ -34,6 +35,9 @@ bool read_sweep_input(SweepRequest& request);
 
 /// The plan that is asked for; checked.
 Expected<search::SweepPlan> plan_of(const SweepRequest& request);
+
+/// Other commands take `--seeds 3` for three seeds. So where it means one, this says so on standard error.
+void say_if_one_seed(const std::string& seeds);
 
 /// How many threads to use when `jobs` were asked for; 0 asks for one for each core.
 unsigned jobs_or_cores(unsigned jobs);

@@ -125,13 +125,13 @@ class EntranceFinder {
       result_.caller = own;
     }
     if (matching.size() > 1)
-      refuse("--from", fmt::format("found {}, which fits several workloads, expected one{}", in_quotes(from),
-                                   choices("", matching)));
+      refuse("--caller", fmt::format("found {}, which fits several workloads, expected one{}", in_quotes(from),
+                                     choices("", matching)));
     if (!matching.empty()) return;
     for (const Document& document : objects_.documents)
       known.insert(document.origin.space.empty() ? document.origin.name : document.origin.space);
     if (slash == std::string::npos && !known.contains(from) && from != "default")
-      refuse("--from",
+      refuse("--caller",
              fmt::format("found {}, expected a workload or a namespace of the files, or NAMESPACE/NAME for any other{}",
                          in_quotes(from), choices(from, known)));
     if (slash == std::string::npos)
@@ -298,7 +298,7 @@ class EntranceFinder {
                               fmt::format("No Service or rule in the files has the host {}{}", in_quotes(host_),
                                           gateways.empty() || !objects_.exact_hosts.contains(host_)
                                               ? choices(host_, hosts)
-                                              : " inside the mesh; leave out --from to ask the gateway")});
+                                              : " inside the mesh; leave out --caller to ask the gateway")});
   }
 
   const Mesh& mesh_;

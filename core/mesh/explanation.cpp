@@ -86,10 +86,10 @@ class Explainer {
         for (const Match& match : rule.matches)
           if (has_text(set.hosts, host_of(in_.to)) && (!match.source_labels.empty() || !match.source_space.empty()))
             result_.assumed.emplace_back(
-                "The caller has no labels. Some rules are for particular callers: give --from.");
+                "The caller has no labels. Some rules are for particular callers: give --caller.");
     if (!objects_.access_policies.empty() || !objects_.servers.empty() ||
         !objects_.all(Kind::peer_authentication).empty())
-      result_.assumed.emplace_back("The caller is allowed. Give --from to check mutual TLS and authorization.");
+      result_.assumed.emplace_back("The caller is allowed. Give --caller to check mutual TLS and authorization.");
   }
 
   void note_undecided(const Origin* rule) {

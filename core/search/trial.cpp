@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "core/checkers/allowed_anomalies.h"
+#include "core/search/assessment.h"
 #include "core/search/deadlock.h"
 #include "core/timeline/health_report.h"
 
@@ -117,14 +118,8 @@ std::vector<std::string> Trial::undecided() const {
   };
   if (!store_.empty()) add_if_unknown(checkers::kLinearizability.name, store_.answer());
   for (const LevelVerdict& level : levels_) add_if_unknown(level.claim, level.answer);
-  for (const Verdict& v : run_.verdicts()) {
-    const auto gave_up = [&](const Monitor& m) {
-      return v.open && m.waits() && m.deadline() == kForever && m.claims().front() == v.claim;
-    };
-    if (v.violations > 0) continue;
-    const bool unjudged = std::any_of(world().monitors().begin(), world().monitors().end(), gave_up);
-    add_if_unknown(v.claim->name, unjudged ? checkers::Answer::unknown : checkers::Answer::holds);
-  }
+  for (std::string& claim : facts_of(scenario_, world(), run_.stopped_because().has_value()).unknown)
+    all.push_back(std::move(claim));
   return all;
 }
 

@@ -9,6 +9,7 @@
 #include "core/contracts/health_total.h"
 #include "core/protocols/catalog.h"
 #include "core/scenario/amount_text.h"
+#include "core/search/assessment.h"
 #include "core/text/plain_text.h"
 #include "core/timeline/health_report.h"
 
@@ -58,20 +59,19 @@ std::vector<std::string> verdict_lines(const Trial& trial) {
     lines.push_back("This could change the answer: " + doubt.text);
   if (const auto stopped = trial.run().stopped_because())
     lines.push_back("The run was stopped early: " + *stopped + ".");
-  std::vector<std::string> unjudged = trial.undecided();
-  for (const Verdict& v : trial.verdicts())
-    if (v.open && std::find(unjudged.begin(), unjudged.end(), v.claim->name) == unjudged.end())
-      unjudged.emplace_back(v.claim->name);
+  using Rule = RunFinding::Rule;
+  const Assessment assessment = assess(trial);
+  std::vector<std::string> unjudged = assessment.claims_with(Rule::claim_unknown);
+  for (std::string& claim : assessment.claims_with(Rule::claim_open)) unjudged.push_back(std::move(claim));
   if (!unjudged.empty())
     lines.push_back(fmt::format("It is unknown whether these claims hold: {}.", fmt::join(unjudged, ", ")));
 
-  std::vector<std::string> broken;
-  for (const Broken& b : trial.broken()) broken.push_back(b.claim);
+  const std::vector<std::string> broken = assessment.claims_with(Rule::claim_broken);
   if (!broken.empty()) lines.push_back(fmt::format("Broken: {}.", fmt::join(broken, ", ")));
 
   const RunHealth& health = trial.health();
   const bool no_finding = broken.empty() && !health.is_bad();
-  const bool all_clear = no_finding && lines.empty() && health.status == HealthStatus::healthy;
+  const bool all_clear = assessment.findings.empty();
   const bool runs_no_programs = trial.scenario().expected.starts;
   std::uint64_t ended = 0;
   std::uint64_t lost = 0;

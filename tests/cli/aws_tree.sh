@@ -95,6 +95,6 @@ echo '{"version": 1, "until": "30s", "defaults": {"region": "r"}, "nodes": [{"na
       {"Statement": {"Effect": "Allow", "NotAction": "sqs:DeleteMessage", "Resource": "*"}}]}]}]}}}],
     "resources": [{"type": "lambda", "nodes": ["p", "c"], "principal": "app"}, {"type": "sqs", "nodes": "q"}]}}]}' >"$work/queue.json"
 status 1 "$NETSPLIT" why "$work/queue.json"
-grep -Eq '^(Cause, [^:]*:|Delivered.* At that time,) the role app is denied sqs:DeleteMessage' "$work/out" || fail "the denial as a cause"
+grep -Eq '^  Why[a-z ]* (At that time, )?the role app is denied sqs:DeleteMessage' "$work/out" || fail "the denial as a cause"
 
 exit "$failures"

@@ -13,7 +13,7 @@ def subcommands(text):
 def options_of(*command):
     text = told(*command)
     return set(re.findall(r"^ +(--[a-z-]+)", text, re.M)).union(*(options_of(*command, inner) for inner in subcommands(text)))
-options = {command: options_of(command) for command in subcommands(told())}
+options = {command: options_of(command) for command in re.findall(r"^ +\$ netsplit ([a-z]+)", told(), re.M)}
 assert len(options) > 10 and "--seed" in options["run"], options
 said, commands = {}, []
 for line in open("core/cli/README.md"):

@@ -24,6 +24,8 @@ status 3 "$NETSPLIT" explore "$file" --states 20
 says out "stopped at the bound on states"
 status 0 "$NETSPLIT" explore "$file" --eventually
 says out "comes to be     Everybody Decided"
+status 1 "$NETSPLIT" explore "$file" --eventually --faults crash=1 --format json
+python3 -c 'import json, sys; sys.exit(not json.load(open(sys.argv[1]))["claims"][0]["steps"])' "$work/out" || fail "the JSON has no steps"
 status 1 "$NETSPLIT" explore "$file" --eventually --faults crash=1
 says out "messages may overtake one another; at most 1 crash"
 says out "NEVER           Everybody Decided"

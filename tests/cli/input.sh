@@ -133,7 +133,7 @@ refused "use \`netsplit check\`" run "$root/tests/promises/second_release/write_
 refused "missing.yaml: there is no such file" why v1.yaml missing.yaml
 refused "standard input: this input is empty" run -
 refused "empty: this folder has no scenario and no file to import; the folders in it are read only if you name them: inner" run empty
-refused "app/values.yaml: this is not a scenario" run app/deployment.yaml app/values.yaml
+refused "app/values.yaml: found the values of a Helm chart" run app/deployment.yaml app/values.yaml
 refused "raft.yaml: this is a second scenario, after raft.json" run raft.json raft.yaml
 refused "server.properties: this file needs a scenario with Kafka" run v1.yaml server.properties
 refused "two runs are compared" compare raft.json raft.json raft.json

@@ -87,7 +87,7 @@ says out "status    404"
 status 0 "$NETSPLIT" mesh route "$work/hidden.yaml" --host a.example --json
 holds 'd["unused_rules"][0]["rule"]["field"] == "spec.exportTo"'
 status 0 "$NETSPLIT" run "$work/account.yaml"
-says err "Your programs are not run. Each container gets its image"
+says err "Your programs are not run, and of a command only \`sleep N\` is read. Each container gets its image"
 
 # No all-clear for what is not understood, or for nothing.
 mkdir "$work/folder"

@@ -96,7 +96,7 @@ import json, sys
 json.dump({"version": 1, "until": "8000h", "limits": {"events": 20000},
            "nodes": [{"name": "s1..s3", "role": "raft.server"}]}, open(sys.argv[1], "w"))
 PY
-status 0 "$NETSPLIT" run "$work/loop.json"
+status 3 "$NETSPLIT" run "$work/loop.json"
 says out "STOPPED: it has used its budget of 20000 events"
 
 status 1 "$NETSPLIT" run fallacies/reliable

@@ -4,7 +4,7 @@ set -u
 . "$(dirname "${BASH_SOURCE[0]}")/expect.bash"
 
 status 1 "$NETSPLIT" why raft/forgotten_vote
-says out "Election Safety: At 171 ms, s1 and s2 both lead term 1."
+says out "  What happened   At 171 ms, s1 and s2 both lead term 1."
 says out "s3 came back without what it had not yet saved to disk: voted for s1"
 status 0 "$NETSPLIT" why raft/steady_state
 says out "Nothing is wrong"
@@ -15,6 +15,21 @@ says out "no trouble lasted long enough for an alarm, but"
 # A minute in which nearly all requests fail is not lost in the long outage that follows it.
 status 1 "$NETSPLIT" run services/cold_cache --until 400s --require healthy
 says out "since 5.21 s"
+status 1 "$NETSPLIT" why services/retry_storm
+[ "$(grep -oE '^  [A-Z][a-z ]{15}' "$work/out" | xargs)" = "What happened Trigger Why it lasted What to change" ] ||
+  fail "why has another shape: $(cat "$work/out")"
+grep -q "Work piles up" "$work/out" && fail "the evidence comes unasked"
+status 1 "$NETSPLIT" why services/retry_storm --verbose
+says out "Work piles up at stock"
+python3 - "$NETSPLIT" <<'PY' || fail "why is not wrapped to the terminal"
+import fcntl, os, pty, struct, subprocess, sys, termios
+ours, theirs = pty.openpty()
+fcntl.ioctl(theirs, termios.TIOCSWINSZ, struct.pack("4H", 24, 60, 0, 0))
+subprocess.run([sys.argv[1], "why", "raft/forgotten_vote"], stdout=theirs, check=False)
+os.close(theirs)
+lines = os.read(ours, 65536).decode().splitlines()
+assert 40 < max(map(len, lines)) <= 60 and any(line.startswith(" " * 18) for line in lines), lines
+PY
 status 1 "$NETSPLIT" why services/retry_storm --format json
 python3 - "$work/out" <<'PY' || fail "the JSON doesn't say what the text says"
 import json, sys
@@ -36,6 +51,9 @@ status 0 "$NETSPLIT" cure raft/forgotten_vote --seeds 1..4
 says out "saves all 4 runs"
 status 0 "$NETSPLIT" cure raft/forgotten_vote --seeds 5 --jobs 1
 same "$work/out" "$work/once" "the same cures with another number of threads"
+status 0 "$NETSPLIT" cure services/retry_storm --seeds 1
+[ "$(grep -c 'The change:' "$work/out")" = 3 ] || fail "cure does not show its best three: $(cat "$work/out")"
+says out " 4. "
 status 0 "$NETSPLIT" cure raft/steady_state --seeds 5
 says out "Nothing is wrong with this run"
 says out "other seeds may go wrong"
@@ -100,7 +118,7 @@ nodes:
 - {name: db1..db2, role: mysql.server}
 faults: [{at: 2s, do: cut, from: db1, to: db2}, {at: 4s, do: crash, node: db1}, {at: 5s, do: tell, node: db2, request: {promote: {}}}]
 EOF
-status 1 "$NETSPLIT" why "$work/promoted.yaml"
+status 1 "$NETSPLIT" why "$work/promoted.yaml" --verbose
 says out "Shortly before that: the primary db1 is down, and nobody has promoted a standby."
 says out "In all, "
 

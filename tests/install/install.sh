@@ -18,7 +18,7 @@ netsplit run netsplit/share/netsplit/scenarios/raft/leader_crash.json >/dev/null
 netsplit promql test "$root/tests/promql" >/dev/null
 
 # Each command has its place in the manual, and the completion knows it.
-commands="$(netsplit --help | sed -n '/^Subcommands:/,/^$/s/^  \([a-z]*\) .*/\1/p')"
+commands="$(netsplit --help | sed -n 's/^  \([a-z][a-z]*\) .*/\1/p' | sort -u)"
 [ "$(wc -w <<<"$commands")" -gt 10 ]
 # shellcheck disable=SC1091
 . netsplit/share/bash-completion/completions/netsplit

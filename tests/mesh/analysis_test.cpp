@@ -166,7 +166,7 @@ TEST_CASE("Only the doubts on a request's way make its answer uncertain", "[mesh
                    istio("PeerAuthentication", "a", "mtls: {mode: STRICT}"),
                question) == "503");
   CHECK(answer(text, {.request = {.host = "carts"}}) == "200?");
-  CHECK(answer(text, {.request = {.host = "cart"}, .from = "wbe"}) == "--from");
+  CHECK(answer(text, {.request = {.host = "cart"}, .from = "wbe"}) == "--caller");
 }
 
 }  // namespace netsplit::mesh::analysis_test

@@ -1,11 +1,13 @@
-// `run`, `why`, `cure`, `sweep` and the post-mortem give the same health, with the same numbers.
+// `run`, `why`, `cure`, `sweep` and the post-mortem give the same status and health, with the same numbers.
 #include <fmt/format.h>
 
 #include <catch2/catch_test_macros.hpp>
 
 #include "core/search/cure/cure_search.h"
+#include "core/search/sweep/sweep_summary.h"
 #include "core/search/sweep/sweep_trial.h"
 #include "core/search/verdict_words.h"
+#include "core/search/why/brief.h"
 #include "core/search/why/postmortem.h"
 #include "core/search/why/service_plot.h"
 #include "core/timeline/health_report.h"
@@ -34,6 +36,14 @@ void check_why(const Scenario& scenario, const Trial& run) {
   while (!inquiry.advance(3'000)) {}
   CHECK(inquiry.evidence().health() == health);
   CHECK(inquiry.verdict() == verdict_lines(run));
+  CHECK(assess(inquiry.evidence().trial()) == assess(run));
+  for (const Explanation& x : inquiry.explanations()) {
+    const Brief brief = brief_of(x);
+    CHECK_FALSE(brief.summary.empty());
+    for (const Sentence& s : brief.summary)
+      CHECK(std::count_if(brief.summary.begin(), brief.summary.end(),
+                          [&](const Sentence& other) { return other.part == s.part; }) <= 2);
+  }
   const bool wrong = !run.broken().empty() || health.is_bad();
   CHECK(inquiry.explanations().empty() == !wrong);
   const std::string json = inquiry.json();
@@ -43,6 +53,19 @@ void check_why(const Scenario& scenario, const Trial& run) {
   if (!wrong && health.status == HealthStatus::healthy && run.undecided().empty()) return;
   CHECK_FALSE(has(json, "Nothing is wrong"));
   CHECK_FALSE(has(page, "Nothing is wrong"));
+}
+
+/// A sweep leaves out the claims that are meant to break, and does not keep which were open.
+void check_sweep(const SweepHeader& header, const TrialResult& swept, const Trial& run) {
+  Assessment expected = assess(run);
+  std::erase_if(expected.findings, [&](const RunFinding& f) {
+    return f.rule == RunFinding::Rule::claim_open ||
+           (f.rule == RunFinding::Rule::claim_broken && run.scenario().expected.breaks(f.claim));
+  });
+  SweepSummary summary(header);
+  summary.add(swept);
+  CHECK(summary.assessment().json().take() == expected.json().take());
+  if (run.run().stopped_because()) CHECK(assess(run).status() != Status::holds);
 }
 
 HealthStatus check_all_agree(const Scenario& scenario) {
@@ -56,6 +79,7 @@ HealthStatus check_all_agree(const Scenario& scenario) {
   const TrialResult swept = first_result(*search.round());
   CHECK(swept.health == health.status);
   CHECK(swept.bad_for == health.bad_for());
+  check_sweep(*search.round(), swept, run);
   search.take(swept);
   CHECK(search.nothing_to_cure() == (run.broken().empty() && !health.is_bad()));
   return health.status;
@@ -80,7 +104,7 @@ Scenario with_random_faults(std::uint64_t seed) {
 
 }  // namespace
 
-TEST_CASE("all commands agree on the health of every scenario", "[one answer]") {
+TEST_CASE("all commands agree on the verdict of every scenario", "[one answer]") {
   // Large scenarios end at this budget, which the commands have to agree on too.
   const LoadOptions bounded{.settings = {{"/limits/events", "3000"}}};
   std::size_t number = 0;
@@ -91,7 +115,7 @@ TEST_CASE("all commands agree on the health of every scenario", "[one answer]") 
   }
 }
 
-TEST_CASE("all commands agree on the health of runs with random faults", "[one answer]") {
+TEST_CASE("all commands agree on the verdict of runs with random faults", "[one answer]") {
   std::size_t bad = 0;
   std::size_t healthy = 0;
   for (std::uint64_t seed = 1; seed <= thorough<std::uint64_t>(18, 9); ++seed) {

@@ -8,6 +8,7 @@
 #include "core/formats/history_scenario.h"
 #include "core/formats/traces/trace_import.h"
 #include "core/link/corrected_files.h"
+#include "core/link/unsupported_file.h"
 #include "core/protocols/importer.h"
 #include "core/protocols/monitoring.h"
 #include "core/protocols/named_file.h"
@@ -247,6 +248,10 @@ bool App::open_anything(std::string_view bytes, std::string_view name) {
   if (homework::is_link(text)) return open_homework(text);
   if (aws_view::kind_of_file(text) != aws_view::FileKind::other)
     return open_aws_files({{std::string(name), std::string(text)}}, {});
+  if (const UnsupportedFile* unsupported = unsupported_file(name, text)) {
+    refuse(name, std::string(tr(unsupported->message)));
+    return false;
+  }
   if (is_yaml_scenario(text)) {
     const auto json = scenario_json_of(text);
     const auto* error = std::get_if<InputError>(&json);

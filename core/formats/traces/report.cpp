@@ -259,7 +259,7 @@ std::vector<std::string> reading_notes(const Analysis& analysis, Audience audien
            std::count_if(set.spans.begin(), set.spans.end(), [](const Span& s) { return s.is_event; })),
        "span",
        "of single messages in a run of Netsplit: not read as calls. For the calls between services, export the run "
-       "with --as jaeger.");
+       "with --format jaeger.");
   return notes;
 }
 

@@ -172,7 +172,7 @@ std::string link_to(const CureSearch& search, const Tried& tried) {
   return encode_link(link, cured);
 }
 
-std::string cures_text(const CureSearch& search, const std::string& what) {
+std::string cures_text(const CureSearch& search, const std::string& what, std::size_t in_full) {
   if (search.nothing_to_cure()) return {};
   const Tried& before = search.before();
   if (before.runs == 0) return {};
@@ -197,6 +197,11 @@ std::string cures_text(const CureSearch& search, const std::string& what) {
                     : "No known cure makes all of them healthy. What would have helped:\n";
   for (std::size_t i = 0; i < std::min(best.size(), kMostTold); ++i) {
     const Tried& t = *best[i];
+    if (i == in_full) text += "\nFurther cures; --verbose has their costs and changes:\n";
+    if (i >= in_full) {
+      text += fmt::format("{:2}. {}: {}\n", i + 1, t.candidate.name, saved_text(search, t));
+      continue;
+    }
     text += fmt::format("\n{:2}. {}: {}\n    It costs: {}.\n", i + 1, t.candidate.name, saved_text(search, t),
                         t.candidate.costs);
     if (const std::string measured = measured_costs(search, t); !measured.empty())

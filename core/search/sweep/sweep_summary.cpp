@@ -160,39 +160,25 @@ void SweepSummary::add(const TrialResult& result) {
   ++runs_;
   Variant& variant = variants_[header_.plan.variant_of(result.trial)];
   ++variant.runs;
+  RunFacts facts{.unknown = result.undecided,
+                 .stopped = !result.stopped.empty(),
+                 .has_unsupported_input = !variant.doubts.empty(),
+                 .failed_to_start = result.failed_to_start,
+                 .health = result.has_health ? result.health : HealthStatus::unknown};
   for (const TrialResult::BrokenClaim& b : result.broken) {
     Claim& claim = claim_of(variant, b.claim);
     claim.seeds.push_back(result.seed);
-    if (!claim.meant && !variant.first_broken) variant.first_broken = result;
+    if (claim.meant) continue;
+    facts.broken.push_back(b.claim);
+    if (!variant.first_broken) variant.first_broken = result;
   }
+  assessment_.add(assess(facts));
   for (const std::string& name : result.undecided) ++claim_of(variant, name).undecided;
   for (const std::string& name : result.also_held) claim_of(variant, name);
   count_health(variant.health, result);
   if (!result.stopped.empty()) variant.stopped.push_back(result.seed);
   for (std::size_t i = 0; i < header_.figures.size(); ++i)
     variant.values[i].push_back(result.values[i].value_or(header_.figures[i].event ? kNever : kNoAmount));
-}
-
-bool SweepSummary::broken() const {
-  return std::any_of(variants_.begin(), variants_.end(),
-                     [](const Variant& v) { return v.first_broken || !v.health.failed_to_start.empty(); });
-}
-
-bool SweepSummary::undecided() const {
-  return std::any_of(variants_.begin(), variants_.end(), [](const Variant& v) {
-    return !v.stopped.empty() || !v.doubts.empty() ||
-           std::any_of(v.claims.begin(), v.claims.end(), [](const Claim& c) { return c.undecided > 0; });
-  });
-}
-
-HealthStatus SweepSummary::health() const {
-  const auto any = [&](auto test) {
-    return std::any_of(variants_.begin(), variants_.end(), [&](const Variant& v) { return test(v.health); });
-  };
-  if (any([](const Health& h) { return !h.down.empty(); })) return HealthStatus::down;
-  if (any([](const Health& h) { return !h.degraded.empty(); })) return HealthStatus::degraded;
-  const bool unknown = runs_ == 0 || any([](const Health& h) { return h.unknown + h.not_recorded > 0; });
-  return unknown ? HealthStatus::unknown : HealthStatus::healthy;
 }
 
 bool SweepSummary::is_builtin() const {

@@ -5,6 +5,7 @@
 #include <string>
 #include <vector>
 
+#include "core/search/assessment.h"
 #include "core/search/sweep/sweep_lines.h"
 
 namespace netsplit::search {
@@ -70,12 +71,9 @@ class SweepSummary {
   const std::vector<Variant>& variants() const { return variants_; }
   /// Of one of the header's figures. Nothing when no seed has a value in both variants, or no value differs.
   std::optional<FigureComparison> compare(std::size_t variant, std::size_t figure) const;
-  /// A run broke a claim that its scenario doesn't mean to break, or failed to start.
-  bool broken() const;
-  /// A run was stopped by a budget, a claim was too hard to judge, or input was not understood.
-  bool undecided() const;
-  /// The worst of any run. Unknown counts as worse than healthy.
-  HealthStatus health() const;
+  /// Of all runs together. A claim that its scenario means to break is no finding.
+  const Assessment& assessment() const { return assessment_; }
+  const SweepHeader& header() const { return header_; }
   /// `what`: the arguments that name the scenario on a command line, quoted for a shell.
   std::string text(const std::string& what) const;
   /// How to name the scenario when only its results are at hand: its name if it is built in, else "FILE".
@@ -94,6 +92,10 @@ class SweepSummary {
   const SweepHeader& header_;
   std::vector<Variant> variants_;
   std::uint64_t runs_ = 0;
+  Assessment assessment_;
 };
+
+/// The summary for programs.
+std::string summary_json(const SweepSummary& summary, Require require);
 
 }  // namespace netsplit::search

@@ -47,7 +47,8 @@ void tell_bill(const Evidence& e, const Broken& broken, std::vector<Sentence>& s
           {fmt::format("The largest part of the bill, {}, is {}.", percent_of(item.cost, all), item.what),
            broken.at,
            kNoRecord,
-           {}});
+           {},
+           Sentence::Part::cause});
   }
 }
 

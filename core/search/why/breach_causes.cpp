@@ -41,7 +41,7 @@ const Record* crash_between(const Evidence& e, NodeId node, RecordId from, Recor
 void tell_source(const Evidence& e, const StaleRead& stale, std::vector<Sentence>& sentences) {
   if (stale.by == kNobody) return;
   const Time then = e.recorder().find(stale.then)->time;
-  Sentence s{"The answer came from " + e.name(stale.by), then, stale.then, {}};
+  Sentence s{"The answer came from " + e.name(stale.by), then, stale.then, {}, Sentence::Part::cause};
   if (const auto deposed = deposed_at(e, stale.by, stale.then)) {
     s.text += ", " + told_deposed(e, "which", *deposed);
     return sentences.push_back(std::move(s));
@@ -95,7 +95,8 @@ void tell_read(const Evidence& e, const StaleRead& stale, std::vector<Sentence>&
                                    e.name(stale.read->client), value, e.name(stale.known->client), known),
                        stale.read->completed,
                        stale.read->completed_record,
-                       {}});
+                       {},
+                       Sentence::Part::effect});
   tell_source(e, stale, sentences);
 }
 
@@ -107,7 +108,8 @@ Sentence told_unwritten(const Evidence& e, const Operation& read) {
                       read.operation.as<kv::Op>()->key, read.result.as<kv::Result>()->value, why),
           read.completed,
           read.completed_record,
-          {}};
+          {},
+          Sentence::Part::effect};
 }
 
 Sentence told_race(const Evidence& e, const Race& race) {
@@ -121,7 +123,8 @@ Sentence told_race(const Evidence& e, const Race& race) {
                       race.same_key ? "a lost update" : "write skew"),
           race.read->completed,
           race.read->completed_record,
-          {}};
+          {},
+          Sentence::Part::cause};
 }
 
 bool says_something(const std::string& value) { return !value.empty() && value != "-" && value != "none"; }
@@ -148,7 +151,8 @@ void tell_forgotten(const Evidence& e, const Broken& broken, std::vector<Sentenc
         {fmt::format("At {}, {} came back {}: {}.", duration_text(at), e.name(recovery.node), how, lost),
          at,
          recovery.restarted,
-         {}});
+         {},
+         Sentence::Part::cause});
   }
 }
 
@@ -175,8 +179,14 @@ void tell_faults(const Case& c, const Broken& broken, std::vector<Sentence>& sen
   if (!alone && (together.size() < 2 || !c.but_for.saves_without_all(c.claim))) return;
   bool crash = false;
   for (const Fault* fault : alone ? to_blame : together) {
-    sentences.push_back({words_for(*fault), fault->begin, fault->record, {}});
+    sentences.push_back({words_for(*fault), fault->begin, fault->record, {}, Sentence::Part::trigger});
     crash = crash || (fault->state == "down" && fault->end && *fault->end <= broken.at);
+  }
+  // A summary has room for the first and the last.
+  if (const std::size_t count = (alone ? to_blame : together).size(); count > 2) {
+    for (std::size_t i = sentences.size() - count + 1; i + 1 < sentences.size(); ++i)
+      sentences[i].part = Sentence::Part::evidence;
+    sentences.back().bare = fmt::format("{} In all, {} faults took part.", sentences.back().text, count);
   }
   sentences.back().text += alone                  ? otherwise(to_blame.size(), until)
                            : together.size() == 2 ? " Either one alone would have broken the claim."
@@ -215,14 +225,19 @@ void tell_slowness(const Evidence& e, Window window, std::vector<Sentence>& sent
                    duration_text(request.completed - request.invoked), duration_text(slow->there), where),
        request.completed,
        request.completed_record,
-       {}});
+       {},
+       Sentence::Part::lead});
 }
 
 }  // namespace
 
 Sentence told_breach(const Broken& broken) {
   const char* const what = checkers::isolation_claimed(broken.claim) ? "the answers showed an anomaly, " : "";
-  return {fmt::format("At {}, {}{}.", duration_text(broken.at), what, broken.why), broken.at, broken.record, {}};
+  return {fmt::format("At {}, {}{}.", duration_text(broken.at), what, broken.why),
+          broken.at,
+          broken.record,
+          {},
+          Sentence::Part::effect};
 }
 
 std::vector<Sentence> tell_breach(const Case& c, const Broken& broken) {
@@ -238,7 +253,8 @@ std::vector<Sentence> tell_breach(const Case& c, const Broken& broken) {
     sentences.push_back({told_deposed(e, e.name(broken.node), *deposed),
                          e.recorder().find(deposed->elected)->time,
                          deposed->elected,
-                         {}});
+                         {},
+                         Sentence::Part::cause});
   for (const ToldTransaction& told : tell_transactions(e.trial(), e.recorder(), broken.claim))
     sentences.push_back({fmt::format("At {}, {}.", duration_text(told.at), told.what), told.at, told.record, {}});
   if (const auto race = is_promise(e, broken.claim) ? race_at(e, broken.node, broken.record) : std::nullopt)

@@ -1,4 +1,5 @@
 #pragma once
+#include <cstdint>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -19,10 +20,23 @@ struct Figure {
 
 /// One sentence of an explanation, and the moment that it speaks of.
 struct Sentence {
+  /// The question that it answers.
+  enum class Part : std::uint8_t {
+    effect,    ///< What happened?
+    trigger,   ///< What set it off?
+    cause,     ///< Why did it happen, or last?
+    setting,   ///< The same, for a setting with whose other value the run goes well. A `change` follows it.
+    change,    ///< What would have helped?
+    also,      ///< What else went wrong?
+    lead,      ///< What the records show, which stands in for a cause if none is known.
+    evidence,  ///< Anything else.
+  };
   std::string text;
   Time at{};
   RecordId record = kNoRecord;  ///< what happened then; kNoRecord: nothing in particular
   std::vector<Figure> figures;
+  Part part = Part::evidence;
+  std::string bare = {};  ///< The text without words that only join it to a paragraph; empty if it has none.
 };
 
 /// A stretch of a run, both ends included.

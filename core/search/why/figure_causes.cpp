@@ -29,7 +29,8 @@ void tell_shares(const Evidence& e, NodeId node, Time by, std::vector<Sentence>&
                    e.name(most->first), grouped(most->second), e.name(least->first), grouped(least->second)),
        by,
        kNoRecord,
-       {}});
+       {},
+       Sentence::Part::cause});
 }
 
 }  // namespace

@@ -30,8 +30,10 @@ RecordId first_failure(const Evidence& e, const HealthPeriod& period) {
   return first;
 }
 
-Sentence told_period(const Evidence& e, std::string_view lead, const HealthPeriod& period) {
-  return {fmt::format("{}: {}.", lead, period_text(period)), period.from, first_failure(e, period), {}};
+Sentence told_period(const Evidence& e, std::string_view lead, const HealthPeriod& period, Sentence::Part part) {
+  std::string bare = period_text(period) + '.';
+  std::string text = fmt::format("{}: {}", lead, bare);
+  return {std::move(text), period.from, first_failure(e, period), {}, part, std::move(bare)};
 }
 
 /// The last fault without which this would not have happened. Or one that came at the moment when it began, without a word of
@@ -72,7 +74,7 @@ void tell_trigger(const Case& c, Window window, std::vector<Sentence>& sentences
   else if (without && last->end && *last->end + kNoticed < window.to)
     text += fmt::format(" The trouble outlasted {} by {}.", repeats > 0 ? "the last one" : "it",
                         health_time_text(window.to - *last->end));
-  sentences.push_back({std::move(text), trigger->begin, trigger->record, {}});
+  sentences.push_back({std::move(text), trigger->begin, trigger->record, {}, Sentence::Part::trigger});
 }
 
 /// Up to the next fault: what comes after that says little about why it began.
@@ -188,7 +190,12 @@ std::vector<const HealthPeriod*> causes_in(const Case& c, Window window, Causes 
 }
 
 Sentence told_cause(const HealthPeriod& period) {
-  return {fmt::format("Cause, {}: {}.", times_text(period), period.cause), period.from, kNoRecord, {}};
+  return {fmt::format("Cause, {}: {}.", times_text(period), period.cause),
+          period.from,
+          kNoRecord,
+          {},
+          Sentence::Part::cause,
+          period.cause + '.'};
 }
 
 }  // namespace
@@ -240,6 +247,7 @@ std::vector<Sentence> tell_causes(const Case& c, Time at) {
     const bool was_over =
         !p->ongoing && p->from < at && p->to <= at + HealthLimits(c.evidence.scenario().until).interval;
     sentences.back().text = fmt::format("{} {}.", was_over ? "Shortly before that:" : "At that time,", p->cause);
+    sentences.back().bare.clear();
   }
   return sentences;
 }
@@ -268,8 +276,9 @@ std::vector<Sentence> tell_period(const Case& c, const HealthPeriod& period) {
   // What the records show is detail after a known cause. Without one it is the best lead, and comes first.
   const auto causes_told = static_cast<std::ptrdiff_t>(sentences.empty() ? load.size() : sentences.size());
   sentences.insert(sentences.end(), load.begin(), load.end());
-  sentences.insert(sentences.begin() + causes_told,
-                   told_period(e, causes_told > 0 ? "Effect" : "No cause was found for this", period));
+  sentences.insert(
+      sentences.begin() + causes_told,
+      told_period(e, causes_told > 0 ? "Effect" : "No cause was found for this", period, Sentence::Part::effect));
   return sentences;
 }
 
@@ -280,27 +289,29 @@ void tell_other_alarms(const Case& c, const HealthPeriod& told, std::vector<Sent
                        [&](const Sentence& s) { return s.text.find(words) != std::string::npos; });
   };
   const std::vector<Objective>& objectives = e.scenario().expected.objectives;
+  const auto extend_last = [&](const std::string& more) {
+    sentences.back().text += more;
+    sentences.back().bare += more;
+  };
   std::size_t others = 0;
   for (const HealthPeriod& p : e.health().periods) {
     const auto is_objective = [&](const Objective& o) { return o.claim == p.subject; };
     // A missed objective is a broken claim, which has its own explanation.
     if (std::any_of(objectives.begin(), objectives.end(), is_objective)) continue;
     if (!p.alarm || &p == &told || ++others > kMostOtherAlarms) continue;
-    Sentence s = told_period(e, "Also", p);
-    if (!p.cause.empty() && !is_told(p.cause)) s.text += fmt::format(" Its cause: {}.", p.cause);
-    sentences.push_back(std::move(s));
+    const bool has_new_cause = !p.cause.empty() && !is_told(p.cause);
+    sentences.push_back(told_period(e, "Also", p, Sentence::Part::also));
+    if (has_new_cause) extend_last(fmt::format(" Its cause: {}.", p.cause));
     // What clients suffer after the told alarm is over has causes of its own. The longest comes first.
     if (!p.of_clients() || p.from < told.to) continue;
     std::vector<const HealthPeriod*> causes = causes_in(c, {p.from, p.to}, Causes::of_clients);
     sort_stably(causes, [](const HealthPeriod* a, const HealthPeriod* b) { return a->length() > b->length(); });
     for (const HealthPeriod* cause : causes)
-      if (!is_told(cause->cause))
-        sentences.back().text += fmt::format(" Its cause, {}: {}.", times_text(*cause), cause->cause);
+      if (!is_told(cause->cause)) extend_last(fmt::format(" Its cause, {}: {}.", times_text(*cause), cause->cause));
   }
   if (others > kMostOtherAlarms)
-    sentences.back().text += others == kMostOtherAlarms + 1
-                                 ? " There was one more alarm."
-                                 : fmt::format(" There were {} more alarms.", others - kMostOtherAlarms);
+    extend_last(others == kMostOtherAlarms + 1 ? " There was one more alarm."
+                                               : fmt::format(" There were {} more alarms.", others - kMostOtherAlarms));
 }
 
 }  // namespace netsplit::search

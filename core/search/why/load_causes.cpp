@@ -117,6 +117,7 @@ std::vector<Sentence> tell_load(const Evidence& e, Window window) {
                          window.to,
                          kNoRecord,
                          {again->times}});
+  for (Sentence& sentence : sentences) sentence.part = Sentence::Part::lead;
   return sentences;
 }
 

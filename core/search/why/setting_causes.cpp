@@ -18,7 +18,10 @@ void tell_settings(const Case& c, Window window, RecordId broken, std::vector<Se
     if (std::any_of(sufficient.begin(), sufficient.end(), is_extended)) continue;
     sufficient.push_back(suspicion.suspect.cure);
     Sentence s = told(suspicion, c.evidence, window.from, broken);
-    s.text += fmt::format(" With {}, {}.", suspicion.suspect.cure, outcome_text(c, *c.but_for.saved_with(i, c.claim)));
+    s.part = Sentence::Part::setting;
+    sentences.push_back(s);
+    s.part = Sentence::Part::change;
+    s.text = fmt::format("With {}, {}.", suspicion.suspect.cure, outcome_text(c, *c.but_for.saved_with(i, c.claim)));
     sentences.push_back(std::move(s));
   }
 }

@@ -90,7 +90,8 @@ void tell_slowest(const Evidence& e, Time by, std::vector<Sentence>& sentences) 
                    who, one.at->asked.size(), waited.size(), last.size()),
        by,
        kNoRecord,
-       {}});
+       {},
+       Sentence::Part::cause});
   sentences.push_back({fmt::format("The request answered at {} waited {} for {}, whose median latency is {}.",
                                    duration_text(one.request->completed), duration_text(one.there), e.name(one.slowest),
                                    amount_text(one.usual.amount)),
@@ -128,7 +129,8 @@ void tell_line(const Evidence& e, NodeId client, Duration limit, Time by, std::v
                    slow, e.name(client), duration_text(limit), waited.size()),
        by,
        kNoRecord,
-       {}});
+       {},
+       Sentence::Part::cause});
   sentences.push_back(
       {fmt::format(
            "The request answered at {} had waited {} at {}: a request ahead of it took {}, while the median is {}.",

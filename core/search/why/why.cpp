@@ -19,7 +19,7 @@ constexpr std::uint64_t kEventsOfButFor = 20'000'000;
 constexpr std::uint64_t kEventsOfProof = 10'000'000;
 
 Explanation explain_period(const Case& c, const HealthPeriod& period) {
-  Explanation x{std::string(c.claim), period.from, kNoRecord, tell_period(c, period)};
+  Explanation x{std::string(c.claim), period.from, kNoRecord, tell_period(c, period), true};
   for (const Sentence& s : x.sentences)
     if (s.at == period.from && s.record != kNoRecord) x.record = s.record;
   return x;
@@ -45,8 +45,11 @@ std::vector<Explanation> explain(const Evidence& e, const std::vector<Fault>& fa
   if (!covering) {
     Explanation health = explain_period({e, faults, suspicions, but_for, proof, {}}, *worst);
     for (const Explanation& x : all)
-      std::erase_if(health.sentences,
-                    [told = x.text()](const Sentence& s) { return told.find(s.text) != std::string::npos; });
+      std::erase_if(health.sentences, [&](const Sentence& s) {
+        // A setting stays, since what its other value does for health is told next.
+        const auto is_same = [&](const Sentence& told) { return told.text.starts_with(s.text); };
+        return s.part != Sentence::Part::setting && std::any_of(x.sentences.begin(), x.sentences.end(), is_same);
+      });
     all.push_back(std::move(health));
   }
   tell_other_alarms({e, faults, suspicions, but_for, proof, {}}, *worst,
@@ -84,10 +87,11 @@ bool Inquiry::advance(std::uint64_t events) {
   return over_ = true;
 }
 
-std::string Inquiry::json() const {
+std::string Inquiry::json(Require require) const {
   assert(over_);
   JsonText json;
-  json.object().put("scenario", evidence_.scenario().name).put("seed", evidence_.scenario().seed).array("verdict");
+  json.object().put("scenario", evidence_.scenario().name).put("seed", evidence_.scenario().seed);
+  json.put("assessment", assess(evidence_.trial()).json(require)).array("verdict");
   for (const std::string& line : verdict_) json.put({}, line);
   json.end().array("why");
   for (const Explanation& x : explanations_) {

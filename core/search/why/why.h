@@ -4,6 +4,7 @@
 #include <string>
 #include <vector>
 
+#include "core/search/assessment.h"
 #include "core/search/why/figure.h"
 #include "core/search/why/proof.h"
 
@@ -15,6 +16,7 @@ struct Explanation {
   Time at{};                    ///< when that began to show
   RecordId record = kNoRecord;  ///< likewise
   std::vector<Sentence> sentences;
+  bool is_outage = false;    ///< It is about a stretch of bad health, and not about one event.
   std::string text() const;  ///< all of them, as a paragraph
 };
 
@@ -41,7 +43,7 @@ class Inquiry {
     return verdict_;
   }
   /// As one JSON document, with the measure of each figure. REQUIRES: as above.
-  std::string json() const;
+  std::string json(Require require = Require::claims) const;
 
  private:
   Evidence evidence_;

@@ -140,18 +140,17 @@ TEST_CASE("a claim that the scenario means to break counts as kept, and a budget
   r.broken = {{"Election Safety", ms(1)}};
   SweepSummary summary(header);
   summary.add(r);
-  CHECK_FALSE(summary.broken());
-  CHECK_FALSE(summary.undecided());
+  CHECK(summary.assessment().status() == Status::holds);
   says(summary.text("x"), "(this scenario means to show that)");
   r.trial = 1;
   r.stopped = "it was too long";
   summary.add(r);
-  CHECK(summary.undecided());
+  CHECK(summary.assessment().status() == Status::unknown);
   says(summary.text("x"), "STOPPED by a budget: seed 1\n");
   r.trial = 2;
   r.broken.push_back({"Log Matching", ms(2)});
   summary.add(r);
-  CHECK(summary.broken());
+  CHECK(summary.assessment().status() == Status::violated);
   says(summary.text("'x y'"),
        "netsplit run 'x y' --set mutation= --set 'expect/broken=[\"Election Safety\"]' --seed 1");
 }

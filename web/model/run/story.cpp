@@ -7,6 +7,7 @@
 #include "core/contracts/kv.h"
 #include "core/protocols/family.h"
 #include "core/scenario/run.h"
+#include "core/search/assessment.h"
 #include "core/search/command_words.h"
 #include "core/text/plain_text.h"
 #include "icons.h"
@@ -193,8 +194,6 @@ namespace {
 
 /// REQUIRES: no violation up to the moment shown.
 RunVerdict verdict_on_history(const StoreJudge& store, bool over) {
-  if (store.store().undecided() > 0)
-    return {Tone::waiting, {}, tr("Verdict unknown"), tr("There are too many orders to try."), kNoRecord};
   if (!over) return {Tone::good, {}, tr("Linearizable so far"), tr("The claim holds so far."), kNoRecord};
   if (!store.store().up_to_date())
     return {Tone::plain, {}, tr("Checking \xe2\x80\xa6"), tr("The search for an order is still running."), kNoRecord};
@@ -203,6 +202,34 @@ RunVerdict verdict_on_history(const StoreJudge& store, bool over) {
           tr("Linearizable"),
           tr("Linearizable: one order of the operations explains every answer."),
           kNoRecord};
+}
+
+/// REQUIRES: the finding makes the status unknown.
+std::string why_unknown(const search::RunFinding& finding, const Timeline& timeline, const Scenario& scenario,
+                        const StoreJudge& store) {
+  using Rule = search::RunFinding::Rule;
+  if (finding.rule == Rule::input_not_modelled)
+    return trf("No claim is broken, but this could change the answer: {}.",
+               one_line(scenario.doubts.front().text, 300));
+  if (finding.rule == Rule::run_stopped)
+    return trf("No claim is broken, but the run was stopped early: {}.", timeline.stopped_because().value_or(""));
+  for (const checkers::IsolationVerdict& level : store.isolation())
+    if (level.claim == finding.claim) return finding.claim + ": " + level.why;
+  if (finding.claim != checkers::kLinearizability.name)
+    return trf("No claim is broken, but {} could not be judged for a part of this run.", finding.claim);
+  return is_history(scenario)
+             ? tr("There are too many orders to try.")
+             : tr("No claim is broken, but linearizability could not be judged: there are too many orders to try.");
+}
+
+/// Up to the moment shown. The badge tells of health separately, since it changes while time runs.
+search::Assessment assess_so_far(const Timeline& timeline, const Scenario& scenario, const StoreJudge& store) {
+  search::RunFacts facts =
+      search::facts_of(scenario, timeline.world(), timeline.at_live_edge() && timeline.stopped_because());
+  for (const checkers::IsolationVerdict& level : store.isolation())
+    if (level.answer == checkers::Answer::unknown) facts.unknown.emplace_back(level.claim);
+  if (!store.empty() && store.store().undecided() > 0) facts.unknown.emplace_back(checkers::kLinearizability.name);
+  return search::assess(facts);
 }
 
 RunVerdict broken_claim(const Scenario& scenario, const Label& claim, Time at, const std::string& why,
@@ -251,38 +278,20 @@ RunVerdict judge(const Timeline& timeline, const Scenario& scenario, const Store
     return broken_claim(scenario, *checkers::isolation_claimed(level->claim)->label,
                         answer ? answer->time : world.now(), level->why, level->seen);
   }
-  if (!scenario.doubts.empty())
-    return {
-        Tone::waiting,
-        {},
-        tr("Verdict unknown"),
-        trf("No claim is broken, but this could change the answer: {}.", one_line(scenario.doubts.front().text, 300)),
-        kNoRecord};
-  for (const checkers::IsolationVerdict& level : store.isolation())
-    if (level.answer == checkers::Answer::unknown)
-      return {Tone::waiting, {}, tr("Verdict unknown"), std::string(level.claim) + ": " + level.why, kNoRecord};
+  if (const search::Assessment assessment = assess_so_far(timeline, scenario, store);
+      assessment.status() == search::Status::unknown)
+    return {Tone::waiting,
+            {},
+            tr("Verdict unknown"),
+            why_unknown(assessment.findings.front(), timeline, scenario, store),
+            kNoRecord};
   std::size_t claims = (store.empty() ? 0 : 1) + store.isolation().size();
-  for (const Monitor& monitor : world.monitors()) {
-    if (monitor.waits() && monitor.deadline() == kForever)
-      return {
-          Tone::waiting,
-          {},
-          tr("Verdict unknown"),
-          trf("No claim is broken, but {} could not be judged for a part of this run.", monitor.claims().front()->name),
-          kNoRecord};
-    claims += monitor.made().size();
-  }
+  for (const Monitor& monitor : world.monitors()) claims += monitor.made().size();
   if (claims == 0)
     return {
         Tone::plain, {}, tr("Nothing checked"), tr("This scenario makes no claims that could be checked."), kNoRecord};
   const bool over = timeline.finished() && timeline.at_live_edge();
   if (claims == 1 && !store.empty() && is_history(scenario)) return verdict_on_history(store, over);
-  if (!store.empty() && store.store().undecided() > 0)
-    return {Tone::waiting,
-            {},
-            tr("Verdict unknown"),
-            tr("No claim is broken, but linearizability could not be judged: there are too many orders to try."),
-            kNoRecord};
   const bool is_final = over && store.store().up_to_date();
   const char* when = is_final ? tr("held in this run") : tr("hold so far");
   if (claims == 1) {

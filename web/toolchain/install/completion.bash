@@ -4,7 +4,7 @@ _netsplit() {
   local word="${COMP_WORDS[COMP_CWORD]}"
   if [ "$COMP_CWORD" = 1 ] || [[ "$COMP_CWORD" = 2 && "${COMP_WORDS[1]}" =~ ^(promql|mesh|aws)$ ]]; then
     mapfile -t COMPREPLY < <(compgen -W "$(netsplit "${COMP_WORDS[@]:1:COMP_CWORD-1}" --help |
-      sed -n '/^Subcommands:/,/^$/s/^  \([a-z]*\) .*/\1/p')" -- "$word")
+      sed -n 's/^  \([a-z][a-z]*\) .*/\1/p' | sort -u)" -- "$word")
   elif [ "${word#-}" != "$word" ]; then
     local command=("${COMP_WORDS[1]}")
     [[ ! "${COMP_WORDS[1]}" =~ ^(promql|mesh|aws)$ ]] || command+=("${COMP_WORDS[2]}")

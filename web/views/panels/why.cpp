@@ -62,6 +62,18 @@ std::string take_time(std::string_view& text) {
   return whole;
 }
 
+std::string with_part_name(const search::Sentence& s, bool is_outage) {
+  using Part = search::Sentence::Part;
+  switch (s.part) {
+    case Part::effect: return trf("What happened: {}", s.text);
+    case Part::trigger: return trf("Trigger: {}", s.text);
+    case Part::cause: return is_outage ? trf("Why it lasted: {}", s.text) : trf("Why: {}", s.text);
+    case Part::change: return trf("What to change: {}", s.text);
+    case Part::also: return trf("Also: {}", s.text);
+    default: return trf("Best lead: {}", s.text);
+  }
+}
+
 /// Advances the inquiry within the frame's budget. Returns true when it is finished.
 bool go_on_with(search::Inquiry& work) {
   const auto begin = std::chrono::steady_clock::now();
@@ -92,10 +104,17 @@ std::string with_plain_times(std::string_view text) {
   return out;
 }
 
-std::vector<WhyRow> why_rows(const search::Explanation& explanation) {
+std::vector<WhyRow> why_rows(const search::Explanation& explanation, bool with_evidence) {
+  const search::Brief brief = search::brief_of(explanation);
   std::vector<WhyRow> rows;
-  for (const search::Sentence& s : explanation.sentences)
-    rows.push_back({s.at, s.record, {}, with_plain_times(s.text)});
+  for (std::size_t i = 0; i < brief.summary.size(); ++i) {
+    const search::Sentence& s = brief.summary[i];
+    const bool continues = i > 0 && brief.summary[i - 1].part == s.part;
+    rows.push_back(
+        {s.at, s.record, {}, with_plain_times(continues ? s.text : with_part_name(s, explanation.is_outage))});
+  }
+  if (with_evidence)
+    for (const search::Sentence& s : brief.evidence) rows.push_back({s.at, s.record, {}, with_plain_times(s.text)});
   const bool in_seconds =
       std::any_of(rows.begin(), rows.end(), [](const WhyRow& row) { return row.at >= std::chrono::seconds{1}; });
   const Duration thousandth = in_seconds ? ms(1) : us(1);
@@ -168,14 +187,14 @@ void WhyView::draw_explanations(const PanelContext& context) {
     for (const std::string& line : inquiry_->verdict())
       paragraph(context.ui, context.fonts().regular14, context.colours().text, with_plain_times(line));
   };
-  // The panel is low, so the cause comes first, unless the input is in doubt.
+  // The panel is low, so the explanations come first, unless the input is in doubt.
   const bool verdict_first = !context.scenario.doubts.empty();
   if (verdict_first) draw_verdict();
   std::size_t number = 0;
   for (const search::Explanation& x : inquiry_->explanations()) {
     heading(context.ui, x.claim.empty() ? std::string(tr("Health")) : title_case(x.claim));
     ImGui::PushStyleVar(ImGuiStyleVar_ItemSpacing, ImVec2(8, 2));
-    const std::vector<WhyRow> rows = why_rows(x);
+    const std::vector<WhyRow> rows = why_rows(x, shows_evidence_);
     float time_width = 0;
     for (const WhyRow& row : rows) time_width = std::max(time_width, text_width(context.fonts().mono12, row.time));
     for (const WhyRow& row : rows)
@@ -213,10 +232,21 @@ void WhyView::draw_buttons(const PanelContext& context) {
     context.ask(request::SaveText{name.substr(name.rfind('/') + 1) + "-post-mortem.html",
                                   search::postmortem(*inquiry_, search::kSomePage)});
   }
+  if (failed) draw_evidence_button(context);
   if (!known_ || until_ >= context.timeline.furthest()) return;
   if (failed) ImGui::SameLine(0, 8);
   if (button(context.ui, "why.again", {.label = tr("Look again"), .tip = tr("The run has continued since then")}))
     begin(context);
+}
+
+void WhyView::draw_evidence_button(const PanelContext& context) {
+  const auto has_evidence = [](const search::Explanation& x) { return !search::brief_of(x).evidence.empty(); };
+  if (std::none_of(inquiry_->explanations().begin(), inquiry_->explanations().end(), has_evidence)) return;
+  const ButtonLook look{.label = shows_evidence_ ? tr("Hide the evidence") : tr("Show the evidence"),
+                        .kind = ButtonKind::quiet};
+  ImGui::SameLine(0, 8);
+  if (button_width(context.ui, look) > ImGui::GetContentRegionAvail().x) ImGui::NewLine();
+  if (button(context.ui, "why.evidence", look)) shows_evidence_ = !shows_evidence_;
 }
 
 void WhyView::draw_cures(const PanelContext& context) {

@@ -5,7 +5,7 @@
 #include <string_view>
 #include <vector>
 
-#include "core/search/why/why.h"
+#include "core/search/why/brief.h"
 #include "web/views/common/view.h"
 
 namespace netsplit {
@@ -17,8 +17,9 @@ struct WhyRow {
   std::string time;
   std::string text;
 };
-/// The sentences in the order of `why`, which leads with the cause. Their times have one unit and the same number of decimals.
-std::vector<WhyRow> why_rows(const search::Explanation& explanation);
+/// The summary, each part under its name, and then the evidence if it is asked for. All times have one unit and the same number of
+/// decimals.
+std::vector<WhyRow> why_rows(const search::Explanation& explanation, bool with_evidence);
 /// Writes times as the clock and the scrubber do: "7 min 13 s" becomes "433 s", and "22s" becomes "22 s". Removes backticks, and
 /// leaves the settings between them as they are.
 std::string with_plain_times(std::string_view text);
@@ -38,6 +39,7 @@ class WhyView final : public View {
   void tell(const Cures& cures);
   void draw_explanations(const PanelContext& context);
   void draw_buttons(const PanelContext& context);
+  void draw_evidence_button(const PanelContext& context);
   void draw_cures(const PanelContext& context);
 
   std::optional<Scenario> scenario_;  ///< of the run that was asked about
@@ -45,6 +47,7 @@ class WhyView final : public View {
   Time until_{};
   std::unique_ptr<search::Inquiry> inquiry_;  ///< `scenario_` outlives it
   bool known_ = false;
+  bool shows_evidence_ = false;
   bool tried_ = false;     ///< all cures have been tried
   std::size_t cures_ = 0;  ///< how many would have helped
   std::vector<std::string> lines_;

@@ -11,8 +11,8 @@ namespace {
 
 /// A run that has broken its claim, and the reader has asked why.
 struct Asked : Desk {
-  explicit Asked(ImVec2 size = {1280, 800}) : Desk({}, nullptr, size) {
-    REQUIRE(app->open_named("raft/forgotten_vote"));
+  explicit Asked(std::string_view scenario = "raft/forgotten_vote") : Desk({}, nullptr, {1280, 800}) {
+    REQUIRE(app->open_named(scenario));
     rest();
     pause();
     run_to(1);
@@ -38,14 +38,43 @@ TEST_CASE("each sentence of an explanation leads to its moment") {
   CHECK(asked.time() == 171'000'000);
 }
 
-TEST_CASE("the rows of an explanation begin with the cause, and their times have one unit") {
+TEST_CASE("the evidence is behind a click") {
+  Asked asked("services/retry_storm");
+  const std::size_t brief = asked.widgets("why.").size();
+  asked.click("why.evidence");
+  asked.rest();
+  CHECK(asked.widgets("why.").size() > brief);
+}
+
+TEST_CASE("the rows of an explanation name their parts, and their times have one unit") {
+  using Part = search::Sentence::Part;
   search::Explanation x;
-  x.sentences = {{"Cause.", ms(61'000)}, {"Crash.", ms(940)}, {"Effect.", ms(61'000)}, {"Also.", ms(20'274)}};
-  std::string shown;
-  for (const WhyRow& row : why_rows(x)) shown += row.time + ' ' + row.text + ' ';
-  CHECK(shown == "61.000 s Cause. 0.940 s Crash. 61.000 s Effect. 20.274 s Also. ");
+  x.sentences = {{"Full.", ms(61'000), kNoRecord, {}, Part::cause},
+                 {"Crash.", ms(940), kNoRecord, {}, Part::trigger},
+                 {"Effect: down.", ms(61'000), kNoRecord, {}, Part::effect, "down."},
+                 {"Counted.", ms(20'274)}};
+  const auto shown = [&](bool with_evidence) {
+    std::string text;
+    for (const WhyRow& row : why_rows(x, with_evidence)) text += row.time + ' ' + row.text + ' ';
+    return text;
+  };
+  CHECK(shown(false) == "61.000 s What happened: down. 0.940 s Trigger: Crash. 61.000 s Why: Full. ");
+  CHECK(shown(true) == shown(false) + "20.274 s Counted. ");
   x.sentences = {{"Vote.", us(171'250)}};
-  CHECK(why_rows(x).front().time == "171.250 ms");
+  CHECK(why_rows(x, true).front().time == "171.250 ms");
+}
+
+TEST_CASE("a run that a budget has stopped is unknown in the badge, as on the command line") {
+  Desk desk;
+  REQUIRE(desk.app->open_text(
+      R"({"version": 1, "limits": {"events": 200}, "nodes": [{"name": "s1..s3", "role": "raft.server"}]})",
+      "short.json"));
+  desk.press(ImGuiKey_Space);
+  for (int i = 0; i < 20'000 && desk.state("stopped") == "false"; ++i) desk.frame();
+  desk.rest();
+  REQUIRE(desk.state("stopped") == "true");
+  INFO(desk.state("verdict"));
+  CHECK(desk.state("verdict").find("No claim is broken, but the run was stopped early") != std::string::npos);
 }
 
 TEST_CASE("times in an explanation's sentences read like those of the clock") {

@@ -1,0 +1,88 @@
+#include "core/link/unsupported_file.h"
+
+#include <vector>
+
+#include "core/base/label.h"
+#include "core/link/source.h"
+#include "core/text/yaml.h"
+
+namespace netsplit {
+namespace {
+
+struct CandidateFile {
+  std::string_view name;  ///< without its folders
+  std::string_view text;
+
+  bool has(std::string_view part) const { return text.find(part) != std::string_view::npos; }
+  /// At the top level of YAML.
+  bool has_key(std::string_view key) const {
+    const std::string line = '\n' + std::string(key) + ':';
+    return text.starts_with(line.substr(1)) || has(line);
+  }
+  bool is_yaml_named(std::string_view stem) const {
+    return name.starts_with(stem) && (name.ends_with(".yaml") || name.ends_with(".yml"));
+  }
+};
+
+/// Rendered manifests may quote a template, but they are valid YAML.
+bool is_helm_template(const CandidateFile& file) {
+  if (!file.has("{{") || !(file.has(" .Values") || file.has(" .Release") || file.has(" include \""))) return false;
+  std::vector<Yaml> documents;
+  std::vector<std::string> repeated_keys;
+  return parse_yaml(file.text, documents, &repeated_keys).has_value();
+}
+
+struct UnsupportedKind {
+  bool (*matches)(const CandidateFile& file);
+  UnsupportedFile file;
+  bool resembles_import = false;  ///< An importer would take it for a damaged file of its own.
+};
+
+constexpr UnsupportedKind kUnsupportedKinds[] = {
+    {[](const CandidateFile& f) {
+       return f.has_key("apiVersion") && f.has_key("name") && f.has_key("version") && !f.has_key("kind");
+     },
+     {told_as("found a Helm chart, expected rendered manifests; use the output of: helm template FOLDER")},
+     true},
+    {&is_helm_template,
+     {told_as("found a template of Helm, expected rendered manifests; use the output of: helm template FOLDER"), true},
+     true},
+    {[](const CandidateFile& f) {
+       return f.is_yaml_named("values") && !f.has_key("version") && !f.has_key("kind") && f.has(":");
+     },
+     {told_as("found the values of a Helm chart, expected rendered manifests; use the output of: helm template CHART "
+              "-f FILE")}},
+    {[](const CandidateFile& f) {
+       return f.name.ends_with(".tf") || f.name.ends_with(".tfvars") || f.has("\"terraform_version\"");
+     },
+     {told_as("found a file of Terraform, which is not read; use what it has made: the output of kubectl get -o yaml, "
+              "aws iam get-account-authorization-details or aws ec2 describe-*")}},
+    {[](const CandidateFile& f) { return f.has_key("services") && (f.has(" image:") || f.has(" build:")); },
+     {told_as("found a Compose file without a message broker's settings, and nothing else of Compose is read; use "
+              "the output of: kompose convert --stdout")}},
+    {[](const CandidateFile& f) { return f.name == "Dockerfile" || f.name == "Containerfile"; },
+     {told_as("found a Dockerfile, which does not say how a system is deployed; use its manifests")}},
+    {[](const CandidateFile& f) {
+       return f.has_key("apiVersion") && (f.has_key("datasources") || f.has_key("providers")) && !f.has_key("kind");
+     },
+     {told_as("found Grafana's provisioning, which is not read; use the JSON of a dashboard")},
+     true},
+    {[](const CandidateFile& f) { return f.has_key("scrape_configs"); },
+     {told_as("found the configuration of a metrics server, which is not read; use the files of its rule_files")}},
+};
+
+}  // namespace
+
+const UnsupportedFile* unsupported_file(std::string_view path, std::string_view text) {
+  const CandidateFile file{path.substr(path.find_last_of("/\\") + 1), text};
+  for (const UnsupportedKind& kind : kUnsupportedKinds) {
+    if (!kind.matches(file)) continue;
+    // A scenario may quote any of them.
+    const bool is_scenario = is_scenario_text(text) && (file.has_key("version") || file.has("\"version\""));
+    if (is_scenario) return nullptr;
+    if (kind.resembles_import || !importer_of_text(text)) return &kind.file;
+  }
+  return nullptr;
+}
+
+}  // namespace netsplit
