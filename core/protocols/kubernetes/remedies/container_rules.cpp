@@ -132,7 +132,8 @@ std::int64_t fitting_request(const Setup& setup, const PodSpec& pod, std::int64_
           manifest.object->key.kind == Kind::daemon_set ? std::ssize(setup.machines) : manifest.object->replicas;
       requested = std::min(requested + capped(*other) * std::clamp<std::int64_t>(pods, 1, 10'000), kMostCounted);
     }
-  const std::int64_t percent = requested > room ? room * kPackedPercent / requested : 100;
+  room = std::max<std::int64_t>(room, 0);
+  const std::int64_t percent = requested > 0 && requested > room ? room * kPackedPercent / requested : 100;
   return capped(pod) / 100 * percent + capped(pod) % 100 * percent / 100;
 }
 
