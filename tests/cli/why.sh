@@ -39,6 +39,9 @@ assert why[0]["text"] == " ".join(s["text"] for s in why[0]["sentences"])
 figures = [f for s in why[0]["sentences"] for f in s["figures"]]
 assert any(f["measure"].get("field", {}).get("node") == "stock" for f in figures), figures
 PY
+# A retry budget would end the slowness here only by failing nearly all requests.
+status 0 "$NETSPLIT" why services/in_step
+grep -q "retry_budget" "$work/out" && fail "why advises a change with which more requests fail"
 status 1 "$NETSPLIT" why kubernetes/webhook_lockout
 says out 'the operator ran "kubectl '
 status 2 "$NETSPLIT" why no/such/thing

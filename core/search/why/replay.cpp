@@ -7,6 +7,23 @@
 #include "core/search/mistakes.h"
 
 namespace netsplit::search {
+namespace {
+
+struct RequestCounts {
+  std::uint64_t succeeded = 0;
+  std::uint64_t failed = 0;
+};
+
+RequestCounts request_counts(const std::vector<ClientHealth>& clients) {
+  RequestCounts counts;
+  for (const ClientHealth& group : clients) {
+    counts.succeeded += group.succeeded;
+    counts.failed += group.ended() - group.succeeded;
+  }
+  return counts;
+}
+
+}  // namespace
 
 Scenario without(const Evidence& e, std::span<const Fault> faults) {
   Scenario scenario = e.scenario();
@@ -35,11 +52,12 @@ Scenario without(const Evidence& e, std::span<const Fault> faults) {
 bool Replayed::saves(const Evidence& e, std::string_view claim) const {
   if (!claim.empty())
     return std::none_of(broken.begin(), broken.end(), [&](const Seen& seen) { return seen.claim == claim; });
-  return !is_bad() || spares_clients || 2 * bad_for < e.health().bad_for();
+  return !is_bad() || spares_clients || (2 * bad_for < e.health().bad_for() && !serves_fewer);
 }
 
 Replay::Replay(const Evidence& evidence, Scenario scenario)
-    : broken_(evidence.trial().broken()),
+    : clients_(evidence.health().clients),
+      broken_(evidence.trial().broken()),
       was_bad_(evidence.health().is_bad()),
       was_bad_for_clients_(evidence.health().worst() && evidence.health().worst()->of_clients()),
       scenario_(std::move(scenario)),
@@ -60,6 +78,9 @@ std::optional<Replayed> Replay::advance(std::uint64_t events) {
     for (const Broken& b : trial_.broken()) result.broken.push_back({b.claim, b.at});
     result.health = trial_.health().status;
     result.bad_for = trial_.health().bad_for();
+    const RequestCounts before = request_counts(clients_);
+    const RequestCounts after = request_counts(trial_.health().clients);
+    result.serves_fewer = after.failed > before.failed && after.succeeded < before.succeeded;
     result.spares_clients = was_bad_for_clients_;
     for (const HealthPeriod& period : trial_.health().periods) {
       if (!period.alarm) continue;

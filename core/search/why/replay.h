@@ -24,9 +24,10 @@ struct Replayed {
   Duration bad_for{};
   bool spares_clients = false;      ///< The worst alarm was one of clients, and they now have none.
   std::vector<std::string> alarms;  ///< their kinds
+  bool serves_fewer = false;        ///< More requests fail, and fewer succeed.
   bool is_bad() const { return health == HealthStatus::degraded || health == HealthStatus::down; }
   /// Whether this claim holds. For an empty claim: whether health is not bad, is bad for less than half as long, or
-  /// is bad only for another reason than what clients got.
+  /// is bad only for another reason than what clients got. Bad health with which fewer requests are served is not better.
   bool saves(const Evidence& e, std::string_view claim) const;
 };
 
@@ -45,8 +46,9 @@ class Replay {
  private:
   bool nothing_saved() const;
 
-  const std::vector<Broken> broken_;  ///< in the run as it was
-  const bool was_bad_;                ///< its health
+  const std::vector<ClientHealth> clients_;  ///< in the run as it was
+  const std::vector<Broken> broken_;         ///< likewise
+  const bool was_bad_;                       ///< its health
   const bool was_bad_for_clients_;
   const Scenario scenario_;
   Trial trial_;  ///< last: it reads what stands above
