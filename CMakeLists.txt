@@ -50,7 +50,9 @@ if(NETSPLIT_FUZZ)
     get_target_property(readers ${part} SOURCES)
     list(FILTER readers INCLUDE REGEX
       "core[/_](text|promql|traces|mesh|aws|scenario|sessions|edit|link|homework|formats|protocols[/_](kubernetes|kafka))")
-    set_property(SOURCE ${readers} APPEND PROPERTY COMPILE_OPTIONS -fsanitize=fuzzer-no-link)
+    # What -fsanitize=fuzzer-no-link stands for. That option itself does not go with a header that was precompiled without it.
+    set_property(SOURCE ${readers} APPEND PROPERTY COMPILE_OPTIONS
+      -fsanitize-coverage=inline-8bit-counters,indirect-calls,trace-cmp,pc-table)
   endforeach()
 endif()
 if(NOT EMSCRIPTEN)
