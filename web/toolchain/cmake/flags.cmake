@@ -64,12 +64,15 @@ elseif(NOT EMSCRIPTEN)
   target_compile_options(netsplit_flags INTERFACE -Wno-deprecated-declarations)
 endif()
 
-# It goes by what the compiler says that a source includes: nothing is preprocessed first, neither to keep nor to find an object.
+# Compilers spend an eighth of their time on page faults and in malloc. Huge pages and larger free lists save that.
+set(compiler_heap glibc.malloc.hugetlb=1:glibc.malloc.top_pad=67108864:glibc.malloc.tcache_count=4096)
+
+# ccache goes by what the compiler says that a source includes: nothing is preprocessed first, neither to keep nor to find an object.
 find_program(NETSPLIT_CCACHE ccache)
 if(NETSPLIT_CCACHE)
   foreach(language C CXX)
     set(CMAKE_${language}_COMPILER_LAUNCHER env "CCACHE_BASEDIR=${PROJECT_SOURCE_DIR}" CCACHE_NOHASHDIR=1
-      CCACHE_DEPEND=1 CCACHE_PCH_EXTSUM=1 CCACHE_SLOPPINESS=time_macros "${NETSPLIT_CCACHE}")
+      CCACHE_DEPEND=1 CCACHE_PCH_EXTSUM=1 CCACHE_SLOPPINESS=time_macros GLIBC_TUNABLES=${compiler_heap} "${NETSPLIT_CCACHE}")
   endforeach()
 endif()
 
