@@ -9,7 +9,7 @@
 #include "core/cli/output.h"
 #include "core/cli/progress.h"
 #include "core/cli/stop.h"
-#include "core/cli/sweep_session.h"
+#include "core/cli/sweep/sweep_session.h"
 #include "core/protocols/importer.h"
 #include "core/search/alerts/alert_trial.h"
 #include "core/search/sweep/in_order.h"
@@ -197,7 +197,7 @@ std::string alert_totals_json(const AlertTotals& totals, const Scenario& scenari
   }
   json.put("false_pages", totals.all_false_pages()).put("rules", totals.rules).put("can_judge", totals.can_judge);
   json.array("doubts");
-  for (const InputDoubt& doubt : scenario.doubts) json.put({}, doubt.text);
+  for (const InputCaveat& caveat : scenario.doubts) json.put({}, caveat.text);
   json.end().array("warnings");
   for (const std::string& warning : input_warnings(scenario)) json.put({}, warning);
   json.end().array("unjudged");
@@ -267,7 +267,7 @@ int alerts(const AlertsRequest& request) {
     print(alert_totals_json(totals, scenario, complete));
   } else if (!totals.runs.empty()) {
     say("{}: {}\n", scenario.name, scenario.title);
-    print_doubts(scenario);
+    print_caveats(scenario);
     for (const std::string& warning : input_warnings(scenario)) say("WARNING: {}\n", warning);
     print_alert_totals(totals, request.until.value_or(scenario.until));
   }

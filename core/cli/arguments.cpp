@@ -3,8 +3,8 @@
 #include <map>
 
 #include "core/checkers/model.h"
-#include "core/cli/access_log.h"
 #include "core/cli/help.h"
+#include "core/cli/mesh/access_log.h"
 #include "core/formats/formats.h"
 #include "core/formats/traces/jaeger_export.h"
 
@@ -79,6 +79,7 @@ void describe_check(CLI::App& app, Arguments& a) {
                             "Steps that may be spent before the answer is \"unknown\"");
   check->add_flag("--shortest", a.check.shortest,
                   "Wait for the shortest reason, where a good one is found much sooner");
+  add_assume(*check, a.check.assumptions);
   add_format(*check, a.format);
 }
 
@@ -90,6 +91,7 @@ void describe_traces(CLI::App& app, Arguments& a) {
   add_format(*report, a.format);
   auto* import = app.add_subcommand("import", "Read traces, and print a scenario that behaves as they do");
   import->add_option("files", a.trace_files, files)->required();
+  add_assume(*import, a.input.assumptions);
   import->footer("Standard error says what was assumed, and shows recorded beside simulated latency.");
 }
 

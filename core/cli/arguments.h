@@ -2,16 +2,16 @@
 #include <string>
 #include <vector>
 
-#include "core/cli/aws.h"
-#include "core/cli/drill.h"
+#include "core/cli/aws/aws.h"
+#include "core/cli/drill/drill.h"
 #include "core/cli/grade.h"
-#include "core/cli/mesh.h"
+#include "core/cli/mesh/mesh.h"
 #include "core/cli/monitoring.h"
 #include "core/cli/options.h"
 #include "core/cli/program.h"
 #include "core/cli/promql.h"
 #include "core/cli/sessions.h"
-#include "core/cli/sweep.h"
+#include "core/cli/sweep/sweep.h"
 
 namespace netsplit::cli {
 

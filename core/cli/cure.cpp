@@ -5,11 +5,11 @@
 #include "core/cli/program.h"
 #include "core/cli/progress.h"
 #include "core/cli/stop.h"
-#include "core/cli/sweep_session.h"
+#include "core/cli/sweep/sweep_session.h"
 #include "core/search/cure/cure_words.h"
 #include "core/search/sweep/sweep.h"
 #include "core/search/verdict_words.h"
-#include "core/text/in_place.h"
+#include "core/text/json_edit.h"
 #include "core/timeline/health_report.h"
 
 namespace netsplit::cli {
@@ -60,11 +60,11 @@ int cure(const CureRequest& request) {
       search::run_sweep(round, 0, jobs, take, [&] { return stop.load(); });
     }
   }
-  // A cure may bring a doubt to light, as a corrected selector does with a wrong port.
-  const std::vector<InputDoubt> doubts =
-      search.best().empty() ? std::vector<InputDoubt>() : search.cured(*search.best().front()).doubts;
-  const bool has_doubts =
-      std::any_of(doubts.begin(), doubts.end(), [](const InputDoubt& doubt) { return doubt.health; });
+  // A cure may bring a caveat to light, as a corrected selector does with a wrong port.
+  const std::vector<InputCaveat> caveats =
+      search.best().empty() ? std::vector<InputCaveat>() : search.cured(*search.best().front()).doubts;
+  const bool has_caveats =
+      std::any_of(caveats.begin(), caveats.end(), [](const InputCaveat& caveat) { return caveat.health; });
   if (request.json) {
     std::string json = search::cures_json(search);
     json = with_value_at(json, "/health", health_json(trial.health())).value_or(json);
@@ -72,7 +72,7 @@ int cure(const CureRequest& request) {
   } else {
     say_lines(search::cures_text(search, run_arguments(request.what, request.load),
                                  request.verbose ? SIZE_MAX : kCuresInFull));
-    if (has_doubts)
+    if (has_caveats)
       say("These cures were tried only against what is modelled. With them, the answer is still unknown: see the first "
           "lines.\n");
     if (const std::uint64_t runs = search.before().runs; !stop && runs < request.seeds)
@@ -80,7 +80,9 @@ int cure(const CureRequest& request) {
   }
   if (stop) return kStopped;
   if (search.nothing_to_cure()) return exit_status(assessment.status());
-  return search.best().empty() ? kClaimViolated : has_doubts ? kUndecided : kClaimsHold;
+  return exit_status(search.best().empty() ? search::Status::violated
+                     : has_caveats         ? search::Status::unknown
+                                           : search::Status::holds);
 }
 
 }  // namespace netsplit::cli

@@ -232,9 +232,10 @@ void put_way(JsonText& json, const Start& start, const Way& way, std::size_t rep
 }
 
 /// `json` has the search's own fields, and is still open.
-void print_search_json(JsonText json, const Scenario& scenario, const Assessment& assessment) {
+void print_search_json(JsonText json, const Scenario& scenario, Assessment assessment) {
+  if (scenario.review) assessment.input = *scenario.review;
   json.put("scenario", scenario.name).put("assessment", assessment.json()).array("doubts");
-  for (const InputDoubt& doubt : scenario.doubts) json.put({}, doubt.text);
+  for (const InputCaveat& caveat : scenario.doubts) json.put({}, caveat.text);
   print(std::move(json.end().end()).take() + '\n');
 }
 
@@ -297,7 +298,7 @@ int explore_eventually(const Start& start, const ExploreOptions& options) {
     return bad_input(start.request.what, {"/expect/eventually", "--eventually needs at least one entry here"});
   const bool as_text = !start.request.json;
   if (as_text) {
-    print_doubts(scenario);
+    print_caveats(scenario);
     print_allowed(start, options);
   }
   RunFacts facts{.has_unsupported_input = !scenario.doubts.empty()};
@@ -428,7 +429,7 @@ int print_outcome(const Start& start, const Explorer& explorer, const ExploreOpt
     print_search_json(outcome_json(start, explorer, way), scenario, assessment);
   } else {
     say("{}: {}\n", scenario.name, scenario.title);
-    print_doubts(scenario);
+    print_caveats(scenario);
     print_allowed(start, options);
     if (options.symmetry) print_symmetry(explorer);
     print_counts(explorer, seconds);

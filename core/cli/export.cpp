@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <cstdio>
 
-#include "core/cli/access_log.h"
+#include "core/cli/mesh/access_log.h"
 #include "core/cli/monitoring.h"
 #include "core/cli/output.h"
 #include "core/cli/program.h"

@@ -8,7 +8,7 @@
 
 #include "core/base/ascii.h"
 #include "core/cli/files.h"
-#include "core/link/source.h"
+#include "core/text/document.h"
 #include "core/text/line_edit.h"
 #include "core/text/yaml.h"
 
@@ -44,17 +44,17 @@ bool has_own_comment(std::string_view text) {
 std::string instead_of_objects(std::string_view text, bool is_json) {
   const std::size_t start = text.find_first_not_of(" \t\r\n");
   if (start == std::string_view::npos) return "an empty file";
-  std::vector<Yaml> documents;
-  std::vector<std::string> repeated_keys;
-  const auto error = parse_yaml(text, documents, &repeated_keys);
+  const Document parsed = Document::lenient_yaml(text);
+  const std::vector<Yaml>& documents = parsed.values;
   for (const Yaml& document : documents)
     if (is_error_message(document, is_json)) return "an error message";
   if (is_json) {
     // Other tools' JSON may have comments, or be an empty list.
     if (std::string_view("{[/").find(text[start]) == std::string_view::npos) return "text that is not JSON";
-    return error && text.find("\"apiVersion\"") != std::string_view::npos ? "objects that are cut off or damaged" : "";
+    return parsed.error && text.find("\"apiVersion\"") != std::string_view::npos ? "objects that are cut off or damaged"
+                                                                                 : "";
   }
-  if (error) return fmt::format("unreadable YAML ({})", *error);
+  if (parsed.error) return fmt::format("unreadable YAML ({})", parsed.error->message);
   if (documents.empty()) return has_own_comment(text) ? "" : "only empty documents";
   // The items of a list count as documents.
   return documents.size() == 1 && documents[0].shape == Yaml::Shape::text ? "plain text" : "";
@@ -62,16 +62,14 @@ std::string instead_of_objects(std::string_view text, bool is_json) {
 
 }  // namespace
 
-Expected<FolderFile> sort_folder_file(const std::string& path, std::string_view text) {
-  if (const UnsupportedFile* unsupported = unsupported_file(path, text)) {
-    if (unsupported->holds_objects) return unsupported->error();
-    return FolderFile{.unsupported = unsupported};
-  }
-  if (const Importer* importer = importer_of_text(text)) return FolderFile{.is_read = true, .importer = importer};
-  const bool is_damaged = text.starts_with("kind:") || text.find("\nkind:") != std::string_view::npos;
-  if (is_damaged || is_scenario_text(text)) return FolderFile{.is_read = true, .is_damaged = is_damaged};
+Expected<FolderFile> sort_folder_file(const std::string& path, std::string_view text, const RecognisedFile& file) {
+  if (file.unsupported && file.unsupported->holds_objects) return file.unsupported->error();
+  if (file.unsupported) return FolderFile::left_out;
+  if (file.kind == InputKind::imported) return FolderFile::read;
+  if (text.starts_with("kind:") || text.find("\nkind:") != std::string_view::npos) return FolderFile::damaged;
+  if (file.is_scenario()) return FolderFile::read;
   if (auto error = failed_render(path, text)) return *std::move(error);
-  return FolderFile{};
+  return FolderFile::left_out;
 }
 
 std::optional<InputError> failed_render(const std::string& path, std::string_view text) {

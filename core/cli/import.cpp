@@ -4,13 +4,13 @@
 
 #include "core/cli/output.h"
 #include "core/protocols/importer.h"
-#include "core/text/in_place.h"
+#include "core/text/json_edit.h"
 
 namespace netsplit::cli {
 
-void print_doubts(const Scenario& scenario) {
+void print_caveats(const Scenario& scenario) {
   if (!scenario.doubts.empty()) say("COULD CHANGE THE ANSWER\n");
-  for (const InputDoubt& doubt : scenario.doubts) say("  {}\n", doubt.text);
+  for (const InputCaveat& caveat : scenario.doubts) say("  {}\n", caveat.text);
 }
 
 void print_ignored_input(const Scenario& scenario) {

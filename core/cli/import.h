@@ -7,7 +7,7 @@
 namespace netsplit::cli {
 
 /// Prints the lines of imported files that could change the answer.
-void print_doubts(const Scenario& scenario);
+void print_caveats(const Scenario& scenario);
 /// Prints what the scenario holds of imported files that has no effect.
 void print_ignored_input(const Scenario& scenario);
 /// The JSON report with a field for each importer that has something to list.

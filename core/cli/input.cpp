@@ -14,24 +14,19 @@
 #include "core/promql/rules/file_kind.h"
 #include "core/protocols/importer.h"
 #include "core/protocols/monitoring.h"
-#include "core/protocols/named_file.h"
-#include "core/sessions/script.h"
 #include "core/text/json_edit.h"
 #include "core/text/plain_text.h"
-#include "core/traces/reader.h"
 #include "scenarios_embedded.h"
 
 namespace netsplit::cli {
 namespace {
 
-constexpr std::string_view kFolderEndings[] = {".yaml", ".yml", ".json", ".properties"};
+constexpr std::string_view kFolderEndings[] = {".yaml", ".yml", ".json", ".properties", ".tf"};
 /// A word with one of these endings is meant as a file, even if there is none.
 constexpr std::string_view kFileEndings[] = {".yaml", ".yml",  ".json", ".properties", ".netsplit", ".txt",
                                              ".sql",  ".test", "/"};
 constexpr std::size_t kMostFilesInFolder = 1'000;
 constexpr std::size_t kLongestNote = 2'000;
-/// Stands for the path of assumptions_file.
-constexpr char kAssumeOption[] = "--assume";
 
 /// Thrown with the argument or the file that is at fault.
 struct BadArgument {
@@ -72,12 +67,6 @@ std::string file_names_of(const std::vector<std::string>& paths) {
   return fmt::format("{}{}", fmt::join(names, ", "), more == 0 ? "" : fmt::format(" and {} more", more));
 }
 
-/// The importer whose name is the ending of the file's name; null if there is none.
-const Importer* importer_by_ending(std::string_view path) {
-  const std::size_t dot = path.rfind('.');
-  return dot == std::string_view::npos ? nullptr : find_importer(path.substr(dot + 1));
-}
-
 /// If the importer's own scenario fails when a workload never starts, so does any other scenario that gets its files.
 void expect_to_start(const Importer& importer, Imported& imported) {
   const std::string path = "/expect/starts";
@@ -85,7 +74,7 @@ void expect_to_start(const Importer& importer, Imported& imported) {
   const auto own =
       std::find_if(all.begin(), all.end(), [&](const EmbeddedScenario& s) { return s.name == importer.scenario; });
   if (own == all.end() || json_at(own->text, path) != "true" || !json_at(imported.scenario, path).empty()) return;
-  if (imported.set(path, "true")) imported.assumed.emplace_back("Every workload is expected to start.");
+  if (imported.set(path, "true")) imported.note("Every workload is expected to start.");
 }
 
 /// The error for a file of Prometheus' rules or tests.
@@ -104,6 +93,9 @@ class InputBuilder {
   explicit InputBuilder(FileTexts& texts) : texts_(texts) {}
 
   Input build(const InputArguments& arguments) && {
+    auto overrides = parse_overrides(arguments.assumptions);
+    if (const auto* error = std::get_if<InputError>(&overrides)) refuse_override(*error);
+    all_.overrides = std::get<std::vector<Override>>(std::move(overrides));
     for (const std::string& word : arguments.words) add_argument(word, nullptr);
     for (const Importer* importer : importers())
       if (const auto given = arguments.imports.find(importer->name); given != arguments.imports.end())
@@ -112,8 +104,16 @@ class InputBuilder {
       throw BadArgument{"netsplit", {"", "say what to run: a file, a folder, a link, or a name from `netsplit list`"}};
     if (!trace_files_.empty()) import_traces();
     if (!has_scenario()) refuse_rules_alone();
-    if (!arguments.assumptions.empty()) add_assumptions(arguments.assumptions);
-    if (!imports_.empty() || arguments.monitored) import_all(arguments.monitored);
+    if (!imports_.empty() || arguments.monitored || !all_.overrides.empty()) import_all(arguments.monitored);
+    refuse_override(unused_override(all_.overrides, all_.assumed));
+    for (const std::string& line : all_.taken) note("taken", line);
+    for (const Assumption& assumption : all_.assumed) note("assumed", assumption.line());
+    for (const std::string& line : all_.notes) note("note", line);
+    std::vector<UserFile> files;
+    for (const Import& file : imports_) files.push_back({file.path, text_of(file.path)});
+    input_.review = {advice::check_files(files), std::move(all_.assumed)};
+    for (const std::string& line : advice::summary_lines(input_.review.findings)) note("advice", line);
+    input_.arguments += assume_arguments(arguments.assumptions);
     return std::move(input_);
   }
 
@@ -150,15 +150,11 @@ class InputBuilder {
     else if (is_folder(word))
       add_folder(word, flag);
     else
-      add_file(word, flag, false);
+      add_file(word, flag ? RecognisedFile{} : recognise_file(word, text_of(word)), flag, false);
   }
 
-  void add_assumptions(const std::vector<std::string>& assumptions) {
-    const Importer* importer = importer_of_text(texts_[kAssumeOption] = assumptions_file(assumptions));
-    if (!importer)
-      throw BadArgument{kAssumeOption, {"", "found no assumption, expected NAME=VALUE, such as brokers=5"}};
-    imports_.push_back({importer, kAssumeOption, true});
-    input_.arguments += assume_arguments(assumptions);
+  static void refuse_override(const std::optional<InputError>& error) {
+    if (error) throw BadArgument{kAssumeOption, {"", error->message}};
   }
 
   /// Rules say nothing about the system that they watch.
@@ -168,28 +164,12 @@ class InputBuilder {
     throw not_for_a_run(imports_.front().path, "only rules, which need a scenario beside them");
   }
 
-  static void refuse_prometheus_file(const std::string& path, std::string_view text) {
-    using promql::rules::FileKind;
-    const FileKind kind = promql::rules::kind_of_file(text);
-    if (kind == FileKind::rules) throw not_for_a_run(path, "Prometheus' rules");
-    if (kind == FileKind::unit_tests) throw not_for_a_run(path, "unit tests of Prometheus' rules");
-    if (kind == FileKind::query_tests) throw not_for_a_run(path, "tests of PromQL queries");
-  }
-
-  void add_file(const std::string& path, const Importer* flag, bool in_folder) {
+  void add_file(const std::string& path, const RecognisedFile& file, const Importer* flag, bool in_folder) {
+    if (flag || file.importer)
+      return imports_.push_back({flag ? flag : file.importer, path, flag != nullptr, in_folder});
     const std::string& text = text_of(path);
-    if (!flag && !in_folder && traces::looks_like_traces(text)) return trace_files_.push_back({path, &text});
-    if (const UnsupportedFile* unsupported = flag ? nullptr : unsupported_file(path, text))
-      throw BadArgument{path, unsupported->error()};
-    const Importer* importer = flag ? flag : importer_of_text(text);
-    if (!importer && !is_scenario_text(text)) importer = importer_by_ending(path);
-    if (!flag && !in_folder && !(importer && importer->name == "rules") && !is_scenario_text(text))
-      refuse_prometheus_file(path, text);
-    if (importer) return imports_.push_back({importer, path, flag != nullptr, in_folder});
-    if (!is_scenario_text(text) && (path.ends_with(".sql") || sessions::looks_like_script(text)))
-      throw BadArgument{
-          path,
-          {"", "found a session script, expected a scenario; play it with: netsplit sessions " + shell_word(path)}};
+    if (file.kind == InputKind::traces) return trace_files_.push_back({path, &text});
+    if (file.not_for_a_run) throw BadArgument{path, *file.not_for_a_run};
     set_scenario(path, {.text = text, .scenario_name = scenario_name_of(path)});
     input_.files.push_back({"", path});
   }
@@ -202,12 +182,13 @@ class InputBuilder {
     std::vector<std::string> left_out;
     std::optional<BadArgument> unsupported;
     for (const std::string& path : listing.files) {
-      const Expected<FolderFile> sorted = sort_folder_file(path, text_of(path));
+      const RecognisedFile file = recognise_file(path, text_of(path));
+      const Expected<FolderFile> sorted = sort_folder_file(path, text_of(path), file);
       if (const auto* error = std::get_if<InputError>(&sorted)) throw BadArgument{path, *error};
-      const FolderFile& file = std::get<FolderFile>(sorted);
+      const FolderFile use = std::get<FolderFile>(sorted);
       if (file.unsupported && !unsupported) unsupported = BadArgument{path, file.unsupported->error()};
-      if (file.is_damaged || (flag ? file.importer == flag : file.is_read))
-        add_file(path, flag, true);
+      if (use == FolderFile::damaged || (use == FolderFile::read && (!flag || file.importer == flag)))
+        add_file(path, file, flag, true);
       else
         left_out.push_back(path);
     }
@@ -234,8 +215,9 @@ class InputBuilder {
                         {"", fmt::format("traces make a scenario of their own, so they cannot be added to {}",
                                          one_line(scenario_word_, 200))}};
     try {
-      set_scenario(first, {.text = import_trace_files(trace_files_, input_.notes).scenario,
-                           .scenario_name = scenario_name_of(first)});
+      traces::ImportedTraces imported = import_trace_files(trace_files_, all_.overrides, input_.notes);
+      all_.assumed = std::move(imported.assumed);
+      set_scenario(first, {.text = std::move(imported.scenario), .scenario_name = scenario_name_of(first)});
     } catch (const BadTraceFile& bad) {
       throw BadArgument{bad.path, bad.error};
     }
@@ -291,19 +273,22 @@ class InputBuilder {
     const bool given = has_scenario();
     if (!given) scenario_word_ = default_scenario();
     if (given && !monitored && completes_scenario()) {
-      for (const Importer* importer : importers()) import_into(*input_.text, *importer, true);
+      import_each(*input_.text, true);
+      input_.text = std::move(all_.scenario);
       return;
     }
     Source source = open_or_refuse(scenario_word_, given ? input_ : Input{.named = scenario_word_});
     const bool lacks_store = monitored && metrics_stores(World(source.scenario.spec)).empty();
-    if (imports_.empty() && !lacks_store) return;
-    std::string scenario = std::move(source.scenario.text);
-    join_files(scenario);
-    for (const Importer* importer : importers()) import_into(scenario, *importer, given);
-    if (lacks_store) add_monitoring(scenario);
-    if (source.link) return;
-    input_.changes.clear();
-    input_.text = std::move(scenario);
+    if (imports_.empty() && all_.overrides.empty() && !lacks_store) return;
+    join_files(source.scenario.text);
+    import_each(std::move(source.scenario.text), given);
+    if (const auto error = lacks_store ? ensure_monitoring(all_) : std::nullopt)
+      throw BadArgument{scenario_word_, *error};
+    if (source.link) {
+      input_.changes = std::move(all_.changes);
+      return;
+    }
+    input_.text = std::move(all_.scenario);
     input_.scenario_name = given ? source.scenario.name : scenario_name_of(input_.name);
   }
 
@@ -316,24 +301,17 @@ class InputBuilder {
       if (!imports_[i].flagged) imports_[i].importer = joined[i];
   }
 
-  void add_monitoring(std::string& scenario) {
-    auto result = with_monitoring(scenario);
-    if (const auto* error = std::get_if<InputError>(&result)) throw BadArgument{scenario_word_, *error};
-    accept(std::get<Imported>(std::move(result)), scenario);
-  }
-
-  void accept(Imported imported, std::string& scenario) {
-    for (const std::string& line : imported.taken) note("taken", line);
-    for (const std::string& line : imported.assumed) note("assumed", line);
-    for (const Imported::Change& change : imported.changes) input_.changes.push_back({change.path, change.json});
-    scenario = std::move(imported.scenario);
-  }
-
   /// `given`: the user named the scenario.
-  void import_into(std::string& scenario, const Importer& importer, bool given) {
+  void import_each(std::string scenario, bool given) {
+    all_.scenario = std::move(scenario);
+    for (const Importer* importer : importers()) import_with(*importer, given);
+    refuse_override(all_.store_denials());
+  }
+
+  void import_with(const Importer& importer, bool given) {
     std::vector<Import> files;
-    std::vector<std::string> texts;
-    const bool accepted = importer.accepts(scenario);
+    std::vector<UserFile> texts;
+    const bool accepted = importer.accepts(all_.scenario);
     for (const Import& file : imports_) {
       if (file.importer != &importer) continue;
       if (!accepted && file.in_folder && !is_certain(file)) {
@@ -341,63 +319,48 @@ class InputBuilder {
         continue;
       }
       files.push_back(file);
-      texts.push_back(with_file_name(importer, text_of(file.path), file.path));
-      if (file.path != kAssumeOption)
-        input_.files.push_back({file.flagged ? fmt::format("--{}", importer.name) : "", file.path});
+      texts.push_back({file.path, text_of(file.path)});
+      input_.files.push_back({file.flagged ? fmt::format("--{}", importer.name) : "", file.path});
     }
-    if (files.empty()) return;
-    if (!accepted && files.front().path == kAssumeOption)
-      throw BadArgument{kAssumeOption,
-                        {"", fmt::format("found a run without {0}, expected one with {0}; what is assumed of other "
-                                         "systems is changed with --set",
-                                         importer.needs)}};
+    if (files.empty() && !takes_overrides_alone(importer, all_)) return;
     if (!accepted && !given)
       throw BadArgument{
           files.front().path,
           {"", fmt::format("this file needs a scenario with {}, and the other files run in {}; name a scenario "
                            "that has both, or run them apart",
                            importer.needs, scenario_word_)}};
-    auto result = import_files(importer, scenario, texts);
+    auto result = import_files(importer, all_.scenario, texts, all_.overrides);
     if (std::holds_alternative<ImportError>(result) && accepted && files.size() == 1 &&
-        promql::rules::has_only_rule_objects(texts.front()))
+        promql::rules::has_only_rule_objects(texts.front().text))
       throw not_for_a_run(files.front().path, "only PrometheusRule objects");
     if (const auto* bad = std::get_if<ImportError>(&result))
-      throw BadArgument{accepted ? files[bad->file].path : scenario_word_, bad->error};
+      throw BadArgument{accepted && !files.empty() ? files[bad->file].path : scenario_word_, bad->error};
     Imported& imported = std::get<Imported>(result);
     check_guesses(importer, files, imported);
     expect_to_start(importer, imported);
-    if (importer.origin && (given || files.size() > 1)) name_file_at_fault(files, imported.scenario);
-    accept(std::move(imported), scenario);
+    if (importer.origin && (given || files.size() > 1)) name_file_at_fault(texts, imported.scenario);
+    all_.append(std::move(imported));
   }
 
-  /// Errors of the loader come with the name of the input. If one is about "line 3 of the imported file, acks", that has to be the
-  /// name of the last file with this option in this line.
-  void name_file_at_fault(const std::vector<Import>& files, const std::string& scenario) {
+  /// Errors of the loader come with the name of the input. That has to be the file that the error is about.
+  void name_file_at_fault(std::span<const UserFile> files, const std::string& scenario) {
     const auto loaded = load_scenario(scenario, {});
     const auto* error = std::get_if<InputError>(&loaded);
-    if (!error || !error->path.starts_with("line ")) return;
-    const std::string option = error->path.substr(error->path.rfind(' ') + 1);
-    for (const Import& file : files) {
-      const std::string_view text = text_of(file.path);
-      for (std::size_t at = 0, line = 1; at < text.size(); ++line) {
-        const std::string_view content = text.substr(at, text.find('\n', at) - at);
-        if (content.find(option) != std::string_view::npos && error->path.starts_with(fmt::format("line {} ", line)))
-          input_.name = file.path;
-        at += content.size() + 1;
-      }
-    }
+    if (const UserFile* file = error ? file_with_error(files, *error) : nullptr) input_.name = file->name;
   }
 
   /// A file that is only likely to be of this kind must be understood. If its name says the kind, it only has to have an effect.
   void check_guesses(const Importer& importer, const std::vector<Import>& files, const Imported& imported) {
     for (const Import& file : files) {
-      if (is_certain(file) || (importer_by_ending(file.path) == &importer && !imported.taken.empty())) continue;
+      if (is_certain(file) || (file.path.ends_with(fmt::format(".{}", importer.name)) && !imported.taken.empty()))
+        continue;
       if (auto error = refusal_of_guess(importer, imported)) throw BadArgument{file.path, *std::move(error)};
     }
   }
 
   FileTexts& texts_;
   Input input_;
+  Imported all_;               ///< by all importers so far
   std::string scenario_word_;  ///< the argument or file that is the scenario; empty while there is none
   std::vector<Import> imports_;
   std::vector<TraceFile> trace_files_;
@@ -413,10 +376,6 @@ std::optional<Input> build_input(const InputArguments& arguments, FileTexts& tex
 }
 
 }  // namespace
-
-std::string assumptions_file(const std::vector<std::string>& assumptions) {
-  return fmt::format("netsplit.{}\n", fmt::join(assumptions, "\nnetsplit."));
-}
 
 std::string assume_arguments(const std::vector<std::string>& assumptions) {
   std::string arguments;
@@ -454,6 +413,8 @@ Expected<Source> open_source(const Input& input, const LoadOptions& options, Inp
   LoadOptions all = options;
   all.settings.insert(all.settings.begin(), input.changes.begin(), input.changes.end());
   auto source = input.text ? open_text(*input.text, input.scenario_name, all) : open_named(input.named, all);
+  if (auto* opened = std::get_if<Source>(&source))
+    opened->scenario.review = std::make_shared<InputReview>(input.review);
   if (notes == InputNotes::printed && std::holds_alternative<Source>(source))
     for (const std::string& line : input.notes) complain(line + '\n');
   return source;

@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "core/link/source.h"
+#include "core/protocols/review.h"
 
 // What a command is asked to run: a built-in scenario, a link, or files, folders and standard input.
 namespace netsplit::cli {
@@ -15,12 +16,10 @@ struct InputArguments {
   std::vector<std::string> words;
   std::map<std::string_view, std::vector<std::string>> imports;  ///< the values of importers' flags, by importer
   bool monitored = false;                                        ///< a scenario that stores no metrics gets monitoring
-  std::vector<std::string> assumptions = {};                     ///< NAME=VALUE
+  std::vector<std::string> assumptions = {};                     ///< ID[:SUBJECT]=VALUE
 };
 
-/// The values of --assume as a file of settings.
-std::string assumptions_file(const std::vector<std::string>& assumptions);
-/// The same as arguments for a shell, each after a space.
+/// The values of --assume as arguments for a shell, each after a space.
 std::string assume_arguments(const std::vector<std::string>& assumptions);
 
 /// One scenario with the user's files imported into it, before seed, mutation and settings are applied.
@@ -38,6 +37,7 @@ struct Input {
   std::string scenario_name;        ///< what `text` is called in reports
   std::vector<Setting> changes;     ///< what imported files change in the scenario of a link
   std::vector<std::string> notes;   ///< lines that say what was taken from the files, and what was assumed
+  InputReview review;
 };
 
 /// Reads the files and imports them. Reports bad input, and then returns nothing.

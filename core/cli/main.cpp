@@ -160,7 +160,7 @@ int dispatch(const CLI::App& app, Arguments& a) {
     return check(a.check, a.histories);
   }
   if (name == "traces") return report_traces(a.trace_files, a.json());
-  if (name == "import") return print_imported_traces(a.trace_files);
+  if (name == "import") return print_imported_traces(a.trace_files, a.input.assumptions);
   if (name == "compare") return compare_with(command, a);
   if (name == "shrink") return shrink_with(command, a);
   if (name == "why") return why_with(command, a);

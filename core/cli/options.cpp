@@ -21,7 +21,8 @@ void add_set(CLI::App& app, std::vector<std::string>& settings) {
 }
 
 void add_assume(CLI::App& app, std::vector<std::string>& assumptions) {
-  app.add_option("--assume", assumptions, "NAME=VALUE: what your settings don't say, such as brokers=5")
+  app.add_option("--assume", assumptions,
+                 "ID[:SUBJECT]=VALUE: overrides an assumption, by the id in brackets after it; =no denies one")
       ->allow_extra_args(false);
 }
 

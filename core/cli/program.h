@@ -70,6 +70,7 @@ struct CheckRequest {
   std::vector<std::string> initial;  ///< "0" for every object, "x=10" for one
   std::string order;                 ///< "time" or "lines"; empty: not said
   bool negative_balances = false;    ///< an account of a bank may be overdrawn
+  std::vector<std::string> assumptions;
   bool json = false;
   bool shortest = false;  ///< waits for the shortest reason
   bool one_of_several = false;

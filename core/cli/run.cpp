@@ -18,7 +18,7 @@
 #include "core/search/outcome_words.h"
 #include "core/search/trial.h"
 #include "core/search/verdict_words.h"
-#include "core/text/in_place.h"
+#include "core/text/json_edit.h"
 #include "core/text/json_text.h"
 #include "core/text/json_tree.h"
 #include "core/text/plain_text.h"
@@ -189,7 +189,7 @@ void print_report(const Scenario& scenario, const search::Trial& trial, Scoreboa
   const ScenarioRun& run = trial.run();
   const World& world = run.world();
   say("{}: {}\n", scenario.name, scenario.title);
-  print_doubts(scenario);
+  print_caveats(scenario);
   say("seed {}{}{}, {} of virtual time, {} events, hash {:016x}\n", scenario.seed,
       scenario.mutation.empty() ? "" : ", mutation ", scenario.mutation, duration_text(world.now()), world.steps(),
       world.hash());

@@ -102,17 +102,17 @@ bool has_trace_files(const std::string& folder) {
   return false;
 }
 
-traces::ImportedTraces import_trace_files(const std::vector<TraceFile>& files, std::vector<std::string>& notes) {
+traces::ImportedTraces import_trace_files(const std::vector<TraceFile>& files, std::span<const Override> overrides,
+                                          std::vector<std::string>& notes) {
   std::vector<std::string> skipped;
   const traces::Analysis analysis = analyse_files(files, skipped);
-  auto imported = traces::import_traces(analysis);
+  auto imported = traces::import_traces(analysis, overrides);
   if (const auto* error = std::get_if<InputError>(&imported)) throw BadTraceFile{files.front().path, *error};
   for (const std::string& line : skipped) notes.push_back("skipped: " + line);
   for (const std::string& line : traces::reading_notes(analysis, traces::Audience::terminal))
     notes.push_back("note: " + line);
   notes.push_back("taken: " + traces::counts_line(analysis));
-  for (const std::string& line : std::get<traces::ImportedTraces>(imported).assumed)
-    notes.push_back("assumed: " + line);
+  for (const std::string& line : std::get<traces::ImportedTraces>(imported).notes) notes.push_back("note: " + line);
   return std::get<traces::ImportedTraces>(std::move(imported));
 }
 
@@ -132,9 +132,15 @@ int report_traces(const std::vector<std::string>& paths, bool json) try {
   return bad_input(bad.path, bad.error);
 }
 
-int print_imported_traces(const std::vector<std::string>& paths) try {
+int print_imported_traces(const std::vector<std::string>& paths, const std::vector<std::string>& assumptions) try {
   std::vector<std::string> notes;
-  const traces::ImportedTraces imported = import_trace_files(trace_files_at(paths), notes);
+  const auto parsed = parse_overrides(assumptions);
+  if (const auto* error = std::get_if<InputError>(&parsed)) return bad_input(kAssumeOption, {"", error->message});
+  const auto& overrides = std::get<std::vector<Override>>(parsed);
+  const traces::ImportedTraces imported = import_trace_files(trace_files_at(paths), overrides, notes);
+  if (const auto error = unused_override(overrides, imported.assumed))
+    return bad_input(kAssumeOption, {"", error->message});
+  for (const Assumption& assumption : imported.assumed) notes.push_back("assumed: " + assumption.line());
   print(imported.scenario);
   for (const std::string& line : notes) complain(line + '\n');
   complain('\n' + traces::section_text(imported.comparison));

@@ -24,12 +24,13 @@ struct BadTraceFile {
 bool has_trace_files(const std::string& folder);
 
 /// Reads the files and makes a scenario of them. Adds lines for standard error to `notes`. Throws BadTraceFile.
-traces::ImportedTraces import_trace_files(const std::vector<TraceFile>& files, std::vector<std::string>& notes);
+traces::ImportedTraces import_trace_files(const std::vector<TraceFile>& files, std::span<const Override> overrides,
+                                          std::vector<std::string>& notes);
 
 /// `netsplit traces`
 int report_traces(const std::vector<std::string>& paths, bool json);
 /// `netsplit import`
-int print_imported_traces(const std::vector<std::string>& paths);
+int print_imported_traces(const std::vector<std::string>& paths, const std::vector<std::string>& assumptions);
 
 /// All of an analysis, as `netsplit traces --format json` prints it.
 std::string traces_json(const traces::Analysis& analysis, const std::vector<std::string>& skipped_files);

@@ -3,6 +3,7 @@
 #include <functional>
 #include <string>
 #include <string_view>
+#include <utility>
 
 #include "core/base/ids.h"
 #include "core/base/time.h"
@@ -36,11 +37,22 @@ struct HealthCondition {
 /// The kind of a condition that says what the run has not put to the test. A longer run need not change that.
 inline constexpr std::string_view kNotCheckedKind = "not checked";
 
+/// Why a condition holds.
+struct HealthCause {
+  HealthCause() = default;
+  HealthCause(const char* words) : text(words) {}
+  HealthCause(std::string words, std::string id = {}) : text(std::move(words)), reason(std::move(id)) {}
+  bool empty() const { return text.empty(); }
+
+  std::string text;
+  std::string reason;  ///< An id of the family's own, for the causes that its drill tells apart.
+};
+
 /// A condition in words: clauses without a capital or a full stop, with the names of nodes or with `called(id)` (sim/monitor.h).
 struct Diagnosis {
   std::string symptom;  ///< "deployment/web has 0 of 2 pods ready"
   /// The setting and the sum: "the container needs 200 MiB and its limit is 128Mi". Empty if the state does not show it.
-  std::string cause = {};
+  HealthCause cause = {};
 };
 
 /// Takes what a probe sees in one sample.

@@ -117,6 +117,7 @@ class KnobFields final : public Fields {
   void list(std::string_view n, std::size_t, const Visit& item, std::string_view) override {
     const auto j = take(n);
     if (!j || (path_.empty() && n != "nodes" && n != "faults")) return;
+    if (n.ends_with("_notes")) return;  // What an import has noted is no setting.
     std::size_t i = 0;
     j->for_each([&](Json entry) {
       const std::string path = path_to(at(n), i);

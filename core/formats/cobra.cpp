@@ -5,8 +5,8 @@
 
 #include "core/formats/byte_reader.h"
 #include "core/formats/initial_values.h"
+#include "core/formats/jepsen/transaction_events.h"
 #include "core/formats/other_checkers.h"
-#include "core/formats/transaction_events.h"
 
 // Cobra's clients write a file each, T0.log, T1.log ... (github.com/DBCobra/CobraVerifier, verifier/AbstractVerifier.java). A
 // letter says what comes, numbers are in eight bytes, the highest first:

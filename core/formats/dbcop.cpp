@@ -5,13 +5,14 @@
 #include <utility>
 
 #include "core/formats/byte_reader.h"
-#include "core/formats/edn.h"
 #include "core/formats/initial_values.h"
-#include "core/formats/json_values.h"
+#include "core/formats/jepsen/edn.h"
+#include "core/formats/jepsen/transaction_events.h"
+#include "core/formats/json_sequence.h"
 #include "core/formats/other_checkers.h"
-#include "core/formats/transaction_events.h"
 #include "core/text/json_tree.h"
 #include "core/text/plain_text.h"
+#include "core/text/words.h"
 
 // dbcop (github.com/rnbguy/dbcop, docs/history-format.md) writes sessions of transactions as JSON and as a short text:
 //     [x:=1 y:=2] [y==2]!      two transactions of a session, the second of which was aborted; y==? read nothing
@@ -50,71 +51,37 @@ class DbcopHistory {
   std::uint32_t session_ = 1;  ///< as dbcop counts: 0 is the one that wrote the initial values
 };
 
-class DbcopJson {
- public:
-  Expected<ReadHistory> read(Json root) {
-    Json sessions = root;
-    if (root.is(Json::Kind::object))
-      root.for_each([&](Json field) { sessions = field.key() == "data" ? field : sessions; });
-    if (!sessions.is(Json::Kind::array)) fail(root, "sessions as an array, or as \"data\" of an object");
-    each(sessions, [&](Json session) {
-      if (!session.is(Json::Kind::array)) return fail(session, "a session: an array of transactions");
-      each(session, [&](Json transaction) { take(transaction); });
-      history_.next_session();
-    });
-    if (error_) return *error_;
-    return history_.finish("sessions of transactions in JSON, as dbcop writes them");
-  }
+void expect_in_dbcop(bool holds, const Cursor& found, std::string_view expected) {
+  if (holds) return;
+  const std::string value = found.is_map() || found.is_list() ? "something else" : one_line(found.json()->text(), 60);
+  throw FileError(fmt::format("found {}, expected {}", value, expected), found.location());
+}
 
- private:
-  template <class Visit>
-  void each(Json json, Visit visit) {
-    json.for_each([&](Json child) {
-      if (child.is(Json::Kind::object) || child.is(Json::Kind::array)) line_ = child.line();
-      if (!error_) visit(child);
-    });
-  }
-  void fail(Json found, std::string_view expected) {
-    const bool plain = !found.is(Json::Kind::object) && !found.is(Json::Kind::array);
-    if (!error_)
-      error_ = at_line(
-          line_, fmt::format("found {}, expected {}", plain ? one_line(found.text(), 60) : "something else", expected));
-  }
-  void take(Json transaction) {
-    if (!transaction.is(Json::Kind::object)) return fail(transaction, R"({"events": [...], "committed": true})");
-    history_.next_transaction(line_);
-    std::optional<bool> committed;
-    each(transaction, [&](Json field) {
-      if (field.key() == "committed" && field.is(Json::Kind::boolean)) {
-        committed = field.text() == "true";
-      } else if (field.key() == "events" && field.is(Json::Kind::array)) {
-        each(field, [&](Json event) { take_event(event); });
-      } else {
-        fail(field, R"({"events": [...], "committed": true})");
-      }
-    });
-    if (!committed) fail(transaction, "a transaction that says whether it was \"committed\"");
-    if (!error_) error_ = history_.end_transaction(*committed);
-  }
-  void take_event(Json event) {
-    constexpr std::string_view kExpected = R"({"Read": {"variable": 0, "version": 1}} or {"Write": ...})";
-    if (!event.is(Json::Kind::object) || event.size() != 1) return fail(event, kExpected);
-    each(event, [&](Json what) {
-      if (!what.is(Json::Kind::object) || (what.key() != "Read" && what.key() != "Write")) return fail(what, kExpected);
-      DbcopStep& step = history_.next_step(what.key() == "Write");
-      step.line = what.line();
-      each(what, [&](Json field) {
-        if (field.key() == "variable") step.key = field.text();
-        if (field.key() == "version" && !field.is(Json::Kind::null)) step.value = std::string(field.text());
-      });
-      if (step.key.empty()) fail(what, kExpected);
-    });
-  }
+void take_dbcop_event(const Cursor& event, DbcopHistory& history) {
+  constexpr std::string_view kEvent = R"({"Read": {"variable": 0, "version": 1}} or {"Write": ...})";
+  expect_in_dbcop(event.is_map() && event.size() == 1, event, kEvent);
+  const Cursor what = event.items().front();
+  DbcopStep& step = history.next_step(what.key() == "Write");
+  step.line = what.line();
+  step.key = what["variable"].text();
+  if (const Cursor version = what["version"]) step.value = std::string(version.text());
+  expect_in_dbcop(is_one_of(what.key(), "Read Write") && !step.key.empty(), what, kEvent);
+}
 
-  DbcopHistory history_;
-  std::uint32_t line_ = 1;
-  std::optional<InputError> error_;
-};
+std::optional<InputError> take_dbcop_transaction(const Cursor& transaction, DbcopHistory& history) {
+  constexpr std::string_view kTransaction = R"({"events": [...], "committed": true})";
+  expect_in_dbcop(transaction.is_map(), transaction, kTransaction);
+  history.next_transaction(transaction.line());
+  for (const Cursor& field : transaction.items()) {
+    expect_in_dbcop(
+        field.key() == "events" ? field.is_list() : field.key() == "committed" && field.is(Cursor::Shape::boolean),
+        field, kTransaction);
+    for (const Cursor& event : field.items()) take_dbcop_event(event, history);
+  }
+  const Cursor committed = transaction["committed"];
+  expect_in_dbcop(static_cast<bool>(committed), transaction, "a transaction that says whether it was \"committed\"");
+  return history.end_transaction(committed.is("true"));
+}
 
 class DbcopText {
  public:
@@ -196,16 +163,26 @@ bool is_dbcop_json(std::string_view text) {
   return has("\"events\"") && (has("\"committed\"") || has("\"variable\""));
 }
 
-Expected<ReadHistory> read_dbcop_json(std::string_view text) {
-  auto parsed = JsonTree::parse(text, kHistoryJsonLimits);
-  if (auto* error = std::get_if<InputError>(&parsed)) return std::move(*error);
-  return DbcopJson().read(std::get<JsonTree>(parsed).root());
+Expected<ReadHistory> read_dbcop_json(std::string_view text) try {
+  const Document document = Document::json(text, kHistoryJsonLimits);
+  const Cursor root = document.roots().front();
+  const Cursor sessions = root["data"].or_else(root);
+  expect_in_dbcop(sessions.is_list(), root, "sessions as an array, or as \"data\" of an object");
+  DbcopHistory history;
+  for (const Cursor& session : sessions.items()) {
+    expect_in_dbcop(session.is_list(), session, "a session: an array of transactions");
+    for (const Cursor& transaction : session.items())
+      if (auto error = take_dbcop_transaction(transaction, history)) return *error;
+    history.next_session();
+  }
+  return history.finish("sessions of transactions in JSON, as dbcop writes them");
+} catch (const FileError& error) {
+  return error.input_error();
 }
 
 bool is_dbcop_text(std::string_view text) {
   while (!text.empty()) {
-    const std::string_view line = text.substr(0, text.find('\n'));
-    text.remove_prefix(std::min(line.size() + 1, text.size()));
+    const std::string_view line = take_line(text);
     const auto begin = line.find_first_not_of(" \t");
     if (begin == std::string_view::npos || line.substr(begin).starts_with("//")) continue;
     const std::string_view first = line.substr(0, line.find(']')).substr(begin);
@@ -217,8 +194,7 @@ bool is_dbcop_text(std::string_view text) {
 Expected<ReadHistory> read_dbcop_text(std::string_view text) {
   DbcopText reader;
   for (std::uint32_t number = 1; !text.empty(); ++number) {
-    std::string_view line = text.substr(0, text.find('\n'));
-    text.remove_prefix(std::min(line.size() + 1, text.size()));
+    std::string_view line = take_line(text);
     line = line.substr(0, line.find("//"));
     line.remove_prefix(std::min(line.find_first_not_of(" \t"), line.size()));
     if (line.empty()) continue;

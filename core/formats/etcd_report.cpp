@@ -7,11 +7,10 @@
 #include <utility>
 
 #include "core/checkers/etcd_model.h"
-#include "core/formats/edn.h"
-#include "core/formats/json_values.h"
+#include "core/formats/jepsen/edn.h"
+#include "core/formats/json_sequence.h"
 #include "core/formats/other_checkers.h"
 #include "core/formats/timed_calls.h"
-#include "core/text/json_tree.h"
 #include "core/text/plain_text.h"
 
 // etcd's robustness tests leave a folder for each client, and in it operations.json: one object after another, as Go writes a
@@ -19,43 +18,38 @@
 namespace netsplit {
 namespace {
 
-template <class Visit>
-void each_in(std::optional<Json> object, std::string_view name, Visit visit) {
-  if (const auto field = field_of(object, name)) field->for_each(visit);
-}
-
 /// Of long values only a hash is written down.
-std::string value_word(std::optional<Json> holder) {
-  const auto value = field_of(holder, "Value");
-  const std::int64_t hash = number_of(value, "Hash");
-  return checkers::etcd_text(hash == 0 ? std::string(text_of(value, "Value")) : fmt::format("#{}", hash));
+std::string value_word(const Cursor& holder) {
+  const Cursor value = holder["Value"];
+  const std::int64_t hash = value["Hash"].integer();
+  return checkers::etcd_text(hash == 0 ? std::string(value["Value"].text()) : fmt::format("#{}", hash));
 }
 
 /// One request with its answer, in words.
 class EtcdWords {
  public:
-  EtcdWords(std::optional<Json> input, std::optional<Json> output) {
-    const std::string_view type = text_of(input, "Type");
+  EtcdWords(const Cursor& input, const Cursor& output) {
+    const std::string_view type = input["Type"].text();
     if (type == "range") {
-      const auto range = field_of(input, "Range");
-      if (const std::int64_t revision = number_of(range, "Revision")) ask(fmt::format("at {}", revision));
+      const Cursor range = input["Range"];
+      if (const std::int64_t revision = range["Revision"].integer()) ask(fmt::format("at {}", revision));
       ask_range(range);
-      each_found(field_of(output, "Range"));
+      each_found(output["Range"]);
     } else if (type == "txn") {
-      take_transaction(field_of(input, "Txn"), field_of(output, "Txn"));
+      take_transaction(input["Txn"], output["Txn"]);
     } else if (type == "leaseGrant") {
-      ask(fmt::format("grant {}", number_of(field_of(input, "LeaseGrant"), "LeaseID")));
+      ask(fmt::format("grant {}", input["LeaseGrant"]["LeaseID"].integer()));
       changes = true;
     } else if (type == "leaseRevoke") {
-      ask(fmt::format("revoke {}", number_of(field_of(input, "LeaseRevoke"), "LeaseID")));
+      ask(fmt::format("revoke {}", input["LeaseRevoke"]["LeaseID"].integer()));
       changes = true;
     } else if (type == "compact") {
-      ask(fmt::format("compact {}", number_of(field_of(input, "Compact"), "Revision")));
+      ask(fmt::format("compact {}", input["Compact"]["Revision"].integer()));
       changes = true;
     }
-    const std::int64_t revision = number_of(output, "Revision");
+    const std::int64_t revision = output["Revision"].integer();
     answer = type == "compact" ? "done" : fmt::format("revision {}{}", revision, answer);
-    if (!text_of(output, "ClientError").empty()) answer = "refused";
+    if (!output["ClientError"].text().empty()) answer = "refused";
   }
 
   std::string request;
@@ -64,58 +58,56 @@ class EtcdWords {
 
  private:
   void ask(std::string_view words) { request.append(request.empty() ? "" : " ").append(words); }
-  void ask_range(std::optional<Json> range) {
-    names_only_ = text_of(range, "KeysOnly") == "true";
-    if (const std::string_view end = text_of(range, "End"); !end.empty()) ask("to " + checkers::etcd_text(end));
-    if (const std::int64_t limit = number_of(range, "Limit")) ask(fmt::format("limit {}", limit));
+  void ask_range(const Cursor& range) {
+    names_only_ = range["KeysOnly"].is("true");
+    if (const std::string_view end = range["End"].text(); !end.empty()) ask("to " + checkers::etcd_text(end));
+    if (const std::int64_t limit = range["Limit"].integer()) ask(fmt::format("limit {}", limit));
     if (names_only_) ask("names");
-    ask("get " + checkers::etcd_text(text_of(range, "Start")));
+    ask("get " + checkers::etcd_text(range["Start"].text()));
   }
-  void each_found(std::optional<Json> range) {
-    answer += fmt::format(" found {}", number_of(range, "Count"));
-    each_in(range, "KVs", [&](Json entry) {
-      answer += fmt::format(" {} {} {}", checkers::etcd_text(text_of(entry, "Key")),
-                            names_only_ ? "0" : value_word(entry), number_of(entry, "ModRevision"));
-    });
+  void each_found(const Cursor& range) {
+    answer += fmt::format(" found {}", range["Count"].integer());
+    for (const Cursor& entry : range["KVs"].items()) {
+      answer += fmt::format(" {} {} {}", checkers::etcd_text(entry["Key"].text()),
+                            names_only_ ? "0" : value_word(entry), entry["ModRevision"].integer());
+    }
   }
-  void take_transaction(std::optional<Json> asked, std::optional<Json> answered) {
-    each_in(asked, "Conditions", [&](Json condition) {
-      const std::int64_t version = number_of(condition, "ExpectedVersion");
-      ask(fmt::format("if {} {} {}", checkers::etcd_text(text_of(condition, "Key")),
-                      version > 0 ? "version" : "changed",
-                      version > 0 ? version : number_of(condition, "ExpectedRevision")));
-    });
-    const bool failed = text_of(answered, "Failure") == "true";
+  void take_transaction(const Cursor& asked, const Cursor& answered) {
+    for (const Cursor& condition : asked["Conditions"].items()) {
+      const std::int64_t version = condition["ExpectedVersion"].integer();
+      ask(fmt::format("if {} {} {}", checkers::etcd_text(condition["Key"].text()), version > 0 ? "version" : "changed",
+                      version > 0 ? version : condition["ExpectedRevision"].integer()));
+    }
+    const bool failed = answered["Failure"].is("true");
     if (failed) answer += " else";
-    std::vector<Json> results;
-    each_in(answered, "Results", [&](Json result) { results.push_back(result); });
-    take_steps(field_of(asked, "OperationsOnSuccess"), failed ? std::span<const Json>{} : results);
+    const std::vector<Cursor> results = answered["Results"].items();
+    take_steps(asked["OperationsOnSuccess"], failed ? std::span<const Cursor>{} : results);
     ask("else");
-    take_steps(field_of(asked, "OperationsOnFailure"), failed ? results : std::span<const Json>{});
+    take_steps(asked["OperationsOnFailure"], failed ? results : std::span<const Cursor>{});
     if (request.ends_with(" else")) request.resize(request.size() - 5);
   }
-  void take_steps(std::optional<Json> steps, std::span<const Json> results) {
-    if (!steps) return;
-    steps->for_each([&](Json step) {
-      const std::optional<Json> result = results.empty() ? std::nullopt : std::optional(results.front());
-      if (result) results = results.subspan(1);
-      const std::string_view type = text_of(step, "Type");
+  void take_steps(const Cursor& steps, std::span<const Cursor> results) {
+    for (const Cursor& step : steps.items()) {
+      const bool has_result = !results.empty();
+      const Cursor result = has_result ? results.front() : Cursor();
+      if (has_result) results = results.subspan(1);
+      const std::string_view type = step["Type"].text();
       if (type == "range-operation") {
-        ask_range(field_of(step, "Range"));
-        if (result) each_found(result);
-        return;
+        ask_range(step["Range"]);
+        if (has_result) each_found(result);
+        continue;
       }
       changes = true;
       if (type == "put-operation") {
-        const auto put = field_of(step, "Put");
-        if (const std::int64_t lease = number_of(put, "LeaseID")) ask(fmt::format("with {}", lease));
-        ask(fmt::format("put {} {}", checkers::etcd_text(text_of(put, "Key")), value_word(put)));
-        if (result) answer += " done";
+        const Cursor put = step["Put"];
+        if (const std::int64_t lease = put["LeaseID"].integer()) ask(fmt::format("with {}", lease));
+        ask(fmt::format("put {} {}", checkers::etcd_text(put["Key"].text()), value_word(put)));
+        if (has_result) answer += " done";
       } else {
-        ask("delete " + checkers::etcd_text(text_of(field_of(step, "Delete"), "Key")));
-        if (result) answer += fmt::format(" deleted {}", number_of(result, "Deleted"));
+        ask("delete " + checkers::etcd_text(step["Delete"]["Key"].text()));
+        if (has_result) answer += fmt::format(" deleted {}", result["Deleted"].integer());
       }
-    });
+    }
   }
 
   bool names_only_ = false;  ///< of the last range
@@ -125,21 +117,19 @@ class EtcdReport {
  public:
   std::optional<InputError> take(const HistoryFile& file) {
     const auto folder = file.name.rfind('/');
-    JsonValues values(file.bytes);
-    while (auto value = values.next()) {
-      const Json operation = value->root();
-      const auto input = field_of(operation, "Input");
-      if (text_of(input, "Type").empty() || !field_of(operation, "Call") || !field_of(operation, "Return"))
-        return at_line(values.line(),
-                       "found no operation of etcd's robustness tests, expected one with ClientId, Input, Call, "
-                       "Output and Return");
-      // Without a folder the operations say themselves whose they are.
-      const bool alone = folder == std::string::npos;
-      add(operation,
-          std::string(alone ? text_of(operation, "ClientId") : std::string_view(file.name).substr(0, folder)),
-          values.line());
-    }
-    return values.error();
+    return read_json_sequence(
+        file.bytes, [&](const Cursor& operation, std::uint32_t line) -> std::optional<InputError> {
+          const Cursor input = operation["Input"];
+          if (input["Type"].text().empty() || !operation["Call"] || !operation["Return"])
+            return at_line(line,
+                           "found no operation of etcd's robustness tests, expected one with ClientId, Input, Call, "
+                           "Output and Return");
+          // Without a folder the operations say themselves whose they are.
+          const bool alone = folder == std::string::npos;
+          add(operation,
+              std::string(alone ? operation["ClientId"].text() : std::string_view(file.name).substr(0, folder)), line);
+          return std::nullopt;
+        });
   }
 
   Expected<ReadHistory> finish() {
@@ -156,14 +146,14 @@ class EtcdReport {
   }
 
  private:
-  void add(Json operation, const std::string& process, std::uint32_t line) {
-    const auto output = field_of(operation, "Output");
-    const EtcdWords words(field_of(operation, "Input"), output);
-    const bool answered = text_of(output, "Error").empty() && text_of(output, "Persisted") != "true" &&
-                          text_of(output, "PartialResponse") != "true";
+  void add(const Cursor& operation, const std::string& process, std::uint32_t line) {
+    const Cursor output = operation["Output"];
+    const EtcdWords words(operation["Input"], output);
+    const bool answered = output["Error"].text().empty() && output["Persisted"].text() != "true" &&
+                          output["PartialResponse"].text() != "true";
     // A defragmentation asks nothing of the store; and what a read without an answer saw, nobody knows.
     if (words.request.empty() || (!answered && !words.changes)) return;
-    const std::int64_t revision = number_of(output, "Revision");
+    const std::int64_t revision = output["Revision"].integer();
     from_beginning_ |= answered && (revision == 1 || (revision == 2 && words.changes));
     const auto [place, is_new] = processes_.try_emplace(process, static_cast<std::uint32_t>(processes_.size()));
     if (is_new) history_.processes.push_back(process);
@@ -176,8 +166,8 @@ class EtcdReport {
       call.result = history_.atoms.of(words.answer);
       call.said = words.changes ? checkers::Said::yes : checkers::Said::no;
     }
-    calls_.add(call, number_of(operation, "Call"),
-               answered ? std::optional(number_of(operation, "Return")) : std::nullopt);
+    calls_.add(call, operation["Call"].integer(),
+               answered ? std::optional(operation["Return"].integer()) : std::nullopt);
   }
 
   checkers::History history_;

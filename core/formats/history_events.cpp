@@ -6,8 +6,8 @@
 #include <array>
 #include <utility>
 
-#include "core/formats/edn.h"
 #include "core/formats/ignored_fields.h"
+#include "core/formats/jepsen/edn.h"
 #include "core/text/plain_text.h"
 
 namespace netsplit {

@@ -9,7 +9,7 @@
 
 #include "core/checkers/lost_append.h"
 #include "core/contracts/recorded_calls.h"
-#include "core/formats/edn.h"
+#include "core/formats/jepsen/edn.h"
 #include "core/formats/prepared_history.h"
 #include "core/protocols/catalog.h"
 #include "core/scenario/fields/directory.h"

@@ -10,6 +10,7 @@
 
 #include "core/formats/timestamp.h"
 #include "core/text/plain_text.h"
+#include "core/text/words.h"
 
 namespace netsplit {
 namespace {
@@ -17,12 +18,7 @@ namespace {
 /// So many different texts of a field are remembered, to see whether they repeat as keys do.
 constexpr std::size_t kTextsKept = 64;
 
-bool has_any_part(std::string_view name, std::initializer_list<std::string_view> parts) {
-  return std::any_of(parts.begin(), parts.end(),
-                     [&](std::string_view part) { return name.find(part) != std::string_view::npos; });
-}
-
-bool is_http_success(std::string_view text) { return is_among(text, " 200 201 202 204 "); }
+bool is_http_success(std::string_view text) { return is_one_of(text, "200 201 202 204"); }
 
 bool looks_like_date(std::string_view text) {
   if (text.size() != 10 || text[4] < '-' || text[4] > '/') return false;
@@ -42,22 +38,15 @@ std::string plain_name(std::string_view heading) {
   return name;
 }
 
-bool is_among(std::string_view word, std::string_view list) {
-  if (word.empty()) return false;
-  for (auto at = list.find(word); at != std::string_view::npos; at = list.find(word, at + 1))
-    if (at > 0 && list[at - 1] == ' ' && at + word.size() < list.size() && list[at + word.size()] == ' ') return true;
-  return false;
-}
-
 bool is_http_error(std::string_view text) {
-  return is_among(text, " 400 401 403 404 405 408 409 410 412 413 422 423 429 499 500 501 502 503 504 507 ");
+  return is_one_of(text, "400 401 403 404 405 408 409 410 412 413 422 423 429 499 500 501 502 503 504 507");
 }
 
 bool tells_of_failure(std::string_view text) {
   const std::string name = plain_name(text);
-  if (name.size() < 3 || is_among(name, " noerror noerrors failover ")) return false;
-  return name.starts_with("err") || is_among(name, " nack nok notok lost dropped ") ||
-         has_any_part(name,
+  if (name.size() < 3 || is_one_of(name, "noerror noerrors failover")) return false;
+  return name.starts_with("err") || is_one_of(name, "nack nok notok lost dropped") ||
+         contains_any(name,
                       {"fail",     "error",    "exception", "abort",      "rollback",   "rolledback", "reject",
                        "refus",    "denied",   "conflict",  "cancel",     "timeout",    "timedout",   "unavailable",
                        "notfound", "mismatch", "reverted",  "notapplied", "notwritten", "uncommitted"});
@@ -65,35 +54,35 @@ bool tells_of_failure(std::string_view text) {
 
 bool names_a_remark(std::string_view name) {
   const std::string plain = plain_name(name);
-  return is_among(plain, " note notes meta metadata source phase final rtt took seq seqno seqnum n no ms us ns ") ||
-         has_any_part(plain, {"node",    "server",  "host",    "replica",   "leader",  "region",   "client",
+  return is_one_of(plain, "note notes meta metadata source phase final rtt took seq seqno seqnum n no ms us ns") ||
+         contains_any(plain, {"node",    "server",  "host",    "replica",   "leader",  "region",   "client",
                               "thread",  "worker",  "comment", "remark",    "latency", "duration", "elapsed",
                               "retries", "attempt", "index",   "requestid", "reqid",   "trace",    "debug"});
 }
 
 IgnoredFields::Field IgnoredFields::field_named(std::string_view name) {
   const std::string plain = plain_name(name);
-  const bool of_time = is_among(plain, " t ts at when wall ") ||
-                       (has_any_part(plain, {"time", "clock"}) && !has_any_part(plain, {"timeout", "timedout"}));
+  const bool of_time = is_one_of(plain, "t ts at when wall") ||
+                       (contains_any(plain, {"time", "clock"}) && !contains_any(plain, {"timeout", "timedout"}));
   Field field;
   field.suggests_value =
       !of_time &&
-      (is_among(plain, " v val ret res out got read seen data body payload new actual content ") ||
-       has_any_part(plain, {"value", "result", "return", "output", "observed", "respon", "reply", "answer"}));
-  if (is_among(plain, " date day "))
+      (is_one_of(plain, "v val ret res out got read seen data body payload new actual content") ||
+       contains_any(plain, {"value", "result", "return", "output", "observed", "respon", "reply", "answer"}));
+  if (is_one_of(plain, "date day"))
     field.suggests = Suggests::date;
   else if (of_time)
     field.suggests = Suggests::time;
-  else if (is_among(plain, " ack rc done valid state response reply verdict ") ||
-           has_any_part(plain, {"status", "succe", "fail", "err", "outcome", "result", "code", "abort", "timeout",
+  else if (is_one_of(plain, "ack rc done valid state response reply verdict") ||
+           contains_any(plain, {"status", "succe", "fail", "err", "outcome", "result", "code", "abort", "timeout",
                                 "timedout", "confirm", "applied", "http", "rollback", "rolledback", "swapped"}))
     field.suggests = Suggests::outcome;
   else if (field.suggests_value)
     field.suggests = Suggests::value;
-  else if (is_among(plain, " table bucket namespace collection database db keyspace run trial "))
+  else if (is_one_of(plain, "table bucket namespace collection database db keyspace run trial"))
     field.suggests = Suggests::part_of_key;
-  else if (is_among(plain, " k name item path account var variable reg register obj object doc document file ") ||
-           has_any_part(plain, {"key"}))
+  else if (is_one_of(plain, "k name item path account var variable reg register obj object doc document file") ||
+           contains_any(plain, {"key"}))
     field.suggests = Suggests::key;
   else if (names_a_remark(name))
     field.suggests = Suggests::remark;

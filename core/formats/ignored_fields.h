@@ -11,8 +11,6 @@ namespace netsplit {
 
 /// The letters of a name in lower case, without a unit in brackets: "Start time (ms)" is starttime.
 std::string plain_name(std::string_view heading);
-/// Whether `word` is one of the words of a list, which has a space before and after each.
-bool is_among(std::string_view word, std::string_view list);
 /// Whether a text is a common HTTP status of 400 or more.
 bool is_http_error(std::string_view text);
 /// Whether a text has a word such as "failed", "rejected" or "rolled back".

@@ -3,6 +3,7 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <cassert>
 #include <map>
 #include <set>
 #include <utility>
@@ -10,7 +11,7 @@
 
 #include "core/checkers/list_text.h"
 #include "core/formats/initial_evidence.h"
-#include "core/formats/jepsen_events.h"
+#include "core/formats/jepsen/jepsen_events.h"
 #include "core/text/plain_text.h"
 
 namespace netsplit {
@@ -289,8 +290,9 @@ class FirstValuesStep {
   std::optional<InputError> apply_to(AnyHistory& history, const StartValues& values) const {
     auto* operations = std::get_if<History>(&history);
     if (!operations) return set_initial(std::get<TransactionHistory>(history), values);
-    return as_ == FirstValuesAs::calls ? prepend_calls(*operations, values, *model_)
-                                       : swap_with_nothing(*operations, values);
+    if (as_ != FirstValuesAs::calls) return swap_with_nothing(*operations, values);
+    assert(model_);
+    return prepend_calls(*operations, values, *model_);
   }
   std::optional<InputError> apply(const StartValues& values) {
     for (OtherReading& other : read_.others)

@@ -5,11 +5,12 @@
 #include <optional>
 #include <utility>
 
-#include "core/formats/edn.h"
 #include "core/formats/initial_values.h"
+#include "core/formats/jepsen/edn.h"
+#include "core/formats/jepsen/transaction_events.h"
 #include "core/formats/other_checkers.h"
-#include "core/formats/transaction_events.h"
 #include "core/text/plain_text.h"
+#include "core/text/words.h"
 
 // One operation a line: w(key,value,session,transaction), r(...). A transaction's number is its own in the whole file, and -1
 // means that it was aborted (github.com/hengxin/IsoVista, history/loader; PolySI, C4 and Plume read the same).
@@ -23,12 +24,6 @@ struct IsovistaOperation {
   std::string_view key, value, session, transaction;
 };
 
-std::string_view without_blanks(std::string_view text) {
-  const auto begin = text.find_first_not_of(" \t");
-  if (begin == std::string_view::npos) return {};
-  return text.substr(begin, text.find_last_not_of(" \t") + 1 - begin);
-}
-
 std::optional<IsovistaOperation> isovista_operation(std::string_view line) {
   if (line.size() < 2 || (line[0] != 'r' && line[0] != 'w') || line[1] != '(' || line.back() != ')')
     return std::nullopt;
@@ -40,7 +35,7 @@ std::optional<IsovistaOperation> isovista_operation(std::string_view line) {
     const bool last = field == fields.back();
     const auto end = rest.find(',');
     if (last != (end == std::string_view::npos)) return std::nullopt;
-    *field = without_blanks(rest.substr(0, end));
+    *field = trimmed(rest.substr(0, end));
     if (field->empty()) return std::nullopt;
     if (!last) rest.remove_prefix(end + 1);
   }
@@ -108,12 +103,8 @@ bool is_isovista(std::string_view text) {
 
 Expected<ReadHistory> read_isovista(std::string_view text) {
   IsovistaReader reader;
-  std::uint32_t number = 0;
-  while (!text.empty()) {
-    ++number;
-    const auto end = std::min(text.find('\n'), text.size());
-    const std::string_view line = without_blanks(text.substr(0, end));
-    text.remove_prefix(std::min(end + 1, text.size()));
+  for (std::uint32_t number = 1; !text.empty(); ++number) {
+    const std::string_view line = trimmed(take_line(text));
     if (line.empty()) continue;
     if (auto error = reader.take(line, number)) return *error;
   }

@@ -8,8 +8,10 @@
 #include <set>
 
 #include "core/mesh/documents.h"
+#include "core/text/cursor.h"
 #include "core/text/json_text.h"
 #include "core/text/plain_text.h"
+#include "core/text/words.h"
 
 namespace netsplit {
 namespace {
@@ -163,10 +165,8 @@ class DemonstrationWriter {
 bool is_needed(const Yaml& document, const Shown& shown) {
   constexpr std::string_view kRoutes =
       "VirtualService Gateway HTTPRoute GRPCRoute ReferenceGrant ServiceProfile TrafficSplit";
-  return std::any_of(document.items.begin(), document.items.end(), [&](const Yaml& field) {
-    return field.key == "kind" && (mesh::is_among(field.text, "DestinationRule Service") ||
-                                   (!is_about_endpoints(shown) && mesh::is_among(field.text, kRoutes)));
-  });
+  const std::string_view kind = Cursor(document)["kind"].text();
+  return is_one_of(kind, "DestinationRule Service") || (!is_about_endpoints(shown) && is_one_of(kind, kRoutes));
 }
 
 }  // namespace
@@ -194,7 +194,7 @@ std::string demonstration_scenario(std::span<const std::string> files, const mes
       "{{\n  \"version\": 1,\n  \"title\": {},\n  \"summary\": \"{}\",\n  \"until\": \"{}s\",\n  \"nodes\": [\n    "
       "{}\n  ],\n"
       "  \"network\": {{\"default\": {{\"latency\": \"1ms\"}}}}\n}}\n",
-      quoted_json(one_line(fmt::format("{}: {} {}", finding.code, finding.origin.kind, finding.origin.name), 80)),
+      quoted_json(one_line(fmt::format("{}: {} {}", finding.rule, finding.origin.kind, finding.origin.name), 80)),
       kSummaries[static_cast<std::size_t>(shown.kind)], until / 1s, fmt::join(nodes, ",\n    "));
 }
 

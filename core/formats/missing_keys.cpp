@@ -5,14 +5,10 @@
 #include <string>
 
 #include "core/formats/ignored_fields.h"
+#include "core/text/words.h"
 
 namespace netsplit {
 namespace {
-
-bool mentions_any(std::string_view text, std::initializer_list<std::string_view> parts) {
-  return std::any_of(parts.begin(), parts.end(),
-                     [&](std::string_view part) { return text.find(part) != std::string_view::npos; });
-}
 
 /// plain_name stops at a bracket, but an error may have its reason there.
 std::string letters_of_error(std::string_view error) {
@@ -22,7 +18,7 @@ std::string letters_of_error(std::string_view error) {
 }
 
 bool mentions_absence(std::string_view letters) {
-  return mentions_any(letters, {"notfound", "nosuch", "notexist", "doesntexist", "nonexist", "missing", "absent"});
+  return contains_any(letters, {"notfound", "nosuch", "notexist", "doesntexist", "nonexist", "missing", "absent"});
 }
 
 /// A quick test, since it runs for every failure. Each word that may_mean_missing looks for has one of these pairs of characters.
@@ -49,14 +45,13 @@ bool may_mention_absence(std::string_view error) {
 
 /// `letters`: see letters_of_error.
 bool names_missing_key(std::string_view letters) {
-  if (mentions_any(letters, {"keyspace"})) return false;
-  return is_among(letters,
-                  " notfound errnotfound httpnotfound doesnotexist missing enoent nonode keyerror redisnil ") ||
-         mentions_any(letters, {"nokey", "keynotfound", "nosuchkey", "keydoesnotexist"});
+  if (contains_any(letters, {"keyspace"})) return false;
+  return is_one_of(letters, "notfound errnotfound httpnotfound doesnotexist missing enoent nonode keyerror redisnil") ||
+         contains_any(letters, {"nokey", "keynotfound", "nosuchkey", "keydoesnotexist"});
 }
 
 bool mentions_infrastructure(std::string_view letters) {
-  return mentions_any(letters,
+  return contains_any(letters,
                       {"leader", "primary", "master", "quorum", "host", "server", "route", "session", "region", "shard",
                        "replica", "member", "peer", "lease", "connection", "transaction", "txn", "nodenotfound"});
 }
@@ -66,7 +61,7 @@ bool mentions_infrastructure(std::string_view letters) {
 bool means_missing_key(std::string_view error) {
   const std::string letters = letters_of_error(error);
   return error == "404" || names_missing_key(letters) ||
-         (mentions_any(letters, {"key"}) && mentions_absence(letters) && !mentions_any(letters, {"keyspace"}) &&
+         (contains_any(letters, {"key"}) && mentions_absence(letters) && !contains_any(letters, {"keyspace"}) &&
           !mentions_infrastructure(letters));
 }
 
@@ -74,12 +69,12 @@ bool may_mean_missing(std::string_view function, std::string_view error) {
   if (!may_mention_absence(error)) return false;
   const std::string letters = letters_of_error(error);
   const bool takes = function == "dequeue" || function == "pop" || function == "drain";
-  if (takes && mentions_any(letters, {"empty", "exhausted", "nomessage"})) return true;
+  if (takes && contains_any(letters, {"empty", "exhausted", "nomessage"})) return true;
   const bool http = error == "404" || error.starts_with("404 ") ||
-                    (error.ends_with(" 404") && mentions_any(letters, {"http", "status", "code"}));
+                    (error.ends_with(" 404") && contains_any(letters, {"http", "status", "code"}));
   if (names_missing_key(letters)) return true;
   const bool absent = http || mentions_absence(letters) ||
-                      mentions_any(letters, {"nonode", "norow", "nodocument", "novalue", "noentry", "enoent",
+                      contains_any(letters, {"nonode", "norow", "nodocument", "novalue", "noentry", "enoent",
                                              "keyerror", "unknownkey", "cachemiss"});
   return absent && !mentions_infrastructure(letters);
 }

@@ -1,7 +1,7 @@
 #pragma once
 #include <string_view>
 
-#include "core/formats/edn.h"
+#include "core/formats/jepsen/edn.h"
 
 // Many clients report a missing key or an empty queue as an error. Such a failure is an answer, and can show a lost write.
 namespace netsplit {

@@ -6,12 +6,13 @@
 #include <optional>
 #include <utility>
 
-#include "core/formats/edn.h"
 #include "core/formats/ignored_fields.h"
-#include "core/formats/json_values.h"
+#include "core/formats/jepsen/edn.h"
+#include "core/formats/json_sequence.h"
 #include "core/formats/other_checkers.h"
 #include "core/formats/timed_calls.h"
 #include "core/text/plain_text.h"
+#include "core/text/words.h"
 
 // Porcupine has no file format of its own; people write down what they give it, a []porcupine.Operation, with Go's JSON:
 //     {"ClientId": 0, "Input": {"Op": 1, "Key": "x", "Value": "1"}, "Call": 3, "Output": {"Value": ""}, "Return": 8}
@@ -37,41 +38,40 @@ std::optional<Verb> porcupine_verb(std::string_view name) {
 
 class PorcupineOperations {
  public:
-  std::optional<InputError> take(Json operation, std::uint32_t line) {
-    const auto input = field_of(operation, "Input");
-    if (!input || !field_of(operation, "Call"))
+  std::optional<InputError> take(const Cursor& operation, std::uint32_t line) {
+    const Cursor input = operation["Input"];
+    if (!input || !operation["Call"])
       return at_line(line,
                      "found no operation of Porcupine's, expected one with ClientId, Input, Call, Output and Return");
-    const std::string_view name = text_of(input, "Op");
+    const std::string_view name = input["Op"].text();
     const auto verb = porcupine_verb(name);
-    if (!verb || !field_of(input, "Key"))
+    if (!verb || !input["Key"])
       return at_line(
           line, fmt::format("found the input's Op {} and Key {}, expected Op 0 (get), 1 (put) or 2 (append), and a Key",
-                            in_quotes(name), in_quotes(text_of(input, "Key"))));
+                            in_quotes(name), in_quotes(input["Key"].text())));
     for (const std::string_view field : {"Call", "Return"})
-      if (const auto time = field_of(operation, field); time && !time->is(Json::Kind::integer))
-        return at_line(line, fmt::format("found {} as {}, expected a whole number", in_quotes(time->text()), field));
+      if (const Cursor time = operation[field]; time && !time.json()->is(Json::Kind::integer))
+        return at_line(line, fmt::format("found {} as {}, expected a whole number", in_quotes(time.text()), field));
     checkers::Call call;
-    call.process = process(text_of(operation, "ClientId"));
+    call.process = process(operation["ClientId"].text());
     call.verb = *verb;
-    call.object = history_.atoms.of(text_of(input, "Key"));
-    if (*verb != Verb::read) call.value = atom(text_of(input, "Value"));
+    call.object = history_.atoms.of(input["Key"].text());
+    if (*verb != Verb::read) call.value = atom(input["Value"].text());
     call.origin = line;
     // People say with the greatest number there is that no answer came.
-    const std::int64_t answered = number_of(operation, "Return");
+    const std::int64_t answered = operation["Return"].integer();
     const bool known = answered > 0 && answered < std::numeric_limits<std::int64_t>::max();
-    if (known && answered < number_of(operation, "Call"))
+    if (known && answered < operation["Call"].integer())
       return at_line(line, "found an operation whose Return is before its Call, expected it after");
-    const auto output = field_of(operation, "Output");
+    const Cursor output = operation["Output"];
     look_at_fields(operation, *verb, known, line);
     if (*verb == Verb::read) {
-      const std::string_view value =
-          output && !output->is(Json::Kind::object) ? output->text() : text_of(output, "Value");
+      const std::string_view value = output && !output.is_map() ? output.text() : output["Value"].text();
       if (known) call.result = atom(value);
       if (known && !output) doubt(fmt::format("the get in line {} has a Return, but no Output", line));
       if (answered <= 0 && !value.empty()) doubt(fmt::format("the get in line {} has a Value, but no Return", line));
     }
-    calls_.add(call, number_of(operation, "Call"), known ? std::optional(answered) : std::nullopt);
+    calls_.add(call, operation["Call"].integer(), known ? std::optional(answered) : std::nullopt);
     return std::nullopt;
   }
 
@@ -92,45 +92,44 @@ class PorcupineOperations {
   }
 
   /// Input and Output are what a test gives to its own model. Anything more in them means that it has another model.
-  void look_at_fields(Json operation, Verb verb, bool answered, std::uint32_t line) {
+  void look_at_fields(const Cursor& operation, Verb verb, bool answered, std::uint32_t line) {
     const IgnoredFields::Event event{.line = line, .succeeded = answered, .has_key = true, .has_time = true};
-    const auto look_inside = [&](Json part, std::string_view known) {
-      if (!part.is(Json::Kind::object)) {
-        if (part.is(Json::Kind::array) || (verb != Verb::read && !is_success(part, verb)))
-          doubt(beyond_model(part, line));
+    const auto look_inside = [&](const Cursor& part, std::string_view known) {
+      if (!part.is_map()) {
+        if (part.is_list() || (verb != Verb::read && !is_success(part, verb))) doubt(beyond_model(part, line));
         return;
       }
-      part.for_each([&](Json field) {
-        const bool whole = field.is(Json::Kind::object) || field.is(Json::Kind::array);
+      for (const Cursor& field : part.items()) {
+        const bool whole = field.is_map() || field.is_list();
         const std::string name = plain_name(field.key());
-        if (is_among(name, known)) {
+        if (is_one_of(name, known)) {
           if (whole) doubt(beyond_model(field, line));
         } else if (names_a_remark(name)) {
           ignored_.see({}, field.key(), {}, false);
-        } else if (whole || !(field.is(Json::Kind::null) || field.text().empty() ||
-                              (is_among(name, " err error ok success status ") && is_success(field, verb)))) {
+        } else if (whole || !(field.text().empty() ||
+                              (is_one_of(name, "err error ok success status") && is_success(field, verb)))) {
           doubt(beyond_model(field, line));
         }
-      });
+      }
     };
-    operation.for_each([&](Json field) {
+    for (const Cursor& field : operation.items()) {
       const std::string name = plain_name(field.key());
-      if (field.is(Json::Kind::null) || is_among(name, " clientid call return ")) return;
+      if (!field || is_one_of(name, "clientid call return")) continue;
       if (name == "input")
         look_inside(field, " op key value ");
       else if (name != "output")
         ignored_.see(event, field.key(), field.text(), true);
       else if (answered)
         look_inside(field, " value ");
-    });
+    }
   }
   /// The labs of 6.5840 answer ErrNoKey to the get of a key that is empty.
-  static bool is_success(Json field, Verb verb) {
+  static bool is_success(const Cursor& field, Verb verb) {
     const std::string text = plain_name(field.text());
     return field.text().empty() || text == "ok" || (text == "true" && !plain_name(field.key()).starts_with("err")) ||
            (verb == Verb::read && text == "errnokey");
   }
-  static std::string beyond_model(Json field, std::uint32_t line) {
+  static std::string beyond_model(const Cursor& field, std::uint32_t line) {
     return fmt::format(
         "the field {} in line {} is not understood; an Input has Op, Key and Value, an Output has Value, "
         "and an operation that failed is left out",
@@ -164,16 +163,12 @@ bool is_porcupine_json(std::string_view text) {
 
 Expected<ReadHistory> read_porcupine_json(std::string_view text) {
   PorcupineOperations operations;
-  std::optional<InputError> error;
-  JsonValues values(text);
-  while (auto value = values.next()) {
-    const auto take = [&](Json operation) {
-      if (!error) error = operations.take(operation, values.line() + operation.line() - 1);
-    };
-    value->root().is(Json::Kind::array) ? value->root().for_each(take) : take(value->root());
-    if (error) return *error;
-  }
-  if (values.error()) return *values.error();
+  const auto take = [&](const Cursor& value, std::uint32_t line) -> std::optional<InputError> {
+    for (const Cursor& operation : value.each())
+      if (auto error = operations.take(operation, line + operation.line() - 1)) return error;
+    return std::nullopt;
+  };
+  if (auto error = read_json_sequence(text, take)) return *error;
   return operations.finish();
 }
 

@@ -11,8 +11,8 @@
 #include "core/checkers/transaction_model.h"
 #include "core/contracts/kv.h"
 #include "core/formats/coverage.h"
-#include "core/formats/edn.h"
 #include "core/formats/initial_values.h"
+#include "core/formats/jepsen/edn.h"
 #include "core/text/plain_text.h"
 
 namespace netsplit {

@@ -5,9 +5,9 @@
 #include <algorithm>
 #include <array>
 
-#include "core/formats/edn.h"
-#include "core/formats/edn_history.h"
-#include "core/formats/jepsen_log.h"
+#include "core/formats/jepsen/edn.h"
+#include "core/formats/jepsen/edn_history.h"
+#include "core/formats/jepsen/jepsen_log.h"
 #include "core/formats/other_checkers.h"
 
 namespace netsplit {

@@ -2,16 +2,17 @@
 
 #include <algorithm>
 #include <array>
-#include <charconv>
 #include <map>
 #include <tuple>
 
-#include "core/formats/edn.h"
 #include "core/formats/formats.h"
+#include "core/formats/jepsen/edn.h"
+#include "core/formats/json_sequence.h"
 #include "core/formats/read_history.h"
 #include "core/formats/timed_calls.h"
 #include "core/text/json_tree.h"
 #include "core/text/plain_text.h"
+#include "core/text/words.h"
 
 namespace netsplit {
 namespace {
@@ -22,8 +23,6 @@ using checkers::Said;
 using checkers::Verb;
 using Kind = Json::Kind;
 using MaybeError = std::optional<InputError>;
-
-constexpr JsonLimits kLimits{.text = std::size_t{1} << 28, .values = 20'000'000};
 
 std::string what(Json json) {
   switch (json.kind()) {
@@ -91,11 +90,8 @@ class OperationReader {
     operation.*member = std::string(field.text());
   }
   void take_number(Json field, JsonOperation& operation, Number member) {
-    const std::string_view text = field.text();
-    std::int64_t number = 0;
-    const auto [end, problem] = std::from_chars(text.data(), text.data() + text.size(), number);
-    if (!field.is(Kind::integer) || problem != std::errc{} || end != text.data() + text.size() || number < 0)
-      return fail(operation, field, "a whole number from 0 on");
+    const auto number = parse_integer(field.text());
+    if (!field.is(Kind::integer) || !number || *number < 0) return fail(operation, field, "a whole number from 0 on");
     operation.*member = number;
   }
   void fail(const JsonOperation& operation, Json field, std::string_view expected) {
@@ -248,7 +244,7 @@ bool is_history_json(std::string_view text) {
 }
 
 Expected<ReadHistory> read_history_json(std::string_view text) {
-  auto parsed = JsonTree::parse(text, kLimits);
+  auto parsed = JsonTree::parse(text, kHistoryJsonLimits);
   if (auto* error = std::get_if<InputError>(&parsed)) return std::move(*error);
   const Json root = std::get<JsonTree>(parsed).root();
   ReadHistory read{{}, "a history of netsplit"};

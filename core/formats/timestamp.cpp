@@ -4,6 +4,7 @@
 #include <charconv>
 #include <string>
 #include <utility>
+#include "core/text/calendar.h"
 
 namespace netsplit {
 namespace {
@@ -45,14 +46,6 @@ bool take_decimals(std::string_view& text, std::string_view& digits) {
   if (!take_char(text, ".,")) return true;
   digits = take_all_digits(text);
   return !digits.empty();
-}
-
-/// Days since 1970 in the Gregorian calendar.
-std::int64_t days_since_1970(std::int64_t year, std::int64_t month, std::int64_t day) {
-  // Years begin in March here, so that a leap day is the last of its year.
-  const std::int64_t y = month > 2 ? year : year - 1;
-  const std::int64_t day_of_year = (153 * (month + (month > 2 ? -3 : 9)) + 2) / 5 + day - 1;
-  return y * 365 + y / 4 - y / 100 + y / 400 + day_of_year - 719468;
 }
 
 /// "10:46", "10:46:01.123"

@@ -49,7 +49,7 @@ Expected<Source> open_linked(const std::string& text, const LoadOptions& options
 }
 
 Expected<Source> open_imported(const Importer& importer, const std::string& text, const std::string& name,
-                               const LoadOptions& options, std::vector<std::string>* assumed) {
+                               const LoadOptions& options) {
   const auto built_in = load_builtin(importer.scenario);
   if (const auto* error = std::get_if<InputError>(&built_in)) return *error;
   const auto result = import_file(importer, std::get<Scenario>(built_in).text, text);
@@ -57,7 +57,6 @@ Expected<Source> open_imported(const Importer& importer, const std::string& text
   const auto& imported = std::get<Imported>(result);
   if (importer.recognise(text) != Importer::Match::certain)
     if (auto error = refusal_of_guess(importer, imported)) return *std::move(error);
-  if (assumed) *assumed = imported.assumed;
   return as_source(load_scenario(imported.scenario, name, options));
 }
 
@@ -119,8 +118,7 @@ Expected<Source> open_named(const std::string& what, const LoadOptions& options)
   return is_link(what) ? open_linked(what, options) : as_source(load_builtin(what, options));
 }
 
-Expected<Source> open_text(const std::string& text, const std::string& name, const LoadOptions& options,
-                           std::vector<std::string>* assumed) {
+Expected<Source> open_text(const std::string& text, const std::string& name, const LoadOptions& options) {
   if (is_yaml_scenario(text)) {
     const auto json = scenario_json_of(text);
     if (const auto* error = std::get_if<InputError>(&json)) return *error;
@@ -128,7 +126,7 @@ Expected<Source> open_text(const std::string& text, const std::string& name, con
   }
   if (const std::string_view why = traces::refusal_of_collector_config(text); !why.empty())
     return InputError{"", std::string(why)};
-  if (const Importer* importer = importer_for(text)) return open_imported(*importer, text, name, options, assumed);
+  if (const Importer* importer = importer_for(text)) return open_imported(*importer, text, name, options);
   if (text.size() <= 2 * kLongestText && !is_scenario_text(text) && holds_link(text)) return open_linked(text, options);
   const bool may_be_json = text.size() > kLongestText || is_scenario_text(text) || begins_like_json(text);
   if (!may_be_json) return unknown_kind(text);

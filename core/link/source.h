@@ -33,9 +33,7 @@ void join_importers(std::span<const Importer*> of_files, std::string_view scenar
 std::optional<InputError> refusal_of_guess(const Importer& importer, const Imported& imported);
 
 /// Opens the text of a file: a scenario in JSON or YAML, which gets this name; a link, which the page saves as a file when it is too long
-/// for a chat; or a file that an importer recognises, which goes into that importer's built-in scenario. `assumed` receives what the
-/// importer assumed.
-Expected<Source> open_text(const std::string& text, const std::string& name, const LoadOptions& options,
-                           std::vector<std::string>* assumed = nullptr);
+/// for a chat; or a file that an importer recognises, which goes into that importer's built-in scenario.
+Expected<Source> open_text(const std::string& text, const std::string& name, const LoadOptions& options);
 
 }  // namespace netsplit

@@ -4,6 +4,7 @@
 
 #include "core/base/label.h"
 #include "core/link/source.h"
+#include "core/text/document.h"
 #include "core/text/yaml.h"
 
 namespace netsplit {
@@ -27,9 +28,7 @@ struct CandidateFile {
 /// Rendered manifests may quote a template, but they are valid YAML.
 bool is_helm_template(const CandidateFile& file) {
   if (!file.has("{{") || !(file.has(" .Values") || file.has(" .Release") || file.has(" include \""))) return false;
-  std::vector<Yaml> documents;
-  std::vector<std::string> repeated_keys;
-  return parse_yaml(file.text, documents, &repeated_keys).has_value();
+  return Document::lenient_yaml(file.text).error.has_value();
 }
 
 struct UnsupportedKind {

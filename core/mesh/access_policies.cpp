@@ -51,7 +51,7 @@ Checked subject_of(std::string_view field) {
       {"requestprincipals", Checked::token},
   };
   for (const CheckedField& known : kFields)
-    if (is_among(field, known.names)) return known.subject;
+    if (is_one_of(field, known.names)) return known.subject;
   return field.starts_with("request.headers[") ? Checked::header
          : field.starts_with("request.auth.")  ? Checked::token
                                                : Checked::constant;
@@ -68,8 +68,8 @@ TextMatch read_checked_value(Objects& objects, const Node& value, Check& check) 
       check.subject == Checked::trust_domain || (check.subject == Checked::principal && domain != std::string::npos);
   if (names_domain && text.substr(0, domain).find_first_of("*/") == std::string::npos &&
       text.substr(0, domain) != "cluster.local") {
-    objects.doubt(value, "the mesh's trust domain is not known, and this one is taken to be it",
-                  Doubt::Reach::evaluation);
+    objects.add_caveat(value, "the mesh's trust domain is not known, and this one is taken to be it",
+                       Caveat::Reach::evaluation);
     text.replace(0, domain, "cluster.local");
     check.at_most = Truth::assumed_yes;
   }
@@ -88,11 +88,11 @@ Check read_check(Objects& objects, const Node& values, std::string_view field, b
     for (const Node& value : values.items()) check.values.push_back(read_checked_value(objects, value, check));
   } else if (!has_text(values.texts(), "0.0.0.0/0")) {
     check.at_most = Truth::assumed_no;
-    objects.doubt(values,
-                  check.subject == Checked::token
-                      ? "tokens are not modelled, and requests are taken to have none"
-                      : "addresses and properties of connections are not modelled, and match no request",
-                  Doubt::Reach::evaluation);
+    objects.add_caveat(values,
+                       check.subject == Checked::token
+                           ? "tokens are not modelled, and requests are taken to have none"
+                           : "addresses and properties of connections are not modelled, and match no request",
+                       Caveat::Reach::evaluation);
   }
   return check;
 }
@@ -128,7 +128,7 @@ AccessRule read_access_rule(Objects& objects, const Node& node) {
 std::string index_key(const Labels& selector) { return selector.empty() ? "" : selector.begin()->second; }
 
 /// A simulated gateway asks for no verdict.
-void doubt_policy_of_gateway(Objects& objects, const AccessPolicy& policy) {
+void flag_policy_of_gateway(Objects& objects, const AccessPolicy& policy) {
   bool is_for_gateway = selects_gateway(policy.selector);
   for (const auto& [kind, name] : policy.targets) {
     const Document* const gateway =
@@ -136,7 +136,7 @@ void doubt_policy_of_gateway(Objects& objects, const AccessPolicy& policy) {
     is_for_gateway |= gateway && !is_waypoint(*gateway);
   }
   if (is_for_gateway)
-    objects.doubts.push_back({policy.origin, "authorization at a gateway is not simulated", Doubt::Reach::run});
+    objects.caveats.push_back({policy.origin, "authorization at a gateway is not simulated", Caveat::Reach::run});
 }
 
 Check linkerd_identities(Objects& objects, const Node& patterns, const Node& references) {
@@ -144,9 +144,9 @@ Check linkerd_identities(Objects& objects, const Node& patterns, const Node& ref
   for (const Node& pattern : patterns.items()) {
     std::string text = pattern.text();
     const std::size_t at = text.find(kLinkerdIdentity), domain = at + kLinkerdIdentity.size();
-    if (at != std::string::npos && !is_among(text.substr(domain), "linkerd.cluster.local cluster.local")) {
-      objects.doubt(pattern, "the mesh's trust domain is not known, and this one is taken to be it",
-                    Doubt::Reach::evaluation);
+    if (at != std::string::npos && !is_one_of(text.substr(domain), "linkerd.cluster.local cluster.local")) {
+      objects.add_caveat(pattern, "the mesh's trust domain is not known, and this one is taken to be it",
+                         Caveat::Reach::evaluation);
       text = text.substr(0, domain) + "linkerd.cluster.local";
       check.at_most = Truth::assumed_yes;
     }
@@ -166,8 +166,8 @@ Check linkerd_networks(Objects& objects, const Node& networks) {
   bool has_all = networks.items().empty();
   for (const Node& network : networks.items()) has_all |= network["cidr"].is("0.0.0.0/0") && !network["except"];
   if (!has_all)
-    objects.doubt(networks, "addresses are not modelled, and callers are taken to be in these networks",
-                  Doubt::Reach::evaluation);
+    objects.add_caveat(networks, "addresses are not modelled, and callers are taken to be in these networks",
+                       Caveat::Reach::evaluation);
   return {.at_most = has_all ? Truth::yes : Truth::assumed_yes};
 }
 
@@ -180,8 +180,8 @@ Check linkerd_authentication(Objects& objects, const Node& reference) {
       objects.find(is_tls ? Kind::tls_authentication : Kind::network_authentication, space, name);
   if (found && is_tls) return linkerd_identities(objects, found->spec()["identities"], found->spec()["identityRefs"]);
   if (found) return linkerd_networks(objects, found->spec()["networks"]);
-  objects.doubt(reference, "this authentication is not in the files, and without it the policy allows nothing",
-                Doubt::Reach::evaluation);
+  objects.add_caveat(reference, "this authentication is not in the files, and without it the policy allows nothing",
+                     Caveat::Reach::evaluation);
   return {.at_most = Truth::assumed_no};
 }
 
@@ -262,8 +262,8 @@ void read_istio_policies(Objects& objects) {
                     : spec["action"].is("CUSTOM") ? Action::custom
                                                   : Action::allow;
     if (policy.action == Action::custom)
-      objects.doubt(spec["action"], "an external authorizer is not modelled, and is taken to allow",
-                    Doubt::Reach::evaluation);
+      objects.add_caveat(spec["action"], "an external authorizer is not modelled, and is taken to allow",
+                         Caveat::Reach::evaluation);
     policy.selector = spec["selector"]["matchLabels"].labels();
     std::vector<Node> targets = spec["targetRefs"].items();
     if (spec["targetRef"]) targets.push_back(spec["targetRef"]);
@@ -274,7 +274,7 @@ void read_istio_policies(Objects& objects) {
         .policies_by_selector[policy.origin.space]
                              [is_for_one_service ? policy.targets[0].second : index_key(policy.selector)]
         .push_back(&policy);
-    doubt_policy_of_gateway(objects, policy);
+    flag_policy_of_gateway(objects, policy);
   }
 }
 
@@ -287,7 +287,7 @@ void read_linkerd_policies(Objects& objects) {
                                Selector::read(spec["podSelector"]),
                                spec["port"].text(),
                                spec["accessPolicy"].text("deny"),
-                               is_among(spec["proxyProtocol"].text(), "opaque TLS"),
+                               is_one_of(spec["proxyProtocol"].text(), "opaque TLS"),
                                {},
                                {}});
     const Server& server = objects.servers.back();

@@ -49,6 +49,13 @@ bool mentions_namespace(const Objects& objects, std::string_view space) {
 
 }  // namespace
 
+Finding::Finding(std::string code, Level gravity, Origin where, advice::Message what, std::vector<std::string> lines,
+                 std::optional<Demonstration> shown)
+    : advice::Finding{std::move(code), where.text(), std::move(what), {}, {{}, where.line}, gravity},
+      origin(std::move(where)),
+      fix(std::move(lines)),
+      demonstration(std::move(shown)) {}
+
 bool shadows(const Match& earlier, const Match& later) {
   if (earlier.at_most != Truth::yes || (earlier.port != 0 && earlier.port != later.port) ||
       (!earlier.gateways.empty() && earlier.gateways != later.gateways) ||
@@ -89,17 +96,15 @@ void Report::add(Finding finding) {
   constexpr std::size_t kMostFindings = 5000;
   if (analysis.findings.size() == kMostFindings)
     return skip(fmt::format("anything after the first {} findings", kMostFindings));
-  finding.text = one_line(finding.text, 1000);
-  if (said_.insert(finding.code + finding.origin.text() + finding.text).second)
-    analysis.findings.push_back(std::move(finding));
+  if (said_.insert(finding.id() + finding.text()).second) analysis.findings.push_back(std::move(finding));
 }
 
-void Report::add(std::string code, Level level, const Node& where, std::string text, std::vector<std::string> fix) {
+void Report::add(std::string code, Level level, const Node& where, advice::Message text, std::vector<std::string> fix) {
   add({std::move(code), level, where.origin(), std::move(text), std::move(fix)});
 }
 
-void Report::doubt(Doubt doubt) {
-  if (said_.insert(doubt.sentence()).second) analysis.doubts.push_back(std::move(doubt));
+void Report::add_caveat(Caveat caveat) {
+  if (said_.insert(caveat.sentence()).second) analysis.caveats.push_back(std::move(caveat));
 }
 
 void Report::skip(std::string what) {
@@ -151,10 +156,12 @@ Analysis analyze(const Mesh& mesh) {
   Report report(mesh);
   const Objects& objects = mesh.objects();
   for (const Remark& refusal : objects.refusals)
-    report.add({is_of_istio(objects, refusal.origin) ? "IST0106" : "refused", Level::error, refusal.origin,
-                "A cluster refuses this: " + refusal.text + (refusal.text.ends_with('?') ? "" : ".")});
+    report.add({is_of_istio(objects, refusal.origin) ? "IST0106" : "refused",
+                Level::error,
+                refusal.origin,
+                {"A cluster refuses this: {}{}", refusal.text, refusal.text.ends_with('?') ? "" : "."}});
   for (const Remark& remark : objects.without_effect)
-    report.add({"no-effect", Level::warning, remark.origin, remark.text});
+    report.add({"no-effect", Level::warning, remark.origin, {"{}", remark.text}});
   for (const Document& document : objects.documents)
     if (document.replaces && document.kind != Kind::manifest)
       report.skip(fmt::format("earlier versions of {}: the last in the files replaces them", document.origin.text()));
@@ -179,8 +186,8 @@ Analysis analyze(const Mesh& mesh) {
     }
 
   Analysis analysis = std::move(report.analysis);
-  for (const Doubt& doubt : objects.doubts)
-    if (doubt.reach != Doubt::Reach::run) analysis.doubts.push_back(doubt);
+  for (const Caveat& caveat : objects.caveats)
+    if (caveat.reach != Caveat::Reach::run) analysis.caveats.push_back(caveat);
   for (const Document& document : objects.documents)
     analysis.checked_objects += document.kind > Kind::mesh_config ||
                                 (document.origin.kind == "Service" && document.root()["metadata"]["annotations"]);

@@ -4,6 +4,7 @@
 #include <vector>
 
 #include "core/mesh/objects.h"
+#include "core/text/finding.h"
 
 // What in a mesh's configuration will not take effect, or will do harm when something fails.
 namespace netsplit::mesh {
@@ -27,21 +28,24 @@ struct Demonstration {
   int failure_status = 503;      ///< For multiplied_retries: a status that all the retrying routes retry.
 };
 
-enum class Level : std::uint8_t { error, warning, info };
+using Level = ReportLevel;
 
-struct Finding {
-  std::string code;  ///< Istio's, such as IST0101, where it has one. Otherwise words: "multiplied-retries".
-  Level level = Level::warning;
+/// Its rule is Istio's code, such as IST0101, where there is one. Otherwise it is words: "multiplied-retries".
+struct Finding : advice::Finding {
+  Finding(std::string code, Level gravity, Origin where, advice::Message what, std::vector<std::string> lines = {},
+          std::optional<Demonstration> shown = {});
+  /// A whole sentence.
+  std::string text() const { return one_line(problem.text(), 1000); }
+
   Origin origin;
-  std::string text;
-  std::vector<std::string> fix = {};  ///< Lines of YAML for the object that `origin` names.
-  std::optional<Demonstration> demonstration = {};
+  std::vector<std::string> fix;  ///< Lines of YAML for the object that `origin` names.
+  std::optional<Demonstration> demonstration;
 };
 
 struct Analysis {
   std::vector<Finding> findings;  ///< By level, and then by place.
   std::vector<std::string> not_checked;
-  std::vector<Doubt> doubts;
+  std::vector<Caveat> caveats;
   std::size_t checked_objects = 0;  ///< Mesh objects that were understood, and Services with a mesh's annotations.
 };
 

@@ -110,15 +110,14 @@ class AccessChecker {
         const auto refuser = refuser_of(*pods, name, port.number, {}, true);
         // A Server without authorizations has its own finding.
         if (!refuser || refuser->kind == "Server") continue;
-        report_.add(
-            {"denies-all", at_all_ports ? Level::warning : Level::info,
-             refuser->kind == "Pod" ? pods->origin : *refuser,
-             fmt::format(
-                 "No caller may reach {}{} behind the Service {}: {}.",
-                 at_all_ports ? "" : fmt::format("port {} of ", port.number), pods->workload.name, name_of(name),
-                 objects_.product == Product::linkerd ? "the default policy is deny, and no Server covers the port"
-                 : refuser->field.empty()             ? "this policy applies, and no ALLOW rule in the files can match"
-                                                      : "this rule denies every request")});
+        report_.add({"denies-all",
+                     at_all_ports ? Level::warning : Level::info,
+                     refuser->kind == "Pod" ? pods->origin : *refuser,
+                     {"No caller may reach {}{} behind the Service {}: {}.",
+                      at_all_ports ? "" : fmt::format("port {} of ", port.number), pods->workload.name, name_of(name),
+                      objects_.product == Product::linkerd ? "the default policy is deny, and no Server covers the port"
+                      : refuser->field.empty() ? "this policy applies, and no ALLOW rule in the files can match"
+                                               : "this rule denies every request"}});
       }
       if (at_all_ports) closed_.insert({&service, pods});
     }
@@ -144,8 +143,8 @@ class AccessChecker {
                                                    [&](const Pods& pods) { return pods.workload == proxy; }));
     if (const auto refuser = is_istio ? refuser_of_all(objects_, Enforcer::sidecar, proxy, {}, {}, {}) : std::nullopt;
         refuser && (is_known || !refuser->field.empty() || !has_policy_for_outsider()))
-      report_.add({"denies-all", Level::warning, *refuser,
-                   fmt::format("The gateway {} answers every request with 403.", host.gateway)});
+      report_.add(
+          {"denies-all", Level::warning, *refuser, {"The gateway {} answers every request with 403.", host.gateway}});
     for (const Entry& entry : host.entries)
       check_gateway_route(entry.rule->route, host.gateway,
                           {is_known ? Requests::From::caller : Requests::From::outsider, &proxy,
@@ -159,12 +158,14 @@ class AccessChecker {
       std::string scope;
       for (const Pods* pods : objects_.pods_of(backend.service, policy->subset_labels))
         if (const auto refuser = refuser_of_call(*pods, backend.service, backend.port, requests, false, scope))
-          report_.add({"call-refused", Level::warning, route.origin,
-                       fmt::format("{} refuses all requests{} that the gateway {} sends to {}.{}", refuser->text(),
-                                   scope, gateway, name_of(backend.service),
-                                   requests.from == Requests::From::caller
-                                       ? ""
-                                       : " The gateway is taken to run apart from the workloads in the files.")});
+          report_.add({"call-refused",
+                       Level::warning,
+                       route.origin,
+                       {"{} refuses all requests{} that the gateway {} sends to {}.{}", refuser->text(), scope, gateway,
+                        name_of(backend.service),
+                        requests.from == Requests::From::caller
+                            ? ""
+                            : " The gateway is taken to run apart from the workloads in the files."}});
     }
   }
 
@@ -199,12 +200,13 @@ class AccessChecker {
         continue;
       if (const auto refuser =
               refuser_of_call(*pods, backend.service, port, requests, plane == DataPlane::ambient, scope))
-        report_.add({has_proxy ? "call-refused" : "tls-conflict", is_address ? Level::warning : Level::info,
+        report_.add({has_proxy ? "call-refused" : "tls-conflict",
+                     is_address ? Level::warning : Level::info,
                      caller.origin,
-                     fmt::format("Its settings name {}, where {} refuses all its requests{}. It {}.", name_of(name),
-                                 refuser->text(), scope,
-                                 has_proxy ? "runs as the service account " + caller.workload.service_account
-                                           : "has no proxy, and so no identity")});
+                     {"Its settings name {}, where {} refuses all its requests{}. It {}.", name_of(name),
+                      refuser->text(), scope,
+                      has_proxy ? "runs as the service account " + caller.workload.service_account
+                                : "has no proxy, and so no identity"}});
     }
   }
 
@@ -221,11 +223,12 @@ class AccessChecker {
     const bool is_refused = !verdict.allowed && !verdict.undecided;
     const Node mode = mtls_field(objects_, pods.workload, port);
     if (is_istio && (mode.is("STRICT") || is_refused))
-      report_.add(
-          {"probe-refused", Level::warning, probe.origin,
-           fmt::format("This probe always fails: with rewriteAppHTTPProbers \"false\" it reaches the sidecar in "
-                       "plaintext, which {} refuses. Remove the annotation.",
-                       (mode.is("STRICT") ? mode.origin() : verdict.origin).text())});
+      report_.add({"probe-refused",
+                   Level::warning,
+                   probe.origin,
+                   {"This probe always fails: with rewriteAppHTTPProbers \"false\" it reaches the sidecar in "
+                    "plaintext, which {} refuses. Remove the annotation.",
+                    (mode.is("STRICT") ? mode.origin() : verdict.origin).text()}});
     if (!is_istio && is_refused) check_linkerd_probe(probe, verdict);
   }
 
@@ -236,12 +239,13 @@ class AccessChecker {
       return server.is_opaque && server.document->origin == verdict.origin;
     });
     if (!has_routes && !is_opaque && probe.is_plain_http) return;
-    report_.add(
-        {"probe-refused", Level::warning, probe.origin,
-         fmt::format("{} refuses this probe. Linkerd authorizes probes only {} with a NetworkAuthentication.",
-                     verdict.origin.text(),
-                     has_routes ? "while a Server has no routes. Add a route for the probe's path, and authorize it"
-                                : "in plain HTTP, and not on an opaque port. Authorize the kubelet")});
+    report_.add({"probe-refused",
+                 Level::warning,
+                 probe.origin,
+                 {"{} refuses this probe. Linkerd authorizes probes only {} with a NetworkAuthentication.",
+                  verdict.origin.text(),
+                  has_routes ? "while a Server has no routes. Add a route for the probe's path, and authorize it"
+                             : "in plain HTTP, and not on an opaque port. Authorize the kubelet"}});
   }
 
   Report& report_;

@@ -25,24 +25,25 @@ void check_pods_behind(Report& report, const Origin& rule, const Backend& backen
   const Service* const service = objects.service(backend.service);
   if (!service || service->selector.empty() || !report.knows_workloads(backend.service.space)) return;
   if (objects.pods_of(backend.service).empty())
-    return report.add(
-        "no-endpoints", has_candidate(report, backend.service) ? Level::warning : Level::info,
-        service->document->spec()["selector"],
-        fmt::format("A route leads here, and no pod in the files has the labels {}. Without one, requests get 503.",
-                    labels_text(service->selector)));
+    return report.add("no-endpoints", has_candidate(report, backend.service) ? Level::warning : Level::info,
+                      service->document->spec()["selector"],
+                      {"A route leads here, and no pod in the files has the labels {}. Without one, requests get 503.",
+                       labels_text(service->selector)});
   const auto policy = report.mesh.policy(rule.space, backend);
   // A subset that is missing or selects nothing has its own finding.
   if (!policy || objects.pods_of(backend.service, policy->subset_labels).empty()) return;
   if (const auto target = missing_target(objects, backend, policy->subset_labels)) {
     if (target->is_name)
-      report.add({"no-endpoints", Level::error, target->origin, "Requests get 503, because " + target->text + '.'});
+      report.add({"no-endpoints", Level::error, target->origin, {"Requests get 503, because {}.", target->text}});
     else
-      report.doubt({target->origin, target->text});
+      report.add_caveat({target->origin, target->text});
   }
   if (const std::string_view why = objects.why_no_pods(backend.service, policy->subset_labels); !why.empty())
-    report.add({"no-endpoints", Level::warning, rule,
-                fmt::format("Requests for {}{} get 503, because {}.", name_of(backend.service),
-                            backend.subset.empty() ? "" : ", subset " + backend.subset + ',', why)});
+    report.add({"no-endpoints",
+                Level::warning,
+                rule,
+                {"Requests for {}{} get 503, because {}.", name_of(backend.service),
+                 backend.subset.empty() ? "" : ", subset " + backend.subset + ',', why}});
 }
 
 /// Files without an object of either product may be for Linkerd, which sends such requests to the parent Service.
@@ -72,20 +73,24 @@ void check_rules_without_backends(Report& report, const RouteSet& set, const std
     }
     // Beside rules that work, this is a way to shut some paths.
     report.add("no-backend", has_others && !has_references ? Level::info : Level::warning, rule,
-               has_references ? "Requests get 500, because all weights are 0."
-                              : "Requests get 500, because the rule has no backendRefs.");
+               {"{}", has_references ? "Requests get 500, because all weights are 0."
+                                     : "Requests get 500, because the rule has no backendRefs."});
   }
 }
 
 void check_path(Report& report, const Match& match) {
   if (match.path.form != TextMatch::Form::regex && match.path.value.find_first_of("/*") != 0 &&
       !match.path.value.empty())
-    report.add({"no-effect", Level::warning, match.origin,
-                fmt::format("No request matches {}, because every path begins with /.", in_quotes(match.path.value))});
+    report.add({"no-effect",
+                Level::warning,
+                match.origin,
+                {"No request matches {}, because every path begins with /.", in_quotes(match.path.value)}});
   if (match.path.form != TextMatch::Form::regex && match.path.value.find('*') != std::string::npos)
-    report.add({"literal-star", Level::info, match.origin,
-                fmt::format("The * in {} is no wildcard, and matches only a *. A prefix needs none.",
-                            in_quotes(match.path.value))});
+    report.add(
+        {"literal-star",
+         Level::info,
+         match.origin,
+         {"The * in {} is no wildcard, and matches only a *. A prefix needs none.", in_quotes(match.path.value)}});
 }
 
 /// Rules that serve only some paths are common. Rules that all ask for a header or a query are mostly a canary without the rest.

@@ -119,10 +119,10 @@ class FailureChecker {
     report_.add({"timeout-below-retries",
                  Level::warning,
                  route.origin,
-                 fmt::format("{} attempts of {} need {}, but the timeout is {}. When the backend is slow, {} of them "
-                             "get their full time.",
-                             retry.retries + 1, format_duration(retry.per_try_timeout), format_duration(needed),
-                             format_duration(route.timeout), whole == 0 ? "none" : fmt::format("only {}", whole)),
+                 {"{} attempts of {} need {}, but the timeout is {}. When the backend is slow, {} of them "
+                  "get their full time.",
+                  retry.retries + 1, format_duration(retry.per_try_timeout), format_duration(needed),
+                  format_duration(route.timeout), whole == 0 ? "none" : fmt::format("only {}", whole)},
                  {timeout_line(route, report_.mesh.product(), needed + 1s - needed % 1s)},
                  demonstration_of(Shown::timeout_below_retries, {&hop}, 2 * retry.per_try_timeout)});
   }
@@ -149,10 +149,10 @@ class FailureChecker {
       report_.add({"timeout-below-retries",
                    Level::warning,
                    upper.origin,
-                   fmt::format("This rule gives up after {}, while {} goes on retrying {} for up to {}. Nobody waits "
-                               "for those attempts. {}",
-                               format_duration(patience(upper)), lower.origin.text(), callee_name(*next),
-                               format_duration(needed), path_text(longer)),
+                   {"This rule gives up after {}, while {} goes on retrying {} for up to {}. Nobody waits "
+                    "for those attempts. {}",
+                    format_duration(patience(upper)), lower.origin.text(), callee_name(*next), format_duration(needed),
+                    path_text(longer)},
                    {},
                    demonstration_of(Shown::timeout_below_retries, longer, 2 * lower.retry.per_try_timeout)});
     }
@@ -204,13 +204,15 @@ class FailureChecker {
       shown.failure_status = status;
       std::vector<std::string> fix;
       if (first.kind == "VirtualService") fix = {"retries:", "  attempts: 0"};
-      report_.add(
-          {"multiplied-retries", Level::warning, first,
-           fmt::format("When {} answers {} and its callers pass that on, one request becomes {} = {} calls to it. "
-                       "Retry in one layer only, or set a retry budget. {}",
-                       callee_name(*worst->path.back()), status, fmt::join(factors, " x "), calls,
-                       path_text(worst->path)),
-           std::move(fix), std::move(shown)});
+      report_.add({"multiplied-retries",
+                   Level::warning,
+                   first,
+                   {"When {} answers {} and its callers pass that on, one request becomes {} = {} calls to it. "
+                    "Retry in one layer only, or set a retry budget. {}",
+                    callee_name(*worst->path.back()), status, fmt::to_string(fmt::join(factors, " x ")), calls,
+                    path_text(worst->path)},
+                   std::move(fix),
+                   std::move(shown)});
     }
   }
 
@@ -229,10 +231,11 @@ class FailureChecker {
                                             : fmt::format("{} to {} pods", fewest, most);
     // The only pod of a Service is better kept than ejected.
     report_.add(
-        {"impossible-ejection", most == 1 ? Level::info : Level::warning, origin,
-         fmt::format(
-             "{} has {}. With fewer than {}, one pod is more than the {} % that may be ejected, so a bad pod stays.",
-             callee_name(hop), pods, needed, percent),
+        {"impossible-ejection",
+         most == 1 ? Level::info : Level::warning,
+         origin,
+         {"{} has {}. With fewer than {}, one pod is more than the {} % that may be ejected, so a bad pod stays.",
+          callee_name(hop), pods, needed, percent},
          most == 1 ? std::vector<std::string>() : std::vector<std::string>{"maxEjectionPercent: 50"},
          demonstration_of(Shown::impossible_ejection, {&hop})});
   }
@@ -247,10 +250,9 @@ class FailureChecker {
         {"no-locality-failover",
          Level::warning,
          setting.origin(),
-         fmt::format(
-             "Without outlierDetection beside loadBalancer, Istio ignores this. Calls to {} go to all zones alike, "
-             "also to one that fails.",
-             callee_name(hop)),
+         {"Without outlierDetection beside loadBalancer, Istio ignores this. Calls to {} go to all zones alike, "
+          "also to one that fails.",
+          callee_name(hop)},
          {"trafficPolicy:", "  outlierDetection: {consecutive5xxErrors: 5, maxEjectionPercent: 100}"},
          demonstration_of(Shown::no_locality_failover, {&hop})});
   }

@@ -74,7 +74,7 @@ void add_server_problem(const Node& server, std::vector<GatewayProblem>& problem
 
 void add_listener_problems(const Objects& objects, const Node& listener, std::vector<GatewayProblem>& problems) {
   const Node tls = listener["tls"];
-  if (!is_among(listener["protocol"].text(), "HTTPS TLS") || tls["mode"].is("Passthrough")) return;
+  if (!is_one_of(listener["protocol"].text(), "HTTPS TLS") || tls["mode"].is("Passthrough")) return;
   const Document& gateway = listener.document();
   const std::int64_t port = listener["port"].number();
   const std::vector<Node> references = tls["certificateRefs"].items();
@@ -104,7 +104,7 @@ bool names_certificate(const Document& gateway) {
   for (const char* list : {"servers", "listeners"})
     for (const Node& listener : gateway.spec()[list].items())
       for (const Node& field : listener["tls"].items())
-        if (is_among(field.key(), "certificateRefs credentialName credentialNames serverCertificate tlsCertificates"))
+        if (is_one_of(field.key(), "certificateRefs credentialName credentialNames serverCertificate tlsCertificates"))
           return true;
   return false;
 }
@@ -115,7 +115,7 @@ void check_policy_of_gateway(Report& report, const Node& selector) {
   if (!selects_gateway(labels)) return;
   if (const std::string meant = missed_label(report.objects, labels).value_or(""); !meant.empty())
     report.add("IST0127", Level::warning, selector,
-               fmt::format("This policy applies to no known gateway; did you mean {}?", in_quotes(meant)));
+               {"This policy applies to no known gateway; did you mean {}?", in_quotes(meant)});
 }
 
 /// Rules that are exported only to the Gateway's namespace count on pods that the files do not show there.
@@ -148,9 +148,10 @@ void check_redirects(Report& report, const std::string& name, const std::vector<
     if (!host.https_redirect || host.entries.empty()) continue;
     const auto gateways = report.objects.all(Kind::istio_gateway);
     if (std::none_of(gateways.begin(), gateways.end(), serves_tls))
-      report.doubt({host.https_redirect->origin,
-                    "Requests are sent on to HTTPS, and no server in the files takes them. That works only if a load "
-                    "balancer in front ends TLS"});
+      report.add_caveat(
+          {host.https_redirect->origin,
+           "Requests are sent on to HTTPS, and no server in the files takes them. That works only if a load "
+           "balancer in front ends TLS"});
   }
 }
 
@@ -158,9 +159,11 @@ void check_source_labels(Report& report, const Match& match) {
   if (match.source_labels.empty() || report.objects.pods.empty()) return;
   // Callers need not be in the files, so only a near miss is a warning.
   if (const auto meant = missed_label(report.objects, match.source_labels))
-    report.add({"selects-nothing", meant->empty() ? Level::info : Level::warning, match.origin,
-                fmt::format("No workload in the files has the sourceLabels {}{}", labels_text(match.source_labels),
-                            meant->empty() ? "." : "; did you mean " + in_quotes(*meant) + '?')});
+    report.add({"selects-nothing",
+                meant->empty() ? Level::info : Level::warning,
+                match.origin,
+                {"No workload in the files has the sourceLabels {}{}", labels_text(match.source_labels),
+                 meant->empty() ? "." : "; did you mean " + in_quotes(*meant) + '?'}});
 }
 
 }  // namespace
@@ -194,10 +197,12 @@ void check_gateways(Report& report) {
     if (names_certificate(document)) report.skip("whether the certificates that listeners name exist and are valid");
     for (const GatewayProblem& problem : problems_of_gateway(report.objects, document)) {
       if (problem.code.empty())
-        report.doubt({problem.origin, problem.text});
+        report.add_caveat({problem.origin, problem.text});
       else
-        report.add({std::string(problem.code), Level::error, problem.origin,
-                    problem.text + (problem.text.ends_with('?') ? "" : ".")});
+        report.add({std::string(problem.code),
+                    Level::error,
+                    problem.origin,
+                    {"{}{}", problem.text, problem.text.ends_with('?') ? "" : "."}});
     }
   }
 }

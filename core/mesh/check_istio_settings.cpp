@@ -38,27 +38,27 @@ void check_destination_rule(Report& report, const Document& rule) {
   const Service* const service = objects.service(name);
   check_client_tls(report, spec["trafficPolicy"], "IST0128");
   if (!service && !host.starts_with('*') && !report.mesh.is_external(host) && report.should_have(name))
-    report.add("IST0174", Level::warning, spec["host"],
-               fmt::format("This rule has no effect, because no Service or ServiceEntry has the host {}{}", host,
-                           report.hint_for(name)));
+    report.add(
+        "IST0174", Level::warning, spec["host"],
+        {"This rule has no effect, because no Service or ServiceEntry has the host {}{}", host, report.hint_for(name)});
   for (const Node& subset : spec["subsets"].items()) {
     check_client_tls(report, subset["trafficPolicy"], "IST0128");
     if (!service || service->selector.empty() || !objects.pods_of(name, subset["labels"].labels()).empty()) continue;
-    report.add("IST0173", Level::error, subset,
-               fmt::format("No pod of {} in the files has the labels {}. {}", name_of(name),
-                           labels_text(subset["labels"].labels()),
-                           is_routed_to(objects, name, subset["name"].text())
-                               ? "Without one, requests for this subset get 503."
-                               : "No route uses this subset yet; one that does will get 503."));
+    report.add(
+        "IST0173", Level::error, subset,
+        {"No pod of {} in the files has the labels {}. {}", name_of(name), labels_text(subset["labels"].labels()),
+         is_routed_to(objects, name, subset["name"].text())
+             ? "Without one, requests for this subset get 503."
+             : "No route uses this subset yet; one that does will get 503."});
   }
   if (spec["workloadSelector"] || !spec["trafficPolicy"]) return;
   for (const Document* other : destination_rules(objects, rule.origin.space, name)) {
     if (other == &rule) break;
     if (other->spec()["trafficPolicy"] && other->origin.space == rule.origin.space &&
         full_host(other->spec()["host"].text(), rule.origin.space) == host)
-      return report.add("no-effect", Level::warning, spec["trafficPolicy"],
-                        fmt::format("{} has a trafficPolicy for the same host, and Istio uses only the older one.",
-                                    other->origin.text()));
+      return report.add(
+          "no-effect", Level::warning, spec["trafficPolicy"],
+          {"{} has a trafficPolicy for the same host, and Istio uses only the older one.", other->origin.text()});
   }
 }
 
@@ -79,11 +79,10 @@ void check_mutual_tls(Report& report, const ServiceName& name, const Service::Po
     if (sends_tls ? has_proxy && !mode.is("DISABLE") : !has_proxy || !mode.is("STRICT")) continue;
     report.add(
         "tls-conflict", Level::error, policy_field(objects, name.space, backend, "tls"),
-        fmt::format(
-            "Calls to {} get 503: this rule sends {}, and {}. Remove the tls block, and Istio chooses for each pod.",
-            name_of(name), sends_tls ? "mutual TLS" : "plaintext",
-            has_proxy ? fmt::format("{} is {}", mode.origin().text(), mode.text())
-                      : pods->workload.name + " has no proxy"),
+        {"Calls to {} get 503: this rule sends {}, and {}. Remove the tls block, and Istio chooses for each pod.",
+         name_of(name), sends_tls ? "mutual TLS" : "plaintext",
+         has_proxy ? fmt::format("{} is {}", mode.origin().text(), mode.text())
+                   : pods->workload.name + " has no proxy"},
         sends_tls ? std::vector<std::string>{} : std::vector<std::string>{"mode: ISTIO_MUTUAL"});
   }
 }
@@ -109,9 +108,11 @@ void check_all_mutual_tls(Report& report) {
       for (const Pods* pods : objects.pods_of(name))
         if (const Node mode = mtls_field(objects, pods->workload, port_in(*pods, objects.service(name), 0));
             mode.is("STRICT") && report.mesh.data_plane(pods->workload, DataPlane::sidecar) != DataPlane::none)
-          report.add({"tls-conflict", Level::warning, caller.origin,
-                      fmt::format("It has no proxy and seems to call {}, where {} refuses plaintext.", name_of(name),
-                                  mode.origin().text())});
+          report.add({"tls-conflict",
+                      Level::warning,
+                      caller.origin,
+                      {"It has no proxy and seems to call {}, where {} refuses plaintext.", name_of(name),
+                       mode.origin().text()}});
   }
 }
 
@@ -134,16 +135,16 @@ void check_selector(Report& report, const Document& policy) {
   if (plane_is(DataPlane::none))
     return report.add(
         "IST0127", Level::warning, selector,
-        fmt::format("This policy applies to nothing: no workload of the mesh{}{}.",
-                    is_root ? "" : " is in " + policy.origin.space,
-                    labels.empty() ? "" : (is_root ? " has the labels " : " with the labels ") + labels_text(labels)));
+        {"This policy applies to nothing: no workload of the mesh{}{}.", is_root ? "" : " is in " + policy.origin.space,
+         labels.empty() ? "" : (is_root ? " has the labels " : " with the labels ") + labels_text(labels)});
   for (const AccessPolicy& known : report.objects.access_policies)
     for (const AccessRule& rule : known.rules)
       if (rule.needs_http && known.origin == policy.origin && plane_is(DataPlane::ambient))
-        report.add({"needs-waypoint", Level::warning, rule.origin,
-                    fmt::format(
-                        "ztunnel does not read HTTP, so this rule {}. Attach the policy to a waypoint with targetRefs.",
-                        known.action == AccessPolicy::Action::allow ? "allows nothing" : "denies more than it says")});
+        report.add({"needs-waypoint",
+                    Level::warning,
+                    rule.origin,
+                    {"ztunnel does not read HTTP, so this rule {}. Attach the policy to a waypoint with targetRefs.",
+                     known.action == AccessPolicy::Action::allow ? "allows nothing" : "denies more than it says"}});
 }
 
 void check_source_namespace(Report& report, const Node& value, const std::vector<std::string>& spaces) {
@@ -155,8 +156,7 @@ void check_source_namespace(Report& report, const Node& value, const std::vector
   const std::string hint = ending(text, spaces);
   if (report.objects.namespaces.empty() || (hint == "." && text.find('*') == std::string::npos))
     return report.skip("whether the namespaces that policies name exist: they are not in the files");
-  report.add("IST0101", Level::error, value,
-             fmt::format("No namespace in the files matches {}{}", in_quotes(text), hint));
+  report.add("IST0101", Level::error, value, {"No namespace in the files matches {}{}", in_quotes(text), hint});
 }
 
 void check_principal(Report& report, const Node& value) {
@@ -189,8 +189,8 @@ void check_authorization_policies(Report& report) {
       for (const Node& from : rule["from"].items())
         for (const Node& field : from["source"].items())
           for (const Node& value : field.items()) {
-            if (is_among(field.key(), "namespaces notNamespaces")) check_source_namespace(report, value, spaces);
-            if (is_among(field.key(), "principals notPrincipals")) check_principal(report, value);
+            if (is_one_of(field.key(), "namespaces notNamespaces")) check_source_namespace(report, value, spaces);
+            if (is_one_of(field.key(), "principals notPrincipals")) check_principal(report, value);
           }
   }
 }
@@ -224,8 +224,7 @@ void check_peer_authentications(Report& report) {
         policy->origin.space + ' ' + labels_text(policy->spec()["selector"]["matchLabels"].labels());
     if (const auto [known, is_new] = first.emplace(scope, policy); !is_new)
       report.add("no-effect", Level::warning, policy->root(),
-                 fmt::format("{} is for the same workloads, and Istio uses only the older one.",
-                             known->second->origin.text()));
+                 {"{} is for the same workloads, and Istio uses only the older one.", known->second->origin.text()});
   }
 }
 
@@ -243,16 +242,16 @@ void check_sidecars(Report& report) {
     }
     for (const Pods* each : pods) claims[each->origin.text()].push_back(sidecar);
     if (pods.empty() && report.knows_workloads(sidecar->origin.space))
-      report.add("IST0101", Level::error, selector,
-                 fmt::format("No workload in {} has the labels {}.", sidecar->origin.space,
-                             labels_text(selector["labels"].labels())));
+      report.add(
+          "IST0101", Level::error, selector,
+          {"No workload in {} has the labels {}.", sidecar->origin.space, labels_text(selector["labels"].labels())});
   }
   for (const auto& [what, sidecars] : claims)
     for (const Document* sidecar : sidecars)
       if (sidecars.size() > 1)
         report.add(sidecar->spec()["workloadSelector"] ? "IST0110" : "IST0111", Level::error, sidecar->root(),
-                   fmt::format("{} is also for {}, and it is not defined which one applies.",
-                               sidecars[sidecar == sidecars[0] ? 1 : 0]->origin.text(), what));
+                   {"{} is also for {}, and it is not defined which one applies.",
+                    sidecars[sidecar == sidecars[0] ? 1 : 0]->origin.text(), what});
 }
 
 void check_istio_gateways(Report& report) {
@@ -269,8 +268,8 @@ void check_istio_gateways(Report& report) {
           &server.document() == &entry.second.front().document() ? entry.second.back() : entry.second.front();
       if (&other.document() != &server.document())
         report.add("IST0145", Level::error, server,
-                   fmt::format("{} selects the same pods, with the same host on port {}.",
-                               other.document().origin.text(), server["port"]["number"].number()));
+                   {"{} selects the same pods, with the same host on port {}.", other.document().origin.text(),
+                    server["port"]["number"].number()});
     }
 }
 
@@ -285,7 +284,7 @@ void check_manifests(Report& report) {
         report.add({"IST0118",
                     Level::info,
                     port.origin,
-                    fmt::format("Port {} does not name its protocol, so Istio has to detect it.", port.number),
+                    {"Port {} does not name its protocol, so Istio has to detect it.", port.number},
                     {"appProtocol: http"}});
   for (const auto& [name, space] : objects.namespaces) {
     if (space.labels.contains("istio-injection") && space.labels.contains("istio.io/rev"))

@@ -56,8 +56,10 @@ std::map<std::int64_t, std::int64_t> translated_ports(const Report& report, cons
 void check_values(Report& report, const AccessPolicy& policy, const Origin& rule, const Check& check) {
   for (const TextMatch& value : check.values)
     if (check.subject == Check::Subject::method && has_lower_case(value.value))
-      report.add({"no-effect", Level::warning, rule,
-                  fmt::format("No request has the method {}: methods are in upper case.", in_quotes(value.value))});
+      report.add({"no-effect",
+                  Level::warning,
+                  rule,
+                  {"No request has the method {}: methods are in upper case.", in_quotes(value.value)}});
   // A policy for the whole mesh is also about workloads that are not in the files.
   if (check.subject != Check::Subject::port || !policy.targets.empty() ||
       (policy.origin.space == kRootSpace && policy.selector.empty()))
@@ -68,13 +70,11 @@ void check_values(Report& report, const AccessPolicy& policy, const Origin& rule
   };
   for (const auto& [number, target] : translated_ports(report, policy))
     if (lists(number) && !lists(target))
-      report.add(
-          {"no-effect",
-           Level::warning,
-           rule,
-           fmt::format("No request arrives on port {}. That is the Service's port, and a policy names the pod's.",
-                       number),
-           {fmt::format("{}: [\"{}\"]", check.negated ? "notPorts" : "ports", target)}});
+      report.add({"no-effect",
+                  Level::warning,
+                  rule,
+                  {"No request arrives on port {}. That is the Service's port, and a policy names the pod's.", number},
+                  {fmt::format("{}: [\"{}\"]", check.negated ? "notPorts" : "ports", target)}});
 }
 
 /// Istio's own namespace has workloads that are not in the files, so only a near miss is a mistake.
@@ -86,7 +86,7 @@ void check_gateway_account(Report& report, const Node& where, const std::string&
   for (const Pods* pods : report.selected(kRootSpace, {})) known.push_back(pods->workload.service_account);
   if (is_near && !has_text(known, account))
     report.add("unknown-principal", Level::warning, where,
-               fmt::format("No standard gateway runs as the service account {}{}", account, ending(account, known)));
+               {"No standard gateway runs as the service account {}{}", account, ending(account, known)});
 }
 
 }  // namespace
@@ -99,16 +99,14 @@ void check_account(Report& report, const Node& where, const std::string& space, 
   if (!accounts.empty()) {
     if (account == "*" || has_text(accounts, account)) return;
     const std::string hint = ending(account, accounts);
-    return report.add(
-        "unknown-principal", hint == "." ? Level::info : Level::warning, where,
-        fmt::format("No workload of {} in the files runs as the service account {}{}", space, account, hint));
+    return report.add("unknown-principal", hint == "." ? Level::info : Level::warning, where,
+                      {"No workload of {} in the files runs as the service account {}{}", space, account, hint});
   }
   for (const Pods& pods : report.objects.pods)
     if (const Workload& meant = pods.workload; (account == "*" || meant.service_account == account) &&
                                                is_misspelt(space, meant.space) && !report.has_namespace(space))
-      return report.add(
-          "unknown-principal", Level::warning, where,
-          fmt::format("Nothing in the files is in the namespace {}{}", space, ending(space, {meant.space})));
+      return report.add("unknown-principal", Level::warning, where,
+                        {"Nothing in the files is in the namespace {}{}", space, ending(space, {meant.space})});
   if (!report.objects.pods.empty())
     report.skip(
         fmt::format("whether the callers that policies name in {} exist: the files have no workloads there", space));

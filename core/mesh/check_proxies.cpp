@@ -21,19 +21,22 @@ void check_stray_mark(Report& report, const StrayMark& mark) {
                                    : is_namespace ? "the label istio-injection"
                                                   : "the label sidecar.istio.io/inject";
     // A Namespace that is not in the files may have the right mark.
-    report.add({"inject-mark", report.objects.namespaces.contains(workload.space) ? Level::warning : Level::info,
+    report.add({"inject-mark",
+                report.objects.namespaces.contains(workload.space) ? Level::warning : Level::info,
                 mark.origin,
-                fmt::format("This mark {} no proxy. {} reads {} of {}.", mark.opts_in ? "adds" : "keeps out",
-                            is_istio ? "Istio" : "Linkerd", right, is_namespace ? "a Namespace" : "the pod template")});
+                {"This mark {} no proxy. {} reads {} of {}.", mark.opts_in ? "adds" : "keeps out",
+                 is_istio ? "Istio" : "Linkerd", right, is_namespace ? "a Namespace" : "the pod template"}});
   }
 }
 
 void check_mark_value(Report& report, const Origin& owner, const Labels& marks, std::string_view name,
                       std::string_view allowed) {
-  if (const std::string_view value = value_of(marks, name); !value.empty() && !is_among(value, allowed))
-    report.add({"inject-mark", Level::warning, owner,
-                fmt::format("Found {} as {}, expected {}. This value adds no proxy.", in_quotes(value), name,
-                            fmt::join(parts_of(allowed, ' '), " or "))});
+  if (const std::string_view value = value_of(marks, name); !value.empty() && !is_one_of(value, allowed))
+    report.add({"inject-mark",
+                Level::warning,
+                owner,
+                {"Found {} as {}, expected {}. This value adds no proxy.", in_quotes(value), name,
+                 fmt::to_string(fmt::join(parts_of(allowed, ' '), " or "))}});
 }
 
 void check_mark_values(Report& report, const Origin& owner, const Labels& labels, const Labels& annotations) {
@@ -76,9 +79,11 @@ void check_unprotected(Report& report, const ServiceName& name, const Service& s
       continue;
     for (const Service::Port& port : service.ports)
       if (const auto policy = idle_policy(report.objects, *pods, port_in(*pods, &service, port.number)))
-        report.add({"unprotected", is_mixed || policy->second ? Level::warning : Level::info, pods->origin,
-                    fmt::format("It has no proxy, so {} does not protect it: anyone may call it in plaintext.",
-                                policy->first.text())});
+        report.add(
+            {"unprotected",
+             is_mixed || policy->second ? Level::warning : Level::info,
+             pods->origin,
+             {"It has no proxy, so {} does not protect it: anyone may call it in plaintext.", policy->first.text()}});
   }
 }
 
@@ -91,13 +96,12 @@ void check_waypoint(Report& report, const ServiceName& name, const Service& serv
     if (is_waypoint(*gateway)) others.push_back(gateway->origin.space + '/' + gateway->origin.name);
   const std::string hint = ending(waypoint, others);
   // istioctl often makes the waypoint.
-  report.add(
-      {"missing-waypoint", hint == "." ? Level::info : Level::warning,
-       service.labels.contains("istio.io/use-waypoint") ? service.document->origin
-                                                        : objects.namespaces.at(name.space).origin,
-       fmt::format(
-           "Without its waypoint, calls pass by all routes and HTTP policies, and the files have no Gateway {}{}",
-           waypoint, hint)});
+  report.add({"missing-waypoint",
+              hint == "." ? Level::info : Level::warning,
+              service.labels.contains("istio.io/use-waypoint") ? service.document->origin
+                                                               : objects.namespaces.at(name.space).origin,
+              {"Without its waypoint, calls pass by all routes and HTTP policies, and the files have no Gateway {}{}",
+               waypoint, hint}});
   report.skip(fmt::format("the waypoint {}, which is not in the files", waypoint));
 }
 

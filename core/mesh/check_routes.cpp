@@ -14,14 +14,12 @@ void check_service_reference(Report& report, const Origin& where, const char* co
                              std::int64_t port) {
   const Service* const service = report.objects.service(name);
   if (!service && !name.space.empty() && report.should_have(name))
-    report.add({code, Level::error, where,
-                fmt::format("The files have no Service {}{}", name_of(name), report.hint_for(name))});
+    report.add({code, Level::error, where, {"The files have no Service {}{}", name_of(name), report.hint_for(name)}});
   if (service && !service->ports.empty() && !service->port(port))
     report.add({code,
                 Level::error,
                 where,
-                fmt::format("The Service {} has no port {}. This is the Service's port, not its targetPort.",
-                            name_of(name), port),
+                {"The Service {} has no port {}. This is the Service's port, not its targetPort.", name_of(name), port},
                 {fmt::format("port: {}", service->ports[0].number)}});
 }
 
@@ -42,17 +40,16 @@ const Document* find_referenced(Report& report, const Node& reference, const cha
   });
   if (namesake != documents.end() && !report.has_namespace(space))
     report.add(code, is_misspelt(space, namesake->origin.space) ? Level::error : Level::info, reference,
-               fmt::format("Nothing in the files is in the namespace {}; did you mean the {} in {}?", space, kind,
-                           in_quotes(namesake->origin.space)));
+               {"Nothing in the files is in the namespace {}; did you mean the {} in {}?", space, kind,
+                in_quotes(namesake->origin.space)});
   if (namesake != documents.end() && !reference["namespace"])
     report.add(code, Level::error, reference,
-               fmt::format("The files have no {} {}/{}. A reference without a namespace does not find the one in {}.",
-                           kind, space, name, in_quotes(namesake->origin.space)));
+               {"The files have no {} {}/{}. A reference without a namespace does not find the one in {}.", kind, space,
+                name, in_quotes(namesake->origin.space)});
   else if (names.empty())
     report.skip(fmt::format("the {} {}/{}, which is not in the files", kind, space, name));
   else
-    report.add(code, Level::error, reference,
-               fmt::format("The files have no {} {}/{}{}", kind, space, name, ending(name, names)));
+    report.add(code, Level::error, reference, {"The files have no {} {}/{}{}", kind, space, name, ending(name, names)});
   return nullptr;
 }
 
@@ -73,7 +70,7 @@ void check_parent(Report& report, const Node& reference) {
                "The proxies do not read HTTP on this port, so the route does not apply.");
   if (const RouteSet* const profile = profile_of(objects, reference.document().origin.space, parent.name))
     report.add("profile-overrides", Level::warning, reference,
-               fmt::format("Linkerd ignores this route while {} exists.", profile->document->origin.text()));
+               {"Linkerd ignores this route while {} exists.", profile->document->origin.text()});
   if (!reference.document().product &&
       report.mesh.data_plane({.space = parent.name.space}, DataPlane::none) == DataPlane::ambient &&
       !report.mesh.uses_waypoint(parent.name))
@@ -96,7 +93,7 @@ void check_backends(Report& report, const Document& route) {
       if (!needs_grants || is_granted(report.objects, route.origin, backend.name)) continue;
       report.add(
           "not-granted", Level::error, reference,
-          fmt::format("Requests get 500, because no ReferenceGrant in {} allows this reference.", backend.name.space),
+          {"Requests get 500, because no ReferenceGrant in {} allows this reference.", backend.name.space},
           {"apiVersion: gateway.networking.k8s.io/v1beta1", "kind: ReferenceGrant",
            fmt::format("metadata: {{name: from-{}, namespace: {}}}", route.origin.space, backend.name.space), "spec:",
            fmt::format("  from: [{{group: gateway.networking.k8s.io, kind: {}, namespace: {}}}]", route.origin.kind,
@@ -122,9 +119,11 @@ void check_equal_matches(Report& report, const std::vector<Entry>& entries) {
     if (equal == end)
       by_path.emplace(std::move(key), &entry);
     else if (equal->second->rule->route.origin != entry.rule->route.origin)
-      report.add({"unreachable-rule", Level::warning, entry.match->origin,
-                  fmt::format("{} has the same match, and only one of them gets requests.",
-                              equal->second->rule->route.origin.text())});
+      report.add(
+          {"unreachable-rule",
+           Level::warning,
+           entry.match->origin,
+           {"{} has the same match, and only one of them gets requests.", equal->second->rule->route.origin.text()}});
   }
 }
 
@@ -143,17 +142,18 @@ void check_profile(Report& report, const RouteSet& set) {
   const auto known = report.objects.by_service.find(name);
   if (const Service* const service = known->second.service;
       service && (known->second.annotated || failure_accrual(service->annotations)))
-    report.add("profile-overrides", Level::warning, service->document->root()["metadata"]["annotations"],
-               fmt::format("Linkerd ignores these retries, timeouts and circuit breakers while {} exists.",
-                           profile.origin.text()));
+    report.add(
+        "profile-overrides", Level::warning, service->document->root()["metadata"]["annotations"],
+        {"Linkerd ignores these retries, timeouts and circuit breakers while {} exists.", profile.origin.text()});
   constexpr std::size_t kMostCompared = 300;
   for (std::size_t later = 1; later + 1 < set.rules.size(); ++later)
     for (std::size_t earlier = 0; earlier < std::min(later, kMostCompared); ++earlier)
       if (const Rule& a = set.rules[earlier], &b = set.rules[later];
           a.matches.size() == 1 && b.matches.size() == 1 && shadows(a.matches[0], b.matches[0]))
-        report.add(
-            {"unreachable-rule", Level::warning, b.route.origin,
-             fmt::format("No request gets here, because {} comes first and takes them all.", a.route.origin.field)});
+        report.add({"unreachable-rule",
+                    Level::warning,
+                    b.route.origin,
+                    {"No request gets here, because {} comes first and takes them all.", a.route.origin.field}});
 }
 
 /// A pod need not declare the ports on which it listens, so only a Service's port is a sure mistake.
@@ -172,13 +172,12 @@ void check_server_number(Report& report, const Server& server, std::int64_t numb
   }
   const Node where = server.document->spec()["port"];
   if (!has_port && meant != 0)
-    report.add(
-        "selects-nothing", Level::warning, where,
-        fmt::format("This Server protects nothing: {} is the Service's port, and a Server names the pod's.", number),
-        {fmt::format("port: {}", meant)});
+    report.add("selects-nothing", Level::warning, where,
+               {"This Server protects nothing: {} is the Service's port, and a Server names the pod's.", number},
+               {fmt::format("port: {}", meant)});
   else if (!has_port && declares_ports)
     report.add("selects-nothing", Level::info, where,
-               fmt::format("Its pods declare no port {}, and no Service leads to it.", number));
+               {"Its pods declare no port {}, and no Service leads to it.", number});
 }
 
 /// For a Server that has no authorization of its own.
@@ -195,9 +194,11 @@ void check_closed_routes(Report& report, const Server& server) {
                       "No authorization in the files names this Server, so its port refuses all requests.");
   if (server.is_opaque) return;
   for (const Origin* route : closed)
-    report.add({"denies-all", Level::warning, *route,
-                fmt::format("Its requests get 403: no authorization in the files names this route or the Server {}.",
-                            server.document->origin.name)});
+    report.add({"denies-all",
+                Level::warning,
+                *route,
+                {"Its requests get 403: no authorization in the files names this route or the Server {}.",
+                 server.document->origin.name}});
 }
 
 void check_server(Report& report, const Server& server) {
@@ -214,11 +215,11 @@ void check_server(Report& report, const Server& server) {
   }
   if (!has_pods)
     report.add("selects-nothing", Level::warning, document.spec()["podSelector"],
-               fmt::format("This Server protects nothing: no workload in {} has these labels.", document.origin.space));
+               {"This Server protects nothing: no workload in {} has these labels.", document.origin.space});
   else if (!has_port && !has_text(names, server.port))
     report.add("selects-nothing", Level::warning, document.spec()["port"],
-               fmt::format("This Server protects nothing: its pods have no container port named {}{}",
-                           in_quotes(server.port), ending(server.port, names)));
+               {"This Server protects nothing: its pods have no container port named {}{}", in_quotes(server.port),
+                ending(server.port, names)});
   else if (const auto number = whole_number(server.port))
     check_server_number(report, server, *number);
 }

@@ -50,8 +50,8 @@ void check_subset(Report& report, const Node& destination, const ServiceName& se
   if (rules.empty() && !report.objects.service(service))
     return report.skip(fmt::format("the subsets of {}: the files have no DestinationRule for it", name_of(service)));
   report.add("IST0101", Level::error, subset,
-             fmt::format("{}, because no DestinationRule for {} defines the subset {}{}", loss_at(destination),
-                         name_of(service), in_quotes(subset.text()), ending(subset.text(), names)));
+             {"{}, because no DestinationRule for {} defines the subset {}{}", loss_at(destination), name_of(service),
+              in_quotes(subset.text()), ending(subset.text(), names)});
 }
 
 void check_destination(Report& report, const RouteSet& set, const Node& destination) {
@@ -63,25 +63,26 @@ void check_destination(Report& report, const RouteSet& set, const Node& destinat
   const auto ports = visible_ports(report.objects, host, viewers);
   if (!ports && !written.empty() && report.objects.service(service)) {
     report.add("IST0101", Level::error, destination["host"],
-               fmt::format("The Service {} is not exported to {}, where these rules apply.", name_of(service),
-                           fmt::join(viewers, ", ")));
+               {"The Service {} is not exported to {}, where these rules apply.", name_of(service),
+                fmt::to_string(fmt::join(viewers, ", "))});
   } else if (!ports && report.should_have(service)) {
     return report.add("IST0101", Level::error, destination["host"],
-                      fmt::format("{}, because no Service or ServiceEntry that this namespace sees has the host {}{}",
-                                  loss_at(destination), in_quotes(written), report.hint_for(service)));
+                      {"{}, because no Service or ServiceEntry that this namespace sees has the host {}{}",
+                       loss_at(destination), in_quotes(written), report.hint_for(service)});
   }
   check_subset(report, destination, service);
   if (!ports || ports->empty()) return;
   const Node port = destination["port"]["number"];
   if (!port && ports->size() > 1)
     report.add("IST0112", Level::error, destination,
-               fmt::format("{} has the ports {}, and the destination names none of them.", name_of(service),
-                           fmt::join(*ports, ", ")),
+               {"{} has the ports {}, and the destination names none of them.", name_of(service),
+                fmt::to_string(fmt::join(*ports, ", "))},
                {"port:", fmt::format("  number: {}", ports->front())});
   if (port && std::find(ports->begin(), ports->end(), port.number()) == ports->end())
-    report.add("IST0101", Level::error, port,
-               fmt::format("{} has no port {}, only {}.", name_of(service), port.number(), fmt::join(*ports, ", ")),
-               {fmt::format("number: {}", ports->front())});
+    report.add(
+        "IST0101", Level::error, port,
+        {"{} has no port {}, only {}.", name_of(service), port.number(), fmt::to_string(fmt::join(*ports, ", "))},
+        {fmt::format("number: {}", ports->front())});
 }
 
 void check_faults(Report& report, const Node& rule) {
@@ -107,15 +108,16 @@ void check_rule_order(Report& report, const RouteSet& set) {
     for (const Match& match : rule.matches) {
       const auto first = std::find_if(before.begin(), before.end(), [&](const Match* m) { return shadows(*m, match); });
       if (first != before.end())
-        hidden.push_back(
-            {"IST0131", Level::info, match.origin,
-             fmt::format("No request gets here, because {} comes first and takes them all.", (*first)->origin.field)});
+        hidden.push_back({"IST0131", Level::info, match.origin,
+                          advice::Message("No request gets here, because {} comes first and takes them all.",
+                                          (*first)->origin.field)});
       if (before.size() < kMostCompared) before.push_back(&match);
     }
     if (before.size() == kMostCompared)
       report.skip(fmt::format("the order of more than {} matches in one VirtualService", kMostCompared));
     if (!hidden.empty() && hidden.size() == rule.matches.size())
-      hidden = {{"IST0130", Level::warning, rule.route.origin, hidden[0].text + " Put the more specific rule first."}};
+      hidden = {
+          {"IST0130", Level::warning, rule.route.origin, {"{} Put the more specific rule first.", hidden[0].text()}}};
     for (Finding& finding : hidden) report.add(std::move(finding));
   }
 }
@@ -141,10 +143,9 @@ void check_gateways_of(Report& report, const RouteSet& set) {
       continue;
     }
     if (!gateway)
-      report.add(
-          "IST0101", Level::error, reference,
-          fmt::format("The files have no Gateway {}{}", name,
-                      namesake == known.end() ? ending(name, known) : "; did you mean " + in_quotes(*namesake) + '?'));
+      report.add("IST0101", Level::error, reference,
+                 {"The files have no Gateway {}{}", name,
+                  namesake == known.end() ? ending(name, known) : "; did you mean " + in_quotes(*namesake) + '?'});
     bool has_host = false;
     if (gateway)
       for (const Listener& listener : listeners_for(objects, gateway, space, true))
@@ -153,8 +154,7 @@ void check_gateways_of(Report& report, const RouteSet& set) {
     if (!has_host)
       report.add(
           "IST0132", Level::warning, reference,
-          fmt::format("The gateway {} serves none of these hosts for this namespace, so it does not use these rules.",
-                      name));
+          {"The gateway {} serves none of these hosts for this namespace, so it does not use these rules.", name});
   }
 }
 
@@ -198,8 +198,8 @@ void check_ports_of(Report& report, const RouteSet& set) {
           {"not-attached", Level::warning, rule.route.origin,
            ports.empty()
                ? "No request gets here: the gateway's servers for these hosts pass TCP or TLS on, and read no HTTP."
-               : fmt::format("No request gets here: they arrive on port {}, and the match names another.",
-                             fmt::join(ports, " or "))});
+               : advice::Message("No request gets here: they arrive on port {}, and the match names another.",
+                                 fmt::to_string(fmt::join(ports, " or ")))});
   }
 }
 
@@ -225,15 +225,14 @@ void check_hosts_of(Report& report, const RouteSet& set) {
       if (other == &set || has_conflict || !are_seen_together(set, *other)) continue;
       has_conflict = true;
       report.add("IST0109", Level::error, node,
-                 fmt::format("{} also has the host {}, and a sidecar uses only one of them. Merge their rules.",
-                             other->document->origin.text(), host));
+                 {"{} also has the host {}, and a sidecar uses only one of them. Merge their rules.",
+                  other->document->origin.text(), host});
     }
     if (const Service* const service = known->second.service) {
       if (!set.rules.empty() && !service->ports.empty() &&
           std::all_of(service->ports.begin(), service->ports.end(), [](auto& port) { return port.is_opaque; }))
         report.add("no-effect", Level::warning, node,
-                   fmt::format("The http rules do not apply: no port of {} has a name or an appProtocol of HTTP.",
-                               name_of(name)));
+                   {"The http rules do not apply: no port of {} has a name or an appProtocol of HTTP.", name_of(name)});
     } else if (const auto labels = parts_of(host, '.');
                name.space.empty() && labels.size() > 1 &&
                report.objects.service({std::string(labels[1]), std::string(labels[0])})) {
@@ -242,9 +241,8 @@ void check_hosts_of(Report& report, const RouteSet& set) {
                  {fmt::format("- {}.{}.svc.cluster.local", labels[0], labels[1])});
     } else if (!name.space.empty() && !report.mesh.is_external(host) && set.gateways.size() == 1 &&
                report.should_have(name)) {
-      report.add(
-          "unknown-host", Level::warning, node,
-          fmt::format("No Service has the host {}, so no call reaches these rules{}", host, report.hint_for(name)));
+      report.add("unknown-host", Level::warning, node,
+                 {"No Service has the host {}, so no call reaches these rules{}", host, report.hint_for(name)});
     }
   }
 }
@@ -261,10 +259,11 @@ void check_bypassed_subsets(Report& report, const RouteSet& set) {
         return !each.route.backends.empty() && !each.route.backends[0].subset.empty();
       });
       if (has_subsets)
-        report.add(
-            {"IST0140", Level::warning, rule.route.origin,
-             fmt::format("The gateway sends to all pods of {}. The subsets of {} apply only to calls inside the mesh.",
-                         name_of(backend.service), inner.document->origin.text())});
+        report.add({"IST0140",
+                    Level::warning,
+                    rule.route.origin,
+                    {"The gateway sends to all pods of {}. The subsets of {} apply only to calls inside the mesh.",
+                     name_of(backend.service), inner.document->origin.text()}});
     }
 }
 

@@ -53,12 +53,14 @@ class VisibilityChecker {
     }
     // A subset that the route's own namespace does not see either has its own finding.
     if (sees_service && (sees_subset || !report_.mesh.policy(where.space, backend))) return;
-    report_.add({"not-exported", level, where,
-                 fmt::format("In {}, {} does not see {}{}. {}", spaces[0], proxy,
-                             sees_service ? fmt::format("the subset {} of ", backend.subset) : "the Service ",
-                             name_of(backend.service),
-                             sees_service ? "Requests get 503. Export the DestinationRule to that namespace."
-                                          : "Add that namespace to the Service's exportTo.")});
+    report_.add(
+        {"not-exported",
+         level,
+         where,
+         {"In {}, {} does not see {}{}. {}", spaces[0], proxy,
+          sees_service ? fmt::format("the subset {} of ", backend.subset) : "the Service ", name_of(backend.service),
+          sees_service ? "Requests get 503. Export the DestinationRule to that namespace."
+                       : "Add that namespace to the Service's exportTo."}});
   }
 
   void check_call(const Pods& caller, const ServiceName& name) {
@@ -83,9 +85,11 @@ class VisibilityChecker {
         for (const Match& match : rule.matches) entries.push_back({&rule, &match});
     }
     if (hidden && entries.empty())
-      report_.add({"not-exported", Level::info, hidden->document->origin,
-                   fmt::format("{} seems to call {}, and its calls follow none of these rules.", caller.origin.text(),
-                               name_of(name))});
+      report_.add(
+          {"not-exported",
+           Level::info,
+           hidden->document->origin,
+           {"{} seems to call {}, and its calls follow none of these rules.", caller.origin.text(), name_of(name)}});
     check_sidecar(caller, name, owners, level);
     check_routes(caller, name, entries, level);
   }
@@ -97,12 +101,11 @@ class VisibilityChecker {
     for (const Node& egress : sidecar->spec()["egress"].items())
       for (const std::string& space : owners)
         if (lists_host(egress, caller.workload, space, name.host())) return;
-    report_.add(
-        "not-exported", level, sidecar->spec()["egress"],
-        fmt::format("This hides {} from {}, whose settings name it. Calls {}.", name_of(name), caller.origin.text(),
-                    sidecar->spec()["outboundTrafficPolicy"]["mode"].is("REGISTRY_ONLY")
-                        ? "get 502"
-                        : "follow no rules and have no mutual TLS, or get 502 with REGISTRY_ONLY"));
+    report_.add("not-exported", level, sidecar->spec()["egress"],
+                {"This hides {} from {}, whose settings name it. Calls {}.", name_of(name), caller.origin.text(),
+                 sidecar->spec()["outboundTrafficPolicy"]["mode"].is("REGISTRY_ONLY")
+                     ? "get 502"
+                     : "follow no rules and have no mutual TLS, or get 502 with REGISTRY_ONLY"});
   }
 
   void check_routes(const Pods& caller, const ServiceName& name, const std::vector<Entry>& entries, Level level) {
@@ -121,9 +124,11 @@ class VisibilityChecker {
           check_exports(entry.rule->route.origin, backend, {caller.workload.space}, caller.origin.text(), level);
     }
     if (!serves_path && !route_of(caller, name, address.port, {.host = name.host(), .path = address.path}))
-      report_.add({"call-refused", level, caller.origin,
-                   fmt::format("Its settings name {} of {}. No rule matches that path, so requests get 404.",
-                               in_quotes(without_keys(address.path)), name_of(name))});
+      report_.add({"call-refused",
+                   level,
+                   caller.origin,
+                   {"Its settings name {} of {}. No rule matches that path, so requests get 404.",
+                    in_quotes(without_keys(address.path)), name_of(name)}});
   }
 
   const Route* route_of(const Pods& caller, const ServiceName& name, std::int64_t port,

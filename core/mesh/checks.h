@@ -14,8 +14,8 @@ class Report {
 
   /// A repeated finding is dropped.
   void add(Finding finding);
-  void add(std::string code, Level level, const Node& where, std::string text, std::vector<std::string> fix = {});
-  void doubt(Doubt doubt);
+  void add(std::string code, Level level, const Node& where, advice::Message text, std::vector<std::string> fix = {});
+  void add_caveat(Caveat caveat);
   void skip(std::string what);
 
   /// Whether a missing Service is a mistake: its namespace has others, or is misspelt. If not, notes that as not checked.

@@ -109,7 +109,7 @@ class CombinationChecker {
 
   void exactly_one(const Node& map, std::string_view fields) {
     if (at_most_one(map, fields) == 0 && map)
-      refuse(map, fmt::format("found none of {}, expected one", fmt::join(parts_of(fields, ' '), ", ")));
+      refuse(map, fmt::format("found none of {}, expected one", fmt::join(words_in(fields), ", ")));
   }
 
   void distinct_names(const Node& list) {
@@ -124,7 +124,7 @@ class CombinationChecker {
 
   std::size_t at_most_one(const Node& map, std::string_view fields) {
     std::vector<std::string_view> given;
-    for (const std::string_view field : parts_of(fields, ' '))
+    for (const std::string_view field : words_in(fields))
       if (map[field]) given.push_back(field);
     if (given.size() > 1) refuse(map, fmt::format("found {}, expected only one of them", fmt::join(given, " and ")));
     return given.size();
@@ -155,7 +155,7 @@ class CombinationChecker {
     const Node tls = node["tls"];
     if (!tls) {
       if (protocol == "TLS") refuse(node, "found no tls, which the protocol TLS requires");
-    } else if (is_among(protocol, "HTTP TCP UDP")) {
+    } else if (is_one_of(protocol, "HTTP TCP UDP")) {
       refuse(tls, fmt::format("found tls with the protocol {}, expected HTTPS or TLS", protocol));
     } else if (tls["mode"].is("Passthrough")) {
       if (protocol == "HTTPS") refuse(tls, "found Passthrough with the protocol HTTPS, expected the protocol TLS");
@@ -168,14 +168,14 @@ class CombinationChecker {
     constexpr std::string_view kHttp = "http http2 http_proxy grpc grpc-web";
     const Node written = node["port"]["protocol"], tls = node["tls"];
     const std::string protocol = lower_case(written.text());
-    if (is_among(protocol, "https tls")) {
+    if (is_one_of(protocol, "https tls")) {
       if (!tls) refuse(node, "found no tls, which the protocols HTTPS and TLS require");
       certificates(tls);
-    } else if (!is_among(protocol, kHttp) && !is_among(protocol, "tcp udp mongo redis mysql hbone")) {
+    } else if (!is_one_of(protocol, kHttp) && !is_one_of(protocol, "tcp udp mongo redis mysql hbone")) {
       if (written)
         refuse(written, fmt::format("found {}, expected a protocol such as HTTP, HTTPS, GRPC, TCP or TLS",
                                     in_quotes(written.text())));
-    } else if (tls && (!is_among(protocol, kHttp) || !tls["mode"].text("PASSTHROUGH").ends_with("PASSTHROUGH") ||
+    } else if (tls && (!is_one_of(protocol, kHttp) || !tls["mode"].text("PASSTHROUGH").ends_with("PASSTHROUGH") ||
                        tls["serverCertificate"] || tls["privateKey"] || tls["caCertificates"])) {
       refuse(tls, fmt::format("found settings for TLS with the protocol {}, expected HTTPS or TLS", written.text()));
     }
@@ -186,7 +186,7 @@ class CombinationChecker {
     const std::string mode = tls["mode"].text();
     if (mode == "ISTIO_MUTUAL" && (has_source || tls["privateKey"] || tls["caCertificates"]))
       refuse(tls, "found a certificate beside ISTIO_MUTUAL, which uses that of the workload; expected none");
-    if (!is_among(mode, "SIMPLE MUTUAL OPTIONAL_MUTUAL") || tls["credentialName"] || tls["credentialNames"]) return;
+    if (!is_one_of(mode, "SIMPLE MUTUAL OPTIONAL_MUTUAL") || tls["credentialName"] || tls["credentialNames"]) return;
     if (!has_source || (tls["serverCertificate"] && !tls["privateKey"]))
       refuse(tls, fmt::format("found {} without a certificate, expected credentialName, or serverCertificate and "
                               "privateKey",
@@ -229,9 +229,9 @@ class CombinationChecker {
         "retriable-status-codes retriable-headers envoy-ratelimited http3-post-connect-failure cancelled "
         "deadline-exceeded internal resource-exhausted unavailable";
     const std::int64_t status = whole_number(condition).value_or(0);
-    if ((status < 100 || status > 599) && !is_among(condition, kConditions))
+    if ((status < 100 || status > 599) && !is_one_of(condition, kConditions))
       refuse(where, fmt::format("found {}, expected a status code or a condition such as 5xx{}", in_quotes(condition),
-                                did_you_mean(condition, parts_of(kConditions, ' '))));
+                                did_you_mean(condition, words_in(kConditions))));
   }
 
   void traffic_policy(const Node& policy) {

@@ -7,6 +7,7 @@
 
 #include "core/mesh/reading.h"
 #include "core/mesh/schema.h"
+#include "core/text/document.h"
 #include "core/text/plain_text.h"
 
 namespace netsplit::mesh {
@@ -14,15 +15,15 @@ namespace {
 
 constexpr std::size_t kMostObjects = 5000;
 
+netsplit::Document parse_manifests(std::string_view text) {
+  return netsplit::Document::yaml(text, {.allows_repeated_keys = true});
+}
+
 /// Replaces each List by its items.
 void flatten(std::vector<Yaml> values, std::vector<Yaml>& objects) {
   for (Yaml& value : values) {
-    const auto field = [&](std::string_view key) {
-      return std::find_if(value.items.begin(), value.items.end(), [&](const Yaml& item) { return item.key == key; });
-    };
-    const auto kind = field("kind"), items = field("items");
-    if (kind != value.items.end() && kind->text.ends_with("List") && items != value.items.end())
-      flatten(std::move(items->items), objects);
+    if (const Yaml* items = Cursor(value)["items"].yaml(); items && Cursor(value)["kind"].text().ends_with("List"))
+      flatten(std::move(value.items[static_cast<std::size_t>(items - value.items.data())].items), objects);
     else
       objects.push_back(std::move(value));
   }
@@ -51,8 +52,7 @@ bool attaches_to_gateway_api(const Document& document) {
 }
 
 void replace_spec(Document& document, const std::string& json) {
-  std::vector<Yaml> parsed;
-  parse_yaml(fmt::format(R"({{"spec": {}}})", json), parsed);
+  std::vector<Yaml> parsed = parse_manifests(fmt::format(R"({{"spec": {}}})", json)).values;
   std::erase_if(document.yaml.items, [](const Yaml& item) { return item.key == "spec"; });
   document.yaml.items.push_back(std::move(parsed.at(0).items.at(0)));
   document.yaml.items.back().line = document.origin.line;
@@ -64,15 +64,14 @@ void reduce_mesh_config(Document& document) {
       "connectTimeout defaultDestinationRuleExportTo defaultHttpRetryPolicy defaultServiceExportTo "
       "defaultVirtualServiceExportTo discoverySelectors enableAutoMtls localityLbSetting outboundTrafficPolicy "
       "pathNormalization rewriteAppHTTPProbe rootNamespace trustDomain zoneAwareLbSetting";
-  std::vector<Yaml> embedded;
-  parse_yaml(document.root()["data"]["mesh"].text(), embedded);
-  const Node settings = embedded.empty() ? document.spec()["meshConfig"] : Node(document, &embedded[0], "", 0);
+  const std::vector<Yaml> embedded = netsplit::Document::yaml(document.root()["data"]["mesh"].text()).values;
+  const Node settings = embedded.empty() ? document.spec()["meshConfig"] : Node(&document, PathCursor(embedded[0]));
   std::vector<std::string> names;
   std::vector<Node> all = settings.items();
   all.push_back(document.spec()["values"]["sidecarInjectorWebhook"]["rewriteAppHTTPProbe"]);
   for (const Node& setting : all)
-    if (setting && is_among(setting.key(), kDeciding) && !is_among(setting.text(), "istio-system cluster.local true") &&
-        !setting["mode"].is("ALLOW_ANY"))
+    if (setting && is_one_of(setting.key(), kDeciding) &&
+        !is_one_of(setting.text(), "istio-system cluster.local true") && !setting["mode"].is("ALLOW_ANY"))
       names.push_back(fmt::format(R"("{}": "{}")", setting.key(), kNotKept));
   replace_spec(document, fmt::format(R"({{"meshConfig": {{{}}}}})", fmt::join(names, ", ")));
   document.kind = Kind::mesh_config;
@@ -105,17 +104,17 @@ bool check_document(Document& document, std::vector<Remark>& refusals) {
     document.kind = Kind::unmodelled;
     replace_spec(document, R"({"targetRef": {"group": "gateway.networking.k8s.io"}})");
   }
-  return document.kind != Kind::manifest || is_service_or_namespace(document) || is_workload_kind(origin.kind) ||
-         is_among(origin.kind, "ConfigMap HorizontalPodAutoscaler");
+  return document.kind != Kind::manifest || is_service_or_namespace(document) || k8s::is_workload_kind(origin.kind) ||
+         is_one_of(origin.kind, "ConfigMap HorizontalPodAutoscaler");
 }
 
 bool has_mesh_mark(const Yaml& value) {
   return std::any_of(value.items.begin(), value.items.end(), [&](const Yaml& item) {
     if (value.key != "labels" && value.key != "annotations") return has_mesh_mark(item);
-    const bool opts_out = is_among(item.text, "false disabled none");
+    const bool opts_out = is_one_of(item.text, "false disabled none");
     return !opts_out &&
            (is_mesh_annotation(item.key) ||
-            is_among(item.key, "istio-injection istio.io/rev istio.io/dataplane-mode istio.io/use-waypoint"));
+            is_one_of(item.key, "istio-injection istio.io/rev istio.io/dataplane-mode istio.io/use-waypoint"));
   });
 }
 
@@ -131,7 +130,7 @@ ReadError error_of(const Remark& refusal) {
 void give_up(const Origin& where, const std::string& text) { throw Unreadable{error_of({where, text})}; }
 
 bool is_service_or_namespace(const Document& document) {
-  return is_among(document.origin.kind, "Service Namespace") && document.root()["apiVersion"].text("v1") == "v1";
+  return is_one_of(document.origin.kind, "Service Namespace") && document.root()["apiVersion"].text("v1") == "v1";
 }
 
 std::vector<Document> load_documents(std::span<const std::string> files, bool keeps_secrets,
@@ -139,14 +138,10 @@ std::vector<Document> load_documents(std::span<const std::string> files, bool ke
   std::vector<Document> documents;
   std::map<std::tuple<Kind, bool, std::string, std::string, std::string>, std::size_t> places;
   for (std::size_t file = 0; file < files.size(); ++file) {
-    std::vector<Yaml> parsed, objects;
-    std::vector<std::string> repeated_keys;  // kubectl lets the last one count.
-    if (const auto error = parse_yaml(files[file], parsed, &repeated_keys)) {
-      const std::size_t colon = error->starts_with("line ") ? error->find(": ") : std::string::npos;
-      if (colon == std::string::npos) throw Unreadable{{file, {"", *error}}};
-      throw Unreadable{{file, {error->substr(0, colon), error->substr(colon + 2)}}};
-    }
-    flatten(std::move(parsed), objects);
+    auto parsed = parse_manifests(files[file]);
+    if (parsed.error) throw Unreadable{{file, parsed.error->input_error()}};
+    std::vector<Yaml> objects;
+    flatten(std::move(parsed.values), objects);
     for (Yaml& object : objects) {
       Document document = document_of(std::move(object), file);
       if (!check_document(document, refusals)) continue;
@@ -171,21 +166,21 @@ bool is_mesh_annotation(std::string_view name) {
       "config.linkerd.io/opaque-ports config.linkerd.io/skip-inbound-ports config.linkerd.io/skip-outbound-ports";
   constexpr std::string_view kDomains =
       "retry.linkerd.io timeout.linkerd.io balancer.linkerd.io balancer.alpha.linkerd.io traffic.sidecar.istio.io";
-  return is_among(name, kNames) || is_among(group_of(name), kDomains);
+  return is_one_of(name, kNames) || is_one_of(group_of(name), kDomains);
 }
 
 Marks marks_in(std::string_view file) {
   const auto names = [&](std::string_view text) { return file.find(text) != std::string_view::npos; };
   if (!names("istio") && !names("linkerd.io") && !names("gateway.networking.") && !names("smi-spec.io"))
     return Marks::none;
-  std::vector<Yaml> parsed, objects;
-  std::vector<std::string> repeated_keys;
-  if (parse_yaml(file, parsed, &repeated_keys)) {
+  auto parsed = parse_manifests(file);
+  if (parsed.error) {
     const bool has_group =
         names(".istio.io/v") || names("linkerd.io/v") || names("gateway.networking.k8s.io/v") || names("smi-spec.io/v");
     return has_group ? Marks::some : Marks::none;
   }
-  flatten(std::move(parsed), objects);
+  std::vector<Yaml> objects;
+  flatten(std::move(parsed.values), objects);
   bool some = false, others = false;
   for (Yaml& object : objects) {
     const Document document = document_of(std::move(object), 0);

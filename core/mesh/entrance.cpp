@@ -45,7 +45,7 @@ bool answers_http(const Document& gateway, const std::string& host, std::int64_t
   const auto answers = [&](const Node& listener, const Node& protocol, const Node& number, const std::string& pattern) {
     const std::string name = lower_case(protocol.text());
     return (port == 0 || port == number.number()) &&
-           (is_among(name, "http http2 grpc grpc-web") ||
+           (is_one_of(name, "http http2 grpc grpc-web") ||
             (name == "https" && !listener["tls"]["mode"].text().ends_with("PASSTHROUGH") &&
              covers_host(lower_case(pattern.substr(pattern.find('/') + 1)), host)));
   };
@@ -138,9 +138,9 @@ class EntranceFinder {
       result_.caller = {.space = from};
     else
       result_.caller = {name, from.substr(0, slash), name, {{"app", name}}, {}};
-    result_.assumed.push_back(fmt::format("The caller has the service account {} and {}.",
-                                          result_.caller.service_account,
-                                          slash == std::string::npos ? "no labels" : "the label app=" + name));
+    assume_once(result_.assumed,
+                assumption("caller-identity", {result_.caller.service_account,
+                                               slash == std::string::npos ? "no labels" : "the label app=" + name}));
   }
 
   std::optional<ServiceName> find_service() const {
@@ -212,46 +212,42 @@ class EntranceFinder {
     result_.gateway = first == gateways.end() ? *gateways.begin() : *first;
     result_.caller = gateway_workload(objects_, result_.gateway);
     result_.knows_caller = true;
-    if (gateways.size() > 1)
-      result_.assumed.push_back(
-          fmt::format("Several gateways have this host; choose with --gateway{}.", choices("", gateways)));
+    if (gateways.size() > 1) assume_once(result_.assumed, assumption("first-gateway", {choices("", gateways)}));
     const Document* const gateway = objects_.gateway(result_.gateway);
     if (const Names others = gateways_in_files(); !gateway && !others.empty()) {
-      result_.doubts.push_back({{},
-                                fmt::format("The routes for this host name the Gateway {}, which is not in the files{}",
-                                            result_.gateway, choices(result_.gateway, others))});
+      result_.caveats.push_back(
+          {{},
+           fmt::format("The routes for this host name the Gateway {}, which is not in the files{}", result_.gateway,
+                       choices(result_.gateway, others))});
     } else if (!gateway) {
-      result_.assumed.push_back(
-          fmt::format("The Gateway {} is not in the files. It is taken to admit these routes.", result_.gateway));
+      assume_once(result_.assumed, assumption("gateway-exists", {result_.gateway}));
     } else if (const std::string kind = gateway->spec()["gatewayClassName"].text("istio"); !kind.starts_with("istio")) {
-      result_.assumed.push_back(
-          fmt::format("A gateway of the class {} may have other default timeouts and retries.", kind));
+      assume_once(result_.assumed, assumption("gateway-defaults", {kind}));
     }
     choose_listener();
     if (!gateway) return;
     for (const GatewayProblem& problem : problems_of_gateway(objects_, *gateway))
-      if (problem.port == 0 || problem.port == result_.port) result_.doubts.push_back({problem.origin, problem.text});
+      if (problem.port == 0 || problem.port == result_.port) result_.caveats.push_back({problem.origin, problem.text});
     if (!routes(result_.gateway)) explain_no_rule(*gateway);
   }
 
   void explain_no_rule(const Document& gateway) {
     if (!answers_http(gateway, host_, result_.port))
-      result_.doubts.push_back(
+      result_.caveats.push_back(
           {gateway.origin, "no listener reads HTTP for this host and port, so the connection fails or is passed on"});
     for (const Finding& finding : analyze(mesh_).findings) {
       const Origin& at = finding.origin;
-      const bool is_hidden = finding.code == "no-effect" && at.field == "spec.exportTo";
+      const bool is_hidden = finding.rule == "no-effect" && at.field == "spec.exportTo";
       const auto is_about = [&](const RouteSet& set) {
         const Origin& own = set.document->origin;
         return own.kind == at.kind && own.space == at.space && own.name == at.name &&
                gateways_named_by(*set.document, host_).contains(result_.gateway);
       };
-      if ((is_hidden || is_among(finding.code, "IST0132 not-attached")) &&
+      if ((is_hidden || is_one_of(finding.rule, "IST0132 not-attached")) &&
           std::any_of(objects_.route_sets.begin(), objects_.route_sets.end(), is_about))
-        result_.unused_rules.push_back({at, finding.text});
+        result_.unused_rules.push_back({at, finding.text()});
     }
-    if (!result_.unused_rules.empty())
-      result_.assumed.emplace_back("The gateway has no rules for this host beyond those in the files.");
+    if (!result_.unused_rules.empty()) assume_once(result_.assumed, assumption("no-other-routes"));
   }
 
   /// Takes the port that gives the answer, and names those that give another.
@@ -267,14 +263,12 @@ class EntranceFinder {
       if (!host->section.empty()) sections.insert(host->section);
       if (has_port || host->port == 0) continue;
       if (route_on(host->port) != chosen)
-        result_.assumed.push_back(fmt::format(
-            "The request does not come to port {}, which answers otherwise. Choose with --port.", host->port));
+        assume_once(result_.assumed, assumption("gateway-port", {fmt::to_string(host->port)}));
       else if (result_.port == 0)
         result_.port = host->port;
     }
     if (sections.size() > 1)
-      result_.assumed.push_back(fmt::format("Of the listeners {}, the request comes to the first that serves it.",
-                                            fmt::join(sections, ", ")));
+      assume_once(result_.assumed, assumption("first-listener", {fmt::to_string(fmt::join(sections, ", "))}));
   }
 
   void enter_sidecar(const std::optional<ServiceName>& service, const Names& gateways) {
@@ -282,11 +276,10 @@ class EntranceFinder {
     if (!result_.knows_caller && !result_.to.space.empty()) result_.caller.space = result_.to.space;
     result_.plane = mesh_.data_plane(result_.caller, DataPlane::sidecar);
     if (result_.knows_caller && result_.plane != mesh_.data_plane(result_.caller, DataPlane::none))
-      result_.assumed.emplace_back(
-          "The caller has a sidecar, although no label or annotation in the files asks for one.");
+      assume_once(result_.assumed, assumption("caller-has-sidecar"));
     if (const std::string waypoint = waypoint_gateway(objects_, result_.to);
         result_.plane == DataPlane::ambient && !waypoint.empty() && !objects_.gateway(waypoint))
-      result_.assumed.push_back(fmt::format("The waypoint {} exists, although it is not in the files.", waypoint));
+      assume_once(result_.assumed, assumption("waypoint-exists", {waypoint}));
     const bool has_wildcard =
         std::any_of(objects_.by_wildcard.begin(), objects_.by_wildcard.end(),
                     [&](const auto& each) { return covers_host(each.first, host_of(result_.to)); });
@@ -294,11 +287,11 @@ class EntranceFinder {
     Names hosts = routed_hosts();
     for (const ServiceName& name : services_)
       hosts.insert(name.space == result_.caller.space || name.space.empty() ? name.name : name.name + '.' + name.space);
-    result_.doubts.push_back({{},
-                              fmt::format("No Service or rule in the files has the host {}{}", in_quotes(host_),
-                                          gateways.empty() || !objects_.exact_hosts.contains(host_)
-                                              ? choices(host_, hosts)
-                                              : " inside the mesh; leave out --caller to ask the gateway")});
+    result_.caveats.push_back({{},
+                               fmt::format("No Service or rule in the files has the host {}{}", in_quotes(host_),
+                                           gateways.empty() || !objects_.exact_hosts.contains(host_)
+                                               ? choices(host_, hosts)
+                                               : " inside the mesh; leave out --caller to ask the gateway")});
   }
 
   const Mesh& mesh_;

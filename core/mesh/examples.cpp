@@ -65,7 +65,7 @@ class PatternWalker {
     const bool is_escaped = take("\\");
     std::string letter(rest_.substr(0, 1));
     rest_.remove_prefix(letter.size());
-    return is_escaped && is_among(letter, "d D w W s S b A z") ? member_of('\\' + letter) : letter;
+    return is_escaped && is_one_of(letter, "d D w W s S b A z") ? member_of('\\' + letter) : letter;
   }
 
   std::int64_t repeats() {

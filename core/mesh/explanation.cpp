@@ -40,7 +40,7 @@ class Explainer {
   Explainer(const Mesh& mesh, const Question& question, Entrance entrance)
       : mesh_(mesh), objects_(mesh.objects()), question_(question), in_(result_.entrance) {
     result_.assumed = entrance.assumed;
-    result_.doubts = entrance.doubts;
+    result_.caveats = entrance.caveats;
     result_.entrance = std::move(entrance);
   }
 
@@ -54,10 +54,9 @@ class Explainer {
         result_.destinations.push_back(destination_of(backend));
     }
     add_statuses();
-    add_doubts();
+    add_caveats();
     std::set<std::string> said;
-    std::erase_if(result_.assumed, [&](const std::string& line) { return !said.insert(line).second; });
-    std::erase_if(result_.doubts, [&](const Doubt& doubt) { return !said.insert(doubt.sentence()).second; });
+    std::erase_if(result_.caveats, [&](const Caveat& caveat) { return !said.insert(caveat.sentence()).second; });
     return std::move(result_);
   }
 
@@ -79,36 +78,36 @@ class Explainer {
     }
     const std::string_view path = path_of(in_.request);
     if (path.find("/.") != std::string_view::npos && (path.find("./") != std::string_view::npos || path.ends_with('.')))
-      result_.doubts.push_back({{}, "A proxy may remove . and .. from the path first, which is not modelled"});
+      result_.caveats.push_back({{}, "A proxy may remove . and .. from the path first, which is not modelled"});
     if (in_.knows_caller) return;
     for (const RouteSet& set : objects_.route_sets)
       for (const Rule& rule : set.rules)
         for (const Match& match : rule.matches)
           if (has_text(set.hosts, host_of(in_.to)) && (!match.source_labels.empty() || !match.source_space.empty()))
-            result_.assumed.emplace_back(
-                "The caller has no labels. Some rules are for particular callers: give --caller.");
+            assume_once(result_.assumed, assumption("caller-without-labels"));
     if (!objects_.access_policies.empty() || !objects_.servers.empty() ||
         !objects_.all(Kind::peer_authentication).empty())
-      result_.assumed.emplace_back("The caller is allowed. Give --caller to check mutual TLS and authorization.");
+      assume_once(result_.assumed, assumption("caller-is-allowed"));
   }
 
   void note_undecided(const Origin* rule) {
     if (!rule) return;
-    const std::size_t before = result_.doubts.size();
-    for (const Doubt& doubt : objects_.doubts)
-      if (doubt.reach == Doubt::Reach::evaluation && is_same_object(doubt.origin, *rule) &&
-          (doubt.origin.field.starts_with(rule->field) || doubt.origin.field.find('[') == std::string::npos))
-        result_.doubts.push_back(doubt);
-    if (result_.doubts.size() == before)
-      result_.doubts.push_back(
+    const std::size_t before = result_.caveats.size();
+    for (const Caveat& caveat : objects_.caveats)
+      if (caveat.reach == Caveat::Reach::evaluation && is_same_object(caveat.origin, *rule) &&
+          (caveat.origin.field.starts_with(rule->field) || caveat.origin.field.find('[') == std::string::npos))
+        result_.caveats.push_back(caveat);
+    if (result_.caveats.size() == before)
+      result_.caveats.push_back(
           {*rule, "whether this rule applies depends on the port, on addresses or on the kind of gateway"});
   }
 
-  void doubt_missing(const ServiceName& service) {
+  void flag_missing(const ServiceName& service) {
     const ServiceName* const meant = in_misspelt_namespace(objects_, service);
-    result_.doubts.push_back({result_.match.route->origin,
-                              fmt::format("no Service or ServiceEntry in the files has the host {}{}", host_of(service),
-                                          meant ? fmt::format("; did you mean \"{}\"?", meant->host()) : "")});
+    result_.caveats.push_back(
+        {result_.match.route->origin,
+         fmt::format("no Service or ServiceEntry in the files has the host {}{}", host_of(service),
+                     meant ? fmt::format("; did you mean \"{}\"?", meant->host()) : "")});
   }
 
   Destination destination_of(Backend backend) {
@@ -130,24 +129,21 @@ class Explainer {
       return fail(503, "no DestinationRule that the caller sees defines this subset");
     if (service && !service->port(backend.port) && !service->ports.empty())
       return fail(result_.match.route->origin.kind.ends_with("Route") ? 500 : 503, "the Service has no such port");
-    if (!to.policy)
-      result_.assumed.push_back(
-          fmt::format("A DestinationRule that is not in the files defines the subset {}.", backend.subset));
+    if (!to.policy) assume_once(result_.assumed, assumption("subset-exists", {backend.subset}));
     if (!service && !objects_.services.empty() && !mesh_.is_external(host_of(backend.service)))
-      doubt_missing(backend.service);
-    if (!service && objects_.services.empty())
-      result_.assumed.emplace_back("The backends exist. The files have no Services.");
+      flag_missing(backend.service);
+    if (!service && objects_.services.empty()) assume_once(result_.assumed, assumption("backends-exist"));
     const Labels subset = to.policy ? to.policy->subset_labels : Labels{};
     if (const std::string_view why = objects_.why_no_pods(backend.service, subset); !why.empty())
       return fail(503, std::string(why));
     if (const auto target = missing_target(objects_, backend, subset)) {
       if (target->is_name) return fail(503, target->text);
-      result_.doubts.push_back({target->origin, target->text});
+      result_.caveats.push_back({target->origin, target->text});
     }
     for (const Pods* pods : objects_.pods_of(backend.service, subset))
       if (!pods->is_scaled_to_zero()) to.receivers.push_back({pods, pods->workload});
     if (service && to.receivers.empty())
-      result_.assumed.push_back(fmt::format("{} has endpoints that are not in the files.", name_of(backend.service)));
+      assume_once(result_.assumed, assumption("endpoints-exist", {name_of(backend.service)}));
     if (!has_http_proxy()) to.policy.reset();
     if (to.receivers.empty() && in_.knows_caller && !backend.service.space.empty())
       add_guessed_receiver(to, service, subset);
@@ -162,8 +158,7 @@ class Explainer {
     const Labels own = service ? service->selector : Labels{{"app", to.backend.service.name}};
     labels.insert(own.begin(), own.end());
     to.receivers.push_back({nullptr, {to.backend.service.name, to.backend.service.space, "default", labels, {}}});
-    result_.assumed.push_back(fmt::format("The pods of {} are not in the files. They have only the labels {}.",
-                                          name_of(to.backend.service), labels_text(labels)));
+    assume_once(result_.assumed, assumption("pod-labels", {name_of(to.backend.service), labels_text(labels)}));
   }
 
   HttpRequest forwarded() const {
@@ -239,32 +234,32 @@ class Explainer {
     result_.statuses.assign(statuses.begin(), statuses.end());
   }
 
-  bool is_about_hosts(const Doubt& doubt) const {
+  bool is_about_hosts(const Caveat& caveat) const {
     const auto names = [&](const std::string& host) {
-      return std::any_of(doubt.hosts.begin(), doubt.hosts.end(),
+      return std::any_of(caveat.hosts.begin(), caveat.hosts.end(),
                          [&](auto& pattern) { return covers_host(pattern, host); });
     };
     const std::string addressed = in_.gateway.empty() ? host_of(in_.to) : in_.request.host;
-    if (is_among(doubt.origin.field, "spec.tcp spec.tls"))
+    if (is_one_of(caveat.origin.field, "spec.tcp spec.tls"))
       return names(addressed) && (!result_.match.route || result_.match.is_default);
-    if (doubt.origin.kind == "VirtualService" || doubt.origin.kind.ends_with("Route"))
+    if (caveat.origin.kind == "VirtualService" || caveat.origin.kind.ends_with("Route"))
       return in_.gateway.empty() && names(addressed);
     return std::any_of(result_.destinations.begin(), result_.destinations.end(),
                        [&](const Destination& to) { return names(host_of(to.backend.service)); });
   }
 
-  bool bears(const Doubt& doubt) const {
-    const Origin& at = doubt.origin;
-    switch (doubt.reach) {
-      case Doubt::Reach::rule:
+  bool bears(const Caveat& caveat) const {
+    const Origin& at = caveat.origin;
+    switch (caveat.reach) {
+      case Caveat::Reach::rule:
         return (at.space == in_.caller.space && at.name == in_.caller.name &&
                 at.field.find("annotations") != std::string::npos) ||
                std::any_of(used_.begin(), used_.end(),
                            [&](auto& rule) { return is_same_object(at, rule) && at.field.starts_with(rule.field); });
-      case Doubt::Reach::hosts: return is_about_hosts(doubt);
-      case Doubt::Reach::space:
+      case Caveat::Reach::hosts: return is_about_hosts(caveat);
+      case Caveat::Reach::space:
         return at.kind == "IstioOperator" || spaces_.contains(at.kind == "Namespace" ? at.name : at.space);
-      case Doubt::Reach::inbound:
+      case Caveat::Reach::inbound:
         // A request without a token passes a RequestAuthentication.
         return inbound_spaces_.contains(at.space) &&
                (at.kind != "RequestAuthentication" || !in_.request.headers.empty() ||
@@ -274,28 +269,27 @@ class Explainer {
   }
 
   /// A Sidecar object hides the Services and rules of the namespaces that it does not list.
-  void doubt_hidden_hosts() {
+  void flag_hidden_hosts() {
     const Document* const sidecar = sidecar_of(objects_, in_.caller);
     if (!sidecar) return;
     const auto need = [&](const std::string& space, const std::string& host) {
       for (const Node& egress : sidecar->spec()["egress"].items())
         if (!egress["port"] && lists_host(egress, in_.caller, space, host)) return;
-      result_.doubts.push_back(
+      result_.caveats.push_back(
           {sidecar->spec()["egress"].origin(), fmt::format("it may hide {} or its rules from the caller", host)});
     };
     if (result_.match.route && !result_.match.is_default) need(result_.match.route->origin.space, host_of(in_.to));
     for (const Destination& to : result_.destinations) need(to.backend.service.space, host_of(to.backend.service));
   }
 
-  void add_doubts() {
+  void add_caveats() {
     for (const Document& document : objects_.documents)
       if (document.replaces &&
           std::any_of(used_.begin(), used_.end(), [&](auto& rule) { return is_same_object(document.origin, rule); }))
-        result_.assumed.push_back(
-            fmt::format("The files have {} more than once, and the last one counts.", document.origin.text()));
-    for (const Doubt& doubt : objects_.doubts)
-      if (bears(doubt)) result_.doubts.push_back(doubt);
-    if (in_.gateway.empty() && in_.plane == DataPlane::sidecar) doubt_hidden_hosts();
+        assume_once(result_.assumed, assumption("last-file-counts", {document.origin.text()}));
+    for (const Caveat& caveat : objects_.caveats)
+      if (bears(caveat)) result_.caveats.push_back(caveat);
+    if (in_.gateway.empty() && in_.plane == DataPlane::sidecar) flag_hidden_hosts();
   }
 
   const Mesh& mesh_;

@@ -3,6 +3,7 @@
 #include <string>
 #include <vector>
 
+#include "core/mesh/assumptions.h"
 #include "core/mesh/objects.h"
 
 // The way of one request, for `netsplit mesh route`.
@@ -32,8 +33,8 @@ struct Entrance {
   ServiceName to;  ///< Of a call inside the mesh.
   std::int64_t port = 0;
   HttpRequest request;
-  std::vector<std::string> assumed;
-  std::vector<Doubt> doubts;
+  std::vector<Assumption> assumed;
+  std::vector<Caveat> caveats;
   std::vector<Remark> unused_rules;  ///< If no rule matches at a gateway: why it does not use those for this host.
 };
 /// The error's path is the option that is at fault.
@@ -66,8 +67,8 @@ struct Explanation {
   std::vector<Destination> destinations;
   std::vector<int> statuses;  ///< All that the caller may get, in ascending order. 0 is a reset connection.
   std::int64_t attempts = 0;  ///< The most that reach a backend.
-  std::vector<std::string> assumed;
-  std::vector<Doubt> doubts;  ///< If there is one, the rest is not certain.
+  std::vector<Assumption> assumed;
+  std::vector<Caveat> caveats;  ///< If there is one, the rest is not certain.
 };
 /// The result points into the mesh.
 Expected<Explanation> explain(const Mesh& mesh, const Question& question);

@@ -56,7 +56,7 @@ Backend read_backend_reference(Objects& objects, const Node& reference) {
     backend.service = service_at(backend.service.name);
   } else if (reference["kind"].text("Service") != "Service") {
     backend.invalid_status = 500;
-    objects.doubt(reference["kind"], "backends of this kind are not modelled", Doubt::Reach::rule);
+    objects.add_caveat(reference["kind"], "backends of this kind are not modelled", Caveat::Reach::rule);
   }
   return backend;
 }
@@ -121,8 +121,8 @@ Rule read_route_rule(Objects& objects, const Node& node) {
       if (references.size() == 1)
         read_filter(objects, filter, rule);
       else if (!filter["responseHeaderModifier"])
-        objects.doubt(filter, "filters for one of several backends are not modelled",
-                      filter["requestHeaderModifier"] ? Doubt::Reach::run : Doubt::Reach::rule);
+        objects.add_caveat(filter, "filters for one of several backends are not modelled",
+                           filter["requestHeaderModifier"] ? Caveat::Reach::run : Caveat::Reach::rule);
     }
   }
   read_timeouts_and_retry(objects, node, rule.route);
@@ -177,27 +177,27 @@ void adapt_to_linkerd(Objects& objects, const Node& node, const Parent& parent, 
           {field.origin(),
            "Linkerd does not read this field. It has the annotations retry.linkerd.io/* and timeout.linkerd.io/*."});
   if (!route.mirrors.empty() || rule.rewrite.form != Rewrite::Form::none)
-    objects.doubt(node["filters"], "Linkerd does not support mirrors and rewrites, and may drop the route",
-                  Doubt::Reach::rule);
+    objects.add_caveat(node["filters"], "Linkerd does not support mirrors and rewrites, and may drop the route",
+                       Caveat::Reach::rule);
   if (const Node hostnames = node.document().spec()["hostnames"]; !hostnames.items().empty()) {
     for (Match& match : rule.matches) match.at_most = Truth::assumed_yes;
-    objects.doubt(hostnames, "hostnames of a route for a Service are not modelled", Doubt::Reach::evaluation);
+    objects.add_caveat(hostnames, "hostnames of a route for a Service are not modelled", Caveat::Reach::evaluation);
   }
   const auto has_accrual = [](const Service* s) { return s && failure_accrual(s->annotations); };
   for (const Backend& backend : route.backends)
     if (has_accrual(service) != has_accrual(objects.service(backend.service)))
-      objects.doubt(node, "Linkerd takes failure accrual from the parent, and the simulation from the backend",
-                    Doubt::Reach::run);
+      objects.add_caveat(node, "Linkerd takes failure accrual from the parent, and the simulation from the backend",
+                         Caveat::Reach::run);
 }
 
 void attach_to_service(Objects& objects, const RouteSet& set, const Parent& parent) {
   const std::string& space = set.document->origin.space;
   ServiceRoutes& into = objects.by_service[parent.name];
   if (objects.product == Product::istio && !into.ordered.empty())
-    objects.doubt(
+    objects.add_caveat(
         set.document->spec()["parentRefs"],
         fmt::format("{} has the same host, and Istio uses only one of them", into.ordered[0]->document->origin.text()),
-        Doubt::Reach::hosts, {parent.name.host()});
+        Caveat::Reach::hosts, {parent.name.host()});
   const std::vector<Node> nodes = rule_nodes(*set.document);
   for (std::size_t i = 0; i < nodes.size(); ++i) {
     Rule& rule = copy_rule(objects, set.rules[i]);
@@ -272,7 +272,7 @@ void read_gateway_api_routes(Objects& objects) {
       } else if (parent.kind == "Service") {
         attach_to_service(objects, set, parent);
       } else if (parent.kind != "Server") {
-        objects.doubt(reference, "parents of this kind are not modelled", Doubt::Reach::space);
+        objects.add_caveat(reference, "parents of this kind are not modelled", Caveat::Reach::space);
       }
     }
   }

@@ -11,7 +11,7 @@
 //   %0-100     a number           :Name     a named type               :x     anything
 //   :b  true or false    :q  a number or a text    :d  a duration of at least 1 ms    :D  any duration    :g  a Gateway API one
 // Marks follow the name of a field:
-//   !  required    ?  not modelled: a doubt    +  not simulated: a doubt in a run    ~  harmless    *  its value is not kept
+//   !  required    ?  not modelled: a caveat    +  not simulated: a caveat in a run    ~  harmless    *  its value is not kept
 namespace netsplit::mesh {
 namespace {
 
@@ -230,15 +230,15 @@ std::string_view identify(Document& document, std::vector<Remark>& refusals) {
       continue;
     }
     const std::string_view version = std::string_view(api_version).substr(group.size() + 1);
-    if (!known.versions.empty() && !is_among(version, known.versions))
+    if (!known.versions.empty() && !is_one_of(version, known.versions))
       refusals.push_back({api.origin(), fmt::format("found the version {}, expected {}", in_quotes(version),
-                                                    fmt::join(parts_of(known.versions, ' '), " or "))});
+                                                    fmt::join(words_in(known.versions), " or "))});
     document.kind = known.kind;
     return known.spec;
   }
   if (elsewhere) {
     refusals.push_back({api.origin(), fmt::format("found {}, expected {}/{}", in_quotes(api_version), elsewhere->group,
-                                                  parts_of(elsewhere->versions, ' ').front())});
+                                                  words_in(elsewhere->versions).front())});
   } else if (const std::string hint = did_you_mean(name, siblings); !hint.empty()) {
     refusals.push_back({document.root()["kind"].origin(),
                         fmt::format("found {}, expected a kind of {}{}", in_quotes(name), group, hint)});

@@ -16,7 +16,7 @@ using StatusRanges = std::vector<std::pair<int, int>>;
 /// A whole number and one unit.
 std::optional<Duration> linkerd_duration(std::string_view text) {
   const std::size_t unit = std::min(text.size(), text.find_first_not_of("0123456789"));
-  if (text != "0" && (unit == 0 || !is_among(text.substr(unit), "ms s m h d"))) return std::nullopt;
+  if (text != "0" && (unit == 0 || !is_one_of(text.substr(unit), "ms s m h d"))) return std::nullopt;
   return text.ends_with('d') ? parse_duration(std::string(text) + "ay") : go_duration(text);
 }
 
@@ -64,11 +64,11 @@ constexpr std::string_view kAnnotationNames =
 
 /// What Linkerd expects of this annotation; empty if the value will do.
 std::string_view expected_of(std::string_view name, std::string_view value) {
-  if (!is_among(name, kAnnotationNames)) return {};
+  if (!is_one_of(name, kAnnotationNames)) return {};
   if (name.ends_with("/http"))
     return http_conditions(value) ? "" : "5xx, gateway-error, codes or ranges, with commas and no spaces";
   if (name.ends_with("/grpc")) return grpc_conditions(value) ? "" : "gRPC codes such as unavailable";
-  if (name == kAccrual) return is_among(value, "consecutive unified") ? "" : "consecutive or unified";
+  if (name == kAccrual) return is_one_of(value, "consecutive unified") ? "" : "consecutive or unified";
   if (name.ends_with("ratio")) return decimal_number(value, 100) ? "" : "a number from 0 to 100";
   if (name.ends_with("limit") || name.ends_with("failures")) {
     const std::int64_t number = whole_number(value).value_or(-1);
@@ -81,7 +81,7 @@ std::string_view expected_of(std::string_view name, std::string_view value) {
 bool has_readable(const Labels& annotations, std::string_view prefix) {
   bool found = false;
   for (const auto& [name, value] : annotations) {
-    if (!name.starts_with(prefix) || !is_among(name, kAnnotationNames)) continue;
+    if (!name.starts_with(prefix) || !is_one_of(name, kAnnotationNames)) continue;
     if (!expected_of(name, value).empty()) return false;
     found = true;
   }
@@ -251,13 +251,13 @@ void check_linkerd_annotations(Objects& objects, const Document& document) {
   for (const Node& annotation : document.root()["metadata"]["annotations"].items()) {
     const std::string name = annotation.key();
     if (name.starts_with("balancer.alpha.") || (name == kAccrual && annotation.is("unified")))
-      objects.doubt(annotation, "this setting is not simulated", Doubt::Reach::run);
+      objects.add_caveat(annotation, "this setting is not simulated", Caveat::Reach::run);
     if (name == "timeout.linkerd.io/idle") objects.ignored.push_back(name);
-    if (is_among(name.substr(0, name.find('/')), "retry.linkerd.io timeout.linkerd.io balancer.linkerd.io") &&
-        !is_among(name, kAnnotationNames))
+    if (is_one_of(name.substr(0, name.find('/')), "retry.linkerd.io timeout.linkerd.io balancer.linkerd.io") &&
+        !is_one_of(name, kAnnotationNames))
       objects.without_effect.push_back(
           {annotation.origin(),
-           fmt::format("Linkerd has no such annotation{}", did_you_mean(name, parts_of(kAnnotationNames, ' ')))});
+           fmt::format("Linkerd has no such annotation{}", did_you_mean(name, words_in(kAnnotationNames)))});
     const std::string_view expected = expected_of(name, annotation.text());
     if (expected.empty()) continue;
     const std::string text = fmt::format("found {}, expected {}", in_quotes(annotation.text()), expected);

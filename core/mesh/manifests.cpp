@@ -23,15 +23,17 @@ std::string istio_protocol(const Node& port) {
   std::string name = lower_case(port["appProtocol"].text(port["name"].text()));
   if (name.starts_with("kubernetes.io/")) return name.ends_with("wss") ? "https" : "http";
   name.resize(std::min(name.size(), name.find('-')));
-  if (is_among(name, "http http2 grpc http_proxy https tls tcp udp mongo redis mysql")) return name;
+  if (is_one_of(name, "http http2 grpc http_proxy https tls tcp udp mongo redis mysql")) return name;
   return lists_port("25,53,3306,27017", port["port"].number()) ? "tcp" : "";
 }
 
-Service::Port read_port(const Objects& objects, const Service& service, const Node& port) {
-  Service::Port result{port.origin(), port["port"].number(), port["targetPort"].text(port["port"].text()),
+Service::Port read_port(const Objects& objects, const Service& service, const Node& port,
+                        const k8s::ServiceSpec::Port& read) {
+  const k8s::PodPort& target = read.target;
+  Service::Port result{port.origin(), read.number, target.number > 0 ? std::to_string(target.number) : target.name,
                        istio_protocol(port)};
   if (objects.product == Product::istio) {
-    result.is_opaque = !result.protocol.empty() && !is_among(result.protocol, "http http2 grpc http_proxy");
+    result.is_opaque = !result.protocol.empty() && !is_one_of(result.protocol, "http http2 grpc http_proxy");
     return result;
   }
   constexpr std::string_view kOpaque = "config.linkerd.io/opaque-ports";
@@ -42,13 +44,13 @@ Service::Port read_port(const Objects& objects, const Service& service, const No
   return result;
 }
 
-void doubt_bypasses(Objects& objects, const Node& annotations, Doubt::Reach reach) {
+void flag_bypasses(Objects& objects, const Node& annotations, Caveat::Reach reach) {
   for (const Node& annotation : annotations.items()) {
     const std::string name = annotation.key();
     const bool is_istio = objects.product == Product::istio;
     if (name.starts_with(is_istio ? "traffic.sidecar.istio.io/" : "config.linkerd.io/skip-") && !annotation.is("*") &&
         (!annotation.text().empty() || name.find("include") != std::string::npos))
-      objects.doubt(annotation, "traffic that bypasses the proxy is not modelled", reach);
+      objects.add_caveat(annotation, "traffic that bypasses the proxy is not modelled", reach);
   }
 }
 
@@ -56,43 +58,22 @@ using ConfigMaps = std::map<std::pair<std::string, std::string>, std::set<Servic
 
 using Addresses = std::map<ServiceName, Address>;
 
-/// `rest` follows a host: ":9080/reviews?a=b". The path ends before a query or a placeholder.
-Address address_in(std::string_view rest) {
-  Address address;
-  if (rest.starts_with(':')) {
-    const std::string_view port = rest.substr(1, rest.find_first_not_of("0123456789", 1) - 1);
-    address.port = whole_number(port).value_or(0);
-    rest.remove_prefix(1 + port.size());
-  }
-  if (rest.starts_with('/')) address.path = rest.substr(0, rest.find_first_of("?#$%{<:*,;\"' \n"));
-  return address;
-}
-
-/// Finds "reviews", "reviews:9080" and "http://reviews.shop.svc/" in a text. `addresses` gets all but a bare name.
+/// A call to one pod takes none of its Service's routes, so it is left out. `addresses` gets all but a bare name.
 void find_mentions(const Objects& objects, std::string_view text, const std::string& space,
                    std::set<ServiceName>& found, Addresses* addresses = nullptr) {
-  constexpr std::string_view kInHost = "abcdefghijklmnopqrstuvwxyz0123456789-._ABCDEFGHIJKLMNOPQRSTUVWXYZ";
-  for (std::size_t at = text.find_first_of(kInHost); at < text.size(); at = text.find_first_of(kInHost, at)) {
-    const std::string_view before = text.substr(0, at);
-    const std::string_view word = text.substr(at, text.find_first_not_of(kInHost, at) - at);
-    at += word.size();
-    const auto labels = parts_of(word, '.');
-    if (labels.empty() || (labels.size() > 2 && labels[2] != "svc")) continue;
-    const bool has_port = at + 1 < text.size() && text[at] == ':' && whole_number(text.substr(at + 1, 1));
-    const bool is_address = has_port || labels.size() > 1 || before.ends_with("//");
-    const bool is_whole_value = at == text.size() && (before.empty() || before.ends_with('='));
-    ServiceName name{labels.size() > 1 ? std::string(labels[1]) : space, std::string(labels[0])};
-    if ((!is_address && !is_whole_value) || !objects.service(name)) continue;
-    if (is_address && addresses) addresses->emplace(name, address_in(text.substr(at, 200)));
+  for (const k8s::ServiceMention& mention : k8s::service_mentions(text, space)) {
+    ServiceName name{std::string(mention.space), std::string(mention.name)};
+    if (mention.is_of_pod || !objects.service(name)) continue;
+    if (addresses && (mention.is_address || mention.has_namespace))
+      addresses->emplace(name, Address{whole_number(mention.port).value_or(0),
+                                       std::string(mention.path.empty() ? "/" : mention.path)});
     found.insert(std::move(name));
   }
 }
 
 /// Some settings hold the addresses of callers or of browsers.
 bool may_name_callee(const std::string& variable) {
-  const std::string name = lower_case(variable);
-  const auto words = parts_of("origin cors allow redirect no_proxy issuer audience", ' ');
-  return std::none_of(words.begin(), words.end(), [&](auto word) { return name.find(word) != std::string::npos; });
+  return !contains_any(lower_case(variable), {"origin", "cors", "allow", "redirect", "no_proxy", "issuer", "audience"});
 }
 
 std::vector<ServiceName> mentions_of(const Objects& objects, const Node& pod, const ConfigMaps& config_maps,
@@ -118,10 +99,7 @@ std::vector<ServiceName> mentions_of(const Objects& objects, const Node& pod, co
   return {found.begin(), found.end()};
 }
 
-Node pod_of(const Document& workload) {
-  const Node owner = workload.origin.kind == "CronJob" ? workload.spec()["jobTemplate"] : workload.root();
-  return workload.origin.kind == "Pod" ? owner : owner["spec"]["template"];
-}
+Node pod_of(const Document& workload) { return k8s::pod_template(workload.root(), workload.origin.kind); }
 
 void read_probes(const Node& container, Pods& pods) {
   for (const char* field : {"startupProbe", "readinessProbe", "livenessProbe"}) {
@@ -143,12 +121,13 @@ Pods read_pods(Objects& objects, const Document& document, const ConfigMaps& con
   const Origin& origin = document.origin;
   const Node pod = pod_of(document);
   const Node spec = pod["spec"];
+  const k8s::PodSpec read = k8s::read_pod_spec(spec);
   Pods pods;
   pods.origin = origin;
-  pods.workload = {origin.name, origin.space, spec["serviceAccountName"].text(spec["serviceAccount"].text("default")),
+  pods.workload = {origin.name, origin.space, read.service_account.empty() ? "default" : read.service_account,
                    pod["metadata"]["labels"].labels(), pod["metadata"]["annotations"].labels()};
   std::erase_if(pods.workload.annotations, [](const auto& entry) { return !is_mesh_annotation(entry.first); });
-  doubt_bypasses(objects, pod["metadata"]["annotations"], Doubt::Reach::rule);
+  flag_bypasses(objects, pod["metadata"]["annotations"], Caveat::Reach::rule);
   pods.fewest = document.spec()["replicas"].number(1);
   pods.most = origin.kind == "DaemonSet" ? 0 : pods.fewest;
   for (const char* field : {"containers", "initContainers"})
@@ -156,35 +135,32 @@ Pods read_pods(Objects& objects, const Document& document, const ConfigMaps& con
       if (container["name"].is("istio-proxy")) pods.workload.labels["sidecar.istio.io/inject"] = "true";
       if (container["name"].is("linkerd-proxy")) pods.workload.annotations["linkerd.io/inject"] = "enabled";
       read_probes(container, pods);
-      for (const Node& port : container["ports"].items())
-        pods.ports.emplace_back(port["name"].text(), port["containerPort"].number());
     }
+  for (const k8s::Container& container : read.containers)
+    for (const k8s::PodPort& port : container.ports)
+      if (container.stays) pods.ports.emplace_back(port.name, port.number);
   pods.mentions = mentions_of(objects, spec, config_maps, pods.addresses);
-  pods.rewrites_probes = !is_among(
+  pods.rewrites_probes = !is_one_of(
       pod["metadata"]["annotations"]["sidecar.istio.io/rewriteAppHTTPProbers"].text("true"), "false False FALSE f F 0");
   return pods;
 }
 
 }  // namespace
 
-bool is_workload_kind(std::string_view kind) {
-  return is_among(kind, "Deployment StatefulSet DaemonSet ReplicaSet ReplicationController Job CronJob Pod Rollout");
-}
-
 std::vector<StrayMark> find_stray_marks(const Document& manifest) {
   std::vector<StrayMark> marks;
   const auto look = [&](const Node& map, std::string_view names) {
     for (const Node& mark : map.items())
-      if (is_among(mark.key(), names))
+      if (is_one_of(mark.key(), names))
         marks.push_back({mark.origin(), mark.key().starts_with("linkerd") ? Product::linkerd : Product::istio,
-                         !is_among(mark.text(), "false disabled")});
+                         !is_one_of(mark.text(), "false disabled")});
   };
   const Node own = manifest.root()["metadata"];
   constexpr std::string_view kAll = "linkerd.io/inject istio-injection sidecar.istio.io/inject";
   if (manifest.origin.kind == "Namespace") {
     look(own["labels"], "linkerd.io/inject sidecar.istio.io/inject");
     look(own["annotations"], "istio-injection sidecar.istio.io/inject");
-  } else if (is_workload_kind(manifest.origin.kind)) {
+  } else if (k8s::is_workload_kind(manifest.origin.kind)) {
     look(pod_of(manifest)["metadata"]["labels"], "linkerd.io/inject istio-injection");
     look(pod_of(manifest)["metadata"]["annotations"], "istio-injection");
     if (manifest.origin.kind != "Pod")
@@ -200,24 +176,22 @@ void read_services(Objects& objects) {
     const Node metadata = document->root()["metadata"];
     objects.namespaces[document->origin.name] = {document->origin, metadata["labels"].labels(),
                                                  metadata["annotations"].labels()};
-    if (objects.product == Product::linkerd) doubt_bypasses(objects, metadata["annotations"], Doubt::Reach::space);
+    if (objects.product == Product::linkerd) flag_bypasses(objects, metadata["annotations"], Caveat::Reach::space);
   }
   for (const Document* document : documents) {
     if (document->origin.kind != "Service") continue;
     const Node metadata = document->root()["metadata"];
     const ServiceName name{document->origin.space, document->origin.name};
     Service& service = objects.services[name];
-    service = {document,
-               metadata["labels"].labels(),
-               metadata["annotations"].labels(),
-               document->spec()["selector"].labels(),
-               {}};
+    const k8s::ServiceSpec spec = k8s::read_service_spec(document->spec());
+    service = {document, metadata["labels"].labels(), metadata["annotations"].labels(), spec.selector, {}};
     for (const Node& port : document->spec()["ports"].items())
-      service.ports.push_back(read_port(objects, service, port));
+      service.ports.push_back(read_port(objects, service, port, spec.ports[service.ports.size()]));
     objects.by_service[name].service = &service;
     if (const Node to = metadata["annotations"]["networking.istio.io/exportTo"];
         objects.product == Product::istio && to.text("*") != "*")
-      objects.doubt(to, "a Service that only some namespaces see is not modelled", Doubt::Reach::hosts, {name.host()});
+      objects.add_caveat(to, "a Service that only some namespaces see is not modelled", Caveat::Reach::hosts,
+                         {name.host()});
   }
 }
 
@@ -238,7 +212,7 @@ void read_workloads(Objects& objects, const std::vector<Document>& manifests) {
     bool is_owned = false;
     for (const Node& owner : document.root()["metadata"]["ownerReferences"].items())
       is_owned |= owners.contains(owner["kind"].text() + '/' + owner["name"].text());
-    if (is_workload_kind(document.origin.kind) && !is_owned)
+    if (k8s::is_workload_kind(document.origin.kind) && !is_owned)
       objects.pods.push_back(read_pods(objects, document, config_maps));
   }
   for (const Document& document : manifests) {

@@ -9,7 +9,7 @@
 namespace netsplit::mesh {
 namespace {
 
-using Reach = Doubt::Reach;
+using Reach = Caveat::Reach;
 
 void set_product(Objects& objects, Product product) {
   objects.product = product;
@@ -35,69 +35,70 @@ void choose_product(Objects& objects, const std::vector<Document>& documents) {
   }
   set_product(objects, linkerd && !istio ? Product::linkerd : Product::istio);
   if (istio && linkerd)
-    objects.doubts.push_back({{.space = std::string(kRootSpace)},
-                              "The files have settings of both Istio and Linkerd, and only Istio's were read",
-                              Reach::space});
+    objects.caveats.push_back({{.space = std::string(kRootSpace)},
+                               "The files have settings of both Istio and Linkerd, and only Istio's were read",
+                               Reach::space});
 }
 
-void doubt_sidecar(Objects& objects, const Node& spec) {
+void flag_sidecar(Objects& objects, const Node& spec) {
   bool sees_all = spec["egress"].items().empty();
   for (const Node& egress : spec["egress"].items())
     sees_all |= !egress["port"] && has_text(egress["hosts"].texts(), "*/*");
-  if (!sees_all) objects.doubt(spec["egress"], "a proxy that sees only some hosts is not simulated", Reach::run);
+  if (!sees_all) objects.add_caveat(spec["egress"], "a proxy that sees only some hosts is not simulated", Reach::run);
   for (const char* field : {"ingress", "inboundConnectionPool"})
-    if (spec[field]) objects.doubt(spec[field], "this setting is not modelled", Reach::inbound);
+    if (spec[field]) objects.add_caveat(spec[field], "this setting is not modelled", Reach::inbound);
 }
 
-void doubt_traffic_policy(Objects& objects, const Node& policy, bool is_in_cluster) {
+void flag_traffic_policy(Objects& objects, const Node& policy, bool is_in_cluster) {
   if (const Node mode = policy["tls"]["mode"]; is_in_cluster && (mode.is("SIMPLE") || mode.is("MUTUAL")))
-    objects.doubt(mode, "TLS with certificates from outside the mesh is not modelled", Reach::rule);
+    objects.add_caveat(mode, "TLS with certificates from outside the mesh is not modelled", Reach::rule);
   if (const Node simple = policy["loadBalancer"]["simple"]; simple.is("PASSTHROUGH"))
-    objects.doubt(simple, "calls that pass the balancer by are not modelled", Reach::rule);
-  for (const Node& port : policy["portLevelSettings"].items()) doubt_traffic_policy(objects, port, is_in_cluster);
+    objects.add_caveat(simple, "calls that pass the balancer by are not modelled", Reach::rule);
+  for (const Node& port : policy["portLevelSettings"].items()) flag_traffic_policy(objects, port, is_in_cluster);
 }
 
 void read_destination_rule(Objects& objects, const Node& spec) {
   const std::string host = full_host(spec["host"].text(), spec.document().origin.space);
   if (spec["workloadSelector"])
-    objects.doubt(spec["workloadSelector"], "a rule for only some callers is not modelled", Reach::hosts, {host});
+    objects.add_caveat(spec["workloadSelector"], "a rule for only some callers is not modelled", Reach::hosts, {host});
   else
     objects.host_rules.push_back({&spec.document(), host, spec["exportTo"].texts()});
   const bool is_in_cluster = hosts_overlap(host, "*.svc.cluster.local");
-  doubt_traffic_policy(objects, spec["trafficPolicy"], is_in_cluster);
+  flag_traffic_policy(objects, spec["trafficPolicy"], is_in_cluster);
   for (const Node& subset : spec["subsets"].items())
-    doubt_traffic_policy(objects, subset["trafficPolicy"], is_in_cluster);
+    flag_traffic_policy(objects, subset["trafficPolicy"], is_in_cluster);
 }
 
 void read_settings(Objects& objects, const Document& document) {
   for (const Origin& field : document.unmodelled) {
     const bool is_in_rule = document.kind == Kind::destination_rule || field.field.find('[') != std::string::npos;
-    objects.doubts.push_back({field, "this setting is not modelled", is_in_rule ? Reach::rule : Reach::space});
+    objects.caveats.push_back({field, "this setting is not modelled", is_in_rule ? Reach::rule : Reach::space});
   }
   for (const Origin& field : document.unsimulated)
-    objects.doubts.push_back({field, "this setting is not simulated", Reach::run});
+    objects.caveats.push_back({field, "this setting is not simulated", Reach::run});
   objects.ignored.insert(objects.ignored.end(), document.ignored.begin(), document.ignored.end());
   const Node spec = document.spec();
   switch (document.kind) {
     case Kind::harmless: objects.ignored.push_back(document.origin.kind); break;
     case Kind::unmodelled:
-      objects.doubt(document.root(), "this kind is not modelled",
-                    is_among(document.origin.kind, "RequestAuthentication HTTPLocalRateLimitPolicy") ? Reach::inbound
-                                                                                                     : Reach::space);
+      objects.add_caveat(document.root(), "this kind is not modelled",
+                         is_one_of(document.origin.kind, "RequestAuthentication HTTPLocalRateLimitPolicy")
+                             ? Reach::inbound
+                             : Reach::space);
       break;
     case Kind::mesh_config:
       for (const Node& setting : spec["meshConfig"].items()) {
-        objects.doubt(setting, "settings for the whole mesh are not modelled", Reach::space);
-        objects.doubts.back().origin.line = document.origin.line;
+        objects.add_caveat(setting, "settings for the whole mesh are not modelled", Reach::space);
+        objects.caveats.back().origin.line = document.origin.line;
       }
       break;
-    case Kind::sidecar: doubt_sidecar(objects, spec); break;
+    case Kind::sidecar: flag_sidecar(objects, spec); break;
     case Kind::destination_rule: read_destination_rule(objects, spec); break;
     case Kind::service_entry:
       for (const Node& host : spec["hosts"].items())
         if (spec["workloadSelector"] || host.text().ends_with(".svc.cluster.local"))
-          objects.doubt(host, "a ServiceEntry for workloads in the cluster is not modelled", Reach::hosts,
-                        {host.text()});
+          objects.add_caveat(host, "a ServiceEntry for workloads in the cluster is not modelled", Reach::hosts,
+                             {host.text()});
       break;
     default: break;
   }
@@ -136,8 +137,8 @@ void read_objects(Objects& objects, std::span<const std::string> files, const Re
   read_istio_policies(objects);
   read_linkerd_policies(objects);
   std::set<std::string> said;
-  std::erase_if(objects.doubts, [&](const Doubt& doubt) { return !said.insert(doubt.sentence()).second; });
-  for (const Doubt& doubt : objects.doubts) objects.doubt_sentences.push_back(doubt.sentence());
+  std::erase_if(objects.caveats, [&](const Caveat& caveat) { return !said.insert(caveat.sentence()).second; });
+  for (const Caveat& caveat : objects.caveats) objects.caveat_sentences.push_back(caveat.sentence());
   std::erase_if(objects.ignored, [&](const std::string& name) { return !said.insert(name).second; });
 }
 
@@ -165,7 +166,7 @@ std::variant<Mesh, ReadError> Mesh::read_with(std::span<const std::string> files
 }
 
 Product Mesh::product() const { return objects_->product; }
-const std::vector<std::string>& Mesh::doubts() const { return objects_->doubt_sentences; }
+const std::vector<std::string>& Mesh::caveats() const { return objects_->caveat_sentences; }
 const std::vector<std::string>& Mesh::ignored() const { return objects_->ignored; }
 
 DataPlane Mesh::data_plane(const Workload& workload, DataPlane unmarked) const {
@@ -177,7 +178,7 @@ DataPlane Mesh::data_plane(const Workload& workload, DataPlane unmarked) const {
   if (product() == Product::linkerd) {
     std::string_view inject = value_of(workload.annotations, "linkerd.io/inject");
     if (inject.empty()) inject = of_namespace("linkerd.io/inject");
-    return inject.empty() ? unmarked : is_among(inject, "enabled ingress") ? DataPlane::sidecar : DataPlane::none;
+    return inject.empty() ? unmarked : is_one_of(inject, "enabled ingress") ? DataPlane::sidecar : DataPlane::none;
   }
   const std::string_view label = value_of(workload.labels, "sidecar.istio.io/inject");
   const std::string_view inject = label.empty() ? value_of(workload.annotations, "sidecar.istio.io/inject") : label;

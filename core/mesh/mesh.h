@@ -80,7 +80,7 @@ class Mesh {
   Product product() const;
   const Objects& objects() const { return *objects_; }
   /// What is not modelled and could change what happens to a request. Sentences without values, which may be secrets.
-  const std::vector<std::string>& doubts() const;
+  const std::vector<std::string>& caveats() const;
   /// The names of fields and kinds that change nothing here, each once.
   const std::vector<std::string>& ignored() const;
 

@@ -3,43 +3,22 @@
 #include <fmt/format.h>
 
 #include <algorithm>
-#include <charconv>
 
 #include "core/text/plain_text.h"
 
 namespace netsplit::mesh {
 
-Node Document::root() const { return {*this, &yaml, "", origin.line}; }
+Node Document::root() const { return {this, PathCursor(yaml)}; }
 Node Document::spec() const { return root()["spec"]; }
-
-Node::Node(const Document& document, const Yaml* value, std::string field, std::uint32_t line)
-    : document_(&document),
-      value_(value && value->shape != Yaml::Shape::null ? value : nullptr),
-      field_(std::move(field)),
-      line_(line) {}
-
-Node Node::operator[](std::string_view key) const {
-  if (value_ && value_->shape == Yaml::Shape::map)
-    for (const Yaml& item : value_->items)
-      if (item.key == key) return {*document_, &item, field_.empty() ? item.key : field_ + '.' + item.key, item.line};
-  Node missing = *this;
-  missing.value_ = nullptr;
-  return missing;
-}
 
 std::vector<Node> Node::items() const {
   std::vector<Node> all;
-  if (!value_) return all;
-  for (const Yaml& item : value_->items) {
-    all.emplace_back(*document_, &item,
-                     is_list() ? fmt::format("{}[{}]", field_, all.size()) : field_ + '.' + one_line(item.key, 80),
-                     item.line);
-  }
+  for (PathCursor& item : PathCursor::items()) all.emplace_back(document_, std::move(item));
   return all;
 }
 
 std::string Node::text(std::string_view otherwise) const {
-  return value_ && !value_->text.empty() ? value_->text : std::string(otherwise);
+  return std::string(Cursor::text().empty() ? otherwise : Cursor::text());
 }
 
 std::int64_t Node::number(std::int64_t otherwise) const {
@@ -50,28 +29,14 @@ std::int64_t Node::number(std::int64_t otherwise) const {
 Duration Node::duration(Duration otherwise) const { return go_duration(text()).value_or(otherwise); }
 
 Ratio Node::percentage(Ratio otherwise) const {
-  const auto read = value_ && value_->shape == Yaml::Shape::number ? decimal_number(text(), 100) : std::nullopt;
+  const auto read = is(Shape::number) ? decimal_number(text(), 100) : std::nullopt;
   return read ? Ratio{read->ppb / 100} : otherwise;
-}
-
-std::vector<std::string> Node::texts() const {
-  std::vector<std::string> all;
-  if (value_)
-    for (const Yaml& item : value_->items) all.push_back(item.text);
-  return all;
-}
-
-Labels Node::labels() const {
-  Labels all;
-  if (value_ && !is_list())
-    for (const Yaml& item : value_->items) all[item.key] = item.text;
-  return all;
 }
 
 Origin Node::origin() const {
   Origin where = document_ ? document_->origin : Origin{};
-  where.field = field_;
-  where.line = line_;
+  where.field = written_path();
+  where.line = line();
   return where;
 }
 
@@ -82,10 +47,7 @@ std::string Origin::text() const {
 }
 
 std::optional<std::int64_t> whole_number(std::string_view text) {
-  std::int64_t number = 0;
-  const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), number);
-  if (text.size() > 18 || error != std::errc() || end != text.data() + text.size()) return std::nullopt;
-  return number;
+  return text.size() > 18 ? std::nullopt : parse_integer(text);
 }
 
 std::optional<Ratio> decimal_number(std::string_view text, std::uint64_t most) {
@@ -108,23 +70,9 @@ std::optional<Duration> go_duration(std::string_view text) {
 
 std::vector<std::string_view> parts_of(std::string_view text, char separator) {
   std::vector<std::string_view> parts;
-  while (!text.empty()) {
-    std::string_view part = text.substr(0, text.find(separator));
-    text.remove_prefix(std::min(text.size(), part.size() + 1));
-    while (part.starts_with(' ')) part.remove_prefix(1);
-    while (part.ends_with(' ')) part.remove_suffix(1);
-    if (!part.empty()) parts.push_back(part);
-  }
+  for (const std::string_view word : words_in(text, {&separator, 1}))
+    if (const std::string_view part = trimmed(word, " "); !part.empty()) parts.push_back(part);
   return parts;
-}
-
-bool is_among(std::string_view word, std::string_view words) {
-  while (!words.empty()) {
-    const std::string_view first = words.substr(0, words.find(' '));
-    if (first == word) return true;
-    words.remove_prefix(std::min(words.size(), first.size() + 1));
-  }
-  return false;
 }
 
 std::string_view value_of(const Labels& labels, std::string_view name) {

@@ -4,8 +4,11 @@
 #include <string_view>
 #include <vector>
 
+#include <cassert>
+#include <utility>
 #include "core/mesh/rules.h"
-#include "core/text/yaml.h"
+#include "core/text/cursor.h"
+#include "core/text/words.h"
 
 // Kubernetes objects as they are written, and a cursor that knows where in them it is.
 namespace netsplit::mesh {
@@ -72,35 +75,30 @@ struct Document {
   Node spec() const;
 };
 
-/// A value in a Document, or the lack of one. A value of the wrong shape reads as empty.
-class Node {
+/// A cursor that knows its object, and reads the types of a mesh's APIs.
+class Node : public PathCursor {
  public:
   Node() = default;
-  Node(const Document& document, const Yaml* value, std::string field, std::uint32_t line);
+  Node(const Document* document, PathCursor at) : PathCursor(std::move(at)), document_(document) {}
 
-  explicit operator bool() const { return value_ != nullptr; }
-  Node operator[](std::string_view key) const;
-  /// The entries of a list or a map.
+  // NOLINTBEGIN(bugprone-derived-method-shadowing-base-method): the same steps, with the mesh's types as results
+  Node operator[](std::string_view key) const { return {document_, PathCursor::operator[](key)}; }
   std::vector<Node> items() const;
-  bool is_list() const { return value_ && value_->shape == Yaml::Shape::list; }
-
-  std::string key() const { return value_ ? value_->key : ""; }
+  std::string key() const { return std::string(*this ? Cursor::key() : ""); }
+  // NOLINTEND(bugprone-derived-method-shadowing-base-method)
   std::string text(std::string_view otherwise = {}) const;
-  bool is(std::string_view word) const { return value_ && value_->text == word; }
   std::int64_t number(std::int64_t otherwise = 0) const;
   Duration duration(Duration otherwise = {}) const;
   Ratio percentage(Ratio otherwise = {}) const;
-  std::vector<std::string> texts() const;
-  Labels labels() const;
 
-  const Document& document() const { return *document_; }
+  const Document& document() const {
+    assert(document_);
+    return *document_;
+  }
   Origin origin() const;
 
  private:
   const Document* document_ = nullptr;
-  const Yaml* value_ = nullptr;
-  std::string field_;
-  std::uint32_t line_ = 0;
 };
 
 /// Nothing unless the whole text is a decimal integer of at most 18 digits.
@@ -111,8 +109,6 @@ std::optional<Ratio> decimal_number(std::string_view text, std::uint64_t most);
 std::optional<Duration> go_duration(std::string_view text);
 /// The parts between the separators, without spaces around them. Empty parts are left out.
 std::vector<std::string_view> parts_of(std::string_view text, char separator);
-/// Whether the word is in a list that has a space between its words.
-bool is_among(std::string_view word, std::string_view words);
 /// The value, or an empty text.
 std::string_view value_of(const Labels& labels, std::string_view name);
 

@@ -8,7 +8,7 @@
 
 namespace netsplit::mesh {
 
-std::string Doubt::sentence() const {
+std::string Caveat::sentence() const {
   return (origin.kind.empty() ? "" : origin.text() + ": ") + text + (text.ends_with('?') ? "" : ".");
 }
 
@@ -86,8 +86,8 @@ std::string_view Objects::waypoint_of(const ServiceName& name) const {
   return waypoint == "none" || product != Product::istio ? "" : waypoint;
 }
 
-void Objects::doubt(const Node& where, std::string text, Doubt::Reach reach, std::vector<std::string> hosts) {
-  doubts.push_back({where.origin(), std::move(text), reach, std::move(hosts)});
+void Objects::add_caveat(const Node& where, std::string text, Caveat::Reach reach, std::vector<std::string> hosts) {
+  caveats.push_back({where.origin(), std::move(text), reach, std::move(hosts)});
 }
 
 ServicePort port_in(const Pods& pods, const Service* service, std::int64_t number) {

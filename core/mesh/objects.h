@@ -15,7 +15,7 @@ inline constexpr std::string_view kRootSpace = "istio-system";
 /// In an identity of Linkerd, this is between ACCOUNT.NAMESPACE and the control plane's namespace with the trust domain.
 inline constexpr std::string_view kLinkerdIdentity = ".serviceaccount.identity.";
 
-struct Doubt {
+struct Caveat {
   /// Which answers it bears on.
   enum class Reach : std::uint8_t {
     rule,        ///< Those that use the rule or the workload in which it is.
@@ -214,8 +214,8 @@ struct Objects {
   std::vector<Document> documents;
   std::vector<Remark> refusals;
   std::vector<Remark> without_effect;  ///< What the cluster accepts and the product then passes over.
-  std::vector<Doubt> doubts;
-  std::vector<std::string> doubt_sentences;
+  std::vector<Caveat> caveats;
+  std::vector<std::string> caveat_sentences;
   std::vector<std::string> ignored;
 
   std::map<std::string, Namespace, std::less<>> namespaces;
@@ -258,7 +258,7 @@ struct Objects {
   /// The name of the Service's waypoint; empty if it has none.
   std::string_view waypoint_of(const ServiceName& name) const;
 
-  void doubt(const Node& where, std::string text, Doubt::Reach reach, std::vector<std::string> hosts = {});
+  void add_caveat(const Node& where, std::string text, Caveat::Reach reach, std::vector<std::string> hosts = {});
 };
 
 /// Where a port of a Service leads in these pods. Number 0 stands for the first port.

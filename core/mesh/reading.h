@@ -3,6 +3,7 @@
 #include <string>
 #include <vector>
 
+#include "core/k8s/workloads.h"
 #include "core/mesh/objects.h"
 
 // The steps of Mesh::read. Each fills a part of Objects.
@@ -26,7 +27,6 @@ std::vector<Document> load_documents(std::span<const std::string> files, bool ke
 void remove_secrets(std::vector<Document>& documents, bool keeps_secrets);
 /// Whether a header or a query parameter with this name usually carries a credential.
 bool is_secret_name(std::string_view name);
-bool is_workload_kind(std::string_view kind);
 bool is_service_or_namespace(const Document& document);
 
 std::vector<StrayMark> find_stray_marks(const Document& manifest);
@@ -40,7 +40,7 @@ void read_peer_authentications(Objects& objects);
 void read_istio_policies(Objects& objects);
 void read_linkerd_policies(Objects& objects);
 
-/// Refuses an invalid pattern, and doubts one that was not kept. `pattern` is the text of `where`, or is made of it.
+/// Refuses an invalid pattern, and adds a caveat for one that was not kept. `pattern` is the text of `where`, or is made of it.
 TextMatch text_match(Objects& objects, TextMatch::Form form, const Node& where, std::string pattern);
 /// Gives up when the tables of routes grow past their limit.
 void count_entry(Objects& objects, const Origin& where, std::size_t cost = 1);

@@ -33,8 +33,8 @@ void count_entry(Objects& objects, const Origin& where, std::size_t cost) {
 TextMatch text_match(Objects& objects, TextMatch::Form form, const Node& where, std::string pattern) {
   constexpr std::size_t kMostPatterns = 2000, kLongestPattern = 1024;
   if (where.is(kNotKept)) {
-    objects.doubt(where, "its value may be a secret and is not kept, so it matches no request",
-                  Doubt::Reach::evaluation);
+    objects.add_caveat(where, "its value may be a secret and is not kept, so it matches no request",
+                       Caveat::Reach::evaluation);
     return {TextMatch::Form::hidden};
   }
   TextMatch match{form, std::move(pattern)};
@@ -70,12 +70,13 @@ std::vector<Listener> listeners_for(const Objects& objects, const Document* gate
   if (!gateway) return {Listener{}};
   std::vector<Listener> found;
   for (const Node& listener : gateway->spec()["listeners"].items())
-    if ((any_protocol || is_among(listener["protocol"].text(), "HTTP HTTPS")) &&
+    if ((any_protocol || is_one_of(listener["protocol"].text(), "HTTP HTTPS")) &&
         admits_namespace(objects, listener, space))
       found.push_back({listener, listener["port"].number(), lower_case(listener["hostname"].text("*"))});
   for (const Node& server : gateway->spec()["servers"].items()) {
-    const bool reads_http = is_among(lower_case(server["port"]["protocol"].text()), "http https http2 grpc grpc-web") &&
-                            !server["tls"]["mode"].text().ends_with("PASSTHROUGH");
+    const bool reads_http =
+        is_one_of(lower_case(server["port"]["protocol"].text()), "http https http2 grpc grpc-web") &&
+        !server["tls"]["mode"].text().ends_with("PASSTHROUGH");
     if (!reads_http && !any_protocol) continue;
     for (const std::string& host : server["hosts"].texts()) {
       const std::size_t slash = host.find('/');

@@ -73,7 +73,8 @@ class FieldChecker {
 
  private:
   Origin origin(const Yaml& value, const std::string& path) const {
-    return Node(document_, &value, path, value.line).origin();
+    const Origin& object = document_.origin;
+    return {object.kind, object.space, object.name, path, object.file, value.line};
   }
   void refuse(const Yaml& value, const std::string& path, std::string text) {
     constexpr std::size_t kMostRefusals = 1000;
@@ -141,7 +142,7 @@ class FieldChecker {
     }
     std::erase_if(map.items, [](const Yaml& item) { return item.shape == Yaml::Shape::null; });
     for (const FieldType& field : fields)
-      if (field.has('!') && !Node(document_, &map, "", 0)[field.name])
+      if (field.has('!') && !Cursor(map)[field.name])
         refuse(map, path, fmt::format("found no {}, which is required", field.name));
   }
 

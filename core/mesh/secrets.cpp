@@ -11,26 +11,22 @@ namespace {
 
 constexpr std::string_view kHeaderKey = "request.headers[";
 
-std::string text_in(const Yaml& map, std::string_view key) {
-  for (const Yaml& item : map.items)
-    if (item.key == key) return item.text;
-  return {};
+/// An entry of `headers` or `set` is a member of a map in Istio, and has a `name` in the Gateway API.
+std::string entry_name(const Yaml& entry) {
+  return lower_case(entry.key.empty() ? Cursor(entry)["name"].text() : entry.key);
 }
 
-/// An entry of `headers` or `set` is a member of a map in Istio, and has a `name` in the Gateway API.
-std::string entry_name(const Yaml& entry) { return lower_case(entry.key.empty() ? text_in(entry, "name") : entry.key); }
-
 void keep_only(Yaml& map, std::string_view keys) {
-  std::erase_if(map.items, [&](const Yaml& item) { return !is_among(item.key, keys); });
+  std::erase_if(map.items, [&](const Yaml& item) { return !is_one_of(item.key, keys); });
 }
 
 /// Patterns that only ask whether there is a credential stay.
 void hide(Yaml& value) {
-  if (value.shape == Yaml::Shape::text && !is_among(value.text, "* .* .+ Bearer Basic Bearer* Bearer.*") &&
+  if (value.shape == Yaml::Shape::text && !is_one_of(value.text, "* .* .+ Bearer Basic Bearer* Bearer.*") &&
       value.text != "Bearer " && value.text != "Bearer *" && value.text != "Bearer .*")
     value.text = kNotKept;
   for (Yaml& item : value.items)
-    if (!is_among(item.key, "name type key")) hide(item);
+    if (!is_one_of(item.key, "name type key")) hide(item);
 }
 
 bool has_key(std::string_view text) { return promql::has_generated_key(text, 16); }
@@ -47,10 +43,9 @@ void remove_query(Yaml& path) {
 
 /// Whether a member of a map or a list is compared with paths. A ServiceProfile's route is usually named after its path.
 bool matches_paths(const Yaml& parent, const Yaml& item) {
-  const auto has_condition = [](const Yaml& field) { return field.key == "condition"; };
-  return is_among(parent.key, "uri paths notPaths") || item.key == "pathRegex" ||
+  return is_one_of(parent.key, "uri paths notPaths") || item.key == "pathRegex" ||
          (parent.key == "path" && item.key == "value") || (parent.key == "uriRegexRewrite" && item.key == "match") ||
-         (item.key == "name" && std::any_of(parent.items.begin(), parent.items.end(), has_condition));
+         (item.key == "name" && Cursor(parent)["condition"].yaml());
 }
 
 class SecretRemover {
@@ -65,7 +60,7 @@ class SecretRemover {
           name.starts_with(kHeaderKey) ? name.substr(kHeaderKey.size(), name.size() - kHeaderKey.size() - 1) : name);
     }
     for (const Yaml& item : value.items) {
-      if (is_among(value.key, "headers withoutHeaders matchLabels")) deciding_.insert(entry_name(item));
+      if (is_one_of(value.key, "headers withoutHeaders matchLabels")) deciding_.insert(entry_name(item));
       learn(item);
     }
   }
@@ -99,7 +94,7 @@ class SecretRemover {
 
   void clean_spec(Yaml& value, bool in_match) {
     for (Yaml& item : value.items) {
-      if (in_match && is_among(value.key, "headers withoutHeaders queryParams")) {
+      if (in_match && is_one_of(value.key, "headers withoutHeaders queryParams")) {
         const std::string name = entry_name(item);
         if (name.starts_with('@') || (!keeps_secrets_ && (is_secret_name(name) || looks_generated(item)))) hide(item);
       } else if (value.key == "set" || value.key == "add") {
@@ -109,12 +104,12 @@ class SecretRemover {
       } else if (value.key == "options") {
         if (item.key != kTerminateMode) hide(item);
       } else if (value.key == "when") {
-        const std::string key = text_in(item, "key");
+        const std::string_view key = Cursor(item)["key"].text();
         const bool is_header = key.starts_with(kHeaderKey);
         if (is_header ? !keeps_secrets_ && (is_secret_name(key) || looks_generated(item))
                       : !key.starts_with("source.") && !key.ends_with(".port") && !key.ends_with(".ip"))
           hide(item);
-      } else if (!in_match && is_among(item.key, "uri rewrite replaceFullPath replacePrefixMatch") &&
+      } else if (!in_match && is_one_of(item.key, "uri rewrite replaceFullPath replacePrefixMatch") &&
                  item.items.empty()) {
         remove_query(item);
         if (!keeps_secrets_) item.text = without_keys(item.text);
@@ -144,11 +139,9 @@ std::string without_keys(std::string path) {
 
 bool is_secret_name(std::string_view name) {
   const std::string lower = lower_case(name);
-  const auto words =
-      parts_of("auth cookie token key secret pass pwd credential session sig verif hmac jwt bearer", ' ');
-  return lower != ":authority" && std::any_of(words.begin(), words.end(), [&](std::string_view word) {
-           return lower.find(word) != std::string::npos;
-         });
+  return lower != ":authority" &&
+         contains_any(lower, {"auth", "cookie", "token", "key", "secret", "pass", "pwd", "credential", "session", "sig",
+                              "verif", "hmac", "jwt", "bearer"});
 }
 
 void remove_secrets(std::vector<Document>& documents, bool keeps_secrets) {

@@ -31,7 +31,7 @@ Match read_istio_match(Objects& objects, const Node& node) {
   const auto add = [&](const Node& field, Subject subject, std::string name, bool negated) {
     if (name.starts_with('@')) {
       match.at_most = Truth::assumed_no;
-      objects.doubt(field, "claims of tokens are not modelled", Doubt::Reach::evaluation);
+      objects.add_caveat(field, "claims of tokens are not modelled", Caveat::Reach::evaluation);
     } else if (field) {
       match.conditions.push_back({subject, std::move(name), string_match(objects, field), negated});
     }
@@ -45,7 +45,7 @@ Match read_istio_match(Objects& objects, const Node& node) {
   if (node["scheme"]) {
     const bool takes_http = string_match(objects, node["scheme"]).test("http") == Truth::yes;
     match.at_most = std::min(match.at_most, takes_http ? Truth::assumed_yes : Truth::assumed_no);
-    objects.doubt(node["scheme"], "the scheme of a request is not modelled", Doubt::Reach::evaluation);
+    objects.add_caveat(node["scheme"], "the scheme of a request is not modelled", Caveat::Reach::evaluation);
   }
   return match;
 }
@@ -76,15 +76,15 @@ RetryPolicy read_retries(const Objects& objects, const Node& retries) {
   retry.avoids_tried_hosts = !retries["retryIgnorePreviousHosts"].is("false");
   for (const std::string_view condition : parts_of(conditions, ',')) {
     // Envoy counts a timeout of an attempt, and a connection that fails, as resets.
-    if (is_among(condition, "5xx gateway-error reset"))
+    if (is_one_of(condition, "5xx gateway-error reset"))
       retry.on_reset = retry.on_timeout = retry.on_connect_failure = true;
-    if (is_among(condition, "connect-failure reset-before-request")) retry.on_connect_failure = true;
+    if (is_one_of(condition, "connect-failure reset-before-request")) retry.on_connect_failure = true;
     if (condition == "5xx") retry.on_status.emplace_back(500, 599);
     if (condition == "gateway-error") retry.on_status.emplace_back(502, 504);
     if (condition == "retriable-4xx") retry.on_status.emplace_back(409, 409);
     if (const auto status = whole_number(condition); status && *status >= 100 && *status <= 599)
       retry.on_status.emplace_back(static_cast<int>(*status), static_cast<int>(*status));
-    if (is_among(condition, "cancelled deadline-exceeded internal resource-exhausted unavailable"))
+    if (is_one_of(condition, "cancelled deadline-exceeded internal resource-exhausted unavailable"))
       retry.on_grpc += fmt::format("{}{}", retry.on_grpc.empty() ? "" : ",", condition);
   }
   return retry;
@@ -147,7 +147,8 @@ Rule read_istio_rule(Objects& objects, const Node& own, const Node& root) {
     read_header_changes(to["headers"]["request"], destinations.size() == 1 ? route : changes);
     if (std::any_of(changes.set_headers.begin(), changes.set_headers.end(),
                     [](auto& h) { return h.second != kNotKept; }))
-      objects.doubt(to["headers"], "headers for one of several destinations are not simulated", Doubt::Reach::run);
+      objects.add_caveat(to["headers"], "headers for one of several destinations are not simulated",
+                         Caveat::Reach::run);
   }
   if (route.backends.empty())
     route.direct_status = static_cast<int>(
@@ -198,7 +199,7 @@ void add_delegate(Objects& objects, RouteSet& set, const Node& root) {
       objects.find(Kind::virtual_service, reference["namespace"].text(space), reference["name"].text());
   const std::vector<Match> outer = read_istio_matches(objects, root);
   if (!delegate) {
-    objects.doubt(reference, "the delegate is not in the files", Doubt::Reach::evaluation);
+    objects.add_caveat(reference, "the delegate is not in the files", Caveat::Reach::evaluation);
     set.rules.push_back({outer, {.origin = root.origin(), .direct_status = 404}, {}});
     for (Match& match : set.rules.back().matches) match.at_most = Truth::assumed_no;
     return;
@@ -278,10 +279,10 @@ void attach_to_sidecars(Objects& objects, const RouteSet& set) {
         std::find_if(list.begin(), list.end(), [](const RouteSet* other) { return is_public(other->export_to); });
     if (is_public(set.export_to) && first_public != list.end() && *first_public != &set &&
         (*first_public)->document->created == set.document->created)
-      objects.doubt(set.document->spec()["hosts"],
-                    fmt::format("{} has the same host, and sidecars use only the one that was created first",
-                                (*first_public)->document->origin.text()),
-                    Doubt::Reach::hosts, {host});
+      objects.add_caveat(set.document->spec()["hosts"],
+                         fmt::format("{} has the same host, and sidecars use only the one that was created first",
+                                     (*first_public)->document->origin.text()),
+                         Caveat::Reach::hosts, {host});
     list.insert(is_public(set.export_to) ? list.end() : first_public, &set);
   }
 }
@@ -332,8 +333,8 @@ void read_virtual_services(Objects& objects) {
     }
     for (const char* field : {"tcp", "tls"})
       if (!spec[field].items().empty())
-        objects.doubt(spec[field], "rules for connections without HTTP are not modelled", Doubt::Reach::hosts,
-                      set.hosts);
+        objects.add_caveat(spec[field], "rules for connections without HTTP are not modelled", Caveat::Reach::hosts,
+                           set.hosts);
     for (const std::string& gateway : set.gateways) {
       if (gateway == "mesh")
         attach_to_sidecars(objects, set);

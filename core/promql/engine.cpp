@@ -185,10 +185,12 @@ void Evaluator::normalize(const Expr& expr, Grid& grid, bool may_merge) const {
 }
 
 void Evaluator::fail_budget(const Expr& expr) const {
-  fail(expr.place,
-       fmt::format("the query needs more than its budget of {} samples; select fewer series, or use a shorter "
-                   "range or a longer step",
-                   options.max_samples));
+  throw QueryError{.message = fmt::format(
+                       "the query needs more than its budget of {} samples; select fewer series, or use a shorter "
+                       "range or a longer step",
+                       options.max_samples),
+                   .place = expr.place,
+                   .over_budget = true};
 }
 
 OrError<QueryResult> instant_query(const Storage& storage, const Query& query, Millis time,

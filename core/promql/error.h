@@ -15,8 +15,9 @@ struct TextRange {
 struct QueryError {
   std::string message;  ///< One line, without the place.
   TextRange place;
-  std::string feature;     ///< Set if the query was refused only because it uses this experimental feature.
-  bool malformed = false;  ///< An error of syntax or of types, as opposed to one of values.
+  std::string feature;       ///< Set if the query was refused only because it uses this experimental feature.
+  bool malformed = false;    ///< An error of syntax or of types, as opposed to one of values.
+  bool over_budget = false;  ///< The query needs more samples than its options allow.
 
   /// "1:14: unknown function ...": the line and the column in `query`, then the message.
   std::string line(std::string_view query) const;

@@ -9,6 +9,7 @@
 #include <limits>
 
 #include "core/base/ascii.h"
+#include "core/text/words.h"
 
 namespace netsplit::promql {
 namespace {
@@ -97,26 +98,6 @@ std::optional<double> parse_magnitude(std::string_view text) {
   const double value = std::strtod(plain.c_str(), nullptr);
   if (std::isinf(value)) return {};
   return value;
-}
-
-struct Utf8Character {
-  std::uint32_t code = 0;
-  std::size_t bytes = 0;  ///< 0 if the text does not begin with a valid character.
-};
-
-Utf8Character first_character(std::string_view text) {
-  const auto lead = static_cast<unsigned char>(text[0]);
-  if (lead < 0x80) return {lead, 1};
-  const std::size_t bytes = std::countl_one(lead);
-  if (bytes < 2 || bytes > 4 || bytes > text.size()) return {};
-  std::uint32_t code = lead & (0x7fu >> bytes);
-  for (std::size_t i = 1; i < bytes; ++i) {
-    if ((text[i] & 0xc0) != 0x80) return {};
-    code = code << 6 | (text[i] & 0x3f);
-  }
-  constexpr std::array<std::uint32_t, 5> kSmallest{0, 0, 0x80, 0x800, 0x10000};
-  if (code < kSmallest[bytes] || code > 0x10ffff || (code >= 0xd800 && code < 0xe000)) return {};
-  return {code, bytes};
 }
 
 /// Control characters, unusual spaces and marks of direction.

@@ -7,7 +7,9 @@
 
 #include "core/contracts/health_probe.h"
 #include "core/protocols/importer.h"
+#include "core/text/finding.h"
 #include "core/text/line_edit.h"
+#include "core/text/patch.h"
 
 // What a family adds to `netsplit drill` (core/search/drill): its probing clients, its ordinary faults, and the lines of the user's
 // files that make a fault hurt. Nodes that no family speaks for are crashed, paused, slowed down and cut off.
@@ -17,12 +19,6 @@ struct WorldSpec;
 
 /// The names of the nodes that a drill adds begin with this.
 inline constexpr std::string_view kDrillNodePrefix = "drill-";
-
-/// A file as the user wrote it.
-struct UserFile {
-  std::string name;
-  std::string text;
-};
 
 /// How a scenario is made ready for the drill. Its own faults and expectations are gone already.
 struct DrillSetup {
@@ -45,6 +41,7 @@ struct DrillSetup {
 struct FaultStep {
   Duration after{};    ///< since the system has settled
   std::string fields;  ///< of an entry in a scenario's `faults`, without `at` and the braces
+  Duration lasts{};    ///< if it ends by itself
 };
 
 struct DrillFault {
@@ -53,7 +50,7 @@ struct DrillFault {
   std::vector<FaultStep> steps;
   Duration watched{};  ///< how long the run goes on after the system has settled
   /// For a fault that no command can make, such as more load. Such a run starts from the beginning.
-  std::vector<Imported::Change> changes = {};
+  Patch changes = {};
   std::string part = {};  ///< what it is aimed at, if that is one thing: "deployment/web"
 };
 
@@ -70,6 +67,7 @@ struct Harm {
   NodeId node = kNobody;
   std::string symptom;
   std::string cause;                       ///< as a probe gives it; may be empty
+  std::string reason = {};                 ///< HealthCause::reason
   bool alarm = true;                       ///< a shorter disruption is not judged, but is listed in `run`
   bool of_clients = false;                 ///< `subject` is a group of clients
   bool lasts_with_fault = false;           ///< it ended only because the drill ended the fault
@@ -82,16 +80,9 @@ struct FileEdit {
   LineEdit edit;
 };
 
-/// What in the user's files lets a fault do harm.
-struct Weakness {
-  /// Harms with the same id are one finding. It has no spaces and no line numbers, since users list it among their accepted risks:
-  /// "one-replica:deployment/web".
-  std::string id;
-  std::string victim;    ///< who is hurt: "deployment/web", "topic orders"
-  std::string cause;     ///< a clause: "it has one replica"
-  std::string file;      ///< empty if no file has the place
-  std::size_t line = 0;  ///< from 1
-  std::string fix;       ///< "run two replicas on different nodes"; without edits, it is advice that was not tested
+/// What in the user's files lets a fault do harm. Harms with the same id are one finding. Without edits, its change is not tested.
+struct Weakness : advice::Finding {
+  std::string victim;  ///< who is hurt: "deployment/web", "topic orders"
   std::string costs;
   std::vector<FileEdit> edits;
   std::string harm = {};  ///< a clause, where "down" or "degraded" would mislead: "the drain never ends"
@@ -102,6 +93,8 @@ struct DrillSubject {
   std::span<const UserFile> files;
   std::string_view scenario;  ///< after `prepare`
   const World& settled;
+  std::span<const Override> overrides = {};
+  std::span<const Assumption> assumed = {};
 };
 
 struct Drill {
@@ -116,7 +109,7 @@ struct Drill {
     unexplained,  ///< it is a finding, for which the drill tries the cures of `netsplit cure`
     ordinary,     ///< no set-up avoids it, or another harm of the same run stands for it
     explained,    ///< `weaknesses` has got its causes
-    unknown,      ///< it may follow from what was assumed; the `cause` of one weakness says so
+    unknown,      ///< it may follow from what was assumed; the `problem` of one weakness says so
   };
   /// After a fix, it is asked again with the patched files, so it may offer one remedy after the other.
   Judgement (*judge)(const DrillSubject& subject, const Harm& harm, std::vector<Weakness>& weaknesses);

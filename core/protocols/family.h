@@ -7,11 +7,10 @@
 #include <vector>
 
 #include "core/base/label.h"
-#include "core/contracts/cure.h"
 #include "core/contracts/drawing.h"
 #include "core/contracts/health_probe.h"
-#include "core/contracts/suspect_setting.h"
 #include "core/protocols/catalog.h"
+#include "core/sim/world.h"
 
 // A family of protocols is a folder. What the rest of the program has to know of it stands in its family.cpp, and its name in
 // families.def; nothing else names it.
@@ -65,6 +64,9 @@ struct Drill;
 struct Importer;
 struct MetricsStore;
 struct NodeProblem;
+namespace advice {
+struct Rule;
+}
 namespace metrics {
 struct Exporter;
 }
@@ -82,10 +84,6 @@ struct Family {
   /// Its claim that says only that clients are served by a deadline. The page reports a breach of it as an outage.
   const Label* availability_claim = nullptr;
   std::span<const GlossaryTerm> terms = {};
-  /// Settings that may be why a run went wrong.
-  void (*suspects)(const WorldSpec&, std::vector<SuspectSetting>&) = nullptr;
-  /// What people do when it goes wrong.
-  std::span<const CureEntry> cures = {};
   /// What can be drawn of it, and the lines that begin there.
   std::span<const PartKind> parts = {};
   std::span<const LineKind> lines = {};
@@ -102,8 +100,6 @@ struct Family {
   const Console* console = nullptr;
   /// Its probe of a run's health; an empty one if the scenario has nothing for it to look at.
   HealthProbe (*health_probe)(const WorldSpec&) = nullptr;
-  /// Adds cures that depend on the scenario, which is given as its JSON text and as what was loaded from that.
-  void (*remedies)(std::string_view scenario, const WorldSpec&, std::vector<Remedy>&) = nullptr;
   /// The client libraries through which request steps reach its roles (parts/service/driver.h).
   std::span<const service::DriverKind* const> drivers = {};
   /// What its roles expose to a monitoring system, besides requests and machines (contracts/metrics.h).
@@ -112,6 +108,8 @@ struct Family {
   const MetricsStore* metrics_store = nullptr;
   /// Its ordinary faults, and what in the user's files lets them hurt (drill.h).
   const Drill* drill = nullptr;
+  /// What people change when it goes wrong, and what calls for that (parts/advice/rule.h).
+  std::vector<const advice::Rule*> (*rules)() = nullptr;
 };
 std::span<const Family* const> families();
 /// Of its folder, which is that of its namespace, too.

@@ -94,12 +94,19 @@ bool is_monitoring(const HostSpec& host) {
   });
 }
 
-Expected<Imported> with_monitoring(std::string_view scenario) {
+std::optional<InputError> ensure_monitoring(Imported& into) {
+  Expected<Imported> monitored = with_monitoring(into.scenario, into.overrides);
+  if (const auto* error = std::get_if<InputError>(&monitored)) return *error;
+  into.append(std::get<Imported>(std::move(monitored)));
+  return std::nullopt;
+}
+
+Expected<Imported> with_monitoring(std::string_view scenario, std::vector<Override> overrides) {
   const auto parsed = JsonTree::parse(scenario);
   if (const auto* error = std::get_if<InputError>(&parsed)) return *error;
   const Json root = std::get<JsonTree>(parsed).root();
   const std::optional<Json> nodes = json_field(root, "nodes");
-  Imported imported{.scenario = std::string(scenario)};
+  Imported imported{.scenario = std::string(scenario), .overrides = std::move(overrides)};
   // A comparison makes its own nodes, and may have others beside them.
   if (nodes ? !nodes->is(Json::Kind::array) : !json_field(root, "compare") || !imported.set("/nodes", "[]"))
     return InputError{"/nodes", "found no array, expected the nodes to monitor"};

@@ -92,7 +92,9 @@ std::vector<std::string> known_metrics(const World& world, NodeId store);
 bool is_monitoring(const HostSpec& host);
 
 /// The scenario with a monitoring system added; unchanged if it has one. Never throws, whatever the text.
-Expected<Imported> with_monitoring(std::string_view scenario);
+Expected<Imported> with_monitoring(std::string_view scenario, std::vector<Override> overrides = {});
+/// The same as a step of an import.
+std::optional<InputError> ensure_monitoring(Imported& into);
 
 /// The alert events of the run so far, in order. Valid until the world changes.
 std::span<const AlertEvent> alert_events(const World& world);

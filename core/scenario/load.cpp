@@ -20,6 +20,7 @@
 #include "core/scenario/conflicts.h"
 #include "core/scenario/fields/lesson_fields.h"
 #include "core/scenario/fields/measure_fields.h"
+#include "core/scenario/fields/name_collector.h"
 #include "core/scenario/fields/scenario_fields.h"
 #include "core/scenario/outline.h"
 #include "core/scenario/scenario.h"
@@ -323,11 +324,11 @@ void leave_out_unmade(Scenario& s, Monitor& monitor, std::span<const NodeId> mem
   }
 }
 
-void collect_doubts(Scenario& s) {
+void collect_caveats(Scenario& s) {
   for (const Importer* importer : importers()) {
     // Most scenarios hold no imported file, and are not parsed again for it.
     if (s.text.find(importer->name) == std::string::npos && s.text.find("\\u") == std::string::npos) continue;
-    for (InputDoubt& doubt : importer->ignored(s.text, s.spec.roles).doubts) s.doubts.push_back(std::move(doubt));
+    for (InputCaveat& caveat : importer->ignored(s.text, s.spec.roles).caveats) s.doubts.push_back(std::move(caveat));
   }
 }
 
@@ -355,7 +356,7 @@ Scenario finish(ScenarioDraft d, const LoadOptions& options) {
   sort_stably(s.spec.script, [](const ScriptedCommand& a, const ScriptedCommand& b) { return a.at < b.at; });
   s.spec.seed = s.seed;
   s.conflicts = conflicts_of(s.spec, callers);
-  collect_doubts(s);
+  collect_caveats(s);
   return std::move(s);
 }
 
@@ -429,9 +430,9 @@ bool Scenario::is_in_doubt(std::string_view claim) const {
   const auto named = [&](const auto& entry) { return entry.claim == claim; };
   const bool about_health = std::any_of(expected.objectives.begin(), expected.objectives.end(), named) ||
                             std::any_of(expected.eventually.begin(), expected.eventually.end(), named);
-  return std::any_of(doubts.begin(), doubts.end(), [&](const InputDoubt& doubt) {
-    return doubt.all_claims || (doubt.health && about_health) ||
-           std::find(doubt.claims.begin(), doubt.claims.end(), claim) != doubt.claims.end();
+  return std::any_of(doubts.begin(), doubts.end(), [&](const InputCaveat& caveat) {
+    return caveat.all_claims || (caveat.health && about_health) ||
+           std::find(caveat.claims.begin(), caveat.claims.end(), claim) != caveat.claims.end();
   });
 }
 
@@ -447,14 +448,17 @@ void add_field_names(Json json, std::vector<std::string_view>& names) {
 
 /// A setting whose name the scenario has nowhere is added at the top. It more likely means a field further down.
 void suggest_written_field(std::string_view text, std::span<const Setting> settings, InputError& error) {
-  if (!error.message.starts_with("found an unknown field") || error.message.find("did you mean") != std::string::npos)
-    return;
+  ScenarioDraft draft;
+  NameCollector top(std::nullopt);
+  scenario_fields(top, draft);
   const auto parsed = JsonTree::parse(text);
   const auto* tree = std::get_if<JsonTree>(&parsed);
   std::vector<std::string_view> names;
   if (tree) add_field_names(tree->root(), names);
   for (const Setting& setting : settings)
-    if (const std::string hint = did_you_mean(setting.path, names); error.path == '/' + setting.path && !hint.empty())
+    if (const std::string hint = did_you_mean(setting.path, names); error.path == '/' + setting.path && !hint.empty() &&
+                                                                    setting.path.find('/') == std::string::npos &&
+                                                                    did_you_mean(setting.path, top.names).empty())
       error = {setting.path, "found no field with this name in the scenario" + hint};
 }
 

@@ -235,7 +235,7 @@ std::string run_json(const Scenario& scenario, const ScenarioRun& run, const std
                               {"rules", kRulesVersion},
                               {"steps", world.steps()}};
   if (run.stopped_because()) json["stopped"] = *run.stopped_because();
-  for (const InputDoubt& doubt : scenario.doubts) json["doubts"].push_back(doubt.text);
+  for (const InputCaveat& caveat : scenario.doubts) json["doubts"].push_back(caveat.text);
   for (int k = 0; k < kRecordKinds; ++k) {
     const auto kind = static_cast<RecordKind>(k);
     json["records"][std::string(name_of(kind))] = run.records(kind);

@@ -8,15 +8,19 @@
 #include <vector>
 
 #include "core/base/out_of_line.h"
-#include "core/contracts/input_doubt.h"
+#include "core/contracts/input_caveat.h"
 #include "core/scenario/measure.h"
 #include "core/scenario/objective.h"
 #include "core/sim/run.h"
 #include "core/text/input_error.h"
+#include "core/text/setting.h"
 
 namespace netsplit {
 
+struct InputReview;
 struct Lesson;
+
+using InputDoubt = InputCaveat;  ///< Its released name, like those of Scenario::doubts and is_in_doubt.
 
 /// A validated scenario: a value from which a World can be built as often as wanted.
 struct Scenario {
@@ -54,9 +58,11 @@ struct Scenario {
   } view;
   std::shared_ptr<const Lesson> lesson;  ///< null when it has none
   std::vector<std::string> conflicts;    ///< rules of two domains that contradict, a sentence each
-  std::vector<InputDoubt> doubts;        ///< of all importers, about the files that it holds
+  std::vector<InputCaveat> doubts;       ///< of all importers, about the files that it holds
   WorldSpec spec;                        ///< the rest: hosts, roles, network, script, monitors
   std::string text;                      ///< the JSON as it came, for links, "view source" and export
+  /// What was found in, and assumed about, the files that it was opened from. Null if nobody has looked.
+  std::shared_ptr<const InputReview> review;
 
   /// Whether input that was not understood could change the verdict on this claim.
   bool is_in_doubt(std::string_view claim) const;
@@ -68,14 +74,6 @@ struct Scenario {
     limits.end = end;
     return limits;
   }
-};
-
-/// A field to be set to another value, as it is typed on a command line; settings.h says what paths and values mean.
-struct Setting {
-  std::string path;
-  std::string value;
-  std::string text() const { return path + '=' + value; }
-  bool operator==(const Setting&) const = default;
 };
 
 struct LoadOptions {

@@ -5,10 +5,11 @@
 #include <algorithm>
 #include <vector>
 
+#include "core/text/document.h"
 #include "core/text/json_text.h"
 #include "core/text/json_tree.h"
 #include "core/text/plain_text.h"
-#include "core/text/yaml.h"
+#include "core/text/words.h"
 
 namespace netsplit {
 namespace {
@@ -38,8 +39,7 @@ bool is_yaml_scenario(std::string_view text) {
   std::size_t top_level = std::string_view::npos;  // the indentation of the first key
   bool has_scenario_key = false;
   while (!text.empty()) {
-    std::string_view line = text.substr(0, text.find('\n'));
-    text.remove_prefix(std::min(text.size(), line.size() + 1));
+    std::string_view line = take_line(text);
     const std::size_t indentation = line.find_first_not_of(" \t");
     if (indentation == std::string_view::npos) continue;
     line.remove_prefix(indentation);
@@ -58,14 +58,10 @@ bool is_yaml_scenario(std::string_view text) {
 }
 
 Expected<std::string> scenario_json_of(std::string_view yaml) {
-  std::vector<Yaml> documents;
   // `y` is a common name for a key, and `off` a value of options.
-  if (const auto problem = parse_yaml(yaml, documents, nullptr, YamlBooleans::strict)) {
-    const std::string message = one_line(*problem, 400);
-    const std::size_t colon = message.find(": ");
-    if (!message.starts_with("line ") || colon == std::string::npos) return InputError{"", message};
-    return InputError{message.substr(0, colon), message.substr(colon + 2)};
-  }
+  const auto parsed = netsplit::Document::yaml(yaml, {.booleans = YamlBooleans::strict});
+  if (parsed.error) return parsed.error->input_error();
+  const std::vector<Yaml>& documents = parsed.values;
   if (documents.size() != 1 || documents[0].shape != Yaml::Shape::map)
     return InputError{"", fmt::format("a scenario is one YAML document with fields, and this text has {}",
                                       documents.size() > 1 ? "several" : "none")};

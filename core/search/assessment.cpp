@@ -5,6 +5,7 @@
 #include <cassert>
 #include <string_view>
 
+#include "core/protocols/assumptions.h"
 #include "core/search/trial.h"
 
 namespace netsplit::search {
@@ -17,7 +18,7 @@ struct RunRule {
 };
 
 /// In the order of RunFinding::Rule.
-constexpr std::array<RunRule, 8> kRunRules{{
+constexpr std::array<RunRule, 9> kRunRules{{
     {"claim-broken", Status::violated, Status::violated},
     {"never-started", Status::violated, Status::violated},
     {"bad-health", Status::holds, Status::violated},
@@ -26,8 +27,9 @@ constexpr std::array<RunRule, 8> kRunRules{{
     {"claim-unknown", Status::unknown, Status::unknown},
     {"claim-open", Status::holds, Status::holds},
     {"health-unknown", Status::holds, Status::unknown},
+    {"drill-finding", Status::violated, Status::violated},
 }};
-static_assert(kRunRules.size() == static_cast<std::size_t>(RunFinding::Rule::health_unknown) + 1);
+static_assert(kRunRules.size() == static_cast<std::size_t>(RunFinding::Rule::drill_finding) + 1);
 
 const RunRule& rule_of(const RunFinding& finding) { return kRunRules[static_cast<std::size_t>(finding.rule)]; }
 
@@ -62,6 +64,7 @@ std::vector<std::string> Assessment::claims_with(RunFinding::Rule rule) const {
 void Assessment::add(const Assessment& other) {
   assert(&other != this);
   for (const RunFinding& finding : other.findings) insert_finding(findings, finding);
+  if (input == InputReview{}) input = other.input;
 }
 
 JsonText Assessment::json(Require require) const {
@@ -73,8 +76,10 @@ JsonText Assessment::json(Require require) const {
     if (!finding.claim.empty()) json.put("claim", finding.claim);
     json.end();
   }
-  json.end().end();
-  return json;
+  for (const advice::Finding& finding : input.findings) advice::put_finding(json, finding);
+  json.end();
+  if (!input.assumptions.empty()) json.put("assumptions", assumptions_json(input.assumptions));
+  return std::move(json.end());
 }
 
 RunFacts facts_of(const Scenario& scenario, const World& world, bool stopped) {
@@ -111,6 +116,8 @@ Assessment assess(const RunFacts& facts) {
   add_if(facts.stopped, Rule::run_stopped);
   add_if(facts.health == HealthStatus::degraded || facts.health == HealthStatus::down, Rule::bad_health);
   add_if(facts.health == HealthStatus::unknown, Rule::health_unknown);
+  add_if(facts.has_drill_finding, Rule::drill_finding);
+  if (facts.input) assessment.input = *facts.input;
   return assessment;
 }
 
@@ -121,6 +128,7 @@ Assessment assess(const Trial& trial) {
   facts.unknown = trial.undecided();
   facts.failed_to_start = trial.failed_to_start();
   facts.health = trial.health().status;
+  facts.input = trial.scenario().review.get();
   return assess(facts);
 }
 

@@ -4,6 +4,7 @@
 #include <string>
 #include <vector>
 
+#include "core/protocols/review.h"
 #include "core/scenario/scenario.h"
 #include "core/text/json_text.h"
 #include "core/timeline/health.h"
@@ -29,6 +30,7 @@ struct RunFinding {
     claim_unknown,
     claim_open,  ///< The run was meant to end before the claim's deadline.
     health_unknown,
+    drill_finding,  ///< An ordinary fault does harm that the user has not accepted.
   };
   Rule rule = Rule::claim_broken;
   std::string claim = {};  ///< Empty if it is about the whole run.
@@ -37,6 +39,7 @@ struct RunFinding {
 
 struct Assessment {
   std::vector<RunFinding> findings;  ///< Each once, in the order of their rules.
+  InputReview input = {};            ///< Empty unless the run was made from the user's files.
 
   Status status(Require require = Require::claims) const;
   std::vector<std::string> claims_with(RunFinding::Rule rule) const;
@@ -56,6 +59,8 @@ struct RunFacts {
   bool has_unsupported_input = false;
   bool failed_to_start = false;
   std::optional<HealthStatus> health = {};  ///< Nothing if it is not asked.
+  bool has_drill_finding = false;
+  const InputReview* input = nullptr;
 };
 
 /// The facts that the scenario and the run's monitors give. Claims about the clients' history and health are left to the caller.

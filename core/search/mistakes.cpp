@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "core/protocols/parts/cures.h"
+#include "core/protocols/parts/written_config.h"
 
 namespace netsplit::search {
 

@@ -71,7 +71,7 @@ bool Trial::advance(std::uint64_t events) {
 
 void Trial::judge_health() {
   health_ =
-      health_watch_.health(world(), {.ended = true, .stopped = run_.stopped_because(), .doubts = scenario_.doubts});
+      health_watch_.health(world(), {.ended = true, .stopped = run_.stopped_because(), .caveats = scenario_.doubts});
   for (const checkers::AllowedAnomaly& anomaly : checkers::allowed_anomalies(store_, world())) {
     const Broken where = at_answer({}, anomaly.seen, {});
     add_anomaly(health_, anomaly, where.at, where.node);

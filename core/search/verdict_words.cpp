@@ -55,8 +55,8 @@ std::vector<std::string> missed_faults(const Trial& trial) {
 
 std::vector<std::string> verdict_lines(const Trial& trial) {
   std::vector<std::string> lines;
-  for (const InputDoubt& doubt : trial.scenario().doubts)
-    lines.push_back("This could change the answer: " + doubt.text);
+  for (const InputCaveat& caveat : trial.scenario().doubts)
+    lines.push_back("This could change the answer: " + caveat.text);
   if (const auto stopped = trial.run().stopped_because())
     lines.push_back("The run was stopped early: " + *stopped + ".");
   using Rule = RunFinding::Rule;

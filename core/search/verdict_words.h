@@ -11,7 +11,7 @@ namespace netsplit::search {
 inline constexpr std::string_view kProgramsNotRun =
     "Your programs were not run, so a wrong image tag, command, setting or probe path may not show here.";
 
-/// The sentences with which `why`, `cure` and the post-mortem begin: doubts about the input, claims that are unknown or broken,
+/// The sentences with which `why`, `cure` and the post-mortem begin: caveats about the input, claims that are unknown or broken,
 /// and the run's health. They say that nothing is wrong only if every claim holds and the run is healthy.
 /// REQUIRES: the trial is over.
 std::vector<std::string> verdict_lines(const Trial& trial);

@@ -4,6 +4,7 @@
 
 #include <optional>
 
+#include "core/text/json_text.h"
 #include "core/text/json_tree.h"
 
 namespace netsplit {
@@ -80,9 +81,16 @@ std::optional<JsonContainer> container_at(std::string_view text, std::size_t at)
   return container;
 }
 
+bool is_key(std::string_view written, std::string_view name) {
+  if (written.find('\\') == std::string_view::npos) return written == name;
+  const auto parsed = JsonTree::parse(fmt::format("\"{}\"", written));
+  const auto* tree = std::get_if<JsonTree>(&parsed);
+  return tree && tree->root().text() == name;
+}
+
 std::size_t index_of_step(const JsonContainer& container, std::string_view step) {
   for (std::size_t i = 0; i < container.members.size(); ++i)
-    if (container.object ? container.members[i].key == step : fmt::to_string(i) == step) return i;
+    if (container.object ? is_key(container.members[i].key, step) : fmt::to_string(i) == step) return i;
   return container.members.size();
 }
 
@@ -156,6 +164,26 @@ std::string with_json(std::string_view text, std::string_view place, std::string
   const bool rows = text.substr(container->open, first.begin - container->open).find('\n') != std::string_view::npos;
   const std::string space = rows ? '\n' + indent_at(text, before.begin) : std::string(" ");
   return spliced(text, before.end, before.end, fmt::format(",{}{}", space, added));
+}
+
+std::optional<std::string> with_value_at(std::string_view text, std::string_view place, std::string_view value) {
+  std::vector<std::string> steps = steps_to(place);
+  std::optional<std::size_t> at = find_value(text, steps);
+  if (at) return spliced(text, *at, end_of_value(text, *at), value);
+  std::string added;
+  for (; !at; at = find_value(text, steps)) {
+    added = quoted_json(steps.back()) + ": " + (added.empty() ? std::string(value) : '{' + added + '}');
+    steps.pop_back();
+  }
+  const auto object = container_at(text, *at);
+  if (!object || !object->object) return std::nullopt;
+  if (object->members.empty()) return spliced(text, *at + 1, *at + 1, added);
+  // The new field gets the same space before it as the last one.
+  const Member& last = object->members.back();
+  const std::size_t gap = text.find_last_not_of(kBlanks, last.begin - 1) + 1;
+  const std::string_view space = text.substr(gap, last.begin - gap);
+  const bool is_typical = object->members.size() > 1 || space.find('\n') != std::string_view::npos;
+  return spliced(text, last.end, last.end, fmt::format(",{}{}", is_typical ? space : " ", added));
 }
 
 std::string without_json(std::string_view text, std::string_view place) {

@@ -8,6 +8,7 @@
 
 #include "core/base/fixed_math.h"
 #include "core/text/everyday_words.h"
+#include "core/text/words.h"
 
 namespace netsplit {
 namespace {
@@ -110,22 +111,6 @@ std::optional<std::uint64_t> parse_quantity(std::string_view text, std::span<con
   skip_spaces(text);
   const auto quantity = take_quantity(text, units, most, unit);
   return text.empty() ? quantity : std::nullopt;
-}
-
-/// The length of the well-formed UTF-8 sequence that begins here (Unicode 15, table 3-7, without its finer points); 0 for
-/// none.
-std::size_t utf8_length(std::string_view s) {
-  const auto lead = static_cast<unsigned char>(s[0]);
-  const std::size_t length = lead < 0x80   ? 1
-                             : lead < 0xc2 ? 0
-                             : lead < 0xe0 ? 2
-                             : lead < 0xf0 ? 3
-                             : lead < 0xf5 ? 4
-                                           : 0;
-  if (length > s.size()) return 0;
-  for (std::size_t i = 1; i < length; ++i)
-    if ((static_cast<unsigned char>(s[i]) & 0xc0) != 0x80) return 0;
-  return length;
 }
 
 /// A character made safe for a one-line message: a line break becomes a space and a terminal control a question mark. Marks
@@ -245,9 +230,11 @@ std::string format_ratio(Ratio r) {
 }
 
 std::string one_line(std::string_view text, std::size_t longest) {
+  if (text.size() <= longest && std::all_of(text.begin(), text.end(), [](char c) { return c >= ' ' && c <= '~'; }))
+    return std::string(text);
   std::string line;
   for (std::size_t i = 0; i < text.size();) {
-    const std::size_t length = utf8_length(text.substr(i));
+    const std::size_t length = first_character(text.substr(i)).bytes;
     const std::string_view whole = text.substr(i, std::max<std::size_t>(length, 1));
     const std::string shown = length == 0 ? "?" : safe_character(whole);
     if (line.size() + shown.size() > longest) return line + "...";

@@ -8,12 +8,12 @@
 #include <map>
 #include <utility>
 
+#include "core/text/document.h"
 #include "core/text/json_text.h"
 #include "core/text/json_tree.h"
 #include "core/text/plain_text.h"
 #include "core/text/refusal.h"
-#include "core/text/yaml_strings.h"
-#include "core/text/yaml_tags.h"
+#include "core/text/words.h"
 
 namespace netsplit {
 namespace {
@@ -22,16 +22,12 @@ namespace {
 constexpr std::size_t kDeepestYaml = kDeepest - 10;
 constexpr std::size_t kYamlValueCost = 32;  ///< what a value costs besides its characters
 constexpr std::size_t kMostYamlCost = 16 * 1024 * 1024;
+constexpr std::string_view kSeparatorHint = "; documents need a line with --- between them";
 
 struct YamlError {
   std::size_t line;
   std::string message;
 };
-
-bool is_among_words(std::string_view word, std::string_view words) {
-  return word.size() <= 5 && word.find(' ') == std::string_view::npos &&
-         words.find(fmt::format(" {} ", word)) != std::string_view::npos;
-}
 
 /// The number in JSON's spelling; empty if the text is no number.
 std::string yaml_number(std::string text) {
@@ -64,30 +60,28 @@ std::string yaml_number(std::string text) {
   return sign + (before.empty() ? "0" : before) + (after.empty() ? "" : ".") + after + exponent + power;
 }
 
-bool is_null_word(std::string_view text) { return text.empty() || is_among_words(text, " ~ null Null NULL "); }
+bool is_null_word(std::string_view text) { return text.empty() || is_one_of(text, "~ null Null NULL"); }
 
 /// Also true of the numbers that yaml_number cannot spell, such as .inf and 1e-300.
 bool resembles_float(std::string_view text) {
-  return is_among_words(text, " .inf .Inf .INF +.inf +.Inf +.INF -.inf -.Inf -.INF .nan .NaN .NAN ") ||
+  return is_one_of(text, ".inf .Inf .INF +.inf +.Inf +.INF -.inf -.Inf -.INF .nan .NaN .NAN") ||
          text.find_first_not_of("0123456789+-._eE") == std::string_view::npos;
 }
 
-/// Decides whether an unquoted scalar is a boolean, null, a number or a string. Without `booleans`, numbers and booleans get
-/// their shape but keep their spelling.
-void resolve_plain(Yaml& value, std::optional<YamlBooleans> booleans) {
-  const bool loose = booleans != YamlBooleans::strict;
-  const bool yes = is_among_words(value.text, loose ? " y Y yes Yes YES true True TRUE on On ON " : " true True TRUE ");
-  if (yes ||
-      is_among_words(value.text, loose ? " n N no No NO false False FALSE off Off OFF " : " false False FALSE ")) {
+/// Decides whether an unquoted scalar is a boolean, null, a number or a string.
+void resolve_plain(Yaml& value, const YamlOptions& options) {
+  const bool loose = options.booleans == YamlBooleans::loose;
+  const bool yes = is_one_of(value.text, loose ? "y Y yes Yes YES true True TRUE on On ON" : "true True TRUE");
+  if (yes || is_one_of(value.text, loose ? "n N no No NO false False FALSE off Off OFF" : "false False FALSE")) {
     value.shape = Yaml::Shape::boolean;
-    if (booleans) value.text = yes ? "true" : "false";
+    if (!options.keeps_spelling) value.text = yes ? "true" : "false";
   } else if (is_null_word(value.text)) {
     value.shape = Yaml::Shape::null;
     value.text.clear();
   } else if (std::string number = yaml_number(value.text); !number.empty()) {
     value.shape = Yaml::Shape::number;
-    if (booleans) value.text = std::move(number);
-  } else if (!booleans && resembles_float(value.text)) {
+    if (!options.keeps_spelling) value.text = std::move(number);
+  } else if (options.keeps_spelling && resembles_float(value.text)) {
     value.shape = Yaml::Shape::number;
   }
 }
@@ -95,12 +89,10 @@ void resolve_plain(Yaml& value, std::optional<YamlBooleans> booleans) {
 /// Builds documents from the events of libyaml, whose own loader has no limits.
 class YamlBuilder {
  public:
-  YamlBuilder(std::string_view text, std::vector<std::string>* warnings, std::optional<YamlBooleans> booleans,
-              bool keep_tags)
+  YamlBuilder(std::string_view text, const YamlOptions& options, std::vector<RepeatedKey>& repeated)
       : text_(text),
-        warnings_(warnings),
-        booleans_(booleans),
-        keep_tags_(keep_tags),
+        options_(options),
+        repeated_(repeated),
         budget_(std::min(kMostYamlCost, 64 * (text.size() + 1024))) {
     yaml_parser_initialize(&parser_);
     yaml_parser_set_input_string(&parser_, reinterpret_cast<const unsigned char*>(text.data()), text.size());
@@ -180,7 +172,7 @@ class YamlBuilder {
       tag = string_of(scalar.tag);
       const bool typed = tag == YAML_INT_TAG || tag == YAML_BOOL_TAG || tag == YAML_FLOAT_TAG || tag == YAML_NULL_TAG;
       if (!is_key && (typed || (tag.empty() && scalar.style == YAML_PLAIN_SCALAR_STYLE)))
-        resolve_plain(result, booleans_);
+        resolve_plain(result, options_);
     } else if (event_.type == YAML_SEQUENCE_START_EVENT) {
       anchor = string_of(event_.data.sequence_start.anchor);
       tag = string_of(event_.data.sequence_start.tag);
@@ -192,7 +184,7 @@ class YamlBuilder {
       result.shape = Yaml::Shape::map;
       result.items = members(depth + 1);
     }
-    if (keep_tags_ && !is_key && tag.size() > 1 && tag[0] == '!') {
+    if (options_.keeps_tags && !is_key && tag.size() > 1 && tag[0] == '!') {
       spend(tag.size(), depth);
       Yaml tagged{.shape = Yaml::Shape::map, .line = result.line};
       result.key = std::move(tag);
@@ -206,13 +198,10 @@ class YamlBuilder {
 
   void report_repeated_key(const Yaml& member, std::size_t depth) {
     constexpr std::size_t kMostWarnings = 20;
-    const std::string key = in_quotes(member.key);
-    const std::string_view hint = depth == 1 ? "; documents need a line with --- between them" : "";
-    if (!warnings_)
-      throw YamlError{member.line, fmt::format("found the key {} a second time, expected it once{}", key, hint)};
-    if (warnings_->size() < kMostWarnings)
-      warnings_->push_back(
-          fmt::format("The key {} is repeated in line {}, and only its last value counts{}.", key, member.line, hint));
+    if (!options_.allows_repeated_keys)
+      throw YamlError{member.line, fmt::format("found the key {} a second time, expected it once{}",
+                                               in_quotes(member.key), depth == 1 ? kSeparatorHint : "")};
+    if (repeated_.size() < kMostWarnings) repeated_.push_back({member.key, member.line, depth == 1});
   }
 
   std::vector<Yaml> members(std::size_t depth) {
@@ -249,26 +238,17 @@ class YamlBuilder {
   }
 
   std::string_view text_;
-  std::vector<std::string>* warnings_;
-  std::optional<YamlBooleans> booleans_;
-  bool keep_tags_;
+  YamlOptions options_;
+  std::vector<RepeatedKey>& repeated_;
   std::size_t budget_;
   yaml_parser_t parser_{};
   yaml_event_t event_{};
   std::map<std::string, Yaml> anchors_;
 };
 
-Yaml yaml_of(Json json, std::uint32_t line) {
-  using Shape = Yaml::Shape;
-  constexpr Shape kShapes[] = {Shape::null, Shape::boolean, Shape::number, Shape::number,
-                               Shape::text, Shape::list,    Shape::map};
-  Yaml value{.shape = kShapes[static_cast<int>(json.kind())], .key = std::string(json.key()), .line = line};
-  if (value.shape >= Shape::list) {
-    value.line = json.line();
-    json.for_each([&](Json item) { value.items.push_back(yaml_of(item, value.line)); });
-  } else if (value.shape != Shape::null) {
-    value.text = json.text();
-  }
+Yaml yaml_of(const Cursor& json) {
+  Yaml value{json.shape(), std::string(json.key()), std::string(json.text()), {}, json.line()};
+  for (const Cursor& item : json.items()) value.items.push_back(yaml_of(item));
   return value;
 }
 
@@ -281,8 +261,7 @@ void forget_lines(Yaml& value) {
 std::string_view likely_cause(std::string_view text, std::size_t line) {
   std::string_view cause;
   for (; line > 0 && !text.empty(); --line) {
-    const std::string_view one = text.substr(0, text.find('\n'));
-    text.remove_prefix(std::min(text.size(), one.size() + 1));
+    const std::string_view one = take_line(text);
     const std::size_t braces = one.find("{{");
     if (braces != std::string_view::npos && braces < one.find_first_of("#\"'"))
       return ". This looks like a template: render it first, as `helm template` does";
@@ -295,45 +274,37 @@ std::string_view likely_cause(std::string_view text, std::size_t line) {
   return cause;
 }
 
-std::optional<std::string> read_yaml(std::string_view text, std::vector<Yaml>& documents,
-                                     std::vector<std::string>* warnings, std::optional<YamlBooleans> booleans,
-                                     bool keep_tags = false) {
-  if (text.size() > kLongestYaml) return fmt::format("found more than {} MiB, expected less", kLongestYaml >> 20);
-  if (text.empty()) return std::nullopt;
-  std::vector<Yaml> all;
-  try {
-    all = YamlBuilder(text, warnings, booleans, keep_tags).documents();
-  } catch (const YamlError& mistake) {
-    // Some valid JSON is not YAML 1.1: surrogate pairs, long keys, leading or trailing tabs.
-    const auto json = JsonTree::parse(text);
-    if (std::holds_alternative<InputError>(json))
-      return fmt::format("line {}: {}{}", mistake.line, mistake.message, likely_cause(text, mistake.line));
-    all.push_back(yaml_of(std::get<JsonTree>(json).root(), 1));
-  }
-  const bool one_line = text.find('\n') == std::string_view::npos;
-  for (Yaml& document : all) {
-    if (one_line) forget_lines(document);
-    if (document.shape == Yaml::Shape::list)
-      for (Yaml& item : document.items) documents.push_back(std::move(item));
-    else if (document.shape != Yaml::Shape::null)
-      documents.push_back(std::move(document));
-  }
-  return std::nullopt;
-}
-
 }  // namespace
 
-std::optional<std::string> parse_yaml(std::string_view text, std::vector<Yaml>& documents,
-                                      std::vector<std::string>* warnings, YamlBooleans booleans) {
-  return read_yaml(text, documents, warnings, booleans);
+std::string RepeatedKey::warning() const {
+  return fmt::format("The key {} is repeated in line {}, and only its last value counts{}.", in_quotes(key), line,
+                     at_top ? kSeparatorHint : "");
 }
 
-std::optional<std::string> parse_yaml_strings(std::string_view text, std::vector<Yaml>& documents) {
-  return read_yaml(text, documents, nullptr, std::nullopt);
-}
-
-std::optional<std::string> parse_yaml_tags(std::string_view text, std::vector<Yaml>& documents) {
-  return read_yaml(text, documents, nullptr, std::nullopt, true);
+Document Document::yaml(std::string_view text, const YamlOptions& options, std::string file) {
+  if (text.size() > kLongestYaml)
+    return {file, FileError(fmt::format("found more than {} MiB, expected less", kLongestYaml >> 20), {file})};
+  Document document{std::move(file)};
+  std::vector<Yaml> all;
+  try {
+    if (!text.empty()) all = YamlBuilder(text, options, document.repeated_keys).documents();
+  } catch (const YamlError& mistake) {
+    // Some valid JSON is not YAML 1.1: surrogate pairs, long keys, leading or trailing tabs.
+    if (const Document as_json = json(text); !as_json.error)
+      all.push_back(yaml_of(as_json.roots().front()));
+    else
+      document.error =
+          FileError(mistake.message + std::string(likely_cause(text, mistake.line)), {document.file, mistake.line});
+  }
+  const bool one_line = text.find('\n') == std::string_view::npos;
+  for (Yaml& value : all) {
+    if (one_line) forget_lines(value);
+    if (value.shape == Yaml::Shape::list)
+      for (Yaml& item : value.items) document.values.push_back(std::move(item));
+    else if (value.shape != Yaml::Shape::null)
+      document.values.push_back(std::move(value));
+  }
+  return document;
 }
 
 std::string yaml_text(Json option, const std::string& path) {

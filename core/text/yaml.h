@@ -27,13 +27,6 @@ enum class YamlBooleans : bool {
   strict,  ///< YAML 1.2: only `true` and `false`
 };
 
-/// Appends the documents of a text, or returns the error: "line 3: found ..., expected ...". Empty documents are left out, and a
-/// document that is a list stands for its items. Time and memory are linear in the length of the text, whatever its aliases repeat.
-/// A repeated key is an error. With `warnings`, its last value counts instead, and a warning is appended.
-std::optional<std::string> parse_yaml(std::string_view text, std::vector<Yaml>& documents,
-                                      std::vector<std::string>* warnings = nullptr,
-                                      YamlBooleans booleans = YamlBooleans::loose);
-
 /// The text of documents that a scenario holds as one string, as an array of lines or as an array of objects. Refuses anything else.
 std::string yaml_text(Json option, const std::string& path);
 

@@ -27,6 +27,7 @@ struct HealthPeriod {
   std::string cause;           ///< a clause; empty if no probe knows it
   std::uint64_t requests = 0;  ///< of clients: those that ended in it
   std::uint64_t failed = 0;    ///< of them, those that were refused or got no answer
+  std::string reason = {};     ///< HealthCause::reason
 
   Duration length() const { return to - from; }
   bool of_clients() const { return kind == kOutage || kind == kErrors || kind == kSlow; }

@@ -28,8 +28,8 @@ bool has_stuck_requests(const ClientHealth& group, Duration elapsed) {
 
 /// Why a run without an alarm cannot be called healthy; empty if it can.
 std::string why_unknown(const RunHealth& health, const HealthWatch::Context& context) {
-  for (const InputDoubt& doubt : context.doubts)
-    if (doubt.health) return "a line of the input could change it";
+  for (const InputCaveat& caveat : context.caveats)
+    if (caveat.health) return "a line of the input could change it";
   if (context.stopped) return "the run was stopped early: " + *context.stopped;
   for (const HealthPeriod& period : health.periods) {
     if (period.ongoing && period.kind == kNotCheckedKind) return period.symptom;

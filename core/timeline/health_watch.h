@@ -3,7 +3,7 @@
 #include <span>
 #include <string>
 
-#include "core/contracts/input_doubt.h"
+#include "core/contracts/input_caveat.h"
 #include "core/sim/world.h"
 #include "core/timeline/health.h"
 #include "core/timeline/probe_log.h"
@@ -36,7 +36,7 @@ class HealthWatch {
   struct Context {
     bool ended = false;                       ///< nothing more will happen
     std::optional<std::string> stopped = {};  ///< the budget that stopped it, as a clause
-    std::span<const InputDoubt> doubts = {};
+    std::span<const InputCaveat> caveats = {};
   };
   RunHealth health(const World& world, const Context& context) const;
 

@@ -84,10 +84,11 @@ class ProbeLog::Sample final : public ProbeReport {
 
   void explain(Diagnosis diagnosis) override {
     HealthPeriod& period = explained_->period;
-    if (diagnosis.cause.empty()) diagnosis.cause = period.cause;
-    if (diagnosis.symptom != period.symptom || diagnosis.cause != period.cause) explained_->samples = 0;
+    if (diagnosis.cause.empty()) diagnosis.cause = {period.cause, period.reason};
+    if (diagnosis.symptom != period.symptom || diagnosis.cause.text != period.cause) explained_->samples = 0;
     period.symptom = std::move(diagnosis.symptom);
-    period.cause = std::move(diagnosis.cause);
+    period.cause = std::move(diagnosis.cause.text);
+    period.reason = std::move(diagnosis.cause.reason);
   }
 
   ProbeLog& log_;

@@ -67,12 +67,12 @@ void Timeline::HealthSink::completed(OpId op, RecordId id, Time at, Outcome outc
   timeline_.here_.health->completed(op, at, outcome, result);
 }
 
-RunHealth Timeline::health(std::span<const InputDoubt> doubts) const {
+RunHealth Timeline::health(std::span<const InputCaveat> caveats) const {
   const Place& edge = edge_ && !at_live_edge() ? *edge_ : here_;
   assert(edge.health);
   std::optional<std::string> stopped = edge.stopped_because(limits_);
   const bool ended = stopped || edge.world.now() >= limits_.health_span;
-  return edge.health->health(edge.world, {ended, std::move(stopped), doubts});
+  return edge.health->health(edge.world, {ended, std::move(stopped), caveats});
 }
 
 /// Something else is done from now on: it may go well.

@@ -42,7 +42,7 @@ class Timeline {
   const FieldHistory& fields() const { return fields_; }  ///< up to the live edge
   const std::vector<PlacedCommand>& commands() const { return commands_; }
   /// Up to the live edge. REQUIRES: the limits have a `health_span`.
-  RunHealth health(std::span<const InputDoubt> doubts) const;
+  RunHealth health(std::span<const InputCaveat> caveats) const;
 
   /// Stands at `at`: after all events due at or before it. Backwards or forwards. Stops early at the limits.
   void seek(Time at) { seek(at, kUnlimited); }

@@ -79,7 +79,7 @@ void bench_iam(const Options& options, Report& report) {
   report.add("iam", "generated cases, each from parsed JSON",
              best_rate(trees.size(), options.rounds(3),
                        [&](std::uint64_t) {
-                         for (const JsonTree& tree : trees) test::IamCase(aws::LocatedJson(tree.root())).evaluate();
+                         for (const JsonTree& tree : trees) test::IamCase(Cursor(tree.root())).evaluate();
                        }),
              "requests/s");
   report.add("iam", "generated cases, each from its text",

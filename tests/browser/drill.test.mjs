@@ -55,6 +55,7 @@ test("Online Boutique's drill finds its single replicas", { skip: !corpora && "N
   await drop(page, { files: [textFile("online-boutique.yaml", readFileSync(join(corpora, "manifests/online-boutique.yaml"), "utf8"))] });
   await finished(page, 600_000);
   assert.match(await page.textContent("#drill-summary"), /^12 findings in 32 faults/);
+  assert.match(await page.textContent("#drill"), /Advice on your files.*online-boutique\.yaml:\d+.*identical-probes/);
   await screenshot(page, "drill_boutique");
   assert.deepEqual(errors, []);
 });

@@ -48,6 +48,10 @@ status 1 drill app --from part1 --from part2
 same whole.txt out "shards"
 status 2 drill "$good/web.yaml" --from part1
 says err 'no results of this drill'
+sed '1s/results 2,.*/results 1, rules 3, 1 runs, 0/' part1 >earlier
+status 1 drill app --from earlier
+says err 'the runs are done again'
+same whole.txt out "the shard of an earlier release"
 export OMPI_ALLOW_RUN_AS_ROOT=1 OMPI_ALLOW_RUN_AS_ROOT_CONFIRM=1 OMPI_MCA_btl=self,vader OMPI_MCA_mpi_yield_when_idle=1
 status 1 timeout 120 mpirun -n 2 --oversubscribe "$mpi_program" drill --seeds 1 app
 same whole.txt out "MPI"
@@ -85,8 +89,8 @@ says out 'left out: kafka/notes.txt'
 status 1 drill kafka/server.properties --assume brokers=6 --assume zones=3
 says out 'broker.rack'
 
-sed 's/^      containers:/      schedulerName: own\n&/' "$good/web.yaml" >doubt.yaml
-status 3 drill doubt.yaml
+sed 's/^      containers:/      schedulerName: own\n&/' "$good/web.yaml" >unsupported.yaml
+status 3 drill unsupported.yaml
 says out 'Could change the answer'
 sed 's/replicas: 3/replicas: three/' "$good/web.yaml" >bad.yaml
 for input in bad.yaml missing.yaml rules.yaml app/Chart.yaml; do

@@ -129,7 +129,7 @@ piped "$root/tests/promises/second_release/write_skew.edn" 1 check -
 refused "say what to run" run
 refused "v1.json: there is no such file" run v1.json
 refused "apps: there is no file, folder or built-in scenario of this name" run apps
-refused "use \`netsplit check\`" run "$root/tests/promises/second_release/write_skew.edn"
+refused "check it with: netsplit check" run "$root/tests/promises/second_release/write_skew.edn"
 refused "missing.yaml: there is no such file" why v1.yaml missing.yaml
 refused "standard input: this input is empty" run -
 refused "empty: this folder has no scenario and no file to import; the folders in it are read only if you name them: inner" run empty

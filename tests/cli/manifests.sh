@@ -31,7 +31,7 @@ says err "there is no such file"
 status 2 "$NETSPLIT" run raft/steady_state --manifests "$web"
 says err "expected one such as $mine"
 
-# A cure that leaves a doubt is no all-clear, and every command says that programs are not run.
+# A cure that leaves a caveat is no all-clear, and every command says that programs are not run.
 cat >"$work/two_faults.yaml" <<'YAML'
 {apiVersion: v1, kind: Pod, metadata: {name: web, labels: {app: web}}, spec: {containers: [{name: a, image: nginx}]}}
 ---

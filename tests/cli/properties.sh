@@ -35,7 +35,7 @@ status 2 "$NETSPLIT" run "$work/server.txt"
 says err "min.insync.replica is unknown"
 status 0 "$NETSPLIT" run "$work/producer.properties" --until 1s
 says out "shop: not modelled: bootstrap.servers"
-says err "assumed: With your files, every claim should hold, even those that this scenario normally breaks."
+says err "note: With your files, every claim should hold, even those that this scenario normally breaks."
 
 status 2 "$NETSPLIT" run "$mine" --properties "$work/bad.properties"
 says err 'bad.properties: line 2: found "two" for acks'

@@ -84,6 +84,17 @@ for command in run drill; do
   says err "helm template"
   one_error_line
 done
+status 2 "$NETSPLIT" mesh analyze "$work/chart"
+says err "helm template"
+mkdir "$work/infra"
+echo 'resource "aws_vpc" "main" {}' >"$work/infra/main.tf"
+status 2 "$NETSPLIT" run "$work/infra"
+says err Terraform
+status 2 "$NETSPLIT" aws reach a b --port 1 --input "$work/infra/main.tf"
+says err Terraform
+printf 'services:\n  a:\n    image: a\n    healthcheck:\n      retries: 5\n' >"$work/compose.yaml"
+status 2 "$NETSPLIT" run "$work/compose.yaml"
+says err kompose
 cp tests/fuzz/corpus/manifests/web.yaml "$work/chart"
 status 0 "$NETSPLIT" run "$work/chart" --until 30s
 says err "skipped: files of another kind"

@@ -65,7 +65,7 @@ says out "other seeds may go wrong"
 sed 's/image: till:1/&\n        imagePullPolicy: Never/' tests/protocols/kubernetes/health/cases/one_replica.yaml >"$work/local.yaml"
 status 3 "$NETSPLIT" cure "$work/local.yaml" --seeds 1
 says out "removes the alarms in the run"
-says out "health is unknown, since the doubts about the input remain"
+says out "health is unknown, since the caveats about the input remain"
 
 # Every command gives the same line about health.
 cat >"$work/minority.json" <<'JSON'

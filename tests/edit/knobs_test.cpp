@@ -5,7 +5,7 @@
 
 #include "core/scenario/scenario.h"
 #include "core/scenario/settings.h"
-#include "core/text/in_place.h"
+#include "core/text/json_edit.h"
 #include "scenarios_embedded.h"
 #include "tests/thorough.h"
 

@@ -1,4 +1,4 @@
-#include "core/formats/edn_history.h"
+#include "core/formats/jepsen/edn_history.h"
 
 #include <fmt/format.h>
 

@@ -1,4 +1,4 @@
-#include "core/formats/edn.h"
+#include "core/formats/jepsen/edn.h"
 
 #include <catch2/catch_test_macros.hpp>
 #include <deque>

@@ -37,7 +37,7 @@ std::string web_route(std::string_view fields) {
 MeshRun shown(std::string_view code, const std::vector<std::string>& files) {
   const auto mesh = std::get<mesh::Mesh>(mesh::Mesh::read(files));
   for (const mesh::Finding& finding : mesh::analyze(mesh).findings)
-    if (finding.code == code) return MeshRun(demonstration_scenario(files, mesh, finding));
+    if (finding.rule == code) return MeshRun(demonstration_scenario(files, mesh, finding));
   FAIL("no finding " << code);
   return MeshRun("");
 }

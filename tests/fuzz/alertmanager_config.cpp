@@ -8,8 +8,9 @@
 extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
   using namespace netsplit::alertmanager;
   const auto read = read_config_file({reinterpret_cast<const char*>(data), size});
-  if (const auto* error = std::get_if<std::string>(&read)) {
-    if (error->empty() || error->find('\n') != std::string::npos || error->size() > 2000) std::abort();
+  if (const auto* error = std::get_if<netsplit::FileError>(&read)) {
+    if (error->message.empty() || error->message.find('\n') != std::string::npos || error->message.size() > 2000)
+      std::abort();
     return 0;
   }
   const netsplit::promql::Labels alert{{"alertname", "A"}, {"severity", "page"}};

@@ -5,7 +5,7 @@
 #include "core/search/drill/risks.h"
 #include "core/search/drill/runner.h"
 #include "core/text/line_edit.h"
-#include "core/text/yaml_edit.h"
+#include "core/text/patch.h"
 
 // The input is tried as a file of accepted risks, as a shard's result, and as a manifest to be patched.
 extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
@@ -16,7 +16,7 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
   if (const auto result = drill::read_result_line(text); result && !drill::read_result_line(result_line(*result)))
     std::abort();
   for (const char* value : {"2", "", R"([{"a": {"b": "c"}}])"})
-    if (const auto edited = with_yaml(text, "/spec/replicas", value);
+    if (const auto edited = patched_text(text, {{std::string("/spec/replicas"), std::string(value)}});
         edited && lines_of_file(with_edits(text, edits_between(text, *edited))).size() != lines_of_file(*edited).size())
       std::abort();
   return 0;

@@ -1,7 +1,7 @@
 #include <cstddef>
 #include <cstdint>
 
-#include "core/formats/edn_history.h"
+#include "core/formats/jepsen/edn_history.h"
 #include "tests/fuzz/history_check.h"
 
 // Operations and transactions in EDN, whatever they look like.

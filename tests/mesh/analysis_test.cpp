@@ -13,7 +13,7 @@ Analysis analysis_of(const std::string& text) { return analyze(read(text, {.list
 
 std::string codes(const std::string& text) {
   std::set<std::string> found;
-  for (const Finding& finding : analysis_of(text).findings) found.insert(finding.code);
+  for (const Finding& finding : analysis_of(text).findings) found.insert(finding.rule);
   return fmt::format("{}", fmt::join(found, " "));
 }
 
@@ -25,13 +25,13 @@ std::string route_for(std::string_view parent, std::string_view backend) {
                      fmt::format("parentRefs: [{{{}}}], rules: [{{backendRefs: [{{{}}}]}}]", parent, backend));
 }
 
-/// The statuses, and "?" if there is a doubt.
+/// The statuses, and "?" if there is a caveat.
 std::string answer(const std::string& text, const Question& question) {
   const Mesh mesh = read(text);
   const auto result = explain(mesh, question);
   if (const auto* error = std::get_if<InputError>(&result)) return error->path;
   const auto& explained = std::get<Explanation>(result);
-  return fmt::format("{}{}", fmt::join(explained.statuses, " "), explained.doubts.empty() ? "" : "?");
+  return fmt::format("{}{}", fmt::join(explained.statuses, " "), explained.caveats.empty() ? "" : "?");
 }
 
 }  // namespace
@@ -110,8 +110,8 @@ TEST_CASE("Retries multiply along a path, unless a budget limits them", "[mesh]"
                            rule_for("b", retries) + rule_for("c", retries);
   const Analysis analysis = analysis_of(text);
   REQUIRE(analysis.findings.size() == 1);
-  CHECK(has(analysis.findings[0].text, "3 x 3 x 3 = 27"));
-  CHECK(has(analysis.findings[0].text, "guess"));
+  CHECK(has(analysis.findings[0].text(), "3 x 3 x 3 = 27"));
+  CHECK(has(analysis.findings[0].text(), "guess"));
   const Demonstration& shown = *analysis.findings[0].demonstration;
   CHECK((shown.kind == Demonstration::Kind::multiplied_retries && shown.path.size() == 3 && shown.hosts == 4));
   CHECK(codes(text + app("c", 4, "a")) == "multiplied-retries");
@@ -150,7 +150,7 @@ TEST_CASE("An explanation plays the attempts against the backend", "[mesh]") {
   CHECK(answer(rule_for("cart", "fault: {abort: {httpStatus: 418, percentage: {value: 1}}}"), {}) == "200 418");
 }
 
-TEST_CASE("Only the doubts on a request's way make its answer uncertain", "[mesh]") {
+TEST_CASE("Only the caveats on a request's way make its answer uncertain", "[mesh]") {
   const std::string text = app("web") + app("cart") + rule_for("cart", "");
   const Question question{.request = {.host = "cart"}, .from = "web"};
   CHECK(answer(text, question) == "200");

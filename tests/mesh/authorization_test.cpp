@@ -70,7 +70,7 @@ TEST_CASE("A verdict is undecided only if a token or an address could turn it", 
   const Mesh mesh =
       read(policy("rules: [{from: [{source: {requestPrincipals: ['*']}}], to: [{operation: {methods: [POST]}}]}, "
                   "{to: [{operation: {paths: [/open]}}]}]"));
-  CHECK(mesh.doubts().size() == 1);
+  CHECK(mesh.caveats().size() == 1);
   CHECK(ask(mesh, "web", {.method = "POST"}).undecided);
   CHECK_FALSE(ask(mesh, "web").undecided);
   CHECK_FALSE(ask(mesh, "web", {.method = "POST", .path = "/open"}).undecided);

@@ -6,6 +6,7 @@
 #include "core/base/ascii.h"
 #include "core/mesh/analysis.h"
 #include "core/mesh/explanation.h"
+#include "core/text/document.h"
 #include "tests/corpora.h"
 #include "tests/mesh/samples.h"
 
@@ -23,8 +24,9 @@ std::string text_of(const std::filesystem::path& path) {
 }
 
 std::vector<Document> entries_of(const std::filesystem::path& path) {
-  std::vector<Yaml> values;
-  REQUIRE_FALSE(parse_yaml(text_of(path), values));
+  const auto parsed = netsplit::Document::yaml(text_of(path));
+  REQUIRE_FALSE(parsed.error);
+  const std::vector<Yaml>& values = parsed.values;
   std::vector<Document> entries(values.size());
   for (std::size_t i = 0; i < values.size(); ++i) entries[i].yaml = values[i];
   return entries;
@@ -46,7 +48,7 @@ TEST_CASE("The requests of the Gateway API's conformance tests get their answers
       question.request.headers[lower_case(header.key())] = header.text();
     const Mesh mesh = read(text_of(corpus() / "gateway-api" / test["file"].text()));
     const auto answer = std::get<Explanation>(explain(mesh, question));
-    CHECK(answer.doubts.empty());
+    CHECK(answer.caveats.empty());
     CHECK(answer.statuses == std::vector{static_cast<int>(test["status"].number())});
     if (test["backend"]) CHECK(answer.destinations.at(0).backend.service.name == test["backend"].text());
   }
@@ -59,7 +61,7 @@ TEST_CASE("The messages of Istio's analyzers are found", "[mesh]") {
     const std::string text = text_of(corpus() / "istio/analyzer" / entry.root()["files"].texts().at(0));
     std::multiset<std::string> found;
     for (const Finding& finding : analyze(read(text, {.lists_refusals = true})).findings)
-      found.insert(fmt::format("{} {} {} {}/{}", finding.code, kLevels[static_cast<int>(finding.level)],
+      found.insert(fmt::format("{} {} {} {}/{}", finding.rule, kLevels[static_cast<int>(finding.level)],
                                finding.origin.kind, finding.origin.space, finding.origin.name));
     if (entry.root()["expected"].items().empty()) CHECK(found.empty());
     for (const Node& message : entry.root()["expected"].items()) {

@@ -56,7 +56,7 @@ TEST_CASE("What a cluster would refuse is refused with its place and a fix", "[m
 TEST_CASE("A later object replaces an earlier one", "[mesh]") {
   const Mesh mesh = read(rule_for("cart", "timeout: 1s") + rule_for("cart", "timeout: 2s"));
   CHECK(mesh.route({}, {"default", "cart"}, 0, {}).route->timeout == 2s);
-  CHECK(mesh.doubts().empty());
+  CHECK(mesh.caveats().empty());
 }
 
 TEST_CASE("Keys in paths and UUIDs are not kept", "[mesh]") {
@@ -73,9 +73,9 @@ TEST_CASE("Keys in paths and UUIDs are not kept", "[mesh]") {
     for (const std::string& text : compared) {
       INFO(text);
       CHECK_FALSE(has(kept(text), key));
-      CHECK(read(text).doubts().size() == 1);
-      CHECK(read(kept(text)).doubts() == read(text).doubts());
-      CHECK(read(text, {.keeps_secrets = true}).doubts().empty());
+      CHECK(read(text).caveats().size() == 1);
+      CHECK(read(kept(text)).caveats() == read(text).caveats());
+      CHECK(read(text, {.keeps_secrets = true}).caveats().empty());
     }
     CHECK_FALSE(has(kept(rule_for("cart", with("rewrite: {uri: /a/@/b}")) +
                          rule_for("web", with("rewrite: {uriRegexRewrite: {match: /a, rewrite: /@}}")) +
@@ -88,7 +88,7 @@ TEST_CASE("Keys in paths and UUIDs are not kept", "[mesh]") {
   }
 }
 
-TEST_CASE("What is kept has no secrets, and has the same doubts", "[mesh]") {
+TEST_CASE("What is kept has no secrets, and has the same caveats", "[mesh]") {
   const std::string text =
       app("cart", 1, "hunter2") + service("web", ", annotations: {note: hunter2}, labels: {team: hunter2}") +
       rule_for("cart",
@@ -111,8 +111,8 @@ TEST_CASE("What is kept has no secrets, and has the same doubts", "[mesh]") {
   CHECK_FALSE(has(json, "hunter2"));
   CHECK((has(json, "gold") && has(json, "silver") && !has(json, "Deployment")));
   const Mesh mesh = read(text);
-  CHECK(mesh.doubts().size() == 9);
-  CHECK(read(json).doubts() == mesh.doubts());
+  CHECK(mesh.caveats().size() == 9);
+  CHECK(read(json).caveats() == mesh.caveats());
   const HttpRequest request{.path = "/?api_key=hunter2", .headers = {{"cookie", "hunter2"}, {"x-tier", "gold"}}};
   CHECK(mesh.route({}, {"default", "cart"}, 0, request).undecided);
   CHECK(read(text, {.keeps_secrets = true}).route({}, {"default", "cart"}, 0, request).route);

@@ -15,11 +15,11 @@ std::string codes(const std::string& text) {
   UNSCOPED_INFO(text);
   std::set<std::string> found;
   for (const Finding& finding : analyze(read(text)).findings)
-    found.insert(finding.level == Level::info ? '(' + finding.code + ')' : finding.code);
+    found.insert(finding.level == Level::info ? '(' + finding.rule + ')' : finding.rule);
   return fmt::format("{}", fmt::join(found, " "));
 }
 
-std::size_t doubts(const std::string& text) { return analyze(read(text)).doubts.size(); }
+std::size_t caveats(const std::string& text) { return analyze(read(text)).caveats.size(); }
 
 std::string replaced(std::string text, std::string_view part, std::string_view by) {
   REQUIRE(has(text, part));
@@ -135,7 +135,7 @@ TEST_CASE("A route that leads to no pod is found, and answers 503", "[mesh]") {
   }
   const std::string alone = service("cart") + rule_for("cart", "");
   CHECK(codes(alone).empty());
-  CHECK(has(answer(read(alone), "cart").assumed.at(0), "endpoints"));
+  CHECK(has(answer(read(alone), "cart").assumed.at(0).text(), "endpoints"));
   CHECK(codes(app("cart", 0) + rule_for("cart", "") +
               object("argoproj.io/v1alpha1", "Rollout", "cart", "workloadRef: {name: cart}"))
             .empty());
@@ -149,11 +149,11 @@ TEST_CASE("A route that leads to no pod is found, and answers 503", "[mesh]") {
         "(no-backend)");
   CHECK(codes(shop() + edge("edge", "/api/*")) == "(literal-star)");
   const std::string mirror = app("cart") + rule_for("cart", "mirror: {host: cart, subset: v9}");
-  CHECK(has(analyze(read(mirror)).findings.at(0).text, "copies are lost"));
+  CHECK(has(analyze(read(mirror)).findings.at(0).text(), "copies are lost"));
 }
 
 TEST_CASE("A missing Gateway is not made up in silence", "[mesh]") {
-  CHECK(has(answer(read(shop() + edge("edgy")), "a.example").doubts.at(0).text, "default/edge"));
+  CHECK(has(answer(read(shop() + edge("edgy")), "a.example").caveats.at(0).text, "default/edge"));
   const std::string gateway =
       gateway_api("Gateway", "edge", "gatewayClassName: istio, listeners: [{name: a, port: 80, protocol: HTTP}]");
   const auto route = [](std::string_view parent) {
@@ -168,7 +168,7 @@ TEST_CASE("A missing Gateway is not made up in silence", "[mesh]") {
   const std::string ambient =
       space("labels: {istio.io/dataplane-mode: ambient, istio.io/use-waypoint: waypoint}") + shop();
   CHECK(codes(ambient) == "(missing-waypoint)");
-  CHECK(has(answer(read(ambient), "cart", "web").assumed.at(0), "waypoint"));
+  CHECK(has(answer(read(ambient), "cart", "web").assumed.at(0).text(), "waypoint"));
   CHECK(codes(ambient +
               gateway_api("Gateway", "waypoint",
                           "gatewayClassName: istio-waypoint, listeners: [{name: a, port: 15008, protocol: HBONE}]"))
@@ -202,7 +202,7 @@ TEST_CASE("Probes in gRPC or HTTPS, or on an opaque port, need an authorization 
   CHECK(codes(strict + pods("cart", unchanged, "livenessProbe: {tcpSocket: {port: 8080}}")).empty());
   CHECK(!read(object("install.istio.io/v1alpha1", "IstioOperator", "a",
                      "values: {sidecarInjectorWebhook: {rewriteAppHTTPProbe: false}}"))
-             .doubts()
+             .caveats()
              .empty());
   const std::string served = shop() + cart_server(kWeb);
   CHECK(codes(served + pods("cart", "", grpc)) == "probe-refused");
@@ -227,16 +227,16 @@ TEST_CASE("A Gateway's selector matches a known gateway, or is no all-clear", "[
   for (const char* known :
        {"istio: ingress", "app: istio-ingressgateway, istio: ingressgateway", "istio: eastwestgateway"}) {
     CHECK(codes(selecting(known)).empty());
-    CHECK(analyze(read(selecting(known))).doubts.empty());
+    CHECK(analyze(read(selecting(known))).caveats.empty());
   }
   for (const char* slip : {"istio: ingresgateway", "istio: IngressGateway", "isito: ingressgateway"})
     CHECK(codes(selecting(slip)) == "IST0101");
   for (const char* unknown : {"app: doorway", "istio: ingressgateway, tier: public"}) {
     CHECK(codes(selecting(unknown)).empty());
-    CHECK(analyze(read(selecting(unknown))).doubts.size() == 1);
-    CHECK(answer(read(selecting(unknown)), "a.example").doubts.size() == 1);
+    CHECK(analyze(read(selecting(unknown))).caveats.size() == 1);
+    CHECK(answer(read(selecting(unknown)), "a.example").caveats.size() == 1);
   }
-  CHECK(analyze(read(selecting("app: doorway") + app("doorway"))).doubts.empty());
+  CHECK(analyze(read(selecting("app: doorway") + app("doorway"))).caveats.empty());
   CHECK(codes(selecting("app: dorway") + app("doorway")) == "IST0101");
   CHECK(codes(istio("AuthorizationPolicy", "a", "selector: {matchLabels: {istio: ingresgateway}}")) == "IST0127");
 }
@@ -277,7 +277,7 @@ TEST_CASE("A listener for HTTPS needs a certificate", "[mesh]") {
   CHECK(codes(listener("HTTPS")) == "no-certificate");
   CHECK(codes(elsewhere) == "not-granted");
   CHECK(codes(listener("HTTP", "isito")) == "missing-class");
-  CHECK(analyze(read(listener("HTTPS", "cloud"))).doubts.size() == 1);
+  CHECK(analyze(read(listener("HTTPS", "cloud"))).caveats.size() == 1);
 }
 
 TEST_CASE("A canary's rule without a rule for the rest gets a note", "[mesh]") {
@@ -292,7 +292,7 @@ TEST_CASE("exportTo counts from where a proxy runs", "[mesh]") {
   CHECK(codes(shop() + replaced(own, "[.]", "[., istio-system]")).empty());
   CHECK(codes(shop() + own + replaced(pods("proxy", ""), "{app: proxy}", "{istio: ingressgateway}")).empty());
   CHECK(codes(shop() + replaced(own, "[.]", "[., istio-ingress]")).empty());
-  CHECK(doubts(own) == 1);
+  CHECK(caveats(own) == 1);
 
   const std::string subsets = istio("DestinationRule", "cart", "host: cart, exportTo: [.], subsets: [{name: all}]");
   const std::string to_subset = replaced(edge(), "host: cart", "host: cart, subset: all");
@@ -371,15 +371,15 @@ TEST_CASE("Rules that no request can take to a pod are found", "[mesh]") {
   CHECK(codes(replaced(all, "{uri:", "{port: 80, uri:")).empty());
   CHECK(codes(shop() + rule_for("cart", "match: [{port: 8080}]")) == "not-attached");
   CHECK(codes(shop() + edge("edge", "items")) == "no-effect");
-  CHECK(doubts(all) == 0);
-  CHECK(doubts(replaced(all, "protocol: HTTP}", "protocol: HTTP}, tls: {httpsRedirect: true}")) == 1);
+  CHECK(caveats(all) == 0);
+  CHECK(caveats(replaced(all, "protocol: HTTP}", "protocol: HTTP}, tls: {httpsRedirect: true}")) == 1);
 
   const auto target = [&](const char* port) { return all + replaced(service("cart"), "8080", port); };
   CHECK(codes(target("web")).empty());
   CHECK(codes(target("http")) == "no-endpoints");
   CHECK(answer(read(target("http")), "a.example").statuses == std::vector{503});
-  CHECK(doubts(target("81")) == 1);
-  CHECK(answer(read(target("81")), "a.example").doubts.size() == 1);
+  CHECK(caveats(target("81")) == 1);
+  CHECK(answer(read(target("81")), "a.example").caveats.size() == 1);
 }
 
 TEST_CASE("Near misses of callers and ports are found", "[mesh]") {
@@ -423,8 +423,8 @@ TEST_CASE("A slip in a namespace is found wherever a Service is named, and a sib
   CHECK(codes(to_space("team-m", "team-n")).empty());
   CHECK(codes(to_space("tenanta", "tenantb")).empty());
   const Mesh mesh = read(service("cart") + to_space("workshp"));
-  CHECK(has(analyze(mesh).findings.at(0).text, "did you mean \"cart.workshop.svc.cluster.local\"?"));
-  CHECK(has(answer(mesh, "a.example").doubts.at(0).text, "did you mean \"cart.workshop."));
+  CHECK(has(analyze(mesh).findings.at(0).text(), "did you mean \"cart.workshop.svc.cluster.local\"?"));
+  CHECK(has(answer(mesh, "a.example").caveats.at(0).text, "did you mean \"cart.workshop."));
   CHECK(test_traffic(mesh).untested.empty());
   CHECK(codes(shop() + istio("DestinationRule", "a", "host: cart.defaul.svc.cluster.local")) == "IST0174");
   CHECK(codes(shop() + replaced(rule_for("cart", ""), "[cart]", "[cart.defaul.svc.cluster.local]")) == "unknown-host");
@@ -439,7 +439,7 @@ TEST_CASE("A gateway that does not use a host's rules answers 404, with the reas
     const Mesh mesh = read(shop() + text);
     const Explanation found = answer(mesh, "a.example");
     CHECK(found.statuses == std::vector{404});
-    CHECK(found.doubts.empty() == is_certain);
+    CHECK(found.caveats.empty() == is_certain);
     CHECK(has(found.entrance.unused_rules.at(0).text, reason));
   };
   check(replaced(edge(), "gateways:", "exportTo: [.], gateways:"), "not exported to istio-system");
@@ -454,15 +454,15 @@ TEST_CASE("A gateway that does not use a host's rules answers 404, with the reas
   check(route, "No listener");
   check(replaced(route, "protocol: HTTP", "protocol: HTTPS, tls: {certificateRefs: [{name: a}]}"), "No listener",
         false);
-  CHECK_FALSE(answer(read(shop() + edge()), "c.example").doubts.empty());
+  CHECK_FALSE(answer(read(shop() + edge()), "c.example").caveats.empty());
 }
 
 TEST_CASE("The advice for a conflict about TLS never turns mutual TLS off", "[mesh]") {
   const std::string bare = pods("cart", "annotations: {sidecar.istio.io/inject: 'false'}");
   const std::string rule = istio("DestinationRule", "cart", "host: cart, trafficPolicy: {tls: {mode: ISTIO_MUTUAL}}");
   const Finding finding = analyze(read(shop() + bare + rule)).findings.at(0);
-  CHECK(finding.code == "tls-conflict");
-  CHECK(has(finding.text, "cart has no proxy. Remove the tls block"));
+  CHECK(finding.rule == "tls-conflict");
+  CHECK(has(finding.text(), "cart has no proxy. Remove the tls block"));
   CHECK(finding.fix.empty());
   const std::string strict = istio("PeerAuthentication", "a", "mtls: {mode: STRICT}");
   CHECK(analyze(read(shop() + strict + replaced(rule, "ISTIO_MUTUAL", "DISABLE"))).findings.at(0).fix ==

@@ -41,23 +41,23 @@ TEST_CASE("several files are imported in order, and an error names its file", "[
   const Importer& importer = *find_importer("properties");
   const std::string scenario = built_in_text(importer.scenario);
   REQUIRE_FALSE(json_at(scenario, "/expect/broken").empty());
-  std::vector<std::string> files{"acks=0", "acks=all"};
+  std::vector<UserFile> files{{"a", "acks=0"}, {"b", "acks=all"}};
   const auto imported = std::get<Imported>(import_files(importer, scenario, files));
   CHECK(json_at(imported.scenario, imported.changes.front().path) == "\"all\"");
   CHECK(imported.taken.size() == 2);
   CHECK(json_at(imported.scenario, "/expect/broken").empty());
-  CHECK(imported.assumed.size() == 5);
+  CHECK(imported.assumed.size() == 6);
+  CHECK(imported.assumed[2].place == FileLocation{"b", 1});
+  CHECK(imported.notes.size() == 1);
 
-  files.insert(files.begin() + 1, "\nacks=two");
+  files.insert(files.begin() + 1, {"c", "\nacks=two"});
   const auto failed = std::get<ImportError>(import_files(importer, scenario, files));
   CHECK(failed.file == 1);
   CHECK(failed.error.path == "line 2");
 }
 
 TEST_CASE("a file opens in its importer's scenario", "[importer]") {
-  std::vector<std::string> assumed;
-  const auto source = std::get<Source>(open_text("acks=all\nclient.id=mine", "mine", {}, &assumed));
-  CHECK(assumed.size() == 4);
+  const auto source = std::get<Source>(open_text("acks=all\nclient.id=mine", "mine", {}));
   const IgnoredInput ignored = find_importer("properties")->ignored(source.scenario.text, source.scenario.spec.roles);
   CHECK(ignored.lines == std::vector<std::string>{"shop: not modelled: client.id"});
   CHECK(ignored.not_modelled == 1);

@@ -3,6 +3,8 @@
 #include <catch2/catch_test_macros.hpp>
 #include <catch2/matchers/catch_matchers_string.hpp>
 
+#include "core/text/document.h"
+
 namespace netsplit::yaml_test {
 namespace {
 
@@ -11,9 +13,8 @@ using Catch::Matchers::StartsWith;
 
 /// Its documents as JSON, or its problem.
 std::string read(const std::string& text) {
-  Yaml all{Yaml::Shape::list};
-  const auto problem = parse_yaml(text, all.items);
-  return problem ? *problem : json_of(all);
+  const Document parsed = Document::yaml(text);
+  return parsed.error ? parsed.error->message : json_of({.shape = Yaml::Shape::list, .items = parsed.values});
 }
 
 }  // namespace
@@ -24,9 +25,7 @@ TEST_CASE("YAML has several documents, however its file was saved", "[yaml]") {
   CHECK(read("") == "[]");
   CHECK(read("{\n\t\"a\":1,\n\t\"b\":\"yes\"}") == R"([{"a": 1, "b": "yes"}])");
   CHECK(read(R"([{"a": "\ud83d\ude00"}, {"b": true}])") == "[{\"a\": \"\xf0\x9f\x98\x80\"}, {\"b\": true}]");
-  std::vector<Yaml> documents;
-  REQUIRE_FALSE(parse_yaml("a: 1\n---\nb:\n  c: 2\n", documents));
-  CHECK(documents.at(1).items.at(0).line == 3);
+  CHECK(Document::yaml("a: 1\n---\nb:\n  c: 2\n").values.at(1).items.at(0).line == 3);
 }
 
 TEST_CASE("plain scalars mean what they do in YAML 1.1", "[yaml]") {
@@ -59,11 +58,11 @@ TEST_CASE("bad YAML is refused with its line and the likely cause", "[yaml]") {
 }
 
 TEST_CASE("a repeated key has its last value for a caller that takes warnings", "[yaml]") {
-  Yaml all{Yaml::Shape::list};
-  std::vector<std::string> warnings;
-  REQUIRE_FALSE(parse_yaml("a:\n  b: {c: 1}\n  d: 2\n  b: {e: 3}\n", all.items, &warnings));
+  const Document parsed = Document::lenient_yaml("a:\n  b: {c: 1}\n  d: 2\n  b: {e: 3}\n");
+  const Yaml all{.shape = Yaml::Shape::list, .items = parsed.values};
+  REQUIRE(parsed.repeated_keys.size() == 1);
   CHECK(json_of(all) == R"([{"a": {"b": {"e": 3}, "d": 2}}])");
-  CHECK(warnings == std::vector<std::string>{"The key \"b\" is repeated in line 4, and only its last value counts."});
+  CHECK(parsed.repeated_keys[0].warning() == "The key \"b\" is repeated in line 4, and only its last value counts.");
 }
 
 TEST_CASE("YAML that is too deep, or that aliases blow up, is refused", "[yaml]") {

@@ -65,8 +65,8 @@ void App::add_monitoring() {
   if (imported.scenario != futures_.latest().scenario.text) {
     if (!edit_monitoring(imported.scenario, {tr("monitoring"), tr("off"), tr("on")})) return;
     Notice notice{.tone = Tone::active, .title = tr("Monitoring was added")};
-    for (const auto* lines : {&imported.taken, &imported.assumed})
-      for (const std::string& line : *lines) notice.text += (notice.text.empty() ? "" : "\n") + one_line(line, 200);
+    for (const Assumption& assumption : imported.assumed)
+      notice.text += (notice.text.empty() ? "" : "\n") + assumption.text();
     std::erase(notice.text, '`');
     notifier_.tell(std::move(notice), Notifier::kLong);
   }
@@ -79,7 +79,7 @@ bool App::open_with_monitoring(std::string_view text, const std::string& name, s
   const auto loaded = load_stage(text, name);
   const auto* scenario = std::get_if<Scenario>(&loaded);
   const MonitoringSetup after = scenario ? monitoring_of(*scenario) : MonitoringSetup{};
-  if (after.roles.empty() || after == before) return open_text(text, name);
+  if (!scenario || after.roles.empty() || after == before) return open_text(text, name);
   if (here && !run_.timeline().commands().empty()) {
     // The reader wants to know what the file makes of the faults that were caused by hand.
     if (!edit_monitoring(text, {one_line(file, 40), tr("left out"), tr("imported")})) return false;

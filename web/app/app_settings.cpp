@@ -2,7 +2,7 @@
 #include <algorithm>
 #include <utility>
 
-#include "core/text/in_place.h"
+#include "core/text/json_edit.h"
 #include "web/app/app.h"
 #include "web/base/own_scenarios.h"
 #include "web/base/words.h"

@@ -6,16 +6,15 @@
 
 #include "core/edit/draft.h"
 #include "core/formats/history_scenario.h"
+#include "core/formats/input_kind.h"
 #include "core/formats/traces/trace_import.h"
 #include "core/link/corrected_files.h"
-#include "core/link/unsupported_file.h"
 #include "core/protocols/importer.h"
 #include "core/protocols/monitoring.h"
-#include "core/protocols/named_file.h"
+#include "core/protocols/review.h"
 #include "core/scenario/compare/side_by_side.h"
 #include "core/scenario/listing.h"
 #include "core/scenario/yaml_scenario.h"
-#include "core/sessions/script.h"
 #include "core/text/plain_text.h"
 #include "core/text/text_encoding.h"
 #include "core/traces/collector_config.h"
@@ -33,11 +32,6 @@
 
 namespace netsplit {
 namespace {
-
-bool looks_like_link(std::string_view text) {
-  const auto mark = text.find("v1.");
-  return mark != std::string_view::npos && text.find('{') == std::string_view::npos;
-}
 
 /// A scenario with a mistake still begins with a bracket or a comment, and the loader says where the mistake is.
 bool looks_like_json(std::string_view text) { return text.find_first_not_of(" \t\r\n") == text.find_first_of("{[/\""); }
@@ -80,7 +74,7 @@ std::string_view built_in_text(std::string_view name) {
 /// About all files in the scenario, because a file of one kind can bring a mistake in an earlier one to light.
 std::vector<std::string> warnings_about(const Scenario& scenario) {
   std::vector<std::string> warnings;
-  for (const InputDoubt& doubt : scenario.doubts) warnings.push_back(doubt.text);
+  for (const InputCaveat& caveat : scenario.doubts) warnings.push_back(caveat.text);
   for (const Importer* importer : importers())
     for (std::string& warning : importer->ignored(scenario.text, scenario.spec.roles).warnings)
       if (std::find(warnings.begin(), warnings.end(), warning) == warnings.end())
@@ -102,7 +96,7 @@ Notice notice_of(const Importer& importer, const Imported& imported, const Scena
   if (!taken.empty()) lines.push_back(trf("Now in use: {}", one_line(taken, kLongestTaken)));
   if (const std::size_t others = importer.ignored(scenario.text, scenario.spec.roles).not_modelled; others > 0)
     lines.push_back(trf("Not modelled: {}. The side panel lists them, and what was assumed.", others));
-  else if (!imported.assumed.empty())
+  else if (!imported.lines().empty())
     lines.emplace_back(tr("The side panel lists what was assumed."));
   const bool changed = !imported.taken.empty();
   Notice notice{.tone = changed && warnings.empty() ? Tone::active : Tone::waiting,
@@ -243,36 +237,35 @@ bool App::open_anything(std::string_view bytes, std::string_view name) {
     refuse(name, why);
     return false;
   }
-  if (text.size() != bytes.size() && traces::looks_like_traces(text)) return open_traces(text);
-  if (homework::is_result(text)) return open_results({{std::string(name), std::string(text)}});
-  if (homework::is_link(text)) return open_homework(text);
-  if (aws_view::kind_of_file(text) != aws_view::FileKind::other)
-    return open_aws_files({{std::string(name), std::string(text)}}, {});
-  if (const UnsupportedFile* unsupported = unsupported_file(name, text)) {
-    refuse(name, std::string(tr(unsupported->message)));
+  const RecognisedFile file = recognise_file(name, text);
+  if (file.kind == InputKind::traces) return open_traces(text);
+  if (file.kind == InputKind::homework_result) return open_results({{std::string(name), std::string(text)}});
+  if (file.kind == InputKind::homework_link || file.kind == InputKind::link) return open_link(text);
+  if (file.kind == InputKind::aws) return open_aws_files({{std::string(name), std::string(text)}}, {});
+  if (file.unsupported) {
+    refuse(name, std::string(tr(file.unsupported->message)));
     return false;
   }
-  if (is_yaml_scenario(text)) {
+  if (file.kind == InputKind::yaml_scenario) {
     const auto json = scenario_json_of(text);
     const auto* error = std::get_if<InputError>(&json);
     if (!error) return open_anything(std::get<std::string>(json), name);
     fail({one_line(name, 80) + (error->path.empty() ? "" : ", " + error->path), error->message});
     return false;
   }
-  if (const Importer* importer = importer_for(text)) {
+  if (file.importer) {
     // Nobody chose the run behind the first screen, so a file is not meant for it.
     const bool chosen =
         run_.is_open() && !(sheets_.shown() == Sheet::gallery && run_.scenario().name == default_scenario());
-    return open_imported(*importer, text, name, chosen);
+    return open_imported(*file.importer, text, name, chosen);
   }
-  if (name.ends_with(".sql") || sessions::looks_like_script(text)) {
+  if (file.kind == InputKind::session_script) {
     if (!run_.is_open()) open_first();  // The sheet lies over a run.
     sheets_.show_sessions(std::string(text));
     frames_.need();
     return true;
   }
-  if (looks_like_link(text)) return open_link(text);
-  const bool is_history = looks_like_history(text);
+  const bool is_history = file.kind == InputKind::history;
   if (!is_history && !name.ends_with(".json") && !looks_like_json(text)) {
     refuse(name, tr("found text in no known format, expected a scenario, manifests, settings, traces, alert rules, AWS "
                     "policies, a history or a link"));
@@ -291,7 +284,7 @@ void App::open_several(std::vector<std::pair<std::string, std::string>> files) {
   for (auto& [name, bytes] : files) {
     auto decoded = decode_text(std::move(bytes));
     auto* text = std::get_if<std::string>(&decoded);
-    if (text && aws_view::kind_of_file(*text) != aws_view::FileKind::other)
+    if (text && recognise_file(name, *text).kind == InputKind::aws)
       taken.push_back({name, std::move(*text)});
     else
       unused += (unused.empty() ? "" : ", ") + name;
@@ -329,8 +322,8 @@ bool App::open_aws_files(std::vector<aws_view::File> files, const std::string& u
 bool App::open_imported(const Importer& importer, std::string_view text, std::string_view name, bool into_open_run) {
   const bool here = into_open_run && importer.accepts(run_.scenario().text);
   const std::string into = here ? run_.scenario().name : std::string(importer.scenario);
-  const auto result = import_file(importer, here ? std::string_view(run_.scenario().text) : built_in_text(into),
-                                  with_file_name(importer, text, name));
+  const auto result =
+      import_file(importer, here ? std::string_view(run_.scenario().text) : built_in_text(into), text, name);
   if (const auto* error = std::get_if<InputError>(&result)) {
     fail({one_line(name, 80) + (error->path.empty() ? "" : ", " + error->path), error->message});
     return false;
@@ -347,7 +340,8 @@ bool App::open_imported(const Importer& importer, std::string_view text, std::st
   } else if (!options_.plays_by_itself()) {
     run_.seek(run_.scenario().until);  // At the start there is nothing to see yet.
   }
-  run_.assume(imported.assumed, here);
+  const UserFile files[] = {{std::string(name), std::string(text)}};
+  run_.note_import(imported.lines(), advice::summary_lines(advice::check_files(files)), here);
   notifier_.tell(notice_of(importer, imported, futures_.latest().scenario), Notifier::kLong);
   return true;
 }

@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <charconv>
 #include <utility>
+#include "core/text/text_encoding.h"
 
 namespace netsplit {
 namespace {
@@ -14,16 +15,6 @@ constexpr std::size_t kMostBlocks = 400;
 constexpr std::size_t kMostRuns = 4'000;
 constexpr int kDeepestIndent = 6;
 constexpr std::size_t kLongestLink = 2'000;
-
-/// A code point as UTF-8; U+FFFD if it is invalid.
-std::string utf8_of(std::uint32_t c) {
-  if (c == 0 || c > 0x10ffff || (c >= 0xd800 && c < 0xe000)) c = 0xfffd;
-  const auto byte = [](std::uint32_t b) { return static_cast<char>(b); };
-  if (c < 0x80) return {byte(c)};
-  if (c < 0x800) return {byte(0xc0 | c >> 6), byte(0x80 | (c & 63))};
-  if (c < 0x10000) return {byte(0xe0 | c >> 12), byte(0x80 | (c >> 6 & 63)), byte(0x80 | (c & 63))};
-  return {byte(0xf0 | c >> 18), byte(0x80 | (c >> 12 & 63)), byte(0x80 | (c >> 6 & 63)), byte(0x80 | (c & 63))};
-}
 
 /// Decodes entities such as "&lt;" and "&#955;". Unknown entities are left unchanged.
 std::string entity(std::string_view text) {
@@ -35,7 +26,10 @@ std::string entity(std::string_view text) {
   const bool hex = text[2] == 'x' || text[2] == 'X';
   std::uint32_t code = 0;
   std::from_chars(text.data() + (hex ? 3 : 2), text.data() + text.size() - 1, code, hex ? 16 : 10);
-  return utf8_of(code);
+  const bool is_valid = code > 0 && code <= 0x10ffff && (code < 0xd800 || code >= 0xe000);
+  std::string character;
+  append_utf8(character, is_valid ? code : 0xfffd);
+  return character;
 }
 
 /// The link's address, unchanged, if it is a web address; otherwise empty.

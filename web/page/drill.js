@@ -109,6 +109,7 @@
     save.addEventListener("click", () => netsplitPage.download("drill.diff", "text/x-diff", new TextEncoder().encode(report.diff)));
     details.replaceChildren(make("p", {}, trf("{}. The drill has its own runs, which may have more nodes than the stage. Press a fault to see its run.", report.summary)), ...report.complete && report.diff ? [save] : [], ...report.findings.length ? [table] : [],
       ...section(tr("Could change the answer"), report.unknown), ...section(tr("Warnings"), report.warnings),
+      ...section(tr("Advice on your files"), report.advice),
       ...section(tr("Faults in this drill"), report.tried.map(({ kind, faults }) => `${kind}: ${faults.length}`)),
       ...section(tr("Assumed"), report.assumed), ...section(tr("Files"), files.map(({ name }) => name).filter(Boolean)));
   }

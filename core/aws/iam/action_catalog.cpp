@@ -10,6 +10,7 @@
 #include "core/base/ascii.h"
 #include "core/base/leading_number.h"
 #include "core/text/plain_text.h"
+#include "core/text/words.h"
 
 namespace netsplit::aws {
 namespace {
@@ -31,13 +32,6 @@ struct CatalogAction {
   std::string_view types;  ///< Indexes into the service's resource types, with commas.
 };
 
-std::vector<std::string_view> split_at(std::string_view text, char separator) {
-  std::vector<std::string_view> parts;
-  for (std::size_t at = 0; at < text.size(); at += parts.back().size() + 1)
-    parts.push_back(text.substr(at, text.find(separator, at) - at));
-  return parts;
-}
-
 bool is_common(const CatalogService& service) { return *service.actions != '\0'; }
 
 std::optional<ServiceLists> lists_of(const CatalogService& service, bool only_common) {
@@ -48,7 +42,7 @@ std::optional<ServiceLists> lists_of(const CatalogService& service, bool only_co
 std::vector<CatalogAction> actions_of(const CatalogService& service, const ServiceLists& lists) {
   std::vector<CatalogAction> actions;
   std::string name;
-  for (const std::string_view entry : split_at(lists.actions, ' ')) {
+  for (const std::string_view entry : words_in(lists.actions)) {
     const std::size_t letters = entry.find_first_not_of("0123456789");
     const std::size_t slash = std::min(entry.find('/'), entry.size());
     name.resize(static_cast<std::size_t>(leading_number(entry)));
@@ -94,9 +88,9 @@ bool is_of_type(std::string_view type, const std::string& resource) {
 
 Truth can_act_on(const ServiceLists& lists, const CatalogAction& action, const std::string& resource) {
   if (resource.find('*') != std::string::npos && (resource == "*" || !action.types.empty())) return true;
-  const std::vector<std::string_view> types = split_at(lists.resource_types, ' ');
+  const std::vector<std::string_view> types = words_in(lists.resource_types);
   std::vector<std::string> forms;
-  for (const std::string_view index : split_at(action.types, ',')) {
+  for (const std::string_view index : words_in(action.types, ",")) {
     const std::string_view type = types[static_cast<std::size_t>(leading_number(index))];
     if (is_of_type(type, resource)) return true;
     if (forms.size() < 4) forms.push_back(fmt::format("arn:aws:{}", type));

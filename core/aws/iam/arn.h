@@ -24,7 +24,5 @@ bool is_account_id(std::string_view text);
 std::string origin_access_identity(std::string_view text);
 /// Of "s3:GetObject": "s3".
 inline std::string_view service_of(std::string_view action) { return action.substr(0, action.find(':')); }
-/// Whether a list of words with single spaces between them has this one.
-bool has_word(std::string_view words, std::string_view word);
 
 }  // namespace netsplit::aws

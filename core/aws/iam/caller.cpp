@@ -5,6 +5,7 @@
 #include "core/aws/iam/arn.h"
 #include "core/base/ascii.h"
 #include "core/text/plain_text.h"
+#include "core/text/words.h"
 
 namespace netsplit::aws {
 namespace {
@@ -23,8 +24,8 @@ Expected<Caller> caller_of_arn(const Organization& organization, std::string_vie
   if (text.find_first_of("*?") != std::string_view::npos) return no_principal(text, " without wildcards");
   const std::string type = fmt::format("{}:{}", arn.service, arn.type());
   if (type == "iam:root") return caller;
-  if (has_word("iam:oidc-provider iam:saml-provider", type)) return Caller{CallerKind::provider, std::string(text)};
-  if (!has_word("iam:user iam:role sts:assumed-role sts:federated-user", type) || arn.type() == arn.resource)
+  if (is_one_of(type, "iam:oidc-provider iam:saml-provider")) return Caller{CallerKind::provider, std::string(text)};
+  if (!is_one_of(type, "iam:user iam:role sts:assumed-role sts:federated-user") || arn.type() == arn.resource)
     return no_principal(text, ": a user, a role, a session or an account's root");
   caller.kind = type == "iam:user"             ? CallerKind::user
                 : type == "sts:federated-user" ? CallerKind::federated_user

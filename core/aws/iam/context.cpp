@@ -5,6 +5,7 @@
 #include "core/aws/iam/arn.h"
 #include "core/base/ascii.h"
 #include "core/text/plain_text.h"
+#include "core/text/words.h"
 
 namespace netsplit::aws {
 namespace {
@@ -31,8 +32,8 @@ Truth missing_key(std::string_view key) {
 }
 
 bool is_always_sent(std::string_view key) {
-  return has_word("aws:currenttime aws:epochtime aws:requestedregion aws:securetransport aws:userid aws:viaawsservice",
-                  key);
+  return is_one_of(
+      key, "aws:currenttime aws:epochtime aws:requestedregion aws:securetransport aws:userid aws:viaawsservice");
 }
 
 }  // namespace netsplit::aws

@@ -8,6 +8,7 @@
 #include "core/aws/iam/arn.h"
 #include "core/base/ascii.h"
 #include "core/text/plain_text.h"
+#include "core/text/words.h"
 
 namespace netsplit::aws {
 namespace {
@@ -76,9 +77,9 @@ const char* impossibility(const Subject& subject) {
   const Caller::Kind kind = subject.caller.kind;
   if (kind == Caller::Kind::root && subject.action == "sts:assumerole") return "a root user cannot assume a role";
   if ((kind == Caller::Kind::role || kind == Caller::Kind::federated_user) &&
-      has_word("sts:getsessiontoken sts:getfederationtoken", subject.action))
+      is_one_of(subject.action, "sts:getsessiontoken sts:getfederationtoken"))
     return "this action takes no temporary credentials";
-  if (kind == Caller::Kind::anonymous && has_word("ecr kms secretsmanager dynamodb", service_of(subject.action)))
+  if (kind == Caller::Kind::anonymous && is_one_of(service_of(subject.action), "ecr kms secretsmanager dynamodb"))
     return "this service takes no request without a signature";
   return nullptr;
 }
@@ -199,7 +200,7 @@ void explain_allow(const RequestPlan& plan, Evaluation& evaluation) {
                                  : "the " + resource.title + " allows it";
   }
   if (plan.subject.action.starts_with("s3:") && !(plan.subject.caller.has_account() && plan.same_account.is_true()))
-    evaluation.assumptions.emplace_back("S3 Block Public Access does not restrict the bucket");
+    assume_once(evaluation.assumptions, assumption("public-access-unblocked"));
 }
 
 std::string missing_allow(const RequestPlan& plan) {
@@ -243,7 +244,7 @@ void explain(const RequestPlan& plan, Evaluation& evaluation) {
 /// The reason why AWS allows a request whatever the policies say, or nothing.
 const char* exemption(const RequestPlan& plan) {
   const Subject& subject = plan.subject;
-  if (has_word("sts:getcalleridentity sts:getsessiontoken", subject.action) && subject.caller.has_account() &&
+  if (is_one_of(subject.action, "sts:getcalleridentity sts:getsessiontoken") && subject.caller.has_account() &&
       !impossibility(subject))
     return "this action needs no permission";
   if (subject.caller.kind != Caller::Kind::root) return nullptr;
@@ -251,13 +252,13 @@ const char* exemption(const RequestPlan& plan) {
     return step.kind < Step::Kind::resource && !(step.allows & !step.denies).is_true();
   });
   if (plan.same_account.is_true() && !is_blocked && plan.is_modelled.is_true() &&
-      has_word("s3:getbucketpolicy s3:putbucketpolicy s3:deletebucketpolicy", subject.action))
+      is_one_of(subject.action, "s3:getbucketpolicy s3:putbucketpolicy s3:deletebucketpolicy"))
     return "a bucket's policy cannot lock out its owner's root user";
   return nullptr;
 }
 
 void add_assumptions(const RequestPlan& plan, const Request& request, const std::map<std::string, KeyUse>& uses,
-                     std::vector<std::string>& assumptions) {
+                     std::vector<Assumption>& assumptions) {
   const Caller& caller = plan.subject.caller;
   std::vector<std::string> absent;
   bool uses_tags = false;
@@ -267,15 +268,14 @@ void add_assumptions(const RequestPlan& plan, const Request& request, const std:
     if (plan.context.find(key) && !plan.context.states(key))
       absent.push_back(one_line(use.written, 200) + (is_always_sent(key) ? " (though AWS always sends it)" : ""));
     else if (key == "aws:requestedregion" && plan.context.states(key))
-      assumptions.emplace_back("the request goes to the region in the resource's ARN");
+      assume_once(assumptions, assumption("resource-region"));
   }
-  if (uses_tags) assumptions.emplace_back("the session has the role's tags, and none of its own");
-  if (!absent.empty()) assumptions.push_back(fmt::format("the request lacks {}", fmt::join(absent, ", ")));
+  if (uses_tags) assume_once(assumptions, assumption("role-tags"));
+  if (!absent.empty()) assume_once(assumptions, assumption("absent-keys", {fmt::to_string(fmt::join(absent, ", "))}));
   for (const Step& step : plan.steps)
     for (const SharedPolicy& policy : step.policies)
       if (policy->has_inert_variables)
-        assumptions.push_back("${...} is plain text in " + one_line(policy->name, 200) +
-                              ", which lacks Version 2012-10-17");
+        assume_once(assumptions, assumption("plain-variables", {one_line(policy->name, 200)}));
 }
 
 }  // namespace

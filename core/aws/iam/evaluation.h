@@ -4,6 +4,7 @@
 #include <string>
 #include <vector>
 
+#include "core/aws/assumptions.h"
 #include "core/aws/iam/steps.h"
 
 // AWS's decision on one request, after "Policy evaluation logic" in the IAM User Guide.
@@ -21,7 +22,7 @@ struct Evaluation {
   std::optional<Finding> deciding;
   std::vector<Step> steps;
   std::vector<std::string> not_given;  ///< As in RequestPlan.
-  std::vector<std::string> assumptions;
+  std::vector<Assumption> assumptions;
 };
 
 Evaluation evaluate(const Organization& organization, const Caller& caller, const Request& request);

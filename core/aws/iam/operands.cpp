@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <charconv>
 #include <vector>
+#include "core/text/calendar.h"
 
 namespace netsplit::aws {
 namespace {
@@ -41,12 +42,6 @@ struct DigitReader {
   }
   bool ended() const { return ok && rest.empty(); }
 };
-
-/// Days from 1970 to the first of a month, which may be the 13th.
-std::int64_t days_to_month(std::int64_t year, std::int64_t month) {
-  if (month <= 2) --year;
-  return year * 365 + year / 4 - year / 100 + year / 400 + (153 * ((month + 9) % 12) + 2) / 5 - 719'468;
-}
 
 std::int64_t time_of_day(DigitReader& in) {
   std::int64_t minutes = in.number(0, 23, 2) * 60;
@@ -115,9 +110,9 @@ std::optional<std::int64_t> parse_instant(std::string_view text) {
   DigitReader in{text};
   const std::int64_t year = in.number(1, 9999, 4);
   const std::int64_t month = in.take('-') ? in.number(1, 12, 2) : 1;
-  const std::int64_t day = days_to_month(year, month) + (in.take('-') ? in.number(1, 31, 2) - 1 : 0);
+  const std::int64_t day = days_since_1970(year, month, 1) + (in.take('-') ? in.number(1, 31, 2) - 1 : 0);
   const std::int64_t instant = day * 86'400 * kMillion + (in.take('T') ? time_of_day(in) : 0);
-  return in.ended() && day < days_to_month(year, month + 1) ? std::optional(instant) : std::nullopt;
+  return in.ended() && day < days_since_1970(year, month + 1, 1) ? std::optional(instant) : std::nullopt;
 }
 
 std::optional<IpBlock> parse_ip_block(std::string_view text) {

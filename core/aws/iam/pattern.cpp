@@ -5,6 +5,7 @@
 #include "core/aws/iam/arn.h"
 #include "core/base/ascii.h"
 #include "core/text/plain_text.h"
+#include "core/text/words.h"
 
 namespace netsplit::aws {
 namespace {
@@ -27,20 +28,14 @@ std::size_t placeholder_length(std::string_view text) {
   return std::max({bracketed(text, "<", ">"), bracketed(text, "{{", "}}"), bracketed(text, "${", "}")});
 }
 
-std::string_view without_spaces(std::string_view text) {
-  while (text.starts_with(' ')) text.remove_prefix(1);
-  while (text.ends_with(' ')) text.remove_suffix(1);
-  return text;
-}
-
 /// Reads what is inside `${...}`. Nothing if it is a template's variable, such as `AWS::AccountId` or `var.bucket`.
 std::optional<Pattern::Variable> policy_variable(std::string_view inside) {
   const std::size_t comma = inside.find(',');
-  const std::string_view key = without_spaces(inside.substr(0, comma));
+  const std::string_view key = trimmed(inside.substr(0, comma), " ");
   if (key.find(':') == kNowhere || key.find("::") != kNowhere) return std::nullopt;
   Pattern::Variable variable{.key = std::string(key)};
   if (comma == kNowhere) return variable;
-  const std::string_view quoted = without_spaces(inside.substr(comma + 1));
+  const std::string_view quoted = trimmed(inside.substr(comma + 1), " ");
   if (quoted.size() < 2 || quoted.front() != '\'' || quoted.back() != '\'') return std::nullopt;
   variable.fallback = std::string(quoted.substr(1, quoted.size() - 2));
   return variable;
@@ -51,7 +46,7 @@ std::size_t take_variable(std::string_view text, bool substituted, Pattern& patt
   const std::size_t length = bracketed(text, "${", "}");
   if (length == 0) return 0;
   const std::string_view inside = text.substr(2, length - 3);
-  const bool is_escape = has_word("* ? $", inside);
+  const bool is_escape = is_one_of(inside, "* ? $");
   auto variable = policy_variable(inside);
   if (!is_escape && !variable) return 0;
   if (!substituted) {
@@ -78,7 +73,7 @@ std::string with_plain_placeholders(std::string_view text) {
   if (const std::string_view bucket = arn->type();
       arn->service == "s3" && bucket.find('$') != kNowhere && bucket.find("${") == kNowhere)
     replace(bucket);
-  if (!is_open(arn->account) && !is_account_id(arn->account) && !has_word("aws cloudfront", arn->account))
+  if (!is_open(arn->account) && !is_account_id(arn->account) && !is_one_of(arn->account, "aws cloudfront"))
     replace(arn->account);
   if (!is_open(arn->region) && arn->region.find_first_of("0123456789") == kNowhere && !arn->region.ends_with("global"))
     replace(arn->region);

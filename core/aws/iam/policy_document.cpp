@@ -6,7 +6,9 @@
 
 #include "core/aws/iam/arn.h"
 #include "core/base/ascii.h"
+#include "core/text/document.h"
 #include "core/text/plain_text.h"
+#include "core/text/words.h"
 
 namespace netsplit::aws {
 namespace {
@@ -27,25 +29,24 @@ std::string url_decoded(std::string_view text) {
 }
 
 /// A string, number or boolean as text. CloudFormation's {"Ref": ...} and {"Fn::...": ...} become placeholders.
-std::string scalar_text(const LocatedJson& value) {
-  if (value.is(Json::Kind::object) && value.json().size() == 1) {
-    const std::string name(value.fields().front().key());
+std::string scalar_text(const Cursor& value) {
+  if (value.is_map() && value.size() == 1) {
+    const std::string name(value.map().front().key());
     if (name == "Ref" || name.starts_with("Fn::")) return '<' + one_line(name, 40) + '>';
   }
-  if (value.is(Json::Kind::object) || value.is(Json::Kind::array) || value.is(Json::Kind::null))
-    value.expected("a string");
-  if (value.json().text().size() > kLongestValue) value.expected(fmt::format("at most {} bytes", kLongestValue));
-  return std::string(value.json().text());
+  if (value.is_map() || value.is_list() || !value) value.expected("a string");
+  if (value.text().size() > kLongestValue) value.expected(fmt::format("at most {} bytes", kLongestValue));
+  return std::string(value.text());
 }
 
 /// The field `name` or `Not` + `name` of a statement.
-std::optional<LocatedJson> element(const LocatedJson& statement, const std::string& name, bool& negated) {
-  const auto plain = statement.find(name);
-  const auto opposite = statement.find("Not" + name);
+Cursor element(const Cursor& statement, const std::string& name, bool& negated) {
+  const Cursor plain = statement[name];
+  const Cursor opposite = statement["Not" + name];
   if (plain && opposite) statement.refuse(fmt::format("found both {0} and Not{0}, expected one of them", name));
-  negated = opposite.has_value();
+  negated = static_cast<bool>(opposite);
   const auto& given = negated ? opposite : plain;
-  if (given && !given->is(Json::Kind::string) && given->json().size() == 0) given->expected("at least one name");
+  if (given && !given.is(Cursor::Shape::text) && given.size() == 0) given.expected("at least one name");
   return given;
 }
 
@@ -63,21 +64,21 @@ NamedPrincipal named_principal(std::string_view kind, const std::string& name) {
   if (std::string origin = origin_access_identity(name); !origin.empty()) return {Type::provider, std::move(origin)};
   const auto arn = parse_arn(name);
   if (arn && arn->resource == "root") return {Type::account, std::string(arn->account)};
-  return {arn && has_word("user role assumed-role federated-user", arn->type()) ? Type::arn : Type::unreadable, name};
+  return {arn && is_one_of(arn->type(), "user role assumed-role federated-user") ? Type::arn : Type::unreadable, name};
 }
 
-std::vector<NamedPrincipal> read_principals(const LocatedJson& given) {
-  if (given.is(Json::Kind::string) && given.text() == "*") return {named_principal("AWS", "*")};
-  if (!given.is(Json::Kind::object)) given.expected(R"("*" or an object such as {"AWS": "arn:..."})");
+std::vector<NamedPrincipal> read_principals(const Cursor& given) {
+  if (given.is("*")) return {named_principal("AWS", "*")};
+  if (!given.is_map()) given.expected(R"("*" or an object such as {"AWS": "arn:..."})");
   given.allow_only({"AWS", "Service", "Federated", "CanonicalUser"});
   std::vector<NamedPrincipal> principals;
-  for (const LocatedJson& kind : given.fields())
-    for (const LocatedJson& name : kind.items()) principals.push_back(named_principal(kind.key(), scalar_text(name)));
+  for (const Cursor& kind : given.map())
+    for (const Cursor& name : kind.each()) principals.push_back(named_principal(kind.key(), scalar_text(name)));
   if (principals.empty()) given.expected("at least one name");
   return principals;
 }
 
-Pattern read_action(const LocatedJson& item) {
+Pattern read_action(const Cursor& item) {
   Pattern action = parse_pattern(scalar_text(item), {.wildcards = true});
   const std::string& text = action.written;
   if (text != "*" && !action.has_placeholder && (service_of(text) == text || text.find(' ') != std::string::npos))
@@ -86,23 +87,23 @@ Pattern read_action(const LocatedJson& item) {
   return action;
 }
 
-Pattern read_resource(const LocatedJson& item, bool has_variables) {
+Pattern read_resource(const Cursor& item, bool has_variables) {
   Pattern resource = parse_pattern(scalar_text(item), {.wildcards = true, .variables = has_variables, .arn = true});
   if (resource.written == "*" || resource.has_placeholder || resource.written.starts_with("arn:")) return resource;
   // A word such as "bucket-arn" stands for any resource.
   return {resource.written, {kAnyText}, {}, true};
 }
 
-std::vector<Condition> read_conditions(const LocatedJson& block, bool has_variables) {
+std::vector<Condition> read_conditions(const Cursor& block, bool has_variables) {
   std::vector<Condition> conditions;
-  for (const LocatedJson& group : block.fields()) {
+  for (const Cursor& group : block.map()) {
     const auto op = parse_operator(group.key());
     if (!op)
       group.refuse("found " + in_quotes(group.key()) + ", expected a condition operator" +
                    suggest_operator(group.key()));
-    for (const LocatedJson& test : group.fields()) {
+    for (const Cursor& test : group.map()) {
       Condition condition{*op, std::string(group.key()), parse_pattern(test.key(), {}), lower_case(test.key()), {}};
-      for (const LocatedJson& value : test.items())
+      for (const Cursor& value : test.each())
         condition.values.push_back(parse_pattern(scalar_text(value), op->syntax(has_variables)));
       conditions.push_back(std::move(condition));
     }
@@ -110,22 +111,21 @@ std::vector<Condition> read_conditions(const LocatedJson& block, bool has_variab
   return conditions;
 }
 
-Statement read_statement(const LocatedJson& json, bool has_variables) {
+Statement read_statement(const Cursor& json, bool has_variables) {
   json.allow_only(
       {"Sid", "Effect", "Principal", "NotPrincipal", "Action", "NotAction", "Resource", "NotResource", "Condition"});
-  Statement statement{.line = json.line(), .sid = json.text_of("Sid")};
-  const std::string effect = json.at("Effect").text();
+  Statement statement{.line = json.line(), .sid = json["Sid"].string()};
+  const std::string effect = json.at("Effect").string();
   if (effect != "Allow" && effect != "Deny") json.at("Effect").expected(R"("Allow" or "Deny")");
   statement.denies = effect == "Deny";
   if (const auto principals = element(json, "Principal", statement.not_principal))
-    statement.principals = read_principals(*principals);
+    statement.principals = read_principals(principals);
   const auto actions = element(json, "Action", statement.not_action);
   if (!actions) json.refuse("found a statement without Action, expected Action or NotAction");
-  for (const LocatedJson& item : actions->items()) statement.actions.push_back(read_action(item));
+  for (const Cursor& item : actions.each()) statement.actions.push_back(read_action(item));
   if (const auto resources = element(json, "Resource", statement.not_resource))
-    for (const LocatedJson& item : resources->items())
-      statement.resources.push_back(read_resource(item, has_variables));
-  if (const auto block = json.find("Condition")) statement.conditions = read_conditions(*block, has_variables);
+    for (const Cursor& item : resources.each()) statement.resources.push_back(read_resource(item, has_variables));
+  statement.conditions = read_conditions(json["Condition"], has_variables);
   return statement;
 }
 
@@ -158,23 +158,23 @@ std::string embedded_policy_text(std::string_view text) {
   return text.starts_with('%') ? url_decoded(text) : std::string(text);
 }
 
-void read_policy_document(const LocatedJson& document, Principals principals, std::uint32_t& last_id, Policy& policy) {
-  if (document.is(Json::Kind::string)) {
-    const auto tree = JsonTree::parse(embedded_policy_text(document.text()));
-    if (const auto* error = std::get_if<InputError>(&tree)) document.refuse("in this policy, " + error->message);
-    const LocatedJson root = document.embedded(std::get<JsonTree>(tree).root());
-    if (!root.is(Json::Kind::object)) root.expected("a policy document");
+void read_policy_document(const Cursor& document, Principals principals, std::uint32_t& last_id, Policy& policy) {
+  if (document.is(Cursor::Shape::text)) {
+    const Document inner = Document::json(embedded_policy_text(document.text()));
+    if (inner.error) document.refuse("in this policy, " + inner.error->reason);
+    const Cursor root = document.embedded(inner.roots().front());
+    if (!root.is_map()) root.expected("a policy document");
     return read_policy_document(root, principals, last_id, policy);
   }
   document.allow_only({"Version", "Id", "Statement"});
-  const std::string version = document.text_of("Version");
+  const std::string version = document["Version"].string();
   const bool has_variables = version == "2012-10-17";
   if (!has_variables && !version.empty() && version != "2008-10-17")
     document.at("Version").expected(R"("2012-10-17", the version of the policy language)");
   policy.is_missing = false;
-  const std::vector<LocatedJson> statements = document.at("Statement").items();
+  const std::vector<Cursor> statements = document.at("Statement").each();
   policy.statements.reserve(statements.size());
-  for (const LocatedJson& json : statements) {
+  for (const Cursor& json : statements) {
     Statement statement = read_statement(json, has_variables);
     const bool has_principal = !statement.principals.empty();
     if (principals == Principals::either) principals = has_principal ? Principals::required : Principals::forbidden;

@@ -1,8 +1,8 @@
 #pragma once
 #include <cstdint>
 
-#include "core/aws/iam/located_json.h"
 #include "core/aws/iam/policy.h"
+#include "core/text/cursor.h"
 
 namespace netsplit::aws {
 
@@ -16,7 +16,7 @@ enum class Principals : std::uint8_t { forbidden, required, either };
 std::string embedded_policy_text(std::string_view text);
 
 /// Reads a document into `policy`: an object, or a string with its JSON, which may be URL-encoded. Statements get the ids after
-/// `last_id`. Throws a Refusal for what AWS would refuse, except that placeholders are kept.
-void read_policy_document(const LocatedJson& document, Principals principals, std::uint32_t& last_id, Policy& policy);
+/// `last_id`. Throws a FileError for what AWS would refuse, except that placeholders are kept.
+void read_policy_document(const Cursor& document, Principals principals, std::uint32_t& last_id, Policy& policy);
 
 }  // namespace netsplit::aws

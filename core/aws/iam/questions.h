@@ -3,6 +3,7 @@
 #include <string>
 #include <vector>
 
+#include "core/aws/assumptions.h"
 #include "core/aws/iam/evaluation.h"
 
 // The two questions that people ask, with their input checked. An error's path names the part at fault, such as "resource".
@@ -33,7 +34,7 @@ struct WhoAnswer {
 
   std::vector<std::string> gaps;       ///< Why the list may be incomplete.
   std::vector<std::string> not_given;  ///< As in RequestPlan.
-  std::vector<std::string> assumptions;
+  std::vector<Assumption> assumptions;
 };
 
 /// Who may make this request, directly or through roles? It tries the organization's users, roles and root users, and all

@@ -3,8 +3,9 @@
 #include <fmt/format.h>
 
 #include "core/aws/iam/arn.h"
+#include "core/text/document.h"
 #include "core/text/plain_text.h"
-#include "core/text/refusal.h"
+#include "core/text/words.h"
 
 namespace netsplit::aws {
 namespace {
@@ -12,32 +13,32 @@ namespace {
 std::string_view last_segment(std::string_view path) { return path.substr(path.rfind('/') + 1); }
 
 /// The document inside the output of a command such as get-policy-version, get-bucket-policy or describe-policy.
-std::optional<LocatedJson> unwrapped(const LocatedJson& json) {
-  if (json.is(Json::Kind::string) || json.find("Statement")) return json;
+Cursor unwrapped(const Cursor& json) {
+  if (json.is(Cursor::Shape::text) || json["Statement"]) return json;
   for (const char* wrapper : {"PolicyVersion", "Document", "PolicyDocument", "Policy", "Content", "Attributes",
                               "ResourcePolicy", "policyText"})
-    if (const auto inner = json.find(wrapper)) return unwrapped(*inner);
-  return json.find("Version") ? std::optional(json) : std::nullopt;
+    if (const Cursor inner = json[wrapper]) return unwrapped(inner);
+  return json["Version"] ? json : Cursor();
 }
 
 /// The resource that the output of a command such as get-repository-policy or get-queue-attributes is about.
-std::string named_resource(const LocatedJson& json) {
-  if (const auto attributes = json.find("Attributes")) return named_resource(*attributes);
+std::string named_resource(const Cursor& json) {
+  if (const Cursor attributes = json["Attributes"]) return named_resource(attributes);
   for (const char* field : {"ARN", "Arn", "QueueArn", "TopicArn", "ResourceArn", "resourceArn", "BackupVaultArn"})
-    if (json.find(field)) return json.text_of(field);
-  if (json.find("FileSystemId")) return "arn:*:elasticfilesystem:*:*:file-system/" + json.text_of("FileSystemId");
-  if (!json.find("repositoryName")) return "";
-  return fmt::format("arn:*:ecr*:*:{}:repository/{}", json.find("registryId") ? json.text_of("registryId") : "*",
-                     json.text_of("repositoryName"));
+    if (json[field]) return json[field].string();
+  if (json["FileSystemId"]) return "arn:*:elasticfilesystem:*:*:file-system/" + json["FileSystemId"].string();
+  if (!json["repositoryName"]) return "";
+  return fmt::format("arn:*:ecr*:*:{}:repository/{}", json["registryId"] ? json["registryId"].string() : "*",
+                     json["repositoryName"].string());
 }
 
 /// Whether the output of get-bucket-acl or list-grants gives anything to somebody other than the owner.
-bool grants_to_others(const LocatedJson& json) {
-  const auto owner = json.find("Owner");
+bool grants_to_others(const Cursor& json) {
+  const Cursor owner = json["Owner"];
   bool others = false;
-  for (const LocatedJson& grant : json.items_of("Grants")) {
-    const auto grantee = grant.find("Grantee");
-    others |= !owner || !grantee || grantee->text_of("ID") != owner->text_of("ID");
+  for (const Cursor& grant : json.each("Grants")) {
+    const Cursor grantee = grant["Grantee"];
+    others |= !owner || !grantee || grantee["ID"].string() != owner["ID"].string();
   }
   return others;
 }
@@ -46,67 +47,63 @@ bool grants_to_others(const LocatedJson& json) {
 
 std::optional<InputError> PolicyReader::read(std::string_view text, const std::string& file, PolicyUse use,
                                              const std::string& level) try {
-  const auto tree = JsonTree::parse(text, kIamFileLimits);
-  if (const auto* error = std::get_if<InputError>(&tree)) return *error;
-  read_value(LocatedJson(std::get<JsonTree>(tree).root()), file, use, level);
+  read_value(Document::json(text, kIamFileLimits, file).roots().front(), use, level);
   return std::nullopt;
-} catch (const Refusal& refusal) {
-  return refusal.error;
+} catch (const FileError& error) {
+  return error.input_error();
 }
 
-void PolicyReader::read_value(const LocatedJson& json, const std::string& file, PolicyUse use,
-                              const std::string& level) {
-  file_ = file;
+void PolicyReader::read_value(const Cursor& json, PolicyUse use, const std::string& level) {
   const bool may_skip = use == PolicyUse::detect_or_skip;
   if (may_skip) use = PolicyUse::detect;
-  if (use != PolicyUse::detect || json.find("Statement")) return read_loose(json, use, level);
-  if (const auto organization = json.find("organization")) {
+  if (use != PolicyUse::detect || json["Statement"]) return read_loose(json, use, level);
+  if (const Cursor organization = json["organization"]) {
     json.allow_only({"organization"});
-    return read_organization(*organization);
+    return read_organization(organization);
   }
   for (const char* list : {"UserDetailList", "GroupDetailList", "RoleDetailList"})
-    if (json.find(list)) return read_account_details(json);
+    if (json[list]) return read_account_details(json);
   for (const char* field : {"Role", "Roles", "User"})
-    if (const auto listed = json.find(field)) {
-      for (const LocatedJson& identity : listed->items())
-        read_listed_identity(identity, false, !listed->is(Json::Kind::array) || identity.find("Tags"));
+    if (const Cursor listed = json[field]) {
+      for (const Cursor& identity : listed.each())
+        read_listed_identity(identity, false, !listed.is_list() || identity["Tags"]);
       return;
     }
-  if (json.find("Grants"))
+  if (json["Grants"])
     files_.loose.has_grants |= grants_to_others(json);
   else if (may_skip && !unwrapped(json))
-    files_.skipped.push_back(file);
+    files_.skipped.push_back(json.location().file);
   else
     read_loose(json, use, level);
 }
 
-void PolicyReader::read_loose(const LocatedJson& json, PolicyUse use, const std::string& level) {
+void PolicyReader::read_loose(const Cursor& json, PolicyUse use, const std::string& level) {
   const auto document = unwrapped(json);
   if (!document)
     json.expected(use == PolicyUse::detect ? "a policy with \"Statement\", the output of an aws command that has "
                                              "policies in it, or an \"organization\""
                                            : "a policy with \"Statement\"");
-  std::string name = json.text_of("PolicyName");
-  if (const auto outer = json.find("Policy"); outer && outer->find("PolicySummary")) {
-    const LocatedJson summary = outer->at("PolicySummary");
-    const std::string type = summary.text_of("Type");
+  std::string name = json["PolicyName"].string();
+  if (const Cursor summary = json["Policy"]["PolicySummary"]) {
+    const std::string type = summary["Type"].string();
     const PolicyUse described = type == "RESOURCE_CONTROL_POLICY" ? PolicyUse::rcp : PolicyUse::scp;
     if (described == PolicyUse::scp && type != "SERVICE_CONTROL_POLICY")
       summary.at("Type").expected("SERVICE_CONTROL_POLICY or RESOURCE_CONTROL_POLICY");
     if (use == PolicyUse::detect) use = described;
-    name = summary.text_of("Name");
+    name = summary["Name"].string();
   }
   const bool of_resource = use == PolicyUse::rcp || use == PolicyUse::resource || use == PolicyUse::endpoint;
-  const SharedPolicy policy = read_policy(*document, name.empty() ? std::string(last_segment(file_)) : name,
-                                          use == PolicyUse::detect ? Principals::either
-                                          : of_resource            ? Principals::required
-                                                                   : Principals::forbidden);
+  const SharedPolicy policy =
+      read_policy(document, name.empty() ? std::string(last_segment(json.location().file)) : name,
+                  use == PolicyUse::detect ? Principals::either
+                  : of_resource            ? Principals::required
+                                           : Principals::forbidden);
   if (use != PolicyUse::detect) return add_loose(policy, use, level);
   if (policy->names_principals()) return files_.loose.found.push_back({named_resource(json), policy});
   std::string owner;
-  if (json.find("RoleName")) owner = "role/" + json.text_of("RoleName");
-  if (json.find("UserName")) owner = "user/" + json.text_of("UserName");
-  if (json.find("GroupName")) owner = "group/" + json.text_of("GroupName");
+  if (json["RoleName"]) owner = "role/" + json["RoleName"].string();
+  if (json["UserName"]) owner = "user/" + json["UserName"].string();
+  if (json["GroupName"]) owner = "group/" + json["GroupName"].string();
   files_.loose.identity.push_back({owner, policy});
 }
 
@@ -124,8 +121,8 @@ void PolicyReader::add_loose(const SharedPolicy& policy, PolicyUse use, const st
 
 void PolicyReader::add_full_access(PolicyUse use, const std::string& level) { add_loose(full_access(), use, level); }
 
-SharedPolicy PolicyReader::read_policy(const LocatedJson& document, std::string name, Principals principals) {
-  Policy policy{.name = std::move(name), .file = file_};
+SharedPolicy PolicyReader::read_policy(const Cursor& document, std::string name, Principals principals) {
+  Policy policy{.name = std::move(name), .file = document.location().file};
   read_policy_document(document, principals, last_id_, policy);
   return files_.policies.emplace_back(std::make_shared<const Policy>(std::move(policy)));
 }
@@ -136,7 +133,7 @@ const std::shared_ptr<Policy>& PolicyReader::managed(const std::string& name) {
   return policy;
 }
 
-void PolicyReader::define(const std::string& name, const LocatedJson& document, Principals principals) {
+void PolicyReader::define(const std::string& name, const Cursor& document, Principals principals) {
   const std::shared_ptr<Policy>& policy = managed(name);
   const auto arn = parse_arn(name);
   if (!policy->is_missing) {
@@ -145,14 +142,14 @@ void PolicyReader::define(const std::string& name, const LocatedJson& document, 
                                 one_line(policy->file, 200)));
   }
   if (arn) policy->name = arn->name();
-  policy->file = file_;
+  policy->file = document.location().file;
   read_policy_document(document, principals, last_id_, *policy);
   files_.policies.push_back(policy);
 }
 
-Account& PolicyReader::add_identity(const LocatedJson& json, Identity identity) {
+Account& PolicyReader::add_identity(const Cursor& json, Identity identity) {
   const auto arn = parse_arn(identity.arn);
-  if (!arn || !is_account_id(arn->account) || !has_word("user group role", arn->type()))
+  if (!arn || !is_account_id(arn->account) || !is_one_of(arn->type(), "user group role"))
     json.refuse("found " + in_quotes(identity.arn) +
                 ", expected the ARN of a user, group or role, with 12 digits as its account");
   Account& account = organization_.accounts[std::string(arn->account)];

@@ -33,42 +33,39 @@ class PolicyReader {
   /// `level` is where an SCP or RCP is attached.
   std::optional<InputError> read(std::string_view text, const std::string& file, PolicyUse use = PolicyUse::detect,
                                  const std::string& level = "root");
-  /// The same for a part of another document, such as an option of a scenario. Throws a Refusal.
-  void read_value(const LocatedJson& json, const std::string& file, PolicyUse use = PolicyUse::detect,
-                  const std::string& level = "root");
+  /// The same for a part of another document, such as an option of a scenario. Throws a FileError.
+  void read_value(const Cursor& json, PolicyUse use = PolicyUse::detect, const std::string& level = "root");
   /// Adds FullAWSAccess as a loose policy.
   void add_full_access(PolicyUse use, const std::string& level);
   IamFiles finish() &&;
 
  private:
   // reader.cpp
-  void read_loose(const LocatedJson& json, PolicyUse use, const std::string& level);
+  void read_loose(const Cursor& json, PolicyUse use, const std::string& level);
   void add_loose(const SharedPolicy& policy, PolicyUse use, const std::string& level);
-  SharedPolicy read_policy(const LocatedJson& document, std::string name, Principals principals);
+  SharedPolicy read_policy(const Cursor& document, std::string name, Principals principals);
   /// The policy with this name or ARN. It is missing until `define` has read it.
   const std::shared_ptr<Policy>& managed(const std::string& name);
-  void define(const std::string& name, const LocatedJson& document, Principals principals);
-  Account& add_identity(const LocatedJson& json, Identity identity);
+  void define(const std::string& name, const Cursor& document, Principals principals);
+  Account& add_identity(const Cursor& json, Identity identity);
 
   // account_details.cpp
-  void read_account_details(const LocatedJson& json);
+  void read_account_details(const Cursor& json);
   /// An ARN with the account "aws" gets `account` in its place, if that is given.
-  Account& read_listed_identity(const LocatedJson& json, bool has_policies, bool has_tags,
-                                std::string_view account = {});
+  Account& read_listed_identity(const Cursor& json, bool has_policies, bool has_tags, std::string_view account = {});
 
   // organization_format.cpp
-  void read_organization(const LocatedJson& json);
-  SharedPolicy read_attached(const LocatedJson& json, const std::string& owner, Principals principals);
-  std::size_t read_node(const LocatedJson& json, std::optional<std::size_t> parent);
-  void read_unit(const LocatedJson& json, std::optional<std::size_t> parent);
-  void read_account(const LocatedJson& json, std::optional<std::size_t> parent);
-  void read_identity(const LocatedJson& json, const std::string& account, const std::string& type);
-  void read_owned_resource(const LocatedJson& json, const std::string& account);
+  void read_organization(const Cursor& json);
+  SharedPolicy read_attached(const Cursor& json, const std::string& owner, Principals principals);
+  std::size_t read_node(const Cursor& json, std::optional<std::size_t> parent);
+  void read_unit(const Cursor& json, std::optional<std::size_t> parent);
+  void read_account(const Cursor& json, std::optional<std::size_t> parent);
+  void read_identity(const Cursor& json, const std::string& account, const std::string& type);
+  void read_owned_resource(const Cursor& json, const std::string& account);
 
   Organization organization_;
   IamFiles files_;
   std::map<std::string, std::shared_ptr<Policy>> managed_;
-  std::string file_;
   std::uint32_t last_id_ = 0;
 };
 

@@ -51,11 +51,11 @@ std::string step_text(const Step& step) {
   return text;
 }
 
-std::vector<std::string> all_assumptions(const MayAnswer& answer) {
+std::vector<std::string> all_assumptions(const MayAnswer& answer, std::string (Assumption::*render)() const) {
   std::vector<std::string> all;
   for (const Evaluation& evaluation : answer.evaluations)
-    for (const std::string& text : assumed(evaluation.not_given, evaluation.assumptions))
-      all.push_back(answer.evaluations.size() > 1 ? "for " + evaluation.principal + ": " + text : text);
+    for (const Assumption& each : assumed(evaluation.not_given, evaluation.assumptions))
+      all.push_back((answer.evaluations.size() > 1 ? "for " + evaluation.principal + ": " : "") + (each.*render)());
   return all;
 }
 
@@ -101,9 +101,9 @@ std::string step_result(const Step& step) {
   return step.allows.is_true() ? "Allow" : step.allows.is_false() ? "no Allow" : "maybe Allow";
 }
 
-std::vector<std::string> assumed(const std::vector<std::string>& not_given, std::vector<std::string> assumptions) {
+std::vector<Assumption> assumed(const std::vector<std::string>& not_given, std::vector<Assumption> assumptions) {
   if (!not_given.empty())
-    assumptions.push_back(fmt::format("since none was given, there is no {}", fmt::join(not_given, ", no ")));
+    assumptions.push_back(assumption("no-other-policies", {fmt::to_string(fmt::join(not_given, ", no "))}));
   return assumptions;
 }
 
@@ -127,14 +127,14 @@ std::string may_text(const MayAnswer& answer) {
     for (const Step& step : evaluation.steps) text += step_text(step);
   }
   return text + titled_list("could change the answer", doubt_texts(answer.allowed)) +
-         titled_list("assumed", all_assumptions(answer));
+         titled_list("assumed", all_assumptions(answer, &Assumption::line));
 }
 
 std::string may_json(const MayAnswer& answer) {
   JsonText json;
   put_decision(json.object(), answer.decisive());
   put_doubts(json, answer.allowed);
-  put_texts(json, "assumed", all_assumptions(answer));
+  put_texts(json, "assumed", all_assumptions(answer, &Assumption::text));
   json.break_line().array("requests");
   for (const Evaluation& evaluation : answer.evaluations) {
     json.object()
@@ -165,10 +165,11 @@ std::string who_text(const WhoAnswer& answer) {
     else
       allowed.push_back(entry.deciding && entry.roles.empty() ? line + ": " + statement_text(*entry.deciding) : line);
   }
+  std::vector<std::string> assumptions;
+  for (const Assumption& each : assumed(answer.not_given, answer.assumptions)) assumptions.push_back(each.line());
   return fmt::format("{} may, and for {} it cannot be told\n", allowed.size(), doubtful.size()) +
          titled_list("allowed", allowed) + titled_list("cannot tell", doubtful) +
-         titled_list("the list may be incomplete", answer.gaps) +
-         titled_list("assumed", assumed(answer.not_given, answer.assumptions));
+         titled_list("the list may be incomplete", answer.gaps) + titled_list("assumed", assumptions);
 }
 
 std::string who_json(const WhoAnswer& answer) {
@@ -184,7 +185,7 @@ std::string who_json(const WhoAnswer& answer) {
   }
   json.end();
   put_texts(json, "gaps", answer.gaps);
-  put_texts(json, "assumed", assumed(answer.not_given, answer.assumptions));
+  put_texts(json, "assumed", assumption_texts(assumed(answer.not_given, answer.assumptions)));
   json.end();
   return std::move(json).take() + '\n';
 }

@@ -11,7 +11,7 @@ std::string statement_text(const Finding& finding);
 /// "Allow", "no Allow", "maybe Deny" and the like.
 std::string step_result(const Step& step);
 /// The assumptions, and one more for the policies that were not given.
-std::vector<std::string> assumed(const std::vector<std::string>& not_given, std::vector<std::string> assumptions);
+std::vector<Assumption> assumed(const std::vector<std::string>& not_given, std::vector<Assumption> assumptions);
 
 std::string may_text(const MayAnswer& answer);
 std::string may_json(const MayAnswer& answer);

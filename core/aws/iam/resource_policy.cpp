@@ -5,6 +5,7 @@
 #include "core/aws/iam/arn.h"
 #include "core/base/ascii.h"
 #include "core/text/plain_text.h"
+#include "core/text/words.h"
 
 namespace netsplit::aws {
 namespace {
@@ -67,7 +68,7 @@ ResourcePolicy choose_found(const Request& request, std::string_view service, co
         missing_policy(fmt::format("the {} for sure: it could be {} or {} (choose with --resource-policy)", title,
                                    one_line(chosen.policies[0]->name, 50), one_line(chosen.policies[1]->name, 50)))};
   if (chosen.policies.empty() && !others.empty())
-    chosen.assumptions.push_back(one_line(others.front()->file, 200) + " is the policy of another resource");
+    assume_once(chosen.assumptions, assumption("other-resource", {one_line(others.front()->file, 200)}));
   return chosen;
 }
 
@@ -85,7 +86,7 @@ ResourcePolicy resource_policy(const Organization& organization, const Request& 
   if (attached && chosen.policies.empty())
     chosen.policies.push_back(attached);
   else if (attached)
-    chosen.assumptions.push_back("the " + title + " that was given replaces the one in the account");
+    assume_once(chosen.assumptions, assumption("policy-replaces", {title}));
   return chosen;
 }
 
@@ -96,7 +97,7 @@ const Identity* identity_at(const Organization& organization, std::string_view r
 
 bool is_trust_action(std::string_view action) {
   return action.starts_with("sts:assumerole") ||
-         has_word("sts:tagsession sts:setsourceidentity sts:setcontext", action);
+         is_one_of(action, "sts:tagsession sts:setsourceidentity sts:setcontext");
 }
 
 }  // namespace netsplit::aws

@@ -3,14 +3,15 @@
 #include <string_view>
 #include <vector>
 
+#include "core/aws/assumptions.h"
 #include "core/aws/iam/request.h"
 
 // Which of the policies in the files is that of the request's resource.
 namespace netsplit::aws {
 
 struct ResourcePolicy {
-  Policies policies;                     ///< A missing one if the files do not say which it is.
-  std::vector<std::string> assumptions;  ///< As clauses.
+  Policies policies;  ///< A missing one if the files do not say which it is.
+  std::vector<Assumption> assumptions;
 };
 
 /// The policy on the resource itself that bears on this action. `title` is what the assumptions call it.

@@ -5,6 +5,7 @@
 #include "core/aws/iam/arn.h"
 #include "core/base/ascii.h"
 #include "core/text/plain_text.h"
+#include "core/text/words.h"
 
 namespace netsplit::aws {
 namespace {
@@ -73,7 +74,9 @@ class Planner {
   }
 
  private:
-  void assume(std::string text) { plan_.assumptions.push_back(std::move(text)); }
+  void assume(std::string_view id, std::vector<std::string> arguments = {}) {
+    plan_.assumptions.push_back(assumption(id, std::move(arguments)));
+  }
   void add(Step::Kind kind, std::string title, Policies policies, std::string remark = {}) {
     plan_.steps.push_back({kind, std::move(title), std::move(policies), std::move(remark)});
   }
@@ -88,7 +91,7 @@ class Planner {
     plan_.same_account = owner_ == caller_.account && !owner_.empty();
     if (owner_is_known_ || !arn_.account.empty()) return;
     if (!lets_others_in) {
-      if (caller_.has_account()) assume("the resource belongs to the caller's account");
+      if (caller_.has_account()) assume("same-account");
       return;
     }
     const Truth doubt = Truth::unknown("the account that owns the resource was not given", "aws:resourceaccount");
@@ -169,7 +172,7 @@ class Planner {
   void add_rcps() {
     std::vector<Step> steps = levels(Step::Kind::rcp, owner_);
     if (skip_controls(Step::Kind::rcp, owner_, !steps.empty())) return;
-    if (!has_word(kRcpServices, service_) || plan_.subject.action == "kms:retiregrant")
+    if (!is_one_of(service_, kRcpServices) || plan_.subject.action == "kms:retiregrant")
       return add(Step::Kind::rcp, "RCPs", {}, "do not apply to this action");
     for (Step& step : steps) plan_.steps.push_back(std::move(step));
   }
@@ -179,14 +182,13 @@ class Planner {
     std::vector<Step> steps = levels(Step::Kind::scp, caller_.account);
     const Account* known = organization_.account(caller_.account);
     if (steps.empty() && !organization_.tree.empty() && !(known && known->is_outside))
-      assume("the account " + caller_.account + ", which the tree lacks, is not a member");
+      assume("not-a-member", {caller_.account});
     if (skip_controls(Step::Kind::scp, caller_.account, !steps.empty())) return;
-    if (organization_.tree.empty())
-      assume("the caller's account is a member below these SCPs, and not the management account");
+    if (organization_.tree.empty()) assume("member-account");
     for (Step& step : steps) {
       if (organization_.tree.empty() && !has_allow(step.policies)) {
         step.policies.push_back(full_access());
-        assume("FullAWSAccess is attached beside the " + step.title + ", which only deny");
+        assume("full-access", {step.title});
       }
       plan_.steps.push_back(std::move(step));
     }
@@ -236,9 +238,7 @@ class Planner {
   void add_identity() {
     const std::string title = "identity policies";
     if (caller_.kind == Caller::Kind::stranger)
-      assume(caller_.account.empty()
-                 ? "the identity policies in accounts that no file lists allow it"
-                 : "where no file lists an account's users and roles, their identity policies allow it");
+      assume(caller_.account.empty() ? "other-accounts-allow" : "unlisted-identities-allow");
     if (caller_.kind == Caller::Kind::root || caller_.kind == Caller::Kind::stranger)
       return add(Step::Kind::identity, title, {},
                  caller_.kind == Caller::Kind::root ? "a root user needs none" : "are up to its account");
@@ -256,9 +256,9 @@ class Planner {
         policies.push_back(missing_policy(
             (policies.empty() ? "the policies of " : "all policies of ") + own_name + kSeeDetails, may_deny));
       if (is_stated)
-        assume("the caller has no identity policies but those that were given");
+        assume("no-other-identity-policies");
       else if (!may_deny)
-        assume("the caller's identity policies that were not given have no Deny");
+        assume("no-identity-deny");
     }
     if (identity)
       for (const std::string& name : identity->groups) {
@@ -272,7 +272,7 @@ class Planner {
 
   void add_boundary_and_session() {
     const SharedPolicy attached = caller_.identity ? caller_.identity->boundary : nullptr;
-    if (attached && !loose_.boundary.empty()) assume("the boundary that was given replaces the one in the account");
+    if (attached && !loose_.boundary.empty()) assume("boundary-replaces");
     plan_.subject.has_boundary = attached || !loose_.boundary.empty();
     const std::string title = "permissions boundary";
     if (plan_.subject.has_boundary)
@@ -306,10 +306,10 @@ class Planner {
     // With ACLs, another account may own the object.
     if (plan_.has_grants && action.starts_with("s3:getobject"))
       modelled &= Truth::unknown("the bucket has ACLs, which are not modelled");
-    if (caller_.kind == Caller::Kind::anonymous && !has_word(kOpenServices, service_))
+    if (caller_.kind == Caller::Kind::anonymous && !is_one_of(service_, kOpenServices))
       modelled &= Truth::unknown("this service may take no request without a signature");
     if (service_ == "kms" && plan_.same_account.is_false() && !is_grantable(action) &&
-        !has_word("kms:listgrants kms:revokegrant kms:getkeyrotationstatus", action))
+        !is_one_of(action, "kms:listgrants kms:revokegrant kms:getkeyrotationstatus"))
       modelled &= Truth::unknown("KMS may not offer this action across accounts");
     if (plan_.subject.is_many && !described_ && has_policy_in_service())
       modelled &= Truth::unknown("the wildcard stands for resources that may have policies of their own");
@@ -338,13 +338,13 @@ RequestPlan plan_request(const Organization& organization, const Caller& caller,
 
 bool is_grantable(std::string_view action) {
   return action.starts_with("kms:generatedatakey") ||
-         has_word(
+         is_one_of(
+             action,
              "s3:getobject s3:getobjectversion s3:putobject s3:deleteobject s3:deleteobjectversion s3:listbucket "
              "s3:listbucketversions s3:listbucketmultipartuploads s3:getbucketacl s3:putbucketacl s3:getobjectacl "
              "s3:putobjectacl s3:getobjectversionacl s3:putobjectversionacl kms:decrypt kms:encrypt kms:reencryptfrom "
              "kms:reencryptto kms:sign kms:verify kms:getpublickey kms:creategrant kms:retiregrant kms:describekey "
-             "kms:generatemac kms:verifymac kms:derivesharedsecret",
-             action);
+             "kms:generatemac kms:verifymac kms:derivesharedsecret");
 }
 
 std::string resource_owner(const Organization& organization, const Request& request) {

@@ -3,6 +3,7 @@
 #include <string>
 #include <vector>
 
+#include "core/aws/assumptions.h"
 #include "core/aws/iam/resource_policy.h"
 #include "core/aws/iam/statement_match.h"
 
@@ -31,9 +32,9 @@ struct RequestPlan {
   Truth same_account;
   bool needs_resource_policy = false;  ///< A trust policy or a key policy must allow, even within an account.
   bool has_grants = false;
-  Truth is_modelled = true;              ///< Unknown if something that is not modelled could deny the request.
-  std::vector<std::string> not_given;    ///< Kinds of policy, such as "SCP", that are assumed not to exist.
-  std::vector<std::string> assumptions;  ///< All others, as clauses.
+  Truth is_modelled = true;             ///< Unknown if something that is not modelled could deny the request.
+  std::vector<std::string> not_given;   ///< Kinds of policy, such as "SCP", that are assumed not to exist.
+  std::vector<Assumption> assumptions;  ///< All others.
 };
 
 RequestPlan plan_request(const Organization& organization, const Caller& caller, const Request& request);

@@ -35,7 +35,7 @@ class WhoSearch {
       for (const std::string& noun : evaluation.not_given) add_once(answer_.not_given, noun);
       // What is assumed of a stranger who is not listed would read as if it were.
       if (caller.kind == Caller::Kind::stranger && evaluation.allowed.is_false()) continue;
-      for (const std::string& text : evaluation.assumptions) add_once(answer_.assumptions, text);
+      for (const Assumption& each : evaluation.assumptions) assume_once(answer_.assumptions, each);
       offer(caller, {caller.label(), {}, evaluation.allowed, std::move(evaluation.deciding)});
     }
     for (; !roles_.empty() && hops_ < kMostHops; roles_.pop_front()) follow_trust(roles_.front());
@@ -67,7 +67,7 @@ class WhoSearch {
         answer_.gaps.push_back(
             fmt::format("the details of account {} list no {}: get them without --filter", id, type));
       else
-        answer_.assumptions.push_back("the account " + id + " has no users, and no --filter left them out");
+        assume_once(answer_.assumptions, assumption("no-users", {id}));
     }
   }
 
@@ -198,7 +198,7 @@ Expected<WhoAnswer> who(const Organization& organization, const Request& request
   if (owner_is_unknown && !organization.accounts.empty()) asked.resource_account = organization.accounts.begin()->first;
   WhoAnswer answer = WhoSearch(organization, asked).run();
   if (asked.resource_account != request.resource_account)
-    answer.assumptions.push_back("the bucket belongs to the account " + asked.resource_account);
+    assume_once(answer.assumptions, assumption("bucket-owner", {asked.resource_account}));
   if (organization.accounts.empty())
     answer.gaps.emplace_back("no file lists the users and roles of the resource's account");
   return answer;

@@ -5,6 +5,7 @@
 
 #include "core/aws/network/descriptions.h"
 #include "core/text/plain_text.h"
+#include "core/text/words.h"
 
 namespace netsplit::aws::network {
 namespace {
@@ -144,7 +145,7 @@ void Descriptions::database(const Item& item) {
   host.doubt = doubt_if_missing(item, "DBInstanceStatus");
   if (const Node& status = item["DBInstanceStatus"]; status.text == "stopped")
     host.out_of_service = "stopped";
-  else if (status && !has_word("available backing-up storage-optimization", status.text))
+  else if (status && !is_one_of(status.text, "available backing-up storage-optimization"))
     host.doubt = fmt::format("{} is {}, and may or may not take connections ({}).", item.id, in_quotes(status.text),
                              format_source(host.source));
   host.ipv6 = item["NetworkType"].text == "DUAL";

@@ -97,7 +97,7 @@ void Descriptions::prefix_list(const Item& item) {
 }
 
 /// `get-managed-prefix-list-entries` does not say which list it is about, so the name of the file has to.
-void Descriptions::prefix_list_entries(const Document& document) {
+void Descriptions::prefix_list_entries(const FileRoot& document) {
   const std::size_t at = document.file.rfind("pl-");
   if (at == std::string::npos || document.root["NextToken"]) return;
   const std::string id = document.file.substr(at, document.file.find_first_not_of("0123456789abcdef", at + 3) - at);

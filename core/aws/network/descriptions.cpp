@@ -8,6 +8,7 @@
 #include "core/base/ascii.h"
 #include "core/text/plain_text.h"
 #include "core/text/refusal.h"
+#include "core/text/words.h"
 
 namespace netsplit::aws::network {
 namespace {
@@ -50,7 +51,7 @@ bool is_any_bare_item(const Node& root) {
 
 bool is_entry_listing(const Node& root) { return root["Entries"] && !root["NetworkAclId"]; }
 
-std::vector<Item> items_of(const Document& document, const Listing& listing) {
+std::vector<Item> items_of(const FileRoot& document, const Listing& listing) {
   const Node& root = document.root;
   if (is_bare_item(root, listing)) return {{document.file, root, root[listing.id].text, false}};
   std::vector<Item> items;
@@ -75,16 +76,16 @@ std::vector<Item> items_of(const Document& document, const Listing& listing) {
 
 std::string one_of(const Item& item, const Node& field, std::string_view values) {
   std::string value = lower_case(field.text);
-  if (field && !has_word(values, value))
+  if (field && !is_one_of(value, values))
     refuse(format_source({item.file, field.line}),
            fmt::format("found {} as {} of {}, expected one of {}; use the unchanged output of the AWS command line",
-                       in_quotes(field.text), field.key, in_quotes(item.id), fmt::join(words_of(values), ", ")));
+                       in_quotes(field.text), field.key, in_quotes(item.id), fmt::join(words_in(values), ", ")));
   return value;
 }
 
 std::string idle_state(const Item& item, const Node& state, std::string_view states) {
   const std::string value = one_of(item, state, states);
-  return value == words_of(states)[0] ? "" : value;
+  return value == words_in(states)[0] ? "" : value;
 }
 
 std::string doubt_if_missing(const Item& item, std::string_view field, std::string_view inner) {
@@ -105,11 +106,11 @@ bool is_description(const Node& root) {
                      [&](const Listing& listing) { return root[listing.key].shape == Node::Shape::list; });
 }
 
-void read_descriptions(const std::vector<Document>& documents, Network& network) {
+void read_descriptions(const std::vector<FileRoot>& documents, Network& network) {
   Descriptions reader(network);
   for (const Listing& listing : kListings) {
     ById<std::pair<const std::string*, const Node*>> seen;
-    for (const Document& document : documents) {
+    for (const FileRoot& document : documents) {
       for (const Item& item : items_of(document, listing)) {
         const auto [first, is_new] = seen.try_emplace(item.id, &item.file, &item.node);
         // Both accounts list a peering connection, and two commands list the prefix lists.
@@ -125,7 +126,7 @@ void read_descriptions(const std::vector<Document>& documents, Network& network)
   // An empty listing does not say which region it is of, so each listing of subnets needs one of endpoints.
   std::size_t subnet_listings = 0;
   std::size_t endpoint_listings = 0;
-  for (const Document& document : documents) {
+  for (const FileRoot& document : documents) {
     if (is_entry_listing(document.root)) reader.prefix_list_entries(document);
     if (is_any_bare_item(document.root) || !document.root["NextToken"].text.empty()) continue;
     if (document.root["Subnets"]) ++subnet_listings;

@@ -35,7 +35,7 @@ class Descriptions {
   void subnet(const Item& item);
   void internet_gateway(const Item& item);
   void prefix_list(const Item& item);
-  void prefix_list_entries(const Document& document);
+  void prefix_list_entries(const FileRoot& document);
   void route_table(const Item& item);
   void acl(const Item& item);
   void group(const Item& item);

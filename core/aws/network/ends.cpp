@@ -84,7 +84,7 @@ class EndFinder {
       refuse("TO", "found the same instance as FROM, expected another; what it sends to itself never leaves it");
     if (target.host && (!source.host || target.host->internet_facing)) target.by_public_address = true;
     if (target.host && !target.by_public_address && target.host->public_address && vpc_of(source) != vpc_of(target))
-      append_once(ends_.assumed, fmt::format("{} is called at its private address, not its public one.", question_.to));
+      assume_once(ends_.assumed, assumption("private-address", {question_.to}));
     if (source.host && source.host->keeps_client_address)
       append_once(
           ends_.doubts,
@@ -96,7 +96,7 @@ class EndFinder {
   /// A service's name resolves to an interface endpoint of the caller's VPC, or else to public addresses.
   void add_service(const End& source, End target) {
     const Vpc* vpc = vpc_of(source);
-    append_once(ends_.assumed, "Policies allow the call: only the network is checked.");
+    assume_once(ends_.assumed, assumption("policies-allow"));
     bool has_endpoint = false;
     for (const Host& host : network_.hosts) {
       if (!vpc || (host.service != target.service && host.service != "?")) continue;
@@ -155,14 +155,15 @@ class EndFinder {
   End imagined(const Subnet& subnet, Range address, const std::vector<std::string>& groups, bool is_source) {
     End end{.host = imagined_host(subnet, address, groups)};
     if (end.host->groups_doubt.empty())
-      append_once(ends_.assumed,
-                  fmt::format("The host in {} has {} public address{}.", subnet.id,
+      assume_once(ends_.assumed,
+                  assumption("subnet-host",
+                             {subnet.id,
                               !subnet.public_doubt.empty() ? "perhaps a"
                               : end.host->public_address   ? "a"
                                                            : "no",
                               groups.empty() ? fmt::format(", and no security group filters for it (see --{}-group)",
                                                            is_source ? "from" : "to")
-                                             : ""));
+                                             : ""}));
     return end;
   }
 
@@ -207,8 +208,7 @@ class EndFinder {
     const Subnet& subnet = *by_id(network_.subnets, ids[0]);
     const Vpc* vpc = by_id(network_.vpcs, subnet.vpc);
     if (!vpc || !vpc->lists_interfaces) return imagined(subnet, address, groups, true);
-    append_once(ends_.assumed, fmt::format("A new host has {}, without a public address{}.", question_.from,
-                                           groups.empty() ? " or a security group" : ""));
+    assume_once(ends_.assumed, assumption("new-host", {question_.from, groups.empty() ? " or a security group" : ""}));
     Host host = imagined_host(subnet, address, groups);
     host.groups_doubt.clear();
     host.public_address.reset();

@@ -1,4 +1,5 @@
 #pragma once
+#include "core/aws/assumptions.h"
 #include "core/aws/network/reach.h"
 
 // What the names in a question stand for.
@@ -18,7 +19,7 @@ struct End {
 struct Ends {
   std::vector<std::pair<End, End>> pairs;
   std::vector<std::string> doubts;
-  std::vector<std::string> assumed;
+  std::vector<Assumption> assumed;
   bool by_ipv4_address = false;
 };
 

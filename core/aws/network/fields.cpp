@@ -7,6 +7,7 @@
 
 #include "core/base/ascii.h"
 #include "core/text/plain_text.h"
+#include "core/text/words.h"
 
 namespace netsplit::aws::network {
 namespace {
@@ -122,7 +123,7 @@ Rule Fields::listener(const Node& protocol, const Node& port) {
   add_doubt(protocol.doubt);
   const std::string name = lower_case(protocol.text);
   Rule rule{.protocol = name == "udp" || name == "quic" ? kUdp : kTcp, .source = source_};
-  const bool understood = !protocol || has_word("http https tcp tls ssl udp quic tcp_udp tcp_quic", name);
+  const bool understood = !protocol || is_one_of(name, "http https tcp tls ssl udp quic tcp_udp tcp_quic");
   if (!understood) expected(protocol, "Protocol", "HTTP, HTTPS, TCP, TLS, UDP or the like");
   if (name.starts_with("tcp_") || !understood) rule.protocol = kAnyProtocol;
   if (const auto known = number(port, "The port", kLastPort)) rule.ports = {*known, *known};
@@ -163,7 +164,7 @@ std::optional<Route> Fields::route(const Network& network) {
     return std::nullopt;
   else
     result.destination = cidr("DestinationCidrBlock");
-  if (const Node& state = object_["State"]; state && !has_word("active blackhole", state.text))
+  if (const Node& state = object_["State"]; state && !is_one_of(state.text, "active blackhole"))
     expected(state, "State", "active or blackhole");
   result.target = "an unknown target";
   result.kind = Target::appliance;
@@ -175,20 +176,6 @@ std::optional<Route> Fields::route(const Network& network) {
   }
   result.doubt = doubt_;
   return result;
-}
-
-std::vector<std::string_view> words_of(std::string_view list) {
-  std::vector<std::string_view> words;
-  while (!list.empty()) {
-    words.push_back(list.substr(0, list.find(' ')));
-    list.remove_prefix(std::min(list.size(), words.back().size() + 1));
-  }
-  return words;
-}
-
-bool has_word(std::string_view list, std::string_view word) {
-  const auto words = words_of(list);
-  return std::find(words.begin(), words.end(), word) != words.end();
 }
 
 std::string service_of(std::string_view service_name) {

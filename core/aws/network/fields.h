@@ -42,10 +42,6 @@ class Fields {
   std::string doubt_;
 };
 
-/// The words of a list that has one space between them.
-std::vector<std::string_view> words_of(std::string_view list);
-bool has_word(std::string_view list, std::string_view word);
-
 /// "s3" of "com.amazonaws.eu-west-1.s3". Empty for a service that is not AWS's own.
 std::string service_of(std::string_view service_name);
 

@@ -37,8 +37,8 @@ void complete(Network& network) {
 
 Expected<Loaded> load_network(const std::vector<InputFile>& files, const Parameters& parameters) try {
   Loaded loaded;
-  std::vector<Document> descriptions;
-  std::vector<Document> templates;
+  std::vector<FileRoot> descriptions;
+  std::vector<FileRoot> templates;
   for (const InputFile& file : files) {
     const std::size_t before = descriptions.size() + templates.size();
     for (Node& root : parse_documents(file.name, file.text)) {

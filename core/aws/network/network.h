@@ -5,6 +5,7 @@
 #include <string>
 #include <vector>
 
+#include "core/aws/assumptions.h"
 #include "core/aws/network/range.h"
 
 // VPCs as a value. Resources name one another by id, and an id may name something that is not there: its file was not given.
@@ -137,9 +138,9 @@ struct Network {
   ById<GatewayEndpoint> endpoints;
   ById<PrefixList> prefix_lists;
   std::vector<Host> hosts;
-  ById<std::string> left_out;        ///< Why a template's resource is no host, by logical id: "is not created".
-  std::vector<std::string> doubts;   ///< Each could change any answer.
-  std::vector<std::string> assumed;  ///< Holds for every answer.
+  ById<std::string> left_out;       ///< Why a template's resource is no host, by logical id: "is not created".
+  std::vector<std::string> doubts;  ///< Each could change any answer.
+  std::vector<Assumption> assumed;  ///< Holds for every answer.
 };
 
 /// Null if there is no such id.

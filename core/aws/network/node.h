@@ -8,7 +8,8 @@
 
 namespace netsplit::aws::network {
 
-/// A part of a JSON or YAML document, or what a template's expression comes to. Numbers and booleans are texts.
+/// A value as CloudFormation has it: an expression, or its result, which may be unknown and is in no file. Numbers and booleans are
+/// texts. Descriptions are read as such values too, so that Fields serves both.
 struct Node {
   enum class Shape : std::uint8_t { none, text, list, map };
   Shape shape = Shape::none;

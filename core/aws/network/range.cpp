@@ -6,6 +6,7 @@
 #include <bit>
 #include <charconv>
 
+#include "core/aws/iam/operands.h"
 #include "core/base/ascii.h"
 
 namespace netsplit::aws::network {
@@ -30,25 +31,13 @@ std::optional<std::uint32_t> parse_number(std::string_view text, std::uint32_t m
   return number;
 }
 
-std::optional<Range> parse_address(std::string_view text) {
-  std::uint32_t address = 0;
-  for (int part = 0; part < 4; ++part) {
-    const std::size_t end = part == 3 ? text.size() : text.find('.');
-    const auto number = parse_number(text.substr(0, end), 255);
-    if (!number || end == std::string_view::npos) return std::nullopt;
-    address = address << 8 | *number;
-    if (part < 3) text.remove_prefix(end + 1);
-  }
-  return Range{address, address};
-}
+std::optional<Range> parse_address(std::string_view text) { return parse_cidr(std::string(text) + "/32"); }
 
 std::optional<Range> parse_cidr(std::string_view text) {
-  const std::size_t slash = text.find('/');
-  if (slash == std::string_view::npos) return std::nullopt;
-  const auto address = parse_address(text.substr(0, slash));
-  const auto bits = parse_number(text.substr(slash + 1), 32);
-  if (!address || !bits) return std::nullopt;
-  return block_at(address->first, *bits);
+  const auto block = parse_ip_block(text);
+  if (!block || block->is_v6 || text.find('/') == std::string_view::npos) return std::nullopt;
+  const auto number = [](const IpBlock::Bytes& b) { return ((b[0] * 256u + b[1]) * 256u + b[2]) * 256u + b[3]; };
+  return Range{number(block->first), number(block->last)};
 }
 
 std::optional<Range> parse_ports(std::string_view text) {

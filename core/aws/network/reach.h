@@ -2,6 +2,7 @@
 #include <string>
 #include <vector>
 
+#include "core/aws/assumptions.h"
 #include "core/aws/network/network.h"
 #include "core/text/input_error.h"
 
@@ -78,7 +79,7 @@ struct Answer {
   Path path;                          ///< Unless it reaches, one that fails.
   std::vector<std::string> only_for;  ///< If partly, what the working cases have in common: "source ports 32768-65535".
   std::vector<std::string> doubts;
-  std::vector<std::string> assumed;
+  std::vector<Assumption> assumed;
 };
 
 /// An error is a name that the network does not have, or has twice.

@@ -5,16 +5,16 @@
 // The readers behind load_network. They throw Refusal.
 namespace netsplit::aws::network {
 
-struct Document {
+struct FileRoot {
   std::string file;
   Node root;
 };
 
 bool is_description(const Node& root);
-void read_descriptions(const std::vector<Document>& documents, Network& network);
+void read_descriptions(const std::vector<FileRoot>& documents, Network& network);
 
 bool is_template(const Node& root);
 /// Comes after read_descriptions.
-void read_templates(const std::vector<Document>& documents, const Parameters& parameters, Network& network);
+void read_templates(const std::vector<FileRoot>& documents, const Parameters& parameters, Network& network);
 
 }  // namespace netsplit::aws::network

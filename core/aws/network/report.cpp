@@ -112,7 +112,7 @@ std::string answer_text(const Question& question, const Answer& answer) {
                        hop.text, hop.kind <= HopKind::route_table && hop.kind != HopKind::host ? place(hop) : ""));
   }
   if (!answer.assumed.empty()) text += '\n';
-  for (const std::string& assumed : answer.assumed) line("Assumed: " + assumed);
+  for (const Assumption& assumed : answer.assumed) line("Assumed: " + assumed.line());
   return text;
 }
 
@@ -123,8 +123,9 @@ std::string answer_json(const Question& question, const Answer& answer) {
   json.put("protocol", question.protocol);
   if (has_ports(question.protocol)) json.put("port", question.port);
   if (const Hop* hop = answer.path.decisive()) put_hop(*hop, "decided_by", json);
-  for (const auto& [name, lines] : {std::pair("only_for", &answer.only_for), std::pair("doubts", &answer.doubts),
-                                    std::pair("assumed", &answer.assumed)}) {
+  const std::vector<std::string> assumed = assumption_texts(answer.assumed);
+  for (const auto& [name, lines] :
+       {std::pair("only_for", &answer.only_for), std::pair("doubts", &answer.doubts), std::pair("assumed", &assumed)}) {
     json.array(name);
     for (const std::string& line : *lines) json.put({}, line);
     json.end();

@@ -7,6 +7,7 @@
 
 #include "core/text/plain_text.h"
 #include "core/text/refusal.h"
+#include "core/text/words.h"
 
 namespace netsplit::aws::network {
 namespace {
@@ -78,16 +79,14 @@ Node split_text(std::string_view text, std::string_view separator, bool trim) {
   Node list{.shape = Node::Shape::list};
   for (std::size_t at = 0; at <= text.size();) {
     const std::size_t end = std::min(text.size(), text.find(separator, at));
-    std::string_view part = text.substr(at, end - at);
-    while (trim && part.starts_with(' ')) part.remove_prefix(1);
-    while (trim && part.ends_with(' ')) part.remove_suffix(1);
+    const std::string_view part = trimmed(text.substr(at, end - at), trim ? " " : "");
     list.items.push_back(text_node(std::string(part)));
     at = end + separator.size();
   }
   return list;
 }
 
-Stack::Stack(const Document& document, const Parameters& parameters, const std::deque<Stack>& all, bool qualified)
+Stack::Stack(const FileRoot& document, const Parameters& parameters, const std::deque<Stack>& all, bool qualified)
     : document_(document), given_(parameters), all_(all), budget_(kEvaluationBudget) {
   name_ = document.file.substr(document.file.rfind('/') + 1);
   name_.erase(std::min(name_.size(), name_.find('.')));

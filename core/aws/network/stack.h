@@ -12,7 +12,7 @@ Node split_text(std::string_view text, std::string_view separator, bool trim);
 class Stack {
  public:
   /// `all` are the stacks whose exports it may import. With several, ids begin with the stack's name.
-  Stack(const Document& document, const Parameters& parameters, const std::deque<Stack>& all, bool qualified);
+  Stack(const FileRoot& document, const Parameters& parameters, const std::deque<Stack>& all, bool qualified);
 
   const std::string& file() const { return document_.file; }
   const Node& root() const { return document_.root; }
@@ -44,7 +44,7 @@ class Stack {
   Node exported(const std::string& name) const;
   Node import_value(const Node& function, const Node& name) const;
 
-  const Document& document_;
+  const FileRoot& document_;
   const Parameters& given_;
   const std::deque<Stack>& all_;
   std::string name_;  ///< The file's name without folder and ending.

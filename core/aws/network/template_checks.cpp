@@ -7,6 +7,7 @@
 #include "core/base/ascii.h"
 #include "core/text/plain_text.h"
 #include "core/text/refusal.h"
+#include "core/text/words.h"
 
 // What CloudFormation would reject, and the readers would pass over. A name that is close to a known one is refused. Any other
 // unknown name may be newer than these lists, and leaves a doubt.
@@ -144,14 +145,14 @@ bool is_slip_of(std::string_view found, std::string_view name) {
 
 bool is_about_network(std::string_view key) {
   const std::string lower = lower_case(key);
-  const auto words = words_of("subnet group public vpc routetable networkacl networkinterface");
+  const auto words = words_in("subnet group public vpc routetable networkacl networkinterface");
   return std::any_of(words.begin(), words.end(),
                      [&](std::string_view word) { return lower.find(word) != std::string::npos; });
 }
 
 bool takes_ids(std::string_view key) {
   return key.ends_with("Id") || key.ends_with("Ids") || key.ends_with("Groups") ||
-         has_word("Subnets GroupSet VPCZoneIdentifier LoadBalancerArn", key);
+         is_one_of(key, "Subnets GroupSet VPCZoneIdentifier LoadBalancerArn");
 }
 
 const std::string_view* keys_at(std::string_view path) {
@@ -166,8 +167,8 @@ class TemplateCheck {
 
   void layout(const Node& map, std::string_view keys, std::string_view expected) const {
     for (const Node& item : map.items) {
-      if (item.key.starts_with("Fn::") || has_word(keys, item.key)) continue;
-      const std::string hint = did_you_mean(item.key, words_of(keys));
+      if (item.key.starts_with("Fn::") || is_one_of(item.key, keys)) continue;
+      const std::string hint = did_you_mean(item.key, words_in(keys));
       refuse(place(item), fmt::format("found {}, expected {}{}", in_quotes(item.key), expected,
                                       hint.empty() ? "; check its indentation" : hint));
     }
@@ -182,7 +183,7 @@ class TemplateCheck {
         refuse(place(type),
                fmt::format("found {}, expected a resource type; did you mean \"{}\"?", in_quotes(type.text), whole));
     if (!name.starts_with("EC2::") && !name.starts_with("VPC::")) return;
-    for (const std::string_view start : words_of(kOtherEc2Types))
+    for (const std::string_view start : words_in(kOtherEc2Types))
       if (name.substr(5).starts_with(start)) return;
     doubt(type, "The type " + in_quotes(type.text));
   }
@@ -194,7 +195,7 @@ class TemplateCheck {
     for (const Node& item : value.items) {
       if (value.shape != Node::Shape::map || item.key.starts_with("Fn::")) {
         properties(item, path, written);
-      } else if (has_word(*keys, item.key)) {
+      } else if (is_one_of(item.key, *keys)) {
         written ? references(item) : choice(item);
         properties(item, path + '/' + item.key, written);
       } else if (!written) {
@@ -217,9 +218,9 @@ class TemplateCheck {
     const auto fail = [&](const std::string& fix) {
       refuse(place(item), fmt::format("found {}, expected a property of AWS::{}; {}", in_quotes(item.key), path, fix));
     };
-    for (const std::string_view key : words_of(keys))
+    for (const std::string_view key : words_in(keys))
       if (key != "*" && is_slip_of(item.key, key)) fail(fmt::format("did you mean \"{}\"?", key));
-    if (has_word("Condition DependsOn Properties", item.key) || item["Type"].text.starts_with("AWS::"))
+    if (is_one_of(item.key, "Condition DependsOn Properties") || item["Type"].text.starts_with("AWS::"))
       fail("check its indentation");
     if (!keys.starts_with('*') || is_about_network(item.key))
       doubt(item, fmt::format("The property {} of AWS::{}", in_quotes(item.key), path));
@@ -236,7 +237,7 @@ class TemplateCheck {
   void choice(const Node& item) const {
     if (!item || !item.doubt.empty()) return;
     for (const auto& [key, values] : kValues)
-      if (key == item.key && !has_word(values, values == "true false" ? lower_case(item.text) : item.text))
+      if (key == item.key && !is_one_of(values == "true false" ? lower_case(item.text) : item.text, values))
         doubt(item, fmt::format("The value {} of {}", in_quotes(item.text), key));
   }
 

@@ -4,6 +4,7 @@
 
 #include "core/aws/network/templates.h"
 #include "core/base/ascii.h"
+#include "core/text/words.h"
 
 // Code in a template can change the network after the stack is created, as a NAT instance does that sets its own route.
 namespace netsplit::aws::network {
@@ -11,7 +12,7 @@ namespace {
 
 constexpr std::string_view kTypesWithCode =
     "EC2::Instance EC2::LaunchTemplate EC2::SpotFleet AutoScaling::LaunchConfiguration AutoScaling::AutoScalingGroup "
-    "Lambda::Function Serverless::Function ECS::TaskDefinition SSM::Document SSM::Association CodeBuild::Project "
+    "Lambda::Function Serverless::Function ECS::TaskDefinition SSM::FileRoot SSM::Association CodeBuild::Project "
     "StepFunctions::StateMachine Serverless::StateMachine Events::Rule";
 
 /// Adds the resources whose ids are words of the text, or the ends of ARNs in it.
@@ -50,7 +51,7 @@ void doubt_targets(const std::vector<std::string>& texts, std::string_view calls
 bool has_call(std::string_view code, std::string_view calls) {
   std::string plain = lower_case(code);
   std::erase_if(plain, [](char c) { return c == '-' || c == '_'; });
-  const auto names = words_of(calls);
+  const auto names = words_in(calls);
   return std::any_of(names.begin(), names.end(),
                      [&](std::string_view name) { return plain.find(name) != std::string::npos; });
 }
@@ -64,7 +65,7 @@ void doubt_what_code_changes(const std::vector<Declared>& resources, Network& ne
   constexpr std::string_view kGroupCalls = "authorizesecuritygroup revokesecuritygroup modifysecuritygrouprules";
   bool all_in_doubt[3] = {};
   for (const Declared& d : resources) {
-    if (!has_word(kTypesWithCode, d.type)) continue;
+    if (!is_one_of(d.type, kTypesWithCode)) continue;
     std::vector<std::string> texts = texts_in(d.properties);
     for (std::string& text : texts_in(d.stack->evaluate((*d.definition)["Metadata"]))) texts.push_back(std::move(text));
     const std::string doubt = "The code of " + may_change(d);

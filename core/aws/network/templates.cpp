@@ -364,12 +364,12 @@ bool has_import(const Node& value) {
   return value.key == "Fn::ImportValue" || std::any_of(value.items.begin(), value.items.end(), has_import);
 }
 
-void check_parameters(const std::vector<Document>& documents, const Parameters& parameters, Network& network) {
+void check_parameters(const std::vector<FileRoot>& documents, const Parameters& parameters, Network& network) {
   std::vector<std::string_view> names = {"AWS::Region", "AWS::AccountId", "AWS::StackName", "AWS::Partition",
                                          "AWS::URLSuffix"};
   bool imports = false;
   bool defaults = false;
-  for (const Document& document : documents) {
+  for (const FileRoot& document : documents) {
     imports = imports || has_import(document.root);
     for (const Node& parameter : document.root["Parameters"].items) {
       names.push_back(parameter.key);
@@ -382,10 +382,9 @@ void check_parameters(const std::vector<Document>& documents, const Parameters& 
     if (!imports)
       refuse("--parameter",
              fmt::format("found {}, expected a parameter of a template{}", in_quotes(name), did_you_mean(name, names)));
-    network.assumed.push_back(
-        fmt::format("{} is the name of an export, as no template has such a parameter.", in_quotes(name)));
+    assume_once(network.assumed, assumption("is-export", {in_quotes(name)}));
   }
-  if (defaults) network.assumed.emplace_back("Parameters that were not given have their defaults.");
+  if (defaults) assume_once(network.assumed, assumption("default-parameters"));
 }
 
 }  // namespace
@@ -403,12 +402,12 @@ bool is_template(const Node& root) {
                      [](const Node& resource) { return resource["Type"] || resource.key.starts_with("Fn::"); });
 }
 
-void read_templates(const std::vector<Document>& documents, const Parameters& parameters, Network& network) {
+void read_templates(const std::vector<FileRoot>& documents, const Parameters& parameters, Network& network) {
   if (documents.size() > kMostTemplates)
     refuse(documents.back().file, fmt::format("found more than {} templates, expected fewer", kMostTemplates));
   check_parameters(documents, parameters, network);
   std::deque<Stack> stacks;
-  for (const Document& document : documents)
+  for (const FileRoot& document : documents)
     stacks.push_back(Stack(document, parameters, stacks, documents.size() > 1));
   std::vector<Declared> resources;
   for (const Stack& stack : stacks) declare_resources(stack, resources, network);

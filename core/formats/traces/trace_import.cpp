@@ -7,6 +7,7 @@
 
 #include "core/formats/traces/model_nodes.h"
 #include "core/formats/traces/run_spans.h"
+#include "core/protocols/importer.h"
 #include "core/scenario/amount_text.h"
 #include "core/text/json_tree.h"
 #include "core/text/plain_text.h"
@@ -28,18 +29,42 @@ struct Detail {
 constexpr Detail kDetails[] = {{{200, 30, 6}, false}, {{200, 30, 2}, true}, {{200, 12, 0}, true}, {{120, 4, 0}, true},
                                {{60, 2, 0}, true},    {{25, 1, 0}, true},   {{8, 1, 0}, true}};
 
-std::vector<std::string> assumptions(const Analysis& analysis, const Model& model, Audience audience) {
+/// Gives the model the values that the user has stated, and returns all that is assumed of it.
+std::vector<Assumption> assume_values(Model& model, std::span<const Override> overrides) {
+  using Kind = ModelNode::Kind;
+  Imported all{.overrides = {overrides.begin(), overrides.end()}};
+  const auto stated = [&](std::string_view id, const ModelNode& node, const std::vector<std::string>& arguments = {}) {
+    std::vector<std::string>& covered = all.assume(id, arguments).covers;
+    if (std::count(covered.begin(), covered.end(), node.name) == 0) covered.push_back(node.name);
+    std::optional<std::string> value = stated_value(overrides, id, node.name);
+    if (value != stated_value(overrides, id)) all.assume(id, arguments, node.name);
+    return value;
+  };
+  const auto count = [](const std::string& digits) { return static_cast<std::uint32_t>(std::stoi(digits)); };
+  const std::string rate = model.is_rate_assumed
+                               ? "one request a second in all, because the traces are too few or too far apart to tell"
+                               : "that of the traces. If they were sampled, the real one is higher";
+  for (std::uint32_t i = 0; i < model.nodes.size(); ++i) {
+    ModelNode& node = model.nodes[i];
+    if (node.kind == Kind::client || node.kind == Kind::producer) {
+      if (const auto value = stated("rate", node, {rate})) node.gap = Duration{1s} / count(*value);
+    } else if (node.kind != Kind::topic && i != model.error_node) {
+      if (const auto value = stated("capacity", node)) node.concurrency = count(*value);
+      if (const auto value = stated("replicas", node)) node.replicas = count(*value);
+    }
+  }
+  for (ModelLink& link : model.links) {
+    if (link.to == model.error_node) continue;
+    if (const auto value = stated("timeout", model.nodes[link.to])) link.timeout = *parse_duration(*value);
+    if (link.attempts == 1) continue;
+    if (const auto value = stated("attempts", model.nodes[link.to])) link.attempts = count(*value);
+  }
+  return std::move(all.assumed);
+}
+
+/// Where the model differs from the traces.
+std::vector<std::string> model_notes(const Analysis& analysis, const Model& model, Audience audience) {
   std::vector<std::string> lines;
-  lines.emplace_back(
-      "Capacity: each service has room for four times its recorded load. Its own time is CPU time, with a core for "
-      "each request.");
-  lines.emplace_back("Timeouts: each is at least four times the slowest recorded call, and at least 1 s.");
-  lines.emplace_back("Replicas: one for each host that the spans name, up to 20, and at least one.");
-  lines.emplace_back(model.is_rate_assumed
-                         ? "Rate: one request a second in all, because the traces are too few or too far apart to tell."
-                         : "Rate: that of the traces. If they were sampled, the real one is higher.");
-  if (std::any_of(model.links.begin(), model.links.end(), [](const ModelLink& link) { return link.attempts > 1; }))
-    lines.emplace_back("Retries: as many attempts as were recorded, and at least five where no caller ever gave up.");
   if (model.error_node != kNone)
     lines.push_back(
         fmt::format("Errors: {} is not in your system. Routes call it to fail as often as they did in the traces.",
@@ -168,7 +193,7 @@ class ScenarioWriter {
 
   std::string without_lesson() const { return std::move(JsonText(json_).end()).take(); }
 
-  std::string with_lesson(const ReportSection& comparison) && {
+  std::string with_lesson(std::span<const Assumption> assumptions, const ReportSection& comparison) && {
     json_.break_line().array("measures");
     json_.object().put("name", "median").object("latency").put("share", 0.5).end().end();
     json_.object().put("name", "p99").object("latency").end().end();
@@ -187,9 +212,11 @@ class ScenarioWriter {
                  section_markdown(comparison, kLongestStepText));
     for (std::size_t i = has_notes + 1; i < sections.size(); ++i)
       add_step(sections[i].title, section_markdown(sections[i], kLongestStepText));
-    add_step("What was assumed",
-             section_markdown({.lines = assumptions(analysis_, model_, Audience::scenario)}, kLongestStepText) +
-                 "\nThe next steps have sliders for these. Select a node to see all its settings.");
+    std::vector<std::string> assumed;
+    for (const Assumption& assumption : assumptions) assumed.push_back(assumption.text());
+    for (std::string& line : model_notes(analysis_, model_, Audience::scenario)) assumed.push_back(std::move(line));
+    add_step("What was assumed", section_markdown({.lines = assumed}, kLongestStepText) +
+                                     "\nThe next steps have sliders for these. Select a node to see all its settings.");
     std::vector<Ranked> busiest;
     for (std::uint32_t i = 0; i < model_.nodes.size(); ++i) {
       busiest.push_back({model_.nodes[i].kind == ModelNode::Kind::client ? -std::int64_t{kNone} : 0, i});
@@ -262,23 +289,25 @@ std::string indented(std::string_view json) {
 
 }  // namespace
 
-Expected<ImportedTraces> import_traces(const Analysis& analysis) {
+Expected<ImportedTraces> import_traces(const Analysis& analysis, std::span<const Override> overrides) {
   InputError error{"", "it would be too large"};
   for (const Detail& detail : kDetails) {
     Model model = build_model(analysis, detail.limits);
     if (model.handlers.empty())
       return InputError{"",
                         "found no request with a start and a duration, expected at least one to make a scenario of"};
+    std::vector<Assumption> assumed = assume_values(model, overrides);
     ScenarioWriter writer(analysis, model, detail.coarse);
     const std::string bare = indented(spaced_json(writer.without_lesson()));
     if (bare.size() > kLongestText - kRoomForLesson) continue;
     auto loaded = load_scenario(bare, {});
     if (const auto* scenario = std::get_if<Scenario>(&loaded)) {
-      ImportedTraces imported{.assumed = assumptions(analysis, model, Audience::terminal),
+      ImportedTraces imported{.assumed = std::move(assumed),
+                              .notes = model_notes(analysis, model, Audience::terminal),
                               .simulated = simulate_routes(model, *scenario)};
       imported.comparison = comparison_of(model, imported.simulated, Audience::terminal);
-      imported.scenario =
-          indented(std::move(writer).with_lesson(comparison_of(model, imported.simulated, Audience::scenario)));
+      imported.scenario = indented(std::move(writer).with_lesson(
+          imported.assumed, comparison_of(model, imported.simulated, Audience::scenario)));
       imported.recorded = std::move(model.routes);
       loaded = load_scenario(imported.scenario, {});
       if (std::holds_alternative<Scenario>(loaded)) return imported;

@@ -5,7 +5,7 @@
 
 namespace netsplit::promql::dashboards {
 
-std::string DataSources::plugin_of(const Field& reference) const {
+std::string DataSources::plugin_of(const Cursor& reference) const {
   const std::string_view name = reference["uid"].or_else(reference).text();
   if (name == "-- Mixed --") return {};
   if (name == "__expr__" || name == "-100") return "__expr__";
@@ -13,7 +13,7 @@ std::string DataSources::plugin_of(const Field& reference) const {
   if (name == "-- Grafana --" || name == "grafana") return "grafana";
   if (const auto used = reference_at(name, 0))
     if (const auto declared = plugins_.find(used->name); declared != plugins_.end()) return declared->second;
-  std::string type = reference["type"].label();
+  std::string type = label_of(reference["type"]);
   if (!type.empty() && type != "datasource" && !type.starts_with('$')) return type;
   // Old files have only the name that somebody gave it. LogQL is the one other language that is written into `expr`.
   return lower_case(name).find("loki") == std::string::npos ? "" : "loki";
@@ -26,8 +26,8 @@ bool DataSources::answers_promql(std::string_view plugin) {
   return name.empty();
 }
 
-std::string plugin_of_resource(const Field& query) {
-  const std::string plugin = query["group"].or_else(query["kind"]).label();
+std::string plugin_of_resource(const Cursor& query) {
+  const std::string plugin = label_of(query["group"].or_else(query["kind"]));
   return plugin == "DataQuery" ? "" : plugin;
 }
 

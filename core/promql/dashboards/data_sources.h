@@ -13,7 +13,7 @@ class DataSources {
   /// Notes the plugin that an input or a variable stands for.
   void declare(std::string_view name, std::string plugin) { plugins_[std::string(name)] = std::move(plugin); }
   /// The plugin that a `datasource` field refers to, such as "loki". Empty if the file does not say.
-  std::string plugin_of(const Field& reference) const;
+  std::string plugin_of(const Cursor& reference) const;
   /// Whether the plugin answers PromQL. One that the file does not name is taken to.
   static bool answers_promql(std::string_view plugin);
 
@@ -22,6 +22,6 @@ class DataSources {
 };
 
 /// The plugin of a query in schema V2.
-std::string plugin_of_resource(const Field& query);
+std::string plugin_of_resource(const Cursor& query);
 
 }  // namespace netsplit::promql::dashboards

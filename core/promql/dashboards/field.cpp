@@ -9,23 +9,17 @@
 
 namespace netsplit::promql::dashboards {
 
-std::optional<double> Field::number() const {
-  const std::optional<double> value = parse_float(without_padding(text()));
+std::optional<double> number_in(const Cursor& field) {
+  const std::optional<double> value = parse_float(trimmed(field.text()));
   return value && std::isfinite(*value) ? value : std::nullopt;
-}
-
-std::vector<Field> Field::items() const {
-  std::vector<Field> all;
-  if (json_) json_->for_each([&](Json item) { all.emplace_back(item); });
-  return all;
 }
 
 std::string short_label(std::string_view text) {
   constexpr std::size_t kLongestLabel = 200;
-  const std::string whole = without_secrets(one_line(without_padding(text), 4096));
+  const std::string whole = without_secrets(one_line(trimmed(text), 4096));
   std::size_t end = std::min(whole.size(), kLongestLabel);
   while (end < whole.size() && (static_cast<unsigned char>(whole[end]) & 0xc0) == 0x80) --end;
-  return std::string(without_padding(std::string_view(whole).substr(0, end)));
+  return std::string(trimmed(std::string_view(whole).substr(0, end)));
 }
 
 std::string without_secrets(std::string_view text) {
@@ -45,12 +39,6 @@ std::string without_secrets(std::string_view text) {
     text.remove_prefix(end);
   }
   return without_credentials(kept.append(text));
-}
-
-std::string_view without_padding(std::string_view text) {
-  const std::size_t begin = text.find_first_not_of(" \t\r\n");
-  if (begin == std::string_view::npos) return {};
-  return text.substr(begin, text.find_last_not_of(" \t\r\n") + 1 - begin);
 }
 
 void add_once(std::vector<std::string>& lines, std::string line) {

@@ -49,11 +49,11 @@ std::string legend_of(const TargetAnswer& answer, const Labels& labels) {
   for (std::size_t open = rest.find("{{"); open != std::string_view::npos; open = rest.find("{{")) {
     const std::size_t close = rest.find("}}", open);
     if (close == std::string_view::npos) break;
-    name.append(rest.substr(0, open)).append(labels.get(without_padding(rest.substr(open + 2, close - open - 2))));
+    name.append(rest.substr(0, open)).append(labels.get(trimmed(rest.substr(open + 2, close - open - 2))));
     rest.remove_prefix(close + 2);
   }
   name += rest;
-  if (without_padding(name).empty()) name = labels.empty() ? "Value" : to_selector(labels);
+  if (trimmed(name).empty()) name = labels.empty() ? "Value" : to_selector(labels);
   return answer.copy.empty() || name.starts_with(answer.copy) ? name : answer.copy + ": " + name;
 }
 
@@ -163,7 +163,7 @@ class PanelEvaluator {
                                       ? instant_query(storage_, query, last_, options)
                                       : range_query(storage_, query, data_.first, last_, data_.step, options);
     if (const auto* error = std::get_if<QueryError>(&result))
-      return error->message.find("its budget of") == std::string::npos ? failed(error->line(text)) : over_budget();
+      return error->over_budget ? over_budget() : failed(error->line(text));
     data_.samples += std::get<QueryResult>(result).samples;
     return std::move(std::get<QueryResult>(result).series);
   }

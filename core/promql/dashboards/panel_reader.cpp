@@ -5,7 +5,6 @@
 #include "core/promql/dashboards/panel_style.h"
 #include "core/promql/format.h"
 #include "core/text/plain_text.h"
-#include "core/text/refusal.h"
 
 namespace netsplit::promql::dashboards {
 namespace {
@@ -13,20 +12,19 @@ namespace {
 /// Where the two schemas keep the parts of a panel.
 struct PanelParts {
   std::string type;
-  Field title;
-  Field style;
-  Field queries;
-  Field query_options;
-  Field transformations;
+  Cursor title;
+  Cursor style;
+  Cursor queries;
+  Cursor query_options;
+  Cursor transformations;
 };
 
-PanelParts parts_of(const Field& json) {
-  const Field spec = json["spec"];
-  if (!spec.exists())
-    return {json["type"].label(), json["title"], json, json["targets"], json, json["transformations"]};
-  const Field data = spec["data"]["spec"];
-  const Field style = spec["vizConfig"];
-  return {style["group"].or_else(style["kind"]).label(),
+PanelParts parts_of(const Cursor& json) {
+  const Cursor spec = json["spec"];
+  if (!spec) return {label_of(json["type"]), json["title"], json, json["targets"], json, json["transformations"]};
+  const Cursor data = spec["data"]["spec"];
+  const Cursor style = spec["vizConfig"];
+  return {label_of(style["group"].or_else(style["kind"])),
           spec["title"],
           style["spec"],
           data["queries"],
@@ -45,42 +43,42 @@ std::optional<Panel::Kind> kind_of_panel(std::string_view type) {
 
 /// Takes a column's heading and unit from what renames and overrides it, since the panel's own unit may be wrong for it.
 void read_column(const PanelParts& parts, std::string name, Target& target) {
-  for (const Field& step : parts.transformations.items())
-    if (std::string renamed = step["spec"].or_else(step)["options"]["renameByName"][name].label(); !renamed.empty())
+  for (const Cursor& step : parts.transformations.items())
+    if (std::string renamed = label_of(step["spec"].or_else(step)["options"]["renameByName"][name]); !renamed.empty())
       name = std::move(renamed);
   target.column = name;
-  for (const Field& style : parts.style["styles"].items()) {
+  for (const Cursor& style : parts.style["styles"].items()) {
     if (style["pattern"].text() != name) continue;
-    if (!style["alias"].label().empty()) target.column = style["alias"].label();
-    target.unit = style["unit"].label();
+    if (!label_of(style["alias"]).empty()) target.column = label_of(style["alias"]);
+    target.unit = label_of(style["unit"]);
   }
-  for (const Field& entry : parts.style["fieldConfig"]["overrides"].items()) {
+  for (const Cursor& entry : parts.style["fieldConfig"]["overrides"].items()) {
     const std::string_view matched = entry["matcher"]["options"].text();
     if (matched != name && matched != target.column) continue;
-    for (const Field& property : entry["properties"].items()) {
-      if (property["id"].text() == "unit") target.unit = property["value"].label();
-      if (property["id"].text() == "displayName" && !property["value"].label().empty())
-        target.column = property["value"].label();
+    for (const Cursor& property : entry["properties"].items()) {
+      if (property["id"].text() == "unit") target.unit = label_of(property["value"]);
+      if (property["id"].text() == "displayName" && !label_of(property["value"]).empty())
+        target.column = label_of(property["value"]);
     }
   }
 }
 
-void read_time_settings(const Field& json, Panel& panel) {
+void read_time_settings(const Cursor& json, Panel& panel) {
   for (const auto& [field, name] : {std::pair("interval", "minimum interval"), std::pair("timeShift", "time shift")})
-    if (const std::string value = json[field].label(); !value.empty())
+    if (const std::string value = label_of(json[field]); !value.empty())
       add_once(panel.not_drawn, fmt::format("{} {}", name, value));
-  const std::string from = json["timeFrom"].label();
+  const std::string from = label_of(json["timeFrom"]);
   panel.relative_time = parse_millis(from.starts_with("now-") ? from.substr(4) : from).value_or(0);
   if (panel.relative_time == 0 && !from.empty()) add_once(panel.not_drawn, "relative time " + from);
 }
 
-void read_target(const Field& json, const PanelParts& parts, const DataSources& sources, Panel& panel) {
-  const bool resource = json["spec"].exists();
-  const Field head = resource ? json["spec"] : json;
-  const Field body = resource ? head["query"]["spec"] : json;
-  const std::string id = head["refId"].label();
+void read_target(const Cursor& json, const PanelParts& parts, const DataSources& sources, Panel& panel) {
+  const bool resource = static_cast<bool>(json["spec"]);
+  const Cursor head = resource ? json["spec"] : json;
+  const Cursor body = resource ? head["query"]["spec"] : json;
+  const std::string id = label_of(head["refId"]);
   const std::string name = id.empty() ? "a query" : "query " + id;
-  if (head["hide"].is_true() || head["hidden"].is_true()) return;
+  if (head["hide"].is("true") || head["hidden"].is("true")) return;
 
   std::string plugin = resource ? plugin_of_resource(head["query"]) : sources.plugin_of(json["datasource"]);
   // A query's own data source counts only in a mixed panel. Elsewhere it may be left over from an earlier one.
@@ -88,15 +86,15 @@ void read_target(const Field& json, const PanelParts& parts, const DataSources& 
     plugin = std::move(common);
   if (plugin == "__expr__") return add_once(panel.not_drawn, name + ", which is an expression of Grafana's");
   if (!DataSources::answers_promql(plugin)) return add_once(panel.not_drawn, name + " of the data source " + plugin);
-  const std::string_view written = without_padding(body["expr"].text());
+  const std::string_view written = trimmed(body["expr"].text());
   if (written.empty()) return add_once(panel.not_drawn, name + ", which has no PromQL");
 
   Target target{.query = without_secrets(written),
-                .legend = body["legendFormat"].label(),
+                .legend = label_of(body["legendFormat"]),
                 .true_query = without_secrets(body["trueExpr"].text()),
-                .instant = body["instant"].is_true() && !body["range"].is_true(),
-                .column = body["columnTitle"].label(),
-                .unit = body["columnUnit"].label(),
+                .instant = body["instant"].is("true") && !body["range"].is("true"),
+                .column = label_of(body["columnTitle"]),
+                .unit = label_of(body["columnUnit"]),
                 .buckets = body["format"].text() == "heatmap"};
   if (target.query != written) add_once(panel.not_drawn, "the URL in " + name);
   if (target.legend == "__auto") target.legend.clear();
@@ -118,33 +116,33 @@ void note_placement(const Placement& placement, Panel& panel) {
 
 }  // namespace
 
-void read_panel(const Field& json, const Placement& placement, const DataSources& sources, Dashboard& into) {
+void read_panel(const Cursor& json, const Placement& placement, const DataSources& sources, Dashboard& into) {
   const PanelParts parts = parts_of(json);
   const std::optional<Panel::Kind> kind = kind_of_panel(parts.type);
-  Panel panel{.title = parts.title.label(), .row = placement.row, .width = placement.width};
+  Panel panel{.title = label_of(parts.title), .row = placement.row, .width = placement.width};
   const auto leave_out = [&](std::string_view why) {
     into.not_drawn.push_back(
         fmt::format("panel {}: {}", panel.title.empty() ? "without a title" : in_quotes(panel.title), why));
   };
-  if (!kind && json["spec"].or_else(json)["libraryPanel"].exists())
+  if (!kind && json["spec"].or_else(json)["libraryPanel"])
     return leave_out("it is a library panel, which is not in the file");
   if (!kind) return leave_out(parts.type.empty() ? "it has no type" : "the type " + parts.type + " is not drawn");
   panel.kind = *kind;
 
-  const std::vector<Field> queries = parts.queries.items();
+  const std::vector<Cursor> queries = parts.queries.items();
   if (queries.size() > kMaxTargets)
-    refuse("", fmt::format("found {} queries in the panel {}, expected at most {}", queries.size(),
-                           in_quotes(panel.title), kMaxTargets));
-  for (const Field& line : json["notDrawn"].items()) add_once(panel.not_drawn, line.label());
-  for (const Field& query : queries) read_target(query, parts, sources, panel);
+    throw FileError(fmt::format("found {} queries in the panel {}, expected at most {}", queries.size(),
+                                in_quotes(panel.title), kMaxTargets));
+  for (const Cursor& line : json["notDrawn"].items()) add_once(panel.not_drawn, label_of(line));
+  for (const Cursor& query : queries) read_target(query, parts, sources, panel);
   if (panel.targets.empty())
     return leave_out(panel.not_drawn.empty() ? "it shows no query" : "cannot draw " + panel.not_drawn.front());
   read_style(parts.style, parts.type, panel);
-  for (const Field& step : parts.transformations.items())
-    if (!step["spec"].or_else(step)["disabled"].is_true())
+  for (const Cursor& step : parts.transformations.items())
+    if (!step["spec"].or_else(step)["disabled"].is("true"))
       add_once(panel.not_drawn,
                "transformation " +
-                   step["id"].or_else(step["spec"]["id"]).or_else(step["group"]).or_else(step["kind"]).label());
+                   label_of(step["id"].or_else(step["spec"]["id"]).or_else(step["group"]).or_else(step["kind"])));
   read_time_settings(parts.query_options, panel);
   note_placement(placement, panel);
   into.panels.push_back(std::move(panel));

@@ -17,6 +17,6 @@ struct Placement {
 
 /// Adds a classic panel or an element of schema V2 to the dashboard, or a line that says why not. May refuse
 /// (core/text/refusal.h).
-void read_panel(const Field& json, const Placement& placement, const DataSources& sources, Dashboard& into);
+void read_panel(const Cursor& json, const Placement& placement, const DataSources& sources, Dashboard& into);
 
 }  // namespace netsplit::promql::dashboards

@@ -15,11 +15,8 @@ constexpr double kBaseThreshold = -std::numeric_limits<double>::infinity();
 
 std::vector<double> comma_separated_numbers(std::string_view text) {
   std::vector<double> numbers;
-  while (!text.empty()) {
-    const std::size_t end = std::min(text.find_first_of(",)"), text.size());
-    if (const auto number = parse_float(without_padding(text.substr(0, end)))) numbers.push_back(*number);
-    text.remove_prefix(std::min(end + 1, text.size()));
-  }
+  for (const std::string_view word : words_in(text, ",)"))
+    if (const auto number = parse_float(trimmed(word))) numbers.push_back(*number);
   return numbers;
 }
 
@@ -50,30 +47,30 @@ void read_reducer(const std::string& name, Panel& panel) {
     add_once(panel.not_drawn, "reducer " + name + " (the last value is shown)");
 }
 
-void read_steps(const Field& thresholds, Panel& panel) {
+void read_steps(const Cursor& thresholds, Panel& panel) {
   const bool relative = thresholds["mode"].text() == "percentage";
   const double low = panel.min.value_or(0);
   const double high = panel.max.value_or(panel.unit == "percentunit" ? 1 : 100);
-  for (const Field& step : thresholds["steps"].or_else(thresholds).items()) {
-    if (!step.is(Json::Kind::object)) continue;
-    std::optional<double> from = step["value"].number();
+  for (const Cursor& step : thresholds["steps"].or_else(thresholds).items()) {
+    if (!step.is_map()) continue;
+    std::optional<double> from = number_in(step["value"]);
     if (from && relative) from = low + (high - low) * *from / 100;
     panel.thresholds.push_back({from.value_or(kBaseThreshold), level_of_colour(step["color"].text())});
   }
 }
 
-void read_graph_style(const Field& style, Panel& panel) {
-  const std::vector<Field> axes = style["yaxes"].or_else(style["y_formats"]).items();
+void read_graph_style(const Cursor& style, Panel& panel) {
+  const std::vector<Cursor> axes = style["yaxes"].or_else(style["y_formats"]).items();
   if (!axes.empty()) {
-    panel.unit = axes[0]["format"].or_else(axes[0]).label();
-    panel.min = axes[0]["min"].number();
-    panel.max = axes[0]["max"].number();
-    if (axes[0]["logBase"].number() > 1) add_once(panel.not_drawn, "logarithmic axis");
+    panel.unit = label_of(axes[0]["format"].or_else(axes[0]));
+    panel.min = number_in(axes[0]["min"]);
+    panel.max = number_in(axes[0]["max"]);
+    if (number_in(axes[0]["logBase"]) > 1) add_once(panel.not_drawn, "logarithmic axis");
   }
-  panel.stacked = style["stack"].is_true();
-  if (panel.stacked && style["percentage"].is_true()) add_once(panel.not_drawn, "stacking to 100 %");
-  for (const Field& threshold : style["thresholds"].items()) {
-    const std::optional<double> value = threshold["value"].number();
+  panel.stacked = style["stack"].is("true");
+  if (panel.stacked && style["percentage"].is("true")) add_once(panel.not_drawn, "stacking to 100 %");
+  for (const Cursor& threshold : style["thresholds"].items()) {
+    const std::optional<double> value = number_in(threshold["value"]);
     if (!value) continue;
     const Threshold::Level level = level_of_colour(threshold["colorMode"].text());
     const bool below = threshold["op"].text() == "lt";
@@ -81,33 +78,34 @@ void read_graph_style(const Field& style, Panel& panel) {
     panel.thresholds.push_back({*value, below ? Threshold::Level::good : level});
   }
   if (!style["seriesOverrides"].items().empty()) add_once(panel.not_drawn, "overrides");
-  if (style["alert"].exists()) add_once(panel.not_drawn, "alert");
+  if (style["alert"]) add_once(panel.not_drawn, "alert");
 }
 
-void read_singlestat_style(const Field& style, Panel& panel) {
-  panel.unit = style["format"].label();
-  read_reducer(style["valueName"].exists() ? style["valueName"].label() : "avg", panel);
-  if (style["gauge"]["show"].is_true()) {
+void read_singlestat_style(const Cursor& style, Panel& panel) {
+  panel.unit = label_of(style["format"]);
+  read_reducer(style["valueName"] ? label_of(style["valueName"]) : "avg", panel);
+  if (style["gauge"]["show"].is("true")) {
     panel.kind = Panel::Kind::gauge;
-    panel.min = style["gauge"]["minValue"].number();
-    panel.max = style["gauge"]["maxValue"].number();
+    panel.min = number_in(style["gauge"]["minValue"]);
+    panel.max = number_in(style["gauge"]["maxValue"]);
   }
-  for (const Field& map : style["valueMaps"].items())
+  for (const Cursor& map : style["valueMaps"].items())
     if (map["value"].text() != "null") add_once(panel.not_drawn, "value mappings");
-  if (panel.kind != Panel::Kind::gauge && !style["colorValue"].is_true() && !style["colorBackground"].is_true()) return;
+  if (panel.kind != Panel::Kind::gauge && !style["colorValue"].is("true") && !style["colorBackground"].is("true"))
+    return;
   const std::vector<double> limits = comma_separated_numbers(style["thresholds"].text());
-  const std::vector<Field> colours = style["colors"].items();
+  const std::vector<Cursor> colours = style["colors"].items();
   for (std::size_t i = 0; !limits.empty() && i <= limits.size() && i < colours.size(); ++i)
     panel.thresholds.push_back({i == 0 ? kBaseThreshold : limits[i - 1], level_of_colour(colours[i].text())});
 }
 
-void read_field_config(const Field& style, Panel& panel) {
-  const Field options = style["options"];
-  const Field defaults = options["fieldOptions"]["defaults"].or_else(style["fieldConfig"]["defaults"]);
-  const Field custom = defaults["custom"];
-  panel.unit = defaults["unit"].label();
-  panel.min = defaults["min"].number();
-  panel.max = defaults["max"].number();
+void read_field_config(const Cursor& style, Panel& panel) {
+  const Cursor options = style["options"];
+  const Cursor defaults = options["fieldOptions"]["defaults"].or_else(style["fieldConfig"]["defaults"]);
+  const Cursor custom = defaults["custom"];
+  panel.unit = label_of(defaults["unit"]);
+  panel.min = number_in(defaults["min"]);
+  panel.max = number_in(defaults["max"]);
   if (!defaults["mappings"].items().empty()) add_once(panel.not_drawn, "value mappings");
   if (!style["styles"].items().empty()) add_once(panel.not_drawn, "column styles");
   // Every panel is saved with a threshold at 80, whether it shows thresholds or not.
@@ -117,22 +115,21 @@ void read_field_config(const Field& style, Panel& panel) {
     panel.stacked = stacking == "normal" || stacking == "percent";
     if (stacking == "percent") add_once(panel.not_drawn, "stacking to 100 %");
     if (custom["scaleDistribution"]["type"].text().ends_with("log")) add_once(panel.not_drawn, "logarithmic axis");
-    shows_thresholds = custom["thresholdsStyle"]["mode"].exists() && custom["thresholdsStyle"]["mode"].text() != "off";
+    shows_thresholds = custom["thresholdsStyle"]["mode"] && custom["thresholdsStyle"]["mode"].text() != "off";
   } else if (panel.kind == Panel::Kind::heat_map) {
-    panel.unit = options["yAxis"]["unit"].or_else(style["yAxis"]["format"]).or_else(defaults["unit"]).label();
+    panel.unit = label_of(options["yAxis"]["unit"].or_else(style["yAxis"]["format"]).or_else(defaults["unit"]));
   } else if (panel.kind != Panel::Kind::table) {
-    const std::vector<Field> reducers = options["reduceOptions"].or_else(options["fieldOptions"])["calcs"].items();
-    if (!reducers.empty()) read_reducer(reducers[0].label(), panel);
-    const Field colouring = defaults["color"]["mode"];
-    shows_thresholds =
-        options["colorMode"].text() != "none" && (!colouring.exists() || colouring.text() == "thresholds");
+    const std::vector<Cursor> reducers = options["reduceOptions"].or_else(options["fieldOptions"])["calcs"].items();
+    if (!reducers.empty()) read_reducer(label_of(reducers[0]), panel);
+    const Cursor colouring = defaults["color"]["mode"];
+    shows_thresholds = options["colorMode"].text() != "none" && (!colouring || colouring.text() == "thresholds");
   }
   if (shows_thresholds) read_steps(defaults["thresholds"].or_else(options["fieldOptions"]["thresholds"]), panel);
 }
 
 }  // namespace
 
-void read_style(const Field& style, std::string_view type, Panel& panel) {
+void read_style(const Cursor& style, std::string_view type, Panel& panel) {
   if (type == "graph")
     read_graph_style(style, panel);
   else if (type.find("singlestat") != std::string_view::npos)

@@ -9,7 +9,6 @@
 #include "core/promql/credentials.h"
 #include "core/promql/dashboards/variables.h"
 #include "core/text/plain_text.h"
-#include "core/text/refusal.h"
 
 namespace netsplit::promql::dashboards {
 namespace {
@@ -21,11 +20,11 @@ struct DeclaredVariable {
   bool picks_source = false;
 };
 
-Field body_of(const Field& variable) { return variable["spec"].or_else(variable); }
+Cursor body_of(const Cursor& variable) { return variable["spec"].or_else(variable); }
 
 /// "query", also for the kind QueryVariable of schema V2.
-std::string type_of_variable(const Field& variable) {
-  std::string type = lower_case(variable["kind"].or_else(variable["type"]).label());
+std::string type_of_variable(const Cursor& variable) {
+  std::string type = lower_case(label_of(variable["kind"].or_else(variable["type"])));
   if (type.ends_with("variable")) type.resize(type.size() - 8);
   return type.empty() ? "query" : type;
 }
@@ -43,69 +42,68 @@ std::vector<std::string> listed_options(std::string_view list) {
   }
   for (std::string& option : options) {
     const std::size_t colon = option.rfind(" : ");
-    option =
-        without_secrets(without_padding(std::string_view(option).substr(colon == std::string::npos ? 0 : colon + 3)));
+    option = without_secrets(trimmed(std::string_view(option).substr(colon == std::string::npos ? 0 : colon + 3)));
   }
   std::erase(options, "");
   return options;
 }
 
-std::string saved_value(const Field& value) {
+std::string saved_value(const Cursor& value) {
   // Grafana's "auto" follows the width of the window. So does this, and it never is too short for a rate.
   return value.text().starts_with("$__auto") ? "$__rate_interval" : without_secrets(value.text());
 }
 
-void read_choice(const Field& body, Variable& variable) {
-  const Field value = body["current"]["value"];
-  for (const Field& item : value.items())
+void read_choice(const Cursor& body, Variable& variable) {
+  const Cursor value = body["current"]["value"];
+  for (const Cursor& item : value.items())
     if (variable.several.size() < kMaxOptions && !item.text().empty()) variable.several.push_back(saved_value(item));
   variable.chosen = variable.several.empty() ? saved_value(value) : option_for_several(variable);
   if (variable.several.size() < 2) variable.several.clear();
 }
 
-std::vector<std::string> fixed_options(const Field& body, std::string_view type, const Variable& variable) {
+std::vector<std::string> fixed_options(const Cursor& body, std::string_view type, const Variable& variable) {
   const std::string query = without_secrets(body["query"].text());
-  if (type == "constant") return {body["query"].exists() ? query : variable.chosen};
+  if (type == "constant") return {body["query"] ? query : variable.chosen};
   if (type == "textbox" || type == "text") return {variable.chosen.empty() ? query : variable.chosen};
   if (type == "switch")
     return {saved_value(body["disabledValue"].or_else(body["current"])),
             saved_value(body["enabledValue"].or_else(body["current"]))};
   std::vector<std::string> options = listed_options(query);
   if (options.empty())
-    for (const Field& option : body["options"].items())
+    for (const Cursor& option : body["options"].items())
       if (option["value"].text() != Variable::kAll) options.push_back(saved_value(option["value"]));
-  if (type == "interval" && body["auto"].is_true()) {
+  if (type == "interval" && body["auto"].is("true")) {
     std::erase(options, "auto");
     options.insert(options.begin(), "$__rate_interval");
   }
   if (options.size() > kMaxOptions)
-    refuse("", fmt::format("found more than {} options of the variable {}, expected fewer", kMaxOptions,
-                           in_quotes(variable.name)));
+    throw FileError(fmt::format("found more than {} options of the variable {}, expected fewer", kMaxOptions,
+                                in_quotes(variable.name)));
   return options;
 }
 
 /// The reason if it cannot be asked.
-std::string read_variable_query(const Field& body, const DataSources& sources, Variable& variable) {
-  const Field query = body["query"];
-  const std::string plugin = query["spec"].exists() ? plugin_of_resource(query) : sources.plugin_of(body["datasource"]);
+std::string read_variable_query(const Cursor& body, const DataSources& sources, Variable& variable) {
+  const Cursor query = body["query"];
+  const std::string plugin = query["spec"] ? plugin_of_resource(query) : sources.plugin_of(body["datasource"]);
   if (!DataSources::answers_promql(plugin)) return "it asks the data source " + plugin;
-  const Field text = query["spec"]["query"].or_else(query["spec"]["__legacyStringValue"]).or_else(query["query"]);
+  const Cursor text = query["spec"]["query"].or_else(query["spec"]["__legacyStringValue"]).or_else(query["query"]);
   const std::string_view written = text.or_else(query).text();
-  variable.query = without_secrets(without_padding(written.empty() ? body["definition"].text() : written));
+  variable.query = without_secrets(trimmed(written.empty() ? body["definition"].text() : written));
   if (variable.query.empty()) return "it has no query";
   variable.regex = without_secrets(body["regex"].text());
   return {};
 }
 
-DeclaredVariable read_variable(const Field& json, const DataSources& sources) {
-  const Field body = body_of(json);
+DeclaredVariable read_variable(const Cursor& json, const DataSources& sources) {
+  const Cursor body = body_of(json);
   const std::string type = type_of_variable(json);
-  DeclaredVariable declared{.variable = {.name = body["name"].label()}, .picks_source = type == "datasource"};
+  DeclaredVariable declared{.variable = {.name = label_of(body["name"])}, .picks_source = type == "datasource"};
   Variable& variable = declared.variable;
-  variable.multi = body["multi"].is_true();
+  variable.multi = body["multi"].is("true");
   // Grafana lets a reader tick every value of such a variable, and All stands for that here.
-  variable.offers_all = body["includeAll"].is_true() || (variable.multi && type == "query");
-  if (body["includeAll"].is_true()) variable.all_value = without_secrets(body["allValue"].text());
+  variable.offers_all = body["includeAll"].is("true") || (variable.multi && type == "query");
+  if (body["includeAll"].is("true")) variable.all_value = without_secrets(body["allValue"].text());
   variable.hidden = body["hide"].text() == "2" || body["hide"].text() == "hideVariable" || type == "constant";
   read_choice(body, variable);
   if (declared.picks_source) {
@@ -117,7 +115,7 @@ DeclaredVariable read_variable(const Field& json, const DataSources& sources) {
     if (!declared.problem.empty()) set_options(variable, {});
   } else if (type == "custom" || type == "constant" || type == "interval" || type == "textbox" || type == "text" ||
              type == "switch") {
-    if (body["current"].is(Json::Kind::string)) variable.chosen = saved_value(body["current"]);
+    if (body["current"].is(Cursor::Shape::text)) variable.chosen = saved_value(body["current"]);
     set_options(variable, fixed_options(body, type, variable));
   } else {
     declared.problem = fmt::format("variables of the type {} are not applied", type);
@@ -175,29 +173,29 @@ void drop_malformed_queries(Dashboard& dashboard) {
 
 }  // namespace
 
-DataSources read_data_sources(const Field& inputs, std::span<const Field> variables) {
+DataSources read_data_sources(const Cursor& inputs, std::span<const Cursor> variables) {
   DataSources sources;
-  for (const Field& input : inputs.items())
-    if (input["type"].text() == "datasource") sources.declare(input["name"].text(), input["pluginId"].label());
-  for (const Field& variable : variables) {
-    const Field body = body_of(variable);
+  for (const Cursor& input : inputs.items())
+    if (input["type"].text() == "datasource") sources.declare(input["name"].text(), label_of(input["pluginId"]));
+  for (const Cursor& variable : variables) {
+    const Cursor body = body_of(variable);
     if (type_of_variable(variable) == "datasource")
-      sources.declare(body["name"].text(), body["pluginId"].or_else(body["query"]).label());
+      sources.declare(body["name"].text(), label_of(body["pluginId"].or_else(body["query"])));
   }
   return sources;
 }
 
-void read_variables(const Field& inputs, std::span<const Field> variables, const DataSources& sources,
+void read_variables(const Cursor& inputs, std::span<const Cursor> variables, const DataSources& sources,
                     Dashboard& into) {
   std::vector<DeclaredVariable> declared;
-  for (const Field& input : inputs.items()) {
+  for (const Cursor& input : inputs.items()) {
     if (input["type"].text() != "constant") continue;
     const std::string value = saved_value(input["value"]);
-    declared.push_back({{.name = input["name"].label(), .options = {value}, .chosen = value, .hidden = true}});
+    declared.push_back({{.name = label_of(input["name"]), .options = {value}, .chosen = value, .hidden = true}});
   }
   if (const std::size_t count = declared.size() + variables.size(); count > kMaxVariables)
-    refuse("", fmt::format("found {} variables, expected at most {}", count, kMaxVariables));
-  for (const Field& variable : variables) declared.push_back(read_variable(variable, sources));
+    throw FileError(fmt::format("found {} variables, expected at most {}", count, kMaxVariables));
+  for (const Cursor& variable : variables) declared.push_back(read_variable(variable, sources));
 
   NameSet used = used_names(into.panels, declared);
   for (DeclaredVariable& each : declared) {

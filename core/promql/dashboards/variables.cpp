@@ -20,9 +20,9 @@ bool is_among(const OptionList& options, std::string_view value) {
 /// What is between the parentheses, if the text is a call of this function.
 std::optional<std::string_view> arguments_of(std::string_view text, std::string_view function) {
   if (!text.starts_with(function) || !text.ends_with(')')) return std::nullopt;
-  text = without_padding(text.substr(function.size()));
+  text = trimmed(text.substr(function.size()));
   if (!text.starts_with('(')) return std::nullopt;
-  return without_padding(text.substr(1, text.size() - 2));
+  return trimmed(text.substr(1, text.size() - 2));
 }
 
 /// As Grafana hands a series to a variable's regular expression: `up{job="api"}`.
@@ -57,8 +57,8 @@ std::vector<Labels> selected_series(std::string_view selector, const Storage& st
 OptionList label_values_of(std::string_view arguments, const Storage& storage) {
   const std::size_t comma = arguments.rfind(',');
   if (comma == std::string_view::npos) return storage.label_values(arguments);
-  const std::string_view label = without_padding(arguments.substr(comma + 1));
-  const std::string_view selector = without_padding(arguments.substr(0, comma));
+  const std::string_view label = trimmed(arguments.substr(comma + 1));
+  const std::string_view selector = trimmed(arguments.substr(0, comma));
   if (selector.empty() || selector == "{}") return storage.label_values(label);
   OptionList values;
   for (const Labels& labels : selected_series(selector, storage)) values.emplace_back(labels.get(label));
@@ -123,7 +123,7 @@ std::string interpolate_pattern(std::string_view text, std::span<const Variable>
 
 OptionList options_of(const Variable& variable, std::span<const Variable> variables, const Storage& storage,
                       const Window& window) {
-  OptionList values = answers_to(without_padding(interpolate(variable.query, variables, window)), storage, window.to);
+  OptionList values = answers_to(trimmed(interpolate(variable.query, variables, window)), storage, window.to);
   if (!variable.regex.empty()) values = filtered_by(interpolate_pattern(variable.regex, variables, window), values);
   std::set<std::string> distinct(values.begin(), values.end());
   distinct.erase("");

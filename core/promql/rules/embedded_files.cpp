@@ -8,11 +8,9 @@
 namespace netsplit::promql::rules {
 namespace {
 
-std::span<const Yaml> entries_of(const Yaml& object, std::string_view kind, std::string_view key) {
-  const Yaml* own_kind = find_field(object, "kind");
-  const Yaml* map = find_field(object, key);
-  if (!own_kind || own_kind->text != kind || !map) return {};
-  return map->items;
+std::vector<Cursor> entries_of(const Yaml& manifest, std::string_view kind, std::string_view key) {
+  const Cursor object(manifest);
+  return object["kind"].is(kind) ? object[key].items() : std::vector<Cursor>();
 }
 
 /// Generated files often have their keys in quotation marks.
@@ -29,20 +27,19 @@ std::vector<std::string> embedded_files(std::span<const Yaml> manifests, std::st
   constexpr std::size_t kMostFiles = 100;  // Each may be padded to the length of the manifests.
   std::vector<std::string> files;
   for (const Yaml& object : manifests)
-    for (const auto entries : {entries_of(object, "ConfigMap", "data"), entries_of(object, "Secret", "stringData")})
-      for (const Yaml& entry : entries) {
-        if (!has_top_field(entry.text, field)) continue;
+    for (const auto& entries : {entries_of(object, "ConfigMap", "data"), entries_of(object, "Secret", "stringData")})
+      for (const Cursor& entry : entries) {
+        if (!has_top_field(std::string(entry.text()), field)) continue;
         if (files.size() == kMostFiles)
-          refuse_at(entry.line, fmt::format("found more than {} files in the manifests, expected fewer", kMostFiles));
-        files.push_back(std::string(entry.line, '\n') + entry.text);
+          entry.refuse(fmt::format("found more than {} files in the manifests, expected fewer", kMostFiles));
+        files.push_back(std::string(entry.line(), '\n') + std::string(entry.text()));
       }
   if (!files.empty()) return files;
   for (const Yaml& object : manifests)
-    for (const Yaml& entry : entries_of(object, "Secret", "data"))
-      if (entry.key.find(".yml") != std::string::npos || entry.key.find(".yaml") != std::string::npos)
-        refuse_at(entry.line,
-                  fmt::format("found a Secret in base64, expected {}; decode its key {} and pass the result", expected,
-                              in_quotes(entry.key)));
+    for (const Cursor& entry : entries_of(object, "Secret", "data"))
+      if (entry.key().find(".yml") != std::string::npos || entry.key().find(".yaml") != std::string::npos)
+        entry.refuse(fmt::format("found a Secret in base64, expected {}; decode its key {} and pass the result",
+                                 expected, in_quotes(entry.key())));
   refuse_at(manifests.front().line,
             fmt::format("found other manifests, expected {}, or a ConfigMap or a Secret that holds a file with `{}:`",
                         expected, field));

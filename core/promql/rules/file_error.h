@@ -1,14 +1,10 @@
 #pragma once
-#include <string>
 #include <variant>
+#include "core/text/file_error.h"
 
 namespace netsplit::promql::rules {
 
-/// Why a rule file or a file of unit tests is refused.
-struct FileError {
-  std::string message;  ///< One line, which begins with "line 7: " where the place is known.
-  std::string feature;  ///< Set if an expression was refused only because it uses this experimental feature.
-};
+using netsplit::FileError;
 
 template <class T>
 using OrFileError = std::variant<T, FileError>;

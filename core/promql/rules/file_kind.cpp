@@ -3,9 +3,9 @@
 #include <algorithm>
 #include <functional>
 
-#include "core/promql/rules/yaml_fields.h"
+#include "core/text/document.h"
 #include "core/text/plain_text.h"
-#include "core/text/yaml_strings.h"
+#include "core/text/words.h"
 
 namespace netsplit::promql::rules {
 namespace {
@@ -14,9 +14,7 @@ namespace {
 bool any_line(std::string_view text, const std::function<bool(std::string_view)>& test) {
   while (!text.empty()) {
     text.remove_prefix(std::min(text.size(), text.find_first_not_of(" \t")));
-    const std::string_view line = text.substr(0, text.find('\n'));
-    if (test(line)) return true;
-    text.remove_prefix(std::min(text.size(), line.size() + 1));
+    if (test(take_line(text))) return true;
   }
   return false;
 }
@@ -29,46 +27,44 @@ bool is_query_test_command(std::string_view line) {
          (line.starts_with("instant ") || line.starts_with("range from "));
 }
 
-bool has_rule_object(const Yaml& object) {
-  if (is_misspelled_rule_object(object)) return true;
-  return std::any_of(object.items.begin(), object.items.end(), [](const Yaml& field) {
-    return (field.key == "kind" && (field.text == "PrometheusRule" || field.text == "PrometheusRuleList")) ||
-           (field.key == "items" && std::any_of(field.items.begin(), field.items.end(), has_rule_object));
-  });
+template <class Test>
+bool any_item(const std::vector<Cursor>& items, Test test) {
+  return std::any_of(items.begin(), items.end(), test);
 }
 
-bool is_only_rules(const Yaml& object) {
-  const Yaml* items = find_field(object, "items");
-  return has_rule_object(object) && (!items || std::all_of(items->items.begin(), items->items.end(), is_only_rules));
+bool has_rule_object(const Cursor& object) {
+  return is_misspelled_rule_object(object) || is_one_of(object["kind"].text(), "PrometheusRule PrometheusRuleList") ||
+         any_item(object["items"].items(), has_rule_object);
 }
 
-bool has_unit_test(const Yaml& value) {
-  return value.key == "input_series" || value.key == "alert_rule_test" || value.key == "promql_expr_test" ||
-         std::any_of(value.items.begin(), value.items.end(), has_unit_test);
+bool has_other_object(const Cursor& object) {
+  return !has_rule_object(object) || any_item(object["items"].items(), has_other_object);
 }
 
-bool has_rule(const Yaml& value) {
-  return (find_field(value, "expr") && (find_field(value, "alert") || find_field(value, "record"))) ||
-         std::any_of(value.items.begin(), value.items.end(), has_rule);
+bool has_unit_test(const Cursor& value) {
+  return is_one_of(value.key(), "input_series alert_rule_test promql_expr_test") ||
+         any_item(value.items(), has_unit_test);
+}
+
+bool has_rule(const Cursor& value) {
+  return (value["expr"] && (value["alert"] || value["record"])) || any_item(value.items(), has_rule);
 }
 
 /// Whether a document is a rule, a group, or groups under a wrong key. Rules that lie deeper, as in the values of a Helm chart,
 /// belong to another tool's format.
-bool resembles_rule_file(const Yaml& document) {
+bool resembles_rule_file(const Cursor& document) {
   constexpr std::string_view kKeys[] = {"groups", "rules"};
-  const auto is_group = [](const Yaml& item) { return find_field(item, "rules") != nullptr; };
-  const auto holds_rules = [&](const Yaml& field) {
-    return !nearest_name(field.key, kKeys).empty() ||
-           (field.shape == Yaml::Shape::list && std::any_of(field.items.begin(), field.items.end(), is_group));
+  const auto is_group = [](const Cursor& item) { return static_cast<bool>(item["rules"]); };
+  const auto holds_rules = [&](const Cursor& field) {
+    return !nearest_name(field.key(), kKeys).empty() || (field.is_list() && any_item(field.items(), is_group));
   };
-  return has_rule(document) &&
-         (find_field(document, "expr") || std::any_of(document.items.begin(), document.items.end(), holds_rules));
+  return has_rule(document) && (document["expr"] || any_item(document.items(), holds_rules));
 }
 
 /// For a text without the keys that a file of tests or rules begins with. `documents` is empty after a syntax error.
-FileKind kind_by_inner_keys(std::string_view text, const std::vector<Yaml>& documents) {
-  if (std::any_of(documents.begin(), documents.end(), has_unit_test)) return FileKind::unit_tests;
-  if (std::any_of(documents.begin(), documents.end(), resembles_rule_file)) return FileKind::rules;
+FileKind kind_by_inner_keys(std::string_view text, const std::vector<Cursor>& documents) {
+  if (any_item(documents, has_unit_test)) return FileKind::unit_tests;
+  if (any_item(documents, resembles_rule_file)) return FileKind::rules;
   if (!documents.empty()) return FileKind::other;
   const auto begins_test = [](std::string_view line) {
     return line.starts_with("input_series:") || line.starts_with("- input_series:");
@@ -82,12 +78,12 @@ FileKind kind_by_inner_keys(std::string_view text, const std::vector<Yaml>& docu
 
 }  // namespace
 
-bool is_misspelled_rule_object(const Yaml& object) {
+bool is_misspelled_rule_object(const Cursor& object) {
   constexpr std::string_view kKind[] = {"PrometheusRule"};
-  const Yaml* spec = find_field(object, "spec");
-  if (!spec || !find_field(*spec, "groups") || !has_rule(*spec)) return false;
-  const Yaml* kind = find_field(object, "kind");
-  return !kind || (kind->text != kKind[0] && !nearest_name(kind->text, kKind).empty());
+  const Cursor spec = object["spec"];
+  if (!spec["groups"] || !has_rule(spec)) return false;
+  const Cursor kind = object["kind"];
+  return !kind || (kind.text() != kKind[0] && !nearest_name(kind.text(), kKind).empty());
 }
 
 bool has_prometheus1_alert(std::string_view text) {
@@ -103,21 +99,19 @@ FileKind kind_of_file(std::string_view text) {
   if (has_prometheus1_alert(text)) return FileKind::rules;
   const auto mentions = [&](std::string_view word) { return text.find(word) != std::string_view::npos; };
   const bool has_checks = mentions("alert_rule_test") || mentions("promql_expr_test") || mentions("input_series");
-  std::vector<Yaml> documents;
-  const bool damaged =
-      (has_checks || mentions("rule_files") || mentions("groups") || mentions("PrometheusRule") || mentions("expr")) &&
-      parse_yaml_strings(text, documents).has_value();
+  const bool may_be_yaml =
+      has_checks || mentions("rule_files") || mentions("groups") || mentions("PrometheusRule") || mentions("expr");
+  const Document parsed = Document::yaml(may_be_yaml ? text : "", {.keeps_spelling = true});
+  const bool damaged = parsed.error.has_value();
+  const std::vector<Cursor> documents(parsed.values.begin(), parsed.values.end());
   const auto has_key = [&](const std::string& key) {
     if (damaged) return text.starts_with(key + ':') || mentions('\n' + key + ':') || mentions('"' + key + "\":");
-    return std::any_of(documents.begin(), documents.end(), [&](const Yaml& document) {
-      return std::any_of(document.items.begin(), document.items.end(),
-                         [&](const Yaml& field) { return field.key == key; });
-    });
+    return any_item(documents, [&](const Cursor& document) { return document[key].yaml() != nullptr; });
   };
   // The server's own configuration has `rule_files`, too.
   const bool configuration = has_key("global") || has_key("scrape_configs") || has_key("alerting");
   if ((has_key("rule_files") && !configuration) || (has_key("tests") && has_checks)) return FileKind::unit_tests;
-  if (damaged ? mentions("kind: PrometheusRule") : std::any_of(documents.begin(), documents.end(), has_rule_object))
+  if (damaged ? mentions("kind: PrometheusRule") : any_item(documents, has_rule_object))
     return FileKind::rule_manifests;
   if (has_key("groups") && !has_key("apiVersion")) return FileKind::rules;
   if (has_key("kind")) return FileKind::other;
@@ -126,9 +120,8 @@ FileKind kind_of_file(std::string_view text) {
 }
 
 bool has_only_rule_objects(std::string_view text) {
-  std::vector<Yaml> documents;
-  return !parse_yaml_strings(text, documents) && !documents.empty() &&
-         std::all_of(documents.begin(), documents.end(), is_only_rules);
+  const Document parsed = Document::yaml(text, {.keeps_spelling = true});
+  return !parsed.values.empty() && !any_item(parsed.roots(), has_other_object);
 }
 
 }  // namespace netsplit::promql::rules

@@ -3,7 +3,7 @@
 #include <string_view>
 
 namespace netsplit {
-struct Yaml;
+class Cursor;
 }
 
 namespace netsplit::promql::rules {
@@ -24,7 +24,7 @@ FileKind kind_of_file(std::string_view text);
 bool has_prometheus1_alert(std::string_view text);
 
 /// Whether a manifest has the spec of a PrometheusRule, and a kind that is missing or almost that.
-bool is_misspelled_rule_object(const Yaml& object);
+bool is_misspelled_rule_object(const Cursor& object);
 
 /// Whether a text has manifests, and all of them are PrometheusRule objects.
 bool has_only_rule_objects(std::string_view text);

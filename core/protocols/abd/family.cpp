@@ -7,6 +7,7 @@
 #include "core/protocols/abd/pending_requests.h"
 #include "core/protocols/abd/server.h"
 #include "core/protocols/family.h"
+#include "core/protocols/parts/advice/family_tables.h"
 #include "core/protocols/parts/quorum_probe.h"
 
 namespace netsplit::abd {
@@ -37,10 +38,6 @@ constexpr std::array kTerms{
 
 constexpr std::array kContenders{Contender{.role = "abd.server", .title = "ABD", .name = "abd"}};
 
-constexpr std::array kCures{
-    CureEntry{"abd.server", "two more servers", "two more machines, and each write waits for one more server", {}, 2},
-};
-
 HealthProbe health_probe(const WorldSpec& spec) {
   return parts::quorum_probe<Server>(spec,
                                      [](const Server& server) { return parts::majority_view(server.config.members); });
@@ -54,9 +51,9 @@ const Family& family() {
                                   .roles = kRoles,
                                   .notes = kNotes,
                                   .terms = kTerms,
-                                  .cures = kCures,
                                   .contenders = [] { return std::span<const Contender>(kContenders); },
-                                  .health_probe = &health_probe};
+                                  .health_probe = &health_probe,
+                                  .rules = &rule_table};
   return kFamily;
 }
 

@@ -5,6 +5,7 @@
 #include <variant>
 
 #include "core/protocols/alertmanager/routing.h"
+#include "core/text/file_error.h"
 
 namespace netsplit::alertmanager {
 
@@ -13,7 +14,7 @@ inline constexpr std::string_view kFileOption = "alertmanager";
 inline constexpr std::size_t kLongestConfigFile = 1024 * 1024;
 
 /// Reads alertmanager.yml. The string is the error: "line 3: found ..., expected ...". It quotes no setting of a receiver.
-std::variant<Routing, std::string> read_config_file(std::string_view text);
+std::variant<Routing, FileError> read_config_file(std::string_view text);
 
 /// The value for kFileOption, in JSON, that is read as this routing.
 std::string write_config_file(const Routing& routing);

@@ -6,10 +6,10 @@
 #include "core/protocols/alertmanager/importer.h"
 #include "core/protocols/alertmanager/mutations.h"
 #include "core/protocols/alertmanager/pager.h"
-#include "core/protocols/alertmanager/remedies.h"
 #include "core/protocols/alertmanager/server.h"
 #include "core/protocols/alertmanager/setup.h"
 #include "core/protocols/family.h"
+#include "core/protocols/parts/advice/family_tables.h"
 
 namespace netsplit::alertmanager {
 namespace {
@@ -68,10 +68,6 @@ constexpr std::array kTerms{
                                              "usually only one of them pages.")},
 };
 
-constexpr std::array kCures{
-    CureEntry{kServerRole, "one more Alertmanager", "one more machine, and duplicate pages during a partition", {}, 1},
-};
-
 constexpr std::array kParts{
     PartKind{"alertmanager",
              told_as("Alertmanager"),
@@ -101,14 +97,12 @@ const Family& family() {
       .notes = kNotes,
       .messages = kMessages,
       .terms = kTerms,
-      .suspects = &list_suspects,
-      .cures = kCures,
       .parts = kParts,
       .synonyms = kSynonyms,
       .importers = kImporters,
       .complete_roles = &complete_servers,
       .health_probe = &health_probe,
-      .remedies = &list_remedies};
+      .rules = &rule_table};
   return kFamily;
 }
 

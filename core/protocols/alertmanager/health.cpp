@@ -4,7 +4,7 @@
 
 #include <algorithm>
 
-#include "core/contracts/suspect_setting.h"
+#include "core/contracts/spec_roles.h"
 #include "core/protocols/alertmanager/claims.h"
 #include "core/protocols/alertmanager/pager.h"
 #include "core/protocols/alertmanager/server.h"

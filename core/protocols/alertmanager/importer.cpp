@@ -12,8 +12,9 @@
 #include "core/protocols/alertmanager/config_file.h"
 #include "core/protocols/alertmanager/integration_check.h"
 #include "core/protocols/alertmanager/server.h"
-#include "core/protocols/parts/cures.h"
 #include "core/protocols/parts/monitoring_import.h"
+#include "core/protocols/parts/written_config.h"
+#include "core/text/document.h"
 #include "core/text/json_edit.h"
 #include "core/text/json_text.h"
 #include "core/text/plain_text.h"
@@ -23,11 +24,16 @@
 namespace netsplit::alertmanager {
 namespace {
 
+constexpr AssumptionKind kRoutingAssumptions[] = {
+    {"receivers-deliver",
+     "Each receiver with an integration reaches the person on call. Addresses, keys and texts were left out."},
+    {"no-external-labels", "Alerts have only the labels that they get in this run, and none of your external labels."},
+};
+
 Importer::Match recognise_config(std::string_view text) {
   if (text.size() > kLongestConfigFile || text.find("route") == std::string_view::npos) return Importer::Match::no;
-  std::vector<Yaml> documents;
-  std::vector<std::string> repeated_keys;
-  const bool is_yaml = !parse_yaml(text, documents, &repeated_keys) && documents.size() == 1;
+  const std::vector<Yaml> documents = Document::lenient_yaml(text).values;
+  const bool is_yaml = documents.size() == 1;
   // A file with a syntax error counts too, so that the error is reported as one in this kind of file.
   const auto has = [&](const std::string& key) {
     if (!is_yaml) return text.starts_with(key + ':') || text.find('\n' + key + ':') != std::string_view::npos;
@@ -47,14 +53,13 @@ std::vector<std::string> server_configs(std::string_view scenario) {
 
 /// The file itself, or the one that its manifests hold. Throws a FileError.
 std::string without_manifests(std::string_view file) {
-  using promql::rules::find_field;
   using promql::rules::refuse_at;
   if (file.size() > kLongestConfigFile) return std::string(file);
   const std::vector<Yaml> documents = promql::rules::read_documents(file);
-  if (documents.empty() || !find_field(documents.front(), "kind")) return std::string(file);
+  if (documents.empty() || !Cursor(documents.front())["kind"]) return std::string(file);
   for (const Yaml& object : documents)
-    if (const Yaml* kind = find_field(object, "kind"); kind && kind->text == "AlertmanagerConfig")
-      refuse_at(kind->line,
+    if (const Cursor kind = Cursor(object)["kind"]; kind.is("AlertmanagerConfig"))
+      refuse_at(kind.line(),
                 "found an AlertmanagerConfig, expected alertmanager.yml; the operator merges such objects into the key "
                 "alertmanager.yaml.gz of the Secret alertmanager-NAME-generated, so decode and unpack that");
   std::vector<std::string> files = promql::rules::embedded_files(documents, "route", "alertmanager.yml");
@@ -65,19 +70,15 @@ std::string without_manifests(std::string_view file) {
 }
 
 Routing read_or_refuse(std::string_view given) {
-  std::variant<Routing, std::string> read;
   try {
     const std::string file = without_manifests(given);
-    read = read_config_file(file);
-    if (auto* routing = std::get_if<Routing>(&read)) {
-      check_integrations(promql::rules::read_documents(file).front());
-      return std::move(*routing);
-    }
-  } catch (const promql::rules::FileError& error) {
-    read = error.message;
+    auto read = read_config_file(file);
+    if (const auto* error = std::get_if<FileError>(&read)) throw Refusal{error->with_line()};
+    check_integrations(promql::rules::read_documents(file).front());
+    return std::get<Routing>(std::move(read));
+  } catch (const FileError& error) {
+    throw Refusal{error.with_line()};
   }
-  const InputError error = parts::error_with_line(std::get<std::string>(read));
-  refuse(error.path, error.message);
 }
 
 std::string count_of(std::size_t count, std::string_view noun) {
@@ -87,18 +88,14 @@ std::string count_of(std::size_t count, std::string_view noun) {
 void add_config_file(std::string_view file, Imported& into) {
   const Routing routing = read_or_refuse(file);
   if (server_configs(into.scenario).empty())
-    if (const auto error = parts::ensure_monitoring(into)) refuse(error->path, error->message);
+    if (const auto error = ensure_monitoring(into)) refuse(error->path, error->message);
   const std::vector<std::string> configs = server_configs(into.scenario);
   if (configs.empty())
     refuse("/nodes", fmt::format("found no Alertmanager, expected a node of the role {}", kServerRole));
   const std::string written = write_config_file(routing);
   for (const std::string& config : configs) {
-    for (const char* option : {"group_by", "group_wait", "group_interval", "repeat_interval"}) {
-      const std::string path = path_to(config, option);
-      if (json_at(into.scenario, path).empty()) continue;
-      into.scenario = without_json(into.scenario, path);
-      into.changes.push_back({path, {}});
-    }
+    for (const char* option : {"group_by", "group_wait", "group_interval", "repeat_interval"})
+      into.remove(path_to(config, option));
     if (written.size() > kLongestText || !into.set(path_to(config, kFileOption), written))
       refuse("", fmt::format("found more than a scenario has room for ({} KiB), expected fewer or flatter routes",
                              kLongestText / 1024));
@@ -106,35 +103,34 @@ void add_config_file(std::string_view file, Imported& into) {
   into.taken.push_back(fmt::format("{}, {}, {}", count_of(routing.routes.size(), "route"),
                                    count_of(routing.receivers.size(), "receiver"),
                                    count_of(routing.inhibit_rules.size(), "inhibit rule")));
-  into.assumed.emplace_back(
-      "Each receiver with an integration reaches the person on call. Addresses, keys and texts were left out.");
-  into.assumed.emplace_back("Alerts have only the labels that they get in this run, and none of your external labels.");
+  into.assume("receivers-deliver");
+  into.assume("no-external-labels");
   into.drop_expected_failures();
 }
 
-std::optional<ImportError> add_config_files(std::span<const std::string> files, Imported& into) {
+std::optional<ImportError> add_config_files(std::span<const UserFile> files, Imported& into) {
   if (files.size() > 1) return ImportError{1, {"", "found a second configuration of Alertmanager, expected only one"}};
   return add_each(files, into, &add_config_file);
 }
 
 /// Routing may go another way than in production if it looks at a value that an import has left out.
-void add_redaction_doubts(std::string_view scenario, const Matchers& matchers, std::set<std::string>& doubts) {
+void add_redaction_caveats(std::string_view scenario, const Matchers& matchers, std::set<std::string>& caveats) {
   for (const std::string& matcher : matchers.texts()) {
     const std::string label = matcher.substr(0, matcher.find_first_of("=!"));
     if (matcher.ends_with('~' + quoted_json(alerting::kRedacted)) ||
         scenario.find(parts::redacted_label(label)) != std::string_view::npos)
-      doubts.insert(fmt::format("Alertmanager matches on the label {}, whose value was left out as a possible secret",
-                                in_quotes(label)));
+      caveats.insert(fmt::format("Alertmanager matches on the label {}, whose value was left out as a possible secret",
+                                 in_quotes(label)));
   }
 }
 
 /// A file that Alertmanager refuses pages nobody. Whether a key is right, no run can tell, so that is only a warning.
-void report_placeholders(const Routing& routing, std::set<std::string>& doubts, std::set<std::string>& warnings) {
+void report_placeholders(const Routing& routing, std::set<std::string>& caveats, std::set<std::string>& warnings) {
   const auto report = [&](const std::vector<Placeholder>& placeholders, const std::string& owner) {
     for (const Placeholder& placeholder : placeholders)
       if (placeholder.stops_start)
-        doubts.insert(fmt::format("Alertmanager refuses this file: {} of {} is a placeholder; put in any valid value",
-                                  placeholder.setting, owner));
+        caveats.insert(fmt::format("Alertmanager refuses this file: {} of {} is a placeholder; put in any valid value",
+                                   placeholder.setting, owner));
       else
         warnings.insert(
             fmt::format("{} of {} looks like a placeholder: Alertmanager would start, but could not deliver; "
@@ -149,25 +145,25 @@ void report_placeholders(const Routing& routing, std::set<std::string>& doubts, 
 
 IgnoredInput ignored_in_configs(std::string_view scenario, std::span<const Role> roles) {
   std::set<std::string> sections;
-  std::set<std::string> doubts;
+  std::set<std::string> caveats;
   std::set<std::string> warnings;
   for (const Role& role : roles) {
     const auto* server = role.as<Server>();
     if (!server) continue;
     const Routing& routing = *server->config.routing;
     sections.insert(routing.ignored_sections.begin(), routing.ignored_sections.end());
-    report_placeholders(routing, doubts, warnings);
+    report_placeholders(routing, caveats, warnings);
     for (const InhibitRule& rule : routing.inhibit_rules) {
-      add_redaction_doubts(scenario, rule.source, doubts);
-      add_redaction_doubts(scenario, rule.target, doubts);
+      add_redaction_caveats(scenario, rule.source, caveats);
+      add_redaction_caveats(scenario, rule.target, caveats);
     }
     for (std::size_t i = 0; i < routing.routes.size(); ++i) {
       const Route& route = routing.routes[i];
-      add_redaction_doubts(scenario, route.matchers, doubts);
+      add_redaction_caveats(scenario, route.matchers, caveats);
       if (route.mute_time_intervals.empty() && route.active_time_intervals.empty()) continue;
-      doubts.insert(fmt::format("the route to {} has {}; a run has no calendar, so it notifies here at any time",
-                                in_quotes(routing.receiver_of(i).name),
-                                route.mute_time_intervals.empty() ? "active_time_intervals" : "mute_time_intervals"));
+      caveats.insert(fmt::format("the route to {} has {}; a run has no calendar, so it notifies here at any time",
+                                 in_quotes(routing.receiver_of(i).name),
+                                 route.mute_time_intervals.empty() ? "active_time_intervals" : "mute_time_intervals"));
     }
   }
   IgnoredInput ignored;
@@ -175,9 +171,9 @@ IgnoredInput ignored_in_configs(std::string_view scenario, std::span<const Role>
   ignored.not_modelled = sections.size();
   ignored.warnings.assign(warnings.begin(), warnings.end());
   ignored.lines.insert(ignored.lines.end(), warnings.begin(), warnings.end());
-  for (const std::string& doubt : doubts) {
-    ignored.lines.push_back(doubt);
-    ignored.doubts.push_back({doubt, {std::string(kPaged.name)}});
+  for (const std::string& caveat : caveats) {
+    ignored.lines.push_back(caveat);
+    ignored.caveats.push_back({caveat, {std::string(kPaged.name)}});
   }
   JsonText json;
   json.array();
@@ -205,6 +201,7 @@ constinit const Importer kConfigImporter{
     .title_unchanged = told_as("This configuration does not change the run"),
     .ignored_heading = told_as("Without effect in alertmanager.yml"),
     .ignored_field = "ignored_in_alertmanager",
+    .assumptions = kRoutingAssumptions,
 };
 
 }  // namespace netsplit::alertmanager

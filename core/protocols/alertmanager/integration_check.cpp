@@ -6,15 +6,13 @@
 #include <string_view>
 
 #include "core/promql/format.h"
-#include "core/promql/rules/yaml_fields.h"
 #include "core/protocols/alertmanager/setting_values.h"
+#include "core/text/cursor.h"
 #include "core/text/plain_text.h"
+#include "core/text/words.h"
 
 namespace netsplit::alertmanager {
 namespace {
-
-using promql::rules::find_field;
-using promql::rules::refuse_at;
 
 /// Lists are separated by spaces. Each setting may also be given as NAME_file.
 struct IntegrationSettings {
@@ -59,68 +57,50 @@ constexpr std::string_view kGlobalSettings =
     "wechat_api_corp_id victorops_api_url victorops_api_key telegram_api_url telegram_bot_token webex_api_url "
     "rocketchat_api_url rocketchat_token rocketchat_token_id mattermost_webhook_url";
 
-std::vector<std::string_view> split_at(std::string_view text, char separator) {
-  std::vector<std::string_view> parts;
-  while (!text.empty()) {
-    parts.push_back(text.substr(0, text.find(separator)));
-    text.remove_prefix(std::min(text.size(), parts.back().size() + 1));
-  }
-  return parts;
+bool has_setting(const Cursor& map, std::string_view name) {
+  const auto is_set = [](const Cursor& field) { return !field.text().empty() || field.size() > 0; };
+  return is_set(map[name]) || is_set(map[std::string(name) + "_file"]);
 }
 
-bool has_setting(const Yaml* map, std::string_view name) {
-  const auto is_set = [&](const std::string& key) {
-    const Yaml* field = map ? find_field(*map, key) : nullptr;
-    return field && (!field->text.empty() || !field->items.empty());
-  };
-  return is_set(std::string(name)) || is_set(std::string(name) + "_file");
-}
-
-void check_fields(const Yaml& map, std::string_view kind, std::string_view all) {
-  std::vector<std::string_view> names = split_at(all, ' ');
+void check_fields(const Cursor& map, std::string_view kind, std::string_view all) {
+  std::vector<std::string_view> names = words_in(all);
   names.insert(names.end(), {"http_config", "send_resolved"});
-  for (const Yaml& field : map.items) {
-    std::string_view name = field.key;
+  for (const Cursor& field : map.items()) {
+    std::string_view name = field.key();
     if (name.ends_with("_file")) name.remove_suffix(5);
     if (!all.empty() && std::find(names.begin(), names.end(), name) == names.end())
-      refuse_at(field.line, fmt::format("found {} in {}, expected one of its settings{}",
-                                        promql::is_plain_name(field.key) ? in_quotes(field.key) : "an unknown field",
-                                        kind, did_you_mean(field.key, names)));
-    const std::string_view expected = expected_value(field, kind);
-    if (!expected.empty() && !has_placeholder(field.text))
-      refuse_at(field.line, fmt::format("{}: found another value, expected {}", field.key, expected));
+      field.refuse(fmt::format("found {} in {}, expected one of its settings{}",
+                               promql::is_plain_name(field.key()) ? in_quotes(field.key()) : "an unknown field", kind,
+                               did_you_mean(field.key(), names)));
+    const std::string_view expected = expected_value(*field.yaml(), kind);
+    if (!expected.empty() && !has_placeholder(field.text()))
+      field.refuse(fmt::format("{}: found another value, expected {}", field.key(), expected));
   }
 }
 
-void check_required(const Yaml& integration, const IntegrationSettings& settings, const Yaml* global) {
-  for (const std::string_view required : split_at(settings.required, ' ')) {
-    const std::vector<std::string_view> names = split_at(required, '|');
+void check_required(const Cursor& integration, const IntegrationSettings& settings, const Cursor& global) {
+  for (const std::string_view required : words_in(settings.required)) {
+    const std::vector<std::string_view> names = words_in(required, "|");
     const auto is_set = [&](std::string_view name) {
-      return has_setting(&integration, name) || has_setting(global, name);
+      return has_setting(integration, name) || has_setting(global, name);
     };
     if (std::none_of(names.begin(), names.end(), is_set))
-      refuse_at(integration.line,
-                fmt::format("{}: found no {}, expected that setting; Alertmanager does not start without it",
-                            settings.kind, names.front()));
+      integration.refuse(fmt::format("{}: found no {}, expected that setting; Alertmanager does not start without it",
+                                     settings.kind, names.front()));
   }
 }
 
 }  // namespace
 
 void check_integrations(const Yaml& document) {
-  const Yaml* global = find_field(document, "global");
-  if (global) check_fields(*global, "global", kGlobalSettings);
-  const Yaml* receivers = find_field(document, "receivers");
-  if (!receivers) return;
-  for (const Yaml& receiver : receivers->items)
-    for (const IntegrationSettings& settings : kSettings) {
-      const Yaml* list = find_field(receiver, settings.kind);
-      if (!list) continue;
-      for (const Yaml& integration : list->items) {
+  const Cursor global = Cursor(document)["global"];
+  check_fields(global, "global", kGlobalSettings);
+  for (const Cursor& receiver : Cursor(document)["receivers"].items())
+    for (const IntegrationSettings& settings : kSettings)
+      for (const Cursor& integration : receiver[settings.kind].items()) {
         check_fields(integration, settings.kind, settings.all);
         check_required(integration, settings, global);
       }
-    }
 }
 
 }  // namespace netsplit::alertmanager

@@ -9,6 +9,7 @@
 
 #include "core/promql/format.h"
 #include "core/text/plain_text.h"
+#include "core/text/words.h"
 
 namespace netsplit::alertmanager {
 namespace {
@@ -16,11 +17,6 @@ namespace {
 constexpr std::string_view kSpaces = " \t\r\n\f\v";
 constexpr std::string_view kReserved = " \t\r\n\f\v{}!=~,\\\"'`";
 constexpr std::array<std::string_view, 4> kOperators{"=", "!=", "=~", "!~"};  // In the order of MatchOp.
-
-std::string_view trimmed(std::string_view text) {
-  text.remove_prefix(std::min(text.size(), text.find_first_not_of(kSpaces)));
-  return text.substr(0, text.find_last_not_of(kSpaces) + 1);
-}
 
 /// The first `mark` outside quotation marks, or the size of the text.
 std::size_t find_unquoted(std::string_view text, std::string_view marks) {
@@ -71,8 +67,8 @@ std::optional<std::string> add_matcher(std::string_view text, Matchers& matchers
   std::size_t op = kOperators.size();
   while (op > 0 && !text.substr(at).starts_with(kOperators[op - 1])) --op;
   if (op-- == 0) return malformed();
-  const std::string_view written_name = trimmed(text.substr(0, at));
-  const std::string_view written_value = trimmed(text.substr(at + kOperators[op].size()));
+  const std::string_view written_name = trimmed(text.substr(0, at), kSpaces);
+  const std::string_view written_value = trimmed(text.substr(at + kOperators[op].size()), kSpaces);
   const auto is_word = [](std::string_view word) {
     return !word.empty() && (word.starts_with('"') || word.find_first_of(kReserved) == std::string_view::npos);
   };
@@ -88,10 +84,10 @@ std::optional<std::string> add_matcher(std::string_view text, Matchers& matchers
 }  // namespace
 
 std::optional<std::string> Matchers::parse(std::string_view text) {
-  text = trimmed(text);
+  text = trimmed(text, kSpaces);
   if (text.starts_with('{')) text.remove_prefix(1);
   if (text.ends_with('}')) text.remove_suffix(1);
-  while (!(text = trimmed(text)).empty()) {
+  while (!(text = trimmed(text, kSpaces)).empty()) {
     const std::size_t comma = find_unquoted(text, ",");
     if (auto problem = add_matcher(text.substr(0, comma), *this)) return problem;
     text.remove_prefix(std::min(text.size(), comma + 1));

@@ -51,7 +51,7 @@ std::optional<ConfigProblem> route_by_file(ServerConfig& config) {
   if (unused)
     return ConfigProblem{unused, "found it beside a file, where it has no effect, expected it in the file's route"};
   auto read = read_config_file(config.file);
-  if (auto* error = std::get_if<std::string>(&read)) return ConfigProblem{std::string(kFileOption), std::move(*error)};
+  if (auto* error = std::get_if<FileError>(&read)) return ConfigProblem{std::string(kFileOption), error->message};
   config.routing = SharedRouting(std::get<Routing>(std::move(read)));
   return std::nullopt;
 }

@@ -11,6 +11,7 @@
 #include "core/protocols/aurora/mutations.h"
 #include "core/protocols/aurora/problems.h"
 #include "core/protocols/aurora/storage.h"
+#include "core/protocols/parts/advice/family_tables.h"
 
 namespace netsplit::aurora {
 namespace {
@@ -71,21 +72,6 @@ constexpr std::array kTerms{
                                          "refuses writes that carry an older one.")},
 };
 
-constexpr std::array kCures{
-    CureEntry{"aurora.control",
-              "fail over sooner",
-              "a short pause of the writer causes a failover",
-              {{{"failover_after", "/4"}}}},
-    CureEntry{"aurora.control",
-              "replace lost segments sooner",
-              "some segments are copied although they would have come back",
-              {{{"repair_after", "/4"}}}},
-    CureEntry{"aurora.instance",
-              "restart a lagging replica sooner",
-              "its connections are closed, and the writer gets its reads",
-              {{{"max_replica_lag", "3s"}}}},
-};
-
 constexpr Wire kInstanceWires[] = {{"members"}, {"storage", "storage"}};
 constexpr Wire kControlWires[] = {{"instances"}};
 constexpr Companion kCompanions[] = {{"storage", "aurora.storage", {}, 6},
@@ -102,10 +88,10 @@ const Family& family() {
                                   .roles = kRoles,
                                   .notes = kNotes,
                                   .terms = kTerms,
-                                  .cures = kCures,
                                   .parts = kParts,
                                   .contenders = [] { return std::span<const Contender>(kContenders); },
-                                  .health_probe = &health_probe};
+                                  .health_probe = &health_probe,
+                                  .rules = &rule_table};
   return kFamily;
 }
 

@@ -4,7 +4,7 @@
 
 #include <algorithm>
 
-#include "core/contracts/suspect_setting.h"
+#include "core/contracts/spec_roles.h"
 #include "core/protocols/aurora/control.h"
 #include "core/protocols/aurora/instance.h"
 #include "core/protocols/aurora/storage.h"

@@ -5,8 +5,8 @@
 #include "core/protocols/autoscaler/health.h"
 #include "core/protocols/autoscaler/mutations.h"
 #include "core/protocols/autoscaler/problems.h"
-#include "core/protocols/autoscaler/suspects.h"
 #include "core/protocols/family.h"
+#include "core/protocols/parts/advice/family_tables.h"
 
 namespace netsplit::autoscaler {
 namespace {
@@ -27,20 +27,6 @@ constexpr std::array kTerms{
     term_of(kCooldownKept),
 };
 
-constexpr std::array kCures{
-    CureEntry{"autoscaler",
-              "faster scaling",
-              "faster machine images, and more scaling events",
-              {{{"every", "/3"}, {"boot", "/6"}, {"cooldown", "/4"}}}},
-    CureEntry{"autoscaler",
-              "three times the minimum number of machines",
-              "machines that are idle most of the time",
-              {{{"at_least", "*3"}}}},
-    CureEntry{"autoscaler", "twice the maximum number of machines", "a larger bill at peaks", {{{"at_most", "*2"}}}},
-    CureEntry{
-        "autoscaler", "scaling on requests in flight", "a slow dependency adds machines, too", {{{"by", "places"}}}},
-};
-
 }  // namespace
 
 const Family& family() {
@@ -48,9 +34,8 @@ const Family& family() {
                                   .about = "machines that come and go with the load, and come too late",
                                   .roles = kRoles,
                                   .terms = kTerms,
-                                  .suspects = &list_suspects,
-                                  .cures = kCures,
-                                  .health_probe = &health_probe};
+                                  .health_probe = &health_probe,
+                                  .rules = &rule_table};
   return kFamily;
 }
 

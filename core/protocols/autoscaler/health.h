@@ -7,7 +7,7 @@
 #include <vector>
 
 #include "core/contracts/health_probe.h"
-#include "core/contracts/suspect_setting.h"
+#include "core/contracts/spec_roles.h"
 #include "core/protocols/autoscaler/autoscaler.h"
 
 // The health probe: it tells `why` of an autoscaler whose measure does not show that requests queue up.

@@ -7,8 +7,8 @@
 #include "core/protocols/aws_cloud/importer.h"
 #include "core/protocols/aws_cloud/mutations.h"
 #include "core/protocols/aws_cloud/organization.h"
-#include "core/protocols/aws_cloud/remedies.h"
 #include "core/protocols/aws_cloud/services.h"
+#include "core/protocols/parts/advice/family_tables.h"
 
 namespace netsplit::aws_cloud {
 namespace {
@@ -87,7 +87,7 @@ const Family& family() {
                                   .importers = kImporters,
                                   .complete_roles = &complete_cloud,
                                   .health_probe = &health_probe,
-                                  .remedies = &list_remedies};
+                                  .rules = &rule_table};
   return kFamily;
 }
 

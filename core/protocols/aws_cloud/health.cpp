@@ -7,11 +7,12 @@
 #include <set>
 
 #include "core/contracts/health_total.h"
-#include "core/contracts/suspect_setting.h"
+#include "core/contracts/spec_roles.h"
 #include "core/protocols/aws_cloud/agent.h"
 #include "core/protocols/aws_cloud/organization.h"
 #include "core/protocols/aws_cloud/reader.h"
 #include "core/protocols/aws_cloud/services.h"
+#include "core/text/plain_text.h"
 
 namespace netsplit::aws_cloud {
 namespace {
@@ -75,10 +76,12 @@ class CloudProbe {
   }
 
   NodeId first_beside(NodeId node) const {
-    return setup_->resource(node) ? node_id(setup_->resource(node)->machines.front()) : node;
+    const auto* resource = setup_->resource(node);
+    return resource ? node_id(resource->machines.front()) : node;
   }
   const std::string& resource_name(NodeId node) const {
-    return setup_->resource(node) ? setup_->resource(node)->name : setup_->machine(node).name;
+    const auto* resource = setup_->resource(node);
+    return resource ? resource->name : setup_->machine(node).name;
   }
 
   void report_refusals(const Refused& refused, ProbeReport& report) {

@@ -39,22 +39,22 @@ void add_iam_file(std::string_view file, std::string_view all_policies, Imported
   into.taken.push_back(
       fmt::format("accounts: {}, policies: {}", read.organization->accounts.size(), read.policies.size()));
   if (scrubbed.secrets > 0)
-    into.assumed.push_back(
+    into.note(
         fmt::format("Values that look like secrets were replaced by {}. A decision that needs one cannot be told.",
                     kSecretPlaceholder));
 }
 
-std::optional<ImportError> add_iam_files(std::span<const std::string> files, Imported& into) {
+std::optional<ImportError> add_iam_files(std::span<const UserFile> files, Imported& into) {
   std::string all;
   const auto add_policies = [&](std::string_view text) {
     const auto tree = JsonTree::parse(text, aws::kIamFileLimits);
     if (const auto* parsed = std::get_if<JsonTree>(&tree)) all += policy_text(parsed->root());
   };
   add_policies(json_at(into.scenario, path_of_organization(into.scenario) + "/aws"));
-  for (const std::string& file : files) add_policies(file);
+  for (const UserFile& file : files) add_policies(file.text);
   for (std::size_t i = 0; i < files.size(); ++i) {
     try {
-      add_iam_file(files[i], all, into);
+      add_iam_file(files[i].text, all, into);
     } catch (const Refusal& refusal) {
       return ImportError{i, refusal.error};
     }

@@ -15,6 +15,7 @@
 #include "core/protocols/implied_zones.h"
 #include "core/text/plain_text.h"
 #include "core/text/refusal.h"
+#include "core/text/words.h"
 
 namespace netsplit::aws_cloud {
 namespace {
@@ -28,13 +29,8 @@ constexpr std::string_view kUnnamedAccount = "000000000000";
 constexpr std::size_t kMostSubnets = 200;
 
 std::vector<std::string> words_of(std::string_view text) {
-  std::vector<std::string> words;
-  for (std::size_t at = 0; (at = text.find_first_not_of(" ,\n", at)) != std::string_view::npos;) {
-    const std::size_t end = std::min(text.find_first_of(" ,\n", at), text.size());
-    words.emplace_back(text.substr(at, end - at));
-    at = end;
-  }
-  return words;
+  const auto words = words_in(text, " ,\n");
+  return {words.begin(), words.end()};
 }
 
 [[noreturn]] void refuse_name(const std::string& path, std::string_view found, std::string_view expected,
@@ -391,11 +387,11 @@ aws::IamFiles read_documents(const std::string& documents) {
   const auto tree = JsonTree::parse(documents);
   if (const auto* error = std::get_if<InputError>(&tree)) refuse("aws", error->line());
   std::size_t index = 0;
-  for (const aws::LocatedJson& document : aws::LocatedJson(std::get<JsonTree>(tree).root()).items()) {
+  for (const Cursor& document : Cursor(std::get<JsonTree>(tree).root()).each()) {
     try {
-      reader.read_value(document, fmt::format("document {}", index + 1));
-    } catch (const Refusal& refusal) {
-      refuse(path_to("aws", index), refusal.error.message);
+      reader.read_value(document.in_file(fmt::format("document {}", index + 1)));
+    } catch (const FileError& error) {
+      refuse(path_to("aws", index), error.reason);
     }
     ++index;
   }

@@ -4,6 +4,7 @@
 #include "core/aws/iam/policy_document.h"
 #include "core/base/ascii.h"
 #include "core/text/json_text.h"
+#include "core/text/words.h"
 
 namespace netsplit::aws_cloud {
 namespace {
@@ -76,7 +77,7 @@ class Scrubber {
       // A tag's key may be a secret, too, so no path has it.
       if (name == "tags" && !is_read(key)) return changed(place.path, kUnreadTag);
       const std::string path = path_to(place.path, key);
-      if (key.empty() || (!place.is_checked && !aws::has_word(kReadMembers, key)))
+      if (key.empty() || (!place.is_checked && !is_one_of(key, kReadMembers)))
         return changed(path, "found a member that a run does not read, expected none");
       put(key, field,
           {path, place.is_checked || key == "Statement" || key == "organization",

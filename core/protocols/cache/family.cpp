@@ -6,10 +6,10 @@
 #include "core/protocols/cache/health.h"
 #include "core/protocols/cache/metrics.h"
 #include "core/protocols/cache/mutations.h"
-#include "core/protocols/cache/remedies.h"
 #include "core/protocols/cache/server.h"
 #include "core/protocols/cache/setup.h"
 #include "core/protocols/family.h"
+#include "core/protocols/parts/advice/family_tables.h"
 
 namespace netsplit::cache {
 namespace {
@@ -41,13 +41,6 @@ constexpr std::array kTerms{
                                        "to the database.")},
 };
 
-constexpr std::array kCures{
-    CureEntry{"cache.server", "a cache ten times as large", "memory", {{{"capacity", "*10"}}}},
-    CureEntry{"cache.server", "one more cache server, so that a crash loses fewer keys", "one more machine", {}, 1},
-    CureEntry{
-        "cache.server", "three more cache servers, so that a crash loses fewer keys", "three more machines", {}, 3},
-};
-
 constexpr std::array kSynonyms{
     RoleSynonyms{"cache.server", "cache redis memcached valkey elasticache"},
 };
@@ -63,15 +56,14 @@ const Family& family() {
                                   .about = "Redis or Memcached beside a database: cold starts, stampedes, stale reads",
                                   .roles = kRoles,
                                   .terms = kTerms,
-                                  .cures = kCures,
                                   .parts = kParts,
                                   .lines = kLines,
                                   .synonyms = kSynonyms,
                                   .complete_roles = &complete_servers,
                                   .health_probe = &health_probe,
-                                  .remedies = &list_remedies,
                                   .drivers = kDrivers,
-                                  .exporters = kExporters};
+                                  .exporters = kExporters,
+                                  .rules = &rule_table};
   return kFamily;
 }
 

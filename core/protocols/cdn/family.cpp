@@ -10,8 +10,8 @@
 #include "core/protocols/cdn/pending_requests.h"
 #include "core/protocols/cdn/problems.h"
 #include "core/protocols/cdn/reader.h"
-#include "core/protocols/cdn/suspects.h"
 #include "core/protocols/family.h"
+#include "core/protocols/parts/advice/family_tables.h"
 
 namespace netsplit::cdn {
 namespace {
@@ -71,18 +71,6 @@ constexpr std::array kTerms{
                  told_as("How long a copy or an answer may be used before it has to be fetched again (TTL).")},
 };
 
-constexpr std::array kCures{
-    CureEntry{"cdn.edge",
-              "request collapsing",
-              "if that one fetch is slow or fails, every waiting reader is affected",
-              {{{"collapse", "true"}}}},
-    CureEntry{"cdn.edge",
-              "stale copies while the origin is down",
-              "readers see outdated pages",
-              {{{"stale_if_error", "1h"}}}},
-    CureEntry{"cdn.origin", "purges that are retried until confirmed", "more messages", {{{"purge_again", "1s"}}}},
-};
-
 constexpr std::array kSynonyms{
     RoleSynonyms{"cdn.edge", "cdn"},
 };
@@ -94,12 +82,11 @@ const Family& family() {
                                   .about = "caches by region in front of an origin: old copies, stampedes, purges",
                                   .roles = kRoles,
                                   .terms = kTerms,
-                                  .suspects = &list_suspects,
-                                  .cures = kCures,
                                   .parts = kParts,
                                   .lines = kLines,
                                   .synonyms = kSynonyms,
-                                  .health_probe = &health_probe};
+                                  .health_probe = &health_probe,
+                                  .rules = &rule_table};
   return kFamily;
 }
 

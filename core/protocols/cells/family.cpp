@@ -6,7 +6,7 @@
 #include "core/protocols/cells/mutations.h"
 #include "core/protocols/cells/problems.h"
 #include "core/protocols/family.h"
-#include "core/protocols/parts/cures.h"
+#include "core/protocols/parts/advice/family_tables.h"
 
 namespace netsplit::cells {
 namespace {
@@ -25,18 +25,6 @@ bool passes_on(std::span<const Role> roles, NodeId node, std::vector<NodeId>& to
   const auto* router = roles[index_of(node)].as<Router>();
   if (router) to.insert(to.end(), router->config.workers.begin(), router->config.workers.end());
   return router != nullptr;
-}
-
-void list_suspects(const WorldSpec& spec, std::vector<SuspectSetting>& suspects) {
-  for_each_of<Router>(spec, [&](NodeId id, const Router& router) {
-    if (router.config.layout.sharding == Sharding::shuffle) return;
-    suspects.push_back({
-        .node = id,
-        .what = called(id) + " gives many customers the same workers, so they fail together (sharding)",
-        .cure = "shuffle sharding",
-        .otherwise = parts::reconfigured<Router>([](auto& c) { c.layout.sharding = Sharding::shuffle; }),
-    });
-  });
 }
 
 constexpr std::array kRouterRequests{
@@ -72,11 +60,6 @@ constexpr std::array kTerms{
                          "that takes down its workers leaves nearly all others with one that works.")},
 };
 
-constexpr std::array kCures{
-    CureEntry{"cells.router", "fixed cells", "a customer can use only its cell's capacity", {{{"sharding", "cells"}}}},
-    CureEntry{"cells.router", "shuffle sharding", "more customers need a retry", {{{"sharding", "shuffle"}}}},
-};
-
 }  // namespace
 
 const Family& family() {
@@ -85,9 +68,8 @@ const Family& family() {
       .about = "a customer whose requests take down every worker, and how cells and shuffle sharding limit the damage",
       .roles = kRoles,
       .terms = kTerms,
-      .suspects = &list_suspects,
-      .cures = kCures,
-      .health_probe = &health_probe};
+      .health_probe = &health_probe,
+      .rules = &rule_table};
   return kFamily;
 }
 

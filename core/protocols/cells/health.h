@@ -5,7 +5,7 @@
 #include <vector>
 
 #include "core/contracts/health_probe.h"
-#include "core/contracts/suspect_setting.h"
+#include "core/contracts/spec_roles.h"
 #include "core/protocols/cells/router.h"
 #include "core/protocols/cells/worker.h"
 

@@ -8,8 +8,8 @@
 #include "core/protocols/chain/pending_requests.h"
 #include "core/protocols/chain/problems.h"
 #include "core/protocols/chain/server.h"
-#include "core/protocols/chain/suspects.h"
 #include "core/protocols/family.h"
+#include "core/protocols/parts/advice/family_tables.h"
 
 namespace netsplit::chain {
 namespace {
@@ -55,18 +55,6 @@ constexpr std::array kTerms{
                          "the next, and is done when the tail has it.")},
 };
 
-constexpr std::array kCures{
-    CureEntry{"chain.server", "reads from the tail", "one server answers all reads", {{{"reads", "tail"}}}},
-    CureEntry{"chain.server",
-              "reads from any server",
-              "a server with an unconfirmed write asks the tail",
-              {{{"reads", "any"}}}},
-    CureEntry{"chain.master",
-              "a quarter of the failure detection timeout",
-              "a pause may count as a failure",
-              {{{"patience", "/4"}}}},
-};
-
 constexpr std::array kWatchesChain{Wire{"watches"}};
 constexpr std::array kMasterBeside{Companion{"master", "chain.master", kWatchesChain}};
 constexpr std::array kContenders{
@@ -82,9 +70,8 @@ const Family& family() {
                                   .roles = kRoles,
                                   .notes = kNotes,
                                   .terms = kTerms,
-                                  .suspects = &list_suspects,
-                                  .cures = kCures,
-                                  .contenders = [] { return std::span<const Contender>(kContenders); }};
+                                  .contenders = [] { return std::span<const Contender>(kContenders); },
+                                  .rules = &rule_table};
   return kFamily;
 }
 

@@ -5,7 +5,6 @@
 #include "core/protocols/clocks/mutations.h"
 #include "core/protocols/clocks/pending_requests.h"
 #include "core/protocols/clocks/problems.h"
-#include "core/protocols/clocks/suspects.h"
 #include "core/protocols/clocks/time_client.h"
 #include "core/protocols/clocks/time_peer.h"
 #include "core/protocols/clocks/time_server.h"
@@ -13,6 +12,7 @@
 #include "core/protocols/clocks/time_store_claims.h"
 #include "core/protocols/clocks/time_user.h"
 #include "core/protocols/family.h"
+#include "core/protocols/parts/advice/family_tables.h"
 
 namespace netsplit::clocks {
 namespace {
@@ -78,15 +78,6 @@ constexpr std::array kTerms{
         told_as("A write is confirmed only when its timestamp is certainly in the past, by every clock (Spanner).")},
 };
 
-constexpr std::array kCures{
-    CureEntry{"time.server", "a leap smear", "the clock is up to half a second off for a day", {{{"leap", "smear"}}}},
-    CureEntry{"time.store", "hybrid logical clocks", "a timestamp in each message", {{{"order_by", "hybrid"}}}},
-    CureEntry{"time.store",
-              "bounded clocks and commit wait",
-              "each write waits out the uncertainty",
-              {{{"order_by", "truetime"}}}},
-};
-
 }  // namespace
 
 const Family& family() {
@@ -96,8 +87,7 @@ const Family& family() {
                                       "hybrid clocks, or as in Spanner",
                                   .roles = kRoles,
                                   .terms = kTerms,
-                                  .suspects = &list_suspects,
-                                  .cures = kCures};
+                                  .rules = &rule_table};
   return kFamily;
 }
 

@@ -4,13 +4,13 @@
 #include "core/contracts/contender.h"
 #include "core/contracts/database.h"
 #include "core/protocols/cockroach/context.h"
-#include "core/protocols/cockroach/cures.h"
 #include "core/protocols/cockroach/drawing.h"
 #include "core/protocols/cockroach/health.h"
 #include "core/protocols/cockroach/mutations.h"
 #include "core/protocols/cockroach/range_claims.h"
 #include "core/protocols/cockroach/txn_claims.h"
 #include "core/protocols/family.h"
+#include "core/protocols/parts/advice/family_tables.h"
 
 namespace netsplit::cockroach {
 namespace {
@@ -107,13 +107,11 @@ const Family& family() {
       .roles = kRoles,
       .notes = kNotes,
       .terms = kTerms,
-      .suspects = &list_suspects,
-      .cures = kCures,
       .parts = kParts,
       .contenders = [] { return std::span<const Contender>(kContenders); },
       .synonyms = kSynonyms,
       .health_probe = &health_probe,
-      .remedies = &list_remedies};
+      .rules = &rule_table};
   return kFamily;
 }
 

@@ -4,7 +4,7 @@
 
 #include <algorithm>
 
-#include "core/contracts/suspect_setting.h"
+#include "core/contracts/spec_roles.h"
 #include "core/protocols/cockroach/node.h"
 #include "core/protocols/parts/lock_wait_watch.h"
 #include "core/protocols/parts/quorum_loss.h"

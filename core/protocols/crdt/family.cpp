@@ -6,8 +6,8 @@
 #include "core/protocols/crdt/mutations.h"
 #include "core/protocols/crdt/problems.h"
 #include "core/protocols/crdt/replica.h"
-#include "core/protocols/crdt/suspects.h"
 #include "core/protocols/family.h"
+#include "core/protocols/parts/advice/family_tables.h"
 
 namespace netsplit::crdt {
 namespace {
@@ -42,10 +42,6 @@ constexpr std::array kTerms{
             "A note that something was deleted. It is kept because other replicas may not know of the deletion yet.")},
 };
 
-constexpr std::array kCures{
-    CureEntry{"crdt.replica", "replicas that skip duplicate updates", "a version vector", {{{"deduplicate", "true"}}}},
-};
-
 }  // namespace
 
 const Family& family() {
@@ -55,9 +51,7 @@ const Family& family() {
                                       "the obvious versions that count twice",
                                   .roles = kRoles,
                                   .terms = kTerms,
-                                  .suspects = &list_suspects,
-                                  .cures = kCures,
-                                  .remedies = &list_remedies};
+                                  .rules = &rule_table};
   return kFamily;
 }
 

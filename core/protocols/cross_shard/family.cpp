@@ -6,6 +6,7 @@
 #include "core/protocols/cross_shard/health.h"
 #include "core/protocols/cross_shard/mutations.h"
 #include "core/protocols/family.h"
+#include "core/protocols/parts/advice/family_tables.h"
 
 namespace netsplit::cross_shard {
 namespace {
@@ -40,21 +41,6 @@ constexpr std::array kTerms{
                          "a younger one aborts instead of waiting.")},
 };
 
-constexpr std::array kCures{
-    CureEntry{"cross_shard.gateway",
-              "keep decisions in a replicated store",
-              "a commit waits for one more round of replication",
-              {{{"decision", "replicated"}}}},
-    CureEntry{"cross_shard.gateway",
-              "abort the holder of a lock after 1 s",
-              "slow commits are aborted",
-              {{{"lock_timeout", "1s"}}}},
-    CureEntry{"cross_shard.gateway",
-              "four times the lock and statement timeouts",
-              "rows stay locked longer after a crash",
-              {{{"lock_timeout", "*4"}, {"statement_timeout", "*4"}}}},
-};
-
 }  // namespace
 
 const Family& family() {
@@ -65,8 +51,8 @@ const Family& family() {
                                   .roles = kRoles,
                                   .notes = kNotes,
                                   .terms = kTerms,
-                                  .cures = kCures,
-                                  .health_probe = &health_probe};
+                                  .health_probe = &health_probe,
+                                  .rules = &rule_table};
   return kFamily;
 }
 

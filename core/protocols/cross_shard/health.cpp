@@ -2,7 +2,7 @@
 
 #include <fmt/format.h>
 
-#include "core/contracts/suspect_setting.h"
+#include "core/contracts/spec_roles.h"
 #include "core/protocols/cross_shard/gateway.h"
 #include "core/protocols/parts/lock_wait_watch.h"
 #include "core/protocols/parts/quorum_loss.h"

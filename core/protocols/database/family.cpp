@@ -4,12 +4,12 @@
 #include "core/contracts/node_problem.h"
 #include "core/protocols/database/claims.h"
 #include "core/protocols/database/client.h"
-#include "core/protocols/database/cures.h"
 #include "core/protocols/database/drawing.h"
 #include "core/protocols/database/health.h"
 #include "core/protocols/database/metrics.h"
 #include "core/protocols/database/pool/pool.h"
 #include "core/protocols/family.h"
+#include "core/protocols/parts/advice/family_tables.h"
 
 namespace netsplit::database {
 namespace {
@@ -61,15 +61,13 @@ const Family& family() {
                                       "isolation level at which each of them goes wrong",
                                   .roles = kRoles,
                                   .terms = kTerms,
-                                  .suspects = &list_suspects,
-                                  .cures = kCures,
                                   .lines = kLines,
                                   .default_client = "database.client",
                                   .complete_roles = &share_initial_rows,
                                   .health_probe = &health_probe,
-                                  .remedies = &list_remedies,
                                   .drivers = kDrivers,
-                                  .exporters = kExporters};
+                                  .exporters = kExporters,
+                                  .rules = &rule_table};
   return kFamily;
 }
 

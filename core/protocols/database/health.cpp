@@ -4,7 +4,7 @@
 
 #include <algorithm>
 
-#include "core/contracts/suspect_setting.h"
+#include "core/contracts/spec_roles.h"
 #include "core/protocols/database/client.h"
 #include "core/protocols/database/pool/pool_health.h"
 #include "core/protocols/database/rising_counter.h"

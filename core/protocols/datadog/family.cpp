@@ -8,7 +8,7 @@
 #include "core/protocols/datadog/claims.h"
 #include "core/protocols/datadog/health.h"
 #include "core/protocols/datadog/mutations.h"
-#include "core/protocols/datadog/suspects.h"
+#include "core/protocols/parts/advice/family_tables.h"
 
 namespace netsplit::datadog {
 namespace {
@@ -46,15 +46,6 @@ constexpr std::array kTerms{
                                    "average, which flattens a short spike.")},
 };
 
-constexpr std::array kCures{
-    CureEntry{"datadog.agent", "a receive buffer ten times as large", "memory", {{{"receive_buffer", "*10"}}}},
-    CureEntry{"datadog.agent", "a retry queue ten times as long", "memory", {{{"retry_queue", "*10"}}}},
-    CureEntry{"datadog.agent",
-              "no zeros for idle counts",
-              "a rare count has gaps, which look like missing data",
-              {{{"dogstatsd_expiry_seconds", "0"}}}},
-};
-
 constexpr std::array kParts{
     PartKind{"datadog", told_as("Datadog"), told_as("An agent to which all nodes push their metrics, and its backend."),
              "datadog.agent", "agent", 1, R"({"servers": "@-backend"})", 40,
@@ -74,13 +65,11 @@ const Family& family() {
       .about = "metrics that are pushed over UDP, sketches, rollups, and monitors without data",
       .roles = kRoles,
       .terms = kTerms,
-      .suspects = &list_suspects,
-      .cures = kCures,
       .parts = kParts,
       .synonyms = kSynonyms,
       .health_probe = &health_probe,
-      .remedies = &list_remedies,
-      .metrics_store = &kMetricsStore};
+      .metrics_store = &kMetricsStore,
+      .rules = &rule_table};
   return kFamily;
 }
 

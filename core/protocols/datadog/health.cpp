@@ -6,7 +6,7 @@
 #include <vector>
 
 #include "core/contracts/health_total.h"
-#include "core/contracts/suspect_setting.h"
+#include "core/contracts/spec_roles.h"
 #include "core/protocols/datadog/agent.h"
 #include "core/protocols/datadog/backend.h"
 #include "core/protocols/datadog/claims.h"

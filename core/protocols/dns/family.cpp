@@ -5,8 +5,8 @@
 #include "core/protocols/dns/health.h"
 #include "core/protocols/dns/pending_requests.h"
 #include "core/protocols/dns/problems.h"
-#include "core/protocols/dns/suspects.h"
 #include "core/protocols/family.h"
+#include "core/protocols/parts/advice/family_tables.h"
 
 namespace netsplit::dns {
 namespace {
@@ -38,21 +38,15 @@ constexpr std::array kSynonyms{
     RoleSynonyms{"dns.resolver", "dns"},
 };
 
-constexpr std::array kCures{
-    CureEntry{"dns.server", "a time to live of 1 s", "a lookup every second", {{{"ttl", "1s"}}}},
-    CureEntry{"dns.resolver", "resolvers that respect the time to live", "more lookups", {{{"at_least", "0s"}}}},
-};
-
 }  // namespace
 
 const Family& family() {
   static constexpr Family kFamily{.title = "names",
                                   .about = "records that go stale, and lookups that nobody repeats",
                                   .roles = kRoles,
-                                  .suspects = &list_suspects,
-                                  .cures = kCures,
                                   .synonyms = kSynonyms,
-                                  .health_probe = &health_probe};
+                                  .health_probe = &health_probe,
+                                  .rules = &rule_table};
   return kFamily;
 }
 

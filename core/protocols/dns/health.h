@@ -8,7 +8,7 @@
 #include <vector>
 
 #include "core/contracts/health_probe.h"
-#include "core/contracts/suspect_setting.h"
+#include "core/contracts/spec_roles.h"
 #include "core/protocols/dns/dns.h"
 #include "core/protocols/parts/names.h"
 #include "core/text/plain_text.h"

@@ -9,8 +9,8 @@
 #include "core/protocols/dynamo/problems.h"
 #include "core/protocols/dynamo/server.h"
 #include "core/protocols/dynamo/shopper.h"
-#include "core/protocols/dynamo/suspects.h"
 #include "core/protocols/family.h"
+#include "core/protocols/parts/advice/family_tables.h"
 
 namespace netsplit::dynamo {
 namespace {
@@ -75,21 +75,6 @@ constexpr std::array kTerms{
     GlossaryTerm{"anti-entropy", told_as("Nodes compare their data in the background, and exchange what differs.")},
 };
 
-constexpr std::array kCures{
-    CureEntry{"dynamo.server",
-              "overlapping quorums of two",
-              "an operation waits for two nodes",
-              {{{"read_quorum", "+2"}, {"write_quorum", "+2"}, {"quorum", "strict"}}}},
-    CureEntry{"dynamo.server",
-              "keeping both versions of a conflict",
-              "the application has to merge them",
-              {{{"conflicts", "siblings"}}}},
-    CureEntry{"dynamo.server",
-              "read repair before the answer",
-              "some reads take an extra round trip",
-              {{{"read_repair", "before_answer"}}}},
-};
-
 constexpr std::array kContenders{Contender{.role = "dynamo.server", .title = "Dynamo", .name = "dynamo"}};
 
 constexpr std::array kSynonyms{
@@ -105,12 +90,10 @@ const Family& family() {
       .roles = kRoles,
       .notes = kNotes,
       .terms = kTerms,
-      .suspects = &list_suspects,
-      .cures = kCures,
       .contenders = [] { return std::span<const Contender>(kContenders); },
       .synonyms = kSynonyms,
       .health_probe = &health_probe,
-      .remedies = &list_remedies};
+      .rules = &rule_table};
   return kFamily;
 }
 

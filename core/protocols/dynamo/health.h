@@ -8,7 +8,7 @@
 #include <vector>
 
 #include "core/contracts/health_probe.h"
-#include "core/contracts/suspect_setting.h"
+#include "core/contracts/spec_roles.h"
 #include "core/protocols/dynamo/server.h"
 #include "core/protocols/parts/quorum_loss.h"
 

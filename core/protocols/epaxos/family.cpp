@@ -8,8 +8,8 @@
 #include "core/protocols/epaxos/pending_requests.h"
 #include "core/protocols/epaxos/problems.h"
 #include "core/protocols/epaxos/server.h"
-#include "core/protocols/epaxos/suspects.h"
 #include "core/protocols/family.h"
+#include "core/protocols/parts/advice/family_tables.h"
 #include "core/protocols/parts/quorum_probe.h"
 
 namespace netsplit::epaxos {
@@ -71,15 +71,6 @@ DecisionCost decision_cost(const Role&, std::int64_t n) { return {{"3(n-1)", 3 *
 constexpr std::array kContenders{
     Contender{.role = "epaxos.server", .title = "EPaxos", .name = "epaxos", .cost = &decision_cost}};
 
-constexpr std::array kCures{
-    CureEntry{
-        "epaxos.server", "two more servers", "two more machines, and each write waits for one more server", {}, 2},
-    CureEntry{"epaxos.server",
-              "ten times the recovery timeout",
-              "commands of a crashed server stay open longer",
-              {{{"recovery_timeout", "*10"}}}},
-};
-
 HealthProbe health_probe(const WorldSpec& spec) {
   return parts::quorum_probe<Server>(spec,
                                      [](const Server& server) { return parts::majority_view(server.config.members); });
@@ -95,10 +86,9 @@ const Family& family() {
                                   .roles = kRoles,
                                   .notes = kNotes,
                                   .terms = kTerms,
-                                  .suspects = &list_suspects,
-                                  .cures = kCures,
                                   .contenders = [] { return std::span<const Contender>(kContenders); },
-                                  .health_probe = &health_probe};
+                                  .health_probe = &health_probe,
+                                  .rules = &rule_table};
   return kFamily;
 }
 

@@ -9,7 +9,7 @@
 #include "core/protocols/hotstuff/pending_requests.h"
 #include "core/protocols/hotstuff/problems.h"
 #include "core/protocols/hotstuff/server.h"
-#include "core/protocols/hotstuff/suspects.h"
+#include "core/protocols/parts/advice/family_tables.h"
 #include "core/protocols/parts/library.h"
 #include "core/protocols/parts/quorum_probe.h"
 
@@ -83,19 +83,6 @@ constexpr std::array kContenders{Contender{.role = "hotstuff.server",
                                            .companions = kLibraryInFront,
                                            .cost = &decision_cost}};
 
-constexpr std::array kCures{
-    CureEntry{
-        "hotstuff.server", "three more servers", "three more machines, to tolerate one more that fails or lies", {}, 3},
-    CureEntry{"hotstuff.server",
-              "four times the view timeout",
-              "a failed primary is replaced later",
-              {{{"view_timeout", "*4"}}}},
-    CureEntry{"hotstuff.server",
-              "longer turns for each leader",
-              "a slow leader stays longer",
-              {{{"views_per_turn", "+100"}}}},
-};
-
 HealthProbe health_probe(const WorldSpec& spec) {
   return parts::quorum_probe<Server>(spec, [](const Server& server) {
     const std::vector<NodeId>& members = server.config.members;
@@ -113,10 +100,9 @@ const Family& family() {
                                   .roles = kRoles,
                                   .notes = kNotes,
                                   .terms = kTerms,
-                                  .suspects = &list_suspects,
-                                  .cures = kCures,
                                   .contenders = [] { return std::span<const Contender>(kContenders); },
-                                  .health_probe = &health_probe};
+                                  .health_probe = &health_probe,
+                                  .rules = &rule_table};
   return kFamily;
 }
 

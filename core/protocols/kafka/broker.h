@@ -3,8 +3,8 @@
 #include <vector>
 
 #include "core/protocols/kafka/broker_state.h"
-#include "core/protocols/kafka/group_coordinator.h"
-#include "core/protocols/kafka/share_partition.h"
+#include "core/protocols/kafka/groups/group_coordinator.h"
+#include "core/protocols/kafka/groups/share_partition.h"
 #include "core/protocols/kafka/transaction_coordinator.h"
 
 // A Kafka broker (documentation, "Design: Replication"; KIP-101, KIP-279, KIP-320, KIP-966). Each partition has a leader, from which

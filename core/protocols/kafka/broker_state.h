@@ -3,7 +3,7 @@
 #include <vector>
 
 #include "core/base/options.h"
-#include "core/protocols/kafka/replica.h"
+#include "core/protocols/kafka/storage/replica.h"
 #include "core/protocols/kafka/transaction_messages.h"
 
 // The parts of a broker's state that have no rules of their own.

@@ -1,7 +1,7 @@
 #pragma once
 #include <vector>
 
-#include "core/protocols/kafka/connection.h"
+#include "core/protocols/kafka/clients/connection.h"
 
 // What brokers ask of the active controller (KIP-631, KIP-497).
 namespace netsplit::kafka {

@@ -2,10 +2,10 @@
 #include <array>
 
 #include "core/protocols/kafka/broker.h"
-#include "core/protocols/kafka/consumer.h"
+#include "core/protocols/kafka/clients/consumer.h"
+#include "core/protocols/kafka/clients/producer.h"
 #include "core/protocols/kafka/controller.h"
 #include "core/protocols/kafka/key_words.h"
-#include "core/protocols/kafka/producer.h"
 
 namespace netsplit::kafka {
 namespace {

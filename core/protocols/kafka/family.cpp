@@ -3,24 +3,23 @@
 
 #include "core/protocols/family.h"
 #include "core/protocols/kafka/broker.h"
-#include "core/protocols/kafka/consumer.h"
+#include "core/protocols/kafka/clients/consumer.h"
+#include "core/protocols/kafka/clients/producer.h"
+#include "core/protocols/kafka/clients/producer_driver.h"
+#include "core/protocols/kafka/clients/shop.h"
 #include "core/protocols/kafka/controller.h"
 #include "core/protocols/kafka/drawing.h"
 #include "core/protocols/kafka/drill/drill.h"
+#include "core/protocols/kafka/groups/share_consumer.h"
+#include "core/protocols/kafka/groups/share_monitor.h"
 #include "core/protocols/kafka/health/probe.h"
 #include "core/protocols/kafka/metrics.h"
 #include "core/protocols/kafka/monitor.h"
 #include "core/protocols/kafka/mutations.h"
 #include "core/protocols/kafka/problems.h"
-#include "core/protocols/kafka/producer.h"
-#include "core/protocols/kafka/producer_driver.h"
 #include "core/protocols/kafka/properties/importer.h"
-#include "core/protocols/kafka/remedies/remedies.h"
-#include "core/protocols/kafka/share_consumer.h"
-#include "core/protocols/kafka/share_monitor.h"
-#include "core/protocols/kafka/shop.h"
-#include "core/protocols/kafka/suspects.h"
 #include "core/protocols/kafka/watchers.h"
+#include "core/protocols/parts/advice/family_tables.h"
 #include "core/protocols/parts/service/binding.h"
 #include "core/protocols/parts/service/workflow_view.h"
 
@@ -223,17 +222,16 @@ const Family& family() {
       .notes = kNotes,
       .messages = kMessageLooks,
       .terms = kTerms,
-      .suspects = &list_suspects,
       .parts = kParts,
       .lines = kLines,
       .synonyms = kSynonyms,
       .importers = kImporters,
       .complete_roles = &bind_consumers,
       .health_probe = &make_health_probe,
-      .remedies = &list_remedies,
       .drivers = kDrivers,
       .exporters = kExporters,
-      .drill = &kKafkaDrill};
+      .drill = &kKafkaDrill,
+      .rules = &rule_table};
   return kFamily;
 }
 

@@ -1,7 +1,7 @@
 #include "core/protocols/kafka/messages.h"
 
 #include "core/protocols/kafka/controller_messages.h"
-#include "core/protocols/kafka/share_messages.h"
+#include "core/protocols/kafka/groups/share_messages.h"
 #include "core/protocols/kafka/transaction_messages.h"
 
 namespace netsplit::kafka {

@@ -4,7 +4,7 @@
 #include <vector>
 
 #include "core/base/append_log.h"
-#include "core/protocols/kafka/connection.h"
+#include "core/protocols/kafka/clients/connection.h"
 
 // What clients and followers ask of a partition's leader. One request has many partitions, and a batch for each.
 namespace netsplit::kafka {

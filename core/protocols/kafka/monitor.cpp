@@ -4,7 +4,7 @@
 #include <array>
 
 #include "core/protocols/kafka/broker.h"
-#include "core/protocols/kafka/clients.h"
+#include "core/protocols/kafka/clients/clients.h"
 #include "core/protocols/kafka/key_words.h"
 
 namespace netsplit::kafka {

@@ -6,10 +6,10 @@
 #include <string>
 #include <vector>
 
-#include "core/protocols/kafka/batches.h"
 #include "core/protocols/kafka/claims.h"
 #include "core/protocols/kafka/events.h"
 #include "core/protocols/kafka/ranges.h"
+#include "core/protocols/kafka/storage/batches.h"
 #include "core/protocols/kafka/transaction_coordinator.h"
 #include "core/sim/monitor.h"
 

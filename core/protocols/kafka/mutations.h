@@ -3,7 +3,7 @@
 
 #include "core/contracts/mutation.h"
 #include "core/protocols/kafka/claims.h"
-#include "core/protocols/kafka/share_claims.h"
+#include "core/protocols/kafka/groups/share_claims.h"
 
 // Switches that break the code on purpose, in the order of their enum. The first three are rules that Kafka once had.
 namespace netsplit::kafka {

@@ -1,12 +1,14 @@
 #include "core/protocols/kafka/problems.h"
 
+#include <cassert>
+
 #include "core/protocols/kafka/broker.h"
-#include "core/protocols/kafka/clients.h"
-#include "core/protocols/kafka/consumer.h"
+#include "core/protocols/kafka/clients/clients.h"
+#include "core/protocols/kafka/clients/consumer.h"
+#include "core/protocols/kafka/clients/producer.h"
+#include "core/protocols/kafka/clients/shop.h"
 #include "core/protocols/kafka/controller.h"
-#include "core/protocols/kafka/producer.h"
-#include "core/protocols/kafka/share_consumer.h"
-#include "core/protocols/kafka/shop.h"
+#include "core/protocols/kafka/groups/share_consumer.h"
 #include "core/protocols/parts/asked.h"
 #include "core/protocols/parts/service/problems.h"
 
@@ -208,6 +210,7 @@ std::optional<ConfigProblem> problem_of(std::span<const Role> roles, NodeId node
   const auto* producer = role.as<Producer>();
   const auto* consumer = role.as<Consumer>();
   const auto* shop = role.as<Shop>();
+  assert(producer || shop || consumer);
   const ClientSettings& client = producer ? producer->config.client
                                  : shop   ? shop->config.client
                                           : consumer->config.client;

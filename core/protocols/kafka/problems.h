@@ -3,7 +3,7 @@
 #include <span>
 
 #include "core/protocols/catalog.h"
-#include "core/protocols/kafka/publish_step.h"
+#include "core/protocols/kafka/clients/publish_step.h"
 
 namespace netsplit::kafka {
 

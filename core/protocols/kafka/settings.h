@@ -3,7 +3,7 @@
 #include <vector>
 
 #include "core/base/options.h"
-#include "core/protocols/kafka/assignors.h"
+#include "core/protocols/kafka/groups/assignors.h"
 #include "core/protocols/kafka/messages.h"
 
 // Kafka's settings, with its names and the defaults of version 4.1, but for share_record_locks: 4.1 has 2000.

@@ -3,7 +3,7 @@
 #include <array>
 
 #include "core/protocols/kafka/broker.h"
-#include "core/protocols/kafka/consumer.h"
+#include "core/protocols/kafka/clients/consumer.h"
 #include "core/protocols/kafka/key_words.h"
 
 namespace netsplit::kafka {

@@ -4,7 +4,7 @@
 #include <vector>
 
 #include "core/protocols/kafka/claims.h"
-#include "core/protocols/kafka/consumer_client.h"
+#include "core/protocols/kafka/clients/consumer_client.h"
 #include "core/sim/monitor.h"
 
 // A table that is made of a log (Kafka's documentation, "Log compaction"). Compaction leaves the last value of each key for ever,

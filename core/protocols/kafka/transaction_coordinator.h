@@ -3,7 +3,7 @@
 #include <string>
 
 #include "core/protocols/kafka/coordination.h"
-#include "core/protocols/kafka/log.h"
+#include "core/protocols/kafka/storage/log.h"
 #include "core/protocols/kafka/transaction_messages.h"
 
 // The transactions of one partition of __transaction_state (KIP-98). It is two-phase commit without votes: the decision is written

@@ -1,5 +1,5 @@
 #pragma once
-#include "core/protocols/kafka/group_messages.h"
+#include "core/protocols/kafka/groups/group_messages.h"
 
 // What producers and leaders ask of a transaction's coordinator, and what it asks of leaders (KIP-98, KIP-890).
 namespace netsplit::kafka {

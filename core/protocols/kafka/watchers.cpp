@@ -3,9 +3,9 @@
 #include <array>
 
 #include "core/protocols/kafka/broker.h"
-#include "core/protocols/kafka/consumer.h"
+#include "core/protocols/kafka/clients/consumer.h"
 #include "core/protocols/kafka/controller.h"
-#include "core/protocols/kafka/share_consumer.h"
+#include "core/protocols/kafka/groups/share_consumer.h"
 
 namespace netsplit::kafka {
 

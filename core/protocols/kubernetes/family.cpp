@@ -20,9 +20,8 @@
 #include "core/protocols/kubernetes/network/problems.h"
 #include "core/protocols/kubernetes/node/worker_node.h"
 #include "core/protocols/kubernetes/problems.h"
-#include "core/protocols/kubernetes/remedies/remedies.h"
 #include "core/protocols/kubernetes/scheduler/scheduler.h"
-#include "core/protocols/kubernetes/suspects.h"
+#include "core/protocols/parts/advice/family_tables.h"
 #include "core/protocols/parts/service/workflow_view.h"
 #include "core/protocols/parts/tagged_metrics.h"
 
@@ -213,15 +212,13 @@ const Family& family() {
                                   .roles = kRoles,
                                   .notes = kNotes,
                                   .terms = kTerms,
-                                  .suspects = &list_suspects,
-                                  .cures = kCures,
                                   .importers = kImporters,
                                   .complete_roles = &complete_roles,
                                   .console = &kConsole,
                                   .health_probe = &make_health_probe,
-                                  .remedies = &list_remedies,
                                   .exporters = kExporters,
-                                  .drill = &drills::kDrill};
+                                  .drill = &drills::kDrill,
+                                  .rules = &rule_table};
   return kFamily;
 }
 

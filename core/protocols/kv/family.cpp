@@ -8,10 +8,10 @@
 #include "core/protocols/kv/probe.h"
 #include "core/protocols/kv/problems.h"
 #include "core/protocols/kv/recorded.h"
-#include "core/protocols/kv/suspects.h"
 #include "core/protocols/kv/transactor.h"
 #include "core/protocols/kv/transactor_claims.h"
 #include "core/protocols/kv/update_probe.h"
+#include "core/protocols/parts/advice/family_tables.h"
 #include "core/protocols/parts/hidden_outage.h"
 #include "core/protocols/parts/loss_episode.h"
 
@@ -62,16 +62,6 @@ constexpr std::array kTerms{
     term_of(kClientsAnswered),
 };
 
-constexpr std::array kCures{
-    CureEntry{"kv.counter",
-              "compare-and-set",
-              "the client that loses the race has to retry",
-              {{{"guard", "compare_and_set"}}}},
-    CureEntry{"kv.doctor", "a lock around the read and the write", "clients have to take turns", {{{"guard", "lock"}}}},
-    CureEntry{
-        "kv.counter", "a lock around the read and the write", "clients have to take turns", {{{"guard", "lock"}}}},
-};
-
 constexpr std::array kLines{
     // from, to, verb, option, action, details, timeout, attempts, first attempt, becomes
     LineKind{"kv.client", "kv", told_as("asks"), "servers", {}, {}, "timeout", "retries", 1},
@@ -113,11 +103,10 @@ const Family& family() {
                                   .roles = kRoles,
                                   .availability_claim = &kClientsAnswered,
                                   .terms = kTerms,
-                                  .suspects = &list_suspects,
-                                  .cures = kCures,
                                   .lines = kLines,
                                   .default_client = "kv.client",
-                                  .health_probe = &health_probe};
+                                  .health_probe = &health_probe,
+                                  .rules = &rule_table};
   return kFamily;
 }
 

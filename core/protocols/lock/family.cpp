@@ -9,7 +9,7 @@
 #include "core/protocols/lock/mutations.h"
 #include "core/protocols/lock/pending_requests.h"
 #include "core/protocols/lock/problems.h"
-#include "core/protocols/lock/suspects.h"
+#include "core/protocols/parts/advice/family_tables.h"
 
 namespace netsplit::lock {
 namespace {
@@ -53,12 +53,6 @@ constexpr std::array kTerms{
                          "higher number refuses requests with a lower one.")},
 };
 
-constexpr std::array kCures{
-    CureEntry{"lock.server", "four times the lease", "after a crash, the lock is held for longer", {{{"lease", "*4"}}}},
-    CureEntry{"lock.server", "a monotonic clock for leases", "nothing", {{{"clock", "monotonic"}}}},
-    CureEntry{"lock.store", "fencing tokens", "a number in each write", {{{"fencing", "true"}}}},
-};
-
 constexpr std::array kDrivers{&kLockDriverKind, &kStoreDriverKind};
 
 }  // namespace
@@ -70,13 +64,11 @@ const Family& family() {
       .roles = kRoles,
       .notes = kNotes,
       .terms = kTerms,
-      .suspects = &list_suspects,
-      .cures = kCures,
       .parts = kParts,
       .lines = kLines,
       .health_probe = &health_probe,
-      .remedies = &list_remedies,
-      .drivers = kDrivers};
+      .drivers = kDrivers,
+      .rules = &rule_table};
   return kFamily;
 }
 

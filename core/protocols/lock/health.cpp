@@ -8,7 +8,7 @@
 #include <vector>
 
 #include "core/contracts/health_probe.h"
-#include "core/contracts/suspect_setting.h"
+#include "core/contracts/spec_roles.h"
 #include "core/protocols/lock/client.h"
 #include "core/protocols/lock/drivers.h"
 #include "core/protocols/lock/server.h"

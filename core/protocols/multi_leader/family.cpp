@@ -6,7 +6,7 @@
 #include "core/protocols/multi_leader/claims.h"
 #include "core/protocols/multi_leader/mutations.h"
 #include "core/protocols/multi_leader/pending_requests.h"
-#include "core/protocols/multi_leader/suspects.h"
+#include "core/protocols/parts/advice/family_tables.h"
 
 namespace netsplit::multi_leader {
 namespace {
@@ -30,17 +30,6 @@ constexpr std::array kTerms{
     term_of(kNoReplacementUndone),
 };
 
-constexpr std::array kCures{
-    CureEntry{"multi_leader.server",
-              "keeping both versions of a conflict",
-              "the application has to merge them",
-              {{{"resolve", "siblings"}}}},
-    CureEntry{"multi_leader.server",
-              "replication from each leader to all others",
-              "more connections",
-              {{{"topology", "all_to_all"}}}},
-};
-
 }  // namespace
 
 const Family& family() {
@@ -49,8 +38,7 @@ const Family& family() {
       .about = "a ring, a star or all to all: conflicting writes, and who loses when the last writer wins",
       .roles = kRoles,
       .terms = kTerms,
-      .suspects = &list_suspects,
-      .cures = kCures};
+      .rules = &rule_table};
   return kFamily;
 }
 

@@ -16,7 +16,7 @@ namespace netsplit::alerting {
 /// RoleEntry::contract of a role that takes PostAlerts.
 inline constexpr std::string_view kContract = "alerts";
 
-/// A doubt about this claim is a doubt about every page.
+/// A caveat about this claim is a caveat about every page.
 inline constexpr Label kPaged{"Paged", "Nobody was paged in time",
                               told_as("By a deadline, a page has reached the person on call.")};
 

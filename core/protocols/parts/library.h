@@ -8,6 +8,7 @@
 
 #include "core/contracts/kv.h"
 #include "core/contracts/pending_request.h"
+#include "core/protocols/parts/advice/suspect.h"
 #include "core/protocols/parts/asked.h"
 #include "core/protocols/parts/lies.h"
 #include "core/protocols/parts/store.h"
@@ -108,18 +109,16 @@ void report_pending_requests(const Library<Server>& library, PendingRequestReade
 
 /// Names each liar, for clients that ask a server themselves.
 template <class Server>
-void suspect_plain_clients(const WorldSpec& spec, std::vector<SuspectSetting>& suspects) {
+void suspect_plain_clients(const WorldSpec& spec, advice::Suspects& suspects) {
   bool has_library = false;
   for_each_of<Library<Server>>(spec, [&](NodeId, const auto&) { has_library = true; });
   for_each_of<Server>(spec, [&](NodeId id, const Server&) {
     if (has_library || !will_lie<Server>(spec, id)) return;
-    suspects.push_back({
-        .node = id,
-        .claims = {"Linearizability"},
-        .what = called(id) + " lied, and clients without a library believe the one server that they ask",
-        .cure = "honest servers",
-        .otherwise = &make_honest<Server>,
-    });
+    suspects.push_back(
+        {.node = id,
+         .claims = {"Linearizability"},
+         .what = {"{} lied, and clients without a library believe the one server that they ask", called(id)},
+         .otherwise = &make_honest<Server>});
   });
 }
 

@@ -8,7 +8,7 @@
 #include <vector>
 
 #include "core/contracts/health_probe.h"
-#include "core/contracts/suspect_setting.h"
+#include "core/contracts/spec_roles.h"
 #include "core/text/plain_text.h"
 
 // For health probes: losses that only a node's counters show, such as requests that are never begun.

@@ -11,7 +11,7 @@
 #include <vector>
 
 #include "core/contracts/health_probe.h"
-#include "core/contracts/suspect_setting.h"
+#include "core/contracts/spec_roles.h"
 
 // The health probe of groups that need a quorum: it reports when too few members are up and can reach one another.
 namespace netsplit::parts {

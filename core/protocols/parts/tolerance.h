@@ -6,8 +6,8 @@
 #include <string>
 #include <vector>
 
-#include "core/contracts/suspect_setting.h"
 #include "core/protocols/catalog.h"
+#include "core/protocols/parts/advice/suspect.h"
 #include "core/protocols/parts/lies.h"
 
 // How many liars a group of servers is made for. The others must get on without f servers, and any two quorums must share an
@@ -82,8 +82,7 @@ void make_honest(WorldSpec& spec) {
 
 /// Names a liar in a group that has more of them than its size can bear, or than it is set up for.
 template <class Server>
-void suspect_too_few(const WorldSpec& spec, const std::vector<std::string>& claims,
-                     std::vector<SuspectSetting>& suspects) {
+void suspect_too_few(const WorldSpec& spec, const std::vector<std::string>& claims, advice::Suspects& suspects) {
   for_each_of<Server>(spec, [&](NodeId id, const Server& server) {
     if (!will_lie<Server>(spec, id)) return;
     const std::vector<NodeId>& members = server.config.members;
@@ -92,16 +91,14 @@ void suspect_too_few(const WorldSpec& spec, const std::vector<std::string>& clai
     const bool enough = members.size() >= 3 * liars + 1;
     const std::size_t f = server.config.tolerance.f(members.size());
     if (enough && liars <= f) return;
-    suspects.push_back({
-        .node = id,
-        .claims = claims,
-        .what = enough ? called(id) + " was one of " + std::to_string(liars) +
-                             " liars, and the servers were set to tolerate " + std::to_string(f)
-                       : called(id) + " lied among " + std::to_string(members.size()) + " servers, where " +
-                             std::to_string(3 * liars + 1) + " are needed to outvote the lies",
-        .cure = "honest servers",
-        .otherwise = &make_honest<Server>,
-    });
+    suspects.push_back(
+        {.node = id,
+         .claims = claims,
+         .what = enough ? advice::Message("{} was one of {} liars, and the servers were set to tolerate {}", called(id),
+                                          liars, f)
+                        : advice::Message("{} lied among {} servers, where {} are needed to outvote the lies",
+                                          called(id), members.size(), 3 * liars + 1),
+         .otherwise = &make_honest<Server>});
   });
 }
 

@@ -1,7 +1,7 @@
 #include "core/protocols/parts/written_steps.h"
 
-#include "core/contracts/cure.h"
-#include "core/protocols/parts/cures.h"
+#include "core/contracts/step_options.h"
+#include "core/protocols/parts/written_config.h"
 
 namespace netsplit::parts {
 namespace {
@@ -26,7 +26,7 @@ VisitJson with_step_list(const VisitJson& visit) {
 
 }  // namespace
 
-void for_each_options_object(std::string_view scenario, std::string_view role, const VisitJson& visit) {
+void for_each_options_object(const JsonTree& scenario, std::string_view role, const VisitJson& visit) {
   for_each_item(scenario, "nodes", [&](const std::string& path, Json node) {
     const std::optional<Json> config = json_field(node, "config");
     if (config && (role.empty() || field_text(node, "role") == role))
@@ -34,7 +34,7 @@ void for_each_options_object(std::string_view scenario, std::string_view role, c
   });
 }
 
-void for_each_step_list(std::string_view scenario, std::string_view role, const VisitJson& visit) {
+void for_each_step_list(const JsonTree& scenario, std::string_view role, const VisitJson& visit) {
   for_each_options_object(scenario, role, with_step_list(visit));
 }
 

@@ -3,17 +3,15 @@
 #include <string>
 #include <string_view>
 
-#include "core/text/json_tree.h"
+#include "core/protocols/parts/written_config.h"
 
-// For remedies: finds options in the text of a scenario, however deep they lie in routes, images and steps.
+// For remedies: finds options in a scenario, however deep they lie in routes, images and steps.
 namespace netsplit::parts {
 
-using VisitJson = std::function<void(const std::string& path, Json value)>;
-
 /// Visits the "config" of each entry of "nodes" and every object inside it. An empty `role` stands for all roles.
-void for_each_options_object(std::string_view scenario, std::string_view role, const VisitJson& visit);
+void for_each_options_object(const JsonTree& scenario, std::string_view role, const VisitJson& visit);
 /// Visits every list of request steps in those.
-void for_each_step_list(std::string_view scenario, std::string_view role, const VisitJson& visit);
+void for_each_step_list(const JsonTree& scenario, std::string_view role, const VisitJson& visit);
 /// The same inside one value, which is at this path.
 void for_each_step_list_in(const std::string& path, Json value, const VisitJson& visit);
 

@@ -4,6 +4,7 @@
 
 #include "core/contracts/contender.h"
 #include "core/protocols/family.h"
+#include "core/protocols/parts/advice/family_tables.h"
 #include "core/protocols/parts/quorum_probe.h"
 #include "core/protocols/paxos/agent.h"
 #include "core/protocols/paxos/claims.h"
@@ -142,26 +143,6 @@ constexpr std::array kTerms{
                  told_as("The last slot up to which this server knows every chosen command, without a gap.")},
 };
 
-constexpr std::array kCures{
-    CureEntry{"paxos.server", "two more servers", "two more machines, and each write waits for one more server", {}, 2},
-    CureEntry{"paxos.proposer",
-              "a random backoff",
-              "a proposer that is outbid waits before it tries again",
-              {{{"backoff", "100ms"}}}},
-    CureEntry{"paxos.server",
-              "four times the election timeout",
-              "a dead leader is replaced later",
-              {{{"election_timeout_min", "*4"}, {"election_timeout_max", "*4"}}}},
-    CureEntry{"paxos.server",
-              "majority quorums",
-              "both phases wait for a majority",
-              {{{"phase1_quorum", "0"}, {"phase2_quorum", "0"}}}},
-    CureEntry{"paxos.server",
-              "reads through the log",
-              "a round trip and a disk write for each read",
-              {{{"read_mode", "log"}}}},
-};
-
 /// Phase 2 alone, under a stable leader; the others hear what was chosen with the next slot.
 DecisionCost decision_cost(const Role&, std::int64_t n) { return {{"2(n-1)", 2 * (n - 1)}, {"2", 2}, {"n", n}}; }
 constexpr std::array kContenders{
@@ -186,10 +167,9 @@ const Family& family() {
       .roles = kRoles,
       .notes = kNotes,
       .terms = kTerms,
-      .suspects = &list_suspects,
-      .cures = kCures,
       .contenders = [] { return std::span<const Contender>(kContenders); },
-      .health_probe = &health_probe};
+      .health_probe = &health_probe,
+      .rules = &rule_table};
   return kFamily;
 }
 

@@ -5,7 +5,6 @@
 
 #include "core/protocols/parts/asked.h"
 #include "core/protocols/paxos/agent.h"
-#include "core/protocols/paxos/claims.h"
 #include "core/protocols/paxos/server.h"
 #include "core/protocols/paxos/synod.h"
 
@@ -83,35 +82,6 @@ Problem server_problem(std::span<const Role> roles, const multi::Config& config)
   return std::nullopt;
 }
 
-/// Once for all nodes of the role R.
-template <class R, class Size>
-void suspect_quorums(const WorldSpec& spec, const Size& acceptors_of, const std::vector<std::string>& claims,
-                     std::vector<SuspectSetting>& suspects) {
-  std::string what;
-  for_each_of<R>(spec, [&](NodeId, const R& role) {
-    const Quorums& quorums = role.config.quorums;
-    const std::size_t all = acceptors_of(role.config);
-    if (quorums.meet(all)) return;
-    what = "quorums of " + std::to_string(quorums.to_prepare(all)) + " in phase 1 and " +
-           std::to_string(quorums.to_accept(all)) + " in phase 2 need not meet among " + std::to_string(all) +
-           " acceptors";
-  });
-  if (what.empty()) return;
-  suspects.push_back(
-      {.claims = claims, .what = std::move(what), .cure = "quorums that meet", .otherwise = [](WorldSpec& other) {
-         reconfigure<R>(other, [](auto& c) { c.quorums.phase1 = 0; });
-       }});
-}
-
-/// The most members that a store has at the start or is told to have.
-std::size_t most_members(const WorldSpec& spec, const multi::Config& config) {
-  std::size_t most = config.members.size();
-  for (const ScriptedCommand& line : spec.script)
-    if (const auto* tell = std::get_if<command::Tell>(&line.command))
-      if (const auto* change = tell->request.as<multi::Reconfigure>()) most = std::max(most, change->servers.size());
-  return most;
-}
-
 }  // namespace
 
 std::optional<ConfigProblem> problem_of(std::span<const Role> roles, NodeId node) {
@@ -121,38 +91,6 @@ std::optional<ConfigProblem> problem_of(std::span<const Role> roles, NodeId node
   const auto* synod = role.as<Synod>();
   return synod ? quorum_problem(synod->config.quorums, static_cast<std::size_t>(synod->config.acceptors))
                : std::nullopt;
-}
-
-void list_suspects(const WorldSpec& spec, std::vector<SuspectSetting>& suspects) {
-  const std::string one_value(kOneValueChosen.name);
-  suspect_quorums<Agent>(
-      spec, [](const AgentConfig& c) { return c.acceptors.size(); }, {one_value}, suspects);
-  suspect_quorums<Synod>(
-      spec, [](const SynodConfig& c) { return static_cast<std::size_t>(c.acceptors); }, {one_value}, suspects);
-  suspect_quorums<multi::Server>(
-      spec, [&](const multi::Config& c) { return most_members(spec, c); },
-      {std::string(kOneCommandASlot.name), "Linearizability"}, suspects);
-  bool hasty = false;
-  for_each_of<Agent>(spec, [&](NodeId, const Agent& agent) { hasty |= agent.config.backoff == Duration::zero(); });
-  if (hasty)
-    suspects.push_back({.claims = {std::string(kValueLearned.name)},
-                        .what = "proposers that were outbid tried again at once",
-                        .cure = "a random backoff",
-                        .otherwise = [](WorldSpec& other) {
-                          reconfigure<Agent>(other, [](AgentConfig& c) { c.backoff = AgentConfig{}.backoff; });
-                        }});
-  for_each_of<multi::Server>(spec, [&](NodeId id, const multi::Server& server) {
-    if (server.config.read_mode != multi::ReadMode::lease) return;
-    suspects.push_back({.node = id,
-                        .claims = {std::string(kFreshUnderALease.name), "Linearizability"},
-                        .what = called(id) + " answered under a lease, {} by its own clock, without asking anybody",
-                        .cure = "reads through the log",
-                        .otherwise =
-                            [](WorldSpec& other) {
-                              reconfigure<multi::Server>(other, [](auto& c) { c.read_mode = multi::ReadMode::log; });
-                            },
-                        .limit = server.config.trusted_lease()});
-  });
 }
 
 }  // namespace netsplit::paxos

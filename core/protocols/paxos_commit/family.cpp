@@ -3,30 +3,12 @@
 
 #include "core/contracts/contender.h"
 #include "core/protocols/family.h"
+#include "core/protocols/parts/advice/family_tables.h"
 #include "core/protocols/paxos_commit/mutations.h"
 #include "core/protocols/paxos_commit/problems.h"
 
 namespace netsplit::paxos_commit {
 namespace {
-
-void list_suspects(const WorldSpec& spec, std::vector<SuspectSetting>& suspects) {
-  for_each_of<Coordinator>(spec, [&](NodeId id, const Coordinator& coordinator) {
-    const CoordinatorConfig& config = coordinator.config;
-    if (config.patience >= CoordinatorConfig{}.patience) return;
-    suspects.push_back({
-        .node = id,
-        .claims = {std::string(transaction::kEverybodyDecided.name)},
-        .sign = kLeads.name,
-        .what = called(id) + " gave each ballot as little as {}, too little for a round trip and its disk writes",
-        .cure = "a longer ballot timeout",
-        .otherwise =
-            [](WorldSpec& other) {
-              reconfigure<Coordinator>(other, [](CoordinatorConfig& c) { c.patience = CoordinatorConfig{}.patience; });
-            },
-        .limit = config.patience,
-    });
-  });
-}
 
 std::vector<Monitor> watch_coordinators(std::span<const NodeId> group) {
   return {Monitor::of(transaction::UnanimityMonitor<Coordinator, Participant>{}),
@@ -93,13 +75,6 @@ constexpr std::array kContenders{Contender{.role = "paxos_commit.participant",
                                            .transaction_client = "transaction.client",
                                            .cost = &decision_cost}};
 
-constexpr std::array kCures{
-    CureEntry{"paxos_commit.coordinator",
-              "ten times the ballot timeout",
-              "a crashed leader is replaced later",
-              {{{"patience", "*10"}}}},
-};
-
 }  // namespace
 
 const Family& family() {
@@ -109,9 +84,8 @@ const Family& family() {
       .roles = kRoles,
       .notes = kNotes,
       .terms = kTerms,
-      .suspects = &list_suspects,
-      .cures = kCures,
-      .contenders = [] { return std::span<const Contender>(kContenders); }};
+      .contenders = [] { return std::span<const Contender>(kContenders); },
+      .rules = &rule_table};
   return kFamily;
 }
 

@@ -2,6 +2,7 @@
 #include <array>
 
 #include "core/protocols/family.h"
+#include "core/protocols/parts/advice/family_tables.h"
 #include "core/protocols/payment/claims.h"
 #include "core/protocols/payment/customer.h"
 #include "core/protocols/payment/health.h"
@@ -10,7 +11,6 @@
 #include "core/protocols/payment/problems.h"
 #include "core/protocols/payment/provider.h"
 #include "core/protocols/payment/shop.h"
-#include "core/protocols/payment/suspects.h"
 
 namespace netsplit::payment {
 namespace {
@@ -61,11 +61,6 @@ constexpr std::array kTerms{
                          "crash can't separate the two.")},
 };
 
-constexpr std::array kCures{
-    CureEntry{"payment.shop", "an outbox", "the email is sent a little later", {{{"design", "outbox"}}}},
-    CureEntry{"payment.shop", "idempotency keys", "the receiver has to store them", {{{"idempotency_keys", "true"}}}},
-};
-
 }  // namespace
 
 const Family& family() {
@@ -75,9 +70,8 @@ const Family& family() {
                                       "a crash between any two steps",
                                   .roles = kRoles,
                                   .terms = kTerms,
-                                  .suspects = &list_suspects,
-                                  .cures = kCures,
-                                  .health_probe = &health_probe};
+                                  .health_probe = &health_probe,
+                                  .rules = &rule_table};
   return kFamily;
 }
 

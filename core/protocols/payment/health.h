@@ -6,7 +6,7 @@
 #include <vector>
 
 #include "core/contracts/health_probe.h"
-#include "core/contracts/suspect_setting.h"
+#include "core/contracts/spec_roles.h"
 #include "core/protocols/payment/shop.h"
 
 // Whether a shop's outbox gets its orders done. Customers don't show it: they are answered as soon as an order is stored.

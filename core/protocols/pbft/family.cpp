@@ -3,11 +3,11 @@
 
 #include "core/contracts/contender.h"
 #include "core/protocols/family.h"
+#include "core/protocols/parts/advice/family_tables.h"
 #include "core/protocols/parts/quorum_probe.h"
 #include "core/protocols/pbft/claims.h"
 #include "core/protocols/pbft/mutations.h"
 #include "core/protocols/pbft/pending_requests.h"
-#include "core/protocols/pbft/suspects.h"
 
 namespace netsplit::pbft {
 namespace {
@@ -70,13 +70,6 @@ constexpr std::array kLibraryInFront{
 constexpr std::array kContenders{Contender{
     .role = "pbft.server", .title = "PBFT", .name = "pbft", .companions = kLibraryInFront, .cost = &decision_cost}};
 
-constexpr std::array kCures{
-    CureEntry{
-        "pbft.server", "three more servers", "three more machines, to tolerate one more that fails or lies", {}, 3},
-    CureEntry{
-        "pbft.server", "four times the view timeout", "a failed primary is replaced later", {{{"view_timeout", "*4"}}}},
-};
-
 HealthProbe health_probe(const WorldSpec& spec) {
   return parts::quorum_probe<Server>(spec, [](const Server& server) {
     const std::vector<NodeId>& members = server.config.members;
@@ -92,10 +85,9 @@ const Family& family() {
                                   .roles = kRoles,
                                   .notes = kNotes,
                                   .terms = kTerms,
-                                  .suspects = &list_suspects,
-                                  .cures = kCures,
                                   .contenders = [] { return std::span<const Contender>(kContenders); },
-                                  .health_probe = &health_probe};
+                                  .health_probe = &health_probe,
+                                  .rules = &rule_table};
   return kFamily;
 }
 

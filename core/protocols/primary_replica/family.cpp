@@ -4,6 +4,7 @@
 #include "core/contracts/contender.h"
 #include "core/contracts/convergence.h"
 #include "core/protocols/family.h"
+#include "core/protocols/parts/advice/family_tables.h"
 #include "core/protocols/primary_replica/claims.h"
 #include "core/protocols/primary_replica/health.h"
 #include "core/protocols/primary_replica/metrics.h"
@@ -13,7 +14,6 @@
 #include "core/protocols/primary_replica/problems.h"
 #include "core/protocols/primary_replica/proxy.h"
 #include "core/protocols/primary_replica/server.h"
-#include "core/protocols/primary_replica/suspects.h"
 
 namespace netsplit::primary_replica {
 namespace {
@@ -80,29 +80,6 @@ constexpr std::array kTerms{
                          "no more harm.")},
 };
 
-constexpr std::array kCures{
-    CureEntry{"primary.server",
-              "synchronous replication",
-              "writes wait for a replica, and stop without one",
-              {{{"replication", "synchronous"}}}},
-    CureEntry{"primary.server",
-              "a lease for the primary",
-              "nobody is served until the old lease expires",
-              {{{"lease", "2s"}}}},
-    CureEntry{"primary.orchestrator",
-              "four times the failover timeout",
-              "an outage is noticed later",
-              {{{"patience", "*4"}}}},
-    CureEntry{"primary.proxy", "reads from the primary", "the replicas take no load off it", {{{"reads", "primary"}}}},
-    CureEntry{"primary.orchestrator",
-              "a quarter of the failover timeout",
-              "a pause may count as a failure",
-              {{{"patience", "/4"}}}},
-    CureEntry{"primary.proxy", "session tokens", "some reads go to the primary", {{{"reads", "session_token"}}}},
-    CureEntry{"primary.server", "no reads from replicas", "the primary answers all reads", {{{"reads", "false"}}}},
-    CureEntry{"primary.server", "one more replica", "a machine", {}, 1},
-};
-
 constexpr std::array kWatchesAll{Wire{"watches"}};
 constexpr std::array kProxiesAll{Wire{"backends"}};
 constexpr std::array kFailover{
@@ -128,13 +105,11 @@ const Family& family() {
                                   .notes = kNotes,
                                   .leader_notes = &kLeaderNotes,
                                   .terms = kTerms,
-                                  .suspects = &list_suspects,
-                                  .cures = kCures,
                                   .contenders = [] { return std::span<const Contender>(kContenders); },
                                   .synonyms = kSynonyms,
                                   .health_probe = &health_probe,
-                                  .remedies = &list_remedies,
-                                  .exporters = kExporters};
+                                  .exporters = kExporters,
+                                  .rules = &rule_table};
   return kFamily;
 }
 

@@ -7,7 +7,7 @@
 #include <vector>
 
 #include "core/contracts/health_probe.h"
-#include "core/contracts/suspect_setting.h"
+#include "core/contracts/spec_roles.h"
 #include "core/protocols/parts/lone_primary.h"
 #include "core/protocols/primary_replica/orchestrator.h"
 #include "core/protocols/primary_replica/server.h"

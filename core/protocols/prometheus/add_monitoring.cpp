@@ -5,7 +5,7 @@
 #include <string>
 #include <vector>
 
-#include "core/protocols/parts/cures.h"
+#include "core/protocols/parts/written_config.h"
 #include "core/protocols/prometheus/config.h"
 #include "core/protocols/prometheus/store.h"
 #include "core/text/json_edit.h"
@@ -73,8 +73,10 @@ std::string location_fields(std::string_view scenario) {
 std::optional<InputError> add_monitoring(Imported& into) {
   constexpr Duration kDefaultLength = 60s;  // Scenario::until
   const std::string_view until = json_at(into.scenario, "/until");
-  const Duration interval = interval_for(
+  const Duration usual = interval_for(
       until.size() < 2 ? kDefaultLength : parse_duration(until.substr(1, until.size() - 2)).value_or(kDefaultLength));
+  const auto stated = into.assume("scrape-interval", {format_duration(usual)}).stated;
+  const Duration interval = parse_duration(stated.value_or("")).value_or(usual);
   const std::string location = location_fields(into.scenario);
   std::string text = into.scenario;
   bool fits = true;
@@ -93,9 +95,6 @@ std::optional<InputError> add_monitoring(Imported& into) {
   add("oncall", "alertmanager.pager", {});
   if (!fits || !into.set("/nodes", std::string(json_at(text, "/nodes"))))
     return InputError{"/nodes", "found no room for three more nodes, expected a smaller scenario"};
-  into.assumed.push_back(
-      fmt::format("An added Prometheus scrapes all nodes, clients too, and evaluates its rules every {}.",
-                  format_duration(interval)));
   return std::nullopt;
 }
 

@@ -5,8 +5,8 @@
 
 #include "core/promql/dashboards/dashboard.h"
 #include "core/protocols/family.h"
-#include "core/protocols/parts/cures.h"
 #include "core/protocols/parts/monitoring_import.h"
+#include "core/protocols/parts/written_config.h"
 #include "core/text/json_text.h"
 #include "core/text/plain_text.h"
 #include "core/text/refusal.h"
@@ -18,7 +18,7 @@ namespace dashboards = promql::dashboards;
 
 /// Adds monitoring if there is none, and sets the option of the first Prometheus.
 void store_dashboard(const std::string& reduced, Imported& into) {
-  if (const auto error = parts::ensure_monitoring(into)) refuse(error->path, error->message);
+  if (const auto error = ensure_monitoring(into)) refuse(error->path, error->message);
 
   std::string path;
   std::string value = quoted_json(reduced);
@@ -36,8 +36,7 @@ void store_dashboard(const std::string& reduced, Imported& into) {
 
 void add_dashboard_file(std::string_view file, Imported& into) {
   const auto parsed = dashboards::parse_dashboard(file);
-  if (const auto* error = std::get_if<promql::rules::FileError>(&parsed))
-    throw Refusal{parts::error_with_line(error->message)};
+  if (const auto* error = std::get_if<promql::rules::FileError>(&parsed)) throw Refusal{error->with_line()};
   const auto& dashboard = std::get<dashboards::Dashboard>(parsed);
   if (dashboard.panels.empty())
     refuse("", fmt::format("found no panel that can be drawn, expected one with PromQL{}",
@@ -47,7 +46,7 @@ void add_dashboard_file(std::string_view file, Imported& into) {
                                    dashboard.panels.size() == 1 ? "" : "s"));
 }
 
-std::optional<ImportError> add_dashboard_files(std::span<const std::string> files, Imported& into) {
+std::optional<ImportError> add_dashboard_files(std::span<const UserFile> files, Imported& into) {
   if (files.size() > 1) return ImportError{1, {"", "found a second dashboard, expected one; open them one by one"}};
   return add_each(files, into, &add_dashboard_file);
 }

@@ -2,6 +2,7 @@
 #include <array>
 
 #include "core/protocols/family.h"
+#include "core/protocols/parts/advice/family_tables.h"
 #include "core/protocols/prometheus/claims.h"
 #include "core/protocols/prometheus/dashboard_importer.h"
 #include "core/protocols/prometheus/health.h"
@@ -52,16 +53,6 @@ constexpr std::array kTerms{
                  told_as("The language in which Prometheus is asked about time series, in dashboards and in alerts.")},
 };
 
-constexpr std::array kCures{
-    CureEntry{"prometheus.server",
-              "scrapes and evaluations four times as often",
-              "four times the samples",
-              {{{"scrape_interval", "/4"}, {"evaluation_interval", "/4"}}}},
-    CureEntry{"prometheus.server", "no per-user label", "no metrics for individual users", {{{"user_labels", "0"}}}},
-    CureEntry{"prometheus.server", "four times the memory", "memory", {{{"memory", "*4"}}}},
-    CureEntry{"prometheus.server", "a sample_limit four times as high", "more series", {{{"sample_limit", "*4"}}}},
-};
-
 constexpr std::array kSynonyms{
     RoleSynonyms{"prometheus.server", "prometheus monitoring metrics grafana victoriametrics mimir thanos"},
 };
@@ -78,15 +69,13 @@ const Family& family() {
       .roles = kRoles,
       .notes = kNotes,
       .terms = kTerms,
-      .suspects = &list_suspects,
-      .cures = kCures,
       .synonyms = kSynonyms,
       .importers = kImporters,
       .complete_roles = &complete_servers,
       .health_probe = &health_probe,
-      .remedies = &list_remedies,
       .exporters = kExporters,
-      .metrics_store = &kMetricsStore};
+      .metrics_store = &kMetricsStore,
+      .rules = &rule_table};
   return kFamily;
 }
 

@@ -15,6 +15,7 @@
 #include "core/protocols/parts/monitoring_import.h"
 #include "core/text/json_edit.h"
 #include "core/text/json_text.h"
+#include "core/text/plain_text.h"
 
 namespace netsplit::prometheus {
 namespace {
@@ -23,6 +24,14 @@ using promql::rules::FileKind;
 using promql::rules::Rule;
 using promql::rules::RuleFile;
 using promql::rules::RuleGroup;
+
+constexpr AssumptionKind kRuleAssumptions[] = {
+    {"scrape-interval", "An added Prometheus scrapes all nodes, clients too, and evaluates its rules every {}.",
+     [](std::string_view value) -> std::string {
+       const Duration time = parse_duration(value).value_or(0s);
+       return time >= 1s && time <= 5min && time % 1s == 0s ? "" : "whole seconds from 1s to 5min";
+     }},
+};
 
 constexpr std::string_view kUrlMark = "://";
 
@@ -104,7 +113,7 @@ class RuleLines {
 };
 
 std::optional<InputError> set_rules(const std::string& json, Imported& into) {
-  if (auto error = parts::ensure_monitoring(into)) return error;
+  if (auto error = ensure_monitoring(into)) return error;
   for (std::size_t i = 0, count = json_size(into.scenario, "/nodes"); i < count; ++i)
     if (json_at(into.scenario, fmt::format("/nodes/{}/role", i)) == "\"prometheus.server\"" &&
         (json.size() > kLongestText || !into.set(fmt::format("/nodes/{}/config/rules", i), json)))
@@ -113,23 +122,22 @@ std::optional<InputError> set_rules(const std::string& json, Imported& into) {
   return std::nullopt;
 }
 
-std::optional<ImportError> add_rule_files(std::span<const std::string> files, Imported& into) {
+std::optional<ImportError> add_rule_files(std::span<const UserFile> files, Imported& into) {
   RuleLines lines;
   std::size_t alerts = 0;
   std::size_t recordings = 0;
   for (std::size_t i = 0; i < files.size(); ++i) {
-    const FileKind kind = promql::rules::kind_of_file(files[i]);
+    const FileKind kind = promql::rules::kind_of_file(files[i].text);
     if (kind == FileKind::unit_tests || kind == FileKind::query_tests)
       return ImportError{i, {"", "found tests, expected rules; `netsplit promql test` runs tests"}};
-    const auto parsed = promql::rules::parse_rule_file(files[i]);
-    if (const auto* error = std::get_if<promql::rules::FileError>(&parsed))
-      return ImportError{i, parts::error_with_line(error->message)};
+    const auto parsed = promql::rules::parse_rule_file(files[i].text);
+    if (const auto* error = std::get_if<promql::rules::FileError>(&parsed)) return ImportError{i, error->with_line()};
     const RuleFile& file = std::get<RuleFile>(parsed);
     for (const RuleGroup& group : file.groups) lines.add(group);
     alerts += file.count(Rule::Kind::alerting);
     recordings += file.count(Rule::Kind::recording);
-    if (kind == FileKind::rule_manifests && !promql::rules::has_only_rule_objects(files[i]))
-      into.assumed.emplace_back("Of manifests that are given as rules, only the PrometheusRule objects count.");
+    if (kind == FileKind::rule_manifests && !promql::rules::has_only_rule_objects(files[i].text))
+      into.note("Of manifests that are given as rules, only the PrometheusRule objects count.");
   }
   if (alerts + recordings == 0)
     return ImportError{0, {"line 1", "found no rules, expected `groups` with alerts or recording rules"}};
@@ -137,8 +145,7 @@ std::optional<ImportError> add_rule_files(std::span<const std::string> files, Im
   into.taken.push_back(fmt::format("{} alert{} and {} recording rule{}, in place of any earlier rules", alerts,
                                    alerts == 1 ? "" : "s", recordings, recordings == 1 ? "" : "s"));
   if (lines.dropped_something())
-    into.assumed.emplace_back(
-        "Annotations, URLs, credentials and the values of labels such as routing_key are left out.");
+    into.note("Annotations, URLs, credentials and the values of labels such as routing_key are left out.");
   return std::nullopt;
 }
 
@@ -170,6 +177,7 @@ constinit const Importer kRuleImporter{
     .title_unchanged = told_as("None of these rules changes the run"),
     .ignored_heading = told_as("Without effect in the rules"),
     .ignored_field = "ignored_in_rules",
+    .assumptions = kRuleAssumptions,
 };
 
 }  // namespace netsplit::prometheus

@@ -2,6 +2,7 @@
 #include <array>
 
 #include "core/protocols/family.h"
+#include "core/protocols/parts/advice/family_tables.h"
 #include "core/protocols/parts/service/binding.h"
 #include "core/protocols/parts/service/workflow_view.h"
 #include "core/protocols/queue/broker.h"
@@ -14,7 +15,6 @@
 #include "core/protocols/queue/pending_requests.h"
 #include "core/protocols/queue/problems.h"
 #include "core/protocols/queue/producer.h"
-#include "core/protocols/queue/suspects.h"
 
 namespace netsplit::queue {
 namespace {
@@ -81,43 +81,6 @@ constexpr std::array kTerms{
         told_as("Messages that failed too often. The queue puts them aside, so that somebody can look at them.")},
 };
 
-constexpr std::array kCures{
-    CureEntry{"queue.broker",
-              "ten times the visibility timeout",
-              "a crashed consumer's messages are redelivered later",
-              {{{"visibility", "*10"}}}},
-    CureEntry{"queue.broker",
-              "dead letters after five attempts",
-              "somebody has to deal with the dead letters",
-              {{{"max_receives", "5"}}}},
-    CureEntry{"queue.broker",
-              "dead letters after one attempt",
-              "a message that fails by chance is not tried again",
-              {{{"max_receives", "1"}}}},
-    CureEntry{"queue.broker",
-              "ordered delivery within each group",
-              "a slow message holds up its group",
-              {{{"fifo", "true"}}}},
-    CureEntry{"queue.consumer", "acknowledging after the work", "work may be done twice", {{{"acknowledge", "after"}}}},
-    CureEntry{"queue.consumer",
-              "a record on disk of the processed messages",
-              "a write for each message",
-              {{{"remembers", "disk"}}}},
-    CureEntry{"queue.consumer", "idempotency keys", "the receiver has to store them", {{{"keys", "true"}}}},
-    CureEntry{"queue.consumer",
-              "extending the visibility timeout during processing",
-              "an occasional extra message",
-              {{{"extend", "5s"}}}},
-    CureEntry{"queue.consumer", "four times as many workers", "four times the consumers", {{{"workers", "*4"}}}},
-    CureEntry{"queue.producer",
-              "retries until the queue confirms a message",
-              "a message may be stored twice",
-              {{{"retries", "20"}}}},
-    CureEntry{"queue.producer", "deduplication ids", "the queue has to remember them", {{{"dedup", "true"}}}},
-    CureEntry{
-        "queue.broker", "no limit on deliveries", "a poison message comes back for ever", {{{"max_receives", "0"}}}},
-};
-
 constexpr std::array kSynonyms{
     RoleSynonyms{"queue.consumer", "worker workers consumer subscriber"},
     RoleSynonyms{"queue.broker", "queue jobqueue messagequeue broker rabbitmq sqs"},
@@ -139,14 +102,13 @@ const Family& family() {
       .about = "visibility timeouts, redelivery, dead letters, message groups, deduplication",
       .roles = kRoles,
       .terms = kTerms,
-      .suspects = &list_suspects,
-      .cures = kCures,
       .parts = kParts,
       .lines = kLines,
       .synonyms = kSynonyms,
       .complete_roles = &bind_consumers,
       .health_probe = &health_probe,
-      .exporters = kExporters};
+      .exporters = kExporters,
+      .rules = &rule_table};
   return kFamily;
 }
 

@@ -3,6 +3,7 @@
 
 #include "core/contracts/contender.h"
 #include "core/protocols/family.h"
+#include "core/protocols/parts/advice/family_tables.h"
 #include "core/protocols/parts/quorum_probe.h"
 #include "core/protocols/raft/aims.h"
 #include "core/protocols/raft/drawing.h"
@@ -11,7 +12,6 @@
 #include "core/protocols/raft/pending_requests.h"
 #include "core/protocols/raft/safety.h"
 #include "core/protocols/raft/server.h"
-#include "core/protocols/raft/suspects.h"
 
 namespace netsplit::raft {
 namespace {
@@ -167,24 +167,6 @@ constexpr std::array kTerms{
     GlossaryTerm{"compaction", told_as("Dropping the part of the log that a snapshot has made unnecessary.")},
 };
 
-constexpr std::array kCures{
-    CureEntry{"raft.server", "two more servers", "two more machines, and each write waits for one more server", {}, 2},
-    CureEntry{"raft.server", "PreVote", "one more round before an election", {{{"prevote", "true"}}}},
-    CureEntry{"raft.server",
-              "leaders that check their quorum",
-              "a leader without a majority steps down",
-              {{{"check_quorum", "true"}}}},
-    CureEntry{"raft.server", "reads through a majority", "a round trip for each read", {{{"read_mode", "read_index"}}}},
-    CureEntry{"raft.server",
-              "PreVote and CheckQuorum together",
-              "one more round before an election",
-              {{{"prevote", "true"}, {"check_quorum", "true"}}}},
-    CureEntry{"raft.server",
-              "four times the election timeout",
-              "a dead leader is replaced later",
-              {{{"election_timeout_min", "*4"}, {"election_timeout_max", "*4"}}}},
-};
-
 /// An append to each follower and its answer; they hear of the commit with the next one.
 DecisionCost decision_cost(const Role&, std::int64_t n) { return {{"2(n-1)", 2 * (n - 1)}, {"2", 2}, {"n", n}}; }
 constexpr std::array kContenders{
@@ -213,14 +195,12 @@ const Family& family() {
                                   .notes = kNotes,
                                   .leader_notes = &kLeaderNotes,
                                   .terms = kTerms,
-                                  .suspects = &list_suspects,
-                                  .cures = kCures,
                                   .parts = kParts,
                                   .contenders = [] { return std::span<const Contender>(kContenders); },
                                   .synonyms = kSynonyms,
                                   .health_probe = &health_probe,
-                                  .remedies = &list_remedies,
-                                  .exporters = kExporters};
+                                  .exporters = kExporters,
+                                  .rules = &rule_table};
   return kFamily;
 }
 

@@ -2,11 +2,13 @@
 #include <array>
 
 #include "core/protocols/family.h"
+#include "core/protocols/parts/advice/family_tables.h"
 #include "core/protocols/route53/automation.h"
+#include "core/protocols/route53/control_plane.h"
 #include "core/protocols/route53/health.h"
+#include "core/protocols/route53/hosted_zone.h"
 #include "core/protocols/route53/mutations.h"
 #include "core/protocols/route53/problems.h"
-#include "core/protocols/route53/suspects.h"
 
 namespace netsplit::route53 {
 namespace {
@@ -69,18 +71,6 @@ constexpr std::array kTerms{
     GlossaryTerm{"enactor", told_as("The part of DynamoDB's DNS automation that writes a plan to Route 53.")},
 };
 
-constexpr std::array kCures{
-    CureEntry{"route53.hosted_zone", "DNS health checks every 10 s", "more checks", {{{"check_every", "10s"}}}},
-    CureEntry{"route53.control_plane",
-              "a generation check on each write",
-              "a delayed enactor's work is thrown away",
-              {{{"compare_at_write", "true"}}}},
-    CureEntry{"route53.control_plane",
-              "a clean-up that spares the plan in use",
-              "an old plan may serve until the next one",
-              {{{"keep_plan_in_use", "true"}}}},
-};
-
 }  // namespace
 
 const Family& family() {
@@ -90,10 +80,9 @@ const Family& family() {
       .roles = kRoles,
       .notes = kNotes,
       .terms = kTerms,
-      .suspects = &list_suspects,
-      .cures = kCures,
       .complete_roles = &problem_of_regions,
-      .health_probe = &health_probe};
+      .health_probe = &health_probe,
+      .rules = &rule_table};
   return kFamily;
 }
 

@@ -2,6 +2,7 @@
 #include <array>
 
 #include "core/protocols/family.h"
+#include "core/protocols/parts/advice/family_tables.h"
 #include "core/protocols/parts/service/binding.h"
 #include "core/protocols/parts/service/service.h"
 #include "core/protocols/parts/service/workflow_view.h"
@@ -13,8 +14,6 @@
 #include "core/protocols/service/mutations.h"
 #include "core/protocols/service/pending_requests.h"
 #include "core/protocols/service/problems.h"
-#include "core/protocols/service/remedies.h"
-#include "core/protocols/service/suspects.h"
 
 namespace netsplit::service {
 namespace {
@@ -103,41 +102,6 @@ constexpr std::array kTerms{
                          "The first answer counts.")},
 };
 
-constexpr std::array kCures{
-    CureEntry{kCallers, "no retries", "a single lost message is an error", {{{"attempts", "1"}}}},
-    CureEntry{
-        kCallers, "a retry budget of 10 %", "some errors that a retry would have hidden", {{{"retry_budget", "0.1"}}}},
-    CureEntry{kCallers,
-              "a circuit breaker",
-              "requests are refused while it is open",
-              {{{"breaker_errors", "0.5"}, {"breaker_calls", "40"}, {"breaker_open", "1s"}}}},
-    CureEntry{kCallers, "deadline propagation", "only one more field in each request", {{{"deadlines", "true"}}}},
-    CureEntry{kCallers, "random backoff before retries", "retries take longer", {{{"backoff", "full_jitter"}}}},
-    CureEntry{kCallers, "four times the timeout", "an error takes four times as long to show", {{{"timeout", "*4"}}}},
-    CureEntry{kCallers, "retries, up to three attempts", "up to three times the calls", {{{"attempts", "+3"}}}},
-    CureEntry{kCallers, "a bulkhead twice as wide", "a slow callee holds up more requests", {{{"concurrent", "*2"}}}},
-    CureEntry{kCallers,
-              "a bulkhead ten times as wide",
-              "a slow callee holds up many more requests",
-              {{{"concurrent", "*10"}}}},
-    CureEntry{"service", "a queue one twentieth as long", "requests are refused when it is full", {{{"queue", "/20"}}}},
-    CureEntry{"service", "the newest request first", "the oldest requests may never be served", {{{"order", "lifo"}}}},
-    CureEntry{"service",
-              "twice the concurrency and cores",
-              "machines twice as large",
-              {{{"concurrency", "*2"}, {"../cpu/cores", "*2"}}}},
-    CureEntry{"service", "one more instance of each service", "one more machine for each service", {}, 1},
-    CureEntry{"load_balancer",
-              "outlier ejection after five failures in a row",
-              "a backend that has recovered is left out for a while",
-              {{{"eject_after", "5"}}}},
-    CureEntry{"load_balancer",
-              "health checks every second",
-              "one request a second to each backend",
-              {{{"check_every", "1s"}}}},
-    CureEntry{"service.client", "a new lookup when the answer expires", "more lookups", {{{"resolve_once", "false"}}}},
-};
-
 constexpr std::array kSynonyms{
     RoleSynonyms{"service", "api app application backend frontend microservice server web webserver"},
     RoleSynonyms{"load_balancer", "loadbalancer balancer lb elb gateway haproxy nginx proxy"},
@@ -158,14 +122,12 @@ const Family& family() {
                                   .roles = kRoles,
                                   .availability_claim = &kServiceRestored,
                                   .terms = kTerms,
-                                  .suspects = &list_suspects,
-                                  .cures = kCures,
                                   .parts = kParts,
                                   .lines = kLines,
                                   .synonyms = kSynonyms,
                                   .complete_roles = &bind_services,
                                   .health_probe = &health_probe,
-                                  .remedies = &list_remedies};
+                                  .rules = &rule_table};
   return kFamily;
 }
 

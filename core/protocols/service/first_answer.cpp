@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <vector>
 
-#include "core/contracts/suspect_setting.h"
+#include "core/contracts/spec_roles.h"
 #include "core/protocols/parts/service/routes.h"
 #include "core/protocols/parts/service/service.h"
 #include "core/protocols/service/client.h"

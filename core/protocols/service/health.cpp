@@ -9,7 +9,7 @@
 #include <vector>
 
 #include "core/contracts/health_probe.h"
-#include "core/contracts/suspect_setting.h"
+#include "core/contracts/spec_roles.h"
 #include "core/protocols/parts/loss_episode.h"
 #include "core/protocols/parts/names.h"
 #include "core/protocols/service/caller_view.h"

@@ -5,7 +5,7 @@
 #include <utility>
 #include <vector>
 
-#include "core/contracts/suspect_setting.h"
+#include "core/contracts/spec_roles.h"
 #include "core/protocols/parts/loss_episode.h"
 #include "core/protocols/parts/service/routes.h"
 #include "core/protocols/parts/service/service.h"

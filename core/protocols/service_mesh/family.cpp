@@ -3,13 +3,13 @@
 
 #include <array>
 
+#include "core/protocols/parts/advice/family_tables.h"
 #include "core/protocols/service_mesh/control_plane.h"
 #include "core/protocols/service_mesh/gateway.h"
 #include "core/protocols/service_mesh/health.h"
 #include "core/protocols/service_mesh/importer.h"
 #include "core/protocols/service_mesh/metrics.h"
 #include "core/protocols/service_mesh/mutations.h"
-#include "core/protocols/service_mesh/remedies.h"
 
 namespace netsplit::service_mesh {
 namespace {
@@ -87,13 +87,12 @@ const Family& family() {
                                   .notes = kNotes,
                                   .messages = kMessageLooks,
                                   .terms = kTerms,
-                                  .suspects = &list_suspects,
                                   .synonyms = kSynonyms,
                                   .importers = kImporters,
                                   .complete_roles = &complete_meshes,
                                   .health_probe = &health_probe,
-                                  .remedies = &list_remedies,
-                                  .exporters = kMeshExporters};
+                                  .exporters = kMeshExporters,
+                                  .rules = &rule_table};
   return kFamily;
 }
 

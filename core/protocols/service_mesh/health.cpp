@@ -6,7 +6,7 @@
 #include <map>
 
 #include "core/contracts/health_total.h"
-#include "core/contracts/suspect_setting.h"
+#include "core/contracts/spec_roles.h"
 #include "core/protocols/service_mesh/agent.h"
 #include "core/protocols/service_mesh/causes.h"
 #include "core/protocols/service_mesh/control_plane.h"

@@ -14,6 +14,7 @@
 #include "core/protocols/service_mesh/http.h"
 #include "core/protocols/service_mesh/patch.h"
 #include "core/protocols/service_mesh/test_nodes.h"
+#include "core/text/document.h"
 #include "core/text/json_edit.h"
 #include "core/text/json_text.h"
 #include "core/text/plain_text.h"
@@ -28,6 +29,20 @@ constexpr std::string_view kMeshTitle = R"("A service mesh with your manifests")
 constexpr std::size_t kLongestLine = 600;
 /// The texts that a scenario has already come before the user's files: its manifests, and its mesh objects.
 constexpr std::size_t kOwnTexts = 2;
+
+constexpr std::string_view kMeshProducts[] = {"istio", "linkerd"};
+constexpr std::string_view kProxiedWorkloads[] = {"all", "marked"};
+constexpr AssumptionKind kMeshAssumptions[] = {
+    {"mesh-product", "The mesh is {} with its defaults.",
+     [](std::string_view v) { return check_choice(v, kMeshProducts); }},
+    {"sidecars", "A workload that is not marked either way has {} sidecar.",
+     [](std::string_view v) { return check_choice(v, kProxiedWorkloads); }},
+    {"gateway-exists", "The Gateway {} is not in the files. It is taken to admit its routes.", nullptr,
+     ReportLevel::warning},
+    {"test-requests",
+     "No manifest says who calls whom. From {} s on, clients send {} of test request, for the rules and the Services, "
+     "as callers that the policies allow. They wait 10 s for an answer."},
+};
 
 bool is_added(std::string_view entry) { return json_at(entry, "/name").starts_with('"' + std::string(kAddedPrefix)); }
 
@@ -67,7 +82,7 @@ void set_or_refuse(Imported& into, const std::string& path, const std::string& j
 }
 
 bool is_mesh_object(Yaml& document) {
-  return mesh::is_mesh_kind(text_at(document, "apiVersion"), text_at(document, "kind"));
+  return mesh::is_mesh_kind(text_at(document, "/apiVersion"), text_at(document, "/kind"));
 }
 
 /// A file that marks some workloads for a proxy means the others to have none.
@@ -83,18 +98,16 @@ DataPlane plane_of_unmarked(const mesh::Mesh& mesh) {
 Duration probe_delay(Yaml& value) {
   Duration own{}, longest{};
   for (const std::string probe : {"startupProbe", "readinessProbe"})
-    if (field_at(value, probe))
-      own +=
-          1s * (number_at(value, probe + " initialDelaySeconds", 0) + number_at(value, probe + " periodSeconds", 10));
+    if (value_at(value, '/' + probe))
+      own += 1s * (number_at(value, '/' + probe + "/initialDelaySeconds", 0) +
+                   number_at(value, '/' + probe + "/periodSeconds", 10));
   for (Yaml& part : value.items) longest = std::max(longest, probe_delay(part));
   return std::max(own, longest);
 }
 
 /// When the pods should be ready.
 Time traffic_start(const Nodes& nodes) {
-  Yaml all;
-  std::vector<std::string> repeated_keys;
-  parse_yaml(nodes.documents(kKubectlRole, "manifests"), all.items, &repeated_keys);
+  Yaml all{.items = netsplit::Document::lenient_yaml(nodes.documents(kKubectlRole, "manifests")).values};
   return 20s + std::min<Duration>(probe_delay(all), 10min);
 }
 
@@ -105,16 +118,13 @@ void remove_sample_fault(Time until, Imported& into) {
   if (!is_done && title != R"("Kubernetes with your manifests")") return;
   set_or_refuse(into, "/until", fmt::format(R"("{}s")", until / 1s));
   if (is_done) return;
-  for (const char* path : {"/faults", "/lesson", "/gallery", "/measures"}) {
-    into.scenario = without_json(into.scenario, path);
-    into.changes.push_back({path, {}});
-  }
+  for (const char* path : {"/faults", "/lesson", "/gallery", "/measures"}) into.remove(path);
   set_or_refuse(into, "/title", std::string(kMeshTitle));
   set_or_refuse(into, "/summary",
                 R"("Test requests go through your routes and policies, to pods that answer at once.")");
   set_or_refuse(into, "/hint", R"("Open the Mesh view to see where the requests go.")");
-  std::erase_if(into.assumed, [](const std::string& line) { return line.starts_with("The fault hits a node"); });
-  into.assumed.emplace_back("No node fails in this run. To try that, add `faults`.");
+  into.retract("fault-target");
+  into.note("No node fails in this run. To try that, add `faults`.");
 }
 
 void note_missing_gateways(const mesh::Objects& objects, Imported& into) {
@@ -123,26 +133,23 @@ void note_missing_gateways(const mesh::Objects& objects, Imported& into) {
     for (const auto& host : *table)
       for (const mesh::VirtualHost& each : host.second)
         if (!objects.gateway(each.gateway)) missing.insert(each.gateway);
-  for (const std::string& name : missing)
-    into.assumed.push_back(
-        fmt::format("The Gateway {} is not in the files. It is taken to admit its routes.", one_line(name, 200)));
+  for (const std::string& name : missing) into.assume("gateway-exists", {name}, name);
 }
 
 /// Adds a control plane, and test traffic if the scenario has no clients of its own. Both replace those of an earlier import.
 void add_mesh(Nodes nodes, const mesh::Mesh& mesh, std::vector<Yaml>& documents, Imported& into) {
   std::erase_if(nodes.entries, is_added);
   const bool is_istio = mesh.product() == mesh::Product::istio;
-  const DataPlane unmarked = plane_of_unmarked(mesh);
+  into.assume("mesh-product", {is_istio ? "Istio" : "Linkerd"});
+  DataPlane unmarked = plane_of_unmarked(mesh);
+  if (const auto stated = into.assume("sidecars", {unmarked == DataPlane::none ? "no" : "a"}).stated)
+    unmarked = stated == "all" ? DataPlane::sidecar : DataPlane::none;
   const bool has_rules = std::any_of(documents.begin(), documents.end(), is_mesh_object);
   const bool needs_traffic = !nodes.has_own_clients();
   nodes.entries.push_back(fmt::format(
       R"({{"name": "{}control-plane", "role": "{}", "config": {{"product": "{}", "inject": "{}", "mesh": {}}}}})",
       kAddedPrefix, kControlPlaneRole, is_istio ? "istio" : "linkerd", unmarked == DataPlane::none ? "none" : "sidecar",
       json_list(documents)));
-  into.assumed.push_back(fmt::format("The mesh is {} with its defaults. {}", is_istio ? "Istio" : "Linkerd",
-                                     unmarked == DataPlane::none
-                                         ? "Only the workloads that are marked for it have a proxy."
-                                         : "Every workload has a sidecar, unless it is marked to have none."));
   mesh::TestTraffic traffic = needs_traffic ? mesh::test_traffic(mesh) : mesh::TestTraffic{};
   const Time start = traffic_start(nodes);
   for (std::string& entry : traffic_nodes(mesh, traffic, unmarked, {start, has_rules ? Time{} : Time{start + 35s}}))
@@ -151,10 +158,8 @@ void add_mesh(Nodes nodes, const mesh::Mesh& mesh, std::vector<Yaml>& documents,
   if (has_rules && needs_traffic) remove_sample_fault(start + 3min, into);
   if (needs_traffic) note_missing_gateways(mesh.objects(), into);
   if (traffic.requests.empty()) return;
-  into.assumed.push_back(fmt::format(
-      "No manifest says who calls whom. From {} s on, clients send {} of test request, for the rules and "
-      "the Services, as callers that the policies allow. They wait 10 s for an answer.",
-      start / 1s, traffic.requests.size() == 1 ? "one kind" : fmt::format("{} kinds", traffic.requests.size())));
+  const std::size_t kinds = traffic.requests.size();
+  into.assume("test-requests", {std::to_string(start / 1s), kinds == 1 ? "one kind" : fmt::format("{} kinds", kinds)});
 }
 
 std::optional<mesh::Product> written_product(const Nodes& nodes) {
@@ -170,7 +175,7 @@ void note_taken(std::span<const std::string> files, Imported& into) {
   if (auto* documents = std::get_if<std::vector<Yaml>>(&kept))
     for (Yaml& document : *documents)
       if (is_mesh_object(document))
-        names.push_back(fmt::format("{} {}", text_at(document, "kind"), text_at(document, "metadata name")));
+        names.push_back(fmt::format("{} {}", text_at(document, "/kind"), text_at(document, "/metadata/name")));
   if (!names.empty()) into.taken.push_back(fmt::to_string(fmt::join(names, ", ")));
 }
 
@@ -180,13 +185,13 @@ std::map<std::string, std::string> warnings_of(const mesh::Mesh& mesh) {
   constexpr std::string_view kHarmless = "IST0002 IST0140 IST0173";
   std::map<std::string, std::string> warnings;
   const mesh::Analysis analysis = mesh::analyze(mesh);
-  for (const mesh::Doubt& doubt : analysis.doubts)
-    if (std::find(mesh.doubts().begin(), mesh.doubts().end(), doubt.sentence()) == mesh.doubts().end())
-      warnings.emplace(doubt.origin.text(), one_line(doubt.sentence(), kLongestLine));
+  for (const mesh::Caveat& caveat : analysis.caveats)
+    if (std::find(mesh.caveats().begin(), mesh.caveats().end(), caveat.sentence()) == mesh.caveats().end())
+      warnings.emplace(caveat.origin.text(), one_line(caveat.sentence(), kLongestLine));
   for (const mesh::Finding& finding : analysis.findings)
-    if (finding.level != mesh::Level::info && !finding.demonstration && !mesh::is_among(finding.code, kHarmless))
-      warnings.emplace(finding.code + finding.origin.text(),
-                       one_line(fmt::format("{}: {}", finding.origin.text(), finding.text), kLongestLine));
+    if (finding.level != mesh::Level::info && !finding.demonstration && !is_one_of(finding.rule, kHarmless))
+      warnings.emplace(finding.rule + finding.origin.text(),
+                       one_line(fmt::format("{}: {}", finding.origin.text(), finding.text()), kLongestLine));
   return warnings;
 }
 
@@ -199,7 +204,7 @@ std::optional<mesh::Mesh> imported_mesh(const Nodes& nodes, const std::string& o
 }
 
 /// Stores the warnings that cannot be found again in the scenario. The others follow its changes, such as a cure.
-void store_doubts(const mesh::Mesh& of_files, Imported& into) {
+void store_caveats(const mesh::Mesh& of_files, Imported& into) {
   const Nodes nodes(into.scenario);
   std::map<std::string, std::string> warnings = warnings_of(of_files);
   if (const auto kept = imported_mesh(nodes, nodes.documents(kControlPlaneRole, "mesh"), of_files.product()))
@@ -207,22 +212,25 @@ void store_doubts(const mesh::Mesh& of_files, Imported& into) {
   std::string lines;
   for (const auto& warning : warnings) lines += warning.second + '\n';
   if (!lines.empty())
-    set_or_refuse(into, fmt::format("/nodes/{}/config/doubts", nodes.index_of(kControlPlaneRole)), quoted_json(lines));
+    set_or_refuse(into, fmt::format("/nodes/{}/config/caveats", nodes.index_of(kControlPlaneRole)), quoted_json(lines));
 }
 
-std::optional<ImportError> add_mesh_files(std::span<const std::string> files, Imported& into) try {
-  const auto has_object = [](const std::string& file) { return file.find("kind") != std::string::npos; };
+std::optional<ImportError> add_mesh_files(std::span<const UserFile> files, Imported& into) try {
+  const auto has_object = [](const UserFile& file) { return file.text.find("kind") != std::string::npos; };
   if (std::none_of(files.begin(), files.end(), has_object))
     return ImportError{0, {"line 1", "found no object, expected one with apiVersion and kind"}};
   const Nodes nodes(into.scenario);
   std::vector<std::string> texts{nodes.documents(kKubectlRole, "manifests"),
                                  nodes.documents(kControlPlaneRole, "mesh")};
-  texts.insert(texts.end(), files.begin(), files.end());
+  for (const UserFile& file : files) texts.push_back(file.text);
   const auto as_error = [](const mesh::ReadError& bad) {
     return ImportError{std::max(bad.file, kOwnTexts) - kOwnTexts, bad.error};
   };
   const std::optional<mesh::Product> product = written_product(nodes);
-  const auto read = mesh::Mesh::read(texts, product);
+  std::optional<mesh::Product> stated;
+  if (const auto name = stated_value(into.overrides, "mesh-product"))
+    stated = name == "istio" ? mesh::Product::istio : mesh::Product::linkerd;
+  const auto read = mesh::Mesh::read(texts, product ? product : stated);
   if (const auto* bad = std::get_if<mesh::ReadError>(&read)) return as_error(*bad);
   auto kept = mesh::documents_to_keep(texts);
   if (const auto* bad = std::get_if<mesh::ReadError>(&kept)) return as_error(*bad);
@@ -231,29 +239,30 @@ std::optional<ImportError> add_mesh_files(std::span<const std::string> files, Im
     set_or_refuse(into, fmt::format("/nodes/{}/config/mesh", nodes.index_of(kControlPlaneRole)), json_list(documents));
   } else {
     add_mesh(nodes, std::get<mesh::Mesh>(read), documents, into);
-    if (!nodes.has_own_clients()) store_doubts(std::get<mesh::Mesh>(read), into);
+    if (!nodes.has_own_clients()) store_caveats(std::get<mesh::Mesh>(read), into);
   }
-  note_taken(files, into);
+  note_taken(std::span(texts).subspan(kOwnTexts), into);
   into.drop_expected_failures();
   return std::nullopt;
 } catch (const Refusal& refusal) {
   return ImportError{0, refusal.error};
 }
 
-/// What the test traffic of an import leaves out or cannot show. Empty if the scenario has traffic of its own.
-std::vector<std::string> untested_in(std::string_view scenario, const ControlPlaneConfig& config) {
+/// What the test traffic of an import leaves out; `warnings` gets what it cannot show. Nothing if the scenario has its own traffic.
+std::vector<std::string> untested_in(std::string_view scenario, const ControlPlaneConfig& config,
+                                     std::set<std::string>& warnings) {
   const Nodes nodes(scenario);
   if (std::none_of(nodes.entries.begin(), nodes.entries.end(), is_added) || nodes.has_own_clients()) return {};
   const std::optional<mesh::Mesh> mesh = imported_mesh(nodes, config.text, config.product);
   if (!mesh) return {"The mesh's objects cannot be read together with the manifests."};
   mesh::TestTraffic traffic = mesh::test_traffic(*mesh);
   traffic_nodes(*mesh, traffic, config.inject, {});
-  for (auto& warning : warnings_of(*mesh)) traffic.untested.push_back(std::move(warning.second));
+  for (auto& warning : warnings_of(*mesh)) warnings.insert(std::move(warning.second));
   return std::move(traffic.untested);
 }
 
 /// Among nodes there are no manifests to analyze the objects with, so a rule for a Service that no node is in would go unnoticed.
-void doubt_unused_rules(const Setup& setup, std::set<std::string>& doubts) {
+void flag_unused_rules(const Setup& setup, std::set<std::string>& caveats) {
   if (!setup.api_servers.empty()) return;
   const auto check = [&](const mesh::Document& document, const std::vector<std::string>& hosts) {
     const auto is_served = [&](const std::string& host) {
@@ -262,8 +271,8 @@ void doubt_unused_rules(const Setup& setup, std::set<std::string>& doubts) {
                                                   [&](const auto& member) { return member.second.service == name; });
     };
     if (!hosts.empty() && std::none_of(hosts.begin(), hosts.end(), is_served))
-      doubts.insert(fmt::format("{} is about {}, and no node of this scenario belongs to that Service.",
-                                document.origin.text(), in_quotes(hosts.front())));
+      caveats.insert(fmt::format("{} is about {}, and no node of this scenario belongs to that Service.",
+                                 document.origin.text(), in_quotes(hosts.front())));
   };
   const mesh::Objects& objects = setup.mesh.objects();
   for (const mesh::RouteSet& set : objects.route_sets)
@@ -273,21 +282,22 @@ void doubt_unused_rules(const Setup& setup, std::set<std::string>& doubts) {
 
 IgnoredInput ignored_in_mesh(std::string_view scenario, std::span<const Role> roles) {
   std::set<std::string> names;
-  std::set<std::string> doubts;
+  std::set<std::string> caveats;
+  std::set<std::string> untested;
   for (const Role& role : roles) {
     const auto* plane = role.as<ControlPlane>();
     if (!plane) continue;
     const auto add = [&](const mesh::Mesh& mesh) {
       for (const std::string& name : mesh.ignored()) names.insert(one_line(name, 100));
-      doubts.insert(mesh.doubts().begin(), mesh.doubts().end());
+      caveats.insert(mesh.caveats().begin(), mesh.caveats().end());
     };
     add(plane->config.setup->mesh);
-    if (!plane->config.some_services) doubt_unused_rules(*plane->config.setup, doubts);
+    if (!plane->config.some_services) flag_unused_rules(*plane->config.setup, caveats);
     for (std::uint32_t file = 0; file < plane->config.files.size(); ++file)
       add(std::get<mesh::Mesh>(mesh::Mesh::read(plane->config.texts_with({&file, 1}), plane->config.product)));
-    for (std::string& sentence : untested_in(scenario, plane->config)) doubts.insert(std::move(sentence));
-    for (const std::string_view line : mesh::parts_of(plane->config.doubts, '\n'))
-      if (!line.empty()) doubts.emplace(line);
+    for (std::string& sentence : untested_in(scenario, plane->config, caveats)) untested.insert(std::move(sentence));
+    for (const std::string_view line : mesh::parts_of(plane->config.caveats, '\n'))
+      if (!line.empty()) caveats.emplace(line);
   }
   IgnoredInput ignored;
   JsonText json;
@@ -296,12 +306,11 @@ IgnoredInput ignored_in_mesh(std::string_view scenario, std::span<const Role> ro
   ignored.json = std::move(json.end()).take();
   ignored.not_modelled = names.size();
   if (!names.empty()) ignored.lines.push_back(fmt::to_string(fmt::join(names, ", ")));
-  for (const std::string& doubt : doubts)
-    ignored.doubts.push_back({.text = one_line(doubt, kLongestLine), .health = true});
-  // That a rule gets no request often follows from a mistake that another line names.
-  std::stable_partition(ignored.doubts.begin(), ignored.doubts.end(), [](const InputDoubt& doubt) {
-    return doubt.text.find(" gets no request: ") == std::string::npos;
-  });
+  // That a rule gets no request often follows from a mistake that another line names, so it comes last.
+  for (const std::string& line : untested) caveats.erase(line);
+  for (const auto* lines : {&caveats, &untested})
+    for (const std::string& line : *lines)
+      ignored.caveats.push_back({.text = one_line(line, kLongestLine), .health = true});
   return ignored;
 }
 
@@ -331,6 +340,7 @@ constinit const Importer kMeshImporter{
     .title_unchanged = told_as("None of these objects changes the run"),
     .ignored_heading = told_as("Without effect in the mesh configuration"),
     .ignored_field = "ignored_in_mesh",
+    .assumptions = kMeshAssumptions,
 };
 
 }  // namespace netsplit::service_mesh

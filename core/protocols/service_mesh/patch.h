@@ -4,22 +4,18 @@
 #include <string_view>
 #include <vector>
 
+#include "core/text/patch.h"
 #include "core/text/yaml.h"
 
-// Changes to mesh objects, and the same changes as patches for the user's files. A path is a list of names with spaces between.
+// Mesh objects that a fix changes, and the changes as patches for the user's files. A path is a JSON pointer.
 namespace netsplit::service_mesh {
 
-/// Null if there is no such field.
-Yaml* field_at(Yaml& value, std::string_view path);
 /// Empty if there is no such field.
 std::string_view text_at(Yaml& value, std::string_view path);
 /// `otherwise` if there is no whole number of at most nine digits.
 std::int64_t number_at(Yaml& value, std::string_view path, std::int64_t otherwise);
 /// The entries of the list there; none if there is no list.
 std::vector<Yaml*> entries_at(Yaml& value, std::string_view path);
-/// Adds the objects that lead to the field. REQUIRES: `json` is valid.
-void set_field(Yaml& value, std::string_view path, std::string_view json);
-void remove_field(Yaml& value, std::string_view path);
 
 /// The documents as a scenario holds them.
 std::string json_list(const std::vector<Yaml>& documents);

@@ -171,7 +171,7 @@ void ControlPlaneConfig::options(Options& o) {
   static constexpr std::array<std::string_view, 3> kPlanes{"none", "sidecar", "ambient"};
   o.one_of("product", product, kProducts, "Whose rules and defaults the proxies follow.");
   o.text("mesh", text, kLongestConfiguration, "The objects of Istio, Linkerd or the Gateway API, in YAML or JSON.");
-  o.text("doubts", doubts, kLongestConfiguration,
+  o.text("doubts", caveats, kLongestConfiguration,
          "What an import found in parts of the files that the scenario does not keep, a line for each. Any makes "
          "health unknown.");
   o.flag("some_services", some_services,

@@ -83,7 +83,7 @@ struct ControlPlaneConfig {
   mesh::Product product = mesh::Product::istio;
   std::string text;
   std::vector<ConfigFile> files;
-  std::string doubts;
+  std::string caveats;
   bool some_services = false;
   std::vector<NodeId> nodes;
   std::vector<WorkloadEntry> workloads;

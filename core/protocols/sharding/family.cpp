@@ -2,6 +2,7 @@
 #include <array>
 
 #include "core/protocols/family.h"
+#include "core/protocols/parts/advice/family_tables.h"
 #include "core/protocols/sharding/balancer.h"
 #include "core/protocols/sharding/claims.h"
 #include "core/protocols/sharding/mutations.h"
@@ -10,7 +11,6 @@
 #include "core/protocols/sharding/router.h"
 #include "core/protocols/sharding/seeker.h"
 #include "core/protocols/sharding/shard.h"
-#include "core/protocols/sharding/suspects.h"
 
 namespace netsplit::sharding {
 namespace {
@@ -93,17 +93,6 @@ constexpr std::array kTerms{
         told_as("Each shard finds only its own rows: a write asks one shard, but a search has to ask all of them.")},
 };
 
-constexpr std::array kCures{
-    CureEntry{"shard.router", "no cache in the routers", "each read goes to a shard", {{{"remember", "0s"}}}},
-    CureEntry{"shard.router", "a cache of 100ms in the routers", "reads may be that old", {{{"remember", "100ms"}}}},
-    CureEntry{"shard.router", "a global index", "a write goes to two shards", {{{"index", "global"}}}},
-    CureEntry{"shard.server",
-              "shards with four times the cores",
-              "larger machines for all shards, even the idle ones",
-              {{{"../cpu/cores", "*4"}}}},
-    CureEntry{"shard.balancer", "consistent hashing", "keys are no longer in order", {{{"scheme", "jump"}}}},
-};
-
 }  // namespace
 
 const Family& family() {
@@ -114,8 +103,7 @@ const Family& family() {
                                   .roles = kRoles,
                                   .notes = kNotes,
                                   .terms = kTerms,
-                                  .suspects = &list_suspects,
-                                  .cures = kCures};
+                                  .rules = &rule_table};
   return kFamily;
 }
 

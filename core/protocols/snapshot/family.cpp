@@ -2,9 +2,9 @@
 #include <array>
 
 #include "core/protocols/family.h"
+#include "core/protocols/parts/advice/family_tables.h"
 #include "core/protocols/snapshot/claims.h"
 #include "core/protocols/snapshot/mutations.h"
-#include "core/protocols/snapshot/suspects.h"
 
 namespace netsplit::snapshot {
 namespace {
@@ -38,10 +38,6 @@ constexpr std::array kTerms{
                          "arrives behind it no longer belongs to the snapshot.")},
 };
 
-constexpr std::array kCures{
-    CureEntry{"snapshot.account", "markers in place of clocks", "a marker on each channel", {{{"method", "markers"}}}},
-};
-
 }  // namespace
 
 const Family& family() {
@@ -52,8 +48,7 @@ const Family& family() {
                                   .roles = kRoles,
                                   .notes = kNotes,
                                   .terms = kTerms,
-                                  .suspects = &list_suspects,
-                                  .cures = kCures};
+                                  .rules = &rule_table};
   return kFamily;
 }
 

@@ -3,8 +3,8 @@
 
 #include "core/contracts/contender.h"
 #include "core/protocols/family.h"
+#include "core/protocols/parts/advice/family_tables.h"
 #include "core/protocols/spanner/claims.h"
-#include "core/protocols/spanner/cures.h"
 #include "core/protocols/spanner/health.h"
 #include "core/protocols/spanner/mutations.h"
 #include "core/protocols/spanner/problems.h"
@@ -84,11 +84,9 @@ const Family& family() {
       .notes = kNotes,
       .messages = kMessageLooks,
       .terms = kTerms,
-      .suspects = &list_suspects,
-      .cures = kCures,
       .contenders = [] { return std::span<const Contender>(kContenders); },
       .health_probe = &health_probe,
-      .remedies = &list_remedies};
+      .rules = &rule_table};
   return kFamily;
 }
 

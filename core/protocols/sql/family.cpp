@@ -3,8 +3,8 @@
 
 #include "core/contracts/contender.h"
 #include "core/protocols/family.h"
+#include "core/protocols/parts/advice/family_tables.h"
 #include "core/protocols/sql/claims.h"
-#include "core/protocols/sql/cures.h"
 #include "core/protocols/sql/drawing.h"
 #include "core/protocols/sql/health.h"
 #include "core/protocols/sql/labels.h"
@@ -17,6 +17,9 @@
 
 namespace netsplit::sql {
 namespace {
+
+constexpr std::string_view kPostgres = "postgres.server";
+constexpr std::string_view kPatroni = "postgres.patroni";
 
 /// Both products are one struct, so that the page holds its code once.
 class ServerDraft final : public RoleDraft {
@@ -144,15 +147,13 @@ const Family& family() {
       .roles = kRoles,
       .notes = kNotes,
       .terms = kTerms,
-      .suspects = &list_suspects,
-      .cures = kCures,
       .parts = kParts,
       .contenders = [] { return std::span<const Contender>(kContenders); },
       .synonyms = kSynonyms,
       .complete_roles = &patroni::bind_agents,
       .health_probe = &health_probe,
-      .remedies = &list_remedies,
-      .exporters = kExporters};
+      .exporters = kExporters,
+      .rules = &rule_table};
   return kFamily;
 }
 

@@ -6,7 +6,7 @@
 #include <map>
 #include <utility>
 
-#include "core/contracts/suspect_setting.h"
+#include "core/contracts/spec_roles.h"
 #include "core/protocols/parts/lone_primary.h"
 #include "core/protocols/parts/service/problems.h"
 #include "core/protocols/parts/service/workflow_view.h"

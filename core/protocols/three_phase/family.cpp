@@ -3,6 +3,7 @@
 
 #include "core/contracts/contender.h"
 #include "core/protocols/family.h"
+#include "core/protocols/parts/advice/family_tables.h"
 #include "core/protocols/parts/asked.h"
 #include "core/protocols/three_phase/coordinator.h"
 #include "core/protocols/three_phase/mutations.h"
@@ -37,24 +38,6 @@ std::optional<ConfigProblem> problem_of_coordinator(std::span<const Role> roles,
 std::optional<ConfigProblem> problem_of_participant(std::span<const Role> roles, NodeId node) {
   const std::array coordinator{roles[index_of(node)].as<Participant>()->config.coordinator};
   return problem_unless<Coordinator>(roles, coordinator, "coordinator", "a three_phase.coordinator");
-}
-
-void list_suspects(const WorldSpec& spec, std::vector<SuspectSetting>& suspects) {
-  for_each_of<Participant>(spec, [&](NodeId id, const Participant& participant) {
-    suspects.push_back({
-        .node = id,
-        .claims = {std::string(transaction::kAtomicCommitment.name)},
-        .sign = kTookOver.name,
-        .what = called(id) + " treated every node that was silent for {} as dead, and decided without them",
-        .cure = "a timeout that is longer than any partition or pause",
-        .otherwise =
-            [](WorldSpec& other) {
-              reconfigure<Participant>(other, [](ParticipantConfig& c) { c.timeout = 24h; });
-              reconfigure<Coordinator>(other, [](CoordinatorConfig& c) { c.timeout = 24h; });
-            },
-        .limit = participant.config.timeout,
-    });
-  });
 }
 
 using Decided = transaction::EverybodyDecided<Participant>;
@@ -109,13 +92,6 @@ constexpr std::array kContenders{Contender{.role = "three_phase.participant",
                                            .transaction_client = "transaction.client",
                                            .cost = &decision_cost}};
 
-constexpr std::array kCures{
-    CureEntry{"three_phase.participant",
-              "a hundred times the timeout before a takeover",
-              "a real crash blocks the transaction that long",
-              {{{"timeout", "*100"}}}},
-};
-
 }  // namespace
 
 const Family& family() {
@@ -125,9 +101,8 @@ const Family& family() {
       .roles = kRoles,
       .notes = kNotes,
       .terms = kTerms,
-      .suspects = &list_suspects,
-      .cures = kCures,
-      .contenders = [] { return std::span<const Contender>(kContenders); }};
+      .contenders = [] { return std::span<const Contender>(kContenders); },
+      .rules = &rule_table};
   return kFamily;
 }
 

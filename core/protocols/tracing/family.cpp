@@ -3,12 +3,12 @@
 
 #include <array>
 
+#include "core/protocols/parts/advice/family_tables.h"
 #include "core/protocols/tracing/collector.h"
 #include "core/protocols/tracing/health.h"
 #include "core/protocols/tracing/jaeger.h"
 #include "core/protocols/tracing/mutations.h"
 #include "core/protocols/tracing/pipeline.h"
-#include "core/protocols/tracing/remedies.h"
 
 namespace netsplit::tracing {
 namespace {
@@ -61,7 +61,7 @@ const Family& family() {
                                   .synonyms = kSynonyms,
                                   .complete_roles = &connect_pipeline,
                                   .health_probe = &health_probe,
-                                  .remedies = &list_remedies};
+                                  .rules = &rule_table};
   return kFamily;
 }
 

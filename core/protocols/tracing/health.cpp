@@ -9,7 +9,7 @@
 #include <vector>
 
 #include "core/contracts/health_total.h"
-#include "core/contracts/suspect_setting.h"
+#include "core/contracts/spec_roles.h"
 #include "core/protocols/tracing/claims.h"
 #include "core/protocols/tracing/collector.h"
 #include "core/protocols/tracing/jaeger.h"
@@ -174,7 +174,7 @@ class LossProbe {
       report.raise(alarm("spans lost", subject), [&] {
         Diagnosis diagnosis{called(losses.node) + " drops spans", loss_cause(fate, losers_of(world, fate))};
         if (refusals_.is_recent(world.now()) && (fate == Fate::sdk_queue_full || fate == Fate::refused))
-          diagnosis.cause +=
+          diagnosis.cause.text +=
               fmt::format(", while {} refused spans at its memory limit (limit_mib)", called(refusals_.node));
         return diagnosis;
       });

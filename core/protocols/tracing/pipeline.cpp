@@ -5,7 +5,7 @@
 #include <algorithm>
 #include <utility>
 
-#include "core/contracts/suspect_setting.h"
+#include "core/contracts/spec_roles.h"
 #include "core/protocols/tracing/collector.h"
 #include "core/protocols/tracing/jaeger.h"
 

@@ -3,6 +3,7 @@
 
 #include "core/contracts/contender.h"
 #include "core/protocols/family.h"
+#include "core/protocols/parts/advice/family_tables.h"
 #include "core/protocols/two_phase/atomicity.h"
 #include "core/protocols/two_phase/coordinator.h"
 #include "core/protocols/two_phase/health.h"
@@ -83,15 +84,6 @@ constexpr std::array kContenders{Contender{.role = "two_phase.participant",
                                            .transaction_client = "transaction.client",
                                            .cost = &decision_cost}};
 
-constexpr std::array kCures{
-    CureEntry{
-        "two_phase.coordinator", "a coordinator that repeats its decision", "more messages", {{{"resend", "500ms"}}}},
-    CureEntry{"two_phase.participant",
-              "participants that ask for the decision again",
-              "more messages",
-              {{{"resend", "500ms"}}}},
-};
-
 }  // namespace
 
 const Family& family() {
@@ -99,9 +91,9 @@ const Family& family() {
                                   .about = "atomic commitment, and how it blocks",
                                   .roles = kRoles,
                                   .terms = kTerms,
-                                  .cures = kCures,
                                   .contenders = [] { return std::span<const Contender>(kContenders); },
-                                  .health_probe = &health_probe};
+                                  .health_probe = &health_probe,
+                                  .rules = &rule_table};
   return kFamily;
 }
 

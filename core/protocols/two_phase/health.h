@@ -7,7 +7,7 @@
 #include <vector>
 
 #include "core/contracts/health_probe.h"
-#include "core/contracts/suspect_setting.h"
+#include "core/contracts/spec_roles.h"
 #include "core/protocols/parts/quorum_loss.h"
 #include "core/protocols/two_phase/coordinator.h"
 #include "core/protocols/two_phase/participant.h"

@@ -4,13 +4,13 @@
 
 #include "core/contracts/contender.h"
 #include "core/protocols/family.h"
+#include "core/protocols/parts/advice/family_tables.h"
 #include "core/protocols/parts/quorum_probe.h"
 #include "core/protocols/view_stamped/claims.h"
 #include "core/protocols/view_stamped/mutations.h"
 #include "core/protocols/view_stamped/pending_requests.h"
 #include "core/protocols/view_stamped/problems.h"
 #include "core/protocols/view_stamped/server.h"
-#include "core/protocols/view_stamped/suspects.h"
 
 namespace netsplit::view_stamped {
 namespace {
@@ -74,18 +74,6 @@ DecisionCost decision_cost(const Role&, std::int64_t n) { return {{"2(n-1)", 2 *
 constexpr std::array kContenders{
     Contender{.role = "view_stamped.server", .title = "Viewstamped", .name = "vr", .cost = &decision_cost}};
 
-constexpr std::array kCures{
-    CureEntry{"view_stamped.server",
-              "two more servers",
-              "two more machines, and each write waits for one more server",
-              {},
-              2},
-    CureEntry{"view_stamped.server",
-              "four times the view timeout",
-              "a failed primary is replaced later",
-              {{{"view_timeout", "*4"}}}},
-};
-
 HealthProbe health_probe(const WorldSpec& spec) {
   return parts::quorum_probe<Server>(spec,
                                      [](const Server& server) { return parts::majority_view(server.config.members); });
@@ -100,10 +88,9 @@ const Family& family() {
       .roles = kRoles,
       .notes = kNotes,
       .terms = kTerms,
-      .suspects = &list_suspects,
-      .cures = kCures,
       .contenders = [] { return std::span<const Contender>(kContenders); },
-      .health_probe = &health_probe};
+      .health_probe = &health_probe,
+      .rules = &rule_table};
   return kFamily;
 }
 

@@ -3,8 +3,8 @@
 
 #include "core/contracts/contender.h"
 #include "core/protocols/family.h"
+#include "core/protocols/parts/advice/family_tables.h"
 #include "core/protocols/zab/claims.h"
-#include "core/protocols/zab/cures.h"
 #include "core/protocols/zab/drawing.h"
 #include "core/protocols/zab/health.h"
 #include "core/protocols/zab/lock_client.h"
@@ -99,14 +99,12 @@ const Family& family() {
       .roles = kRoles,
       .notes = kNotes,
       .terms = kTerms,
-      .suspects = &list_suspects,
-      .cures = kCures,
       .lines = kLines,
       .contenders = [] { return std::span<const Contender>(kContenders); },
       .complete_roles = &find_lock_steps,
       .health_probe = &health_probe,
-      .remedies = &list_remedies,
-      .drivers = kDrivers};
+      .drivers = kDrivers,
+      .rules = &rule_table};
   return kFamily;
 }
 

@@ -5,7 +5,7 @@
 #include <algorithm>
 #include <utility>
 
-#include "core/contracts/suspect_setting.h"
+#include "core/contracts/spec_roles.h"
 #include "core/protocols/parts/lock_wait.h"
 #include "core/protocols/parts/quorum_loss.h"
 #include "core/protocols/zab/lock_client.h"

@@ -5,11 +5,11 @@
 #include <algorithm>
 #include <array>
 
-#include "core/protocols/parts/cures.h"
 #include "core/protocols/parts/locks/lock_health.h"
 #include "core/protocols/parts/locks/lock_holders.h"
 #include "core/protocols/parts/quorum_loss.h"
 #include "core/protocols/parts/service/workflow_view.h"
+#include "core/protocols/parts/written_config.h"
 #include "core/protocols/zab/claims.h"
 #include "core/protocols/zab/lock_driver.h"
 #include "core/protocols/zab/server.h"
@@ -119,23 +119,6 @@ HealthProbe lock_step_probe(const WorldSpec& spec) {
                                             },
                                             &first_in_queue, &missing_leader, &session_text};
   return parts::lock_step_probe(spec, kView);
-}
-
-void add_lock_step_remedies(std::string_view scenario, const WorldSpec& spec, std::vector<Remedy>& remedies) {
-  if (service::hosts_of_driver(spec.roles, kLockDriverKind.name).empty()) return;
-  parts::add_lock_step_remedies(scenario, remedies);
-  // A longer lease alone does nothing once the servers' limit is reached.
-  Duration longest{};
-  for_each_of<Server>(
-      spec, [&](NodeId, const Server& server) { longest = std::max(longest, server.config.longest_session()); });
-  const Duration longer = std::min<Duration>(10 * longest, 24h);
-  Remedy remedy{"a lease of " + format_duration(longer) + ", and servers that allow it",
-                "after a crash a lock stays taken longer",
-                parts::lease_changes(scenario, [&](Duration) { return longer; })};
-  parts::for_each_config(scenario, "zab.server", [&](const std::string& path, const std::optional<Json>&) {
-    remedy.changes.push_back({path + "/max_session_timeout", format_duration(longer)});
-  });
-  remedies.push_back(std::move(remedy));
 }
 
 }  // namespace netsplit::zab

@@ -269,6 +269,12 @@ void run_fields(Fields& f, ScenarioDraft& d) {
       "measures", kMostMeasures, [&](Fields& g) { named_measure_fields(g, s.measures); },
       "What `netsplit sweep` measures in each run, besides what it always measures. A lesson's text may show it, too, "
       "and only there it may be a word.");
+  std::vector<std::string> denied;
+  f.texts(kDeniedField, denied, "What `--assume ID=no` has denied. With any of these, a run is no all-clear.");
+  for (const std::string& name : denied)
+    s.doubts.push_back({.text = fmt::format("the run relies on the assumption {}, which you deny", one_line(name, 200)),
+                        .all_claims = true,
+                        .health = true});
   static constexpr std::string_view kLayouts[] = {"region", "ring", "grid"};
   Ratio speed = Ratio::percent(2);
   f.object(

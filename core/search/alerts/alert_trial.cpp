@@ -45,7 +45,7 @@ bool AlertTrial::play(std::uint64_t events) {
 void AlertTrial::take_health() {
   const World& world = run_.world();
   RunHealth& health = health_.emplace(
-      watch_.health(world, {.ended = true, .stopped = run_.stopped_because(), .doubts = scenario_.doubts}));
+      watch_.health(world, {.ended = true, .stopped = run_.stopped_because(), .caveats = scenario_.doubts}));
   if (!health_at_end_) {
     health_at_end_ = health;
     result_.unknown_because = health.unknown_because;

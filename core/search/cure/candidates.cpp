@@ -7,6 +7,7 @@
 #include <charconv>
 #include <utility>
 
+#include "core/contracts/step_options.h"
 #include "core/edit/draft.h"
 #include "core/protocols/family.h"
 #include "core/protocols/importer.h"
@@ -17,6 +18,7 @@
 #include "core/text/json_text.h"
 #include "core/text/json_tree.h"
 #include "core/text/plain_text.h"
+#include "core/text/words.h"
 
 namespace netsplit::search {
 namespace {
@@ -70,17 +72,9 @@ struct ConfigSite {
   bool is_statement = false;  ///< of a transaction, whose first step has the policy for all of it
 };
 
-std::string member(Json object, std::string_view name) {
-  std::string text;
-  object.for_each([&](Json j) {
-    if (j.key() == name && j.is(Json::Kind::string)) text = j.text();
-  });
-  return text;
-}
-
 /// The servers that a step names, as they are written; empty if it names none.
 std::string servers_of_step(Json step) {
-  std::string names = member(step, "to") + member(step, "name");
+  std::string names = fmt::format("{}{}", parts::field_text(step, "to"), parts::field_text(step, "name"));
   if (const std::optional<Json> list = json_field(step, "to")) list->for_each([&](Json name) { names += name.text(); });
   return names;
 }
@@ -89,7 +83,7 @@ void add_step_sites(Json steps, const std::string& path, const ConfigSite& owner
   std::optional<std::string> transaction;  // The servers of the open one.
   std::size_t index = 0;
   steps.for_each([&](Json step) {
-    const std::string action = member(step, kStepActionField);
+    const std::string_view action = parts::field_text(step, kStepActionField);
     const std::string servers = servers_of_step(step);
     const bool is_statement = transaction && (servers.empty() || servers == *transaction);
     if (std::find(kCallingActions.begin(), kCallingActions.end(), action) != kCallingActions.end())
@@ -118,7 +112,7 @@ std::vector<ConfigSite> sites_in(const JsonTree& tree) {
   if (!nodes || !nodes->is(Json::Kind::array)) return sites;
   std::size_t index = 0;
   nodes->for_each([&](Json node) {
-    const std::string role = member(node, "role");
+    const std::string role(parts::field_text(node, "role"));
     const RoleEntry* entry = find_role(role);
     const ConfigSite site{"/nodes/" + std::to_string(index) + "/config", index, role, entry && entry->has_call_policy};
     sites.push_back(site);
@@ -151,49 +145,34 @@ std::optional<std::string> scaled(const std::string& value, std::string_view by)
   return format_duration(Duration{by.front() == '/' && exact % kWholeSecond != 0 ? to_three_digits(exact) : exact});
 }
 
-/// What this cure sets at this site; nothing when that is so already.
-std::vector<Setting> settings_at(const Scenario& scenario, const ConfigSite& site, const CureEntry& cure) {
-  if (cure.more > 0) {
+/// What this fix sets at this site; nothing when that is so already.
+Patch settings_at(const advice::Remedies& scenario, const ConfigSite& site, const advice::Fix& fix) {
+  if (fix.more_nodes > 0) {
     // A new node would be on neither side of a cut, and would seem to cure a partition by bridging it.
     const auto cuts = [](const ScriptedCommand& c) { return std::holds_alternative<command::Cut>(c.command); };
     if (std::any_of(scenario.spec.script.begin(), scenario.spec.script.end(), cuts)) return {};
-    return settings_for_more(scenario.text, site.node, cure.more);
+    return settings_for_more(scenario.text, site.node, fix.more_nodes);
   }
   std::vector<Setting> settings;
-  for (const CureSetting& s : cure.settings) {
-    if (s.field.empty()) continue;
-    const bool of_machine = s.field.starts_with("../");
-    const std::string path = of_machine ? site.path.substr(0, site.path.rfind('/')) + std::string(s.field.substr(2))
-                                        : site.path + "/" + std::string(s.field);
-    DefaultFinder usual(s.field, site.is_step);
+  for (const std::string_view option : words_in(fix.options)) {
+    const std::string_view field = option.substr(0, option.find('='));
+    const std::string_view value = option.substr(field.size() + 1);
+    const bool of_machine = field.starts_with("../");
+    const std::string path = of_machine ? site.path.substr(0, site.path.rfind('/')) + std::string(field.substr(2))
+                                        : site.path + "/" + std::string(field);
+    DefaultFinder usual(field, site.is_step);
     if (const RoleEntry* role = find_role(site.role)) role->draft()->options(usual);
     if (of_machine) usual.found = "1";
     const auto written = setting_at(scenario.text, path);
     const auto* said = std::get_if<std::string>(&written);
     if (!said && (!usual.found || site.is_statement)) return {};  // It has no such field, or takes it from elsewhere.
     const std::string before = said ? *said : *usual.found;
-    const bool relative = std::string_view("*/+").find(s.value.front()) != std::string_view::npos;
-    const auto after = relative ? scaled(before, s.value) : std::optional(std::string(s.value));
+    const bool relative = std::string_view("*/+").find(value.front()) != std::string_view::npos;
+    const auto after = relative ? scaled(before, value) : std::optional(std::string(value));
     if (!after) return {};
     if (*after != before) settings.push_back({path, *after});
   }
   return settings;
-}
-
-Candidate candidate_of(const Scenario& scenario, const std::vector<ConfigSite>& sites, const CureEntry& cure) {
-  Candidate candidate{std::string(cure.name), std::string(cure.costs), {}};
-  for (const ConfigSite& site : sites) {
-    if (cure.part == kCallers ? !site.has_call_policy : site.role != cure.part || site.is_step) continue;
-    for (Setting& s : settings_at(scenario, site, cure)) candidate.settings.push_back(std::move(s));
-  }
-  return candidate;
-}
-
-Candidate candidate_of(Remedy remedy) {
-  Candidate candidate{std::move(remedy.name), std::move(remedy.costs), {}, std::move(remedy.lines)};
-  for (Remedy::Change& change : remedy.changes)
-    candidate.settings.push_back({std::move(change.path), std::move(change.value)});
-  return candidate;
 }
 
 /// A setting as a line of the scenario, after its place: `in nodes/lb/config: "eject_after": 5`.
@@ -265,24 +244,38 @@ void spare_test_clients(std::string_view scenario, const std::vector<ConfigSite>
   }
 }
 
-std::vector<Candidate> all_cures(const Scenario& scenario, const JsonTree& tree) {
+std::vector<Candidate> all_cures(const Scenario& scenario) {
   std::vector<Candidate> all;
   for (Mistake& mistake : mistakes_in(scenario))
-    all.push_back(
-        {"code without the mistake " + mistake.name, "whatever the shortcut saved", std::move(mistake.removal)});
-  std::vector<Remedy> remedies;
-  for (const Family* family : families())
-    if (family->remedies) family->remedies(scenario.text, scenario.spec, remedies);
-  for (Remedy& remedy : remedies) all.push_back(candidate_of(std::move(remedy)));
-  const std::vector<ConfigSite> sites = sites_in(tree);
-  for (const Family* family : families())
-    for (const CureEntry& cure : family->cures) all.push_back(candidate_of(scenario, sites, cure));
-  for (Remedy& remedy : infrastructure_remedies(scenario)) all.push_back(candidate_of(std::move(remedy)));
-  spare_test_clients(scenario.text, sites, all);
+    all.push_back({"code without the mistake " + mistake.name,
+                   "whatever the shortcut saved",
+                   std::move(mistake.removal),
+                   {},
+                   1,
+                   {"no-mutation"}});
+  advice::Remedies remedies(scenario.text, scenario.spec);
+  for (const advice::RuleTable& rules : {advice::family_rules(), infrastructure_rules()})
+    for (advice::Remedy& remedy : remedies_of(rules, remedies))
+      all.push_back(
+          {remedy.change.text(), remedy.costs, std::move(remedy.patch), std::move(remedy.lines), 1, {remedy.rule->id}});
+  spare_test_clients(scenario.text, sites_in(remedies.tree), all);
   return all;
 }
 
 }  // namespace
+
+std::vector<advice::Remedy> remedies_of(const advice::RuleTable& rules, advice::Remedies& scenario) {
+  std::vector<advice::Remedy> all = scenario.of(rules);
+  const std::vector<ConfigSite> sites = sites_in(scenario.tree);
+  for (const advice::Rule* rule : rules) {
+    Patch patch;
+    for (const ConfigSite& site : sites)
+      if (rule->fix.role == advice::kCallers ? site.has_call_policy : site.role == rule->fix.role && !site.is_step)
+        for (Setting& setting : settings_at(scenario, site, rule->fix)) patch.push_back(std::move(setting));
+    if (!patch.empty()) all.push_back({rule, rule->change, rule->costs, std::move(patch), {}});
+  }
+  return all;
+}
 
 std::string Candidate::command() const {
   std::string command;
@@ -292,11 +285,9 @@ std::string Candidate::command() const {
 
 std::vector<Candidate> candidates_for(const Scenario& scenario) {
   std::vector<Candidate> candidates;
-  const auto parsed = JsonTree::parse(scenario.text);
-  const auto* tree = std::get_if<JsonTree>(&parsed);
-  if (!tree) return candidates;
+  if (scenario.text.empty()) return candidates;
   std::vector<std::string> known;
-  for (Candidate& candidate : all_cures(scenario, *tree)) {
+  for (Candidate& candidate : all_cures(scenario)) {
     if (candidate.settings.empty()) continue;
     const auto changed = with_settings(scenario.text, candidate.settings);
     const auto* text = std::get_if<std::string>(&changed);
@@ -311,7 +302,8 @@ std::vector<Candidate> candidates_for(const Scenario& scenario) {
 }
 
 std::optional<Candidate> both(const Candidate& a, const Candidate& b) {
-  Candidate c{a.name + " and " + b.name, a.costs + "; " + b.costs, a.settings, a.lines, a.parts + b.parts};
+  Candidate c{a.name + " and " + b.name, a.costs + "; " + b.costs, a.settings, a.lines, a.parts + b.parts, a.rules};
+  c.rules.insert(c.rules.end(), b.rules.begin(), b.rules.end());
   c.lines.insert(c.lines.end(), b.lines.begin(), b.lines.end());
   for (const Setting& t : b.settings) {
     const auto overlaps = [&](const Setting& s) {

@@ -312,17 +312,17 @@ const TrialResult& CureSearch::unchanged(const TrialResult& result) const {
   return before().results.at(static_cast<std::size_t>(result.seed - scenario_.seed));
 }
 
-/// Doubts about the input leave health unknown with any cure. They are told once, before the cures.
+/// Caveats about the input leave health unknown with any cure. They are told once, before the cures.
 bool CureSearch::is_unproven(const TrialResult& result) const {
   if (result.health != HealthStatus::unknown || unchanged(result).health == HealthStatus::unknown) return false;
-  const auto about_health = [](const InputDoubt& doubt) { return doubt.health; };
+  const auto about_health = [](const InputCaveat& caveat) { return caveat.health; };
   return stuck(result) > 0 || std::none_of(scenario_.doubts.begin(), scenario_.doubts.end(), about_health);
 }
 
 bool CureSearch::is_saved(const TrialResult& result) const {
   const TrialResult& first = before().results.front();
   if (!result.broken.empty() || !result.stopped.empty()) return false;
-  // Doubts about the input leave claims undecided in every run. They are told once, before the cures.
+  // Caveats about the input leave claims undecided in every run. They are told once, before the cures.
   const auto was_undecided = [&](const std::string& claim) {
     return scenario_.is_in_doubt(claim) ||
            std::find(first.undecided.begin(), first.undecided.end(), claim) != first.undecided.end();

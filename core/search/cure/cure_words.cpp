@@ -70,7 +70,7 @@ std::string_view bad_statuses(const Tried& tried) {
   return occurs(HealthStatus::degraded) ? "degraded or down" : "down";
 }
 
-/// The cure ends the alarms, but doubts about the input leave health unknown.
+/// The cure ends the alarms, but caveats about the input leave health unknown.
 bool stays_in_doubt(const CureSearch& search, const Tried& tried) {
   return search.cures_health() && !only_improves(search, tried) &&
          std::all_of(tried.results.begin(), tried.results.end(),
@@ -92,7 +92,7 @@ std::string bad_time_text(Duration d) { return d == Duration{} ? "a moment" : he
 
 /// Health in the run that the printed command plays, beside the same seed without the cure. Empty if it is never bad.
 std::string health_text(const CureSearch& search, const Tried& tried) {
-  if (stays_in_doubt(search, tried)) return "health is unknown, since the doubts about the input remain";
+  if (stays_in_doubt(search, tried)) return "health is unknown, since the caveats about the input remain";
   if (tried.unhealthy() == 0) return {};
   const std::uint64_t seed = search.cured(tried).seed;
   const auto index = static_cast<std::size_t>(seed - tried.results.front().seed);
@@ -206,8 +206,8 @@ std::string cures_text(const CureSearch& search, const std::string& what, std::s
                         t.candidate.costs);
     if (const std::string measured = measured_costs(search, t); !measured.empty())
       text += "    With it, " + measured + ".\n";
-    for (const InputDoubt& doubt : i == 0 && t.unproven > 0 ? search.cured(t).doubts : std::vector<InputDoubt>())
-      text += "    With it, this could still change the answer: " + doubt.text + '\n';
+    for (const InputCaveat& caveat : i == 0 && t.unproven > 0 ? search.cured(t).doubts : std::vector<InputCaveat>())
+      text += "    With it, this could still change the answer: " + caveat.text + '\n';
     text += lines_text(t.candidate, i == 0);
     text += fmt::format("    netsplit run {} --seed {}{}\n", what, search.cured(t).seed, t.candidate.command());
   }
@@ -225,6 +225,8 @@ std::string cures_json(const CureSearch& search) {
     json.break_line().object().put("name", t->candidate.name).put("runs", t->runs).put("saved", t->saved);
     json.put("costs", t->candidate.costs).put("measured", measured_costs(search, *t)).array("settings");
     for (const Setting& s : t->candidate.settings) json.put({}, s.text());
+    json.end().array("rules");
+    for (const std::string_view rule : t->candidate.rules) json.put({}, rule);
     json.end().array("lines");
     for (const std::string& line : t->candidate.lines) json.put({}, line);
     json.end()

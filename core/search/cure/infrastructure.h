@@ -1,13 +1,9 @@
 #pragma once
-#include <vector>
-
-#include "core/contracts/cure.h"
-#include "core/scenario/scenario.h"
+#include "core/protocols/parts/advice/rule.h"
 
 namespace netsplit::search {
 
-/// Remedies that belong to no family: for clocks, certificates, channels, protocol versions and the rules of owners. Those that
-/// do not apply to the scenario have no changes.
-std::vector<Remedy> infrastructure_remedies(const Scenario& scenario);
+/// The rules for what belongs to no family: clocks, certificates, domains and the network.
+advice::RuleTable infrastructure_rules();
 
 }  // namespace netsplit::search

@@ -3,9 +3,6 @@
 #include <algorithm>
 
 #include "core/scenario/settings.h"
-#include "core/text/in_place.h"
-#include "core/text/json_edit.h"
-#include "core/text/json_text.h"
 
 namespace netsplit::drill {
 namespace {
@@ -17,12 +14,9 @@ constexpr std::int64_t kDamageOfAClaim = 1'000'000'000;
 std::string with_cure(std::string scenario, std::span<const Setting> settings) {
   for (const Setting& setting : settings) {
     if (setting.path.starts_with("/faults")) return {};
-    const bool is_json = std::holds_alternative<JsonTree>(JsonTree::parse(setting.value));
     std::optional<std::string> changed;
     if (setting.path.starts_with('/'))
-      changed = setting.value.empty()
-                    ? without_json(scenario, setting.path)
-                    : with_value_at(scenario, setting.path, is_json ? setting.value : quoted_json(setting.value));
+      changed = patched_text(scenario, {setting});
     else if (auto set = with_settings(scenario, {&setting, 1}); std::holds_alternative<std::string>(set))
       changed = std::get<std::string>(std::move(set));
     if (!changed) return {};
@@ -61,7 +55,7 @@ CureTrials::CureTrials(const Plan& plan, const UserFile& scenario, std::span<con
       if (cured.empty()) continue;
       round_.tasks.push_back({round_.script.faults.size(), finding.task.seed});
       DrillFault& tried = round_.script.faults.emplace_back(fault);
-      for (const Setting& setting : cure.settings) tried.changes.push_back({setting.path, setting.value});
+      for (const Setting& setting : cure.settings) tried.changes.push_back(setting);
       attempts_.push_back({i, std::move(cure), std::move(cured)});
     }
   }
@@ -77,14 +71,14 @@ void CureTrials::add_fixes(std::span<Finding> findings) const {
     if (attempt.damage >= least) continue;
     least = attempt.damage - attempt.damage / 20;
     Weakness& weakness = findings[attempt.finding].weakness;
-    weakness.fix = attempt.cure.name;
+    weakness.change = {"{}", attempt.cure.name};
     weakness.costs = attempt.cure.costs;
     weakness.edits.clear();
     for (LineEdit& edit : edits_between(scenario_.text, attempt.scenario))
       weakness.edits.push_back({scenario_.name, std::move(edit)});
     if (weakness.edits.empty()) continue;
-    weakness.file = scenario_.name;
-    weakness.line = weakness.edits.front().edit.line;
+    weakness.place.file = scenario_.name;
+    weakness.place.line = weakness.edits.front().edit.line;
   }
 }
 

@@ -83,13 +83,13 @@ std::string without_digits(std::string text) {
 
 /// Whether a finding of a later pass is what is left of an earlier one.
 bool follows(const Finding& later, const Finding& earlier, std::span<const Finding> first_pass) {
-  if (later.weakness.id == earlier.weakness.id) return true;
-  const auto has_its_id = [&](const Finding& known) { return known.weakness.id == later.weakness.id; };
+  if (later.weakness.id() == earlier.weakness.id()) return true;
+  const auto has_its_id = [&](const Finding& known) { return known.weakness.id() == later.weakness.id(); };
   if (later.accepted || std::any_of(first_pass.begin(), first_pass.end(), has_its_id) ||
       later.weakness.victim != earlier.weakness.victim)
     return false;
   // Where the fault of a part is the cause, one victim has several findings that have nothing to do with each other.
-  return !later.weakness.id.starts_with("depends-on:") && later.claims.empty() == earlier.claims.empty();
+  return later.weakness.rule != kDependencyRule && later.claims.empty() == earlier.claims.empty();
 }
 
 /// By at least a fifth.
@@ -101,7 +101,9 @@ bool has_improved(const Finding& later, const Finding& earlier) {
 
 Row row_of(const Finding& finding, const Script& script) {
   const Weakness& weakness = finding.weakness;
-  Row row{.id = weakness.id,
+  Row row{.rule = weakness.rule,
+          .level = weakness.level,
+          .id = weakness.id(),
           .fault = script.faults[finding.task.fault].name,
           .victim = weakness.victim,
           .severity = !finding.claims.empty()                    ? "broken claim"
@@ -110,14 +112,16 @@ Row row_of(const Finding& finding, const Script& script) {
           .length = finding.worst.length,
           .ongoing = finding.worst.ongoing,
           .harm = harm_clause(finding),
-          .cause = weakness.cause,
-          .file = weakness.file,
-          .line = weakness.line,
+          .cause = weakness.problem.text(),
+          .file = weakness.place.file,
+          .line = weakness.place.line,
           .seeds = finding.seeds.size(),
-          .fix = weakness.fix,
+          .fix = weakness.change.text(),
           .costs = weakness.costs,
           .accepted = finding.accepted != nullptr,
           .accepted_because = finding.accepted ? finding.accepted->because : ""};
+  // The harm names its victim already.
+  if (row.cause.starts_with(row.victim + ": ")) row.cause.erase(0, row.victim.size() + 2);
   for (const std::size_t fault : finding.faults)
     if (fault != finding.task.fault) row.other_faults.push_back(script.faults[fault].name);
   return row;
@@ -152,6 +156,7 @@ DrillSearch::~DrillSearch() = default;
 
 Expected<std::unique_ptr<DrillSearch>> DrillSearch::begin(Sources sources, AcceptedRisks risks) {
   std::unique_ptr<DrillSearch> search(new DrillSearch(std::move(risks)));
+  search->file_findings_ = advice::check_files(sources.files);
   if (auto error = search->add_pass(std::move(sources))) return *std::move(error);
   return search;
 }
@@ -231,7 +236,7 @@ bool DrillSearch::withdraw_failed_patches() {
 const Row* DrillSearch::withdrawn_row(const Finding& finding) const {
   for (const Row& row : withdrawn_)
     for (const Finding& first : passes_[0]->findings)
-      if (first.weakness.id == row.id && follows(finding, first, passes_[0]->findings)) return &row;
+      if (first.weakness.id() == row.id && follows(finding, first, passes_[0]->findings)) return &row;
   return nullptr;
 }
 
@@ -259,7 +264,7 @@ bool DrillSearch::try_patches() {
   for (const Finding& finding : pass.findings)
     if (!finding.accepted && !finding.weakness.edits.empty() && !withdrawn_row(finding) &&
         add_edits(finding.weakness.edits, edits))
-      pass.patched.push_back(finding.weakness.id);
+      pass.patched.push_back(finding.weakness.id());
   if (!edits.empty() && passes_.size() < kMostPasses) {
     const std::optional<InputError> error = add_pass(with_file_edits(pass.sources, std::move(edits)));
     if (!error) return true;
@@ -285,7 +290,7 @@ void DrillSearch::add_fix(const Finding& finding, Row& row) const {
     row = *withdrawn;
     return;
   }
-  std::vector<std::string_view> fixes;
+  std::vector<std::string> fixes;
   std::vector<std::string_view> costs;
   const Pass* last = nullptr;
   for (std::size_t i = 0; i + 1 < passes_.size() && passes_[i + 1]->over; ++i) {
@@ -294,10 +299,10 @@ void DrillSearch::add_fix(const Finding& finding, Row& row) const {
     for (const Finding& other : pass.findings) {
       const Weakness& weakness = other.weakness;
       if (!(i == 0 ? &other == &finding : follows(other, finding, passes_[0]->findings)) ||
-          std::count(pass.patched.begin(), pass.patched.end(), weakness.id) == 0 ||
-          std::count(fixes.begin(), fixes.end(), weakness.fix) > 0)
+          std::count(pass.patched.begin(), pass.patched.end(), weakness.id()) == 0 ||
+          std::count(fixes.begin(), fixes.end(), weakness.change.text()) > 0)
         continue;
-      fixes.push_back(weakness.fix);
+      fixes.push_back(weakness.change.text());
       if (!weakness.costs.empty()) costs.push_back(weakness.costs);
     }
   }
@@ -314,8 +319,9 @@ void DrillSearch::add_fix(const Finding& finding, Row& row) const {
   if (is_gone || !unknown.empty()) return;
   row.proof = has_improved(*left, finding) ? Row::Proof::improved : Row::Proof::failed;
   row.after_fix = harm_clause(*left);
-  if (left->weakness.edits.empty() && row.fix.find(left->weakness.fix) == std::string::npos)
-    row.after_fix += "; " + left->weakness.fix;
+  if (left->weakness.edits.empty() && !left->weakness.change.empty() &&
+      std::count(fixes.begin(), fixes.end(), left->weakness.change.text()) == 0)
+    row.after_fix += "; " + left->weakness.change.text();
 }
 
 std::string DrillSearch::link_to(const Finding& finding) const {
@@ -338,7 +344,8 @@ Report DrillSearch::report() const {
   Diff diff = diff_of(first.sources, patched(), script.scenario);
   Report report{.seeds = first.plan.seeds,
                 .runs = runs_,
-                .assumed = first.plan.assumed,
+                .input = {file_findings_, first.plan.assumptions},
+                .notes = first.plan.notes,
                 .caveat = first.plan.caveat,
                 .unknown = first.unknown(),
                 .warnings = warnings_,
@@ -370,7 +377,7 @@ Report DrillSearch::report() const {
   }
   if (!report.complete) return report;
   if (findings.empty() && !first.survey.longest_ordinary().empty())
-    report.assumed.push_back(
+    report.notes.push_back(
         "The longest disruption that counts as ordinary is this one: " + first.survey.longest_ordinary() + '.');
   for (const Finding& late : passes_.back()->findings)
     if (!late.accepted &&
@@ -378,7 +385,7 @@ Report DrillSearch::report() const {
       report.warnings.push_back("With the patches there is a new finding: " +
                                 row_of(late, passes_.back()->plan.script).sentence());
   for (const AcceptedRisks::Risk& risk : risks_.risks)
-    if (std::none_of(findings.begin(), findings.end(), [&](const Finding& f) { return risk.names(f.weakness.id); }))
+    if (std::none_of(findings.begin(), findings.end(), [&](const Finding& f) { return risk.names(f.weakness.id()); }))
       report.warnings.push_back(fmt::format("The accepted risk {} matches no finding.", risk.id));
   return report;
 }

@@ -46,6 +46,7 @@ class DrillSearch {
   std::string link_to(const Finding& finding) const;
 
   AcceptedRisks risks_;
+  std::vector<advice::Finding> file_findings_;
   std::vector<std::unique_ptr<Pass>> passes_;  ///< the first has the user's files; each other has more patches
   std::vector<Row> withdrawn_;                 ///< findings whose patches did not help
   std::optional<CureTrials> cures_;

@@ -28,28 +28,19 @@ std::string id_word(std::string text) {
 /// Without a family's knowledge, harms count as having one cause if they break one claim, or follow the fault of one part.
 Weakness weakness_of_unexplained(const Harm& harm, const World& world) {
   const std::string part = harm.fault ? harm.fault->part : "";
-  if (!harm.claim.empty()) return {.id = "claim:" + id_word(harm.claim), .cause = harm.symptom};
-  Weakness weakness{.id = id_word(part.empty() ? harm.kind + ':' + harm.subject : "depends-on:" + part),
-                    .victim = harm.subject,
-                    .cause = harm.cause};
-  if (weakness.cause.empty())
-    weakness.cause = !part.empty() && world.find(part) != kNobody ? "there is only one " + part : harm.symptom;
-  if (weakness.cause.starts_with(harm.subject + ": ")) weakness.cause.erase(0, harm.subject.size() + 2);
-  return weakness;
+  if (!harm.claim.empty()) return {{"claim", id_word(harm.claim), {"{}", harm.symptom}}};
+  advice::Message problem("{}", harm.cause.empty() ? harm.symptom : harm.cause);
+  if (part.empty()) return {{id_word(harm.kind), id_word(harm.subject), problem}, harm.subject};
+  if (harm.cause.empty() && world.find(part) != kNobody) problem = {"there is only one {}", part};
+  return {{kDependencyRule, id_word(part), problem}, harm.subject};
 }
 
 /// Whether the harm was still there when the drill ended a part of the fault.
 bool lasts_with_fault(const Harm& harm, Time settled) {
-  constexpr std::string_view kLength = R"("for": ")";
-  for (const FaultStep& step : harm.fault->steps) {
-    const std::size_t field = step.fields.find(kLength);
-    if (field == std::string::npos) continue;
-    const std::string_view rest = std::string_view(step.fields).substr(field + kLength.size());
-    const Duration length = parse_duration(rest.substr(0, rest.find('"'))).value_or(Duration{});
-    const Time end = settled + step.after + length;
-    if (length >= 10s && harm.from < end && harm.from + harm.length >= end - 1s) return true;
-  }
-  return false;
+  return std::any_of(harm.fault->steps.begin(), harm.fault->steps.end(), [&](const FaultStep& step) {
+    const Time end = settled + step.after + step.lasts;
+    return step.lasts >= 10s && harm.from < end && harm.from + harm.length >= end - 1s;
+  });
 }
 
 /// A longer fault would make the others longer.
@@ -106,7 +97,9 @@ void Survey::judge(const Harm& harm, Task task, const RunResult& result) {
   Judgement judgement = Judgement::unexplained;
   for (const Drill* family : plan_.families)
     if (judgement == Judgement::unexplained)
-      judgement = family->judge({sources_.files, plan_.script.scenario, *plan_.settled}, harm, weaknesses);
+      judgement =
+          family->judge({sources_.files, plan_.script.scenario, *plan_.settled, sources_.overrides, plan_.assumptions},
+                        harm, weaknesses);
   // No set-up makes a slow part fast. What counts is that requests fail, or stay slow afterwards.
   if (judgement == Judgement::unexplained && harm.kind == HealthPeriod::kSlow && harm.fault &&
       harm.fault->kind == kSlowPart && !harm.ongoing &&
@@ -114,7 +107,7 @@ void Survey::judge(const Harm& harm, Task task, const RunResult& result) {
     judgement = Judgement::ordinary;
   if (judgement == Judgement::unexplained) weaknesses = {weakness_of_unexplained(harm, *plan_.settled)};
   if (judgement == Judgement::unknown)
-    for (const Weakness& weakness : std::exchange(weaknesses, {})) add_once(unknown_, weakness.cause);
+    for (const Weakness& weakness : std::exchange(weaknesses, {})) add_once(unknown_, weakness.problem.text());
   if (judgement == Judgement::ordinary && harm.of_clients && harm.fault && harm.length > ordinary_length_) {
     ordinary_length_ = harm.length;
     ordinary_ = fmt::format("{}: {}, for {}", harm.fault->name, harm.symptom, health_time_text(harm.length));
@@ -123,12 +116,13 @@ void Survey::judge(const Harm& harm, Task task, const RunResult& result) {
 }
 
 void Survey::add(Weakness weakness, const Harm& harm, Task task, const RunResult& result) {
-  auto known =
-      std::find_if(findings_.begin(), findings_.end(), [&](const Finding& f) { return f.weakness.id == weakness.id; });
+  auto known = std::find_if(findings_.begin(), findings_.end(),
+                            [&](const Finding& f) { return f.weakness.id() == weakness.id(); });
   const bool is_new = known == findings_.end();
   Finding& finding = is_new ? findings_.emplace_back() : *known;
   if (is_new || is_worse(harm, finding.worst)) {
     finding.weakness = std::move(weakness);
+    finding.weakness.level = harm.severity == Severity::down ? ReportLevel::error : ReportLevel::warning;
     finding.worst = harm;
     finding.worst.fault = nullptr;
     finding.worst.run = nullptr;
@@ -147,7 +141,7 @@ std::vector<Finding> Survey::findings() const {
   for (Finding& finding : sorted) {
     const Harm& harm = finding.worst;
     for (const AcceptedRisks::Risk& risk : risks_.risks)
-      if (risk.names(finding.weakness.id) && (!risk.up_to || (!finding.may_last && ends_within(harm, *risk.up_to))))
+      if (risk.names(finding.weakness.id()) && (!risk.up_to || (!finding.may_last && ends_within(harm, *risk.up_to))))
         finding.accepted = &risk;
   }
   sort_stably(sorted, [](const Finding& a, const Finding& b) {

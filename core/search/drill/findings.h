@@ -8,6 +8,9 @@
 
 namespace netsplit::drill {
 
+/// For a harm that follows the fault of one part, and that no family explains.
+inline constexpr const char* kDependencyRule = "depends-on";
+
 /// The harms that have one cause.
 struct Finding {
   Weakness weakness;

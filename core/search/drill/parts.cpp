@@ -111,14 +111,12 @@ void add_probing_clients(const Scenario& scenario, DrillSetup& setup) {
     if (std::holds_alternative<InputError>(load_scenario(text, {}))) continue;
     setup.scenario.scenario = std::move(text);
     probed.push_back(first.role_name);
-    setup.scenario.assumed.push_back(
-        fmt::format("No client keeps sending requests, so {}, a {} with its defaults, asks {}.", name, client->name,
-                    group_of(first)));
+    setup.scenario.assume("probing-client", {name, std::string(client->name), group_of(first)});
   }
 }
 
 void list_part_faults(const World& world, std::span<const Drill* const> families, std::vector<DrillFault>& faults,
-                      std::vector<std::string>& assumed) {
+                      Imported& report) {
   std::vector<const HostSpec*> parts;
   for (const HostSpec& host : world.hosts()) {
     const auto owns = [&](const Drill* family) { return family->owns(host.role_name); };
@@ -128,10 +126,8 @@ void list_part_faults(const World& world, std::span<const Drill* const> families
     const auto same = [&](const HostSpec* other) { return group_of(*other) == group_of(host); };
     if (static_cast<std::size_t>(std::count_if(parts.begin(), parts.end(), same)) < kMostOfAGroup) {
       parts.push_back(&host);
-    } else if (std::string line =
-                   fmt::format("Only the first {} nodes of {} are broken.", kMostOfAGroup, group_of(host));
-               std::count(assumed.begin(), assumed.end(), line) == 0) {
-      assumed.push_back(std::move(line));
+    } else {
+      report.assume("alike-nodes", {std::to_string(kMostOfAGroup), group_of(host)});
     }
   }
   struct Sort {
@@ -154,13 +150,11 @@ void list_part_faults(const World& world, std::span<const Drill* const> families
                        .part = group_of(*host)};
       for (const char* command : {sort.command, sort.second})
         if (command)
-          fault.steps.push_back({{}, fmt::format(R"({}: {}, "for": "{}")", command, quoted_json(host->name), lasts)});
+          fault.steps.push_back(
+              {{}, fmt::format(R"({}: {}, "for": "{}")", command, quoted_json(host->name), lasts), kFaultLasts});
       faults.push_back(std::move(fault));
     }
-  if (!parts.empty())
-    assumed.emplace_back(
-        "A slow part needs ten times the CPU time, and its messages take 100 ms longer. Requests that are only slow "
-        "meanwhile are no finding.");
+  if (!parts.empty()) report.assume("slow-part");
 }
 
 }  // namespace netsplit::drill

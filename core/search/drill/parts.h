@@ -18,6 +18,6 @@ void keep_clients_going(DrillSetup& setup);
 void add_probing_clients(const Scenario& scenario, DrillSetup& setup);
 /// A crash, a pause, a slow-down and a cut for each part.
 void list_part_faults(const World& world, std::span<const Drill* const> families, std::vector<DrillFault>& faults,
-                      std::vector<std::string>& assumed);
+                      Imported& report);
 
 }  // namespace netsplit::drill

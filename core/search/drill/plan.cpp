@@ -5,13 +5,12 @@
 #include <algorithm>
 #include <utility>
 
+#include "core/formats/input_kind.h"
 #include "core/link/source.h"
 #include "core/protocols/family.h"
 #include "core/protocols/monitoring.h"
-#include "core/protocols/named_file.h"
 #include "core/scenario/settings.h"
 #include "core/search/drill/parts.h"
-#include "core/text/in_place.h"
 #include "core/text/json_edit.h"
 #include "core/text/json_text.h"
 #include "core/text/plain_text.h"
@@ -35,7 +34,7 @@ InputError in_file(const std::string& name, const InputError& error) {
 
 std::vector<const Importer*> importers_for(std::span<const UserFile> files) {
   std::vector<const Importer*> chosen;
-  for (const UserFile& file : files) chosen.push_back(importer_of_file(file));
+  for (const UserFile& file : files) chosen.push_back(recognise_file(file.name, file.text).importer);
   return chosen;
 }
 
@@ -46,32 +45,29 @@ std::optional<InputError> import_into(DrillSetup& setup, const Sources& sources,
   std::vector<const Importer*> chosen = importers_for(files);
   join_importers(chosen, into.scenario);
   for (const Importer* importer : importers()) {
-    std::vector<std::string> texts;
-    std::vector<const UserFile*> named;
-    for (std::size_t i = 0; i < files.size(); ++i) {
-      if (chosen[i] != importer || is_for_monitoring(importer) != monitoring) continue;
-      texts.push_back(with_file_name(*importer, files[i].text, files[i].name));
-      named.push_back(&files[i]);
-    }
-    if (texts.empty()) continue;
+    if (is_for_monitoring(importer) != monitoring) continue;
+    std::vector<UserFile> named;
+    for (std::size_t i = 0; i < files.size(); ++i)
+      if (chosen[i] == importer) named.push_back(files[i]);
+    if (named.empty() && !takes_overrides_alone(*importer, into)) continue;
     const bool fits = importer->accepts(into.scenario);
     if (!fits && !monitoring && sources.scenario.text.empty()) {
       setup.unknown.push_back(
-          fmt::format("{}{} left out, since a drill tries one system; drill such {} apart", named[0]->name,
+          fmt::format("{}{} left out, since a drill tries one system; drill such {} apart", named[0].name,
                       named.size() == 1 ? " is" : fmt::format(" and {} more are", named.size() - 1), importer->name));
       continue;
     }
     if (!fits)
-      return InputError{named[0]->name, fmt::format("this file needs a scenario with {}, and the other input has none; "
-                                                    "drill them apart",
-                                                    importer->needs)};
-    auto result = import_files(*importer, into.scenario, texts);
-    if (const auto* bad = std::get_if<ImportError>(&result)) return in_file(named[bad->file]->name, bad->error);
+      return InputError{named[0].name, fmt::format("this file needs a scenario with {}, and the other input has none; "
+                                                   "drill them apart",
+                                                   importer->needs)};
+    auto result = import_files(*importer, into.scenario, named, into.overrides);
+    if (const auto* bad = std::get_if<ImportError>(&result))
+      return in_file(named.empty() ? kAssumeOption : named[bad->file].name, bad->error);
     Imported& imported = std::get<Imported>(result);
     if (imported.taken.empty() && !monitoring && sources.scenario.text.empty())
       setup.unknown.push_back(fmt::format("nothing in these {} changes the run; add your other files", importer->name));
-    into.scenario = std::move(imported.scenario);
-    into.assumed.insert(into.assumed.end(), imported.assumed.begin(), imported.assumed.end());
+    into.append(std::move(imported));
   }
   return std::nullopt;
 }
@@ -99,7 +95,7 @@ std::string scenario_for_most_of(std::span<const UserFile> files) {
 
 Expected<std::string> first_scenario(const Sources& sources) {
   for (const UserFile& file : sources.files)
-    if (!importer_of_file(file))
+    if (!recognise_file(file.name, file.text).importer)
       return InputError{
           file.name,
           "found a file of an unknown kind, expected manifests, settings, traces, alert rules or a scenario"};
@@ -129,15 +125,18 @@ Expected<DrillSetup> system_of(const Sources& sources) {
   DrillSetup setup{{std::get<std::string>(std::move(first))}};
   setup.files = sources.files;
   Imported& system = setup.scenario;
+  system.overrides = sources.overrides;
+  system.assumed = sources.assumed;
   if (const auto parsed = JsonTree::parse(system.scenario); const auto* error = std::get_if<InputError>(&parsed))
     return in_file(sources.scenario.name, *error);
   if (!sources.scenario.text.empty() && json_size(system.scenario, "/faults") > 0)
-    system.assumed.emplace_back("The scenario's own faults are left out.");
+    system.note("The scenario's own faults are left out.");
   system.scenario = without_objectives_in_holds(std::move(system.scenario));
   for (const char* path : {"/faults", "/compare/fault", "/lesson", "/gallery", "/measures", "/hint", "/summary",
                            "/expect/broken", "/expect/eventually", "/expect/objectives"})
     system.scenario = without_json(system.scenario, path);
   if (auto error = import_into(setup, sources, false)) return *std::move(error);
+  if (auto error = system.store_denials()) return *std::move(error);
   if (sources.settings.empty()) return setup;
   auto changed = with_settings(system.scenario, sources.settings);
   if (const auto* error = std::get_if<InputError>(&changed)) return in_file("--set", *error);
@@ -145,17 +144,9 @@ Expected<DrillSetup> system_of(const Sources& sources) {
   return setup;
 }
 
-/// An error of the loader is about the scenario, or about "line 3 of the imported file, acks": the last file with that option there.
 std::string file_at_fault(const Sources& sources, const InputError& error) {
-  std::string name = sources.scenario.text.empty() ? sources.files[0].name : sources.scenario.name;
-  const std::string option = error.path.substr(error.path.rfind(' ') + 1);
-  for (const UserFile& file : sources.files) {
-    const std::vector<std::string_view> lines = lines_of_file(file.text);
-    for (std::size_t i = 0; i < lines.size(); ++i)
-      if (lines[i].find(option) != std::string_view::npos && error.path.starts_with(fmt::format("line {} ", i + 1)))
-        name = file.name;
-  }
-  return name;
+  if (const UserFile* file = file_with_error(sources.files, error)) return file->name;
+  return sources.scenario.text.empty() ? sources.files[0].name : sources.scenario.name;
 }
 
 std::vector<const Drill*> owners_in(const WorldSpec& spec) {
@@ -167,8 +158,8 @@ std::vector<const Drill*> owners_in(const WorldSpec& spec) {
   return owners;
 }
 
-/// Some doubts are only about faults that a scenario leaves out, so this asks one with a fault of each kind.
-std::vector<InputDoubt> doubts_of(const Script& script, const Scenario& without_faults) {
+/// Some caveats are only about faults that a scenario leaves out, so this asks one with a fault of each kind.
+std::vector<InputCaveat> caveats_of(const Script& script, const Scenario& without_faults) {
   DrillFault all;
   for (std::size_t i = 1; i < script.faults.size(); ++i)
     if (const DrillFault& fault = script.faults[i]; fault.changes.empty() && fault.kind != script.faults[i - 1].kind)
@@ -178,31 +169,26 @@ std::vector<InputDoubt> doubts_of(const Script& script, const Scenario& without_
   return (scenario ? *scenario : without_faults).doubts;
 }
 
-void list_faults(const Sources& sources, const Scenario& scenario, Duration longest, Plan& plan) {
+void list_faults(const Sources& sources, const Scenario& scenario, DrillSetup& setup, Plan& plan) {
+  Duration longest = setup.longest;
   Script& script = plan.script;
   auto world = std::make_shared<World>(scenario.spec);
   world->run_until(script.settled, scenario.max_events);
   script.faults = {{.kind = "no fault", .name = "without any fault", .watched = kWatchedWithoutFault}};
   for (const Drill* family : plan.families)
     family->list_faults({sources.files, script.scenario, *world}, script.faults);
-  list_part_faults(*world, plan.families, script.faults, plan.assumed);
+  list_part_faults(*world, plan.families, script.faults, setup.scenario);
   plan.settled = std::move(world);
   for (const DrillFault& fault : script.faults) longest = std::max(longest, fault.watched);
   script.scenario = with_json(script.scenario, "/until", quoted_json(format_duration(script.settled + longest)));
   if (script.faults.size() == 1) plan.unknown.emplace_back("the system has no part that the drill could break");
-  for (const InputDoubt& doubt : doubts_of(script, scenario)) plan.unknown.push_back(doubt.text);
+  for (const InputCaveat& caveat : caveats_of(script, scenario)) plan.unknown.push_back(caveat.text);
 }
 
 }  // namespace
 
-const Importer* importer_of_file(const UserFile& file) {
-  if (const Importer* importer = importer_of_text(file.text)) return importer;
-  const std::size_t dot = file.name.rfind('.');
-  return dot == std::string::npos ? nullptr : find_importer(std::string_view(file.name).substr(dot + 1));
-}
-
 std::string_view group_of_file(std::string_view text) {
-  const Importer* importer = is_scenario_text(text) ? nullptr : importer_of_text(text);
+  const Importer* importer = is_scenario_text(text) ? nullptr : recognise_file({}, text).importer;
   if (!importer) return {};
   if (is_for_monitoring(importer)) return "*";
   for (const Family* family : families())
@@ -221,9 +207,7 @@ std::string scenario_with(const Script& script, const DrillFault& fault) {
 }
 
 LoadOptions options_for(const DrillFault& fault, std::uint64_t seed) {
-  LoadOptions options{.seed = seed};
-  for (const Imported::Change& change : fault.changes) options.settings.push_back({change.path, change.json});
-  return options;
+  return {.seed = seed, .settings = fault.changes};
 }
 
 Expected<Plan> plan_drill(const Sources& sources) {
@@ -252,10 +236,11 @@ Expected<Plan> plan_drill(const Sources& sources) {
   plan.script = {setup.scenario.scenario, setup.settled, current()->seed, std::move(setup.ignored_claims),
                  std::move(setup.ignored_subjects)};
   plan.seeds = sources.seeds > 0 ? sources.seeds : setup.seeds;
-  plan.assumed = std::move(setup.scenario.assumed);
   plan.caveat = std::move(setup.caveat);
   plan.unknown = std::move(setup.unknown);
-  list_faults(sources, *current(), setup.longest, plan);
+  list_faults(sources, *current(), setup, plan);
+  plan.assumptions = std::move(setup.scenario.assumed);
+  plan.notes = std::move(setup.scenario.notes);
   return plan;
 }
 

@@ -23,6 +23,9 @@ struct Sources {
   int seeds = 0;  ///< 0: as many as the families ask for
   /// By name, the files whose bytes on disk differ from their decoded text.
   std::map<std::string, std::string> stored_bytes = {};
+  /// A patch can make one needless, so plan_drill does not ask `unused_override`.
+  std::vector<Override> overrides = {};
+  std::vector<Assumption> assumed = {};  ///< in making the scenario from traces
 };
 
 /// The runs of a drill, as plain values that may go to another thread.
@@ -42,7 +45,8 @@ LoadOptions options_for(const DrillFault& fault, std::uint64_t seed);
 struct Plan {
   Script script;
   int seeds = 1;
-  std::vector<std::string> assumed;
+  std::vector<Assumption> assumptions;
+  std::vector<std::string> notes;
   std::string caveat;  ///< as in DrillSetup
   std::vector<std::string> unknown;
   std::vector<const Drill*> families;    ///< those that own a node
@@ -52,8 +56,6 @@ struct Plan {
 /// The error's path begins with the name of the file at fault.
 Expected<Plan> plan_drill(const Sources& sources);
 
-/// The importer that a file of the drill goes to; null if there is none.
-const Importer* importer_of_file(const UserFile& file);
 /// Files with the same answer can be drilled together, and "*" goes with any. Empty for a file that no family drills.
 std::string_view group_of_file(std::string_view text);
 

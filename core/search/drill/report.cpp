@@ -17,7 +17,12 @@ void put_texts(JsonText& json, std::string_view name, const std::vector<std::str
 
 void put_row(JsonText& json, const Row& row) {
   constexpr std::string_view kProofs[] = {"untested", "failed", "improved", "fixed"};
-  json.break_line().object().put("id", row.id).put("text", row.sentence()).put("fault", row.fault);
+  json.break_line()
+      .object()
+      .put("id", row.id)
+      .put("rule", row.rule)
+      .put("text", row.sentence())
+      .put("fault", row.fault);
   json.put("victim", row.victim).put("severity", row.severity).put("length_ns", row.length.count());
   json.put("ongoing", row.ongoing).put("harm", row.harm).put("cause", row.cause).put("seeds", row.seeds);
   if (!row.file.empty()) json.put("file", row.file).put("line", row.line);
@@ -44,15 +49,25 @@ std::string Row::fix_sentence() const {
   }
 }
 
-std::string Row::place() const { return file.empty() || line == 0 ? file : fmt::format("{}:{}", file, line); }
+std::string Row::place() const { return advice::place_text({file, line}); }
 
 std::size_t Report::findings() const {
   return static_cast<std::size_t>(
       std::count_if(rows.begin(), rows.end(), [](const Row& row) { return !row.accepted; }));
 }
 
-Report::Verdict Report::verdict() const {
-  return findings() > 0 ? Verdict::findings : !unknown.empty() || !complete ? Verdict::unknown : Verdict::clean;
+search::Assessment Report::assessment() const {
+  return search::assess({.stopped = !complete,
+                         .has_unsupported_input = !unknown.empty(),
+                         .has_drill_finding = findings() > 0,
+                         .input = &input});
+}
+
+std::vector<std::string> Report::assumed() const {
+  std::vector<std::string> lines;
+  for (const Assumption& assumption : input.assumptions) lines.push_back(assumption.line());
+  lines.insert(lines.end(), notes.begin(), notes.end());
+  return lines;
 }
 
 std::string Report::summary() const {
@@ -66,14 +81,14 @@ std::string Report::summary() const {
   const std::size_t accepted = rows.size() - findings();
   const std::string besides = accepted == 0 ? "" : fmt::format(" ({} accepted)", accepted);
   if (!complete) return fmt::format("Not finished: {} so far{}", counted(findings(), "finding"), besides);
-  if (verdict() == Verdict::unknown)
+  if (verdict() == search::Status::unknown)
     return fmt::format("Unknown: no finding{} in {}, but not everything could be checked", besides, scope);
   if (findings() > 0) return fmt::format("{}{} in {}", counted(findings(), "finding"), besides, scope);
   return fmt::format("No finding{} in {}{}", besides, scope, caveat.empty() ? "" : ", but only if " + caveat);
 }
 
 std::string report_json(const Report& report, ShownDiff shown) {
-  constexpr std::string_view kVerdicts[] = {"clean", "findings", "unknown"};
+  constexpr std::string_view kVerdicts[] = {"clean", "unknown", "findings"};
   JsonText json;
   json.object().put("version", 1).put("verdict", kVerdicts[static_cast<std::size_t>(report.verdict())]);
   json.put("summary", report.summary()).put("complete", report.complete).put("seeds", report.seeds);
@@ -85,7 +100,9 @@ std::string report_json(const Report& report, ShownDiff shown) {
     json.end();
   }
   json.end();
-  put_texts(json, "assumed", report.assumed);
+  put_texts(json, "assumed", report.assumed());
+  put_texts(json, "advice", advice::summary_lines(report.input.findings));
+  json.break_line().put("assessment", report.assessment().json());
   put_texts(json, "unknown", report.unknown);
   put_texts(json, "warnings", report.warnings);
   json.break_line().put("diff", shown == ShownDiff::full ? report.diff : report.redacted_diff);

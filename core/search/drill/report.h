@@ -4,7 +4,7 @@
 #include <string_view>
 #include <vector>
 
-#include "core/base/time.h"
+#include "core/search/assessment.h"
 
 // What a drill came to, in words. README.md describes the formats.
 namespace netsplit::drill {
@@ -16,6 +16,8 @@ struct Row {
     improved,  ///< it is smaller
     fixed,     ///< it is gone
   };
+  std::string rule;
+  ReportLevel level = ReportLevel::error;
   std::string id;
   std::string fault;  ///< the one that hurt most
   std::vector<std::string> other_faults;
@@ -46,7 +48,6 @@ struct Row {
 };
 
 struct Report {
-  enum class Verdict : std::uint8_t { clean, findings, unknown };
   struct Tried {
     std::string kind;
     std::vector<std::string> faults;
@@ -55,8 +56,9 @@ struct Report {
   std::vector<Tried> tried;
   int seeds = 0;
   std::size_t runs = 0;
-  std::vector<std::string> assumed;
-  std::string caveat = {};  ///< the assumption that a clean result depends on, as a clause; may be empty
+  InputReview input;
+  std::vector<std::string> notes;  ///< what was done to the files or the scenario
+  std::string caveat = {};         ///< the assumption that a clean result depends on, as a clause; may be empty
   std::vector<std::string> unknown;
   std::vector<std::string> warnings;
   std::string diff;           ///< all patches together, with lines of the user's files
@@ -64,7 +66,10 @@ struct Report {
   bool complete = false;
 
   std::size_t findings() const;
-  Verdict verdict() const;
+  search::Assessment assessment() const;
+  search::Status verdict() const { return assessment().status(); }
+  /// The assumptions, and then the notes.
+  std::vector<std::string> assumed() const;
   /// "2 findings in 41 faults with 3 seeds each"
   std::string summary() const;
 };

@@ -2,6 +2,7 @@
 
 #include <fmt/format.h>
 
+#include "core/text/document.h"
 #include "core/text/plain_text.h"
 #include "core/text/yaml.h"
 
@@ -47,10 +48,10 @@ std::optional<InputError> read_risk(const Yaml& entry, AcceptedRisks::Risk& risk
 
 Expected<AcceptedRisks> read_accepted_risks(std::string_view text) {
   constexpr std::string_view kFields[] = {"tolerate", "accept"};
-  std::vector<Yaml> documents;
-  if (auto problem = parse_yaml(text, documents)) return InputError{"", *std::move(problem)};
+  const Document parsed = Document::yaml(text);
+  if (parsed.error) return InputError{"", parsed.error->message};
   AcceptedRisks accepted;
-  for (const Yaml& document : documents) {
+  for (const Yaml& document : parsed.values) {
     if (document.shape != Yaml::Shape::map)
       return mistake_in(document, "found a single value, expected the fields tolerate and accept");
     for (const Yaml& field : document.items) {

@@ -59,7 +59,7 @@ void note_unknown(const Script& script, const Trial& trial, RunResult& result) {
     if (!is_among(script.ignored_subjects, period.subject)) result.unknown.push_back(period.symptom);
   }
   if (const auto budget = trial.run().stopped_because()) result.unknown.push_back("a run was stopped: " + *budget);
-  // Doubts are reported once for the whole drill.
+  // Caveats are reported once for the whole drill.
   if (!trial.scenario().doubts.empty()) return;
   if (health.status == HealthStatus::unknown && !has_open_period) result.unknown.push_back(health.unknown_because);
   for (const std::string& claim : trial.undecided())
@@ -81,10 +81,14 @@ RunResult result_of(const Script& script, const Trial& trial) {
               .node = period.node,
               .symptom = period.symptom,
               .cause = period.cause,
+              .reason = period.reason,
               .alarm = period.alarm,
               .of_clients = period.of_clients()};
     for (const HealthPeriod& cause : trial.health().causes)
-      if (harm.cause.empty() && cause.from <= period.to && period.from <= cause.to) harm.cause = cause.cause;
+      if (harm.cause.empty() && cause.from <= period.to && period.from <= cause.to) {
+        harm.cause = cause.cause;
+        harm.reason = cause.reason;
+      }
     if (period.alarm || period.to >= script.settled) result.harms.push_back(std::move(harm));
   }
   note_unknown(script, trial, result);
@@ -199,7 +203,8 @@ std::string result_line(const RunResult& result) {
     json.object().put("claim", harm.claim).put("kind", harm.kind).put("subject", harm.subject);
     json.put("down", harm.severity == Severity::down).put("from", harm.from.count()).put("length", harm.length.count());
     json.put("ongoing", harm.ongoing).put("node", index_of(harm.node)).put("symptom", harm.symptom);
-    json.put("cause", harm.cause).put("alarm", harm.alarm).put("clients", harm.of_clients).end();
+    json.put("cause", harm.cause).put("reason", harm.reason);
+    json.put("alarm", harm.alarm).put("clients", harm.of_clients).end();
   }
   return std::move(json.end().end()).take();
 }
@@ -221,6 +226,7 @@ std::optional<RunResult> read_result_line(std::string_view line) {
                    .page = text_at(root, "page")};
   unknown->for_each([&](Json clause) { result.unknown.emplace_back(clause.text()); });
   harms->for_each([&](Json harm) {
+    result.lacks_reasons |= !text_at(harm, "cause").empty() && !json_field(harm, "reason");
     const auto is_set = [&](std::string_view name) { return text_at(harm, name) == "true"; };
     result.harms.push_back({.claim = text_at(harm, "claim"),
                             .kind = text_at(harm, "kind"),
@@ -232,6 +238,7 @@ std::optional<RunResult> read_result_line(std::string_view line) {
                             .node = node_id(number_at<std::uint16_t>(harm, "node")),
                             .symptom = text_at(harm, "symptom"),
                             .cause = text_at(harm, "cause"),
+                            .reason = text_at(harm, "reason"),
                             .alarm = is_set("alarm"),
                             .of_clients = is_set("clients")});
   });

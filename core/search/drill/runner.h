@@ -29,6 +29,8 @@ struct RunResult {
   Time end{};
   std::uint64_t records_hash = 0;
   std::string page;  ///< a clause
+  /// It is from the shard of a release that gave causes only in words, and so has to be run again.
+  bool lacks_reasons = false;
 };
 
 /// One line of JSON, in which a result goes from a worker or a shard to whoever collects them.

@@ -88,7 +88,6 @@ class Shrinker {
   enum class Stage : std::uint8_t { original, spelled_out, passes, done };
   void take_result();
   void take_original();
-  void spell_original_out();
   bool begin_candidate();
   bool next_reduction();
   Size size_of(const Attempt& attempt, Time until) const;

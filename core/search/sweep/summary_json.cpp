@@ -37,7 +37,7 @@ void put_variant(JsonText& json, const SweepHeader& header, std::size_t index, c
   json.break_line().object().array("settings");
   for (const Setting& setting : header.plan.settings_of(index)) json.put({}, setting.text());
   json.end().put("runs", variant.runs).array("doubts");
-  for (const InputDoubt& doubt : variant.doubts) json.put({}, doubt.text);
+  for (const InputCaveat& caveat : variant.caveats) json.put({}, caveat.text);
   json.end().array("claims");
   for (const SweepSummary::Claim& claim : variant.claims) {
     json.break_line().object().put("claim", claim.name).put("meant_to_break", claim.meant);
@@ -57,11 +57,12 @@ void put_variant(JsonText& json, const SweepHeader& header, std::size_t index, c
 
 }  // namespace
 
-std::string summary_json(const SweepSummary& summary, Require require) {
+std::string summary_json(const SweepSummary& summary, Require require, const InputReview& input) {
   const SweepHeader& header = summary.header();
   const SweepPlan& plan = header.plan;
   const bool complete = summary.runs() == plan.trials_of(header.shard);
   Assessment assessment = summary.assessment();
+  assessment.input = input;
   if (!complete) assessment.add(assess(RunFacts{.stopped = true}));
   JsonText json;
   json.object().put("scenario", plan.name).put("first_seed", plan.seeds.first).put("last_seed", plan.seeds.last);

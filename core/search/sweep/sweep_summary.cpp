@@ -139,7 +139,7 @@ SweepSummary::SweepSummary(const SweepHeader& header) : header_(header) {
     const Scenario scenario = std::get<Scenario>(header.plan.scenario_of(i));
     Variant& variant = variants_.emplace_back();
     variant.expected = scenario.expected;
-    variant.doubts = scenario.doubts;
+    variant.caveats = scenario.doubts;
     variant.values.resize(header.figures.size());
     for (const Monitor& monitor : scenario.spec.monitors)
       for (const Label* claim : monitor.made()) claim_of(variant, std::string(claim->name));
@@ -162,7 +162,7 @@ void SweepSummary::add(const TrialResult& result) {
   ++variant.runs;
   RunFacts facts{.unknown = result.undecided,
                  .stopped = !result.stopped.empty(),
-                 .has_unsupported_input = !variant.doubts.empty(),
+                 .has_unsupported_input = !variant.caveats.empty(),
                  .failed_to_start = result.failed_to_start,
                  .health = result.has_health ? result.health : HealthStatus::unknown};
   for (const TrialResult::BrokenClaim& b : result.broken) {
@@ -318,7 +318,8 @@ std::string SweepSummary::text(const std::string& what) const {
     const std::string label = plan.label_of(i);
     if (!label.empty()) out += fmt::format("\n{}: {}\n", label, runs_text(variant.runs));
     if (variant.runs == 0) continue;
-    for (const InputDoubt& doubt : variant.doubts) out += fmt::format("  COULD CHANGE THE ANSWER  {}\n", doubt.text);
+    for (const InputCaveat& caveat : variant.caveats)
+      out += fmt::format("  COULD CHANGE THE ANSWER  {}\n", caveat.text);
     write_claims(i, what, out);
     write_health(i, what, out);
     if (variant.expected.starts) out += fmt::format("            {}\n", kProgramsNotRun);

@@ -51,7 +51,7 @@ class SweepSummary {
   };
   struct Variant {
     Scenario::Expectations expected;
-    std::vector<InputDoubt> doubts;
+    std::vector<InputCaveat> caveats;
     Health health;
     std::uint64_t runs = 0;
     std::vector<Claim> claims;
@@ -96,6 +96,6 @@ class SweepSummary {
 };
 
 /// The summary for programs.
-std::string summary_json(const SweepSummary& summary, Require require);
+std::string summary_json(const SweepSummary& summary, Require require, const InputReview& input = {});
 
 }  // namespace netsplit::search

@@ -7,6 +7,7 @@
 
 #include "core/scenario/amount_text.h"
 #include "core/search/why/evidence.h"
+#include "core/text/finding.h"
 #include "core/text/json_text.h"
 
 namespace netsplit::search {
@@ -37,6 +38,7 @@ struct Sentence {
   std::vector<Figure> figures;
   Part part = Part::evidence;
   std::string bare = {};  ///< The text without words that only join it to a paragraph; empty if it has none.
+  std::optional<advice::Finding> finding = {};  ///< What a `setting` says, as a value.
 };
 
 /// A stretch of a run, both ends included.

@@ -3,6 +3,7 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <cassert>
 #include <cctype>
 #include <chrono>
 #include <cstdlib>
@@ -11,8 +12,10 @@
 #include <utility>
 
 #include "core/base/sort_stably.h"
-#include "core/protocols/family.h"
 #include "core/scenario/amount_text.h"
+#include "core/scenario/compare/side_by_side.h"
+#include "core/search/cure/candidates.h"
+#include "core/search/cure/infrastructure.h"
 
 namespace netsplit::search {
 namespace {
@@ -34,7 +37,7 @@ std::string clock_error(const HostSpec& host) {
 }
 
 /// Clocks that were wrong from the start. All of them are one suspect: what matters is how far they are apart.
-void suspect_clocks(const Evidence& e, std::vector<SuspectSetting>& suspects) {
+void suspect_clocks(const Evidence& e, advice::Suspects& suspects) {
   constexpr std::size_t kMostNamed = 3;
   const std::vector<HostSpec>& hosts = e.scenario().spec.hosts;
   std::string what;
@@ -44,7 +47,9 @@ void suspect_clocks(const Evidence& e, std::vector<SuspectSetting>& suspects) {
       what += fmt::format("{}the clock of {} {}", what.empty() ? "" : ", ", host.name, error);
   if (wrong == 0) return;
   if (wrong > kMostNamed) what = fmt::format("the clocks of {} nodes were wrong", wrong);
-  SuspectSetting suspect{.what = "from the start, " + what, .cure = "clocks that agree"};
+  advice::Suspect suspect{.what = {"from the start, {}", what},
+                          .change = "clocks that agree",
+                          .rule = &advice::rule_with_id(infrastructure_rules(), "synchronised-clocks")};
   std::vector<Broken> broken = e.trial().broken();
   sort_stably(broken, [](const Broken& a, const Broken& b) { return a.at < b.at; });
   for (const Broken& b : broken) suspect.claims.push_back(b.claim);
@@ -58,15 +63,16 @@ void suspect_clocks(const Evidence& e, std::vector<SuspectSetting>& suspects) {
 }
 
 /// Links without mutual TLS, where the script puts an attacker on one.
-void suspect_channels(const Evidence& e, const std::vector<Broken>& broken, std::vector<SuspectSetting>& suspects) {
+void suspect_channels(const Evidence& e, const std::vector<Broken>& broken, advice::Suspects& suspects) {
   const WorldSpec& spec = e.scenario().spec;
   const auto taps = [](const ScriptedCommand& c) { return std::holds_alternative<command::Tap>(c.command); };
   if (broken.empty() || e.world().network().has_channels() ||
       std::none_of(spec.script.begin(), spec.script.end(), taps))
     return;
-  SuspectSetting suspect{
+  advice::Suspect suspect{
       .what = "messages travel as plain text (channel), so an attacker can alter, repeat and forge them",
-      .cure = "mutual TLS"};
+      .change = "mutual TLS",
+      .rule = &advice::rule_with_id(infrastructure_rules(), "mutual-tls")};
   for (const Broken& b : broken) suspect.claims.push_back(b.claim);
   suspect.otherwise = [](WorldSpec& other) {
     other.network.channel.kind = ChannelSpec::Kind::mutual_tls;
@@ -87,10 +93,12 @@ void suspect_domains(const Evidence& e, std::vector<Suspicion>& all) {
     const DomainId owner = rule.first;
     const Domain& domain = e.world().domains().domain(owner);
     const bool nodes = rule.second == DropReason::too_many_nodes;
-    SuspectSetting suspect{.what = nodes ? fmt::format("{} was refused one more node, because its quota is {}",
-                                                       domain.name, domain.most_nodes)
-                                         : fmt::format("{} turned messages away that were over its quota", domain.name),
-                           .cure = "a larger quota"};
+    advice::Suspect suspect{
+        .what = nodes ? advice::Message("{} was refused one more node, because its quota is {}", domain.name,
+                                        domain.most_nodes)
+                      : advice::Message("{} turned messages away that were over its quota", domain.name),
+        .change = "a larger quota",
+        .rule = &advice::rule_with_id(infrastructure_rules(), "no-quota")};
     suspect.otherwise = [owner](WorldSpec& other) {
       other.domains[owner].most_nodes = 0;
       other.domains[owner].messages_per_second = 0;
@@ -101,9 +109,9 @@ void suspect_domains(const Evidence& e, std::vector<Suspicion>& all) {
 }
 
 /// Where the notes are that show one of these suspects.
-std::vector<Suspicion> with_signs(const Evidence& e, std::vector<SuspectSetting> suspects) {
+std::vector<Suspicion> with_signs(const Evidence& e, advice::Suspects suspects) {
   std::vector<Suspicion> all;
-  for (SuspectSetting& suspect : suspects) all.push_back({std::move(suspect), {}});
+  for (advice::Suspect& suspect : suspects) all.push_back({std::move(suspect), {}});
   const bool any = std::any_of(all.begin(), all.end(), [](const Suspicion& s) { return !s.suspect.sign.empty(); });
   if (!any) return all;
   e.recorder().for_each(0, e.recorder().end(), [&](RecordId id, const Record& r) {
@@ -144,7 +152,7 @@ void keep_what_was_given(const Evidence& e, const Broken& broken, Suspicion& s) 
 }
 
 /// A suspect may name a figure of its node where others name claims, or the bill: then it is about what the scenario wants of that.
-void name_objectives(const Evidence& e, const std::vector<Broken>& broken, SuspectSetting& suspect) {
+void name_objectives(const Evidence& e, const std::vector<Broken>& broken, advice::Suspect& suspect) {
   std::vector<std::string> objectives;
   for (const Objective& o : e.scenario().expected.objectives) {
     const bool bill = o.measure.kind == Measure::Kind::bill;
@@ -166,20 +174,60 @@ bool tells_more(const Suspicion& a, const Suspicion& b, const std::vector<Broken
   return !a.signs.empty() && !b.signs.empty() && a.signs.front() < b.signs.front();
 }
 
+/// Gives the suspect its rule's fix as its `otherwise`. False if that changes nothing, or changes which nodes there are.
+bool take_fix(const Scenario& scenario, advice::Remedies& remedies, advice::Suspect& suspect) {
+  std::vector<advice::Remedy> found = remedies_of({suspect.rule}, remedies);
+  if (found.empty()) return false;
+  advice::Remedy& remedy = found.front();
+  auto loaded =
+      load_scenario(remedies.text, scenario.name, {scenario.seed, scenario.mutation, std::move(remedy.patch)});
+  auto* fixed = std::get_if<Scenario>(&loaded);
+  if (!fixed || fixed->spec.hosts.size() != scenario.spec.hosts.size()) return false;
+  if (suspect.what.empty()) {
+    suspect.what = remedy.fault;
+    suspect.change = {"the change \"{}\"", remedy.change.text()};
+  }
+  assert(!suspect.what.empty());
+  suspect.otherwise = [hosts = std::move(fixed->spec.hosts), roles = std::move(fixed->spec.roles)](WorldSpec& other) {
+    other.hosts = hosts;
+    other.roles = roles;
+  };
+  return true;
+}
+
+/// The first few that have a change to try.
+std::vector<Suspicion> with_fixes(const Scenario& scenario, std::vector<Suspicion> all) {
+  // A comparison has its nodes only when it is written out.
+  const std::string text = scenario.text.empty() ? "{}" : written_out(scenario.text);
+  advice::Remedies remedies(text, scenario.spec);
+  std::vector<Suspicion> kept;
+  for (Suspicion& s : all)
+    if (kept.size() < kMostSuspicions && (s.suspect.otherwise || take_fix(scenario, remedies, s.suspect)))
+      kept.push_back(std::move(s));
+  return kept;
+}
+
 }  // namespace
+
+advice::Finding finding_of(const Suspicion& suspicion, const World& world) {
+  const advice::Suspect& suspect = suspicion.suspect;
+  advice::Finding finding{std::string(suspect.rule->id), suspect.node == kNobody ? "" : world.host(suspect.node).name,
+                          suspect.what, suspect.change};
+  for (advice::Message::Argument& argument : finding.problem.arguments)
+    argument.text = with_names(argument.text, world);
+  return finding;
+}
 
 std::vector<Suspicion> suspicions_of(const Evidence& e) {
   const std::vector<Broken> broken = e.trial().broken();
   const bool unserved = e.health().is_bad() || std::any_of(broken.begin(), broken.end(),
                                                            [&](const Broken& b) { return has_deadline(e, b.claim); });
   if (broken.empty() && !unserved) return {};
-  std::vector<SuspectSetting> suspects;
-  for (const Family* family : families())
-    if (family->suspects) family->suspects(e.scenario().spec, suspects);
-  for (SuspectSetting& suspect : suspects) name_objectives(e, broken, suspect);
+  advice::Suspects suspects = advice::suspects_in(e.scenario().spec, advice::family_rules());
+  for (advice::Suspect& suspect : suspects) name_objectives(e, broken, suspect);
   suspect_clocks(e, suspects);
   suspect_channels(e, broken, suspects);
-  std::erase_if(suspects, [&](const SuspectSetting& d) {
+  std::erase_if(suspects, [&](const advice::Suspect& d) {
     return d.claims.empty() ? !unserved : !find(broken, d.claims.front());
   });
   std::vector<Suspicion> found = with_signs(e, std::move(suspects));
@@ -190,15 +238,14 @@ std::vector<Suspicion> suspicions_of(const Evidence& e) {
   std::vector<Suspicion> all;
   for (Suspicion& s : found) {
     const auto same = std::find_if(all.begin(), all.end(), [&](const Suspicion& o) {
-      return o.suspect.cure == s.suspect.cure && o.suspect.claims == s.suspect.claims;
+      return o.suspect.change == s.suspect.change && o.suspect.claims == s.suspect.claims;
     });
     if (same == all.end())
       all.push_back(std::move(s));
     else if (tells_more(s, *same, broken))
       *same = std::move(s);
   }
-  if (all.size() > kMostSuspicions) all.resize(kMostSuspicions);
-  return all;
+  return with_fixes(e.scenario(), std::move(all));
 }
 
 bool concerns(const Suspicion& suspicion, const Evidence& e, std::string_view claim, Time by) {
@@ -211,12 +258,12 @@ bool concerns(const Suspicion& suspicion, const Evidence& e, std::string_view cl
 }
 
 Sentence told(const Suspicion& suspicion, const Evidence& e, Time by, RecordId broken) {
-  const SuspectSetting& suspect = suspicion.suspect;
-  std::string what = with_names(fmt::format(fmt::runtime(suspect.what), duration_text(suspect.limit)), e.world());
+  const std::string words = suspicion.suspect.what.text([](Duration time) { return duration_text(time); });
+  std::string what = with_names(words, e.world());
   const auto after = std::partition_point(suspicion.signs.begin(), suspicion.signs.end(),
                                           [&](RecordId id) { return e.recorder().find(id)->time <= by; });
   if (suspicion.signs.empty()) {
-    if (!suspect.what.starts_with('#'))
+    if (!words.starts_with('#'))
       what.front() = static_cast<char>(std::toupper(static_cast<unsigned char>(what.front())));
     return {what + ".", by, broken, {}};
   }

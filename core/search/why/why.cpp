@@ -7,7 +7,7 @@
 
 #include "core/search/verdict_words.h"
 #include "core/search/why/causes.h"
-#include "core/text/in_place.h"
+#include "core/text/json_edit.h"
 #include "core/text/json_text.h"
 #include "core/text/plain_text.h"
 #include "core/timeline/health_report.h"
@@ -106,6 +106,9 @@ std::string Inquiry::json(Require require) const {
         json.object().put("amount", f.number()).put("measure", measure_json(f.measure, evidence_.world())).end();
       json.end().end();
     }
+    json.end().array("findings");
+    for (const Sentence& s : x.sentences)
+      if (s.finding) advice::put_finding(json, *s.finding);
     json.end().end();
   }
   json.end().end();

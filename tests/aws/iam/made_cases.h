@@ -9,6 +9,7 @@
 #include "core/aws/iam/questions.h"
 #include "core/aws/iam/reader.h"
 #include "core/base/rng.h"
+#include "core/text/words.h"
 
 // Generated requests with their policies, in the shape that ask_oracle.mjs hands to an outside evaluator.
 namespace netsplit::test {
@@ -234,43 +235,42 @@ struct IamCase {
   std::string principal;
   aws::Request request;
 
-  explicit IamCase(const aws::LocatedJson& json) {
+  explicit IamCase(const Cursor& json) {
     aws::PolicyReader reader;
-    const auto read = [&](const aws::LocatedJson& policy, aws::PolicyUse use, const std::string& level = "root") {
-      reader.read_value(policy, "case", use, level);
+    const auto read = [&](const Cursor& policy, aws::PolicyUse use, const std::string& level = "root") {
+      reader.read_value(policy.in_file("case"), use, level);
     };
     using Use = aws::PolicyUse;
-    for (const auto& named : json.items_of("identityPolicies")) read(named.at("policy"), Use::detect);
-    for (const auto& named : json.items_of("permissionBoundaryPolicies")) read(named.at("policy"), Use::boundary);
-    for (const auto& policy : json.items_of("resourcePolicy")) read(policy, Use::resource);
-    for (const auto& policy : json.items_of("sessionPolicy")) read(policy, Use::session);
+    for (const auto& named : json.each("identityPolicies")) read(named.at("policy"), Use::detect);
+    for (const auto& named : json.each("permissionBoundaryPolicies")) read(named.at("policy"), Use::boundary);
+    for (const auto& policy : json.each("resourcePolicy")) read(policy, Use::resource);
+    for (const auto& policy : json.each("sessionPolicy")) read(policy, Use::session);
     for (const Use use : {Use::scp, Use::rcp})
-      for (const auto& level : json.items_of(use == Use::scp ? "serviceControlPolicies" : "resourceControlPolicies"))
-        for (const auto& named : level.items_of("policies"))
-          read(named.at("policy"), use, level.text_of("orgIdentifier"));
-    const aws::LocatedJson asked = json.at("request");
-    principal = asked.text_of("principal");
+      for (const auto& level : json.each(use == Use::scp ? "serviceControlPolicies" : "resourceControlPolicies"))
+        for (const auto& named : level.each("policies")) read(named.at("policy"), use, level["orgIdentifier"].string());
+    const Cursor asked = json.at("request");
+    principal = asked["principal"].string();
     // A case lists all identity policies, and the oracle is told the ARN of a session's role.
-    if (json.items_of("identityPolicies").empty()) reader.read(R"({"Statement": []})", "case");
-    if (const std::string role = asked.at("contextVariables").text_of("aws:PrincipalArn");
+    if (json.each("identityPolicies").empty()) reader.read(R"({"Statement": []})", "case");
+    if (const std::string role = asked.at("contextVariables")["aws:PrincipalArn"].string();
         role.find(":role/") != std::string::npos)
       reader.read(R"({"Roles": [{"Arn": ")" + role + R"("}]})", "case");
     files = std::move(reader).finish();
 
-    request = {asked.text_of("action"),
-               asked.at("resource").text_of("resource"),
-               asked.at("resource").text_of("accountId"),
+    request = {asked["action"].string(),
+               asked.at("resource")["resource"].string(),
+               asked.at("resource")["accountId"].string(),
                {.complete = true},
                files.loose};
     // The oracle must be told these keys. We must fill them in.
-    for (const auto& key : asked.at("contextVariables").fields())
-      if (!aws::has_word("aws:PrincipalArn aws:PrincipalAccount aws:ResourceAccount aws:username", key.key()))
-        for (const auto& value : key.items()) request.context.add(key.key(), value.text());
+    for (const auto& key : asked.at("contextVariables").map())
+      if (!is_one_of(key.key(), "aws:PrincipalArn aws:PrincipalAccount aws:ResourceAccount aws:username"))
+        for (const auto& value : key.each()) request.context.add(key.key(), value.string());
   }
 
   static IamCase parse(const std::string& text) {
     const auto tree = std::get<JsonTree>(JsonTree::parse(text));
-    return IamCase(aws::LocatedJson(tree.root()));
+    return IamCase(Cursor(tree.root()));
   }
 
   aws::Evaluation evaluate() const {

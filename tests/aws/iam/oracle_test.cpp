@@ -77,10 +77,10 @@ TEST_CASE("The worked examples of the IAM User Guide get their answers", "[iam]"
   std::stringstream text;
   text << std::ifstream(folder + "/iam/cases.json").rdbuf();
   const auto tree = std::get<JsonTree>(JsonTree::parse(text.str()));
-  const auto cases = aws::LocatedJson(tree.root()).items();
+  const auto cases = Cursor(tree.root()).each();
   CHECK(cases.size() == 26);
-  for (const aws::LocatedJson& json : cases) {
-    const std::string expected = json.text_of("expected");
+  for (const Cursor& json : cases) {
+    const std::string expected = json["expected"].string();
     IamCase example(json.at("simulation"));
     INFO("line " << json.line());
     CHECK(letter_of(example.evaluate()) == (expected == "Allowed" ? 'A' : expected == "ExplicitlyDenied" ? 'D' : 'n'));

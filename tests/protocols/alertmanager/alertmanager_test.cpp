@@ -152,7 +152,8 @@ TEST_CASE("an imported file inhibits and discards alerts, and keeps no secret", 
 
 TEST_CASE("a mistake in alertmanager.yml gets its line, and quotes no secret", "[alertmanager]") {
   const auto error = [](const std::string& route, const std::string& receiver = "") {
-    return std::get<std::string>(read_config_file("receivers:\n- {name: ops" + receiver + "}\nroute: " + route + "\n"));
+    return std::get<FileError>(read_config_file("receivers:\n- {name: ops" + receiver + "}\nroute: " + route + "\n"))
+        .message;
   };
   CHECK(mentions(error("{receiver: opz}"), R"(line 3: receiver: found "opz")"));
   CHECK(mentions(error("{receiver: ops, group_wait: 30}"), "expected a duration"));
@@ -168,7 +169,7 @@ TEST_CASE("an import refuses the settings that keep Alertmanager from starting",
     const auto read = import_file(kConfigImporter, scenario_text(1, ""),
                                   "route: {receiver: a}\nreceivers: [{name: a, " + integration + "}]\n" + global);
     const auto* error = std::get_if<InputError>(&read);
-    return error ? error->line() : std::get<Imported>(read).assumed.front();
+    return error ? error->line() : std::get<Imported>(read).assumed.front().text();
   };
   CHECK(mentions(answer("slack_configs: [{channel: a}]"), "found no api_url"));
   CHECK(mentions(answer("slack_configs: [{channel: a}]", "global: {slack_api_url_file: f}"), "reaches the person"));
@@ -179,7 +180,7 @@ TEST_CASE("an import refuses the settings that keep Alertmanager from starting",
 }
 
 // amtool 0.33.1 refuses the first kind of file, and loads the other two.
-TEST_CASE("a placeholder is a doubt if Alertmanager would not start, and else a warning", "[alertmanager]") {
+TEST_CASE("a placeholder is a caveat if Alertmanager would not start, and else a warning", "[alertmanager]") {
   const auto finding = [](const std::string& integration, const std::string& global = "") -> std::string {
     INFO(integration);
     const auto read = import_file(kConfigImporter, scenario_text(1, ""),
@@ -187,7 +188,7 @@ TEST_CASE("a placeholder is a doubt if Alertmanager would not start, and else a 
     const Scenario scenario = std::get<Scenario>(load_scenario(std::get<Imported>(read).scenario, "filled"));
     CHECK_FALSE(mentions(scenario.text, "MINE"));
     const IgnoredInput ignored = kConfigImporter.ignored(scenario.text, scenario.spec.roles);
-    return !ignored.doubts.empty() ? ignored.doubts[0].text : ignored.warnings.empty() ? "" : ignored.warnings[0];
+    return !ignored.caveats.empty() ? ignored.caveats[0].text : ignored.warnings.empty() ? "" : ignored.warnings[0];
   };
   for (const char* refused :
        {"slack_configs: [{api_url: '${MINE}'}]", "webhook_configs: [{url: <MINE>}]",
@@ -208,13 +209,13 @@ TEST_CASE("a placeholder is a doubt if Alertmanager would not start, and else a 
     CHECK(finding(good).empty());
 }
 
-TEST_CASE("a time interval is a doubt about pages", "[alertmanager]") {
+TEST_CASE("a time interval is a caveat about pages", "[alertmanager]") {
   const auto loaded = load_scenario(scenario_text(1, R"("alertmanager": ["receivers: [{name: r}]",
     "time_intervals: [{name: night}]", "route: {receiver: r, routes: [{mute_time_intervals: [night]}]}"])"),
                                     "night");
-  const std::vector<InputDoubt>& doubts = std::get<Scenario>(loaded).doubts;
-  REQUIRE(doubts.size() == 1);
-  CHECK(doubts[0].claims == std::vector<std::string>{"Paged"});
+  const std::vector<InputCaveat>& caveats = std::get<Scenario>(loaded).doubts;
+  REQUIRE(caveats.size() == 1);
+  CHECK(caveats[0].claims == std::vector<std::string>{"Paged"});
 }
 
 TEST_CASE("a late, silenced or undelivered page is explained and cured", "[alertmanager]") {

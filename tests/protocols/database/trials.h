@@ -10,6 +10,7 @@
 #include "core/checkers/allowed_anomalies.h"
 #include "core/protocols/database/client.h"
 #include "core/protocols/family.h"
+#include "core/protocols/parts/advice/remedies.h"
 #include "core/search/trial.h"
 
 // Small scenarios with database clients, played to their end with health.
@@ -41,14 +42,12 @@ inline Scenario loaded(const std::string& text, std::vector<Setting> settings = 
 
 /// The scenario with the remedy whose name begins so.
 inline Scenario with_remedy(const Scenario& scenario, std::string_view name) {
-  std::vector<Remedy> remedies;
-  for (const Family* family : families())
-    if (family->remedies) family->remedies(scenario.text, scenario.spec, remedies);
-  const auto remedy =
-      std::find_if(remedies.begin(), remedies.end(), [&](const Remedy& r) { return r.name.starts_with(name); });
+  const auto remedies = advice::Remedies(scenario.text, scenario.spec).of(advice::family_rules());
+  const auto remedy = std::find_if(remedies.begin(), remedies.end(),
+                                   [&](const advice::Remedy& r) { return r.change.text().starts_with(name); });
   REQUIRE(remedy != remedies.end());
   std::vector<Setting> settings;
-  for (const Remedy::Change& change : remedy->changes) settings.push_back({change.path, change.value});
+  for (const Setting& change : remedy->patch) settings.push_back(change);
   return loaded(scenario.text, std::move(settings));
 }
 

@@ -3,8 +3,9 @@
 
 #include "core/protocols/hotstuff/claims.h"
 #include "core/protocols/hotstuff/server.h"
-#include "core/protocols/hotstuff/suspects.h"
 #include "core/protocols/kv/kv_client.h"
+#include "core/protocols/parts/advice/family_tables.h"
+#include "core/protocols/parts/advice/suspect.h"
 #include "core/protocols/parts/library.h"
 #include "tests/protocols/clocks/lab.h"
 #include "tests/protocols/transcript.h"
@@ -321,9 +322,8 @@ TEST_CASE("settings that HotStuff can't run with are refused with the reason", "
 
 TEST_CASE("liars are named when HotStuff is set up for fewer, or when clients have no library", "[hotstuff]") {
   const auto first_suspect = [](const std::string& text) {
-    std::vector<SuspectSetting> suspects;
-    list_suspects(std::get<Scenario>(load_scenario(text, "test")).spec, suspects);
-    return suspects.empty() ? std::string() : suspects.front().what;
+    const auto suspects = advice::suspects_in(std::get<Scenario>(load_scenario(text, "test")).spec, rule_table());
+    return suspects.empty() ? std::string() : suspects.front().what.text();
   };
   Setup two{.servers = 7,
             .first = R"("lie": "equivocate")",

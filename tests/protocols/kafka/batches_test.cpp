@@ -1,10 +1,10 @@
-#include "core/protocols/kafka/batches.h"
+#include "core/protocols/kafka/storage/batches.h"
 
 #include <catch2/catch_test_macros.hpp>
 #include <vector>
 
 #include "core/base/rng.h"
-#include "core/protocols/kafka/log.h"
+#include "core/protocols/kafka/storage/log.h"
 #include "tests/thorough.h"
 
 namespace netsplit::kafka::batches_test {

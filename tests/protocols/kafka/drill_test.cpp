@@ -129,8 +129,8 @@ TEST_CASE("a drill finds Kafka's settings that cost availability, and passes wel
 TEST_CASE("files of clients alone meet safe brokers, and a server's file has Kafka's defaults", "[kafka][drill]") {
   CHECK(outcome(drilled({{"producer.properties", "acks=1"}}, false)) == "acks:producer");
   CHECK(outcome(drilled({{"server.properties", "num.partitions=2"}}, false)) == "default.replication.factor:brokers");
-  const UserFile doubtful{"application.properties", "spring.kafka.producer.acks=all\nevents.acks=0\n"};
-  CHECK(drilled({doubtful}, false).rows.empty());
+  const UserFile uncertain{"application.properties", "spring.kafka.producer.acks=all\nevents.acks=0\n"};
+  CHECK(drilled({uncertain}, false).rows.empty());
 }
 
 TEST_CASE("a topic that a Compose file creates is patched in that file", "[kafka][drill]") {
@@ -143,7 +143,7 @@ TEST_CASE("a topic that a Compose file creates is patched in that file", "[kafka
   CHECK(patch.find(".properties") == std::string::npos);
 }
 
-TEST_CASE("a doubt about something that a drill does not try keeps it unknown", "[kafka][drill]") {
+TEST_CASE("a caveat about something that a drill does not try keeps it unknown", "[kafka][drill]") {
   const auto begun =
       drill::DrillSearch::begin({.files = {kSafeBrokers, {"a.properties", "acks=1\npartitioner.class=a.B"}}});
   const Report report = std::get<0>(begun)->report();
@@ -152,37 +152,37 @@ TEST_CASE("a doubt about something that a drill does not try keeps it unknown", 
 }
 
 TEST_CASE("settings that the run has no place for keep a drill unknown", "[kafka][drill]") {
-  const auto doubt = [](std::vector<UserFile> files) {
+  const auto caveat = [](std::vector<UserFile> files) {
     const auto begun = drill::DrillSearch::begin({.files = std::move(files)});
     const Report report = std::get<0>(begun)->report();
     return report.unknown.empty() ? std::string() : report.unknown[0];
   };
   const UserFile risky{"a/application.properties", "spring.kafka.producer.acks=1\n"};
   const std::string safe = "spring.kafka.producer.acks=all\n";
-  CHECK(doubt({risky, {"b/application.properties", safe}}).find("several Spring applications") != std::string::npos);
-  CHECK(doubt({risky, {"a/application-prod.properties", safe}}).empty());
-  CHECK(doubt({{"application.properties", safe + "events.acks=0\n"}}).find("outside spring.kafka") !=
+  CHECK(caveat({risky, {"b/application.properties", safe}}).find("several Spring applications") != std::string::npos);
+  CHECK(caveat({risky, {"a/application-prod.properties", safe}}).empty());
+  CHECK(caveat({{"application.properties", safe + "events.acks=0\n"}}).find("outside spring.kafka") !=
         std::string::npos);
   const std::string strimzi =
       "apiVersion: kafka.strimzi.io/v1beta2\nkind: Kafka\nspec:\n  kafka:\n    replicas: 3\n  zookeeper:\n    "
       "replicas: ";
-  CHECK(doubt({{"kafka.yaml", strimzi + "1\n"}}).find("ZooKeeper") != std::string::npos);
-  CHECK(doubt({{"kafka.yaml", strimzi + "3\n"}}).empty());
-  CHECK(doubt({{"kafka.yaml", strimzi + "3\n    storage: {type: ephemeral}\n"}}).find("ephemeral") !=
+  CHECK(caveat({{"kafka.yaml", strimzi + "1\n"}}).find("ZooKeeper") != std::string::npos);
+  CHECK(caveat({{"kafka.yaml", strimzi + "3\n"}}).empty());
+  CHECK(caveat({{"kafka.yaml", strimzi + "3\n    storage: {type: ephemeral}\n"}}).find("ephemeral") !=
         std::string::npos);
   const UserFile cluster{"kafka.yaml", strimzi + "3\n"};
   const UserFile bridge{"bridge.yaml",
                         "apiVersion: kafka.strimzi.io/v1beta2\nkind: KafkaBridge\nspec:\n  replicas: 1\n"};
-  CHECK(doubt({bridge, cluster}).empty());
-  CHECK(doubt({{"space.yaml", "apiVersion: v1\nkind: Namespace\nmetadata: {name: a}\n"}, cluster})
+  CHECK(caveat({bridge, cluster}).empty());
+  CHECK(caveat({{"space.yaml", "apiVersion: v1\nkind: Namespace\nmetadata: {name: a}\n"}, cluster})
             .starts_with("space.yaml is left out"));
-  CHECK(doubt({bridge}).starts_with("nothing in these properties changes the run"));
+  CHECK(caveat({bridge}).starts_with("nothing in these properties changes the run"));
   const std::string pool = "apiVersion: kafka.strimzi.io/v1beta2\nkind: KafkaNodePool\nmetadata: {name: ";
-  CHECK(doubt({{"pools.yaml", pool + "b}\nspec: {replicas: 3, roles: [broker]}\n---\n" + pool +
-                                  "c}\nspec: {replicas: 1, roles: [controller]}\n"}})
+  CHECK(caveat({{"pools.yaml", pool + "b}\nspec: {replicas: 3, roles: [broker]}\n---\n" + pool +
+                                   "c}\nspec: {replicas: 1, roles: [controller]}\n"}})
             .find("fewer than three controllers") != std::string::npos);
   for (const char* patch : {"", "enable.idempotence=true\n"})
-    CHECK(doubt({{"client.conf", std::string("bootstrap.servers=b:9092\nsasl.mechanisms=PLAIN\n") + patch}})
+    CHECK(caveat({{"client.conf", std::string("bootstrap.servers=b:9092\nsasl.mechanisms=PLAIN\n") + patch}})
               .find("enable.auto.offset.store") != std::string::npos);
 }
 
@@ -194,7 +194,7 @@ TEST_CASE("a drill takes Strimzi's resources with their budget, and names a plac
   const auto begun = drill::DrillSearch::begin({.files = {budget, {"kafka.yaml", cluster + "3\n"}}});
   REQUIRE(begun.index() == 0);
   const Report report = std::get<0>(begun)->report();
-  CHECK(fmt::format("{}", fmt::join(report.assumed, " ")).find("Budget is left out") != std::string::npos);
+  CHECK(fmt::format("{}", fmt::join(report.assumed(), " ")).find("Budget is left out") != std::string::npos);
   const auto refused = drill::DrillSearch::begin({.files = {{"kafka.yaml", cluster + "${BROKERS}\n"}}});
   CHECK(std::get<InputError>(refused).line().find("fill in the template") != std::string::npos);
 }

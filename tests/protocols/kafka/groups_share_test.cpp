@@ -1,6 +1,6 @@
 #include "core/protocols/kafka/claims.h"
-#include "core/protocols/kafka/share_claims.h"
-#include "core/protocols/kafka/share_consumer.h"
+#include "core/protocols/kafka/groups/share_claims.h"
+#include "core/protocols/kafka/groups/share_consumer.h"
 #include "tests/protocols/kafka/groups_stage.h"
 #include "tests/thorough.h"
 

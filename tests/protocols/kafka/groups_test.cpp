@@ -1,5 +1,5 @@
 #include "core/protocols/kafka/claims.h"
-#include "core/protocols/kafka/consumer.h"
+#include "core/protocols/kafka/clients/consumer.h"
 #include "tests/protocols/kafka/groups_stage.h"
 #include "tests/thorough.h"
 

@@ -1,8 +1,9 @@
 // What the health probe reports of a cluster, with which cause, and which remedy ends it.
 #include "core/protocols/kafka/claims.h"
-#include "core/protocols/kafka/consumer.h"
-#include "core/protocols/kafka/poll_time.h"
-#include "core/protocols/kafka/remedies/remedies.h"
+#include "core/protocols/kafka/clients/consumer.h"
+#include "core/protocols/kafka/clients/poll_time.h"
+#include "core/protocols/parts/advice/family_tables.h"
+#include "core/protocols/parts/advice/remedies.h"
 #include "core/search/trial.h"
 #include "core/search/why/why.h"
 #include "core/timeline/health_report.h"
@@ -40,12 +41,12 @@ std::string cause_of(const Scenario& scenario, std::string_view kind) {
 
 /// The lines of a remedy, which has to make the run healthy.
 Lines healing(std::string_view name, const Scenario& scenario) {
-  std::vector<Remedy> remedies;
-  list_remedies(scenario.text, scenario.spec, remedies);
-  const auto remedy = std::find_if(remedies.begin(), remedies.end(), [&](const Remedy& r) { return r.name == name; });
+  const auto remedies = advice::Remedies(scenario.text, scenario.spec).of(rule_table());
+  const auto remedy =
+      std::find_if(remedies.begin(), remedies.end(), [&](const advice::Remedy& r) { return r.change.text() == name; });
   REQUIRE(remedy != remedies.end());
   LoadOptions options;
-  for (const Remedy::Change& change : remedy->changes) options.settings.push_back({change.path, change.value});
+  for (const Setting& change : remedy->patch) options.settings.push_back(change);
   const RunHealth health = health_of(scenario_of(load_scenario(scenario.text, "cured", options)));
   INFO(health_line(health));
   CHECK(health.status == HealthStatus::healthy);
@@ -374,13 +375,13 @@ TEST_CASE("Kafka's scenarios in which nobody waits for long raise no alarm", "[k
 TEST_CASE("the remedy of racks gives each broker of a range its own zone", "[kafka]") {
   const Scenario scenario = scenario_of(R"({"version": 1, "nodes": [{"name": "k1", "role": "kafka.controller"},
       {"name": "b1..b4", "role": "kafka.broker", "zones": ["a", "b", "c"]}]})");
-  std::vector<Remedy> remedies;
-  list_remedies(scenario.text, scenario.spec, remedies);
-  const auto remedy = std::find_if(remedies.begin(), remedies.end(),
-                                   [](const Remedy& r) { return r.name == "replicas in different zones"; });
+  const auto remedies = advice::Remedies(scenario.text, scenario.spec).of(rule_table());
+  const auto remedy = std::find_if(remedies.begin(), remedies.end(), [](const advice::Remedy& r) {
+    return r.change.text() == "replicas in different zones";
+  });
   REQUIRE(remedy != remedies.end());
   LoadOptions options;
-  for (const Remedy::Change& change : remedy->changes) options.settings.push_back({change.path, change.value});
+  for (const Setting& change : remedy->patch) options.settings.push_back(change);
   const Scenario cured = scenario_of(load_scenario(scenario.text, "cured", options));
   World world(cured.spec);
   world.run_until(std::chrono::seconds(8));

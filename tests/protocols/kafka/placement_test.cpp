@@ -4,7 +4,7 @@
 #include <set>
 
 #include "core/protocols/kafka/claims.h"
-#include "core/protocols/kafka/producer.h"
+#include "core/protocols/kafka/clients/producer.h"
 #include "tests/protocols/kafka/lab.h"
 
 namespace netsplit::kafka::placement_test {

@@ -1,5 +1,5 @@
 // Request steps that publish to a topic.
-#include "core/protocols/kafka/producer_driver.h"
+#include "core/protocols/kafka/clients/producer_driver.h"
 
 #include <catch2/matchers/catch_matchers_string.hpp>
 
@@ -117,7 +117,7 @@ TEST_CASE("a step's bad options are refused with their place, and without their 
              ContainsSubstring("0/with_key: found false, expected true"));
 }
 
-TEST_CASE("a line of a step that is not modelled is a doubt if it could change the answer", "[kafka][publish]") {
+TEST_CASE("a line of a step that is not modelled is a caveat if it could change the answer", "[kafka][publish]") {
   CHECK(MixedRun(publishing(R"(, "properties": "compression.type=lz4")")).scenario().doubts.empty());
   const MixedRun run(publishing(R"(, "properties": "partitioner.class=Mine")", 15, {}, kContainer));
   REQUIRE(run.scenario().doubts.size() == 1);

@@ -1,9 +1,9 @@
 // Kafka's settings in the files of Spring Boot, Compose, Strimzi and librdkafka, in the output of its tools, and as statements.
-#include "core/protocols/kafka/consumer.h"
+#include "core/protocols/kafka/clients/consumer.h"
+#include "core/protocols/kafka/clients/producer.h"
 #include "core/protocols/kafka/controller.h"
-#include "core/protocols/kafka/producer.h"
 #include "core/protocols/kafka/properties/importer.h"
-#include "core/protocols/named_file.h"
+#include "tests/protocols/imported.h"
 #include "tests/protocols/kafka/lab.h"
 #include "tests/protocols/kafka/sample_settings.h"
 
@@ -12,19 +12,19 @@ namespace {
 
 using Lines = std::vector<std::string>;
 
-std::variant<Imported, ImportError> import_all(const Lines& files) {
+std::variant<Imported, ImportError> import_all(const std::vector<TestFile>& files) {
   static const std::string kScenario = lab::scenario_of(load_builtin(kPropertiesImporter.scenario)).text;
-  return import_files(kPropertiesImporter, kScenario, files);
+  return import_texts(kPropertiesImporter, kScenario, files);
 }
 
 struct Read {
-  explicit Read(const Lines& files) {
+  explicit Read(const std::vector<TestFile>& files) {
     const auto result = import_all(files);
     if (const auto* failed = std::get_if<ImportError>(&result)) FAIL(failed->error.line());
-    for (const std::string& line : std::get<Imported>(result).assumed) assumed += line + "\n";
+    for (const std::string& line : std::get<Imported>(result).lines()) assumed += line + "\n";
     scenario = lab::scenario_of(std::get<Imported>(result).scenario);
-    for (const InputDoubt& doubt : scenario.doubts)
-      if (doubt.all_claims) doubts += doubt.text + "\n";
+    for (const InputCaveat& caveat : scenario.doubts)
+      if (caveat.all_claims) caveats += caveat.text + "\n";
     CHECK(scenario.text.find("hunter2") == std::string::npos);
   }
   template <class R>
@@ -42,10 +42,10 @@ struct Read {
   }
   Scenario scenario;
   std::string assumed;
-  std::string doubts;  ///< those about everything
+  std::string caveats;  ///< those about everything
 };
 
-std::string named(const char* name, const std::string& text) { return with_file_name(kPropertiesImporter, text, name); }
+TestFile named(const char* name, const std::string& text) { return TestFile(text, name); }
 bool contains(const std::string& text, const char* part) { return text.find(part) != std::string::npos; }
 
 TEST_CASE("each form of Kafka's settings is recognised, and Strimzi only without workloads", "[kafka]") {
@@ -68,8 +68,9 @@ TEST_CASE("Spring's active profile decides, with Spring's names, units and prece
   CHECK(live.consumer().heartbeat_interval == 2s);
   CHECK(live.consumer().session_timeout == 20s);
   CHECK_FALSE(live.consumer().auto_commit);
-  CHECK(live.doubts.empty());
-  CHECK(contains(live.assumed, "The active Spring profile is live. The settings of audit are left out"));
+  CHECK(live.caveats.empty());
+  CHECK(contains(live.assumed, "The active Spring profile is live."));
+  CHECK(contains(live.assumed, "The settings of audit are left out"));
   CHECK(Read({yaml, "spring.profiles.active=audit"}).producer().acks == Acks::none);
   CHECK(Read({yaml, "spring.profiles.active=live,test"}).producer().acks == Acks::all);
   CHECK(Read({sample_settings("spring.properties")}).producer() == ProducerSettings{.acks = Acks::none, .linger = 9ms});
@@ -79,8 +80,8 @@ TEST_CASE("Spring's active profile decides, with Spring's names, units and prece
               "0"})
             .producer()
             .acks == Acks::none);
-  const std::string base = named("application.properties", "spring.kafka.producer.acks=all");
-  const std::string prod = named("application-prod.properties", "spring.kafka.producer.acks=0");
+  const TestFile base = named("application.properties", "spring.kafka.producer.acks=all");
+  const TestFile prod = named("application-prod.properties", "spring.kafka.producer.acks=0");
   CHECK(Read({prod, base}).producer().acks == Acks::none);
   CHECK(Read({prod, base, "spring.profiles.active=dev"}).producer().acks == Acks::all);
 }
@@ -98,9 +99,9 @@ TEST_CASE("what could decide and is not read makes every answer unknown", "[kafk
              service + "      KAFKA_CFG_MIN_INSYNC_REPLICAS: 2\n  b:\n    image: bitnami/kafka\n",
              "Dynamic configs for topic orders are:\n  mine=1 sensitive=false synonyms={}"}) {
     INFO(file);
-    CHECK_FALSE(Read({file}).doubts.empty());
+    CHECK_FALSE(Read({file}).caveats.empty());
   }
-  CHECK(Read({service}).doubts.empty());
+  CHECK(Read({service}).caveats.empty());
 }
 
 TEST_CASE("the services of a Compose file are the cluster", "[kafka]") {
@@ -108,13 +109,13 @@ TEST_CASE("the services of a Compose file are the cluster", "[kafka]") {
   CHECK(read.brokers().usual.replication_factor == 2);
   CHECK(read.zones() == "z1z2z3");
   CHECK(read.config<Consumer>().processing == Distribution::constant(20ms));
-  CHECK(read.doubts.empty());
+  CHECK(read.caveats.empty());
   const Read old(
       {"services:\n  k:\n    image: confluentinc/cp-kafka:7.3.2\n    environment:\n"
        "      KAFKA_ZOOKEEPER_CONNECT: z:2181\n      KAFKA_OFFSETS_TOPIC_REPLICATION_FACTOR: 1\n"});
   CHECK(old.brokers().members.size() == 1);
   CHECK(old.config<Controller>().elr_version == 0);
-  CHECK(old.doubts.empty());
+  CHECK(old.caveats.empty());
   CHECK(contains(old.assumed, "Kafka 3.3"));
 }
 
@@ -129,7 +130,7 @@ TEST_CASE("the user's topics take the place of the scenario's", "[kafka]") {
   const TopicConfig config{.min_insync_replicas = 2, .cleanup = Cleanup::both, .retention_ms = 86'400'000};
   CHECK(described.brokers().topics == std::vector<NewTopic>{{"payments", 12, 3, config}, {"clicks", 1, 3, {}}});
   CHECK(described.brokers().replica_lag_time_max == 10s);
-  CHECK(described.doubts == "no client of this run writes to the topic clicks; a drill tries it\n");
+  CHECK(described.caveats == "no client of this run writes to the topic clicks; a drill tries it\n");
 }
 
 TEST_CASE("librdkafka has its own names and defaults", "[kafka]") {
@@ -138,7 +139,7 @@ TEST_CASE("librdkafka has its own names and defaults", "[kafka]") {
   CHECK(read.producer().delivery_timeout == 10s);
   CHECK(read.consumer().reset == ConsumerSettings::Reset::earliest);
   CHECK(read.consumer().read_committed);
-  CHECK(read.doubts.empty());
+  CHECK(read.caveats.empty());
   CHECK_FALSE(Read({named("rdkafka.conf", "acks=all")}).producer().idempotent());
   CHECK(Read({"queue.buffering.max.ms=0.5\nenable.idempotence=true"}).producer().idempotent());
 }
@@ -148,7 +149,7 @@ TEST_CASE("the user states the version and the size of the cluster", "[kafka]") 
   CHECK(read.producer().acks == Acks::leader);
   CHECK(read.consumer().session_timeout == 10s);
   CHECK(read.zones() == "z1z1z2z2z3");
-  CHECK(read.doubts.empty());
+  CHECK(read.caveats.empty());
   CHECK_FALSE(Read({"acks=all", "netsplit.kafka.version=2.8"}).producer().idempotent());
   CHECK(Read({"netsplit.kafka.version=2.8", "enable.idempotence=true"}).producer().idempotent());
   CHECK(Read({"netsplit.kafka.version=3.0"}).producer().idempotent());

@@ -8,9 +8,9 @@
 #include "core/edit/knobs.h"
 #include "core/edit/references.h"
 #include "core/protocols/kafka/broker.h"
-#include "core/protocols/kafka/consumer.h"
+#include "core/protocols/kafka/clients/consumer.h"
+#include "core/protocols/kafka/clients/producer.h"
 #include "core/protocols/kafka/controller.h"
-#include "core/protocols/kafka/producer.h"
 #include "core/protocols/kafka/properties/importer.h"
 #include "core/protocols/kafka/properties/syntax.h"
 #include "core/protocols/kafka/properties/unused.h"
@@ -168,8 +168,8 @@ TEST_CASE("pasted lines go to those whose file it is", "[kafka]") {
   const ConsumerSettings consumer = Configs(pasted("group.id=mine\ngroup.instance.id=one")).consumer.consumer;
   CHECK(consumer.group == "mine");
   CHECK(consumer.instance == "one-{node}");
-  CHECK(fine(import_file(kPropertiesImporter, kCluster, "group.instance.id=one")).assumed.front() ==
-        "Each node adds its number to group.instance.id, which must be unique.");
+  CHECK(assumes(fine(import_file(kPropertiesImporter, kCluster, "group.instance.id=one")),
+                "unique-ids:group.instance.id"));
 }
 
 TEST_CASE("of a pasted line that is not modelled only the name is kept", "[kafka]") {

@@ -3,8 +3,8 @@
 
 #include "core/protocols/kafka/broker.h"
 #include "core/protocols/kafka/claims.h"
-#include "core/protocols/kafka/consumer.h"
-#include "core/protocols/kafka/producer.h"
+#include "core/protocols/kafka/clients/consumer.h"
+#include "core/protocols/kafka/clients/producer.h"
 #include "tests/protocols/judged.h"
 #include "tests/protocols/kafka/lab.h"
 #include "tests/thorough.h"

@@ -4,9 +4,9 @@
 
 #include "core/protocols/kafka/broker.h"
 #include "core/protocols/kafka/claims.h"
-#include "core/protocols/kafka/consumer.h"
+#include "core/protocols/kafka/clients/consumer.h"
+#include "core/protocols/kafka/clients/producer.h"
 #include "core/protocols/kafka/controller.h"
-#include "core/protocols/kafka/producer.h"
 #include "tests/protocols/kafka/lab.h"
 #include "tests/thorough.h"
 

@@ -1,7 +1,7 @@
 #pragma once
 #include <fmt/format.h>
 
-#include "core/protocols/kafka/consumer.h"
+#include "core/protocols/kafka/clients/consumer.h"
 #include "tests/protocols/kafka/lab.h"
 #include "tests/protocols/service/lab.h"
 

@@ -1,5 +1,5 @@
 // Compaction, and the tables that consumers build from what it leaves.
-#include "core/protocols/kafka/log.h"
+#include "core/protocols/kafka/storage/log.h"
 #include "tests/protocols/kafka/shop_lab.h"
 #include "tests/thorough.h"
 

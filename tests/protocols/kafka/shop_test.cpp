@@ -1,5 +1,5 @@
 // The shop around the log: outbox, charges, mails and steps, and records that a consumer cannot process.
-#include "core/protocols/kafka/shop.h"
+#include "core/protocols/kafka/clients/shop.h"
 
 #include <catch2/generators/catch_generators.hpp>
 

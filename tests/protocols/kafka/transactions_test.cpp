@@ -5,8 +5,8 @@
 
 #include "core/base/rng.h"
 #include "core/protocols/kafka/claims.h"
-#include "core/protocols/kafka/consumer.h"
-#include "core/protocols/kafka/producer.h"
+#include "core/protocols/kafka/clients/consumer.h"
+#include "core/protocols/kafka/clients/producer.h"
 #include "tests/protocols/kafka/lab.h"
 #include "tests/thorough.h"
 

@@ -1,4 +1,4 @@
-// What an import of manifests reports: refusals, assumptions and doubts.
+// What an import of manifests reports: refusals, assumptions and caveats.
 #include "core/protocols/kubernetes/manifests/importer.h"
 
 #include <fmt/ranges.h>
@@ -40,12 +40,12 @@ IgnoredInput ignored_in(std::string_view text) {
   if (const auto* error = std::get_if<InputError>(&loaded)) FAIL(error->line());
   return kManifestImporter.ignored(text, std::get<Scenario>(loaded).spec.roles);
 }
-/// One line for each doubt.
-std::string doubts_about(const std::string& file) {
+/// One line for each caveat.
+std::string caveats_about(const std::string& file) {
   std::string lines;
-  for (const InputDoubt& doubt : ignored_in(imported(file).scenario).doubts) {
-    CHECK(doubt.health);
-    lines += doubt.text + '\n';
+  for (const InputCaveat& caveat : ignored_in(imported(file).scenario).caveats) {
+    CHECK(caveat.health);
+    lines += caveat.text + '\n';
   }
   return lines;
 }
@@ -74,11 +74,11 @@ TEST_CASE("an import lists what it took and assumed, and warns of a repeated key
   const Imported result = imported(deployment("", "", "replicas: 2, replicas: 3,") + service(""));
   CHECK(result.taken == std::vector<std::string>{"deployment/web, service/other"});
   CHECK_THAT(result.scenario, ContainsSubstring(R"("replicas": 3)"));
-  CHECK_THAT(fmt::to_string(fmt::join(result.assumed, "\n")),
+  CHECK_THAT(fmt::to_string(fmt::join(result.lines(), "\n")),
              ContainsSubstring("The key \"replicas\" is repeated in line 5") && ContainsSubstring("passes its probes"));
 }
 
-TEST_CASE("ordinary manifests raise no doubt", "[kubernetes][manifests]") {
+TEST_CASE("ordinary manifests raise no caveat", "[kubernetes][manifests]") {
   const std::string secret = "env: [{name: A, valueFrom: {secretKeyRef: {name: other, key: k}}}]";
   for (const std::string& file : {
            deployment("args: [a], env: [{name: A, value: b}], securityContext: {runAsUser: 1}",
@@ -94,11 +94,11 @@ TEST_CASE("ordinary manifests raise no doubt", "[kubernetes][manifests]") {
            deployment() + autoscaler("apiVersion: apps/v1beta1, "),
        }) {
     INFO(file);
-    CHECK(doubts_about(file).empty());
+    CHECK(caveats_about(file).empty());
   }
 }
 
-TEST_CASE("what could change the answer and is not modelled is a doubt", "[kubernetes][manifests]") {
+TEST_CASE("what could change the answer and is not modelled is a caveat", "[kubernetes][manifests]") {
   const std::string secret = "env: [{name: A, valueFrom: {secretKeyRef: {name: other, key: k}}}]";
   const std::vector<std::pair<std::string, std::string>> cases{
       {deployment("", kClaimVolume), "its pods stay Pending"},
@@ -121,36 +121,36 @@ TEST_CASE("what could change the answer and is not modelled is a doubt", "[kuber
       {deployment("", "schedulingGates: [{name: a}]"), "schedulingGates"},
       {deployment("readinessProbe: {httpGet: {port: absent}}"), "names no port of its container"},
       {deployment("ports: [{containerPort: 8080}]") + service(""), "targetPort 80"}};
-  for (const auto& [file, expected] : cases) CHECK_THAT(doubts_about(file), ContainsSubstring(expected));
+  for (const auto& [file, expected] : cases) CHECK_THAT(caveats_about(file), ContainsSubstring(expected));
 }
 
-TEST_CASE("probes of a port that the pod does not declare are one doubt", "[kubernetes][manifests]") {
-  const std::string doubts = doubts_about(deployment(
+TEST_CASE("probes of a port that the pod does not declare are one caveat", "[kubernetes][manifests]") {
+  const std::string caveats = caveats_about(deployment(
       "ports: [{containerPort: 80}], readinessProbe: {tcpSocket: {port: 81}}, livenessProbe: {tcpSocket: {port: 81}}"));
-  CHECK_THAT(doubts, ContainsSubstring("a probe asks TCP port 81"));
-  CHECK(std::count(doubts.begin(), doubts.end(), '\n') == 1);
-  CHECK_FALSE(doubts_about(deployment("ports: [{containerPort: 80}], readinessProbe: {grpc: {port: 81}}")).empty());
-  CHECK(doubts_about(deployment("readinessProbe: {tcpSocket: {port: 81}}")).empty());
-  CHECK(doubts_about(deployment("ports: [{containerPort: 80}], readinessProbe: {tcpSocket: {port: 81}}}, "
-                                "{name: side, image: side, ports: [{containerPort: 81}]"))
+  CHECK_THAT(caveats, ContainsSubstring("a probe asks TCP port 81"));
+  CHECK(std::count(caveats.begin(), caveats.end(), '\n') == 1);
+  CHECK_FALSE(caveats_about(deployment("ports: [{containerPort: 80}], readinessProbe: {grpc: {port: 81}}")).empty());
+  CHECK(caveats_about(deployment("readinessProbe: {tcpSocket: {port: 81}}")).empty());
+  CHECK(caveats_about(deployment("ports: [{containerPort: 80}], readinessProbe: {tcpSocket: {port: 81}}}, "
+                                 "{name: side, image: side, ports: [{containerPort: 81}]"))
             .empty());
 }
 
-TEST_CASE("what a run without drains and callers would not show is a doubt", "[kubernetes][manifests]") {
+TEST_CASE("what a run without drains and callers would not show is a caveat", "[kubernetes][manifests]") {
   const auto budget = [](const std::string& limit) {
     return deployment("", "", "replicas: 2,") +
            object("policy/v1", "PodDisruptionBudget", "spec: {selector: {matchLabels: {app: web}}, " + limit + '}');
   };
-  CHECK_THAT(doubts_about(budget("maxUnavailable: 0")), ContainsSubstring("allows no eviction"));
-  CHECK_THAT(doubts_about(budget("minAvailable: 60%")), ContainsSubstring("2 of 2 pods"));
-  CHECK(doubts_about(budget("minAvailable: 1")).empty());
-  CHECK_THAT(doubts_about(deployment() + object("v1", "Service",
-                                                "spec: {selector: {app: web}, ports: [{port: 80}], "
-                                                "internalTrafficPolicy: Local}")),
+  CHECK_THAT(caveats_about(budget("maxUnavailable: 0")), ContainsSubstring("allows no eviction"));
+  CHECK_THAT(caveats_about(budget("minAvailable: 60%")), ContainsSubstring("2 of 2 pods"));
+  CHECK(caveats_about(budget("minAvailable: 1")).empty());
+  CHECK_THAT(caveats_about(deployment() + object("v1", "Service",
+                                                 "spec: {selector: {app: web}, ports: [{port: 80}], "
+                                                 "internalTrafficPolicy: Local}")),
              ContainsSubstring("internalTrafficPolicy Local"));
-  CHECK_THAT(doubts_about(deployment("ports: [{containerPort: 80}]") + service("protocol: UDP")),
+  CHECK_THAT(caveats_about(deployment("ports: [{containerPort: 80}]") + service("protocol: UDP")),
              ContainsSubstring("sends UDP to port 80, which deployment/web declares as TCP"));
-  CHECK_THAT(doubts_about(deployment("ports: [{containerPort: 80}]") + service("name: a}, {name: b, port: 81")),
+  CHECK_THAT(caveats_about(deployment("ports: [{containerPort: 80}]") + service("name: a}, {name: b, port: 81")),
              ContainsSubstring("targetPort 81"));
 }
 
@@ -158,13 +158,14 @@ TEST_CASE("a kustomization without a kind is recognised", "[kubernetes][manifest
   const std::string file = "resources: [app.yaml]\nreplicas: [{name: web, count: 1}]\n";
   CHECK(kManifestImporter.recognise(file) == Importer::Match::certain);
   CHECK(kManifestImporter.recognise("replicas: 2\nresources: {limits: {cpu: 1}}\n") == Importer::Match::no);
-  CHECK_THAT(doubts_about(file + deployment()), ContainsSubstring("`kubectl kustomize`"));
+  CHECK_THAT(caveats_about(file + deployment()), ContainsSubstring("`kubectl kustomize`"));
 }
 
-TEST_CASE("no built-in scenario has a doubt about its manifests", "[kubernetes][manifests]") {
+TEST_CASE("no built-in scenario has a caveat about its manifests", "[kubernetes][manifests]") {
   for (const EmbeddedScenario& embedded : embedded_scenarios()) {
     if (std::string_view(embedded.text).find("kubernetes.kubectl") == std::string_view::npos) continue;
-    for (const InputDoubt& doubt : ignored_in(embedded.text).doubts) FAIL_CHECK(embedded.name << ": " << doubt.text);
+    for (const InputCaveat& caveat : ignored_in(embedded.text).caveats)
+      FAIL_CHECK(embedded.name << ": " << caveat.text);
   }
 }
 

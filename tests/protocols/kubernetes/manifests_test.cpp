@@ -16,7 +16,7 @@ using Names = std::vector<std::string>;
 
 ManifestFile file_of(const std::string& text) {
   ManifestFile file{.text = text};
-  if (const auto problem = read_manifest_file(file)) FAIL(*problem);
+  if (const auto problem = read_manifest_file(file)) FAIL(problem->message);
   return file;
 }
 Object only(const std::string& text) {
@@ -26,7 +26,7 @@ Object only(const std::string& text) {
 }
 std::string problem_of(const std::string& text) {
   ManifestFile file{.text = text};
-  return read_manifest_file(file).value_or("none");
+  return read_manifest_file(file).value_or(FileError("none")).message;
 }
 
 std::string object_text(const std::string& version, const std::string& kind, const std::string& body) {

@@ -33,20 +33,20 @@ Expected<Imported> imported(const std::string& manifests) {
   return import_file(kManifestImporter, cases::text_of("scenarios/kubernetes/your_manifests.json"), manifests);
 }
 
-/// The doubts of the scenario that the import makes, and so of its link.
-std::string doubts_of(const std::string& manifests) {
+/// The caveats of the scenario that the import makes, and so of its link.
+std::string caveats_of(const std::string& manifests) {
   const std::string text = std::get<Imported>(imported(manifests)).scenario;
   CHECK_THAT(text, !ContainsSubstring("hunter2"));
   const Scenario scenario = std::get<Scenario>(load_scenario(text, "imported"));
   std::string all;
-  for (const InputDoubt& doubt : scenario.doubts) all += doubt.text + '\n';
+  for (const InputCaveat& caveat : scenario.doubts) all += caveat.text + '\n';
   return all;
 }
 
 std::string assumptions_of(const std::string& manifests) {
   const Imported result = std::get<Imported>(imported(manifests));
   std::string all;
-  for (const std::string& line : result.assumed) all += line + '\n';
+  for (const std::string& line : result.lines()) all += line + '\n';
   return all;
 }
 
@@ -78,23 +78,24 @@ TEST_CASE("a setting is an address by its scheme or by its name", "[kubernetes]"
   CHECK(in("API_URL", "https://api.example.org").empty());
 }
 
-TEST_CASE("an address that leads nowhere is a doubt, and names what was meant", "[kubernetes]") {
+TEST_CASE("an address that leads nowhere is a caveat, and names what was meant", "[kubernetes]") {
   const std::string_view calls = "image: app, args: [sh, -c, 'wget http://me:hunter2@api']";
-  CHECK(doubts_of(pod(calls, service_in("default", "api", 80))).empty());
+  CHECK(caveats_of(pod(calls, service_in("default", "api", 80))).empty());
   CHECK_THAT(assumptions_of(pod(calls)), ContainsSubstring("the Service \"api\", which is not in the manifests"));
-  CHECK_THAT(doubts_of(pod(calls, service_in("back", "api", 80))), ContainsSubstring("so the name is api.back"));
-  CHECK_THAT(doubts_of(pod(calls, service_in("default", "api", 81))), ContainsSubstring("port 80, but it has only 81"));
+  CHECK_THAT(caveats_of(pod(calls, service_in("back", "api", 80))), ContainsSubstring("so the name is api.back"));
+  CHECK_THAT(caveats_of(pod(calls, service_in("default", "api", 81))),
+             ContainsSubstring("port 80, but it has only 81"));
 
   const std::string_view set = "image: app, env: [{name: DB_HOST, value: db}, {name: KEY, value: hunter2}]";
-  CHECK_THAT(doubts_of(pod(set, service_in("default", "db-service", 1))), ContainsSubstring("mean \"db-service\""));
-  CHECK(doubts_of(pod(set)).empty());
+  CHECK_THAT(caveats_of(pod(set, service_in("default", "db-service", 1))), ContainsSubstring("mean \"db-service\""));
+  CHECK(caveats_of(pod(set)).empty());
   CHECK_THAT(assumptions_of(pod(set)), ContainsSubstring("DB_HOST of Pod \"web\" uses the Service \"db\""));
   const std::string_view map =
       "{apiVersion: v1, kind: ConfigMap, metadata: {name: c}, data: {a: 'redis://:hunter2@web'}}";
-  CHECK_THAT(doubts_of(pod("image: app", map)), ContainsSubstring("pod/web has no Service"));
+  CHECK_THAT(caveats_of(pod("image: app", map)), ContainsSubstring("pod/web has no Service"));
 }
 
-TEST_CASE("what makes a well-known program fail is a doubt, and its remedy is none", "[kubernetes]") {
+TEST_CASE("what makes a well-known program fail is a caveat, and its remedy is none", "[kubernetes]") {
   struct Case {
     std::string wrong;
     std::string remedy;
@@ -116,11 +117,11 @@ TEST_CASE("what makes a well-known program fail is a doubt, and its remedy is no
       {"image: app, args: [--vm-bytes, 250M], resources: {limits: {memory: 100Mi}}", "", "OOMKilled"}};
   for (const Case& c : all) {
     INFO(c.wrong);
-    CHECK_THAT(doubts_of(pod(c.wrong)), ContainsSubstring(c.says));
-    if (!c.remedy.empty()) CHECK(doubts_of(pod(c.wrong + c.remedy)).empty());
+    CHECK_THAT(caveats_of(pod(c.wrong)), ContainsSubstring(c.says));
+    if (!c.remedy.empty()) CHECK(caveats_of(pod(c.wrong + c.remedy)).empty());
   }
   const std::string own_image = pod("image: shop/nginx, securityContext: {runAsNonRoot: true}");
-  CHECK(doubts_of(own_image).empty());
+  CHECK(caveats_of(own_image).empty());
   CHECK_THAT(assumptions_of(own_image), ContainsSubstring("name a numeric user"));
 }
 
@@ -130,7 +131,7 @@ TEST_CASE("the words of a script decide nothing, and the import says that it is 
     INFO(words);
     const std::string text =
         pod(fmt::format("image: busybox, command: [sh, -c, 'while true; do echo {}; sleep 5; done']", words));
-    CHECK(doubts_of(text).empty());
+    CHECK(caveats_of(text).empty());
     CHECK_THAT(assumptions_of(text), ContainsSubstring("of a command only `sleep N` is read"));
   }
 }
@@ -138,10 +139,10 @@ TEST_CASE("the words of a script decide nothing, and the import says that it is 
 TEST_CASE("a well-known image is the same in every registry, and only the official one has its defaults",
           "[kubernetes]") {
   for (const char* image : {"postgres:16", "busybox"}) {
-    const std::string expected = doubts_of(pod(fmt::format("image: '{}'", image)));
+    const std::string expected = caveats_of(pod(fmt::format("image: '{}'", image)));
     CHECK_THAT(expected, ContainsSubstring("CrashLoopBackOff"));
     for (const char* registry : {"docker.io/", "mirror.example/library/", "localhost:5000/", "a.example/hub/library/"})
-      CHECK(doubts_of(pod(fmt::format("image: '{}{}'", registry, image))) == expected);
+      CHECK(caveats_of(pod(fmt::format("image: '{}{}'", registry, image))) == expected);
   }
   CHECK(known_image("quay.example/bitnami/postgresql:16@sha256:0a") == known_image("postgres"));
   CHECK_FALSE(official_image("bitnami/postgresql"));
@@ -160,7 +161,7 @@ TEST_CASE("a stored scenario with a note that is no longer written opens", "[kub
   CHECK(std::get<Scenario>(load_scenario(text, "stored")).doubts.empty());
 }
 
-TEST_CASE("what is assumed of a hook and of a Job is said, and a Job's short deadline is a doubt", "[kubernetes]") {
+TEST_CASE("what is assumed of a hook and of a Job is said, and a Job's short deadline is a caveat", "[kubernetes]") {
   CHECK_THAT(assumptions_of(pod("image: app, lifecycle: {postStart: {exec: {command: [warm]}}}")),
              ContainsSubstring("A postStart hook succeeds"));
   const auto job = [](int deadline, std::string_view container) {
@@ -169,10 +170,10 @@ TEST_CASE("what is assumed of a hook and of a Job is said, and a Job's short dea
         "template: {{spec: {{restartPolicy: Never, containers: [{{name: app, {}}}]}}}}}}}}",
         deadline, container);
   };
-  CHECK_THAT(doubts_of(job(30, "image: app")), ContainsSubstring("job/load fails if it takes more than 30 s"));
-  CHECK(doubts_of(job(30, "image: busybox, command: [sleep, '5']")).empty());
-  CHECK(doubts_of(job(3600, "image: app")).empty());
-  CHECK_THAT(assumptions_of(job(3600, "image: app")), ContainsSubstring("a Job succeeds after 2 s"));
+  CHECK_THAT(caveats_of(job(30, "image: app")), ContainsSubstring("job/load fails if it takes more than 30 s"));
+  CHECK(caveats_of(job(30, "image: busybox, command: [sleep, '5']")).empty());
+  CHECK(caveats_of(job(3600, "image: app")).empty());
+  CHECK_THAT(assumptions_of(job(3600, "image: app")), ContainsSubstring("a Job ends after 2 s"));
 }
 
 TEST_CASE("the assumed use of memory kills no container", "[kubernetes]") {
@@ -180,12 +181,12 @@ TEST_CASE("the assumed use of memory kills no container", "[kubernetes]") {
   CHECK(run.health().status == HealthStatus::healthy);
 }
 
-TEST_CASE("a bare Pod beyond a quota of the same apply is a doubt", "[kubernetes]") {
+TEST_CASE("a bare Pod beyond a quota of the same apply is a caveat", "[kubernetes]") {
   const std::string_view quota = "{apiVersion: v1, kind: ResourceQuota, metadata: {name: q}, spec: {hard: {cpu: 2}}}";
-  CHECK_THAT(doubts_of(pod("image: app, resources: {requests: {cpu: 2500m}}", quota)),
+  CHECK_THAT(caveats_of(pod("image: app, resources: {requests: {cpu: 2500m}}", quota)),
              ContainsSubstring("allows requests.cpu=2, and pod/web takes it to 2500m"));
-  CHECK_THAT(doubts_of(pod("image: app", quota)), ContainsSubstring("does not state its own"));
-  CHECK(doubts_of(pod("image: app, resources: {requests: {cpu: 2}}", quota)).empty());
+  CHECK_THAT(caveats_of(pod("image: app", quota)), ContainsSubstring("does not state its own"));
+  CHECK(caveats_of(pod("image: app, resources: {requests: {cpu: 2}}", quota)).empty());
 }
 
 TEST_CASE("a workload without replicas is refused alone, and named beside others", "[kubernetes]") {

@@ -1,5 +1,7 @@
 #include "core/protocols/kubernetes/etcd/etcd.h"
-#include "core/protocols/kubernetes/remedies/remedies.h"
+#include "core/protocols/kubernetes/objects/pod.h"
+#include "core/protocols/parts/advice/family_tables.h"
+#include "core/protocols/parts/advice/remedies.h"
 #include "tests/protocols/kubernetes/your_files.h"
 
 namespace netsplit::kubernetes::your_files {
@@ -38,14 +40,14 @@ std::string outcome_of(const std::string& file, Duration until, const std::vecto
 TEST_CASE("a rolling update is stuck on a ReadWriteOnce claim, and Recreate cures it", "[kubernetes][health]") {
   const Played stuck("read_write_once.json");
   CHECK_THAT(stuck.period("rollout stuck").cause, ContainsSubstring("(Multi-Attach error)"));
-  CHECK(doubts_about(stuck.scenario).empty());
-  std::vector<Remedy> all;
-  list_remedies(stuck.scenario.text, stuck.scenario.spec, all);
-  const auto recreate = std::find_if(all.begin(), all.end(),
-                                     [](const Remedy& r) { return r.name.starts_with("use the strategy Recreate"); });
+  CHECK(caveats_about(stuck.scenario).empty());
+  const auto all = advice::Remedies(stuck.scenario.text, stuck.scenario.spec).of(rule_table());
+  const auto recreate = std::find_if(all.begin(), all.end(), [](const advice::Remedy& r) {
+    return r.change.text().starts_with("use the strategy Recreate");
+  });
   REQUIRE(recreate != all.end());
   std::vector<Setting> settings;
-  for (const Remedy::Change& change : recreate->changes) settings.push_back({change.path, change.value});
+  for (const Setting& change : recreate->patch) settings.push_back(change);
   CHECK(Played("read_write_once.json", settings).trial.broken().empty());
 }
 
@@ -78,29 +80,29 @@ TEST_CASE("a PersistentVolume places its pod, and each pod of a StatefulSet has 
              "[n3]}]}]}}}");
   const std::string pinned = workload("db", "", kDataVolume, "replicas: 2,") + claim() + volume;
   CHECK(outcome_of(pinned, 30s) == "ready on n3\nready on n3\n");
-  CHECK(doubts_about(pinned).empty());
+  CHECK(caveats_about(pinned).empty());
   CHECK_THAT(imported({pinned}).scenario, !ContainsSubstring("hunter2"));
   const std::string set = workload(
       "db", "", "", "replicas: 3, volumeClaimTemplates: [{metadata: {name: d}, " + claim_spec() + "}],", "StatefulSet");
   CHECK_THAT(outcome_of(set, 50s),
              ContainsSubstring("on n1") && ContainsSubstring("on n2") && ContainsSubstring("on n3"));
-  CHECK(doubts_about(set).empty());
+  CHECK(caveats_about(set).empty());
   CHECK_THAT(outcome_of(workload("db", "", kDataVolume, "replicas: 2,") + claim("", "ReadWriteOncePod"), 50s),
              ContainsSubstring("ReadWriteOncePod access mode"));
 }
 
-TEST_CASE("a claim that may never be bound is a doubt", "[kubernetes][manifests]") {
+TEST_CASE("a claim that may never be bound is a caveat", "[kubernetes][manifests]") {
   const std::string db = workload("db", "", kDataVolume, kRecreate);
   const auto with_class = [&](const std::string& provisioner) {
     return db + claim("storageClassName: fast") +
            object("storage.k8s.io/v1", "StorageClass", "fast", "provisioner: " + provisioner);
   };
-  CHECK(doubts_about(db + claim()).empty());
-  CHECK(doubts_about(with_class("ebs.csi.aws.com")).empty());
-  CHECK_THAT(doubts_about(with_class("kubernetes.io/no-provisioner")), ContainsSubstring("no PersistentVolume"));
-  CHECK_THAT(doubts_about(db + claim("storageClassName: fast")), ContainsSubstring("StorageClass \"fast\""));
-  CHECK_THAT(doubts_about(db + claim("", "ReadWriteMany")), ContainsSubstring("several nodes share"));
-  CHECK_THAT(doubts_about(db + claim("selector: {matchLabels: {a: b}}")), ContainsSubstring("never be bound"));
+  CHECK(caveats_about(db + claim()).empty());
+  CHECK(caveats_about(with_class("ebs.csi.aws.com")).empty());
+  CHECK_THAT(caveats_about(with_class("kubernetes.io/no-provisioner")), ContainsSubstring("no PersistentVolume"));
+  CHECK_THAT(caveats_about(db + claim("storageClassName: fast")), ContainsSubstring("StorageClass \"fast\""));
+  CHECK_THAT(caveats_about(db + claim("", "ReadWriteMany")), ContainsSubstring("several nodes share"));
+  CHECK_THAT(caveats_about(db + claim("selector: {matchLabels: {a: b}}")), ContainsSubstring("never be bound"));
 }
 
 TEST_CASE("a blocked call times out, and the cause names the policy", "[kubernetes][health]") {
@@ -120,11 +122,11 @@ TEST_CASE("a blocked call times out, and the cause names the policy", "[kubernet
   CHECK_THAT(cause(web + '}'), ContainsSubstring("lets ingress reach deployment/web"));
 }
 
-TEST_CASE("a call that a policy may block, and that the run does not make, is a doubt", "[kubernetes][manifests]") {
+TEST_CASE("a call that a policy may block, and that the run does not make, is a caveat", "[kubernetes][manifests]") {
   const std::string app = workload("web", "env: [{name: API_ADDR, value: 'api:80'}]") + workload("api") +
                           service("api", "{name: a, port: 80}, {name: b, port: 9090}");
   const auto from = [&](const std::string& peer) {
-    return doubts_about(app + policy("api", "ingress: [{from: [" + peer + "], ports: [{port: 80}]}]"));
+    return caveats_about(app + policy("api", "ingress: [{from: [" + peer + "], ports: [{port: 80}]}]"));
   };
   CHECK(from("{podSelector: {matchLabels: {app: web}}}").empty());
   CHECK(from("{namespaceSelector: {matchLabels: {kubernetes.io/metadata.name: default}}}").empty());
@@ -132,10 +134,10 @@ TEST_CASE("a call that a policy may block, and that the run does not make, is a 
              ContainsSubstring("no ingress rule lets deployment/web"));
   CHECK_THAT(from("{namespaceSelector: {matchLabels: {team: a}}}"), ContainsSubstring("is known to let"));
   CHECK_THAT(from("{ipBlock: {cidr: 10.0.0.0/8}}"), ContainsSubstring("is known to let"));
-  CHECK_THAT(doubts_about(workload("api") + service("api") + policy("api", "")), ContainsSubstring("lets anybody"));
+  CHECK_THAT(caveats_about(workload("api") + service("api") + policy("api", "")), ContainsSubstring("lets anybody"));
   const std::string dns = "{to: [{namespaceSelector: {}}], ports: [{port: 53, protocol: UDP}]}";
-  CHECK(doubts_about(app + policy("web", "egress: [{to: [{podSelector: {}}]}, " + dns + ']')).empty());
-  CHECK_THAT(doubts_about(app + policy("web", "egress: [{to: [{podSelector: {}}]}]")), ContainsSubstring("DNS"));
+  CHECK(caveats_about(app + policy("web", "egress: [{to: [{podSelector: {}}]}, " + dns + ']')).empty());
+  CHECK_THAT(caveats_about(app + policy("web", "egress: [{to: [{podSelector: {}}]}]")), ContainsSubstring("DNS"));
 }
 
 }  // namespace netsplit::kubernetes::your_files

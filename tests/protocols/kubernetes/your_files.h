@@ -4,6 +4,7 @@
 
 #include <catch2/matchers/catch_matchers_string.hpp>
 
+#include "tests/protocols/imported.h"
 #include "tests/protocols/kubernetes/health/cases.h"
 
 // Manifests as a user brings them, and what an import makes of them.
@@ -28,24 +29,25 @@ inline std::string service(const std::string& name, const std::string& ports = "
 }
 
 inline Imported imported(const std::vector<std::string>& files) {
-  auto result = import_files(kManifestImporter, cases::text_of("scenarios/kubernetes/your_manifests.json"), files);
+  auto result = import_texts(kManifestImporter, cases::text_of("scenarios/kubernetes/your_manifests.json"),
+                             {files.begin(), files.end()});
   if (const auto* failed = std::get_if<ImportError>(&result)) FAIL(failed->error.line());
   return std::get<Imported>(std::move(result));
 }
-inline std::string assumed_in(const Imported& result) { return fmt::to_string(fmt::join(result.assumed, "\n")); }
+inline std::string assumed_in(const Imported& result) { return fmt::to_string(fmt::join(result.lines(), "\n")); }
 
 inline Scenario loaded(const std::string& text, const std::vector<Setting>& settings = {}) {
   auto result = load_scenario(without_json(text, "/lesson"), "test", {.settings = settings});
   if (const auto* error = std::get_if<InputError>(&result)) FAIL(error->line());
   return std::get<Scenario>(std::move(result));
 }
-/// One line for each doubt.
-inline std::string doubts_about(const Scenario& scenario) {
+/// One line for each caveat.
+inline std::string caveats_about(const Scenario& scenario) {
   std::string lines;
-  for (const InputDoubt& doubt : kManifestImporter.ignored(scenario.text, scenario.spec.roles).doubts)
-    lines += doubt.text + '\n';
+  for (const InputCaveat& caveat : kManifestImporter.ignored(scenario.text, scenario.spec.roles).caveats)
+    lines += caveat.text + '\n';
   return lines;
 }
-inline std::string doubts_about(const std::string& file) { return doubts_about(loaded(imported({file}).scenario)); }
+inline std::string caveats_about(const std::string& file) { return caveats_about(loaded(imported({file}).scenario)); }
 
 }  // namespace netsplit::kubernetes::your_files

@@ -2,6 +2,8 @@
 #include <map>
 
 #include "core/protocols/family.h"
+#include "core/protocols/parts/advice/family_tables.h"
+#include "core/protocols/parts/advice/suspect.h"
 #include "core/protocols/paxos/agent.h"
 #include "core/protocols/paxos/claims.h"
 #include "core/protocols/paxos/server.h"
@@ -269,11 +271,9 @@ TEST_CASE("bad settings of Paxos are answered with their place, and quorums that
       scenario(R"({"name": "n1..n3", "role": "paxos.node", "config": {"phase1_quorum": 2, "phase2_quorum": 1}})", "1s"),
       "test");
   REQUIRE(std::holds_alternative<Scenario>(loaded));
-  std::vector<SuspectSetting> suspects;
-  for (const Family* family : families())
-    if (name_of(*family) == "paxos") family->suspects(std::get<Scenario>(loaded).spec, suspects);
+  const auto suspects = advice::suspects_in(std::get<Scenario>(loaded).spec, rule_table());
   REQUIRE(suspects.size() == 1);
-  CHECK(suspects[0].what == "quorums of 2 in phase 1 and 1 in phase 2 need not meet among 3 acceptors");
+  CHECK(suspects[0].what.text() == "quorums of 2 in phase 1 and 1 in phase 2 need not meet among 3 acceptors");
 }
 
 TEST_CASE("the lessons on Paxos come out as their texts say", "[paxos]") {

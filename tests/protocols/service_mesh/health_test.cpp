@@ -2,7 +2,9 @@
 
 #include <catch2/catch_test_macros.hpp>
 
-#include "core/protocols/service_mesh/remedies.h"
+#include "core/protocols/parts/advice/family_tables.h"
+#include "core/protocols/parts/advice/remedies.h"
+#include "core/search/why/suspects.h"
 #include "tests/protocols/probed_run.h"
 #include "tests/protocols/service_mesh/meshed.h"
 
@@ -20,12 +22,11 @@ std::string weighted(std::string_view subset, int weight) {
                             100 - weight, subset, weight));
 }
 
-Remedy remedy_named(const Shop& shop, std::string_view words) {
+advice::Remedy remedy_named(const Shop& shop, std::string_view words) {
   const Scenario scenario = loaded_or_fail(shop.text());
-  std::vector<Remedy> remedies;
-  list_remedies(scenario.text, scenario.spec, remedies);
-  for (const Remedy& remedy : remedies)
-    if (remedy.name.find(words) != std::string::npos) return remedy;
+  const auto remedies = advice::Remedies(scenario.text, scenario.spec).of(rule_table());
+  for (const advice::Remedy& remedy : remedies)
+    if (remedy.change.text().find(words) != std::string::npos) return remedy;
   FAIL("no remedy: " << words);
   return {};
 }
@@ -37,21 +38,20 @@ void check_cured(const Shop& shop, std::string_view cause, std::string_view reme
   CHECK(run.health().is_bad());
   CHECK(mentions(run.alarms() + run.causes(), cause));
   LoadOptions options;
-  for (const Remedy::Change& change : remedy_named(shop, remedy).changes)
-    options.settings.push_back({change.path, change.value});
+  for (const Setting& change : remedy_named(shop, remedy).patch) options.settings.push_back(change);
   CHECK(ProbedRun(load_scenario(shop.text(), "cured", options)).health().status == HealthStatus::healthy);
 }
 
 }  // namespace
 
 TEST_CASE("a rule for a Service that no node belongs to makes health unknown", "[service_mesh]") {
-  const auto doubts = [](const std::string& object) { return loaded_or_fail(Shop{.mesh = object}.text()).doubts; };
-  CHECK(doubts(api_route(R"("timeout": "1s")")).empty());
-  const auto route = doubts(object(
+  const auto caveats = [](const std::string& object) { return loaded_or_fail(Shop{.mesh = object}.text()).doubts; };
+  CHECK(caveats(api_route(R"("timeout": "1s")")).empty());
+  const auto route = caveats(object(
       "VirtualService", "r", R"("hosts": ["reviews"], "http": [{"route": [{"destination": {"host": "reviews"}}]}])"));
   REQUIRE(route.size() == 1);
   CHECK((route[0].health && mentions(route[0].text, "no node of this scenario")));
-  CHECK(doubts(object("DestinationRule", "r", R"("host": "apj")")).size() == 1);
+  CHECK(caveats(object("DestinationRule", "r", R"("host": "apj")")).size() == 1);
 }
 
 TEST_CASE("the probe names the rule behind each failure, and a remedy undoes it", "[service_mesh]") {
@@ -139,13 +139,14 @@ TEST_CASE("a remedy does not overwrite values that the scenario has not kept", "
 
 TEST_CASE("a suspect setting changes the rules of the run", "[service_mesh]") {
   Scenario scenario = loaded_or_fail(Shop{.mesh = api_route(R"("timeout": "100ms")"), .api = slow("200ms")}.text());
-  std::vector<SuspectSetting> suspects;
-  list_suspects(scenario.spec, suspects);
-  const auto timeout = std::find_if(suspects.begin(), suspects.end(), [](const SuspectSetting& suspect) {
-    return suspect.what == "a timeout in VirtualService api is shorter than the answers take";
+  search::Evidence evidence(scenario, {}, scenario.until);
+  while (!evidence.advance(1'000'000)) {}
+  const auto suspects = search::suspicions_of(evidence);
+  const auto timeout = std::find_if(suspects.begin(), suspects.end(), [](const search::Suspicion& s) {
+    return s.suspect.what.text() == "a timeout in VirtualService api is shorter than the answers take";
   });
   REQUIRE(timeout != suspects.end());
-  timeout->otherwise(scenario.spec);
+  timeout->suspect.otherwise(scenario.spec);
   World world(scenario.spec);
   world.run_until(5s);
   CHECK(world.instrument<Agent>(world.find("web"))->proxies().log.tallies.at({"default", "api"}).failures.empty());

@@ -129,11 +129,10 @@ TEST_CASE("each cure of the table fits a scenario") {
       fits.insert(c.name);
   const LoadOptions patient{.settings = {{"disk1..disk2/config/lock_timeout", "20s"}}};
   for (const Candidate& c : candidates_for(builtin("databases/coordinator_crashes", patient))) fits.insert(c.name);
-  for (const Family* family : families())
-    for (const CureEntry& cure : family->cures) {
-      INFO(cure.name);
-      CHECK(fits.contains(std::string(cure.name)));
-    }
+  for (const advice::Rule* rule : advice::family_rules()) {
+    INFO(rule->change);
+    if (!rule->fix.role.empty()) CHECK(fits.contains(rule->change));
+  }
 }
 
 TEST_CASE("a change that leaves a lost update as it is cures nothing", "[cure]") {

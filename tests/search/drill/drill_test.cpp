@@ -39,7 +39,7 @@ TEST_CASE("the drill breaks each part in four ways, and makes one finding for ea
   CHECK_THAT(report.rows[0].sentence(), ContainsSubstring("requests of users fail until the fault ends (1") &&
                                             ContainsSubstring("there is only one lb"));
   CHECK(report.rows[0].other_faults.size() == 2);
-  CHECK(report.verdict() == Report::Verdict::findings);
+  CHECK(report.verdict() == search::Status::violated);
 
   SECTION("a cure is a patch to the user's scenario, with which the finding is gone") {
     CHECK(report.rows[1].proof == Row::Proof::fixed);
@@ -60,14 +60,14 @@ TEST_CASE("a finding's link replays the very run that began from the snapshot") 
     CHECK(trial.health().worst()->length() == row.length);
   }
   CHECK(report.rows.size() == 2);
-  CHECK(report.verdict() == Report::Verdict::clean);
+  CHECK(report.verdict() == search::Status::holds);
   CHECK(report.diff.empty());
 }
 
 TEST_CASE("a system without clients gets probing ones, and one that survives every fault is clean") {
   const Report raft = drilled(scenario_of(R"({"name": "s1..s3", "role": "raft.server"})")).report;
-  CHECK(raft.verdict() == Report::Verdict::clean);
-  CHECK_THAT(raft.assumed[0], ContainsSubstring("drill-client1"));
+  CHECK(raft.verdict() == search::Status::holds);
+  CHECK_THAT(raft.assumed()[0], ContainsSubstring("drill-client1"));
   CHECK(drilled(scenario_of(R"({"name": "s", "role": "raft.server"})"), risks_of("accept: ['*']")).ids() ==
         Ids{"depends-on:s"});
 }
@@ -75,7 +75,7 @@ TEST_CASE("a system without clients gets probing ones, and one that survives eve
 TEST_CASE("a drill in which no fault can show is unknown") {
   const Report report =
       drilled(scenario_of(R"({"name": "m1..m3", "role": "token_ring.member"})"), risks_of("accept: ['*']")).report;
-  CHECK(report.verdict() == Report::Verdict::unknown);
+  CHECK(report.verdict() == search::Status::unknown);
   CHECK_THAT(report.summary(), ContainsSubstring("Unknown"));
 }
 
@@ -84,7 +84,7 @@ TEST_CASE("a drill that is not finished is never clean") {
   DrillSearch& search = *std::get<std::unique_ptr<DrillSearch>>(begun);
   Runner runner(*search.round());
   search.take(runner.run(0));
-  CHECK(search.report().verdict() == Report::Verdict::unknown);
+  CHECK(search.report().verdict() == search::Status::unknown);
   const RunResult crash = runner.run(1);
   CHECK(result_line(*read_result_line(result_line(crash))) == result_line(crash));
   CHECK_FALSE(read_result_line("{}"));

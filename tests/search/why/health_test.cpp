@@ -154,9 +154,9 @@ TEST_CASE("without clients, or with input that is not understood, there is no al
   const std::string idle =
       why(loaded(R"({"version": 1, "until": "2s", "nodes": [{"name": "s1..s3", "role": "raft.server"}]})"));
   CHECK((idle.starts_with("Health: unknown") && !has(idle, "Nothing is wrong")));
-  Scenario doubted = group_of("raft.server", 3, "");
-  doubted.doubts.push_back({.text = "line 3 is not understood", .all_claims = true});
-  const std::string text = why(doubted);
+  Scenario flagged = group_of("raft.server", 3, "");
+  flagged.doubts.push_back({.text = "line 3 is not understood", .all_claims = true});
+  const std::string text = why(flagged);
   CHECK((text.starts_with("This could change the answer") && has(text, "line 3") && !has(text, "Nothing is wrong")));
 }
 

@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "core/aws/cloud/cloud.h"
+#include "core/aws/file_kind.h"
 #include "core/aws/network/load.h"
 
 // Users' own policies, accounts and networks. They are never put into a scenario, so no link has them.
@@ -16,12 +17,6 @@ struct File {
   std::string text;  ///< As decode_text returns it.
   aws::PolicyUse use = aws::PolicyUse::detect;
 };
-
-enum class FileKind : std::uint8_t { other, iam, network };
-/// Goes by the keys at the top, so that a file with a mistake further down still gets its own reader's error.
-FileKind kind_of_file(std::string_view text);
-/// Whether it is a bare policy document, which does not say what it is attached to.
-bool is_bare_policy(std::string_view text);
 
 struct CloudFiles {
   std::vector<File> files;

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "core/text/plain_text.h"
+#include "core/text/words.h"
 #include "web/base/words.h"
 
 namespace netsplit::aws_view {
@@ -28,13 +29,8 @@ void add_error(Lines& lines, const InputError& error, std::string_view field) {
 }
 
 std::vector<std::string> words_of(std::string_view text) {
-  std::vector<std::string> words;
-  for (std::size_t at = 0; (at = text.find_first_not_of(" \t", at)) != std::string_view::npos;) {
-    const std::size_t end = std::min(text.find_first_of(" \t", at), text.size());
-    words.emplace_back(text.substr(at, end - at));
-    at = end;
-  }
-  return words;
+  const auto words = words_in(text, " \t");
+  return {words.begin(), words.end()};
 }
 
 }  // namespace netsplit::aws_view

@@ -94,7 +94,7 @@ void add_context_button(Lines& lines, const std::string& key) {
 
 void add_doubts(Lines& lines, const aws::Truth& allowed, const std::string& reason) {
   for (const aws::Doubt& doubt : allowed.doubts()) {
-    if (reason.find(doubt.text) == std::string::npos) add_line(lines, Style::plain, trf("Missing: {}", doubt.text));
+    if (doubt.text != reason) add_line(lines, Style::plain, trf("Missing: {}", doubt.text));
     if (!doubt.key.empty()) add_context_button(lines, doubt.key);
   }
 }
@@ -102,7 +102,14 @@ void add_doubts(Lines& lines, const aws::Truth& allowed, const std::string& reas
 Reply reply_to(const InputError& error) {
   Reply reply;
   add_error(reply.verdict, error, error.path == "role" ? "principal" : error.path);
-  if (error.message.find("one of AWS's actions") != std::string::npos)
+  return reply;
+}
+
+/// If only our list of actions stands in the way, the reader may insist.
+Reply reply_to_unread(const InputError& error, const CloudMoment& moment, MayQuestion question) {
+  Reply reply = reply_to(error);
+  question.unlisted_action = question.action;
+  if (std::holds_alternative<aws::Request>(request_of(moment, question)))
     add_line(reply.verdict, Style::button, tr("Ask anyway: it is newer than our list")).target = "unlisted";
   return reply;
 }
@@ -145,7 +152,7 @@ void add_run_switch(Lines& lines, const CloudMoment& moment, const aws::Policy& 
 
 Reply ask_may(const CloudMoment& moment, const MayQuestion& question, const WhatIf& what_if) {
   const auto read = request_of(moment, question);
-  if (const auto* error = std::get_if<InputError>(&read)) return reply_to(*error);
+  if (const auto* error = std::get_if<InputError>(&read)) return reply_to_unread(*error, moment, question);
   std::vector<std::string> roles = words_of(question.principal);
   const std::string principal = roles.empty() ? "" : roles.front();
   if (!roles.empty()) roles.erase(roles.begin());
@@ -171,7 +178,8 @@ Reply ask_may(const CloudMoment& moment, const MayQuestion& question, const What
     add_line(reply.details, Style::plain,
              trf("{} asks for {} on {}", evaluation.principal, evaluation.action, evaluation.resource));
     for (const aws::Step& step : evaluation.steps) steps.add(step);
-    add_notes(reply.details, tr("Assumed"), aws::assumed(evaluation.not_given, evaluation.assumptions));
+    add_notes(reply.details, tr("Assumed"),
+              assumption_texts(aws::assumed(evaluation.not_given, evaluation.assumptions)));
   }
   if (!what_if.empty()) {
     add_line(reply.details, Style::plain,
@@ -184,7 +192,7 @@ Reply ask_may(const CloudMoment& moment, const MayQuestion& question, const What
 
 Reply ask_who(const CloudMoment& moment, const MayQuestion& question, const WhatIf& what_if) {
   const auto read = request_of(moment, question);
-  if (const auto* error = std::get_if<InputError>(&read)) return reply_to(*error);
+  if (const auto* error = std::get_if<InputError>(&read)) return reply_to_unread(*error, moment, question);
   const auto asked = aws::who(*moment.cloud->iam.organization, with_switches(std::get<aws::Request>(read), what_if));
   if (const auto* error = std::get_if<InputError>(&asked)) return reply_to(*error);
   const auto& answer = std::get<aws::WhoAnswer>(asked);
@@ -214,7 +222,7 @@ Reply ask_who(const CloudMoment& moment, const MayQuestion& question, const What
   if (answer.entries.size() > kMostPrincipals)
     add_line(reply.details, Style::note,
              trf("and {} more, which netsplit aws who lists", answer.entries.size() - kMostPrincipals));
-  add_notes(reply.details, tr("Assumed"), aws::assumed(answer.not_given, answer.assumptions));
+  add_notes(reply.details, tr("Assumed"), assumption_texts(aws::assumed(answer.not_given, answer.assumptions)));
   const std::size_t allowed = answer.entries.size() - doubtful;
   if (!for_anybody.empty()) add_line(reply.verdict, Style::verdict, for_anybody, Tone::waiting);
   add_line(

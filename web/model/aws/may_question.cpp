@@ -9,6 +9,7 @@
 #include "core/aws/iam/questions.h"
 #include "core/base/ascii.h"
 #include "core/text/plain_text.h"
+#include "core/text/words.h"
 #include "web/base/words.h"
 
 namespace netsplit::aws_view {
@@ -143,11 +144,6 @@ std::optional<InputError> read_context(std::string_view text, aws::Context& cont
   return std::nullopt;
 }
 
-std::string without_spaces_around(const std::string& text) {
-  const std::size_t first = text.find_first_not_of(' ');
-  return first == std::string::npos ? "" : text.substr(first, text.find_last_not_of(' ') + 1 - first);
-}
-
 void add_choices(const aws::Statement& statement, std::string_view field, std::set<std::string>& choices) {
   for (const aws::NamedPrincipal& named : statement.principals)
     if (field == "principal" && named.type != aws::NamedPrincipal::Type::everyone) choices.insert(named.name);
@@ -210,8 +206,8 @@ Expected<aws::Request> request_of(const CloudMoment& moment, const MayQuestion& 
   const bool is_call =
       question.call && question.call->resource == question.resource && question.caller == question.principal;
   aws::Request request = is_call ? *question.call : aws::Request{.loose = moment.cloud->iam.loose};
-  request.action = without_spaces_around(question.action);
-  request.resource = without_spaces_around(question.resource);
+  request.action = std::string(trimmed(question.action));
+  request.resource = std::string(trimmed(question.resource));
   request.switched_off = moment.state.switched_off;
   request.context.keys.clear();
   request.context.complete = question.is_complete;

@@ -169,7 +169,7 @@ ReachReply ask_reach(const CloudMoment& moment, const ReachQuestion& question) {
   reply.request = shown_hops(moment, answer.path.request);
   if (reply.request.empty() || reply.request.back().tone != Tone::bad)
     reply.reply = shown_hops(moment, answer.path.reply);
-  add_notes(reply.assumed, tr("Assumed"), answer.assumed);
+  add_notes(reply.assumed, tr("Assumed"), assumption_texts(answer.assumed));
   return reply;
 }
 

@@ -8,18 +8,12 @@
 
 #include "core/base/options.h"
 #include "core/text/plain_text.h"
+#include "core/text/words.h"
 #include "web/base/format.h"
 #include "web/base/words.h"
 
 namespace netsplit {
 namespace {
-
-std::optional<std::int64_t> whole_number(std::string_view text) {
-  std::int64_t value = 0;
-  const auto read = std::from_chars(text.data(), text.data() + text.size(), value);
-  if (read.ec != std::errc{} || read.ptr != text.data() + text.size()) return std::nullopt;
-  return value;
-}
 
 /// Parses a percentage such as "12.5" into a ratio.
 std::optional<Ratio> percentage(std::string_view text) {
@@ -106,7 +100,7 @@ class FieldWriter final : public Options {
     if (const FormField* f = find(name)) value = parse_duration(f->typed).value_or(value);
   }
   void integer(std::string_view name, std::int64_t& value, std::int64_t, std::int64_t, std::string_view) override {
-    if (const FormField* f = find(name)) value = whole_number(f->typed).value_or(value);
+    if (const FormField* f = find(name)) value = parse_integer(f->typed).value_or(value);
   }
   void ratio(std::string_view name, Ratio& value, std::string_view) override {
     if (const FormField* f = find(name)) value = percentage(f->typed).value_or(value);
@@ -146,7 +140,7 @@ std::string FormField::complaint() const {
       if (nodes.empty() && !optional) return tr("Choose at least one node.");
       return most > 0 && nodes.size() > most ? trf("Choose at most {} nodes.", most) : std::string();
     case Kind::integer: {
-      const auto value = whole_number(typed);
+      const auto value = parse_integer(typed);
       good = value && *value >= lo && *value <= hi;
       break;
     }

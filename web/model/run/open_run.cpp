@@ -32,7 +32,7 @@ void OpenRun::open(Scenario scenario, const LoadOptions& how) {
     next->index.follow_on(run_->index);
   }
   run_ = std::move(next);
-  if (before_ && before_->scenario.name != this->scenario().name) assume({}, false);
+  if (before_ && before_->scenario.name != this->scenario().name) note_import({}, {}, false);
   ++changes_;
   told_ = {};
   selection_.clear();
@@ -234,16 +234,22 @@ void OpenRun::judge_it() {
   verdict_ = with_health(std::move(verdict_), health_, timeline(), scenario().expected.starts);
   verdict_.health = &health_;
   verdict_.assumed = assumed_;
+  verdict_.advice = advice_;
 }
 
-void OpenRun::assume(std::span<const std::string> sentences, bool besides_earlier) {
-  verdict_.assumed = {};
-  if (!besides_earlier) assumed_.clear();
-  for (const std::string& sentence : sentences) {
-    std::string line = one_line(sentence, 1000);
-    std::erase(line, '`');
-    if (std::find(assumed_.begin(), assumed_.end(), line) == assumed_.end()) assumed_.push_back(std::move(line));
-  }
+void OpenRun::note_import(std::span<const std::string> assumed, std::span<const std::string> found,
+                          bool besides_earlier) {
+  verdict_.assumed = verdict_.advice = {};
+  const auto add = [&](std::span<const std::string> sentences, std::vector<std::string>& lines) {
+    if (!besides_earlier) lines.clear();
+    for (const std::string& sentence : sentences) {
+      std::string line = one_line(sentence, 1000);
+      std::erase(line, '`');
+      if (std::find(lines.begin(), lines.end(), line) == lines.end()) lines.push_back(std::move(line));
+    }
+  };
+  add(assumed, assumed_);
+  add(found, advice_);
 }
 
 void OpenRun::leave_unjudged(std::string sentence) {

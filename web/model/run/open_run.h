@@ -119,8 +119,8 @@ class OpenRun {
   /// with all its commands: it then ends before that event, or continues without that command. `why` ends a sentence.
   void mend(const std::string& why);
   bool is_half_done() const { return run_ && timeline().half_done() != Timeline::HalfDone::nothing; }
-  /// Notes what an import has assumed. It stays for as long as scenarios of this name are opened.
-  void assume(std::span<const std::string> sentences, bool besides_earlier);
+  /// Notes what an import has assumed, and what the rules found in its files. It stays for as long as scenarios of this name are opened.
+  void note_import(std::span<const std::string> assumed, std::span<const std::string> found, bool besides_earlier);
   /// Updates the verdict for the moment shown.
   void judge_it();
   /// Called when judging failed: the verdict is unknown.
@@ -166,6 +166,7 @@ class OpenRun {
   std::optional<HealthKey> health_key_;
   RunVerdict verdict_;
   std::vector<std::string> assumed_;
+  std::vector<std::string> advice_;
   Selection selection_;
   Playback playback_;
   UndoStack undo_stack_;

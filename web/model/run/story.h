@@ -59,6 +59,7 @@ struct RunVerdict {
   std::optional<NodeId> finding = {};
   const RunHealth* health = nullptr;          ///< up to the live edge; null if it was not judged
   std::span<const std::string> assumed = {};  ///< what an import decided without the reader's files
+  std::span<const std::string> advice = {};   ///< what the rules found in those files
 };
 /// Whether the run only replays the history of another system. It has no servers and no real times, and so no health.
 bool is_history(const Scenario& scenario);

@@ -5,6 +5,7 @@
 #include <string_view>
 #include <tuple>
 
+#include "core/text/words.h"
 #include "web/base/format.h"
 #include "web/base/words.h"
 
@@ -15,16 +16,6 @@ using State = ObservedSpan::State;
 
 constexpr std::size_t kMostHits = 200;
 constexpr std::size_t kMostLogLines = 100;
-
-std::vector<std::string_view> words_in(std::string_view text) {
-  std::vector<std::string_view> words;
-  for (std::size_t at = 0; at < text.size();) {
-    const std::size_t end = std::min(text.find(' ', at), text.size());
-    if (end > at) words.push_back(text.substr(at, end - at));
-    at = end + 1;
-  }
-  return words;
-}
 
 bool holds(std::string_view text, std::string_view word) {
   const auto lower = [](char c) { return c >= 'A' && c <= 'Z' ? c - 'A' + 'a' : c; };

@@ -14,7 +14,7 @@ set(NETSPLIT_HOT_PATHS
 # Exceptions within those.
 set(NETSPLIT_COLD_PATHS
   "core/promql/(rules|dashboards)/"
-  "core/protocols/[a-z0-9_]+/(drill|remedies|manifests|properties|kubectl)/")
+  "core/protocols/[a-z0-9_]+/(drill/|remedies/|manifests/|properties/|kubectl/|advice/|rules\\.cpp)")
 # Loops over pixels or over all messages in flight, which need -O2 in every build.
 set(NETSPLIT_HOTTEST_SOURCES web/base/raster/raster.cpp web/base/raster/marks.cpp web/views/common/background.cpp
   web/views/scene/layout/ways.cpp web/views/scene/paint/frame.cpp web/views/scene/paint/paint_marks.cpp)

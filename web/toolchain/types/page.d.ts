@@ -149,6 +149,7 @@ interface DrillReport {
   findings: DrillFinding[];
   tried: { kind: string; faults: string[] }[];
   assumed: string[];
+  advice: string[];
   unknown: string[];
   warnings: string[];
   diff: string;

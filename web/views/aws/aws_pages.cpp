@@ -228,7 +228,7 @@ void AwsView::draw_files(const PanelContext& context) {
       changed = files_.files;
       changed->erase(changed->begin() + static_cast<std::ptrdiff_t>(i));
     }
-    if (!ImGui::IsItemVisible() || !aws_view::is_bare_policy(file.text)) continue;
+    if (!ImGui::IsItemVisible() || !aws::is_bare_policy(file.text)) continue;
     for (const auto& [use, label] : kUses) {
       const bool is_so = file.use == use;
       if (!flow.offer(fmt::format("aws.use.{}.{}", i, static_cast<int>(use)), {.icon = is_so ? ICON_CHECK : nullptr,

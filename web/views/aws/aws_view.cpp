@@ -35,7 +35,7 @@ void AwsView::choose(std::string_view what) {
 }
 
 std::optional<InputError> AwsView::take(std::vector<aws_view::File> files) {
-  const bool is_network = aws_view::kind_of_file(files.front().text) == aws_view::FileKind::network;
+  const bool is_network = aws::kind_of_file(files.front().text) == aws::FileKind::network;
   auto read = aws_view::add_files(files_, std::move(files));
   if (const auto* error = std::get_if<InputError>(&read)) return *error;
   files_ = std::get<aws_view::CloudFiles>(std::move(read));

@@ -63,24 +63,16 @@ void claim_row(const PanelContext& context, std::string_view claim, const std::s
   context.ask(request::SeekRecord{seen});
 }
 
-/// Rules of two owners that contradict: no fault of the run, but what it is about.
-void draw_conflicts(const PanelContext& context) {
-  if (context.scenario.conflicts.empty()) return;
-  heading(context.ui, tr("Rules that contradict each other"));
-  for (const std::string& conflict : context.scenario.conflicts)
-    paragraph(context.ui, context.fonts().regular14, context.colours().text, conflict);
+/// Nothing if there are no lines.
+void draw_fact_list(const PanelContext& context, std::string_view title, std::span<const std::string> lines) {
+  if (!lines.empty()) heading(context.ui, title);
+  for (const std::string& line : lines) paragraph(context.ui, context.fonts().regular14, context.colours().text, line);
 }
 
-void draw_doubts(const PanelContext& context) {
+void draw_caveats(const PanelContext& context) {
   if (!context.scenario.doubts.empty()) heading(context.ui, tr("Warnings about your files"));
-  for (const InputDoubt& doubt : context.scenario.doubts)
-    paragraph(context.ui, context.fonts().regular14, context.ui.theme.tone(Tone::waiting), doubt.text);
-}
-
-void draw_assumptions(const PanelContext& context) {
-  if (!context.verdict.assumed.empty()) heading(context.ui, tr("Assumed, because your files do not say"));
-  for (const std::string& line : context.verdict.assumed)
-    paragraph(context.ui, context.fonts().regular14, context.colours().text, line);
+  for (const InputCaveat& caveat : context.scenario.doubts)
+    paragraph(context.ui, context.fonts().regular14, context.ui.theme.tone(Tone::waiting), caveat.text);
 }
 
 /// The same lines as in the report of `netsplit run`.
@@ -105,11 +97,8 @@ void draw_ignored_input(const PanelContext& context) {
     for (const Importer* importer : importers())
       ignored.push_back(harmless_lines(importer->ignored(read, context.scenario.spec.roles)));
   }
-  for (std::size_t i = 0; i < ignored.size(); ++i) {
-    if (!ignored[i].empty()) heading(context.ui, tr(importers()[i]->ignored_heading));
-    for (const std::string& line : ignored[i])
-      paragraph(context.ui, context.fonts().regular14, context.colours().text, line);
-  }
+  for (std::size_t i = 0; i < ignored.size(); ++i)
+    draw_fact_list(context, tr(importers()[i]->ignored_heading), ignored[i]);
 }
 
 }  // namespace
@@ -183,10 +172,11 @@ void draw_claims(const PanelContext& context) {
 
 void draw_facts(const PanelContext& context) {
   const World& world = context.world();
-  draw_doubts(context);
+  draw_caveats(context);
   draw_health(context);
-  draw_conflicts(context);
-  draw_assumptions(context);
+  draw_fact_list(context, tr("Rules that contradict each other"), context.scenario.conflicts);
+  draw_fact_list(context, tr("Advice on your files"), context.verdict.advice);
+  draw_fact_list(context, tr("Assumed, because your files do not say"), context.verdict.assumed);
   draw_ignored_input(context);
   const Recorder& recorder = context.timeline.recorder();
   heading(context.ui, tr("This run"));

@@ -6,15 +6,13 @@
 
 #include "core/protocols/kafka/broker.h"
 #include "core/protocols/kafka/claims.h"
+#include "core/protocols/kafka/clients/poll_time.h"
+#include "core/protocols/kafka/clients/producer.h"
 #include "core/protocols/kafka/controller.h"
 #include "core/protocols/kafka/drill/faults.h"
 #include "core/protocols/kafka/drill/judge.h"
-#include "core/protocols/kafka/poll_time.h"
-#include "core/protocols/kafka/producer.h"
-#include "core/protocols/kafka/properties/cluster_shape.h"
+#include "core/protocols/kafka/groups/share_consumer.h"
 #include "core/protocols/kafka/properties/config.h"
-#include "core/protocols/kafka/properties/importer.h"
-#include "core/protocols/kafka/share_consumer.h"
 #include "core/sim/world.h"
 #include "core/text/json_edit.h"
 #include "core/text/json_text.h"
@@ -64,18 +62,18 @@ void add_probing_clients(const WorldSpec& spec, const BrokerConfig& brokers, std
     if (has(written, topic)) continue;
     add_probing_node(scenario, fmt::format("producer{}", ++count), "kafka.producer",
                      with_json(producer, "/topic", quoted_json(topic)));
-    assume(scenario, "A probing producer writes to each topic that has none.");
+    scenario.note("A probing producer writes to each topic that has none.");
     written.push_back(topic);
   }
   if (has_reader || brokers.offsets_replication_factor > std::ssize(brokers.members)) return;
   add_probing_node(scenario, fmt::format("consumer1..{}consumer2", kDrillNodePrefix), "kafka.consumer",
                    fmt::format(R"({{"group.id": "drill", "topics": {}}})", quoted_json(written.front())));
-  assume(scenario, fmt::format("A probing group of two consumers reads {}.", written.front()));
+  scenario.note(fmt::format("A probing group of two consumers reads {}.", written.front()));
 }
 
 void note_limits(const WorldSpec& spec, const BrokerConfig& brokers, DrillSetup& setup) {
   Imported& scenario = setup.scenario;
-  std::erase(scenario.assumed, std::string(kScenarioFaultsAssumed));
+  scenario.retract("scenario-load");
   bool exactly_once = false;
   bool polls_late = false;
   bool has_zones = false;
@@ -99,52 +97,40 @@ void note_limits(const WorldSpec& spec, const BrokerConfig& brokers, DrillSetup&
     setup.unknown.emplace_back(
         "there are fewer than three controllers: while one is away no leader can be elected, and the drill tries no "
         "second fault");
-  assume(scenario, "Only the topics named here are tried, and none that would be created later with the defaults.");
-  if (!has_zones) assume(scenario, "The brokers have no zones. To try the loss of one, state netsplit.zones.");
-  assume(scenario,
-         "With Kafka's default timeouts, a failover stops a client for up to 47 s, and a dead consumer stops its "
-         "partitions for up to 62 s. That counts as ordinary, as does any pause while a leader is alone.");
-  assume(scenario,
-         "Only one broker or zone fails at a time. When all in-sync replicas fail, records can be lost with any "
-         "settings, above all with unclean.leader.election.enable=true.");
+  scenario.assume("no-other-topics");
+  if (!has_zones) scenario.assume("zones");
+  scenario.assume("failover-is-ordinary");
+  scenario.assume("one-failure");
   if (spec.roles[index_of(brokers.servers.front())].as<Controller>()->config.elr_version == 0)
-    assume(
-        scenario,
-        "Before Kafka 4.1 (KIP-966), a leader that is alone and then loses power loses acknowledged records even with "
-        "min.insync.replicas=2. That is not counted as a finding.");
+    scenario.assume("lone-leader-survives");
   const std::vector<TopicWriter> writers = writers_in(spec.roles);
   if (std::none_of(writers.begin(), writers.end(), [](const TopicWriter& w) { return w.settings.transactional(); }))
-    assume(scenario, "No producer has a transactional.id, so the settings for transactions were not tried.");
+    scenario.note("No producer has a transactional.id, so the settings for transactions were not tried.");
   if (exactly_once) return;
   // It is the first sign of a late poll.
   if (!polls_late) setup.ignored_claims.emplace_back(kProcessedOnce.name);
-  assume(scenario, "A consumer may process a record again after a fault, since delivery is at least once.");
+  scenario.assume("at-least-once");
 }
 
 /// An application's files say nothing about its brokers. Kafka's defaults would give it a finding that it cannot fix.
 void assume_safe_brokers(const WorldSpec&, DrillSetup& setup) {
   Imported& scenario = setup.scenario;
-  const auto warns_of_one_copy = [](const std::string& line) {
-    return line.starts_with("No file sets default.replication.factor");
-  };
   const std::string_view brokers = json_at(scenario.scenario, "/nodes/1");
   if (json_at(brokers, "/name") != "\"b1..b3\"" || json_at(scenario.scenario, "/nodes/2/name") != "\"shop\"") return;
-  // The doubts about any file are kept as comments among the brokers' properties.
-  const std::size_t lines = json_size(brokers, "/config/properties");
-  bool is_untouched =
-      json_size(brokers, "/config/topics/0") == 1 && json_size(brokers, "/config") == (lines > 0 ? 2U : 1U);
-  for (std::size_t i = 0; i < lines; ++i)
-    is_untouched =
-        is_untouched && json_at(brokers, fmt::format("/config/properties/{}", i)).substr(1).starts_with(kDoubtComment);
-  assume(scenario,
-         "The drill's own clients have your settings: the producer shop, and the consumers c1 and c2, whose "
-         "group is billing unless a file names another.");
-  if (!is_untouched || std::erase_if(scenario.assumed, warns_of_one_copy) == 0) return;
+  // What is unsupported in any file is noted at the brokers.
+  const auto tree = JsonTree::parse(json_at(brokers, "/config"));
+  const auto* config = std::get_if<JsonTree>(&tree);
+  const std::vector<ImportNote> notes = config ? notes_of({config->root(), {}}) : std::vector<ImportNote>();
+  const bool is_untouched =
+      json_size(brokers, "/config/topics/0") == 1 && json_size(brokers, "/config") == (notes.empty() ? 1U : 2U) &&
+      std::all_of(notes.begin(), notes.end(), [](const auto& n) { return n.kind == ImportNote::Kind::unsupported; });
+  scenario.note(
+      "The drill's own clients have your settings: the producer shop, and the consumers c1 and c2, whose "
+      "group is billing unless a file names another.");
+  if (!is_untouched || !scenario.retract("copies")) return;
   if (scenario.set("/nodes/1/config/default.replication.factor", "3") &&
       scenario.set("/nodes/1/config/min.insync.replicas", "2")) {
-    assume(scenario,
-           "No file describes the brokers, so there are three, and the topic orders has three copies and "
-           "min.insync.replicas=2.");
+    scenario.assume("safe-brokers");
     setup.caveat =
         "your topics have three copies and min.insync.replicas=2 (Kafka's default of one copy can lose records)";
   }
@@ -168,15 +154,14 @@ void prepare_kafka(const WorldSpec& spec, DrillSetup& setup) {
   setup.settled = std::max<Duration>(setup.settled, std::min(start, kLongestDrillWait) + 12s);
   try {
     const auto tree = JsonTree::parse(scenario.scenario);
-    const bool stated_time = !comments_after(property_readers(tree), kProcessTimeComment).empty();
-    if (stated_time)
-      assume(scenario, "The load is the drill's own, so it does not judge whether the consumers keep up with yours.");
+    const bool stated_time = !noted(property_readers(tree), ImportNote::Kind::processing_stated).empty();
+    if (stated_time) scenario.assume("consumers-keep-up");
     for (const Role& role : spec.roles)
       if (const auto* consumer = role.as<Consumer>(); consumer && stated_time && slowest > 400ms)
         setup.ignored_subjects.push_back("group " + consumer->config.consumer.group);
     const std::int64_t most = stated_time ? std::max<std::int64_t>(1, 400ms / slowest) : 0;
     add_probing_clients(spec, brokers, keep_producers_going(scenario, most), scenario);
-    add_comment(scenario, kDrillComment, {});
+    add_notes(scenario, {{ImportNote::Kind::drill}});
   } catch (const Refusal& refusal) {
     setup.unknown.push_back("Kafka's probing clients could not be added: " + refusal.error.line());
   }

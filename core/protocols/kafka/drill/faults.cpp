@@ -6,9 +6,9 @@
 #include <algorithm>
 
 #include "core/protocols/kafka/broker.h"
+#include "core/protocols/kafka/clients/poll_time.h"
+#include "core/protocols/kafka/clients/producer.h"
 #include "core/protocols/kafka/controller.h"
-#include "core/protocols/kafka/poll_time.h"
-#include "core/protocols/kafka/producer.h"
 #include "core/protocols/kafka/properties/config.h"
 #include "core/sim/world.h"
 #include "core/text/json_text.h"
@@ -25,14 +25,16 @@ constexpr Duration kRecovery = 25s;
 
 /// `node` and `to` are JSON.
 FaultStep fault_step(Duration after, std::string_view command, std::string_view node, Duration length) {
-  return {after, fmt::format(R"("do": "{}", "node": {}, "for": "{}")", command, node, format_duration(length))};
+  return {after, fmt::format(R"("do": "{}", "node": {}, "for": "{}")", command, node, format_duration(length)), length};
 }
 FaultStep stop_step(Duration after, std::string_view node, std::string_view signal, Duration length) {
-  return {after, fmt::format(R"("do": "tell", "node": {}, "request": {{"stop": {{"signal": "{}", "for": "{}"}}}})",
-                             node, signal, format_duration(length))};
+  return {after,
+          fmt::format(R"("do": "tell", "node": {}, "request": {{"stop": {{"signal": "{}", "for": "{}"}}}})", node,
+                      signal, format_duration(length)),
+          length};
 }
 FaultStep cut_step(std::string_view node, std::string_view to, Duration length) {
-  return {{}, fmt::format(R"("do": "cut", "from": {}, {}"for": "{}")", node, to, format_duration(length))};
+  return {{}, fmt::format(R"("do": "cut", "from": {}, {}"for": "{}")", node, to, format_duration(length)), length};
 }
 
 std::string list_of_nodes(const World& world, const std::vector<NodeId>& nodes) {
@@ -45,9 +47,7 @@ class KafkaFaults {
  public:
   KafkaFaults(const DrillSubject& subject, std::vector<DrillFault>& faults)
       : world_(subject.settled), cluster_(drilled_cluster(world_)), faults_(faults) {
-    const auto tree = JsonTree::parse(subject.scenario);
-    const std::vector<PropertyReader> readers = property_readers(tree);
-    stated_time_ = !comments_after(readers, kProcessTimeComment).empty();
+    stated_time_ = has_stated_processing(subject);
     combined_ = subject.scenario.find("process.roles=broker,controller") != std::string_view::npos;
   }
 
@@ -191,6 +191,11 @@ std::vector<std::string> zones_of_brokers(const DrilledCluster& cluster, const W
   for (const NodeId broker : cluster.brokers->members)
     if (const std::string& zone = world.host(broker).zone; !zone.empty() && !has(zones, zone)) zones.push_back(zone);
   return zones;
+}
+
+bool has_stated_processing(const DrillSubject& subject) {
+  const auto tree = JsonTree::parse(subject.scenario);
+  return !noted(property_readers(tree), ImportNote::Kind::processing_stated).empty();
 }
 
 void list_drill_faults(const DrillSubject& subject, std::vector<DrillFault>& faults) {

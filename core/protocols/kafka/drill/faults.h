@@ -3,8 +3,8 @@
 #include <vector>
 
 #include "core/protocols/drill.h"
-#include "core/protocols/kafka/consumer.h"
-#include "core/protocols/kafka/writers.h"
+#include "core/protocols/kafka/clients/consumer.h"
+#include "core/protocols/kafka/clients/writers.h"
 
 namespace netsplit::kafka {
 
@@ -31,6 +31,8 @@ inline constexpr std::string_view kLostConsumer = "crash or stall a consumer";
 /// A drill waits no longer for a follower to leave the ISR, or for a poll to end.
 inline constexpr Duration kLongestDrillWait = std::chrono::minutes{20};
 
+/// Whether the user has said how long a record takes.
+bool has_stated_processing(const DrillSubject& subject);
 void list_drill_faults(const DrillSubject& subject, std::vector<DrillFault>& faults);
 
 }  // namespace netsplit::kafka

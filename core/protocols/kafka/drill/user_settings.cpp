@@ -9,7 +9,6 @@
 #include "core/protocols/kafka/properties/importer.h"
 #include "core/protocols/kafka/properties/lookup.h"
 #include "core/protocols/kafka/properties/translation.h"
-#include "core/protocols/named_file.h"
 
 namespace netsplit::kafka {
 namespace {
@@ -53,15 +52,15 @@ std::string new_file_for(const SettingName& name) {
 
 }  // namespace
 
-UserSettings::UserSettings(std::span<const UserFile> files) {
-  std::vector<std::string> texts;
+UserSettings::UserSettings(std::span<const UserFile> files, std::span<const Override> overrides) {
+  std::vector<UserFile> texts;
   for (const UserFile& file : files) {
     const Importer* importer = importer_for(file.text);
     if (importer ? importer != &kPropertiesImporter : !file.name.ends_with(".properties")) continue;
     files_.push_back(&file);
-    texts.push_back(with_file_name(kPropertiesImporter, file.text, file.name));
+    texts.push_back({file.name, file.text});
   }
-  if (read_inputs(texts, inputs_)) files_.clear();
+  if (read_inputs(texts, overrides, inputs_)) files_.clear();
 }
 
 std::vector<UserSettings::Place> UserSettings::places_of(const SettingName& name) const {
@@ -90,13 +89,13 @@ std::vector<const SettingsFile*> UserSettings::hosts_of(const SettingName& name)
 }
 
 void UserSettings::point_at(const SettingName& name, Weakness& weakness) const {
-  if (!weakness.file.empty()) return;
+  if (!weakness.place.file.empty()) return;
   if (const std::vector<Place> places = places_of(name); !places.empty()) {
-    weakness.file = files_[places.back().part->file]->name;
-    weakness.line = places.back().property->line;
+    weakness.place.file = files_[places.back().part->file]->name;
+    weakness.place.line = places.back().property->line;
   } else if (const auto hosts = hosts_of(name); !hosts.empty()) {
-    weakness.file = files_[hosts.front()->file]->name;
-    weakness.line = std::max<std::size_t>(1, hosts.front()->opening.line);
+    weakness.place.file = files_[hosts.front()->file]->name;
+    weakness.place.line = std::max<std::size_t>(1, hosts.front()->opening.line);
   }
 }
 
@@ -156,7 +155,7 @@ void UserSettings::change_one(const SettingName& name, std::string_view value, W
   // Far enough down for a file that an earlier fix has begun.
   constexpr std::size_t kEnd = 1'000'000;
   const std::string file = new_file_for(name);
-  weakness.fix += fmt::format(" (noted in {}; apply it to what runs)", file);
+  weakness.change = {"{} (noted in {}; apply it to what runs)", weakness.change.text(), file};
   if (std::none_of(files_.begin(), files_.end(), [&](const UserFile* f) { return f->name == file; }))
     add_file_edit(weakness, file, {kEnd, 0, {std::string(kReplacesComment)}});
   add_file_edit(weakness, file, {kEnd, 0, {fmt::format("{}={}", key, value)}});
@@ -199,8 +198,8 @@ void UserSettings::change(const SettingName& name, std::string_view value, Weakn
 bool UserSettings::grow_to_three_brokers(Weakness& weakness) const {
   for (const SettingsFile& part : inputs_.files) {
     if (part.pool.brokers == 0) continue;
-    weakness.file = files_[part.file]->name;
-    weakness.line = part.pool.size.line;
+    weakness.place.file = files_[part.file]->name;
+    weakness.place.line = part.pool.size.line;
     if (part.pool.brokers == inputs_.brokers && replace({&part, &part.pool.size}, "3", weakness)) return true;
   }
   return false;

@@ -20,7 +20,7 @@ struct SettingName {
 class UserSettings {
  public:
   /// Leaves out the files of other importers.
-  explicit UserSettings(std::span<const UserFile> files);
+  UserSettings(std::span<const UserFile> files, std::span<const Override> overrides);
   bool empty() const { return files_.empty(); }
 
   bool is_set(const SettingName& name) const { return !places_of(name).empty(); }

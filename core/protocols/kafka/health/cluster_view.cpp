@@ -2,8 +2,8 @@
 
 #include <fmt/format.h>
 
+#include "core/protocols/kafka/clients/poll_time.h"
 #include "core/protocols/kafka/controller.h"
-#include "core/protocols/kafka/poll_time.h"
 
 namespace netsplit::kafka {
 namespace {

@@ -1,10 +1,10 @@
 // Why a group makes no progress, or falls behind. Each function returns an empty text if the state shows no cause.
 #include <fmt/format.h>
 
-#include "core/protocols/kafka/consumer.h"
+#include "core/protocols/kafka/clients/consumer.h"
+#include "core/protocols/kafka/clients/poll_time.h"
+#include "core/protocols/kafka/groups/share_consumer.h"
 #include "core/protocols/kafka/health/group_probe.h"
-#include "core/protocols/kafka/poll_time.h"
-#include "core/protocols/kafka/share_consumer.h"
 #include "core/protocols/parts/service/step_text.h"
 
 namespace netsplit::kafka {
@@ -33,18 +33,20 @@ std::string failing_step_text(const Consumer& member) {
   return text;
 }
 
-std::string cause_in_member(NodeId node, const Consumer& member, PartitionId id, Offset lag,
-                            const std::string& late_poll) {
+HealthCause cause_in_member(NodeId node, const Consumer& member, PartitionId id, Offset lag,
+                            const HealthCause& late_poll) {
   const ConsumerSettings& settings = member.config.consumer;
   const std::int64_t polled = polled_records(member);
-  if (std::string sum = poll_overrun(member.config, polled > 0 ? polled : std::min(lag, settings.max_poll_records));
+  if (HealthCause sum =
+          poll_overrun_cause(member.config, polled > 0 ? polled : std::min(lag, settings.max_poll_records));
       !sum.empty())
     return sum;
   if (!late_poll.empty()) return late_poll;
   if (member.client.membership.lost && !member.client.in_poll && polled > 0)
-    return fmt::format(
-        "{} lost its partitions while it worked on the {} records of a poll (max.poll.interval.ms is {})", called(node),
-        polled, time_in_words(settings.max_poll_interval));
+    return {
+        fmt::format("{} lost its partitions while it worked on the {} records of a poll (max.poll.interval.ms is {})",
+                    called(node), polled, time_in_words(settings.max_poll_interval)),
+        kLatePollReason};
   const auto reading = member.client.assigned.find(id);
   if (reading == member.client.assigned.end()) return {};
   if (reading->second.stage == ConsumerClient::Reading::Stage::stuck)
@@ -69,14 +71,14 @@ std::string cause_in_fetch(const Consumer& owner, NodeId leader) {
 
 }  // namespace
 
-std::string GroupProbe::cause_of_stall(const ClusterView& view, PartitionId id) const {
+HealthCause GroupProbe::cause_of_stall(const ClusterView& view, PartitionId id) const {
   if (std::string cause = cause_in_clients(view); !cause.empty()) return cause;
   const Broker* leader = view.leader(id);
   if (const Obstacle why = view.obstacle(id); why && !leader) return view.cause(id, why);
   const Consumer* owner = owner_of(view, id);
   if (owner && leader && owner->hand.empty())
     if (std::string cause = cause_in_fetch(*owner, view.image.partitions[id].leader); !cause.empty()) return cause;
-  if (std::string cause = cause_in_members(view, id); !cause.empty()) return cause;
+  if (HealthCause cause = cause_in_members(view, id); !cause.empty()) return cause;
   if (owner && leader && owner->config.consumer.read_committed) {
     const Log& log = leader->disk.logs[id];
     if (log.last_stable() < log.high_watermark && owner->progress(id) >= log.last_stable())
@@ -103,7 +105,7 @@ std::string GroupProbe::cause_in_clients(const ClusterView& view) const {
   return cause;
 }
 
-std::string GroupProbe::cause_in_members(const ClusterView& view, PartitionId id) const {
+HealthCause GroupProbe::cause_in_members(const ClusterView& view, PartitionId id) const {
   bool any = false;
   bool fenced = false;
   for (const NodeId node : members_) {
@@ -114,7 +116,7 @@ std::string GroupProbe::cause_in_members(const ClusterView& view, PartitionId id
       continue;
     any = true;
     if (!member) continue;
-    std::string cause = cause_in_member(node, *member, id, partitions_.at(id).lag(), cause_of_late_poll(view));
+    HealthCause cause = cause_in_member(node, *member, id, partitions_.at(id).lag(), cause_of_late_poll(view));
     if (!cause.empty()) return cause;
     if (const NodeId broker = view.awaited_in_vain(member->client.cluster, Lane::fetch); broker != kNobody)
       return view.cause_of_wait(node, broker, member->config.client.request_timeout);
@@ -124,7 +126,7 @@ std::string GroupProbe::cause_in_members(const ClusterView& view, PartitionId id
   return members_.size() == 1 ? "its only consumer is not running" : "none of its consumers is running";
 }
 
-std::string GroupProbe::cause_in_coordinator(const ClusterView& view) const {
+HealthCause GroupProbe::cause_in_coordinator(const ClusterView& view) const {
   const std::optional<PartitionId> home = view.image.home_of(kOffsetsTopic, group_);
   if (!home) return view.cause_of_missing(kOffsetsTopic);
   if (const Obstacle why = view.obstacle(*home)) return view.cause(*home, why);
@@ -146,31 +148,33 @@ std::string GroupProbe::cause_in_coordinator(const ClusterView& view) const {
   if (group->state != Group::State::preparing_rebalance) return {};
   for (const Group::Member& member : group->members)
     if (!member.joining)
-      return fmt::format("a rebalance waits for {} to join, for up to max.poll.interval.ms ({})", called(member.node),
-                         time_in_words(member.rebalance_timeout));
+      return {fmt::format("a rebalance waits for {} to join, for up to max.poll.interval.ms ({})", called(member.node),
+                          time_in_words(member.rebalance_timeout)),
+              kLatePollReason};
   return {};
 }
 
-std::string GroupProbe::cause_of_late_poll(const ClusterView& view) const {
+HealthCause GroupProbe::cause_of_late_poll(const ClusterView& view) const {
   const auto* member = late_member_ == kNobody ? nullptr : view.world.role(late_member_).as<Consumer>();
   if (!member) return {};
   const ConsumerSettings& settings = member->config.consumer;
-  return fmt::format(
-      "the records of one poll (max.poll.records is {}) take longer than max.poll.interval.ms ({}), so the consumer "
-      "loses its partitions",
-      settings.max_poll_records, time_in_words(settings.max_poll_interval));
+  return {fmt::format("the records of one poll (max.poll.records is {}) take longer than max.poll.interval.ms ({}), so "
+                      "the consumer "
+                      "loses its partitions",
+                      settings.max_poll_records, time_in_words(settings.max_poll_interval)),
+          kLatePollReason};
 }
 
-std::string GroupProbe::cause_of_rebalances(const ClusterView& view) const {
+HealthCause GroupProbe::cause_of_rebalances(const ClusterView& view) const {
   bool dynamic = false;
   for (const NodeId node : members_) {
     const auto* member = view.world.role(node).as<Consumer>();
     if (!member) continue;
-    if (std::string sum = poll_overrun(member->config, member->config.consumer.max_poll_records); !sum.empty())
+    if (HealthCause sum = poll_overrun_cause(member->config, member->config.consumer.max_poll_records); !sum.empty())
       return sum;
     dynamic = dynamic || member->config.consumer.instance.empty();
   }
-  if (std::string cause = cause_of_late_poll(view); !cause.empty()) return cause;
+  if (HealthCause cause = cause_of_late_poll(view); !cause.empty()) return cause;
   return fmt::format(
       "partition.assignment.strategy is not cooperative, so each rebalance takes all partitions from all members{}",
       dynamic ? ", and without group.instance.id each restart of a member causes two" : "");

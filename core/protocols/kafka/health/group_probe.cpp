@@ -1,11 +1,13 @@
 #include "core/protocols/kafka/health/group_probe.h"
 
+#include <cassert>
+
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
-#include "core/protocols/kafka/consumer.h"
-#include "core/protocols/kafka/poll_time.h"
-#include "core/protocols/kafka/share_consumer.h"
+#include "core/protocols/kafka/clients/consumer.h"
+#include "core/protocols/kafka/clients/poll_time.h"
+#include "core/protocols/kafka/groups/share_consumer.h"
 #include "core/text/plain_text.h"
 
 namespace netsplit::kafka {
@@ -32,6 +34,7 @@ bool has_records(const ClusterView& view, const Topic& topic) {
 void GroupProbe::add(NodeId node, const Role& role) {
   const auto* consumer = role.as<Consumer>();
   const auto* sharer = role.as<ShareConsumer>();
+  assert(consumer || sharer);
   shares_ = sharer != nullptr;
   members_.push_back(node);
   for (std::string& topic : split_list(sharer ? sharer->config.topics : consumer->config.consumer.topics))

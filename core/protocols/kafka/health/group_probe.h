@@ -68,14 +68,14 @@ class GroupProbe {
   const Consumer* owner_of(const ClusterView& view, PartitionId id) const;
 
   // group_causes.cpp
-  std::string cause_of_stall(const ClusterView& view, PartitionId id) const;
+  HealthCause cause_of_stall(const ClusterView& view, PartitionId id) const;
   std::string cause_in_clients(const ClusterView& view) const;
-  std::string cause_in_members(const ClusterView& view, PartitionId id) const;
-  std::string cause_in_coordinator(const ClusterView& view) const;
+  HealthCause cause_in_members(const ClusterView& view, PartitionId id) const;
+  HealthCause cause_in_coordinator(const ClusterView& view) const;
   std::string cause_of_lag(const ClusterView& view) const;
   std::string cause_of_retries(const ClusterView& view) const;
-  std::string cause_of_rebalances(const ClusterView& view) const;
-  std::string cause_of_late_poll(const ClusterView& view) const;
+  HealthCause cause_of_rebalances(const ClusterView& view) const;
+  HealthCause cause_of_late_poll(const ClusterView& view) const;
 
   std::string name_;
   std::string group_;

@@ -1,11 +1,11 @@
 #include "core/protocols/kafka/health/probe.h"
 
-#include "core/protocols/kafka/clients.h"
-#include "core/protocols/kafka/consumer.h"
+#include "core/protocols/kafka/clients/clients.h"
+#include "core/protocols/kafka/clients/consumer.h"
 #include "core/protocols/kafka/controller.h"
+#include "core/protocols/kafka/groups/share_consumer.h"
 #include "core/protocols/kafka/health/group_probe.h"
 #include "core/protocols/kafka/health/write_probe.h"
-#include "core/protocols/kafka/share_consumer.h"
 
 namespace netsplit::kafka {
 namespace {

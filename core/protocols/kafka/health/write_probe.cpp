@@ -2,11 +2,11 @@
 
 #include <fmt/format.h>
 
-#include "core/protocols/kafka/consumer.h"
-#include "core/protocols/kafka/poll_time.h"
-#include "core/protocols/kafka/producer.h"
-#include "core/protocols/kafka/producer_driver.h"
-#include "core/protocols/kafka/shop.h"
+#include "core/protocols/kafka/clients/consumer.h"
+#include "core/protocols/kafka/clients/poll_time.h"
+#include "core/protocols/kafka/clients/producer.h"
+#include "core/protocols/kafka/clients/producer_driver.h"
+#include "core/protocols/kafka/clients/shop.h"
 #include "core/protocols/parts/quorum_loss.h"
 #include "core/protocols/parts/service/service.h"
 #include "core/protocols/parts/service/step_text.h"

@@ -3,9 +3,9 @@
 #include <string>
 #include <vector>
 
+#include "core/protocols/kafka/clients/producer_client.h"
+#include "core/protocols/kafka/clients/writers.h"
 #include "core/protocols/kafka/health/cluster_view.h"
-#include "core/protocols/kafka/producer_client.h"
-#include "core/protocols/kafka/writers.h"
 
 namespace netsplit::kafka {
 

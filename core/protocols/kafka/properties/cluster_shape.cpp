@@ -6,6 +6,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "core/protocols/kafka/clients/writers.h"
 #include "core/protocols/kafka/properties/config.h"
 #include "core/protocols/kafka/properties/translation.h"
 #include "core/protocols/kafka/types.h"
@@ -27,8 +28,9 @@ void shape_servers(Owners owners, std::string_view what, std::int64_t count, std
   std::vector<PropertyReader> entries = property_readers(tree);
   std::erase_if(entries, [&](const PropertyReader& r) { return r.owners != owners; });
   if (entries.size() != 1)
-    return add_comment(into, kDoubtComment,
-                       fmt::format("the scenario's {} are not one entry, so they keep their number and zones", what));
+    return add_notes(into,
+                     {{ImportNote::Kind::unsupported,
+                       fmt::format("the scenario's {} are not one entry, so they keep their number and zones", what)}});
   const PropertyReader& entry = entries.front();
   const std::string path = entry.config.path.substr(0, entry.config.path.rfind('/'));
   const auto before = static_cast<std::int64_t>(count_of_nodes(entry.nodes));
@@ -43,13 +45,9 @@ void shape_servers(Owners owners, std::string_view what, std::int64_t count, std
   if (zones == 0 || count > std::int64_t{kMostServers}) return;
   std::vector<std::string> names;
   for (std::int64_t i = 0; i < count; ++i) names.push_back(fmt::format("\"z{}\"", i * zones / count + 1));
-  if (!json_at(into.scenario, path + "/zone").empty()) {
-    into.scenario = without_json(into.scenario, path + "/zone");
-    into.changes.push_back({path + "/zone", {}});
-  }
+  into.remove(path + "/zone");
   set_or_refuse(into, path + "/zones", fmt::format("[{}]", fmt::join(names, ", ")));
-  assume(into,
-         "Brokers and controllers are spread evenly over the zones. To change their number, state netsplit.zones.");
+  into.assume("even-zones");
 }
 
 /// Sends the scenario's clients and faults to another topic.
@@ -71,7 +69,7 @@ std::string with_topic_settings(std::string json, const SettingsFile& topic, Imp
   const auto values = values_of(topic.properties, kOfBrokers);
   for (const PropertyValue& value : std::get<std::vector<PropertyValue>>(values)) {
     const bool too_many = value.option == "num.partitions" && value.number > kMostPartitionsOfTopic;
-    if (too_many) assume(into, fmt::format("A topic has at most {} partitions here.", kMostPartitionsOfTopic));
+    if (too_many) into.note(fmt::format("A topic has at most {} partitions here.", kMostPartitionsOfTopic));
     json = with_json(json, path_to("", name_in_topic(value.option)),
                      too_many ? std::to_string(kMostPartitionsOfTopic) : value.json);
   }
@@ -86,39 +84,32 @@ std::vector<SettingsFile> topics_to_run(const Inputs& inputs, Imported& into) {
         std::find_if(kinds.begin(), kinds.end(), [&](const auto& kind) { return are_alike(kind, topic); });
     const bool in_scenario = into.scenario.find(quoted_json(topic.topic)) != std::string::npos;
     if (same != kinds.end() && !in_scenario)
-      assume(into, fmt::format("The topic {} stands for those with the same copies and guarantees.",
-                               one_line(same->topic, 60)));
+      into.assume("alike-topics", {same->topic}, same->topic);
     else if (kinds.size() < kMostKindsOfTopics)
       kinds.push_back(std::move(topic));
     else
-      add_comment(into, kDoubtComment,
-                  fmt::format("only the first {} kinds of topics are in the run", kMostKindsOfTopics));
+      add_notes(into, {{ImportNote::Kind::unsupported,
+                        fmt::format("only the first {} kinds of topics are in the run", kMostKindsOfTopics)}});
   }
   return kinds;
 }
 
 }  // namespace
 
-void assume(Imported& into, std::string sentence) {
-  if (!has(into.assumed, sentence)) into.assumed.push_back(std::move(sentence));
-}
-
-void set_or_refuse(Imported& into, const std::string& path, const std::string& json) {
-  if (!into.set(path, json))
-    refuse(path, "found a scenario that has no room for this, expected a shorter one, or fewer settings");
-}
-
 void shape_cluster(const Inputs& inputs, Imported& into) {
   shape_servers(kOfServers & ~kOfBrokers, "controllers", inputs.controllers, inputs.zones, into);
   shape_servers(kOfBrokers, "brokers", inputs.brokers, inputs.zones, into);
-  if (!inputs.process_time) return;
+  if (inputs.brokers == 0 || stated_value(into.overrides, "brokers")) into.assume("brokers");
+  if (stated_value(into.overrides, "zones")) into.assume("zones");
   const auto tree = JsonTree::parse(into.scenario);
   for (const PropertyReader& reader : property_readers(tree)) {
     if ((reader.owners & kOfConsumers) == 0) continue;
+    if (!inputs.process_time || stated_value(into.overrides, "process.time")) into.assume("process.time");
+    if (!inputs.process_time) return;
     set_or_refuse(into, path_to(reader.config.path, "processing"), quoted_json(format_duration(*inputs.process_time)));
     into.taken.push_back(reader.nodes + ": processing");
   }
-  add_comment(into, kProcessTimeComment, {});
+  if (inputs.process_time) add_notes(into, {{ImportNote::Kind::processing_stated}});
 }
 
 void add_topics(const Inputs& inputs, Imported& into) {
@@ -126,8 +117,8 @@ void add_topics(const Inputs& inputs, Imported& into) {
   if (topics.empty()) return;
   const auto tree = JsonTree::parse(into.scenario);
   // Clients that the importer cannot send elsewhere, such as request steps, name their topic.
-  const bool first_import =
-      into.scenario.find(kTopicComment) == std::string::npos && into.scenario.find("\"publish\"") == std::string::npos;
+  const bool first_import = noted(property_readers(tree), ImportNote::Kind::topic).empty() &&
+                            written_publishes(std::get<JsonTree>(tree)).empty();
   for (const PropertyReader& reader : property_readers(tree)) {
     if (reader.owners != kOfBrokers) continue;
     const std::string path = path_to(reader.config.path, "topics");
@@ -154,8 +145,9 @@ void add_topics(const Inputs& inputs, Imported& into) {
     std::vector<std::string_view> keys;
     for (const Property& p : topic.properties) keys.push_back(name_in_topic(p.key));
     into.taken.push_back(fmt::format("topic {}: {}", one_line(topic.topic, 60), fmt::join(keys, ", ")));
-    add_comment(into, kTopicComment, topic.topic);
-    add_comment(into, imported_comment(topic.properties), {});
+    std::vector<ImportNote> notes{{ImportNote::Kind::topic, topic.topic}};
+    for (const Property& p : topic.properties) notes.push_back({ImportNote::Kind::imported, p.key, as_number(p.line)});
+    add_notes(into, notes);
   }
 }
 

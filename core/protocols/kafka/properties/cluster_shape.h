@@ -7,10 +7,6 @@
 // What files change in a scenario besides the settings of its nodes. All of these may refuse (core/text/refusal.h).
 namespace netsplit::kafka {
 
-/// Adds a sentence to the report, once.
-void assume(Imported& into, std::string sentence);
-void set_or_refuse(Imported& into, const std::string& path, const std::string& json);
-
 /// Sets the numbers of brokers and controllers, their zones, and the consumers' time for a record.
 void shape_cluster(const Inputs& inputs, Imported& into);
 /// Lists the files' topics at the brokers. The first takes the place of a scenario's only topic.

@@ -81,7 +81,7 @@ std::vector<SettingsFile> read_command_output(std::string_view text) {
     } else if (is_configs_heading(line)) {
       files.push_back(topic_file(word_after(line, "for topic "), FileForm::command_output));
       of_other_entity = files.back().topic.empty() && line.find("for broker") == std::string_view::npos;
-      if (of_other_entity) files.back().doubts.emplace_back("the settings of users, clients and groups are not read");
+      if (of_other_entity) files.back().caveats.emplace_back("the settings of users, clients and groups are not read");
       if (!of_other_entity) add_described_list(files.back(), word_after(line, " are"), number);
     } else if (const std::size_t end = line.find(" sensitive="); end != std::string_view::npos && !of_other_entity) {
       if (files.empty())

@@ -99,8 +99,8 @@ SettingsFile settings_of_service(const Yaml& service, const KafkaImage& image, s
     const bool cfg = p.written.starts_with("KAFKA_CFG_");
     const bool ignored = cfg ? image.of_confluent || image.of_apache || image.of_wurstmeister : image.bitnami;
     if (ignored && modelled_by(p.key) != 0) {
-      file.doubts.push_back(fmt::format("the image does not take {} from a variable {} KAFKA_CFG_", p.key,
-                                        cfg ? "that begins with" : "without"));
+      file.caveats.push_back(fmt::format("the image does not take {} from a variable {} KAFKA_CFG_", p.key,
+                                         cfg ? "that begins with" : "without"));
       continue;
     }
     if (file.opening.line == 0 || cfg)
@@ -132,7 +132,7 @@ void count_servers(const Yaml& service, const KafkaImage& image, SettingsFile& f
     return matches_any("listeners advertised.listeners process.roles node.id broker.id zookeeper.connect", p.key);
   };
   if (!bare && std::none_of(file.properties.begin(), file.properties.end(), starts)) {
-    file.assumed.emplace_back("A Compose service without an id or a listener does not tell the number of brokers.");
+    file.notes.emplace_back("A Compose service without an id or a listener does not tell the number of brokers.");
     return;
   }
   const std::string scale = yaml_at(service, "scale").text + yaml_at(service, "deploy.replicas").text;
@@ -153,7 +153,7 @@ void note_other_sources(const Yaml& service, SettingsFile& file) {
   if (yaml_at(service, "env_file").shape != Yaml::Shape::null ||
       yaml_at(service, "extends").shape != Yaml::Shape::null || mentions("command", "--override") ||
       mentions("volumes", "server.properties") || mentions("volumes", "/mnt/shared/config"))
-    file.doubts.emplace_back(
+    file.caveats.emplace_back(
         "a broker also gets settings from env_file, extends, --override or a mounted file, which are not read");
 }
 
@@ -166,7 +166,7 @@ void note_differences(std::vector<SettingsFile>& servers) {
         return other.pool.brokers > 0 && (!same || same->value != p.value);
       };
       if (file.pool.brokers > 0 && modelled_by(p.key) != 0 && std::any_of(servers.begin(), servers.end(), differs))
-        file.doubts.push_back(fmt::format("the brokers differ in {}, and the run gives one value to all", p.key));
+        file.caveats.push_back(fmt::format("the brokers differ in {}, and the run gives one value to all", p.key));
     }
 }
 
@@ -193,10 +193,10 @@ std::vector<SettingsFile> read_compose(const Yaml& document) {
   }
   if (files.empty()) return files;
   note_differences(files);
-  files.front().assumed.emplace_back("Of a Compose file, only the variables of Kafka's servers are read.");
-  if (sets_clients) files.front().doubts.emplace_back("another service sets acks or idempotence, which is not read");
+  files.front().notes.emplace_back("Of a Compose file, only the variables of Kafka's servers are read.");
+  if (sets_clients) files.front().caveats.emplace_back("another service sets acks or idempotence, which is not read");
   if (creates_topics)
-    files.front().doubts.emplace_back(
+    files.front().caveats.emplace_back(
         "another service creates topics by a command, which is not read; add the output of kafka-topics --describe in "
         "its place");
   files.insert(files.end(), topics.begin(), topics.end());

@@ -16,18 +16,34 @@
 namespace netsplit::kafka {
 namespace {
 
-constexpr std::string_view kImportedComment = "# imported: ";
-constexpr std::string_view kOverriddenComment = "# overridden: ";
-constexpr std::string_view kMisplacedComment = "# misplaced: ";
-constexpr std::string_view kUnusableComment = "# unusable: ";
+// Both are in the order of ImportNote::Kind.
+constexpr std::array<std::string_view, 8> kNoteKinds{"imported",    "overridden", "misplaced",         "unusable",
+                                                     "unsupported", "topic",      "processing_stated", "drill"};
+constexpr std::array<std::string_view, 8> kReleasedComments{
+    "# imported: ", "# overridden: ", "# misplaced: ",          "# unusable: ",
+    "# doubt: ",    "# topic: ",      "# processing is stated", "# drill"};
+constexpr std::size_t kLongestNoteSubject = 200;
 
-/// The items of all comments with this beginning.
-std::vector<std::string> items_in_comments(const PendingOptions& config, std::string_view beginning) {
-  std::vector<std::string> items;
-  for (const std::string& line : property_texts(config))
-    if (line.starts_with(beginning))
-      for (std::string& item : split_list(line.substr(beginning.size()))) items.push_back(std::move(item));
-  return items;
+/// The notes that an earlier release wrote as this line, such as "# imported: acks:1, linger.ms:2".
+std::vector<ImportNote> notes_in_comment(const std::string& line) {
+  std::vector<ImportNote> notes;
+  for (std::size_t i = 0; i < kReleasedComments.size(); ++i) {
+    if (!line.starts_with(kReleasedComments[i])) continue;
+    const auto kind = static_cast<ImportNote::Kind>(i);
+    const std::string rest = line.substr(kReleasedComments[i].size());
+    if (kind >= ImportNote::Kind::unsupported) return {{kind, rest}};
+    for (const std::string& item : split_list(rest))
+      notes.push_back(
+          {kind, item.substr(0, item.find(':')), whole_number_in(item.substr(item.find(':') + 1)).value_or(0)});
+  }
+  return notes;
+}
+
+void declare_note(Options& o) {
+  ImportNote note;
+  o.one_of("note", note.kind, kNoteKinds, "What was found out.");
+  o.text("subject", note.subject, kLongestText, "The setting or the topic, or what is not supported.");
+  o.integer("line", note.line, 0, kLongestText, "The line of an imported setting in its file.");
 }
 
 template <class T>
@@ -191,34 +207,35 @@ std::vector<Property> properties_of(const PendingOptions& config) {
   return properties;
 }
 
-std::string imported_comment(std::span<const Property> lines) {
-  std::vector<std::string> items;
-  for (const Property& p : lines) items.push_back(fmt::format("{}:{}", p.key, p.line));
-  return fmt::format("{}{}", kImportedComment, fmt::join(items, ", "));
+std::vector<ImportNote> notes_of(const PendingOptions& config) {
+  std::vector<ImportNote> notes;
+  for (const std::string& line : property_texts(config))
+    for (ImportNote& note : notes_in_comment(line)) notes.push_back(std::move(note));
+  const auto list = json_field(config.json, kNotesOption);
+  if (!list) return notes;
+  const std::string path = path_to(config.path, kNotesOption);
+  expect_kind(*list, path, Json::Kind::array, "an array of notes");
+  list->for_each([&](Json item) {
+    const auto text = [&](std::string_view name) {
+      const auto field = json_field(item, name);
+      return std::string(field ? field->text() : "");
+    };
+    const auto kind = std::find(kNoteKinds.begin(), kNoteKinds.end(), text("note").empty() ? "imported" : text("note"));
+    if (kind == kNoteKinds.end())
+      refuse(path, fmt::format("found the note {}, expected {}", in_quotes(text("note")),
+                               check_choice(text("note"), kNoteKinds)));
+    notes.push_back({static_cast<ImportNote::Kind>(kind - kNoteKinds.begin()), text("subject"),
+                     whole_number_in(text("line")).value_or(0)});
+  });
+  return notes;
 }
 
-std::vector<std::string> imported_keys(const PendingOptions& config) {
-  std::vector<std::string> keys = items_in_comments(config, kImportedComment);
-  for (std::string& key : keys) key = key.substr(0, key.find(':'));
-  return keys;
-}
-
-std::string overridden_comment(std::string_view key) { return fmt::format("{}{}", kOverriddenComment, key); }
-
-std::vector<std::string> overridden_keys(const PendingOptions& config) {
-  return items_in_comments(config, kOverriddenComment);
-}
-
-std::string misplaced_comment(std::string_view key) { return fmt::format("{}{}", kMisplacedComment, key); }
-
-std::vector<std::string> misplaced_keys(const PendingOptions& config) {
-  return items_in_comments(config, kMisplacedComment);
-}
-
-std::string unusable_comment(std::string_view key) { return fmt::format("{}{}", kUnusableComment, key); }
-
-std::vector<std::string> unusable_keys(const PendingOptions& config) {
-  return items_in_comments(config, kUnusableComment);
+std::vector<std::string> noted(std::span<const PropertyReader> readers, ImportNote::Kind kind) {
+  std::vector<std::string> subjects;
+  for (const PropertyReader& reader : readers)
+    for (const ImportNote& note : notes_of(reader.config))
+      if (note.kind == kind) subjects.push_back(one_line(note.subject, kLongestNoteSubject));
+  return subjects;
 }
 
 std::size_t count_of_nodes(std::string_view name) {
@@ -232,34 +249,41 @@ std::size_t count_of_nodes(std::string_view name) {
   return std::max(number_at_end(name), first) - first + 1;
 }
 
-std::string json_of_lines(std::span<const std::string> lines) {
-  JsonText list;
-  list.array();
-  for (const std::string& line : lines) list.put({}, line);
-  return spaced_json(std::move(list.end()).take());
+void set_or_refuse(Imported& into, const std::string& path, const std::string& json) {
+  if (!into.set(path, json))
+    refuse(path, "found a scenario that has no room for this, expected a shorter one, or fewer settings");
 }
 
-void add_comment(Imported& into, std::string_view beginning, std::string_view rest) {
+void store_notes(const PendingOptions& config, std::span<const ImportNote> notes, std::vector<std::string> lines,
+                 Imported& into) {
+  std::erase_if(lines, [](const std::string& line) { return !notes_in_comment(line).empty(); });
+  if (lines != property_texts(config)) {
+    for (std::string& line : lines) line = quoted_json(line);
+    set_or_refuse(into, path_to(config.path, kPropertiesOption), fmt::format("[{}]", fmt::join(lines, ", ")));
+  }
+  if (notes.empty()) return into.remove(path_to(config.path, kNotesOption));
+  JsonText list;
+  list.array();
+  for (const ImportNote& note : notes) {
+    list.object().put("note", kNoteKinds[static_cast<std::size_t>(note.kind)]);
+    if (!note.subject.empty()) list.put("subject", one_line(note.subject, kLongestNoteSubject));
+    if (note.line > 0) list.put("line", note.line);
+    list.end();
+  }
+  set_or_refuse(into, path_to(config.path, kNotesOption), spaced_json(std::move(list.end()).take()));
+}
+
+void add_notes(Imported& into, const std::vector<ImportNote>& added) {
   const auto tree = JsonTree::parse(into.scenario);
   const std::vector<PropertyReader> readers = property_readers(tree);
   if (readers.empty()) return;
   const auto brokers =
       std::find_if(readers.begin(), readers.end(), [](const auto& r) { return r.owners == kOfBrokers; });
   const PendingOptions& config = (brokers != readers.end() ? *brokers : readers.front()).config;
-  std::vector<std::string> lines = property_texts(config);
-  std::string comment = std::string(beginning) + one_line(rest, 200);
-  if (has(lines, comment)) return;
-  lines.push_back(std::move(comment));
-  if (!into.set(path_to(config.path, kPropertiesOption), json_of_lines(lines)))
-    refuse(config.path, "found a scenario that has no room for more, expected a shorter one");
-}
-
-std::vector<std::string> comments_after(std::span<const PropertyReader> readers, std::string_view beginning) {
-  std::vector<std::string> found;
-  for (const PropertyReader& reader : readers)
-    for (const std::string& line : property_texts(reader.config))
-      if (line.starts_with(beginning)) found.push_back(one_line(line.substr(beginning.size()), 200));
-  return found;
+  std::vector<ImportNote> notes = notes_of(config);
+  for (const ImportNote& note : added)
+    if (!has(notes, note)) notes.push_back(note);
+  store_notes(config, notes, property_texts(config), into);
 }
 
 std::vector<std::string_view> refused_by_group_protocol(const PropertyReader& reader) {
@@ -285,6 +309,8 @@ bool visit_with_properties(std::string_view role, RoleDraft& draft, const Pendin
   if (!o.reading())
     o.text(kPropertiesOption, declared, kLongestText,
            "The text of a .properties file, or an array of its lines. The other options win over it.");
+  o.items(kNotesOption, kLongestText, &declare_note,
+          "What an import has found out about your files. It changes no run.");
   return true;
 }
 
@@ -294,10 +320,9 @@ std::optional<std::string> property_origin(std::string_view role, const PendingO
   if (owners == 0) return std::nullopt;
   if (json_field(config.json, option)) {
     std::optional<std::string> origin;
-    const std::string beginning = std::string(option) + ':';
-    for (const std::string& item : items_in_comments(config, kImportedComment))
-      if (item.starts_with(beginning) && is_digits(item.substr(beginning.size())))
-        origin = fmt::format("line {} of the imported file, {}", item.substr(beginning.size()), option);
+    for (const ImportNote& note : notes_of(config))
+      if (note.kind == ImportNote::Kind::imported && note.subject == option)
+        origin = imported_place(static_cast<std::size_t>(note.line), option);
     return origin;
   }
   for (const PropertyValue& value : property_values(owners, config))

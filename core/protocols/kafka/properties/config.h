@@ -33,37 +33,39 @@ std::vector<std::string> property_texts(const PendingOptions& config);
 /// The same as settings. Refuses bad syntax.
 std::vector<Property> properties_of(const PendingOptions& config);
 
-/// A comment in "properties" with which the importer notes the options that came from a user's file, and their lines there.
-std::string imported_comment(std::span<const Property> lines);
-/// The keys in all such comments.
-std::vector<std::string> imported_keys(const PendingOptions& config);
+/// What an import has found out, and the settings in the scenario no longer show. A config keeps these under kNotesOption.
+struct ImportNote {
+  enum class Kind : std::uint8_t {
+    imported,     ///< The option came from this line of a user's file.
+    overridden,   ///< A later file has replaced a value of the key that gives up a guarantee.
+    misplaced,    ///< The key is another role's, so Kafka ignores it in this role's file.
+    unusable,     ///< Kafka does not start with the key's value; see is_unusable.
+    unsupported,  ///< The subject is a clause about what could change any answer.
+    topic,        ///< The topic came from a file.
+    processing_stated,
+    drill,  ///< The faults are chosen for the weaknesses of settings.
+  };
+  Kind kind = Kind::imported;
+  std::string subject = {};
+  std::int64_t line = 0;
+  bool operator==(const ImportNote&) const = default;
+};
+inline constexpr std::string_view kNotesOption = "properties_notes";
 
-/// A comment that notes a value of this key which gives up a guarantee, and which a later file has replaced.
-std::string overridden_comment(std::string_view key);
-/// The keys in all such comments.
-std::vector<std::string> overridden_keys(const PendingOptions& config);
+/// Includes those that earlier releases wrote as comments in "properties". Refuses anything that is no note.
+std::vector<ImportNote> notes_of(const PendingOptions& config);
+/// The subjects of all notes of this kind.
+std::vector<std::string> noted(std::span<const PropertyReader> readers, ImportNote::Kind kind);
+inline std::vector<std::string> noted(const PropertyReader& reader, ImportNote::Kind kind) {
+  return noted(std::span(&reader, 1), kind);
+}
+/// Replaces a config's notes and the lines of its "properties". This and the next two refuse if the scenario has no room.
+void store_notes(const PendingOptions& config, std::span<const ImportNote> notes, std::vector<std::string> lines,
+                 Imported& into);
+/// Adds notes to the first brokers, each once.
+void add_notes(Imported& into, const std::vector<ImportNote>& added);
+void set_or_refuse(Imported& into, const std::string& path, const std::string& json);
 
-/// A comment that notes a key of another role in this role's file, which Kafka ignores there.
-std::string misplaced_comment(std::string_view key);
-/// The keys in all such comments.
-std::vector<std::string> misplaced_keys(const PendingOptions& config);
-
-/// A comment that notes a key with whose value Kafka does not start; see is_unusable.
-std::string unusable_comment(std::string_view key);
-/// The keys in all such comments.
-std::vector<std::string> unusable_keys(const PendingOptions& config);
-
-// The beginnings of other comments in "properties".
-inline constexpr std::string_view kDoubtComment = "# doubt: ";  ///< a clause about what could change any answer
-inline constexpr std::string_view kTopicComment = "# topic: ";  ///< one that came from a file
-inline constexpr std::string_view kProcessTimeComment = "# processing is stated";
-inline constexpr std::string_view kDrillComment = "# drill";  ///< the faults are chosen for the weaknesses of settings
-
-/// Adds a comment to the first brokers, once. Refuses if the scenario has no room.
-void add_comment(Imported& into, std::string_view beginning, std::string_view rest);
-/// What follows this beginning in all comments.
-std::vector<std::string> comments_after(std::span<const PropertyReader> readers, std::string_view beginning);
-std::string json_of_lines(std::span<const std::string> lines);
 /// Of a name such as "b1" or "b1..b3".
 std::size_t count_of_nodes(std::string_view name);
 

@@ -10,7 +10,7 @@
 #include "core/base/ascii.h"
 #include "core/protocols/kafka/properties/lookup.h"
 #include "core/protocols/kafka/properties/translation.h"
-#include "core/protocols/named_file.h"
+#include "core/text/document.h"
 #include "core/text/refusal.h"
 
 namespace netsplit::kafka {
@@ -112,13 +112,9 @@ std::string with_plain_spaces(std::string_view text) {
 std::vector<SettingsFile> files_in_yaml(std::string text) {
   // Maven fills in values such as @project.version@, which are no YAML.
   for (std::size_t at = 0; (at = text.find(": @", at)) != std::string::npos;) text[at + 2] = '_';
-  std::vector<Yaml> documents;
-  std::vector<std::string> repeated_keys;
-  if (const auto error = parse_yaml(text, documents, &repeated_keys, YamlBooleans::strict)) {
-    const std::size_t colon = error->starts_with("line ") ? error->find(": ") : std::string::npos;
-    refuse(colon == std::string::npos ? "" : error->substr(0, colon),
-           error->substr(colon == std::string::npos ? 0 : colon + 2));
-  }
+  const Document parsed = Document::yaml(text, {.booleans = YamlBooleans::strict, .allows_repeated_keys = true});
+  if (parsed.error) throw Refusal{parsed.error->input_error()};
+  const std::vector<Yaml>& documents = parsed.values;
   if (has_only_strimzi(documents)) return read_strimzi(documents);
   std::vector<SettingsFile> files;
   if (documents.size() == 1) files = read_compose(documents.front());
@@ -223,9 +219,8 @@ bool is_log_of_settings(std::string_view text) {
 bool is_nested_yaml(std::string_view text) { return first_nested(file_lines(text)) != nullptr; }
 
 bool is_strimzi_file(std::string_view text) {
-  std::vector<Yaml> documents;
-  std::vector<std::string> repeated_keys;
-  return !parse_yaml(text, documents, &repeated_keys, YamlBooleans::strict) && has_only_strimzi(documents);
+  const Document parsed = Document::yaml(text, {.booleans = YamlBooleans::strict, .allows_repeated_keys = true});
+  return !parsed.error && has_only_strimzi(parsed.values);
 }
 
 bool is_blank_file(std::string_view text) { return file_lines(text).empty(); }
@@ -240,9 +235,8 @@ std::string file_name_of_topic(std::string_view topic) {
   return fmt::format("{}{}{}", kTopicFileBeginning, topic, kTopicFileEnding);
 }
 
-std::vector<SettingsFile> settings_files_in(std::string_view text) {
+std::vector<SettingsFile> settings_files_in(std::string_view text, std::string_view name) {
   const std::vector<FileLine> lines = file_lines(text);
-  const std::string_view name = file_name_in(text);
   const FileLine* nested = first_nested(lines);
   const bool spring = has_line_with(lines, "spring.kafka.") || has_line_with(lines, "spring.profiles.active") ||
                       has_line_with(lines, "spring.cloud.stream.kafka.");
@@ -253,7 +247,7 @@ std::vector<SettingsFile> settings_files_in(std::string_view text) {
   } else if (const std::string plain = with_plain_spaces(text); is_command_output(plain)) {
     files = read_command_output(plain);
   } else if (nested || json || (spring && (name.ends_with(".yml") || name.ends_with(".yaml")))) {
-    files = files_in_yaml(json ? plain.substr(0, plain.rfind(kFileNameComment)) : plain);
+    files = files_in_yaml(plain);
     if (files.empty())
       refuse(
           fmt::format("line {}", nested ? nested->number : 1),
@@ -266,7 +260,7 @@ std::vector<SettingsFile> settings_files_in(std::string_view text) {
     std::erase_if(loose.properties, [](const Property& p) { return modelled_by(p.key) == 0; });
     if (!loose.properties.empty()) {
       files.push_back({.form = FileForm::spring_properties});
-      files.back().doubts.push_back(
+      files.back().caveats.push_back(
           fmt::format("{} is outside spring.kafka, where Spring ignores it", loose.properties.front().key));
     }
   } else {

@@ -26,7 +26,7 @@ inline constexpr std::string_view kReplacesComment = "# These settings replace t
 std::string file_name_of_topic(std::string_view topic);
 
 /// Refuses a text in no known form, or with bad syntax (core/text/refusal.h). Lines that may be parts of a secret get the key "?".
-/// The text may end in its name (core/protocols/named_file.h).
-std::vector<SettingsFile> settings_files_in(std::string_view text);
+/// `name`, without folders, can say whose settings they are.
+std::vector<SettingsFile> settings_files_in(std::string_view text, std::string_view name = {});
 
 }  // namespace netsplit::kafka

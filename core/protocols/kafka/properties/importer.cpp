@@ -11,9 +11,10 @@
 
 #include "core/base/ascii.h"
 #include "core/base/label.h"
+#include "core/protocols/kafka/properties/assumptions.h"
+#include "core/protocols/kafka/properties/caveats.h"
 #include "core/protocols/kafka/properties/cluster_shape.h"
 #include "core/protocols/kafka/properties/config.h"
-#include "core/protocols/kafka/properties/doubts.h"
 #include "core/protocols/kafka/properties/file_forms.h"
 #include "core/protocols/kafka/properties/translation.h"
 #include "core/protocols/kafka/properties/unused.h"
@@ -44,13 +45,16 @@ using GivenOptions = std::map<std::string, std::string>;
 /// Gives the lines of one file to the readers of a scenario.
 class PropertyRouter {
  public:
-  PropertyRouter(Imported& into, GivenOptions& given, std::vector<PropertyReader> readers, Owners file)
+  PropertyRouter(Imported& into, GivenOptions& given, std::vector<PropertyReader> readers, Owners file,
+                 std::string_view name)
       : into_(into),
         given_(given),
         readers_(std::move(readers)),
         file_(file),
+        name_(name),
         taken_(readers_.size()),
-        names_(readers_.size()) {}
+        names_(readers_.size()),
+        notes_(readers_.size()) {}
 
   /// The roles for which the file sets this key, whether they model it or not.
   Owners meant_for(std::string_view key) const {
@@ -64,25 +68,27 @@ class PropertyRouter {
     const std::vector<std::size_t> takers = readers_of(modelled_by(value.from.key) & meant_for(value.from.key));
     if (takers.empty()) return keep_name(value.from);
     std::string json = value.json;
+    const std::string option(value.option);
+    const FileLocation place{name_, value.from.line};
     const bool several = takers.size() > 1 || readers_[takers.front()].nodes.find("..") != std::string::npos;
     if (several && is_unique_to_node(value.option) && !value.from.value.empty() &&
         json.find("{node}") == std::string::npos) {
       json.insert(json.size() - 1, "-{node}");
-      assume(into_, fmt::format("Each node adds its number to {}, which must be unique.", value.option));
+      into_.assume("unique-ids", {option}, option).place = place;
     }
     // One broker's file doesn't tell the racks of the others.
     const bool by_zone = several && value.option == "broker.rack" && !value.from.value.empty();
-    if (by_zone)
-      assume(into_, "Each broker's broker.rack is its zone in the scenario. Those without a zone share a rack.");
+    if (by_zone) into_.assume("rack-is-zone").place = place;
     for (const std::size_t i : takers) {
       const std::string& zone = readers_[i].zone;
       const std::string path = path_to(readers_[i].config.path, value.option);
       set_or_refuse(into_, path, by_zone && !zone.empty() ? quoted_json(zone) : json);
       taken_[i].push_back(value.from);
+      notes_[i].push_back({ImportNote::Kind::imported, value.from.key, as_number(value.from.line)});
       const std::string earlier = std::exchange(given_[path], json);
       if (earlier.empty() || earlier == json || replaces) continue;
-      assume(into_, fmt::format("The files differ in {}, and the last one counts.", value.option));
-      if (is_risky_value(value.option, earlier)) names_[i].push_back(overridden_comment(value.option));
+      into_.assume("last-file-counts", {option}, option).place = place;
+      if (is_risky_value(value.option, earlier)) notes_[i].push_back({ImportNote::Kind::overridden, option});
     }
   }
 
@@ -99,13 +105,13 @@ class PropertyRouter {
   void note_misplaced(const Property& property) {
     for (const Owners owners : {file_ & kOfBrokers, file_, kOfAll})
       if (const std::vector<std::size_t> found = readers_of(owners); !found.empty())
-        return names_[found.front()].push_back(misplaced_comment(displayable_key(property)));
+        return notes_[found.front()].push_back({ImportNote::Kind::misplaced, std::string(displayable_key(property))});
   }
 
   void note_unusable(const Property& property) {
     const Owners meant = meant_for(property.key);
     for (const std::size_t i : readers_of((meant & kOfBrokers) != 0 ? kOfBrokers : meant))
-      names_[i].push_back(unusable_comment(property.key));
+      notes_[i].push_back({ImportNote::Kind::unusable, property.key});
   }
 
   /// `file`: its lines replace the unusable values of earlier files. `repeats`: it is one of several services.
@@ -117,18 +123,21 @@ class PropertyRouter {
         std::string line = fmt::format("{}: {}", readers_[i].nodes, fmt::join(keys, ", "));
         if (taken_[i].front().line == 0) line += " (by default)";
         if (!repeats || !has(into_.taken, line)) into_.taken.push_back(std::move(line));
-        names_[i].insert(names_[i].begin(), imported_comment(taken_[i]));
       }
-      if (names_[i].empty()) continue;
+      if (names_[i].empty() && notes_[i].empty()) continue;
+      std::vector<ImportNote> notes = notes_of(readers_[i].config);
       std::vector<std::string> lines = property_texts(readers_[i].config);
       for (const Property& property : file)
-        if ((meant_for(property.key) & readers_[i].owners) != 0) std::erase(lines, unusable_comment(property.key));
+        if ((meant_for(property.key) & readers_[i].owners) != 0)
+          std::erase(notes, ImportNote{ImportNote::Kind::unusable, property.key});
       // Of two lines with one key, the later one counts.
       for (const std::string& name : names_[i]) {
         std::erase(lines, name);
         lines.push_back(name);
       }
-      set_or_refuse(into_, path_to(readers_[i].config.path, kPropertiesOption), json_of_lines(lines));
+      std::erase_if(notes, [&](const ImportNote& note) { return has(notes_[i], note); });
+      notes.insert(notes.end(), notes_[i].begin(), notes_[i].end());
+      store_notes(readers_[i].config, notes, std::move(lines), into_);
     }
   }
 
@@ -144,8 +153,10 @@ class PropertyRouter {
   GivenOptions& given_;
   std::vector<PropertyReader> readers_;
   Owners file_;
+  std::string name_;                             ///< of the file
   std::vector<std::vector<Property>> taken_;     ///< by reader
   std::vector<std::vector<std::string>> names_;  ///< lines without their values, by reader
+  std::vector<std::vector<ImportNote>> notes_;   ///< by reader
 };
 
 /// For the forms of translation.h.
@@ -159,7 +170,7 @@ Importer::Match recognise_translated(std::string_view text) {
     Match match = Match::no;
     for (const SettingsFile& file : settings_files_in(text))
       if (file.form != FileForm::properties)
-        match = std::max(match, file.owners != 0 || !file.doubts.empty() ? Match::certain : Match::likely);
+        match = std::max(match, file.owners != 0 || !file.caveats.empty() ? Match::certain : Match::likely);
     return match;
   } catch (const Refusal&) {
     // As manifests, these would be refused for having no workload, which hides the real mistake.
@@ -187,7 +198,8 @@ Importer::Match recognise_properties(std::string_view file) {
   }
   const auto any_line = [&](const auto& test) { return std::any_of(lines->begin(), lines->end(), test); };
   const bool yaml = is_nested_yaml(text);
-  if (yaml && any_line([](const Property& p) { return p.key == "nodes"; })) return Match::no;  // a scenario
+  // A scenario, or a Compose file without a broker, whose health checks have `retries` too.
+  if (yaml && any_line([](const Property& p) { return p.key == "nodes" || p.key == "services"; })) return Match::no;
   const auto known = std::count_if(lines->begin(), lines->end(), [](const auto& p) { return known_to(p.key) != 0; });
   // Other files may contain such lines, as a ConfigMap does.
   if (known > 0) return !yaml && known > 1 && 2 * known > std::ssize(*lines) ? Match::certain : Match::likely;
@@ -214,7 +226,7 @@ void check_group_protocol(const std::vector<Property>& properties, std::string_v
       if (line == properties.end())
         line = std::find_if(properties.begin(), properties.end(),
                             [](const Property& p) { return p.key == "group.protocol"; });
-      if (line == properties.end() || !has(imported_keys(reader.config), std::string(key))) continue;
+      if (line == properties.end() || !has(noted(reader, ImportNote::Kind::imported), std::string(key))) continue;
       refuse(fmt::format("line {}", line->line),
              fmt::format("found {} with group.protocol={}, expected only one of them: Kafka 4 does not start such a "
                          "consumer",
@@ -273,7 +285,7 @@ void check_against_defaults(const SettingsFile& file, std::string_view scenario)
     }
 }
 
-void add_settings(SettingsFile file, Imported& into, GivenOptions& given) {
+void add_settings(SettingsFile file, Imported& into, GivenOptions& given, std::string_view name = {}) {
   std::vector<Property>& properties = file.properties;
   if (!file.topic.empty()) {
     // The others go into the list of topics.
@@ -294,7 +306,7 @@ void add_settings(SettingsFile file, Imported& into, GivenOptions& given) {
   check_unmodelled_values(file, stated != 0 ? stated : kOfAll);
   const auto tree = JsonTree::parse(into.scenario);
   PropertyRouter router(into, given, property_readers(tree),
-                        stated != 0 && stated != kOfClients ? stated : owners_of_file(properties));
+                        stated != 0 && stated != kOfClients ? stated : owners_of_file(properties), name);
   for (const Property& property : misplaced) router.note_misplaced(property);
   std::vector<Property> modelled;
   for (const Property& property : properties) {
@@ -303,7 +315,7 @@ void add_settings(SettingsFile file, Imported& into, GivenOptions& given) {
     else if ((modelled_by(property.key) & router.meant_for(property.key)) == 0)
       router.keep_name(property);
     else if (is_unset(property))
-      assume(into, "The value null means that a setting is not set, as in Kafka's logs.");
+      into.assume("null-is-unset").place = {std::string(name), property.line};
     else
       modelled.push_back(property);
   }
@@ -347,7 +359,7 @@ bool has_default_copies(std::string_view scenario) {
   const auto tree = JsonTree::parse(scenario);
   for (const PropertyReader& reader : property_readers(tree)) {
     if ((reader.owners & kOfBrokers) == 0 || json_field(reader.config.json, kKey)) continue;
-    bool given = false;
+    bool given = has(noted(reader, ImportNote::Kind::imported), std::string(kKey));
     for (const std::string& text : property_texts(reader.config)) given = given || text.find(kKey) != std::string::npos;
     if (const auto topics = json_field(reader.config.json, "topics"); topics && topics->is(Json::Kind::array))
       topics->for_each([&](Json topic) { given = given || json_field(topic, "replication.factor").has_value(); });
@@ -356,18 +368,19 @@ bool has_default_copies(std::string_view scenario) {
   return false;
 }
 
-std::optional<ImportError> add_property_files(std::span<const std::string> files, Imported& into) {
+std::optional<ImportError> add_property_files(std::span<const UserFile> files, Imported& into) {
   Inputs inputs;
-  if (auto error = read_inputs(files, inputs)) return error;
+  if (auto error = read_inputs(files, into.overrides, inputs)) return error;
   GivenOptions given;
-  bool default_copies = false;
+  // Parts without settings may come from no file.
+  const auto name_of = [&](const SettingsFile& file) { return file.file < files.size() ? files[file.file].name : ""; };
   std::size_t at = 0;
   try {
     shape_cluster(inputs, into);
     for (const SettingsFile& file : inputs.files) {
       at = file.file;
-      add_settings(file, into, given);
-      for (const std::string& doubt : file.doubts) add_comment(into, kDoubtComment, doubt);
+      add_settings(file, into, given, name_of(file));
+      for (const std::string& clause : file.caveats) add_notes(into, {{ImportNote::Kind::unsupported, clause}});
     }
     add_topics(inputs, into);
     for (const SettingsFile& file : inputs.files) {
@@ -378,18 +391,18 @@ std::optional<ImportError> add_property_files(std::span<const std::string> files
       at = file.file;
       if (file.topic.empty()) check_against_defaults(file, into.scenario);
     }
-    default_copies = has_default_copies(into.scenario);
+    if (const auto copies = has_default_copies(into.scenario) ? into.assume("copies").stated : std::nullopt)
+      add_settings({{{"default.replication.factor", *copies}}, kOfServers}, into, given);
   } catch (const Refusal& refusal) {
     return ImportError{at, refusal.error};
   }
-  if (default_copies)
-    assume(
-        into,
-        "No file sets default.replication.factor, so each topic has one copy, and a power cut loses records whatever "
-        "the clients set. If your topics have more, set it in a server.properties.");
-  for (const SettingsFile& file : inputs.files)
-    for (const std::string& sentence : file.assumed) assume(into, sentence);
-  assume(into, std::string(kScenarioFaultsAssumed));
+  for (const SettingsFile& file : inputs.files) {
+    for (const Assumption& each : file.assumed)
+      into.assume(each.id(), each.arguments, each.subject).place = {
+          each.place.line > 0 || !file.properties.empty() ? name_of(file) : "", each.place.line};
+    for (const std::string& sentence : file.notes) into.note(sentence);
+  }
+  into.assume("scenario-load");
   into.drop_expected_failures();
   return std::nullopt;
 }
@@ -410,6 +423,12 @@ constinit const Importer kPropertiesImporter{
     .title_unchanged = told_as("None of these settings changes the run"),
     .ignored_heading = told_as("Settings without effect"),
     .ignored_field = "unused_settings",
+    .assumptions = kKafkaAssumptions,
+    .needs_no_file =
+        [](std::span<const Override> overrides) {
+          return std::any_of(kStatedInFiles.begin(), kStatedInFiles.end(),
+                             [&](const AssumptionKind& kind) { return stated_value(overrides, kind.id).has_value(); });
+        },
     .visit_options = &visit_with_properties,
     .origin = &property_origin,
 };

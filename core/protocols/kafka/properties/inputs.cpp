@@ -5,11 +5,11 @@
 #include <algorithm>
 #include <utility>
 
+#include "core/protocols/kafka/properties/assumptions.h"
 #include "core/protocols/kafka/properties/file_forms.h"
 #include "core/protocols/kafka/properties/lookup.h"
 #include "core/protocols/kafka/properties/translation.h"
 #include "core/protocols/kafka/types.h"
-#include "core/protocols/named_file.h"
 #include "core/text/plain_text.h"
 #include "core/text/refusal.h"
 
@@ -33,32 +33,22 @@ std::string version_text(KafkaVersion version) { return fmt::format("{}.{}", ver
 
 /// Returns whether it is the version.
 bool take_statement(const Property& p, Inputs& inputs) {
-  const auto refuse_unless = [&](bool fine, std::string_view expected) {
-    if (!fine)
-      refuse(fmt::format("line {}", p.line),
-             fmt::format("found {} for {}, expected {}", in_quotes(p.value), p.key, expected));
-  };
-  if (p.key == "netsplit.kafka.version") {
-    inputs.client_version = inputs.server_version = version_in(p.value);
-    refuse_unless(inputs.client_version != 0, "a version of Apache Kafka from 1.0 to 4.x, such as 3.6");
-    return true;
-  }
-  if (p.key == "netsplit.process.time") {
-    inputs.process_time = parse_duration(p.value);
-    refuse_unless(inputs.process_time && *inputs.process_time >= Duration{} && *inputs.process_time <= 1h,
-                  "a time of up to 1h, such as 200ms");
-  } else if (p.key == "netsplit.brokers" || p.key == "netsplit.zones") {
-    const std::int64_t count = whole_number_in(p.value).value_or(0);
-    refuse_unless(count >= 1 && count <= std::int64_t{kMostServers},
-                  fmt::format("a whole number from 1 to {}", kMostServers));
-    (p.key == "netsplit.zones" ? inputs.zones : inputs.brokers) = count;
-  } else {
-    refuse(fmt::format("line {}", p.line),
-           fmt::format("found {}, expected netsplit.kafka.version, netsplit.brokers, netsplit.zones or "
-                       "netsplit.process.time",
-                       in_quotes(p.key)));
-  }
-  return false;
+  const std::string id = p.key.substr(p.key.find('.') + 1);
+  const auto kind =
+      std::find_if(kStatedInFiles.begin(), kStatedInFiles.end(), [&](const auto& k) { return k.id == id; });
+  const std::string line = fmt::format("line {}", p.line);
+  if (kind == kStatedInFiles.end())
+    refuse(line,
+           fmt::format(
+               "found {}, expected netsplit.kafka.version, netsplit.brokers, netsplit.zones or netsplit.process.time",
+               in_quotes(p.key)));
+  if (const std::string expected = kind->check(p.value); !expected.empty())
+    refuse(line, fmt::format("found {} for {}, expected {}", in_quotes(p.value), p.key, expected));
+  if (id == "brokers") inputs.brokers = whole_number_in(p.value).value_or(0);
+  if (id == "zones") inputs.zones = whole_number_in(p.value).value_or(0);
+  if (id == "process.time") inputs.process_time = parse_duration(p.value);
+  if (id == "kafka.version") inputs.client_version = inputs.server_version = version_in(p.value);
+  return id == "kafka.version";
 }
 
 /// Of Kafka's internal topics only the copies count, which are settings of the brokers.
@@ -135,8 +125,8 @@ void add_version_defaults(Inputs& inputs) {
   constexpr std::string_view kOfOldServers =
       "zookeeper.connect inter.broker.protocol.version log.message.format.version";
   for (SettingsFile& file : inputs.files) {
-    if (find_property(file.properties, "zookeeper.connect"))
-      file.assumed.emplace_back("Controllers stand in for ZooKeeper, whose own faults are not modelled.");
+    if (const Property* p = find_property(file.properties, "zookeeper.connect"))
+      file.assume("zookeeper-works", p->line);
     std::erase_if(file.properties, [&](const Property& p) { return matches_any(kOfOldServers, p.key); });
   }
 }
@@ -161,20 +151,30 @@ std::string without_statements(std::string_view text, std::vector<Property>& sta
   return rest;
 }
 
-std::optional<ImportError> read_inputs(std::span<const std::string> texts, Inputs& inputs) {
+std::string check_version(std::string_view value) {
+  return version_in(value) != 0 ? "" : "a version of Apache Kafka from 1.0 to 4.x, such as 3.6";
+}
+
+std::string check_process_time(std::string_view value) {
+  const auto time = parse_duration(value);
+  return time && *time >= Duration{} && *time <= 1h ? "" : "a time of up to 1h, such as 200ms";
+}
+
+std::optional<ImportError> read_inputs(std::span<const UserFile> files, std::span<const Override> overrides,
+                                       Inputs& inputs) {
   constexpr std::size_t kMostParts = 2'000;
   bool has_version = false;
   std::vector<std::string_view> names;
-  for (std::size_t i = 0; i < texts.size(); ++i) {
-    names.push_back(file_name_in(texts[i]));
+  for (std::size_t i = 0; i < files.size(); ++i) {
+    names.push_back(std::string_view(files[i].name).substr(files[i].name.find_last_of("/\\") + 1));
     try {
-      if (texts[i].size() > kLongestText)
+      if (files[i].text.size() > kLongestText)
         refuse({}, fmt::format("found more than {} KiB, expected a file of settings", kLongestText / 1024));
       std::vector<Property> statements;
-      const std::string rest = without_statements(texts[i], statements);
+      const std::string rest = without_statements(files[i].text, statements);
       for (const Property& statement : statements) has_version = take_statement(statement, inputs) || has_version;
       if (!statements.empty() && is_blank_file(rest)) continue;
-      for (SettingsFile& file : settings_files_in(rest)) {
+      for (SettingsFile& file : settings_files_in(rest, names.back())) {
         file.file = i;
         if (file.topic.starts_with("__")) make_brokers_settings(file);
         inputs.files.push_back(std::move(file));
@@ -185,17 +185,19 @@ std::optional<ImportError> read_inputs(std::span<const std::string> texts, Input
       return ImportError{i, refusal.error};
     }
   }
-  apply_spring_profiles(inputs.files, names);
+  for (const AssumptionKind& kind : kStatedInFiles)
+    if (const auto value = stated_value(overrides, kind.id))
+      has_version = take_statement({fmt::format("netsplit.{}", kind.id), *value}, inputs) || has_version;
+  try {
+    apply_spring_profiles(inputs.files, names, stated_value(overrides, "spring-profile"));
+  } catch (const Refusal& refusal) {
+    return ImportError{0, refusal.error};
+  }
   for (const SettingsFile& file : inputs.files)
     if (!has_version && version_in(file.version) != 0) inputs.server_version = version_in(file.version);
   add_version_defaults(inputs);
-  inputs.files.emplace_back().assumed.push_back(
-      inputs.server_version == inputs.client_version
-          ? fmt::format("Other settings are the scenario's, or else the defaults of Kafka {} and its Java clients.",
-                        version_text(inputs.server_version))
-          : fmt::format("Other settings are the scenario's, or else the defaults of Kafka {} and of Java clients {}. "
-                        "For older clients, state netsplit.kafka.version.",
-                        version_text(inputs.server_version), version_text(inputs.client_version)));
+  inputs.files.emplace_back().assume("kafka.version", 0,
+                                     {version_text(inputs.server_version), version_text(inputs.client_version)});
   return count_pools(inputs);
 }
 

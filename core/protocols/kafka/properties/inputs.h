@@ -30,8 +30,13 @@ struct Inputs {
 /// The text with empty lines in place of the statements, which are appended to `statements`. In YAML they are comments.
 std::string without_statements(std::string_view text, std::vector<Property>& statements);
 
-/// Texts may end in their names (core/protocols/named_file.h).
-std::optional<ImportError> read_inputs(std::span<const std::string> texts, Inputs& inputs);
+/// Overrides win over the statements in the files.
+std::optional<ImportError> read_inputs(std::span<const UserFile> files, std::span<const Override> overrides,
+                                       Inputs& inputs);
+
+// For AssumptionKind::check.
+std::string check_version(std::string_view value);
+std::string check_process_time(std::string_view value);
 
 /// Each topic once, with the modelled settings that all files give it.
 std::vector<SettingsFile> topics_in(const Inputs& inputs);

@@ -145,9 +145,7 @@ std::vector<SettingsFile> read_librdkafka(std::span<const Property> properties, 
                        {"max.poll.records", "1"}};
       note_offset_store(file);
     }
-    file.assumed.emplace_back(
-        "The client is librdkafka, with its defaults: no idempotence, and one record for each poll. Its settings for "
-        "addresses, security, monitoring and speed are left out.");
+    file.assume("librdkafka");
     files.push_back(std::move(file));
   }
   return files;

@@ -38,7 +38,7 @@ inline bool is_digits(std::string_view text) {
 /// value, if its type is not known, or if it is a variable.
 std::string expected_of_unmodelled(const Property& property, Owners owners);
 /// Whether Kafka does not start with this line of the file: an address that it cannot use, or an empty id. Templates leave such values
-/// for a program to fill in, so they are doubts and no errors. A value with a variable counts as usable.
+/// for a program to fill in, so they are caveats and no errors. A value with a variable counts as usable.
 bool is_unusable(const Property& property, std::span<const Property> file);
 /// What Kafka needs of a setting that can be unusable; empty for any other.
 std::string_view requirement_of(std::string_view key);

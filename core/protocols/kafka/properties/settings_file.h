@@ -3,6 +3,7 @@
 #include <string>
 #include <vector>
 
+#include "core/protocols/assumptions.h"
 #include "core/protocols/kafka/properties/names.h"
 #include "core/protocols/kafka/properties/syntax.h"
 
@@ -52,11 +53,17 @@ struct SettingsFile {
       {};  ///< where they differ from those of Kafka 4.1; they count unless something sets the key
   Opening opening = {};
   ServerPool pool = {};
-  std::string version = {};          ///< of the servers
-  std::string profile = {};          ///< the Spring profiles in which it counts; empty: all
-  std::string active_profiles = {};  ///< those that it activates
-  std::vector<std::string> assumed = {};
-  std::vector<std::string> doubts = {};  ///< clauses about what could change any answer; never a value
+  std::string version = {};              ///< of the servers
+  std::string profile = {};              ///< the Spring profiles in which it counts; empty: all
+  std::string active_profiles = {};      ///< those that it activates
+  std::vector<Assumption> assumed = {};  ///< their places lack the name of the file
+  std::vector<std::string> notes = {};
+  std::vector<std::string> caveats = {};  ///< clauses about what could change any answer; never a value
+
+  void assume(std::string_view id, std::size_t line = 0, std::vector<std::string> arguments = {},
+              std::string subject = {}) {
+    assumed.push_back({find_assumption_kind(id), std::move(arguments), std::move(subject), {{}, line}});
+  }
 };
 
 }  // namespace netsplit::kafka

@@ -95,7 +95,7 @@ void add_spring_setting(SettingsFile& file, Property p) {
   if (verbatim ? p.key.starts_with("spring.") : !is_spring_field(p.key, own ? file.owners : 0)) {
     const std::string name = known_to(p.key) != 0 || p.key.ends_with(".acks") ? p.key : p.key + ".ms";
     if (modelled_by(name) != 0 || name.ends_with(".acks"))
-      file.doubts.push_back(fmt::format(
+      file.caveats.push_back(fmt::format(
           "Spring has no field for {} there, so only the application's code could read it; move it to `properties`",
           modelled_by(name) != 0 ? name.c_str() : "acks"));
     return;
@@ -147,16 +147,16 @@ void add_spring_document(SpringDocument& document, std::vector<SettingsFile>& fi
     if (p.key == "spring.config.activate.on.profile" || p.key == "spring.profiles") common.profile = p.value;
     if (p.key == "spring.profiles.active") common.active_profiles = with_variable_defaults(p.value, false);
     if (matches_any("spring.profiles.include* spring.profiles.group.*", p.key))
-      common.assumed.emplace_back(
-          "Spring profiles that others include count only if spring.profiles.active lists them.");
-    if (const std::string_view doubt = unread_spring_client(p.key); !doubt.empty()) common.doubts.emplace_back(doubt);
+      common.notes.emplace_back("Spring profiles that others include count only if spring.profiles.active lists them.");
+    if (const std::string_view caveat = unread_spring_client(p.key); !caveat.empty())
+      common.caveats.emplace_back(caveat);
     if (is_of_spring && p.key.ends_with(".acks") && !p.key.starts_with("spring.") && (p.value == "0" || p.value == "1"))
-      common.doubts.emplace_back("acks is set outside spring.kafka, for a producer that is not read");
+      common.caveats.emplace_back("acks is set outside spring.kafka, for a producer that is not read");
     if (p.key.starts_with(kSpringKafka) && document.form == FileForm::spring_properties)
       document.maps = {{p.line, p.written}};
     has_kafka = has_kafka || p.key.starts_with(kSpringKafka);
   }
-  if (!has_kafka && !(common.active_profiles.empty() && common.doubts.empty())) files.push_back(common);
+  if (!has_kafka && !(common.active_profiles.empty() && common.caveats.empty())) files.push_back(common);
   if (!has_kafka) return;
   for (const Owners role : {kOfProducers, kOfConsumers}) {
     SettingsFile& file = files.emplace_back(common);
@@ -167,9 +167,25 @@ void add_spring_document(SpringDocument& document, std::vector<SettingsFile>& fi
       if (p.key.starts_with(kSpringKafka)) add_spring_setting(file, p);
   }
   files.back().defaults = {{"enable.auto.commit", "false"}};
-  files.back().assumed.emplace_back(
-      "Only spring.kafka is read, and not what the application's code sets. A listener commits after its work, unless "
-      "enable-auto-commit is true.");
+  files.back().assume("spring-defaults");
+}
+
+/// Refuses a profile that no file mentions, which would silently choose the default settings.
+std::vector<std::string> known_profiles(const std::string& list, std::span<const SettingsFile> files) {
+  std::vector<std::string> known{"default"};
+  for (const SettingsFile& file : files) {
+    std::string names = file.profile;
+    std::replace_if(
+        names.begin(), names.end(), [](char c) { return std::string_view("!&|()").find(c) != std::string_view::npos; },
+        ',');
+    for (std::string& name : split_list(names))
+      if (!name.empty() && !has(known, name)) known.push_back(std::move(name));
+  }
+  for (const std::string& name : split_list(list))
+    if (const auto expected = check_choice(name, std::vector<std::string_view>(known.begin(), known.end()));
+        !expected.empty())
+      refuse(kAssumeOption, fmt::format("found {} for spring-profile, expected {}", in_quotes(name), expected));
+  return split_list(list);
 }
 
 bool is_spring(const SettingsFile& file) {
@@ -262,7 +278,8 @@ std::vector<SettingsFile> read_spring_yaml(std::span<const Yaml> documents) {
   return files;
 }
 
-void apply_spring_profiles(std::vector<SettingsFile>& files, std::span<const std::string_view> names) {
+void apply_spring_profiles(std::vector<SettingsFile>& files, std::span<const std::string_view> names,
+                           const std::optional<std::string>& stated) {
   std::vector<std::string> active;
   std::vector<std::string> named;
   std::vector<SettingsFile> ordered;
@@ -277,6 +294,7 @@ void apply_spring_profiles(std::vector<SettingsFile>& files, std::span<const std
       ordered.push_back(file);
       if (file.profile.empty()) ordered.back().profile = profile;
     }
+  if (stated) active = known_profiles(*stated, ordered);
   if (active.empty()) active = named.size() == 1 ? named : std::vector<std::string>{"default"};
   files.clear();
   std::vector<std::string> left_out;
@@ -285,7 +303,7 @@ void apply_spring_profiles(std::vector<SettingsFile>& files, std::span<const std
   for (SettingsFile& file : ordered) {
     has_profiles = has_profiles || !file.profile.empty();
     if (file.profile.find('(') != std::string::npos)
-      report.doubts.emplace_back("a Spring profile with parentheses is not understood");
+      report.caveats.emplace_back("a Spring profile with parentheses is not understood");
     if (file.profile.empty() || is_profile_active(file.profile, active))
       files.push_back(std::move(file));
     else if (!has(left_out, file.profile))
@@ -296,15 +314,14 @@ void apply_spring_profiles(std::vector<SettingsFile>& files, std::span<const std
                        [&](const SettingsFile& b) { return are_of_two_applications(a, b, names); });
   };
   if (const auto rival = std::find_if(files.begin(), files.end(), has_rival); rival != files.end())
-    rival->doubts.emplace_back(
+    rival->caveats.emplace_back(
         "the files seem to be of several Spring applications, whose settings differ; give them apart");
   drop_replaced(files);
   if (!has_profiles) return;
-  std::string sentence = fmt::format("The active Spring profile is {}.", fmt::join(active, " and "));
+  report.assume("spring-profile", 0, {fmt::to_string(fmt::join(active, " and "))});
   if (!left_out.empty())
-    sentence +=
-        fmt::format(" The settings of {} are left out; spring.profiles.active chooses.", fmt::join(left_out, ", "));
-  report.assumed.push_back(one_line(sentence, 400));
+    report.notes.push_back(
+        fmt::format("The settings of {} are left out; spring.profiles.active chooses.", fmt::join(left_out, ", ")));
   files.push_back(std::move(report));
 }
 

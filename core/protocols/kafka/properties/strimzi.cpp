@@ -63,7 +63,7 @@ void read_pool(const Yaml& spec, std::string name, std::string_view roles, Setti
   file.pool = {std::move(name), broker ? *count : 0, controller ? *count : 0, {}, size};
   if (broker && controller) file.properties.push_back({"process.roles", "broker,controller", size.line, true});
   if (has_ephemeral_storage(spec))
-    file.doubts.emplace_back("the storage is ephemeral, so a new pod has an empty disk, while the run keeps disks");
+    file.caveats.emplace_back("the storage is ephemeral, so a new pod has an empty disk, while the run keeps disks");
 }
 
 SettingsFile strimzi_cluster(const Yaml& kafka) {
@@ -77,11 +77,11 @@ SettingsFile strimzi_cluster(const Yaml& kafka) {
 
 void note_zookeeper(const Yaml& zookeeper, SettingsFile& file) {
   if (zookeeper.items.empty()) return;
-  file.assumed.emplace_back("Controllers stand in for ZooKeeper, whose own faults are not modelled.");
+  file.assume("zookeeper-works", zookeeper.line);
   if (whole_number_in(yaml_at(zookeeper, "replicas").text).value_or(0) < 3)
-    file.doubts.emplace_back("ZooKeeper has fewer than three replicas, so it survives the loss of none");
+    file.caveats.emplace_back("ZooKeeper has fewer than three replicas, so it survives the loss of none");
   if (has_ephemeral_storage(zookeeper))
-    file.doubts.emplace_back("ZooKeeper's storage is ephemeral, so the cluster's metadata can be lost with its pods");
+    file.caveats.emplace_back("ZooKeeper's storage is ephemeral, so the cluster's metadata can be lost with its pods");
 }
 
 SettingsFile strimzi_topic(const Yaml& object) {
@@ -119,7 +119,7 @@ std::vector<SettingsFile> read_strimzi(std::span<const Yaml> documents) {
   for (const Yaml* object : strimzi_objects(documents)) {
     if (is_budget_of_strimzi(*object)) {
       files.push_back({.owners = kOfServers, .form = FileForm::strimzi});
-      files.back().assumed.emplace_back("The PodDisruptionBudget is left out: brokers are restarted one at a time.");
+      files.back().assume("restarts-in-turn", object->line);
     }
     if (!is_of_strimzi(*object)) continue;
     const Yaml& kind = yaml_at(*object, "kind");
@@ -137,9 +137,9 @@ std::vector<SettingsFile> read_strimzi(std::span<const Yaml> documents) {
         read_pool(yaml_at(*object, "spec"), "pool " + yaml_at(*object, "metadata.name").text,
                   property_of(yaml_at(*object, "spec.roles")).value, files.back());
       else if (matches_any("KafkaUser KafkaBridge KafkaConnect* KafkaMirrorMaker* KafkaRebalance", kind.text))
-        files.back().assumed.push_back(fmt::format("Strimzi's {} is left out.", one_line(kind.text, 40)));
+        files.back().notes.push_back(fmt::format("Strimzi's {} is left out.", one_line(kind.text, 40)));
       else
-        files.back().doubts.push_back(fmt::format("the kind {} is not known", in_quotes(kind.text)));
+        files.back().caveats.push_back(fmt::format("the kind {} is not known", in_quotes(kind.text)));
     }
   }
   return files;

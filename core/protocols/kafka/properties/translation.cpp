@@ -45,9 +45,9 @@ void add_with_variables(SettingsFile& file, Property property) {
   } else if (open && (property.key.ends_with(".id") || property.key == "broker.rack")) {
     property.value = "from-variable";
   } else if (open) {
-    return file.doubts.push_back(fmt::format("{} comes from a variable without a default", property.key));
+    return file.caveats.push_back(fmt::format("{} comes from a variable without a default", property.key));
   } else if (property.value != written) {
-    file.assumed.push_back(fmt::format("The variable in {} has its default.", property.key));
+    file.assume("variable-default", property.line, {property.key}, property.key);
   }
   file.properties.push_back(std::move(property));
 }

@@ -22,7 +22,9 @@ std::vector<SettingsFile> read_spring_properties(std::string_view text);
 /// Empty if no document has a key of Spring for Kafka or for profiles.
 std::vector<SettingsFile> read_spring_yaml(std::span<const Yaml> documents);
 /// Drops the files of inactive profiles, and the settings that others replace. `names`: of the files, by SettingsFile::file.
-void apply_spring_profiles(std::vector<SettingsFile>& files, std::span<const std::string_view> names);
+/// `stated` takes the place of spring.profiles.active.
+void apply_spring_profiles(std::vector<SettingsFile>& files, std::span<const std::string_view> names,
+                           const std::optional<std::string>& stated);
 
 /// Empty if no service is a Kafka server.
 std::vector<SettingsFile> read_compose(const Yaml& document);
@@ -37,7 +39,7 @@ const Yaml& yaml_at(const Yaml& map, std::string_view path);
 Property property_of(const Yaml& field);
 /// The value with the default in place of each "${NAME:default}". The shell's "${NAME:-default}" needs `shell`.
 std::string with_variable_defaults(std::string_view value, bool shell);
-/// Adds a setting whose value may have variables. One that decides and has no default becomes a doubt.
+/// Adds a setting whose value may have variables. One that decides and has no default becomes a caveat.
 void add_with_variables(SettingsFile& file, Property property);
 /// Adds a setting that has a topic's name for it, such as retention.ms.
 void add_topic_setting(SettingsFile& file, Property property);

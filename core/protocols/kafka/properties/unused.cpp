@@ -5,10 +5,10 @@
 #include <utility>
 
 #include "core/protocols/kafka/broker.h"
-#include "core/protocols/kafka/consumer.h"
+#include "core/protocols/kafka/clients/consumer.h"
+#include "core/protocols/kafka/clients/writers.h"
+#include "core/protocols/kafka/properties/caveats.h"
 #include "core/protocols/kafka/properties/config.h"
-#include "core/protocols/kafka/properties/doubts.h"
-#include "core/protocols/kafka/writers.h"
 #include "core/text/json_text.h"
 #include "core/text/refusal.h"
 
@@ -24,8 +24,8 @@ struct UnusedSetting {
   std::string nodes;  ///< "b1..b3"
   std::string name;   ///< "?" for a line that doesn't look like a setting
   std::string_view why;
-  std::string_view hint = {};            ///< the name that may be meant, or the other role
-  std::optional<InputDoubt> doubt = {};  ///< its text is without the nodes
+  std::string_view hint = {};              ///< the name that may be meant, or the other role
+  std::optional<InputCaveat> caveat = {};  ///< its text is without the nodes
 };
 
 std::string warning_about(const UnusedSetting& u) {
@@ -34,7 +34,7 @@ std::string warning_about(const UnusedSetting& u) {
   return fmt::format("{} is unknown{}", u.name, u.hint.empty() ? "" : fmt::format("; did you mean \"{}\"?", u.hint));
 }
 
-InputDoubt doubt_about_everything(std::string text) {
+InputCaveat caveat_about_everything(std::string text) {
   return {.text = std::move(text), .all_claims = true, .health = true};
 }
 
@@ -46,7 +46,7 @@ UnusedSetting unused_setting(const PropertyReader& reader, const Property& prope
   const Owners others = (known & reader.owners) == 0 ? modelled : modelled & kOfServers;
   if (has_lost_its_value(property)) {
     unused.why = UnusedSetting::kNotModelled;
-    unused.doubt = doubt_about_everything(unused.name + " has no value here; import its file again");
+    unused.caveat = caveat_about_everything(unused.name + " has no value here; import its file again");
     return unused;
   }
   if (others == 0 && known != 0) {
@@ -54,10 +54,10 @@ UnusedSetting unused_setting(const PropertyReader& reader, const Property& prope
     // The importer drops values, or keeps "?" for one. A text that was written into the scenario has them all.
     const bool has_value = !property.value.empty() && property.value != "?";
     const std::string expected = has_value ? expected_of_unmodelled(property, reader.owners) : "";
-    unused.doubt = expected.empty()
-                       ? doubt_about_unmodelled(property, roles)
-                       : doubt_about_everything(fmt::format(
-                             "Kafka does not start with this value of {}, and expects {}", unused.name, expected));
+    unused.caveat = expected.empty()
+                        ? caveat_about_unmodelled(property, roles)
+                        : caveat_about_everything(fmt::format(
+                              "Kafka does not start with this value of {}, and expects {}", unused.name, expected));
     return unused;
   }
   if (others != 0) {
@@ -66,29 +66,29 @@ UnusedSetting unused_setting(const PropertyReader& reader, const Property& prope
   } else if (unused.name != "?") {
     unused.hint = setting_meant_by(unused.name);
   }
-  unused.doubt = doubt_about_everything(warning_about(unused));
+  unused.caveat = caveat_about_everything(warning_about(unused));
   return unused;
 }
 
-/// A misplaced key is a doubt if it would change the run, and no file of its own role sets it: the author may rely on it.
+/// A misplaced key is a caveat if it would change the run, and no file of its own role sets it: the author may rely on it.
 UnusedSetting misplaced_setting(const PropertyReader& reader, const std::string& key,
                                 const std::vector<std::string>& imported) {
   const Owners modelled = modelled_by(key);
   UnusedSetting unused{reader.nodes, key, UnusedSetting::kOfAnother,
                        role_of_owners(modelled != 0 ? modelled : known_to(key))};
   if (modelled != 0 && !has(imported, key))
-    unused.doubt = doubt_about_everything(
+    unused.caveat = caveat_about_everything(
         warning_about(unused) + ", so Kafka ignores it in this file and so does the run; move it to that role's file");
   return unused;
 }
 
 UnusedSetting unusable_setting(const PropertyReader& reader, const std::string& key) {
-  InputDoubt doubt{
+  InputCaveat caveat{
       .text = fmt::format("Kafka does not start with this value of {}, and expects {}; the run assumes that "
                           "something else sets it",
                           key, requirement_of(key)),
       .health = true};
-  return {reader.nodes, key, UnusedSetting::kUnusable, {}, std::move(doubt)};
+  return {reader.nodes, key, UnusedSetting::kUnusable, {}, std::move(caveat)};
 }
 
 std::string_view heading_of_harmless(std::string_view why) {
@@ -138,16 +138,16 @@ std::vector<PropertyReader> readers_and_steps(const Expected<JsonTree>& scenario
 }
 
 /// What the importer could not read, and imported topics that the run does not use.
-std::vector<std::string> noted_doubts(std::span<const PropertyReader> readers, std::span<const Role> roles) {
-  std::vector<std::string> doubts = comments_after(readers, kDoubtComment);
+std::vector<std::string> noted_caveats(std::span<const PropertyReader> readers, std::span<const Role> roles) {
+  std::vector<std::string> caveats = noted(readers, ImportNote::Kind::unsupported);
   const std::vector<TopicWriter> writers = writers_in(roles);
-  for (const std::string& topic : comments_after(readers, kTopicComment))
+  for (const std::string& topic : noted(readers, ImportNote::Kind::topic))
     if (std::none_of(writers.begin(), writers.end(), [&](const TopicWriter& w) { return w.topic.name == topic; }))
-      doubts.push_back(fmt::format("no client of this run writes to the topic {}; a drill tries it", topic));
-  return doubts;
+      caveats.push_back(fmt::format("no client of this run writes to the topic {}; a drill tries it", topic));
+  return caveats;
 }
 
-/// Lines that are doubts come first, one to a line. The harmless names of an entry of nodes share a line.
+/// Lines that are caveats come first, one to a line. The harmless names of an entry of nodes share a line.
 IgnoredInput report_of(const std::vector<UnusedSetting>& unused) {
   IgnoredInput ignored;
   std::vector<std::string> lists;
@@ -155,17 +155,17 @@ IgnoredInput report_of(const std::vector<UnusedSetting>& unused) {
   for (const UnusedSetting& u : unused) {
     const bool not_modelled = u.why == UnusedSetting::kNotModelled;
     ignored.not_modelled += not_modelled ? 1 : 0;
-    if (!u.doubt) {
+    if (!u.caveat) {
       const std::string heading = u.nodes + std::string(heading_of_harmless(u.why));
       (std::exchange(listed, heading) != heading ? lists.emplace_back(heading) : lists.back() += ", ") += u.name;
       continue;
     }
-    InputDoubt doubt = *u.doubt;
-    doubt.text = u.nodes + ": " + doubt.text;
-    if (!ignored.doubts.empty() && ignored.doubts.back() == doubt) continue;
-    if (!not_modelled) ignored.warnings.push_back(doubt.text);
-    ignored.lines.push_back(doubt.text);
-    ignored.doubts.push_back(std::move(doubt));
+    InputCaveat caveat = *u.caveat;
+    caveat.text = u.nodes + ": " + caveat.text;
+    if (!ignored.caveats.empty() && ignored.caveats.back() == caveat) continue;
+    if (!not_modelled) ignored.warnings.push_back(caveat.text);
+    ignored.lines.push_back(caveat.text);
+    ignored.caveats.push_back(std::move(caveat));
   }
   ignored.lines.insert(ignored.lines.end(), lists.begin(), lists.end());
   ignored.json = unused_json(unused);
@@ -178,26 +178,25 @@ IgnoredInput unused_settings(std::string_view scenario, std::span<const Role> ro
   std::vector<UnusedSetting> unused;
   std::vector<std::string> imported;
   std::vector<std::string> overridden;
-  std::vector<std::string> noted;
+  std::vector<std::string> unsupported;
   bool drilled = false;
   const auto tree = JsonTree::parse(scenario);
   try {
     const std::vector<PropertyReader> readers = readers_and_steps(tree);
-    noted = noted_doubts(readers, roles);
-    drilled = !comments_after(readers, kDrillComment).empty();
-    for (const PropertyReader& reader : readers)
-      for (std::string& key : imported_keys(reader.config)) imported.push_back(std::move(key));
+    unsupported = noted_caveats(readers, roles);
+    drilled = !noted(readers, ImportNote::Kind::drill).empty();
+    imported = noted(readers, ImportNote::Kind::imported);
     for (const PropertyReader& reader : readers) {
       for (const Property& property : properties_of(reader.config))
         if ((modelled_by(property.key) & reader.owners) == 0 || has_lost_its_value(property))
           unused.push_back(unused_setting(reader, property, roles));
-      for (const std::string& key : unusable_keys(reader.config))
+      for (const std::string& key : noted(reader, ImportNote::Kind::unusable))
         if (!requirement_of(key).empty()) unused.push_back(unusable_setting(reader, key));
-      for (const std::string& key : misplaced_keys(reader.config))
+      for (const std::string& key : noted(reader, ImportNote::Kind::misplaced))
         if (known_to(key) != 0) unused.push_back(misplaced_setting(reader, key, imported));
       for (const std::string_view key : refused_by_group_protocol(reader))
         unused.push_back({reader.nodes, std::string(key), UnusedSetting::kOfAnotherProtocol});
-      for (std::string& key : overridden_keys(reader.config))
+      for (std::string& key : noted(reader, ImportNote::Kind::overridden))
         if (!has(overridden, key)) overridden.push_back(std::move(key));
     }
   } catch (const Refusal&) {
@@ -205,13 +204,14 @@ IgnoredInput unused_settings(std::string_view scenario, std::span<const Role> ro
   }
   // A drill takes a controller down together with a broker.
   for (UnusedSetting& u : unused)
-    if (drilled && u.name == "process.roles" && u.why == UnusedSetting::kNotModelled) u.doubt.reset();
+    if (drilled && u.name == "process.roles" && u.why == UnusedSetting::kNotModelled) u.caveat.reset();
   IgnoredInput ignored = report_of(unused);
-  ignored.lines.insert(ignored.lines.begin(), noted.begin(), noted.end());
-  for (std::string& text : noted) ignored.doubts.push_back(doubt_about_everything(std::move(text)));
-  for (InputDoubt& doubt : doubts_about_risks(imported, roles, drilled)) ignored.doubts.push_back(std::move(doubt));
+  ignored.lines.insert(ignored.lines.begin(), unsupported.begin(), unsupported.end());
+  for (std::string& text : unsupported) ignored.caveats.push_back(caveat_about_everything(std::move(text)));
+  for (InputCaveat& caveat : caveats_about_risks(imported, roles, drilled))
+    ignored.caveats.push_back(std::move(caveat));
   for (const std::string& key : overridden)
-    if (auto doubt = doubt_about_overridden(key)) ignored.doubts.push_back(std::move(*doubt));
+    if (auto caveat = caveat_about_overridden(key)) ignored.caveats.push_back(std::move(*caveat));
   for (std::string& line : capped_minimums(roles)) ignored.lines.push_back(std::move(line));
   return ignored;
 }

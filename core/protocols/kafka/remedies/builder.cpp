@@ -6,7 +6,7 @@
 #include <utility>
 
 #include "core/protocols/kafka/broker.h"
-#include "core/protocols/kafka/consumer.h"
+#include "core/protocols/kafka/clients/consumer.h"
 #include "core/protocols/kafka/controller.h"
 #include "core/protocols/kafka/properties/config.h"
 #include "core/text/json_text.h"
@@ -38,20 +38,13 @@ bool names_other_role(Json step, const WorldSpec& spec) {
 
 }  // namespace
 
-RemedyBuilder::RemedyBuilder(const JsonTree& scenario, const WorldSpec& spec, std::vector<Remedy>& into) : into_(into) {
-  const auto nodes = json_field(scenario.root(), "nodes");
-  if (!nodes || !nodes->is(Json::Kind::array)) return;
-  std::size_t index = 0;
-  nodes->for_each([&](Json node) {
-    const std::string path = path_to("/nodes", index++);
-    const auto name = json_field(node, "name");
-    const std::string_view first = name ? name->text().substr(0, name->text().find("..")) : "";
-    for (std::size_t i = 0; i < spec.hosts.size(); ++i)
-      if (name && spec.hosts[i].name == first)
-        entries_.push_back({path, std::string(name->text()), json_field(node, "config"), &spec.hosts[i], &spec.roles[i],
-                            nullptr, rack_of_entry(node, i)});
-  });
-  find_steps(scenario, spec);
+RemedyBuilder::RemedyBuilder(advice::Remedies& remedies) : remedies_(remedies) {
+  for (const advice::Remedies::Entry& entry : remedies.entries()) {
+    const std::size_t i = index_of(entry.first);
+    entries_.push_back({entry.path, entry.name, entry.config, &spec().hosts[i], &spec().roles[i], nullptr,
+                        rack_of_entry(entry.json, i)});
+  }
+  find_steps(remedies.tree, spec());
 }
 
 /// A step may run on other nodes than the one where it is written, as those of a container's image do.
@@ -75,8 +68,9 @@ void RemedyBuilder::find_steps(const JsonTree& scenario, const WorldSpec& spec) 
 }
 
 void RemedyBuilder::add(std::string path, std::string value, std::string line, std::string_view heading) {
-  if (std::none_of(remedy_.changes.begin(), remedy_.changes.end(), [&](const auto& c) { return c.path == path; }))
-    remedy_.changes.push_back({std::move(path), std::move(value)});
+  if (std::none_of(remedies_.draft.patch.begin(), remedies_.draft.patch.end(),
+                   [&](const auto& c) { return c.path == path; }))
+    remedies_.draft.patch.push_back({std::move(path), std::move(value)});
   if (!line.empty() && !has(lines_[heading], line)) lines_[heading].push_back(std::move(line));
 }
 
@@ -87,7 +81,7 @@ void RemedyBuilder::set(const Entry& entry, std::string_view option, const std::
     const std::string path = path_to(entry.path, kPropertiesOption);
     std::string& text = properties_.try_emplace(path, entry.step->topic.properties).first->second;
     text = with_property(text, option, value);
-    std::erase_if(remedy_.changes, [&](const Remedy::Change& c) { return c.path == path; });
+    std::erase_if(remedies_.draft.patch, [&](const Setting& c) { return c.path == path; });
     return add(path, quoted_json(text), line, "# in producer.properties");
   }
   add(path_to(entry.path + "/config", option), value, modelled_by(option) != 0 ? line : "",
@@ -131,21 +125,16 @@ void RemedyBuilder::add_nodes(const Entry& entry, std::int64_t more, std::string
       fmt::format("{}..{}{}", name.substr(0, dots), name.substr(stem, digits - stem), last + more), std::move(line));
 }
 
-void RemedyBuilder::offer(std::string name, std::string costs) {
-  Remedy remedy = std::exchange(remedy_, {});
+void RemedyBuilder::offer(advice::Message change, std::string costs) {
+  advice::Remedy& remedy = remedies_.draft;
   properties_.clear();
   for (const auto& [heading, lines] : std::exchange(lines_, {})) {
     if (!heading.empty()) remedy.lines.emplace_back(heading);
     remedy.lines.insert(remedy.lines.end(), lines.begin(), lines.end());
   }
-  const auto same = [&](const Remedy& other) {
-    return std::equal(other.changes.begin(), other.changes.end(), remedy.changes.begin(), remedy.changes.end(),
-                      [](const auto& a, const auto& b) { return a.path == b.path && a.value == b.value; });
-  };
-  if (remedy.changes.empty() || std::any_of(into_.begin(), into_.end(), same)) return;
-  remedy.name = std::move(name);
+  remedy.change = std::move(change);
   remedy.costs = std::move(costs);
-  into_.push_back(std::move(remedy));
+  remedies_.offer_draft();
 }
 
 }  // namespace netsplit::kafka

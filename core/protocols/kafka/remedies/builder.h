@@ -6,8 +6,8 @@
 #include <string_view>
 #include <vector>
 
-#include "core/contracts/cure.h"
-#include "core/protocols/kafka/publish_step.h"
+#include "core/protocols/kafka/clients/publish_step.h"
+#include "core/protocols/parts/advice/remedies.h"
 #include "core/sim/world.h"
 #include "core/text/json_tree.h"
 
@@ -29,8 +29,8 @@ class RemedyBuilder {
   /// Returns a topic's new value, or nothing to leave it as it is.
   using TopicChange = std::function<std::optional<std::string>(const NewTopic&)>;
 
-  /// All three must outlive it.
-  RemedyBuilder(const JsonTree& scenario, const WorldSpec& spec, std::vector<Remedy>& into);
+  explicit RemedyBuilder(advice::Remedies& remedies);
+  const WorldSpec& spec() const { return remedies_.spec; }
 
   /// Calls f(entry, config) for each entry with this role.
   template <class R, class F>
@@ -55,7 +55,7 @@ class RemedyBuilder {
   /// Extends the entry's range of names by so many nodes, if its name ends in a number. A consumer's name gets one if it has none.
   void add_nodes(const Entry& entry, std::int64_t more, std::string_view noun);
   /// Ends the remedy, and lists it if it changes anything.
-  void offer(std::string name, std::string costs);
+  void offer(advice::Message change, std::string costs);
 
  private:
   void find_steps(const JsonTree& scenario, const WorldSpec& spec);
@@ -64,8 +64,7 @@ class RemedyBuilder {
 
   std::vector<Entry> entries_;
   std::vector<Entry> steps_;
-  std::vector<Remedy>& into_;
-  Remedy remedy_;
+  advice::Remedies& remedies_;
   std::map<std::string, std::string> properties_;  ///< the steps' texts that this remedy has changed, by path
   std::map<std::string_view, std::vector<std::string>> lines_;  ///< of that remedy, by heading
 };

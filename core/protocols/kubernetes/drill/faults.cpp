@@ -131,14 +131,15 @@ class FaultLister {
                                             : with_json(images, steps + "/-", step);
     const std::string nodes = with_json(with_json(subject_.scenario, path, images), "/nodes/-",
                                         fmt::format(R"({{"name": "{}", "role": "service"}})", node));
-    faults_.push_back({std::string(kSlowDependency),
-                       fmt::format("{} answers 2 s later for 1 min", workload.name),
-                       {{{},
-                         fmt::format(R"("do": "degrade", "from": "{}", "delay": "1s", "for": "{}")", node,
-                                     format_duration(kSlowFor))}},
-                       kSlowFor + 30s,
-                       {{"/nodes", std::string(json_at(nodes, "/nodes"))}},
-                       workload.name});
+    faults_.push_back(
+        {std::string(kSlowDependency),
+         fmt::format("{} answers 2 s later for 1 min", workload.name),
+         {{{},
+           fmt::format(R"("do": "degrade", "from": "{}", "delay": "1s", "for": "{}")", node, format_duration(kSlowFor)),
+           kSlowFor}},
+         kSlowFor + 30s,
+         {{"/nodes", std::string(json_at(nodes, "/nodes"))}},
+         workload.name});
   }
 
   /// A slow dependency does more than slow down its callers only through their probes. Without such a probe, one is tried.

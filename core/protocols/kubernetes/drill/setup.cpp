@@ -4,17 +4,18 @@
 
 #include <algorithm>
 
-#include "core/contracts/suspect_setting.h"
+#include "core/contracts/spec_roles.h"
 #include "core/protocols/kubernetes/drill/drill.h"
 #include "core/protocols/kubernetes/drill/user_manifest.h"
 #include "core/protocols/kubernetes/health/census.h"
 #include "core/protocols/kubernetes/manifests/cross_checks.h"
 #include "core/protocols/kubernetes/manifests/guessed_calls.h"
+#include "core/protocols/kubernetes/manifests/known_images.h"
 #include "core/protocols/kubernetes/manifests/loading.h"
 #include "core/protocols/kubernetes/manifests/machines.h"
+#include "core/protocols/kubernetes/manifests/manifest_field.h"
 #include "core/protocols/kubernetes/manifests/policy_checks.h"
 #include "core/protocols/kubernetes/objects/cluster_objects.h"
-#include "core/protocols/kubernetes/remedies/rules.h"
 #include "core/text/json_edit.h"
 #include "core/text/json_text.h"
 #include "core/text/plain_text.h"
@@ -94,7 +95,7 @@ class CallGraph {
     return backend == policies_.backends.end() ||
            policies_.to_service(NetworkPolicies::ingress({}), backend->second).passes == NetworkPolicies::Passes::yes;
   }
-  /// A guess that a policy blocks may be wrong, so it stays a doubt of the import and causes no failed requests.
+  /// A guess that a policy blocks may be wrong, so it stays a caveat of the import and causes no failed requests.
   bool is_blocked(const GuessedCall& guess) const {
     const Object& caller = *guess.caller;
     const NetworkPolicies::Party party{
@@ -145,42 +146,31 @@ bool has_deep_probe(const Container& container) {
   return is_deep(container.readiness) || is_deep(container.liveness);
 }
 
-void add_sentence(DrillSetup& setup, std::string_view sentence) {
-  std::vector<std::string>& assumed = setup.scenario.assumed;
-  if (std::count(assumed.begin(), assumed.end(), sentence) == 0) assumed.emplace_back(sentence);
-}
-
-/// The fields of the program's entry in `images`; empty if it needs none.
-std::string image_fields(const CallGraph& graph, const CallGraph::Program& program, bool with_calls,
-                         DrillSetup& setup) {
+/// Writes the program's entry in `images`, if it needs one.
+void describe_program(const CallGraph& graph, const CallGraph::Program& program, bool with_calls, std::string& images,
+                      Imported& into) {
   const Container& container = CallGraph::first_of(program);
-  std::string fields;
   const auto starts_slowly = [&](const CallGraph::Program& other) {
     const Container& its = CallGraph::first_of(other);
     return its.image != container.image || its.startup || !its.liveness ||
            unprobed_start({.liveness = its.liveness}) > Duration{};
   };
   if (program.service && unprobed_start(container) > Duration{} &&
-      std::all_of(graph.programs.begin(), graph.programs.end(), starts_slowly)) {
-    fields += fmt::format(R"(, "start": "{}")", format_duration(kUnprobedStart));
-    add_sentence(setup,
-                 fmt::format("Behind a Service, a container without a readiness probe needs {} s until it listens.",
-                             kUnprobedStart / 1s));
+      std::all_of(graph.programs.begin(), graph.programs.end(), starts_slowly) &&
+      !stated_value(into.overrides, "start-time", repository_of(container.image))) {
+    const auto stated = into.assume("unprobed-start", {std::to_string(kUnprobedStart / 1s)}).stated;
+    set_image_field(images, container.image, "start", quoted_json(stated.value_or(format_duration(kUnprobedStart))));
   }
-  if (!with_calls || program.calls.empty()) return fields;
+  if (!with_calls || program.calls.empty()) return;
+  const std::string timeout = into.assume("call-timeout").stated.value_or("5s");
   std::vector<std::string> steps;
   for (const Object* service : program.calls)
     if (const std::string name = service->key.name + '.' + service->key.space; name.size() <= 60)
-      steps.push_back(
-          fmt::format(R"({{"do": "call", "name": "{}", "timeout": "5s", "together": {}}})", name, !steps.empty()));
-  fields += fmt::format(R"(, "steps": [{}])", fmt::join(steps, ", "));
-  add_sentence(setup, "Requests follow the guessed calls. A call waits 5 s for its answer, and is not repeated.");
-  if (has_deep_probe(container)) {
-    fields += fmt::format(R"(, "deep_probes": [{{"path": "{}"}}])", kDeepProbePath);
-    add_sentence(setup,
-                 fmt::format("A probe of {} asks the container's dependencies, as in Spring Boot.", kDeepProbePath));
-  }
-  return fields;
+      steps.push_back(fmt::format(R"({{"do": "call", "name": "{}", "timeout": "{}", "together": {}}})", name, timeout,
+                                  !steps.empty()));
+  set_image_field(images, container.image, "steps", fmt::format("[{}]", fmt::join(steps, ", ")));
+  if (has_deep_probe(container) && into.assume("deep-probes", {std::string(kDeepProbePath)}).stated != "no")
+    set_image_field(images, container.image, "deep_probes", fmt::format(R"([{{"path": "{}"}}])", kDeepProbePath));
 }
 
 /// Whether every workload has its pods, and no idle autoscaler is still to remove some.
@@ -201,6 +191,7 @@ bool has_settled(const World& world, const Snapshot& cluster) {
 
 void add_probing_clients(const CallGraph& graph, Time start, DrillSetup& setup) {
   std::vector<std::string> probed;
+  const Duration gap = 1'000'000us / std::stoi(stated_value(setup.scenario.overrides, "load").value_or("1"));
   for (const Object* service : graph.entries) {
     const std::string ingress = fmt::format("{}ingress{}", kDrillNodePrefix, probed.size() + 1);
     const auto add = [&](const std::string& node) {
@@ -209,17 +200,14 @@ void add_probing_clients(const CallGraph& graph, Time start, DrillSetup& setup) 
     add(fmt::format(
         R"({{"name": "{}", "role": "kubernetes.ingress", "config": {{"service": "{}", "namespace": "{}"}}}})", ingress,
         service->key.name, service->key.space));
-    add(fmt::format(R"({{"name": "{}users-{}", "role": "service.client", "config": {{"servers": "{}", "gaps": "1s", )"
+    add(fmt::format(R"({{"name": "{}users-{}", "role": "service.client", "config": {{"servers": "{}", "gaps": "{}", )"
                     R"("timeout": "10s", "start": "{}"}}}})",
-                    kDrillNodePrefix, static_cast<char>('a' + probed.size()), ingress, format_duration(start)));
+                    kDrillNodePrefix, static_cast<char>('a' + probed.size()), ingress, format_duration(gap),
+                    format_duration(start)));
     probed.push_back(fmt::format("{} ({}users-{})", health::full_name(service->key), kDrillNodePrefix,
                                  static_cast<char>('a' + probed.size())));
   }
-  if (!probed.empty())
-    setup.scenario.assumed.push_back(
-        fmt::format("One request a second goes through an ingress to {}. All workloads and Services are watched for "
-                    "pods that answer.",
-                    fmt::join(probed, ", ")));
+  if (!probed.empty()) setup.scenario.assume("load", {fmt::to_string(fmt::join(probed, ", "))});
 }
 
 /// Two more copies of each client. They are absent until a fault creates them, so that it can start from the snapshot.
@@ -247,28 +235,29 @@ void add_clients_for_more_load(const WorldSpec& spec, DrillSetup& setup) {
 }
 
 /// A volume ties its pod to a zone. With one node there, the pod could never move.
-void add_nodes_for_volumes(DrillSetup& setup) {
+void add_nodes_for_volumes(const WorldSpec& spec, DrillSetup& setup) {
+  const std::vector<const Object*> workloads = ManifestObjects::in(manifest_files_of(spec.roles)).workloads;
+  const auto has_claims = [](const Object* workload) { return !pod_spec_in(*workload)->claims.value.empty(); };
   std::string& text = setup.scenario.scenario;
   if (!is_default_cluster(text) || json_at(text, "/nodes/6/name") != "\"n3\"" || has_own_nodes(text) ||
-      (text.find("\"persistentVolumeClaim\"") == std::string::npos &&
-       text.find("\"volumeClaimTemplates\"") == std::string::npos))
+      stated_value(setup.scenario.overrides, "nodes") || std::none_of(workloads.begin(), workloads.end(), has_claims))
     return;
+  setup.scenario.assume("nodes", {"6"});
   for (int zone = 0; zone < 3; ++zone)
     text = with_json(text, fmt::format("/nodes/{}/name", 4 + zone),
                      fmt::format(R"("n{}..n{}")", 2 * zone + 1, 2 * zone + 2));
 }
 
 /// The drill takes any pod that answers for service, which holds only if all pods have the same data.
-void doubt_copies_of_data(const Snapshot& cluster, DrillSetup& setup) {
+void flag_copies_of_data(const Snapshot& cluster, DrillSetup& setup) {
   const bool has_host_path = has_host_path_volume(setup.files);
   for (const health::Workload& workload : cluster.inventory.workloads) {
     const Object& object = *workload.object;
     if (object.key.kind != Kind::deployment || cluster.fewest_pods(object) < 2) continue;
-    const auto source = has_host_path ? UserManifest::find(setup.files, workload.object) : std::nullopt;
-    if (source && source->manifest.json.find("\"persistentVolumeClaim\"") != std::string::npos)
+    if (has_host_path && !workload.spec().claims.value.empty())
       setup.unknown.push_back(workload.name +
                               " has several pods, and its volume may be a hostPath, of which each node has its own");
-    else if (remedies::runs_a_store(object))
+    else if (is_store(cluster.images, workload.spec().containers[0].image))
       setup.unknown.push_back(
           workload.name +
           " has several pods of a database or queue, and it is not known whether they replicate their data");
@@ -278,28 +267,24 @@ void doubt_copies_of_data(const Snapshot& cluster, DrillSetup& setup) {
 }  // namespace
 
 void assume_programs(const WorldSpec& spec, DrillSetup& setup) {
-  add_nodes_for_volumes(setup);
-  const std::string images = entry_with_role(setup.scenario.scenario, "kubernetes.kubectl") + "/config/images";
-  // The user's own entries say more than any guess. An import may have added one for all images, which the others must repeat.
-  const std::string common(json_at(setup.scenario.scenario, images + "/0/memory_mi"));
-  const std::size_t given = json_size(setup.scenario.scenario, images);
-  const bool only_memory = given == 1 && !common.empty() && json_size(setup.scenario.scenario, images + "/0") == 2 &&
-                           json_at(setup.scenario.scenario, images + "/0/name") == "\"*\"";
-  if (!images.starts_with("/nodes") || (given > 0 && !only_memory)) return;
+  add_nodes_for_volumes(spec, setup);
+  Imported& into = setup.scenario;
+  const std::string path = entry_with_role(into.scenario, "kubernetes.kubectl") + "/config/images";
+  // The entries that the user wrote say more than any guess. Those of an import only have memory, or what --assume states.
+  const bool has_overrides = std::any_of(into.overrides.begin(), into.overrides.end(), [](const Override& given) {
+    return is_one_of(given.kind->id, "start-time memory job-time program keeps-data");
+  });
+  const auto is_imported = [&](const Image& image) {
+    return has_overrides ? image.service.steps.empty() : image == Image{.name = "*", .memory_mi = image.memory_mi};
+  };
+  const Images given = images_of(spec.roles);
+  if (!path.starts_with("/nodes") || !std::all_of(given->begin(), given->end(), is_imported)) return;
   const CallGraph graph(spec);
-  std::vector<std::string> entries;
-  std::vector<std::string_view> named;
-  if (only_memory) entries.emplace_back(json_at(setup.scenario.scenario, images + "/0"));
-  for (const CallGraph::Program& program : graph.programs) {
-    const std::string& image = CallGraph::first_of(program).image;
-    if (entries.size() == kMostImages || std::count(named.begin(), named.end(), image) > 0) continue;
-    const std::string fields = image_fields(graph, program, !has_own_clients(spec), setup);
-    if (fields.empty()) continue;
-    named.push_back(image);
-    entries.push_back(fmt::format(R"({{"name": {}{}{}}})", quoted_json(image),
-                                  only_memory ? ", \"memory_mi\": " + common : "", fields));
-  }
-  if (!named.empty() && !setup.scenario.set(images, fmt::format("[{}]", fmt::join(entries, ", "))))
+  std::string images(json_at(into.scenario, path));
+  for (const CallGraph::Program& program : graph.programs)
+    if (images.empty() || json_size(images, "") < kMostImages)
+      describe_program(graph, program, !has_own_clients(spec), images, into);
+  if (images != json_at(into.scenario, path) && !into.set(path, images))
     setup.unknown.emplace_back("the scenario has no room left for the guessed calls");
 }
 
@@ -317,22 +302,15 @@ void prepare(const WorldSpec& spec, DrillSetup& setup) {
   setup.settled = std::max({setup.settled, start + kStep, start > 1min && start < 6min ? 2 * start : Duration{}});
   setup.longest = std::max<Duration>(setup.longest, 14min);
 
-  std::erase_if(setup.scenario.assumed,
-                [](const std::string& line) { return line.starts_with("The nodes and the faults"); });
+  setup.scenario.retract("scenario-cluster");
+  for (const char* id : {"control-plane-works", "one-pod-serves", "detection-is-ordinary"}) setup.scenario.assume(id);
   const Snapshot cluster(world);
-  setup.scenario.assumed.push_back(fmt::format(
-      "The cluster has {} worker nodes, and its control plane does not fail. One pod that answers counts as service: "
-      "quorums and the capacity of programs are not known.",
-      cluster.machines.size()));
-  setup.scenario.assumed.emplace_back(
-      "Kubernetes needs about 50 s to notice a lost node. Requests that fail meanwhile are no finding, since no "
-      "manifest prevents that.");
   for (const health::Workload& workload : cluster.inventory.workloads) {
     if (workload.object->key.kind != Kind::cron_job) continue;
     setup.ignored_subjects.push_back(workload.name);
-    add_sentence(setup, "CronJobs are not drilled, unless they happen to run.");
+    setup.scenario.note("CronJobs are not drilled, unless they happen to run.");
   }
-  doubt_copies_of_data(cluster, setup);
+  flag_copies_of_data(cluster, setup);
   if (std::string conflict = conflict_among(setup.files); !conflict.empty())
     setup.unknown.push_back(std::move(conflict));
   if (cluster.kubectl == kNobody)

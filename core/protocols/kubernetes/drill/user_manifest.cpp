@@ -5,10 +5,11 @@
 #include <algorithm>
 #include <map>
 
+#include "core/text/document.h"
 #include "core/text/json_tree.h"
+#include "core/text/patch.h"
 #include "core/text/plain_text.h"
 #include "core/text/yaml.h"
-#include "core/text/yaml_edit.h"
 
 namespace netsplit::kubernetes::drills {
 namespace {
@@ -44,11 +45,9 @@ void narrow_to_item(const Yaml& items, std::size_t index, UserManifest& found) {
 }
 
 std::optional<UserManifest> find_in_document(std::string_view text, const Ref& object) {
-  std::vector<Yaml> documents;
-  std::vector<std::string> repeated_keys;
-  if (text.find(object->key.name) == std::string_view::npos || parse_yaml(text, documents, &repeated_keys) ||
-      documents.size() != 1)
-    return std::nullopt;
+  if (text.find(object->key.name) == std::string_view::npos) return std::nullopt;
+  const std::vector<Yaml> documents = Document::lenient_yaml(text).values;
+  if (documents.size() != 1) return std::nullopt;
   UserManifest found{.text = std::string(text), .manifest = {json_of(documents[0]), object}};
   const Yaml& items = member_of(documents[0], "items");
   std::size_t index = 0;
@@ -65,9 +64,7 @@ std::optional<UserManifest> find_in_document(std::string_view text, const Ref& o
 
 /// With the items of Lists. None if the file is no YAML.
 std::vector<Yaml> objects_in_file(const UserFile& file) {
-  std::vector<Yaml> documents;
-  std::vector<std::string> repeated_keys;
-  if (parse_yaml(file.text, documents, &repeated_keys)) return {};
+  std::vector<Yaml> documents = Document::lenient_yaml(file.text).values;
   std::vector<Yaml> objects;
   for (Yaml& document : documents) {
     const std::vector<Yaml>& items = member_of(document, "items").items;
@@ -134,10 +131,10 @@ std::size_t UserManifest::line_of(std::string_view pointer) const {
   return first_line - 1 + yaml_line(text, prefix + std::string(pointer));
 }
 
-bool UserManifest::add_edits(const remedies::Patch& patch, std::vector<FileEdit>& edits) const {
-  std::optional<std::string> changed = text;
-  for (const remedies::Patch::Field& field : patch.fields)
-    if (changed) changed = with_yaml(*changed, prefix + field.pointer, field.value);
+bool UserManifest::add_edits(const remedies::ManifestPatch& patch, std::vector<FileEdit>& edits) const {
+  Patch in_text = patch.fields;
+  for (Setting& change : in_text) change.path.insert(0, prefix);
+  const std::optional<std::string> changed = patched_text(text, in_text);
   if (!changed) return false;
   for (LineEdit& edit : edits_between(text, *changed, first_line)) edits.push_back({file, std::move(edit)});
   return true;

@@ -22,7 +22,7 @@ struct UserManifest {
   /// In the file: of this field, or else of the nearest one on the way to it.
   std::size_t line_of(std::string_view pointer) const;
   /// Adds the edits for a patch. Adds none, and returns false, if the text cannot be changed without losing something.
-  bool add_edits(const remedies::Patch& patch, std::vector<FileEdit>& edits) const;
+  bool add_edits(const remedies::ManifestPatch& patch, std::vector<FileEdit>& edits) const;
 };
 
 /// Whether a PersistentVolume of the files is a folder on a node.

@@ -7,11 +7,12 @@
 
 #include "core/protocols/kubernetes/drill/drill.h"
 #include "core/protocols/kubernetes/drill/user_manifest.h"
+#include "core/protocols/kubernetes/health/causes.h"
 #include "core/protocols/kubernetes/manifests/cross_checks.h"
 #include "core/protocols/kubernetes/manifests/guessed_calls.h"
-#include "core/protocols/kubernetes/manifests/known_images.h"
 #include "core/protocols/kubernetes/manifests/machines.h"
 #include "core/protocols/kubernetes/remedies/rules.h"
+#include "core/protocols/parts/advice/family_tables.h"
 #include "core/text/json_edit.h"
 
 namespace netsplit::kubernetes::drills {
@@ -19,26 +20,14 @@ namespace {
 
 using Judgement = Drill::Judgement;
 using health::Workload;
-using remedies::Patch;
+using remedies::ManifestPatch;
 
 /// From the loss of a node until no proxy sends requests to its pods, with the time that those requests wait.
 constexpr Duration kLossIsNoticed = 90s;
 constexpr Duration kRecoveryFromSlowness = 15s;
 
-bool mentions(std::string_view text, std::string_view part) { return text.find(part) != std::string_view::npos; }
 bool overlaps(const Harm& a, const Harm& b) {
   return a.from <= b.from + b.length + 2s && b.from <= a.from + a.length + 2s;
-}
-
-/// By its image, or by a port that is typical of such an image.
-bool may_keep_data(const Workload& workload) {
-  const KnownImage* own = known_image(workload.spec().containers[0].image);
-  const std::vector<Port>& ports = workload.spec().ports.all;
-  return std::any_of(known_images().begin(), known_images().end(), [&](const KnownImage& image) {
-    const auto is_its = [&](const Port& port) { return port.number == image.port; };
-    return image.keeps_data() &&
-           (&image == own || (image.port != 0 && std::any_of(ports.begin(), ports.end(), is_its)));
-  });
 }
 
 /// Judges one harm.
@@ -55,8 +44,7 @@ class Examiner {
     if (!cluster_.store || cluster_.machines.empty() || !harm_.claim.empty()) return Judgement::unexplained;
     if (harm_.of_clients) return judge_clients();
     if (harm_.kind == "command does not end" && is(kDrain)) return blame_budget();
-    if (harm_.kind == "command failed" && mentions(harm_.cause, "more than one PodDisruptionBudget"))
-      return blame_two_budgets();
+    if (harm_.kind == "command failed" && is(kDrain)) return blame_two_budgets();
     if (const Workload* workload = workload_named(harm_.subject)) return judge_workload(*workload);
     for (const health::SelectingService& service : cluster_.inventory.services)
       if (service.name == harm_.subject) return judge_service(service);
@@ -112,11 +100,9 @@ class Examiner {
   /// A selector gets no patch: a controller may set its labels on the pods at run time, such as the leader's.
   Judgement blame_endpoints(const health::SelectingService& service) {
     blame_by_rules(service.object, "no-endpoints", remedies::Repairs::service);
-    if (!weaknesses_.back().fix.empty() || !service.workloads.empty()) return Judgement::explained;
-    if (source_) weaknesses_.back().line = source_->line_of("/spec/selector");
-    return fix(
-        "compare its selector with the labels of its pods; if a controller adds those at run time, accept this finding",
-        {});
+    if (!weaknesses_.back().change.empty() || !service.workloads.empty()) return Judgement::explained;
+    if (source_) weaknesses_.back().place.line = source_->line_of("/spec/selector");
+    return fix("no-endpoints");
   }
 
   Judgement judge_workload(const Workload& workload) {
@@ -138,18 +124,13 @@ class Examiner {
     return std::any_of(harm_.run->begin(), harm_.run->end(), [&](const Harm& other) { return other.kind == kind; });
   }
 
-  Judgement cannot_tell(std::string why) {
-    weaknesses_.push_back({.cause = std::move(why)});
-    return Judgement::unknown;
-  }
-
   /// Begins a weakness at a field of this object. `patch_` then takes the changes, and `fix` adds them.
-  Weakness& blame(const Ref& object, std::string_view sort, std::string_view pointer, std::string cause) {
+  Weakness& blame(const Ref& object, const char* rule, std::string_view pointer, advice::Message cause) {
     const std::string name = health::full_name(object->key);
-    Weakness& weakness = weaknesses_.emplace_back(Weakness{fmt::format("{}:{}", sort, name), name, std::move(cause)});
+    Weakness& weakness = weaknesses_.emplace_back(Weakness{{rule, name, std::move(cause)}, name});
     if (open(object)) {
-      weakness.file = source_->file;
-      weakness.line = source_->line_of(pointer);
+      weakness.place.file = source_->file;
+      weakness.place.line = source_->line_of(pointer);
     }
     return weakness;
   }
@@ -161,10 +142,11 @@ class Examiner {
     return source_.has_value();
   }
 
-  Judgement fix(std::string words, std::string costs) {
+  Judgement fix(std::string_view id) {
+    const advice::Rule& rule = advice::rule_with_id(rule_table(), id);
     Weakness& weakness = weaknesses_.back();
-    weakness.fix = std::move(words);
-    weakness.costs = std::move(costs);
+    weakness.change = {rule.change, weakness.subject};
+    weakness.costs = rule.costs;
     if (source_ && !source_->add_edits(patch_, weakness.edits)) weakness.edits.clear();
     return Judgement::explained;
   }
@@ -192,8 +174,8 @@ class Examiner {
     const std::int64_t pods = cluster_.fewest_pods(object);
     const bool replaces_pods = is(kRollout) || is(kRestart);
     if (object.key.kind == Kind::pod) {
-      blame(workload.object, "bare-pod", "/kind", "it is a bare Pod, which nothing replaces").fix =
-          "run it as a Deployment";
+      blame(workload.object, "bare-pod", "/kind", "it is a bare Pod, which nothing replaces");
+      fix("bare-pod");
     } else if (!is_scalable(object.key.kind)) {
       if (replaces_pods) blame_handover(workload);
     } else if (pods <= 1 && !(is(kRollout) && !keeps_state(workload))) {
@@ -211,60 +193,62 @@ class Examiner {
   /// Whether a second pod would get in the first one's way.
   bool keeps_state(const Workload& workload) {
     const Object& object = *workload.object;
-    return has_volume(workload) || object.key.kind == Kind::stateful_set || may_keep_data(workload) ||
+    return has_volume(workload) || object.key.kind == Kind::stateful_set ||
+           remedies::may_keep_data(workload.spec(), cluster_.images) ||
            workload_spec(object).strategy.type == UpdateStrategy::Type::recreate;
   }
 
   /// One that outlives its pod. Opens the workload's manifest.
   bool has_volume(const Workload& workload) {
     open(workload.object);
-    const std::string_view volumes = patch_.manifest->at("/spec/template/spec/volumes");
-    return mentions(volumes, "\"persistentVolumeClaim\"") || mentions(volumes, "\"hostPath\"");
+    return any_has("volumes", "persistentVolumeClaim") || any_has("volumes", "hostPath");
+  }
+
+  /// Whether an entry of this list in the open manifest's pod has this field.
+  bool any_has(const std::string& list, std::string_view field) const {
+    const std::string_view entries = patch_.manifest->at("/spec/template/spec/" + list);
+    for (std::size_t i = 0, size = json_size(entries, {}); i < size; ++i)
+      if (!json_at(entries, fmt::format("/{}/{}", i, field)).empty()) return true;
+    return false;
   }
 
   void blame_single_replica(const Workload& workload) {
     const Object* autoscaler = cluster_.autoscaler_of(*workload.object);
     const bool has_state = keeps_state(workload);
     const std::string callers = callers_of(workload);
-    const char* volume = mentions(harm_.cause, "Multi-Attach") ? ", and its volume stays attached to the old node"
-                         : mentions(harm_.cause, "volume node affinity")
-                             ? ", and its volume cannot move to another node"
-                             : "";
+    const char* volume =
+        harm_.reason == health::kVolumeAttachedReason   ? ", and its volume stays attached to the old node"
+        : harm_.reason == health::kVolumeAffinityReason ? ", and its volume cannot move to another node"
+                                                        : "";
     blame(workload.object, "one-replica", "/spec/replicas",
-          (autoscaler ? "its autoscaler goes down to one replica" : "it has one replica") + callers + volume);
-    if (has_state) return fix_stateful_replica();
+          {autoscaler ? "its autoscaler goes down to one replica{}{}" : "it has one replica{}{}", callers, volume});
+    if (has_state) return fix_stateful_replica(workload);
     if (!autoscaler || !patch_.manifest->at("/spec/replicas").empty()) patch_.set("/spec/replicas", "2");
     spread_over(workload, false);
-    fix("run two replicas on different nodes", "twice the resources, and the program must work with two copies");
+    fix("one-replica");
     if (!autoscaler || !open(cluster_.store->find(autoscaler->key))) return;
     Weakness& weakness = weaknesses_.back();
-    weakness.file = source_->file;
-    weakness.line = source_->line_of("/spec/minReplicas");
+    weakness.place.file = source_->file;
+    weakness.place.line = source_->line_of("/spec/minReplicas");
     patch_.set("/spec/minReplicas", "2");
     if (autoscaler->spec.as<AutoscalerSpec>().max_replicas < 2) patch_.set("/spec/maxReplicas", "2");
-    fix(weakness.fix, weakness.costs);
+    fix("one-replica");
   }
 
   /// A second pod would have other data, so at most the one pod is replaced sooner.
-  void fix_stateful_replica() {
-    const bool mounts = mentions(patch_.manifest->at("/spec/template/spec/containers"), "\"volumeMounts\"");
-    const std::string_view volumes = mounts ? patch_.manifest->at("/spec/template/spec/volumes") : "";
-    const bool has_claim = mentions(volumes, "\"persistentVolumeClaim\"");
-    if (mentions(volumes, "\"hostPath\"") || (has_claim && has_host_path_volume(subject_.files))) {
-      fix("a hostPath stays on its node, so a pod that moves starts without its data: use a network volume, or a "
-          "replicated or managed store",
-          {});
+  void fix_stateful_replica(const Workload& workload) {
+    const bool mounts = any_has("containers", "volumeMounts");
+    const bool has_claim = mounts && any_has("volumes", "persistentVolumeClaim");
+    if ((mounts && any_has("volumes", "hostPath")) || (has_claim && has_host_path_volume(subject_.files))) {
+      fix("host-path");
       return;
     }
-    remedies::replace_pods_sooner(setup_, patch_);
-    if (patch_.fields.empty())
-      fix("it seems to keep state, so a second replica needs replication: run a replicated or managed one, or accept "
-          "the risk",
-          {});
-    else
-      fix("replace its pod sooner, with tolerationSeconds: 20",
-          has_claim ? "a short network fault makes the pod move"
-                    : "a short network fault makes the pod move, and it mounts no volume that would keep its data");
+    const bool has_data = has_claim || remedies::may_keep_data(workload.spec(), cluster_.images);
+    if (!has_data || (has_claim && remedies::has_exclusive_claim(workload.spec())))
+      remedies::replace_pods_sooner(setup_, patch_);
+    fix(patch_.fields.empty() ? "replicated-store" : "replace-sooner");
+    if (!patch_.fields.empty() && !has_claim)
+      weaknesses_.back().costs += ", and it mounts no volume that would keep its data";
   }
 
   /// A required constraint on zones keeps pods off nodes without that label, so it is asked for only where a zone's loss hurts.
@@ -283,7 +267,7 @@ class Examiner {
       return true;
     }
     std::string selector(patch_.manifest->at("/spec/selector"));
-    if (!mentions(selector, "\"match"))
+    if (json_at(selector, "/matchLabels").empty() && json_at(selector, "/matchExpressions").empty())
       selector = fmt::format(R"({{"matchLabels": {}}})", selector.empty() ? "{}" : selector);
     patch_.append(list, fmt::format(R"({{"maxSkew": 1, "topologyKey": "{}", "whenUnsatisfiable": "DoNotSchedule", )"
                                     R"("nodeTaintsPolicy": "Honor", "labelSelector": {}}})",
@@ -301,24 +285,23 @@ class Examiner {
                           : pod.placement.node_selector.empty() ? "affinity"
                                                                 : "nodeSelector";
       blame(workload.object, "one-node", fmt::format("/spec/template/spec/{}", field),
-            fmt::format("its {} allows only one node", field));
+            {"its {} allows only one node", field});
       if (!pod.node_name.empty()) patch_.remove("/spec/template/spec/nodeName");
-      fix("let its pods run on more nodes", "they may run on nodes that were not meant for them");
+      fix("pinned-pods");
       return;
     }
     if (has_volume(workload)) {
       blame(workload.object, "shared-volume", "/spec/template/spec/volumes", "all its pods depend on one volume");
-      fix("give each pod a volume of its own, as a StatefulSet does, or use one that many nodes can mount", {});
+      fix("shared-volume");
       return;
     }
     const bool zones = is(kLoseZone);
     blame(workload.object, zones ? "one-zone" : "one-node", "/spec/template/spec",
-          fmt::format("all its pods were {}{}", zones ? "in one zone" : "on one node", callers_of(workload)));
+          {zones ? "all its pods were in one zone{}" : "all its pods were on one node{}", callers_of(workload)});
     if (spread_over(workload, zones))
-      fix(fmt::format("spread its pods over {}", zones ? "zones" : "nodes"),
-          "a pod stays Pending where it would upset the balance");
+      fix(weaknesses_.back().rule);
     else if (!harm_.cause.empty())
-      weaknesses_.back().cause = harm_.cause;
+      weaknesses_.back().problem = {"{}", harm_.cause};
   }
 
   void blame_strategy(const Workload& workload) {
@@ -327,7 +310,7 @@ class Examiner {
           recreates ? "its strategy Recreate stops all pods first" : "its maxUnavailable lets a rollout stop all pods");
     if (has_volume(workload)) return;
     patch_.set("/spec/strategy", R"({"type": "RollingUpdate", "rollingUpdate": {"maxUnavailable": 0, "maxSurge": 1}})");
-    fix("replace its pods one by one", "two versions run at once during a rollout");
+    fix("rollout-stops-all");
   }
 
   /// Requests go to a pod that does not listen yet, or no longer.
@@ -340,14 +323,14 @@ class Examiner {
       blame(workload.object, "no-prestop", pointer + "/lifecycle", "a pod stops while requests are still sent to it");
       if (patch_.manifest->at(pointer + "/lifecycle/preStop").empty())
         patch_.set(pointer + "/lifecycle/preStop/sleep/seconds", "5");
-      fix("add a preStop sleep of 5 s", "each pod takes that much longer to stop");
+      fix("no-prestop");
       return;
     }
     const bool is_assumed =
         health::long_start(container, image_named(cluster_.images, container.image)) == kUnprobedStart;
     blame(workload.object, "no-readiness-probe", pointer,
-          fmt::format("it has no readiness probe, so an old pod stops before the new one listens{}",
-                      is_assumed ? fmt::format(" (assumed to take {} s)", kUnprobedStart / 1s) : ""));
+          advice::Message("it has no readiness probe, so an old pod stops before the new one listens{}",
+                          is_assumed ? fmt::format(" (assumed to take {} s)", kUnprobedStart / 1s) : ""));
     std::int64_t port = 0;
     for (const health::SelectingService& service : cluster_.inventory.services)
       for (const Port& target : service.object->spec.as<ServiceSpec>().targets)
@@ -358,7 +341,7 @@ class Examiner {
     if (port != 0)
       patch_.set(pointer + "/readinessProbe",
                  fmt::format(R"({{"tcpSocket": {{"port": {}}}, "periodSeconds": 2}})", port));
-    fix("add a readiness probe", "check its port, and prefer a health endpoint of your own");
+    fix("no-readiness-probe");
   }
 
   Judgement blame_deep_probe(const Workload& workload) {
@@ -367,41 +350,48 @@ class Examiner {
     const auto is_deep = [](const std::optional<Probe>& probe) { return probe && probe->path == kDeepProbePath; };
     blame(workload.object, "deep-probe", pointer + (is_deep(container.liveness) ? "livenessProbe" : "readinessProbe"),
           "its probes fail with its dependencies");
+    // What a path checks is a guess unless the user has said it, and a guess justifies no patch.
+    const auto is_guess = [](const Assumption& assumed) { return assumed.id() == "deep-probes" && !assumed.stated; };
+    if (std::any_of(subject_.assumed.begin(), subject_.assumed.end(), is_guess)) {
+      weaknesses_.back().problem = {
+          "its probes fail with its dependencies, if {} asks them (confirm with --assume deep-probes=yes)",
+          kDeepProbePath};
+      return fix("deep-probe");
+    }
     if (is_deep(container.liveness))
       patch_.set(pointer + "livenessProbe/httpGet/path", fmt::format("{}/liveness", kDeepProbePath));
     if (is_deep(container.readiness))
       patch_.set(pointer + "readinessProbe/httpGet/path", fmt::format("{}/readiness", kDeepProbePath));
-    return fix("leave dependencies out of its probes", "a pod whose dependency is down still gets requests");
+    return fix("deep-probe");
   }
 
   Judgement blame_stuck_rollout(const Workload& workload) {
-    blame(workload.object, "rollout-stuck", "/spec/strategy", harm_.cause).harm = "the rollout never ends";
+    blame(workload.object, "rollout-stuck", "/spec/strategy", {"{}", harm_.cause}).harm = "the rollout never ends";
     if (workload.object->key.kind != Kind::deployment) return Judgement::explained;
-    if (mentions(harm_.cause, "Multi-Attach")) {
+    if (harm_.reason == health::kVolumeAttachedReason) {
       patch_.set("/spec/strategy", R"({"type": "Recreate"})");
-      return fix("use the strategy Recreate", "it is down during each rollout");
+      return fix("recreate");
     }
     if (workload_spec(*workload.object).strategy.max_unavailable.down(workload.object->replicas) > 0)
       return Judgement::explained;
     patch_.set("/spec/strategy/rollingUpdate/maxUnavailable", "1");
-    return fix("let a rollout stop one pod first", "a rollout leaves one pod fewer for a while");
+    return fix("rollout-stuck");
   }
 
   Judgement blame_budget() {
     for (const auto& [key, budget] : cluster_.store->all(Kind::disruption_budget)) {
       const auto& status = budget->status.as<BudgetStatus>();
-      if (status.expected == 0 || !mentions(' ' + harm_.cause, ' ' + health::full_name(key) + ' ')) continue;
+      if (status.expected == 0 || harm_.reason != health::full_name(key)) continue;
       const bool has_minimum = budget->spec.as<BudgetSpec>().min_available.has_value();
-      blame(budget, "drain-blocked", has_minimum ? "/spec/minAvailable" : "/spec/maxUnavailable", harm_.cause).harm =
-          "the drain never ends";
+      blame(budget, "drain-blocked", has_minimum ? "/spec/minAvailable" : "/spec/maxUnavailable", {"{}", harm_.cause})
+          .harm = "the drain never ends";
       if (status.allowed > 0) {
-        fix("an evicted pod's replacement does not become ready: check its affinity, and the room on the other nodes",
-            {});
+        fix("no-room-to-move");
         continue;
       }
       patch_.set("/spec/maxUnavailable", "1");
       patch_.remove("/spec/minAvailable");
-      fix("allow one eviction", "a drain leaves one pod fewer for a while");
+      fix("drain-blocked");
     }
     return weaknesses_.empty() ? Judgement::unexplained : Judgement::explained;
   }
@@ -414,9 +404,9 @@ class Examiner {
         if (key.space != workload.object->key.space || !selector || !matches(*selector, workload.pod_labels()) ||
             !std::exchange(is_covered, true))
           continue;
-        blame(budget, "two-budgets", "/spec/selector", "two budgets select the pods of " + workload.name).harm =
+        blame(budget, "two-budgets", "/spec/selector", {"two budgets select the pods of {}", workload.name}).harm =
             "the drain fails";
-        fix("let only one budget select these pods", {});
+        fix("two-budgets");
       }
     }
     return weaknesses_.empty() ? Judgement::unexplained : Judgement::explained;
@@ -429,10 +419,12 @@ class Examiner {
                               std::any_of(workload.pods.begin(), workload.pods.end(), [](const auto& pod) {
                                 return pod.object->node.empty() && is_active(*pod.object);
                               });
-    if (fits_nowhere && !has_nodes)
-      return cannot_tell(
-          fmt::format("{} does not run on the assumed nodes ({}); add the output of kubectl get nodes -o yaml",
-                      workload.name, harm_.cause));
+    if (fits_nowhere && !has_nodes) {
+      blame(workload.object, "does-not-run", "/spec",
+            {"{} does not run on the assumed nodes ({}); add the output of kubectl get nodes -o yaml", workload.name,
+             harm_.cause});
+      return Judgement::unknown;
+    }
     if (harm_.kind == "pods not ready" && std::any_of(harm_.run->begin(), harm_.run->end(), [&](const Harm& other) {
           return other.alarm && other.subject == harm_.subject && other.severity == Severity::down;
         }))
@@ -441,18 +433,18 @@ class Examiner {
   }
 
   /// Takes the first of `cure`'s rules that repairs such objects, and applies to this one.
-  Judgement blame_by_rules(const Ref& object, std::string_view sort, remedies::Repairs repairs) {
-    blame(object, sort, "/spec", harm_.cause.empty() ? harm_.symptom : harm_.cause);
+  Judgement blame_by_rules(const Ref& object, const char* id, remedies::Repairs repairs) {
+    blame(object, id, "/spec", {"{}", harm_.cause.empty() ? harm_.symptom : harm_.cause});
     if (!source_) return Judgement::explained;
     const remedies::Manifests all = remedies::Manifests::in(subject_.scenario);
     setup_.manifests = all.all;
     for (const auto rules : {remedies::container_rules(), remedies::object_rules()})
-      for (const remedies::Rule& rule : rules) {
+      for (const remedies::ManifestRule& rule : rules) {
         if (rule.repairs != repairs) continue;
         rule.apply(setup_, patch_);
         if (patch_.fields.empty()) continue;
-        weaknesses_.back().line = source_->line_of(patch_.fields[0].pointer);
-        return fix(fmt::format("{} {}", rule.name, object->key.text()), std::string(rule.costs));
+        weaknesses_.back().place.line = source_->line_of(patch_.fields[0].path);
+        return fix(rule.id);
       }
     return Judgement::explained;
   }
@@ -464,7 +456,7 @@ class Examiner {
   remedies::Setup setup_;
   std::optional<UserManifest> source_;
   remedies::Manifest stand_in_;  ///< for an object that no file has
-  Patch patch_;
+  ManifestPatch patch_;
 };
 
 }  // namespace

@@ -149,14 +149,14 @@ std::string why_pod_failed(const Cluster& cluster, const Workload& workload, con
   return fmt::format("{} ended {} with {}: {}", pod.object->node, workload.a_pod(), status.reason, message);
 }
 
-std::string why_active_pod_fails(const Cluster& cluster, const Workload& workload, const PlacedPod& pod) {
+HealthCause why_active_pod_fails(const Cluster& cluster, const Workload& workload, const PlacedPod& pod) {
   if (pod.object->node.empty())
     return pod_status(*pod.object).message.empty() ? "" : why_unschedulable(cluster, workload, *pod.object);
   if (pod.host == kNobody)
     return fmt::format("{} is bound to the node {}{}, which has no machine", workload.a_pod(), pod.object->node,
                        workload.spec().node_name.empty() ? "" : " by its nodeName");
   if (is_on_stopped_host(cluster.world, pod)) return why_host_took_pods(cluster.world, workload, pod);
-  std::string cause = why_node_is_not_ready(cluster, workload, pod);
+  HealthCause cause = why_node_is_not_ready(cluster, workload, pod);
   if (cause.empty()) cause = why_volume_is_not_attached(cluster, workload, pod);
   return cause.empty() ? why_container_fails(cluster, workload, pod) : cause;
 }
@@ -259,7 +259,7 @@ std::string stopped_control_plane(const World& world) {
   return cause.empty() ? none_running<Scheduler>(world, "scheduler") : cause;
 }
 
-std::string why_pods_are_missing(const Cluster& cluster, const Workload& workload) {
+HealthCause why_pods_are_missing(const Cluster& cluster, const Workload& workload) {
   const World& world = cluster.world;
   if (std::string cause = why_preempted(cluster, workload); !cause.empty()) return cause;
   // A Job that hangs is the reason why the next ones find no room.
@@ -267,8 +267,9 @@ std::string why_pods_are_missing(const Cluster& cluster, const Workload& workloa
     if (workload.is_batch() && hangs(world, pod)) return why_container_fails(cluster, workload, pod);
   for (const PlacedPod& pod : workload.pods)
     if (is_active(*pod.object) && !serves(world, pod))
-      if (std::string cause = why_active_pod_fails(cluster, workload, pod); !cause.empty())
-        return loss_before_pending(world, workload, pod) + cause + why_broken_pod_stays(world, workload, pod);
+      if (HealthCause cause = why_active_pod_fails(cluster, workload, pod); !cause.empty())
+        return {loss_before_pending(world, workload, pod) + cause.text + why_broken_pod_stays(world, workload, pod),
+                cause.reason};
   if (std::string cause = why_not_created(cluster, workload); !cause.empty()) return cause;
   for (const PlacedPod& pod : workload.pods)
     if (pod.object->is_terminating() && is_on_stopped_host(world, pod)) return why_host_took_pods(world, workload, pod);
@@ -292,15 +293,16 @@ std::string why_pods_are_missing(const Cluster& cluster, const Workload& workloa
   return copies_of<Scheduler>(world).all == 0 ? "no scheduler is running" : "";
 }
 
-std::string why_never_complete(const Cluster& cluster, const Workload& workload, std::string& before_loss) {
+HealthCause why_never_complete(const Cluster& cluster, const Workload& workload, std::string& before_loss) {
   for (const auto& [key, node] : cluster.store.all(Kind::node)) {
     const NodeId host = node_status(*node).address;
     if (host == kNobody || cluster.world.state(host) == HostState::up) continue;
     if (before_loss.empty()) return why_pods_are_missing(cluster, workload);
     return fmt::format("{}; that was so before {} was lost", before_loss, key.name);
   }
-  before_loss = why_pods_are_missing(cluster, workload);
-  return before_loss;
+  HealthCause cause = why_pods_are_missing(cluster, workload);
+  before_loss = cause.text;
+  return cause;
 }
 
 std::string why_job_failed(const Cluster& cluster, const Workload& workload, const Object& job) {
@@ -314,7 +316,7 @@ std::string why_job_failed(const Cluster& cluster, const Workload& workload, con
                      cause.empty() ? "" : ", and ", spec.backoff_limit);
 }
 
-std::string why_no_endpoints(const Cluster& cluster, const SelectingService& service) {
+HealthCause why_no_endpoints(const Cluster& cluster, const SelectingService& service) {
   if (service.workloads.empty()) return why_nothing_is_selected(cluster, service);
   for (const std::size_t i : service.workloads) {
     const Workload& workload = cluster.inventory.workloads[i];
@@ -324,7 +326,7 @@ std::string why_no_endpoints(const Cluster& cluster, const SelectingService& ser
                          service.name, spec.targets.front().name, workload.name);
     if (workload.object->key.kind == Kind::daemon_set && workload_status(*workload.object).desired == 0)
       return why_no_node_is_selected(cluster, workload);
-    if (std::string cause = why_pods_are_missing(cluster, workload); !cause.empty()) return cause;
+    if (HealthCause cause = why_pods_are_missing(cluster, workload); !cause.empty()) return cause;
   }
   const Workload& first = cluster.inventory.workloads[service.workloads.front()];
   return first.object->replicas == 0 ? first.name + " is scaled to 0 replicas" : "";
@@ -358,13 +360,14 @@ std::string why_endpoint_is_silent(const Cluster& cluster, const SelectingServic
   return {};
 }
 
-std::string why_drain_waits(const Cluster& cluster, const std::string& node) {
+HealthCause why_drain_waits(const Cluster& cluster, const std::string& node) {
   const Object* budget = budget_that_holds(cluster, node);
   if (!budget) return {};
   const BudgetStatus& status = budget->status.as<BudgetStatus>();
-  return fmt::format("{} allows no eviction: it asks for {}, and there {} {}", full_name(budget->key),
-                     counted(status.desired_healthy, "healthy pod"), status.current_healthy == 1 ? "is" : "are",
-                     status.current_healthy);
+  return {fmt::format("{} allows no eviction: it asks for {}, and there {} {}", full_name(budget->key),
+                      counted(status.desired_healthy, "healthy pod"), status.current_healthy == 1 ? "is" : "are",
+                      status.current_healthy),
+          full_name(budget->key)};
 }
 
 bool is_drain_blocked(const Cluster& cluster, const std::string& node) {

@@ -19,23 +19,27 @@ inline HealthCondition not_checked(std::string_view subject) {
   return {.kind = kNotCheckedKind, .subject = subject, .tolerated = kForever, .starting = true};
 }
 
+// Values of HealthCause::reason. For a drain that waits, it is the full name of the budget.
+inline constexpr const char* kVolumeAttachedReason = "volume-attached";
+inline constexpr const char* kVolumeAffinityReason = "volume-affinity";
+
 // causes.cpp
-std::string why_pods_are_missing(const Cluster& cluster, const Workload& workload);
+HealthCause why_pods_are_missing(const Cluster& cluster, const Workload& workload);
 /// For a workload that has never had all its pods. A node that is lost later does not explain that, so `before_loss` keeps the cause.
-std::string why_never_complete(const Cluster& cluster, const Workload& workload, std::string& before_loss);
+HealthCause why_never_complete(const Cluster& cluster, const Workload& workload, std::string& before_loss);
 std::string why_job_failed(const Cluster& cluster, const Workload& workload, const Object& job);
-std::string why_no_endpoints(const Cluster& cluster, const SelectingService& service);
+HealthCause why_no_endpoints(const Cluster& cluster, const SelectingService& service);
 std::string why_endpoint_is_silent(const Cluster& cluster, const SelectingService& service, const PlacedPod& endpoint);
-std::string why_drain_waits(const Cluster& cluster, const std::string& node);
+HealthCause why_drain_waits(const Cluster& cluster, const std::string& node);
 /// Whether a budget holds a pod on the node although all its pods are healthy, so that waiting does not help.
 bool is_drain_blocked(const Cluster& cluster, const std::string& node);
 /// Names a part of the control plane that the scenario has, and that has too few copies running.
 std::string stopped_control_plane(const World& world);
 
 // placement_causes.cpp
-std::string why_unschedulable(const Cluster& cluster, const Workload& workload, const Object& pod);
+HealthCause why_unschedulable(const Cluster& cluster, const Workload& workload, const Object& pod);
 /// Empty unless the pod waits for a volume that another node has.
-std::string why_volume_is_not_attached(const Cluster& cluster, const Workload& workload, const PlacedPod& pod);
+HealthCause why_volume_is_not_attached(const Cluster& cluster, const Workload& workload, const PlacedPod& pod);
 std::string why_no_node_is_selected(const Cluster& cluster, const Workload& daemon_set);
 
 // container_causes.cpp

@@ -17,9 +17,9 @@ std::string error_as_clause(std::string line) {
   return line.starts_with(kPrefix) ? line.substr(kPrefix.size()) : line;
 }
 
-std::string why_command_waits(const Cluster& cluster, const Kubectl& kubectl, const CommandLine& command) {
+HealthCause why_command_waits(const Cluster& cluster, const Kubectl& kubectl, const CommandLine& command) {
   if (command.action == Action::drain)
-    if (std::string budget = why_drain_waits(cluster, command.object); !budget.empty()) return budget;
+    if (HealthCause budget = why_drain_waits(cluster, command.object); !budget.empty()) return budget;
   if (std::string stopped = stopped_control_plane(cluster.world); !stopped.empty()) return stopped;
   if (kubectl.terminal.empty()) return {};
   const Kubectl::Line& last = kubectl.terminal.back();

@@ -104,7 +104,7 @@ std::string where_volumes_are(const Cache& store, const Object& pod) {
 
 }  // namespace
 
-std::string why_volume_is_not_attached(const Cluster& cluster, const Workload& workload, const PlacedPod& pod) {
+HealthCause why_volume_is_not_attached(const Cluster& cluster, const Workload& workload, const PlacedPod& pod) {
   const WorkerNode* host = running_host(cluster.world, pod);
   const VolumeClaim* claim = host ? host->awaited_claim(*pod.object) : nullptr;
   if (!claim) return {};
@@ -115,14 +115,15 @@ std::string why_volume_is_not_attached(const Cluster& cluster, const Workload& w
       "{} is stuck in ContainerCreating on {} (Multi-Attach error): its ReadWriteOnce claim {} is attached to {}",
       workload.a_pod(), pod.object->node, key.name, holder);
   if (node_status(*cluster.store.find({Kind::node, {}, holder})).ready == NodeStatus::Ready::yes)
-    return cause + why_old_pods_stay(workload);
-  return fmt::format(
-      "{}, which is lost; it is detached {} after the pod there, or that Node, has been deleted by force, or at once "
-      "with the out-of-service taint",
-      cause, time_words(kForceDetachAfter));
+    return {cause + why_old_pods_stay(workload), kVolumeAttachedReason};
+  return {fmt::format("{}, which is lost; it is detached {} after the pod there, or that Node, has been deleted by "
+                      "force, or at once "
+                      "with the out-of-service taint",
+                      cause, time_words(kForceDetachAfter)),
+          kVolumeAttachedReason};
 }
 
-std::string why_unschedulable(const Cluster& cluster, const Workload& workload, const Object& pod) {
+HealthCause why_unschedulable(const Cluster& cluster, const Workload& workload, const Object& pod) {
   std::string_view message = pod_status(pod).message;
   message = message.substr(0, message.find(" preemption:"));
   if (message.ends_with('.')) message.remove_suffix(1);
@@ -148,7 +149,7 @@ std::string why_unschedulable(const Cluster& cluster, const Workload& workload, 
   for (const PodAffinityTerm& term : placement.affinities)
     if (term.anti && term.weight == 0 && says("anti-affinity") && matches(term.selector, *pod.labels))
       cause += "; its required podAntiAffinity allows one pod for each " + term.topology_key;
-  return cause + why_old_pods_stay(workload);
+  return {cause + why_old_pods_stay(workload), says("volume node affinity") ? kVolumeAffinityReason : ""};
 }
 
 std::string why_no_node_is_selected(const Cluster& cluster, const Workload& daemon_set) {

@@ -7,7 +7,7 @@
 #include <memory>
 #include <utility>
 
-#include "core/contracts/suspect_setting.h"
+#include "core/contracts/spec_roles.h"
 #include "core/protocols/kubernetes/controllers/jobs.h"
 #include "core/protocols/kubernetes/etcd/etcd.h"
 #include "core/protocols/kubernetes/health/causes.h"

@@ -28,7 +28,7 @@ std::string_view effect_of_missing(const ObjectReference& reference) {
                                            : "its containers do not start";
 }
 
-void check_references(std::span<const ManifestFile* const> files, std::vector<InputDoubt>& doubts) {
+void check_references(std::span<const ManifestFile* const> files, std::vector<InputCaveat>& caveats) {
   std::map<std::string, std::set<std::string>> declared;
   for (const ManifestFile* file : files)
     for (const DeclaredObject& d : file->notes->declared)
@@ -37,10 +37,10 @@ void check_references(std::span<const ManifestFile* const> files, std::vector<In
     for (const ObjectReference& r : file->notes->references) {
       const auto add = [&](const std::string& why) {
         std::string text = fmt::format("{} uses the {} \"{}\", {}", r.user, r.object.kind, r.object.name, why);
-        InputDoubt doubt =
-            r.object.kind == "Service" ? doubt_about_requests(std::move(text)) : doubt_about_pods(std::move(text));
+        InputCaveat caveat =
+            r.object.kind == "Service" ? caveat_about_requests(std::move(text)) : caveat_about_pods(std::move(text));
         // A volume refers to its object once for each of its items.
-        if (doubts.empty() || doubts.back() != doubt) doubts.push_back(std::move(doubt));
+        if (caveats.empty() || caveats.back() != caveat) caveats.push_back(std::move(caveat));
       };
       const auto found = declared.find(identity_of(r.object));
       const std::string_view effect = effect_of_missing(r);
@@ -67,18 +67,18 @@ const Port* port_like(const PodSpec& pod, const Port& target) {
 }
 
 /// Requests have no port here, so a Service either reaches a pod or does not. This finds the cases in between.
-void check_target_ports(const Object& service, const Object& workload, std::vector<InputDoubt>& doubts) {
+void check_target_ports(const Object& service, const Object& workload, std::vector<InputCaveat>& caveats) {
   const auto& spec = service.spec.as<ServiceSpec>();
   const PodSpec& pod = *pod_spec_in(workload);
   for (const Port& target : spec.targets) {
     const auto add = [&](const std::string& port, std::string_view why) {
-      doubts.push_back(
-          doubt_about_requests(fmt::format("Service \"{}\" has the targetPort {}, which {} does not declare: {}",
-                                           service.key.name, port, workload.key.text(), why)));
+      caveats.push_back(
+          caveat_about_requests(fmt::format("Service \"{}\" has the targetPort {}, which {} does not declare: {}",
+                                            service.key.name, port, workload.key.text(), why)));
     };
     if (pod.ports.has(target)) continue;
     if (const Port* port = port_like(pod, target))
-      doubts.push_back(doubt_about_requests(fmt::format(
+      caveats.push_back(caveat_about_requests(fmt::format(
           "Service \"{}\" sends {} to port {}, which {} declares as {}: requests to that port fail", service.key.name,
           protocol_text(target.protocol), port->number, workload.key.text(), protocol_text(port->protocol))));
     else if (!target.name.empty() && has_target_port(spec, pod))
@@ -99,14 +99,14 @@ bool has_note(const Object& workload, std::string_view note, std::span<const Man
 
 /// A deadline of more than a few minutes is a safety net, and lies beyond the end of the usual run.
 void check_job_deadline(const Object& workload, std::span<const ManifestFile* const> files, const Images& images,
-                        std::vector<InputDoubt>& doubts) {
+                        std::vector<InputCaveat>& caveats) {
   constexpr Duration kGenerousDeadline = 10min;
   const std::optional<Duration>& deadline = workload_spec(workload).job.active_deadline;
   if (!deadline || *deadline >= kGenerousDeadline || !has_note(workload, kEndsByItself, files)) return;
   for (const Container& container : pod_spec_in(workload)->containers)
     if (const Image& image = image_named(images, container.image);
         std::max({container.sleeps.value, image.runs_for, image.hangs_after}) == Duration::zero())
-      return doubts.push_back(doubt_about_pods(
+      return caveats.push_back(caveat_about_pods(
           fmt::format("{} fails if it takes more than {} s (activeDeadlineSeconds), and no manifest says how long it "
                       "takes; say that with runs_for in `images`",
                       workload.key.text(), *deadline / 1s)));
@@ -114,7 +114,7 @@ void check_job_deadline(const Object& workload, std::span<const ManifestFile* co
 
 /// With internalTrafficPolicy Local, a caller on a node without an endpoint gets no answer. Only a step that calls it shows that.
 void check_traffic_policy(const Object& service, const ManifestObjects& objects, const Images& images,
-                          std::vector<InputDoubt>& doubts) {
+                          std::vector<InputCaveat>& caveats) {
   const auto& spec = service.spec.as<ServiceSpec>();
   if (!spec.internal_local || spec.headless) return;
   for (const Object* workload : objects.workloads)
@@ -126,7 +126,7 @@ void check_traffic_policy(const Object& service, const ManifestObjects& objects,
   for (const Image& image : *images)
     for (const service::Step& step : image.service.steps)
       if (const std::string& name = step.balance.name; name.substr(0, name.find('.')) == service.key.name) return;
-  doubts.push_back(doubt_about_requests(fmt::format(
+  caveats.push_back(caveat_about_requests(fmt::format(
       "Service \"{}\" has internalTrafficPolicy Local, and no DaemonSet puts one of its pods on every node: "
       "calls from pods on the other nodes fail, but this run makes none",
       service.key.name)));
@@ -134,7 +134,7 @@ void check_traffic_policy(const Object& service, const ManifestObjects& objects,
 
 /// No controller gives endpoints to a Service without a selector.
 void check_selector(const Object& service, std::span<const ManifestFile* const> files,
-                    std::vector<InputDoubt>& doubts) {
+                    std::vector<InputCaveat>& caveats) {
   const auto& spec = service.spec.as<ServiceSpec>();
   const Key& key = service.key;
   // The API server keeps the endpoints of its own Service.
@@ -146,14 +146,14 @@ void check_selector(const Object& service, std::span<const ManifestFile* const> 
       const auto name = slice->labels->find(kServiceNameLabel);
       if (name != slice->labels->end() && name->second == key.name) return;
     }
-  doubts.push_back(doubt_about_requests(fmt::format(
+  caveats.push_back(caveat_about_requests(fmt::format(
       "Service \"{}\" has no selector and no EndpointSlice: its requests fail unless something else gives it endpoints",
       key.name)));
 }
 
 /// A quota holds only once it has been counted. A real cluster does that before kubectl sends the next object, but a run's
 /// controllers are only starting. The pods of a workload come later, and are refused here, too.
-void check_bare_pods(const Object& quota, const ManifestFile& file, std::vector<InputDoubt>& doubts) {
+void check_bare_pods(const Object& quota, const ManifestFile& file, std::vector<InputCaveat>& caveats) {
   const bool has_defaults = std::any_of(file.objects->begin(), file.objects->end(), [&](const Ref& object) {
     return object->key.kind == Kind::limit_range && object->key.space == quota.key.space;
   });
@@ -167,7 +167,7 @@ void check_bare_pods(const Object& quota, const ManifestFile& file, std::vector<
       const std::int64_t wanted = own.amounts.at(name);
       const bool exceeds = (used.amounts[name] += wanted) > limit.second;
       if (!exceeds && (wanted > 0 || has_defaults)) continue;
-      doubts.push_back(doubt_about_pods(fmt::format(
+      caveats.push_back(caveat_about_pods(fmt::format(
           "ResourceQuota \"{}\" allows {}={}, and {} {}: an API server that has counted the quota refuses that pod",
           quota.key.name, name, quota_text(name, hard), pod->key.text(),
           exceeds ? "takes it to " + quota_text(name, used) : "does not state its own")));
@@ -228,26 +228,26 @@ std::int64_t ManifestObjects::early_pods(const Object& workload) const {
   return pods;
 }
 
-std::vector<InputDoubt> doubts_in(std::span<const ManifestFile* const> files, const Images& images) {
-  std::vector<InputDoubt> doubts;
+std::vector<InputCaveat> caveats_in(std::span<const ManifestFile* const> files, const Images& images) {
+  std::vector<InputCaveat> caveats;
   for (const ManifestFile* file : files)
-    doubts.insert(doubts.end(), file->notes->doubts.begin(), file->notes->doubts.end());
-  check_references(files, doubts);
-  for (InputDoubt& doubt : check_addresses(files).doubts) doubts.push_back(std::move(doubt));
+    caveats.insert(caveats.end(), file->notes->caveats.begin(), file->notes->caveats.end());
+  check_references(files, caveats);
+  for (InputCaveat& caveat : check_addresses(files).caveats) caveats.push_back(std::move(caveat));
   for (const ManifestFile* file : files)
     for (const Ref& object : *file->objects)
-      if (object->key.kind == Kind::resource_quota) check_bare_pods(*object, *file, doubts);
+      if (object->key.kind == Kind::resource_quota) check_bare_pods(*object, *file, caveats);
   const ManifestObjects objects = ManifestObjects::in(files);
-  for (const Object* workload : objects.workloads) check_job_deadline(*workload, files, images, doubts);
+  for (const Object* workload : objects.workloads) check_job_deadline(*workload, files, images, caveats);
   for (const Object* service : objects.services) {
     for (const Object* workload : objects.workloads) {
       if (service->spec.as<ServiceSpec>().headless || !selects(*service, *workload)) continue;
-      check_target_ports(*service, *workload, doubts);
+      check_target_ports(*service, *workload, caveats);
     }
-    check_traffic_policy(*service, objects, images, doubts);
-    check_selector(*service, files, doubts);
+    check_traffic_policy(*service, objects, images, caveats);
+    check_selector(*service, files, caveats);
   }
-  return doubts;
+  return caveats;
 }
 
 }  // namespace netsplit::kubernetes

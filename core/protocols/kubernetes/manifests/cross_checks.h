@@ -22,9 +22,9 @@ struct ManifestObjects {
   std::int64_t early_pods(const Object& workload) const;
 };
 
-/// The doubts of these files, and those that only several objects together show: references to objects that no file has,
+/// The caveats of these files, and those that only several objects together show: references to objects that no file has,
 /// and Services that lead nowhere.
-std::vector<InputDoubt> doubts_in(std::span<const ManifestFile* const> files, const Images& images);
+std::vector<InputCaveat> caveats_in(std::span<const ManifestFile* const> files, const Images& images);
 
 /// The spec of a pod, or of the pods that an object makes. Null for any other kind.
 const PodSpec* pod_spec_in(const Object& object);

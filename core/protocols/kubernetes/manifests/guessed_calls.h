@@ -21,8 +21,6 @@ struct GuessedCall {
 std::vector<GuessedCall> guessed_calls(std::span<const ManifestFile* const> files);
 /// The same for the manifests that a scenario's first kubectl applies at the start. Empty if these cannot be read.
 std::vector<GuessedCall> guessed_calls(std::string_view scenario);
-/// One sentence for each caller, up to a limit.
-std::vector<std::string> sentences_about(std::span<const GuessedCall> calls);
 
 /// The `services` ("name.namespace") that the value of a setting names, each as "name.namespace" or "name.namespace:port".
 std::vector<std::string> services_named_in(std::string_view setting, std::string_view value, std::string_view space,

@@ -11,10 +11,11 @@
 #include "core/mesh/documents.h"
 #include "core/promql/rules/file_kind.h"
 #include "core/protocols/kubernetes/kubectl/kubectl.h"
-#include "core/protocols/kubernetes/manifests/budget_doubts.h"
+#include "core/protocols/kubernetes/manifests/assumptions.h"
+#include "core/protocols/kubernetes/manifests/budget_caveats.h"
 #include "core/protocols/kubernetes/manifests/cross_checks.h"
 #include "core/protocols/kubernetes/manifests/guessed_calls.h"
-#include "core/protocols/kubernetes/manifests/image_doubts.h"
+#include "core/protocols/kubernetes/manifests/image_caveats.h"
 #include "core/protocols/kubernetes/manifests/loading.h"
 #include "core/protocols/kubernetes/manifests/machines.h"
 #include "core/protocols/kubernetes/manifests/manifest_field.h"
@@ -28,6 +29,7 @@
 #include "core/protocols/kubernetes/node/worker_node.h"
 #include "core/protocols/kubernetes/objects/policies.h"
 #include "core/protocols/kubernetes/objects/workloads.h"
+#include "core/text/document.h"
 #include "core/text/json_edit.h"
 #include "core/text/json_text.h"
 #include "core/text/plain_text.h"
@@ -40,20 +42,17 @@ namespace {
 constexpr std::string_view kKubectlRoleName = "kubernetes.kubectl";
 
 std::vector<Yaml> manifests_at(std::string_view scenario, const std::string& path) {
-  std::vector<Yaml> documents;
   const auto written = JsonTree::parse(json_at(scenario, path));
-  std::vector<std::string> repeated_keys;
-  if (const auto* tree = std::get_if<JsonTree>(&written))
-    if (const auto problem = parse_yaml(yaml_text(tree->root(), path), documents, &repeated_keys))
-      refuse(path, *problem);
-  return documents;
+  const auto* tree = std::get_if<JsonTree>(&written);
+  if (!tree) return {};
+  Document parsed = Document::lenient_yaml(yaml_text(tree->root(), path));
+  if (parsed.error) refuse(path, parsed.error->message);
+  return std::move(parsed.values);
 }
 
-/// The "line N" at the start of a problem becomes the path of the error.
-[[noreturn]] void refuse_file(const std::string& problem) {
-  const std::size_t colon = problem.starts_with("line ") ? problem.find(": ") : std::string::npos;
-  if (colon == std::string::npos) refuse("line 1", one_line(problem, kLongestManifestError));
-  refuse(problem.substr(0, colon), one_line(problem.substr(colon + 2), kLongestManifestError));
+[[noreturn]] void refuse_file(const FileError& problem) {
+  const InputError error = problem.with_line();
+  refuse(error.path, one_line(error.message, kLongestManifestError));
 }
 
 /// Kustomize needs neither apiVersion nor kind, so such a document is known by its other fields.
@@ -95,16 +94,21 @@ class ManifestImport {
  public:
   explicit ManifestImport(Imported& into) : into_(into), takes_nodes_(is_default_cluster(into.scenario)) {}
 
+  std::map<std::string, FileLocation> places;  ///< Where each assumption is first needed, by its id.
+
   /// Sets `at` to the file that it is working on. May refuse.
-  void add(std::span<const std::string> files, std::size_t& at) {
+  void add(std::span<const UserFile> files, std::size_t& at) {
     std::vector<Yaml> stored = manifests_at(into_.scenario, manifests_path(into_.scenario));
     for (Yaml& document : stored) note_service(document);
     if (const auto problem = merge_.keep(std::move(stored))) refuse_file(*problem);
     std::vector<std::vector<Yaml>> parsed;
-    for (at = 0; at < files.size(); ++at) parsed.push_back(parse(files[at], at));
+    for (at = 0; at < files.size(); ++at) parsed.push_back(parse(files[at].text, at));
+    for (const Override& given : into_.overrides)
+      if (given.kind->id == "program") merge_.programs[given.subject] = given.value;
     for (at = 0; at < files.size(); ++at) {
       std::vector<std::string> taken;
-      if (const auto problem = merge_.add(std::move(parsed[at]), taken, &into_.assumed)) refuse_file(*problem);
+      if (const auto problem = merge_.add(std::move(parsed[at]), taken, &into_.notes)) refuse_file(*problem);
+      for (const auto& [id, line] : merge_.assumed) places.emplace(id, FileLocation{files[at].name, line});
       if (!taken.empty()) into_.taken.push_back(fmt::to_string(fmt::join(taken, ", ")));
     }
     at = file_of_nodes_;
@@ -116,7 +120,7 @@ class ManifestImport {
     if (!into_.set(manifests_path(into_.scenario), json + ']'))
       refuse("line 1", fmt::format("found more than a scenario has room for ({} KiB), expected fewer objects",
                                    kLongestScenario / 1024));
-    if (has_hooks_) into_.assumed.emplace_back("Helm's hooks for tests, deletions and rollbacks do not run.");
+    if (has_hooks_) into_.note("Helm's hooks for tests, deletions and rollbacks do not run.");
     into_.drop_expected_failures();
   }
 
@@ -145,18 +149,16 @@ class ManifestImport {
   }
 
   std::vector<Yaml> parse(std::string_view file, std::size_t index) {
-    std::vector<Yaml> added;
-    std::vector<std::string> repeated_keys;
-    if (const auto problem = parse_yaml(file, added, &repeated_keys)) refuse_file(*problem);
-    into_.assumed.insert(into_.assumed.end(), repeated_keys.begin(), repeated_keys.end());
-    note_missing_separator(repeated_keys, added);
+    Document parsed = parse_manifests(file, into_.notes);
+    if (parsed.error) refuse_file(*parsed.error);
+    std::vector<Yaml> added = std::move(parsed.values);
     if (added.empty()) refuse("line 1", "found no objects, expected manifests in YAML or JSON");
     for (Yaml& document : added)
       if (is_kustomization(document))
         document.items = {{Yaml::Shape::text, "apiVersion", "kustomize.config.k8s.io/v1beta1"},
                           {Yaml::Shape::text, "kind", "Kustomization"}};
     if (has_rule_objects(file))
-      into_.assumed.emplace_back(
+      into_.note(
           "PrometheusRule objects are not taken from among manifests. To take their rules, put them in a file of their "
           "own, or give this file with --rules as well.");
     sort_out(added, index);
@@ -180,40 +182,100 @@ bool has_small_memory_limit(const Ref& object) {
                  std::any_of(pod->init_containers.begin(), pod->init_containers.end(), is_small));
 }
 
-/// The default use of memory is a guess, which must not be what kills a container.
-void fit_default_memory(const ManifestFile& all, const std::string& images_path, Imported& into) {
-  if (json_size(into.scenario, images_path) > 0 ||
-      std::none_of(all.objects->begin(), all.objects->end(), &has_small_memory_limit))
-    return;
-  if (into.set(images_path, R"([{"name": "*", "memory_mi": 4}])"))
-    into.assumed.emplace_back("A memory limit is below 20 MiB, so `images` says that each container uses only 4 MiB.");
+/// The images of all containers, each with whether only init containers and Jobs run it.
+std::map<std::string, bool> images_in(const ManifestObjects& objects) {
+  std::map<std::string, bool> images;
+  for (const Object* workload : objects.workloads) {
+    const bool is_job = workload->key.kind == Kind::job || workload->key.kind == Kind::cron_job;
+    const PodSpec& pod = *pod_spec_in(*workload);
+    for (const Container& c : pod.init_containers) images.emplace(c.image, true).first->second &= !c.sidecar;
+    for (const Container& c : pod.containers) images.emplace(c.image, true).first->second &= is_job;
+  }
+  return images;
 }
 
-void add_assumptions(const ManifestFile& all, bool own_nodes, std::vector<std::string>& assumed) {
-  assumed.emplace_back(
-      own_nodes ? "Your nodes run only the pods of these manifests, and the faults are those of the scenario."
-                : "The nodes and the faults are those of the scenario, not those of your cluster.");
-  assumed.emplace_back(
-      "Your programs are not run, and of a command only `sleep N` is read. Each container gets its image, starts in 1 "
-      "s, uses 20 MiB and passes its probes. "
-      "The scenario's option `images` can change that.");
-  assumed.insert(assumed.end(), all.notes->assumed.begin(), all.notes->assumed.end());
+std::string known_among(const std::map<std::string, bool>& images, bool with_data) {
+  std::set<std::string_view> names;
+  for (const auto& image : images)
+    if (const KnownImage* known = known_image(image.first); known && (!with_data || known->keeps_data()))
+      names.insert(repository_of(image.first));
+  return names.empty() ? "none" : fmt::to_string(fmt::join(names, ", "));
+}
+
+/// Puts what the user states of images into the scenario's `images`. Returns false if it has no room.
+bool assume_images(const ManifestFile& all, const ManifestObjects& objects, Imported& into) {
+  std::string path = manifests_path(into.scenario);
+  path.replace(path.rfind('/'), std::string::npos, "/images");
+  const std::string before(json_at(into.scenario, path));
+  std::string list = before;
+  // The default use of memory is a guess, which must not be what kills a container.
+  const bool is_tight = json_size(into.scenario, path) == 0 &&
+                        std::any_of(all.objects->begin(), all.objects->end(), &has_small_memory_limit);
+  if (is_tight) set_image_field(list, "*", "memory_mi", "4");
+  const std::map<std::string, bool> images = images_in(objects);
+  const struct {
+    std::string_view id, field;
+    std::string usual;
+    bool of_jobs = false;
+  } facts[] = {{"start-time", "start", "1 s"},
+               {"memory", "memory_mi", is_tight ? "only 4 MiB, since a memory limit is below 20 MiB" : "20 MiB"},
+               {"job-time", "runs_for", "2 s", true},
+               {"program", "program", known_among(images, false)},
+               {"keeps-data", "keeps_data", known_among(images, true)}};
+  for (const auto& fact : facts) {
+    const auto json = [&](const std::string& value) {
+      return fact.id == "memory" ? std::to_string(parse_memory(value).value_or(0) / kMebibyte) : quoted_json(value);
+    };
+    const auto for_all = fact.of_jobs ? std::nullopt : stated_value(into.overrides, fact.id);
+    if (for_all) set_image_field(list, "*", fact.field, json(*for_all));
+    for (std::size_t i = 0; for_all && i < json_size(list, ""); ++i)
+      list = with_json(list, fmt::format("/{}/{}", i, fact.field), json(*for_all));
+    std::set<std::string> subjects;
+    for (const auto& [image, ends] : images) {
+      if (fact.of_jobs && !ends) continue;
+      const std::string& subject = *subjects.emplace(repository_of(image)).first;
+      if (const auto value = stated_value(into.overrides, fact.id, subject); value && value != for_all) {
+        into.assume(fact.id, {fact.usual}, subject);
+        set_image_field(list, image, fact.field, json(*value));
+      }
+    }
+    if (!subjects.empty()) into.assume(fact.id, {fact.usual}).covers.assign(subjects.begin(), subjects.end());
+  }
+  return list == before || into.set(path, list);
+}
+
+void assume_calls(std::span<const GuessedCall> calls, Imported& into) {
+  constexpr std::size_t kMostCallers = 20;
+  for (std::size_t i = 0, callers = 0; i < calls.size(); ++callers) {
+    if (callers == kMostCallers)
+      return into.note(fmt::format("There are {} more guesses of who calls whom.", calls.size() - i));
+    const Key& caller = calls[i].caller->key;
+    std::vector<std::string> callees;
+    for (; i < calls.size() && calls[i].caller->key == caller; ++i)
+      callees.push_back(fmt::format("{} ({})", calls[i].service->key.text(),
+                                    calls[i].setting.empty() ? "its command" : calls[i].setting));
+    into.assume("calls", {caller.text(), fmt::to_string(fmt::join(callees, ", "))}, caller.name);
+  }
+}
+
+void add_assumptions(const ManifestFile& all, std::map<std::string, FileLocation>& places, Imported& into) {
+  into.assume(has_own_nodes(into.scenario) ? "no-other-pods" : "scenario-cluster");
+  into.assume("programs-work");
+  for (const auto& needed : all.notes->assumed) into.assume(needed.first).place = places[needed.first];
   const ManifestFile* const files[] = {&all};
-  for (std::string& line : check_addresses(files).assumed) assumed.push_back(std::move(line));
-  for (std::string& line : sentences_about(guessed_calls(files))) assumed.push_back(std::move(line));
-  const ClaimFindings claims = check_claims(files, true);
-  assumed.insert(assumed.end(), claims.assumed.begin(), claims.assumed.end());
-  if (!all.notes->policies.empty())
-    assumed.emplace_back("Your network enforces NetworkPolicies. Only calls that the manifests show are checked.");
+  for (const ObjectReference& use : check_addresses(files).assumed)
+    into.assume("service-exists", {use.user, use.object.name, use.object.space}, use.object.name);
+  assume_calls(guessed_calls(files), into);
+  if (check_claims(files, true).assumes_zonal_disks) into.assume("zonal-disks");
+  if (!all.notes->policies.empty()) into.assume("policies-enforced");
   for (const Ref& object : *all.objects)
-    if (is_scaled_to_zero(*object)) assumed.push_back(object->key.text() + " is meant to have 0 replicas.");
+    if (is_scaled_to_zero(*object)) into.assume("scaled-to-zero", {object->key.text()}, object->key.name);
   std::set<std::string> spaces;
   for (const Ref& object : *all.objects) spaces.insert(object->key.space);
   for (const Ref& object : *all.objects)
     if (object->key.kind == Kind::name_space) spaces.erase(object->key.name);
   for (const char* built_in : {"", "default", "kube-system", "kube-public", "kube-node-lease"}) spaces.erase(built_in);
-  if (!spaces.empty()) assumed.push_back(fmt::format("These namespaces exist already: {}.", fmt::join(spaces, ", ")));
-  for (std::string& line : assumed) line = one_line(line, kLongestManifestError);
+  if (!spaces.empty()) into.assume("namespaces-exist", {fmt::to_string(fmt::join(spaces, ", "))});
 }
 
 InputError nothing_runs(const ManifestFile& all) {
@@ -275,71 +337,94 @@ bool gathers_on_one_node(const Object& object, std::span<const Object> nodes) {
 }
 
 /// The crash of a node that has none of the user's pods would prove nothing. This aims it at the workload that can least afford it.
-void aim_sample_fault(const ManifestFile& all, Imported& into) {
+void aim_sample_fault(const ManifestFile& all, const ManifestObjects& objects, Imported& into) {
   const std::vector<Object> nodes = nodes_in(into.scenario);
-  const ManifestFile* const files[] = {&all};
-  const ManifestObjects objects = ManifestObjects::in(files);
+  std::vector<std::string_view> names;
   const Object* weakest = nullptr;
   std::pair<std::int64_t, std::int64_t> fewest;  // its nodes, and its pods
   for (const Ref& object : *all.objects) {
     const std::int64_t pods = objects.early_pods(*object);
     if (!(is_scalable(object->key.kind) || object->key.kind == Kind::pod) || pods == 0) continue;
+    names.push_back(object->key.name);
     const std::pair<std::int64_t, std::int64_t> spread{gathers_on_one_node(*object, nodes) ? 1 : pods, pods};
     if (weakest && spread >= fewest) continue;
     weakest = &*object;
     fewest = spread;
   }
-  if (weakest && into.set("/faults/0/node", quoted_json("the host of " + weakest->key.name)))
-    into.assumed.push_back(
-        fmt::format("The fault hits a node of {}: {}. To choose another, set `faults/0/node`.", weakest->key.text(),
-                    fewest.first < fewest.second ? "its placement rules draw all its pods to one node"
-                                                 : "no workload has fewer replicas"));
+  if (!weakest) return;
+  const char* why = fewest.first < fewest.second ? "its placement rules draw all its pods to one node"
+                                                 : "no workload has fewer replicas";
+  const std::string name = into.assume("fault-target", {weakest->key.text(), why}).stated.value_or(weakest->key.name);
+  if (const std::string expected = check_choice(name, names); !expected.empty())
+    refuse(kAssumeOption, fmt::format("found {} for fault-target, expected {}", in_quotes(name), expected));
+  if (!into.set("/faults/0/node", quoted_json("the host of " + name))) into.retract("fault-target");
 }
 
-bool has_mesh(std::string_view scenario) {
-  const auto roles = catalog();
-  const auto role =
-      std::find_if(roles.begin(), roles.end(), [](const RoleEntry& each) { return each.contract == "mesh"; });
-  return scenario.find(quoted_json(role->name)) != std::string_view::npos;
-}
+/// What a scenario does with its manifests. A command can stand in a fault, in a group of faults or in a lesson.
+struct ManifestUse {
+  std::set<std::string> images;
+  bool drains = false;
+  bool rolls_out = false;
+  bool has_mesh = false;
 
-std::optional<ImportError> add_manifest_files(std::span<const std::string> files, Imported& into) {
+  explicit ManifestUse(std::string_view scenario) {
+    const auto parsed = JsonTree::parse(scenario);
+    if (const auto* tree = std::get_if<JsonTree>(&parsed)) visit(tree->root());
+  }
+
+  void visit(Json json) {
+    if (!json.is(Json::Kind::object) && !json.is(Json::Kind::array)) return;
+    json.for_each([&](Json child) {
+      const std::string_view key = json.is(Json::Kind::object) ? child.key() : "";
+      drains |= key == "drain";
+      rolls_out |= key == "set_image" || key == "rollout_restart";
+      if (key == "image") images.emplace(child.text());
+      if (const RoleEntry* role = key == "role" ? find_role(child.text()) : nullptr)
+        has_mesh |= role->contract == "mesh";
+      visit(child);
+    });
+  }
+};
+
+std::optional<ImportError> add_manifest_files(std::span<const UserFile> files, Imported& into) try {
   const bool replaces_sample = has_sample_fault(into.scenario);
+  const bool has_mesh = ManifestUse(into.scenario).has_mesh;
+  ManifestImport reader(into);
   std::size_t at = 0;
   try {
-    ManifestImport(into).add(files, at);
+    reader.add(files, at);
   } catch (const Refusal& refusal) {
     return ImportError{at, refusal.error};
   }
   const std::string path = manifests_path(into.scenario);
   ManifestFile all{.text = std::string(json_at(into.scenario, path))};
   if (const auto problem = read_manifest_file(all))
-    return ImportError{0, {"", one_line(*problem, kLongestManifestError)}};
+    return ImportError{0, {"", one_line(problem->message, kLongestManifestError)}};
   // The scenario's further files may have the workloads.
   const bool has_files = json_size(into.scenario, path.substr(0, path.rfind('/')) + "/files") > 0;
   const auto runs_a_pod = [](const Ref& object) { return pod_spec_in(*object) && !is_scaled_to_zero(*object); };
   if (!has_files && std::none_of(all.objects->begin(), all.objects->end(), runs_a_pod))
     return ImportError{0, nothing_runs(all)};
-  add_assumptions(all, has_own_nodes(into.scenario), into.assumed);
+  add_assumptions(all, reader.places, into);
   const ManifestFile* const merged[] = {&all};
-  if (!grow_cluster(ManifestObjects::in(merged), into))
+  const ManifestObjects objects = ManifestObjects::in(merged);
+  if (!grow_cluster(objects, into) || !assume_images(all, objects, into))
     return ImportError{0, {"line 1", "found more than a scenario has room for, expected fewer objects"}};
-  fit_default_memory(all, path.substr(0, path.rfind('/')) + "/images", into);
-  if (replaces_sample) aim_sample_fault(all, into);
+  if (replaces_sample) aim_sample_fault(all, objects, into);
   // Once there is a mesh, its test traffic has to follow the workloads.
+  const auto is_marked = [](const UserFile& file) { return mesh::marks_in(file.text) != mesh::Marks::none; };
   const bool concerns_mesh =
-      has_mesh(into.scenario) || std::any_of(files.begin(), files.end(), [](const std::string& file) {
-        return mesh::marks_in(file) != mesh::Marks::none;
-      });
+      has_mesh || stated_value(into.overrides, "mesh-product") || std::any_of(files.begin(), files.end(), is_marked);
   return concerns_mesh ? find_importer("mesh")->add(files, into) : std::nullopt;
+} catch (const Refusal& refusal) {
+  return ImportError{0, refusal.error};
 }
 
 bool looks_like_kustomization(std::string_view text) {
   constexpr std::size_t kLongestKustomization = 64 * 1024;
-  std::vector<Yaml> documents;
-  std::vector<std::string> repeated_keys;
-  return text.size() <= kLongestKustomization && !parse_yaml(text, documents, &repeated_keys) &&
-         documents.size() == 1 && is_kustomization(documents[0]);
+  if (text.size() > kLongestKustomization) return false;
+  const std::vector<Yaml> documents = Document::lenient_yaml(text).values;
+  return documents.size() == 1 && is_kustomization(documents[0]);
 }
 
 /// Every manifest has the field apiVersion, and no scenario has it at its top level.
@@ -348,29 +433,17 @@ bool looks_like_manifests(std::string_view text) {
   if (!has("apiVersion")) return looks_like_kustomization(text);
   // A file with a syntax error counts too, so that the error is reported as one in a manifest.
   if (text.starts_with("apiVersion:") || has("\napiVersion:")) return true;
-  std::vector<Yaml> documents;
-  std::vector<std::string> repeated_keys;
-  if (parse_yaml(text, documents, &repeated_keys)) return has(" apiVersion: ") && !has("\"role\"");
+  const Document parsed = Document::lenient_yaml(text);
+  const std::vector<Yaml>& documents = parsed.values;
+  if (parsed.error) return has(" apiVersion: ") && !has("\"role\"");
   return std::any_of(documents.begin(), documents.end(), [](const Yaml& document) {
     return std::any_of(document.items.begin(), document.items.end(),
                        [](const Yaml& f) { return f.key == "apiVersion"; });
   });
 }
 
-/// A command can stand in a fault, in a group of faults or in a lesson. An image's `on_term` has the same word as a value.
-bool has_drain_command(std::string_view scenario) {
-  constexpr std::string_view kCommand = "\"drain\"";
-  for (std::size_t at = 0; (at = scenario.find(kCommand, at)) != std::string_view::npos;) {
-    at = scenario.find_first_not_of(" \t\r\n", at + kCommand.size());
-    if (at != std::string_view::npos && scenario[at] == ':') return true;
-  }
-  return false;
-}
-
 /// Whether a new pod can get another node than the old one that has its volume.
-bool shows_multi_attach(std::string_view scenario, std::span<const Role> roles) {
-  if (scenario.find("\"set_image\"") == scenario.npos && scenario.find("\"rollout_restart\"") == scenario.npos)
-    return false;
+bool shows_multi_attach(std::span<const Role> roles) {
   std::set<std::string> zones;
   for (const Role& role : roles)
     if (const auto* node = role.as<WorkerNode>()) {
@@ -382,27 +455,30 @@ bool shows_multi_attach(std::string_view scenario, std::span<const Role> roles) 
 }
 
 /// Each is listed once.
-std::vector<InputDoubt> all_doubts(std::string_view scenario, std::span<const Role> roles) {
+std::vector<InputCaveat> all_caveats(const ManifestUse& use, std::span<const Role> roles) {
   const std::vector<const ManifestFile*> files = manifest_files_of(roles);
   const Images images = images_of(roles);
-  std::vector<InputDoubt> doubts = doubts_about_images(scenario, files, images);
-  for (InputDoubt& doubt : doubts_in(files, images)) doubts.push_back(std::move(doubt));
-  for (InputDoubt& doubt : check_claims(files, shows_multi_attach(scenario, roles)).doubts)
-    doubts.push_back(std::move(doubt));
-  for (InputDoubt& doubt : doubts_about_policies(roles)) doubts.push_back(std::move(doubt));
-  if (!has_drain_command(scenario))
-    for (InputDoubt& doubt : doubts_about_budgets(ManifestObjects::in(files))) doubts.push_back(std::move(doubt));
-  if (has_mesh(scenario))
-    std::erase_if(doubts, [](const InputDoubt& doubt) { return doubt.text.ends_with(kNeedsMesh); });
+  std::vector<InputCaveat> caveats = caveats_about_images(use.images, files, images);
+  for (InputCaveat& caveat : caveats_in(files, images)) caveats.push_back(std::move(caveat));
+  for (InputCaveat& caveat : check_claims(files, use.rolls_out && shows_multi_attach(roles)).caveats)
+    caveats.push_back(std::move(caveat));
+  for (InputCaveat& caveat : caveats_about_policies(roles)) caveats.push_back(std::move(caveat));
+  if (!use.drains)
+    for (InputCaveat& caveat : caveats_about_budgets(ManifestObjects::in(files))) caveats.push_back(std::move(caveat));
+  if (!use.has_mesh)
+    for (const ManifestFile* file : files)
+      caveats.insert(caveats.end(), file->notes->without_mesh.begin(), file->notes->without_mesh.end());
   std::set<std::string> seen;
-  std::erase_if(doubts, [&](const InputDoubt& doubt) { return !seen.insert(doubt.text).second; });
-  for (InputDoubt& doubt : doubts) doubt.text = one_line(doubt.text, kLongestManifestError);
-  return doubts;
+  std::erase_if(caveats, [&](const InputCaveat& caveat) { return !seen.insert(caveat.text).second; });
+  for (InputCaveat& caveat : caveats) caveat.text = one_line(caveat.text, kLongestManifestError);
+  return caveats;
 }
 
 IgnoredInput ignored_in_manifests(std::string_view scenario, std::span<const Role> roles) {
+  const std::vector<const ManifestFile*> files = manifest_files_of(roles);
+  const ManifestUse use(files.empty() ? "{}" : scenario);
   std::vector<std::string> names = ignored_by(roles);
-  if (has_mesh(scenario)) {
+  if (use.has_mesh) {
     std::erase_if(names, [](const std::string& name) {
       return is_one_of(name, "ServiceAccount spec.serviceAccountName spec.serviceAccount");
     });
@@ -419,13 +495,12 @@ IgnoredInput ignored_in_manifests(std::string_view scenario, std::span<const Rol
   if (!names.empty()) ignored.lines.push_back(fmt::to_string(fmt::join(names, ", ")));
   ignored.json = std::move(json.end()).take();
   ignored.not_modelled = names.size();
-  const std::vector<const ManifestFile*> files = manifest_files_of(roles);
   std::set<std::string> seen;
   for (const ManifestFile* file : files)
     for (const std::string& warning : file->notes->warnings)
       if (seen.insert(warning).second) ignored.warnings.push_back(one_line(warning, kLongestManifestError));
   ignored.lines.insert(ignored.lines.end(), ignored.warnings.begin(), ignored.warnings.end());
-  ignored.doubts = all_doubts(scenario, roles);
+  ignored.caveats = all_caveats(use, roles);
   return ignored;
 }
 
@@ -451,6 +526,7 @@ constinit const Importer kManifestImporter{
     .title_unchanged = told_as("None of these objects changes the run"),
     .ignored_heading = told_as("Without effect in the manifests"),
     .ignored_field = "ignored_in_manifests",
+    .assumptions = kClusterAssumptions,
 };
 
 }  // namespace netsplit::kubernetes

@@ -1,6 +1,9 @@
 #include "core/protocols/kubernetes/manifests/known_images.h"
 
+#include "core/protocols/assumptions.h"
 #include "core/protocols/kubernetes/manifests/manifest_field.h"
+#include "core/text/json_edit.h"
+#include "core/text/refusal.h"
 
 namespace netsplit::kubernetes {
 namespace {
@@ -72,6 +75,37 @@ const KnownImage* official_image(std::string_view image) {
   if (slash != std::string_view::npos && !path_ends_in(path.substr(0, slash), "library")) return nullptr;
   const KnownImage* known = known_image(image);
   return known && known->has_official_defaults ? known : nullptr;
+}
+
+bool is_store(const Images& images, std::string_view image) {
+  const Image& stated = image_named(images, image);
+  if (stated.keeps_data != Image::KeepsData::as_its_program) return stated.keeps_data == Image::KeepsData::yes;
+  const KnownImage* known = known_image(stated.program.empty() ? image : stated.program);
+  return known && known->kind == ImageKind::store;
+}
+
+std::string check_program(std::string_view value) {
+  std::vector<std::string_view> names{"other"};
+  for (const KnownImage& known : kKnownImages)
+    for (const std::string_view name : words_in(known.names)) names.push_back(name);
+  return check_choice(value, names);
+}
+
+std::string check_memory(std::string_view value) {
+  const std::int64_t mebibytes = parse_memory(value).value_or(0) / kMebibyte;
+  return mebibytes >= 1 && mebibytes <= 1 << 20 ? "" : "an amount from 1Mi to 1Ti, such as 512Mi";
+}
+
+void set_image_field(std::string& images, std::string_view name, std::string_view field, std::string_view json) {
+  std::string place = "/-";
+  std::string entry = R"({"name": "*"})";
+  for (std::size_t i = 0, count = json_size(images, ""); i < count && place == "/-"; ++i) {
+    const std::string_view each = json_at(images, path_to({}, i));
+    if (json_at(each, "/name") == quoted_json(name)) place = path_to({}, i);
+    if (place != "/-" || json_at(each, "/name") == "\"*\"") entry = each;
+  }
+  entry = with_json(with_json(entry, "/name", quoted_json(name)), path_to({}, field), json);
+  images = json_size(images, "") == 0 ? '[' + entry + ']' : with_json(images, place, entry);
 }
 
 std::string_view repository_of(std::string_view image) {

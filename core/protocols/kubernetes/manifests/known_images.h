@@ -3,6 +3,8 @@
 #include <span>
 #include <string_view>
 
+#include "core/protocols/kubernetes/objects/image.h"
+
 // What is known about well-known container images, whichever registry serves them.
 namespace netsplit::kubernetes {
 
@@ -29,6 +31,16 @@ std::span<const KnownImage> known_images();
 const KnownImage* known_image(std::string_view image);
 /// The same, but null unless it is Docker's official image and its defaults are known. Other builds have other defaults.
 const KnownImage* official_image(std::string_view image);
+
+/// Whether each pod of the image has its own data. What `images` states wins over the table.
+bool is_store(const Images& images, std::string_view image);
+
+// For AssumptionKind::check.
+std::string check_program(std::string_view value);
+std::string check_memory(std::string_view value);
+
+/// Sets a field of the entry with this name in a scenario's `images`. A new entry begins as a copy of "*", since entries are not merged.
+void set_image_field(std::string& images, std::string_view name, std::string_view field, std::string_view json);
 
 /// The image's name without its tag or digest.
 std::string_view repository_of(std::string_view image);

@@ -21,12 +21,11 @@ constexpr std::size_t kFirstMachine = 4;  // after the control plane
 constexpr std::size_t kLongestLabels = 2000;
 constexpr Resources kLargestMachine{32'000, 128 * 1024 * kMebibyte};
 constexpr std::int64_t kMostMachinesInZone = 100;
-constexpr std::string_view kFastStart =
-    "All pods start at once here, so images are pulled in parallel, and the control plane has higher rate limits.";
 
 /// With the default limits, the first start of a large cluster would look like an outage.
 bool speed_up_start(Imported& into) {
-  into.assumed.emplace_back(kFastStart);
+  into.note(
+      "All pods start at once here, so images are pulled in parallel, and the control plane has higher rate limits.");
   for (const char* node : {"/nodes/2/config", "/nodes/3/config"})
     if (json_at(into.scenario, node).empty() && !into.set(node, R"({"kube-api-qps": 1000, "kube-api-burst": 1000})"))
       return false;
@@ -58,14 +57,14 @@ bool takes_pods(Yaml& node) {
 }
 
 /// Labels that no file mentions are kept only as far as there is room.
-std::string labels_of_node(Yaml* metadata, std::span<const std::string> files) {
+std::string labels_of_node(Yaml* metadata, std::span<const UserFile> files) {
   std::vector<std::string> labels;
   std::size_t length = 0;
   for (const Yaml& label : member_items(metadata, "labels"))
     length += labels.emplace_back(label.key + '=' + label.text).size() + 1;
   std::erase_if(labels, [&](const std::string& label) {
     const std::string key = label.substr(0, label.find('='));
-    const auto uses = [&](const std::string& file) { return file.find("key: " + key) != std::string::npos; };
+    const auto uses = [&](const UserFile& file) { return file.text.find("key: " + key) != std::string::npos; };
     if (length <= kLongestLabels || key.starts_with("kubernetes.io/") || key.starts_with("topology.") ||
         std::any_of(files.begin(), files.end(), uses))
       return false;
@@ -75,7 +74,7 @@ std::string labels_of_node(Yaml* metadata, std::span<const std::string> files) {
   return fmt::to_string(fmt::join(labels, ","));
 }
 
-std::string machine_of(Yaml& node, const std::string& name, std::span<const std::string> files) {
+std::string machine_of(Yaml& node, const std::string& name, std::span<const UserFile> files) {
   Yaml* metadata = raw_member(&node, "metadata");
   Yaml* allocatable = raw_member(raw_member(&node, "status"), "allocatable");
   std::vector<std::string> extended;
@@ -101,6 +100,21 @@ std::string machine_of(Yaml& node, const std::string& name, std::span<const std:
       quoted_json(texts.cpu), quoted_json(texts.memory),
       std::min<std::int64_t>(parse_memory(member_text(allocatable, "pods")).value_or(machine.most_pods), 10'000),
       quoted_json(texts.labels), quoted_json(texts.taints), quoted_json(texts.extended));
+}
+
+std::vector<std::string> entries_besides_machines(std::string_view scenario) {
+  std::vector<std::string> entries;
+  for (std::size_t i = 0, count = json_size(scenario, "/nodes"); i < count; ++i)
+    if (const auto entry = json_at(scenario, path_to("/nodes", i)); json_at(entry, "/role") != "\"kubernetes.node\"")
+      entries.emplace_back(entry);
+  return entries;
+}
+
+bool replace_machines(const std::vector<std::string>& machines, Imported& into) {
+  std::vector<std::string> entries = entries_besides_machines(into.scenario);
+  entries.insert(entries.begin() + std::min<std::ptrdiff_t>(kFirstMachine, std::ssize(entries)), machines.begin(),
+                 machines.end());
+  return into.set("/nodes", fmt::format("[\n    {}\n  ]", fmt::join(entries, ",\n    "))) && speed_up_start(into);
 }
 
 struct Demand {
@@ -139,15 +153,9 @@ bool has_own_nodes(std::string_view scenario) {
   return is_default_cluster(scenario) && !json_at(scenario, "/nodes/4/config/extended_resources").empty();
 }
 
-void take_nodes(std::span<Yaml> nodes, std::span<const std::string> files, Imported& into) {
-  std::vector<std::string> entries;
+void take_nodes(std::span<Yaml> nodes, std::span<const UserFile> files, Imported& into) {
   std::set<std::string> names;
-  for (std::size_t i = 0, count = json_size(into.scenario, "/nodes"); i < count; ++i)
-    if (const std::string_view entry = json_at(into.scenario, fmt::format("/nodes/{}", i));
-        json_at(entry, "/role") != "\"kubernetes.node\"") {
-      entries.emplace_back(entry);
-      names.emplace(json_at(entry, "/name"));
-    }
+  for (const std::string& entry : entries_besides_machines(into.scenario)) names.emplace(json_at(entry, "/name"));
   std::vector<std::string> machines;
   for (Yaml& node : nodes) {
     if (!takes_pods(node)) continue;
@@ -157,14 +165,13 @@ void take_nodes(std::span<Yaml> nodes, std::span<const std::string> files, Impor
   }
   if (machines.empty())
     refuse("line 1", "found only Nodes that are cordoned or not ready, expected one that takes pods");
-  entries.insert(entries.begin() + kFirstMachine, machines.begin(), machines.end());
   const std::string_view hit = json_at(into.scenario, "/faults/0/node");
   const bool names_a_node = !hit.empty() && hit.find(' ') == hit.npos;
-  if (!into.set("/nodes", fmt::format("[\n    {}\n  ]", fmt::join(entries, ",\n    "))) || !speed_up_start(into) ||
+  if (!replace_machines(machines, into) ||
       (names_a_node && !into.set("/faults/0/node", std::string(json_at(machines[0], "/name")))))
     refuse("line 1", "found more Nodes than a scenario has room for, expected fewer");
   into.taken.push_back(fmt::format("{} of your nodes, as the machines", machines.size()));
-  if (machines.size() < nodes.size()) into.assumed.emplace_back("Nodes that are cordoned or not ready are left out.");
+  if (machines.size() < nodes.size()) into.note("Nodes that are cordoned or not ready are left out.");
 }
 
 bool grow_cluster(const ManifestObjects& objects, Imported& into) {
@@ -186,27 +193,39 @@ bool grow_cluster(const ManifestObjects& objects, Imported& into) {
       demand.add(each, objects.early_pods(*workload) * workload_spec(*workload).job.parallelism);
   }
   Resources size = Machine{}.allocatable;
-  if (machines_for(demand, agents, size, 100) <= 3) return true;
+  const bool is_small = machines_for(demand, agents, size, 100) <= 3;
   // Two zones hold all pods, so that the loss of the third says something about the manifests.
   const auto in_each_zone = [&] { return std::max<std::int64_t>((machines_for(demand, agents, size, 80) + 1) / 2, 2); };
-  while (size.cpu < 2 * kLargestMachine.cpu &&
+  while (!is_small && size.cpu < 2 * kLargestMachine.cpu &&
          (!(largest + largest + agents.total).fits_in(size) || in_each_zone() > 30))
     size = size + size;
-  const std::int64_t count = std::min(in_each_zone(), kMostMachinesInZone);
-  for (std::int64_t zone = 0; zone < 3; ++zone)
-    if (!into.set(fmt::format("/nodes/{}", as_number(kFirstMachine) + zone),
-                  fmt::format(R"({{"name": "n{}..n{}", "role": "kubernetes.node", "zone": "{}", "config": )"
-                              R"({{"cpu": "{}", "memory": "{}", "serializeImagePulls": false}}}})",
-                              zone * count + 1, (zone + 1) * count, "abc"[zone], cpu_text(size.cpu),
-                              memory_text(size.memory))))
-      return false;
-  into.assumed.push_back(
-      fmt::format("Your {} pods request {} CPUs and {} MiB, which three small nodes cannot hold. So there are {} nodes "
-                  "with {} CPUs "
-                  "and {} in three zones. For your own, add the output of `kubectl get nodes -o yaml`.",
-                  demand.pods, (demand.total.cpu + 999) / 1000, demand.total.memory / kMebibyte, 3 * count,
-                  cpu_text(size.cpu), memory_text(size.memory)));
-  return speed_up_start(into);
+  std::int64_t count = is_small ? 3 : 3 * std::min(in_each_zone(), kMostMachinesInZone);
+  const auto stated_count = stated_value(into.overrides, "nodes");
+  const auto stated_zones = stated_value(into.overrides, "node-zones");
+  const bool stays = is_small && !stated_count && !stated_zones;
+  if (stays && has_grown) return true;
+  if (stated_count) count = std::stoi(*stated_count);
+  const std::int64_t zones = stated_zones ? std::stoi(*stated_zones) : std::min<std::int64_t>(count, 3);
+  if (zones > count)
+    refuse(kAssumeOption,
+           fmt::format("found {} for node-zones, expected at most one for each of the {} nodes", zones, count));
+  into.assume("nodes", {std::to_string(count)});
+  into.assume("node-zones", {std::to_string(zones)});
+  if (stays) return true;
+  std::vector<std::string> machines;
+  for (std::int64_t zone = 0; zone < zones; ++zone) {
+    const std::int64_t first = zone * count / zones + 1, last = (zone + 1) * count / zones;
+    machines.push_back(fmt::format(R"({{"name": "n{}{}", "role": "kubernetes.node", "zone": "{}", "config": )"
+                                   R"({{"cpu": "{}", "memory": "{}", "serializeImagePulls": false}}}})",
+                                   first, first == last ? "" : fmt::format("..n{}", last),
+                                   static_cast<char>('a' + zone), cpu_text(size.cpu), memory_text(size.memory)));
+  }
+  if (!is_small)
+    into.note(fmt::format(
+        "Your {} pods request {} CPUs and {} MiB, which three small nodes cannot hold. Each node has {} CPUs and {}.",
+        demand.pods, (demand.total.cpu + 999) / 1000, demand.total.memory / kMebibyte, cpu_text(size.cpu),
+        memory_text(size.memory)));
+  return replace_machines(machines, into);
 }
 
 }  // namespace netsplit::kubernetes

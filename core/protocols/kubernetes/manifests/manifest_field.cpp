@@ -1,7 +1,6 @@
 #include "core/protocols/kubernetes/manifests/manifest_field.h"
 
 #include <algorithm>
-#include <charconv>
 
 #include "core/protocols/kubernetes/manifests/unmodelled.h"
 #include "core/protocols/kubernetes/objects/resources.h"
@@ -20,9 +19,7 @@ bool is_empty_value(const Yaml& value) {
 std::optional<std::int64_t> whole_in(std::string_view text) {
   if (const std::size_t point = text.find('.'); text.find_first_not_of('0', point + 1) == std::string_view::npos)
     text = text.substr(0, point);
-  std::int64_t number = 0;
-  const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), number);
-  return error == std::errc{} && end == text.data() + text.size() ? std::optional(number) : std::nullopt;
+  return parse_integer(text);
 }
 
 /// Letters and digits, with these marks between them.
@@ -50,27 +47,12 @@ std::uint64_t digest_of_yaml(const Yaml& value) {
   return sum;
 }
 
-std::vector<std::string_view> words_in(std::string_view text, std::string_view separators) {
-  std::vector<std::string_view> words;
-  for (std::size_t at = 0; (at = text.find_first_not_of(separators, at)) != std::string_view::npos;)
-    at += words.emplace_back(text.substr(at, text.find_first_of(separators, at) - at)).size();
-  return words;
-}
-
-bool is_one_of(std::string_view word, std::string_view words) {
-  const std::vector<std::string_view> all = words_in(words);
-  return std::find(all.begin(), all.end(), word) != all.end();
-}
-
-ManifestField ManifestField::member(std::string_view name, Yaml* value) const {
-  ManifestField field = *this;
-  field.value_ = value;
-  field.line_ = value ? value->line : line_;
-  field.name_ = name.substr(0, 100);
-  field.path_ += (path_.empty() ? "" : ".") + field.name_;
-  field.short_name_ = name_ + (name_.empty() ? "" : ".") + field.name_;
-  return field;
-}
+ManifestField::ManifestField(const ManifestField& parent, PathCursor at, std::string_view name)
+    : reading_(parent.reading_),
+      at_(std::move(at)),
+      on_apply_(parent.on_apply_),
+      outer_name_(parent.at_.is_list() ? parent.outer_name_ : parent.name_),
+      name_(parent.at_.is_list() ? parent.name_ : name.substr(0, 100)) {}
 
 ManifestField ManifestField::on_apply() const {
   ManifestField field = *this;
@@ -78,41 +60,31 @@ ManifestField ManifestField::on_apply() const {
   return field;
 }
 
-bool ManifestField::is_left_out() const { return *this && value_->text == kLeftOut; }
+bool ManifestField::is_left_out() const { return at_.is(kLeftOut); }
 
-std::string_view ManifestField::scalar() const {
-  return *this && !is_left_out() ? std::string_view(value_->text) : std::string_view();
-}
+std::string_view ManifestField::scalar() const { return is_left_out() ? "" : at_.text(); }
 
 ManifestField ManifestField::operator[](std::string_view name) const {
-  if (is(Yaml::Shape::map, "an object"))
-    for (Yaml& item : value_->items)
-      if (item.key == name) return member(name, &item);
-  return member(name, nullptr);
+  is(Yaml::Shape::map, "an object");
+  return {*this, at_[name], name};
 }
 
 std::vector<ManifestField> ManifestField::members() const {
   std::vector<ManifestField> all;
   if (is(Yaml::Shape::map, "an object"))
-    for (Yaml& item : value_->items)
-      if (item.shape != Yaml::Shape::null) all.push_back(member(item.key, &item));
+    for (PathCursor& item : at_.items())
+      if (const std::string_view key = item.key(); item) all.push_back({*this, std::move(item), key});
   return all;
 }
 
 std::vector<ManifestField> ManifestField::items(std::size_t most) const {
   std::vector<ManifestField> all;
   if (!is(Yaml::Shape::list, "a list")) return all;
-  if (value_->items.size() > most) {
-    refuse("Too many: " + std::to_string(value_->items.size()) + ": must have at most " + std::to_string(most) +
-           " items");
+  if (at_.size() > most) {
+    refuse("Too many: " + std::to_string(at_.size()) + ": must have at most " + std::to_string(most) + " items");
     return all;
   }
-  for (Yaml& item : value_->items) {
-    ManifestField& field = all.emplace_back(*this);
-    field.value_ = &item;
-    field.line_ = item.line;
-    field.path_ += '[' + std::to_string(all.size() - 1) + ']';
-  }
+  for (PathCursor& item : at_.items()) all.push_back({*this, std::move(item), {}});
   return all;
 }
 
@@ -132,57 +104,55 @@ ManifestField ManifestField::with(std::string_view read, std::string_view ignore
 }
 
 void ManifestField::drop(std::string_view names) const {
-  if (*this) std::erase_if(value_->items, [&](const Yaml& item) { return is_one_of(item.key, names); });
+  if (*this) std::erase_if(value().items, [&](const Yaml& item) { return is_one_of(item.key, names); });
 }
 
 void ManifestField::keep_only(std::string_view names) const {
-  if (*this) std::erase_if(value_->items, [&](const Yaml& item) { return !is_one_of(item.key, names); });
+  if (*this) std::erase_if(value().items, [&](const Yaml& item) { return !is_one_of(item.key, names); });
 }
 
 void ManifestField::digest() const {
-  if (!*this || is_empty_value(*value_)) return;
+  if (!*this || is_empty_value(value())) return;
   reading_->rest +=
-      hash_of(hash_of(path_.substr(std::min(path_.size(), reading_->rest_from))) + digest_of_yaml(*value_));
+      hash_of(hash_of(path().substr(std::min(path().size(), reading_->rest_from))) + digest_of_yaml(value()));
 }
 
 void ManifestField::ignore(bool listed) const {
-  if (!*this || is_empty_value(*value_)) return;
+  if (!*this || is_empty_value(value())) return;
   digest();
-  if (!listed) return leave_out(*value_);
-  reading_->ignored.insert(short_name_);
+  if (!listed) return leave_out(value());
+  reading_->ignored.insert(outer_name_ + (outer_name_.empty() ? "" : ".") + name_);
   note_unmodelled_field(on_apply());
 }
 
-void ManifestField::doubt(const std::string& why) const {
-  std::string text = reading_->subject + ": " + path_ + ' ' + why;
-  reading_->notes.doubts.push_back(reading_->subject.starts_with("Service ") ? doubt_about_requests(std::move(text))
-                                                                             : doubt_about_pods(std::move(text)));
+void ManifestField::add_caveat(const std::string& why, std::vector<InputCaveat> ManifestNotes::*list) const {
+  std::string text = reading_->subject + ": " + path() + ' ' + why;
+  (reading_->notes.*list)
+      .push_back(reading_->subject.starts_with("Service ") ? caveat_about_requests(std::move(text))
+                                                           : caveat_about_pods(std::move(text)));
 }
 
 ManifestField ManifestField::required() const {
-  if (!*this || (value_->shape == Yaml::Shape::text && value_->text.empty()) ||
-      (value_->shape == Yaml::Shape::list && value_->items.empty()))
-    refuse("Required value");
+  if (!at_.is_map() && at_.text().empty() && at_.size() == 0) refuse("Required value");
   return *this;
 }
 
 void ManifestField::refuse(const std::string& why) const {
-  std::optional<std::string>& error = on_apply_ ? reading_->rejection : reading_->problem;
+  std::optional<FileError>& error = on_apply_ ? reading_->rejection : reading_->problem;
   if (error) return;
-  error = (line_ == 0 ? "" : "line " + std::to_string(line_) + ": ") + reading_->subject + " is invalid: " + path_ +
-          (path_.empty() ? "" : ": ") + why;
+  error = FileError(reading_->subject + " is invalid: " + path() + (path().empty() ? "" : ": ") + why, at_.location());
 }
 
 std::string ManifestField::shown() const {
   if (!*this) return "null";
-  if (value_->shape == Yaml::Shape::list) return "[...]";
-  if (value_->shape == Yaml::Shape::text) return '"' + value_->text.substr(0, 80) + '"';
-  if (value_->shape != Yaml::Shape::map) return value_->text;
+  if (at_.is_list()) return "[...]";
+  if (value().shape == Yaml::Shape::text) return '"' + value().text.substr(0, 80) + '"';
+  if (value().shape != Yaml::Shape::map) return value().text;
   std::string text;
   for (const ManifestField& field : members())
     if (text.size() < 100)
       text +=
-          (text.empty() ? "\"" : ",\"") + field.name_ + "\":" + (field.value_->items.empty() ? field.shown() : "...");
+          (text.empty() ? "\"" : ",\"") + field.name_ + "\":" + (field.value().items.empty() ? field.shown() : "...");
   return '{' + text + '}';
 }
 
@@ -192,22 +162,22 @@ void ManifestField::invalid(const std::string& why) const {
 
 bool ManifestField::is(Yaml::Shape shape, std::string_view expected) const {
   if (!*this || (on_apply_ && is_left_out())) return false;
-  if (value_->text.find("{{") != std::string::npos)
+  if (value().text.find("{{") != std::string::npos)
     invalid("this looks like a template: render it first, as `helm template` does");
-  else if (value_->shape == shape)
+  else if (value().shape == shape)
     return true;
   else
     invalid("must be " + std::string(expected) +
-            (shape == Yaml::Shape::text && value_->shape < shape ? "; put it in quotes" : ""));
+            (shape == Yaml::Shape::text && value().shape < shape ? "; put it in quotes" : ""));
   return false;
 }
 
 std::string ManifestField::text(std::string_view otherwise, std::size_t longest) const {
-  if (!is(Yaml::Shape::text, "a string") || value_->text.empty()) return std::string(otherwise);
-  if (value_->text.size() > longest) refuse("Too long: may not be more than " + std::to_string(longest) + " bytes");
-  if (std::any_of(value_->text.begin(), value_->text.end(), [](char c) { return static_cast<unsigned char>(c) < ' '; }))
+  if (!is(Yaml::Shape::text, "a string") || value().text.empty()) return std::string(otherwise);
+  if (value().text.size() > longest) refuse("Too long: may not be more than " + std::to_string(longest) + " bytes");
+  if (std::any_of(value().text.begin(), value().text.end(), [](char c) { return static_cast<unsigned char>(c) < ' '; }))
     invalid("must not contain control characters");
-  return value_->text.substr(0, longest);
+  return value().text.substr(0, longest);
 }
 
 std::vector<std::string> ManifestField::texts() const {
@@ -228,12 +198,12 @@ std::string ManifestField::name(bool label) const {
 }
 
 bool ManifestField::flag(bool otherwise) const {
-  return is(Yaml::Shape::boolean, "true or false") ? value_->text == "true" : otherwise;
+  return is(Yaml::Shape::boolean, "true or false") ? value().text == "true" : otherwise;
 }
 
 std::int64_t ManifestField::whole(std::int64_t otherwise, std::int64_t least, std::int64_t most) const {
   if (!is(Yaml::Shape::number, "an integer, without quotes")) return otherwise;
-  const auto number = whole_in(value_->text);
+  const auto number = whole_in(value().text);
   if (!number)
     invalid("must be an integer");
   else if (*number < least)
@@ -261,7 +231,7 @@ std::size_t ManifestField::choice(std::string_view words) const {
 
 IntOrPercent ManifestField::share(IntOrPercent otherwise, std::int64_t most_percent) const {
   if (!*this) return otherwise;
-  if (value_->shape != Yaml::Shape::text) return {whole(0), false};
+  if (value().shape != Yaml::Shape::text) return {whole(0), false};
   const std::string written = text();
   const auto percent = written.ends_with('%') ? whole_in(written.substr(0, written.size() - 1)) : std::nullopt;
   if (!percent || *percent < 0)
@@ -275,7 +245,7 @@ IntOrPercent ManifestField::share(IntOrPercent otherwise, std::int64_t most_perc
 
 std::int64_t ManifestField::quantity(bool cpu) const {
   if (!*this || (on_apply_ && is_left_out())) return 0;
-  const std::string written = value_->shape == Yaml::Shape::number ? value_->text : text();
+  const std::string written = value().shape == Yaml::Shape::number ? value().text : text();
   const auto amount = cpu ? parse_cpu(written) : parse_memory(written);
   if (!amount) invalid(std::string("must be a quantity such as ") + (cpu ? "250m or 2" : "128Mi or 1G, up to 16Ti"));
   return amount.value_or(0);
@@ -300,9 +270,9 @@ void ManifestField::expect_label_value() const {
 Labels ManifestField::labels() const {
   Labels labels;
   for (const ManifestField& label : members()) {
-    label.expect_label_key(label.value_->key);
+    label.expect_label_key(label.value().key);
     label.expect_label_value();
-    labels.emplace(label.value_->key, label.text());
+    labels.emplace(label.value().key, label.text());
   }
   if (labels.size() > 200) refuse("Too many: " + std::to_string(labels.size()) + ": must have at most 200 items");
   return labels;

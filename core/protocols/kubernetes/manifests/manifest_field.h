@@ -8,7 +8,8 @@
 
 #include "core/protocols/kubernetes/manifests/manifest_notes.h"
 #include "core/protocols/kubernetes/objects/object.h"
-#include "core/text/yaml.h"
+#include "core/text/cursor.h"
+#include "core/text/words.h"
 
 // Reads the fields of a manifest, and reports errors as the API server would (apimachinery's field errors, with strict field
 // validation). Only the first error is kept; after it, reading continues with safe values.
@@ -19,11 +20,11 @@ inline constexpr std::int64_t kMostInt32 = 2'147'483'647;
 inline constexpr std::int64_t kMostManifestReplicas = 150'000;
 
 struct ManifestReading {
-  std::string subject;                   ///< `Deployment "web"`
-  std::string space;                     ///< the namespace of that object
-  bool from_user_file = false;           ///< The manifests are being imported, and are not yet part of a scenario.
-  std::optional<std::string> problem;    ///< The manifests cannot be loaded.
-  std::optional<std::string> rejection;  ///< They can, but applying the current object fails.
+  std::string subject;                 ///< `Deployment "web"`
+  std::string space;                   ///< the namespace of that object
+  bool from_user_file = false;         ///< The manifests are being imported, and are not yet part of a scenario.
+  std::optional<FileError> problem;    ///< The manifests cannot be loaded.
+  std::optional<FileError> rejection;  ///< They can, but applying the current object fails.
   std::set<std::string> ignored;
   ManifestNotes notes;
   const std::set<std::string>* services = nullptr;  ///< In an import, those of all its files, as "name.namespace".
@@ -32,18 +33,19 @@ struct ManifestReading {
   std::size_t rest_from = 0;                        ///< the length of the path prefix that is left out of that hash
 };
 
-/// A field of a manifest, which may be missing. Null counts as missing. Lists of names are separated by spaces.
+/// A cursor with the API server's types and errors, which also removes what is not read. Lists of names are separated by spaces.
 class ManifestField {
  public:
-  ManifestField(ManifestReading& reading, Yaml& document)
-      : reading_(&reading), value_(&document), line_(document.line) {}
+  ManifestField(ManifestReading& reading, Yaml& document) : reading_(&reading), at_(document) {}
 
-  explicit operator bool() const { return value_ && value_->shape != Yaml::Shape::null; }
+  explicit operator bool() const { return static_cast<bool>(at_); }
   ManifestField operator[](std::string_view name) const;
   ManifestReading& reading() const { return *reading_; }
-  const std::string& path() const { return path_; }
+  const std::string& path() const { return at_.path(); }
+  /// For reading without checks.
+  const Cursor& cursor() const { return at_; }
   /// REQUIRES: the field is present.
-  Yaml& value() const { return *value_; }
+  Yaml& value() const { return const_cast<Yaml&>(*at_.yaml()); }  // The constructor got the document as mutable.
   /// The same field, but an error in it or below it is a `rejection`, and a left-out value reads as the default. Scenarios and
   /// links must keep loading, so every rule that a released version did not check goes through this.
   ManifestField on_apply() const;
@@ -63,7 +65,8 @@ class ManifestField {
   /// Adds the value to `rest`, and keeps it in the document.
   void digest() const;
   /// Reports that this field could change the answer. `why` continues a sentence that begins with the field's path.
-  void doubt(const std::string& why) const;
+  void add_caveat(const std::string& why,
+                  std::vector<InputCaveat> ManifestNotes::*list = &ManifestNotes::caveats) const;
   ManifestField required() const;
 
   std::vector<ManifestField> items(std::size_t most = 1'000) const;
@@ -93,24 +96,19 @@ class ManifestField {
 
  private:
   bool is(Yaml::Shape shape, std::string_view expected) const;
-  ManifestField member(std::string_view name, Yaml* value) const;
+  /// A member of `parent`, or without a name an item.
+  ManifestField(const ManifestField& parent, PathCursor at, std::string_view name);
   std::string shown() const;
 
   ManifestReading* reading_;
-  Yaml* value_;
-  std::uint32_t line_;
+  PathCursor at_;
   bool on_apply_ = false;
-  std::string path_;
-  std::string short_name_;  ///< the last two names of the path
-  std::string name_;
+  std::string outer_name_, name_;  ///< the last two names of the path
 };
 
 /// Replaces a value by the placeholder for what a scenario does not keep.
 void leave_out(Yaml& value);
 /// A hash that does not depend on the order of a map's fields.
 std::uint64_t digest_of_yaml(const Yaml& value);
-
-std::vector<std::string_view> words_in(std::string_view text, std::string_view separators = " ");
-bool is_one_of(std::string_view word, std::string_view words);
 
 }  // namespace netsplit::kubernetes

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "core/k8s/workloads.h"
 #include "core/protocols/kubernetes/manifests/storage.h"
 #include "core/protocols/kubernetes/manifests/validation.h"
 #include "core/protocols/kubernetes/objects/cluster_objects.h"
@@ -134,15 +135,13 @@ WorkloadSpec read_cron_job(const ManifestField& f) {
 }
 
 /// A targetPort that an import has left out has neither name nor number.
-Port read_target_port(const ManifestField& port, std::int64_t own_number) {
+Port read_target_port(const ManifestField& port, const k8s::PodPort& read) {
   const ManifestField target = port["targetPort"].on_apply();
-  Port read{.protocol = read_protocol(port)};
-  if (target && target.value().shape == Yaml::Shape::text)
-    read.name = target.text();
-  else
-    read.number = target.whole(0);
-  if (read.name.empty() && read.number == 0 && !target.is_left_out()) read.number = own_number;
-  return read;
+  const Protocol protocol = read_protocol(port);
+  if (target.is_left_out()) return {.protocol = protocol};
+  // Reading through `target` also checks the value.
+  if (!target.cursor().is(Yaml::Shape::text)) target.whole(0);
+  return {read.name.empty() ? "" : target.text(), read.number, protocol};
 }
 
 ServiceSpec read_service(const ManifestField& f, const Key& key) {
@@ -154,14 +153,18 @@ ServiceSpec read_service(const ManifestField& f, const Key& key) {
          "loadBalancerClass trafficDistribution");
   if (f["selector"]["matchLabels"])
     f["selector"]["matchLabels"].refuse("unknown field; a Service has its labels right under `selector`");
-  ServiceSpec spec{selector_of(f["selector"].labels()), f["type"].text("ClusterIP")};
+  const k8s::ServiceSpec read = k8s::read_service_spec(f.cursor());
+  f["selector"].labels();  // Reading through `f` checks the values.
+  ServiceSpec spec{selector_of({read.selector.begin(), read.selector.end()}), f["type"].text("ClusterIP")};
   f["type"].choice("ClusterIP ExternalName LoadBalancer NodePort");
   if (!headless && spec.type != "ExternalName") f["ports"].required();
   DeclaredObject declared{{"Service", key.space, key.name}};
   for (const ManifestField& port : f["ports"].items(100)) {
     port.with("port targetPort name protocol", "nodePort appProtocol");
-    spec.ports.push_back(port["port"].required().whole(1, 1, 65535));
-    spec.targets.push_back(read_target_port(port, spec.ports.back()));
+    port["port"].required().whole(1, 1, 65535);
+    const k8s::ServiceSpec::Port& entry = read.ports[spec.ports.size()];
+    spec.ports.push_back(entry.number);
+    spec.targets.push_back(read_target_port(port, entry.target));
     declared.keys.insert({std::to_string(spec.ports.back()), std::string(port["name"].scalar())});
   }
   f.reading().notes.declared.push_back(std::move(declared));
@@ -226,7 +229,7 @@ void check_target_group(const ManifestField& target) {
   }
   const ManifestField version = target["apiVersion"];
   if (!version || version.is_left_out() || version.scalar().starts_with("apps/")) return version.ignore(false);
-  version.doubt(
+  version.add_caveat(
       "is not apps/v1: a real cluster refuses the autoscaler or does not find its target, but here it scales");
 }
 
@@ -250,7 +253,7 @@ bool read_autoscaler(const ManifestField& f, bool first_version, Object& object)
   if (is_scalable(spec.target.kind) && !spec.metrics.empty()) return true;
   f.reading().ignored.insert("HorizontalPodAutoscaler " +
                              (spec.metrics.empty() ? "without cpu or memory" : "of " + kind));
-  if (!is_scalable(spec.target.kind)) target.doubt("names a kind that cannot be scaled here");
+  if (!is_scalable(spec.target.kind)) target.add_caveat("names a kind that cannot be scaled here");
   return false;
 }
 
@@ -284,7 +287,7 @@ bool read_quota(const ManifestField& f, Object& object) {
   object.spec = Stanza::of(std::move(quota));
   if (!f["scopes"] && !f["scopeSelector"]) return true;
   f.reading().ignored.insert("ResourceQuota with scopes");
-  f[f["scopes"] ? "scopes" : "scopeSelector"].doubt(
+  f[f["scopes"] ? "scopes" : "scopeSelector"].add_caveat(
       "is not modelled: the quota could refuse pods, but is left out here");
   return false;
 }
@@ -333,7 +336,7 @@ LimitRangeSpec read_limit_range(const ManifestField& f) {
     if (type.choice("Container Pod PersistentVolumeClaim") < 2)
       spec.items.push_back(read_limit_range_item(item));
     else
-      type.doubt("is not modelled: the limits could refuse claims");
+      type.add_caveat("is not modelled: the limits could refuse claims");
   }
   return spec;
 }
@@ -342,9 +345,10 @@ void read_namespace(const ManifestField& manifest) {
   manifest["spec"].with({}, {}, "finalizers");
   const ManifestField labels = manifest["metadata"]["labels"];
   if (const ManifestField level = labels["pod-security.kubernetes.io/enforce"]; level && level.scalar() != "privileged")
-    level.doubt("is not modelled: Pod Security admission could refuse pods");
+    level.add_caveat("is not modelled: Pod Security admission could refuse pods");
   if (const ManifestField injection = labels["istio-injection"]; injection.scalar() == "enabled")
-    injection.doubt(std::string(kNeedsMesh));
+    injection.add_caveat("asks for sidecars, and the scenario has no control plane of a mesh",
+                         &ManifestNotes::without_mesh);
 }
 
 Webhook read_webhook(const ManifestField& f) {
@@ -354,7 +358,7 @@ Webhook read_webhook(const ManifestField& f) {
   const ManifestField client = f["clientConfig"].required().with("service", {}, "url caBundle");
   const ManifestField service = client["service"].with("namespace name", {}, "path port");
   if (bool(service) == bool(client["url"])) client.refuse("Required value: exactly one of url or service is required");
-  if (client["url"]) client["url"].doubt("is not modelled: here such a webhook admits everything");
+  if (client["url"]) client["url"].add_caveat("is not modelled: here such a webhook admits everything");
   if (service)
     hook.service = {Kind::service, service["namespace"].required().text(), service["name"].required().text()};
   for (const ManifestField& rule : f["rules"].items(100)) {
@@ -398,7 +402,7 @@ bool read_without_spec(const ManifestField& manifest, Object& object) {
     for (const ManifestField& hook : manifest.with("apiVersion kind metadata webhooks")["webhooks"].items(100))
       spec.webhooks.push_back(read_webhook(hook));
     if (kind == Kind::mutating_webhooks && !spec.webhooks.empty())
-      manifest["webhooks"].doubt("can change objects, but here they only admit or refuse them");
+      manifest["webhooks"].add_caveat("can change objects, but here they only admit or refuse them");
     object.spec = Stanza::of(std::move(spec));
   } else {
     return false;

@@ -6,9 +6,6 @@
 // (pkg/apis/*/v1/defaults.go, pkg/apis/*/validation). The names of fields are those of k8s.io/api.
 namespace netsplit::kubernetes {
 
-/// The end of a doubt that holds only in a scenario without a service mesh.
-inline constexpr std::string_view kNeedsMesh = "asks for sidecars, and the scenario has no control plane of a mesh";
-
 /// A LabelSelector. A missing one selects nothing.
 Selector read_selector(const ManifestField& field);
 /// The terms of a NodeSelector; none if it is missing.

@@ -1,11 +1,12 @@
 #pragma once
+#include <map>
 #include <optional>
 #include <set>
 #include <string>
 #include <string_view>
 #include <vector>
 
-#include "core/contracts/input_doubt.h"
+#include "core/contracts/input_caveat.h"
 #include "core/protocols/kubernetes/objects/network_policy.h"
 
 // What reading a file of manifests finds besides its objects. Nothing here holds a value that may be a secret.
@@ -71,8 +72,11 @@ struct StorageObject {
 struct ManifestNotes {
   std::vector<std::string> rejected;  ///< The API server's error for each object that it does not take.
   std::vector<std::string> warnings;
-  std::set<std::string> assumed;
-  std::vector<InputDoubt> doubts;
+  std::map<std::string, std::uint32_t> assumed;  ///< The ids of statements, each with the first line that needs it.
+  /// Given before a user's file is read: the programs that the user states, by repository. The empty key is for all others.
+  std::map<std::string, std::string> programs;
+  std::vector<InputCaveat> caveats;
+  std::vector<InputCaveat> without_mesh;  ///< Those that hold only in a scenario without a service mesh.
   std::vector<ObjectReference> references;
   std::vector<ServiceAddress> addresses;
   std::vector<DeclaredObject> declared;
@@ -82,9 +86,9 @@ struct ManifestNotes {
   bool operator==(const ManifestNotes&) const = default;
 };
 
-/// A doubt about whether pods start and become ready, and so also about what users get.
-InputDoubt doubt_about_pods(std::string text);
-/// A doubt about where requests go.
-InputDoubt doubt_about_requests(std::string text);
+/// A caveat about whether pods start and become ready, and so also about what users get.
+InputCaveat caveat_about_pods(std::string text);
+/// A caveat about where requests go.
+InputCaveat caveat_about_requests(std::string text);
 
 }  // namespace netsplit::kubernetes

@@ -122,7 +122,7 @@ void read_modelled(const ManifestField& manifest, Kind kind, ReadManifest& read)
   for (std::size_t i = earlier_references; i < notes.references.size(); ++i)
     notes.references[i].several_pods = can_have_several_pods(object);
   if (manifest["kind"].scalar() == "ReplicationController")
-    notes.assumed.emplace("A ReplicationController runs as a ReplicaSet of its name, which follows the same rules.");
+    notes.assumed.emplace("as-replica-set", manifest.value().line);
   read.name = object.key.text();
   read.object = Ref(std::move(object));
 }
@@ -151,7 +151,7 @@ void read_manifest(ManifestReading& reading, ReadManifest& read) {
     manifest.keep_only("apiVersion kind line");
     const std::string line = std::to_string(manifest["line"].whole(1));
     read.identity = kind_name + line;
-    reading.notes.doubts.push_back(doubt_about_pods(
+    reading.notes.caveats.push_back(caveat_about_pods(
         "A document repeats its kind, metadata or spec in line " + line +
         ", so the object before it is lost, as it is for kubectl: put a line with --- between the two"));
     return;
@@ -214,7 +214,8 @@ std::vector<ReadManifest> read_all(ManifestReading& reading, std::vector<Yaml>& 
     read_manifest(reading, read);
     if (!reading.rejection) continue;
     if (reading.from_user_file && !reading.problem) reading.problem = reading.rejection;
-    reading.notes.rejected.push_back(one_line(*std::exchange(reading.rejection, std::nullopt), kLongestManifestError));
+    reading.notes.rejected.push_back(
+        one_line(std::exchange(reading.rejection, std::nullopt)->message, kLongestManifestError));
     read.object = {};
   }
   return all;
@@ -222,28 +223,27 @@ std::vector<ReadManifest> read_all(ManifestReading& reading, std::vector<Yaml>& 
 
 }  // namespace
 
-void note_missing_separator(const std::vector<std::string>& warnings, std::vector<Yaml>& documents) {
-  for (const std::string& warning : warnings) {
-    // The key "kind" is repeated in line 22, and ...; documents need a line with --- between them.
-    const std::vector<std::string_view> words = words_in(warning, " \",");
-    const auto line = std::find(words.begin(), words.end(), "line");
-    if (!is_one_of("---", warning) || words.end() - line < 2 || !is_one_of(words[2], "kind metadata spec")) continue;
-    documents.push_back({.shape = Yaml::Shape::map,
-                         .items = {{Yaml::Shape::text, "apiVersion", std::string(kNoteVersion)},
-                                   {Yaml::Shape::text, "kind", std::string(kMissingSeparator)},
-                                   {Yaml::Shape::number, "line", std::string(line[1])}}});
-    return;
+Document parse_manifests(std::string_view text, std::vector<std::string>& warnings) {
+  Document parsed = Document::lenient_yaml(text);
+  for (const RepeatedKey& repeated : parsed.repeated_keys) warnings.push_back(repeated.warning());
+  for (const RepeatedKey& repeated : parsed.repeated_keys) {
+    if (!repeated.at_top || repeated.line == 0 || !is_one_of(repeated.key, "kind metadata spec")) continue;
+    parsed.values.push_back({.shape = Yaml::Shape::map,
+                             .items = {{Yaml::Shape::text, "apiVersion", std::string(kNoteVersion)},
+                                       {Yaml::Shape::text, "kind", std::string(kMissingSeparator)},
+                                       {Yaml::Shape::number, "line", std::to_string(repeated.line)}}});
+    break;
   }
+  return parsed;
 }
 
-std::optional<std::string> read_manifest_file(ManifestFile& file) {
-  std::vector<Yaml> documents;
+std::optional<FileError> read_manifest_file(ManifestFile& file) {
   ManifestReading reading;
-  if (auto problem = parse_yaml(file.text, documents, &reading.notes.warnings)) return problem;
-  note_missing_separator(reading.notes.warnings, documents);
+  Document parsed = parse_manifests(file.text, reading.notes.warnings);
+  if (parsed.error) return parsed.error;
   file.text.clear();  // The spelling of a manifest is no part of a run's state.
   std::vector<Ref> objects;
-  for (const ReadManifest& read : read_all(reading, documents))
+  for (const ReadManifest& read : read_all(reading, parsed.values))
     if (read.object) objects.push_back(read.object);
   file.objects = Frozen(std::move(objects));
   file.ignored.assign(reading.ignored.begin(), reading.ignored.end());
@@ -259,13 +259,13 @@ std::string manifests_path(std::string_view scenario) {
   return {};
 }
 
-std::optional<std::string> read_scenario_manifests(std::string_view scenario, ManifestFile& file) {
+std::optional<FileError> read_scenario_manifests(std::string_view scenario, ManifestFile& file) {
   const std::string path = manifests_path(scenario);
   const auto written = JsonTree::parse(path.empty() ? "" : json_at(scenario, path));
   try {
     if (const auto* tree = std::get_if<JsonTree>(&written)) file.text = yaml_text(tree->root(), path);
   } catch (const Refusal& refusal) {
-    return refusal.error.message;
+    return FileError(refusal.error.message);
   }
   return read_manifest_file(file);
 }
@@ -275,7 +275,7 @@ void ManifestMerge::put(const std::string& identity, Yaml document) {
   (is_new ? documents.emplace_back() : documents[place->second]) = std::move(document);
 }
 
-std::optional<std::string> ManifestMerge::keep(std::vector<Yaml> stored) {
+std::optional<FileError> ManifestMerge::keep(std::vector<Yaml> stored) {
   ManifestReading reading;
   const std::vector<ReadManifest> had = read_all(reading, stored);
   for (std::size_t i = 0; i < had.size(); ++i)
@@ -283,11 +283,13 @@ std::optional<std::string> ManifestMerge::keep(std::vector<Yaml> stored) {
   return reading.problem;
 }
 
-std::optional<std::string> ManifestMerge::add(std::vector<Yaml> pasted, std::vector<std::string>& taken,
-                                              std::vector<std::string>* warnings) {
+std::optional<FileError> ManifestMerge::add(std::vector<Yaml> pasted, std::vector<std::string>& taken,
+                                            std::vector<std::string>* warnings) {
   ManifestReading reading{.from_user_file = true, .services = &services};
+  reading.notes.programs = programs;
   std::vector<ReadManifest> added = read_all(reading, pasted);
   if (reading.problem) return reading.problem;
+  assumed = std::move(reading.notes.assumed);
   std::set<std::string> seen;
   for (ReadManifest& read : added) {
     if (is_mesh_object(read.cleaned)) continue;

@@ -6,40 +6,42 @@
 #include <vector>
 
 #include "core/protocols/kubernetes/kubectl/commands.h"
+#include "core/text/document.h"
 #include "core/text/yaml.h"
 
 // From documents to objects, as `kubectl apply -f` and the API server take them. Kinds that are not modelled are left out, and
 // so are objects that a controller here will make itself. What the server has added to an exported object is dropped.
 namespace netsplit::kubernetes {
 
-/// If these warnings of the YAML parser show documents without a --- between them, appends a document that notes it. That one is read as
-/// a doubt, so a scenario and its links keep it.
-void note_missing_separator(const std::vector<std::string>& warnings, std::vector<Yaml>& documents);
+/// Documents without a --- between them get one more that notes it. That is read as a caveat, so a scenario and its links keep it.
+Document parse_manifests(std::string_view text, std::vector<std::string>& warnings);
 
 inline constexpr std::size_t kLongestManifestError = 600;
 
 /// Replaces a file's text with its objects and notes, or returns the error. Some invalid objects are no error, but fail when they
 /// are applied: see ManifestField::on_apply.
-std::optional<std::string> read_manifest_file(ManifestFile& file);
+std::optional<FileError> read_manifest_file(ManifestFile& file);
 
 /// The JSON pointer to the manifests of the first kubectl, whether it has any or not; empty if the scenario has no kubectl.
 std::string manifests_path(std::string_view scenario);
 /// Reads those manifests into `file`, or returns the error.
-std::optional<std::string> read_scenario_manifests(std::string_view scenario, ManifestFile& file);
+std::optional<FileError> read_scenario_manifests(std::string_view scenario, ManifestFile& file);
 
 /// The documents of a scenario and of the files that are added to it. A later object replaces an earlier one of its name.
 struct ManifestMerge {
   std::vector<Yaml> documents;
   std::set<std::string> services;  ///< Those that a setting may name, as "name.namespace".
   std::map<std::string, std::size_t> places;
+  std::map<std::string, std::string> programs;   ///< As in ManifestNotes.
+  std::map<std::string, std::uint32_t> assumed;  ///< The same, of the file that was added last.
 
   /// Takes a scenario's documents as they are, or returns the error. Objects called "netsplit-sample" are placeholders, and are dropped.
-  std::optional<std::string> keep(std::vector<Yaml> stored);
+  std::optional<FileError> keep(std::vector<Yaml> stored);
   /// Takes a user's file, or returns the error, also for every invalid object. Values without effect are removed, since they may be
   /// secret. So are the objects of a service mesh, which has an importer of its own. `taken` receives the names of the objects
   /// that take effect, and `warnings` a line for each that the file has twice.
-  std::optional<std::string> add(std::vector<Yaml> pasted, std::vector<std::string>& taken,
-                                 std::vector<std::string>* warnings = nullptr);
+  std::optional<FileError> add(std::vector<Yaml> pasted, std::vector<std::string>& taken,
+                               std::vector<std::string>* warnings = nullptr);
 
  private:
   void put(const std::string& identity, Yaml document);

@@ -1,6 +1,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "core/k8s/workloads.h"
 #include "core/mesh/mesh.h"
 #include "core/protocols/kubernetes/manifests/manifest_kinds.h"
 #include "core/protocols/kubernetes/manifests/program_notes.h"
@@ -41,7 +42,7 @@ Selector read_node_term(const ManifestField& term) {
 
 /// A field that is modelled, but whose value the import of an earlier version may have left out.
 ManifestField newly_modelled(const ManifestField& field) {
-  if (field.is_left_out()) field.doubt("was left out when the manifests were imported; import them again");
+  if (field.is_left_out()) field.add_caveat("was left out when the manifests were imported; import them again");
   return field.on_apply();
 }
 
@@ -157,7 +158,7 @@ Duration read_pre_stop(const ManifestField& hook) {
   return read_hook_sleep(hook["exec"].with("command")["command"]);
 }
 
-/// Disks are not modelled. An amount that few nodes have, or a limit that logs alone exceed, is a doubt and keeps its value.
+/// Disks are not modelled. An amount that few nodes have, or a limit that logs alone exceed, is a caveat and keeps its value.
 void read_ephemeral_storage(const ManifestField& amount, bool is_limit, bool is_requested) {
   constexpr std::int64_t kLargeDisk = kMebibyte * 1024 * 100;
   Yaml written = amount.value();
@@ -167,9 +168,10 @@ void read_ephemeral_storage(const ManifestField& amount, bool is_limit, bool is_
   if (bytes <= kLargeDisk && !tiny) return;
   amount.value() = std::move(written);
   if (tiny)
-    amount.doubt("is not modelled, and less than 1Mi: a kubelet evicts a pod that writes more; is its unit right?");
+    amount.add_caveat(
+        "is not modelled, and less than 1Mi: a kubelet evicts a pod that writes more; is its unit right?");
   else if (is_requested)
-    amount.doubt("is not modelled, and more than 100Gi: the pods stay Pending unless a node has such a disk");
+    amount.add_caveat("is not modelled, and more than 100Gi: the pods stay Pending unless a node has such a disk");
 }
 
 void read_resources(const ManifestField& f, Container& container) {
@@ -240,7 +242,7 @@ void read_pod_resources(const ManifestField& f, PodSpec& pod) {
       if (c.limits.*part == 0) c.limits.*part = limit;
       sum += c.limits.*part;
     }
-    if (sum > limit) f["limits"][name].doubt("is shared by several containers, but here each may use all of it");
+    if (sum > limit) f["limits"][name].add_caveat("is shared by several containers, but here each may use all of it");
   }
 }
 
@@ -293,9 +295,9 @@ void check_probe_ports(const ManifestField& container, const ContainerPorts& of_
       const auto has_name = [&](const ManifestField& p) { return p["name"].scalar() == port.scalar(); };
       if (port.value().shape == Yaml::Shape::text) {
         if (std::none_of(ports.begin(), ports.end(), has_name))
-          port.doubt("names no port of its container: such a probe never succeeds, but here it does");
+          port.add_caveat("names no port of its container: such a probe never succeeds, but here it does");
       } else if (!ports.empty() && !of_pod.has({{}, port.whole(0)})) {
-        port.reading().notes.doubts.push_back(doubt_about_pods(
+        port.reading().notes.caveats.push_back(caveat_about_pods(
             port.reading().subject + ": a probe asks TCP port " + std::string(port.scalar()) +
             ", which its pod does not declare: it fails unless the container listens there anyway; if it does, add it "
             "to `ports`"));
@@ -303,20 +305,24 @@ void check_probe_ports(const ManifestField& container, const ContainerPorts& of_
     }
 }
 
-void add_ports(const ManifestField& ports, bool stays, bool host_network, PodSpec& pod) {
+void add_ports(const ManifestField& ports, const k8s::Container& read, bool host_network, PodSpec& pod) {
   ports.digest();
+  std::size_t index = 0;
   for (const ManifestField& port : ports.items(100)) {
     port.with("containerPort hostPort name protocol", {}, "hostIP");
     port["name"].digest();
     port["protocol"].digest();
-    const Port own{port["name"].on_apply().text(), port["containerPort"].required().whole(1, 1, 65535),
-                   read_protocol(port)};
+    const bool has_name = !port["name"].on_apply().text().empty();
+    const k8s::PodPort& entry = read.ports[index++];
+    if (port["containerPort"].required().whole(1, 1, 65535) != entry.number) continue;  // It is refused.
+    const Port own{has_name ? entry.name : "", entry.number, read_protocol(port)};
     const std::int64_t host = port["hostPort"].whole(host_network ? own.number : 0, 0, 65535);
-    if (!stays) continue;
+    if (!read.stays) continue;
     pod.ports.all.push_back(own);
     if (host == 0) continue;
     pod.host_ports.push_back(host_port_id(host, own.protocol));
-    if (port["hostIP"]) port["hostIP"].doubt("is not modelled: here a host port is taken on all addresses of its node");
+    if (port["hostIP"])
+      port["hostIP"].add_caveat("is not modelled: here a host port is taken on all addresses of its node");
   }
 }
 
@@ -327,13 +333,14 @@ void add_containers(const ManifestField& spec, bool init, std::set<std::string>&
        (init ? spec["initContainers"] : spec["containers"].required()).items(kMostContainers)) {
     const Container& c = (init ? pod.init_containers : pod.containers).emplace_back(read_container(f, init, pod_ends));
     if (!names.insert(c.name).second) f["name"].refuse("Duplicate value: \"" + c.name + '"');
-    const bool stays = !init || c.sidecar;
+    const k8s::Container read = k8s::read_container(f.cursor(), init);
     const ContainerPorts of_others = pod.ports;
-    add_ports(f["ports"], stays, spec["hostNetwork"].flag(), pod);
+    add_ports(f["ports"], read, spec["hostNetwork"].flag(), pod);
     for (std::size_t i = of_others.all.size(); i < pod.ports.all.size(); ++i)
       if (of_others.has({{}, pod.ports.all[i].number, pod.ports.all[i].protocol}))
-        f["ports"].doubt("repeats a port of another container: only one of them can listen there, but here both do");
-    add_extended_resources(f["resources"]["limits"], stays, running, pod.extended.value);
+        f["ports"].add_caveat(
+            "repeats a port of another container: only one of them can listen there, but here both do");
+    add_extended_resources(f["resources"]["limits"], read.stays, running, pod.extended.value);
   }
 }
 
@@ -408,7 +415,8 @@ PodSpec read_pod_spec(const ManifestField& spec) {
   pod.placement = read_placement(spec);
   read_resolver(spec["dnsConfig"], pod);
   if (spec["hostNetwork"].flag()) spec["hostNetwork"].digest();
-  pod.mesh.service_account = spec[spec["serviceAccountName"] ? "serviceAccountName" : "serviceAccount"].scalar();
+  if (!spec[spec["serviceAccountName"] ? "serviceAccountName" : "serviceAccount"].is_left_out())
+    pod.mesh.service_account = k8s::read_pod_spec(spec.cursor()).service_account;
   for (const ManifestField& volume : spec["volumes"].on_apply().items())
     if (const std::string name(volume["persistentVolumeClaim"]["claimName"].scalar()); !name.empty())
       pod.claims.value.push_back({name});

@@ -23,7 +23,8 @@ Selector read_policy_selector(const ManifestField& field) {
   Selector selector = read_selector(field);
   for (const Requirement& r : selector)
     if (r.key.ends_with("job-name") || r.key.ends_with("/pod-name") || r.key.ends_with("/pod-index"))
-      field.doubt("asks for a label that a controller adds, which is not modelled: the policy can block other calls");
+      field.add_caveat(
+          "asks for a label that a controller adds, which is not modelled: the policy can block other calls");
   return selector;
 }
 
@@ -67,8 +68,8 @@ class PolicyChecks {
   using Party = NetworkPolicies::Party;
   using Passes = NetworkPolicies::Passes;
 
-  PolicyChecks(const NetworkPolicies& policies, std::vector<InputDoubt>& doubts)
-      : policies_(policies), doubts_(doubts) {}
+  PolicyChecks(const NetworkPolicies& policies, std::vector<InputCaveat>& caveats)
+      : policies_(policies), caveats_(caveats) {}
 
   /// The run shows what is certainly blocked.
   void check_steps(const Object& workload, const Images& images) {
@@ -124,12 +125,12 @@ class PolicyChecks {
   bool is_shown(const Party& caller) const { return shown_.contains(caller.name + caller.space); }
   void add(const NetworkPolicies::Verdict& verdict) {
     if (verdict.passes != Passes::yes)
-      doubts_.push_back(
-          doubt_about_requests(verdict.why + ": the policy can block requests that this run does not show"));
+      caveats_.push_back(
+          caveat_about_requests(verdict.why + ": the policy can block requests that this run does not show"));
   }
 
   const NetworkPolicies& policies_;
-  std::vector<InputDoubt>& doubts_;
+  std::vector<InputCaveat>& caveats_;
   std::set<std::string> shown_;  ///< Workloads with a step that is blocked.
   std::vector<std::pair<const Object*, const Backend*>> stepped_;
 };
@@ -183,19 +184,19 @@ NetworkPolicies policies_of(std::span<const Role> roles) {
   return policies;
 }
 
-std::vector<InputDoubt> doubts_about_policies(std::span<const Role> roles) {
-  std::vector<InputDoubt> doubts;
+std::vector<InputCaveat> caveats_about_policies(std::span<const Role> roles) {
+  std::vector<InputCaveat> caveats;
   const NetworkPolicies policies = policies_of(roles);
   const std::vector<const ManifestFile*> files = manifest_files_of(roles);
   for (const ManifestFile* file : files)
     for (const NetworkPolicy& policy : file->notes->policies)
       if (!file->name.empty() && std::count(policies.all.begin(), policies.all.end(), policy) == 0)
-        doubts.push_back(doubt_about_requests(
+        caveats.push_back(caveat_about_requests(
             fmt::format("networkpolicy/{} of the file {} can block requests, but only the policies that are applied at "
                         "the start count here",
                         policy.name, file->name)));
-  if (policies.all.empty()) return doubts;
-  PolicyChecks checks(policies, doubts);
+  if (policies.all.empty()) return caveats;
+  PolicyChecks checks(policies, caveats);
   const Images images = images_of(roles);
   for (const Object* workload : ManifestObjects::in(files).workloads) checks.check_steps(*workload, images);
   for (const GuessedCall& call : guessed_calls(files)) checks.check_guess(call);
@@ -206,7 +207,7 @@ std::vector<InputDoubt> doubts_about_policies(std::span<const Role> roles) {
                          {Kind::service, ingress->config.space, ingress->config.service}, 0, true);
   for (const ManifestFile* file : files) check_entries(*file, checks);
   for (const auto& backend : policies.backends) checks.check_service(backend.second);
-  return doubts;
+  return caveats;
 }
 
 }  // namespace netsplit::kubernetes

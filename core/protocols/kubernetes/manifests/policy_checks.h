@@ -14,6 +14,6 @@ namespace netsplit::kubernetes {
 void read_network_policy(const ManifestField& manifest);
 /// Those that the kubectls apply at the start.
 NetworkPolicies policies_of(std::span<const Role> roles);
-std::vector<InputDoubt> doubts_about_policies(std::span<const Role> roles);
+std::vector<InputCaveat> caveats_about_policies(std::span<const Role> roles);
 
 }  // namespace netsplit::kubernetes

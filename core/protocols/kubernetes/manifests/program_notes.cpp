@@ -22,7 +22,7 @@ constexpr std::string_view kUnknownUser = "unknown user";
 constexpr std::string_view kStartHook = "start hook";
 
 /// Each continues "Container web of Pod "web" ...". Stored scenarios may have other notes, which mean nothing.
-constexpr std::pair<std::string_view, std::string_view> kNoteDoubts[] = {
+constexpr std::pair<std::string_view, std::string_view> kNoteCaveats[] = {
     {"root image",
      "has runAsNonRoot and no runAsUser, and its image names no numeric user other than 0: a kubelet does not start it "
      "(CreateContainerConfigError)"},
@@ -73,13 +73,20 @@ std::int64_t memory_asked_for(std::string_view line) {
   return most;
 }
 
+const KnownImage* official_or_stated(std::string_view image, const std::map<std::string, std::string>& programs) {
+  for (const std::string_view subject : {repository_of(image), std::string_view()})
+    if (const auto stated = programs.find(std::string(subject)); stated != programs.end())
+      return official_image(stated->second);
+  return official_image(image);
+}
+
 class ContainerNotes {
  public:
-  ContainerNotes(Yaml& pod, Yaml& container, std::vector<Yaml>& notes)
+  ContainerNotes(Yaml& pod, Yaml& container, const ManifestReading& reading, std::vector<Yaml>& notes)
       : pod_(&pod),
         container_(&container),
         notes_(notes),
-        image_(official_image(text_of_member(&container, "image"))),
+        image_(official_or_stated(text_of_member(&container, "image"), reading.notes.programs)),
         line_(joined_words(raw_member(&container, "command")) + joined_words(raw_member(&container, "args"))) {}
 
   void note_addresses(std::string_view space) {
@@ -225,7 +232,7 @@ void write_program_notes(const ManifestField& spec) {
   std::vector<Yaml> notes;
   for (const bool init : {true, false})
     for (Yaml& container : items_of_member(&pod, init ? "initContainers" : "containers")) {
-      ContainerNotes of_container(pod, container, notes);
+      ContainerNotes of_container(pod, container, reading, notes);
       of_container.note_addresses(reading.space);
       if (reading.services) of_container.note_names(reading.space, *reading.services);
       // In a scenario, `images` says what a container does, and an import has removed the variables.
@@ -250,17 +257,14 @@ void report_program_notes(const ManifestField& spec) {
           {reading.subject, reading.space, std::string(value), std::string(entry["setting"].scalar())});
     if (note == kEndsByItself) {
       reading.notes.declared.push_back({{std::string(note), reading.space, reading.subject}});
-      reading.notes.assumed.emplace(
-          "An init container or a Job succeeds after 2 s, unless its command sleeps. The scenario's option `images` "
-          "can change that.");
+      reading.notes.assumed.emplace("jobs-succeed", spec.value().line);
     }
-    if (note == kStartHook) reading.notes.assumed.emplace("A postStart hook succeeds at once.");
-    if (note == kUnknownUser)
-      reading.notes.assumed.emplace("Images that have runAsNonRoot and no runAsUser name a numeric user other than 0.");
-    for (const auto& doubt : kNoteDoubts)
-      if (doubt.first == note)
-        reading.notes.doubts.push_back(
-            doubt_about_pods(fmt::format("{} {}{}{}", container, doubt.second, value.empty() ? "" : ": ", value)));
+    if (note == kStartHook) reading.notes.assumed.emplace("hooks-succeed", spec.value().line);
+    if (note == kUnknownUser) reading.notes.assumed.emplace("non-root-images", spec.value().line);
+    for (const auto& caveat : kNoteCaveats)
+      if (caveat.first == note)
+        reading.notes.caveats.push_back(
+            caveat_about_pods(fmt::format("{} {}{}{}", container, caveat.second, value.empty() ? "" : ": ", value)));
   }
 }
 

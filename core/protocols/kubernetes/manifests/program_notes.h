@@ -15,7 +15,7 @@ bool is_small_memory_limit(std::int64_t bytes);
 
 /// REQUIRES: `spec` has not been read yet.
 void write_program_notes(const ManifestField& spec);
-/// Turns the notes into doubts, assumptions and used addresses.
+/// Turns the notes into caveats, assumptions and used addresses.
 void report_program_notes(const ManifestField& spec);
 
 }  // namespace netsplit::kubernetes

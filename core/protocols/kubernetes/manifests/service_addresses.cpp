@@ -100,16 +100,15 @@ void check_address(const ServiceAddress& address, const ManifestObjects& objects
     const auto is_wanted = [&](std::int64_t port) { return std::to_string(port) == address.port; };
     if (!address.port.empty() && !spec.headless && spec.type != "ExternalName" &&
         std::none_of(spec.ports.begin(), spec.ports.end(), is_wanted))
-      findings.doubts.push_back(doubt_about_requests(fmt::format(
+      findings.caveats.push_back(caveat_about_requests(fmt::format(
           "{} on port {}, but it has only {}: those requests fail", uses, address.port, fmt::join(spec.ports, ", "))));
     return;
   }
   const std::string hint = likely_target(wanted, objects);
   if (hint.empty())
-    findings.assumed.push_back(fmt::format(
-        "{}, which is not in the manifests: the namespace {} has it, or it is not needed.", uses, wanted.space));
+    findings.assumed.push_back({address.user, {"Service", wanted.space, wanted.name}});
   else
-    findings.doubts.push_back(doubt_about_requests(
+    findings.caveats.push_back(caveat_about_requests(
         fmt::format("{}, which is not in the manifests: unless the namespace {} has it, its requests fail{}", uses,
                     wanted.space, hint)));
 }

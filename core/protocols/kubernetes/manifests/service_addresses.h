@@ -19,8 +19,9 @@ std::vector<std::string> configured_addresses(std::string_view name, std::string
 void note_address(ManifestNotes& notes, std::string user, std::string space, std::string_view address);
 
 struct AddressFindings {
-  std::vector<InputDoubt> doubts;
-  std::vector<std::string> assumed;  ///< A setting names a Service that no file has, and nothing suggests a mistake.
+  std::vector<InputCaveat> caveats;
+  std::vector<ObjectReference>
+      assumed;  ///< A setting names a Service that no file has, and nothing suggests a mistake.
 };
 AddressFindings check_addresses(std::span<const ManifestFile* const> files);
 

@@ -59,14 +59,16 @@ void StartChecks::report(const ManifestField& spec, const PodSpec& pod) const {
     root_context_->shape = Shape::map;
     root_context_->text.clear();
     root_context_->items = {{Shape::boolean, "runAsNonRoot", "true"}, {Shape::number, "runAsUser", "0"}};
-    spec.doubt("has runAsNonRoot with runAsUser 0: a kubelet starts no such container (CreateContainerConfigError)");
+    spec.add_caveat(
+        "has runAsNonRoot with runAsUser 0: a kubelet starts no such container (CreateContainerConfigError)");
   }
   for (const auto* containers : {&pod.init_containers, &pod.containers})
     for (const Container& container : *containers)
       if (!container.image.empty() && !is_image_reference(container.image))
-        spec.doubt("has no valid image name in container " + container.name +
-                   ": a kubelet does not start it (InvalidImageName); look for capital letters, or a variable that was "
-                   "not replaced");
+        spec.add_caveat(
+            "has no valid image name in container " + container.name +
+            ": a kubelet does not start it (InvalidImageName); look for capital letters, or a variable that was "
+            "not replaced");
 }
 
 }  // namespace netsplit::kubernetes

@@ -45,7 +45,7 @@ void read_claim_spec(const ManifestField& spec, StorageObject& note) {
   for (const std::string_view name : {"selector", "dataSource", "dataSourceRef"})
     if (spec[name]) {
       leave_out(spec[name].value());
-      spec[name].doubt("is not modelled: the claim may never be bound");
+      spec[name].add_caveat("is not modelled: the claim may never be bound");
     }
 }
 
@@ -105,8 +105,8 @@ class ClaimBinder {
     return nullptr;
   }
 
-  void doubt(const StorageObject& note, const std::string& why) {
-    findings_.doubts.push_back(doubt_about_pods(
+  void add_caveat(const StorageObject& note, const std::string& why) {
+    findings_.caveats.push_back(caveat_about_pods(
         fmt::format("{} uses the {} \"{}\", {}", workload_.key.text(), note.object.kind, note.object.name, why)));
   }
 
@@ -150,26 +150,25 @@ class ClaimBinder {
     const bool is_choosy = !placement.node_selector.empty() || !placement.required_nodes.empty() ||
                            !placement.affinities.empty() || !placement.spread.empty();
     if (name.empty() || mentions(driver, "no-provisioner"))
-      doubt(note, "for which no PersistentVolume of the manifests is known to be free: its pods can stay Pending");
+      add_caveat(note, "for which no PersistentVolume of the manifests is known to be free: its pods can stay Pending");
     else if (!note.partner.empty() && find("PersistentVolume", note.partner))
-      doubt(note, "whose PersistentVolume has another class, size, access mode or claim: its pods can stay Pending");
+      add_caveat(note,
+                 "whose PersistentVolume has another class, size, access mode or claim: its pods can stay Pending");
     else if (!kind && !is_one_of(name, kUsualClasses) && note.partner.empty())
-      doubt(note, "whose StorageClass \"" + name +
-                      "\" is not in the manifests: unless the cluster has it, its pods "
-                      "stay Pending");
+      add_caveat(note, "whose StorageClass \"" + name +
+                           "\" is not in the manifests: unless the cluster has it, its pods "
+                           "stay Pending");
     else if (is_for_many && (!kind || mentions(driver, "ebs pd. -pd disk local")))
-      doubt(note, "which asks for a volume that several nodes share: its StorageClass may make none");
+      add_caveat(note, "which asks for a volume that several nodes share: its StorageClass may make none");
     else if (kind && !kind->waits && claim.tie == VolumeClaim::Tie::zone && is_choosy)
-      doubt(note, "whose StorageClass binds at once, in a zone that the pod's placement rules may not allow");
+      add_caveat(note, "whose StorageClass binds at once, in a zone that the pod's placement rules may not allow");
     else if (claim.tie == VolumeClaim::Tie::zone)
-      findings_.assumed.emplace(
-          "A claim without a PersistentVolume gets a disk in the zone of its first pod, as from a cloud's "
-          "StorageClass.");
+      findings_.assumes_zonal_disks = true;
   }
 
   void add(const StorageObject& note, std::vector<VolumeClaim>& found) {
     if (!note.is_understood)
-      return doubt(note, "whose values were left out when the manifests were imported; import them again");
+      return add_caveat(note, "whose values were left out when the manifests were imported; import them again");
     const auto has = [&](const char* mode) { return std::count(note.modes.begin(), note.modes.end(), mode) > 0; };
     const bool is_for_many = has("ReadWriteMany") || has("ReadOnlyMany");
     VolumeClaim claim{.name = note.object.name,
@@ -226,7 +225,7 @@ void read_storage(const ManifestField& manifest) {
 }
 
 void read_claim_templates(const ManifestField& templates, const std::string& owner) {
-  if (templates.is_left_out()) templates.doubt("was left out when the manifests were imported; import them again");
+  if (templates.is_left_out()) templates.add_caveat("was left out when the manifests were imported; import them again");
   for (const ManifestField& claim : templates.items(100)) {
     claim.keep_only("metadata spec");
     claim["metadata"].keep_only("name");
@@ -250,7 +249,7 @@ ClaimFindings check_claims(std::span<const ManifestFile* const> files, bool show
     for (const VolumeClaim& claim : claims_of(*workload, files, findings))
       if ((claim.attaches || claim.one_pod) && !claim.per_pod && !shows_multi_attach &&
           is_shared_claim({std::string(kClaimKind), workload->key.space, claim.name}, files))
-        findings.doubts.push_back(doubt_about_pods(fmt::format(
+        findings.caveats.push_back(caveat_about_pods(fmt::format(
             "{} uses the PersistentVolumeClaim \"{}\", which one node at a time can mount: a second pod, also the new "
             "one of a rolling update, can be stuck with a Multi-Attach error. It takes a rollout and a zone with two "
             "nodes to show that",

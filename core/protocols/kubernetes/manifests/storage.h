@@ -16,8 +16,8 @@ void read_storage(const ManifestField& manifest);
 void read_claim_templates(const ManifestField& templates, const std::string& owner);
 
 struct ClaimFindings {
-  std::vector<InputDoubt> doubts;
-  std::set<std::string> assumed;
+  std::vector<InputCaveat> caveats;
+  bool assumes_zonal_disks = false;
 };
 /// The claims of the workload's pods. Those that are missing or not understood are left out.
 std::vector<VolumeClaim> claims_of(const Object& workload, std::span<const ManifestFile* const> files,

@@ -44,8 +44,8 @@ constexpr KeywordField kKeywordFields[] = {
     {"maxUnavailable", "1", "a rollout could replace several pods at once"},
 };
 
-/// Why other fields and kinds are doubts, where more can be said than that they are not modelled.
-constexpr std::pair<std::string_view, std::string_view> kDoubtReasons[] = {
+/// Why other fields and kinds are caveats, where more can be said than that they are not modelled.
+constexpr std::pair<std::string_view, std::string_view> kCaveatReasons[] = {
     {"activeDeadlineSeconds", "the pod fails when that time is up"},
     {"readinessGates", "the pods are not ready until a controller sets that condition"},
     {"schedulingGates", "the pods are not scheduled until a controller removes the gates"},
@@ -77,7 +77,7 @@ constexpr ReferenceField kReferenceFields[] = {
 struct UnmodelledKinds {
   std::string_view version;
   std::string_view harmless;
-  std::string_view doubtful = {};
+  std::string_view uncertain = {};
 };
 constexpr UnmodelledKinds kUnmodelledKinds[] = {
     {"v1", "ComponentStatus ConfigMap PersistentVolume PersistentVolumeClaim PodTemplate Secret ServiceAccount Event",
@@ -99,7 +99,7 @@ constexpr UnmodelledKinds kUnmodelledKinds[] = {
 };
 
 std::string not_modelled_text(std::string_view name) {
-  for (const auto& [known, why] : kDoubtReasons)
+  for (const auto& [known, why] : kCaveatReasons)
     if (known == name) return "is not modelled: " + std::string(why);
   return "is not modelled, and could change what the cluster does";
 }
@@ -128,9 +128,9 @@ void note_reference(const ManifestField& field, std::string_view kind) {
 bool keep_only_references(const ManifestField& field) {
   Yaml& value = field.value();
   if (is_one_of(value.key, kAttachedDisks)) {
-    field.reading().notes.doubts.push_back(
-        doubt_about_pods(field.reading().subject + ": a volume of the type " + value.key +
-                         " is not modelled: pods wait until it is attached, and it can tie them to one node or zone"));
+    field.reading().notes.caveats.push_back(
+        caveat_about_pods(field.reading().subject + ": a volume of the type " + value.key +
+                          " is not modelled: pods wait until it is attached, and it can tie them to one node or zone"));
     leave_out(value);
     return true;
   }
@@ -204,17 +204,17 @@ DeclaredObject keep_only_declaration(const ManifestField& manifest, const std::s
 
 }  // namespace
 
-InputDoubt doubt_about_pods(std::string text) {
+InputCaveat caveat_about_pods(std::string text) {
   return {.text = std::move(text), .claims = {std::string(kRolledOut.name)}, .health = true};
 }
 
-InputDoubt doubt_about_requests(std::string text) { return {.text = std::move(text), .health = true}; }
+InputCaveat caveat_about_requests(std::string text) { return {.text = std::move(text), .health = true}; }
 
 void note_unmodelled_field(const ManifestField& field) {
   const std::string name = field.value().key;
   ManifestReading& reading = field.reading();
   if (is_one_of(name, "env envFrom volumes")) {
-    if (name == "volumes") reading.notes.assumed.emplace("Volumes without a claim can be mounted on any node.");
+    if (name == "volumes") reading.notes.assumed.emplace("volumes-mount", field.value().line);
     keep_only_references(field);
     return;
   }
@@ -236,17 +236,17 @@ void note_unmodelled_field(const ManifestField& field) {
   for (const KeywordField& keyword : kKeywordFields) {
     if (keyword.name != name) continue;
     if (!field.scalar().empty() && !is_one_of(field.scalar(), keyword.harmless_values))
-      field.doubt("is not modelled: " + std::string(keyword.why));
+      field.add_caveat("is not modelled: " + std::string(keyword.why));
     return;
   }
-  if (name == "ephemeral-storage") reading.notes.assumed.emplace("Nodes have enough ephemeral storage.");
-  if (!is_one_of(name, kHarmlessFields)) field.doubt(not_modelled_text(name));
+  if (name == "ephemeral-storage") reading.notes.assumed.emplace("enough-storage", field.value().line);
+  if (!is_one_of(name, kHarmlessFields)) field.add_caveat(not_modelled_text(name));
   leave_out(field.value());
 }
 
 std::optional<std::string_view> version_of_unmodelled(std::string_view kind) {
   for (const UnmodelledKinds& kinds : kUnmodelledKinds)
-    if (is_one_of(kind, kinds.harmless) || is_one_of(kind, kinds.doubtful)) return kinds.version;
+    if (is_one_of(kind, kinds.harmless) || is_one_of(kind, kinds.uncertain)) return kinds.version;
   return std::nullopt;
 }
 
@@ -270,15 +270,13 @@ std::string note_unmodelled_kind(const ManifestField& manifest, const std::strin
       known && std::any_of(std::begin(kUnmodelledKinds), std::end(kUnmodelledKinds),
                            [&](const UnmodelledKinds& kinds) { return is_one_of(kind, kinds.harmless); });
   if (mesh::is_mesh_kind(version, kind))
-    reading.notes.doubts.push_back(
-        doubt_about_pods("The kind " + listed_name +
-                         " has no effect among kubectl's manifests: import its file again, or put it in the "
-                         "option `mesh` of a control plane"));
+    reading.notes.caveats.push_back(
+        caveat_about_pods("The kind " + listed_name +
+                          " has no effect among kubectl's manifests: import its file again, or put it in the "
+                          "option `mesh` of a control plane"));
   else if (!harmless)
-    reading.notes.doubts.push_back(doubt_about_pods("The kind " + listed_name + ' ' + not_modelled_text(kind)));
-  if (built_in && kind == "Ingress")
-    reading.notes.assumed.emplace(
-        "Your cluster has a controller for each Ingress and its class. Only its Services are checked.");
+    reading.notes.caveats.push_back(caveat_about_pods("The kind " + listed_name + ' ' + not_modelled_text(kind)));
+  if (built_in && kind == "Ingress") reading.notes.assumed.emplace("ingress-controller", manifest.value().line);
   if (built_in && has_body && is_one_of(kind, "ConfigMap Secret ServiceAccount Ingress")) {
     const DeclaredObject& declared = reading.notes.declared.emplace_back(keep_only_declaration(manifest, kind));
     return declared.object.space + '/' + kind + '/' + declared.object.name;

@@ -5,7 +5,7 @@
 
 #include "core/protocols/kubernetes/manifests/manifest_field.h"
 
-// Sorts what is not modelled into harmless and doubtful, and removes its values. Whatever is not known to be harmless is a doubt.
+// Sorts what is not modelled into harmless and uncertain, and removes its values. Whatever is not known to be harmless is a caveat.
 // What stays of a manifest gives the same notes when it is read again.
 namespace netsplit::kubernetes {
 

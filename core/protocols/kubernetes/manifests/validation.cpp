@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "core/base/ascii.h"
+#include "core/k8s/workloads.h"
 #include "core/protocols/kubernetes/manifests/api_types.h"
 
 namespace netsplit::kubernetes {
@@ -28,29 +29,29 @@ void validate_name(const ManifestField& name, Kind kind) {
     name.refuse("Forbidden: priority class names with 'system-' prefix are reserved for system use only");
 }
 
-void validate_template(const ManifestField& spec) {
-  validate_annotations(spec["template"]["metadata"]);
-  validate_pod_spec(spec["template"]["spec"], spec["volumeClaimTemplates"]);
-  if (const ManifestField ephemeral = spec["template"]["spec"]["ephemeralContainers"]; !ephemeral.items().empty())
+void validate_template(const ManifestField& spec, const ManifestField& pod) {
+  validate_annotations(pod["metadata"]);
+  validate_pod_spec(pod["spec"], spec["volumeClaimTemplates"]);
+  if (const ManifestField ephemeral = pod["spec"]["ephemeralContainers"]; !ephemeral.items().empty())
     ephemeral.refuse("Forbidden: ephemeral containers not allowed in pod template");
 }
 
-void validate_workload(const ManifestField& spec) {
+void validate_workload(const ManifestField& spec, const ManifestField& pod) {
   check_api_fields(spec,
                    "serviceName:label volumeClaimTemplates:[PersistentVolumeClaim] ordinals:Ordinals "
                    "persistentVolumeClaimRetentionPolicy:ClaimRetention");
   validate_selector(spec["selector"]);
-  validate_template(spec);
-  if (const ManifestField deadline = spec["template"]["spec"]["activeDeadlineSeconds"])
+  validate_template(spec, pod);
+  if (const ManifestField deadline = pod["spec"]["activeDeadlineSeconds"])
     deadline.refuse("Forbidden: activeDeadlineSeconds is not supported in the pods of this kind");
 }
 
-void validate_job(const ManifestField& spec) {
+void validate_job(const ManifestField& spec, const ManifestField& pod) {
   check_api_fields(spec,
                    "completionMode:NonIndexed|Indexed podFailurePolicy:FailurePolicy backoffLimitPerIndex:count "
                    "maxFailedIndexes:count podReplacementPolicy:Failed|TerminatingOrFailed manualSelector:bool "
                    "selector:LabelSelector");
-  validate_template(spec);
+  validate_template(spec, pod);
   const ManifestField labels = spec["selector"]["matchLabels"];
   const bool exported = labels["controller-uid"] || labels["batch.kubernetes.io/controller-uid"];
   if (!labels.members().empty() && !exported && !spec["manualSelector"].flag())
@@ -60,7 +61,7 @@ void validate_job(const ManifestField& spec) {
     spec["completions"].refuse("Required value: when completion mode is Indexed");
   if (spec["backoffLimitPerIndex"] && mode.scalar() != "Indexed" && !mode.is_left_out())
     spec["backoffLimitPerIndex"].invalid("requires indexed completion mode");
-  if (const ManifestField restart = spec["template"]["spec"]["restartPolicy"];
+  if (const ManifestField restart = pod["spec"]["restartPolicy"];
       spec["podFailurePolicy"] && restart.scalar() != "Never")
     restart.invalid("only \"Never\" is supported when podFailurePolicy is specified");
 }
@@ -160,14 +161,15 @@ void validate_manifest(const ManifestField& manifest, Kind kind) {
   validate_name(manifest["metadata"]["name"], kind);
   validate_annotations(manifest["metadata"]);
   const ManifestField spec = manifest["spec"];
+  const auto pod = [&] { return k8s::pod_template(manifest, names_of(kind).kind); };
   switch (kind) {
     case Kind::pod: validate_pod_spec(spec, spec["volumeClaimTemplates"]); break;
     case Kind::replica_set:
     case Kind::deployment:
     case Kind::stateful_set:
-    case Kind::daemon_set: validate_workload(spec); break;
-    case Kind::job: validate_job(spec); break;
-    case Kind::cron_job: validate_job(spec["jobTemplate"]["spec"]); break;
+    case Kind::daemon_set: validate_workload(spec, pod()); break;
+    case Kind::job: validate_job(spec, pod()); break;
+    case Kind::cron_job: validate_job(spec["jobTemplate"]["spec"], pod()); break;
     case Kind::service: validate_service(spec); break;
     case Kind::autoscaler: validate_metrics(spec["metrics"]); break;
     case Kind::disruption_budget: validate_selector(spec["selector"]); break;

@@ -2,7 +2,7 @@
 #include <algorithm>
 #include <chrono>
 
-#include "core/contracts/suspect_setting.h"
+#include "core/contracts/spec_roles.h"
 #include "core/protocols/kubernetes/network/ingress.h"
 #include "core/protocols/kubernetes/node/worker_node.h"
 

@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <array>
 
-#include "core/contracts/cure.h"
+#include "core/contracts/step_options.h"
 
 namespace netsplit::kubernetes {
 namespace {
@@ -90,6 +90,11 @@ void Image::options(Options& o) {
   o.flag("serves_dns", serves_dns, "Whether it is the cluster's name server, behind the Service kube-system/kube-dns.");
   o.duration("lists_every", lists_every, 0s, 24h,
              "How often it lists all pods and nodes from the API server, as some agents do; 0 means never.");
+  static constexpr std::array<std::string_view, 3> kKeepsData{"as_its_program", "yes", "no"};
+  o.text("program", program, 40,
+         "The well-known program that it is, or `other`. Its name tells when this is left out.");
+  o.one_of("keeps_data", keeps_data, kKeepsData,
+           "Whether each pod has its own data, so that more replicas are no remedy.");
   OfContainer own(o);
   service.common_options(own);
 }

@@ -13,6 +13,7 @@ namespace netsplit::kubernetes {
 
 struct Image {
   enum class OnTerm : std::uint8_t { exit, drain, ignore };
+  enum class KeepsData : std::uint8_t { as_its_program, yes, no };
   /// An HTTP probe of this path does all the steps of a request. Any other asks only whether the process answers.
   struct DeepPath {
     std::string path;
@@ -37,6 +38,8 @@ struct Image {
   bool serves_dns = false;
   Duration lists_every{};  ///< How often it lists all pods and nodes from the API server.
   service::ServiceConfig service;
+  std::string program;  ///< See manifests/known_images.h. Empty: its name tells.
+  KeepsData keeps_data = KeepsData::as_its_program;
   /// How long a start takes with only `millicores` of CPU, if it takes `unthrottled` with enough. REQUIRES: millicores > 0.
   Duration throttled_start(Duration unthrottled, std::int64_t millicores) const;
   void options(Options& o);

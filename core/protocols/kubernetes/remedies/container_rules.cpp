@@ -2,12 +2,17 @@
 #include <fmt/format.h>
 
 #include <algorithm>
-#include <array>
 
+#include "core/k8s/workloads.h"
 #include "core/protocols/kubernetes/health/inventory.h"
+#include "core/protocols/kubernetes/health/words.h"
 #include "core/protocols/kubernetes/manifests/cross_checks.h"
+#include "core/protocols/kubernetes/network/stop_delay.h"
+#include "core/protocols/kubernetes/node/worker_node.h"
 #include "core/protocols/kubernetes/objects/policies.h"
 #include "core/protocols/kubernetes/remedies/rules.h"
+#include "core/protocols/parts/advice/suspect.h"
+#include "core/protocols/review.h"
 #include "core/text/json_tree.h"
 
 namespace netsplit::kubernetes::remedies {
@@ -20,7 +25,7 @@ struct ContainerSite {
   bool init = false;
 };
 
-std::vector<ContainerSite> containers_of(const Setup& setup, const Patch& patch) {
+std::vector<ContainerSite> containers_of(const Setup& setup, const ManifestPatch& patch) {
   std::vector<ContainerSite> all;
   const Object& object = *patch.manifest->object;
   const PodSpec* pod = pod_spec_in(object);
@@ -36,14 +41,14 @@ std::vector<ContainerSite> containers_of(const Setup& setup, const Patch& patch)
 }
 
 /// The first Service that sends requests to the manifest's pods, or null.
-const Manifest* service_of(const Setup& setup, const Patch& patch) {
+const Manifest* service_of(const Setup& setup, const ManifestPatch& patch) {
   for (const Manifest& other : setup.manifests)
     if (selects(*other.object, *patch.manifest->object)) return &other;
   return nullptr;
 }
 
 /// A port on which the container probably listens, as JSON.
-std::string port_of(const Setup& setup, const Patch& patch, const ContainerSite& site) {
+std::string port_of(const Setup& setup, const ManifestPatch& patch, const ContainerSite& site) {
   std::string_view port = patch.manifest->at(site.pointer + "/ports/0/containerPort");
   if (const Manifest* service = service_of(setup, patch))
     for (const char* pointer : {"/spec/ports/0/targetPort", "/spec/ports/0/port"})
@@ -52,12 +57,12 @@ std::string port_of(const Setup& setup, const Patch& patch, const ContainerSite&
 }
 
 /// A limit without a request is the request, too. This keeps the request as it is when the limit changes.
-void keep_request(Patch& patch, const ContainerSite& site, std::string_view resource, std::string amount) {
+void keep_request(ManifestPatch& patch, const ContainerSite& site, std::string_view resource, std::string amount) {
   std::string pointer = fmt::format("{}/resources/requests/{}", site.pointer, resource);
   if (patch.manifest->at(pointer).empty()) patch.set(std::move(pointer), std::move(amount));
 }
 
-void raise_memory_limit(const Setup& setup, Patch& patch) {
+void raise_memory_limit(const Setup& setup, ManifestPatch& patch) {
   for (const ContainerSite& site : containers_of(setup, patch)) {
     const std::int64_t limit = site.container.limits.memory;
     const std::int64_t needed = site.image.memory_mi * kMebibyte;
@@ -71,7 +76,7 @@ void raise_memory_limit(const Setup& setup, Patch& patch) {
   }
 }
 
-void request_used_memory(const Setup& setup, Patch& patch) {
+void request_used_memory(const Setup& setup, ManifestPatch& patch) {
   for (const ContainerSite& site : containers_of(setup, patch)) {
     const std::int64_t used = site.image.memory_mi * kMebibyte;
     const std::int64_t limit = site.container.limits.memory;
@@ -86,7 +91,7 @@ std::string guessed_amount(const ContainerSite& site, std::string_view resource)
   return memory_text(std::max(kGuessedMebibytes, 2 * site.image.memory_mi) * kMebibyte);
 }
 
-void request_for_the_autoscaler(const Setup& setup, Patch& patch) {
+void request_for_the_autoscaler(const Setup& setup, ManifestPatch& patch) {
   const Object& object = *patch.manifest->object;
   for (const Manifest& other : setup.manifests) {
     if (!scales(*other.object, object) || !pod_spec_in(object)) continue;
@@ -100,7 +105,7 @@ void request_for_the_autoscaler(const Setup& setup, Patch& patch) {
   }
 }
 
-void remove_cpu_limit(const Setup& setup, Patch& patch) {
+void remove_cpu_limit(const Setup& setup, ManifestPatch& patch) {
   for (const ContainerSite& site : containers_of(setup, patch)) {
     if (site.container.limits.cpu == 0 || (site.image.service.steps.empty() && site.image.start_millicores == 0))
       continue;
@@ -137,7 +142,7 @@ std::int64_t fitting_request(const Setup& setup, const PodSpec& pod, std::int64_
   return capped(pod) / 100 * percent + capped(pod) % 100 * percent / 100;
 }
 
-void lower_requests(const Setup& setup, Patch& patch) {
+void lower_requests(const Setup& setup, ManifestPatch& patch) {
   const PodSpec* pod = pod_spec_in(*patch.manifest->object);
   if (!pod) return;
   const Resources total = total_of(*pod);
@@ -170,14 +175,14 @@ std::int64_t generous_start(const ContainerSite& site) {
 }
 
 /// The liveness probe's handler as a field of a JSON object. Empty for a command, which an import does not keep.
-std::string liveness_handler(const Patch& patch, const ContainerSite& site) {
+std::string liveness_handler(const ManifestPatch& patch, const ContainerSite& site) {
   for (const char* handler : {"httpGet", "tcpSocket"})
     if (const std::string_view json = patch.manifest->at(site.pointer + "/livenessProbe/" + handler); !json.empty())
       return fmt::format("\"{}\": {}", handler, json);
   return {};
 }
 
-void add_startup_probe(const Setup& setup, Patch& patch) {
+void add_startup_probe(const Setup& setup, ManifestPatch& patch) {
   for (const ContainerSite& site : containers_of(setup, patch)) {
     const Container& container = site.container;
     if (container.startup || !container.liveness || !is_too_early(site, *container.liveness)) continue;
@@ -187,7 +192,7 @@ void add_startup_probe(const Setup& setup, Patch& patch) {
   }
 }
 
-void allow_longer_start(const Setup& setup, Patch& patch) {
+void allow_longer_start(const Setup& setup, ManifestPatch& patch) {
   for (const ContainerSite& site : containers_of(setup, patch)) {
     const Container& container = site.container;
     if (container.startup && is_too_early(site, *container.startup))
@@ -199,7 +204,7 @@ void allow_longer_start(const Setup& setup, Patch& patch) {
   }
 }
 
-void add_readiness_probe(const Setup& setup, Patch& patch) {
+void add_readiness_probe(const Setup& setup, ManifestPatch& patch) {
   if (!service_of(setup, patch)) return;
   for (const ContainerSite& site : containers_of(setup, patch))
     if (!site.init && !site.container.readiness)
@@ -207,7 +212,7 @@ void add_readiness_probe(const Setup& setup, Patch& patch) {
                 fmt::format(R"({{"tcpSocket": {{"port": {}}}, "periodSeconds": 2}})", port_of(setup, patch, site)));
 }
 
-void add_liveness_probe(const Setup& setup, Patch& patch) {
+void add_liveness_probe(const Setup& setup, ManifestPatch& patch) {
   for (const ContainerSite& site : containers_of(setup, patch))
     if (!site.init && !site.container.liveness && site.image.hangs_after > Duration::zero() &&
         pod_spec_in(*patch.manifest->object)->restart == PodSpec::Restart::always)
@@ -218,7 +223,7 @@ void add_liveness_probe(const Setup& setup, Patch& patch) {
               port_of(setup, patch, site), generous_start(site)));
 }
 
-void probe_the_pod_alone(const Setup& setup, Patch& patch) {
+void probe_the_pod_alone(const Setup& setup, ManifestPatch& patch) {
   for (const ContainerSite& site : containers_of(setup, patch)) {
     const auto is_deep = [&](const std::string& path) {
       return std::count(site.image.deep_probes.begin(), site.image.deep_probes.end(), Image::DeepPath{path}) > 0;
@@ -232,7 +237,7 @@ void probe_the_pod_alone(const Setup& setup, Patch& patch) {
   }
 }
 
-void sleep_before_stopping(const Setup& setup, Patch& patch) {
+void sleep_before_stopping(const Setup& setup, ManifestPatch& patch) {
   if (!service_of(setup, patch)) return;
   for (const ContainerSite& site : containers_of(setup, patch)) {
     const std::string hook = site.pointer + "/lifecycle/preStop";
@@ -242,7 +247,7 @@ void sleep_before_stopping(const Setup& setup, Patch& patch) {
   }
 }
 
-void drop_missing_resources(const Setup& setup, Patch& patch) {
+void drop_missing_resources(const Setup& setup, ManifestPatch& patch) {
   for (const ContainerSite& site : containers_of(setup, patch))
     for (const auto& wanted : pod_spec_in(*patch.manifest->object)->extended.value)
       if (std::none_of(setup.machines.begin(), setup.machines.end(),
@@ -252,7 +257,7 @@ void drop_missing_resources(const Setup& setup, Patch& patch) {
 }
 
 /// A quota of an amount refuses each pod that does not state its own.
-void state_amounts_for_quota(const Setup& setup, Patch& patch) {
+void state_amounts_for_quota(const Setup& setup, ManifestPatch& patch) {
   for (const Manifest& other : setup.manifests) {
     if (other.object->key.kind != Kind::resource_quota || other.object->key.space != patch.manifest->object->key.space)
       continue;
@@ -273,32 +278,129 @@ void state_amounts_for_quota(const Setup& setup, Patch& patch) {
   }
 }
 
-constexpr std::array kContainerRules{
-    Rule{"raise the memory limit of", "more memory on each node", &raise_memory_limit, true, Repairs::workload},
-    Rule{"request the memory that is really used by", "fewer pods fit on a node", &request_used_memory},
-    Rule{"ask for no resource that the nodes lack in", "it runs without that device; if it needs one, add such nodes",
-         &drop_missing_resources, true},
-    Rule{"add the requests that its autoscaler needs to", "fewer pods fit on a node; the amount is a guess",
-         &request_for_the_autoscaler, false, Repairs::workload},
-    Rule{"add the requests and limits that the quota demands to",
-         "a container may be throttled or OOMKilled at a new limit; the amounts are guesses", &state_amounts_for_quota,
-         true, Repairs::workload},
-    Rule{"remove the CPU limit of", "a busy pod can take all idle cores of its node", &remove_cpu_limit},
-    Rule{"lower the requests of", "the pods are guaranteed less, and are evicted sooner", &lower_requests, true},
-    Rule{"add a startupProbe to", "a container that hangs during its start is restarted later", &add_startup_probe,
-         true, Repairs::workload},
-    Rule{"allow a longer start in the probes of", "a container that hangs during its start is restarted later",
-         &allow_longer_start, true, Repairs::workload},
-    Rule{"add a readinessProbe to", "a new pod gets its first request a little later", &add_readiness_probe},
-    Rule{"add a livenessProbe to", "the application needs a health endpoint, and a slow pod may be restarted",
-         &add_liveness_probe},
-    Rule{"leave dependencies out of the probes of", "a pod whose dependency is down still gets requests",
-         &probe_the_pod_alone},
-    Rule{"add a preStop sleep to", "each pod takes that much longer to stop", &sleep_before_stopping},
+void suspect_deep_probes(const WorldSpec& spec, advice::Suspects& suspects) {
+  if (any_image(spec, [](const Image& image) { return !image.deep_probes.empty(); }))
+    suspects.push_back({.what = "a probe did all the steps of a request, so it failed when these were slow",
+                        .change = "probes that ask only the pod itself"});
+}
+
+void suspect_early_stops(const WorldSpec& spec, advice::Suspects& suspects) {
+  const StopDelay delay(spec);
+  if (spec.script.empty() || delay.time == Duration{}) return;
+  suspects.push_back({.what = {"requests still go to a pod for {} after it is told to stop ({}), and its containers "
+                               "have no preStop sleep that lasts as long",
+                               health::time_words(delay.time), delay.setting},
+                      .change = {"a preStop sleep of {}", health::time_words(delay.sufficient_sleep())}});
+}
+
+/// What a probe asks, with the API's defaults and the port as a number.
+std::string request_of(const k8s::Container& container, const Cursor& probe) {
+  const Cursor handler = probe["httpGet"].or_else(probe["tcpSocket"]).or_else(probe["grpc"]).or_else(probe["exec"]);
+  std::string request =
+      fmt::format("{} {} {}", handler.key(), container.port_number(handler["port"]), handler["scheme"].is("HTTPS"));
+  for (const char* field : {"host", "path", "httpHeaders", "service", "command"})
+    if (const Cursor value = handler[field]; value && !value.is("/")) request += field + json_of(*value.yaml());
+  return request;
+}
+
+/// Kubernetes' page on probes allows one endpoint for both, if the liveness probe gives up later.
+void check_identical_probes(advice::FileCheck& check) {
+  const std::optional<Kind> kind = kind_named(check.object["kind"].text());
+  if (!kind || !k8s::is_workload_kind(check.object["kind"].text())) return;
+  const auto number = [](const Cursor& value, std::int64_t usual) {
+    return value.integer() > 0 ? std::min<std::int64_t>(value.integer(), INT32_MAX) : usual;
+  };
+  const auto patience = [&](const Cursor& probe) {
+    return number(probe["periodSeconds"], 10) * number(probe["failureThreshold"], 3);
+  };
+  const k8s::PodSpec pod = k8s::read_pod_spec(k8s::pod_template(check.object, check.object["kind"].text())["spec"]);
+  for (const k8s::Container& container : pod.containers) {
+    const Cursor live = container.written["livenessProbe"];
+    const Cursor ready = container.written["readinessProbe"];
+    if (!live || !ready || request_of(container, live) != request_of(container, ready) ||
+        patience(live) > patience(ready) || number(live["timeoutSeconds"], 1) > number(ready["timeoutSeconds"], 1))
+      continue;
+    const Cursor metadata = check.object["metadata"];
+    return check.report(
+        health::full_name({*kind, std::string(metadata["namespace"].text()), std::string(metadata["name"].text())}),
+        live,
+        {"the container {} has the same liveness and readiness probe, so a busy pod is restarted before it can recover",
+         container.written["name"].text()});
+  }
+}
+
+void delay_restarts(const Setup& setup, ManifestPatch& patch) {
+  for (const ContainerSite& site : containers_of(setup, patch)) {
+    const std::optional<Probe>& live = site.container.liveness;
+    const std::optional<Probe>& ready = site.container.readiness;
+    if (!live || !ready || live->path != ready->path) continue;
+    const std::int64_t as_long = ready->failure_threshold * (ready->period / 1s) / (live->period / 1s);
+    if (live->failure_threshold <= as_long)
+      patch.set(site.pointer + "/livenessProbe/failureThreshold", std::to_string(3 * as_long));
+  }
+}
+
+constexpr ManifestRule kContainerRules[] = {
+    {{"memory-limit", "raise the memory limit of {}", "more memory on each node", &patch_manifests},
+     &raise_memory_limit,
+     true,
+     Repairs::workload},
+    {{"memory-request", "request the memory that is really used by {}", "fewer pods fit on a node", &patch_manifests},
+     &request_used_memory},
+    {{"missing-resource", "ask for no resource that the nodes lack in {}",
+      "it runs without that device; if it needs one, add such nodes", &patch_manifests},
+     &drop_missing_resources,
+     true},
+    {{"autoscaler-requests", "add the requests that its autoscaler needs to {}",
+      "fewer pods fit on a node; the amount is a guess", &patch_manifests},
+     &request_for_the_autoscaler,
+     false,
+     Repairs::workload},
+    {{"quota-amounts", "add the requests and limits that the quota demands to {}",
+      "a container may be throttled or OOMKilled at a new limit; the amounts are guesses", &patch_manifests},
+     &state_amounts_for_quota,
+     true,
+     Repairs::workload},
+    {{"cpu-limit", "remove the CPU limit of {}", "a busy pod can take all idle cores of its node", &patch_manifests},
+     &remove_cpu_limit},
+    {{"lower-requests", "lower the requests of {}", "the pods are guaranteed less, and are evicted sooner",
+      &patch_manifests},
+     &lower_requests,
+     true},
+    {{"startup-probe", "add a startupProbe to {}", "a container that hangs during its start is restarted later",
+      &patch_manifests},
+     &add_startup_probe,
+     true,
+     Repairs::workload},
+    {{"longer-start", "allow a longer start in the probes of {}",
+      "a container that hangs during its start is restarted later", &patch_manifests},
+     &allow_longer_start,
+     true,
+     Repairs::workload},
+    {{"no-readiness-probe", "add a readinessProbe to {}",
+      "a new pod gets its first request a little later; check the port, and prefer a health endpoint of your own",
+      &patch_manifests},
+     &add_readiness_probe},
+    {{"no-liveness-probe", "add a livenessProbe to {}",
+      "the application needs a health endpoint, and a slow pod may be restarted", &patch_manifests},
+     &add_liveness_probe},
+    {{"deep-probe", "leave dependencies out of the probes of {}", "a pod whose dependency is down still gets requests",
+      &patch_manifests, &suspect_deep_probes},
+     &probe_the_pod_alone},
+    {{"no-prestop", "add a preStop sleep to {}", "each pod takes that much longer to stop", &patch_manifests,
+      &suspect_early_stops},
+     &sleep_before_stopping},
+    {{"identical-probes",
+      "raise the failureThreshold of the livenessProbe of {}",
+      "a container that hangs is restarted later",
+      &patch_manifests,
+      nullptr,
+      {"livenessProbe", &check_identical_probes}},
+     &delay_restarts},
 };
 
 }  // namespace
 
-std::span<const Rule> container_rules() { return kContainerRules; }
+std::span<const ManifestRule> container_rules() { return kContainerRules; }
 
 }  // namespace netsplit::kubernetes::remedies

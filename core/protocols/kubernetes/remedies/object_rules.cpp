@@ -2,16 +2,17 @@
 #include <fmt/format.h>
 
 #include <algorithm>
-#include <array>
 
 #include "core/protocols/kubernetes/health/inventory.h"
 #include "core/protocols/kubernetes/kubectl/printers.h"
 #include "core/protocols/kubernetes/manifests/cross_checks.h"
 #include "core/protocols/kubernetes/manifests/known_images.h"
 #include "core/protocols/kubernetes/manifests/manifest_field.h"
+#include "core/protocols/kubernetes/node/worker_node.h"
 #include "core/protocols/kubernetes/objects/cluster_objects.h"
 #include "core/protocols/kubernetes/objects/policies.h"
 #include "core/protocols/kubernetes/remedies/rules.h"
+#include "core/protocols/parts/advice/suspect.h"
 #include "core/text/json_edit.h"
 #include "core/text/json_text.h"
 #include "core/text/json_tree.h"
@@ -34,7 +35,7 @@ bool is_autoscaled(const Setup& setup, const Object& object) {
 
 std::int64_t replicas_of(const Object& object) { return object.replicas == Object::kUnsaid ? 1 : object.replicas; }
 
-void allow_one_unavailable(const Setup&, Patch& patch) {
+void allow_one_unavailable(const Setup&, ManifestPatch& patch) {
   const Object& object = *patch.manifest->object;
   const UpdateStrategy& strategy = workload_spec(object).strategy;
   if (object.key.kind == Kind::deployment && strategy.type == UpdateStrategy::Type::rolling_update &&
@@ -42,13 +43,13 @@ void allow_one_unavailable(const Setup&, Patch& patch) {
     patch.set("/spec/strategy/rollingUpdate/maxUnavailable", "1");
 }
 
-void update_by_rolling(const Setup&, Patch& patch) {
+void update_by_rolling(const Setup&, ManifestPatch& patch) {
   const Object& object = *patch.manifest->object;
   if (object.key.kind == Kind::deployment && workload_spec(object).strategy.type == UpdateStrategy::Type::recreate)
     patch.set("/spec/strategy/type", "RollingUpdate");
 }
 
-void update_by_recreating(const Setup&, Patch& patch) {
+void update_by_recreating(const Setup&, ManifestPatch& patch) {
   const Object& object = *patch.manifest->object;
   if (object.key.kind != Kind::deployment || pod_spec_in(object)->claims.value.empty() ||
       workload_spec(object).strategy.type == UpdateStrategy::Type::recreate)
@@ -57,7 +58,7 @@ void update_by_recreating(const Setup&, Patch& patch) {
   patch.remove("/spec/strategy/rollingUpdate");
 }
 
-void keep_replicas_apart(const Setup& setup, Patch& patch) {
+void keep_replicas_apart(const Setup& setup, ManifestPatch& patch) {
   const Object& object = *patch.manifest->object;
   if ((object.key.kind != Kind::deployment && object.key.kind != Kind::stateful_set) || object.replicas < 2 ||
       object.replicas > std::ssize(setup.machines))
@@ -77,15 +78,26 @@ bool is_single(const Setup& setup, const Object& object) {
   return is_scalable(object.key.kind) && replicas_of(object) == 1 && !is_autoscaled(setup, object);
 }
 
-void add_second_replica(const Setup& setup, Patch& patch) {
+/// A second pod would be another, empty store, or write to the same files. An autoscaler stands for its target.
+bool runs_a_store(const Setup& setup, const Object& object) {
+  return any_object(setup, [&](const Object& workload) {
+    const PodSpec* pod = pod_spec_in(workload);
+    if (!pod || (workload.key != object.key && !scales(object, workload))) return false;
+    if (setup.image_of(pod->containers[0]).keeps_data == Image::KeepsData::no) return false;
+    return workload.key.kind == Kind::stateful_set || !pod->claims.value.empty() ||
+           may_keep_data(*pod, setup.machines[0]->images);
+  });
+}
+
+void add_second_replica(const Setup& setup, ManifestPatch& patch) {
   const Object& object = *patch.manifest->object;
-  if (!is_single(setup, object) || runs_a_store(object)) return;
+  if (!is_single(setup, object) || runs_a_store(setup, object)) return;
   if (object.key.kind != Kind::autoscaler) return patch.set("/spec/replicas", "2");
   patch.set("/spec/minReplicas", "2");
   if (object.spec.as<AutoscalerSpec>().max_replicas < 2) patch.set("/spec/maxReplicas", "2");
 }
 
-void correct_scale_target(const Setup& setup, Patch& patch) {
+void correct_scale_target(const Setup& setup, ManifestPatch& patch) {
   const Object& object = *patch.manifest->object;
   if (object.key.kind != Kind::autoscaler) return;
   const Key& target = object.spec.as<AutoscalerSpec>().target;
@@ -106,7 +118,7 @@ void correct_scale_target(const Setup& setup, Patch& patch) {
 }
 
 /// Sets a field of each spread constraint that can keep a pod Pending.
-void change_required_spread(Patch& patch, std::string_view field, std::string_view word) {
+void change_required_spread(ManifestPatch& patch, std::string_view field, std::string_view word) {
   const PodSpec* pod = pod_spec_in(*patch.manifest->object);
   if (!pod) return;
   const std::string pointer = pod_spec_pointer(*patch.manifest->object) + "/topologySpreadConstraints";
@@ -116,39 +128,40 @@ void change_required_spread(Patch& patch, std::string_view field, std::string_vi
   if (list != patch.manifest->at(pointer)) patch.set(pointer, std::move(list));
 }
 
-void spread_over_usable_nodes(const Setup&, Patch& patch) {
+void spread_over_usable_nodes(const Setup&, ManifestPatch& patch) {
   change_required_spread(patch, "nodeTaintsPolicy", "Honor");
 }
 
-void only_prefer_spread(const Setup&, Patch& patch) {
+void only_prefer_spread(const Setup&, ManifestPatch& patch) {
   change_required_spread(patch, "whenUnsatisfiable", "ScheduleAnyway");
 }
 
-void manage_pods_in_parallel(const Setup&, Patch& patch) {
+void manage_pods_in_parallel(const Setup&, ManifestPatch& patch) {
   const Object& object = *patch.manifest->object;
   if (object.key.kind == Kind::stateful_set && !workload_spec(object).parallel)
     patch.set("/spec/podManagementPolicy", "Parallel");
 }
 
-void resume_rollout(const Setup&, Patch& patch) {
+void resume_rollout(const Setup&, ManifestPatch& patch) {
   if (workload_spec(*patch.manifest->object).strategy.paused) patch.remove("/spec/paused");
 }
 
-void survive_a_lost_node(const Setup& setup, Patch& patch) {
-  if (!any_object(setup, [&](const Object& object) { return is_single(setup, object) && !runs_a_store(object); }))
+void survive_a_lost_node(const Setup& setup, ManifestPatch& patch) {
+  if (!any_object(setup,
+                  [&](const Object& object) { return is_single(setup, object) && !runs_a_store(setup, object); }))
     return;
   add_second_replica(setup, patch);
   replace_pods_sooner(setup, patch);
 }
 
-void remove_node_name(const Setup& setup, Patch& patch) {
+void remove_node_name(const Setup& setup, ManifestPatch& patch) {
   const PodSpec* pod = pod_spec_in(*patch.manifest->object);
   if (!pod || pod->node_name.empty()) return;
   patch.remove(pod_spec_pointer(*patch.manifest->object) + "/nodeName");
   replace_pods_sooner(setup, patch);
 }
 
-void remove_host_ports(const Setup& setup, Patch& patch) {
+void remove_host_ports(const Setup& setup, ManifestPatch& patch) {
   const Object& object = *patch.manifest->object;
   if (!is_scalable(object.key.kind) || pod_spec_in(object)->host_ports.empty()) return;
   const std::string spec = pod_spec_pointer(object);
@@ -166,7 +179,7 @@ void remove_host_ports(const Setup& setup, Patch& patch) {
   replace_pods_sooner(setup, patch);
 }
 
-void only_prefer_anti_affinity(const Setup& setup, Patch& patch) {
+void only_prefer_anti_affinity(const Setup& setup, ManifestPatch& patch) {
   const std::string affinity = pod_spec_pointer(*patch.manifest->object) + "/affinity/podAntiAffinity";
   const std::string required = affinity + "/requiredDuringSchedulingIgnoredDuringExecution";
   std::string terms;
@@ -179,11 +192,11 @@ void only_prefer_anti_affinity(const Setup& setup, Patch& patch) {
   replace_pods_sooner(setup, patch);
 }
 
-void leave_replicas_to_the_autoscaler(const Setup& setup, Patch& patch) {
+void leave_replicas_to_the_autoscaler(const Setup& setup, ManifestPatch& patch) {
   if (is_autoscaled(setup, *patch.manifest->object)) patch.remove("/spec/replicas");
 }
 
-void relax_node_selector(const Setup& setup, Patch& patch) {
+void relax_node_selector(const Setup& setup, ManifestPatch& patch) {
   const Object& object = *patch.manifest->object;
   const PodSpec* pod = pod_spec_in(object);
   if (!pod) return;
@@ -193,7 +206,7 @@ void relax_node_selector(const Setup& setup, Patch& patch) {
       patch.remove(path_to(pod_spec_pointer(object) + "/nodeSelector", requirement.key));
 }
 
-void drop_node_affinity(const Setup& setup, Patch& patch) {
+void drop_node_affinity(const Setup& setup, ManifestPatch& patch) {
   const Object& object = *patch.manifest->object;
   const PodSpec* pod = pod_spec_in(object);
   if (!pod) return;
@@ -203,13 +216,13 @@ void drop_node_affinity(const Setup& setup, Patch& patch) {
   patch.remove(pod_spec_pointer(object) + "/affinity/nodeAffinity/requiredDuringSchedulingIgnoredDuringExecution");
 }
 
-void forbid_concurrent_jobs(const Setup&, Patch& patch) {
+void forbid_concurrent_jobs(const Setup&, ManifestPatch& patch) {
   const Object& object = *patch.manifest->object;
   if (object.key.kind == Kind::cron_job && workload_spec(object).cron.concurrency != CronSpec::Concurrency::forbid)
     patch.set("/spec/concurrencyPolicy", "Forbid");
 }
 
-void limit_job_time(const Setup& setup, Patch& patch) {
+void limit_job_time(const Setup& setup, ManifestPatch& patch) {
   const Object& object = *patch.manifest->object;
   const bool cron = object.key.kind == Kind::cron_job;
   if ((!cron && object.key.kind != Kind::job) || workload_spec(object).job.active_deadline) return;
@@ -220,7 +233,7 @@ void limit_job_time(const Setup& setup, Patch& patch) {
 }
 
 /// Sets a resolver option of pods that call by name, in a cluster with a name server.
-void add_dns_option(const Setup& setup, Patch& patch, std::string_view option) {
+void add_dns_option(const Setup& setup, ManifestPatch& patch, std::string_view option) {
   const Object& object = *patch.manifest->object;
   const std::vector<Image>& images = *setup.machines[0]->images;
   if (std::none_of(images.begin(), images.end(), [](const Image& image) { return image.serves_dns; })) return;
@@ -229,17 +242,17 @@ void add_dns_option(const Setup& setup, Patch& patch, std::string_view option) {
       if (!step.balance.name.empty()) return patch.append(pod_spec_pointer(object) + "/dnsConfig/options", option);
 }
 
-void query_one_by_one(const Setup& setup, Patch& patch) {
+void query_one_by_one(const Setup& setup, ManifestPatch& patch) {
   if (const PodSpec* pod = pod_spec_in(*patch.manifest->object); pod && !pod->single_request)
     add_dns_option(setup, patch, R"({"name": "single-request-reopen"})");
 }
 
-void lower_ndots(const Setup& setup, Patch& patch) {
+void lower_ndots(const Setup& setup, ManifestPatch& patch) {
   if (const PodSpec* pod = pod_spec_in(*patch.manifest->object); pod && pod->ndots == PodSpec{}.ndots)
     add_dns_option(setup, patch, R"({"name": "ndots", "value": "2"})");
 }
 
-void move_service(const Setup& setup, Patch& patch) {
+void move_service(const Setup& setup, ManifestPatch& patch) {
   const Object& service = *patch.manifest->object;
   const Selector& selector = service.spec.as<ServiceSpec>().selector;
   if (selector.empty() || any_object(setup, [&](const Object& other) { return selects(service, other); })) return;
@@ -248,7 +261,7 @@ void move_service(const Setup& setup, Patch& patch) {
       return patch.set(std::string(kNamespacePointer), quoted_json(other.object->key.space));
 }
 
-void correct_target_port(const Setup& setup, Patch& patch) {
+void correct_target_port(const Setup& setup, ManifestPatch& patch) {
   const Object& service = *patch.manifest->object;
   const ServiceSpec& spec = service.spec.as<ServiceSpec>();
   for (const Manifest& other : setup.manifests) {
@@ -262,7 +275,7 @@ void correct_target_port(const Setup& setup, Patch& patch) {
 
 /// To twice what the namespace's workloads ask for, which leaves room for rollouts. An amount that they do not state counts as
 /// the guess that another rule gives it.
-void raise_quota(const Setup& setup, Patch& patch) {
+void raise_quota(const Setup& setup, ManifestPatch& patch) {
   const Object& quota = *patch.manifest->object;
   if (quota.key.kind != Kind::resource_quota) return;
   constexpr std::int64_t kMostCounted = std::int64_t{1} << 48;
@@ -288,7 +301,7 @@ void raise_quota(const Setup& setup, Patch& patch) {
   }
 }
 
-void let_one_pod_be_evicted(const Setup&, Patch& patch) {
+void let_one_pod_be_evicted(const Setup&, ManifestPatch& patch) {
   const Object& object = *patch.manifest->object;
   if (object.key.kind != Kind::disruption_budget) return;
   const std::optional<IntOrPercent>& most = object.spec.as<BudgetSpec>().max_unavailable;
@@ -297,7 +310,7 @@ void let_one_pod_be_evicted(const Setup&, Patch& patch) {
   patch.set("/spec/maxUnavailable", "1");
 }
 
-void exempt_webhook_namespace(const Setup&, Patch& patch) {
+void exempt_webhook_namespace(const Setup&, ManifestPatch& patch) {
   constexpr std::string_view kLabel = "kubernetes.io/metadata.name";
   const std::vector<Webhook>& webhooks = patch.manifest->object->spec.as<WebhooksSpec>().webhooks;
   for (std::size_t i = 0; i < webhooks.size(); ++i) {
@@ -310,68 +323,139 @@ void exempt_webhook_namespace(const Setup&, Patch& patch) {
   }
 }
 
-void stop_preempting(const Setup&, Patch& patch) {
+void stop_preempting(const Setup&, ManifestPatch& patch) {
   const Object& object = *patch.manifest->object;
   if (object.key.kind == Kind::priority_class && object.spec.as<PriorityClassSpec>().preempts)
     patch.set("/preemptionPolicy", "Never");
 }
 
-constexpr std::array kObjectRules{
-    Rule{"use the strategy Recreate in", "no pod runs for a while in each rollout", &update_by_recreating},
-    Rule{"set maxUnavailable: 1 in", "a rollout may leave one pod fewer for a while", &allow_one_unavailable},
-    Rule{"use the strategy RollingUpdate in", "two versions run at once during a rollout", &update_by_rolling},
-    Rule{"add a required podAntiAffinity to", "a replica stays Pending if no further node is left",
-         &keep_replicas_apart},
-    Rule{"run a second replica of",
-         "twice the resources, and the application must work with two copies, which a database does not",
-         &add_second_replica},
-    Rule{"shorten the tolerationSeconds of", "a short network fault makes pods move", &replace_pods_sooner},
-    Rule{"run at least two replicas, with shorter tolerationSeconds, of",
-         "more resources, the application must work with two copies (a database does not), and a short network fault "
-         "makes pods move",
-         &survive_a_lost_node},
-    Rule{"leave replicas to the autoscaler in", "it starts with one pod, until the autoscaler adds more",
-         &leave_replicas_to_the_autoscaler},
-    Rule{"remove labels from the nodeSelector of", "its pods may run on nodes that were not meant for them",
-         &relax_node_selector, true},
-    Rule{"remove the required nodeAffinity of", "its pods may run on nodes that were not meant for them",
-         &drop_node_affinity, true},
-    Rule{"use no nodeName, and shorter tolerationSeconds, in",
-         "its pods may run on any node, and a short network fault makes them move", &remove_node_name},
-    Rule{
-        "use no hostPort, and shorter tolerationSeconds, in",
-        "callers of the node's port need a NodePort or LoadBalancer Service, and a short network fault makes pods move",
-        &remove_host_ports},
-    Rule{"make the podAntiAffinity preferred, with shorter tolerationSeconds, in",
-         "two replicas may share a node, and a short network fault makes pods move", &only_prefer_anti_affinity},
-    Rule{"correct the scaleTargetRef of", "nothing", &correct_scale_target},
-    Rule{"set nodeTaintsPolicy: Honor in", "pods stay unevenly spread after a lost node is back",
-         &spread_over_usable_nodes},
-    Rule{"set whenUnsatisfiable: ScheduleAnyway in", "the pods may be spread unevenly", &only_prefer_spread},
-    Rule{"set podManagementPolicy: Parallel in",
-         "pods start in any order, and the StatefulSet must be created anew for this change", &manage_pods_in_parallel},
-    Rule{"remove paused from", "each change of its template is rolled out at once", &resume_rollout},
-    Rule{"set concurrencyPolicy: Forbid in", "no Job starts while an earlier one runs or hangs",
-         &forbid_concurrent_jobs},
-    Rule{"set activeDeadlineSeconds in", "a Job that is only slow fails, too", &limit_job_time},
-    Rule{"set single-request-reopen in", "the two queries of a lookup go one after the other", &query_one_by_one},
-    Rule{"set ndots: 2 in", "a name with two dots is first tried outside the cluster", &lower_ndots},
-    Rule{"correct the namespace of", "callers that name its namespace must change, too", &move_service, false,
-         Repairs::service},
-    Rule{"correct the targetPort of", "nothing", &correct_target_port, false, Repairs::service},
-    Rule{"raise", "the namespace can take more of the cluster", &raise_quota, true},
-    Rule{"allow one eviction in", "a drain may leave one pod fewer for a while", &let_one_pod_be_evicted},
-    Rule{"add a namespaceSelector that exempts the webhook's own namespace to",
-         "pods in that namespace are not checked", &exempt_webhook_namespace},
-    Rule{"set preemptionPolicy: Never in", "its pods stay Pending until there is room", &stop_preempting},
+void suspect_conntrack_race(const WorldSpec& spec, advice::Suspects& suspects) {
+  bool races = false;
+  for_each_of<WorkerNode>(spec, [&](NodeId, const WorkerNode& node) {
+    races = races || node.config.network.dns.conntrack_race != Ratio{};
+  });
+  if (races && any_image(spec, [](const Image& image) { return image.serves_dns; }))
+    suspects.push_back(
+        {.what = "resolvers sent their A and AAAA queries from one socket at once, and conntrack dropped some",
+         .change = "single-request-reopen"});
+}
+
+void suspect_webhook(const WorldSpec&, advice::Suspects& suspects) {
+  suspects.push_back({.what = "a webhook with failurePolicy Fail also guarded the namespace of its own pods",
+                      .change = "a namespaceSelector that exempts that namespace"});
+}
+
+constexpr ManifestRule kObjectRules[] = {
+    {{"recreate", "use the strategy Recreate in {}", "no pod runs for a while in each rollout", &patch_manifests},
+     &update_by_recreating},
+    {{"rollout-stuck", "set maxUnavailable: 1 in {}", "a rollout may leave one pod fewer for a while",
+      &patch_manifests},
+     &allow_one_unavailable},
+    {{"rollout-stops-all", "use the strategy RollingUpdate in {}", "two versions run at once during a rollout",
+      &patch_manifests},
+     &update_by_rolling},
+    {{"anti-affinity", "add a required podAntiAffinity to {}", "a replica stays Pending if no further node is left",
+      &patch_manifests},
+     &keep_replicas_apart},
+    {{"second-replica", "run a second replica of {}",
+      "twice the resources, and the application must work with two copies, which a database does not",
+      &patch_manifests},
+     &add_second_replica},
+    {{"toleration-seconds", "shorten the tolerationSeconds of {}", "a short network fault makes pods move",
+      &patch_manifests},
+     &replace_pods_sooner},
+    {{"survive-lost-node", "run at least two replicas, with shorter tolerationSeconds, of {}",
+      "more resources, the application must work with two copies (a database does not), and a short network fault "
+      "makes pods move",
+      &patch_manifests},
+     &survive_a_lost_node},
+    {{"autoscaler-replicas", "leave replicas to the autoscaler in {}",
+      "it starts with one pod, until the autoscaler adds more", &patch_manifests},
+     &leave_replicas_to_the_autoscaler},
+    {{"node-selector", "remove labels from the nodeSelector of {}",
+      "its pods may run on nodes that were not meant for them", &patch_manifests},
+     &relax_node_selector,
+     true},
+    {{"node-affinity", "remove the required nodeAffinity of {}",
+      "its pods may run on nodes that were not meant for them", &patch_manifests},
+     &drop_node_affinity,
+     true},
+    {{"node-name", "use no nodeName, and shorter tolerationSeconds, in {}",
+      "its pods may run on any node, and a short network fault makes them move", &patch_manifests},
+     &remove_node_name},
+    {{"host-port", "use no hostPort, and shorter tolerationSeconds, in {}",
+      "callers of the node's port need a NodePort or LoadBalancer Service, and a short network fault makes pods move",
+      &patch_manifests},
+     &remove_host_ports},
+    {{"preferred-anti-affinity", "make the podAntiAffinity preferred, with shorter tolerationSeconds, in {}",
+      "two replicas may share a node, and a short network fault makes pods move", &patch_manifests},
+     &only_prefer_anti_affinity},
+    {{"scale-target", "correct the scaleTargetRef of {}", "nothing", &patch_manifests}, &correct_scale_target},
+    {{"node-taints-policy", "set nodeTaintsPolicy: Honor in {}", "pods stay unevenly spread after a lost node is back",
+      &patch_manifests},
+     &spread_over_usable_nodes},
+    {{"schedule-anyway", "set whenUnsatisfiable: ScheduleAnyway in {}", "the pods may be spread unevenly",
+      &patch_manifests},
+     &only_prefer_spread},
+    {{"parallel-pods", "set podManagementPolicy: Parallel in {}",
+      "pods start in any order, and the StatefulSet must be created anew for this change", &patch_manifests},
+     &manage_pods_in_parallel},
+    {{"paused", "remove paused from {}", "each change of its template is rolled out at once", &patch_manifests},
+     &resume_rollout},
+    {{"concurrency-policy", "set concurrencyPolicy: Forbid in {}", "no Job starts while an earlier one runs or hangs",
+      &patch_manifests},
+     &forbid_concurrent_jobs},
+    {{"active-deadline", "set activeDeadlineSeconds in {}", "a Job that is only slow fails, too", &patch_manifests},
+     &limit_job_time},
+    {{"single-request", "set single-request-reopen in {}", "the two queries of a lookup go one after the other",
+      &patch_manifests, &suspect_conntrack_race},
+     &query_one_by_one},
+    {{"ndots", "set ndots: 2 in {}", "a name with two dots is first tried outside the cluster", &patch_manifests},
+     &lower_ndots},
+    {{"service-namespace", "correct the namespace of {}", "callers that name its namespace must change, too",
+      &patch_manifests},
+     &move_service,
+     false,
+     Repairs::service},
+    {{"target-port", "correct the targetPort of {}", "nothing", &patch_manifests},
+     &correct_target_port,
+     false,
+     Repairs::service},
+    {{"quota", "raise {}", "the namespace can take more of the cluster", &patch_manifests}, &raise_quota, true},
+    {{"drain-blocked", "allow one eviction in {}", "a drain may leave one pod fewer for a while", &patch_manifests},
+     &let_one_pod_be_evicted},
+    {{"webhook-namespace", "add a namespaceSelector that exempts the webhook's own namespace to {}",
+      "pods in that namespace are not checked", &patch_manifests, &suspect_webhook},
+     &exempt_webhook_namespace},
+    {{"preemption", "set preemptionPolicy: Never in {}", "its pods stay Pending until there is room", &patch_manifests},
+     &stop_preempting},
 };
 
 }  // namespace
 
-std::span<const Rule> object_rules() { return kObjectRules; }
+std::span<const ManifestRule> object_rules() { return kObjectRules; }
 
-void replace_pods_sooner(const Setup&, Patch& patch) {
+bool may_keep_data(const PodSpec& pod, const Images& images) {
+  const std::string& name = pod.containers[0].image;
+  const Image& stated = image_named(images, name);
+  if (stated.keeps_data != Image::KeepsData::as_its_program) return stated.keeps_data == Image::KeepsData::yes;
+  const KnownImage* own = known_image(stated.program.empty() ? name : stated.program);
+  const std::vector<Port>& ports = pod.ports.all;
+  return std::any_of(known_images().begin(), known_images().end(), [&](const KnownImage& image) {
+    const auto is_its = [&](const Port& port) { return port.number == image.port; };
+    return image.keeps_data() &&
+           (&image == own || (image.port != 0 && std::any_of(ports.begin(), ports.end(), is_its)));
+  });
+}
+
+bool has_exclusive_claim(const PodSpec& pod) {
+  return std::any_of(pod.claims.value.begin(), pod.claims.value.end(),
+                     [](const VolumeClaim& claim) { return claim.attaches; });
+}
+
+void replace_pods_sooner(const Setup& setup, ManifestPatch& patch) {
   const Object& object = *patch.manifest->object;
+  if (std::count(setup.unsafe_to_move.begin(), setup.unsafe_to_move.end(), object.key) > 0) return;
   if (object.key.kind != Kind::deployment && object.key.kind != Kind::replica_set) return;
   const std::string list = pod_spec_pointer(object) + "/tolerations";
   const std::vector<Toleration>& tolerations = pod_spec_in(object)->placement.tolerations;
@@ -386,12 +470,6 @@ void replace_pods_sooner(const Setup&, Patch& patch) {
   patch.set(list,
             fmt::format(R"([{}{{"key": "{}", "operator": "Exists", "effect": "NoExecute", "tolerationSeconds": {}}}])",
                         kept, kUnreachableTaint, kShortToleration / 1s));
-}
-
-bool runs_a_store(const Object& object) {
-  const PodSpec* pod = pod_spec_in(object);
-  const KnownImage* image = pod ? known_image(pod->containers[0].image) : nullptr;
-  return image && image->kind == KnownImage::Kind::store;
 }
 
 std::string pod_spec_pointer(const Object& object) {

@@ -7,6 +7,7 @@
 #include <set>
 
 #include "core/protocols/kubernetes/manifests/manifest_objects.h"
+#include "core/text/document.h"
 #include "core/text/json_edit.h"
 #include "core/text/json_tree.h"
 #include "core/text/plain_text.h"
@@ -35,9 +36,8 @@ bool unpack(const std::vector<Yaml>& documents, std::vector<std::string>& all) {
 void add_file(std::string_view scenario, const std::string& path, std::string_view name, Manifests& manifests) {
   const auto written = JsonTree::parse(json_at(scenario, path));
   const auto* tree = std::get_if<JsonTree>(&written);
-  std::vector<Yaml> documents;
-  std::vector<std::string> repeated_keys;
-  if (!tree || parse_yaml(yaml_text(tree->root(), path), documents, &repeated_keys)) return;
+  if (!tree) return;
+  const std::vector<Yaml> documents = Document::lenient_yaml(yaml_text(tree->root(), path)).values;
   std::vector<std::string> texts;
   const bool reachable = !unpack(documents, texts) && texts.size() == json_size(scenario, path) &&
                          json_at(scenario, path + "/0").starts_with('{');
@@ -50,15 +50,8 @@ void add_file(std::string_view scenario, const std::string& path, std::string_vi
   }
 }
 
-/// A JSON string that is a name, as YAML: without quotation marks, unless it could be read as something else.
-std::string plain_name(std::string_view quoted) {
-  const std::string_view name = quoted.substr(1, quoted.size() - 2);
-  std::vector<Yaml> read;
-  const bool plain = !parse_yaml(fmt::format("name: {}", name), read) && read.size() == 1 &&
-                     read[0].items.size() == 1 && read[0].items[0].shape == Yaml::Shape::text &&
-                     read[0].items[0].text == name;
-  return std::string(plain ? name : quoted);
-}
+/// A JSON string that is a name, as YAML.
+std::string plain_name(std::string_view quoted) { return yaml_scalar(quoted.substr(1, quoted.size() - 2)); }
 
 void write_header(const Manifest& manifest, std::vector<std::string>& lines) {
   const auto add = [&](std::string_view label, std::string_view pointer) {
@@ -73,9 +66,9 @@ void write_header(const Manifest& manifest, std::vector<std::string>& lines) {
   add("  namespace", "/metadata/namespace");
 }
 
-void write_fields(const Patch& patch, std::vector<std::string>& lines) {
+void write_fields(const ManifestPatch& patch, std::vector<std::string>& lines) {
   std::vector<std::pair<std::vector<std::string>, std::string>> fields;
-  for (const Patch::Field& field : patch.fields) fields.emplace_back(steps_to(field.pointer), field.value);
+  for (const Setting& field : patch.fields) fields.emplace_back(steps_to(field.path), field.value);
   std::sort(fields.begin(), fields.end());
   std::vector<std::string> previous;
   for (const auto& [steps, value] : fields) {
@@ -114,35 +107,30 @@ Manifests Manifests::in(std::string_view scenario) {
   return manifests;
 }
 
-void Patch::set(std::string pointer, std::string value) {
-  std::erase_if(fields, [&](const Field& field) { return field.pointer == pointer; });
-  fields.push_back({std::move(pointer), std::move(value)});
-}
-
-void Patch::remove(std::string pointer) {
+void ManifestPatch::remove(std::string pointer) {
   if (!manifest->at(pointer).empty()) set(std::move(pointer), {});
 }
 
-void Patch::append(const std::string& pointer, std::string_view entry) {
+void ManifestPatch::append(const std::string& pointer, std::string_view entry) {
   const std::string_view list = manifest->at(pointer);
   set(pointer, json_size(manifest->json, pointer) == 0
                    ? fmt::format("[{}]", entry)
                    : fmt::format("{}, {}]", list.substr(0, list.size() - 1), entry));
 }
 
-void write_patches(const Manifests& manifests, std::span<const Patch> patches, Remedy& remedy) {
+void write_patches(const Manifests& manifests, std::span<const ManifestPatch> patches, advice::Remedy& remedy) {
   std::set<std::size_t> rewritten;
-  for (const Patch& patch : patches) {
+  for (const ManifestPatch& patch : patches) {
     const Manifest& manifest = *patch.manifest;
     const Manifests::File& file = manifests.files[manifest.file];
     if (!file.as_objects.empty() && rewritten.insert(manifest.file).second)
-      remedy.changes.push_back({file.path, file.as_objects});
-    for (const Patch::Field& field : patch.fields)
-      remedy.changes.push_back({fmt::format("{}/{}{}", file.path, manifest.index, field.pointer), field.value});
+      remedy.patch.push_back({file.path, file.as_objects});
+    for (const Setting& field : patch.fields)
+      remedy.patch.push_back({fmt::format("{}/{}{}", file.path, manifest.index, field.path), field.value});
     // Before the first one, too: `cure` may print the lines of two remedies together.
     remedy.lines.emplace_back("---");
     if (!file.name.empty()) remedy.lines.push_back("# in " + file.name);
-    if (patch.fields[0].pointer == kNamespacePointer) {
+    if (patch.fields[0].path == kNamespacePointer) {
       remedy.lines.push_back(fmt::format("# set metadata.namespace of {} to {}, and apply it again",
                                          manifest.object->key.text(), plain_name(patch.fields[0].value)));
       continue;

@@ -4,8 +4,8 @@
 #include <string_view>
 #include <vector>
 
-#include "core/contracts/cure.h"
 #include "core/protocols/kubernetes/objects/object.h"
+#include "core/protocols/parts/advice/remedies.h"
 
 // The manifests in a scenario's text, and changes to them: as settings of the scenario, and as patches for the user's files.
 namespace netsplit::kubernetes::remedies {
@@ -39,22 +39,18 @@ struct Manifests {
 inline constexpr std::string_view kNamespacePointer = "/metadata/namespace";
 
 /// Changes to one manifest.
-struct Patch {
-  struct Field {
-    std::string pointer;  ///< Every list on the way must be one whose entries are merged by their name.
-    std::string value;    ///< JSON, or a plain word. Empty removes the field.
-  };
+struct ManifestPatch {
   const Manifest* manifest = nullptr;
-  std::vector<Field> fields;
+  Patch fields;  ///< Every list on the way to one must be a list whose entries are merged by their name.
 
-  void set(std::string pointer, std::string value);
+  void set(std::string pointer, std::string value) { set_in(fields, std::move(pointer), std::move(value)); }
   /// Does nothing if the manifest has no such field.
   void remove(std::string pointer);
   /// Adds an entry to a list, which need not exist.
   void append(const std::string& pointer, std::string_view entry);
 };
 
-/// Fills in `changes` and `lines`. The lines are strategic merge patches, which `kubectl patch` and Kustomize take.
-void write_patches(const Manifests& manifests, std::span<const Patch> patches, Remedy& remedy);
+/// Fills in `patch` and `lines`. The lines are strategic merge patches, which `kubectl patch` and Kustomize take.
+void write_patches(const Manifests& manifests, std::span<const ManifestPatch> patches, advice::Remedy& remedy);
 
 }  // namespace netsplit::kubernetes::remedies

@@ -17,6 +17,8 @@ struct Setup {
   std::span<const Manifest> manifests;
   std::vector<const Machine*> machines;  ///< Not empty.
   Duration pre_stop{};                   ///< Long enough for a pod to get no more requests.
+  /// Workloads that must not be evicted sooner: a new pod would start without the data, or on the files of one that still runs.
+  std::vector<Key> unsafe_to_move;
 
   const Image& image_of(const Container& container) const { return image_named(machines[0]->images, container.image); }
 };
@@ -24,25 +26,34 @@ struct Setup {
 /// What is broken without any fault.
 enum class Repairs : std::uint8_t { nothing, workload, service };
 
-struct Rule {
-  std::string_view name;  ///< The names of the changed objects follow.
-  std::string_view costs;
+/// The names of the changed objects are the argument of its words.
+struct ManifestRule : advice::Rule {
   /// Is called for each manifest, and leaves the patch empty if the rule does not apply.
-  void (*apply)(const Setup& setup, Patch& patch);
+  void (*apply)(const Setup& setup, ManifestPatch& patch);
   /// It removes one reason for which a pod does not start. A pod with two such reasons gains nothing from one rule alone.
   bool helps_start = false;
   Repairs repairs = Repairs::nothing;  ///< The drill offers it for such an object.
 };
 
-/// For containers: their resources, probes and hooks.
-std::span<const Rule> container_rules();
-/// For workloads as a whole, and for the objects around them.
-std::span<const Rule> object_rules();
+/// The fix of each ManifestRule. It changes all the objects that the rule applies to.
+void patch_manifests(advice::Remedies& r);
 
+// The sections of the table of rules.
+/// For containers: their resources, probes and hooks.
+std::span<const ManifestRule> container_rules();
+/// For workloads as a whole, and for the objects around them.
+std::span<const ManifestRule> object_rules();
+/// For the nodes and the control plane.
+std::span<const advice::Rule> cluster_rules();
+
+/// Of those that the scenario describes.
+bool any_image(const WorldSpec& spec, bool (*test)(const Image&));
+/// By the user's word, by its image, or by a port that is typical of such an image.
+bool may_keep_data(const PodSpec& pod, const Images& images);
+/// Whether it has a volume that follows it, and that only one node can use at a time.
+bool has_exclusive_claim(const PodSpec& pod);
 /// Shortens the time for which pods tolerate an unreachable node.
-void replace_pods_sooner(const Setup& setup, Patch& patch);
-/// A second pod of such an image would be another, empty store behind the same Service.
-bool runs_a_store(const Object& object);
+void replace_pods_sooner(const Setup& setup, ManifestPatch& patch);
 /// Where a manifest that makes pods has their spec.
 std::string pod_spec_pointer(const Object& object);
 

@@ -5,11 +5,10 @@
 #include <algorithm>
 #include <utility>
 
-#include "core/protocols/parts/cures.h"
 #include "core/protocols/parts/loss_episode.h"
 #include "core/protocols/parts/quorum_loss.h"
 #include "core/protocols/parts/service/workflow_view.h"
-#include "core/protocols/parts/written_steps.h"
+#include "core/protocols/parts/written_config.h"
 #include "core/text/plain_text.h"
 
 namespace netsplit::parts {
@@ -168,48 +167,11 @@ class LockStepProbe {
   std::vector<Process> processes_;
 };
 
-/// `under_lock`: a `lock` step before it has no `unlock` yet.
-void for_each_written_step(std::string_view scenario,
-                           const std::function<void(const std::string& path, Json step, bool under_lock)>& visit) {
-  for_each_step_list(scenario, {}, [&](const std::string& list, Json steps) {
-    std::size_t index = 0;
-    int locks = 0;
-    steps.for_each([&](Json step) {
-      visit(path_to(list, index++), step, locks > 0);
-      const std::string_view action = field_text(step, kStepActionField);
-      locks += (action == "lock" ? 1 : 0) - (action == "unlock" ? 1 : 0);
-    });
-  });
-}
-
 }  // namespace
 
 HealthProbe lock_step_probe(const WorldSpec& spec, const LockServiceView& view) {
   std::vector<service::WorkflowHost> hosts = service::hosts_of_driver(spec.roles, view.driver_kind);
   return hosts.empty() ? HealthProbe{} : HealthProbe(LockStepProbe(std::move(hosts), view));
-}
-
-std::vector<Remedy::Change> lease_changes(std::string_view scenario, const std::function<Duration(Duration)>& change) {
-  std::vector<Remedy::Change> changes;
-  for_each_written_step(scenario, [&](const std::string& path, Json step, bool) {
-    if (field_text(step, kStepActionField) != "lock") return;
-    const Duration lease = parse_duration(field_text(step, "lease")).value_or(service::LockPolicy{}.lease);
-    changes.push_back({path + "/lease", format_duration(change(lease))});
-  });
-  return changes;
-}
-
-void add_lock_step_remedies(std::string_view scenario, std::vector<Remedy>& remedies) {
-  Remedy fenced{"fenced writes under the lock", "a former holder's write is refused, and its request fails", {}};
-  for_each_written_step(scenario, [&](const std::string& path, Json step, bool under_lock) {
-    if (under_lock && field_text(step, kStepActionField) == "write" && field_text(step, "fenced") != "true")
-      fenced.changes.push_back({path + "/fenced", "true"});
-  });
-  remedies.push_back(std::move(fenced));
-  remedies.push_back({"a tenth of the lease for `lock` steps", "a short pause costs a job its lock",
-                      lease_changes(scenario, [](Duration lease) { return lease / 10; })});
-  remedies.push_back({"ten times the lease for `lock` steps", "after a crash a lock stays taken longer",
-                      lease_changes(scenario, [](Duration lease) { return lease * 10; })});
 }
 
 }  // namespace netsplit::parts

@@ -5,7 +5,6 @@
 #include <string_view>
 #include <vector>
 
-#include "core/contracts/cure.h"
 #include "core/contracts/health_probe.h"
 #include "core/protocols/parts/locks/lock_table.h"
 #include "core/sim/world.h"
@@ -35,10 +34,5 @@ struct LockServiceView {
 
 /// Empty if no step uses the service. `view` must outlive the probe.
 HealthProbe lock_step_probe(const WorldSpec& spec, const LockServiceView& view);
-
-/// Sets the `lease` of every `lock` step to what `change` makes of it.
-std::vector<Remedy::Change> lease_changes(std::string_view scenario, const std::function<Duration(Duration)>& change);
-/// Fenced writes, and shorter and longer leases.
-void add_lock_step_remedies(std::string_view scenario, std::vector<Remedy>& remedies);
 
 }  // namespace netsplit::parts

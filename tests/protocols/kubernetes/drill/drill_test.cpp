@@ -38,8 +38,9 @@ Drilled drill_of(std::string text, std::vector<Setting> settings = {}) {
 }
 
 /// The drill has this one finding, at the line with this text, and its patch leaves none.
-void check_one_fixed(const std::string& text, const std::string& id, std::string_view line) {
-  const Drilled result = drill_of(text);
+void check_one_fixed(const std::string& text, const std::string& id, std::string_view line,
+                     std::vector<Override> overrides = {}) {
+  const Drilled result = drill::drilled({.files = {{"app.yaml", text}}, .seeds = 1, .overrides = std::move(overrides)});
   INFO(report_json(result.report));
   REQUIRE(result.ids() == Ids{id});
   const Row& row = result.report.rows[0];
@@ -69,7 +70,7 @@ TEST_CASE("a well-made deployment has no finding") {
   const std::string name = GENERATE("web", "autoscaled", "two_tiers", "stateful", "background");
   const Report report = drill::drilled({.files = {{name, well_made(name)}}, .seeds = thorough(3, 1)}).report;
   INFO(report_json(report));
-  CHECK(report.verdict() == Report::Verdict::clean);
+  CHECK(report.verdict() == search::Status::holds);
 }
 
 TEST_CASE("the drill lists the ordinary faults of a cluster") {
@@ -90,7 +91,7 @@ TEST_CASE("a single replica is one finding, whichever fault shows it") {
                                                    ContainsSubstring("it has one replica (probably called by front)"));
   CHECK(result.report.rows[0].other_faults.size() == 2);
   CHECK_THAT(result.report.diff, ContainsSubstring("+  replicas: 2  # small\n"));
-  CHECK(drill::drilled(result.patched).report.verdict() == Report::Verdict::clean);
+  CHECK(drill::drilled(result.patched).report.verdict() == search::Status::holds);
 }
 
 TEST_CASE("each weakness of a manifest is found at its line, and its patch removes it") {
@@ -119,8 +120,12 @@ TEST_CASE("each weakness of a manifest is found at its line, and its patch remov
                     "rollout-stuck:deployment/api", "strategy");
   }
   SECTION("a probe that asks a slow dependency") {
-    check_one_fixed(replaced(well_made("two_tiers"), "/actuator/health/readiness", "/actuator/health"),
-                    "deep-probe:shop/deployment/front", "readinessProbe");
+    const std::string text = replaced(well_made("two_tiers"), "/actuator/health/readiness", "/actuator/health");
+    check_one_fixed(text, "deep-probe:shop/deployment/front", "readinessProbe",
+                    {{find_assumption_kind("deep-probes"), "", "yes"}});
+    const Drilled guessed = drill_of(text);
+    CHECK(guessed.ids() == Ids{"deep-probe:shop/deployment/front"});
+    CHECK(guessed.report.diff.empty());
   }
 }
 
@@ -155,8 +160,8 @@ TEST_CASE(
   };
   const Report report = with_risks("accept: [{id: 'one-replica:*', up_to: 1min}]");
   CHECK(report.findings() == 1);
-  CHECK_THAT(report.diff, ContainsSubstring("tolerationSeconds") && !ContainsSubstring("replicas: 2"));
-  CHECK(with_risks("accept: [{id: 'one-replica:*', up_to: 7min}]").verdict() == Report::Verdict::clean);
+  CHECK(report.diff.empty());
+  CHECK(with_risks("accept: [{id: 'one-replica:*', up_to: 7min}]").verdict() == search::Status::holds);
   CHECK(with_risks("tolerate: 7min").rows.empty());
 }
 
@@ -183,7 +188,7 @@ TEST_CASE("two budgets for one pod are one finding") {
 }
 
 TEST_CASE("a database gets no second replica, and the drill says what its patch leaves") {
-  const Drilled result = drill_of(R"(apiVersion: apps/v1
+  const std::string bare = R"(apiVersion: apps/v1
 kind: Deployment
 metadata: {name: cache}
 spec:
@@ -192,12 +197,17 @@ spec:
     metadata: {labels: {app: cache}}
     spec:
       containers: [{name: redis, image: "redis:7"}]
-)");
+)";
+  const Drilled result = drill_of(bare);
   REQUIRE(result.ids() == Ids{"one-replica:deployment/cache"});
-  CHECK(result.report.rows[0].proof == Row::Proof::improved);
-  CHECK_THAT(result.report.rows[0].fix_sentence(),
+  CHECK_THAT(result.report.rows[0].fix_sentence(), ContainsSubstring("replication") && ContainsSubstring("not tested"));
+  CHECK(result.report.diff.empty());
+  const Drilled recreated = drill_of(replaced(bare, "redis:7", "own:7") + "  strategy: {type: Recreate}\n");
+  REQUIRE(recreated.ids() == result.ids());
+  CHECK(recreated.report.rows[0].proof == Row::Proof::improved);
+  CHECK_THAT(recreated.report.rows[0].fix_sentence(),
              ContainsSubstring("is down for 1 min") && ContainsSubstring("replication"));
-  CHECK_THAT(result.report.diff, !ContainsSubstring("replicas"));
+  CHECK_THAT(recreated.report.diff, ContainsSubstring("tolerationSeconds") && !ContainsSubstring("replicas"));
 }
 
 TEST_CASE("a finding names the volume that prolongs an outage") {
@@ -282,7 +292,7 @@ TEST_CASE("on Online Boutique the drill finds the single replicas") {
   CHECK(result.report.rows.size() == 12);
   for (const Row& row : result.report.rows) {
     CHECK(row.id.starts_with("one-replica:"));
-    CHECK(row.proof == (row.id.ends_with("redis-cart") ? Row::Proof::improved : Row::Proof::fixed));
+    CHECK(row.proof == (row.id.ends_with("redis-cart") ? Row::Proof::none : Row::Proof::fixed));
   }
 }
 

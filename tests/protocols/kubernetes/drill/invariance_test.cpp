@@ -81,7 +81,7 @@ TEST_CASE("other names, registries, orders and files keep the drill's findings")
   const std::vector<std::string> expected = findings_of({});
   REQUIRE(expected.size() == 2);
   CHECK(expected[0].starts_with("one-replica application: run two replicas"));
-  CHECK(expected[1].starts_with("one-replica store: replace its pod sooner"));
+  CHECK(expected[1].starts_with("one-replica store: it seems to keep state"));
   for (std::uint64_t seed = 0; seed < thorough<std::uint64_t>(7, 1); ++seed) {
     INFO(seed);
     CHECK(findings_of(drawn(seed)) == expected);

@@ -1,9 +1,10 @@
-// Inputs whose fault the run would not show: each is a finding, a doubt, or leaves health unknown.
+// Inputs whose fault the run would not show: each is a finding, a caveat, or leaves health unknown.
 #include <fmt/format.h>
 
 #include <catch2/matchers/catch_matchers_string.hpp>
 
-#include "core/protocols/kubernetes/remedies/remedies.h"
+#include "core/protocols/parts/advice/family_tables.h"
+#include "core/protocols/parts/advice/remedies.h"
 #include "tests/protocols/kubernetes/health/cases.h"
 
 namespace netsplit::kubernetes::all_clear_test {
@@ -25,19 +26,19 @@ Settings without_clients(Settings settings) {
   return settings;
 }
 
-std::string doubts_with(const Settings& settings) {
+std::string caveats_with(const Settings& settings) {
   std::string lines;
-  for (const InputDoubt& doubt : cases::load_case(kWeb, settings).doubts) lines += doubt.text + '\n';
+  for (const InputCaveat& caveat : cases::load_case(kWeb, settings).doubts) lines += caveat.text + '\n';
   return lines;
 }
 
 bool is_cured_by(std::string_view name, Settings settings) {
   const Scenario scenario = cases::load_case(kWeb, settings);
-  std::vector<Remedy> all;
-  list_remedies(scenario.text, scenario.spec, all);
-  const auto remedy = std::find_if(all.begin(), all.end(), [&](const Remedy& r) { return r.name.starts_with(name); });
+  const auto all = advice::Remedies(scenario.text, scenario.spec).of(rule_table());
+  const auto remedy =
+      std::find_if(all.begin(), all.end(), [&](const advice::Remedy& r) { return r.change.text().starts_with(name); });
   REQUIRE(remedy != all.end());
-  for (const Remedy::Change& change : remedy->changes) settings.push_back({change.path, change.value});
+  for (const Setting& change : remedy->patch) settings.push_back(change);
   return Played(kWeb, settings).health().status == HealthStatus::healthy;
 }
 
@@ -88,22 +89,22 @@ TEST_CASE("a CronJob that never runs is not healthy", "[kubernetes][health]") {
       ContainsSubstring("suspend: true"));
 }
 
-TEST_CASE("steps that cannot run are doubts", "[kubernetes][health]") {
+TEST_CASE("steps that cannot run are caveats", "[kubernetes][health]") {
   const Setting web = images(R"([{"name": "web", "steps": [{"time": "1ms"}]}])");
   const Setting roll{
       "/faults",
       R"([{"at": "40s", "do": "tell", "node": "you", "request": {"set_image": {"object": "deployment/web", "image": "web:2"}}}])"};
-  CHECK(doubts_with({web, roll}).empty());
-  CHECK_THAT(doubts_with({images(R"([{"name": "wbe"}])")}), ContainsSubstring("did you mean \"web\""));
-  CHECK_THAT(doubts_with({images(R"([{"name": "web:1", "steps": [{"time": "1ms"}]}])"), roll}),
+  CHECK(caveats_with({web, roll}).empty());
+  CHECK_THAT(caveats_with({images(R"([{"name": "wbe"}])")}), ContainsSubstring("did you mean \"web\""));
+  CHECK_THAT(caveats_with({images(R"([{"name": "web:1", "steps": [{"time": "1ms"}]}])"), roll}),
              ContainsSubstring("name it \"web\" for all tags"));
-  CHECK_THAT(doubts_with({images(R"([{"name": "web", "steps": [{"time": "1ms"}]}, {"name": "web:1"}])")}),
+  CHECK_THAT(caveats_with({images(R"([{"name": "web", "steps": [{"time": "1ms"}]}, {"name": "web:1"}])")}),
              ContainsSubstring("entries are not merged"));
-  CHECK_THAT(doubts_with({web, in_pod("containers",
-                                      R"([{"name": "proxy", "image": "envoy"}, {"name": "a", "image": "web"}])")}),
+  CHECK_THAT(caveats_with({web, in_pod("containers",
+                                       R"([{"name": "proxy", "image": "envoy"}, {"name": "a", "image": "web"}])")}),
              ContainsSubstring("first ordinary container, proxy"));
-  CHECK(doubts_with({web, in_pod("initContainers", R"([{"name": "migrate", "image": "web:1"}])")}).empty());
-  CHECK_THAT(doubts_with({web, {"/nodes/5/config/manifests", R"([{"apiVersion": "batch/v1", "kind": "Job",
+  CHECK(caveats_with({web, in_pod("initContainers", R"([{"name": "migrate", "image": "web:1"}])")}).empty());
+  CHECK_THAT(caveats_with({web, {"/nodes/5/config/manifests", R"([{"apiVersion": "batch/v1", "kind": "Job",
       "metadata": {"name": "j"}, "spec": {"template": {"spec": {"restartPolicy": "Never",
       "containers": [{"name": "a", "image": "web"}]}}}}])"}}),
              ContainsSubstring("a Job gets none"));

@@ -126,7 +126,7 @@ TEST_CASE("cured lessons raise no alarm", "[kubernetes][health]") {
   }
 }
 
-TEST_CASE("resolve_once in a pod is a doubt about health", "[kubernetes][health]") {
+TEST_CASE("resolve_once in a pod is a caveat about health", "[kubernetes][health]") {
   const Scenario scenario = cases::load_case("sticky_connection.json");
   REQUIRE(scenario.doubts.size() == 1);
   CHECK(scenario.doubts[0].health);

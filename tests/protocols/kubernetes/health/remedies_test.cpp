@@ -1,9 +1,10 @@
 // Each remedy can be applied, helps where it should, and reads as a patch to the user's manifest.
-#include "core/protocols/kubernetes/remedies/remedies.h"
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
+#include "core/protocols/parts/advice/family_tables.h"
+#include "core/protocols/parts/advice/remedies.h"
 #include "core/text/json_edit.h"
 #include "core/text/json_text.h"
 #include "tests/protocols/kubernetes/health/cases.h"
@@ -16,19 +17,17 @@ using cases::load_case;
 using cases::Played;
 using Settings = std::vector<Setting>;
 
-Remedy remedy_for(const std::string& name, std::string_view beginning, const Settings& settings = {}) {
+advice::Remedy remedy_for(const std::string& name, std::string_view beginning, const Settings& settings = {}) {
   const Scenario scenario = load_case(name, settings);
-  std::vector<Remedy> all;
-  list_remedies(scenario.text, scenario.spec, all);
-  for (const Remedy& remedy : all)
-    if (remedy.name.starts_with(beginning)) return remedy;
+  const auto all = advice::Remedies(scenario.text, scenario.spec).of(rule_table());
+  for (const advice::Remedy& remedy : all)
+    if (remedy.change.text().starts_with(beginning)) return remedy;
   FAIL(name << " has no remedy " << beginning);
   return {};
 }
 
 Settings with_remedy(const std::string& name, std::string_view beginning, Settings settings = {}) {
-  for (const Remedy::Change& change : remedy_for(name, beginning, settings).changes)
-    settings.push_back({change.path, change.value});
+  for (const Setting& change : remedy_for(name, beginning, settings).patch) settings.push_back(change);
   return settings;
 }
 
@@ -42,7 +41,7 @@ bool makes_healthy(const std::string& name, std::string_view remedy, const Setti
   return run.health().status == HealthStatus::healthy;
 }
 
-std::string patch_of(const Remedy& remedy) { return fmt::format("\n{}", fmt::join(remedy.lines, "\n")); }
+std::string patch_of(const advice::Remedy& remedy) { return fmt::format("\n{}", fmt::join(remedy.lines, "\n")); }
 
 TEST_CASE("the usual remedies cure the usual mistakes in manifests", "[kubernetes][health]") {
   const Settings shorter{{"/until", "100s"}};
@@ -103,9 +102,8 @@ TEST_CASE("a database on a lost node gets the out-of-service taint, and no secon
   CHECK(fenced.trial.broken().empty());
 
   const Scenario scenario = load_case(file);
-  std::vector<Remedy> all;
-  list_remedies(scenario.text, scenario.spec, all);
-  for (const Remedy& remedy : all) CHECK(remedy.name.find("replica") == std::string::npos);
+  const auto all = advice::Remedies(scenario.text, scenario.spec).of(rule_table());
+  for (const advice::Remedy& remedy : all) CHECK(remedy.change.text().find("replica") == std::string::npos);
 }
 
 TEST_CASE("the out-of-service taint on a node that is only cut off runs two pods with one identity",
@@ -127,10 +125,9 @@ TEST_CASE("more replicas than nodes run without their host port", "[kubernetes][
 TEST_CASE("no remedy changes the selector of a Service", "[kubernetes][health]") {
   for (const char* name : {"missing_workload.yaml", "selector_typo.json"}) {
     const Scenario scenario = load_case(name);
-    std::vector<Remedy> all;
-    list_remedies(scenario.text, scenario.spec, all);
+    const auto all = advice::Remedies(scenario.text, scenario.spec).of(rule_table());
     REQUIRE_FALSE(all.empty());
-    for (const Remedy& remedy : all) CHECK_FALSE(remedy.name.starts_with("correct the selector"));
+    for (const advice::Remedy& remedy : all) CHECK_FALSE(remedy.change.text().starts_with("correct the selector"));
   }
 }
 
@@ -215,13 +212,12 @@ TEST_CASE("every remedy of a lesson can be loaded", "[kubernetes][health]") {
   for (const char* name : {"autoscaler_and_apply", "budget_blocks_drain", "dns_outage", "liveness_probe", "node_dies",
                            "two_pods_one_name", "who_is_evicted", "yaml_to_pod"}) {
     const Scenario scenario = load_case(name);
-    std::vector<Remedy> all;
-    list_remedies(scenario.text, scenario.spec, all);
+    const auto all = advice::Remedies(scenario.text, scenario.spec).of(rule_table());
     CHECK_FALSE(all.empty());
-    for (const Remedy& remedy : all) {
-      INFO(name << ": " << remedy.name);
+    for (const advice::Remedy& remedy : all) {
+      INFO(name << ": " << remedy.change.text());
       Settings settings;
-      for (const Remedy::Change& change : remedy.changes) settings.push_back({change.path, change.value});
+      for (const Setting& change : remedy.patch) settings.push_back(change);
       CHECK(load_case(name, settings).spec.roles != scenario.spec.roles);
     }
   }

@@ -39,14 +39,15 @@ std::string text_of(const Lines& lines) {
 TEST_CASE("files about AWS are told from all others by their first keys", "[aws view]") {
   for (const char* text : {kOffice, R"({"Statement": [{"Effect": )", R"({"UserDetailList": []})",
                            R"({"organization": {}})", R"({"Policy": "{\"Statement\": []}"})"})
-    CHECK(kind_of_file(text) == FileKind::iam);
+    CHECK(aws::kind_of_file(text) == aws::FileKind::iam);
   for (const char* text : {R"({"NatGateways": []})", R"([{"SubnetId": "s", "CidrBlock": "10.0.0.0/24"}])",
                            "# A stack\nResources:\n  A: {Type: AWS::EC2::VPC}", R"({"Reservations": [)"})
-    CHECK(kind_of_file(text) == FileKind::network);
+    CHECK(aws::kind_of_file(text) == aws::FileKind::network);
   for (const char* text :
        {"", "\"", "{\"\\", "{:}", R"({"User": "ann"})", "apiVersion: v1\ndata:\n  Resources: arn:aws:s3:::a"})
-    CHECK(kind_of_file(text) == FileKind::other);
-  for (const EmbeddedScenario& scenario : embedded_scenarios()) CHECK(kind_of_file(scenario.text) == FileKind::other);
+    CHECK(aws::kind_of_file(text) == aws::FileKind::other);
+  for (const EmbeddedScenario& scenario : embedded_scenarios())
+    CHECK(aws::kind_of_file(scenario.text) == aws::FileKind::other);
 }
 
 TEST_CASE("files add up, unless they contradict each other", "[aws view]") {
@@ -93,6 +94,8 @@ TEST_CASE("a missing key is named, and the answer follows the context and the sw
   CHECK_THAT(verdict({{2, true}}), StartsWith("Allowed with your switches"));
   question.action = "s3:GetObjetc";
   CHECK_THAT(verdict(), ContainsSubstring("action/s3:GetObject"));
+  CHECK_THAT(verdict(), ContainsSubstring("Ask anyway"));
+  CHECK_THAT(text_of(ask_may(moment, {question.principal, "s3", "*"}, {}).verdict), !ContainsSubstring("Ask anyway"));
   question.unlisted_action = question.action;
   CHECK_THAT(verdict(), StartsWith("Denied"));
 }

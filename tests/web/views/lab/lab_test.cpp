@@ -1,7 +1,7 @@
 // Protocols side by side, at the desk: from the gallery to the table, and each of its switches.
 #include <catch2/catch_test_macros.hpp>
 
-#include "core/text/in_place.h"
+#include "core/text/json_edit.h"
 #include "tests/web/app/hands.h"
 #include "web/model/lab_choices.h"
 

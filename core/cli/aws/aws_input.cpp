@@ -1,0 +1,130 @@
+#include "core/cli/aws/aws_input.h"
+
+#include <fmt/ranges.h>
+
+#include <algorithm>
+
+#include "core/cli/files.h"
+#include "core/cli/input.h"
+#include "core/cli/output.h"
+#include "core/formats/input_kind.h"
+#include "core/protocols/cloud_reader.h"
+#include "core/protocols/importer.h"
+#include "core/text/text_encoding.h"
+
+namespace netsplit::cli {
+namespace {
+
+aws::network::InputFile read_aws_file(const std::string& path, bool in_folder, std::size_t most) {
+  auto bytes = read_file(path, most);
+  if (!bytes) refuse(path, why_unreadable(path));
+  const std::string name = path == kStandardInput ? "standard input" : path;
+  if (bytes->size() > most) refuse(name, fmt::format("found more than {} MiB, expected less", most >> 20));
+  auto text = decode_text(*std::move(bytes));
+  if (const auto* error = std::get_if<InputError>(&text)) refuse(name, error->message);
+  return {name, std::get<std::string>(std::move(text)), in_folder};
+}
+
+/// The scenario is loaded only afterwards, since it may name roles that only the files have.
+Input with_imports(const std::string& word, Input input, const std::vector<std::string>& paths) {
+  if (!input.text || std::holds_alternative<InputError>(JsonTree::parse(*input.text))) {
+    const auto source = open_source(input, {});
+    if (const auto* error = std::get_if<InputError>(&source)) refuse_file(word, *error);
+    input.text = std::get<Source>(source).scenario.text;
+  }
+  std::vector<UserFile> files;
+  for (const std::string& path : paths)
+    for (aws::network::InputFile& file : read_aws_files(path, std::span(kNetworkEndings, 1), aws::kIamFileLimits.text))
+      files.push_back({std::move(file.name), std::move(file.text)});
+  const Importer& importer = *find_importer("aws");
+  auto result = import_files(importer, *input.text, files);
+  if (const auto* bad = std::get_if<ImportError>(&result))
+    refuse_file(importer.accepts(*input.text) ? files[bad->file].name : word, bad->error);
+  auto& imported = std::get<Imported>(result);
+  for (const std::string& sentence : imported.notes) input.notes.push_back("note: " + sentence);
+  input.text = std::move(imported.scenario);
+  return input;
+}
+
+std::shared_ptr<const aws::Cloud> cloud_of_scenario(const std::string& word, Input input,
+                                                    const std::vector<std::string>& imports) {
+  if (!imports.empty()) input = with_imports(word, std::move(input), imports);
+  const auto source = open_source(input, {});
+  if (const auto* error = std::get_if<InputError>(&source)) refuse_file(word, *error);
+  const World world(std::get<Source>(source).scenario.spec);
+  const CloudReader* reader = cloud_reader_of(world);
+  if (!reader) refuse(word, "found a scenario without AWS, expected one of those that `netsplit list` has under aws/");
+  return reader->cloud(world);
+}
+
+}  // namespace
+
+std::vector<aws::network::InputFile> read_aws_files(const std::string& path, std::span<const std::string_view> endings,
+                                                    std::size_t most) {
+  if (!is_folder(path)) return {read_aws_file(path, false, most)};
+  const FolderListing listing = list_folder(path, endings);
+  if (listing.files.empty())
+    refuse(path, fmt::format("this folder has no {} file{}", fmt::join(endings, " or "),
+                             listing.folders.empty() ? "" : "; the folders in it are read only if you name them"));
+  std::vector<aws::network::InputFile> files;
+  for (const std::string& file : listing.files) files.push_back(read_aws_file(file, true, most));
+  for (const std::string& folder : listing.folders)
+    complain(one_line("skipped: " + folder + ": a folder is read only if you name it", 500) + '\n');
+  return files;
+}
+
+AwsInput read_aws_input(const std::vector<std::string>& words, const std::vector<std::string>& imports,
+                        std::span<const std::string_view> endings, std::size_t most) {
+  AwsInput input;
+  for (const std::string& word : words) {
+    const bool is_path =
+        path_exists(word) || has_ending(word, kNetworkEndings) || word.starts_with('/') || word.starts_with('.');
+    if (!is_path) {
+      input.cloud = cloud_of_scenario(word, {.named = word}, imports);
+    } else {
+      for (aws::network::InputFile& file : read_aws_files(word, endings, most)) {
+        const RecognisedFile found = file.in_folder ? RecognisedFile{} : recognise_file(file.name, file.text);
+        if (found.unsupported) refuse_file(file.name, found.unsupported->error());
+        if (found.is_scenario())
+          input.cloud = cloud_of_scenario(word, {.text = std::move(file.text), .scenario_name = file.name}, imports);
+        else
+          input.files.push_back(std::move(file));
+      }
+    }
+    if (input.cloud && words.size() > 1)
+      refuse(word, "found a scenario among other files, expected it alone; add policies to it with --aws");
+  }
+  if (!input.cloud && !imports.empty())
+    refuse("--aws", "found no scenario, expected one to add these files to; without one, give them with --input");
+  return input;
+}
+
+void describe_aws_imports(CLI::App& command, std::vector<std::string>& imports) {
+  command.add_option("--aws", imports, "Policies or account details to add to the scenario")
+      ->type_name("FILE")
+      ->allow_extra_args(false);
+}
+
+aws::network::Parameters template_parameters(const std::vector<std::string>& settings) {
+  aws::network::Parameters parameters;
+  for (const std::string& setting : settings) {
+    const std::size_t equals = setting.find('=');
+    if (equals == std::string::npos) refuse("--parameter", "found no =, expected NAME=VALUE");
+    parameters[setting.substr(0, equals)] = setting.substr(equals + 1);
+  }
+  return parameters;
+}
+
+void say_unused(const std::vector<std::string>& files) {
+  for (const std::string& file : files) complain(one_line("skipped: " + file + ": nothing in it is used", 500) + '\n');
+}
+
+std::vector<std::size_t> machines_called(const aws::Cloud& cloud, std::string_view name) {
+  for (std::size_t i = 0; i < cloud.machines.size(); ++i)
+    if (cloud.machines[i].name == name) return {i};
+  for (const aws::Cloud::Resource& resource : cloud.resources)
+    if (resource.name == name) return resource.machines;
+  return {};
+}
+
+}  // namespace netsplit::cli

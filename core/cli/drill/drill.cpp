@@ -1,0 +1,268 @@
+#include "core/cli/drill/drill.h"
+
+#include <fmt/format.h>
+
+#include <charconv>
+#include <cstdio>
+#include <filesystem>
+#include <map>
+
+#include "core/base/label.h"
+#include "core/cli/drill/drill_formats.h"
+#include "core/cli/options.h"
+#include "core/cli/output.h"
+#include "core/cli/output_file.h"
+#include "core/cli/program.h"
+#include "core/cli/progress.h"
+#include "core/cli/stop.h"
+#include "core/cli/sweep/sweep_session.h"
+#include "core/search/drill/drill.h"
+#include "core/search/sweep/in_order.h"
+#include "core/search/sweep/sweep_plan.h"
+#include "core/text/plain_text.h"
+
+namespace netsplit::cli {
+namespace {
+
+using drill::DrillSearch;
+using drill::RunResult;
+/// By task of the first round.
+using StoredRuns = std::map<std::uint64_t, RunResult>;
+
+constexpr char kUsualRisksFile[] = ".netsplit-drill.yaml";
+
+/// A clean drill writes an empty diff. An empty manifest is a failed render, which `--fix *.yaml` must not hide.
+bool is_earlier_diff(std::string_view path, std::string_view start) {
+  constexpr std::string_view kInputEndings[] = {".yaml", ".yml", ".json", ".properties"};
+  const std::vector<std::string_view> lines = lines_of_file(start);
+  if (lines.empty()) return !has_ending(path, kInputEndings);
+  if (lines.size() < 3 || !lines[0].starts_with("--- ") || !lines[1].starts_with("+++ ") ||
+      !lines[2].starts_with("@@ "))
+    return false;
+  // A patch of somebody's source code is a file of another kind. The names of pipes have no ending.
+  const std::string_view header = lines[1].substr(0, lines[1].find_last_not_of("\t\"") + 1);
+  const std::string patched(header.substr(std::min(header.find("b/"), header.size() - 2) + 2));
+  return has_ending(patched, kInputEndings) || was_read(patched) || !std::filesystem::path(patched).has_extension();
+}
+constexpr OutputKind kDiffFile{"an earlier diff, as in --fix drill.diff", &is_earlier_diff};
+
+bool writes_diff_file(const DrillRequest& request) { return !request.fix.empty() && request.fix != kStandardInput; }
+
+bool is_drill_stopped() { return stop_when_asked().load(); }
+
+/// Does these tasks of the round, and passes their results on in order. Returns false if it was stopped.
+bool run_drill_tasks(const drill::Round& round, const std::vector<std::size_t>& tasks, const StoredRuns& stored,
+                     unsigned jobs, const std::function<void(const RunResult&)>& take) {
+  const auto make_worker = [&] {
+    return [&, runner = std::make_shared<drill::Runner>(round)](std::uint64_t n) {
+      const std::size_t task = tasks[static_cast<std::size_t>(n)];
+      return stored.contains(task) ? stored.at(task) : runner->run(task, &is_drill_stopped);
+    };
+  };
+  // A run that was broken off has no result.
+  const auto take_whole = [&](const RunResult& result) {
+    if (!is_drill_stopped()) take(result);
+  };
+  search::work_in_order<RunResult>(0, tasks.size(), jobs_or_cores(jobs), make_worker, take_whole, &is_drill_stopped);
+  return !is_drill_stopped();
+}
+
+/// The first line of a shard's results. It changes with anything that could change them.
+std::string shard_heading(const drill::Round& round, int version = 2) {
+  std::string all = round.script.scenario;
+  for (const DrillFault& fault : round.script.faults) all += fault.name;
+  return fmt::format("netsplit drill results {}, rules {}, {} runs, {:016x}", version, kRulesVersion,
+                     round.tasks.size(), fnv1a(all));
+}
+
+int print_shard(const DrillRequest& request, const drill::Round& round) {
+  const auto parsed = search::parse_shard(request.shard);
+  if (const auto* error = std::get_if<InputError>(&parsed)) return bad_input("netsplit", {"--shard", error->message});
+  const search::Shard shard = std::get<search::Shard>(parsed);
+  std::vector<std::size_t> tasks;
+  for (std::size_t task = 0; task < round.tasks.size(); ++task)
+    if (task % shard.count == shard.number - 1) tasks.push_back(task);
+  print(shard_heading(round) + '\n');
+  Progress progress;
+  std::size_t done = 0;
+  const bool whole = run_drill_tasks(round, tasks, {}, request.jobs, [&](const RunResult& result) {
+    progress.clear();
+    print(fmt::format("{} {}\n", tasks[done++], drill::result_line(result)));
+    progress.show(done, tasks.size(), "runs");
+  });
+  return whole ? kClaimsHold : kStopped;
+}
+
+std::optional<InputError> read_shard(const std::string& path, const drill::Round& round, StoredRuns& stored) {
+  constexpr std::size_t kLongestShard = std::size_t{1} << 30;
+  const std::optional<std::string> text = read_file(path, kLongestShard);
+  if (!text) return InputError{"", why_unreadable(path)};
+  const std::vector<std::string_view> lines = lines_of_file(*text);
+  const bool is_first_version = !lines.empty() && lines[0].starts_with("netsplit drill results 1,");
+  if (is_first_version && lines[0] != shard_heading(round, 1)) {
+    complain(one_line(path, 200) +
+             ": an earlier release made these results of another scenario, so the runs are done again\n");
+    return std::nullopt;
+  }
+  if (!is_first_version && (lines.empty() || lines[0] != shard_heading(round)))
+    return InputError{"line 1",
+                      "found no results of this drill, expected those of a --shard with the same files and options"};
+  for (std::size_t i = 1; i < lines.size(); ++i) {
+    std::uint64_t task = 0;
+    const auto number = std::from_chars(lines[i].data(), lines[i].data() + lines[i].size(), task);
+    std::optional<RunResult> result =
+        drill::read_result_line(lines[i].substr(static_cast<std::size_t>(number.ptr - lines[i].data())));
+    if (number.ec != std::errc{} || task >= round.tasks.size() || !result)
+      return InputError{fmt::format("line {}", i + 1),
+                        "found a damaged line, expected the result of a run; run that shard again"};
+    if (!result->lacks_reasons) stored[task] = *std::move(result);
+  }
+  return std::nullopt;
+}
+
+bool work_on_threads(DrillSearch& search, const StoredRuns& stored, unsigned jobs, Progress& progress) {
+  // The search lets go of its round with the last result, while the workers still have it.
+  const drill::Round round = *search.round();
+  const std::string activity(search.activity());
+  std::vector<std::size_t> tasks(round.tasks.size());
+  for (std::size_t task = 0; task < tasks.size(); ++task) tasks[task] = task;
+  std::size_t done = 0;
+  return run_drill_tasks(round, tasks, stored, jobs, [&](const RunResult& result) {
+    search.take(result);
+    progress.show(++done, tasks.size(), "runs, " + activity);
+  });
+}
+
+std::optional<drill::AcceptedRisks> accepted_risks(const DrillRequest& request) {
+  const std::string path = request.accept.empty() ? kUsualRisksFile : request.accept;
+  if (request.accept.empty() && !path_exists(path)) return drill::AcceptedRisks{};
+  const auto text = read_user_file(path);
+  const auto* unreadable = std::get_if<InputError>(&text);
+  auto risks = unreadable ? Expected<drill::AcceptedRisks>(*unreadable)
+                          : drill::read_accepted_risks(std::get<std::string>(text));
+  if (auto* read = std::get_if<drill::AcceptedRisks>(&risks)) return std::move(*read);
+  bad_input(path, std::get<InputError>(risks));
+  return std::nullopt;
+}
+
+/// Warns of each file whose part of the diff `patch` and `git apply` would refuse.
+void warn_of_paths(const drill::Sources& given, const drill::Sources& patched, bool wants_diff,
+                   std::vector<std::string>& warnings) {
+  const auto check = [&](const UserFile& before, const UserFile& after) {
+    const std::filesystem::path path = before.name;
+    std::error_code unknown;
+    if (wants_diff && before.text != after.text &&
+        (path.is_absolute() || before.name.starts_with("../") || std::filesystem::is_symlink(path, unknown)))
+      warnings.push_back(fmt::format(
+          "patch and git apply will refuse the diff of {}, which is a symbolic link or outside the current folder. "
+          "Name the file itself, from a folder above it.",
+          before.name));
+  };
+  if (given.scenario_is_a_file) check(given.scenario, patched.scenario);
+  for (std::size_t i = 0; i < patched.files.size(); ++i)
+    if (i < given.files.size())
+      check(given.files[i], patched.files[i]);
+    else if (const std::string& name = patched.files[i].name; path_exists(name))
+      warnings.push_back(
+          fmt::format("The diff creates {0}, which exists already. Add {0} to the drill's files.", name));
+}
+
+int print_drill_report(const DrillRequest& request, const drill::Report& report, const std::string& first_file) {
+  if (writes_diff_file(request) && report.complete)
+    if (const auto error = write_output(request.fix, kDiffFile, report.diff))
+      return bad_input(request.fix, {"--fix", error->message});
+  const bool output_lacks_warnings =
+      request.fix == kStandardInput || request.format == "sarif" || request.format == "junit";
+  if (output_lacks_warnings)
+    for (const std::string& warning : report.warnings) complain(one_line(warning, std::string::npos) + '\n');
+  if (request.fix == kStandardInput)
+    print(report.diff);
+  else if (request.format == "json")
+    print(drill::report_json(report, request.fix.empty() ? drill::ShownDiff::redacted : drill::ShownDiff::full));
+  else if (request.format == "markdown")
+    print(drill_markdown(report, request.page));
+  else if (request.format == "junit")
+    print(drill_junit(report, request.page));
+  else if (request.format == "sarif")
+    print(drill_sarif(report, request.page, first_file));
+  else
+    print(drill_text(report, request.page));
+  std::fflush(stdout);  // In a log of both streams, the hint would otherwise split a link.
+  if (request.format == "text" && request.fix.empty() && !report.diff.empty())
+    complain("To get the patches, add --fix drill.diff; then apply them with: patch -p1 < drill.diff\n");
+  if (!report.complete) return kStopped;
+  return exit_status(report.verdict());
+}
+
+}  // namespace
+
+void describe_drill(CLI::App& command, DrillRequest& request) {
+  const CLI::Option* what =
+      command
+          .add_option("what", request.words,
+                      "Manifests, settings, traces, alert rules or a scenario: files, folders, or - for standard input")
+          ->required();
+  // A linter's --fix takes no value, so people type `drill --fix app.yaml`.
+  const auto leaves_an_input = [what](const std::string&) -> std::string {
+    return what->count() > 0
+               ? ""
+               : "this names the diff to write; expected the inputs too, as in: drill k8s/ --fix drill.diff";
+  };
+  command.add_option("--fix", request.fix, "Write the patches as a diff to this file; - prints only the diff")
+      ->type_name("FILE")
+      ->check(leaves_an_input);
+  add_format(command, request.format, {"markdown", "junit", "sarif"});
+  command
+      .add_option("--accept", request.accept,
+                  fmt::format("Accepted risks and tolerated downtime; {} if it exists", kUsualRisksFile))
+      ->type_name("FILE");
+  add_assume(command, request.assumptions);
+  add_set(command, request.settings);
+  command.add_option("--page", request.page, "The address of the playground, which links then begin with");
+  add_seed_count(command, "So many seeds for each fault (usually 3)", 1'000,
+                 [&request](std::uint64_t count, std::optional<std::uint64_t> first) {
+                   request.seeds = static_cast<int>(count);
+                   request.first_seed = first;
+                 });
+  add_jobs(command, request.jobs);
+  auto* shard = command.add_option("--shard", request.shard,
+                                   "I/N: do only this share of the faults, and print its results for --shard-results");
+  command
+      .add_option("--shard-results,--from", request.parts,
+                  "The results of a shard; runs that are missing are done here")
+      ->type_name("FILE")
+      ->allow_extra_args(false)
+      ->excludes(shard);
+  command.footer("Exit status: 0 no finding; 1 findings; 2 bad input; 3 unknown; 4 stopped.");
+}
+
+int run_drill(const DrillRequest& request, const DrillWork& work, bool quiet) {
+  std::vector<std::string> notes;
+  std::optional<drill::Sources> sources = read_drill_sources(request, notes);
+  std::optional<drill::AcceptedRisks> risks = sources ? accepted_risks(request) : std::nullopt;
+  if (!risks) return kBadInput;
+  if (const auto error = writes_diff_file(request) ? check_output(request.fix, kDiffFile) : std::nullopt)
+    return bad_input(request.fix, {"--fix", error->message});
+  const std::string first_file = sources->scenario.text.empty() ? sources->files[0].name : sources->scenario.name;
+  const drill::Sources given = *sources;
+  auto begun = DrillSearch::begin(*std::move(sources), *std::move(risks));
+  if (const auto* error = std::get_if<InputError>(&begun)) return bad_input(error->path, {"", error->message});
+  DrillSearch& search = *std::get<std::unique_ptr<DrillSearch>>(begun);
+  stop_when_asked();
+  if (!request.shard.empty()) return print_shard(request, *search.round());
+  StoredRuns stored;
+  for (const std::string& path : request.parts)
+    if (const auto error = read_shard(path, *search.round(), stored)) return bad_input(path, *error);
+  {
+    Progress progress;
+    while (search.round() && (work ? work(search) : work_on_threads(search, stored, request.jobs, progress)))
+      stored.clear();
+  }
+  if (quiet) return kClaimsHold;
+  drill::Report report = search.report();
+  warn_of_paths(given, search.patched(), !request.fix.empty(), report.warnings);
+  report.notes.insert(report.notes.end(), notes.begin(), notes.end());
+  return print_drill_report(request, report, first_file);
+}
+
+}  // namespace netsplit::cli

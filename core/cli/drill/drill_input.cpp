@@ -1,0 +1,179 @@
+// What `netsplit drill` reads: folders with all folders in them, and files of any kind that has an importer.
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
+#include <algorithm>
+#include <filesystem>
+#include <set>
+
+#include "core/cli/drill/drill.h"
+#include "core/cli/folder_file.h"
+#include "core/cli/program.h"
+#include "core/cli/traces.h"
+#include "core/scenario/settings.h"
+#include "core/search/drill/plan.h"
+#include "core/text/plain_text.h"
+#include "core/text/text_encoding.h"
+#include "core/text/yaml.h"
+
+namespace netsplit::cli {
+namespace {
+
+using drill::kGeneratedScenario;
+
+constexpr std::string_view kAnyEnding[] = {""};
+constexpr std::string_view kDrillEndings[] = {".yaml", ".yml", ".json", ".properties"};
+/// In a folder, such a file counts only if an importer recognises it; for the first three, it has to be sure.
+constexpr std::string_view kOtherEndings[] = {".txt", ".log", ".out", ".config", ".conf", ".cfg", ".ini"};
+constexpr std::size_t kMostDrillFiles = 5'000;
+constexpr int kDeepestFolder = 12;
+
+struct BadDrillInput {
+  std::string name;
+  InputError error;
+};
+
+/// Relative to the current folder, as `patch` and code scanning need it.
+std::string name_in_reports(const std::string& path) {
+  if (path == kStandardInput) return "standard-input";
+  std::error_code error;
+  const std::filesystem::path given = std::filesystem::path(path).lexically_normal();
+  // `git apply` follows no symbolic link.
+  const std::filesystem::path folder =
+      std::filesystem::canonical(std::filesystem::absolute(path, error).parent_path(), error);
+  const std::filesystem::path relative =
+      (folder / given.filename()).lexically_relative(std::filesystem::current_path(error));
+  return (relative.empty() || *relative.begin() == ".." ? given : relative).generic_string();
+}
+
+bool is_surely_input(const std::string& path) {
+  const auto read = decode_text(peek_file(path, kLongestYaml).value_or(""));
+  const auto* text = std::get_if<std::string>(&read);
+  const Importer* importer = text ? recognise_file({}, *text).importer : nullptr;
+  return importer && (importer->recognise(*text) == Importer::Match::certain ||
+                      !has_ending(path, std::span(kOtherEndings).first(3)));
+}
+
+class SourceReader {
+ public:
+  drill::Sources sources;
+  std::vector<std::string> left_out;
+  std::vector<std::string> notes;
+  std::optional<BadDrillInput> unsupported;  ///< The first file that was left out and is of a well-known kind.
+
+  void add(const std::string& word) {
+    if (is_folder(word)) return add_folder(word, 0);
+    if (path_exists(word)) return add_file(word, false);
+    auto opened = open_source({.named = word}, {}, InputNotes::quiet);
+    if (const auto* error = std::get_if<InputError>(&opened)) throw BadDrillInput{one_line(word, 80), *error};
+    set_scenario(word, {std::string(kGeneratedScenario), std::get<Source>(opened).scenario.text}, false);
+  }
+
+  void add_traces() {
+    if (traces_.empty()) return;
+    try {
+      traces::ImportedTraces imported = import_trace_files(traces_, sources.overrides, notes);
+      sources.assumed = std::move(imported.assumed);
+      set_scenario(traces_[0].path, {std::string(kGeneratedScenario), std::move(imported.scenario)}, false);
+    } catch (const BadTraceFile& bad) {
+      throw BadDrillInput{bad.path, bad.error};
+    }
+  }
+
+ private:
+  void add_folder(const std::string& folder, int depth) {
+    const FolderListing listing = list_folder(folder, kAnyEnding);
+    for (const std::string& path : listing.files)
+      if (has_ending(path, kDrillEndings) || (has_ending(path, kOtherEndings) && is_surely_input(path)))
+        add_file(path, true);
+      else
+        leave_out(name_in_reports(path), unsupported_file(path, {}));
+    if (!listing.folders.empty() && depth == kDeepestFolder)
+      throw BadDrillInput{folder, {"", fmt::format("found folders more than {} deep, expected fewer", kDeepestFolder)}};
+    for (const std::string& inner : listing.folders) add_folder(inner, depth + 1);
+  }
+
+  void add_file(const std::string& path, bool in_folder) {
+    const std::string name = name_in_reports(path);
+    std::error_code is_pipe;
+    const std::string real = std::filesystem::canonical(path, is_pipe).string();
+    if (!files_.insert(is_pipe ? name : real).second) return;
+    if (files_.size() > kMostDrillFiles)
+      throw BadDrillInput{path, {"", fmt::format("found more than {} files, expected fewer", kMostDrillFiles)}};
+    std::string stored;
+    auto read = read_user_file(path, &stored);
+    if (const auto* error = std::get_if<InputError>(&read)) throw BadDrillInput{path, *error};
+    UserFile file{name, std::get<std::string>(std::move(read))};
+    const RecognisedFile found = recognise_file(path, file.text);
+    if (found.kind == InputKind::traces)
+      return traces_.push_back({path, path == kStandardInput ? &(piped_ = std::move(file.text)) : nullptr});
+    const Expected<FolderFile> use = in_folder ? sort_folder_file(path, file.text, found) : FolderFile::read;
+    if (const auto* error = std::get_if<InputError>(&use)) throw BadDrillInput{path, *error};
+    if (std::get<FolderFile>(use) == FolderFile::left_out) return leave_out(name, found.unsupported);
+    if (found.not_for_a_run) throw BadDrillInput{path, *found.not_for_a_run};
+    if (stored != file.text) sources.stored_bytes[name] = std::move(stored);
+    if (found.importer) return sources.files.push_back(std::move(file));
+    auto opened = open_text(file.text, name, {});
+    if (const auto* error = std::get_if<InputError>(&opened)) throw BadDrillInput{path, *error};
+    warn_of_other_rules(std::get<Source>(opened));
+    std::string& text = std::get<Source>(opened).scenario.text;
+    const bool as_written = text == file.text;
+    set_scenario(path, {as_written ? name : std::string(kGeneratedScenario), std::move(text)}, as_written);
+  }
+
+  void leave_out(const std::string& name, const UnsupportedFile* kind) {
+    left_out.push_back(name);
+    if (kind && !unsupported) unsupported = BadDrillInput{name, kind->error()};
+  }
+
+  void set_scenario(const std::string& word, UserFile scenario, bool is_a_file) {
+    if (!sources.scenario.text.empty())
+      throw BadDrillInput{one_line(word, 80), {"", "this is a second scenario; a drill has only one"}};
+    sources.scenario = std::move(scenario);
+    sources.scenario_is_a_file = is_a_file;
+  }
+
+  std::vector<TraceFile> traces_;
+  std::string piped_;
+  std::set<std::string> files_;  ///< By real path, so that a file that is given twice is read once.
+};
+
+/// Only a plan shows what the drill assumes. Its own errors are reported when the drill begins.
+void check_overrides(const drill::Sources& sources) {
+  const Expected<drill::Plan> planned = drill::plan_drill(sources);
+  const auto* plan = std::get_if<drill::Plan>(&planned);
+  if (const auto error = plan ? unused_override(sources.overrides, plan->assumptions) : std::nullopt)
+    throw BadDrillInput{kAssumeOption, {"", error->message}};
+}
+
+}  // namespace
+
+std::optional<drill::Sources> read_drill_sources(const DrillRequest& request, std::vector<std::string>& skipped) try {
+  SourceReader reader;
+  auto overrides = parse_overrides(request.assumptions);
+  if (const auto* error = std::get_if<InputError>(&overrides)) throw BadDrillInput{kAssumeOption, {"", error->message}};
+  reader.sources.overrides = std::get<std::vector<Override>>(std::move(overrides));
+  for (const std::string& word : request.words) reader.add(word);
+  reader.add_traces();
+  if (reader.sources.files.empty() && reader.sources.scenario.text.empty())
+    throw reader.unsupported.value_or(BadDrillInput{
+        request.words[0], {"", "found nothing to drill, expected manifests, settings, traces or a scenario"}});
+  for (const std::string& typed : request.settings) {
+    auto setting = parse_setting(typed);
+    if (const auto* error = std::get_if<InputError>(&setting)) throw BadDrillInput{"--set", {"", error->message}};
+    reader.sources.settings.push_back(std::get<Setting>(std::move(setting)));
+  }
+  if (request.first_seed) reader.sources.settings.push_back({"/seed", std::to_string(*request.first_seed)});
+  reader.sources.seeds = request.seeds;
+  if (!request.assumptions.empty()) check_overrides(reader.sources);
+  skipped = std::move(reader.notes);
+  if (!reader.left_out.empty())
+    skipped.push_back(one_line(
+        fmt::format("These files are of another kind, and are left out: {}.", fmt::join(reader.left_out, ", ")), 600));
+  return std::move(reader.sources);
+} catch (const BadDrillInput& bad) {
+  bad_input(bad.name, bad.error);
+  return std::nullopt;
+}
+
+}  // namespace netsplit::cli

@@ -1,0 +1,43 @@
+#pragma once
+#include <cstdint>
+#include <optional>
+#include <string_view>
+
+#include "core/link/unsupported_file.h"
+
+// The one list of the kinds of files that users bring. The command line, the drill and the page all ask it.
+namespace netsplit {
+
+struct Importer;
+
+enum class InputKind : std::uint8_t {
+  traces,
+  homework_result,
+  homework_link,
+  aws,  ///< Policies, accounts or networks.
+  unsupported,
+  yaml_scenario,
+  promql_tests,
+  imported,          ///< Manifests, settings, rules, a dashboard, or another file that an importer recognises.
+  imported_by_name,  ///< Only its ending, which is the name of an importer, tells.
+  session_script,
+  link,  ///< A saved run.
+  history,
+  json_scenario,
+  unknown,
+};
+
+struct RecognisedFile {
+  InputKind kind = InputKind::unknown;
+  const Importer* importer = nullptr;            ///< Set for the two imported kinds.
+  const UnsupportedFile* unsupported = nullptr;  ///< Set for that kind.
+  /// Set if the file is no part of a run. It says what to do instead on the command line.
+  std::optional<InputError> not_for_a_run = {};
+
+  bool is_scenario() const { return kind == InputKind::yaml_scenario || kind == InputKind::json_scenario; }
+};
+
+/// `text` is decoded, and `path` may be empty. A file with mistakes keeps its kind, so that its own reader reports them.
+RecognisedFile recognise_file(std::string_view path, std::string_view text);
+
+}  // namespace netsplit

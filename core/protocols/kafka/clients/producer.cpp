@@ -1,0 +1,132 @@
+#include "core/protocols/kafka/clients/producer.h"
+
+#include <array>
+
+#include "core/base/fixed_math.h"
+
+namespace netsplit::kafka {
+namespace {
+
+constexpr Duration kBurst = ms(5);  ///< records that are due within this time are made together
+
+}  // namespace
+
+void SendRecords::options(Options& o) {
+  static constexpr std::array<std::string_view, 3> kKinds{"value", "tombstone", "poison"};
+  o.integer("count", count, 1, 100'000, "How many records to send.");
+  o.integer("key", key, kNone, 1'000'000, "The key, as a number; -1 means no key.");
+  o.integer("partition", partition, kNone, 999, "The partition to send them to. -1 lets the partitioner choose.");
+  o.one_of("kind", kind, kKinds,
+           "A value is an ordinary record. A tombstone deletes its key. A poison record makes its consumer fail.");
+  o.integer("format", format, 1, 255, "The version of the event's format.");
+}
+
+void ProducerConfig::options(Options& o) {
+  o.text("topic", topic, 60, "Where it sends to.");
+  o.integer("rate", rate, 0, 1'000'000, "Records a second.");
+  o.integer("records", records, 0, 1'000'000'000, "How many it makes at this rate; 0 means no limit.");
+  o.integer("keys", keys, 0, 100'000,
+            "How many keys the records use in turn; 0 means no keys. Key 3 is hashed as the text k3.");
+  o.integer("record_bytes", record_bytes, 1, 1'000'000, "The size of a record.");
+  o.duration("start", start, 0s, kLongest, "When the process starts, on its clock.");
+  o.duration("stop", stop, 0s, kLongest, "When it stops making records.");
+  o.integer("records_per_transaction", per_transaction, 1, 1'000'000,
+            "With a transactional.id: how many records a transaction has.");
+  o.ratio("aborts", aborts, "The share of its transactions that it aborts.");
+  client.options(o);
+  producer.options(o);
+}
+
+void Producer::start(Outbox& out) {
+  Turn turn(out);
+  life = static_cast<std::uint32_t>(turn.now / 1us);
+  finish(turn);
+}
+
+bool Producer::receive(NodeId, const Value& message, Outbox& out) {
+  Turn turn(out);
+  const auto* more = message.as<SendRecords>();
+  if (!client.receive(more ? Value{} : message, turn)) return false;
+  if (more) told.push_back(*more);
+  if (started) finish(turn);
+  return true;
+}
+
+void Producer::timeout(Timer, Outbox& out) {
+  Turn turn(out);
+  deadline_timer.fired();
+  client.receive({}, turn);
+  finish(turn);
+}
+
+void Producer::finish(Turn& turn) {
+  if (!started && turn.passed(config.start)) {
+    started = true;
+    client.start(config.client, config.producer, turn);
+  }
+  if (started) {
+    work(turn);
+    client.advance(turn);
+  }
+  turn.set_timer(deadline_timer);
+}
+
+/// How many records the library and the transaction at hand would take without blocking.
+std::int64_t Producer::room() const {
+  const std::int64_t fit =
+      std::max<std::int64_t>(1, (config.producer.buffer_memory - client.buffered) / config.record_bytes);
+  const std::int64_t numbers = std::int64_t{kNoKey} - 1 - made;
+  return std::min({fit, numbers, config.producer.transactional() ? config.per_transaction - in_transaction : fit});
+}
+
+void Producer::work(Turn& turn) {
+  using Stage = ProducerClient::Stage;
+  const auto more_to_come = [&] {
+    return config.rate > 0 && turn.now < config.stop && (config.records == 0 || scheduled < config.records);
+  };
+  if (config.producer.transactional() && client.stage == Stage::ready) {
+    client.begin_transaction();
+    in_transaction = 0;
+  }
+  while (!told.empty() && client.can_send(config.topic) && room() > 0) {
+    SendRecords part = told.front();
+    part.count = std::min(part.count, room());
+    make(part, false, turn);
+    told.front().count -= part.count;
+    if (told.front().count == 0) told.erase(told.begin());
+  }
+  if (!client.can_send(config.topic) || room() == 0) {
+    since = kForever;
+  } else if (more_to_come() && turn.passed(next_records)) {
+    if (since == kForever) since_then = 0;
+    since = std::min(since, turn.now);
+    const auto due = 1 + static_cast<std::int64_t>(Wide{static_cast<std::uint64_t>((turn.now - since).count())} *
+                                                   static_cast<std::uint64_t>(config.rate) / 1'000'000'000);
+    const std::int64_t count =
+        std::min({due - since_then, room(), config.records == 0 ? room() : config.records - scheduled});
+    if (count > 0) make({.count = count}, config.keys > 0, turn);
+    scheduled += count;
+    since_then = due;
+    next_records = std::max<Time>(turn.now + kBurst,
+                                  since + 1s * (due / config.rate) +
+                                      Duration{(due % config.rate * 1'000'000'000 + config.rate - 1) / config.rate});
+    turn.wake_at(next_records);
+  }
+  if (client.stage == Stage::open && in_transaction > 0 &&
+      (client.doomed || in_transaction >= config.per_transaction || (!more_to_come() && told.empty())))
+    client.end_transaction(!turn.out.chance(config.aborts), {}, turn);
+}
+
+void Producer::make(const SendRecords& what, bool keys_in_turn, Turn& turn) {
+  const auto count = static_cast<std::uint32_t>(what.count);
+  Records records{made + 1, keys_in_turn ? 1 : count, static_cast<std::uint32_t>(what.key),   0,
+                  life,     turn.out.self(),          static_cast<std::uint8_t>(what.format), what.kind};
+  for (; records.number <= made + count; records.number += records.count) {
+    if (keys_in_turn) records.key = (records.number - 1) % static_cast<std::uint32_t>(config.keys);
+    client.send(config.topic, records, config.record_bytes, what.partition, turn);
+  }
+  made += count;
+  in_transaction += count;
+}
+
+}  // namespace netsplit::kafka

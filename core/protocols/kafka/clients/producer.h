@@ -1,0 +1,67 @@
+#pragma once
+#include <vector>
+
+#include "core/protocols/kafka/clients/producer_client.h"
+
+namespace netsplit::kafka {
+
+/// An operator's request: the application sends these records besides its others.
+struct SendRecords {
+  static constexpr std::string_view kName = "send records";
+  std::int64_t count = 1;
+  std::int64_t key = kNone;
+  std::int64_t partition = kNone;
+  Records::Kind kind = Records::Kind::value;
+  std::int64_t format = 1;
+  void options(Options& o);
+  void describe(Describer& d) const { d.number("records", count); }
+  bool operator==(const SendRecords&) const = default;
+};
+
+struct ProducerConfig {
+  ClientSettings client;
+  ProducerSettings producer;
+  std::string topic = "orders";
+  std::int64_t rate = 10;
+  std::int64_t records = 0;
+  std::int64_t keys = 0;
+  std::int64_t record_bytes = 100;
+  Duration start{};
+  Duration stop = kLongest;
+  std::int64_t per_transaction = 5;
+  Ratio aborts;
+  void options(Options& o);
+  bool operator==(const ProducerConfig&) const = default;
+};
+
+/// An application that sends numbered records at a steady rate, and never sends one again by itself. While the library blocks it,
+/// it makes none.
+struct Producer {
+  using Config = ProducerConfig;
+  Config config;
+  bool started = false;
+  ProducerClient client;
+  DeadlineTimer deadline_timer;
+  std::uint32_t life = 0;
+  std::uint32_t made = 0;      ///< records, so the number of the last
+  std::int64_t scheduled = 0;  ///< of them by its rate
+  Time since = kForever;       ///< from when the rate counts; for ever: it is blocked
+  std::int64_t since_then = 0;
+  Time next_records{};
+  std::int64_t in_transaction = 0;
+  std::vector<SendRecords> told;
+
+  void start(Outbox& out);
+  bool receive(NodeId from, const Value& message, Outbox& out);
+  void timeout(Timer timer, Outbox& out);
+  void describe(Describer& d) const;
+  bool operator==(const Producer&) const = default;
+
+ private:
+  void finish(Turn& turn);
+  void work(Turn& turn);
+  std::int64_t room() const;
+  void make(const SendRecords& what, bool keys_in_turn, Turn& turn);
+};
+
+}  // namespace netsplit::kafka

@@ -1,0 +1,247 @@
+#include "core/protocols/kubernetes/remedies/rules.h"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <charconv>
+
+#include "core/protocols/kubernetes/controllers/controller.h"
+#include "core/protocols/kubernetes/health/inventory.h"
+#include "core/protocols/kubernetes/manifests/cross_checks.h"
+#include "core/protocols/kubernetes/manifests/loading.h"
+#include "core/protocols/kubernetes/network/stop_delay.h"
+#include "core/text/json_edit.h"
+#include "core/text/plain_text.h"
+
+namespace netsplit::kubernetes::remedies {
+namespace {
+
+/// "deployment/web", "deployment/web and job/load", or "deployment/web and 11 more".
+std::string patched_objects(std::span<const ManifestPatch> patches) {
+  std::vector<std::string> names;
+  for (const ManifestPatch& patch : patches)
+    if (std::string name = health::full_name(patch.manifest->object->key);
+        std::count(names.begin(), names.end(), name) == 0)
+      names.push_back(std::move(name));
+  if (names.size() == 1) return names[0];
+  return fmt::format("{} and {}", names[0], names.size() == 2 ? names[1] : fmt::format("{} more", names.size() - 1));
+}
+
+/// It has no manifests if the scenario has no worker node.
+struct ScenarioManifests {
+  explicit ScenarioManifests(const advice::Remedies& r) {
+    for_each_of<WorkerNode>(r.spec,
+                            [&](NodeId, const WorkerNode& node) { setup.machines.push_back(&node.config.machine); });
+    if (setup.machines.empty()) return;
+    manifests = Manifests::in(r.text);
+    setup.manifests = manifests.all;
+    setup.pre_stop = StopDelay(r.spec).sufficient_sleep();
+    for (const Object* workload : ManifestObjects::in(manifest_files_of(r.spec.roles)).workloads)
+      if (const PodSpec& pod = *pod_spec_in(*workload);
+          may_keep_data(pod, setup.machines[0]->images) && !has_exclusive_claim(pod))
+        setup.unsafe_to_move.push_back(workload->key);
+  }
+  Manifests manifests;
+  Setup setup;
+};
+
+/// One patch for each manifest that any of the rules changes.
+std::vector<ManifestPatch> patches_of(std::span<const ManifestRule> rules, advice::Remedies& r) {
+  const Setup& setup = r.shared<ScenarioManifests>().setup;
+  std::vector<ManifestPatch> patches;
+  for (const Manifest& manifest : setup.manifests) {
+    ManifestPatch patch{&manifest};
+    for (const ManifestRule& rule : rules) rule.apply(setup, patch);
+    if (!patch.fields.empty()) patches.push_back(std::move(patch));
+  }
+  return patches;
+}
+
+void add_words(advice::Remedy& remedy, const advice::Message& change, const std::string& costs) {
+  const bool is_first = remedy.costs.empty();
+  remedy.change = is_first ? change : advice::Message("{} and {}", remedy.change.text(), change.text());
+  remedy.costs += is_first ? costs : "; " + costs;
+}
+
+/// Drafts one remedy of all rules that may help a pod to start. Returns how many apply.
+std::size_t draft_start_repairs(advice::Remedies& r) {
+  std::vector<ManifestRule> applying;
+  r.draft.costs.clear();
+  for (const auto section : {container_rules(), object_rules()})
+    for (const ManifestRule& rule : section) {
+      if (!rule.helps_start) continue;
+      const std::vector<ManifestPatch> patches = patches_of({&rule, 1}, r);
+      if (patches.empty()) continue;
+      applying.push_back(rule);
+      add_words(r.draft, {rule.change, patched_objects(patches)}, rule.costs);
+    }
+  write_patches(r.shared<ScenarioManifests>().manifests, patches_of(applying, r), r.draft);
+  return applying.size();
+}
+
+void repair_start(advice::Remedies& r) {
+  if (draft_start_repairs(r) < 2) r.draft.patch.clear();
+}
+
+/// A StatefulSet replaces no pod of an unreachable node, whatever its manifest says. Nor is a volume detached from it.
+void fence_lost_nodes(advice::Remedies& r) {
+  const std::vector<Manifest>& all = r.shared<ScenarioManifests>().manifests.all;
+  const auto stays = [](const Manifest& manifest) {
+    const PodSpec* pod = pod_spec_in(*manifest.object);
+    return manifest.object->key.kind == Kind::stateful_set || (pod && !pod->claims.value.empty());
+  };
+  if (std::none_of(all.begin(), all.end(), stays)) return;
+  r.set_option("kubernetes.controller_manager", "out_of_service_taint", "true");
+  r.draft.lines = {"# once the node is known to be off, by hand or by a fencing operator:",
+                   fmt::format("# kubectl taint nodes NODE {}=nodeshutdown:NoExecute", kOutOfServiceTaint)};
+}
+
+/// Extends the last entry of worker nodes by one: "n3" becomes "n3..n4", and so does the end of "n1..n3".
+std::optional<Setting> one_more_node(const advice::Remedies& r) {
+  std::vector<advice::Remedies::Entry> entries = r.entries("kubernetes.node");
+  std::erase_if(entries, [](const auto& entry) { return parts::field_text(entry.json, "absent") == "true"; });
+  if (entries.empty()) return std::nullopt;
+  const std::string& name = entries.back().name;
+  const std::size_t digits = name.find_last_not_of("0123456789") + 1;
+  std::uint16_t last = 0;
+  if (std::from_chars(name.data() + digits, name.data() + name.size(), last).ec != std::errc{}) return std::nullopt;
+  const std::string first = name.find("..") == std::string::npos ? name + ".." : "";
+  return Setting{entries.back().path + "/name", fmt::format("{}{}{}", first, name.substr(0, digits), last + 1)};
+}
+
+/// Pods that need a node each are replaced only if there is a spare one, and only after their tolerationSeconds.
+void add_spare_node(advice::Remedies& r) {
+  const Manifests& manifests = r.shared<ScenarioManifests>().manifests;
+  const auto needs_own_node = [](const Manifest& manifest) {
+    const PodSpec* pod = pod_spec_in(*manifest.object);
+    return pod && is_scalable(manifest.object->key.kind) &&
+           (!pod->host_ports.empty() ||
+            std::any_of(pod->placement.affinities.begin(), pod->placement.affinities.end(),
+                        [](const PodAffinityTerm& term) { return term.anti && term.weight == 0; }));
+  };
+  const std::optional<Setting> more = one_more_node(r);
+  if (!more || std::none_of(manifests.all.begin(), manifests.all.end(), needs_own_node)) return;
+  const ManifestRule sooner{{}, &replace_pods_sooner};
+  if (const std::vector<ManifestPatch> patches = patches_of({&sooner, 1}, r); !patches.empty()) {
+    write_patches(manifests, patches, r.draft);
+    r.draft.change = {"add one more node, and shorten the tolerationSeconds of {}", patched_objects(patches)};
+    r.draft.costs += ", and a short network fault makes pods move";
+    r.draft.lines.push_back("# and one more node in the cluster: " + more->value);
+  }
+  r.draft.patch.push_back(*more);
+}
+
+/// Nothing replaces a bare Pod. No patch can change an object's kind, so the change is printed as a comment.
+/// The search cannot join this with another change to the same Pod, so it is also offered together with the repairs of a start.
+void add_controllers(advice::Remedies& r) {
+  const Manifests& manifests = r.shared<ScenarioManifests>().manifests;
+  advice::Remedy& remedy = r.draft;
+  std::vector<std::string> pods;
+  for (const Manifest& manifest : manifests.all) {
+    const Object& pod = *manifest.object;
+    const Manifests::File& file = manifests.files[manifest.file];
+    if (pod.key.kind != Kind::pod || pod_spec(pod).restart != PodSpec::Restart::always || !file.as_objects.empty())
+      continue;
+    const std::string labels = pod.labels->empty() ? fmt::format(R"({{"app": "{}"}})", pod.key.name)
+                                                   : std::string(manifest.at("/metadata/labels"));
+    const std::string tolerations =
+        fmt::format(R"([{{"key": "{}", "operator": "Exists", "effect": "NoExecute", "tolerationSeconds": 20}}])",
+                    kUnreachableTaint);
+    const std::string path = fmt::format("{}/{}", file.path, manifest.index);
+    remedy.patch.push_back(
+        {path,
+         fmt::format(
+             R"({{"apiVersion": "apps/v1", "kind": "Deployment", "metadata": {0}, "spec": {{"replicas": 2, )"
+             R"("selector": {{"matchLabels": {1}}}, "template": {{"metadata": {{"labels": {1}}}, "spec": {2}}}}}}})",
+             manifest.at("/metadata"), labels, manifest.at("/spec"))});
+    pods.push_back(path);
+    if (manifest.at("/spec/tolerations").empty())
+      remedy.patch.push_back({path + "/spec/template/spec/tolerations", tolerations});
+    remedy.lines.push_back(fmt::format("# make {} the template of a Deployment with replicas: 2, and tolerations: {}",
+                                       health::full_name(pod.key), tolerations));
+  }
+  if (remedy.patch.empty()) return;
+  const advice::Remedy alone = remedy;
+  r.offer_draft();
+  if (draft_start_repairs(r) == 0) return;
+  for (Setting& change : remedy.patch)
+    for (const std::string& path : pods)
+      if (change.path.starts_with(path + "/spec/")) change.path.insert(path.size(), "/spec/template");
+  add_words(remedy, alone.change, alone.costs);
+  remedy.patch.insert(remedy.patch.begin(), alone.patch.begin(), alone.patch.end());
+  remedy.lines.insert(remedy.lines.end(), alone.lines.begin(), alone.lines.end());
+}
+
+/// For a command about an object that no manifest has, but one with almost that name.
+void correct_commands(advice::Remedies& r) {
+  const Manifests& manifests = r.shared<ScenarioManifests>().manifests;
+  if (manifests.all.empty()) return;
+  for (std::size_t i = 0, faults = json_size(r.text, "/faults"); i < faults; ++i)
+    for (const char* command : {"delete", "scale", "set_image", "rollout_undo", "rollout_restart"}) {
+      const std::string path = fmt::format("/faults/{}/request/{}/object", i, command);
+      const std::string_view quoted = json_at(r.text, path);
+      const std::size_t slash = quoted.find('/');
+      if (slash == std::string_view::npos) continue;
+      const std::string_view kind = quoted.substr(1, slash - 1);
+      const std::string_view name = quoted.substr(slash + 1, quoted.size() - slash - 2);
+      std::vector<std::string_view> names;
+      for (const Manifest& manifest : manifests.all)
+        if (manifest.object->key.kind == kind_named(kind)) names.push_back(manifest.object->key.name);
+      const std::string_view meant = nearest_name(name, names);
+      if (meant.empty() || std::count(names.begin(), names.end(), name) > 0) continue;
+      const std::string object = fmt::format("{}/{}", kind, meant);
+      r.set(path, object);
+      r.offer(object, command);
+    }
+}
+
+/// Changes to more than one kind of thing. Rows without a fix need to know the harm, so only the drill makes their patches.
+constexpr advice::Rule kApplicationRules[] = {
+    {"does-not-run", "repair all that keeps pods from starting", "", &repair_start},
+    {"out-of-service", "mark a lost node as out of service, so that its pods are replaced and its volumes are free",
+     "someone must make sure that the node is off, or two pods run with one identity and one volume",
+     &fence_lost_nodes},
+    {"spare-node", "add one more node", "one more machine", &add_spare_node},
+    {"bare-pod", "run each bare Pod as a Deployment with two replicas and shorter tolerationSeconds",
+     "twice the resources, and the application must work with two copies", &add_controllers},
+    {"command-object", "name {} in the command {}", "nothing", &correct_commands},
+    {"one-replica", "run two replicas on different nodes",
+     "twice the resources, and the program must work with two copies"},
+    {"replace-sooner", "replace its pod sooner, with tolerationSeconds: 20",
+     "a short network fault makes the pod move"},
+    {"replicated-store",
+     "it seems to keep state, so a second replica needs replication: run a replicated or managed one, or accept the "
+     "risk"},
+    {"host-path",
+     "a hostPath stays on its node, so a pod that moves starts without its data: use a network volume, or a replicated "
+     "or managed store"},
+    {"one-node", "spread its pods over nodes", "a pod stays Pending where it would upset the balance"},
+    {"one-zone", "spread its pods over zones", "a pod stays Pending where it would upset the balance"},
+    {"pinned-pods", "let its pods run on more nodes", "they may run on nodes that were not meant for them"},
+    {"shared-volume", "give each pod a volume of its own, as a StatefulSet does, or use one that many nodes can mount"},
+    {"no-endpoints",
+     "compare its selector with the labels of its pods; if a controller adds those at run time, accept this finding"},
+    {"no-room-to-move",
+     "an evicted pod's replacement does not become ready: check its affinity, and the room on the other nodes"},
+    {"two-budgets", "let only one budget select these pods"},
+};
+
+}  // namespace
+
+void patch_manifests(advice::Remedies& r) {
+  const std::vector<ManifestPatch> patches = patches_of({static_cast<const ManifestRule*>(r.draft.rule), 1}, r);
+  if (patches.empty()) return;
+  write_patches(r.shared<ScenarioManifests>().manifests, patches, r.draft);
+  r.offer(patched_objects(patches));
+}
+
+}  // namespace netsplit::kubernetes::remedies
+
+namespace netsplit::kubernetes {
+
+advice::RuleTable rule_table() {
+  return advice::table_of(remedies::container_rules(), remedies::object_rules(), remedies::kApplicationRules,
+                          remedies::cluster_rules());
+}
+
+}  // namespace netsplit::kubernetes

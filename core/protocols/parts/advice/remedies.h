@@ -1,0 +1,95 @@
+#pragma once
+#include <functional>
+#include <map>
+#include <memory>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "core/contracts/spec_roles.h"
+#include "core/protocols/parts/advice/rule.h"
+#include "core/protocols/parts/written_config.h"
+#include "core/text/finding.h"
+#include "core/text/patch.h"
+
+namespace netsplit::advice {
+
+/// The fix of a rule, worked out for one scenario.
+struct Remedy {
+  const Rule* rule = nullptr;
+  Message change;
+  std::string costs;
+  Patch patch;  ///< Of the scenario.
+  /// The same as the user would write it in an imported file: lines of properties, or a patch to a manifest. May be empty.
+  std::vector<std::string> lines;
+  Message fault = {};  ///< For a Suspect that leaves `what` to its fix.
+};
+
+/// Shows a scenario to the fixes of rules, and collects their remedies.
+class Remedies {
+ public:
+  /// An entry of the scenario's "nodes".
+  struct Entry {
+    std::string path;  ///< "/nodes/1"
+    std::string name;  ///< "s1..s3"
+    std::string_view role;
+    Json json;
+    std::optional<Json> config;
+    NodeId first = kNobody;
+
+    std::string path_of(std::string_view option) const { return path + "/config/" + std::string(option); }
+  };
+
+  /// Both must outlive it. REQUIRES: `loaded` was loaded from `scenario`.
+  Remedies(std::string_view scenario, const WorldSpec& loaded);
+  Remedies(const Remedies&) = delete;
+  Remedies& operator=(const Remedies&) = delete;
+
+  /// Those that change something, in the order of the rules.
+  std::vector<Remedy> of(const RuleTable& rules);
+
+  const std::string_view text;
+  const WorldSpec& spec;
+  const JsonTree tree;
+  /// Those with this role, or else all.
+  std::vector<Entry> entries(std::string_view role = {}) const;
+  /// The configuration of the first node with this role; null if there is none.
+  template <class R>
+  auto first_config() const -> const decltype(R::config)* {
+    for (const Role& role : spec.roles)
+      if (const R* known = role.as<R>()) return &known->config;
+    return nullptr;
+  }
+  /// What the fixes of a family share, such as its parsed manifests. It is constructed once, from this object.
+  template <class T>
+  T& shared() {
+    static const char kKey = 0;
+    std::shared_ptr<void>& value = shared_[&kKey];
+    if (!value) value = std::make_shared<T>(*this);
+    return *static_cast<T*>(value.get());
+  }
+
+  /// The remedy that a fix is writing. It begins with the words of its rule, and is offered when the fix returns.
+  Remedy draft;
+  void set(std::string path, std::string value) { draft.patch.push_back({std::move(path), std::move(value)}); }
+  /// In each entry with this role.
+  void set_option(std::string_view role, std::string_view option, const std::string& value);
+  /// Adds an item to a list at the top of the scenario.
+  void append(std::string_view list, JsonText item);
+  /// Offers the draft with these arguments for its rule's words, and begins another.
+  template <class... Arguments>
+  void offer(const Arguments&... arguments) {
+    draft.change = Message(draft.rule->change, arguments...);
+    offer_draft();
+  }
+
+  /// The same, with the words that it has.
+  void offer_draft();
+
+ private:
+  std::vector<Entry> entries_;
+  std::vector<Remedy> offered_;
+  std::map<const void*, std::shared_ptr<void>> shared_;
+};
+
+}  // namespace netsplit::advice

@@ -1,0 +1,413 @@
+#include <algorithm>
+#include <optional>
+#include <utility>
+
+#include "core/base/sort_stably.h"
+#include "core/contracts/step_options.h"
+#include "core/protocols/parts/advice/remedies.h"
+#include "core/protocols/parts/advice/suspect.h"
+#include "core/protocols/parts/service/errors_text.h"
+#include "core/protocols/parts/service/routes.h"
+#include "core/protocols/parts/service/service.h"
+#include "core/protocols/parts/written_steps.h"
+#include "core/protocols/service/client.h"
+#include "core/protocols/service/load_balancer.h"
+#include "core/text/json_edit.h"
+#include "core/text/plain_text.h"
+
+namespace netsplit::service {
+namespace {
+
+/// Points of each server on a hash ring at which the largest share is about a fifth above the average.
+constexpr std::int64_t kEvenEnough = 100;
+
+template <class R>
+void suspect_ring(const WorldSpec& spec, advice::Suspects& suspects) {
+  for_each_of<R>(spec, [&](NodeId id, const R& caller) {
+    const BalancePolicy& policy = caller.config.balance;
+    if (policy.balance != Balance::ring_hash || policy.virtual_nodes >= kEvenEnough) return;
+    const std::string points =
+        policy.virtual_nodes == 1 ? "one point" : std::to_string(policy.virtual_nodes) + " points";
+    suspects.push_back({.node = id,
+                        .claims = {"spread of load"},
+                        .what = {"the hash ring of {} has only {} for each server, so the gaps between the points, and "
+                                 "hence the servers' shares, are very uneven",
+                                 called(id), points},
+                        .change = {"{} points for each server", kEvenEnough},
+                        .otherwise = advice::reconfigured<R>([](auto& c) {
+                          c.balance.virtual_nodes = std::max(c.balance.virtual_nodes, kEvenEnough);
+                        })});
+  });
+}
+
+void add_retry_budgets(WorldSpec& spec) {
+  static constexpr Ratio kBudget = Ratio::percent(10);
+  reconfigure<Client>(spec, [](ClientConfig& c) { c.call.retry_budget = kBudget; });
+  reconfigure<LoadBalancer>(spec, [](LoadBalancerConfig& c) { c.call.retry_budget = kBudget; });
+  reconfigure<Service>(spec, [](ServiceConfig& c) {
+    for (Step& step : c.steps) step.call.retry_budget = kBudget;
+  });
+}
+
+void suspect_retries(const WorldSpec& spec, advice::Suspects& suspects) {
+  const auto suspect = [&](NodeId id, const CallPolicy& policy, std::int64_t attempts) {
+    if (attempts == 1 || policy.retry_budget.ppb < Ratio::kOne) return;
+    suspects.push_back(
+        {.node = id,
+         .what = {"{} makes up to {} attempts at each call and has no retry budget, so failures multiply the load",
+                  called(id), attempts},
+         .change = "a retry_budget of 10 %",
+         .otherwise = &add_retry_budgets});
+  };
+  for_each_of<Service>(spec, [&](NodeId id, const Service& service) {
+    for (const Step& step : service.config.steps)
+      suspect(id, step.call, std::max(step.call.attempts, step.bound.transaction_attempts));
+  });
+  for_each_of<LoadBalancer>(spec, [&](NodeId id, const LoadBalancer& balancer) {
+    suspect(id, balancer.config.call, balancer.config.call.attempts);
+  });
+  for_each_of<Client>(
+      spec, [&](NodeId id, const Client& client) { suspect(id, client.config.call, client.config.call.attempts); });
+}
+
+/// Transactions, locks and steps with a cache must keep their order.
+bool may_run_in_parallel(const Step& step) {
+  return step.asks() && step.action < Step::Do::begin && step.bound.transaction == kNoStep &&
+         step.cache.servers.empty();
+}
+
+/// Calls `visit` with null for the service's own steps, and then with each route.
+template <class Visit>
+void for_each_operation(const ServiceConfig& config, const Visit& visit) {
+  visit(nullptr);
+  for (const Route& route : config.routes) visit(&route);
+}
+
+void call_in_parallel(ServiceConfig& config) {
+  for_each_operation(config, [&](const Route* route) {
+    const StepRange range = steps_of(config, route);
+    for (std::size_t i = range.first + 1; i < range.end; ++i)
+      if (may_run_in_parallel(config.steps[i]) && may_run_in_parallel(config.steps[i - 1]))
+        config.steps[i].together = true;
+  });
+}
+
+/// The least time that such a request takes, in the steps that it cannot leave out.
+Duration least_work(const ServiceConfig& config, const RequestHead& head) {
+  const StepRange range = steps_of(config, find_route(config.routes, head));
+  Duration sum{};
+  for (std::size_t i = range.first; i < range.end; ++i) {
+    const Step& step = config.steps[i];
+    if (step.chance != Ratio::one())
+      i += step.bound.covers;
+    else if (!step.together)
+      sum += step.time.least();
+  }
+  return sum;
+}
+
+/// The head of the client's requests that take longest at this service.
+RequestHead slowest_request(const ClientConfig& client, const ServiceConfig& service) {
+  std::optional<RequestHead> slowest;
+  for (const MixEntry& entry : client.mix)
+    if (entry.weight > 0 && (!slowest || least_work(service, entry.head()) > least_work(service, *slowest)))
+      slowest = entry.head();
+  return slowest.value_or(RequestHead{});
+}
+
+/// Adds to the script a drain before each restart of these backends, and its end afterwards.
+void drain_before_restarts(WorldSpec& spec, NodeId balancer, const std::vector<NodeId>& backends) {
+  constexpr Duration kMargin = 2s;
+  std::vector<ScriptedCommand> added;
+  for (const ScriptedCommand& c : spec.script) {
+    const NodeId node = node_of(c.command);
+    if (std::find(backends.begin(), backends.end(), node) == backends.end()) continue;
+    if (std::holds_alternative<command::Crash>(c.command))
+      added.push_back({std::max(c.at, kMargin) - kMargin, command::Tell{balancer, Value::of(Drain{node})}});
+    if (std::holds_alternative<command::Restart>(c.command))
+      added.push_back({c.at + kMargin, command::Tell{balancer, Value::of(Undrain{node})}});
+  }
+  spec.script.insert(spec.script.end(), added.begin(), added.end());
+  sort_stably(spec.script, [](const ScriptedCommand& a, const ScriptedCommand& b) { return a.at < b.at; });
+}
+
+void suspect_rings(const WorldSpec& spec, advice::Suspects& suspects) {
+  suspect_ring<Client>(spec, suspects);
+  suspect_ring<LoadBalancer>(spec, suspects);
+}
+
+void balance_each_request(advice::Remedies& r) {
+  parts::for_each_options_object(r.tree, {}, [&](const std::string& path, Json options) {
+    if (parts::field_text(options, "balance_per") == "connection") r.set(path + "/balance_per", "request");
+    if (parts::field_text(options, "connections") != "lasting") return;
+    r.set(path + "/connections", "per_request");
+    for (const std::string_view option : {"connection_count", "connection_lifetime"})
+      if (json_field(options, option)) r.set(path_to(path, option), "");
+  });
+}
+
+/// A failover of a database or a broker takes far longer than the usual retries, which are over within a second.
+void retry_through_failover(advice::Remedies& r) {
+  const WorldSpec& spec = r.spec;
+  bool uses_driver = false;
+  for_each_of<Service>(spec, [&](NodeId, const Service& service) {
+    for (const Step& step : service.config.steps) uses_driver = uses_driver || step.uses_driver();
+  });
+  if (!uses_driver || spec.script.empty()) return;
+  constexpr std::pair<std::string_view, std::string_view> kOptions[] = {
+      {"attempts", "30"}, {"backoff", "fixed"}, {"backoff_base", "2s"}, {"backoff_cap", "2s"}, {"patience", "60s"}};
+  for (const auto& entry : r.entries("service.client"))
+    for (const auto& [option, value] : kOptions) r.set(entry.path_of(option), std::string(value));
+}
+
+/// A name such as "api1..api1" is that of a group, which its callers find by a label.
+void add_second_replicas(advice::Remedies& r) {
+  for (const auto& entry : r.entries("service")) {
+    const std::string first = entry.name.substr(0, entry.name.find(".."));
+    if (first.ends_with('1') && entry.name == first + ".." + first)
+      r.set(entry.path + "/name", entry.name.substr(0, entry.name.size() - 1) + '2');
+  }
+  if (r.draft.patch.empty()) return;
+  parts::for_each_options_object(r.tree, {}, [&](const std::string& path, Json options) {
+    const std::string_view to = parts::field_text(options, json_field(options, "to") ? "to" : "servers");
+    if (to.find('=') != std::string_view::npos && json_field(options, "timeout")) r.set(path + "/eject_after", "1");
+  });
+}
+
+void join_calls(advice::Remedies& r) {
+  parts::for_each_step_list(r.tree, "service", [&](const std::string& list, Json steps) {
+    std::size_t index = 0;
+    bool after_call = false;
+    steps.for_each([&](Json step) {
+      const bool may_share = parts::field_text(step, kStepActionField) == "call" && !json_field(step, "cache");
+      if (std::exchange(after_call, may_share) && may_share) r.set(path_to(list, index) + "/together", "true");
+      ++index;
+    });
+  });
+}
+
+/// Only an optional part of a request has a substitute.
+void add_fallbacks(advice::Remedies& r) {
+  parts::for_each_options_object(r.tree, "service", [&](const std::string& path, Json step) {
+    if (parts::field_text(step, kStepActionField) != "call" || !json_field(step, "chance")) return;
+    r.set(path + "/timeout", "500ms");
+    r.set(path + "/breaker_errors", "0.5");
+    r.set(path + "/fallback", "true");
+  });
+}
+
+void limit_lifetimes(advice::Remedies& r) {
+  for (const Duration lifetime : {10s, 2s}) {
+    parts::for_each_options_object(r.tree, {}, [&](const std::string& path, Json options) {
+      if (parts::field_text(options, "connections") != "lasting") return;
+      const Duration now = parse_duration(parts::field_text(options, "connection_lifetime")).value_or(0s);
+      if (now == 0s || now > lifetime) r.set(path + "/connection_lifetime", format_duration(lifetime));
+    });
+    r.offer(lifetime);
+  }
+}
+
+void shrink_responses(advice::Remedies& r) {
+  constexpr std::size_t kDigitsOfLarge = 5;
+  for (const auto& entry : r.entries("service"))
+    if (const std::string_view bytes = parts::field_text(entry.config, "reply_bytes"); bytes.size() >= kDigitsOfLarge)
+      r.set(entry.path_of("reply_bytes"), std::string(bytes.substr(0, bytes.size() - 1)));
+}
+
+/// More attempts alone do nothing for a client whose patience ends with its first timeout.
+void retry_patiently(advice::Remedies& r) {
+  Duration timeout{};
+  for_each_of<Client>(r.spec, [&](NodeId, const Client& client) {
+    if (client.config.patience <= client.config.call.timeout) timeout = std::max(timeout, client.config.call.timeout);
+  });
+  if (timeout == Duration{}) return;
+  r.set_option("service.client", "attempts", "5");
+  r.set_option("service.client", "patience", format_duration(5 * timeout));
+}
+
+void suspect_hedges(NodeId id, const Client& client, advice::Suspects& suspects) {
+  const CallPolicy& policy = client.config.call;
+  if (policy.hedge_after == Duration{} || policy.tied) return;
+  suspects.push_back(
+      {.node = id,
+       .claims = {"latency, median", "latency, 99 %", "bill"},
+       .what = {"{} asks a second server when {} have passed without an answer, and often both do the work", called(id),
+                policy.hedge_after},
+       .otherwise = advice::reconfigured<Client>([](ClientConfig& c) { c.call.tied = true; })});
+}
+
+void suspect_single_lookup(NodeId id, const Client& client, advice::Suspects& suspects) {
+  if (!client.config.balance.resolve_once) return;
+  suspects.push_back({.node = id,
+                      .sign = "lookup",
+                      .what = {"{} looked up the name {} for the last time, and missed every later change", called(id),
+                               client.config.balance.name}});
+}
+
+void suspect_sequential_calls(const WorldSpec& spec, advice::Suspects& suspects) {
+  constexpr int kManyCalls = 3;
+  for_each_of<Service>(spec, [&](NodeId id, const Service& service) {
+    for_each_operation(service.config, [&](const Route* route) {
+      const StepRange range = steps_of(service.config, route);
+      int in_turn = 0;
+      for (std::size_t i = range.first; i < range.end; ++i)
+        in_turn += may_run_in_parallel(service.config.steps[i]) && !service.config.steps[i].together ? 1 : 0;
+      if (in_turn < kManyCalls) return;
+      suspects.push_back({.node = id,
+                          .what = {"{} makes {} calls one after the other{}, so their round trips add up", called(id),
+                                   in_turn, route ? " on the route " + route_name(*route) : ""},
+                          .change = "calls in parallel (together: true)",
+                          .otherwise = advice::reconfigured<Service>(&call_in_parallel)});
+    });
+  });
+}
+
+void suspect_own_errors(NodeId id, const Service& service, advice::Suspects& suspects) {
+  if (service.config.errors.ppb > 0)
+    suspects.push_back({.node = id,
+                        .what = {"{} {}", called(id), errors_text(service.config.errors)},
+                        .otherwise = advice::reconfigured<Service>([](ServiceConfig& c) { c.errors = {}; })});
+}
+
+void suspect_single_attempt(const WorldSpec& spec, advice::Suspects& suspects) {
+  const Network network(spec.network, spec.hosts);
+  for_each_of<Client>(spec, [&](NodeId id, const Client& client) {
+    const ClientConfig& config = client.config;
+    if (config.servers.empty()) return;
+    const NodeId server = config.servers.front();
+    const LinkProfile& link = network.profile(server, id);
+    if (config.call.attempts == 1 && link.loss.ppb > 0)
+      suspects.push_back(
+          {.node = id,
+           .what = {"{} never retries (attempts: 1), so each lost message is a failed request", called(id)},
+           .change = "five attempts",
+           .otherwise = advice::reconfigured<Client>([](auto& c) {
+             c.call.attempts = 5;
+             c.patience = std::max(c.patience, 6 * c.call.timeout);
+           })});
+  });
+}
+
+void suspect_short_timeout(const WorldSpec& spec, advice::Suspects& suspects) {
+  const Network network(spec.network, spec.hosts);
+  for_each_of<Client>(spec, [&](NodeId id, const Client& client) {
+    const ClientConfig& config = client.config;
+    if (config.servers.empty()) return;
+    const NodeId server = config.servers.front();
+    const LinkProfile& link = network.profile(server, id);
+    const auto* service = spec.roles[index_of(server)].as<Service>();
+    if (!service || config.servers.size() > 1) return;
+    const RequestHead slowest = slowest_request(config, service->config);
+    const Duration least =
+        least_work(service->config, slowest) + link.latency.least() + network.profile(id, server).latency.least();
+    if (least >= config.call.timeout)
+      suspects.push_back({.node = id,
+                          .what = {"an answer of {}{} takes at least {}, and the timeout of {} is {}", called(server),
+                                   slowest.path.empty() ? "" : " for " + slowest.path, format_duration(least),
+                                   called(id), config.call.timeout},
+                          .change = {"a timeout of {}", format_duration(4 * least)},
+                          .otherwise = advice::reconfigured<Client>(
+                              [least](ClientConfig& c) { c.call.timeout = c.patience = 4 * least; })});
+  });
+}
+
+void suspect_large_responses(const WorldSpec& spec, advice::Suspects& suspects) {
+  const Network network(spec.network, spec.hosts);
+  for_each_of<Client>(spec, [&](NodeId id, const Client& client) {
+    const ClientConfig& config = client.config;
+    if (config.servers.empty()) return;
+    const NodeId server = config.servers.front();
+    const LinkProfile& link = network.profile(server, id);
+    const auto* service = spec.roles[index_of(server)].as<Service>();
+    if (!service || config.servers.size() > 1) return;
+    const auto bits = static_cast<std::uint64_t>(8 * config.rate * service->config.reply_bytes);
+    if (config.loop != ClientConfig::Loop::open || !config.gaps.is_zero() || link.bits_per_second == 0 ||
+        5 * bits < 4 * link.bits_per_second)
+      return;
+    suspects.push_back(
+        {.node = server,
+         .what = {"{} answers a second of {} bytes each (reply_bytes) need {} kbit/s, and the link from {} "
+                  "to {} carries {} kbit/s",
+                  config.rate, service->config.reply_bytes, bits / 1000, called(server), called(id),
+                  link.bits_per_second / 1000},
+         .otherwise = advice::reconfigured<Service>([](ServiceConfig& c) { c.reply_bytes /= 10; })});
+  });
+}
+
+/// Restarts of several backends are taken for a rollout, which can be announced. A single crash cannot.
+void suspect_missing_drain(const WorldSpec& spec, advice::Suspects& suspects) {
+  for_each_of<LoadBalancer>(spec, [&](NodeId id, const LoadBalancer& balancer) {
+    const std::vector<NodeId>& backends = balancer.config.backends;
+    std::size_t restarts = 0;
+    for (const ScriptedCommand& c : spec.script) {
+      const auto* tell = std::get_if<command::Tell>(&c.command);
+      if (tell && tell->request.as<Drain>()) return;
+      const auto* restart = std::get_if<command::Restart>(&c.command);
+      if (restart && std::find(backends.begin(), backends.end(), restart->node) != backends.end()) ++restarts;
+    }
+    if (restarts < 2) return;
+    suspects.push_back({.node = id,
+                        .what = {"backends were restarted while {} was still sending them requests", called(id)},
+                        .otherwise = [id, backends](WorldSpec& other) { drain_before_restarts(other, id, backends); }});
+  });
+}
+
+constexpr advice::Rule kRules[] = {
+    {"more-ring-points", "more points on the hash ring", "", nullptr, &suspect_rings},
+    {"tied-requests", "tied requests, where the server that begins first cancels the other copy", "", nullptr,
+     &advice::at_each<suspect_hedges>},
+    {"new-lookup", "a new lookup when the answer expires", "more lookups",
+     advice::Fix("service.client", "resolve_once=false"), &advice::at_each<suspect_single_lookup>},
+    {"no-retries", "no retries", "a single lost message is an error", advice::Fix(advice::kCallers, "attempts=1")},
+    {"retry-budget", "a retry budget of 10 %", "some errors that a retry would have hidden",
+     advice::Fix(advice::kCallers, "retry_budget=0.1"), &suspect_retries},
+    {"circuit-breaker", "a circuit breaker", "requests are refused while it is open",
+     advice::Fix(advice::kCallers, "breaker_errors=0.5 breaker_calls=40 breaker_open=1s")},
+    {"deadlines", "deadline propagation", "only one more field in each request",
+     advice::Fix(advice::kCallers, "deadlines=true")},
+    {"jitter", "random backoff before retries", "retries take longer",
+     advice::Fix(advice::kCallers, "backoff=full_jitter")},
+    {"parallel-calls", "calls in parallel", "no call can use the result of the one before", &join_calls,
+     &suspect_sequential_calls},
+    {"no-errors", "no such errors", "", nullptr, &advice::at_each<suspect_own_errors>},
+    {"fallback", "a circuit breaker with a fallback, and timeouts of 500ms", "users get a substitute answer",
+     &add_fallbacks},
+    {"connection-lifetime", "a connection lifetime of {}", "connections are opened more often", &limit_lifetimes},
+    {"balance-per-request", "a server chosen for each request",
+     "callers connect to all servers, and load balancers work at layer 7", &balance_each_request},
+    {"failover-retries", "clients that retry every 2 s for a minute",
+     "users wait until a failover is over, and each attempt repeats the calls of the request", &retry_through_failover},
+    {"second-replica", "a second replica of each service that has one, and callers that avoid a failing one",
+     "twice the machines, and a service must work with two copies", &add_second_replicas},
+    {"patient-retries", "five attempts, and clients that wait for them", "a failure takes five times as long to show",
+     &retry_patiently, &suspect_single_attempt},
+    {"longer-timeout", "four times the timeout", "an error takes four times as long to show",
+     advice::Fix(advice::kCallers, "timeout=*4"), &suspect_short_timeout},
+    {"smaller-responses", "responses a tenth of the size", "compression, or fewer fields", &shrink_responses,
+     &suspect_large_responses},
+    {"retries", "retries, up to three attempts", "up to three times the calls",
+     advice::Fix(advice::kCallers, "attempts=+3")},
+    {"wider-bulkhead", "a bulkhead twice as wide", "a slow callee holds up more requests",
+     advice::Fix(advice::kCallers, "concurrent=*2")},
+    {"much-wider-bulkhead", "a bulkhead ten times as wide", "a slow callee holds up many more requests",
+     advice::Fix(advice::kCallers, "concurrent=*10")},
+    {"shorter-queue", "a queue one twentieth as long", "requests are refused when it is full",
+     advice::Fix("service", "queue=/20")},
+    {"lifo", "the newest request first", "the oldest requests may never be served",
+     advice::Fix("service", "order=lifo")},
+    {"larger-machines", "twice the concurrency and cores", "machines twice as large",
+     advice::Fix("service", "concurrency=*2 ../cpu/cores=*2")},
+    {"more-instances", "one more instance of each service", "one more machine for each service",
+     advice::Fix("service", 1)},
+    {"outlier-ejection", "outlier ejection after five failures in a row",
+     "a backend that has recovered is left out for a while", advice::Fix("load_balancer", "eject_after=5")},
+    {"health-checks", "health checks every second", "one request a second to each backend",
+     advice::Fix("load_balancer", "check_every=1s")},
+    {"drain", "a drain before each restart", "", nullptr, &suspect_missing_drain},
+};
+
+}  // namespace
+
+advice::RuleTable rule_table() { return advice::table_of(kRules); }
+
+}  // namespace netsplit::service

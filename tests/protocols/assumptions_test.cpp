@@ -1,0 +1,155 @@
+// Every row of the tables of assumptions is raised by a sample, and its override has an effect.
+#include "core/protocols/assumptions.h"
+
+#include <map>
+#include <set>
+
+#include "core/formats/input_kind.h"
+#include "core/formats/traces/trace_import.h"
+#include "core/search/drill/plan.h"
+#include "tests/protocols/kubernetes/your_files.h"
+#include "tests/traces/made_traces.h"
+
+namespace netsplit::assumptions_test {
+namespace {
+
+using kubernetes::cases::text_of;
+using kubernetes::your_files::object;
+using kubernetes::your_files::service;
+using kubernetes::your_files::workload;
+using Texts = std::vector<std::string>;
+
+std::vector<Texts> samples() {
+  const std::string job = "template: {metadata: {labels: {app: r}}, spec: {containers: [{name: a, image: once}]";
+  return {
+      {workload("a",
+                "env: [{name: B_ADDR, value: 'b:80'}], readinessProbe: {httpGet: {path: /actuator/health, port: 80}}") +
+       workload("b") + service("a") + service("b")},
+      {workload("a",
+                "securityContext: {runAsNonRoot: true}, lifecycle: {postStart: {exec: {command: [x]}}}, resources: "
+                "{requests: {ephemeral-storage: 1Gi}}, env: [{name: DB_HOST, value: elsewhere}]",
+                "volumes: [{name: v, emptyDir: {}}, {name: w, persistentVolumeClaim: {claimName: c}}]"),
+       object("v1", "PersistentVolumeClaim", "c",
+              "spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}"),
+       object("batch/v1", "Job", "j, namespace: other", "spec: {" + job + ", restartPolicy: Never}}}"),
+       object(
+           "v1", "ReplicationController", "r",
+           "spec: {replicas: 0, template: {metadata: {labels: {app: r}}, spec: {containers: [{name: a, image: r}]}}}"),
+       object("networking.k8s.io/v1", "Ingress", "i",
+              "spec: {defaultBackend: {service: {name: a, port: {number: 80}}}}"),
+       object("networking.k8s.io/v1", "NetworkPolicy", "p", "spec: {podSelector: {}}"),
+       object("v1", "Node", "n1", "status: {allocatable: {cpu: '4', memory: 8Gi}}")},
+      {workload("a") + service("a") +
+       object("networking.istio.io/v1", "VirtualService", "v",
+              "spec: {hosts: [a], gateways: [g], http: [{route: [{destination: {host: a}}]}]}")},
+      {R"([{"traceId": "1", "id": "1", "kind": "SERVER", "name": "get", "timestamp": 1000000, "duration": 900, "localEndpoint": {"serviceName": "a"}},
+          {"traceId": "1", "id": "2", "parentId": "1", "kind": "CLIENT", "name": "get", "timestamp": 1000100, "duration": 100,
+           "localEndpoint": {"serviceName": "a"}, "remoteEndpoint": {"serviceName": "b"}, "tags": {"error": "true"}},
+          {"traceId": "1", "id": "3", "parentId": "1", "kind": "CLIENT", "name": "get", "timestamp": 1000300, "duration": 100,
+           "localEndpoint": {"serviceName": "a"}, "remoteEndpoint": {"serviceName": "b"}}])"},
+      {"acks=1", "acks=all\ngroup.instance.id=one\ntransactional.id=null"},
+      {"netsplit.kafka.version=3.6\nnetsplit.zones=3\nnetsplit.process.time=1ms\nbroker.rack=a\nzookeeper.connect=z:1"},
+      {"acks=all\nqueue.buffering.max.ms=5\nmessage.timeout.ms=60000"},
+      {"spring.kafka.producer.acks=${ACKS:all}",
+       "spring.config.activate.on.profile=live\nspring.kafka.producer.acks=1"},
+      {object("kafka.strimzi.io/v1beta2", "KafkaTopic", "a", "spec: {replicas: 3}") +
+       object("kafka.strimzi.io/v1beta2", "KafkaTopic", "b", "spec: {replicas: 3}") +
+       object("policy/v1", "PodDisruptionBudget", "p",
+              "spec: {maxUnavailable: 1, selector: {matchLabels: {strimzi.io/cluster: k}}}")},
+      {R"({"version": 1, "nodes": [{"name": "s1..s15", "role": "raft.server"}]})",
+       "route: {receiver: a}\nreceivers: [{name: a}]"},
+  };
+}
+
+std::vector<Override> overrides_of(const Texts& typed) {
+  return std::get<std::vector<Override>>(parse_overrides(typed));
+}
+
+/// The scenario and the assumptions of a drill, or of a single run.
+Imported outcome(const Texts& texts, bool drilled, const Texts& typed = {}) {
+  drill::Sources sources{.overrides = overrides_of(typed)};
+  if (recognise_file({}, texts[0]).kind == InputKind::traces) {
+    auto made = std::get<traces::ImportedTraces>(traces::import_traces(test::analysed(texts[0]), sources.overrides));
+    return {.scenario = without_json(made.scenario, "/lesson"), .assumed = made.assumed};
+  }
+  for (const std::string& text : texts)
+    (recognise_file({}, text).is_scenario() ? sources.scenario : sources.files.emplace_back()) = {"file", text};
+  if (drilled) {
+    const auto plan = drill::plan_drill(sources);
+    if (const auto* error = std::get_if<InputError>(&plan)) FAIL(error->line());
+    return {.scenario = std::get<drill::Plan>(plan).script.scenario,
+            .assumed = std::get<drill::Plan>(plan).assumptions};
+  }
+  const std::vector<UserFile>& files = sources.files;
+  const Importer& importer = *importer_for(files[0].text);
+  auto result =
+      import_files(importer, std::get<Scenario>(load_builtin(importer.scenario)).text, files, sources.overrides);
+  if (const auto* failed = std::get_if<ImportError>(&result)) FAIL(failed->error.line());
+  REQUIRE_FALSE(std::get<Imported>(result).store_denials());
+  return std::get<Imported>(result);
+}
+
+void check_override(const Texts& sample, bool drilled, const Imported& plain, const Assumption& assumption) {
+  static const std::map<std::string_view, std::string> kValues{{"kafka.version", "2.8"},   {"brokers", "5"},
+                                                               {"capacity", "3"},          {"timeout", "7s"},
+                                                               {"replicas", "4"},          {"rate", "7"},
+                                                               {"attempts", "9"},          {"zones", "3"},
+                                                               {"process.time", "50ms"},   {"copies", "2"},
+                                                               {"spring-profile", "live"}, {"nodes", "7"},
+                                                               {"node-zones", "2"},        {"start-time", "9s"},
+                                                               {"memory", "1Gi"},          {"job-time", "9s"},
+                                                               {"program", "redis"},       {"keeps-data", "yes"},
+                                                               {"fault-target", "b"},      {"unprobed-start", "9s"},
+                                                               {"call-timeout", "1s"},     {"load", "3"},
+                                                               {"deep-probes", "no"},      {"mesh-product", "linkerd"},
+                                                               {"sidecars", "marked"},     {"scrape-interval", "7s"}};
+  const Texts typed{assumption.name() + '=' + (assumption.kind->check ? kValues.at(assumption.id()) : "no")};
+  INFO(typed[0]);
+  CHECK(assumption.text().ends_with('.'));
+  CHECK(std::holds_alternative<InputError>(parse_overrides(Texts{assumption.name() + '='})));
+  const Imported changed = outcome(sample, drilled, typed);
+  CHECK_FALSE(unused_override(overrides_of(typed), changed.assumed));
+  // A link has only the scenario's text.
+  CHECK(changed.scenario != plain.scenario);
+  const auto loaded = load_scenario(changed.scenario, {});
+  if (const auto* error = std::get_if<InputError>(&loaded)) FAIL(error->line());
+  if (!assumption.kind->check) CHECK(std::get<Scenario>(loaded).is_in_doubt("any claim"));
+}
+
+}  // namespace
+
+TEST_CASE("every assumption can be overridden, and is in the manual", "[assumptions]") {
+  std::set<const AssumptionKind*> seen;
+  for (const Texts& sample : samples())
+    for (const bool drilled : {false, true}) {
+      INFO(sample[0]);
+      const Imported plain = outcome(sample, drilled);
+      for (const Assumption& assumption : plain.assumed)
+        if (seen.insert(assumption.kind).second) check_override(sample, drilled, plain, assumption);
+    }
+  const std::string manual = text_of("core/cli/assumptions.md");
+  for (const AssumptionKind* kind : assumption_kinds()) {
+    INFO(kind->id);
+    CHECK(seen.contains(kind));
+    CHECK(find_assumption_kind(kind->id) == kind);
+    CHECK(manual.find(fmt::format("| `{}", kind->id)) != std::string::npos);
+  }
+}
+
+TEST_CASE("a value for one image wins over that for all, and the drill keeps both", "[assumptions]") {
+  const std::string scenario = outcome(samples()[0], true, {"start-time:b=9s", "start-time=4s", "memory=1Gi"}).scenario;
+  const std::string_view images = json_at(scenario, "/nodes/7/config/images");
+  CHECK(json_at(images, "/1") == R"({"name": "b:1", "start": "9s", "memory_mi": 1024})");
+  CHECK(json_at(images, "/2/start") == "\"4s\"");
+  CHECK(json_size(images, "/2/steps") == 1);
+}
+
+TEST_CASE("an assumption has its place in JSON", "[assumptions]") {
+  Imported imported = outcome({"\nspring.kafka.producer.acks=${A:1}"}, false, {"variable-default=no"});
+  std::erase_if(imported.assumed, [](const Assumption& each) { return !each.is_denied(); });
+  CHECK(assumptions_json(imported.assumed).take() ==
+        R"([{"id":"variable-default","subject":"acks","file":"file","line":2,"stated":"no","level":"warning",)"
+        R"("text":"You deny this: The variable in acks has its default.","arguments":["acks"]}])");
+}
+
+}  // namespace netsplit::assumptions_test
