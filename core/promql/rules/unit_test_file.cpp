@@ -107,8 +107,7 @@ UnitTest read_test(const Cursor& map, Millis default_interval, std::vector<std::
   if (test.interval == 0) test.interval = default_interval;
   if (const Cursor start = fields["start_timestamp"]) test.start = read_start(start);
   std::vector<LabelPair> external;
-  for (const Cursor& entry : text_entries(fields["external_labels"]))
-    external.push_back({std::string(entry.key()), entry.string()});
+  for (const Cursor& entry : text_entries(fields["external_labels"])) external.push_back({entry.key(), entry.text()});
   test.external_labels = Labels(std::move(external));
   test.input = read_input_list(fields["input_series"].list(), warnings);
   for (const Cursor& item : fields["alert_rule_test"].list()) test.alert_checks.push_back(read_alert_check(item));
