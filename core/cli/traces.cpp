@@ -72,8 +72,7 @@ traces::Analysis analyse_files(const std::vector<TraceFile>& files, std::vector<
       const auto error = read_trace_file({path}, set);
       if (!error) continue;
       std::tie(set.damaged, set.other_documents) = counts;
-      skipped.push_back(
-          one_line(fmt::format("{}: {}", path, error->message.substr(0, error->message.find(", expected"))), 500));
+      skipped.push_back(one_line(fmt::format("{}: {}", path, error->message), 500));
     }
     for (const std::string& folder : listing.folders)
       skipped.push_back(one_line(folder + ": a folder is read only if you name it", 500));

@@ -148,8 +148,7 @@ std::optional<InputError> check_replayable(const PreparedHistory& prepared, cons
 /// The assumptions that `netsplit check` prints, without the hints at its options.
 std::string assumptions_text(const ReadHistory& read) {
   std::string text;
-  for (const HistoryAssumption& assumed : read.assumed)
-    text += (text.empty() ? " Assumed: " : "; ") + assumed.text.substr(0, assumed.text.find(" (--"));
+  for (const HistoryAssumption& assumed : read.assumed) text += (text.empty() ? " Assumed: " : "; ") + assumed.text;
   return text.empty() ? text : text + '.';
 }
 

@@ -226,7 +226,7 @@ class FirstValuesStep {
                                                                   : InitialEvidence{};
     if (read_.first_values == FirstValues::open) consider_unwritten_values(evidence);
     if (evidence.zero_keys.empty() || read_.first_values != FirstValues::open) {
-      assume(how_objects_start(model_) + hint(evidence));
+      assume_usual_start(evidence);
       return std::nullopt;
     }
     StartValues values;
@@ -237,12 +237,11 @@ class FirstValuesStep {
                                                                       values.by_key.size() == 2 ? "" : "s"));
     const std::string_view verb = values.by_key.size() == 1 ? "starts" : "start";
     if (evidence.zero_is_only_explanation) {
-      assume(fmt::format(
-          "{} {} at 0, since 0 is read and nobody tries to write it (--initial nil says that keys start empty)", keys,
-          verb));
+      assume(fmt::format("{} {} at 0, since 0 is read and nobody tries to write it", keys, verb),
+             "--initial nil says that keys start empty");
       return apply(values);
     }
-    assume(fmt::format("{} {} at 0, or empty: both are checked (--initial says which)", keys, verb));
+    assume(fmt::format("{} {} at 0, or empty: both are checked", keys, verb), "--initial says which");
     OtherReading empty{
         read_.history, checkers::Answer::holds,
         fmt::format(
@@ -261,7 +260,9 @@ class FirstValuesStep {
   bool is_bank() const { return model_ && model_->knows(Verb::transfer); }
   static std::string starts(const std::string& value) { return value.empty() ? "empty" : "at " + value; }
   std::string key_name(Atom key) const { return key == kNothing ? "the register" : one_line(atoms().text(key), 60); }
-  void assume(std::string text) { read_.assumed.insert(read_.assumed.begin(), {"initial", std::move(text)}); }
+  void assume(std::string text, std::string option = {}) {
+    read_.assumed.insert(read_.assumed.begin(), {"initial", std::move(text), std::move(option)});
+  }
 
   /// A value that nobody writes is either garbage or was there from the start.
   void consider_unwritten_values(const InitialEvidence& evidence) {
@@ -276,15 +277,16 @@ class FirstValuesStep {
     if (!apply_to(started.history, values)) read_.others.push_back(std::move(started));
   }
 
-  std::string hint(const InitialEvidence& evidence) const {
-    if (model_ && (model_->knows(Verb::acquire) || model_->knows(Verb::request))) return {};
-    if (!evidence.early_read) return " (--initial states other first values)";
+  void assume_usual_start(const InitialEvidence& evidence) {
+    const std::string start = how_objects_start(model_);
+    if (model_ && (model_->knows(Verb::acquire) || model_->knows(Verb::request))) return assume(start);
+    if (!evidence.early_read) return assume(start, "--initial states other first values");
     const auto& early = *evidence.early_read;
     const std::string value = one_line(atoms().text(early.value), 60);
-    return fmt::format(
-        ", although line {} reads {} from {} before anybody writes that (--initial {} says that it started so)",
-        early.line, value, key_name(early.key),
-        shell_word(early.key == kNothing ? value : key_name(early.key) + '=' + value));
+    assume(fmt::format("{}, although line {} reads {} from {} before anybody writes that", start, early.line, value,
+                       key_name(early.key)),
+           fmt::format("--initial {} says that it started so",
+                       shell_word(early.key == kNothing ? value : key_name(early.key) + '=' + value)));
   }
 
   std::optional<InputError> apply_to(AnyHistory& history, const StartValues& values) const {

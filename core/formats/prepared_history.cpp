@@ -46,7 +46,9 @@ std::optional<InputError> settle_order(ReadHistory& read, HistoryOptions::Order 
   const auto* transactions = std::get_if<TransactionHistory>(&read.history);
   const bool by_lines =
       std::holds_alternative<checkers::streams::StreamHistory>(read.history) || (transactions && !transactions->timed);
-  const auto assume = [&](std::string text) { read.assumed.push_back({"order", std::move(text)}); };
+  const auto assume = [&](std::string text, const char* option = "") {
+    read.assumed.push_back({"order", std::move(text), option});
+  };
   if (by_lines || (read.event_times && !read.event_times->any())) {
     if (order == Order::time)
       return InputError{"--order", "found \"time\" for a history that cannot be ordered by time, expected \"lines\""};
@@ -79,9 +81,8 @@ std::optional<InputError> settle_order(ReadHistory& read, HistoryOptions::Order 
       return at_line(static_cast<std::uint32_t>(*impossible),
                      "found an operation whose :time goes backwards within its process, expected one clock; --order "
                      "lines ignores all times");
-    assume(fmt::format(
-        "events are ordered by :time, which goes backwards in line {} (--order lines keeps the order of the lines)",
-        times.backwards_line()));
+    assume(fmt::format("events are ordered by :time, which goes backwards in line {}", times.backwards_line()),
+           "--order lines keeps the order of the lines");
   }
   return std::nullopt;
 }
@@ -112,10 +113,10 @@ Expected<const ModelEntry*> settle_model(ReadHistory& read, const HistoryOptions
   if (name.empty())
     read.assumed.insert(
         read.assumed.begin(),
-        {"model", fmt::format("the model is {}, guessed from the operations (--model names another)", model->name)});
+        {"model", fmt::format("the model is {}, guessed from the operations", model->name), "--model names another"});
   if (!model->knows(Verb::transfer)) return model;
   if (options.negative_balances) return &checkers::bank_with_overdrafts();
-  read.assumed.push_back({"model", "no balance may be negative (--negative-balances allows it)"});
+  read.assumed.push_back({"model", "no balance may be negative", "--negative-balances allows it"});
   return model;
 }
 

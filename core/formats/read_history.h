@@ -19,8 +19,10 @@ using AnyHistory = std::variant<checkers::History, checkers::TransactionHistory,
 
 /// Something that a verdict relies on and that the history does not state.
 struct HistoryAssumption {
-  std::string_view topic;  ///< for programs: "initial", "model", "order", "columns", "outcomes", "values", "processes"
-  std::string text;        ///< one line, with the option that changes it
+  std::string_view topic;   ///< for programs: "initial", "model", "order", "columns", "outcomes", "values", "processes"
+  std::string text;         ///< one line
+  std::string option = {};  ///< how to state otherwise: "--model names another"
+  std::string with_option() const { return option.empty() ? text : text + " (" + option + ')'; }
 };
 
 /// The same file under another guess. A verdict stands only if every other reading gives it too.

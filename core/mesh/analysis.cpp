@@ -3,8 +3,11 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <cassert>
 #include <tuple>
 
+#include "core/mesh/analysis_rules.h"
+#include "core/mesh/assumptions.h"
 #include "core/mesh/checks.h"
 #include "core/mesh/test_traffic.h"
 #include "core/text/plain_text.h"
@@ -54,7 +57,9 @@ Finding::Finding(std::string code, Level gravity, Origin where, advice::Message 
     : advice::Finding{std::move(code), where.text(), std::move(what), {}, {{}, where.line}, gravity},
       origin(std::move(where)),
       fix(std::move(lines)),
-      demonstration(std::move(shown)) {}
+      demonstration(std::move(shown)) {
+  assert(find_analysis_rule(rule));
+}
 
 bool shadows(const Match& earlier, const Match& later) {
   if (earlier.at_most != Truth::yes || (earlier.port != 0 && earlier.port != later.port) ||
@@ -186,6 +191,11 @@ Analysis analyze(const Mesh& mesh) {
     }
 
   Analysis analysis = std::move(report.analysis);
+  const auto is_unmarked = [&](const Pods& pods) {
+    return report.plane_of(pods) != mesh.data_plane(pods.workload, DataPlane::none);
+  };
+  if (std::any_of(objects.pods.begin(), objects.pods.end(), is_unmarked))
+    analysis.assumed.push_back(assumption("unmarked-have-sidecars"));
   for (const Caveat& caveat : objects.caveats)
     if (caveat.reach != Caveat::Reach::run) analysis.caveats.push_back(caveat);
   for (const Document& document : objects.documents)

@@ -3,6 +3,7 @@
 #include <string>
 #include <vector>
 
+#include "core/base/assumption.h"
 #include "core/mesh/objects.h"
 #include "core/text/finding.h"
 
@@ -30,7 +31,7 @@ struct Demonstration {
 
 using Level = ReportLevel;
 
-/// Its rule is Istio's code, such as IST0101, where there is one. Otherwise it is words: "multiplied-retries".
+/// Its rule is a row of kAnalysisRules.
 struct Finding : advice::Finding {
   Finding(std::string code, Level gravity, Origin where, advice::Message what, std::vector<std::string> lines = {},
           std::optional<Demonstration> shown = {});
@@ -46,6 +47,7 @@ struct Analysis {
   std::vector<Finding> findings;  ///< By level, and then by place.
   std::vector<std::string> not_checked;
   std::vector<Caveat> caveats;
+  std::vector<Assumption> assumed;
   std::size_t checked_objects = 0;  ///< Mesh objects that were understood, and Services with a mesh's annotations.
 };
 

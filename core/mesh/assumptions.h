@@ -3,7 +3,7 @@
 
 #include "core/base/assumption.h"
 
-// What `mesh route` may assume where the files are silent.
+// What `mesh route` and `mesh analyze` may assume where the files are silent.
 namespace netsplit::mesh {
 
 inline constexpr AssumptionKind kAssumptions[] = {
@@ -15,6 +15,7 @@ inline constexpr AssumptionKind kAssumptions[] = {
     {"gateway-port", "The request does not come to port {}, which answers otherwise. Choose with --port."},
     {"first-listener", "Of the listeners {}, the request comes to the first that serves it."},
     {"caller-has-sidecar", "The caller has a sidecar, although no label or annotation in the files asks for one."},
+    {"unmarked-have-sidecars", "Workloads that no label or annotation marks for injection have a sidecar."},
     {"waypoint-exists", "The waypoint {} exists, although it is not in the files."},
     {"caller-without-labels", "The caller has no labels. Some rules are for particular callers: give --caller."},
     {"caller-is-allowed", "The caller is allowed. Give --caller to check mutual TLS and authorization."},

@@ -124,26 +124,6 @@ Expected<std::string> denial_of(std::span<const std::string> typed, std::span<co
   return denied.empty() ? "" : fmt::format("the answer assumes {}, which you deny", fmt::join(denied, " and "));
 }
 
-JsonText assumptions_json(std::span<const Assumption> assumed) {
-  constexpr std::string_view kLevels[] = {"error", "warning", "info"};
-  JsonText json;
-  json.array();
-  for (const Assumption& assumption : assumed) {
-    json.object().put("id", assumption.id());
-    if (!assumption.subject.empty()) json.put("subject", assumption.subject);
-    if (!assumption.place.file.empty()) json.put("file", assumption.place.file);
-    if (assumption.place.line > 0) json.put("line", assumption.place.line);
-    if (assumption.stated) json.put("stated", *assumption.stated);
-    json.put("level", kLevels[static_cast<std::size_t>(assumption.level())])
-        .put("text", assumption.text())
-        .array("arguments");
-    for (const std::string& argument : assumption.arguments) json.put({}, argument);
-    json.end().end();
-  }
-  json.end();
-  return json;
-}
-
 std::string check_choice(std::string_view value, std::span<const std::string_view> choices) {
   if (std::count(choices.begin(), choices.end(), value) > 0) return {};
   return one_line(fmt::format("one of {}", fmt::join(choices, ", ")), 300) + did_you_mean(value, choices);

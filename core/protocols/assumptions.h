@@ -3,10 +3,10 @@
 #include <span>
 
 #include "core/base/assumption.h"
+#include "core/text/assumptions_json.h"
 #include "core/text/input_error.h"
-#include "core/text/json_text.h"
 
-// The tables of assumptions, and how users override their rows. core/cli/assumptions.md is the users' page.
+// The tables of assumptions, and how users override their rows. The manual has the users' page.
 namespace netsplit {
 
 /// The path of errors about overrides.
@@ -37,9 +37,6 @@ std::optional<InputError> unused_override(std::span<const Override> overrides, s
 /// For an answer that needs no run, and assumes only statements of `table`: why the user's denials make it unknown, or nothing.
 Expected<std::string> denial_of(std::span<const std::string> typed, std::span<const AssumptionKind> table,
                                 std::span<const Assumption> assumed);
-
-/// An array of objects with id, level, text and arguments; and subject, file, line and stated, where there are any.
-JsonText assumptions_json(std::span<const Assumption> assumed);
 
 // For AssumptionKind::check.
 std::string check_choice(std::string_view value, std::span<const std::string_view> choices);

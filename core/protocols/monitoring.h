@@ -32,6 +32,7 @@ struct AlertEvent {
   bool repeated = false;    ///< paged: that person had been told already.
   Time at{};                ///< True time. The log sets it, and `node`.
   NodeId node = kNobody;
+  std::string inhibitor = {};  ///< muted: the name of the alert that inhibits it, if any.
   std::string_view name() const { return labels.get("alertname"); }
   void describe(Describer& d) const { d.text("alert", name()); }
   bool operator==(const AlertEvent&) const = default;

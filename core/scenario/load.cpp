@@ -7,9 +7,6 @@
 
 #include "core/base/some_options.h"
 #include "core/base/sort_stably.h"
-#include "core/checkers/level_claims.h"
-#include "core/checkers/store_watch.h"
-#include "core/checkers/transaction_claims.h"
 #include "core/contracts/node_problem.h"
 #include "core/protocols/family.h"
 #include "core/protocols/importer.h"
@@ -18,14 +15,13 @@
 #include "core/scenario/calls.h"
 #include "core/scenario/compare/side_by_side.h"
 #include "core/scenario/conflicts.h"
-#include "core/scenario/fields/lesson_fields.h"
-#include "core/scenario/fields/measure_fields.h"
 #include "core/scenario/fields/name_collector.h"
 #include "core/scenario/fields/scenario_fields.h"
 #include "core/scenario/outline.h"
 #include "core/scenario/scenario.h"
 #include "core/scenario/script_places.h"
 #include "core/scenario/settings.h"
+#include "core/scenario/watch_claims.h"
 #include "core/text/json_edit.h"
 #include "core/text/plain_text.h"
 #include "scenarios_embedded.h"
@@ -74,11 +70,8 @@ class FillIn final : public SomeOptions {
   std::string_view mutation_;
 };
 
-/// Nodes of one role that work together are watched together.
-using Groups = std::map<std::pair<std::string, std::vector<NodeId>>, std::vector<NodeId>>;
-
-Groups build_roles(ScenarioDraft& d, std::vector<Caller>& callers) {
-  Groups groups;
+RoleGroups build_roles(ScenarioDraft& d, std::vector<Caller>& callers) {
+  RoleGroups groups;
   WorldSpec& spec = d.scenario.spec;
   for (std::size_t i = 0; i < d.entries.size(); ++i) {
     ScenarioDraft::Entry& entry = d.entries[i];
@@ -134,9 +127,7 @@ void complete_roles(ScenarioDraft& d) {
     if (!problem) continue;
     std::size_t entry = 0;
     while (d.entries[entry].first + d.entries[entry].count <= index_of(problem->node)) ++entry;
-    // A message that names a line quotes a user's file, in which "#3" is text.
-    const bool names_nodes = !problem->message.starts_with("line ");
-    const std::string message = names_nodes ? with_node_names(problem->message, spec.hosts) : problem->message;
+    const std::string message = problem->quotes_file ? problem->message : with_node_names(problem->message, spec.hosts);
     refuse(d.context.role_options[entry].path + '/' + problem->path, one_line(message, kLongestMessage));
   }
 }
@@ -173,7 +164,7 @@ std::vector<std::size_t> check_roles(const ScenarioDraft& d) {
 }
 
 /// They stand there and do nothing; nothing is claimed of them.
-void let_idle(ScenarioDraft& d, const std::vector<std::size_t>& entries, Groups& groups) {
+void let_idle(ScenarioDraft& d, const std::vector<std::size_t>& entries, RoleGroups& groups) {
   for (const std::size_t i : entries)
     for (std::size_t host = d.entries[i].first; host < d.entries[i].first + d.entries[i].count; ++host) {
       d.scenario.spec.roles[host] = Role::of(Idle{});
@@ -197,133 +188,6 @@ void check_mutation(const Scenario& s) {
                                   did_you_mean(s.mutation, names)));
 }
 
-/// A deadline. What is due at the very end of the run is judged right before it, since nothing happens after it.
-Time judged_by(const Scenario& s, Time deadline, const std::string& path) {
-  if (deadline > s.until)
-    refuse(path, fmt::format("found {}, expected a moment no later than the end of the run, {}",
-                             in_quotes(format_duration(deadline)), format_duration(s.until)));
-  return std::min(deadline, s.until - Duration{1});
-}
-
-/// Each group of nodes that can be expected to bring it about is watched for it.
-void watch_for(Scenario& s, const Scenario::Expectations::Eventually& expected, const std::string& path,
-               const Groups& groups) {
-  std::vector<std::string_view> known;
-  const std::size_t before = s.spec.monitors.size();
-  const Time by = judged_by(s, expected.by, path + "/by");
-  for (const auto& [key, members] : groups)
-    for (const AimEntry& aim : find_role(key.first)->aims) {
-      known.push_back(aim.claim->name);
-      if (aim.claim->name == expected.claim)
-        s.spec.monitors.push_back(aim.watch(members, std::min(expected.from, by), by));
-    }
-  if (s.spec.monitors.size() == before)
-    refuse(path + "/claim", fmt::format("found {}, expected a claim that the nodes of this scenario can fulfil: {}",
-                                        in_quotes(expected.claim), fmt::join(known, ", ")));
-}
-
-std::vector<std::string_view> watched_claims(const Scenario& s) {
-  std::vector<std::string_view> claims;
-  for (const Monitor& m : s.spec.monitors)
-    for (const Label* claim : m.claims()) claims.push_back(claim->name);
-  return claims;
-}
-
-void watch_objectives(Scenario& s) {
-  for (std::size_t i = 0; i < s.expected.objectives.size(); ++i) {
-    Objective objective = s.expected.objectives[i];
-    const std::string path = path_to("/expect/objectives", i);
-    const std::vector<std::string_view> claims = watched_claims(s);
-    if (std::find(claims.begin(), claims.end(), objective.claim) != claims.end())
-      refuse(path + "/name",
-             fmt::format("found {}, expected a name that no other claim has", in_quotes(objective.claim)));
-    std::optional<Time>& at = objective.measure.to;
-    at = judged_by(s, at.value_or(s.until), path);
-    s.spec.monitors.push_back(watch_objective(std::move(objective), s.spec.hosts));
-  }
-}
-
-bool has_database(const Scenario& s) {
-  return std::any_of(s.spec.hosts.begin(), s.spec.hosts.end(), [](const HostSpec& host) {
-    const RoleEntry* role = find_role(host.role_name);
-    return role && (role->contract == database::kContract || role->asks == database::kContract);
-  });
-}
-
-std::vector<std::string_view> measurable_claims(const Scenario& s) {
-  std::vector<std::string_view> claims = watched_claims(s);
-  if (has_database(s))
-    for (const checkers::IsolationClaim& claim : checkers::kIsolationClaims) claims.push_back(claim.name);
-  return claims;
-}
-
-void check_expected_claims(const Scenario& s) {
-  std::vector<std::string_view> claims = measurable_claims(s);
-  for (const checkers::Level level : checkers::levels()) claims.push_back(checkers::claim_of(level));
-  const auto check = [&](const std::vector<std::string>& expected, std::string_view path) {
-    for (std::size_t i = 0; i < expected.size(); ++i)
-      if (std::find(claims.begin(), claims.end(), expected[i]) == claims.end())
-        refuse(path_to(std::string(path), i), fmt::format("found {}, expected one of {}{}", in_quotes(expected[i]),
-                                                          fmt::join(claims, ", "), did_you_mean(expected[i], claims)));
-  };
-  check(s.expected.holds, "/expect/holds");
-  check(s.expected.broken, "/expect/broken");
-  for (std::size_t i = 0; i < s.expected.holds.size(); ++i)
-    if (s.expected.breaks(s.expected.holds[i]))
-      refuse(path_to("/expect/holds", i),
-             fmt::format("found {}, which is listed under \"broken\" too, expected it in one of the two lists",
-                         in_quotes(s.expected.holds[i])));
-}
-
-bool is_told(const NamedMeasure& measure, const Scenario& s) {
-  if (!s.lesson) return false;
-  const std::vector<TellingText> texts = telling_texts(*s.lesson);
-  return std::any_of(texts.begin(), texts.end(), [&](const TellingText& t) { return names(t.text, measure.name); });
-}
-
-void check_measures(const Scenario& s) {
-  const std::vector<std::string_view> claims = measurable_claims(s);
-  for (std::size_t i = 0; i < s.measures.size(); ++i) {
-    const NamedMeasure& named = s.measures[i];
-    if (auto error = check_measure(named.measure, path_to("/measures", i), claims)) throw Refusal{std::move(*error)};
-    if (unit_of(named.measure) == Amount::Unit::word && !is_told(named, s))
-      refuse(path_to("/measures", i),
-             "found a measure that gives a word, expected one that gives a number or a duration");
-  }
-}
-
-/// What stands in braces in a lesson's text is a measure of the scenario.
-void check_named_measures(const Scenario& s) {
-  std::vector<std::string_view> names;
-  for (const NamedMeasure& m : s.measures) names.push_back(m.name);
-  for (const TellingText& told : telling_texts(*s.lesson))
-    for (const TextPart& part : parts_of(told.text))
-      if (part.names_measure && std::find(names.begin(), names.end(), part.text) == names.end())
-        refuse("/lesson" + told.path,
-               fmt::format("found {} in braces, expected the name of one of the scenario's measures{}",
-                           in_quotes(part.text), did_you_mean(part.text, names)));
-}
-
-void check_lesson(const Scenario& s) {
-  if (!s.lesson) return;
-  check_named_measures(s);
-  const std::vector<std::string_view> claims = measurable_claims(s);
-  std::vector<std::string_view> scenarios;
-  for (const EmbeddedScenario& embedded : embedded_scenarios()) scenarios.push_back(embedded.name);
-  if (auto error = check_lesson(*s.lesson, s.until, claims, scenarios)) throw Refusal{std::move(*error)};
-}
-
-/// What no node promises at its settings is not said to hold, unless the scenario asks for it by name.
-void leave_out_unmade(Scenario& s, Monitor& monitor, std::span<const NodeId> members) {
-  for (const Label* claim : monitor.claims()) {
-    const auto makes = [&](NodeId id) { return monitor.makes(*claim, s.spec.roles[index_of(id)]); };
-    const auto& asked = s.expected.holds;
-    if (std::none_of(members.begin(), members.end(), makes) &&
-        std::find(asked.begin(), asked.end(), claim->name) == asked.end())
-      monitor.leave_out(*claim);
-  }
-}
-
 void collect_caveats(Scenario& s) {
   for (const Importer* importer : importers()) {
     // Most scenarios hold no imported file, and are not parsed again for it.
@@ -339,20 +203,10 @@ Scenario finish(ScenarioDraft d, const LoadOptions& options) {
   if (options.mutation) s.mutation = *options.mutation;
   check_mutation(s);
   std::vector<Caller> callers;
-  Groups groups = build_roles(d, callers);
+  RoleGroups groups = build_roles(d, callers);
   complete_roles(d);
   let_idle(d, check_roles(d), groups);
-  for (const auto& [key, members] : groups)
-    for (Monitor& m : find_role(key.first)->monitors(members)) {
-      leave_out_unmade(s, m, members);
-      s.spec.monitors.push_back(std::move(m));
-    }
-  for (std::size_t i = 0; i < s.expected.eventually.size(); ++i)
-    watch_for(s, s.expected.eventually[i], path_to("/expect/eventually", i), groups);
-  watch_objectives(s);
-  check_expected_claims(s);
-  check_measures(s);
-  check_lesson(s);
+  watch_claims(s, groups);
   sort_stably(s.spec.script, [](const ScriptedCommand& a, const ScriptedCommand& b) { return a.at < b.at; });
   s.spec.seed = s.seed;
   s.conflicts = conflicts_of(s.spec, callers);

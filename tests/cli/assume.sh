@@ -48,7 +48,8 @@ question() {
   ids="$(sed -n 's/.* \[\([a-z-]*\)\]$/\1/p' "$work/out")"
   [ -n "$ids" ] || fail "no assumption in the answer to $*"
   for id in $ids; do
-    status "$plain" "$NETSPLIT" "$@" --assume "$id=yes"
+    status "$plain" "$NETSPLIT" "$@" --assume "$id=yes" --format json
+    says out "\"$id\""
     for format in text json; do
       status 3 "$NETSPLIT" "$@" --assume "$id=no" --format "$format"
       says out "$id, which you deny"
@@ -64,6 +65,10 @@ question 1 aws may arn:aws:iam::111111111111:user/a s3:PutObject arn:aws:s3:::lo
 question 3 aws who s3:GetObject arn:aws:s3:::logs/a --resource-policy "$work/public.json"
 question 0 aws reach --from-group AppGroup PublicA Database --port 5432 --input tests/fuzz/corpus/aws_network/shop.yaml
 question 0 mesh route tests/fuzz/corpus/mesh/istio.yaml --host cart
+echo '{"apiVersion": "security.istio.io/v1", "kind": "PeerAuthentication", "metadata": {"name": "a"}, "spec": {"mtls": {"mode": "STRICT"}}}' >"$work/strict.json"
+question 0 mesh analyze "$shop" "$work/strict.json"
+status 2 "$NETSPLIT" check tests/histories/samples/register_starts_at_zero.edn --assume initial=0
+says err "; --initial"
 question 0 check tests/histories/samples/register_starts_at_zero.edn --initial 0
 question 1 check tests/histories/samples/lost_update_of_preloaded_row.edn --initial x=7
 

@@ -4,6 +4,7 @@
 
 #include <algorithm>
 
+#include "core/text/assumptions_json.h"
 #include "core/text/json_text.h"
 #include "core/text/plain_text.h"
 
@@ -135,6 +136,10 @@ std::string may_json(const MayAnswer& answer) {
   put_decision(json.object(), answer.decisive());
   put_doubts(json, answer.allowed);
   put_texts(json, "assumed", all_assumptions(answer, &Assumption::text));
+  std::vector<Assumption> distinct;
+  for (const Evaluation& evaluation : answer.evaluations)
+    for (const Assumption& each : assumed(evaluation.not_given, evaluation.assumptions)) assume_once(distinct, each);
+  json.put("assumptions", assumptions_json(distinct));
   json.break_line().array("requests");
   for (const Evaluation& evaluation : answer.evaluations) {
     json.object()
@@ -185,7 +190,9 @@ std::string who_json(const WhoAnswer& answer) {
   }
   json.end();
   put_texts(json, "gaps", answer.gaps);
-  put_texts(json, "assumed", assumption_texts(assumed(answer.not_given, answer.assumptions)));
+  const auto all = assumed(answer.not_given, answer.assumptions);
+  put_texts(json, "assumed", assumption_texts(all));
+  json.put("assumptions", assumptions_json(all));
   json.end();
   return std::move(json).take() + '\n';
 }

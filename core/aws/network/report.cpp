@@ -3,6 +3,7 @@
 #include <fmt/format.h>
 
 #include "core/aws/network/node.h"
+#include "core/text/assumptions_json.h"
 #include "core/text/json_text.h"
 #include "core/text/plain_text.h"
 
@@ -130,6 +131,7 @@ std::string answer_json(const Question& question, const Answer& answer) {
     for (const std::string& line : *lines) json.put({}, line);
     json.end();
   }
+  json.put("assumptions", assumptions_json(answer.assumed));
   for (const auto& [name, hops] :
        {std::pair("request", &answer.path.request), std::pair("reply", &answer.path.reply)}) {
     json.array(name);

@@ -38,7 +38,7 @@ std::string operation_counts(const PreparedHistory& history) {
 std::string CheckTask::assumptions() const {
   std::string text;
   for (const HistoryAssumption& assumed : read.assumed)
-    text += fmt::format("assumed: {} [{}]\n", one_line(assumed.text, 600), assumed.topic);
+    text += fmt::format("assumed: {} [{}]\n", one_line(assumed.with_option(), 600), assumed.topic);
   if (history.failed_cas == 0) return text;
   const bool one = history.failed_cas == 1;
   const std::string failed = count_with_noun(history.failed_cas, "failed compare-and-set");
@@ -57,7 +57,7 @@ JsonText& CheckTask::begin_answer(JsonText& json) const {
 void CheckTask::put_assumptions(JsonText& json) const {
   json.array("assumptions");
   for (const HistoryAssumption& assumed : read.assumed)
-    json.object().put("topic", assumed.topic).put("text", assumed.text).end();
+    json.object().put("topic", assumed.topic).put("text", assumed.with_option()).end();
   json.end();
   if (history.failed_cas == 0) return;
   json.put("failed_cas", history.failed_cas)
@@ -90,7 +90,13 @@ std::optional<InputError> apply_denials(const std::vector<std::string>& typed, R
   for (const HistoryAssumption& each : read.assumed)
     assumed.push_back(make_assumption(kHistoryTopics, each.topic, {each.text}));
   const auto denial = denial_of(typed, kHistoryTopics, assumed);
-  if (const auto* error = std::get_if<InputError>(&denial)) return *error;
+  if (const auto* error = std::get_if<InputError>(&denial)) {
+    for (const HistoryAssumption& each : read.assumed)
+      for (const std::string& given : typed)
+        if (!each.option.empty() && given.substr(0, given.find('=')) == each.topic)
+          return InputError{error->path, error->message + "; " + each.option};
+    return *error;
+  }
   if (read.not_understood.empty()) read.not_understood = std::get<std::string>(denial);
   return std::nullopt;
 }

@@ -19,6 +19,7 @@ void add_mesh_input(CLI::App& command, MeshRequest& request) {
   command.add_option("--product", request.product, "The mesh; the files decide when it isn't given")
       ->check(CLI::IsMember({"istio", "linkerd"}));
   add_format(command, request.format);
+  add_assume(command, request.assumptions);
 }
 
 /// False, and said, when a file cannot be read.
@@ -80,7 +81,6 @@ void describe_mesh(CLI::App& app, MeshRequest& request) {
   add_number<std::int64_t>(*route, "--backend-failures", request.backend_failures,
                            "... only so many times, and then with 200", 0, 1'000'000)
       ->needs(status);
-  add_assume(*route, request.assumptions);
   route->footer("Exit status: 0 answered, whatever the request gets; 2 bad input; 3 cannot tell.");
   auto* analyze = mesh->add_subcommand("analyze", "Find rules without effect, and retries and timeouts that do harm");
   add_mesh_input(*analyze, request);

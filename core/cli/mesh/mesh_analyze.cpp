@@ -5,6 +5,7 @@
 #include "core/cli/program.h"
 #include "core/formats/mesh_demonstration.h"
 #include "core/link/link.h"
+#include "core/mesh/assumptions.h"
 #include "core/protocols/importer.h"
 #include "core/protocols/review.h"
 
@@ -43,6 +44,7 @@ void say_analysis(const MeshFiles& files, const mesh::Analysis& analysis, int st
   }
   for (const std::string& line : advice::summary_lines(advice_on(files))) say("advice: {}\n", line);
   for (const mesh::Caveat& caveat : analysis.caveats) say("not understood: {}\n", files.describe(caveat));
+  for (const Assumption& each : analysis.assumed) say("assumed: {}\n", each.line());
   for (const std::string& what : analysis.not_checked) say("not checked: {}\n", what);
   if (analysis.checked_objects == 0 && status == kUndecided)
     return say("Cannot tell: the files have no objects of {} or the Gateway API that can be checked.\n",
@@ -79,6 +81,7 @@ std::string analysis_json(const MeshFiles& files, const mesh::Analysis& analysis
   for (const advice::Finding& finding : advice_on(files)) advice::put_finding(json, finding);
   files.put_caveats(json.end(), analysis.caveats);
   put_texts(json, "not_checked", analysis.not_checked);
+  json.put("assumptions", assumptions_json(analysis.assumed));
   put_texts(json, "ignored", files.mesh.ignored());
   return std::move(json.end()).take() + '\n';
 }
@@ -88,7 +91,10 @@ std::string analysis_json(const MeshFiles& files, const mesh::Analysis& analysis
 int mesh_analyze(const MeshRequest& request) {
   const auto files = read_mesh_files(request, {.lists_refusals = true});
   if (!files) return kBadInput;
-  const mesh::Analysis analysis = mesh::analyze(files->mesh);
+  mesh::Analysis analysis = mesh::analyze(files->mesh);
+  const auto denial = denial_of(request.assumptions, mesh::kAssumptions, analysis.assumed);
+  if (const auto* error = std::get_if<InputError>(&denial)) return bad_input("netsplit", *error);
+  if (const auto& why = std::get<std::string>(denial); !why.empty()) analysis.caveats.push_back({{}, why});
   const bool has_problems = !analysis.findings.empty() && analysis.findings[0].level != mesh::Level::info;
   const bool is_unknown = analysis.checked_objects == 0 || !analysis.caveats.empty();
   const int status = exit_status(has_problems ? search::Status::violated

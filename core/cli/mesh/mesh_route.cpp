@@ -276,6 +276,7 @@ std::string explanation_json(const MeshFiles& files, const mesh::Explanation& an
   json.end().array("backends");
   for (const mesh::Destination& to : answer.destinations) put_destination(json, files, answer, to);
   put_texts(json.end(), "assumed", assumption_texts(answer.assumed));
+  json.put("assumptions", assumptions_json(answer.assumed));
   files.put_caveats(json, answer.caveats);
   return std::move(json.end()).take() + '\n';
 }

@@ -108,7 +108,10 @@ bool Server::is_muted(const promql::Labels& labels, Outbox& out) {
                               : why_nobody_is_paged(config, labels);
   Alert& alert = alerts.at(labels);
   if (alert.ends > now && !why.empty() && why != alert.muted) {
-    out.emit(AlertEvent{AlertEvent::Kind::muted, labels, why});
+    out.emit(AlertEvent{.kind = AlertEvent::Kind::muted,
+                        .labels = labels,
+                        .detail = why,
+                        .inhibitor = std::string(inhibitor ? inhibitor->get("alertname") : "")});
     if (inhibitor || silence) out.note(inhibitor ? kInhibitedNote : kSilencedNote);
   }
   alert.muted = std::move(why);

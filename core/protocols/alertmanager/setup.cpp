@@ -129,9 +129,10 @@ std::optional<NodeProblem> complete_servers(std::span<Role> roles, std::span<con
     ServerConfig& config = server.config;
     auto problem = config.file.empty() ? route_by_options(config) : route_by_file(config);
     if (!problem) problem = read_silences(config);
+    const bool quotes_file = problem.has_value();
     if (!problem) problem = check_members(config, node_id(i), roles);
     if (!problem) problem = assign_pagers(config, roles);
-    if (problem) return NodeProblem{node_id(i), problem->path, problem->message};
+    if (problem) return NodeProblem{node_id(i), problem->path, problem->message, quotes_file};
     roles[i] = Role::of(std::move(server));
   }
   return check_receivers_of_pagers(roles);

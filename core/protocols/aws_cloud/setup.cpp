@@ -265,7 +265,7 @@ std::optional<NodeProblem> complete_cloud(std::span<Role> roles, std::span<const
       give_setup<Ec2ControlPlane>(role, setup);
     }
   } catch (const Refusal& refusal) {
-    return NodeProblem{node, refusal.error.path, refusal.error.message};
+    return NodeProblem{node, refusal.error.path, refusal.error.message, refusal.error.path.starts_with("aws")};
   }
   return std::nullopt;
 }

@@ -186,7 +186,8 @@ std::optional<NodeProblem> complete_servers(std::span<Role> roles, std::span<con
     if (!known) continue;
     Server server = *known;
     if (auto problem = complete(server.config, roles, hosts))
-      return NodeProblem{node_id(i), std::move(problem->path), std::move(problem->message)};
+      return NodeProblem{node_id(i), problem->path, problem->message,
+                         problem->path == "rules" || problem->path == "dashboard"};
     if (library && *library != server.config.setup->library)
       return NodeProblem{node_id(i), "conventions",
                          "found other `conventions`, `buckets`, `native_histograms` or `user_labels` than an earlier "

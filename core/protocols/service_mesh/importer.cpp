@@ -8,6 +8,7 @@
 #include <set>
 
 #include "core/mesh/analysis.h"
+#include "core/mesh/analysis_rules.h"
 #include "core/mesh/documents.h"
 #include "core/mesh/objects.h"
 #include "core/protocols/service_mesh/control_plane.h"
@@ -181,15 +182,14 @@ void note_taken(std::span<const std::string> files, Imported& into) {
 
 /// What `mesh analyze` warns of, by code and object. Test requests cannot show all of it: they come from callers that are allowed.
 std::map<std::string, std::string> warnings_of(const mesh::Mesh& mesh) {
-  // A deprecated field, subsets that a gateway does not use, and a subset without pods, which fails the run if a route uses it.
-  constexpr std::string_view kHarmless = "IST0002 IST0140 IST0173";
   std::map<std::string, std::string> warnings;
   const mesh::Analysis analysis = mesh::analyze(mesh);
   for (const mesh::Caveat& caveat : analysis.caveats)
     if (std::find(mesh.caveats().begin(), mesh.caveats().end(), caveat.sentence()) == mesh.caveats().end())
       warnings.emplace(caveat.origin.text(), one_line(caveat.sentence(), kLongestLine));
   for (const mesh::Finding& finding : analysis.findings)
-    if (finding.level != mesh::Level::info && !finding.demonstration && !is_one_of(finding.rule, kHarmless))
+    if (finding.level != mesh::Level::info && !finding.demonstration &&
+        mesh::find_analysis_rule(finding.rule)->may_escape_a_run)
       warnings.emplace(finding.rule + finding.origin.text(),
                        one_line(fmt::format("{}: {}", finding.origin.text(), finding.text()), kLongestLine));
   return warnings;

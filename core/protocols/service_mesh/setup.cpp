@@ -77,7 +77,7 @@ class SetupBuilder {
       auto read = mesh::Mesh::read(config_.texts_with(applied), config_.product);
       if (const auto* bad = std::get_if<mesh::ReadError>(&read))
         return NodeProblem{self_, bad->file == 0 ? "mesh" : "files/" + std::to_string(file - 1) + "/mesh",
-                           bad->error.path.empty() ? bad->error.message : bad->error.line()};
+                           bad->error.path.empty() ? bad->error.message : bad->error.line(), true};
       setup.mesh = std::get<mesh::Mesh>(std::move(read));
     }
     return std::nullopt;

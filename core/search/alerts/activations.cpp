@@ -51,6 +51,7 @@ std::vector<Activation> activations_of(std::span<const AlertEvent> events) {
         if (!track.fired) break;
         all[*track.fired].muted = true;
         all[*track.fired].muted_because = event.detail;
+        all[*track.fired].inhibitor = event.inhibitor;
         break;
       case AlertEvent::Kind::paged:
         if (event.repeated) break;

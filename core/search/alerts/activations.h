@@ -19,6 +19,7 @@ struct Activation {
   bool lost = false;  ///< It did not end: its store forgot it in a restart, and began anew at `inactive`.
   bool muted = false;
   std::string muted_because = {};
+  std::string inhibitor = {};
 
   std::string_view name() const { return labels.get("alertname"); }
 };

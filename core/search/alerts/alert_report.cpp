@@ -45,7 +45,7 @@ class AlertJudge {
       for (Attributed& a : alerts_) attribute_early_warning(a);
     for (Attributed& a : alerts_)
       if (a.outage != kNoOutage && is_listed(scope_.noisy, *a.alert, &outages_[a.outage].timeline))
-        a.doubt = Doubt::noise;
+        a.caveat = Caveat::noise;
     for (std::size_t i = 0; i < outages_.size() && outages_[i].timeline.began <= scope_.end; ++i)
       report_.outages.push_back(judge_outage(i));
     add_false_pages();
@@ -58,14 +58,14 @@ class AlertJudge {
 
   /// An activation, and what it says about the outages.
   struct Attributed {
-    enum class Doubt : std::uint8_t { none, from_the_start, without_clients, other_labels, coincidence, noise };
+    enum class Caveat : std::uint8_t { none, from_the_start, without_clients, other_labels, coincidence, noise };
     const Activation* alert = nullptr;
     const RuleSurvey::Entry* rule = nullptr;
     std::size_t outage = kNoOutage;
-    Doubt doubt = Doubt::none;
+    Caveat caveat = Caveat::none;
     bool is_early = false;  ///< It became active before its outage began.
   };
-  using Doubt = Attributed::Doubt;
+  using Caveat = Attributed::Caveat;
 
   Duration patience() const { return survey_.delay() + std::max(survey_.reach(), kLeastPatience); }
   Duration pending_for(const Attributed& a) const { return a.rule ? bounded(a.rule->rule->pending_for) : kLongest; }
@@ -100,7 +100,7 @@ class AlertJudge {
           alert.inactive > later->timeline.began && !survey_.follows_change(alert, 2 * survey_.interval()) &&
           !(a.rule && now_ > later->timeline.ended + patience())) {
         a.outage = 0;
-        a.doubt = Doubt::from_the_start;
+        a.caveat = Caveat::from_the_start;
       }
       return a;
     }
@@ -117,11 +117,11 @@ class AlertJudge {
       // It has outlasted every window that could hold the outage. That proves nothing about a monitor, which keeps its
       // status when its data ends.
       if (a.rule && now_ > outage.ended + patience() + bounded(a.rule->rule->keep_firing_for)) return a;
-      a.doubt = Doubt::from_the_start;
+      a.caveat = Caveat::from_the_start;
     }
     const bool reads_rates = !a.rule || a.rule->reach > Duration{};
     if (reads_rates && std::min({alert.firing, alert.inactive, now_}) > scope_.clients_stop + survey_.delay())
-      a.doubt = Doubt::without_clients;
+      a.caveat = Caveat::without_clients;
     a.outage = static_cast<std::size_t>(own - outages_.begin());
     return a;
   }
@@ -154,7 +154,7 @@ class AlertJudge {
   }
 
   void doubt_cause(Attributed& a) const {
-    if (a.outage == kNoOutage || a.doubt != Doubt::none || a.alert->paged == kForever) return;
+    if (a.outage == kNoOutage || a.caveat != Caveat::none || a.alert->paged == kForever) return;
     const OutageTimeline& outage = outages_[a.outage].timeline;
     const auto fired_before = [&](const Attributed& other) {
       const Activation& earlier = *other.alert;
@@ -165,10 +165,10 @@ class AlertJudge {
              earlier.labels != a.alert->labels && continues(a, earlier);
     };
     if (std::any_of(alerts_.begin(), alerts_.end(), fired_before))
-      a.doubt = Doubt::other_labels;
+      a.caveat = Caveat::other_labels;
     else if (std::count(scope_.without_control.begin(), scope_.without_control.end(), outage.began) > 0 &&
              !is_tied_to(a, outage))
-      a.doubt = Doubt::coincidence;
+      a.caveat = Caveat::coincidence;
   }
 
   /// A rule on a disk or on memory sees the cause before users feel it.
@@ -211,7 +211,7 @@ class AlertJudge {
     const auto rank = [&](const Attributed& a) {
       const Activation& alert = *a.alert;
       const Duration waited = std::min(alert.inactive, now_) - alert.pending;
-      const Time surely_paged = a.doubt == Doubt::none ? alert.paged : kForever;
+      const Time surely_paged = a.caveat == Caveat::none ? alert.paged : kForever;
       return std::tuple(a.is_early ? kForever : surely_paged, surely_paged, alert.paged, alert.firing,
                         !may_still_page(a), pending_for(a) - waited);
     };
@@ -238,14 +238,14 @@ class AlertJudge {
       }
     }
     for (const Attributed& a : alerts_)
-      if (a.outage == index && &a != best && a.doubt == Doubt::none && a.alert->paged != kForever)
+      if (a.outage == index && &a != best && a.caveat == Caveat::none && a.alert->paged != kForever)
         outage.other_pages.push_back(
             {promql::to_string(a.alert->labels), a.alert->pending, a.alert->firing, a.alert->paged});
     outage.scraped =
         first_scrape(outage, best ? world_.find(best->alert->labels.get("instance")) : kNobody, outages_[index].node);
     if (!outages_[index].has_beginning)
       outage.reason = "an objective is judged over the whole run, so there is no moment from which a page was due";
-    else if (best && best->doubt == Doubt::none && outage.paged != kForever)
+    else if (best && best->caveat == Caveat::none && outage.paged != kForever)
       outage.verdict = OutageVerdict::paged;
     else if (!report_.can_judge)
       outage.reason = report_.rules == 0 ? "there is no alerting rule" : "no rule could be judged";
@@ -277,46 +277,46 @@ class AlertJudge {
   void judge_unpaged(std::size_t index, const Attributed* best, OutageTimeline& outage) const {
     const bool ongoing = outage.ended == kForever;
     outage.open = now_ < (ongoing ? outage.began + patience() : outage.ended + survey_.delay());
-    std::string doubt;
+    std::string caveat;
     if (scope_.clients_stop != kForever && outage.ended + survey_.interval() >= scope_.clients_stop &&
         outage.began <= scope_.clients_stop && (!ongoing || survey_.reads_rates()))
-      doubt =
+      caveat =
           fmt::format("the clients stopped at {}, before the outage was over", health_time_text(scope_.clients_stop));
     if (best && best->alert->firing != kForever && !best->alert->muted)
       if (const std::string wait = wait_behind_unjudged(best->alert->inactive); !wait.empty())
-        doubt = fmt::format("{} fired, but {}", best->alert->name(), wait);
+        caveat = fmt::format("{} fired, but {}", best->alert->name(), wait);
     for (const Attributed& a : alerts_) {
       const Activation& alert = *a.alert;
       if (a.outage < index && alert.paged != kForever && alert.inactive > outage.began)
-        doubt =
+        caveat =
             fmt::format("{} was still active from an earlier outage, so this one brought no new page", alert.name());
       if (may_have_paged_for(a, outage))
-        doubt = fmt::format("{} paged, but was also active outside this outage", alert.name());
-      if (best && a.rule && a.rule->lacks_input && best->alert->muted_because.ends_with(in_quotes(alert.name())))
-        doubt = fmt::format("{} was inhibited by {}, which fires only because the run lacks its metrics",
-                            best->alert->name(), alert.name());
+        caveat = fmt::format("{} paged, but was also active outside this outage", alert.name());
+      if (best && a.rule && a.rule->lacks_input && best->alert->inhibitor == alert.name())
+        caveat = fmt::format("{} was inhibited by {}, which fires only because the run lacks its metrics",
+                             best->alert->name(), alert.name());
       if (a.outage != index) continue;
-      outage.open = outage.open || may_still_page(a) || (a.rule && a.doubt == Doubt::from_the_start && !ongoing);
-      if (a.doubt == Doubt::without_clients)
-        doubt = fmt::format("the clients stopped at {}, before {} could fire on their requests",
-                            health_time_text(scope_.clients_stop), alert.name());
-      else if (a.doubt == Doubt::other_labels)
-        doubt =
+      outage.open = outage.open || may_still_page(a) || (a.rule && a.caveat == Caveat::from_the_start && !ongoing);
+      if (a.caveat == Caveat::without_clients)
+        caveat = fmt::format("the clients stopped at {}, before {} could fire on their requests",
+                             health_time_text(scope_.clients_stop), alert.name());
+      else if (a.caveat == Caveat::other_labels)
+        caveat =
             fmt::format("{} paged, but it fired before the outage too, and only its labels have changed", alert.name());
-      else if (a.doubt == Doubt::noise)
-        doubt = fmt::format("{} paged, but it also pages during that time in a run without any fault", alert.name());
-      else if (a.doubt == Doubt::coincidence)
-        doubt = fmt::format(
+      else if (a.caveat == Caveat::noise)
+        caveat = fmt::format("{} paged, but it also pages during that time in a run without any fault", alert.name());
+      else if (a.caveat == Caveat::coincidence)
+        caveat = fmt::format(
             "{} paged, but no control run is without the outage, so it may fire whatever happens; "
             "let a fault begin the outage",
             alert.name());
-      else if (a.doubt == Doubt::from_the_start && alert.paged != kForever)
-        doubt = fmt::format(
+      else if (a.caveat == Caveat::from_the_start && alert.paged != kForever)
+        caveat = fmt::format(
             "{} became active soon after the start, so it may fire whatever happens; let the outage begin later",
             alert.name());
     }
-    if (!doubt.empty()) {
-      outage.reason = std::move(doubt);
+    if (!caveat.empty()) {
+      outage.reason = std::move(caveat);
       return;
     }
     outage.reason = failure_of_rule(outage);

@@ -59,12 +59,12 @@ void add_clients(const HealthPeriod& period, OutageTimeline& outage) {
 }
 
 /// Without clients, one fault often takes several workloads down, and none of them is the main one.
-void name_other_subjects(const RunHealth& health, OutageTimeline& outage) {
+void name_other_subjects(const RunHealth& health, std::string_view named_first, OutageTimeline& outage) {
   constexpr std::size_t kMostNamed = 4;
   std::vector<std::string_view> others;
   for (const HealthPeriod& period : health.periods)
     if (period.alarm && period.severity == Severity::down && period.from >= outage.began &&
-        period.from <= outage.ended && outage.symptom.find(period.subject) == std::string::npos &&
+        period.from <= outage.ended && period.subject != named_first &&
         std::count(others.begin(), others.end(), period.subject) == 0)
       others.push_back(period.subject);
   if (others.empty()) return;
@@ -94,7 +94,10 @@ std::vector<Outage> merged(const std::vector<HealthPeriod>& alarms) {
     }
     OutageTimeline& outage = outages.back().timeline;
     outage.ended = std::max(outage.ended, end);
-    if (period.severity > worst) outage.symptom = period.symptom;
+    if (period.severity > worst) {
+      outage.symptom = period.symptom;
+      outages.back().subject = period.subject;
+    }
     if (period.ongoing && (outage.lasting.empty() || period.severity > worst)) outage.lasting = period.symptom;
     worst = std::max(worst, period.severity);
     outage.extent = std::max(outage.extent, extent_of(period));
@@ -129,7 +132,7 @@ std::vector<Outage> outages_of(const World& world, const RunHealth& health) {
   for (Outage& outage : merged(between)) outages.push_back(std::move(outage));
   sort_stably(outages, [](const Outage& a, const Outage& b) { return a.timeline.began < b.timeline.began; });
   for (Outage& outage : outages)
-    if (outage.timeline.clients.empty()) name_other_subjects(health, outage.timeline);
+    if (outage.timeline.clients.empty()) name_other_subjects(health, outage.subject, outage.timeline);
   if (objective && outages.empty()) {
     Outage& outage = outages.emplace_back();
     outage.has_beginning = false;

@@ -142,8 +142,10 @@ struct DrillSearch::Pass {
   Round round;
   Survey survey;
   bool over = false;
-  std::vector<std::string> unknown() const {
-    std::vector<std::string> all = plan.unknown;
+  std::vector<Unknown> unknown() const {
+    std::vector<Unknown> all;
+    all.reserve(plan.unknown.size() + survey.unknown().size());
+    for (const std::string& clause : plan.unknown) all.push_back({clause});
     all.insert(all.end(), survey.unknown().begin(), survey.unknown().end());
     return all;
   }
@@ -195,7 +197,7 @@ void DrillSearch::take(RunResult result) {
   else if (stage_ == Stage::cures)
     cures_->take(task, result);
   else
-    pages_.push_back(result.unknown.empty() ? std::move(result.page) : "not known: " + result.unknown.front());
+    pages_.push_back(result.unknown.empty() ? std::move(result.page) : "not known: " + result.unknown.front().clause);
   while (round() && taken_ == round()->tasks.size()) end_round();
 }
 
@@ -242,16 +244,18 @@ const Row* DrillSearch::withdrawn_row(const Finding& finding) const {
 
 /// Something that is unknown only with the patches, and so may hide the harm of this finding; empty if there is none.
 std::string DrillSearch::new_unknown(const Finding& finding, const Pass& last) const {
-  const std::vector<std::string> before = passes_[0]->unknown();
+  const std::vector<Unknown> before = passes_[0]->unknown();
   const std::vector<Finding>& all = passes_[0]->findings;
-  for (const std::string& clause : last.unknown()) {
-    const auto is_same = [&](const std::string& other) { return without_digits(other) == without_digits(clause); };
+  for (const Unknown& unknown : last.unknown()) {
+    const auto is_same = [&](const Unknown& other) {
+      return without_digits(other.clause) == without_digits(unknown.clause);
+    };
     const auto is_named = [&](const Finding& f) {
-      return !f.weakness.victim.empty() && clause.find(f.weakness.victim) != std::string::npos;
+      return !unknown.subject.empty() && f.weakness.victim == unknown.subject;
     };
     if (std::none_of(before.begin(), before.end(), is_same) &&
         (is_named(finding) || std::none_of(all.begin(), all.end(), is_named)))
-      return clause;
+      return unknown.clause;
   }
   return {};
 }
@@ -347,11 +351,11 @@ Report DrillSearch::report() const {
                 .input = {file_findings_, first.plan.assumptions},
                 .notes = first.plan.notes,
                 .caveat = first.plan.caveat,
-                .unknown = first.unknown(),
                 .warnings = warnings_,
                 .diff = std::move(diff.full),
                 .redacted_diff = std::move(diff.redacted),
                 .complete = stage_ == Stage::done};
+  for (Unknown& each : first.unknown()) report.unknown.push_back(std::move(each.clause));
   for (const std::string& name : diff.unpatchable)
     report.warnings.push_back(fmt::format(
         "There can be no diff for {}, which is in UTF-16 or has CR as line ends. Save it as UTF-8 with LF or CRLF.",

@@ -78,8 +78,8 @@ bool Survey::happens_anyway(const Harm& harm) const {
 }
 
 void Survey::take(Task task, RunResult result) {
-  for (const std::string& clause : result.unknown)
-    if (unknown_.size() < kMostUnknown) add_once(unknown_, clause);
+  for (const Unknown& each : result.unknown)
+    if (unknown_.size() < kMostUnknown) add_once(unknown_, each);
   if (task.fault == 0) without_fault_ = result.harms;
   for (Harm& harm : result.harms) {
     harm.fault = task.fault == 0 ? nullptr : &plan_.script.faults[task.fault];
@@ -107,7 +107,8 @@ void Survey::judge(const Harm& harm, Task task, const RunResult& result) {
     judgement = Judgement::ordinary;
   if (judgement == Judgement::unexplained) weaknesses = {weakness_of_unexplained(harm, *plan_.settled)};
   if (judgement == Judgement::unknown)
-    for (const Weakness& weakness : std::exchange(weaknesses, {})) add_once(unknown_, weakness.problem.text());
+    for (const Weakness& weakness : std::exchange(weaknesses, {}))
+      add_once(unknown_, {weakness.problem.text(), weakness.victim});
   if (judgement == Judgement::ordinary && harm.of_clients && harm.fault && harm.length > ordinary_length_) {
     ordinary_length_ = harm.length;
     ordinary_ = fmt::format("{}: {}, for {}", harm.fault->name, harm.symptom, health_time_text(harm.length));

@@ -38,7 +38,7 @@ class Survey {
   void take(Task task, RunResult result);
   /// Worst first, and those that are accepted last.
   std::vector<Finding> findings() const;
-  const std::vector<std::string>& unknown() const { return unknown_; }
+  const std::vector<Unknown>& unknown() const { return unknown_; }
   /// The longest disruption of clients that is no finding, as a clause; empty if there was none.
   const std::string& longest_ordinary() const { return ordinary_; }
 
@@ -52,7 +52,7 @@ class Survey {
   const AcceptedRisks& risks_;
   std::vector<Harm> without_fault_;  ///< in the current seed
   std::vector<Finding> findings_;
-  std::vector<std::string> unknown_;
+  std::vector<Unknown> unknown_;
   std::string ordinary_;
   Duration ordinary_length_{};
 };

@@ -56,14 +56,14 @@ void note_unknown(const Script& script, const Trial& trial, RunResult& result) {
   for (const HealthPeriod& period : health.periods) {
     if (!period.ongoing || period.alarm) continue;
     has_open_period = true;
-    if (!is_among(script.ignored_subjects, period.subject)) result.unknown.push_back(period.symptom);
+    if (!is_among(script.ignored_subjects, period.subject)) result.unknown.push_back({period.symptom, period.subject});
   }
-  if (const auto budget = trial.run().stopped_because()) result.unknown.push_back("a run was stopped: " + *budget);
+  if (const auto budget = trial.run().stopped_because()) result.unknown.push_back({"a run was stopped: " + *budget});
   // Caveats are reported once for the whole drill.
   if (!trial.scenario().doubts.empty()) return;
-  if (health.status == HealthStatus::unknown && !has_open_period) result.unknown.push_back(health.unknown_because);
+  if (health.status == HealthStatus::unknown && !has_open_period) result.unknown.push_back({health.unknown_because});
   for (const std::string& claim : trial.undecided())
-    if (!is_among(script.ignored_claims, claim)) result.unknown.push_back(claim + " could not be judged");
+    if (!is_among(script.ignored_claims, claim)) result.unknown.push_back({claim + " could not be judged"});
 }
 
 RunResult result_of(const Script& script, const Trial& trial) {
@@ -109,7 +109,7 @@ RunResult watch(const Script& script, const DrillFault& fault, Player player) {
     if (player.stop && player.stop()) return {};
   RunResult result = result_of(script, trial);
   if (fault.steps.empty() && trial.world().operations() == requests_before && trial.health().checked.empty())
-    result.unknown.emplace_back("no client sends requests once the system has settled, so no fault can show");
+    result.unknown.push_back({"no client sends requests once the system has settled, so no fault can show"});
   return result;
 }
 
@@ -175,7 +175,7 @@ RunResult Runner::run(std::size_t task, bool (*stop)()) {
   if (from_the_start || (commands.empty() && !fault.steps.empty())) {
     auto loaded = load_scenario(scenario_with(script, fault), {}, options_for(fault, seed));
     if (const auto* error = std::get_if<InputError>(&loaded))
-      return {.unknown = {fmt::format("\"{}\" could not be tried: {}", fault.name, error->line())}};
+      return {.unknown = {{fmt::format("\"{}\" could not be tried: {}", fault.name, error->line())}}};
     const Scenario& scenario = std::get<Scenario>(loaded);
     if (round_.asks_for_pages) return wait_for_page(scenario, script.settled, stop);
     if (from_the_start) {
@@ -197,7 +197,9 @@ std::string result_line(const RunResult& result) {
       .put("hash", std::to_string(result.records_hash))
       .put("page", result.page);
   json.array("unknown");
-  for (const std::string& clause : result.unknown) json.put({}, clause);
+  for (const Unknown& each : result.unknown) json.put({}, each.clause);
+  json.end().array("unknown_subjects");
+  for (const Unknown& each : result.unknown) json.put({}, each.subject);
   json.end().array("harms");
   for (const Harm& harm : result.harms) {
     json.object().put("claim", harm.claim).put("kind", harm.kind).put("subject", harm.subject);
@@ -224,7 +226,12 @@ std::optional<RunResult> read_result_line(std::string_view line) {
   RunResult result{.end = time_at(root, "end"),
                    .records_hash = number_at<std::uint64_t>(root, "hash"),
                    .page = text_at(root, "page")};
-  unknown->for_each([&](Json clause) { result.unknown.emplace_back(clause.text()); });
+  unknown->for_each([&](Json clause) { result.unknown.push_back({std::string(clause.text())}); });
+  std::size_t named = 0;
+  if (const auto subjects = json_field(root, "unknown_subjects"))
+    subjects->for_each([&](Json subject) {
+      if (named < result.unknown.size()) result.unknown[named++].subject = subject.text();
+    });
   harms->for_each([&](Json harm) {
     result.lacks_reasons |= !text_at(harm, "cause").empty() && !json_field(harm, "reason");
     const auto is_set = [&](std::string_view name) { return text_at(harm, name) == "true"; };

@@ -22,10 +22,17 @@ struct Round {
   bool asks_for_pages = false;  ///< the runs say when an alert pages, and nothing else
 };
 
+/// Something that could not be judged.
+struct Unknown {
+  std::string clause;
+  std::string subject = {};  ///< As Weakness::victim; empty if it may concern anything.
+  bool operator==(const Unknown& other) const { return clause == other.clause; }
+};
+
 /// What one run came to.
 struct RunResult {
-  std::vector<Harm> harms;           ///< without `fault` and `run`
-  std::vector<std::string> unknown;  ///< clauses
+  std::vector<Harm> harms;  ///< without `fault` and `run`
+  std::vector<Unknown> unknown;
   Time end{};
   std::uint64_t records_hash = 0;
   std::string page;  ///< a clause

@@ -29,6 +29,7 @@ std::string outcome_text(const Case& c, const Replayed& replayed);
 /// The alarm in which most requests of some clients were failing when a claim was broken; null if there is none. Clients
 /// that the claim names are preferred.
 const HealthPeriod* outage_at(const RunHealth& health, const Broken& broken);
+bool tells_cause(const std::vector<Sentence>& sentences, const HealthPeriod& period);
 /// Why health was bad in this period, the root cause first: what probes saw, settings, the fault that set it off, then the effect
 /// and what the records show.
 std::vector<Sentence> tell_period(const Case& c, const HealthPeriod& period);

@@ -39,6 +39,7 @@ struct Sentence {
   Part part = Part::evidence;
   std::string bare = {};  ///< The text without words that only join it to a paragraph; empty if it has none.
   std::optional<advice::Finding> finding = {};  ///< What a `setting` says, as a value.
+  std::vector<std::string> causes = {};         ///< Each HealthPeriod::cause that it tells.
 };
 
 /// A stretch of a run, both ends included.

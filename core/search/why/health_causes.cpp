@@ -195,7 +195,9 @@ Sentence told_cause(const HealthPeriod& period) {
           kNoRecord,
           {},
           Sentence::Part::cause,
-          period.cause + '.'};
+          period.cause + '.',
+          {},
+          {period.cause}};
 }
 
 }  // namespace
@@ -224,9 +226,10 @@ std::string outcome_text(const Case& c, const Replayed& replayed) {
 }
 
 const HealthPeriod* outage_at(const RunHealth& health, const Broken& broken) {
-  const auto rank = [&](const HealthPeriod& p) {
-    return std::tuple(broken.why.find(' ' + p.subject + ' ') != std::string::npos, p.severity, p.length());
-  };
+  const auto rank =
+      [&](const HealthPeriod& p) {  // A missed deadline has no node in its record, and released hashes fix the record.
+        return std::tuple(broken.why.find(' ' + p.subject + ' ') != std::string::npos, p.severity, p.length());
+      };
   const HealthPeriod* found = nullptr;
   for (const HealthPeriod& p : health.periods) {
     if (!p.alarm || !p.of_clients() || broken.at < p.from || broken.at > p.to + kNoticed) continue;
@@ -282,16 +285,22 @@ std::vector<Sentence> tell_period(const Case& c, const HealthPeriod& period) {
   return sentences;
 }
 
+bool tells_cause(const std::vector<Sentence>& sentences, const HealthPeriod& period) {
+  return std::any_of(sentences.begin(), sentences.end(),
+                     [&](const Sentence& s) { return std::count(s.causes.begin(), s.causes.end(), period.cause) > 0; });
+}
+
 void tell_other_alarms(const Case& c, const HealthPeriod& told, std::vector<Sentence>& sentences) {
   const Evidence& e = c.evidence;
-  const auto is_told = [&](const std::string& words) {
-    return std::any_of(sentences.begin(), sentences.end(),
-                       [&](const Sentence& s) { return s.text.find(words) != std::string::npos; });
-  };
+
   const std::vector<Objective>& objectives = e.scenario().expected.objectives;
   const auto extend_last = [&](const std::string& more) {
     sentences.back().text += more;
     sentences.back().bare += more;
+  };
+  const auto add_cause = [&](const HealthPeriod& p, const std::string& when) {
+    extend_last(fmt::format(" Its cause{}: {}.", when, p.cause));
+    sentences.back().causes.push_back(p.cause);
   };
   std::size_t others = 0;
   for (const HealthPeriod& p : e.health().periods) {
@@ -299,15 +308,15 @@ void tell_other_alarms(const Case& c, const HealthPeriod& told, std::vector<Sent
     // A missed objective is a broken claim, which has its own explanation.
     if (std::any_of(objectives.begin(), objectives.end(), is_objective)) continue;
     if (!p.alarm || &p == &told || ++others > kMostOtherAlarms) continue;
-    const bool has_new_cause = !p.cause.empty() && !is_told(p.cause);
+    const bool has_new_cause = !p.cause.empty() && !tells_cause(sentences, p);
     sentences.push_back(told_period(e, "Also", p, Sentence::Part::also));
-    if (has_new_cause) extend_last(fmt::format(" Its cause: {}.", p.cause));
+    if (has_new_cause) add_cause(p, "");
     // What clients suffer after the told alarm is over has causes of its own. The longest comes first.
     if (!p.of_clients() || p.from < told.to) continue;
     std::vector<const HealthPeriod*> causes = causes_in(c, {p.from, p.to}, Causes::of_clients);
     sort_stably(causes, [](const HealthPeriod* a, const HealthPeriod* b) { return a->length() > b->length(); });
     for (const HealthPeriod* cause : causes)
-      if (!is_told(cause->cause)) extend_last(fmt::format(" Its cause, {}: {}.", times_text(*cause), cause->cause));
+      if (!tells_cause(sentences, *cause)) add_cause(*cause, ", " + times_text(*cause));
   }
   if (others > kMostOtherAlarms)
     extend_last(others == kMostOtherAlarms + 1 ? " There was one more alarm."

@@ -38,7 +38,7 @@ std::vector<Explanation> explain(const Evidence& e, const std::vector<Fault>& fa
                          : Explanation{broken.claim, broken.at, broken.record, tell_breach(c, broken)});
     if (outage && !of_clients) all.back().sentences.push_back(told_breach(broken));
     if (!worst || covering) continue;
-    const bool same_cause = !worst->cause.empty() && all.back().text().find(worst->cause) != std::string::npos;
+    const bool same_cause = tells_cause(all.back().sentences, *worst);
     if (outage == worst || same_cause || worst->subject == broken.claim) covering = all.size() - 1;
   }
   if (!worst) return all;

@@ -57,10 +57,11 @@ void police_ingress(const NetworkPolicies& policies, const HostSpec& host, Role&
 
 std::optional<NodeProblem> read_files(Kubectl::Config& config) {
   if (auto problem = read_manifest_file(config.first))
-    return NodeProblem{.path = "manifests", .message = problem->message};
+    return NodeProblem{.path = "manifests", .message = problem->message, .quotes_file = true};
   for (std::size_t i = 0; i < config.files.size(); ++i)
     if (auto problem = read_manifest_file(config.files[i]))
-      return NodeProblem{.path = "files/" + std::to_string(i) + "/manifests", .message = problem->message};
+      return NodeProblem{
+          .path = "files/" + std::to_string(i) + "/manifests", .message = problem->message, .quotes_file = true};
   bind_claims(config);
   return std::nullopt;
 }

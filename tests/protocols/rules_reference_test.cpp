@@ -1,0 +1,55 @@
+#include <fmt/format.h>
+
+#include <catch2/catch_test_macros.hpp>
+#include <regex>
+#include <set>
+
+#include "core/mesh/analysis_rules.h"
+#include "core/protocols/family.h"
+#include "core/protocols/parts/advice/rule.h"
+#include "core/scenario/reference.h"
+#include "core/search/cure/infrastructure.h"
+#include "tests/kept_table.h"
+
+// NETSPLIT_RECORD=1 writes the page anew.
+namespace netsplit::rules_reference_test {
+namespace {
+
+class RulesPage {
+ public:
+  std::string text =
+      "# Rules\n\nGenerated from the tables that `why`, `cure`, `drill` and `mesh analyze` read. A finding's id begins "
+      "with that of "
+      "its rule.\nAn ellipsis stands for a name or a value from your system.\n";
+
+  void add_table(std::string_view title, const advice::RuleTable& rules) {
+    const std::regex field(R"(\{\d*\})");
+    text += fmt::format("\n## {}\n\n| rule | change | what it costs |\n| --- | --- | --- |\n", title);
+    for (const advice::Rule* rule : rules)
+      text += fmt::format("| {} | {} | {} |\n", anchored(rule->id), std::regex_replace(rule->change, field, "…"),
+                          rule->costs);
+  }
+
+  /// Families may use the same id for the same change. Links lead to the first.
+  std::string anchored(std::string_view id) {
+    return ids_.insert(id).second ? fmt::format("`{0}`{{#{0}}}", id) : fmt::format("`{}`", id);
+  }
+
+ private:
+  std::set<std::string_view> ids_;
+};
+
+}  // namespace
+
+TEST_CASE("the manual lists every rule", "[reference]") {
+  RulesPage page;
+  page.add_table("Any system", search::infrastructure_rules());
+  for (const Family* family : families())
+    if (family->rules) page.add_table(name_of(*family), family->rules());
+  page.text += "\n## mesh analyze\n\n| rule | what it finds |\n| --- | --- |\n";
+  for (const mesh::AnalysisRule& rule : mesh::kAnalysisRules)
+    page.text += fmt::format("| {} | {} |\n", page.anchored(rule.id), rule.finds);
+  CHECK(kept_table(NETSPLIT_SOURCE_DIR "/web/manual/reference/rules.md", page.text) == page.text);
+}
+
+}  // namespace netsplit::rules_reference_test
