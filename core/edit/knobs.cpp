@@ -108,6 +108,7 @@ class KnobFields final : public Fields {
 
   void object(std::string_view n, const Visit& members, std::string_view) override {
     if (path_.empty() && n != "defaults" && n != "network") return;  // The other sections don't describe the system.
+    if (n == "position") return;
     std::size_t group = group_;
     if (path_.empty() && n == "network") group = begin({KnobGroup::Of::network, 0, 0, "network", {}});
     const bool whole = n == "default" || n == "network";

@@ -133,7 +133,8 @@ async function room(t, base, flags, options) {
 // function run in the page before it), folder (another page than build/web), workers (true: service workers may work), start
 // (true: as somebody comes who asked for nothing; otherwise a page without query and hash runs the quiet cluster), path
 // (another page of the folder, "course.html"), address (false: goes nowhere yet), card (false: the page sees that there is no
-// graphics card). Result: { page, context, errors, base, violations }; errors collects what the console calls an error.
+// graphics card), lesson (true: a scenario opens its lesson, as it does for readers; otherwise the workbench).
+// Result: { page, context, errors, base, violations }; errors collects what the console calls an error.
 export async function open(t, options = {}) {
   const base = await address(options.folder);
   const wanted = {
@@ -157,8 +158,11 @@ export async function open(t, options = {}) {
   if (options.init) await page.addInitScript(options.init);
   if (options.address === false) return { page, context, errors, base, violations };
   const query = options.query ?? (options.start || options.hash || options.path ? "" : "scenario=raft/steady_state");
-  await page.goto(base + (options.path ?? "") + (query ? "?" + query : "") + (options.hash ? "#" + options.hash : ""));
-  if (options.ready !== false) await ready(page, errors);
+  const skipsLesson = !options.lesson && /\bscenario=/.test(query) && !/\b(embed|step)=/.test(query);
+  await page.goto(base + (options.path ?? "") + (query ? "?" + query : "") + (skipsLesson ? "&step=0" : "") + (options.hash ? "#" + options.hash : ""));
+  if (options.ready === false) return { page, context, errors, base, violations };
+  await ready(page, errors);
+  if (skipsLesson) await page.evaluate(() => history.replaceState(history.state, "", location.href.replace("&step=0", "")));
   return { page, context, errors, base, violations };
 }
 

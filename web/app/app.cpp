@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "imgui_internal.h"
+#include "web/base/text/fallback_glyphs.h"
 #include "web/base/words.h"
 #include "web/model/futures/future_lanes.h"
 #include "web/views/common/fault_boundary.h"
@@ -37,7 +38,7 @@ App::App(Platform& platform, const AppOptions& options) : platform_(platform), o
 App::~App() = default;
 
 bool App::set_scale(float scale) {
-  if (theme_.fonts.regular14 && scale == theme_.scale) return false;
+  if (theme_.fonts.regular14 && scale == theme_.scale && !fallback_glyphs().needs_room()) return false;
   load_fonts(theme_, scale);
   frames_.need();
   return true;
@@ -49,11 +50,11 @@ void App::wake(double real_seconds) { frames_.wake(real_seconds); }
 
 bool App::wants_frame(double real_seconds) const {
   // ImGui handles a press and its release in separate frames, so queued input needs further frames.
-  if (!ImGui::GetCurrentContext()->InputEventsQueue.empty()) return true;
-  if (frames_.wanted(real_seconds) || !run_.is_open() || run_.busy() || run_.judge().thinking() || tutor_.working() ||
-      exporter_.working() || shrinking_.working() || futures_.working())
+  if (!ImGui::GetCurrentContext()->InputEventsQueue.empty() || fallback_glyphs().needs_room()) return true;
+  if (frames_.wanted(real_seconds) || !run_.is_open() || (run_.busy() && !waits_behind_home()) ||
+      run_.judge().thinking() || tutor_.working() || exporter_.working() || shrinking_.working() || futures_.working())
     return true;
-  if (workbench_.animating() || notifier_.due(real_seconds)) return true;
+  if ((workbench_.animating() && sheets_.shown() != Sheet::gallery) || notifier_.due(real_seconds)) return true;
   return sweeper_.has_news(real_seconds) || cures_.has_news(real_seconds) || cures_.needs_frames() || sheets_.working();
 }
 
@@ -93,7 +94,8 @@ void App::frame(double real_seconds) {
 /// Does one frame's share of the background work.
 void App::go_on() {
   bool arrived = false;
-  if (const auto reason = faults_.attempt("run", [&] { arrived = run_.advance(now_); }); reason && !mend_run(*reason))
+  if (const auto reason = faults_.attempt("run", [&] { arrived = !waits_behind_home() && run_.advance(now_); });
+      reason && !mend_run(*reason))
     notifier_.tell({.tone = Tone::bad, .title = trf("The run failed: {}.", *reason)});
   if (arrived) frames_.need(2);
   run_guarded(kTheOtherFuture, [&] { go_on_with_futures(); });
@@ -113,6 +115,7 @@ void App::go_on() {
   run_guarded(kTheHomework, [&] { notebook_.follow(tutor_.lesson(), run_); });
   go_on_grading();
   tell_of_embed();
+  tell_of_right_to_left();
   run_guarded(kTheExport, [&] { exporter_.go_on(sheets_.any()); });
   if (faults_.is_new(tr(kTheExport))) run_.interrupt();  // An interrupt makes the exporter drop its task.
 }
@@ -154,8 +157,8 @@ void App::draw() {
   workbench_.make_room_to_read(static_cast<bool>(tutor_.lesson().lesson()), tutor_.lesson().active());
   // A goal's buttons branch the timeline, and the lane of the old branch would only confuse the reader.
   const LessonGuide& lesson = tutor_.lesson();
-  const bool without_futures =
-      options_.embed || (lesson.active() && (workbench_.phone() || lesson.at_verdict() || lesson.step().goal));
+  const bool without_futures = options_.embed || drawing_.on() ||
+                               (lesson.active() && (workbench_.phone() || lesson.at_verdict() || lesson.step().goal));
   workbench_.make_room_for_futures(
       without_futures ? 0 : future_lanes(run_.timeline(), futures_, workbench_.phone() ? 1 : kMostFutureLanes).size());
   const Panes panes = workbench_.panes();
@@ -180,6 +183,10 @@ void App::draw() {
                              .panes = choice,
                              .phone = panes.phone,
                              .seeking = run_.seeking()};
+  if (sheets_.shown() == Sheet::gallery) {
+    draw_sheet(context);
+    return keyboard_.look_for_menus();
+  }
   const bool hint = tutor_.first_steps().shown() && !exporter_.posing();
   workbench_.draw(context, panes,
                   {.now = now_,
@@ -213,6 +220,15 @@ void App::tell_of_embed() {
   embed_trouble_.clear();
 }
 
+void App::tell_of_right_to_left() {
+  if (!fallback_glyphs().has_drawn_right_to_left() || notifier_.notice() || std::exchange(told_of_right_to_left_, true))
+    return;
+  notifier_.tell({.tone = Tone::waiting,
+                  .title = tr("Right-to-left text may be out of order here"),
+                  .text = tr("The text view of the web page shows it as written. Open it from the menu, or with Tab.")},
+                 Notifier::kLong);
+}
+
 ActionContext App::here() const {
   return {run_.timeline(),
           run_.scenario(),
@@ -232,7 +248,8 @@ ActionContext App::here() const {
           &futures_,
           &cures_,
           run_.verdict().tone == Tone::bad,
-          workbench_.shows_logs()};
+          workbench_.shows_logs(),
+          workbench_.picture_in_words()};
 }
 
 void App::ask(std::string_view action) {

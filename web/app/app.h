@@ -40,12 +40,14 @@ class App {
   App(Platform& platform, const AppOptions& options);
   ~App();
 
-  /// The start when the address names nothing: the gallery, over a running system.
+  /// The start when the address names nothing: the home screen.
   void open_start();
   /// Each replaces the run, or leaves it as it was and says why.
   void open_first();
   bool open_named(std::string_view name);
-  /// The same for the page's address. A lesson that was under way there goes on, as after a reload.
+  /// The same, and begins its lesson: at this step, counted from 1, or else where the reader left it. Step 0 is the workbench.
+  void open_lesson(std::string_view name, std::optional<int> step);
+  /// The same after a reload: only a lesson that was under way goes on.
   void open_address(std::string_view name);
   bool open_text(std::string_view text, std::string_view name);
   bool open_link(std::string_view link);
@@ -138,6 +140,7 @@ class App {
   bool open_history(std::string_view text, std::string_view name);
   void start(Scenario scenario, const LoadOptions& options);
   void begin_run(Scenario scenario, const LoadOptions& options);
+  std::string keep_place(const std::string& name, std::string_view own);
   void fail(const InputError& error);
 
   void go_on();
@@ -188,6 +191,8 @@ class App {
   void to_first_fault();
   std::string host_state() const;
   void tell_of_embed();
+  void tell_of_right_to_left();
+  bool waits_behind_home() const { return sheets_.shown() == Sheet::gallery && !run_.seeking(); }
   FirstSteps::Now reader() const;
 
   Platform& platform_;
@@ -210,7 +215,7 @@ class App {
   Notebook notebook_{platform_, notifier_, options_};
   Tutor tutor_{notebook_.lesson_storage(), notifier_, run_, workbench_, options_};
   Exporter exporter_{platform_, frames_, notifier_, run_, workbench_, widgets_};
-  Sharer sharer_{platform_, notifier_, run_, workbench_};
+  Sharer sharer_{platform_, notifier_, run_, workbench_, tutor_};
   Sheets sheets_{platform_, options_, run_, workbench_, sharer_, exporter_};
   Keyboard keyboard_{platform_, frames_, run_, workbench_, widgets_};
   Publisher publisher_{platform_, notifier_};
@@ -222,6 +227,7 @@ class App {
   std::vector<Request> requests_;
   std::vector<Command> stage_commands_;
   std::optional<int> own_text_size_;  ///< the reader's, while presenting sets another
+  bool told_of_right_to_left_ = false;
   double now_ = 0;
   std::uint64_t drawn_ = 0;     ///< frames
   std::uint64_t taken_up_ = 0;  ///< how often another future had come on the screen

@@ -34,6 +34,7 @@ std::string own_text(std::string_view text, std::string_view title) {
   std::string own(text);
   for (const char* field : {"/lesson", "/gallery", "/expect", "/topic", "/hint", "/summary"})
     own = without_json(own, field);
+  if (json_at(own, "/view/layout").empty()) own = with_json(own, "/view/layout", R"("parts")");
   return with_json(own, "/title", '"' + std::string(title) + '"');
 }
 
@@ -54,7 +55,8 @@ bool App::new_system(const std::string& of) {
   const EmbeddedScenario* embedded = of.empty() ? nullptr : find_embedded(of);
   const std::string title = fresh_title(embedded ? tr(chosen->title) : tr("My system"));
   platform_.set_address_hash({});
-  if (!open_text(embedded ? own_text(embedded->text, title) : empty_draft(title), name_of(title))) return false;
+  if (!open_text(own_text(embedded ? std::string(embedded->text) : empty_draft(title), title), name_of(title)))
+    return false;
   begin_drawing();
   return true;
 }
@@ -67,9 +69,10 @@ void App::begin_drawing() {
   }
   drawing_.follow(run_.scenario().text);
   drawing_.begin();
-  if (workbench_.phone()) workbench_.open_view("draw");
-  constexpr float kRoomForText = 1200;
-  platform_.follow_text(run_.scenario().name, run_.scenario().text, ImGui::GetIO().DisplaySize.x >= kRoomForText);
+  tutor_.end_first_steps();
+  if (tutor_.lesson().active()) tutor_.handle({request::Learn::What::leave, 0, {}});
+  workbench_.begin_drawing();
+  platform_.follow_text(run_.scenario().name, run_.scenario().text);
 }
 
 void App::draw_system(const request::Draw& asked) {
@@ -82,7 +85,7 @@ void App::draw_system(const request::Draw& asked) {
     return notifier_.tell({Tone::waiting, tr("This can't be drawn"), error->path, error->message}, Notifier::kLong);
   const auto& next = std::get<Drawing::Change>(change);
   if (next.text == run_.scenario().text || !redraw(next)) return;
-  drawing_.made({run_.scenario().text, next.what, next.chosen});
+  drawing_.made({run_.scenario().text, next.what, next.chosen, next.only_moves, run_.timeline().commands().size()});
 }
 
 bool App::write(std::string_view text) {
@@ -96,6 +99,13 @@ bool App::write(std::string_view text) {
 bool App::redraw(const Drawing::Change& change) {
   const Scenario& before = run_.scenario();
   const EmbeddedScenario* embedded = find_embedded(before.name);
+  if (change.only_moves && !embedded) {
+    run_.set_text(change.text);
+    keep_place(before.name, change.text);
+    notifier_.say(change.what);
+    platform_.follow_text(before.name, change.text);
+    return true;
+  }
   const std::string title = embedded ? fresh_title(before.title) : std::string();
   const std::string name = embedded ? name_of(title) : before.name;
   const std::string text = embedded ? own_text(change.text, title) : change.text;
@@ -104,9 +114,11 @@ bool App::redraw(const Drawing::Change& change) {
   const Playback playback = run_.playback();
   const auto* node = std::get_if<NodeId>(&run_.selection().what);
   const std::string chosen = !change.chosen.empty() ? change.chosen : node ? run_.world().host(*node).name : "";
+  const bool shows_parts = workbench_.choice().parts;
   if (!open_text(text, name)) return false;
+  workbench_.show_parts(shows_parts);
   notifier_.say(change.what);
-  platform_.follow_text(name, text, false);
+  platform_.follow_text(name, text);
   for (std::size_t i = 0; i < run_.world().nodes(); ++i)
     if (run_.world().host(node_id(i)).name == chosen) run_.selection().node(node_id(i));
   if (begins) return true;
@@ -117,13 +129,13 @@ bool App::redraw(const Drawing::Change& change) {
 
 void App::undo() {
   futures_.stop_making();
-  if (!run_.timeline().commands().empty() || !drawing_.on() || !drawing_.can_undo()) return run_.undo();
+  if (!drawing_.on() || !drawing_.can_undo(run_.timeline().commands().size())) return run_.undo();
   take_up(drawing_.undo());
 }
 
 void App::redo() {
   futures_.stop_making();
-  if (!run_.timeline().commands().empty() || !drawing_.on() || !drawing_.can_redo()) return run_.redo();
+  if (!drawing_.on() || !drawing_.can_redo(run_.timeline().commands().size())) return run_.redo();
   take_up(drawing_.redo());
 }
 

@@ -107,6 +107,14 @@ void App::handle(const Request& asked) {
           [&](const TogglePresenting&) { toggle_presenting(); },
           [&](const OpenSample& r) { open_sample(r.kind); },
           [&](const request::Homework& r) { do_homework(r); },
+          [&](const OpenManual& r) {
+            const std::string page = platform_.base_address();
+            platform_.browse(page.substr(0, page.rfind('/') + 1) + "manual/" + r.page);
+          },
+          [&](const OpenTextView&) {
+            if (!platform_.leave(1))
+              notifier_.tell({.tone = Tone::waiting, .title = tr("Only the web page has the text view")});
+          },
           [&](const DismissNotice&) { notifier_.dismiss(); },
           [&](const DismissFirstSteps&) { tutor_.end_first_steps(); },
       },
@@ -128,6 +136,7 @@ void App::learn(const request::Learn& asked) {
     tutor_.take_up();
   }
   tutor_.handle(asked);
+  sharer_.follow_step();
 }
 
 void App::learn(std::string_view action, std::string_view text) {

@@ -31,11 +31,11 @@ void Keyboard::read_walk(Sheet sheet) {
   if (const int direction = std::exchange(walks_in_, 0)) {
     io.ConfigFlags |= ImGuiConfigFlags_NavEnableKeyboard;
     const bool at_stage = direction > 0 && !workbench_.choice().large;
-    if (!covered_) at_stage ? workbench_.stage().walk() : static_cast<void>(focus_next_pane(widgets_, direction));
+    if (!covered_) at_stage ? workbench_.walk() : static_cast<void>(focus_next_pane(widgets_, direction));
   }
   if (ImGui::IsKeyPressed(ImGuiKey_F6, false) && !covered_) {
     io.ConfigFlags |= ImGuiConfigFlags_NavEnableKeyboard;
-    if (focus_next_pane(widgets_, io.KeyShift ? -1 : 1) == "stage") workbench_.stage().walk();
+    if (focus_next_pane(widgets_, io.KeyShift ? -1 : 1) == "stage") workbench_.walk();
   }
   // An open menu gets all keys, and Escape closes only the menu.
   if (covered_ && sheet != Sheet::palette &&
@@ -106,7 +106,7 @@ void Keyboard::pass_tab_on(Sheet sheet) {
   ImGui::NavMoveRequestCancel();
   frames_.need();
   const std::string next = focus_next_pane(widgets_, direction, false);
-  if (next == "stage") workbench_.stage().walk();
+  if (next == "stage") workbench_.walk();
   if (!next.empty()) return;
   g.IO.ConfigFlags &= ~ImGuiConfigFlags_NavEnableKeyboard;
   g.NavDisableHighlight = true;

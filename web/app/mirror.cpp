@@ -130,6 +130,7 @@ std::string edges_json(const ActionContext& here) {
     out.add_text(replica_logs_in_words(logs));
   for (const Exhibit& exhibit : exhibits_of(timeline))
     if (exhibit.room > 0) out.add_text(exhibit_in_words(exhibit));
+  for (const std::string& line : here.picture) out.add_text(line);
   if (view)
     for (const std::string& line : view->lines()) out.add_text(line);
   if (const auto why = timeline.stopped_because()) out.add_text(*why);

@@ -9,6 +9,7 @@
 #include "core/formats/input_kind.h"
 #include "core/formats/traces/trace_import.h"
 #include "core/link/corrected_files.h"
+#include "core/protocols/console_of.h"
 #include "core/protocols/importer.h"
 #include "core/protocols/monitoring.h"
 #include "core/protocols/review.h"
@@ -46,18 +47,6 @@ std::string no_scenario(std::string_view text) {
         "found a picture, a program or something else that is not text, expected a scenario in JSON, a history or a "
         "link");
   return std::string(traces::refusal_of_collector_config(text));
-}
-
-/// Gives what is about to run its address, and keeps it when it isn't built in. Returns the name that it has from now on.
-std::string keep_place(Platform& platform, const std::string& name, std::string_view own) {
-  if (platform.kept(std::string(kOwnScenarios)).empty()) return name;
-  if (own.empty()) {
-    platform.keep(kPlace, name);
-    return name;
-  }
-  platform.keep(std::string(kOwnScenarios) + name, std::string(own));
-  const std::string place = platform.kept(kPlace);
-  return place.starts_with(kOwnScenarios) ? place.substr(kOwnScenarios.size()) : name;
 }
 
 std::string stem_of(std::string_view file) {
@@ -132,6 +121,18 @@ Expected<OpenedTraces> scenario_of_traces(std::string_view text, std::string_vie
 
 }  // namespace
 
+/// Gives what is about to run its address, and keeps it when it isn't built in. Returns the name that it has from now on.
+std::string App::keep_place(const std::string& name, std::string_view own) {
+  if (platform_.kept(std::string(kOwnScenarios)).empty()) return name;
+  if (own.empty()) {
+    platform_.keep(kPlace, name);
+    return name;
+  }
+  platform_.keep(std::string(kOwnScenarios) + name, std::string(own));
+  const std::string place = platform_.kept(kPlace);
+  return place.starts_with(kOwnScenarios) ? place.substr(kOwnScenarios.size()) : name;
+}
+
 void App::open_start() {
   open_first();
   if (!options_.embed) show("gallery");
@@ -174,6 +175,14 @@ bool App::open_named(std::string_view name) {
   return false;
 }
 
+void App::open_lesson(std::string_view name, std::optional<int> step) {
+  if (!open_named(name) || step == 0) return;
+  if (step)
+    tutor_.begin_at(*step - 1);
+  else if (!options_.embed && options_.view.empty())
+    tutor_.resume();
+}
+
 void App::open_address(std::string_view name) {
   if (open_named(name)) tutor_.come_back();
 }
@@ -191,7 +200,7 @@ bool App::open_text(std::string_view text, std::string_view name) {
   }
   notifier_.dismiss();
   auto& scenario = std::get<Scenario>(loaded);
-  scenario.name = keep_place(platform_, short_name, built_in ? std::string_view() : text);
+  scenario.name = keep_place(short_name, built_in ? std::string_view() : text);
   const Corrections corrected = corrections_of_released_file(scenario);
   start(std::move(scenario), {});
   run_.begin_warm();
@@ -333,6 +342,8 @@ bool App::open_imported(const Importer& importer, std::string_view text, std::st
   if (!open_with_monitoring(imported.scenario, into + ".json", name, here)) return false;
   platform_.set_address_hash({});
   tutor_.end_first_steps();
+  // The parts of a cluster are its machines, whereas the stage shows the user's pods.
+  if (!here && !console_of(run_.scenario().spec.hosts)) workbench_.show_parts(true);
   if (mesh_reader_of(run_.world()) && metrics_stores(run_.world()).empty()) {
     constexpr Duration kTestTrafficRuns = 99s;
     workbench_.open_view(kMeshView);
@@ -390,6 +401,13 @@ bool App::open_link(std::string_view link) {
   // The way back to a scenario of one's own, which is open: it is still that one.
   if (run_.is_open() && opened.scenario.text == run_.scenario().text) opened.scenario.name = run_.scenario().name;
   start(std::move(opened.scenario), {opened.link.seed, opened.link.mutation});
+  if (const auto step = Sharer::step_of(opened.link); step && tutor_.lesson().lesson()) {
+    notifier_.dismiss();
+    run_.begin_warm();
+    tutor_.begin_at(*step);
+    sharer_.note_step_in_address();
+    return true;
+  }
   workbench_.set_words(opened.link.view, run_.playback());
   run_.replay(opened.link);
   if (run_.world().nodes() == 0 && !options_.embed) begin_drawing();  // there is nothing else to be done there
@@ -410,6 +428,7 @@ void App::start(Scenario scenario, const LoadOptions& options) {
   notifier_.tell_step({});
   platform_.set_status({});
   begin_run(std::move(scenario), options);
+  sharer_.note_step_in_address(false);
   notebook_.open(run_.scenario());
   tutor_.open();
 }
@@ -423,7 +442,7 @@ void App::begin_run(Scenario scenario, const LoadOptions& options) {
   shrinking_.forget();
   sweeper_.follow(run_.scenario());
   cures_.follow(run_.scenario());
-  workbench_.begin_run();
+  workbench_.begin_run(run_.scenario());
   sheets_.close();
   const Scenario& opened = run_.scenario();
   platform_.set_title((opened.title.empty() ? opened.name : opened.title) + " \xe2\x80\x93 Netsplit");

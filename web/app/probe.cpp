@@ -53,7 +53,7 @@ std::string App::probe(std::string_view what) const {
   if (what == "nodes") {
     std::string out;
     for (std::size_t i = 0; i < t.world().nodes(); ++i) {
-      const ImVec2 at = workbench_.stage().node_position(node_id(i));
+      const ImVec2 at = workbench_.node_position(node_id(i));
       const DescribedNode node = describe_node(t.world(), node_id(i));
       out += fmt::format("{}{}:{{\"x\":{},\"y\":{},\"standing\":{}}}", i ? "," : "",
                          quoted_json(t.world().host(node_id(i)).name), number(at.x), number(at.y),

@@ -1,13 +1,41 @@
 // Builds the link to the open run and the share sheet's description of it.
 #include "web/app/sharer.h"
 
+#include "core/base/leading_number.h"
 #include "core/text/json_text.h"
+#include "web/base/built_in.h"
 #include "web/base/words.h"
 #include "web/model/aws/own_ids.h"
 #include "web/model/run/story.h"
 #include "web/views/aws/aws_view.h"
 
 namespace netsplit {
+
+namespace {
+constexpr std::string_view kStepView = "step ";
+}  // namespace
+
+std::optional<int> Sharer::step_of(const Link& link) {
+  if (!link.view.starts_with(kStepView)) return std::nullopt;
+  return leading_number(link.view.substr(kStepView.size(), 4));
+}
+
+/// It has nothing of what the reader did, which might give the answer away.
+Link Sharer::link_to_step() const {
+  Link link{.seed = run_.how().seed, .mutation = run_.how().mutation};
+  const EmbeddedScenario* built_in = find_embedded(run_.scenario().name);
+  if (built_in && built_in->text == tutor_.own_text())
+    link.scenario_name = built_in->name;
+  else
+    link.scenario_text = tutor_.own_text();
+  if (tutor_.lesson().active()) link.view = std::string(kStepView) + std::to_string(tutor_.lesson().progress().step);
+  return link;
+}
+
+void Sharer::follow_step() {
+  const std::string fragment = step_in_address_ ? encode_link(link_to_step(), run_.scenario()) : "";
+  if (!fragment.empty()) platform_.set_address_hash(fragment.substr(1));
+}
 
 Link Sharer::link_with_view() {
   Link link = run_.link();
@@ -31,7 +59,8 @@ void Sharer::share() {
   run_.playback().pause();
   const Link link = link_with_view();
   ShareChoice choice = shared_.choice;
-  choice.view = workbench_.shown_view();
+  choice.view = tutor_.lesson().active() ? kLessonView : workbench_.shown_view();
+  if (tutor_.lesson().active()) choice.size = kEmbedSizes.size() - 1;
   shared_ = {.choice = choice,
              .records_hash = link.records_hash,
              .at = link.at,
@@ -67,7 +96,9 @@ void Sharer::word() {
   const ShareScope scope = shared_.choice.scope;
   if (scope == ShareScope::run) link.at = Time{};
   if (scope != ShareScope::view) link.view.clear();
-  const std::string fragment = encode_link(link, run_.scenario());
+  const std::string of_run = encode_link(link, run_.scenario());
+  step_in_address_ = scope == ShareScope::view && tutor_.lesson().active();
+  const std::string fragment = step_in_address_ ? encode_link(link_to_step(), run_.scenario()) : of_run;
   shared_.copied.clear();
   shared_.link = shared_.embed = {};
   if (fragment.empty()) return;
@@ -75,7 +106,8 @@ void Sharer::word() {
   const std::string& title = run_.scenario().title.empty() ? run_.scenario().name : run_.scenario().title;
   shared_.link = base + fragment;
   shared_.embed =
-      embed_code(base + embed_query(shared_.choice) + fragment, shared_.choice, title + tr(" \xe2\x80\x93 Netsplit"));
+      embed_code(base + embed_query(shared_.choice) + (shared_.choice.view == kLessonView ? fragment : of_run),
+                 shared_.choice, title + tr(" \xe2\x80\x93 Netsplit"));
   platform_.set_address_hash(fragment.substr(1));
 }
 

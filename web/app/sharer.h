@@ -3,6 +3,7 @@
 #include <vector>
 
 #include "core/link/link.h"
+#include "web/app/tutor.h"
 #include "web/app/workbench.h"
 #include "web/base/platform.h"
 #include "web/model/request.h"
@@ -13,8 +14,8 @@ namespace netsplit {
 /// Makes links to the open run, and the share sheet's information about them.
 class Sharer {
  public:
-  Sharer(Platform& platform, Notifier& notifier, OpenRun& run, const Workbench& workbench)
-      : platform_(platform), notifier_(notifier), run_(run), workbench_(workbench) {}
+  Sharer(Platform& platform, Notifier& notifier, OpenRun& run, const Workbench& workbench, const Tutor& tutor)
+      : platform_(platform), notifier_(notifier), run_(run), workbench_(workbench), tutor_(tutor) {}
 
   /// What the sheet offers, made by the last share().
   const SharedRun& shared() const { return shared_; }
@@ -30,18 +31,27 @@ class Sharer {
   /// A link to this run; to the page alone when the run does not fit into one.
   std::string address();
 
+  /// The step of its lesson at which a link opens, if it is such a link.
+  static std::optional<int> step_of(const Link& link);
+  /// Such a link in the address follows the reader through the lesson, so that a reload keeps the step.
+  void note_step_in_address(bool is_there = true) { step_in_address_ = is_there; }
+  void follow_step();
+
   void copy(const request::Copy& asked);
   /// The platform's report on whether the text reached the clipboard.
   void copied(bool ok);
 
  private:
   Link link_with_view();
+  Link link_to_step() const;
   void word();
 
   Platform& platform_;
   Notifier& notifier_;
   OpenRun& run_;
   const Workbench& workbench_;
+  const Tutor& tutor_;
+  bool step_in_address_ = false;
   SharedRun shared_;
   Link link_;  ///< what `shared_` was made of
   std::vector<std::string> warnings_;

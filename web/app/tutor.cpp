@@ -113,6 +113,15 @@ void Tutor::resume() {
   handle({request::Learn::What::go, step < lesson_.steps() ? std::max(0, step) : 0, {}});
 }
 
+void Tutor::begin_at(int step) {
+  if (!lesson_.lesson()) return;
+  first_steps_.end();
+  lesson_.go(std::clamp(step, 0, lesson_.steps()));
+  enter_step();
+  repeat_earlier_steps();
+  keep();
+}
+
 void Tutor::come_back() {
   if (options_.embed || lesson_.progress().step < 0 || platform_.kept(kOpenLesson) != run_.scenario().name) return;
   handle({request::Learn::What::go, lesson_.progress().step, {}});

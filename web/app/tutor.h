@@ -37,6 +37,10 @@ class Tutor {
   std::string destination_of(const request::Learn& asked) const;
   /// Begins the lesson, or continues it where it was left unfinished.
   void resume();
+  /// Begins at this step, with the run as the steps before it leave it.
+  void begin_at(int step);
+  /// The scenario before any slider was moved.
+  const std::string& own_text() const { return own_text_; }
   /// Goes on with the step that was shown, if the page was closed or reloaded during this lesson.
   void come_back();
 

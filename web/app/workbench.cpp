@@ -7,6 +7,7 @@
 #include <cmath>
 
 #include "core/text/plain_text.h"
+#include "icons.h"
 #include "web/base/words.h"
 #include "web/views/aws/aws_view.h"
 #include "web/views/common/fault_boundary.h"
@@ -21,16 +22,26 @@
 namespace netsplit {
 namespace {
 
-constexpr float kFirstSteps = 52;           ///< height of the first hint's strip
-constexpr float kDashboardShare = 0.5f;     ///< of the window's height, when the dashboard is asked for
-constexpr std::string_view kDraw = "draw";  ///< Shown in the lesson's pane.
+constexpr float kFirstSteps = 52;        ///< height of the first hint's strip
+constexpr float kDashboardShare = 0.5f;  ///< of the window's height, when the dashboard is asked for
+// Bits of a link's panes.
+constexpr int kShowsParts = 16;
+constexpr int kShowsNodes = 32;
+
+/// Returns where the stage may begin below it.
+float draw_way_to_parts(const PanelContext& context, Rect rect) {
+  const ButtonLook look{.icon = ICON_BOX, .label = tr("Parts"), .tip = tr("Show parts as boxes")};
+  ImGui::SetCursorScreenPos({rect.max.x - button_width(context.ui, look) - 8, rect.min.y + 4});
+  if (button(context.ui, "stage.parts", look)) context.ask(request::TogglePane{request::Pane::parts});
+  return ImGui::GetItemRectMax().y;
+}
 
 }  // namespace
 
 bool is_map(std::string_view view) { return view == kMeshView || view == kAwsView; }
 
 Workbench::Workbench(const AppOptions& options, Drawing& drawing)
-    : options_(options), drawing_(drawing), draw_panel_(drawing), draw_layer_(drawing) {
+    : options_(options), drawing_(drawing), draw_panel_(drawing), parts_(drawing) {
   names_.push_back({kStageView, tr("Stage")});
   for (const NamedView& view : views_) names_.push_back({view.id, view.name});
   names_.push_back({kLessonView, tr("Lesson")});
@@ -49,12 +60,9 @@ std::string Workbench::complaint() const {
   return {};
 }
 
-/// The drawing panel replaces the lesson. In a narrow window it also hides the inspector.
 Panes Workbench::panes() const {
   const ImVec2 size = ImGui::GetIO().DisplaySize;
   PaneChoice choice = choice_;
-  choice.lesson = choice.lesson || drawing_.on();
-  choice.inspector = choice.inspector && !(drawing_.on() && size.x < kNarrowWidth);
   // Between the side panes, the enlarged graph would be narrower than it is below them.
   if (choice.large && shows_map()) {
     choice.inspector = false;
@@ -63,6 +71,7 @@ Panes Workbench::panes() const {
   if (choice.presenting && !choice.reading) choice.lesson = choice.inspector = choice.lower = false;
   choice.tall_view = shows_map();
   choice.lesson_needs = choice.reading ? lesson_.least_height() : 0;
+  choice.lesson_wants = choice.reading ? lesson_.wanted_height() : 0;
   choice.lesson_height_with_logs = shows_logs_ ? lesson_.height_before_answer() : 0;
   return arrange_panes(size, choice);
 }
@@ -77,8 +86,10 @@ void Workbench::toggle(request::Pane pane) {
   bool& shown = pane == request::Pane::lesson      ? choice_.lesson
                 : pane == request::Pane::inspector ? choice_.inspector
                 : pane == request::Pane::large     ? choice_.large
+                : pane == request::Pane::parts     ? choice_.parts
                                                    : choice_.lower;
   shown = !shown;
+  offers_parts_ = offers_parts_ || choice_.parts;
 }
 
 /// Depends on the width and the text, never on the height: the page around an embed sets the height from it.
@@ -105,7 +116,7 @@ void Workbench::choose(std::string_view id) {
     choice_.lower_height = std::max(choice_.lower_height, std::round(ImGui::GetIO().DisplaySize.y * kDashboardShare));
   if (id == kInspectorView && (options_.embed || phone())) tab_ = static_cast<int>(views_.size());
   // On a phone and in an embed the lesson comes after the views and the inspector.
-  if (id == kLessonView || id == kDraw) tab_ = static_cast<int>(views_.size()) + 1;
+  if (id == kLessonView) tab_ = static_cast<int>(views_.size()) + 1;
   for (std::size_t i = 0; i < views_.size(); ++i)
     if (views_[i].id == id) tab_ = static_cast<int>(i);
 }
@@ -142,7 +153,8 @@ void Workbench::open_aws_files() {
 
 bool Workbench::shows_only_files() const { return shown_view() == kAwsView && aws_view().shows_files(); }
 
-void Workbench::begin_run() {
+void Workbench::begin_run(const Scenario& scenario) {
+  show_parts(scenario.view.layout == "parts");
   inspector_ = Inspector();
   if (shows_only_files()) choice_.large = false;
 }
@@ -157,9 +169,12 @@ std::string_view Workbench::shown_view() const {
 }
 
 std::string Workbench::words(const Playback& playback) const {
-  const PaneChoice& own = before_lesson_ ? *before_lesson_ : choice_;  // A link opens outside the lesson.
-  const bool large = choice_.large && !shows_only_files();             // A link has none of those files.
-  const int panes = (own.lesson ? 1 : 0) | (own.inspector ? 2 : 0) | (own.lower ? 4 : 0) | (large ? 8 : 0);
+  const PaneChoice& own = own_panes_ && !choice_.drawing ? *own_panes_ : choice_;
+  const bool large = choice_.large && !shows_only_files();  // A link has none of those files.
+  const int panes = (own.lesson ? 1 : 0) | (own.inspector ? 2 : 0) | (own.lower ? 4 : 0) | (large ? 8 : 0) |
+                    (choice_.parts   ? kShowsParts
+                     : offers_parts_ ? kShowsNodes
+                                     : 0);
   const auto tab = std::min(static_cast<std::size_t>(tab_), views_.size() - 1);
   return fmt::format("{} {:.0f} {} {}", panes, playback.unlimited() ? 0.0 : playback.speed() * 1e6, views_[tab].id,
                      stage_.view());
@@ -184,6 +199,10 @@ void Workbench::set_words(std::string_view words, Playback& playback) {
     choice_.lower = panes & 4;
     choice_.large = panes & 8;
   }
+  if (panes & (kShowsParts | kShowsNodes)) {
+    offers_parts_ = true;
+    choice_.parts = panes & kShowsParts;
+  }
   speed == 0 ? playback.set_unlimited() : playback.set_speed(speed / 1e6);
   const std::string_view chosen = word();
   // An embed shows the view named in its address, or else the view that the link's author had open.
@@ -193,8 +212,7 @@ void Workbench::set_words(std::string_view words, Playback& playback) {
 
 void Workbench::pinch(const TwoFingers::Move& move) {
   if (View* view = chosen_view(); view && view->pinch(move)) return;
-  draw_layer_.cancel();
-  stage_.pinch(move);
+  shows_parts_ ? parts_.pinch(move) : stage_.pinch(move);
 }
 
 void Workbench::context_lost() {
@@ -208,7 +226,7 @@ Rect Workbench::make_room_for_notice(const PanelContext& context, const Notice& 
   const ImVec2 size = notice_size(context, notice, panes.stage.width() - 16);
   const View* view = large || !panes.lower.empty() ? chosen_view() : nullptr;
   const std::span<const Box> in_view = view ? view->taken() : std::span<const Box>();
-  std::span<const Box> on_stage = large ? in_view : stage_.taken();
+  std::span<const Box> on_stage = large ? in_view : shows_parts_ ? parts_.taken() : stage_.taken();
   // The room that the stage has given up looks free. A notice that moved there would make the stage grow again.
   const Box whole_stage{{panes.stage.min.x, panes.stage.min.y}, {panes.stage.max.x, panes.stage.max.y}};
   if (docked_notice_ == size.y) on_stage = {&whole_stage, 1};
@@ -283,16 +301,18 @@ void Workbench::draw_stage(const PanelContext& context, Rect rect, const Frame& 
                              .hides_violations = withheld,
                              .shows_logs = shows_logs_,
                              .paused = !context.playback.playing()};
-    stage_.draw(stage, rect.min, rect.max, commands);
+    // Two futures, logs and a followed message need the single nodes.
+    shows_parts_ = choice_.parts && !both && !shows_logs_ && stage_.followed() == kNoRecord && parts_.follow(context);
+    if (offers_parts_ && !choice_.parts && !stage.bare) rect.min.y = draw_way_to_parts(context, rect);
+    shows_parts_ ? parts_.draw(context, stage, rect, commands) : stage_.draw(stage, rect.min, rect.max, commands);
     if (!asked.empty() && !options_.embed) tell_view(kConsoleView, asked);
-    if (drawing_.on()) draw_layer_.draw(context, stage_, rect);
   }
   end_pane();
 }
 
 void Workbench::draw_side(const PanelContext& context, const char* id, Rect rect) {
   const bool left = rect.min.x <= 0;
-  const ImVec2 padding{16, context.phone ? 8.0f : 14.0f};
+  const ImVec2 padding{left && choice_.drawing ? 10.0f : 16.0f, context.phone ? 8.0f : 14.0f};
   if (begin_pane(context.ui, id, rect.min, rect.max, context.colours().surface, padding, true)) {
     const float hairline = context.ui.theme.hairline();
     const float x = left ? rect.max.x - hairline : rect.min.x;

@@ -10,8 +10,8 @@
 #include "web/model/panes.h"
 #include "web/model/run/notifier.h"
 #include "web/model/run/options.h"
-#include "web/views/draw/draw_layer.h"
 #include "web/views/draw/draw_panel.h"
+#include "web/views/draw/parts_canvas.h"
 #include "web/views/panels/inspector.h"
 #include "web/views/panels/lesson.h"
 #include "web/views/scene/stage.h"
@@ -93,11 +93,22 @@ class Workbench {
 
   Stage& stage() { return stage_; }
   const Stage& stage() const { return stage_; }
-  bool animating() const { return stage_.animating() || second_.animating(); }
+  void show_parts(bool on) { offers_parts_ = choice_.parts = on; }
+  /// Hides all panes but the drawing's own, until the drawing ends.
+  void begin_drawing();
+  /// These three are about the picture that is shown: the stage, or the parts.
+  ImVec2 node_position(NodeId node) const {
+    return shows_parts_ ? parts_.node_position(node) : stage_.node_position(node);
+  }
+  void walk() { shows_parts_ ? parts_.walk() : stage_.walk(); }
+  std::vector<std::string> picture_in_words() const {
+    return shows_parts_ ? parts_.lines_in_words() : std::vector<std::string>();
+  }
+  bool animating() const { return (shows_parts_ ? parts_.animating() : stage_.animating()) || second_.animating(); }
   void pinch(const TwoFingers::Move& move);
   void context_lost();
   /// Called when another run opens.
-  void begin_run();
+  void begin_run(const Scenario& scenario);
 
   /// What this frame needs besides the run.
   struct Frame {
@@ -125,7 +136,7 @@ class Workbench {
   void draw_tab_tools(const PanelContext& context, float right, float y) const;
   void draw_tab(const PanelContext& context, Rect rect, int number);
   // workbench_lesson.cpp
-  void end_lesson();
+  void restore_panes();
   void show_step_view(std::string_view id);
   void follow_selection(const PanelContext& context);
   bool has_one_picture(const Panes& panes) const;
@@ -143,11 +154,13 @@ class Workbench {
   Inspector inspector_;
   LessonPanel lesson_;
   DrawPanel draw_panel_;
-  DrawLayer draw_layer_;
-  int tab_ = 0;  ///< index into views_; on a phone the inspector and the lesson follow them
+  PartsCanvas parts_;
+  bool shows_parts_ = false;   ///< They are chosen, and this run can be shown so.
+  bool offers_parts_ = false;  ///< They were shown of this run, so the stage has a button that leads back.
+  int tab_ = 0;                ///< index into views_; on a phone the inspector and the lesson follow them
   bool had_console_ = false;
   bool narrow_ = false;
-  std::optional<PaneChoice> before_lesson_;  ///< the reader's panes, while a lesson has its own
+  std::optional<PaneChoice> own_panes_;  ///< the reader's panes, while a lesson or a drawing has its own
   std::string_view step_view_;  ///< the view or the inspector that the step shows besides the stage; empty for none
   bool step_view_in_front_ = false;  ///< it replaces the stage where there is room for only one picture
   bool step_chose_tab_ = false;

@@ -25,28 +25,38 @@ bool is_list(std::string_view view) { return view == "events" || view == kConsol
 /// An embed whose address asks for the lesson always shows the lesson's text. Other embeds show it while the lesson is
 /// chosen or under way.
 void Workbench::make_room_to_read(bool has_lesson, bool reading) {
-  if (!reading && before_lesson_) end_lesson();
+  if (own_panes_ && !(choice_.drawing ? drawing_.on() : reading)) restore_panes();
   // The window also becomes narrow when the editor opens beside it.
   const float width = ImGui::GetIO().DisplaySize.x;
-  if (!reading && (width < kNarrowWidth) != narrow_) fit(width);
+  if (!own_panes_ && (width < kNarrowWidth) != narrow_) fit(width);
   choice_.embedded_lesson =
       options_.embed && has_lesson && (reading || options_.view == kLessonView || shown_view() == kLessonView);
 }
 
-void Workbench::end_lesson() {
-  const PaneChoice before = *std::exchange(before_lesson_, std::nullopt);
+void Workbench::restore_panes() {
+  const PaneChoice before = *std::exchange(own_panes_, std::nullopt);
   choice_.lesson = before.lesson;
   choice_.inspector = before.inspector;
   choice_.lower = before.lower;
   choice_.lower_height = before.lower_height;
-  choice_.reading = choice_.step_view = shows_logs_ = false;
+  choice_.reading = choice_.drawing = choice_.step_view = shows_logs_ = false;
   step_view_ = {};
   if (phone() && !options_.embed) choose(kLessonView);
 }
 
+void Workbench::begin_drawing() {
+  if (own_panes_) restore_panes();
+  own_panes_ = choice_;
+  choice_.drawing = choice_.lesson = true;
+  choice_.inspector = choice_.lower = choice_.large = false;
+  show_parts(true);
+  if (phone()) choose(kLessonView);
+}
+
 void Workbench::begin_step(std::string_view view) {
-  if (!before_lesson_) {
-    before_lesson_ = choice_;
+  if (choice_.drawing) restore_panes();
+  if (!own_panes_) {
+    own_panes_ = choice_;
     if (view.empty()) view = kStageView;
   }
   choice_.reading = choice_.lesson = true;
@@ -93,7 +103,7 @@ void Workbench::follow_selection(const PanelContext& context) {
   bool chosen = std::exchange(selection_seen_, selection) != selection;
   if (!choice_.reading || options_.embed || choice_.presenting || context.phone) return;
   if (const auto* node = std::get_if<NodeId>(&selection.what); node && ImGui::IsMouseReleased(0)) {
-    const ImVec2 at = stage_.node_position(*node);
+    const ImVec2 at = node_position(*node);
     const ImVec2 mouse = ImGui::GetIO().MousePos;
     chosen = chosen || (std::hypot(mouse.x - at.x, mouse.y - at.y) < kOnNode &&
                         !ImGui::IsPopupOpen("", ImGuiPopupFlags_AnyPopup));

@@ -27,13 +27,11 @@ class Platform {
   virtual bool edit(const std::string& name, const std::string& text) {
     return static_cast<void>(name), static_cast<void>(text), false;
   }
-  /// Shows the text of the system being drawn in the editor, if that is open. With `open`, the editor opens beside the
-  /// picture without taking the keyboard focus.
-  virtual void follow_text(const std::string& name, const std::string& text, bool open) {
-    static_cast<void>(name), static_cast<void>(text), static_cast<void>(open);
+  /// Shows the text of the system being drawn in the editor, if that is open.
+  virtual void follow_text(const std::string& name, const std::string& text) {
+    static_cast<void>(name), static_cast<void>(text);
   }
-  /// Tells the editor that a run with another text than the drawn one has begun. An editor that opened automatically
-  /// closes; any other says that it does not show what is running.
+  /// Tells the editor that a run with another text than the drawn one has begun. It then says that it does not show what is running.
   virtual void text_runs(const std::string& text) { static_cast<void>(text); }
   virtual void save_file(const std::string& name, const std::string& text) = 0;
   /// Starts recording a video of the frames. Progress arrives at App::filmed. False when this platform cannot record.

@@ -23,7 +23,6 @@ import sheet from "./editor.css";
  * @property {string} name
  * @property {string} text
  * @property {Schema} schema
- * @property {boolean} quiet the keyboard stays where it is
  * @property {(text: string) => string} check a line of complaint, or ""
  * @property {(text: string) => unknown} run
  * @property {(text: string) => boolean} write true when the text is that of the system that is drawn, which runs it at once
@@ -168,10 +167,9 @@ export function openEditor(host, of) {
   // the room.
   const runs = (/** @type {string} */ words) => {
     if (drawn === null || drawn === words) return;
-    if (of.quiet && text() === drawn) return leave();
     drawn = null;
     status.textContent = "Ready to run.";
   };
-  if (!of.quiet) view.focus();
+  view.focus();
   return { close: leave, text, follow, runs };
 }

@@ -6,9 +6,9 @@ let open = null;
 
 /**
  * host: the element that holds the editor. version: for addresses.
- * @type {(page: NetsplitPage, host: HTMLElement, options: { version: string, quiet: boolean }) => Promise<void>}
+ * @type {(page: NetsplitPage, host: HTMLElement, options: { version: string }) => Promise<void>}
  */
-export async function edit(page, host, { version, quiet }) {
+export async function edit(page, host, { version }) {
   const answer = await fetch(`schema.json?v=${version}`);
   if (!answer.ok) throw new Error("schema.json could not be loaded");
   const schema = await answer.json();
@@ -19,7 +19,7 @@ export async function edit(page, host, { version, quiet }) {
   host.hidden = false;
   page.setBeside(true);
   open = openEditor(host, {
-    name: file, text, schema, quiet,
+    name: file, text, schema,
     check: (/** @type {string} */ words) => page.text("netsplit_check", words),
     run: (/** @type {string} */ words) => page.give(file, words),
     write: (/** @type {string} */ words) => page.write(words),

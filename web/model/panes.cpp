@@ -15,6 +15,7 @@ constexpr float kNarrowEmbed = 520;
 constexpr float kLeastFullEmbed = 340;
 constexpr float kTouchExtraHeight = 8;  ///< Extra height of tabs on touch screens.
 constexpr float kLessonWidth = 280;
+constexpr float kDrawPanel = 248;
 constexpr float kInspector = 304;
 constexpr float kLeastStage = 160;
 constexpr float kLeastLower = 96;
@@ -34,16 +35,18 @@ void add_lesson_beside(Panes& panes, bool step_view) {
   panes.step_view = {{panes.stage.min.x, panes.stage.max.y}, all.max};
 }
 
-/// The picture gives way to the step's question or goal.
-float picture_above_lesson(float liked, float spare) {
-  return std::round(std::min(liked, std::max(kLeastStageAboveLesson, spare)));
+/// The picture gives way to the step's question or goal, and a little less far to its premise.
+float picture_above_lesson(float liked, float room, const PaneChoice& choice) {
+  constexpr float kLeastAbovePremise = 150;
+  return std::round(std::min({liked, std::max(kLeastStageAboveLesson, room - choice.lesson_needs),
+                              std::max(kLeastAbovePremise, room - choice.lesson_wants)}));
 }
 
 /// One column, as on a phone: picture, transport, text.
-void add_lesson_below(Panes& panes, float lesson_needs) {
+void add_lesson_below(Panes& panes, const PaneChoice& choice) {
   const Rect all = panes.stage;
   const float liked = std::min(all.height() * 0.42f, all.width() * kLessonPictureShape);
-  const float picture = picture_above_lesson(liked, all.height() - lesson_needs);
+  const float picture = picture_above_lesson(liked, all.height(), choice);
   const float end = panes.transport.max.y;
   const float text = picture + panes.transport.height();
   panes.stage.max.y = picture;
@@ -71,7 +74,7 @@ Panes embedded(ImVec2 size, const PaneChoice& choice) {
   if (size.x >= kWideEmbed || size.x > 1.3f * y)
     add_lesson_beside(out, choice.step_view);
   else
-    add_lesson_below(out, choice.lesson_needs);
+    add_lesson_below(out, choice);
   return out;
 }
 
@@ -86,7 +89,7 @@ Panes stacked_lesson(ImVec2 size, const PaneChoice& choice) {
   const float usual = room * 0.39f;
   const float free = choice.lesson_height_with_logs > 0 ? room - usual - choice.lesson_height_with_logs - kStep / 2 : 0;
   const float liked = usual + std::clamp(std::floor(free / kStep) * kStep, 0.0f, kMostForLogs);
-  const float stage_end = top + (choice.reading ? picture_above_lesson(liked, room - choice.lesson_needs) : room);
+  const float stage_end = top + (choice.reading ? picture_above_lesson(liked, room, choice) : room);
   out.top = {{0, 0}, {size.x, top}};
   out.stage = {{0, top}, {size.x, stage_end}};
   out.transport = {{0, stage_end}, {size.x, stage_end + kTransportReading}};
@@ -98,16 +101,31 @@ float lesson_width(ImVec2 size, const PaneChoice& choice) {
   constexpr float kLeastReading = 360;
   constexpr float kMostReading = 440;
   if (!choice.lesson) return 0;
+  if (choice.drawing) return kDrawPanel;
   if (!choice.reading || (choice.inspector && size.x < kNarrowWidth)) return kLessonWidth;
   return std::clamp(std::round(size.x * 0.3125f), kLeastReading, kMostReading);
 }
 
-Panes stacked(ImVec2 size, bool tall_view, bool futures) {
+/// A phone on its side, or a window at 200 % zoom: too low for one column.
+Panes side_by_side_panes(ImVec2 size, const PaneChoice& choice) {
   Panes out;
   out.phone = true;
-  const float transport = kTransportPhone + (futures ? kFutureLanePhone : 0);
+  const float top = choice.presenting ? 0 : kTop;
+  const float middle = std::round(size.x / 2);
+  out.top = {{0, 0}, {size.x, top}};
+  (choice.reading ? out.lesson : out.lower) = {{0, top}, {middle, size.y}};
+  out.stage = {{middle, top}, {size.x, size.y - kTransportSmall}};
+  out.transport = {{middle, out.stage.max.y}, size};
+  return out;
+}
+
+Panes stacked(ImVec2 size, const PaneChoice& choice) {
+  Panes out;
+  out.phone = true;
+  const float transport =
+      choice.drawing ? kTransportReading : kTransportPhone + (choice.futures > 0 ? kFutureLanePhone : 0);
   const float room = std::max(0.0f, size.y - kTop - transport);
-  const float stage_end = kTop + std::max(kLeastStage, room * (tall_view ? 0.36f : 0.6f));
+  const float stage_end = kTop + std::max(kLeastStage, room * (choice.tall_view ? 0.36f : 0.6f));
   out.top = {{0, 0}, {size.x, kTop}};
   out.stage = {{0, kTop}, {size.x, stage_end}};
   out.transport = {{0, stage_end}, {size.x, stage_end + transport}};
@@ -119,20 +137,23 @@ Panes stacked(ImVec2 size, bool tall_view, bool futures) {
 
 Panes arrange_panes(ImVec2 size, const PaneChoice& choice) {
   if (choice.embed) return embedded(size, choice);
+  if (size.x < kPhoneWidth && size.x > 1.3f * size.y && (choice.reading || !choice.presenting))
+    return side_by_side_panes(size, choice);
   if (size.x < kPhoneWidth)
-    return choice.reading || choice.presenting ? stacked_lesson(size, choice)
-                                               : stacked(size, choice.tall_view, choice.futures > 0);
+    return choice.reading || choice.presenting ? stacked_lesson(size, choice) : stacked(size, choice);
   Panes out;
   const float top = choice.presenting ? 0 : kTop;
-  const float transport = kTransport + kFutureLane * static_cast<float>(choice.futures);
+  const float transport =
+      choice.drawing ? kTransportEmbed : kTransport + kFutureLane * static_cast<float>(choice.futures);
   const float most = std::max(kLeastLower, size.y - top - transport - kLeastStage);
   const float lower = choice.large ? kTabRow : choice.lower ? std::clamp(choice.lower_height, kLeastLower, most) : 0;
   const float left = lesson_width(size, choice);
   const float right = size.x - (choice.inspector ? kInspector : 0);
   const float middle_end = size.y - transport - lower;
   out.top = {{0, 0}, {size.x, top}};
-  const float lower_left = choice.reading ? left : 0;
-  if (choice.lesson) out.lesson = {{0, top}, {left, choice.reading ? size.y : middle_end}};
+  const bool tall_side = choice.reading || choice.drawing;
+  const float lower_left = tall_side ? left : 0;
+  if (choice.lesson) out.lesson = {{0, top}, {left, tall_side ? size.y : middle_end}};
   out.stage = {{left, top}, {right, middle_end}};
   if (choice.inspector) out.inspector = {{right, top}, {size.x, middle_end}};
   out.transport = {{lower_left, middle_end}, {size.x, middle_end + transport}};

@@ -23,6 +23,8 @@ struct PaneChoice {
   bool large = false;  ///< the chosen view stands in place of the stage; the lower pane is its row of tabs
   float lower_height = 196;
   bool reading = false;     ///< a lesson is under way, and its pane is as large as it needs
+  bool drawing = false;     ///< a system is drawn, and the picture gets most of the window
+  bool parts = false;       ///< boxes and lines stand in place of the stage
   bool tall_view = false;   ///< on a phone, the tab needs more room than the stage
   std::size_t futures = 0;  ///< lines below the scrubber, one for each future that parts from this run
   bool embed = false;
@@ -31,6 +33,7 @@ struct PaneChoice {
   bool step_view = false;                       ///< and the view that the lesson's step refers to, where there is room
   bool presenting = false;                      ///< only the stage, the transport and the lesson are shown
   float lesson_needs = 0;                       ///< the least height that shows the step's question or goal
+  float lesson_wants = 0;                       ///< the height that also shows all of its premise, or its sliders
   float lesson_height_with_logs = 0;  ///< the height of the whole lesson while the stage also shows logs; else 0
 };
 

@@ -78,7 +78,7 @@ enum class Sheet : std::uint8_t { none, gallery, share, source, about, exporting
 struct Show {
   Sheet sheet = Sheet::none;
 };
-enum class Pane : std::uint8_t { lesson, inspector, lower, large };
+enum class Pane : std::uint8_t { lesson, inspector, lower, large, parts };
 struct TogglePane {
   Pane pane{};
 };
@@ -163,6 +163,11 @@ struct TextSize {
 };
 struct DismissNotice {};
 struct DismissFirstSteps {};
+/// A page of the manual: "reference/rules.html#one-replica".
+struct OpenManual {
+  std::string page = "index.html";
+};
+struct OpenTextView {};
 }  // namespace request
 
 using Sheet = request::Sheet;
@@ -175,7 +180,7 @@ using AnyRequest = std::variant<
     request::ResizeLower, request::Learn, request::Shrink, request::Sweep, request::Cure, request::OpenCured,
     request::OpenTrial, request::NewSystem, request::Draw, request::ToFirstFault, request::AddMonitoring, request::Undo,
     request::Redo, request::ToggleTheme, request::TextSize, request::DismissNotice, request::DismissFirstSteps,
-    request::TogglePresenting, request::OpenSample, request::Homework>;
+    request::TogglePresenting, request::OpenSample, request::Homework, request::OpenManual, request::OpenTextView>;
 
 class Request : public AnyRequest {
  public:

@@ -88,7 +88,9 @@
     const row = make("tr", { className: finding.severity === "degraded" ? "degraded" : "down" },
       make("th", { scope: "row" }, fault), cell(finding.harm, finding.page),
       cell(finding.cause, finding.file && (finding.line ? `${finding.file}:${finding.line}` : finding.file)), cell(finding.fix.text, finding.fix.costs));
-    if (finding.link) row.addEventListener("click", () => replay(finding.link));
+    const help = make("a", { href: `manual/reference/rules.html#${encodeURIComponent(finding.rule)}`, target: "_blank" }, tr("About this rule"));
+    row.lastElementChild?.append(make("small", {}, help));
+    if (finding.link) row.addEventListener("click", (event) => event.target !== help && replay(finding.link));
     return row;
   }
 

@@ -2,7 +2,7 @@
 // it in a frame only.
 //
 // A message is a plain object with `netsplit: 1`, the version of these words. It is taken from the window around this frame
-// and from no other, checked field by field, and can do nothing that a link could not do. README.md beside this file has the words.
+// and from no other, checked field by field, and can do nothing that a link could not do. The manual lists them.
 "use strict";
 
 (() => {
@@ -121,13 +121,16 @@
     settle(read());
   }
 
-  addEventListener("message", (event) => {
+  function receive(/** @type {MessageEvent} */ event) {
     const message = event.data;
     if (event.source !== host || typeof message !== "object" || message === null || message.netsplit !== version) return;
     if ("do" in message) obey(message, event.origin);
-  });
+  }
+  addEventListener("message", receive);
 
   netsplitPage.drawn = look;
   tell("ready", { version, state: publicState(read()) });
   look();
+  window.netsplitEarly?.forEach(receive);
+  window.netsplitEarly = null;
 })();

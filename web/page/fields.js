@@ -69,13 +69,13 @@
     if (kind === "value") takeWhenLeft(input, id, tell);
     if (kind === "form" || kind === "query" || kind === "value") input.addEventListener("paste", (event) => event.stopPropagation());
     input.addEventListener("keydown", (event) => {
+      if (event.isComposing) return; // The key is for the input method.
       if (kind === "form" && event.key === "Tab") {
         // The program moves the focus within the form.
         event.preventDefault();
         canvas.focus({ preventScroll: true });
       }
       if (event.key === "Enter" && (kind === "number" || kind === "line")) tell(input.value + "\n");
-      if (event.key === "Enter" && event.isComposing) event.stopPropagation();
       if (kind !== "search" || !/^Arrow(Up|Down)$/.test(event.key)) return;
       // From a search the arrows lead on to what was found, of which the first is pointed at already.
       if (input.value) event.stopPropagation();

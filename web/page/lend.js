@@ -58,10 +58,10 @@
       call("netsplit_copied", ok ? 1 : 0);
     },
     // The scenario as text, to be changed. False where that isn't offered: in somebody's page, or opened as a file.
-    edit(name, text, quiet = false) {
+    edit(name, text) {
       if (window.parent !== window || location.protocol === "file:") return false;
       netsplitPage.edited = { name, text };
-      import(`./editor.js?v=${version}`).then((editor) => editor.edit(netsplitPage, document.getElementById("editor"), { version, quiet }))
+      import(`./editor.js?v=${version}`).then((editor) => editor.edit(netsplitPage, document.getElementById("editor"), { version }))
         .catch((error) => call("netsplit_refused", tr("The editor"), trf("could not be loaded ({}); check the connection", error.message)));
       return true;
     },
@@ -72,11 +72,10 @@
         .catch((error) => call("netsplit_refused", tr("SQL sessions"), trf("could not be loaded ({}); check the connection", error.message)));
     },
     // The system that is drawn has another text.
-    followText(name, text, open) {
+    followText(name, text) {
       // An editor that is still loading must not open with an older text, which it would run.
       netsplitPage.edited = { name, text };
-      if (netsplitPage.editor) netsplitPage.editor.follow(name, text);
-      else if (open) netsplitPage.edit(name, text, true);
+      netsplitPage.editor?.follow(name, text);
     },
     // The editor lies beside the picture, which gets narrower, or on a phone lower.
     setBeside(on) {

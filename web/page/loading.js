@@ -40,7 +40,28 @@
     return WebAssembly.compile(Uint8Array.from(atob(window.netsplitWasm), (letter) => letter.charCodeAt(0)));
   }
 
+  // An embed starts when it comes into view, or when the page around it asks for something. embed.js answers those requests.
+  window.netsplitEarly = [];
+  window.netsplitWanted = new Promise((start) => {
+    if (window.parent === window || !root.classList.contains("embed")) {
+      start();
+      return;
+    }
+    addEventListener("message", (event) => {
+      if (event.source !== window.parent || event.data?.netsplit !== 1) return;
+      window.netsplitEarly?.push(event);
+      start();
+    });
+    const observer = new IntersectionObserver((changes) => {
+      // Any reply tells netsplit-embed.mjs that it may ask. Otherwise it would time out before the reader scrolls here.
+      if (!changes.some((change) => change.isIntersecting)) return window.parent.postMessage({ netsplit: 1, reply: null, ok: true }, "*");
+      observer.disconnect();
+      return start();
+    });
+    observer.observe(root);
+  });
+
   if (typeof WebAssembly === "undefined") return; // page.js says so.
-  window.netsplitProgram = location.protocol === "file:" ? compileFromScript() : compileFromServer();
+  window.netsplitProgram = window.netsplitWanted.then(location.protocol === "file:" ? compileFromScript : compileFromServer);
   window.netsplitProgram.catch(() => {}); // page.js reports it.
 })();

@@ -17,6 +17,8 @@
 //   netsplit_sweep_failed(why)           a sweep's workers cannot go on
 //   netsplit_ask(action)                 something was pressed in the text view (mirror.js)
 //   netsplit_walk(direction)             the keyboard came into the picture by Tab (1) or Shift and Tab (-1)
+//   netsplit_flush()                     handles all input at once
+//   netsplit_scroll(window, pixels)      the browser scrolled the text over a pane
 //   netsplit_copied(ok)                  what copyText came to
 //   netsplit_named(name)                 the address names another scenario
 //   netsplit_start()                     the address names none
@@ -98,6 +100,7 @@
     });
     try {
       const result = exported(...plain);
+      netsplitPage.wake();
       held.forEach((address) => program._free(address));
       return result;
     } catch (error) {
@@ -218,10 +221,17 @@
       drawn = true;
       document.documentElement.dataset.ready = "true";
       const last = isEmbed ? window.parent !== window && "embed.js" : window.isSecureContext && navigator.serviceWorker && "offline.js";
+      // After the program's own listeners, which are there by now.
+      for (const kind of ["mouseup", "touchend"]) addEventListener(kind, () => call("netsplit_flush"));
+      addEventListener("keydown", (event) => /^(Enter| )$/.test(event.key) && call("netsplit_flush"));
       if (last) load(`${last}?v=${version}`).catch((error) => console.error(error));
       for (const values of asked.splice(0)) arrive(...values);
       comeBack();
     },
+    frame() {
+      if (!failed) program._netsplit_frame();
+    },
+    wantsFrame: () => !failed && program._netsplit_wants_frame() === 1,
     isRunning: () => drawn && !failed,
     run: "", // A link to the run that is open, without its #.
     edited: null, // What the editor has, or will open with.
@@ -277,7 +287,7 @@
     if (failed) return;
     failed = true;
     byId("loading").hidden = true;
-    for (const id of /** @type {const} */ (["canvas", "pixels", "skip", "gallery", "lesson", "mirror"])) byId(id).hidden = true;
+    for (const id of /** @type {const} */ (["canvas", "pixels", "text", "skip", "gallery", "lesson", "mirror"])) byId(id).hidden = true;
     byId("fallback-reason").textContent = reason;
     byId("fallback").hidden = false;
     netsplitPage.setStatus(reason);
@@ -308,7 +318,8 @@
   const isEmbed = new URLSearchParams(location.search).get("embed") === "1";
 
   async function loadScripts() {
-    const names = ["netsplit.js", "lend.js", "fields.js", "lesson.js", "mirror.js", ...isEmbed ? [] : ["gallery.js", "places.js", "mine.js"]];
+    const names = ["netsplit.js", "lend.js", "frames.js", "keys.js", "pointer.js", "text.js", "fields.js", "lesson.js", "mirror.js",
+      ...isEmbed ? [] : ["gallery.js", "places.js", "mine.js"]];
     await Promise.all(names.map(netsplitPage.load));
     await netsplitPage.mine?.ready;
   }
@@ -341,7 +352,7 @@
   }
 
   async function start() {
-    await loadWords();
+    await Promise.all([loadWords(), window.netsplitWanted]);
     const lacking = whatIsMissing();
     if (lacking) return fallback(lacking);
     try {
@@ -362,45 +373,6 @@
     const fatal = event.error instanceof WebAssembly.RuntimeError ||
       (WebAssembly.Exception && event.error instanceof WebAssembly.Exception);
     if (fatal) beginAnew(reasonOf(event.error));
-  });
-  // The program hears the keys at the window, and would keep Tab and Space from doing what they do in a page. So what is
-  // pressed in the page's own elements stops here; of a key that went down in the picture it hears that it came up.
-  const pressed = new Set();
-  let tabbed = 0;
-  const isPalette = (/** @type {KeyboardEvent} */ event) => (event.ctrlKey || event.metaKey) && !event.shiftKey && event.key.toLowerCase() === "k";
-  // The browser pastes only if the program doesn't hear these: SDL cancels every key that it hears with Ctrl.
-  const isPaste = (/** @type {KeyboardEvent} */ event) =>
-    ((event.ctrlKey || event.metaKey) && event.key.toLowerCase() === "v") || (event.shiftKey && event.key === "Insert");
-  document.addEventListener("keydown", (event) => {
-    if (isPaste(event)) return event.stopPropagation();
-    if (isPalette(event) && !failed) {
-      event.preventDefault(); // The browser's own search.
-      canvas.focus({ preventScroll: true });
-    }
-    tabbed = event.key === "Tab" ? (event.shiftKey ? -1 : 1) : 0;
-    if (tabbed) document.documentElement.classList.add("by-keyboard");
-    const target = /** @type {HTMLElement} */ (event.target);
-    const own = target !== canvas && (target !== document.body || tabbed);
-    // What a text field over the picture has no use for is for the picture.
-    // A key that is only held for another one is held for the program, too: that one may be the palette's.
-    const passes = /^(Control|Meta|Shift|Alt)$/.test(event.key) ||
-      (/^(search|command)$/.test(target.dataset?.kind ?? "") && /^(Arrow(Up|Down)|Enter|Escape)$/.test(event.key)) ||
-      (target.dataset?.kind === "form" && /^(Tab|Enter|Escape)$/.test(event.key)) ||
-      (target.dataset?.kind === "query" && event.key === "Tab");
-    if (!own || passes || isPalette(event)) return pressed.add(event.code);
-    event.stopPropagation();
-    if (event.key === "Escape" && !failed && target.closest("#skip, #lesson, #mirror, #gallery, .number, .field.line, .field.query")) canvas.focus({ preventScroll: true });
-  });
-  document.addEventListener("pointerdown", () => document.documentElement.classList.remove("by-keyboard"), true);
-  document.addEventListener("keypress", (event) => {
-    if (event.target !== canvas && event.target !== document.body) event.stopPropagation();
-  });
-  document.addEventListener("keyup", (event) => {
-    if (!pressed.delete(event.code) && event.target !== canvas) event.stopPropagation();
-    tabbed = 0;
-  });
-  canvas.addEventListener("focus", () => {
-    if (tabbed) call("netsplit_walk", tabbed);
   });
   byId("skip").addEventListener("click", (event) => {
     event.preventDefault(); // The fragment is for links to runs.

@@ -16,6 +16,7 @@
   function addressOf(name) {
     const query = new URLSearchParams(location.search);
     query.delete("scenario");
+    query.delete("step");
     const fields = [name && "scenario=" + encodeURIComponent(name).replaceAll("%2F", "/"), String(query)].filter(Boolean);
     return location.pathname + (fields.length ? "?" + fields.join("&") : "");
   }

@@ -115,8 +115,8 @@ def ranges(out: str, header: str, codepoints_file: str) -> None:
                 found.append((int(first, 16), int(last or first, 16)))
     numbers = "".join(f"    0x{first:04x}, 0x{last:04x},\n" for first, last in sorted(found))
     write(out, f'// Generated; do not edit.\n#include "{header}"\n\nnamespace netsplit::fonts {{\nnamespace {{\n'
-               f"constexpr unsigned short ranges[] = {{\n{numbers}    0,\n}};\n}} // namespace\n"
-               "const unsigned short* text_ranges() { return ranges; }\n} // namespace netsplit::fonts\n")
+               f"constexpr unsigned ranges[] = {{\n{numbers}    0,\n}};\n}} // namespace\n"
+               "const unsigned* text_ranges() { return ranges; }\n} // namespace netsplit::fonts\n")
 
 
 def main(arguments: list[str]) -> None:

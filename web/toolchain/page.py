@@ -21,7 +21,7 @@ def read(path: str) -> bytes:
 
 MINIFIED = ("loading.js", "netsplit.js", "page.js", "lend.js", "places.js", "mine.js", "fields.js", "gallery.js", "lesson.js",
             "mirror.js", "offline.js", "page.css", "drill.js", "drill.css", "sessions.js", "sessions.css", "export.js",
-            "shelf.js", "shelf.css", "sweep.js", "files.js")
+            "shelf.js", "shelf.css", "sweep.js", "files.js", "frames.js", "keys.js", "pointer.js", "text.js")
 
 
 def minified(esbuild: str, name: str, data: bytes) -> bytes:

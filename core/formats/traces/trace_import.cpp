@@ -186,6 +186,7 @@ class ScenarioWriter {
     json_.break_line().put("until", format_duration(model.length));
     // About one new request in each second on the screen.
     json_.object("view")
+        .put("layout", "parts")
         .put("speed", static_cast<double>(std::clamp<std::int64_t>(model.gap / 10ms, 2, 50)) / 100)
         .end();
     assumed_ = write_model_nodes(model, coarse, json_);

@@ -1,6 +1,7 @@
 #include <array>
 #include <string>
 
+#include "core/contracts/call_counters.h"
 #include "core/contracts/standard_names.h"
 #include "core/protocols/cdn/edge.h"
 
@@ -37,7 +38,16 @@ void Edge::describe(Describer& d) const {
   d.number("evictions", as_number(evictions));
   d.number("purges", as_number(purged));
   d.node("parent", config.parent);
-  if (d.fields_only()) return;
+  if (d.fields_only()) {
+    d.begin("its calls");
+    d.node(call_counters::kCallee, config.parent);
+    d.number(call_counters::kBegun, as_number(fetches.begun));
+    // Failures are counted for each request that waited, so successes must be too.
+    d.number(call_counters::kOk,
+             as_number(fetches.begun + collapsed) - fetches.waiting - as_number(failures + error_hits));
+    d.number(call_counters::kFailed, as_number(failures + error_hits));
+    return d.end();
+  }
   static constexpr std::array<std::string_view, 5> kColumns{"object", "version", "uses", "age", "fresh for"};
   d.table("used most", kColumns);
   const auto seconds = [](Duration t) { return std::to_string(t / 1s) + " s"; };

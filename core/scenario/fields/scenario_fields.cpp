@@ -54,6 +54,15 @@ void add_nodes(Fields& f, ScenarioDraft& d, const std::vector<std::string>& name
   }
 }
 
+/// Only the page reads the values, from the text.
+void position_fields(Fields& f) {
+  constexpr std::int64_t kFurthest = 100'000;
+  std::int64_t x = 0;
+  std::int64_t y = 0;
+  f.integer("x", x, -kFurthest, kFurthest, "Pixels to the right.");
+  f.integer("y", y, -kFurthest, kFurthest, "Pixels downwards.");
+}
+
 void node_fields(Fields& f, ScenarioDraft& d) {
   HostSpec host = d.defaults;
   std::vector<std::string> names;
@@ -72,6 +81,7 @@ void node_fields(Fields& f, ScenarioDraft& d) {
   for (const std::string& zone : zones)
     f.check_that(!zone.empty() && zone.size() <= kLongestZone,
                  fmt::format(R"(found {} among "zones", expected 1 to {} characters)", in_quotes(zone), kLongestZone));
+  f.object("position", &position_fields, "Where its box stands in a drawing. It has no effect on the run.");
   if (f.reading()) add_nodes(f, d, names, zones, host);
 }
 
@@ -275,13 +285,14 @@ void run_fields(Fields& f, ScenarioDraft& d) {
     s.doubts.push_back({.text = fmt::format("the run relies on the assumption {}, which you deny", one_line(name, 200)),
                         .all_claims = true,
                         .health = true});
-  static constexpr std::string_view kLayouts[] = {"region", "ring", "grid"};
+  static constexpr std::string_view kLayouts[] = {"region", "ring", "grid", "parts"};
   Ratio speed = Ratio::percent(2);
   f.object(
       "view",
       [&](Fields& g) {
         g.word("layout", s.view.layout, kLayouts,
-               "How nodes are arranged on the stage; chosen automatically when left out.");
+               "How nodes are arranged on the stage; chosen automatically when left out. `parts` shows a box for each "
+               "entry of `nodes`.");
         g.factor("speed", speed, {1'000}, {1'000'000 * Ratio::kOne},
                  "How many virtual seconds pass in a real second, at the start.");
       },

@@ -87,7 +87,8 @@ void end_pane() { ImGui::End(); }
 
 void scroll_by_finger(const Ui& ui, bool sideways) {
   constexpr float kStill = 6;
-  if (!ui.touch || !ImGui::IsMouseDragging(0, kStill)) return;
+  const bool is_finger = ui.touch || ImGui::GetIO().MouseSource == ImGuiMouseSource_TouchScreen;
+  if (!is_finger || !ImGui::IsMouseDragging(0, kStill)) return;
   const ImVec2 from = ImGui::GetIO().MouseClickedPos[0];
   // A child window that scrolls sideways leaves vertical dragging to this window.
   if (!ImGui::IsWindowHovered(ImGuiHoveredFlags_AllowWhenBlockedByActiveItem | ImGuiHoveredFlags_ChildWindows)) return;
@@ -149,6 +150,37 @@ bool begin_sheet(const Ui& ui, const char* id, std::string_view title, ImVec2 si
   ImGui::BeginChild("content", {0, 0}, ImGuiChildFlags_AlwaysUseWindowPadding, ImGuiWindowFlags_NavFlattened);
   ImGui::PopStyleVar();
   return true;
+}
+
+bool begin_screen(const Ui& ui, const char* id, float widest) {
+  const ImVec2 screen = ImGui::GetIO().DisplaySize;
+  if (!ImGui::IsPopupOpen(id)) ImGui::OpenPopup(id);
+  ImGui::SetNextWindowPos({0, 0});
+  ImGui::SetNextWindowSize(screen);
+  ImGui::PushStyleVar(ImGuiStyleVar_WindowPadding,
+                      ImVec2(std::max(16.0f, std::round((screen.x - widest) / 2)) - 16, 0));
+  ImGui::PushStyleVar(ImGuiStyleVar_PopupBorderSize, 0);
+  ImGui::PushStyleColor(ImGuiCol_PopupBg, ui.theme.colours.surface);
+  const bool shown = ImGui::BeginPopupModal(
+      id, nullptr, ImGuiWindowFlags_NoDecoration | ImGuiWindowFlags_NoMove | ImGuiWindowFlags_NoSavedSettings);
+  ImGui::PopStyleColor();
+  ImGui::PopStyleVar(2);
+  if (!shown) return false;
+  ui.log.add(std::string("sheet.") + id, {0, 0}, screen);
+  ImGui::PushStyleVar(ImGuiStyleVar_WindowPadding, ImVec2(16, 4));
+  ImGui::BeginChild("content", {0, 0}, ImGuiChildFlags_AlwaysUseWindowPadding, ImGuiWindowFlags_NavFlattened);
+  ImGui::PopStyleVar();
+  return true;
+}
+
+void draw_logo(const Ui& ui, ImVec2 centre) {
+  ImDrawList& out = *ImGui::GetWindowDrawList();
+  constexpr float kPi = 3.14159265f;
+  out.PathArcTo({centre.x - 1.5f, centre.y}, 8, kPi * 0.58f, kPi * 1.42f, 20);
+  out.PathStroke(ui.theme.colours.text, 0, 2.5f);
+  out.PathArcTo({centre.x + 1.5f, centre.y}, 8, -kPi * 0.42f, kPi * 0.42f, 20);
+  out.PathStroke(ui.theme.colours.accent, 0, 2.5f);
+  out.AddLine({centre.x + 2, centre.y - 6}, {centre.x - 2, centre.y + 6}, ui.theme.tone(Tone::waiting), 2);
 }
 
 void end_sheet() {

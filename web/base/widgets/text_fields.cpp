@@ -8,6 +8,7 @@
 
 #include "imgui_internal.h"
 #include "imgui_stdlib.h"
+#include "web/base/text/fallback_glyphs.h"
 
 namespace netsplit {
 namespace {
@@ -61,6 +62,7 @@ bool input_text(const Ui& ui, const std::string& id, std::string& text, const Te
                       ImVec2{kInset, (ui.pressable(look.height) - ImGui::GetFontSize()) / 2});
   ImGui::PushStyleVar(ImGuiStyleVar_FrameRounding, Theme::kCorner);
   ImGui::SetNextItemWidth(look.width > 0 ? look.width : ImGui::GetContentRegionAvail().x);
+  fallback_glyphs().prepared(ImGui::GetFont(), text);
   const bool entered = ImGui::InputTextWithHint(("##" + id).c_str(), std::string(look.hint).c_str(), &text,
                                                 ImGuiInputTextFlags_EnterReturnsTrue | flags, callback, user);
   ImGui::PopStyleVar(2);

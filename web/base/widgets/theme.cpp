@@ -1,10 +1,12 @@
 #include "web/base/widgets/theme.h"
 
+#include <algorithm>
 #include <cmath>
 #include <span>
 
 #include "fonts_embedded.h"
 #include "icons.h"
+#include "web/base/text/fallback_glyphs.h"
 
 namespace netsplit {
 namespace {
@@ -20,13 +22,14 @@ constexpr float kMono = 1.2f;
 ImFont* add_font(std::span<const unsigned char> file, float units, float scale, const ImWchar* glyphs) {
   ImFontConfig config;
   config.FontDataOwnedByAtlas = false;
-  config.OversampleH = scale < 1.5f ? 3 : 2;
+  config.OversampleH = units > 30 ? 1 : scale < 1.5f ? 3 : 2;
   config.OversampleV = 1;
   // ImGui takes a mutable pointer, but only reads bytes that it does not own.
   void* bytes = const_cast<unsigned char*>(file.data());
   ImFont* font = ImGui::GetIO().Fonts->AddFontFromMemoryTTF(bytes, static_cast<int>(file.size()),
                                                             std::round(units * scale), &config, glyphs);
   font->Scale = units / std::round(units * scale);
+  if (glyphs != kIconGlyphs) fallback_glyphs().add_font(font, file.data() == fonts::inter_semibold().data());
   return font;
 }
 
@@ -73,6 +76,7 @@ float Theme::snap(float units) const { return std::floor(units * scale + 0.5f) /
 void load_fonts(Theme& theme, float scale) {
   ImFontAtlas& atlas = *ImGui::GetIO().Fonts;
   atlas.Clear();
+  fallback_glyphs().reserve(atlas);
   atlas.Flags |= ImFontAtlasFlags_NoMouseCursors;
   theme.scale = scale;
   Fonts& f = theme.fonts;
@@ -88,6 +92,7 @@ void load_fonts(Theme& theme, float scale) {
   f.mono14 = add_font(fonts::mono(), 14 * kMono, scale, text);
   f.icon16 = add_font(fonts::icons(), 16, scale, kIconGlyphs);
   f.icon22 = add_font(fonts::icons(), 22, scale, kIconGlyphs);
+  f.icon44 = add_font(fonts::icons(), 44, std::min(scale, 1.5f), kIconGlyphs);
   ImGui::GetIO().FontDefault = f.regular14;
 }
 

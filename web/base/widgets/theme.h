@@ -50,6 +50,7 @@ struct Fonts {
   ImFont* mono14 = nullptr;
   ImFont* icon16 = nullptr;  ///< glyphs from icons.h
   ImFont* icon22 = nullptr;
+  ImFont* icon44 = nullptr;
 };
 
 /// All lengths are in units: CSS pixels on the page, points on the desktop. `scale` is device pixels per unit.

@@ -14,9 +14,6 @@ constexpr float kButtonPadding = 12;
 constexpr float kIconWidth = 16;
 constexpr float kIconGap = 6;
 constexpr float kTooltipWidth = 320;
-constexpr float kLineStep = 1.28f;  ///< Times ImGui's font size, which makes 1.4 em.
-
-const char* end_of(std::string_view text) { return text.data() + text.size(); }
 
 struct ButtonColours {
   ImU32 fill;
@@ -93,80 +90,6 @@ void point_keyboard_here() {
   ImGui::SetNavID(g.LastItemData.ID, ImGuiNavLayer_Main, g.CurrentFocusScopeId, box);
   g.NavDisableHighlight = false;
   g.NavDisableMouseHover = true;
-}
-
-float text_width(const ImFont* font, std::string_view text) {
-  if (text.empty()) return 0;
-  return font->CalcTextSizeA(font->FontSize * font->Scale, FLT_MAX, 0, text.data(), end_of(text)).x;
-}
-
-void draw_text(ImDrawList& out, ImFont* font, ImVec2 at, ImU32 colour, std::string_view text) {
-  if (!text.empty()) out.AddText(font, font->FontSize * font->Scale, at, colour, text.data(), end_of(text));
-}
-
-void draw_text_right(ImDrawList& out, ImFont* font, ImVec2 right, ImU32 colour, std::string_view text) {
-  draw_text(out, font, {right.x - text_width(font, text), right.y}, colour, text);
-}
-
-bool draw_text_cut(ImDrawList& out, ImFont* font, ImVec2 at, float width, ImU32 colour, std::string_view text) {
-  if (text_width(font, text) <= width) {
-    draw_text(out, font, at, colour, text);
-    return false;
-  }
-  constexpr std::string_view kEllipsis = "\xe2\x80\xa6";
-  const float size = font->FontSize * font->Scale;
-  const char* fits = text.data();
-  font->CalcTextSizeA(size, std::max(0.0f, width - text_width(font, kEllipsis)), 0, text.data(), end_of(text), &fits);
-  const std::string_view kept = text.substr(0, static_cast<std::size_t>(fits - text.data()));
-  draw_text(out, font, at, colour, kept);
-  draw_text(out, font, {at.x + text_width(font, kept), at.y}, colour, kEllipsis);
-  return true;
-}
-
-void draw_icon(ImDrawList& out, ImFont* font, ImVec2 centre, ImU32 colour, const char* icon) {
-  const float size = font->FontSize * font->Scale;
-  out.AddText(font, size, {std::round(centre.x - size / 2), std::round(centre.y - size / 2)}, colour, icon);
-}
-
-std::size_t end_of_word(std::string_view text, std::size_t at) {
-  const auto stop = [&](std::size_t from) { return std::min(text.find(' ', from), text.size()); };
-  const std::size_t end = stop(at);
-  if (end == text.size() || text[end - 1] < '0' || text[end - 1] > '9') return end;
-  const std::string_view next = text.substr(end + 1, stop(end + 1) - end - 1);
-  const std::string_view unit = next.substr(0, next.find_first_of(".,;:)?!"));
-  constexpr std::string_view kUnits[] = {"ns", "us", "ms", "s", "min", "%", "\xe2\x80\xb0", "B", "kB", "MB", "GB", "$"};
-  const bool is_unit = std::find(std::begin(kUnits), std::end(kUnits), unit) != std::end(kUnits);
-  return is_unit ? end + 1 + next.size() : end;
-}
-
-std::vector<std::string_view> wrapped_lines(ImFont* font, float width, std::string_view text) {
-  std::vector<std::string_view> lines;
-  for (const char* line = text.data(); line < end_of(text);) {
-    const char* newline = std::find(line, end_of(text), '\n');
-    const char* stop = std::min(newline, font->CalcWordWrapPositionA(font->Scale, line, newline, width));
-    // Dear ImGui would wrap after any full stop or comma, even inside a number.
-    const std::string_view rest(line, static_cast<std::size_t>(newline - line));
-    const auto end = static_cast<std::size_t>(stop - line);
-    const std::size_t space = rest.substr(0, end).rfind(' ');
-    if (space != std::string_view::npos && end_of_word(rest, space + 1) > end) stop = line + space;
-    if (stop == line && stop < newline) ++stop;  // Not even one letter fits.
-    lines.emplace_back(line, static_cast<std::size_t>(stop - line));
-    line = stop;
-    while (line < newline && *line == ' ') ++line;
-    if (line == newline && line < end_of(text)) ++line;
-  }
-  return lines;
-}
-
-float draw_wrapped(ImDrawList* out, ImFont* font, ImVec2 at, float width, ImU32 colour, std::string_view text) {
-  const float size = font->FontSize * font->Scale;
-  const float step = std::round(size * kLineStep);
-  float y = at.y;
-  for (const std::string_view line : wrapped_lines(font, width, text)) {
-    if (out) draw_text(*out, font, {at.x, y + std::floor((step - size) / 2)}, colour, line);
-    y += step;
-  }
-  return y - at.y;
 }
 
 void paragraph(const Ui&, ImFont* font, ImU32 colour, std::string_view text) {

@@ -100,6 +100,10 @@ void scroll_by_finger(const Ui& ui, bool sideways = false);
 std::string focus_next_pane(const WidgetLog& log, int direction, bool round = true);
 /// Dims all else and centres a sheet; false when it was closed. `open` is cleared by Escape, by the cross and by a click beside it.
 bool begin_sheet(const Ui& ui, const char* id, std::string_view title, ImVec2 size, bool& open);
+/// A sheet that fills the window, with its content centred and at most so wide.
+bool begin_screen(const Ui& ui, const char* id, float widest);
 void end_sheet();
+/// A ring cut into two halves.
+void draw_logo(const Ui& ui, ImVec2 centre);
 
 }  // namespace netsplit

@@ -68,8 +68,9 @@ struct ActionContext {
   const Drawing* drawing = nullptr;
   const Futures* futures = nullptr;
   const Cures* cures = nullptr;
-  bool wrong = false;       ///< a claim is broken at the moment shown, or nobody is served
-  bool shows_logs = false;  ///< the stage has the servers' logs
+  bool wrong = false;                     ///< a claim is broken at the moment shown, or nobody is served
+  bool shows_logs = false;                ///< the stage has the servers' logs
+  std::vector<std::string> picture = {};  ///< the lines between parts, while those are shown
 };
 
 /// What the scrubber spans.

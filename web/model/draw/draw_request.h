@@ -2,12 +2,19 @@
 #include <cstddef>
 #include <cstdint>
 #include <string>
+#include <vector>
+
+#include "web/base/geometry.h"
 
 namespace netsplit::request {
 
 /// A system of one's own: one of the templates, by its name, or an empty stage.
 struct NewSystem {
   std::string of;
+};
+struct PartPosition {
+  std::size_t part = 0;
+  Point at;
 };
 /// A change to the system that is being drawn (web/model/draw/drawing.h).
 struct Draw {
@@ -26,13 +33,15 @@ struct Draw {
     title,
     write,  ///< replaces the whole JSON text
     zones,  ///< spreads the system over three zones, or takes that back if `amount` is 0
+    move,   ///< `part`, by setting `positions`
   };
   static constexpr std::size_t kNone = static_cast<std::size_t>(-1);
   What what{};
   std::size_t part = kNone;
   std::size_t other = kNone;
   std::int64_t amount = 0;
-  std::string text;
+  std::string text = {};
+  std::vector<PartPosition> positions = {};
 };
 /// Seeks to the first command of the scenario's script.
 struct ToFirstFault {};

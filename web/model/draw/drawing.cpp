@@ -11,6 +11,7 @@
 #include "core/text/json_text.h"
 #include "core/text/json_tree.h"
 #include "web/base/words.h"
+#include "web/model/draw/part_graph.h"
 
 namespace netsplit {
 namespace {
@@ -77,6 +78,8 @@ Expected<Drawing::Change> Drawing::change(const request::Draw& asked) const {
         with_json(text, "/title", quoted_json(asked.text)), trf("The system is now called {}.", asked.text), {}};
   if (asked.part >= parts_.size()) return InputError{"", tr("found no such part, expected one of this system")};
   const DraftPart& part = parts_[asked.part];
+  if (asked.what == What::move)
+    return Change{with_positions(text, asked.positions), trf("{} was moved.", part.name), {}, true};
   Expected<std::string> next = text;
   std::string what;
   std::string chosen;
@@ -158,13 +161,14 @@ Drawing::Change Drawing::undo() {
   assert(at_ > 0);
   const std::string what = versions_[at_].what;
   open(at_ - 1);
-  return {versions_[at_].text, trf("Undone: {}", what), {}};
+  return {versions_[at_].text, trf("Undone: {}", what), {}, versions_[at_ + 1].only_moves};
 }
 
 Drawing::Change Drawing::redo() {
   assert(at_ + 1 < versions_.size());
   open(at_ + 1);
-  return {versions_[at_].text, trf("Redone: {}", versions_[at_].what), versions_[at_].chosen};
+  return {versions_[at_].text, trf("Redone: {}", versions_[at_].what), versions_[at_].chosen,
+          versions_[at_].only_moves};
 }
 
 }  // namespace netsplit

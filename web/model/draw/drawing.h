@@ -18,8 +18,10 @@ class Drawing {
 
   struct Change {
     std::string text;
-    std::string what;    ///< a sentence: "Added api."
-    std::string chosen;  ///< the node to be selected then; empty: as before
+    std::string what;          ///< a sentence: "Added api."
+    std::string chosen;        ///< the node to be selected then; empty: as before
+    bool only_moves = false;   ///< Then the run goes on, with the commands given by hand.
+    std::size_t commands = 0;  ///< how many of them there were, which orders it among them for undo
   };
 
   bool on() const { return on_; }
@@ -41,8 +43,11 @@ class Drawing {
   Expected<Change> change(const request::Draw& asked) const;
   /// Records a change whose text is running.
   void made(const Change& change);
-  bool can_undo() const { return at_ > 0; }
-  bool can_redo() const { return at_ + 1 < versions_.size(); }
+  /// Whether the next step back or forward is the drawing's, in a run with so many commands.
+  bool can_undo(std::size_t commands) const { return at_ > 0 && commands <= versions_[at_].commands; }
+  bool can_redo(std::size_t commands) const {
+    return at_ + 1 < versions_.size() && commands == versions_[at_ + 1].commands;
+  }
   /// REQUIRES: there is something to undo, or to redo.
   Change undo();
   Change redo();

@@ -69,7 +69,7 @@ void Futures::turn(OpenedScenario next, Turn turn) {
   goes_on ? run_.remember_as(what) : run_.remember(what);
   changes_ = run_.changes();
   turn_ = std::move(turn);
-  auto run = making(std::make_shared<const OpenedScenario>(std::move(next)), {run_.timeline().commands(), 0});
+  auto run = making(std::make_shared<OpenedScenario>(std::move(next)), {run_.timeline().commands(), 0});
   // While a slider is dragged, every intermediate run is worth showing. After release, only the last one is.
   const bool goes_first = making_ && making_->purpose == Making::For::screen && turn_.held;
   if (!goes_first) next_.reset();
@@ -103,10 +103,9 @@ void Futures::lay_beside(std::string_view id) {
   const Time until = std::max(found->reached, run_.timeline().furthest());
   // A branch uses the same scenario as the timeline that holds it. Every other variant can replace the open run
   // entirely.
-  auto of =
-      branch_in(id)
-          ? run_.origin()
-          : std::make_shared<const OpenedScenario>(OpenedScenario{std::move(found->scenario), std::move(found->how)});
+  auto of = branch_in(id)
+                ? run_.origin()
+                : std::make_shared<OpenedScenario>(OpenedScenario{std::move(found->scenario), std::move(found->how)});
   next_.reset();
   making_.reset(new Making{BackgroundRun(std::move(of), {std::move(found->commands), found->placed}, until),
                            Making::For::beside, *told});

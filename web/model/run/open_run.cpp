@@ -25,8 +25,7 @@ constexpr std::uint64_t kSlice = 400;
 
 void OpenRun::open(Scenario scenario, const LoadOptions& how) {
   if (let_go_) let_go_();
-  auto next =
-      std::make_unique<PreparedRun>(std::make_shared<const OpenedScenario>(OpenedScenario{std::move(scenario), how}));
+  auto next = std::make_unique<PreparedRun>(std::make_shared<OpenedScenario>(OpenedScenario{std::move(scenario), how}));
   if (run_) {
     before_ = PreviousRun{run_->of->scenario, timeline().commands(), timeline().furthest()};
     next->index.follow_on(run_->index);
@@ -48,6 +47,12 @@ void OpenRun::open(Scenario scenario, const LoadOptions& how) {
 
 /// Most systems begin with a wait, and Raft with an election. A reader who has just come sees something move instead:
 /// the run begins where a role had something to say for the first time, or where the first message is under way.
+void OpenRun::set_text(std::string text) {
+  // The undo stack and the other futures share this object, and must have the new text too.
+  std::const_pointer_cast<OpenedScenario>(run_->of)->scenario.text = std::move(text);
+  ++changes_;
+}
+
 void OpenRun::begin_warm() {
   constexpr int kMostEvents = 4000;
   const Recorder& recorder = timeline().recorder();

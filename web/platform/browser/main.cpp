@@ -11,12 +11,15 @@
 #include <string>
 #include <vector>
 
+#include "core/base/leading_number.h"
 #include "core/sessions/report.h"
 #include "imgui.h"
 #include "imgui_impl_opengl3.h"
 #include "imgui_impl_sdl2.h"
+#include "imgui_internal.h"
 #include "web/app/app.h"
 #include "web/base/raster/raster.h"
+#include "web/base/text/text_layer.h"
 #include "web/base/widgets/text_fields.h"
 #include "web/base/words.h"
 #include "web/platform/browser/page.h"
@@ -49,6 +52,7 @@ struct Program {
   bool context_lost = false;
   bool theme_chosen = false;  ///< Set in the address, overriding the system's preference.
   int frames = 0;
+  double text_shown_at = 0;
 };
 Program* program = nullptr;
 
@@ -103,15 +107,25 @@ void draw() {
   if (program->app->set_scale(io.DisplayFramebufferScale.x)) ImGui_ImplOpenGL3_DestroyDeviceObjects();
   ImGui_ImplOpenGL3_NewFrame();
   ImGui::NewFrame();
+  text_layer().begin_frame();
   program->app->frame(seconds());
   ImGui::Render();
+  fallback_glyphs().upload();
   if (program->app->take_picture([] { ImGui_ImplOpenGL3_RenderDrawData(ImGui::GetDrawData()); })) return;
   program->paint(static_cast<int>(std::lround(io.DisplaySize.x * io.DisplayFramebufferScale.x)),
                  static_cast<int>(std::lround(io.DisplaySize.y * io.DisplayFramebufferScale.y)),
                  program->app->theme().colours.background);
 }
 
-/// Called once per animation frame. Draws only when something changes.
+/// Laying out text costs the browser more than a frame costs us, so it is seldom done while the picture moves.
+void show_text(double now) {
+  constexpr double kEvery = 0.25;
+  if (now - program->text_shown_at < kEvery && program->app->wants_frame(now)) return;
+  program->text_shown_at = now;
+  page::show_text(text_layer().json(program->app->text_scale()));
+}
+
+/// Draws only when something changes.
 void one_frame() {
   const double began = seconds();
   take_events();
@@ -119,6 +133,7 @@ void one_frame() {
   draw();
   page::count_frame(++program->frames, (seconds() - began) * 1e3);
   page::show_fields(take_placed_fields(), program->app->text_scale());
+  show_text(began);
   page::show_gallery(program->app->probe("gallery"));
   if (const auto link = program->app->link_to_keep()) page::keep_run(*link);
   if (program->frames == 1) page::ready();
@@ -127,9 +142,10 @@ void one_frame() {
 /// The app contains faults in its own parts. A fault outside them ends the program.
 void frame() {
   const auto reason = program->app->faults().attempt("frame", one_frame);
-  if (!reason) return;
-  emscripten_cancel_main_loop();
-  page::begin_anew(*reason);
+  if (reason) return page::begin_anew(*reason);
+  constexpr double kAnyTimer = 3600;
+  if (!program->context_lost && program->app->wants_frame(seconds() + kAnyTimer))
+    page::request_frame(!program->app->wants_frame(seconds()));
 }
 
 /// Runs a call from the page. A fault in it is reported like any other.
@@ -151,6 +167,7 @@ EM_BOOL on_context_restored(int, const void*, void*) {
   program->context_lost = false;
   program->app->context_restored();
   program->app->wake(seconds());
+  page::request_frame(false);
   return EM_TRUE;
 }
 
@@ -161,7 +178,9 @@ void open_what_the_address_says() {
   if (fragment.starts_with("v1.") || homework::is_link(fragment)) {
     app.open_link(fragment);
   } else if (!name.empty()) {
-    app.open_address(name);
+    const std::string step = page::query_field("step");
+    page::is_revisited() ? app.open_address(name)
+                         : app.open_lesson(name, step.empty() ? std::nullopt : std::optional(leading_number(step)));
   } else {
     app.open_start();
   }
@@ -179,6 +198,12 @@ bool make_window() {
                                      SDL_WINDOW_OPENGL | SDL_WINDOW_RESIZABLE | SDL_WINDOW_ALLOW_HIGHDPI);
   SDL_GLContext context = program->window ? SDL_GL_CreateContext(program->window) : nullptr;
   if (!context) return false;
+  const auto on_event = [](void*, SDL_Event* event) {
+    if (event->type != SDL_POLLSENTINEL) page::request_frame(false);
+    return 0;
+  };
+  SDL_AddEventWatch(on_event, nullptr);
+  fallback_glyphs() = FallbackGlyphs(&page::paint_glyph);
   ImGui::CreateContext();
   ImGui_ImplSDL2_InitForOpenGL(program->window, context);
   ImGui_ImplOpenGL3_Init("#version 300 es");
@@ -199,6 +224,19 @@ extern "C" {
 using netsplit::handle_page_call;
 using netsplit::program;
 
+EMSCRIPTEN_KEEPALIVE void netsplit_frame() { netsplit::frame(); }
+EMSCRIPTEN_KEEPALIVE int netsplit_wants_frame() { return program->app->wants_frame(netsplit::seconds()); }
+/// Handles all input at once. WebKit allows copying and new windows only while the reader's own event is handled.
+EMSCRIPTEN_KEEPALIVE void netsplit_flush() {
+  constexpr int kMostFrames = 6;
+  netsplit::take_events();
+  for (int i = 0; i < kMostFrames && !ImGui::GetCurrentContext()->InputEventsQueue.empty(); ++i) netsplit::frame();
+}
+/// The browser has scrolled the text over this window, to show what the reader searched for.
+EMSCRIPTEN_KEEPALIVE void netsplit_scroll(unsigned id, float pixels) {
+  if (ImGuiWindow* window = ImGui::FindWindowByID(id)) ImGui::SetScrollY(window, pixels / program->app->text_scale());
+  program->app->wake(netsplit::seconds());
+}
 EMSCRIPTEN_KEEPALIVE int netsplit_file(const char* name, const char* bytes, int length) {
   bool opened = false;
   handle_page_call([&] { opened = program->app->open_anything({bytes, static_cast<std::size_t>(length)}, name); });
@@ -336,6 +374,6 @@ int main() {
   program->app = std::make_unique<netsplit::App>(program->platform, options);
   program->app->do_guarded(netsplit::open_what_the_address_says);
   netsplit::page::install_probe();
-  emscripten_set_main_loop(netsplit::frame, 0, false);
+  netsplit::page::request_frame(false);
   return 0;
 }

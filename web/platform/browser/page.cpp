@@ -52,7 +52,19 @@ EM_JS(char*, page_attempt, (void* attempt), {
 });
 EM_JS(void, page_keep_run, (const char* link), { netsplitPage.run = UTF8ToString(link); });
 EM_JS(void, page_begin_anew, (const char* reason), { netsplitPage.beginAnew(UTF8ToString(reason)); });
-EM_JS(void, page_focus, (), { document.getElementById("canvas").focus({ preventScroll: true }); });
+EM_JS(void, page_focus, (), { netsplitPage.focusPicture(); });
+EM_JS(void, page_request_frame, (int later), { netsplitPage.requestFrame(later !== 0); });
+EM_JS(int, page_is_revisited, (), {
+  return performance.getEntriesByType("navigation").some((entry) => entry.type !== "navigate") ? 1 : 0;
+});
+EM_JS(void, page_set_text, (const char* json), { netsplitPage.setText(JSON.parse(UTF8ToString(json))); });
+EM_JS(unsigned char*, page_paint_glyph, (const char* cluster, float em, int bold, int* metrics), {
+  const glyph = netsplitPage.paintGlyph(UTF8ToString(cluster), em, bold !== 0);
+  const address = _malloc(glyph.alpha.length);
+  HEAPU8.set(glyph.alpha, address);
+  HEAP32.set([glyph.width, glyph.height, glyph.left, glyph.top, glyph.advance], metrics >>> 2);
+  return address;
+});
 EM_JS(void, page_install_probe, (), {
   const kinds = ["state", "nodes", "widgets", "moment", "view", "host"];
   netsplitPage.memory = () => HEAPU8.length;
@@ -73,8 +85,8 @@ EM_JS(void, page_open_sessions, (const char* script), { netsplitPage.openSession
 EM_JS(int, page_edit, (const char* name, const char* text), {
   return netsplitPage.edit(UTF8ToString(name), UTF8ToString(text)) ? 1 : 0;
 });
-EM_JS(void, page_follow_text, (const char* name, const char* text, int open), {
-  netsplitPage.followText(UTF8ToString(name), UTF8ToString(text), open !== 0);
+EM_JS(void, page_follow_text, (const char* name, const char* text), {
+  netsplitPage.followText(UTF8ToString(name), UTF8ToString(text));
 });
 EM_JS(void, page_text_runs, (const char* text), {
   if (netsplitPage.editor) netsplitPage.editor.runs(UTF8ToString(text));
@@ -205,6 +217,22 @@ void show_gallery(const std::string& list) {
   shown = list;
   page_set_gallery(list.c_str());
 }
+void show_text(const std::string& json) {
+  static std::string shown;
+  if (json == shown) return;
+  shown = json;
+  page_set_text(json.c_str());
+}
+GlyphBitmap paint_glyph(std::string_view cluster, float em, bool bold) {
+  std::array<int, 5> metrics{};
+  unsigned char* alpha = page_paint_glyph(std::string(cluster).c_str(), em, bold, metrics.data());
+  const auto [width, height, left, top, advance] = metrics;
+  GlyphBitmap glyph{width, height, left, top, static_cast<float>(advance), {alpha, alpha + width * height}};
+  std::free(alpha);
+  return glyph;
+}
+void request_frame(bool later) { page_request_frame(later); }
+bool is_revisited() { return page_is_revisited() != 0; }
 void focus() { page_focus(); }
 void install_probe() { page_install_probe(); }
 bool prefers_dark() { return page_prefers_dark() != 0; }
@@ -230,8 +258,8 @@ bool BrowserPlatform::show_sessions(const std::string& script) {
 bool BrowserPlatform::edit(const std::string& name, const std::string& text) {
   return page_edit(name.c_str(), text.c_str()) != 0;
 }
-void BrowserPlatform::follow_text(const std::string& name, const std::string& text, bool open) {
-  page_follow_text(name.c_str(), text.c_str(), open ? 1 : 0);
+void BrowserPlatform::follow_text(const std::string& name, const std::string& text) {
+  page_follow_text(name.c_str(), text.c_str());
 }
 void BrowserPlatform::text_runs(const std::string& text) { page_text_runs(text.c_str()); }
 void BrowserPlatform::save_file(const std::string& name, const std::string& text) {

@@ -2,6 +2,7 @@
 #include <string>
 
 #include "web/base/platform.h"
+#include "web/base/text/fallback_glyphs.h"
 #include "web/base/widgets/text_fields.h"
 
 // What the program calls of web/page/page.js.
@@ -21,6 +22,14 @@ void keep_run(const std::string& link);
 void begin_anew(const std::string& reason);
 /// Lays the page's text fields over these, which were drawn in this frame in units of so many pixels.
 void show_fields(const std::vector<PlacedField>& fields, float unit);
+/// Lays selectable text over the picture; see TextLayer::json.
+void show_text(const std::string& json);
+/// A GlyphPainter with the browser's fonts.
+GlyphBitmap paint_glyph(std::string_view cluster, float em, bool bold);
+/// Has netsplit_frame called once: at the next animation frame, or `later`, after a short wait.
+void request_frame(bool later);
+/// The reader has come back to this address, by a reload or through the history.
+bool is_revisited();
 /// What the gallery lists, as App::probe tells it: the page makes links of it.
 void show_gallery(const std::string& list);
 /// Keys go to the canvas, also inside somebody's frame.
@@ -42,7 +51,7 @@ class BrowserPlatform final : public Platform {
   void choose_file() override;
   bool show_sessions(const std::string& script) override;
   bool edit(const std::string& name, const std::string& text) override;
-  void follow_text(const std::string& name, const std::string& text, bool open) override;
+  void follow_text(const std::string& name, const std::string& text) override;
   void text_runs(const std::string& text) override;
   void save_file(const std::string& name, const std::string& text) override;
   bool can_film() const override { return true; }

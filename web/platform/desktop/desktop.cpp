@@ -16,6 +16,7 @@
 #include "imgui_impl_opengl3.h"
 #include "imgui_impl_sdl2.h"
 #include "web/app/app.h"
+#include "web/platform/desktop/installed_fonts.h"
 #include "web/platform/desktop/sweep_threads.h"
 #include "web/platform/desktop/watched_file.h"
 #include "web/views/export/bitmap.h"
@@ -101,6 +102,8 @@ struct Window {
   float scale = 1;
 
   explicit Window(const DesktopOptions& options) {
+    SDL_SetHint(SDL_HINT_IME_SHOW_UI, "1");
+    fallback_glyphs() = FallbackGlyphs(&paint_with_installed_fonts);
     if (SDL_Init(SDL_INIT_VIDEO | SDL_INIT_TIMER) != 0) throw std::runtime_error(SDL_GetError());
     SDL_GL_SetAttribute(SDL_GL_CONTEXT_PROFILE_MASK, SDL_GL_CONTEXT_PROFILE_CORE);
     SDL_GL_SetAttribute(SDL_GL_CONTEXT_MAJOR_VERSION, 3);
@@ -157,6 +160,7 @@ struct Window {
   /// Returns true if the frame went to the screen rather than into an exported picture.
   bool end_frame(App& app) const {
     ImGui::Render();
+    fallback_glyphs().upload();
     if (app.take_picture([] { ImGui_ImplOpenGL3_RenderDrawData(ImGui::GetDrawData()); })) return false;
     const ImGuiIO& io = ImGui::GetIO();
     glViewport(0, 0, static_cast<int>(std::lround(io.DisplaySize.x * io.DisplayFramebufferScale.x)),

@@ -79,7 +79,7 @@ std::span<const unsigned char> inter_semibold();
 std::span<const unsigned char> mono();
 std::span<const unsigned char> icons();
 // Pairs of first and last code point, ended by 0, as ImFontAtlas::AddFontFromMemoryTTF takes them.
-const unsigned short* text_ranges();
+const unsigned* text_ranges();
 } // namespace netsplit::fonts
 ]=] @ONLY)
 

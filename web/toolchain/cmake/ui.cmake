@@ -4,7 +4,7 @@ add_library(dep_imgui STATIC "${imgui_dir}/imgui.cpp" "${imgui_dir}/imgui_draw.c
   "${imgui_dir}/imgui_widgets.cpp" "${imgui_dir}/imgui_demo.cpp" "${imgui_dir}/misc/cpp/imgui_stdlib.cpp")
 target_include_directories(dep_imgui SYSTEM PUBLIC "${imgui_dir}" "${imgui_dir}/misc/cpp")
 # Indices have 32 bits: the plots can need more than 65,536 vertices, and WebGL cannot add an offset to 16-bit indices.
-target_compile_definitions(dep_imgui PUBLIC IMGUI_DISABLE_DEMO_WINDOWS IMGUI_DISABLE_DEBUG_TOOLS ImDrawIdx=unsigned)
+target_compile_definitions(dep_imgui PUBLIC IMGUI_DISABLE_DEMO_WINDOWS IMGUI_DISABLE_DEBUG_TOOLS IMGUI_USE_WCHAR32 ImDrawIdx=unsigned)
 target_compile_options(dep_imgui PRIVATE -w)
 
 add_library(dep_implot STATIC "${implot_dir}/implot.cpp" "${implot_dir}/implot_items.cpp")
@@ -91,7 +91,8 @@ if(NOT EMSCRIPTEN)
   netsplit_sources(desktop_sources IN web/platform/desktop/*.cpp)
   if(desktop_sources)
     add_executable(netsplit-desktop ${desktop_sources})
-    target_link_libraries(netsplit-desktop PRIVATE netsplit_cli netsplit_ui dep_imgui_backend)
+    find_package(Fontconfig REQUIRED)
+    target_link_libraries(netsplit-desktop PRIVATE netsplit_cli netsplit_ui dep_imgui_backend Fontconfig::Fontconfig)
   endif()
 else()
   include(page)

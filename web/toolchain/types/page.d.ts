@@ -130,6 +130,7 @@ interface HostState {
 
 /** The parts of report_json (core/search/drill/report.h) that the page shows. */
 interface DrillFinding {
+  rule: string;
   text: string;
   fault: string;
   severity: string;
@@ -169,8 +170,21 @@ interface OpenEditor {
   runs(text: string): void;
 }
 
-/** What mirror.js, lesson.js and fields.js add: each makes elements of what the picture shows. */
+/** A word or a line of the picture, in pixels from the corner of its pane's content. `spaced`: a space comes before it. */
+interface TextSpan { text: string; spaced: boolean; x: number; y: number; width: number; height: number }
+/** A pane with its paragraphs: TextLayer::json. It is scrolled by `scroll` of at `most` so many pixels. */
+interface TextPane { id: number; scroll: number; most: number; x: number; y: number; width: number; height: number; blocks: TextSpan[][] }
+
+/** What mirror.js, lesson.js, fields.js, text.js, pointer.js and frames.js add. */
 interface Shown {
+  setText(panes: TextPane[]): void;
+  canScroll(x: number, y: number, down: boolean): boolean;
+  paintGlyph(cluster: string, em: number, bold: boolean):
+    { width: number; height: number; left: number; top: number; advance: number; alpha: Uint8Array };
+  focusPicture(): void;
+  requestFrame(later: boolean): void;
+  /** The program was called, and may have something new to draw. */
+  wake(): void;
   setMirror(scene: Scene): void;
   setLesson(elements: LessonElement[]): void;
   setFullScreen(full: boolean): void;
@@ -190,8 +204,8 @@ interface SessionAnswers {
 /** What lend.js adds. */
 interface Lent {
   copyText(text: string): Promise<void>;
-  edit(name: string, text: string, quiet?: boolean): boolean;
-  followText(name: string, text: string, open: boolean): void;
+  edit(name: string, text: string): boolean;
+  followText(name: string, text: string): void;
   openSessions(script: string): void;
   setBeside(on: boolean): void;
   write(text: string): boolean;
@@ -222,6 +236,8 @@ interface NetsplitPage extends Lent, Shown {
   ready(): void;
   /** The program has drawn its first frame, and has not failed. */
   isRunning(): boolean;
+  frame(): void;
+  wantsFrame(): boolean;
   run: string;
   edited: { name: string; text: string } | null;
   editor: OpenEditor | null;
@@ -301,6 +317,7 @@ interface ElementsOfPage {
   mirror: HTMLElement;
   skip: HTMLElement;
   status: HTMLElement;
+  text: HTMLElement;
   update: HTMLElement;
   "update-later": HTMLButtonElement;
   "update-now": HTMLButtonElement;
@@ -330,6 +347,9 @@ interface Window {
   netsplitPage: NetsplitPage;
   /** The compiled program, from loading.js. */
   netsplitProgram: Promise<WebAssembly.Module>;
+  /** Kept when the program is to start; and the requests to an embed until embed.js takes them. */
+  netsplitWanted: Promise<void>;
+  netsplitEarly: MessageEvent[] | null;
   /** The program in base64, where the page was opened as a file. */
   netsplitWasm: string;
   netsplitAwsActions?: Record<string, string>;

@@ -9,6 +9,8 @@
 #include <vector>
 
 #include "web/base/markdown.h"
+#include "web/base/text/scripts.h"
+#include "web/base/text/text_layer.h"
 #include "web/base/words.h"
 #include "web/views/common/glossary.h"
 
@@ -50,6 +52,8 @@ class LineBreaker {
     const ImFont* font = font_of(context, block, {});
     step_ = std::round(font->FontSize * font->Scale * kLineStep);
     for (const TextRun& run : block.runs) set(run);
+    if (!pieces.empty() && begins_right_to_left(pieces.front().text))
+      for (Piece& piece : pieces) piece.at.x = width_ - piece.at.x - piece.width;
   }
   std::vector<Piece> pieces;
   float height() const { return y_ + step_; }
@@ -87,14 +91,15 @@ class LineBreaker {
   }
   void place(const TextRun& run, ImFont* font, std::string_view word) {
     const float width = text_width(font, word);
+    const bool after_ideograph = !pieces.empty() && pieces.back().run == &run;
     // Text that follows without a space, such as a full stop after a link, stays on the same line.
     const bool joined = !std::exchange(after_space_, false) && x_ > 0;
-    if (x_ > 0 && x_ + width > width_ && !(joined && word.size() <= 2)) new_line();
+    if (x_ > 0 && x_ + width > width_ && !(joined && word.size() <= 2 && !after_ideograph)) new_line();
     for (const std::string_view part :
          width > width_ ? wrapped_lines(font, width_, word) : std::vector<std::string_view>{word}) {
       if (part.empty()) continue;
       const float part_width = text_width(font, part);
-      if (x_ > 0 && x_ + part_width > width_ && !joined) new_line();
+      if (x_ > 0 && x_ + part_width > width_ && (!joined || width > width_)) new_line();
       pieces.push_back({part, &run, font, {x_, y_}, part_width, offset_});
       offset_ += part.size();
       x_ += part_width;
@@ -126,6 +131,17 @@ void draw_piece(const PanelContext& context, const Piece& piece, ImVec2 origin, 
   draw_text(out, piece.font, at, piece.run->link.empty() ? ink : p.accent, piece.text);
   if (piece.run->emphasis) slant(out, first, at.y + size * 0.8f);
   if (!piece.run->link.empty()) out.AddRectFilled({at.x, at.y + size}, {at.x + piece.width, at.y + size + 1}, p.accent);
+}
+
+void draw_pieces(const PanelContext& context, const LineBreaker& breaker, ImVec2 origin, ImU32 ink) {
+  text_layer().begin_block();
+  std::size_t end = 0;
+  for (const Piece& piece : breaker.pieces) {
+    draw_piece(context, piece, origin, breaker.step(), ink);
+    text_layer().add(piece.text, {origin.x + piece.at.x, origin.y + piece.at.y}, {piece.width, breaker.step()},
+                     piece.offset > end);
+    end = piece.offset + piece.text.size();
+  }
 }
 
 void draw_link(const PanelContext& context, const std::string& id, const Piece& piece, ImVec2 origin, float step) {
@@ -232,7 +248,7 @@ void draw_table(const PanelContext& context, std::span<const TextBlock> cells, I
     }
     const float width = widths[static_cast<std::size_t>(cell.column)];
     const LineBreaker breaker(context, cell, width);
-    for (const Piece& piece : breaker.pieces) draw_piece(context, piece, {x, top}, breaker.step(), ink);
+    draw_pieces(context, breaker, {x, top}, ink);
     explain_terms(context, breaker.pieces, plain_text(cell), {x, top}, breaker.step());
     bottom = std::max(bottom, top + breaker.height() + kCellPadding);
     x += width + kBetweenCells;
@@ -255,7 +271,7 @@ void draw_block(const PanelContext& context, const std::string& id, const TextBl
               block.marker);
   if (block.quoted)
     out.AddRectFilled({corner.x, corner.y}, {corner.x + 3, corner.y + breaker.height()}, context.colours().hairline, 1);
-  for (const Piece& piece : breaker.pieces) draw_piece(context, piece, origin, breaker.step(), ink);
+  draw_pieces(context, breaker, origin, ink);
   ImGui::Dummy({room, breaker.height()});
   const ImVec2 after = ImGui::GetCursorScreenPos();
   int links = 0;

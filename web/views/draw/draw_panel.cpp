@@ -7,12 +7,11 @@
 #include <utility>
 
 #include "core/edit/parts.h"
-#include "core/protocols/catalog.h"
 #include "icons.h"
 #include "web/base/format.h"
-#include "web/base/widgets/glyphs.h"
 #include "web/base/widgets/text_fields.h"
 #include "web/base/words.h"
+#include "web/model/draw/part_graph.h"
 
 namespace netsplit {
 namespace {
@@ -24,13 +23,6 @@ constexpr std::array<std::int64_t, 12> kWaits{10, 20, 50, 100, 200, 400, 800, 1'
 constexpr int kMostAttempts = 20;
 constexpr std::size_t kDigitKeys = 9;
 constexpr std::size_t kFirstKinds = 7;  ///< with "More parts", four rows
-
-/// Gives distinct icons to parts that share a glyph on the stage.
-const char* icon_of(const PartKind& kind) {
-  const std::string_view contract = contract_of_role(kind.role);
-  if (contract == "kv" || contract == "database") return ICON_DATABASE;
-  return node_glyph({}, find_role(kind.role)->glyph);
-}
 
 /// An editable text. Returns true when the edit is complete.
 bool text_box(const PanelContext& context, const char* id, std::string_view hint, float width, std::string& text) {
@@ -151,7 +143,11 @@ void DrawPanel::draw_kinds(const PanelContext& context) {
     if (i % 2 == 1) ImGui::SameLine();
     const std::string tip = i < kDigitKeys ? fmt::format("{} ({})", tr(kind.doc), i + 1) : std::string(tr(kind.doc));
     if (button(context.ui, fmt::format("draw.add.{}", kind.id),
-               {.icon = icon_of(kind), .label = tr(kind.label), .tip = tip, .width = width, .height = 28}))
+               {.icon = width > 140 ? part_icon(kind.role) : nullptr,
+                .label = tr(kind.label),
+                .tip = tip,
+                .width = width,
+                .height = 28}))
       context.ask(request::Draw{Ask::add, part, kNone, 0, std::string(kind.id)});
   }
   if (!all) {
@@ -174,7 +170,7 @@ void DrawPanel::draw_kinds(const PanelContext& context) {
   const std::string words =
       drawing_.parts().empty()
           ? tr("Begin with clients. The next part that you add is connected to them. The keys 1 to 9 add parts, too.")
-      : part == kNone ? tr("Click a part to change it, or drag from one to another to connect them.")
+      : part == kNone ? tr("Click a part to change or crash it. Drag it to move it, or drag its arrow to another part.")
                       : trf("The next part is connected to {}, or near it.", drawing_.parts()[part].name);
   paragraph(context.ui, context.fonts().regular12, context.colours().muted, words);
 }
@@ -197,11 +193,10 @@ void DrawPanel::draw_part(const PanelContext& context, std::size_t part) {
   if (const int step = stepper(context, "draw.count", tr("How many"), fmt::to_string(count), count > 1, count < 100))
     context.ask(request::Draw{Ask::count, part, kNone, count + step, {}});
   for (std::size_t line = 0; line < p.lines.size(); ++line) draw_line(context, part, line);
-  const ButtonLook connect{
-      .icon = ICON_ROUTE,
-      .label = tr("Connect (L)"),
-      .tip = tr("Connect it to another part. You can also drag from one to the other in the picture."),
-      .enabled = !drawing_.targets_of(part).empty()};
+  const ButtonLook connect{.icon = ICON_ROUTE,
+                           .label = tr("Connect (L)"),
+                           .tip = tr("Connect it to another part. You can also drag its arrow in the picture."),
+                           .enabled = !drawing_.targets_of(part).empty()};
   if (button(context.ui, "draw.connect", connect)) drawing_.line_from = part;
 }
 

@@ -9,10 +9,29 @@
 #include "imstb_truetype.h"
 
 namespace netsplit {
+namespace {
+
+/// A glyph of the platform's fonts has no curves here, so its pixels are traced.
+std::string traced_path(const ImFont& font, ImWchar code) {
+  const ImFontAtlas& atlas = *font.ContainerAtlas;
+  const ImFontGlyph& g = *font.FindGlyph(code);
+  const unsigned char* row = atlas.TexPixelsAlpha8 + std::lround(g.V0 / atlas.TexUvScale.y) * atlas.TexWidth +
+                             std::lround(g.U0 / atlas.TexUvScale.x);
+  std::string out;
+  for (long y = 0; y < std::lround(g.Y1 - g.Y0); ++y, row += atlas.TexWidth)
+    for (long x = 0; x < std::lround(g.X1 - g.X0); ++x)
+      if (row[x] > 96)
+        out += 'M' + std::to_string(std::lround(g.X0) + x) + ' ' + std::to_string(std::lround(g.Y0 - font.Ascent) + y) +
+               "h1v1h-1Z";
+  return out;
+}
+
+}  // namespace
 
 struct Outlines::File {
   const void* bytes = nullptr;
   stbtt_fontinfo info{};
+  const ImFont* traced = nullptr;  ///< If set, this stands for the fallback glyphs of that font.
 };
 
 Outlines::~Outlines() = default;
@@ -28,8 +47,11 @@ Outlines::Outlines(const ImFontAtlas& atlas) {
       if (!stbtt_InitFont(&opened.info, static_cast<const unsigned char*>(bytes), 0)) continue;
       files_.push_back(opened);
     }
-    for (const ImFontGlyph& glyph : font->Glyphs)
-      if (glyph.Visible) places_[{glyph.V0, glyph.U0}] = {font, &glyph, file};
+    files_.push_back({.traced = font});
+    for (const ImFontGlyph& glyph : font->Glyphs) {
+      const bool is_bundled = stbtt_FindGlyphIndex(&files_[file].info, static_cast<int>(glyph.Codepoint)) != 0;
+      if (glyph.Visible) places_[{glyph.V0, glyph.U0}] = {font, &glyph, is_bundled ? file : files_.size() - 1};
+    }
   }
 }
 
@@ -62,10 +84,13 @@ std::optional<Outlines::Letter> Outlines::find(const ImDrawVert& upper_left, con
   return Letter{place->file,
                 static_cast<ImWchar>(g.Codepoint),
                 {corner.x - g.X0 * scale, corner.y + (ascent - g.Y0) * scale},
-                stbtt_ScaleForPixelHeight(&files_[place->file].info, config.SizePixels) * scale};
+                files_[place->file].traced
+                    ? scale
+                    : stbtt_ScaleForPixelHeight(&files_[place->file].info, config.SizePixels) * scale};
 }
 
 std::string Outlines::path(std::size_t file, ImWchar code) const {
+  if (files_[file].traced) return traced_path(*files_[file].traced, code);
   const stbtt_fontinfo& info = files_[file].info;
   stbtt_vertex* shape = nullptr;
   const int count = stbtt_GetGlyphShape(&info, stbtt_FindGlyphIndex(&info, static_cast<int>(code)), &shape);

@@ -134,10 +134,9 @@ void Gallery::read_typing() {
 void Gallery::draw(const PanelContext& context, bool reduced_motion, bool& open) {
   if (stale_) read();
   leave_space_to_typing();
-  const ImVec2 screen = ImGui::GetIO().DisplaySize;
-  const ImVec2 size{1120, screen.y - (context.phone ? 16 : 48)};
-  const char* title = context.phone ? tr("Learn by breaking it") : tr("Learn distributed systems by breaking them");
-  if (!begin_sheet(context.ui, "gallery", title, size, open)) return;
+  if (!begin_screen(context.ui, "gallery", 1160)) return;
+  open = !draw_masthead(context) && !ImGui::IsKeyPressed(ImGuiKey_Escape, false);
+  if (!open) ImGui::CloseCurrentPopup();
   if (!ImGui::IsWindowAppearing()) read_typing();
   wishes_.clear();
   pointed_ = false;

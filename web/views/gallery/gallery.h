@@ -79,6 +79,8 @@ class Gallery {
   void read_own();
   PartProgress progress_in(const std::string& scenario);
   // gallery_head.cpp
+  /// Returns true if the reader leaves for the open run.
+  static bool draw_masthead(const PanelContext& context);
   void draw_head(const PanelContext& context);
   void draw_query(const PanelContext& context, float width);
   void draw_nothing(const PanelContext& context);

@@ -1,4 +1,4 @@
-// Draws the gallery's search.
+// Draws the top of the home screen: its name and the search.
 #include <algorithm>
 #include <utility>
 
@@ -9,6 +9,32 @@
 #include "web/views/gallery/gallery.h"
 
 namespace netsplit {
+
+bool Gallery::draw_masthead(const PanelContext& context) {
+  const ImVec2 at = ImGui::GetCursorScreenPos();
+  const float middle = at.y + (context.phone ? 24.0f : 32.0f);
+  float right = at.x + ImGui::GetContentRegionAvail().x;
+  const auto place = [&](const char* id, const ButtonLook& look) {
+    right -= button_width(context.ui, look);
+    ImGui::SetCursorScreenPos({right, middle - button_height(context.ui, look) / 2});
+    return button(context.ui, id, look);
+  };
+  const char* back = context.panes.reading   ? tr("Back to the lesson")
+                     : context.panes.drawing ? tr("Back to the drawing")
+                                             : tr("Workbench");
+  const bool leaves = place("gallery.close", {.icon = ICON_ARROW_RIGHT,
+                                              .label = context.phone ? "" : back,
+                                              .tip = tr("Go to the open run (Esc)"),
+                                              .kind = ButtonKind::quiet});
+  if (place("gallery.manual", {.icon = ICON_BOOK_OPEN, .label = tr("Manual"), .kind = ButtonKind::quiet}))
+    context.ask(request::OpenManual{});
+  draw_logo(context.ui, {at.x + 10, middle});
+  draw_text_cut(*ImGui::GetWindowDrawList(), context.fonts().semibold22, {at.x + 30, middle - 13}, right - at.x - 30,
+                context.colours().text,
+                right - at.x < 600 ? "Netsplit" : tr("Netsplit: learn distributed systems by breaking them"));
+  ImGui::SetCursorScreenPos({at.x, 2 * middle - at.y + 6});
+  return leaves;
+}
 
 void Gallery::draw_head(const PanelContext& context) {
   const ImVec2 at = ImGui::GetCursorScreenPos();

@@ -78,6 +78,7 @@ void Gallery::draw_tile(const PanelContext& context, const MapTile& tile, ImVec2
   const ImU32 good = context.ui.theme.tone(Tone::good);
   ImDrawList& out = *ImGui::GetWindowDrawList();
   out.AddRectFilled(min, max, hovered ? p.pressed : p.hovered, Theme::kCorner);
+  out.AddRectFilled({min.x, min.y + 6}, {min.x + 3, max.y - 6}, context.ui.theme.kind_hue(tile.part), 1.5f);
   if (hovered) out.AddRect(min, max, p.accent, Theme::kCorner);
   draw_text_cut(out, context.fonts().semibold14, {min.x + 10, min.y + 5}, size.x - 14, p.text, tile.title);
   draw_text(out, context.fonts().regular12, {min.x + 10, min.y + 25}, tile.done == tile.cards ? good : p.muted, words);

@@ -126,16 +126,16 @@ void begin_scrolling(const PanelContext& context, const char* id, float height, 
 
 /// Marks content that continues below the edge, since a scroll bar is easily missed. A press on the mark scrolls.
 void draw_more_below(const PanelContext& context) {
-  constexpr float kFade = 22;
+  constexpr float kStrip = 12;
   constexpr float kSlack = 10;
   if (ImGui::GetScrollY() >= ImGui::GetScrollMaxY() - 4) return;
   const ImRect inner = ImGui::GetCurrentWindow()->InnerRect;
   const ImU32 fill = context.colours().surface;
   ImDrawList& out = *ImGui::GetWindowDrawList();
-  out.AddRectFilledMultiColor({inner.Min.x, inner.Max.y - kFade}, inner.Max, faded(fill, 0), faded(fill, 0), fill,
-                              fill);
-  const ImVec2 centre{inner.GetCenter().x, inner.Max.y - 10};
-  const ImRect pill{{centre.x - 18, centre.y - 9}, {centre.x + 18, centre.y + 9}};
+  // The mark has a strip of its own, so that it stands on no word.
+  out.AddRectFilled({inner.Min.x, inner.Max.y - kStrip}, inner.Max, fill);
+  const ImVec2 centre{inner.GetCenter().x, inner.Max.y - kStrip / 2};
+  const ImRect pill{{centre.x - 18, centre.y - kStrip / 2}, {centre.x + 18, centre.y + kStrip / 2}};
   context.ui.log.add("lesson.more", pill.Min, pill.Max);
   const ImGuiIO& io = ImGui::GetIO();
   const bool tapped = ImGui::IsMouseReleased(0) && io.MouseDragMaxDistanceSqr[0] < kSlack * kSlack;
@@ -143,7 +143,7 @@ void draw_more_below(const PanelContext& context) {
   target.Expand(kSlack);
   if (tapped && target.Contains(io.MouseClickedPos[0]) &&
       ImGui::IsWindowHovered(ImGuiHoveredFlags_AllowWhenBlockedByActiveItem))
-    ImGui::SetScrollY(ImGui::GetScrollY() + inner.GetHeight() - kFade);
+    ImGui::SetScrollY(ImGui::GetScrollY() + inner.GetHeight() - 2 * kStrip);
   out.AddRectFilled(pill.Min, pill.Max, context.colours().pressed, 9);
   draw_icon(out, context.fonts().icon16, centre, context.colours().text, ICON_CHEVRON_DOWN);
 }
@@ -168,7 +168,7 @@ void LessonPanel::draw(const PanelContext& context, const OtherPicture& other) {
   scenario_ = context.scenario.name;
   if (another) {
     typed_.clear();
-    least_height_ = 0;
+    least_height_ = wanted_height_ = 0;
   }
   const bool one_row = context.phone && ImGui::GetContentRegionAvail().x >= kLeastForOneRow;
   if (guide.active() && !one_row) draw_progress_row(context);
@@ -185,6 +185,8 @@ void LessonPanel::draw(const PanelContext& context, const OtherPicture& other) {
   } else {
     height_ = around + draw_page(context, room.y, another);
   }
+  const bool has_sliders = guide.active() && !guide.at_verdict() && !guide.step().sliders.empty();
+  if (!another && (has_open_task(guide) || has_sliders)) wanted_height_ = std::max(wanted_height_, height_);
   const bool answered = guide.active() && !guide.at_verdict() && guide.answered(step);
   if (another || !answered) height_before_answer_ = height_;
   // The heights of this frame decide the layout of the next, and its scroll bar that of the one after.
@@ -201,7 +203,8 @@ void LessonPanel::draw(const PanelContext& context, const OtherPicture& other) {
 /// An open question or goal is always in sight. If the room is too small for both, the text above it scrolls.
 float LessonPanel::draw_pinned(const PanelContext& context, float room, bool another) {
   const float top = ImGui::GetCursorPosY();
-  const float text = std::max(1.0f, std::min(text_height_, std::max(kLeastText, room - kPinnedGap - task_height_)));
+  const float text = std::max(
+      1.0f, std::min(text_height_, std::max(std::min(kLeastText, room / 3), room - kPinnedGap - task_height_)));
   begin_scrolling(context, "step", text, another);
   draw_step_text(context);
   // Once the reader acts, the figures at the end of the text matter more than its beginning.

@@ -23,6 +23,9 @@ class LessonPanel {
   /// Of a pane that shows the step's whole question or goal. It never shrinks within a step, so that the stage keeps still.
   float least_height() const { return least_height_; }
 
+  /// Of one that also shows all of the premise, or the sliders.
+  float wanted_height() const { return wanted_height_; }
+
  private:
   // These two return the height of their content.
   float draw_pinned(const PanelContext& context, float room, bool another);
@@ -41,6 +44,7 @@ class LessonPanel {
   float text_height_ = 0;
   float task_height_ = 0;
   float least_height_ = 0;
+  float wanted_height_ = 0;
   float height_ = 0;
   float height_before_answer_ = 0;
 };

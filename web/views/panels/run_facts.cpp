@@ -176,6 +176,10 @@ void draw_facts(const PanelContext& context) {
   draw_health(context);
   draw_fact_list(context, tr("Rules that contradict each other"), context.scenario.conflicts);
   draw_fact_list(context, tr("Advice on your files"), context.verdict.advice);
+  if (!context.verdict.advice.empty() &&
+      button(context.ui, "facts.rules",
+             {.icon = ICON_BOOK_OPEN, .label = tr("About these rules"), .kind = ButtonKind::quiet}))
+    context.ask(request::OpenManual{"reference/rules.html"});
   draw_fact_list(context, tr("Assumed, because your files do not say"), context.verdict.assumed);
   draw_ignored_input(context);
   const Recorder& recorder = context.timeline.recorder();

@@ -17,22 +17,12 @@ namespace {
 constexpr float kBetweenButtons = 4;
 constexpr float kMenuWidth = 268;
 
-/// Draws the logo: a ring cut into two halves.
-void draw_mark(const PanelContext& context, ImVec2 centre) {
-  ImDrawList& out = *ImGui::GetWindowDrawList();
-  constexpr float kPi = 3.14159265f;
-  out.PathArcTo({centre.x - 1.5f, centre.y}, 8, kPi * 0.58f, kPi * 1.42f, 20);
-  out.PathStroke(context.colours().text, 0, 2.5f);
-  out.PathArcTo({centre.x + 1.5f, centre.y}, 8, -kPi * 0.42f, kPi * 0.42f, 20);
-  out.PathStroke(context.colours().accent, 0, 2.5f);
-  out.AddLine({centre.x + 2, centre.y - 6}, {centre.x - 2, centre.y + 6}, context.ui.theme.tone(Tone::waiting), 2);
-}
-
 bool menu_row(const PanelContext& context, const char* id, const char* icon, std::string_view label,
               std::string_view key = {}) {
   const ImVec2 min = ImGui::GetCursorScreenPos();
   const ImVec2 size{kMenuWidth, context.ui.pressable(32)};
-  const bool pressed = ImGui::InvisibleButton(id, size);
+  const bool has_scrolled = ImGui::IsMouseReleased(0) && ImGui::GetIO().MouseDragMaxDistanceSqr[0] > 100;
+  const bool pressed = ImGui::InvisibleButton(id, size) && !has_scrolled;
   ImDrawList& out = *ImGui::GetWindowDrawList();
   const ImVec2 max{min.x + size.x, min.y + size.y};
   const float middle = (min.y + max.y) / 2;
@@ -75,15 +65,20 @@ void draw_menu(const PanelContext& context) {
   ImGui::PushStyleVar(ImGuiStyleVar_WindowPadding, ImVec2(6, 6));
   ImGui::PushStyleVar(ImGuiStyleVar_ItemSpacing, ImVec2(0, 0));
   ImGui::SetNextWindowPos({ImGui::GetIO().DisplaySize.x - kMenuWidth - 20, 50});
+  ImGui::SetNextWindowSizeConstraints({0, 0}, {FLT_MAX, ImGui::GetIO().DisplaySize.y - 54});
   if (ImGui::BeginPopup("menu")) {
+    scroll_by_finger(context.ui);
     if (menu_row(context, "menu.palette", ICON_SEARCH, tr("What do you want to do?"), keys_of("palette")))
       context.ask(request::Show{Sheet::palette});
     separator(context.ui);
     if (menu_row(context, "menu.new", ICON_PLUS, tr("New \xe2\x80\xa6"))) context.ask(request::Show{Sheet::fresh});
     if (menu_row(context, "menu.draw", ICON_ROUTE, tr("Change this system")))
       context.ask(request::Draw{request::Draw::What::begin});
+    if (menu_row(context, "menu.parts", ICON_BOX,
+                 context.panes.parts ? tr("Show each node") : tr("Show parts as boxes")))
+      context.ask(request::TogglePane{request::Pane::parts});
     if (menu_row(context, "menu.monitoring", ICON_GAUGE, tr("Add monitoring"))) context.ask(request::AddMonitoring{});
-    if (menu_row(context, "menu.gallery", ICON_LAYOUT_GRID, tr("Scenarios")))
+    if (menu_row(context, "menu.gallery", ICON_LAYOUT_GRID, tr("Home and all lessons")))
       context.ask(request::Show{Sheet::gallery});
     if (menu_row(context, "menu.homework", ICON_GRADUATION_CAP, tr("Homework")))
       context.ask(request::Show{Sheet::homework});
@@ -109,6 +104,8 @@ void draw_menu(const PanelContext& context) {
     if (menu_row(context, "menu.theme", dark ? ICON_SUN : ICON_MOON, dark ? tr("Light theme") : tr("Dark theme"))) {
       context.ask(request::ToggleTheme{});
     }
+    if (menu_row(context, "menu.text_view", ICON_LIST, tr("Text view"))) context.ask(request::OpenTextView{});
+    if (menu_row(context, "menu.manual", ICON_BOOK_OPEN, tr("Manual"))) context.ask(request::OpenManual{});
     if (menu_row(context, "menu.about", ICON_KEYBOARD, tr("Keyboard shortcuts and about"), keys_of("about")))
       context.ask(request::Show{Sheet::about});
     ImGui::EndPopup();
@@ -149,6 +146,13 @@ float draw_actions(const PanelContext& context, Rect rect) {
                         .tip = tr("Save a picture, a video, or data for other tools"),
                         .kind = ButtonKind::quiet};
   if (place("top.export", save)) context.ask(request::Show{Sheet::exporting});
+  const ButtonLook workbench{.icon = ICON_SLIDERS_HORIZONTAL,
+                             .label = rect.width() < kNarrowWidth ? "" : tr("Workbench"),
+                             .tip = tr("Open this run with all views and settings"),
+                             .kind = ButtonKind::quiet};
+  if ((context.panes.reading || context.panes.drawing) && place("top.workbench", workbench))
+    context.panes.drawing ? context.ask(request::Draw{request::Draw::What::end})
+                          : context.ask(request::Learn{request::Learn::What::leave, 0, {}});
   return x;
 }
 
@@ -243,7 +247,7 @@ void draw_top_bar(const PanelContext& context, Rect rect, std::string_view other
     out.AddRectFilled({rect.min.x, bottom}, rect.max, context.colours().hairline);
     const float end = draw_actions(context, rect);
     float x = rect.min.x + 16;
-    draw_mark(context, {x + 9, rect.min.y + 24});
+    draw_logo(context.ui, {x + 9, rect.min.y + 24});
     x += 28;
     if (!context.phone) {
       draw_text(out, context.fonts().semibold17, {x, rect.min.y + 14}, context.colours().text, "Netsplit");

@@ -170,7 +170,7 @@ void draw_stacked(const PanelContext& context, Rect rect) {
   if (button(context.ui, "transport.faster", faster)) context.ask(request::Faster{});
 }
 
-/// Of an embed, and below a lesson's stage on a phone.
+/// Of an embed, of a drawing, and where a small window has no room for more.
 void draw_small(const PanelContext& context, Rect rect) {
   const bool small = rect.height() > 60;
   const float y = rect.max.y - context.ui.pressable(32) - (small ? 2.0f : 8.0f);
@@ -199,8 +199,10 @@ void draw_transport(const PanelContext& context, Rect rect) {
     const float line = context.ui.theme.hairline();
     ImDrawList& out = *ImGui::GetWindowDrawList();
     out.AddRectFilled(rect.min, {rect.max.x, rect.min.y + line}, context.colours().hairline);
+    constexpr float kLeastStacked = 100;
     const PaneChoice& panes = context.panes;
-    if (panes.embed ? panes.controls != EmbedControls::full : context.phone && (panes.reading || panes.presenting)) {
+    if (panes.embed ? panes.controls != EmbedControls::full
+                    : panes.drawing || (context.phone && rect.height() < kLeastStacked)) {
       draw_small(context, rect);
     } else if (context.phone) {
       draw_stacked(context, rect);

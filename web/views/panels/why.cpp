@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <cctype>
 #include <chrono>
+#include <set>
 
 #include "core/search/cure/cure_words.h"
 #include "core/search/why/postmortem.h"
@@ -191,6 +192,7 @@ void WhyView::draw_explanations(const PanelContext& context) {
   const bool verdict_first = !context.scenario.doubts.empty();
   if (verdict_first) draw_verdict();
   std::size_t number = 0;
+  std::set<std::string> linked;
   for (const search::Explanation& x : inquiry_->explanations()) {
     heading(context.ui, x.claim.empty() ? std::string(tr("Health")) : title_case(x.claim));
     ImGui::PushStyleVar(ImGuiStyleVar_ItemSpacing, ImVec2(8, 2));
@@ -200,6 +202,14 @@ void WhyView::draw_explanations(const PanelContext& context) {
     for (const WhyRow& row : rows)
       draw_moment(context, fmt::format("why.{}", ++number), row.at, row.record, row.time, row.text, time_width);
     ImGui::PopStyleVar();
+    for (const search::Sentence& sentence : x.sentences) {
+      if (!sentence.finding) continue;
+      const std::string& rule = sentence.finding->rule;
+      if (linked.insert(rule).second &&
+          button(context.ui, "why.rule." + rule,
+                 {.icon = ICON_BOOK_OPEN, .label = trf("About the rule {}", rule), .kind = ButtonKind::quiet}))
+        context.ask(request::OpenManual{"reference/rules.html#" + rule});
+    }
   }
   if (!verdict_first) draw_verdict();
 }

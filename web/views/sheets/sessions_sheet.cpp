@@ -5,6 +5,7 @@
 #include "core/sessions/report.h"
 #include "icons.h"
 #include "imgui_stdlib.h"
+#include "web/base/text/fallback_glyphs.h"
 #include "web/base/words.h"
 
 namespace netsplit {
@@ -33,6 +34,7 @@ void SessionsSheet::draw(const PanelContext& context, bool& open) {
   if (!begin_sheet(ui, "sessions", tr("SQL sessions"), {1200, ImGui::GetIO().DisplaySize.y - 48}, open)) return;
   ImGui::PushFont(context.fonts().mono12);
   // tidy: allow text field, because the page shows its own dialog (web/page/sessions.js) instead of this sheet.
+  fallback_glyphs().prepared(ImGui::GetFont(), script_);
   ImGui::InputTextMultiline("##script", &script_, {-FLT_MIN, 200});
   ui.log.add("sessions.script", ImGui::GetItemRectMin(), ImGui::GetItemRectMax());
   ImGui::PopFont();

@@ -57,7 +57,7 @@ void offer_scopes(const PanelContext& context, const SharedRun& shared) {
   };
   offer("run", tr("The whole run"), ShareScope::run);
   offer("moment", tr("This moment"), ShareScope::moment);
-  offer("view", tr("This view"), ShareScope::view);
+  offer("view", context.lesson.active() ? tr("This step") : tr("This view"), ShareScope::view);
 }
 
 void warn(const PanelContext& context, const char* id, std::string_view text) {
@@ -97,8 +97,11 @@ void offer_embed(const PanelContext& context, const SharedRun& shared, std::span
   };
   {
     Choices row(context, "embed.view", tr("Show"));
-    for (const ViewName& view : views)
-      if (row.offer(view.id, view.name, chosen.view == view.id)) ask([&](ShareChoice& c) { c.view = view.id; });
+    for (const bool first : {true, false})
+      for (const ViewName& view : views)
+        if (first == (view.id == "lesson" && context.lesson.active()) &&
+            row.offer(view.id, view.name, chosen.view == view.id))
+          ask([&](ShareChoice& c) { c.view = view.id; });
   }
   {
     Choices row(context, "embed.controls", tr("Controls"));
@@ -126,11 +129,13 @@ void offer_embed(const PanelContext& context, const SharedRun& shared, std::span
 
 void draw_share(const PanelContext& context, const SharedRun& shared, std::span<const std::string> warnings,
                 std::span<const ViewName> views, bool& open) {
+  const bool is_step = context.lesson.active() && shared.choice.scope == ShareScope::view;
   const bool is_long = shared.link.size() > kLongLink;
   const float height = context.phone ? 800.0f : shared.link.empty() ? 180.0f : is_long ? 616.0f : 560.0f;
-  if (!begin_sheet(context.ui, "share", tr("Share this run"),
+  if (!begin_sheet(context.ui, "share", is_step ? tr("Share this lesson") : tr("Share this run"),
                    {600, height + 64.0f * static_cast<float>(warnings.size())}, open))
     return;
+  scroll_by_finger(context.ui);
   for (const std::string& warning : warnings) warn(context, "share.private", warning);
   if (shared.link.empty()) {
     paragraph(context.ui, context.fonts().regular14, context.colours().text,
@@ -141,7 +146,9 @@ void draw_share(const PanelContext& context, const SharedRun& shared, std::span<
     return;
   }
   offer_scopes(context, shared);
-  paragraph(context.ui, context.fonts().regular14, context.colours().muted, scope_words(shared));
+  paragraph(context.ui, context.fonts().regular14, context.colours().muted,
+            is_step ? tr("The lesson, at the beginning of this step. Your answers and changes are not in the link.")
+                    : scope_words(shared));
   ImGui::Dummy({0, 2});
   copy_box(context, shared,
            {"share.copy", tr("Link"), tr("Copy link"), is_long ? ButtonKind::plain : ButtonKind::primary}, shared.link);
@@ -152,6 +159,7 @@ void draw_share(const PanelContext& context, const SharedRun& shared, std::span<
   offer_embed(context, shared, views);
   ImGui::Dummy({0, 4});
   copy_box(context, shared, {"share.embed", tr("Embed code"), tr("Copy code")}, shared.embed);
+  if (is_step) return end_sheet();
   heading(context.ui, tr("How it is checked"));
   paragraph(context.ui, context.fonts().regular12, context.colours().muted,
             trf("Opening the link replays the run up to {} and compares the hash of its records with {}. Of its {} "

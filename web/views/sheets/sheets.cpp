@@ -9,6 +9,7 @@
 
 #include "icons.h"
 #include "web/base/format.h"
+#include "web/base/text/fallback_glyphs.h"
 #include "web/base/words.h"
 #include "web/model/actions/actions.h"
 
@@ -41,6 +42,7 @@ void draw_source(const PanelContext& context, bool& open) {
     context.ask(request::SaveFile{});
   ImGui::Dummy({0, 4});
   ImGui::PushFont(context.fonts().mono12);
+  fallback_glyphs().prepared(ImGui::GetFont(), context.scenario.text);
   ImGui::PushTextWrapPos(0);
   ImGui::TextUnformatted(context.scenario.text.data(), context.scenario.text.data() + context.scenario.text.size());
   ImGui::PopTextWrapPos();
@@ -54,6 +56,8 @@ void draw_about(const PanelContext& context, bool& open) {
             tr("A playground for distributed systems. The network, the clocks, the disks and the crashes are all "
                "simulated in this window, and one number, the seed, decides everything that looks random. So you can "
                "rewind a run, or send it to somebody who sees exactly the same."));
+  if (button(context.ui, "about.manual", {.icon = ICON_BOOK_OPEN, .label = tr("Open the manual")}))
+    context.ask(request::OpenManual{});
   heading(context.ui, tr("Keyboard shortcuts"));
   ImGui::PushStyleVar(ImGuiStyleVar_ItemSpacing, ImVec2(8, 0));
   for (const KeyLine& line : key_lines()) key_row(context, line);

@@ -4,6 +4,7 @@
 #include <cassert>
 #include <utility>
 
+#include "core/contracts/call_counters.h"
 #include "core/contracts/metrics.h"
 #include "core/contracts/standard_names.h"
 #include "core/protocols/parts/names.h"
@@ -379,9 +380,11 @@ void Caller::finish(Policies p, std::uint32_t index, Reply reply, NodeId from, D
 void Caller::describe(Policies p, Describer& d) const {
   const CallPolicy& policy = p.call;
   const auto number = [](std::uint64_t n) { return static_cast<std::int64_t>(n); };
-  d.number("calls", number(calls));
-  d.number(standard::kOk, number(ok), {}, Tone::good);
-  d.number("failed", number(failed), {}, failed > 0 ? Tone::bad : Tone::plain);
+  if (d.fields_only())
+    for (const Balancer::Server& server : balancer.servers) d.node(call_counters::kCallee, server.node);
+  d.number(call_counters::kBegun, number(calls));
+  d.number(call_counters::kOk, number(ok), {}, Tone::good);
+  d.number(call_counters::kFailed, number(failed), {}, failed > 0 ? Tone::bad : Tone::plain);
   d.number("under way", number(busy));
   d.number(standard::kAttempts, number(attempts));
   d.number(standard::kRetries, number(retries), {}, retries > 0 ? Tone::waiting : Tone::plain);

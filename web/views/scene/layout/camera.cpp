@@ -8,7 +8,7 @@ namespace netsplit {
 namespace {
 constexpr float kLeastZoom = 0.05f;
 constexpr float kGreatestZoom = 6;
-constexpr float kGreatestFittedZoom = 1.6f;  ///< keeps a small system from filling the screen
+constexpr float kGreatestFittedZoom = 2.4f;
 }  // namespace
 
 void Camera::set_pane(const Box& pane, const Box& scene) {

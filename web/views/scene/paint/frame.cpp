@@ -36,7 +36,7 @@ float packet_size(std::uint32_t bytes) {
 }
 
 void place_nodes(Frame& frame, const Layout& layout, const Camera& camera) {
-  const float most = frame.crowded ? 26.0f : 34.0f;
+  const float most = frame.crowded ? 26.0f : 52.0f;
   frame.disc = std::clamp(Layout::kNodeRadius * camera.zoom(), 3.5f, most);
   for (std::size_t i = 0; i < layout.nodes.size(); ++i) {
     const float radius = frame.disc * layout.radii[i] / Layout::kNodeRadius;

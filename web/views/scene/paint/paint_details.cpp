@@ -11,9 +11,9 @@
 namespace netsplit {
 namespace {
 
-/// An icon of any size, centred; the icon fonts are scaled, which is sharp enough between 10 and 30 pixels.
+/// An icon of any size, centred; the icon fonts are scaled, which is sharp enough between 10 and 60 pixels.
 void paint_icon(const Picture& p, ImDrawList& list, Point centre, float size, ImU32 colour, const char* icon) {
-  ImFont* font = size > 18 ? p.fonts().icon22 : p.fonts().icon16;
+  ImFont* font = size > 26 ? p.fonts().icon44 : size > 18 ? p.fonts().icon22 : p.fonts().icon16;
   const ImVec2 extent = font->CalcTextSizeA(size, 1e6f, 0, icon);
   list.AddText(font, size, {centre.x - extent.x / 2, centre.y - size / 2}, colour, icon);
 }

@@ -2,6 +2,7 @@
 #include <cmath>
 #include <numeric>
 
+#include "web/base/text/scripts.h"
 #include "web/views/scene/paint/showcase.h"
 
 // An exhibit as a card: its title, its rows with their bars, the marks across those, and its note.
@@ -56,7 +57,7 @@ void paint_fitted(const Ui& ui, ImDrawList& list, ImVec2 at, float width, ImU32 
   ImFont* font = ui.theme.fonts.regular12;
   const float scale = width / std::max(1.0f, text_width(font, text));
   const float size = font->FontSize * font->Scale;
-  if (scale < 1 && scale >= kSmallest)
+  if (scale < 1 && scale >= kSmallest && is_ascii(text))
     list.AddText(font, size * scale, {at.x, at.y + size * (1 - scale) / 2}, ink, text.data(),
                  text.data() + text.size());
   else if (draw_text_cut(list, font, at, width, ink, text))

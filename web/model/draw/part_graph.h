@@ -1,0 +1,45 @@
+#pragma once
+#include <optional>
+#include <span>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "core/base/ids.h"
+#include "web/base/geometry.h"
+#include "web/model/draw/draw_request.h"
+
+// A system as boxes and lines: one box for each part with its companions, and at most one line between two boxes.
+namespace netsplit {
+
+struct PartBox {
+  std::size_t part = 0;  ///< index into the scenario's "nodes"
+  std::string name;      ///< "kafka"
+  std::string caption;   ///< "Kafka, 3 brokers"
+  std::string role;
+  std::vector<NodeId> nodes;      ///< its own, and then those of its companions
+  std::optional<Point> position;  ///< of the upper left corner, if the scenario has it
+};
+
+struct PartLine {
+  std::size_t from = 0;  ///< This and the next are indices of boxes.
+  std::size_t to = 0;
+  bool joins(std::size_t a, std::size_t b) const { return (from == a && to == b) || (from == b && to == a); }
+};
+
+struct PartGraph {
+  std::vector<PartBox> boxes;
+  std::vector<PartLine> lines;
+  std::vector<std::size_t> box_of_node;
+
+  /// The index of the line between two boxes, which is added if there is none. REQUIRES: they differ.
+  std::size_t connect(std::size_t from, std::size_t to);
+};
+
+/// Empty for a text that does not load.
+PartGraph part_graph(std::string_view scenario);
+std::string with_positions(std::string_view scenario, std::span<const request::PartPosition> positions);
+/// The icon of a part with this role.
+const char* part_icon(std::string_view role);
+
+}  // namespace netsplit

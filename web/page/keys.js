@@ -1,0 +1,51 @@
+// Decides who gets a key: the browser, one of the page's elements, or the program.
+"use strict";
+
+(() => {
+  const { call } = netsplitPage;
+  const canvas = document.getElementById("canvas");
+
+  // The program hears the keys at the window, and would keep Tab and Space from doing what they do in a page. So what is
+  // pressed in the page's own elements stops here; of a key that went down in the picture it hears that it came up.
+  const pressed = new Set();
+  let tabbed = 0;
+  const isPalette = (/** @type {KeyboardEvent} */ event) => (event.ctrlKey || event.metaKey) && !event.shiftKey && event.key.toLowerCase() === "k";
+  // SDL cancels every key that it hears, so it must not hear those for reload, find, zoom, print, copy, paste and the history.
+  function isForBrowser(/** @type {KeyboardEvent} */ { key, ctrlKey, metaKey, altKey, shiftKey }) {
+    if (/^(Control|Meta|Shift|Alt)$/.test(key)) return false;
+    if (ctrlKey || metaKey) return !(shiftKey ? /^z$/i : /^([akyz]|Backspace)$/i).test(key);
+    if (/^F\d+$/.test(key)) return key !== "F6" && !(shiftKey && key === "F10");
+    return altKey || key.startsWith("Browser") || (shiftKey && key === "Insert");
+  }
+  document.addEventListener("keydown", (event) => {
+    if (isForBrowser(event) || event.isComposing) return event.stopPropagation();
+    if (isPalette(event) && netsplitPage.isRunning()) {
+      event.preventDefault(); // The browser's own search.
+      canvas.focus({ preventScroll: true });
+    }
+    tabbed = event.key === "Tab" ? (event.shiftKey ? -1 : 1) : 0;
+    if (tabbed) document.documentElement.classList.add("by-keyboard");
+    const target = /** @type {HTMLElement} */ (event.target);
+    const own = target !== canvas && (target !== document.body || tabbed);
+    // What a text field over the picture has no use for is for the picture.
+    // A key that is only held for another one is held for the program, too: that one may be the palette's.
+    const passes = /^(Control|Meta|Shift|Alt)$/.test(event.key) ||
+      (/^(search|command)$/.test(target.dataset?.kind ?? "") && /^(Arrow(Up|Down)|Enter|Escape)$/.test(event.key)) ||
+      (target.dataset?.kind === "form" && /^(Tab|Enter|Escape)$/.test(event.key)) ||
+      (target.dataset?.kind === "query" && event.key === "Tab");
+    if (!own || passes || isPalette(event)) return pressed.add(event.code);
+    event.stopPropagation();
+    if (event.key === "Escape" && netsplitPage.isRunning() && target.closest("#skip, #lesson, #mirror, #gallery, .number, .field.line, .field.query")) canvas.focus({ preventScroll: true });
+  });
+  document.addEventListener("pointerdown", () => document.documentElement.classList.remove("by-keyboard"), true);
+  document.addEventListener("keypress", (event) => {
+    if (event.target !== canvas && event.target !== document.body) event.stopPropagation();
+  });
+  document.addEventListener("keyup", (event) => {
+    if (!pressed.delete(event.code) && event.target !== canvas) event.stopPropagation();
+    tabbed = 0;
+  });
+  canvas.addEventListener("focus", () => {
+    if (tabbed) call("netsplit_walk", tabbed);
+  });
+})();

@@ -1,0 +1,187 @@
+#include "web/views/draw/parts_canvas.h"
+
+#include <algorithm>
+#include <cassert>
+
+#include "icons.h"
+#include "imgui_internal.h"
+#include "web/base/words.h"
+#include "web/model/draw/part_layout.h"
+
+namespace netsplit {
+
+bool PartsCanvas::follow(const PanelContext& context) {
+  constexpr std::size_t kMostBoxes = 100;
+  if (context.scenario.text != text_) {
+    text_ = context.scenario.text;
+    const std::size_t boxes = graph_.boxes.size();
+    graph_ = part_graph(text_);
+    if (graph_.boxes.size() != boxes || !drawing_.on()) camera_.fit();
+    meter_ = {};
+    traffic_.clear();
+    routes_.clear();
+    standings_.clear();
+    answers_.clear();
+    menus_ = {};
+    walk_ = {};
+    drag_ = Drag::none;
+    hovered_ = kNone;
+  }
+  return graph_.box_of_node.size() == context.world().nodes() && graph_.boxes.size() <= kMostBoxes;
+}
+
+/// Numbers that change in every frame cannot be read.
+void PartsCanvas::measure(const PanelContext& context, double now) {
+  constexpr double kEvery = 0.25;
+  standings_.follow(context.timeline);
+  if (context.playback.playing() && !traffic_.empty() && now - measured_at_ < kEvery) return;
+  measured_at_ = now;
+  answers_.follow(context.timeline, context.index.edition());
+  traffic_ = meter_.measure(context.timeline, graph_);
+}
+
+void PartsCanvas::arrange(const PanelContext& context, const Box& pane) {
+  constexpr float kLargestFit = 1.4f;
+  corners_ = place_parts(graph_, pane.size().x < 1.25f * pane.size().y);
+  std::vector<Box> boxes;
+  for (std::size_t i = 0; i < corners_.size(); ++i) {
+    const float rows = is_open(i) ? static_cast<float>(graph_.boxes[i].nodes.size()) * kNodeRow - 12 : 0;
+    const Point at = corners_[i] + (drag_ == Drag::move && i == pressed_ ? moved_by_ : Point{});
+    boxes.push_back({at, at + kPartSize + Point{0, rows}});
+  }
+  push_apart(boxes);
+  const auto is_same = [](const Box& a, const Box& b) { return a.min == b.min && a.max == b.max; };
+  if (!std::equal(boxes.begin(), boxes.end(), in_scene_.begin(), in_scene_.end(), is_same)) routes_.clear();
+  in_scene_ = std::move(boxes);
+  while (routes_.size() < graph_.lines.size()) routes_.push_back(route_line(in_scene_, graph_.lines[routes_.size()]));
+
+  Box scene = in_scene_.empty() ? Box{} : in_scene_.front();
+  for (const Box& box : in_scene_) scene = scene.joined(box);
+  Box room = pane.grown(pane.size().x < kPhoneWidth ? -10.0f : -28.0f);
+  room.min.y += context.ui.pressable(32);  // for the row of buttons
+  const Point least = room.size() * (0.5f / kLargestFit);
+  camera_.set_pane(room, scene.joined({scene.centre() - least, scene.centre() + least}));
+  on_screen_.clear();
+  frame_.stations.resize(graph_.box_of_node.size());
+  for (const Box& box : in_scene_) {
+    on_screen_.push_back({camera_.to_screen(box.min), camera_.to_screen(box.max)});
+    place_nodes(on_screen_.size() - 1);
+  }
+}
+
+/// A row of dots in a closed box, and a list in an open one.
+void PartsCanvas::place_nodes(std::size_t box) {
+  const std::vector<NodeId>& nodes = graph_.boxes[box].nodes;
+  const float pitch = std::min(16.0f, (kPartSize.x - 48) / static_cast<float>(nodes.size()));
+  Point at = in_scene_[box].min + Point{17, is_open(box) ? 64.0f : 56.0f};
+  for (const NodeId node : nodes) {
+    frame_.stations[index_of(node)] = {camera_.to_screen(at), camera_.zoom() * (is_open(box) ? 5 : 0.3f * pitch)};
+    at += is_open(box) ? Point{0, kNodeRow} : Point{pitch, 0};
+  }
+}
+
+void PartsCanvas::toggle(std::size_t box) {
+  if (const auto [at, is_new] = open_.insert(graph_.boxes[box].name); !is_new) open_.erase(at);
+}
+
+NodeId PartsCanvas::selected_node(const PanelContext& context) const {
+  const auto* node = std::get_if<NodeId>(&context.selection.what);
+  return node && index_of(*node) < graph_.box_of_node.size() ? *node : kNobody;
+}
+
+std::size_t PartsCanvas::selected_box(const PanelContext& context) const {
+  const NodeId node = selected_node(context);
+  return node == kNobody ? kNone : graph_.box_of_node[index_of(node)];
+}
+
+Point PartsCanvas::handle_of(std::size_t box) const {
+  return camera_.to_screen(in_scene_[box].min + Point{kPartSize.x, kPartSize.y / 2}) + Point{6, 0};
+}
+
+ImVec2 PartsCanvas::node_position(NodeId node) const {
+  return index_of(node) < frame_.stations.size() ? px(frame_.stations[index_of(node)].centre) : ImVec2{-1, -1};
+}
+
+std::vector<std::string> PartsCanvas::lines_in_words() const {
+  std::vector<std::string> words;
+  words.reserve(traffic_.size());
+  for (std::size_t i = 0; i < traffic_.size(); ++i)
+    words.push_back(trf("{} to {}: {}", graph_.boxes[graph_.lines[i].from].name, graph_.boxes[graph_.lines[i].to].name,
+                        traffic_[i].rate_words()) +
+                    (traffic_[i].is_bad() ? ", " + traffic_[i].error_words() : ""));
+  return words;
+}
+
+void PartsCanvas::draw_tools(const PanelContext& context, const Box& pane) {
+  float x = pane.max.x - 4;
+  const auto tool = [&](const char* id, const ButtonLook& look) {
+    x -= button_width(context.ui, look) + 4;
+    ImGui::SetCursorScreenPos({x, pane.min.y + 4});
+    return button(context.ui, id, look);
+  };
+  if (tool("parts.nodes", {.icon = ICON_NETWORK,
+                           .label = context.phone ? "" : tr("Nodes"),
+                           .tip = tr("Show each node and message, and cut links")}))
+    context.ask(request::TogglePane{request::Pane::parts});
+  if (!camera_.fitted() && tool("stage/fit", {.icon = ICON_MAXIMIZE, .tip = tr("Show everything (double click)")}))
+    camera_.fit();
+  if (!drawing_.on()) return;
+  if (!context.phone && tool("parts.redo", {.icon = ICON_REDO_2, .tip = tr("Redo")})) context.ask(request::Redo{});
+  if (tool("parts.undo", {.icon = ICON_UNDO_2, .tip = tr("Undo")})) context.ask(request::Undo{});
+}
+
+void PartsCanvas::draw_node_buttons(const PanelContext& context, const Box& pane) {
+  const NodeId node = selected_node(context);
+  ImGui::SetCursorScreenPos(px(pane.min + Point{8, 4}));
+  const std::string& name = context.world().host(node).name;
+  const bool is_down = context.world().state(node) == HostState::down;
+  const std::string words = is_down ? trf("Restart {}", name) : trf("Crash {}", name);
+  if (button(context.ui, "parts.crash",
+             {.icon = is_down ? ICON_POWER : ICON_POWER_OFF,
+              .label = words,
+              .kind = is_down ? ButtonKind::plain : ButtonKind::danger}))
+    context.ask(request::Act{is_down ? Command(command::Restart{node}) : Command(command::Crash{node})});
+  ImGui::SameLine(0, 4);
+  if (button(context.ui, "stage/node_menu",
+             {.icon = ICON_ZAP, .label = context.phone ? "" : tr("More faults"), .tip = tr("Open its menu (Enter)")}))
+    menus_.open({Pick::Kind::node, node, kNobody, kNoRecord});
+}
+
+void PartsCanvas::draw(const PanelContext& context, const StageContext& stage, Rect rect,
+                       std::vector<Command>& commands) {
+  const Box pane{point(rect.min), point(rect.max)};
+  measure(context, stage.real_seconds);
+  arrange(context, pane);
+  assert(traffic_.size() == graph_.lines.size());
+  ImGui::SetCursorScreenPos(rect.min);
+  ImGui::SetNextItemAllowOverlap();
+  ImGui::PushItemFlag(ImGuiItemFlags_NoNav | ImGuiItemFlags_NoTabStop, true);
+  ImGui::InvisibleButton("parts", px(pane.size()));
+  ImGui::PopItemFlag();
+  read_pointer(context);
+  read_move_keys(context);
+  if (const auto node = walk_.step(stage, frame_)) menus_.open({Pick::Kind::node, *node, kNobody, kNoRecord});
+  paint(context);
+  for (std::size_t i = 0; i < on_screen_.size() && !stage.bare; ++i) {
+    const ButtonLook look{.icon = is_open(i) ? ICON_CHEVRON_DOWN : ICON_CHEVRON_RIGHT,
+                          .tip = is_open(i) ? tr("Hide its nodes") : tr("Show its nodes"),
+                          .kind = ButtonKind::quiet,
+                          .width = 24,
+                          .height = 24};
+    ImGui::SetCursorScreenPos({on_screen_[i].max.x - 26, on_screen_[i].min.y + 2});
+    // A button for fingers would cover the box. They open it with a double tap, too.
+    if (camera_.zoom() > 0.45f && button({context.ui.theme, context.ui.log}, "part.open." + graph_.boxes[i].name, look))
+      toggle(i);
+  }
+  if (!stage.bare) draw_tools(context, pane);
+  const bool has_buttons = !stage.bare && selected_node(context) != kNobody;
+  if (has_buttons) draw_node_buttons(context, pane);
+  if (!stage.badge.empty()) {
+    ImGui::SetCursorScreenPos({pane.min.x + 8, has_buttons ? pane.max.y - 32 : pane.min.y + 8});
+    badge(context.ui, stage.badge_tone, Theme::tone_icon(stage.badge_tone), stage.badge);
+    context.ui.log.add("stage.badge", ImGui::GetItemRectMin(), ImGui::GetItemRectMax());
+  }
+  menus_.draw(stage, LinkLoad(), commands);
+}
+
+}  // namespace netsplit

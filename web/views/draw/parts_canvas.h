@@ -1,0 +1,94 @@
+#pragma once
+#include <set>
+
+#include "web/base/two_fingers.h"
+#include "web/model/draw/drawing.h"
+#include "web/model/draw/part_traffic.h"
+#include "web/model/nodes/answers.h"
+#include "web/model/nodes/standings.h"
+#include "web/views/common/panel.h"
+#include "web/views/scene/layout/camera.h"
+#include "web/views/scene/menus.h"
+#include "web/views/scene/walk.h"
+
+namespace netsplit {
+
+/// The system as boxes and lines, in place of the stage. While it is drawn, a box is dragged to move it, and its handle to connect it.
+class PartsCanvas {
+ public:
+  explicit PartsCanvas(Drawing& drawing) : drawing_(drawing) {}
+
+  /// Takes the open run. Returns whether this picture can show it.
+  bool follow(const PanelContext& context);
+  /// REQUIRES: `follow` returned true in this frame.
+  void draw(const PanelContext& context, const StageContext& stage, Rect rect, std::vector<Command>& commands);
+  void pinch(const TwoFingers::Move& move);
+  void walk() { walk_.begin(); }
+  bool animating() const { return menus_.is_moving() || !standings_.up_to_date(); }
+  ImVec2 node_position(NodeId node) const;
+  std::span<const Box> taken() const { return on_screen_; }
+  /// Each line with its traffic, for the text view.
+  std::vector<std::string> lines_in_words() const;
+
+ private:
+  static constexpr std::size_t kNone = Drawing::kNone;
+  static constexpr float kNodeRow = 26;
+  enum class Drag : unsigned char { none, pan, move, connect };
+
+  // parts_canvas.cpp
+  void measure(const PanelContext& context, double now);
+  void arrange(const PanelContext& context, const Box& pane);
+  void place_nodes(std::size_t box);
+  bool is_open(std::size_t box) const { return open_.contains(graph_.boxes[box].name); }
+  void toggle(std::size_t box);
+  NodeId selected_node(const PanelContext& context) const;
+  std::size_t selected_box(const PanelContext& context) const;
+  Point handle_of(std::size_t box) const;
+  void draw_tools(const PanelContext& context, const Box& pane);
+  void draw_node_buttons(const PanelContext& context, const Box& pane);
+  // parts_input.cpp
+  std::size_t box_at(Point at, float slack) const;
+  NodeId node_at(std::size_t box, Point at) const;
+  void read_pointer(const PanelContext& context);
+  void press(const PanelContext& context, Point at);
+  void click(const PanelContext& context, Point at);
+  void read_move_keys(const PanelContext& context);
+  void ask_to_move(const PanelContext& context, std::size_t box, Point by) const;
+  // parts_paint.cpp
+  void paint(const PanelContext& context) const;
+  void paint_line(const PanelContext& context, std::size_t line) const;
+  void paint_line_label(const PanelContext& context, std::size_t line, std::vector<Box>& covered) const;
+  void paint_box(const PanelContext& context, std::size_t box) const;
+  void paint_nodes(const PanelContext& context, std::size_t box) const;
+  void paint_new_line(const PanelContext& context) const;
+  Standing standing_of_node(const World& world, NodeId node) const;
+  Standing trouble_of(const World& world, std::size_t box) const;
+
+  Drawing& drawing_;
+  std::string text_;  ///< of the scenario that `graph_` was made from
+  PartGraph graph_;
+  PartTraffic meter_;
+  std::vector<LineTraffic> traffic_;  ///< one for each line
+  double measured_at_ = 0;
+  Standings standings_;
+  AnswerRings answers_;
+  std::set<std::string> open_;
+
+  std::vector<Point> corners_;  ///< in the scene, before open boxes push others aside
+  std::vector<Box> in_scene_;
+  std::vector<Curve> routes_;
+  std::vector<Box> on_screen_;
+  Frame frame_;  ///< only its stations: where each node's mark is
+  Camera camera_;
+  Menus menus_;
+  Walk walk_;
+
+  Drag drag_ = Drag::none;
+  bool dragged_ = false;  ///< The pointer has moved too far for a click.
+  std::size_t pressed_ = kNone;
+  std::size_t hovered_ = kNone;
+  Point pressed_at_;
+  Point moved_by_;
+};
+
+}  // namespace netsplit
