@@ -4,13 +4,13 @@ set -u
 . "$(dirname "${BASH_SOURCE[0]}")/expect.bash"
 
 organization="$work/organization.json"
-awk '/^```/ { inside = !inside; next } inside' core/aws/README.md >"$organization"
+awk '/^```/ { inside = !inside; next } inside' web/manual/reference/iam.md >"$organization"
 alice=arn:aws:iam::111111111111:user/alice
 object=arn:aws:s3:::logs/alice/a
 policy=tests/fuzz/corpus/iam_policies/conditions.json
 may() { local want="$1"; shift; status "$want" "$NETSPLIT" aws may "$@"; }
 
-# The example of the README.
+# The example of the manual.
 may 1 alice s3:DeleteBucket arn:aws:s3:::logs --from "$organization"
 says out 'denied: an explicit Deny in the SCPs at prod'
 says out 'decided by statement 1 "KeepBuckets" of Guard'

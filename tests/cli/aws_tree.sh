@@ -4,7 +4,7 @@ set -u
 . "$(dirname "${BASH_SOURCE[0]}")/expect.bash"
 samples=tests/fuzz/corpus/aws_network
 organization="$work/organization.json"
-awk '/^```/ { inside = !inside; next } inside' core/aws/README.md >"$organization"
+awk '/^```/ { inside = !inside; next } inside' web/manual/reference/iam.md >"$organization"
 aws_says() { local want="$1" text="$2"; shift 2; status "$want" "$NETSPLIT" aws "$@"; says out "$text"; }
 
 # Files of both kinds.
