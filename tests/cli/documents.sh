@@ -3,8 +3,12 @@
 set -u
 . "$(dirname "${BASH_SOURCE[0]}")/expect.bash"
 
-# Commands and options: the help and core/cli/README.md have the same.
-python3 - "$NETSPLIT" <<'PY' || fail "the options in core/cli/README.md are not the program's"
+commands=web/manual/reference/commands.md
+status 0 web/toolchain/commands_page.py "$NETSPLIT"
+same "$work/out" "$commands" "run web/toolchain/commands_page.py $NETSPLIT >$commands"
+
+# The generator drops no command and no option.
+python3 - "$NETSPLIT" "$commands" <<'PY' || fail "the options in $commands are not the program's"
 import re, subprocess, sys
 def told(*arguments):
     return subprocess.run([sys.argv[1], *arguments, "--help"], capture_output=True, text=True, check=True).stdout
@@ -15,26 +19,21 @@ def options_of(*command):
     return set(re.findall(r"^ +(--[a-z-]+)", text, re.M)).union(*(options_of(*command, inner) for inner in subcommands(text)))
 options = {command: options_of(command) for command in re.findall(r"^ +\$ netsplit ([a-z]+)", told(), re.M)}
 assert len(options) > 10 and "--seed" in options["run"], options
-said, commands = {}, []
-for line in open("core/cli/README.md"):
-    if re.match(r"#+ ", line) and "On many machines" not in line:
-        commands = re.findall(r"netsplit ([a-z]+)", line) or commands * line.startswith("### ")
-    for command in commands:
-        said.setdefault(command, set())
-        if line.startswith("| `--"):
-            said[command].update(re.findall(r"--[a-z-]+", line.split("|")[1]))
+said = {}
+for section in open(sys.argv[2]).read().split("\n## netsplit ")[1:]:
+    said.setdefault(section.split()[0], set()).update(re.findall(r"`(--[a-z-]+)", section))
 wrong = [f"{command}: the page has {sorted(said.get(command, []))}, the program {sorted(options[command])}"
          for command in options if said.get(command) != options[command]]
 wrong += [f"{command}: no such command" for command in said if command not in options]
-table = open("README.md").read().split("\n## The command line\n")[1].split("\n## ")[0]
-wrong += [f"{command}: not in the README" for command in options if f"| `netsplit {command}" not in table]
 sys.exit("\n".join(wrong) or None)
 PY
+
+tests/cli/manual_examples.py "$NETSPLIT" || fail "an example of the manual"
 
 # Scenarios to copy can be read, whole or as the parts that a page shows.
 python3 - "$work" <<'PY'
 import glob, re, sys
-pages = ["scenarios/README.md", *sorted(glob.glob("core/protocols/*/README.md"))]
+pages = sorted(glob.glob("web/manual/*/*.md") + glob.glob("core/protocols/*/README.md"))
 blocks = [block for page in pages for block in re.findall(r"^```json\n(.*?)^```$", open(page).read(), re.S | re.M)]
 whole = [b if b.startswith("{") else '{"version": 1, %s}' % b for b in blocks if '"nodes": [' in b and "..." not in b]
 assert len(whole) > 12
