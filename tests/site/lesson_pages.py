@@ -1,6 +1,7 @@
 #!/usr/bin/env python3
 """Lays out the site around a dummy program, and reads its plain pages of lessons. Needs no build."""
 import json
+import os
 import shutil
 import subprocess
 import sys
@@ -52,12 +53,14 @@ class LessonPages(unittest.TestCase):
         (folder / "scenarios/raft/a&b #1.json").write_text(json.dumps({
             "title": MARKUP, "summary": MARKUP, "lesson": {"teaches": [MARKUP, "what *this* and `that` mean"]},
             "gallery": {"paths": [{"path": "beginning", "chapter": MARKUP, "order": 0}]}}))
-        for name in ("netsplit.js", "netsplit.wasm"):
+        (folder / "manual").mkdir()
+        for name in ("netsplit.js", "netsplit.wasm", "manual/index.html"):
             (folder / name).touch()
         (folder / "minify").write_text("#!/bin/sh\nexec cat\n")
         (folder / "minify").chmod(0o700)
         cls.site = folder / "site"
-        subprocess.run([sys.executable, ROOT / "web/toolchain/page.py", cls.site, folder, folder, folder / "minify"], check=True)
+        subprocess.run([sys.executable, ROOT / "web/toolchain/page.py", cls.site, folder, folder, folder / "minify"], check=True,
+                       env={**os.environ, "NETSPLIT_SITE_URL": "https://example.org/netsplit"})
         scenarios = {f"{p.parent.name}/{p.stem}": json.loads(p.read_bytes()) for p in folder.glob("scenarios/*/*.json")}
         cls.lessons = {name: scenario for name, scenario in scenarios.items() if "lesson" in scenario}
 
@@ -77,6 +80,10 @@ class LessonPages(unittest.TestCase):
                 self.assertEqual(page.meta("og:title"), scenario["title"])
                 for tag in ("description", "og:description"):
                     self.assertEqual(page.meta(tag), scenario["summary"])
+                self.assertEqual(page.meta("og:image"), "https://example.org/netsplit/screenshot.png")
+                self.assertIn(self.site / "manual/index.html", page.targets())
+                self.assertEqual("svg" in dict(page.tags), "nodes" in scenario or "compare" in scenario)
+                self.assertNotRegex(page.text, r"\*\*|`|\| ---")
                 self.assertIn(scenario["title"], page.text)
                 self.assertIn(scenario["summary"], page.text)
                 self.assertIn({"scenario": [name]}, [parse_qs(urlsplit(address).query) for address in page.addresses()])
@@ -87,6 +94,16 @@ class LessonPages(unittest.TestCase):
         for part in parts:
             self.assertIn(part["teaches"][0], text)
         self.assertIn(f"About {sum(part['minutes'] for part in parts)} minutes", text)
+
+    def test_a_page_shows_the_nodes_and_the_text_up_to_the_first_question(self) -> None:
+        page = self.page("tour/consensus")
+        first, asking, later = self.lessons["tour/consensus"]["lesson"]["steps"][:3]
+        self.assertEqual([tag for tag, _ in page.tags].count("circle"), 4)
+        for shown in ("db1..db3", first["text"][:30], asking["question"]["ask"], asking["question"]["choices"][0]["text"]):
+            self.assertIn(shown, page.text)
+        for hidden in (asking["question"]["explain"][:30], later["title"]):
+            self.assertNotIn(hidden, page.text)
+        self.assertTrue((self.site / "screenshot.png").is_file())
 
     def test_markup_is_shown_as_text(self) -> None:
         text = self.page("raft/a&b #1").text

@@ -4,6 +4,8 @@ from html import escape
 from typing import Any
 from urllib.parse import quote
 
+from lesson_picture import picture
+
 Scenarios = dict[str, dict[str, Any]]  # by name: "raft/leader_crash"
 
 SECOND_PART = "_cured"
@@ -11,8 +13,8 @@ PATHS = ("tour", "beginning")  # The index lists their chapters, in this order.
 POLICY = "default-src 'none'; style-src 'self'; img-src 'self'; base-uri 'none'; form-action 'none'"
 
 
-def page(root: str, title: str, description: str, body: list[str]) -> bytes:
-    """`root` leads from the page to the site's folder, and `body` is HTML."""
+def page(root: str, site: str, title: str, description: str, body: list[str]) -> bytes:
+    """`root` leads from the page to the site's folder, `site` is that folder's address or empty, and `body` is HTML."""
     return "\n".join([
         "<!doctype html>", '<html lang="en">', "<head>", '<meta charset="utf-8">',
         f'<meta http-equiv="Content-Security-Policy" content="{POLICY}">',
@@ -24,6 +26,8 @@ def page(root: str, title: str, description: str, body: list[str]) -> bytes:
         '<meta property="og:site_name" content="Netsplit">',
         f'<meta property="og:title" content="{escape(title)}">',
         f'<meta property="og:description" content="{escape(description)}">',
+        f'<meta property="og:image" content="{escape(site.rstrip("/") + "/" if site else root)}screenshot.png">',
+        '<meta name="twitter:card" content="summary_large_image">',
         f'<link rel="icon" href="{root}icon.svg" type="image/svg+xml">',
         f'<link rel="stylesheet" href="{root}course.css">',
         "</head>", "<body>", "<main>", *body, "</main>", "</body>", "</html>", ""]).encode()
@@ -36,27 +40,63 @@ def place_of(scenario: dict[str, Any]) -> tuple[int, int, str]:
     return min(places, default=(len(PATHS), 0, "More lessons"))
 
 
-def aim(markdown: str) -> str:
-    """What a lesson teaches, as HTML that goes on from "You learn"."""
-    return re.sub(r"`([^`]+)`", r"<code>\1</code>", re.sub(r"(?<!\w)(\*\*?)(\w[^*]*)\1", r"<em>\2</em>", escape(markdown)))
+def inline(markdown: str) -> str:
+    """Code and emphasis, as HTML."""
+    text = re.sub(r"`([^`]+)`", lambda code: f"<code>{code[1].replace('*', '&#42;')}</code>", escape(markdown))
+    return re.sub(r"(?<!\w)\*(\S[^*]*)\*", r"<em>\1</em>", re.sub(r"\*\*([^*]+)\*\*", r"<strong>\1</strong>", text))
 
 
-def lesson_page(name: str, parts: list[dict[str, Any]]) -> bytes:
+def block(markdown: str) -> str:
+    """A paragraph, a list, a table or code, as HTML."""
+    lines = markdown.splitlines()
+    if markdown.startswith(("```", "    ")):
+        return "<p>" + "<br>".join(f"<code>{escape(line)}</code>" for line in lines if not line.startswith("```")) + "</p>"
+    if markdown.startswith("|"):
+        rows = ("".join(f"<{tag}>{inline(cell)}</{tag}>" for cell in line.strip("|").split("|"))
+                for tag, line in [("th", lines[0]), *(("td", line) for line in lines[2:])])
+        return '<table cellpadding="6">' + "".join(f"<tr>{row}</tr>" for row in rows) + "</table>"
+    lead, *items = re.split(r"^(?:-|\d+\.) ", markdown, flags=re.M)
+    tag = "ul" if markdown[len(lead):].startswith("-") else "ol"
+    listed = "".join(f"<li>{inline(item)}</li>" for item in items)
+    return (f"<p>{inline(lead)}</p>" if lead else "") + (f"<{tag}>{listed}</{tag}>" if items else "")
+
+
+def opening(scenario: dict[str, Any]) -> list[str]:
+    """The lesson up to its first question, without the answer. Measures need a run, so an ellipsis stands for each."""
+    body = []
+    for step in scenario["lesson"].get("steps", []):
+        text = step.get("text", "")
+        for measure in scenario.get("measures", []):
+            text = text.replace("{" + measure["name"] + "}", "\u2026")
+        if "title" in step:
+            body.append(f"<h2>{escape(step['title'])}</h2>")
+        body += [block(part) for part in text.split("\n\n")]
+        if "question" in step:
+            choices = "\n".join(f"- {choice['text']}" for choice in step["question"].get("choices", []))
+            return [*body, f'<p class="verdict">{inline(step["question"]["ask"])}</p>', block(choices)]
+    return body
+
+
+def lesson_page(name: str, parts: list[dict[str, Any]], site: str) -> bytes:
+    address = f"index.html?scenario={quote(name)}"
     root = "../" * (name.count("/") + 1)
     title, summary = parts[0].get("title", name), parts[0].get("summary", "")
     minutes = sum(part["lesson"].get("minutes", 5) for part in parts)
-    aims = list(dict.fromkeys(f"<li>{aim(what)}</li>" for part in parts for what in part["lesson"].get("teaches", [])))
-    return page(root, title, summary, [
+    aims = list(dict.fromkeys(f"<li>{inline(what)}</li>" for part in parts for what in part["lesson"].get("teaches", [])))
+    return page(root, site, title, summary, [
         f'<p class="kicker">{escape(place_of(parts[0])[2])}</p>',
         f"<h1>{escape(title)}</h1>",
         f"<p>{escape(summary)}</p>",
-        f'<p><a class="open" href="{root}index.html?scenario={quote(name)}">Open this lesson in Netsplit</a></p>',
+        f'<p><a class="open" href="{root}{address}">Open this lesson in Netsplit</a></p>',
+        picture(parts[0]),
         *(["<h2>You learn</h2>", "<ul>", *aims, "</ul>"] if aims else []),
+        *opening(parts[0]),
+        f'<p><a class="open" href="{root}{address}">Find out in Netsplit</a></p>',
         (f'<p class="small">About {minutes} minutes. The system runs in your browser: you predict what happens, then break it. '
-         f'<a href="{root}lessons/index.html">All lessons</a></p>')])
+         f'<a href="{root}lessons/index.html">All lessons</a> \u00b7 <a href="{root}manual/index.html">Manual</a></p>')])
 
 
-def index_page(lessons: Scenarios) -> bytes:
+def index_page(lessons: Scenarios, site: str) -> bytes:
     about = "Learn distributed systems by breaking them. Each lesson is a system that runs in your browser."
     chapters: dict[str, list[str]] = {}
     for name in sorted(lessons, key=lambda name: (place_of(lessons[name]), name)):
@@ -65,14 +105,14 @@ def index_page(lessons: Scenarios) -> bytes:
     body = ["<h1>All lessons</h1>", f"<p>{about}</p>", '<p><a class="open" href="../index.html">Open Netsplit</a></p>']
     for chapter, links in chapters.items():
         body += [f"<h2>{escape(chapter)}</h2>", "<ul>", *links, "</ul>"]
-    return page("../", "All lessons", about, body)
+    return page("../", site, "All lessons", about, [*body, '<p class="small"><a href="../manual/index.html">Manual</a></p>'])
 
 
-def lesson_pages(scenarios: Scenarios) -> dict[str, bytes]:
+def lesson_pages(scenarios: Scenarios, site: str) -> dict[str, bytes]:
     """By their paths in the site. A lesson in two parts has one page."""
     parts = {name: scenario for name, scenario in scenarios.items() if "lesson" in scenario}
     second_parts = {name + SECOND_PART for name in parts}
     lessons = {name: scenario for name, scenario in parts.items() if name not in second_parts}
-    pages = {f"lessons/{name}.html": lesson_page(name, [parts[n] for n in (name, name + SECOND_PART) if n in parts])
+    pages = {f"lessons/{name}.html": lesson_page(name, [parts[n] for n in (name, name + SECOND_PART) if n in parts], site)
              for name in lessons}
-    return {**pages, "lessons/index.html": index_page(lessons)}
+    return {**pages, "lessons/index.html": index_page(lessons, site)}

@@ -2,7 +2,8 @@
 """Lays out the page as a static folder: page.py PAGE_FOLDER CHECKOUT PROGRAM_FOLDER ESBUILD
 
 The folder then holds the shell of web/page, netsplit.js and netsplit.wasm, the editor, the scenarios with an index and their
-schema, a plain page for each lesson, the licences, and nothing else. What every visit loads is minified.
+schema, a plain page for each lesson, the manual, the licences, and nothing else. What every visit loads is minified.
+NETSPLIT_SITE_URL, if set, is where the folder will be served: link previews need the whole address of their picture.
 Addresses in index.html end in ?v=<hash of the content>, so that a cache never mixes two versions.
 """
 import hashlib
@@ -10,6 +11,7 @@ import json
 import os
 import subprocess
 import sys
+from pathlib import Path
 
 from lesson_pages import lesson_pages
 
@@ -45,6 +47,8 @@ def main(page: str, checkout: str, program: str, esbuild: str) -> None:
     for name in ("editor.js", "schema.json"):  # The empty page of the figures has neither.
         if os.path.exists(os.path.join(program, name)):
             files[name] = read(os.path.join(program, name))
+    for built in Path(program).glob("manual/**/*.*"):  # manual.py puts it there.
+        files[built.relative_to(program).as_posix()] = built.read_bytes()
     for name in sorted(os.listdir(shell)):
         if not name.endswith(".md"):
             files[name] = read(os.path.join(shell, name))
@@ -87,7 +91,8 @@ def main(page: str, checkout: str, program: str, esbuild: str) -> None:
     kept = {name: hashlib.sha256(data).hexdigest() for name, data in sorted(files.items())
             if name not in ("sw.js", "screenshot.png")}
     files["sw.js"] = files["sw.js"].replace(b"/*@FILES@*/", json.dumps(kept)[1:-1].encode())
-    files.update(lesson_pages(readable))  # These are for those who come from elsewhere, so no browser keeps them.
+    # These are for those who come from elsewhere, so no browser keeps them.
+    files.update(lesson_pages(readable, os.environ.get("NETSPLIT_SITE_URL", "")))
 
     for folder, _, names in os.walk(page, topdown=False):
         for name in names:
