@@ -33,7 +33,7 @@ export default [
   { files: ["web/page/page.js"], languageOptions: { globals: { netsplitPage: "off", createNetsplit: "readonly" } } },
   { files: ["web/page/sw.js"], languageOptions: { globals: globals.serviceworker } },
   { files: ["web/page/netsplit-worker.js"], languageOptions: { globals: { ...globals.worker, createNetsplit: "readonly" } } },
-  { files: ["web/npm/browser.mjs"], languageOptions: { globals: globals.browser } },
+  { files: ["web/npm/browser.mjs", "web/manual/theme/*.js"], languageOptions: { globals: globals.browser } },
   { files: ["web/npm/index.mjs", "web/npm/program.mjs", "web/toolchain/*", "tests/**"], languageOptions: { globals: globals.nodeBuiltin } },
   {
     files: ["tests/browser/*"],

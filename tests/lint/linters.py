@@ -137,7 +137,7 @@ def type_findings(place: str) -> list[tuple[str, str, str]]:
 
 def check_javascript_types(all_files: list[str]) -> Iterator[str]:
     """Of the sources alone: tests need no types."""
-    found = [one for place in ("page", "worker", "node", "npm") for one in type_findings(place)]
+    found = [one for place in ("page", "worker", "node", "npm", "manual") for one in type_findings(place)]
     yield from (f"{name}:{line}: {words}" for name, line, words in found if words)
     for name in set(javascript_files(all_files)) - {name for name, _, _ in found}:
         if not name.startswith("tests/"):

@@ -53,7 +53,7 @@ worker.addEventListener("message", (event) => { if (event.data === "take over") 
 worker.addEventListener("fetch", (event) => {
   const address = new URL(event.request.url);
   if (event.request.method !== "GET" || address.origin !== scope.origin || !address.pathname.startsWith(scope.pathname)) return;
-  const path = address.pathname.slice(scope.pathname.length) || "index.html";
+  const path = address.pathname.replace(/\/$/, "/index.html").slice(scope.pathname.length);
   const wanted = address.searchParams.get("v");
   if (!Object.hasOwn(files, path) || (wanted && wanted !== version)) return;
   event.respondWith(answer(event.request, path));

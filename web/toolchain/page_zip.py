@@ -11,7 +11,7 @@ import zipfile
 
 NOTE = """Netsplit, a playground for distributed systems
 
-This folder is the whole program; it needs no internet. Open index.html in a browser.
+This folder is the whole program; it needs no internet. Open index.html in a browser. The manual is manual/index.html.
 
 Pages with embeds in them, such as course.html, need a web server, and so does a class that opens one copy. In this folder,
 

@@ -66,6 +66,13 @@ add_custom_command(OUTPUT "${page_program}/editor.js"
     --log-level=warning "--outfile=${page_program}/editor.js"
   DEPENDS ${editor_files} VERBATIM)
 
+# The manual. manual.py names the same sources.
+netsplit_sources(manual_files IN web/manual/* core/protocols/*.md scenarios/fields.md core/link/UPGRADING.md tests/bench/README.md)
+add_custom_command(OUTPUT "${page_program}/manual/index.html"
+  COMMAND "${Python3_EXECUTABLE}" "${PROJECT_SOURCE_DIR}/web/toolchain/manual.py" "${page_program}/manual"
+    "${PROJECT_SOURCE_DIR}" "${npm_dir}/.bin/esbuild"
+  DEPENDS ${manual_files} "${PROJECT_SOURCE_DIR}/web/toolchain/manual.py" VERBATIM)
+
 # Copies the shell and the scenarios beside the program and stamps a version into the addresses.
 netsplit_sources(page_files IN web/page/*)
 file(GLOB_RECURSE scenario_files CONFIGURE_DEPENDS "${PROJECT_SOURCE_DIR}/scenarios/*")
@@ -73,9 +80,9 @@ set(licences "${PROJECT_SOURCE_DIR}/LICENSE" "${PROJECT_SOURCE_DIR}/THIRD_PARTY_
 add_custom_command(OUTPUT "${NETSPLIT_PAGE_DIR}/index.html" "${NETSPLIT_PAGE_DIR}/netsplit.wasm"
   COMMAND "${Python3_EXECUTABLE}" "${PROJECT_SOURCE_DIR}/web/toolchain/page.py" "${NETSPLIT_PAGE_DIR}"
     "${PROJECT_SOURCE_DIR}" "${page_program}" "${npm_dir}/.bin/esbuild"
-  DEPENDS netsplit-page "${page_program}/schema.json" "${page_program}/editor.js" ${licences}
+  DEPENDS netsplit-page "${page_program}/schema.json" "${page_program}/editor.js" "${page_program}/manual/index.html" ${licences}
     "${PROJECT_SOURCE_DIR}/web/toolchain/page.py" "${PROJECT_SOURCE_DIR}/web/toolchain/lesson_pages.py"
-    ${page_files} ${scenario_files} VERBATIM)
+    "${PROJECT_SOURCE_DIR}/web/toolchain/lesson_picture.py" ${page_files} ${scenario_files} VERBATIM)
 add_custom_target(page ALL DEPENDS "${NETSPLIT_PAGE_DIR}/index.html")
 
 # The package for npm: the page, the command line program for node, and what others import.

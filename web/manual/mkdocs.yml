@@ -1,0 +1,42 @@
+# web/toolchain/manual.py builds the manual with this file. The families' pages are reached through reference/systems.md.
+site_name: Netsplit manual
+use_directory_urls: false  # The zip is opened without a server.
+theme: {name: null, custom_dir: theme}
+plugins: [search]
+markdown_extensions: [attr_list, toc: {anchorlink: true}]
+nav:
+- Start: index.md
+- Install: install.md
+- Learn: [learn/index.md, learn/break.md, learn/sessions.md]
+- Teach: [teach/embed.md, teach/homework.md, teach/lessons.md, teach/host.md]
+- Model a system: [model/draw.md, model/scenario.md, model/why.md, model/sweep.md, model/explore.md]
+- Check your files:
+  - check/drill.md
+  - check/ci.md
+  - check/kubernetes.md
+  - check/kafka.md
+  - check/mesh.md
+  - check/alerts.md
+  - check/aws.md
+  - check/traces.md
+  - check/history.md
+- Reference:
+  - reference/page.md
+  - reference/commands.md
+  - reference/command-line.md
+  - reference/output.md
+  - reference/systems.md
+  - reference/scenarios.md
+  - Scenario fields: reference/fields.md
+  - reference/side-by-side.md
+  - reference/health.md
+  - reference/rules.md
+  - reference/assumptions.md
+  - reference/histories.md
+  - reference/sessions.md
+  - reference/mesh.md
+  - reference/promql.md
+  - reference/iam.md
+  - reference/vpc.md
+  - reference/figures.md
+  - reference/upgrading.md
