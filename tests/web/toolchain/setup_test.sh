@@ -19,6 +19,7 @@ grep -qE 'not found|Emscripten' "$work/err" && fail "tests/run needs too much: $
 
 provide python3 node npm ninja
 pretend emcc 'emcc 4.0.9'
+pretend mkdocs 'mkdocs, version 1.6.1'
 pretend cmake 'cmake version 3.22.1'
 status 1 bare web/play
 one_error_line
