@@ -238,7 +238,7 @@ std::string families_table() {
   for (const Family* family : families()) {
     std::vector<std::string> roles;
     for (const RoleEntry& role : family->roles) roles.push_back(code(role.name));
-    text += fmt::format("| [{}](core/protocols/{}/README.md) | {} | {} |\n", family->title, name_of(*family),
+    text += fmt::format("| [{}](../../../core/protocols/{}/README.md) | {} | {} |\n", family->title, name_of(*family),
                         fmt::join(roles, ", "), family->about);
   }
   return text;

@@ -9,7 +9,7 @@ namespace netsplit {
 std::string fields_reference();
 /// The whole reference.md of each family, in the order of families(). A page may refer to an earlier one.
 std::vector<std::string> family_references();
-/// The README's table of families.
+/// The manual's table of families.
 std::string families_table();
 
 }  // namespace netsplit

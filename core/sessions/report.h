@@ -26,7 +26,7 @@ AnswerTable answer_table(const Script& script, std::span<const Run> runs);
 
 /// The table and its notes, in columns of a fixed-width font. Each line ends with a line feed.
 std::string table_text(const Script& script, const AnswerTable& table);
-/// Every answer of every run, as README.md describes it.
+/// Every answer of every run, as the manual describes it.
 std::string answers_json(const Script& script, std::span<const Run> runs);
 /// Parses and plays a text for a page: the products to choose from, and then an "error", or the table's "columns", "rows" and
 /// "notes". The lists are as for play_all.

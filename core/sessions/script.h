@@ -10,7 +10,7 @@
 #include "core/text/input_error.h"
 
 // A session script: an exact interleaving of the statements of several database sessions, on one table of keys and values. It is
-// written in a short form (`T1: write x 11`), in SQL (`update test set value = 11 where id = 1; -- T1`), or in both. See README.md.
+// written in a short form (`T1: write x 11`), in SQL (`update test set value = 11 where id = 1; -- T1`), or in both. See the manual.
 namespace netsplit::sessions {
 
 inline constexpr std::size_t kLongestScript = 65'536;  ///< bytes

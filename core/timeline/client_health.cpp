@@ -8,7 +8,7 @@
 
 #include "core/scenario/amount_text.h"
 
-// core/timeline/README.md states these rules for users.
+// web/manual/reference/health.md states these rules for users.
 namespace netsplit {
 namespace {
 

@@ -10,7 +10,7 @@ namespace netsplit {
 std::vector<std::string> health_details(const RunHealth& health);
 /// The section of a text report: `health_line` and the details.
 std::string health_report(const RunHealth& health);
-/// All of it as a JSON object. core/cli/README.md describes the fields.
+/// All of it as a JSON object. web/manual/reference/output.md describes the fields.
 std::string health_json(const RunHealth& health);
 
 /// The subjects of probes that had still not started when the run ended: "deployment/web, service/web". Empty if there are none.

@@ -6,7 +6,7 @@
 #include "core/base/ratio.h"
 #include "core/traces/analysis.h"
 
-// A system that behaves as the traces do, in the terms of a scenario. README.md explains the method. No text in it is the value
+// A system that behaves as the traces do, in the terms of a scenario. The manual explains the method. No text in it is the value
 // of an attribute.
 namespace netsplit::traces {
 

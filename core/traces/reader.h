@@ -7,7 +7,7 @@
 #include "core/traces/json_stream.h"
 #include "core/traces/spans.h"
 
-// Reads Jaeger's JSON, OTLP JSON and Zipkin v2, in UTF-8. README.md lists the dialects.
+// Reads Jaeger's JSON, OTLP JSON and Zipkin v2, in UTF-8. web/manual/check/traces.md lists the dialects.
 namespace netsplit::traces {
 
 /// Adds the spans of a file to the set. What cannot be read is counted there, and the only error is a file without any span.

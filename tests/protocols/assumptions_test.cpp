@@ -127,7 +127,7 @@ TEST_CASE("every assumption can be overridden, and is in the manual", "[assumpti
       for (const Assumption& assumption : plain.assumed)
         if (seen.insert(assumption.kind).second) check_override(sample, drilled, plain, assumption);
     }
-  const std::string manual = text_of("core/cli/assumptions.md");
+  const std::string manual = text_of("web/manual/reference/assumptions.md");
   for (const AssumptionKind* kind : assumption_kinds()) {
     INFO(kind->id);
     CHECK(seen.contains(kind));

@@ -57,7 +57,7 @@ ReferenceRow field(std::string name, std::string meaning, std::vector<ReferenceR
 
 TEST_CASE("the manual has the program's own words for the fields of scenarios and for each family", "[reference]") {
   const std::string root = NETSPLIT_SOURCE_DIR "/";
-  check_page(root + "README.md", families_table());
+  check_page(root + "web/manual/reference/systems.md", families_table());
   check_page(root + "scenarios/fields.md", fields_reference());
   const std::vector<std::string> pages = family_references();
   for (std::size_t i = 0; i < pages.size(); ++i) {

@@ -1,4 +1,4 @@
-// The drill of dropped files: its workers, and the panel below the picture (core/search/drill/README.md).
+// The drill of dropped files: its workers, and the panel below the picture (web/manual/check/drill.md).
 "use strict";
 
 (() => {

@@ -28,7 +28,7 @@
 //   netsplit_motion(reduced)             the preference for less motion changed
 //   netsplit_anew(reason, back)          the program had to begin anew; `back`: with the run that was open
 // Texts are UTF-8 ending in zero; all are freed when the call returns. loading.js fetches the program. The other scripts add to
-// `netsplitPage`; web/toolchain/README.md lists them.
+// `netsplitPage`; web/toolchain/types/page.d.ts lists them.
 "use strict";
 
 (() => {

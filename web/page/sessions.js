@@ -1,4 +1,4 @@
-// The dialog for session scripts: an editable script beside each database's answers (core/sessions/README.md).
+// The dialog for session scripts: an editable script beside each database's answers (web/manual/reference/sessions.md).
 "use strict";
 
 (() => {

@@ -1,4 +1,4 @@
-// Reads our own format for a whole organization, which core/aws/README.md describes.
+// Reads our own format for a whole organization, which web/manual/reference/iam.md describes.
 #include "core/aws/iam/arn.h"
 #include "core/aws/iam/reader.h"
 #include "core/text/plain_text.h"

@@ -7,7 +7,7 @@
 
 #include "core/promql/engine.h"
 
-// The templates of alerts' labels and annotations: Go's text/template with Prometheus' functions. README.md lists what is supported.
+// The templates of alerts' labels and annotations: Go's text/template with Prometheus' functions. web/manual/reference/promql.md lists what is supported.
 namespace netsplit::promql::rules {
 
 /// The budget of one expansion. Each text on the way is limited like the output, and long texts cost steps.

@@ -42,7 +42,7 @@ class FailureStreak {
     all_ok_ += all.ok;
     all_failed_ += all.failed;
     const bool goes_on = own.failed > 0 || (own.overdue > 0 && other.ok > 0);
-    // The health of clients (core/timeline/README.md) reports such a rate of errors by itself.
+    // The health of clients (web/manual/reference/health.md) reports such a rate of errors by itself.
     const bool shows_in_rate = all_failed_ >= 5 && 20 * all_failed_ >= all_failed_ + all_ok_;
     if (goes_on && others_served_ && unserved() >= 2 && now - first_ > kHiddenOutage && !shows_in_rate) alarm_ = true;
   }

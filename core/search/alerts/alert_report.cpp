@@ -13,7 +13,7 @@
 #include "core/search/alerts/rule_survey.h"
 #include "core/text/plain_text.h"
 
-// README.md states these rules for users.
+// The manual states these rules for users.
 namespace netsplit {
 namespace {
 

@@ -6,7 +6,7 @@
 
 #include "core/search/assessment.h"
 
-// What a drill came to, in words. README.md describes the formats.
+// What a drill came to, in words. The manual describes the formats.
 namespace netsplit::drill {
 
 struct Row {

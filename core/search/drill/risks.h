@@ -9,7 +9,7 @@
 
 namespace netsplit::drill {
 
-/// What a team has decided to live with. README.md has the file's format.
+/// What a team has decided to live with. web/manual/check/ci.md has the file's format.
 struct AcceptedRisks {
   struct Risk {
     std::string id;  ///< of a finding; a last `*` stands for any ending
