@@ -7,6 +7,7 @@
 #include <utility>
 
 #include "core/base/sort_stably.h"
+#include "core/contracts/call_counters.h"
 #include "core/scenario/amount_text.h"
 #include "core/scenario/per_cent.h"
 #include "core/scenario/reading.h"
@@ -36,6 +37,7 @@ class Collector final : public Describer {
     add(name, duration_text(value), tone).number = value.count();
   }
   void node(std::string_view name, NodeId value, Tone tone) override {
+    if (brief_ && name == call_counters::kCallee) return;
     add(name, value == kNobody ? "none" : names_(value), tone).node = value;
   }
   void flag(std::string_view name, bool value, Tone tone) override { add(name, value ? "yes" : "no", tone); }

@@ -24,8 +24,8 @@ test("a visitor stops a moving system, crashes its leader, goes back, and sends 
   const { page, context, errors } = await open(t, { start: true });
   const first = await state(page);
   assert.equal(first.playing, true);
-  await until(page, (s) => s.time_ns > first.time_ns, "time");
   await page.keyboard.press("Escape");
+  await until(page, (s) => s.time_ns > first.time_ns, "time");
   await widget(page, "first_steps");
   await until(page, (s) => /Click the leader/.test(s.hint), "the hint at the leader");
   const paused = await pause(page);

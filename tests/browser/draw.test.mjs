@@ -2,7 +2,7 @@
 // a finger on a phone, and then crashes a database.
 import { test } from "node:test";
 import assert from "node:assert/strict";
-import { click, middle, probe, seen, settle, state, until, widget } from "./hands.mjs";
+import { click, drag, middle, probe, seen, settle, state, until, widget } from "./hands.mjs";
 import { browser, open, screenshot } from "./harness.mjs";
 
 const parts = ["client", "service", "queue", "worker", "store"];
@@ -29,6 +29,7 @@ test("with the mouse; the text is written beside it, is changed there, and both 
   await click(page, "top.menu");
   await click(page, "menu.new");
   await click(page, "new.empty");
+  await click(page, "draw.text");
   await page.waitForSelector("#editor .cm-content");
   for (const part of parts) await click(page, `draw.add.${part}`);
   await isWhole(page);
@@ -68,7 +69,7 @@ test("a part that is added while the editor loads stays", async (t) => {
   let release;
   const released = new Promise((done) => { release = done; });
   await page.route("**/schema.json*", (route) => released.then(() => route.continue()));
-  for (const id of ["top.menu", "menu.new", "new.empty", "draw.add.client"]) await click(page, id);
+  for (const id of ["top.menu", "menu.new", "new.empty", "draw.text", "draw.add.client"]) await click(page, id);
   assert.equal(await page.locator("#editor .cm-content").count(), 0);
   release();
   await page.locator("#editor .status", { hasText: "This is what runs" }).waitFor();
@@ -92,7 +93,6 @@ test("the shop, from an empty stage in at most 25 clicks", async (t) => {
     await until(page, (s) => !s.seeking, "the run");
   };
   for (const id of ["top.menu", "menu.new", "new.empty"]) await press(id);
-  await page.waitForSelector("#editor .cm-content");
   await press("draw.add.client", "service.client");
   await press("draw.more");
   await press("draw.add.cdn", "cdn.edge");
@@ -127,6 +127,27 @@ test("the shop, from an empty stage in at most 25 clicks", async (t) => {
   for (const [name, { standing }] of Object.entries(await probe(page, "nodes"))) assert.notEqual(standing, "asks nobody yet", name);
   await screenshot(page, "draw_shop");
   assert.deepEqual(errors, []);
+});
+
+test("the drawing has most of the window; parts are moved and connected by dragging, and a link has their places", async (t) => {
+  const { page, errors } = await open(t, { start: true, reduced: true });
+  await click(page, "gallery.shop");
+  const [left, top, right, bottom] = await widget(page, "pane.stage");
+  assert.ok((right - left) * (bottom - top) >= 0.7 * 1280 * 800);
+  assert.ok(await page.locator("#editor").isHidden());
+  const at = async (id, where = page) => middle(await widget(where, id));
+  await drag(page, await at("part.payments"), { x: 420, y: 680 });
+  assert.ok(Math.abs((await at("part.payments")).y - 680) < 4);
+  await click(page, "part.worker");
+  await drag(page, await at("part.handle.worker"), await at("part.payments"));
+  const calls = () => page.evaluate(() => netsplitPage.edited.text.split('"to": "payments"').length - 1);
+  assert.equal(await calls(), 2);
+  await page.keyboard.press("Control+z", { delay: 60 });
+  await settle(page);
+  assert.equal(await calls(), 1);
+  const other = await open(t, { query: "embed=1", hash: await page.evaluate(() => netsplitPage.text("netsplit_link")) });
+  assert.ok((await at("part.payments", other.page)).x < (await at("part.api", other.page)).x);
+  assert.deepEqual([...errors, ...other.errors], []);
 });
 
 test("with keys alone", async (t) => {

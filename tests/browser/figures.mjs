@@ -434,6 +434,18 @@ const figures = {
       const before = await page.evaluate(() => netsplitPage.frames);
       await page.waitForTimeout(5000);
       report("frames drawn in 5 s while paused", await page.evaluate(() => netsplitPage.frames) - before, "", 0);
+      const devtools = await page.context().browser().newBrowserCDPSession();
+      const seconds = async () => (await devtools.send("SystemInfo.getProcessInfo")).processInfo.reduce((sum, { cpuTime }) => sum + cpuTime, 0);
+      const percent = async () => {
+        await page.waitForTimeout(10000);
+        const start = await seconds();
+        await page.waitForTimeout(20000);
+        return (await seconds() - start) * 5;
+      };
+      const paused = await percent();
+      await page.goto("about:blank");
+      report("  all processes of the browser", paused, "% core");
+      report("  more than with a blank tab", paused - await percent(), "% core", 1);
     });
   },
 

@@ -2,24 +2,17 @@
 // Firefox has no WebGL 2 without a screen, so it gets one of Xvfb's, drawn without a graphics card.
 import { test } from "node:test";
 import assert from "node:assert/strict";
-import { execFileSync, spawn } from "node:child_process";
-import { once } from "node:events";
+import { execFileSync } from "node:child_process";
 import { join } from "node:path";
+import { answerAndShare, questionAddress, screen, xdotool } from "./engines.mjs";
 import { address, keepPicture, paintForNobody, root, tool } from "./harness.mjs";
 import { click, leader, pause, press, probe, scrubTo, settle, until, widget, withLeader } from "./hands.mjs";
 
-// A screen of its own, on the first free number.
-async function screen(t) {
-  const server = spawn("Xvfb", ["-displayfd", "1", "-screen", "0", "1400x1000x24", "-nolisten", "tcp"], { stdio: ["ignore", "pipe", "ignore"] });
-  t.after(() => server.kill());
-  const [number] = await once(server.stdout, "data");
-  return `:${String(number).trim()}`;
-}
-
 async function openInFirefox(t, query) {
+  const display = await screen(t);
   const firefox = await tool("puppeteer-core").launch({
     browser: "firefox", executablePath: process.env.FIREFOX ?? "/usr/bin/firefox-esr", headless: false,
-    env: { ...process.env, DISPLAY: await screen(t), LIBGL_ALWAYS_SOFTWARE: "1", MOZ_CRASHREPORTER_DISABLE: "1" },
+    env: { ...process.env, DISPLAY: display, LIBGL_ALWAYS_SOFTWARE: "1", MOZ_CRASHREPORTER_DISABLE: "1" },
     // Half the pixels, as in Chromium; and the optimising compiler would take longer than all that is then run.
     extraPrefsFirefox: {
       "webgl.force-enabled": true, "layout.css.devPixelsPerPx": "0.5", "javascript.options.wasm_optimizingjit": false,
@@ -39,7 +32,7 @@ async function openInFirefox(t, query) {
   await page.goto((await address()) + query);
   await page.waitForFunction(() => document.documentElement.dataset.ready || !document.getElementById("fallback").hidden, { timeout: 90000 });
   assert.equal(await page.evaluate(() => document.getElementById("fallback").hidden), true, "the page gave up");
-  return { page, errors };
+  return { page, errors, display };
 }
 
 // It is seen: a picture of one colour takes a few kilobytes.
@@ -83,7 +76,7 @@ async function openAll(page) {
 }
 
 test("in Firefox the leader is crashed by hand, the link gives the same hash on the command line, and nothing breaks the content policy", { timeout: 240000 }, async (t) => {
-  const { page, errors } = await openInFirefox(t, "?scenario=raft/steady_state");
+  const { page, errors } = await openInFirefox(t, "?scenario=raft/steady_state&step=0");
   const victim = await withLeader(page);
   assert.ok(await isDrawn(page), "the canvas is blank");
   await press(page, (await probe(page, "nodes"))[victim]);
@@ -105,9 +98,23 @@ test("in Firefox the leader is crashed by hand, the link gives the same hash on 
   await until(page, (s) => s.sheet === 0, "the sheet's end");
   await openAll(page);
   await page.goto((await address()) + "course.html");
-  for (const frame of page.frames().slice(1))
+  for (const frame of page.frames().slice(1)) {
+    await frame.evaluate(() => frameElement.scrollIntoView());
     await frame.waitForFunction(() => document.documentElement.dataset.ready, { timeout: 90000 });
+  }
   assert.equal(page.frames().length, 4);
   assert.deepEqual(await violations(page), []);
   assert.deepEqual(errors, []);
+});
+
+test("in Firefox a question is answered, a link is copied, and the keyboard zooms and reloads", { timeout: 240000 }, async (t) => {
+  const { page, display } = await openInFirefox(t, questionAddress);
+  await answerAndShare(t, page, display);
+  await page.focus("#canvas");
+  const ratio = await page.evaluate(() => devicePixelRatio);
+  xdotool(display, "key", "ctrl+equal");
+  await page.waitForFunction((before) => devicePixelRatio > before, {}, ratio);
+  const reloaded = page.waitForNavigation();
+  xdotool(display, "key", "F5");
+  await reloaded;
 });

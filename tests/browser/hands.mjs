@@ -73,6 +73,17 @@ export async function press(page, { x, y }, inner = page) {
 }
 export const click = async (page, id) => press(page, middle(await widget(page, id)));
 
+export async function drag(page, from, to) {
+  await page.mouse.move(from.x, from.y);
+  await seen(page);
+  await page.mouse.down();
+  await seen(page);
+  await page.mouse.move(to.x, to.y, { steps: 5 });
+  await seen(page);
+  await page.mouse.up();
+  await settle(page);
+}
+
 export async function pause(page) {
   if ((await state(page)).playing) await click(page, "transport.play");
   return until(page, (s) => !s.playing && !s.seeking, "standing still");

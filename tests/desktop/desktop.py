@@ -61,6 +61,18 @@ def picture(name, *arguments):
     return colours(path) if os.path.exists(path) else (0, 0, set())
 
 
+def installed_fonts():
+    drawn = set()
+    with tempfile.TemporaryDirectory() as folder:
+        for title in ("???", "Три", "Два", "领导者", "服务器"):
+            with open(f"{folder}/a.json", "w", encoding="utf-8") as file:
+                file.write(SCENARIO % title)
+            picture("desktop_script", f"{folder}/a.json", "--frames", "5")
+            with open("build/screenshots/desktop_script.png", "rb") as file:
+                drawn.add(file.read())
+    check("each title has its own letters", len(drawn) == 5, len(drawn))
+
+
 def pictures():
     width, height, seen = picture("desktop", "raft/leader_crash", "--frames", "120")
     check("the window has the size it always has", (width, height) == (1280, 800), (width, height))
@@ -158,6 +170,7 @@ def refusals():
 def main():
     os.chdir(os.path.join(os.path.dirname(os.path.abspath(__file__)), "..", ".."))
     pictures()
+    installed_fonts()
     editing()
     sweeping()
     refusals()

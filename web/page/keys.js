@@ -26,7 +26,7 @@
     tabbed = event.key === "Tab" ? (event.shiftKey ? -1 : 1) : 0;
     if (tabbed) document.documentElement.classList.add("by-keyboard");
     const target = /** @type {HTMLElement} */ (event.target);
-    const own = target !== canvas && (target !== document.body || tabbed);
+    const own = target !== canvas && (!target.matches("body, #text > div") || tabbed);
     // What a text field over the picture has no use for is for the picture.
     // A key that is only held for another one is held for the program, too: that one may be the palette's.
     const passes = /^(Control|Meta|Shift|Alt)$/.test(event.key) ||
@@ -39,7 +39,7 @@
   });
   document.addEventListener("pointerdown", () => document.documentElement.classList.remove("by-keyboard"), true);
   document.addEventListener("keypress", (event) => {
-    if (event.target !== canvas && event.target !== document.body) event.stopPropagation();
+    if (!(/** @type {Element} */ (event.target)).matches("#canvas, body, #text > div")) event.stopPropagation();
   });
   document.addEventListener("keyup", (event) => {
     if (!pressed.delete(event.code) && event.target !== canvas) event.stopPropagation();

@@ -13,6 +13,7 @@
   const isPicture = (/** @type {Event} */ event) => event.isTrusted && (event.target === canvas || isText(event.target));
   const hasSelection = () => getSelection()?.isCollapsed === false;
   let pressedOnText = false;
+  let pressedAt = { x: 0, y: 0 };
 
   // Moving the focus would end a selection that is being made.
   netsplitPage.focusPicture = () => {
@@ -23,7 +24,7 @@
 
   function copyMouse(/** @type {MouseEvent} */ event) {
     if (!isPicture(event)) return;
-    if (event.type === "mousedown") pressedOnText = isText(event.target);
+    if (event.type === "mousedown") [pressedOnText, pressedAt] = [isText(event.target), event];
     if (!isText(event.target) || event.button !== 0) return;
     if (event.type === "mousedown") canvas.dispatchEvent(new MouseEvent("mousemove", event));
     canvas.dispatchEvent(new MouseEvent(event.type, event));
@@ -34,8 +35,8 @@
   addEventListener("mouseup", (event) => {
     if (!pressedOnText) return;
     // Selecting the words of a button does not press it: the pointer leaves first.
-    if (hasSelection() && event.detail < 2) canvas.dispatchEvent(new MouseEvent("mousemove"));
-    if (!hasSelection() && document.activeElement === document.body) canvas.focus({ preventScroll: true });
+    if (hasSelection() && Math.hypot(event.x - pressedAt.x, event.y - pressedAt.y) > leastDrag) canvas.dispatchEvent(new MouseEvent("mousemove"));
+    if (!hasSelection() && isText(document.activeElement)) canvas.focus({ preventScroll: true });
   }, first);
 
   addEventListener("wheel", (event) => {

@@ -57,6 +57,7 @@
 
   function addPane(/** @type {TextPane} */ pane) {
     const element = layer.appendChild(document.createElement("div"));
+    element.tabIndex = -1; // A search scrolls only what the reader can scroll, and Tab would stop there.
     const entry = { element, pane };
     element.addEventListener("scroll", () => {
       element.scrollLeft = 0;

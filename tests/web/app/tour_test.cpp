@@ -164,6 +164,7 @@ TEST_CASE("On a phone, an answer leaves the stage as it is, and the mark below a
   student.learn("choose.0");
   student.rest(30);
   CHECK(student.widget("stage.logs").max.y == bottom);
+  ImGui::GetIO().DisplaySize.y = 560;  // too low for the whole text
   student.open("tour/one_server", 3);
   student.act(0, 20s);
   student.rest(30);
@@ -468,7 +469,7 @@ TEST_CASE("A screen reader hears nothing of an earlier lesson or step", "[tour]"
 }
 
 TEST_CASE("On a phone, the figures of a goal stay in sight after a wrong action", "[tour]") {
-  Student student(kPhone);
+  Student student({kPhone.x, 580});
   student.open("tour/kubernetes", 3);
   student.act(2, 30s);
   student.pause();

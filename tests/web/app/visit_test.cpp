@@ -19,7 +19,7 @@ constexpr ImVec2 kWindow{1280, 800};
 
 }  // namespace
 
-TEST_CASE("the first visit shows the gallery over a system that moves, and pausing stops it") {
+TEST_CASE("the first visit shows the home screen, and then a system that moves until it is paused") {
   Desk desk;
   desk.app->set_reduced_motion(false);
   desk.app->open_start();
@@ -28,8 +28,10 @@ TEST_CASE("the first visit shows the gallery over a system that moves, and pausi
   CHECK(desk.state("playing") == "true");
   CHECK(desk.state("sheet") == "1");
   desk.rest(20);
-  CHECK(desk.time() > first);
+  CHECK(desk.time() == first);
   desk.press(ImGuiKey_Escape);
+  desk.rest(20);
+  CHECK(desk.time() > first);
   CHECK(desk.state("sheet") == "0");
   CHECK(desk.has_widget("first_steps"));
   desk.pause();

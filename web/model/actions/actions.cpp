@@ -122,7 +122,7 @@ void add_panes(Actions& out, const ActionContext& here) {
 
 void add_sheets(Actions& out, const ActionContext& here) {
   out.add("parts", here.panes.parts ? tr("Show each node") : tr("Show parts as boxes"), ICON_BOX,
-          request::TogglePane{Pane::parts});
+          request::TogglePane{request::Pane::parts});
   out.add("manual", tr("Open the manual"), ICON_BOOK_OPEN, request::OpenManual{});
   out.add("about", tr("Keyboard shortcuts and about"), ICON_KEYBOARD, request::Show{Sheet::about});
   out.add("theme", here.dark ? tr("Light theme") : tr("Dark theme"), here.dark ? ICON_SUN : ICON_MOON,

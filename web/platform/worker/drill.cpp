@@ -58,7 +58,7 @@ EMSCRIPTEN_KEEPALIVE const char* netsplit_drill_take(const char* lines) {
     under_way = std::get<std::unique_ptr<DrillSearch>>(std::move(begun));
   }
   for (const std::string_view line : lines_of_file(lines)) {
-    under_way->take(read_result_line(line).value_or(RunResult{.unknown = {"a run's result was lost"}}));
+    under_way->take(read_result_line(line).value_or(RunResult{.unknown = {{"a run's result was lost"}}}));
     if (under_way->taken() == 0) runner.reset();
   }
   JsonText json;

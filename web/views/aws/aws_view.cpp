@@ -219,13 +219,19 @@ void AwsView::draw(const PanelContext& context) {
   follow(context);
   ImGui::PushStyleVar(ImGuiStyleVar_ItemSpacing, ImVec2{0, 4});
   ImGui::PushStyleVar(ImGuiStyleVar_WindowPadding, ImVec2{12, 4});
-  if (moment_.cloud) {
+  // Above a lesson on a phone, the tree needs all the room to reach the account that the text names.
+  constexpr float kLeastForBar = 260;
+  const bool only_tree =
+      context.panes.reading && context.phone && page_ == Page::tree && ImGui::GetWindowHeight() < kLeastForBar;
+  PanelContext of_page = context;
+  of_page.ui.touch = context.ui.touch && !only_tree;
+  if (moment_.cloud && !only_tree) {
     ImGui::SetCursorPos({8, 4});
     draw_bar(context, files_.cloud && cloud_reader_of(context.world()));
     if (stale_) follow(context);
   }
   ImGui::SetCursorPosX(0);
-  draw_page(context);
+  draw_page(of_page);
   ImGui::PopStyleVar(2);
   if (!pressed_.empty()) open_target(context, std::exchange(pressed_, {}));
   if (stale_ && (moment_.cloud || files_.cloud)) context.ask(request::Work{});

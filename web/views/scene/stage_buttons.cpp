@@ -21,9 +21,12 @@ std::size_t tools_of(const StageContext& context, const Box& pane) {
 }
 float tool_size(const StageContext& context) { return context.ui.pressable(32); }
 
-/// With many cuts, the buttons show only their icons.
-ButtonLook heal_look(std::size_t cuts) {
-  return {.icon = ICON_LINK, .label = cuts > 3 ? "" : tr("Heal"), .kind = ButtonKind::danger, .height = 26};
+/// With many cuts, or on a low stage, the buttons show only their icons.
+ButtonLook heal_look(std::size_t cuts, const Box& pane) {
+  return {.icon = ICON_LINK,
+          .label = cuts > 3 || pane.size().y < 180 ? "" : tr("Heal"),
+          .kind = ButtonKind::danger,
+          .height = 26};
 }
 
 /// A position for a cut's button that covers no node or tool: along the cut's line, or near the preferred position.
@@ -161,8 +164,8 @@ void Stage::Scene::place_buttons(const StageContext& context) {
   for (const Station& s : frame.stations) around.push_back(Box{s.centre, s.centre}.grown(s.radius + 2));
   for (const CutView& cut : frame.cuts)
     for (NodeId n : cut.circled) around[index_of(n) + 1] = around[index_of(n) + 1].grown(14);
-  const Point heal{button_width(context.ui, heal_look(frame.cuts.size())),
-                   button_height(context.ui, heal_look(frame.cuts.size()))};
+  const Point heal{button_width(context.ui, heal_look(frame.cuts.size(), pane)),
+                   button_height(context.ui, heal_look(frame.cuts.size(), pane))};
   std::vector<Box> names;
   if (!frame.cuts.empty()) {
     names =
@@ -214,7 +217,7 @@ const Station* Stage::Scene::chosen_station(const StageContext& context) const {
 
 void Stage::Scene::heal_buttons(const StageContext& context, std::vector<Command>& commands) {
   for (const CutView& cut : frame.cuts) {
-    ButtonLook look = heal_look(frame.cuts.size());
+    ButtonLook look = heal_look(frame.cuts.size(), pane);
     const std::string named = look.label.empty() ? tr("Heal ") + cut.name : cut.name;
     const std::string tip = (cut.name.empty() ? tr("Heal all cuts") : named) + (cut.one_way ? tr(", one way") : "");
     look.tip = tip;

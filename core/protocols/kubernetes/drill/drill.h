@@ -4,7 +4,7 @@
 #include "core/protocols/drill.h"
 #include "core/protocols/kubernetes/health/inventory.h"
 
-// The faults that a cluster's workloads meet in ordinary operation. The manual in this folder lists them, and what counts as a finding.
+// The faults that a cluster's workloads meet in ordinary operation. The manual lists them, and what counts as a finding.
 namespace netsplit::kubernetes::drills {
 
 extern const Drill kDrill;

@@ -380,7 +380,7 @@ void Caller::finish(Policies p, std::uint32_t index, Reply reply, NodeId from, D
 void Caller::describe(Policies p, Describer& d) const {
   const CallPolicy& policy = p.call;
   const auto number = [](std::uint64_t n) { return static_cast<std::int64_t>(n); };
-  if (d.fields_only())
+  if (d.fields_only() && p.contract == Contract::service)
     for (const Balancer::Server& server : balancer.servers) d.node(call_counters::kCallee, server.node);
   d.number(call_counters::kBegun, number(calls));
   d.number(call_counters::kOk, number(ok), {}, Tone::good);

@@ -5,6 +5,7 @@
 #include <string>
 #include <utility>
 
+#include "core/contracts/call_counters.h"
 #include "core/contracts/queue_events.h"
 #include "core/protocols/parts/service/lock_events.h"
 
@@ -358,7 +359,13 @@ void Workflow::describe(const std::vector<Step>& steps, Describer& d) const {
       drivers[described++].describe(d);
       d.end();
     }
-    d.begin(std::string(kHow[static_cast<std::size_t>(step.action)]) + servers_of(step));
+    // Fields are found by the name of their group, so equal steps are numbered.
+    const auto earlier =
+        std::count_if(steps.data(), &step, [&](const Step& s) { return s.action == step.action && s.to == step.to; });
+    d.begin(std::string(kHow[static_cast<std::size_t>(step.action)]) + servers_of(step) +
+            (earlier > 0 ? " (" + std::to_string(earlier + 1) + ')' : ""));
+    if (d.fields_only() && step.action != Step::Do::cache_join)
+      for (const NodeId server : step.to) d.node(call_counters::kCallee, server);
     callers[i].describe(step.policies(), d);
     d.end();
   }

@@ -138,7 +138,8 @@ TEST_CASE("a line is drawn from one part to another, and is taken back with what
   desk.click("draw.add.cache");
   desk.arrive();
   const std::string before = lines(desk);
-  desk.drag(desk.node("cache"), desk.node("api"));
+  const Rect handle = desk.widget("part.handle.cache");
+  desk.drag({handle.min.x + 10, handle.min.y + 10}, desk.node("api"));
   desk.arrive();
   CHECK(lines(desk) != before);
   desk.press({ImGuiMod_Ctrl, ImGuiKey_Z});

@@ -44,24 +44,26 @@ void open_gallery(Desk& desk) {
 
 }  // namespace
 
-TEST_CASE("who asks for nothing meets the gallery over a system that moves") {
+TEST_CASE("who asks for nothing meets a home screen that fills the window") {
   Desk desk;
   desk.app->set_reduced_motion(false);
   desk.app->open_start();
   desk.rest();
   CHECK(desk.state("sheet") == "1");
-  CHECK(desk.state("playing") == "true");
-  const std::string before = desk.state("time_ns");
-  desk.rest(10);
-  CHECK(desk.state("time_ns") != before);
+  CHECK(desk.widget("sheet.gallery").width() == 1280);
+  CHECK(desk.widget("sheet.gallery").height() == 800);
+  CHECK(desk.widgets("pane.").empty());
+  desk.click("gallery.manual");
+  CHECK(desk.page.browsed == "http://localhost/manual/index.html");
   CHECK(desk.state("scenario") == "raft/steady_state");
   wait_for_picture(desk, "tour/one_server");
 }
 
-TEST_CASE("what the run does under the gallery is not read out") {
+TEST_CASE("what the run does under a sheet is not read out") {
   Desk desk;
   desk.app->set_reduced_motion(false);
-  desk.app->open_start();
+  desk.app->open_first();
+  desk.app->show("about");
   desk.rest();
   const std::string told = desk.page.status;
   for (int i = 0; i < 400; ++i) desk.frame();

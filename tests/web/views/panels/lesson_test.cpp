@@ -237,6 +237,7 @@ TEST_CASE("a slider runs the scenario anew with its value, and the end of the le
     CHECK(changed != own);
     learner.app->show("share");
     learner.rest();
+    learner.click("share.scope.moment");
     learner.click("share.copy");
     {
       const auto opened = decode_link(learner.page.copied);

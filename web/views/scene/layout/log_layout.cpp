@@ -144,7 +144,8 @@ void add_shelves_below(Layout& layout, const Members& keepers, Point size, std::
 Layout lay_out_logs(std::span<const LayoutNode> nodes, Arrangement arrangement, float aspect, std::size_t logs,
                     float shelf_height) {
   const Parts parts = parts_of(nodes);
-  const bool down = aspect < 0.8f;
+  // One keeper makes a thin strip when its clients stand beside it.
+  const bool down = aspect < (parts.keepers.size() == 1 ? 1.15f : 0.8f);
   const std::size_t rows = std::min<std::size_t>(logs, parts.keepers.size() <= 3 ? 6 : 4);
   const float lines = static_cast<float>(rows + (rows < logs ? 1 : 0));
   const Point size =
