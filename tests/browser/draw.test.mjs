@@ -3,7 +3,7 @@
 import { test } from "node:test";
 import assert from "node:assert/strict";
 import { click, drag, middle, probe, seen, settle, state, until, widget } from "./hands.mjs";
-import { browser, open, screenshot } from "./harness.mjs";
+import { browser, open, ready, screenshot } from "./harness.mjs";
 
 const parts = ["client", "service", "queue", "worker", "store"];
 const editorText = (page) => page.evaluate(() =>
@@ -148,6 +148,19 @@ test("the drawing has most of the window; parts are moved and connected by dragg
   const other = await open(t, { query: "embed=1", hash: await page.evaluate(() => netsplitPage.text("netsplit_link")) });
   assert.ok((await at("part.payments", other.page)).x < (await at("part.api", other.page)).x);
   assert.deepEqual([...errors, ...other.errors], []);
+});
+
+test("a reload keeps the drawing open, with its faults; and its address shows its boxes", async (t) => {
+  const { page, errors } = await open(t, { start: true, reduced: true });
+  for (const id of ["gallery.new", "new.empty", "draw.add.client", "draw.add.service", "parts.crash"]) await click(page, id);
+  await page.reload();
+  await ready(page);
+  await until(page, (s) => s.drawing && !s.seeking, "the drawing");
+  assert.equal((await probe(page, "nodes")).api.standing, "down");
+  await page.goto(page.url() + "&theme=light");
+  await ready(page);
+  await widget(page, "part.api");
+  assert.deepEqual(errors, []);
 });
 
 test("with keys alone", async (t) => {

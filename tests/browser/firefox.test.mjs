@@ -107,8 +107,17 @@ test("in Firefox the leader is crashed by hand, the link gives the same hash on 
   assert.deepEqual(errors, []);
 });
 
-test("in Firefox a question is answered, a link is copied, and the keyboard zooms and reloads", { timeout: 240000 }, async (t) => {
+test("in Firefox a question is answered, a link is copied, and the keyboard finds, zooms and reloads", { timeout: 240000 }, async (t) => {
   const { page, display } = await openInFirefox(t, questionAddress);
+  await page.setViewport({ width: 640, height: 400 });
+  await until(page, (s) => !s.playing && !s.seeking, "the question", 90000);
+  const [, end] = await widget(page, "story.end");
+  const lastWords = await page.locator("#text > div > p:last-child").map((p) => p.textContent.slice(-25)).wait();
+  await page.focus("#canvas");
+  xdotool(display, "mousemove", 500, 300, "key", "ctrl+f", "sleep", 2, "type", lastWords);
+  await page.waitForFunction((y) => netsplitPage.probe("widgets")["story.end"][1] < y, {}, end);
+  xdotool(display, "key", "Escape");
+  await page.setViewport({ width: 1280, height: 800 });
   await answerAndShare(t, page, display);
   await page.focus("#canvas");
   const ratio = await page.evaluate(() => devicePixelRatio);

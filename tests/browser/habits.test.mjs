@@ -56,6 +56,8 @@ test("a search finds words across lines, and the pane scrolls to them", async (t
   const [, , , before] = await widget(page, "story.end");
   assert.ok(await page.evaluate(() => window.find("db3 is set to answer from its own copy") &&
     document.getElementById("text").contains(getSelection().anchorNode)));
+  // Unlike the find bar, which firefox.test.mjs uses, find() does not scroll.
+  await page.evaluate(() => getSelection().anchorNode.parentElement.scrollIntoView());
   await page.waitForFunction((y) => netsplitPage.probe("widgets")["story.end"][3] < y, before);
 });
 

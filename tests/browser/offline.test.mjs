@@ -145,7 +145,7 @@ test("the zip for a class holds the licences, and a page that runs when it is op
   t.after(() => context.close());
   await watchPolicy(t, context);
   const page = await context.newPage();
-  await page.goto(`file://${folder}/netsplit/index.html?scenario=raft/steady_state`);
+  await page.goto(`file://${folder}/netsplit/index.html?scenario=raft/steady_state&step=0`);
   await ready(page);
   const before = await state(page);
   await until(page, (s) => s.time_ns > before.time_ns, "time");

@@ -40,7 +40,7 @@ def examples(text: str) -> Iterator[tuple[str, list[str]]]:
         for example in re.split(r"^\$ ", block, flags=re.M)[1:]:
             command, *shown = example.splitlines()
             yield command, shown
-    for name in re.findall(r'[?&]scenario=([\w/]+)[)"]', text):
+    for name in re.findall(r'[?&]scenario=([\w/]+)[)"&]', text):
         yield f"netsplit run {name} --until 1s", [f"{name}: ..."]
 
 

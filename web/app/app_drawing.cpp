@@ -34,6 +34,7 @@ std::string own_text(std::string_view text, std::string_view title) {
   std::string own(text);
   for (const char* field : {"/lesson", "/gallery", "/expect", "/topic", "/hint", "/summary"})
     own = without_json(own, field);
+  if (json_at(own, "/view").empty()) own = with_json(own, "/view", "{}");
   if (json_at(own, "/view/layout").empty()) own = with_json(own, "/view/layout", R"("parts")");
   return with_json(own, "/title", '"' + std::string(title) + '"');
 }
@@ -100,8 +101,7 @@ bool App::redraw(const Drawing::Change& change) {
   const Scenario& before = run_.scenario();
   const EmbeddedScenario* embedded = find_embedded(before.name);
   if (change.only_moves && !embedded) {
-    run_.set_text(change.text);
-    keep_place(before.name, change.text);
+    run_.set_text(keep_place(before.name, change.text), change.text);
     notifier_.say(change.what);
     platform_.follow_text(before.name, change.text);
     return true;
@@ -114,6 +114,7 @@ bool App::redraw(const Drawing::Change& change) {
   const Playback playback = run_.playback();
   const auto* node = std::get_if<NodeId>(&run_.selection().what);
   const std::string chosen = !change.chosen.empty() ? change.chosen : node ? run_.world().host(*node).name : "";
+  const Link moved = change.only_moves ? run_.plain_link() : Link();
   const bool shows_parts = workbench_.choice().parts;
   if (!open_text(text, name)) return false;
   workbench_.show_parts(shows_parts);
@@ -121,7 +122,8 @@ bool App::redraw(const Drawing::Change& change) {
   platform_.follow_text(name, text);
   for (std::size_t i = 0; i < run_.world().nodes(); ++i)
     if (run_.world().host(node_id(i)).name == chosen) run_.selection().node(node_id(i));
-  if (begins) return true;
+  if (!moved.commands.empty()) run_.replay(moved);
+  if (begins || !moved.commands.empty()) return true;
   run_.playback() = playback;
   if (looked_at > run_.world().now()) run_.go_to(looked_at);
   return true;

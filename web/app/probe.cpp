@@ -73,7 +73,7 @@ std::string App::probe(std::string_view what) const {
   const Notice* notice = notifier_.notice();
   return fmt::format(
       R"({{"scenario":{},"hash":"{}","records_hash":"{}","time_ns":{},"furthest_ns":{},"steps":{},"frames":{},"playing":{},"seeking":{},"resting":{},"live":{},)"
-      R"("finished":{},"commands":{},"branches":{},"in_flight":{},"stopped":{},"thinned":{},"selection":{},"verdict":{},"notice":{},"hint":{},"dark":{},"speed":{},"sheet":{},"making":{},"beside":{}}})",
+      R"("finished":{},"commands":{},"branches":{},"in_flight":{},"stopped":{},"thinned":{},"selection":{},"verdict":{},"notice":{},"hint":{},"dark":{},"speed":{},"sheet":{},"making":{},"beside":{},"reading":{},"drawing":{}}})",
       quoted_json(run_.scenario().name), format_hash(t.hash()), format_hash(t.world().records_hash()),
       t.world().now().count(), t.furthest().count(), t.world().steps(), drawn_, run_.playback().playing(),
       run_.seeking(), !wants_frame(now_), t.at_live_edge(), t.finished(), t.commands().size(), t.branches().size(),
@@ -82,7 +82,7 @@ std::string App::probe(std::string_view what) const {
       quoted_json(notice ? notice->title + " " + notice->path + " " + notice->text : ""),
       quoted_json(tutor_.first_steps().words(reader())), theme_.dark, run_.playback().speed(),
       static_cast<int>(sheets_.shown()), futures_.progress().has_value(),
-      quoted_json(futures_.beside() ? futures_.beside()->words : ""));
+      quoted_json(futures_.beside() ? futures_.beside()->words : ""), tutor_.lesson().active(), drawing_.on());
 }
 
 }  // namespace netsplit

@@ -6,6 +6,7 @@
 #include <charconv>
 #include <cmath>
 
+#include "core/text/json_edit.h"
 #include "core/text/plain_text.h"
 #include "icons.h"
 #include "web/base/words.h"
@@ -154,7 +155,7 @@ void Workbench::open_aws_files() {
 bool Workbench::shows_only_files() const { return shown_view() == kAwsView && aws_view().shows_files(); }
 
 void Workbench::begin_run(const Scenario& scenario) {
-  show_parts(scenario.view.layout == "parts");
+  show_parts(scenario.view.layout == "parts" || !json_at(scenario.text, "/nodes/0/position").empty());
   inspector_ = Inspector();
   if (shows_only_files()) choice_.large = false;
 }

@@ -225,6 +225,7 @@
       for (const kind of ["mouseup", "touchend"]) addEventListener(kind, () => call("netsplit_flush"));
       addEventListener("keydown", (event) => /^(Enter| )$/.test(event.key) && call("netsplit_flush"));
       if (last) load(`${last}?v=${version}`).catch((error) => console.error(error));
+      netsplitPage.restore?.();
       for (const values of asked.splice(0)) arrive(...values);
       comeBack();
     },

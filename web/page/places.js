@@ -47,6 +47,30 @@
     return Boolean(link);
   };
 
+  // A reload keeps the faults given by hand, and the drawing stays open. A lesson keeps its own step.
+  const reloadPlace = "netsplit/reload";
+  addEventListener("pagehide", () => {
+    if (!netsplitPage.isRunning()) return;
+    const { commands, reading, drawing, time_ns } = netsplitPage.probe("state");
+    const note = { address: location.href, run: commands > 0 && !reading ? netsplitPage.run : "", moment: time_ns / 1e6, drawing };
+    try {
+      sessionStorage.setItem(reloadPlace, JSON.stringify(note));
+    } catch { /* Storage is off or full. */ }
+  });
+  netsplitPage.restore = () => {
+    let note;
+    try {
+      note = JSON.parse(sessionStorage.getItem(reloadPlace) ?? "{}");
+      sessionStorage.removeItem(reloadPlace);
+    } catch {
+      return;
+    }
+    const [visit] = /** @type {PerformanceNavigationTiming[]} */ (performance.getEntriesByType("navigation"));
+    if (note.address !== location.href || visit?.type !== "reload") return;
+    if (note.run && call("netsplit_hash", note.run)) call("netsplit_seek", note.moment);
+    if (note.drawing) netsplitPage.ask("draw.begin");
+  };
+
   addEventListener("popstate", ({ state }) => {
     leave();
     entry = state?.entry ?? ++last;

@@ -31,18 +31,24 @@
   };
 
   /**
-   * A paragraph is one long line whose pieces are shifted to their places, so that a search finds words across the ends of lines.
+   * A paragraph is running text with soft line breaks, whose pieces are shifted to their places,
+   * so that a search finds words across the ends of lines.
    * @type {(paragraph: HTMLElement, spans: TextSpan[]) => [HTMLElement, TextSpan][]}
    */
   function fill(paragraph, spans) {
     const [{ y, height }] = spans;
     paragraph.replaceChildren();
     Object.assign(paragraph.style, { top: px(y), lineHeight: px(height), fontSize: px(height * 0.64) });
+    let lines = 0;
     return spans.map((span, i) => {
+      if (span.y !== spans[i - 1]?.y) {
+        if (lines++ > 0) paragraph.append(document.createElement("wbr"));
+        paragraph.append(Object.assign(document.createElement("bdo"), { dir: "ltr" }));
+      }
       const element = document.createElement("span");
       element.textContent = span.text + (spans[i + 1]?.spaced ? " " : "");
-      element.style.top = px(span.y - y);
-      paragraph.append(element);
+      element.style.top = px(span.y - y - (lines - 1) * height);
+      paragraph.lastElementChild?.append(element);
       return [element, { ...span, width: spans[i + 1]?.y === span.y && spans[i + 1].x > span.x ? spans[i + 1].x - span.x : span.width }];
     });
   }

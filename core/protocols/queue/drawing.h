@@ -16,8 +16,8 @@ inline constexpr std::array kParts{
              1,
              {},
              3},
-    PartKind{"worker", told_as("Workers"), told_as("Take jobs from a queue and do them."), "queue.consumer", "worker",
-             3, R"({"servers": [], "workers": 4})", 4},
+    PartKind{"worker", told_as("Queue workers"), told_as("Take jobs from a queue and do them."), "queue.consumer",
+             "worker", 3, R"({"servers": [], "workers": 4})", 4},
 };
 
 inline constexpr std::array kLines{

@@ -28,6 +28,14 @@ std::optional<Point> position_in(std::string_view scenario, std::size_t part) {
   return Point{number("/x"), number("/y")};
 }
 
+/// "kafka" for kafka1..kafka3, unless that is a single letter or the name of another part too.
+std::string name_of_box(const DraftPart& part, const std::vector<DraftPart>& parts) {
+  const std::string_view stem = stem_of_part(part.name);
+  const auto namesakes =
+      std::count_if(parts.begin(), parts.end(), [&](const DraftPart& p) { return stem_of_part(p.name) == stem; });
+  return part.name != part.nodes.front() && stem.size() > 1 && namesakes == 1 ? std::string(stem) : part.name;
+}
+
 std::string caption_of_part(const DraftPart& part) {
   std::string kind(part.kind ? tr(part.kind->label) : std::string_view(part.role));
   if (part.nodes.size() == 1) return kind;
@@ -58,11 +66,12 @@ PartGraph part_graph(std::string_view scenario) {
     const DraftPart& part = parts[i];
     box_of_part[i] = graph.boxes.size();
     graph.boxes.push_back({i,
-                           part.nodes.size() > 1 ? std::string(stem_of_part(part.name)) : part.name,
+                           name_of_box(part, parts),
                            caption_of_part(part),
                            part.role,
                            {},
-                           position_in(scenario, i)});
+                           position_in(scenario, i),
+                           part.nodes.size()});
   }
   for (std::size_t i = 0; i < parts.size(); ++i) {
     if (!has_box(i)) box_of_part[i] = box_of_part[owner_of(parts, i)];

@@ -19,6 +19,7 @@ struct PartBox {
   std::string role;
   std::vector<NodeId> nodes;      ///< its own, and then those of its companions
   std::optional<Point> position;  ///< of the upper left corner, if the scenario has it
+  std::size_t own_nodes = 0;
 };
 
 struct PartLine {

@@ -47,9 +47,11 @@ void OpenRun::open(Scenario scenario, const LoadOptions& how) {
 
 /// Most systems begin with a wait, and Raft with an election. A reader who has just come sees something move instead:
 /// the run begins where a role had something to say for the first time, or where the first message is under way.
-void OpenRun::set_text(std::string text) {
+void OpenRun::set_text(std::string name, std::string text) {
   // The undo stack and the other futures share this object, and must have the new text too.
-  std::const_pointer_cast<OpenedScenario>(run_->of)->scenario.text = std::move(text);
+  Scenario& shared = std::const_pointer_cast<OpenedScenario>(run_->of)->scenario;
+  shared.name = std::move(name);
+  shared.text = std::move(text);
   ++changes_;
 }
 

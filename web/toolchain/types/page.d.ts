@@ -281,6 +281,7 @@ interface NetsplitPage extends Lent, Shown {
   }; // export.js
   sweeps?: { begin(shares: SweepShare[], program: WebAssembly.Module): void; end(): void }; // sweep.js
   follow?(text: string): boolean; // places.js
+  restore?(): void;
   step?(name: string, text: string): void;
   keptHere?(name: string): string;
   isOpen?(place: string): boolean;

@@ -38,6 +38,14 @@ void PartsCanvas::measure(const PanelContext& context, double now) {
   measured_at_ = now;
   answers_.follow(context.timeline, context.index.edition());
   traffic_ = meter_.measure(context.timeline, graph_);
+  const World& world = context.world();
+  has_cuts_ = !world.network().cuts().empty();
+  cut_off_.assign(world.nodes(), false);
+  for (const Network::ActiveCut& cut : world.network().cuts()) {
+    const bool is_from = cut.from.size() <= cut.to.size();
+    if (2 * (is_from ? cut.to : cut.from).size() < world.nodes()) continue;
+    for (const NodeId node : is_from ? cut.from : cut.to) cut_off_[index_of(node)] = true;
+  }
 }
 
 void PartsCanvas::arrange(const PanelContext& context, const Box& pane) {
@@ -125,6 +133,11 @@ void PartsCanvas::draw_tools(const PanelContext& context, const Box& pane) {
     context.ask(request::TogglePane{request::Pane::parts});
   if (!camera_.fitted() && tool("stage/fit", {.icon = ICON_MAXIMIZE, .tip = tr("Show everything (double click)")}))
     camera_.fit();
+  if (has_cuts_ && tool("parts.heal", {.icon = ICON_LINK,
+                                       .label = context.phone ? "" : tr("Heal"),
+                                       .tip = tr("Heal all cuts"),
+                                       .kind = ButtonKind::danger}))
+    context.ask(request::Act{command::Heal{}});
   if (!drawing_.on()) return;
   if (!context.phone && tool("parts.redo", {.icon = ICON_REDO_2, .tip = tr("Redo")})) context.ask(request::Redo{});
   if (tool("parts.undo", {.icon = ICON_UNDO_2, .tip = tr("Undo")})) context.ask(request::Undo{});
@@ -133,6 +146,12 @@ void PartsCanvas::draw_tools(const PanelContext& context, const Box& pane) {
 void PartsCanvas::draw_node_buttons(const PanelContext& context, const Box& pane) {
   const NodeId node = selected_node(context);
   ImGui::SetCursorScreenPos(px(pane.min + Point{8, 4}));
+  if (context.timeline.finished() && context.timeline.at_live_edge()) {
+    // A fault at the last moment would show no effect.
+    if (button(context.ui, "parts.again", {.icon = ICON_ROTATE_CCW, .label = tr("The run is over: play it again")}))
+      context.ask(request::PlayPause{});
+    return;
+  }
   const std::string& name = context.world().host(node).name;
   const bool is_down = context.world().state(node) == HostState::down;
   const std::string words = is_down ? trf("Restart {}", name) : trf("Crash {}", name);
@@ -181,6 +200,8 @@ void PartsCanvas::draw(const PanelContext& context, const StageContext& stage, R
     badge(context.ui, stage.badge_tone, Theme::tone_icon(stage.badge_tone), stage.badge);
     context.ui.log.add("stage.badge", ImGui::GetItemRectMin(), ImGui::GetItemRectMax());
   }
+  taken_ = on_screen_;
+  taken_.push_back({pane.min, {pane.max.x, pane.min.y + context.ui.pressable(32)}});
   menus_.draw(stage, LinkLoad(), commands);
 }
 

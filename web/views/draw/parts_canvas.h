@@ -26,7 +26,7 @@ class PartsCanvas {
   void walk() { walk_.begin(); }
   bool animating() const { return menus_.is_moving() || !standings_.up_to_date(); }
   ImVec2 node_position(NodeId node) const;
-  std::span<const Box> taken() const { return on_screen_; }
+  std::span<const Box> taken() const { return taken_; }
   /// Each line with its traffic, for the text view.
   std::vector<std::string> lines_in_words() const;
 
@@ -72,13 +72,16 @@ class PartsCanvas {
   double measured_at_ = 0;
   Standings standings_;
   AnswerRings answers_;
+  std::vector<bool> cut_off_;  ///< by node: a cut parts it from at least half of the others
+  bool has_cuts_ = false;
   std::set<std::string> open_;
 
   std::vector<Point> corners_;  ///< in the scene, before open boxes push others aside
   std::vector<Box> in_scene_;
   std::vector<Curve> routes_;
   std::vector<Box> on_screen_;
-  Frame frame_;  ///< only its stations: where each node's mark is
+  std::vector<Box> taken_;  ///< the same, and the row of buttons
+  Frame frame_;             ///< only its stations: where each node's mark is
   Camera camera_;
   Menus menus_;
   Walk walk_;

@@ -89,6 +89,7 @@ void PartsCanvas::read_pointer(const PanelContext& context) {
     click(context, pressed_at_);
     if (ended == Drag::connect) drawing_.line_from = graph_.boxes[pressed_].part;
   } else if (ended == Drag::move) {
+    if (selected_box(context) != pressed_) context.selection.node(graph_.boxes[pressed_].nodes.front());
     ask_to_move(context, pressed_, moved_by_);
   } else if (ended == Drag::connect && target != kNone && target != pressed_) {
     context.ask(request::Draw{request::Draw::What::connect, graph_.boxes[pressed_].part, graph_.boxes[target].part});

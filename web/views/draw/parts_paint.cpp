@@ -2,6 +2,7 @@
 #include <algorithm>
 #include <cmath>
 
+#include "core/protocols/parts/idle.h"
 #include "icons.h"
 #include "web/base/words.h"
 #include "web/views/draw/parts_canvas.h"
@@ -33,18 +34,19 @@ Standing PartsCanvas::standing_of_node(const World& world, NodeId node) const {
     case HostState::absent: return {tr("absent"), Tone::plain};
     case HostState::up: break;
   }
-  return standings_.of(node);
+  return cut_off_[index_of(node)] ? Standing{tr("cut off"), Tone::bad} : standings_.of(node);
 }
 
 /// Without a word if all is well.
 Standing PartsCanvas::trouble_of(const World& world, std::size_t box) const {
   const std::vector<NodeId>& nodes = graph_.boxes[box].nodes;
   const auto is_stopped = [&](NodeId node) {
-    return world.state(node) == HostState::down || world.state(node) == HostState::paused;
+    return world.state(node) == HostState::down || world.state(node) == HostState::paused || cut_off_[index_of(node)];
   };
   const auto stopped = std::count_if(nodes.begin(), nodes.end(), is_stopped);
   const Tone tone = stopped == std::ssize(nodes) ? Tone::bad : Tone::waiting;
-  if (stopped > 1) return {trf("{} nodes stopped", stopped), tone};
+  if (stopped > 1) return {trf("{} nodes unavailable", stopped), tone};
+  if (stopped == 0 && world.role(nodes.front()).as<Idle>()) return {tr("idle: needs a connection"), Tone::waiting};
   std::int64_t failed = 0, all = 0;
   for (const NodeId node : nodes) {
     if (is_stopped(node)) return {trf("{} is {}", world.host(node).name, standing_of_node(world, node).word), tone};
@@ -55,7 +57,7 @@ Standing PartsCanvas::trouble_of(const World& world, std::size_t box) const {
     return {trf("{} % fail", std::max<std::int64_t>(1, (100 * failed + all / 2) / all)),
             2 * failed > all ? Tone::bad : Tone::waiting};
   for (const NodeId node : nodes)
-    if (standings_.of(node).tone == Tone::bad) return standings_.of(node);
+    if (standings_.of(node).tone == Tone::bad) return {standings_.of(node).word, Tone::waiting};
   return {};
 }
 
@@ -85,7 +87,7 @@ void PartsCanvas::paint_line_label(const PanelContext& context, std::size_t line
         std::none_of(covered.begin(), covered.end(), [&](const Box& box) { return box.overlaps(label.grown(-2)); });
     if (is_free) break;
   }
-  if (!is_free && (errors.empty() || camera_.zoom() < kLeastForDetails)) return;
+  if (!is_free && errors.empty()) return;
   covered.push_back(label);
   ImGui::GetWindowDrawList()->AddRectFilled(px(label.min), px(label.max), context.colours().background, 4);
   paint_centred_text(font, {label.centre().x, label.min.y + 1}, context.colours().muted, rate);
@@ -110,6 +112,7 @@ void PartsCanvas::paint_box(const PanelContext& context, std::size_t box) const 
   const bool is_selected = box == selected_box(context);
   if (is_selected) out.AddRect(px(min - Point{3, 3}), px(max + Point{3, 3}), p.accent, 11, 0, 2);
   context.ui.log.add("part." + part.name, px(min), px(max));
+  if (!is_well) context.ui.log.add("part.trouble." + trouble.word, px(min), px(max));
 
   const float left = min.x + 11 * zoom;
   const float middle = min.y + (zoom < kLeastForDetails ? 26.0f : 16.0f) * zoom;
@@ -132,14 +135,16 @@ void PartsCanvas::paint_box(const PanelContext& context, std::size_t box) const 
 void PartsCanvas::paint_nodes(const PanelContext& context, std::size_t box) const {
   ImDrawList& out = *ImGui::GetWindowDrawList();
   const Palette& p = context.colours();
-  for (const NodeId node : graph_.boxes[box].nodes) {
+  for (std::size_t i = 0; i < graph_.boxes[box].nodes.size(); ++i) {
+    const NodeId node = graph_.boxes[box].nodes[i];
     const auto [at, radius] = frame_.stations[index_of(node)];
+    const int corners = i < graph_.boxes[box].own_nodes ? 0 : 4;  // A companion is a diamond.
     const Standing standing = standing_of_node(context.world(), node);
     const ImU32 tone = context.ui.theme.tone(standing.tone);
     if (context.world().state(node) == HostState::up)
-      out.AddCircleFilled(px(at), radius, tone);
+      out.AddCircleFilled(px(at), radius, tone, corners);
     else
-      out.AddCircle(px(at), radius, tone, 0, 1.5f);
+      out.AddCircle(px(at), radius, tone, corners, 1.5f);
     if (context.selection.is_node(node))
       out.AddCircle(px(at), radius + 2.5f, walk_.at() == node ? p.text : p.accent, 0, 1.5f);
     if (!is_open(box) || kNodeRow * camera_.zoom() < 11) continue;

@@ -106,6 +106,20 @@ TEST_CASE("a box opens to show its nodes, and the stage and the workbench are a 
   CHECK(shop.has_widget("part.db"));
 }
 
+TEST_CASE("a box says that a node is cut off or idle, and a run that is over offers no fault", "[parts]") {
+  Shop shop;
+  shop.app->ask("isolate.db1");
+  shop.rest();
+  CHECK(shop.has_widget("part.trouble.db1 is cut off"));
+  shop.click("parts.heal");
+  CHECK_FALSE(shop.has_widget("part.trouble.db1 is cut off"));
+  shop.click("draw.add.worker");
+  shop.go_to(60s);
+  CHECK(shop.has_widget("part.trouble.idle: needs a connection"));
+  shop.click("parts.again");
+  CHECK(shop.time() < 5'000'000'000);
+}
+
 TEST_CASE("imported traces and settings are shown as parts", "[parts]") {
   Desk desk;
   desk.app->open_start();
