@@ -150,7 +150,7 @@ test("the drawing has most of the window; parts are moved and connected by dragg
   assert.deepEqual([...errors, ...other.errors], []);
 });
 
-test("a reload keeps the drawing open, with its faults; and its address shows its boxes", async (t) => {
+test("a drawing keeps its faults through a reload and a later visit", async (t) => {
   const { page, errors } = await open(t, { start: true, reduced: true });
   for (const id of ["gallery.new", "new.empty", "draw.add.client", "draw.add.service", "parts.crash"]) await click(page, id);
   await page.reload();
@@ -159,7 +159,7 @@ test("a reload keeps the drawing open, with its faults; and its address shows it
   assert.equal((await probe(page, "nodes")).api.standing, "down");
   await page.goto(page.url() + "&theme=light");
   await ready(page);
-  await widget(page, "part.api");
+  await widget(page, "part.trouble.api is down");
   assert.deepEqual(errors, []);
 });
 

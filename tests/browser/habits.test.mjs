@@ -43,6 +43,9 @@ test("a lesson's text is selected and copied, and selecting a choice does not an
   await drag(page, { x: from.x + 1, y: from.y + 9 }, { x: to.x + to.width - 1, y: to.y + 9 });
   await page.keyboard.press("Control+c");
   assert.equal((await page.evaluate(() => navigator.clipboard.readText())).trim(), "ocean cable breaks. All machines keep running, but no message can cross:");
+  await page.evaluate(() => getSelection().selectAllChildren(getSelection().anchorNode.parentElement.closest("div")));
+  await page.keyboard.press("Control+c");
+  assert.match(await page.evaluate(() => navigator.clipboard.readText()), /partition\.\n+Anna/);
   const choice = await word(page, "The old price");
   await drag(page, { x: choice.x + 1, y: choice.y + 9 }, { x: choice.x + 60, y: choice.y + 9 });
   assert.deepEqual((await probe(page, "host")).answers, []);

@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "imgui_internal.h"
+#include "web/base/own_scenarios.h"
 #include "web/base/text/fallback_glyphs.h"
 #include "web/base/words.h"
 #include "web/model/futures/future_lanes.h"
@@ -266,7 +267,11 @@ void App::set_text_size(int percent) {
 
 std::optional<std::string> App::link_to_keep() {
   if (std::exchange(kept_, run_.changes()) == run_.changes()) return std::nullopt;
-  return sharer_.plain_fragment();
+  std::string link = sharer_.plain_fragment();
+  const std::string own = std::string(kOwnScenarios) + run_.scenario().name;
+  if (!options_.embed && !tutor_.lesson().active() && platform_.kept(kPlace) == own)
+    platform_.keep(kOwnFaults + own, run_.timeline().commands().empty() ? "" : link);
+  return link;
 }
 
 void App::tell_of_beginning_anew(const std::string& reason, bool back) {

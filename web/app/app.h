@@ -141,6 +141,7 @@ class App {
   void start(Scenario scenario, const LoadOptions& options);
   void begin_run(Scenario scenario, const LoadOptions& options);
   std::string keep_place(const std::string& name, std::string_view own);
+  bool open_own(const std::string& text, const std::string& place);
   void fail(const InputError& error);
 
   void go_on();

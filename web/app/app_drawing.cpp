@@ -85,8 +85,14 @@ void App::draw_system(const request::Draw& asked) {
   if (const auto* error = std::get_if<InputError>(&change))
     return notifier_.tell({Tone::waiting, tr("This can't be drawn"), error->path, error->message}, Notifier::kLong);
   const auto& next = std::get<Drawing::Change>(change);
+  std::vector<PlacedCommand> commands = run_.timeline().commands();
   if (next.text == run_.scenario().text || !redraw(next)) return;
-  drawing_.made({run_.scenario().text, next.what, next.chosen, next.only_moves, run_.timeline().commands().size()});
+  if (!next.only_moves && !commands.empty())
+    notifier_.tell({.tone = Tone::active,
+                    .title = tr("The changed system runs without your faults"),
+                    .text = tr("Undo brings them back.")},
+                   Notifier::kShort);
+  drawing_.made({run_.scenario().text, next.what, next.chosen, next.only_moves, std::move(commands)});
 }
 
 bool App::write(std::string_view text) {
@@ -114,7 +120,8 @@ bool App::redraw(const Drawing::Change& change) {
   const Playback playback = run_.playback();
   const auto* node = std::get_if<NodeId>(&run_.selection().what);
   const std::string chosen = !change.chosen.empty() ? change.chosen : node ? run_.world().host(*node).name : "";
-  const Link moved = change.only_moves ? run_.plain_link() : Link();
+  Link again = run_.plain_link();
+  if (!change.only_moves) again.commands = change.commands;
   const bool shows_parts = workbench_.choice().parts;
   if (!open_text(text, name)) return false;
   workbench_.show_parts(shows_parts);
@@ -122,8 +129,12 @@ bool App::redraw(const Drawing::Change& change) {
   platform_.follow_text(name, text);
   for (std::size_t i = 0; i < run_.world().nodes(); ++i)
     if (run_.world().host(node_id(i)).name == chosen) run_.selection().node(node_id(i));
-  if (!moved.commands.empty()) run_.replay(moved);
-  if (begins || !moved.commands.empty()) return true;
+  if (!again.commands.empty()) {
+    again.at = again.reached = std::max(again.at, again.commands.back().at);
+    run_.replay(again);
+    return true;
+  }
+  if (begins) return true;
   run_.playback() = playback;
   if (looked_at > run_.world().now()) run_.go_to(looked_at);
   return true;

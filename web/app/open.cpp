@@ -16,6 +16,7 @@
 #include "core/scenario/compare/side_by_side.h"
 #include "core/scenario/listing.h"
 #include "core/scenario/yaml_scenario.h"
+#include "core/text/json_edit.h"
 #include "core/text/plain_text.h"
 #include "core/text/text_encoding.h"
 #include "core/traces/collector_config.h"
@@ -160,11 +161,25 @@ bool App::open_chosen(const std::string& name) {
   return true;
 }
 
+/// The faults that the reader left in it come back, unless it has changed in more than its title.
+bool App::open_own(const std::string& text, const std::string& place) {
+  const auto kept = decode_link(platform_.kept(kOwnFaults + place));
+  if (!open_text(text, place)) return false;
+  const auto* last = std::get_if<OpenedLink>(&kept);
+  if (!last || without_json(last->scenario.text, "/title") != without_json(text, "/title")) return true;
+  if (last->link.seed) run_again(last->link.seed);
+  run_.replay(last->link, {.tone = Tone::active,
+                           .title = tr("Your faults are as you left them"),
+                           .text = tr("To remove them, choose Run again from the start in the menu.")});
+  return true;
+}
+
 bool App::open_named(std::string_view name) {
   const EmbeddedScenario* embedded = find_embedded(name);
   if (embedded) return open_text(embedded->text, embedded->name);
   if (name.starts_with(kOwnScenarios)) {
-    if (const std::string own = platform_.kept(std::string(name)); !own.empty()) return open_text(own, name);
+    if (const std::string own = platform_.kept(std::string(name)); !own.empty())
+      return open_own(own, std::string(name));
     fail({one_line(name.substr(kOwnScenarios.size()), 80),
           tr("this browser has no scenario of that name. Your own scenarios stay in the browser where you wrote them; "
              "to open them elsewhere, take a link or a file along")});

@@ -6,6 +6,7 @@
 #include "web/app/workbench.h"
 #include "web/base/words.h"
 #include "web/model/lesson/lesson_words.h"
+#include "web/views/aws/aws_view.h"
 #include "web/views/dashboard/dashboard_view.h"
 #include "web/views/panels/console.h"
 #include "web/views/trace_search/trace_search_view.h"

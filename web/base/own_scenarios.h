@@ -10,6 +10,8 @@ namespace netsplit {
 //   kept("mine")                         a line for each, the latest first: "shop", a tab, its title
 //   kept("mine/")                        nothing where none are kept
 inline constexpr const char* kPlace = "place";
+/// Before "mine/shop": a link to its latest run, if that had faults given by hand.
+inline constexpr const char* kOwnFaults = "faults/";
 inline constexpr std::string_view kOwnTopic = "mine";
 inline constexpr std::string_view kOwnScenarios = "mine/";
 

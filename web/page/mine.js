@@ -61,6 +61,7 @@
     }
   }
   async function erase(/** @type {OwnScenario} */ one) {
+    netsplitPage.keep("faults/mine/" + one.id, "");
     all.delete(one.id);
     await change((scenarios) => scenarios.delete(one.id)).catch((error) => console.info(error.message));
   }

@@ -230,9 +230,9 @@
       comeBack();
     },
     frame() {
-      if (!failed) program._netsplit_frame();
+      if (!failed) program._netsplit_frame?.();
     },
-    wantsFrame: () => !failed && program._netsplit_wants_frame() === 1,
+    wantsFrame: () => !failed && program._netsplit_wants_frame?.() === 1,
     isRunning: () => drawn && !failed,
     run: "", // A link to the run that is open, without its #.
     edited: null, // What the editor has, or will open with.

@@ -20,8 +20,8 @@
     const fields = [name && "scenario=" + encodeURIComponent(name).replaceAll("%2F", "/"), String(query)].filter(Boolean);
     return location.pathname + (fields.length ? "?" + fields.join("&") : "");
   }
-  function leave() {
-    left.set(entry, { run: netsplitPage.run, moment: (netsplitPage.scene?.time_ns ?? 0) / 1e6 });
+  function leave(drawing = false) {
+    left.set(entry, { run: netsplitPage.run, moment: (netsplitPage.scene?.time_ns ?? 0) / 1e6, drawing });
   }
   function stepTo(/** @type {string} */ address) {
     leave();
@@ -72,7 +72,7 @@
   };
 
   addEventListener("popstate", ({ state }) => {
-    leave();
+    leave(netsplitPage.isRunning() && netsplitPage.probe("state").drawing);
     entry = state?.entry ?? ++last;
     if (!state) history.replaceState({ entry }, "");
     if (/^#(v|hw)1\./.test(location.hash)) return netsplitPage.readHash();
@@ -84,6 +84,7 @@
     } else if (call("netsplit_named", named()) && before?.run) {
       call("netsplit_hash", before.run);
       call("netsplit_seek", before.moment);
+      if (before.drawing) netsplitPage.ask("draw.begin");
     }
     led = false;
   });

@@ -48,7 +48,7 @@
       const element = document.createElement("span");
       element.textContent = span.text + (spans[i + 1]?.spaced ? " " : "");
       element.style.top = px(span.y - y - (lines - 1) * height);
-      paragraph.lastElementChild?.append(element);
+      paragraph.lastElementChild?.append(element, i + 1 === spans.length ? "\n" : ""); // Copied paragraphs stay apart.
       return [element, { ...span, width: spans[i + 1]?.y === span.y && spans[i + 1].x > span.x ? spans[i + 1].x - span.x : span.width }];
     });
   }

@@ -161,7 +161,7 @@ Drawing::Change Drawing::undo() {
   assert(at_ > 0);
   const std::string what = versions_[at_].what;
   open(at_ - 1);
-  return {versions_[at_].text, trf("Undone: {}", what), {}, versions_[at_ + 1].only_moves};
+  return {versions_[at_].text, trf("Undone: {}", what), {}, versions_[at_ + 1].only_moves, versions_[at_ + 1].commands};
 }
 
 Drawing::Change Drawing::redo() {

@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "core/edit/draft.h"
+#include "core/sim/run.h"
 #include "web/model/draw/draw_request.h"
 
 namespace netsplit {
@@ -18,10 +19,11 @@ class Drawing {
 
   struct Change {
     std::string text;
-    std::string what;          ///< a sentence: "Added api."
-    std::string chosen;        ///< the node to be selected then; empty: as before
-    bool only_moves = false;   ///< Then the run goes on, with the commands given by hand.
-    std::size_t commands = 0;  ///< how many of them there were, which orders it among them for undo
+    std::string what;         ///< a sentence: "Added api."
+    std::string chosen;       ///< the node to be selected then; empty: as before
+    bool only_moves = false;  ///< Then the run goes on, with the commands given by hand.
+    /// Those commands when the change was made. They order it among them for undo, which brings them back.
+    std::vector<PlacedCommand> commands = {};
   };
 
   bool on() const { return on_; }
@@ -44,9 +46,11 @@ class Drawing {
   /// Records a change whose text is running.
   void made(const Change& change);
   /// Whether the next step back or forward is the drawing's, in a run with so many commands.
-  bool can_undo(std::size_t commands) const { return at_ > 0 && commands <= versions_[at_].commands; }
+  bool can_undo(std::size_t commands) const {
+    return at_ > 0 && commands <= (versions_[at_].only_moves ? versions_[at_].commands.size() : 0);
+  }
   bool can_redo(std::size_t commands) const {
-    return at_ + 1 < versions_.size() && commands == versions_[at_ + 1].commands;
+    return at_ + 1 < versions_.size() && commands == versions_[at_ + 1].commands.size();
   }
   /// REQUIRES: there is something to undo, or to redo.
   Change undo();

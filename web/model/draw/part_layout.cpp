@@ -9,7 +9,7 @@ namespace netsplit {
 namespace {
 
 constexpr Point kWidePitch{264, 124};
-constexpr Point kTallPitch{200, 132};
+constexpr Point kTallPitch{200, 148};
 constexpr float kBetweenParts = 16;
 using Layers = std::vector<std::vector<std::size_t>>;
 
@@ -38,7 +38,7 @@ Layers layers_of(const PartGraph& graph) {
 
 /// Splits crowded layers, and stacks the chain at the entrance (users, CDN, balancer), so that the picture is no long strip.
 Layers compacted(const Layers& layers, bool tall) {
-  const std::size_t widest = tall ? 3 : 7;
+  const std::size_t widest = tall ? 4 : 7;
   Layers out;
   bool is_chain = true;
   for (std::size_t i = 0; i < layers.size(); ++i) {
@@ -133,8 +133,8 @@ Curve route_line(std::span<const Box> boxes, const PartLine& line) {
         if (&box != &from && &box != &to && box.grown(6).contains(at)) return false;
     return true;
   };
-  for (const float by : {0.0f, 60.0f, -60.0f, 120.0f, -120.0f, 200.0f, -200.0f})
-    if (is_clear(bent(by))) return bent(by);
+  for (int i = 0; i < 24; ++i)
+    if (const Curve curve = bent(static_cast<float>(i % 2 == 1 ? 20 * i + 20 : -20 * i)); is_clear(curve)) return curve;
   return bent(0);
 }
 

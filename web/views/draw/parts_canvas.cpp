@@ -131,16 +131,22 @@ void PartsCanvas::draw_tools(const PanelContext& context, const Box& pane) {
                            .label = context.phone ? "" : tr("Nodes"),
                            .tip = tr("Show each node and message, and cut links")}))
     context.ask(request::TogglePane{request::Pane::parts});
-  if (!camera_.fitted() && tool("stage/fit", {.icon = ICON_MAXIMIZE, .tip = tr("Show everything (double click)")}))
-    camera_.fit();
+  if (drawing_.on()) {
+    if (!context.phone && tool("parts.redo", {.icon = ICON_REDO_2, .tip = tr("Redo")})) context.ask(request::Redo{});
+    if (tool("parts.undo", {.icon = ICON_UNDO_2, .tip = tr("Undo")})) context.ask(request::Undo{});
+  } else if (!context.panes.embed &&
+             tool("parts.edit",
+                  {.icon = ICON_ROUTE, .label = context.phone ? "" : tr("Edit"), .tip = tr("Change this system")})) {
+    context.ask(request::Draw{request::Draw::What::begin});
+  }
+  // Buttons that come and go stand last, so that they move no other.
   if (has_cuts_ && tool("parts.heal", {.icon = ICON_LINK,
                                        .label = context.phone ? "" : tr("Heal"),
                                        .tip = tr("Heal all cuts"),
                                        .kind = ButtonKind::danger}))
     context.ask(request::Act{command::Heal{}});
-  if (!drawing_.on()) return;
-  if (!context.phone && tool("parts.redo", {.icon = ICON_REDO_2, .tip = tr("Redo")})) context.ask(request::Redo{});
-  if (tool("parts.undo", {.icon = ICON_UNDO_2, .tip = tr("Undo")})) context.ask(request::Undo{});
+  if (!camera_.fitted() && tool("stage/fit", {.icon = ICON_MAXIMIZE, .tip = tr("Show everything (double click)")}))
+    camera_.fit();
 }
 
 void PartsCanvas::draw_node_buttons(const PanelContext& context, const Box& pane) {
@@ -180,6 +186,7 @@ void PartsCanvas::draw(const PanelContext& context, const StageContext& stage, R
   read_pointer(context);
   read_move_keys(context);
   if (const auto node = walk_.step(stage, frame_)) menus_.open({Pick::Kind::node, *node, kNobody, kNoRecord});
+  bare_ = stage.bare;
   paint(context);
   for (std::size_t i = 0; i < on_screen_.size() && !stage.bare; ++i) {
     const ButtonLook look{.icon = is_open(i) ? ICON_CHEVRON_DOWN : ICON_CHEVRON_RIGHT,

@@ -86,6 +86,7 @@ class PartsCanvas {
   Menus menus_;
   Walk walk_;
 
+  bool bare_ = false;  ///< for a picture, which shows no selection
   Drag drag_ = Drag::none;
   bool dragged_ = false;  ///< The pointer has moved too far for a click.
   std::size_t pressed_ = kNone;

@@ -5,6 +5,7 @@
 #include "core/protocols/parts/idle.h"
 #include "icons.h"
 #include "web/base/words.h"
+#include "web/views/common/withheld_verdict.h"
 #include "web/views/draw/parts_canvas.h"
 
 namespace netsplit {
@@ -80,14 +81,18 @@ void PartsCanvas::paint_line_label(const PanelContext& context, std::size_t line
                    rate.empty() || errors.empty() ? 8.0f : 15.0f};
   Box label;
   bool is_free = false;
-  for (const float along : {0.46f, 0.6f, 0.33f, 0.72f, 0.5f}) {
-    const Point middle = camera_.to_screen(routes_[line].at(along));
+  // Each place is a share of the line's length, and a distance from it. Only errors may stand beside their line.
+  constexpr Point kPlaces[] = {{0.46f, 0}, {0.6f, 0}, {0.33f, 0}, {0.72f, 0}, {0.2f, 0}, {0.5f, 26}, {0.5f, -26}};
+  for (const auto [along, aside] : kPlaces) {
+    if (aside != 0 && errors.empty()) break;
+    const Point middle =
+        camera_.to_screen(routes_[line].at(along)) + right_of(unit(routes_[line].d - routes_[line].a)) * aside;
     label = {middle - half, middle + half};
     is_free =
         std::none_of(covered.begin(), covered.end(), [&](const Box& box) { return box.overlaps(label.grown(-2)); });
     if (is_free) break;
   }
-  if (!is_free && errors.empty()) return;
+  if (!is_free) return;
   covered.push_back(label);
   ImGui::GetWindowDrawList()->AddRectFilled(px(label.min), px(label.max), context.colours().background, 4);
   paint_centred_text(font, {label.centre().x, label.min.y + 1}, context.colours().muted, rate);
@@ -104,18 +109,24 @@ void PartsCanvas::paint_box(const PanelContext& context, std::size_t box) const 
   const PartBox& part = graph_.boxes[box];
   const auto [min, max] = on_screen_[box];
   const float zoom = camera_.zoom();
-  const Standing trouble = trouble_of(context.world(), box);
+  Standing trouble = trouble_of(context.world(), box);
+  const NodeId blamed = context.verdict.finding.value_or(kNobody);
+  if (trouble.word.empty() && context.verdict.tone == Tone::bad && !withholds_verdict(context) &&
+      std::count(part.nodes.begin(), part.nodes.end(), blamed) > 0)
+    trouble = {context.verdict.badge, Tone::bad};
   const bool is_well = trouble.word.empty();
   const ImU32 tone = context.ui.theme.tone(trouble.tone);
   out.AddRectFilled(px(min), px(max), p.node_fill, 8);
   out.AddRect(px(min), px(max), !is_well ? tone : box == hovered_ ? p.muted : p.faint, 8, 0, is_well ? 1.2f : 2);
-  const bool is_selected = box == selected_box(context);
+  const bool is_selected = !bare_ && box == selected_box(context);
   if (is_selected) out.AddRect(px(min - Point{3, 3}), px(max + Point{3, 3}), p.accent, 11, 0, 2);
   context.ui.log.add("part." + part.name, px(min), px(max));
   if (!is_well) context.ui.log.add("part.trouble." + trouble.word, px(min), px(max));
 
   const float left = min.x + 11 * zoom;
-  const float middle = min.y + (zoom < kLeastForDetails ? 26.0f : 16.0f) * zoom;
+  // In a small box, the trouble takes the place of the dots.
+  const bool only_trouble = zoom < kLeastForDetails && zoom > 0.38f && !is_well && !is_open(box);
+  const float middle = min.y + (zoom < kLeastForDetails && !only_trouble ? 26.0f : 17.0f) * zoom;
   const float indent = zoom >= kLeastForIcons ? 22 : 0;
   ImFont* title = zoom > 1.2f ? fonts.semibold17 : zoom >= kLeastForIcons ? fonts.semibold14 : fonts.semibold12;
   if (indent > 0) draw_icon(out, fonts.icon16, {left + 8, middle}, is_well ? p.accent : tone, part_icon(part.role));
@@ -124,8 +135,11 @@ void PartsCanvas::paint_box(const PanelContext& context, std::size_t box) const 
   if (zoom >= kLeastForDetails)
     draw_text_cut(out, zoom > 1.2f ? fonts.regular14 : fonts.regular12, {left, min.y + 37 * zoom - 7}, max.x - left - 3,
                   is_well ? p.muted : tone, is_well ? part.caption : trouble.word);
-  paint_nodes(context, box);
-  if (!drawing_.on() || !(is_selected || box == hovered_)) return;
+  if (only_trouble)
+    draw_text_cut(out, fonts.regular12, {left, max.y - 15}, max.x - left - 1, tone, trouble.word);
+  else
+    paint_nodes(context, box);
+  if (bare_ || !drawing_.on() || !(is_selected || box == hovered_)) return;
   const Point handle = handle_of(box);
   out.AddCircleFilled(px(handle), 10, p.accent);
   draw_icon(out, fonts.icon16, px(handle), p.on_accent, ICON_ARROW_RIGHT);
@@ -145,7 +159,7 @@ void PartsCanvas::paint_nodes(const PanelContext& context, std::size_t box) cons
       out.AddCircleFilled(px(at), radius, tone, corners);
     else
       out.AddCircle(px(at), radius, tone, corners, 1.5f);
-    if (context.selection.is_node(node))
+    if (!bare_ && context.selection.is_node(node))
       out.AddCircle(px(at), radius + 2.5f, walk_.at() == node ? p.text : p.accent, 0, 1.5f);
     if (!is_open(box) || kNodeRow * camera_.zoom() < 11) continue;
     ImFont* font = context.fonts().regular12;

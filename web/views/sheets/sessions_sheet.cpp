@@ -33,8 +33,8 @@ void SessionsSheet::draw(const PanelContext& context, bool& open) {
   const Ui& ui = context.ui;
   if (!begin_sheet(ui, "sessions", tr("SQL sessions"), {1200, ImGui::GetIO().DisplaySize.y - 48}, open)) return;
   ImGui::PushFont(context.fonts().mono12);
-  // tidy: allow text field, because the page shows its own dialog (web/page/sessions.js) instead of this sheet.
   fallback_glyphs().prepared(ImGui::GetFont(), script_);
+  // tidy: allow text field, because the page shows its own dialog (web/page/sessions.js) instead of this sheet.
   ImGui::InputTextMultiline("##script", &script_, {-FLT_MIN, 200});
   ui.log.add("sessions.script", ImGui::GetItemRectMin(), ImGui::GetItemRectMax());
   ImGui::PopFont();

@@ -2,6 +2,7 @@
 #include <map>
 
 #include "core/protocols/importer.h"
+#include "core/protocols/kubernetes/manifests/cross_checks.h"
 #include "core/protocols/kubernetes/manifests/manifest_objects.h"
 
 // What an import of manifests assumes, and how the user's overrides change its scenario.

@@ -23,6 +23,7 @@
 #include "core/protocols/kubernetes/manifests/manifest_objects.h"
 #include "core/protocols/kubernetes/manifests/policy_checks.h"
 #include "core/protocols/kubernetes/manifests/program_notes.h"
+#include "core/protocols/kubernetes/manifests/shell_commands.h"
 #include "core/protocols/kubernetes/manifests/storage.h"
 #include "core/protocols/kubernetes/node/worker_node.h"
 #include "core/protocols/kubernetes/objects/policies.h"

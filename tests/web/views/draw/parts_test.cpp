@@ -120,6 +120,17 @@ TEST_CASE("a box says that a node is cut off or idle, and a run that is over off
   CHECK(shop.time() < 5'000'000'000);
 }
 
+TEST_CASE("undoing a change brings back the faults that it ended", "[parts]") {
+  Shop shop;
+  shop.click("part.cache");
+  shop.click("parts.crash");
+  for (const auto& [id, commands] : {std::pair{"draw.add.queue", "0"}, {"parts.undo", "1"}, {"parts.redo", "0"}}) {
+    shop.click(id);
+    shop.arrive();
+    CHECK(shop.state("commands") == commands);
+  }
+}
+
 TEST_CASE("imported traces and settings are shown as parts", "[parts]") {
   Desk desk;
   desk.app->open_start();
