@@ -159,7 +159,7 @@ test("a drawing keeps its faults through a reload and a later visit", async (t) 
   assert.equal((await probe(page, "nodes")).api.standing, "down");
   await page.goto(page.url() + "&theme=light");
   await ready(page);
-  await widget(page, "part.trouble.api is down");
+  await widget(page, "part.trouble.down");
   assert.deepEqual(errors, []);
 });
 

@@ -46,6 +46,7 @@ Standing PartsCanvas::trouble_of(const World& world, std::size_t box) const {
   };
   const auto stopped = std::count_if(nodes.begin(), nodes.end(), is_stopped);
   const Tone tone = stopped == std::ssize(nodes) ? Tone::bad : Tone::waiting;
+  if (stopped == 1 && nodes.size() == 1) return standing_of_node(world, nodes.front());
   if (stopped > 1) return {trf("{} nodes unavailable", stopped), tone};
   if (stopped == 0 && world.role(nodes.front()).as<Idle>()) return {tr("idle: needs a connection"), Tone::waiting};
   std::int64_t failed = 0, all = 0;
@@ -82,7 +83,7 @@ void PartsCanvas::paint_line_label(const PanelContext& context, std::size_t line
   Box label;
   bool is_free = false;
   // Each place is a share of the line's length, and a distance from it. Only errors may stand beside their line.
-  constexpr Point kPlaces[] = {{0.46f, 0}, {0.6f, 0}, {0.33f, 0}, {0.72f, 0}, {0.2f, 0}, {0.5f, 26}, {0.5f, -26}};
+  constexpr Point kPlaces[] = {{0.46f, 0}, {0.6f, 0}, {0.33f, 0}, {0.72f, 0}, {0.2f, 0}, {0.5f, -26}, {0.5f, 26}};
   for (const auto [along, aside] : kPlaces) {
     if (aside != 0 && errors.empty()) break;
     const Point middle =
