@@ -43,6 +43,10 @@ class RulesPage {
 
 TEST_CASE("the manual lists every rule", "[reference]") {
   RulesPage page;
+  page.text +=
+      "\nThe drill has further ids. `claim`{#claim} is a broken claim, and `depends-on`{#depends-on} an outage that "
+      "the loss of one part causes.\n"
+      "A finding about [Kafka](../check/kafka.md) has the name of the setting that it blames.\n";
   page.add_table("Any system", search::infrastructure_rules());
   for (const Family* family : families())
     if (family->rules) page.add_table(name_of(*family), family->rules());

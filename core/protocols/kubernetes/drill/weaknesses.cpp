@@ -313,6 +313,12 @@ class Examiner {
     fix("rollout-stops-all");
   }
 
+  /// A guess justifies no patch.
+  bool is_guessed(std::string_view id) const {
+    return std::any_of(subject_.assumed.begin(), subject_.assumed.end(),
+                       [&](const Assumption& assumed) { return assumed.id() == id && !assumed.stated; });
+  }
+
   /// Requests go to a pod that does not listen yet, or no longer.
   void blame_handover(const Workload& workload) {
     const Container& container = workload.spec().containers[0];
@@ -327,10 +333,15 @@ class Examiner {
       return;
     }
     const bool is_assumed =
+        is_guessed("unprobed-start") &&
         health::long_start(container, image_named(cluster_.images, container.image)) == kUnprobedStart;
-    blame(workload.object, "no-readiness-probe", pointer,
-          advice::Message("it has no readiness probe, so an old pod stops before the new one listens{}",
-                          is_assumed ? fmt::format(" (assumed to take {} s)", kUnprobedStart / 1s) : ""));
+    blame(
+        workload.object, "no-readiness-probe", pointer,
+        advice::Message(
+            "it has no readiness probe, so an old pod stops before the new one listens{}",
+            is_assumed ? fmt::format(" (assumed to take {} s; for a patch, state it with --assume unprobed-start=TIME)",
+                                     kUnprobedStart / 1s)
+                       : ""));
     std::int64_t port = 0;
     for (const health::SelectingService& service : cluster_.inventory.services)
       for (const Port& target : service.object->spec.as<ServiceSpec>().targets)
@@ -338,7 +349,7 @@ class Examiner {
           port = target.number;
     for (const Port& declared : workload.spec().ports.all)
       if (port == 0 && declared.protocol == Protocol::tcp) port = declared.number;
-    if (port != 0)
+    if (port != 0 && !is_assumed)
       patch_.set(pointer + "/readinessProbe",
                  fmt::format(R"({{"tcpSocket": {{"port": {}}}, "periodSeconds": 2}})", port));
     fix("no-readiness-probe");
@@ -350,9 +361,7 @@ class Examiner {
     const auto is_deep = [](const std::optional<Probe>& probe) { return probe && probe->path == kDeepProbePath; };
     blame(workload.object, "deep-probe", pointer + (is_deep(container.liveness) ? "livenessProbe" : "readinessProbe"),
           "its probes fail with its dependencies");
-    // What a path checks is a guess unless the user has said it, and a guess justifies no patch.
-    const auto is_guess = [](const Assumption& assumed) { return assumed.id() == "deep-probes" && !assumed.stated; };
-    if (std::any_of(subject_.assumed.begin(), subject_.assumed.end(), is_guess)) {
+    if (is_guessed("deep-probes")) {
       weaknesses_.back().problem = {
           "its probes fail with its dependencies, if {} asks them (confirm with --assume deep-probes=yes)",
           kDeepProbePath};

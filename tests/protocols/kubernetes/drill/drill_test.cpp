@@ -37,6 +37,8 @@ Drilled drill_of(std::string text, std::vector<Setting> settings = {}) {
   return drill::drilled({.files = {{"app.yaml", std::move(text)}}, .settings = std::move(settings), .seeds = 1});
 }
 
+std::vector<Override> stated_start() { return {{find_assumption_kind("unprobed-start"), "", "15s"}}; }
+
 /// The drill has this one finding, at the line with this text, and its patch leaves none.
 void check_one_fixed(const std::string& text, const std::string& id, std::string_view line,
                      std::vector<Override> overrides = {}) {
@@ -113,7 +115,7 @@ TEST_CASE("each weakness of a manifest is found at its line, and its patch remov
     check_one_fixed(
         replaced(well_made("two_tiers"),
                  "        readinessProbe:\n          tcpSocket: {port: 8080}\n          initialDelaySeconds: 20\n", ""),
-        "no-readiness-probe:shop/deployment/stock", "name: stock");
+        "no-readiness-probe:shop/deployment/stock", "name: stock", stated_start());
   }
   SECTION("a rollout without room for one more pod") {
     check_one_fixed(replaced(well_made("autoscaled"), "minReplicas: 2", "minReplicas: 3"),
@@ -145,7 +147,7 @@ TEST_CASE("two patches that end at the same line both land in their own block") 
       replaced(well_made("two_tiers"),
                "        readinessProbe:\n          tcpSocket: {port: 8080}\n          initialDelaySeconds: 20\n", ""),
       "stock, namespace: shop}\nspec:\n  replicas: 2", "stock, namespace: shop}\nspec:\n  replicas: 1");
-  const Report report = drill_of(text).report;
+  const Report report = drill::drilled({.files = {{"app.yaml", text}}, .seeds = 1, .overrides = stated_start()}).report;
   REQUIRE(report.rows.size() == 2);
   for (const Row& row : report.rows) CHECK(row.proof == Row::Proof::fixed);
 }
@@ -222,12 +224,13 @@ spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}
   CHECK_THAT(result.report.rows[0].sentence(), ContainsSubstring("it has one replica, and its volume"));
 }
 
-TEST_CASE("a finding says that a start time was assumed") {
+TEST_CASE("a finding says that a start time was assumed, and has no patch") {
   const Drilled unprobed = drill_of(
       replaced(well_made("two_tiers"),
                "        readinessProbe:\n          tcpSocket: {port: 8080}\n          initialDelaySeconds: 20\n", ""));
   REQUIRE_FALSE(unprobed.report.rows.empty());
-  CHECK_THAT(unprobed.report.rows[0].sentence(), ContainsSubstring("(assumed to take 15 s)"));
+  CHECK_THAT(unprobed.report.rows[0].sentence(), ContainsSubstring("(assumed to take 15 s; for a patch,"));
+  CHECK(unprobed.report.diff.empty());
 }
 
 TEST_CASE("a database on a hostPath gets no patch, since its pod would move without its data") {
