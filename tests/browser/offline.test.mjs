@@ -59,6 +59,7 @@ test("the second visit works with the server gone, with a sweep and as an embed 
   await ready(page);
   const before = await state(page);
   assert.equal(before.playing, true);
+  await page.keyboard.press("Escape");
   await until(page, (s) => s.time_ns > before.time_ns, "time");
   const embed = await context.newPage();
   await embed.goto(`${base}?embed=1&scenario=raft/leader_crash`);

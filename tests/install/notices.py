@@ -11,7 +11,7 @@ import zipfile
 from pathlib import Path
 
 ROOT = Path(__file__).resolve().parents[2]
-NOT_SHIPPED = ("catch2", "valijson", "esbuild", "@esbuild/")
+NOT_SHIPPED = ("wqy microhei", "catch2", "valijson", "esbuild", "@esbuild/")
 TITLES = {"fmt": "{fmt}"}
 
 
