@@ -439,8 +439,8 @@ const figures = {
       const percent = async () => {
         await page.waitForTimeout(10000);
         const start = await seconds();
-        await page.waitForTimeout(20000);
-        return (await seconds() - start) * 5;
+        await page.waitForTimeout(50000); // The browser works in bursts, which a short window would hit or miss.
+        return (await seconds() - start) * 2;
       };
       const paused = await percent();
       await page.goto("about:blank");

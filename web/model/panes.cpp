@@ -37,9 +37,9 @@ void add_lesson_beside(Panes& panes, bool step_view) {
 
 /// The picture gives way to the step's question or goal, and a little less far to its premise.
 float picture_above_lesson(float liked, float room, const PaneChoice& choice) {
-  constexpr float kLeastAbovePremise = 150;
+  const float above_premise = std::max(150.0f, 0.69f * liked);
   return std::round(std::min({liked, std::max(kLeastStageAboveLesson, room - choice.lesson_needs),
-                              std::max(kLeastAbovePremise, room - choice.lesson_wants)}));
+                              std::max(above_premise, room - choice.lesson_wants)}));
 }
 
 /// One column, as on a phone: picture, transport, text.

@@ -77,6 +77,7 @@ TEST_CASE("on a phone no tool covers a node of any scenario, and all can be hit 
     Desk desk({}, nullptr, kPhone);
     REQUIRE(desk.app->open_named(scenario.name));
     desk.rest(4);
+    if (desk.has_widget("parts.nodes")) desk.click("parts.nodes");
     check_tools_cover_no_node(desk);
     check_fingers_hit(desk, kPhone.x);
   }
