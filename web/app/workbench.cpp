@@ -304,7 +304,9 @@ void Workbench::draw_stage(const PanelContext& context, Rect rect, const Frame& 
                              .paused = !context.playback.playing()};
     // Two futures, logs and a followed message need the single nodes.
     shows_parts_ = choice_.parts && !both && !shows_logs_ && stage_.followed() == kNoRecord && parts_.follow(context);
-    if (offers_parts_ && !choice_.parts && !stage.bare) rect.min.y = draw_way_to_parts(context, rect);
+    // A phone has no room for this row, and uses the menu.
+    if (offers_parts_ && !choice_.parts && !stage.bare && (!context.phone || options_.embed))
+      rect.min.y = draw_way_to_parts(context, rect);
     shows_parts_ ? parts_.draw(context, stage, rect, commands) : stage_.draw(stage, rect.min, rect.max, commands);
     if (!asked.empty() && !options_.embed) tell_view(kConsoleView, asked);
   }
