@@ -169,6 +169,20 @@ void describe_grade(CLI::App& app, GradeRequest& request) {
       "something cannot be checked.");
 }
 
+void describe_lesson(CLI::App& app, Arguments& a) {
+  auto* lesson = app.add_subcommand("lesson", "Write a lesson of your own")->require_subcommand(1);
+  auto* check = lesson->add_subcommand("check", "Play a lesson, and find questions and goals that do not work");
+  check->footer("Exit status: 0 the lesson passes; 1 there is a finding; 2 bad input.");
+  auto* fields = lesson->add_subcommand("fields", "List the fields, messages and records that a lesson can show");
+  fields->add_option("--at", a.until, "The moment, such as 5s; the end when it isn't given");
+  for (CLI::App* command : {check, fields}) {
+    add_input(*command, a.input, a.settings);
+    add_seed(*command, a);
+    add_mutation(*command, a);
+    add_format(*command, a.format);
+  }
+}
+
 void describe_promql(CLI::App& app, Arguments& a) {
   auto* promql = app.add_subcommand("promql", "Query a run, and test Prometheus' queries, recording rules and alerts")
                      ->require_subcommand(1);
@@ -281,6 +295,7 @@ void describe_commands(CLI::App& app, Arguments& a) {
   describe_why(app, a);
   describe_console(app, a);
   describe_sessions(app, a);
+  describe_lesson(app, a);
   describe_grade(app, a.grade);
   describe_promql(app, a);
   describe_alerts(app, a);

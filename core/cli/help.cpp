@@ -55,6 +55,8 @@ constexpr CommandHelp kCommandHelp[] = {
     {kShareTask, "link", "", "my.yaml"},
     {kShareTask, "open", "", "run.netsplit"},
     {kShareTask, "export", "", "my.yaml --format perfetto"},
+    {kShareTask, "lesson", "check", "tour/consensus"},
+    {kShareTask, "lesson", "fields", "my.yaml --at 5s"},
     {kShareTask, "grade", "", "handed_in/ --format csv"},
 };
 

@@ -4,6 +4,7 @@
 
 #include "core/cli/arguments.h"
 #include "core/cli/help.h"
+#include "core/cli/lesson.h"
 #include "core/cli/output.h"
 #include "core/cli/traces.h"
 #include "core/scenario/settings.h"
@@ -150,6 +151,14 @@ int link_with(const CLI::App& command, const Arguments& a) {
   return load_options(command, a, load) && read_what(a, what) ? print_link(what, load) : kBadInput;
 }
 
+int lesson_with(const CLI::App& command, const Arguments& a) {
+  LessonRequest request;
+  request.json = a.json();
+  if (!load_options(command, a, request.load) || !read_what(a, request.what)) return kBadInput;
+  if (command.get_name() == "check") return check_lesson(request);
+  return read_time(command, "--at", a.until, request.at) ? list_lesson_fields(request) : kBadInput;
+}
+
 int dispatch(const CLI::App& app, Arguments& a) {
   const CLI::App& command = *app.get_subcommands().front();
   const std::string& name = command.get_name();
@@ -169,6 +178,7 @@ int dispatch(const CLI::App& app, Arguments& a) {
     a.sessions.json = a.json();
     return play_sessions(a.sessions);
   }
+  if (name == "lesson") return lesson_with(*command.get_subcommands().front(), a);
   if (name == "grade") return grade(a.grade);
   if (name == "alerts") return alerts_with(command, a);
   if (name == "mesh") return command.got_subcommand("route") ? mesh_route(a.mesh) : mesh_analyze(a.mesh);

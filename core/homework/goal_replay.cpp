@@ -54,6 +54,7 @@ std::optional<GoalReplay::Outcome> GoalReplay::advance(std::uint64_t slice) {
 
 GoalReplay::Outcome GoalReplay::outcome() const {
   const std::vector<PlacedCommand>& commands = timeline_.commands();
+  if (timeline_.world().now() < goal_.after) return Outcome::not_reached;
   if (!goal_.alone && (commands.empty() || !was_given(commands.front(), timeline_.world(), moment_)))
     return Outcome::not_reached;
   for (std::size_t i = 0; i < gauges_.size(); ++i) {

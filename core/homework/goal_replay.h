@@ -16,7 +16,7 @@ class GoalReplay {
  public:
   enum class Outcome : std::uint8_t { reached, not_reached, unknown };
 
-  /// Never plays more than `events` events. The goal must outlive it.
+  /// Never plays more than `events` events.
   GoalReplay(const OpenedLink& run, const LessonGoal& goal, std::uint64_t events);
   /// Plays at most `slice` more events. Nothing while there is more to do.
   std::optional<Outcome> advance(std::uint64_t slice);
@@ -26,7 +26,7 @@ class GoalReplay {
  private:
   Outcome outcome() const;
 
-  const LessonGoal& goal_;
+  LessonGoal goal_;
   Timeline timeline_;
   std::vector<Gauge> gauges_;  ///< one for each condition
   Time moment_;

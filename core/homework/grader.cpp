@@ -50,8 +50,9 @@ std::string without_markup(std::string text) {
 
 }  // namespace
 
-Grader::Grader(const std::vector<HandedIn>& files, const std::optional<Assignment>& assignment) {
+Grader::Grader(const std::vector<HandedIn>& files, const std::optional<Assignment>& assignment, const OwnLessons& own) {
   const Assignment& wanted = grades_.assignment = assignment ? *assignment : most_common_assignment(files);
+  grades_.assignment.own.insert(own.begin(), own.end());
   for (const HandedIn& handed : files) {
     const std::string file = one_line(handed.file, 200);
     const auto refuse = [&](std::string why) { grades_.refused.push_back({file, {{}, std::move(why)}}); };
@@ -106,9 +107,7 @@ bool Grader::advance(std::uint64_t events) {
     open_part();
   } else if (measuring_) {
     if (!measuring_->advance(events)) return false;
-    std::size_t measured = 0;
-    for (std::size_t step = 0; step < answers_.size(); ++step)
-      if (scenario_->lesson->steps[step].question) answers_[step] = measuring_->amount(measured++);
+    for (std::size_t step = 0; step < answers_.size(); ++step) answers_[step] = measuring_->answer(step);
     measuring_.reset();
   } else if (replay_) {
     if (const auto outcome = replay_->advance(events)) end_replay(*outcome);
@@ -136,7 +135,8 @@ void Grader::open_part() {
   opened_ = true;
   task_ = first_task_ = grades_.tasks.size();
   scenario_.reset();
-  auto loaded = load_builtin(name);
+  const auto own = grades_.assignment.own.find(name);
+  auto loaded = own == grades_.assignment.own.end() ? load_builtin(name) : load_scenario(own->second, name);
   if (auto* found = std::get_if<Scenario>(&loaded); found && found->lesson)
     scenario_ = std::make_unique<Scenario>(std::move(*found));
   // The student saw one lesson with the first part's title, and steps that were numbered through both parts.
@@ -153,21 +153,22 @@ void Grader::open_part() {
   };
   if (!scenario_) return add(0, false, {});  // Stands for all its tasks, so that no total looks complete.
   const std::vector<LessonStep>& steps = scenario_->lesson->steps;
-  std::vector<Measure> measures;
+
   for (std::size_t step = 0; step < steps.size(); ++step) {
-    if (const auto& question = steps[step].question) {
-      add(step, false, question->ask);
-      measures.push_back(question->answer);
-    }
+    if (steps[step].question) add(step, false, steps[step].question->ask);
     if (steps[step].goal) add(step, true, steps[step].goal->say);
   }
   fingerprint_ = tasks_fingerprint(scenario_->text);
   answers_.assign(steps.size(), std::nullopt);
-  if (!grades_.students.empty()) measuring_ = std::make_unique<Measurement>(*scenario_, measures);
+  if (!grades_.students.empty()) measuring_ = std::make_unique<lesson::AnswerKey>(*scenario_);
 }
 
 void Grader::grade_task() {
   const Task& task = grades_.tasks[task_];
+  if (!scenario_ && task.scenario.starts_with(kOwnLesson))
+    return mark(Mark::unchecked,
+                "the teacher's copy of this lesson is needed: give the homework's link with --homework, or open it in "
+                "this browser first");
   if (!scenario_) return mark(Mark::unchecked, "this version of Netsplit does not have the lesson");
   if (work().empty()) return mark(Mark::missing);
   if (work().tasks != fingerprint_)
@@ -195,14 +196,16 @@ void Grader::begin_replay(const ReachedGoal& goal) {
   if (const auto* error = std::get_if<InputError>(&decoded))
     return mark(Mark::unchecked, "its commands cannot be read: " + one_line(error->message, 200));
   const auto& run = std::get<OpenedLink>(decoded);
-  if (!is_run_of(*scenario_, goal.step, run.scenario))
-    return mark(Mark::unchecked, "the student had another seed, setting or scenario, or edited the file");
+  const auto offered = offered_run(*scenario_, goal.step, run.scenario);
+  if (!offered) return mark(Mark::unchecked, "the student had another seed, setting or scenario, or edited the file");
   if (goal.events > kMostEventsOfGoal || replayed_[student_] + goal.events > kMostEventsOfResult ||
       run.link.commands.size() > kMostCommandsOfGoal)
     return mark(Mark::unchecked, "the replay would exceed the budget");
   replayed_[student_] += goal.events;
   same_version_ = run.link.rules == kRulesVersion && goal.edition == edition_of(*scenario_);
-  replay_ = std::make_unique<GoalReplay>(run, *scenario_->lesson->steps[goal.step].goal, goal.events);
+  LessonGoal wanted = *offered->scenario.lesson->steps[goal.step].goal;
+  wanted.alone = wanted.alone || offered->by_action;
+  replay_ = std::make_unique<GoalReplay>(run, wanted, goal.events);
 }
 
 void Grader::end_replay(GoalReplay::Outcome outcome) {

@@ -7,6 +7,7 @@
 
 #include "core/homework/goal_replay.h"
 #include "core/homework/grades.h"
+#include "core/lesson/answer_key.h"
 
 namespace netsplit::homework {
 
@@ -26,7 +27,8 @@ struct HandedIn {
 class Grader {
  public:
   /// Refuses results of any other assignment. Without one, it takes the one that most results have.
-  Grader(const std::vector<HandedIn>& files, const std::optional<Assignment>& assignment);
+  /// A teacher's own lessons come from the assignment or from `own`, and never from a result.
+  Grader(const std::vector<HandedIn>& files, const std::optional<Assignment>& assignment, const OwnLessons& own = {});
 
   /// Does about so many events of work. True when all is graded.
   bool advance(std::uint64_t events);
@@ -56,7 +58,7 @@ class Grader {
   bool opened_ = false;
   std::unique_ptr<Scenario> scenario_;  ///< null if this program lacks the lesson
   std::string fingerprint_;
-  std::unique_ptr<Measurement> measuring_;
+  std::unique_ptr<lesson::AnswerKey> measuring_;
   std::vector<std::optional<Amount>> answers_;  ///< by step
   std::unique_ptr<GoalReplay> replay_;
   bool same_version_ = false;  ///< of the scenario and the rules, in the goal that is replayed

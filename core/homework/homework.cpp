@@ -8,11 +8,13 @@
 #include <utility>
 
 #include "core/base/hash.h"
+#include "core/lesson/step_run.h"
 #include "core/link/packing.h"
 #include "core/scenario/listing.h"
 #include "core/scenario/per_cent.h"
 #include "core/scenario/settings.h"
 #include "core/scenario/slider_field.h"
+#include "core/text/json_edit.h"
 #include "core/text/json_text.h"
 #include "core/text/json_tree.h"
 #include "core/text/plain_text.h"
@@ -25,7 +27,7 @@ constexpr std::string_view kVersionField = "netsplit_homework";
 constexpr std::string_view kDigits = "0123456789";
 constexpr std::string_view kSpaces = " \t\r\n";
 constexpr std::size_t kLongestName = 80;
-constexpr std::size_t kLongestAssignment = 32 * 1024;
+constexpr std::size_t kLongestAssignment = 256 * 1024;
 constexpr std::uint64_t kMostSteps = 100;
 
 /// The text from "hw" on, if "hw", a version and a dot begin it or follow its "#". Some programs write that as %23.
@@ -132,7 +134,28 @@ std::uint64_t hash_without_wording(Json value) {
   return hash.value();
 }
 
+/// The scenario without its layout, and without what has no effect on the run.
+std::string system_of(std::string text) {
+  for (const char* path : {"/title", "/summary", "/hint", "/lesson", "/gallery", "/view", "/measures"})
+    text = without_json(text, path);
+  const Setting any{"/version", "1"};
+  const auto plain = with_settings(text, {&any, 1});
+  return std::holds_alternative<std::string>(plain) ? std::get<std::string>(plain) : text;
+}
+
+void add_sliders(const Scenario& lesson, const std::vector<LessonSlider>& offered,
+                 const std::vector<LessonSlider>& moved, std::vector<Setting>& settings) {
+  for (std::size_t i = 0; i < std::min(offered.size(), moved.size()); ++i) {
+    const auto own = setting_at(lesson.text, offered[i].path);
+    const auto number = std::to_string(std::clamp(moved[i].value, offered[i].at_least, offered[i].at_most));
+    if (const auto* value = std::get_if<std::string>(&own))
+      settings.push_back({offered[i].path, SliderField(*value).with(number)});
+  }
+}
+
 }  // namespace
+
+std::string own_lesson_name(std::string_view text) { return fmt::format("{}{:016x}", kOwnLesson, fnv1a(text)); }
 
 Assignment assignment_of(std::string_view title, const std::vector<std::string>& lessons) {
   Assignment assignment{tidy_name(title), {}};
@@ -147,7 +170,10 @@ std::string link_to(const Assignment& assignment) {
   JsonText json;
   json.object().put("title", assignment.title).array("lessons");
   for (const std::string& name : assignment.scenarios) json.put({}, name);
+  if (!assignment.own.empty()) json.end().array("own");
+  for (const auto& [name, text] : assignment.own) json.put({}, text);
   json.end().end();
+  if (json.bytes() > kLongestAssignment) return {};
   return fmt::format("#{}{}", kMark, base64url_encode(deflate_text(std::move(json).take())));
 }
 
@@ -173,6 +199,12 @@ Expected<Assignment> read_link(std::string_view text) {
   Assignment assignment{tidy_name(in.text(tree->root(), "title")), {}};
   for (const Json name : in.list(tree->root(), "lessons", 1, kMostScenarios))
     assignment.scenarios.push_back(in.scenario(tree->root(), name.is(Json::Kind::string) ? name.text() : ""));
+  if (json_field(tree->root(), "own"))
+    for (const Json own : in.list(tree->root(), "own", 1, kMostScenarios)) {
+      const std::string name = own.is(Json::Kind::string) ? own_lesson_name(own.text()) : "";
+      if (std::count(assignment.scenarios.begin(), assignment.scenarios.end(), name) > 0)
+        assignment.own.emplace(name, own.text());
+    }
   if (in.error) return refusal("the link is damaged: " + in.error->message);
   return assignment;
 }
@@ -261,22 +293,23 @@ std::string tasks_fingerprint(std::string_view scenario_text) {
 
 std::string edition_of(const Scenario& scenario) { return fmt::format("{:016x}", fnv1a(scenario.text)); }
 
-bool is_run_of(const Scenario& lesson, std::size_t step, const Scenario& run) {
-  if (run.seed != lesson.seed || run.mutation != lesson.mutation) return false;
-  if (run.text == lesson.text) return true;
-  if (!run.lesson || step >= run.lesson->steps.size()) return false;
-  const std::vector<LessonSlider>& offered = lesson.lesson->steps[step].sliders;
-  const std::vector<LessonSlider>& moved = run.lesson->steps[step].sliders;
-  std::vector<Setting> settings;
-  for (std::size_t i = 0; i < std::min(offered.size(), moved.size()); ++i) {
-    const auto own = setting_at(lesson.text, offered[i].path);
-    const auto number = std::to_string(std::clamp(moved[i].value, offered[i].at_least, offered[i].at_most));
-    if (const auto* value = std::get_if<std::string>(&own))
-      settings.push_back({offered[i].path, SliderField(*value).with(number)});
+std::optional<OfferedRun> offered_run(const Scenario& lesson, std::size_t step, const Scenario& run) {
+  if (run.seed != lesson.seed || !run.lesson || step >= run.lesson->steps.size() ||
+      tasks_fingerprint(run.text) != tasks_fingerprint(lesson.text))
+    return std::nullopt;
+  const LessonStep& offered = lesson.lesson->steps[step];
+  std::vector<const GoalAction*> actions{nullptr};
+  for (std::size_t i = 0; offered.goal && i < offered.goal->actions.size(); ++i)
+    if (!offered.goal->actions[i].settings.empty()) actions.push_back(&offered.goal->actions[i]);
+  for (const GoalAction* action : actions) {
+    std::vector<Setting> settings = settings_of(offered, action);
+    add_sliders(lesson, offered.sliders, run.lesson->steps[step].sliders, settings);
+    auto loaded = lesson::run_with(lesson, settings);
+    auto* own = std::get_if<Scenario>(&loaded);
+    if (own && own->mutation == run.mutation && system_of(own->text) == system_of(run.text))
+      return OfferedRun{std::move(*own), action != nullptr};
   }
-  const auto allowed = with_settings(lesson.text, settings);
-  const auto* text = std::get_if<std::string>(&allowed);
-  return text && *text == run.text;
+  return std::nullopt;
 }
 
 }  // namespace netsplit::homework

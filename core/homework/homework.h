@@ -1,5 +1,7 @@
 #pragma once
 #include <cstdint>
+#include <map>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -13,14 +15,20 @@ namespace netsplit::homework {
 inline constexpr std::size_t kMostScenarios = 120;
 inline constexpr std::size_t kLongestResult = 1024 * 1024;
 
+/// The name of a teacher's own lesson is this and the hash of its text.
+inline constexpr std::string_view kOwnLesson = "own/";
+std::string own_lesson_name(std::string_view text);
+using OwnLessons = std::map<std::string, std::string>;  ///< Texts by name.
+
 struct Assignment {
   std::string title;
-  std::vector<std::string> scenarios;  ///< Names of built-in ones, in order. A second part follows its first.
-  bool operator==(const Assignment&) const = default;
+  std::vector<std::string> scenarios;  ///< Names, in order. A second part follows its first.
+  OwnLessons own = {};                 ///< A link has them, and a result does not.
+  bool operator==(const Assignment& other) const { return title == other.title && scenarios == other.scenarios; }
 };
 /// Of these lessons, each with its second part.
 Assignment assignment_of(std::string_view title, const std::vector<std::string>& lessons);
-/// The fragment of a URL: "#hw1." + base64url(raw deflate(JSON)).
+/// The fragment of a URL: "#hw1." + base64url(raw deflate(JSON)). Empty if its own lessons are too long for that.
 std::string link_to(const Assignment& assignment);
 /// Whether the text is meant as such a fragment, of any version, or as an address with one.
 bool is_link(std::string_view text);
@@ -73,7 +81,13 @@ std::string tidy_name(std::string_view text);
 std::string tasks_fingerprint(std::string_view scenario_text);
 /// Changes with every edit of the scenario's text.
 std::string edition_of(const Scenario& scenario);
-/// Whether `run` is the lesson's own scenario, with its seed, and with nothing changed but the sliders of this step.
-bool is_run_of(const Scenario& lesson, std::size_t step, const Scenario& run);
+/// A run that a step of a lesson offers.
+struct OfferedRun {
+  Scenario scenario;       ///< Made from the lesson's own text.
+  bool by_action = false;  ///< It has the settings of one of the goal's buttons.
+};
+/// The one that is the same system as `run`: the lesson's own, with its seed, and with nothing changed but what this
+/// step's settings, buttons and sliders change. The lesson's wording and pictures may differ.
+std::optional<OfferedRun> offered_run(const Scenario& lesson, std::size_t step, const Scenario& run);
 
 }  // namespace netsplit::homework

@@ -52,4 +52,10 @@ bool is_right_answer(const LessonQuestion& question, int choice, std::string_vie
   return question.choices.empty() && amount && is_within(*amount, measured, question.tolerance);
 }
 
+std::vector<Setting> settings_of(const LessonStep& step, const GoalAction* action) {
+  std::vector<Setting> settings = step.settings;
+  if (action) settings.insert(settings.end(), action->settings.begin(), action->settings.end());
+  return settings;
+}
+
 }  // namespace netsplit

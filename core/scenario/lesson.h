@@ -1,5 +1,6 @@
 #pragma once
 #include <cstdint>
+#include <memory>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -8,8 +9,11 @@
 #include "core/base/ratio.h"
 #include "core/scenario/measure.h"
 #include "core/sim/command.h"
+#include "core/text/setting.h"
 
 namespace netsplit {
+
+struct LessonPicture;
 
 struct Condition {
   Measure measure;
@@ -27,10 +31,14 @@ struct LessonQuestion {
   std::vector<Choice> choices;  ///< none: a number is asked for
   std::string unit;             ///< of that number: "", "us", "ms", "s" or "min"
   Ratio tolerance;              ///< share of the answer by which it may be missed
-  Measure answer;
+  Measure answer;               ///< Of no kind if the right choice is marked.
   std::string hint;
   std::string explain;       ///< CommonMark, shown after the answer
   std::optional<Time> show;  ///< play to here to see it happen
+
+  bool is_marked() const { return answer.kind == Measure::Kind::none; }
+  /// Stands for the measured answer of such a question. Only the marked choice has it in its range.
+  static Amount marked_answer() { return {Amount::Unit::number, 1, {}}; }
 };
 
 /// A button of a goal.
@@ -39,7 +47,10 @@ struct GoalAction {
   std::optional<Time>
       at;  ///< the run goes to this moment first; without it, the commands are given at the moment shown
   std::vector<Command> commands;
-  bool distractor = false;  ///< plausible, but not on the way to the goal
+  bool distractor = false;             ///< plausible, but not on the way to the goal
+  std::vector<Setting> settings = {};  ///< The scenario runs again with these, after those of the step.
+  std::optional<Time> to = {};         ///< A distractor plays up to here.
+  std::string reply = {};              ///< CommonMark, shown once a distractor has played out.
 };
 
 /// Something to be done to the system by hand. Reached when all conditions hold at one moment of the reader's own run.
@@ -51,6 +62,7 @@ struct LessonGoal {
   bool alone = false;  ///< counts without a command by hand too
   std::vector<GoalAction> actions;
   double speed = 0;  ///< at which the run continues after an action; 0: as it was
+  Time after{};      ///< It cannot be reached before this moment.
 };
 
 /// A whole number of the scenario that the reader may set.
@@ -60,6 +72,13 @@ struct LessonSlider {
   std::int64_t at_least = 0;
   std::int64_t at_most = 0;
   std::int64_t value = 0;  ///< what the scenario has there
+};
+
+/// A stretch of the run that plays at its own speed.
+struct LessonPace {
+  Time from{};
+  Time to{};
+  double speed = 0;
 };
 
 struct LessonStep {
@@ -73,6 +92,9 @@ struct LessonStep {
   std::vector<LessonSlider> sliders;
   std::optional<LessonQuestion> question;
   std::optional<LessonGoal> goal;
+  std::vector<Setting> settings = {};  ///< The step is about the run with these.
+  std::vector<LessonPace> pace = {};
+  std::shared_ptr<const LessonPicture> picture = {};  ///< Null: the stage as in the workbench.
 };
 
 struct Lesson {
@@ -98,5 +120,8 @@ struct TellingText {
   bool own_run = false;
 };
 std::vector<TellingText> telling_texts(const Lesson& lesson);
+
+/// The settings of the step's run after this action, which may be null.
+std::vector<Setting> settings_of(const LessonStep& step, const GoalAction* action);
 
 }  // namespace netsplit

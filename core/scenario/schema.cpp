@@ -107,7 +107,7 @@ class SchemaFields final : public Fields {
     add(n, {{"oneOf", Document::array({number, word})}}, doc);
   }
   void texts(std::string_view n, std::vector<std::string>&, std::string_view doc) override {
-    add(n, array_of({{"type", "string"}, {"maxLength", 100}}, 0, 100), doc);
+    add(n, array_of({{"type", "string"}, {"maxLength", 500}}, 0, 100), doc);
   }
   void new_names(std::string_view n, std::vector<std::string>&, std::string_view doc) override {
     add(n, pattern(kNamesPattern), doc);

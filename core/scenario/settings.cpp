@@ -59,8 +59,10 @@ class PlaceSearch {
     if (!json.is(Json::Kind::object) && !json.is(Json::Kind::array)) return;
     std::size_t index = 0;
     json.for_each([&](Json child) {
-      // The gallery's `order` and `words` must not compete with the options of roles that have these names.
+      // The fields of the gallery and of a lesson's pictures must not compete with options of the same names.
       if (way_.empty() && child.key() == "gallery") return;
+      if (!way_.empty() && way_.front().child.key() == "lesson" && (child.key() == "picture" || child.key() == "pace"))
+        return;
       way_.push_back({json, child, index});
       if (ends_so() && (!objects_only_ || child.is(Json::Kind::object))) add();
       look_into(child);

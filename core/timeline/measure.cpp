@@ -178,15 +178,15 @@ std::optional<Amount> Gauge::read(const World& world, Time furthest) const {
   return minus_.empty() ? own : difference(own, minus_[0].read(world, furthest));
 }
 
-ConditionWatch::ConditionWatch(const std::vector<Condition>& conditions) {
+ConditionWatch::ConditionWatch(const std::vector<Condition>& conditions, Time after) : after_(after) {
   for (const Condition& c : conditions) watched_.push_back({Gauge(c.measure), c.range});
 }
 
 bool ConditionWatch::holds(const Timeline& timeline) {
-  bool all = true;
+  bool all = timeline.world().now() >= after_;
   for (Watched& w : watched_) {
     w.gauge.follow(timeline);
-    const auto amount = w.gauge.read(timeline);
+    const auto amount = all ? w.gauge.read(timeline) : std::nullopt;
     all = all && w.gauge.settled() && amount && contains(w.range, *amount);
   }
   return all;

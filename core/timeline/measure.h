@@ -54,7 +54,8 @@ class Gauge {
 /// True when all of them hold in the run as it stands.
 class ConditionWatch {
  public:
-  explicit ConditionWatch(const std::vector<Condition>& conditions);
+  explicit ConditionWatch(const std::vector<Condition>& conditions, Time after = {});
+  explicit ConditionWatch(const LessonGoal& goal) : ConditionWatch(goal.when, goal.after) {}
   bool holds(const Timeline& timeline);
   void restart();
 
@@ -64,6 +65,7 @@ class ConditionWatch {
     AmountRange range;
   };
   std::vector<Watched> watched_;
+  Time after_;
 };
 
 /// Measures a scenario in a run of its own, as the scenario says it and without anything done by hand. In slices, so

@@ -104,12 +104,12 @@ TEST_CASE("the fingerprint of a lesson's tasks follows their meaning, and not th
 TEST_CASE("a goal's run may differ from the lesson only by the sliders of its step", "[homework]") {
   const Scenario own = loaded();
   const Scenario slid = loaded({.settings = {{"/network/default/latency", "20ms"}}});
-  CHECK(is_run_of(own, 1, own));
-  CHECK(is_run_of(own, 1, slid));
-  CHECK_FALSE(is_run_of(own, 0, slid));
-  CHECK_FALSE(is_run_of(own, 1, loaded({.settings = {{"/network/default/latency", "20s"}}})));
-  CHECK_FALSE(is_run_of(own, 1, loaded({.settings = {{"/until", "2s"}}})));
-  CHECK_FALSE(is_run_of(own, 1, loaded({.seed = 99})));
+  CHECK(offered_run(own, 1, own));
+  CHECK(offered_run(own, 1, slid));
+  CHECK_FALSE(offered_run(own, 0, slid));
+  CHECK_FALSE(offered_run(own, 1, loaded({.settings = {{"/network/default/latency", "20s"}}})));
+  CHECK_FALSE(offered_run(own, 1, loaded({.settings = {{"/until", "2s"}}})));
+  CHECK_FALSE(offered_run(own, 1, loaded({.seed = 99})));
 }
 
 }  // namespace netsplit::homework_test

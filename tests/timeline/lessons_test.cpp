@@ -61,12 +61,12 @@ class Reader {
   }
   bool is_there_already(const LessonGoal& goal) {
     try_again();
-    return ConditionWatch(goal.when).holds(timeline_);
+    return ConditionWatch(goal).holds(timeline_);
   }
   /// From the start of the step, and until the run ends. The goal counts only after the last of the actions.
   bool reaches(const LessonGoal& goal, const std::vector<GoalAction>& actions) {
     try_again();
-    ConditionWatch watch(goal.when);
+    ConditionWatch watch(goal);
     for (std::size_t i = 0; i < actions.size(); ++i) {
       if (actions[i].at) timeline_.seek(*actions[i].at);
       for (const Command& command : actions[i].commands) timeline_.act(command);
@@ -299,7 +299,7 @@ TEST_CASE("no goal on agreement, commit or Kafka is reached by waiting") {
       if (!step.goal) continue;
       INFO(scenario.name << ": " << step.goal->say);
       Timeline timeline(scenario.spec, {scenario.limits(scenario.until)});
-      ConditionWatch watch(step.goal->when);
+      ConditionWatch watch(*step.goal);
       bool reached = false;
       for (Time at = step.at.value_or(Time{}); !reached && at <= scenario.until; at += ms(5)) {
         timeline.seek(at);

@@ -159,7 +159,8 @@ void App::draw() {
   // A goal's buttons branch the timeline, and the lane of the old branch would only confuse the reader.
   const LessonGuide& lesson = tutor_.lesson();
   const bool without_futures = options_.embed || drawing_.on() ||
-                               (lesson.active() && (workbench_.phone() || lesson.at_verdict() || lesson.step().goal));
+                               (lesson.active() && (workbench_.phone() || lesson.picture() || lesson.hides_future() ||
+                                                    lesson.at_verdict() || lesson.step().goal));
   workbench_.make_room_for_futures(
       without_futures ? 0 : future_lanes(run_.timeline(), futures_, workbench_.phone() ? 1 : kMostFutureLanes).size());
   const Panes panes = workbench_.panes();
@@ -183,7 +184,9 @@ void App::draw() {
                              .requests = requests_,
                              .panes = choice,
                              .phone = panes.phone,
-                             .seeking = run_.seeking()};
+                             .seeking = run_.seeking(),
+                             .pointed = &pointed_};
+  pointed_ = {.shown = pointed_.next};
   if (sheets_.shown() == Sheet::gallery) {
     draw_sheet(context);
     return keyboard_.look_for_menus();

@@ -157,6 +157,7 @@ class App {
   void go_on_shrinking();
   void open_smallest(const Shrinking::Outcome& outcome);
   void learn(const request::Learn& asked);
+  void rerun_lesson(Scenario scenario);
   void sweep(const request::Sweep& asked);
   void cure(const request::Cure& asked);
   void tell_of_cures();
@@ -178,6 +179,7 @@ class App {
   bool open_results(std::vector<std::pair<std::string, std::string>> files);
   void show_homework(std::optional<HomeworkSheet::Tab> tab = {});
   void draw_homework(const PanelContext& context);
+  void start_grading();
   void go_on_grading();
   void do_homework(const request::Homework& asked);
   // app_drawing.cpp
@@ -214,7 +216,9 @@ class App {
   Sweeper sweeper_{platform_};
   Cures cures_{platform_};
   Notebook notebook_{platform_, notifier_, options_};
-  Tutor tutor_{notebook_.lesson_storage(), notifier_, run_, workbench_, options_};
+  Tutor tutor_{notebook_.lesson_storage(), notifier_, run_, workbench_, options_, [this](Scenario scenario) {
+                 rerun_lesson(std::move(scenario));
+               }};
   Exporter exporter_{platform_, frames_, notifier_, run_, workbench_, widgets_};
   Sharer sharer_{platform_, notifier_, run_, workbench_, tutor_};
   Sheets sheets_{platform_, options_, run_, workbench_, sharer_, exporter_};
@@ -228,6 +232,7 @@ class App {
   std::vector<Request> requests_;
   std::vector<Command> stage_commands_;
   std::optional<int> own_text_size_;  ///< the reader's, while presenting sets another
+  PointedName pointed_;
   bool told_of_right_to_left_ = false;
   double now_ = 0;
   std::uint64_t drawn_ = 0;     ///< frames

@@ -38,8 +38,19 @@ bool App::open_homework(std::string_view link) {
   // If the open lesson has just become homework, it has to start afresh.
   if (notebook_.take(std::get<homework::Assignment>(read)) && run_.is_open() && notebook_.includes(run_.scenario()))
     start(run_.scenario(), LoadOptions(run_.how()));
+  if (grader_) start_grading();  // The link may bring a lesson that was missing.
   show_homework(HomeworkSheet::Tab::list);
   return true;
+}
+
+void App::start_grading() {
+  homework::OwnLessons own;
+  for (const homework::HandedIn& file : handed_in_)
+    if (const auto* result = std::get_if<homework::Result>(&file.result))
+      for (const homework::Work& work : result->work)
+        if (work.scenario.starts_with(homework::kOwnLesson) && !own.contains(work.scenario))
+          own[work.scenario] = notebook_.text_of(work.scenario);
+  grader_ = std::make_unique<homework::Grader>(handed_in_, std::nullopt, own);
 }
 
 bool App::open_results(std::vector<std::pair<std::string, std::string>> files) {
@@ -49,7 +60,7 @@ bool App::open_results(std::vector<std::pair<std::string, std::string>> files) {
     const auto* error = std::get_if<InputError>(&text);
     handed_in_.push_back({name, error ? *error : homework::read_result(std::get<std::string>(text))});
   }
-  grader_ = std::make_unique<homework::Grader>(handed_in_, std::nullopt);
+  start_grading();
   show_homework(HomeworkSheet::Tab::grades);
   return true;
 }
@@ -60,7 +71,7 @@ void App::show_homework(std::optional<HomeworkSheet::Tab> tab) {
   run_.playback().pause();
   tutor_.end_first_steps();  // Its hint would lie over the sheet.
   sheets_.show(Sheet::homework);
-  homework_sheet_.open(notebook_.list(), tab);
+  homework_sheet_.open(notebook_.list(), tab, [this](const std::string& name) { return platform_.kept(name); });
   frames_.need(2);
 }
 
@@ -95,7 +106,12 @@ void App::do_homework(const request::Homework& asked) {
     notebook_.put_away();
     platform_.set_address_hash({});
     show_homework(HomeworkSheet::Tab::set);
+  } else if (asked.action == "set_open") {
+    homework_sheet_.pick_only(std::string(kOwnScenarios) + run_.scenario().name, run_.scenario().title);
+    show_homework(HomeworkSheet::Tab::set);
   } else if (asked.action == "copy") {
+    const auto read = homework::read_link(asked.text);
+    if (const auto* assignment = std::get_if<homework::Assignment>(&read)) notebook_.keep_own_lessons(*assignment);
     // If the browser does not allow copying, the address is the link.
     platform_.set_address_hash(asked.text.substr(1));
     sharer_.copy({platform_.base_address() + asked.text, tr(HomeworkSheet::kLink)});

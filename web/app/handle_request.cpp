@@ -121,6 +121,13 @@ void App::handle(const Request& asked) {
       asked);
 }
 
+void App::rerun_lesson(Scenario scenario) {
+  const Time looked_at = run_.world().now();
+  begin_run(std::move(scenario), LoadOptions(run_.how()));
+  run_.go_to(looked_at);
+  tutor_.take_up();
+}
+
 void App::learn(const request::Learn& asked) {
   if (const std::string other = tutor_.destination_of(asked); !other.empty()) {
     if (!open_chosen(other) || run_.scenario().name != other) return;
@@ -130,10 +137,7 @@ void App::learn(const request::Learn& asked) {
   }
   if (auto another = tutor_.run_for(asked)) {
     if (const auto* error = std::get_if<InputError>(&*another)) return fail(*error);
-    const Time looked_at = run_.world().now();
-    begin_run(std::get<Scenario>(*std::move(another)), LoadOptions(run_.how()));
-    run_.go_to(looked_at);
-    tutor_.take_up();
+    rerun_lesson(std::get<Scenario>(*std::move(another)));
   }
   tutor_.handle(asked);
   sharer_.follow_step();

@@ -17,11 +17,10 @@ namespace {
 /// Holds the key of the current homework's result.
 constexpr const char* kCurrentHomework = "homework";
 
-HomeworkList::Row row_of_work(const homework::Work& work) {
+HomeworkList::Row row_of_work(const homework::Work& work, std::string_view text) {
   HomeworkList::Row row{.scenario = work.scenario, .title = work.scenario};
-  const EmbeddedScenario* embedded = find_embedded(work.scenario);
-  if (!embedded) return row;
-  const auto loaded = load_outline(embedded->text, embedded->name);
+  const auto loaded =
+      find_embedded(work.scenario) ? load_outline(text, work.scenario) : load_scenario(text, work.scenario);
   const auto* scenario = std::get_if<Scenario>(&loaded);
   if (!scenario || !scenario->lesson) return row;
   row.title = scenario->title;
@@ -78,7 +77,24 @@ void Notebook::store() {
   storage_works_ = stored_ == text;
 }
 
+void Notebook::keep_own_lessons(const homework::Assignment& assignment) {
+  for (const auto& [name, text] : assignment.own) {
+    // The first copy stays, so that no later link can replace the one that grades.
+    if (!text_of(name).empty()) continue;
+    own_[name] = text;
+    platform_.keep(fmt::format("{}/{}", kCurrentHomework, name), text);
+  }
+}
+
+std::string Notebook::text_of(const std::string& scenario) const {
+  if (const EmbeddedScenario* embedded = find_embedded(scenario)) return std::string(embedded->text);
+  if (!scenario.starts_with(homework::kOwnLesson)) return {};
+  const auto own = own_.find(scenario);
+  return own != own_.end() ? own->second : platform_.kept(fmt::format("{}/{}", kCurrentHomework, scenario));
+}
+
 bool Notebook::take(const homework::Assignment& assignment) {
+  keep_own_lessons(assignment);
   const bool is_new = !result_ || result_->assignment() != assignment;
   if (is_new) {
     result_ = homework::Result{assignment.title, {}, {}};
@@ -115,7 +131,7 @@ HomeworkList Notebook::list() {
   read_stored();
   if (!result_) return {};
   HomeworkList list{result_->title, result_->student, storage_works_, {}};
-  for (const homework::Work& work : result_->work) list.rows.push_back(row_of_work(work));
+  for (const homework::Work& work : result_->work) list.rows.push_back(row_of_work(work, text_of(work.scenario)));
   return list;
 }
 
@@ -134,7 +150,7 @@ void Notebook::lead_along(Scenario& scenario) const {
   if (!includes(scenario)) return;
   std::size_t next = index_of(scenario.name) + 1;
   const auto is_open = [&](const homework::Work& work) {
-    const HomeworkList::Row row = row_of_work(work);
+    const HomeworkList::Row row = row_of_work(work, text_of(work.scenario));
     return row.known && (work.scenario == second_part_of(scenario.name) || row.tasks == 0 || row.done < row.tasks);
   };
   while (next < result_->work.size() && !is_open(result_->work[next])) ++next;
@@ -145,9 +161,8 @@ void Notebook::lead_along(Scenario& scenario) const {
 
 /// Null unless the scenario has the tasks of a lesson of the homework. Work on an earlier version of them is dropped.
 homework::Work* Notebook::work_on(const Scenario& scenario) {
-  const EmbeddedScenario* embedded = includes(scenario) ? find_embedded(scenario.name) : nullptr;
-  if (!embedded) return nullptr;
-  const std::string tasks = homework::tasks_fingerprint(embedded->text);
+  if (!includes(scenario)) return nullptr;
+  const std::string tasks = homework::tasks_fingerprint(text_of(scenario.name));
   if (homework::tasks_fingerprint(scenario.text) != tasks) return nullptr;
   read_stored();
   homework::Work& work = result_->work[index_of(scenario.name)];
@@ -199,15 +214,16 @@ void Notebook::note_goal(const OpenRun& run, std::size_t step) {
   const Scenario& scenario = run.scenario();
   homework::Work* work = work_on(scenario);
   if (!work || work->goal_at(step)) return;
-  const auto loaded = load_builtin(scenario.name);
+  const auto loaded = load_scenario(text_of(scenario.name), scenario.name);
   const auto& own = std::get<Scenario>(loaded);
   Link link = homework::link_to_moment(run.timeline());
-  if (scenario.text == own.text)
+  if (scenario.text == own.text && find_embedded(scenario.name))
     link.scenario_name = scenario.name;
   else
     link.scenario_text = scenario.text;
-  const bool acted = !link.commands.empty() || own.lesson->steps[step].goal->alone;
-  const std::string text = acted && homework::is_run_of(own, step, scenario) ? encode_link(link, scenario) : "";
+  const auto offered = homework::offered_run(own, step, scenario);
+  const bool counts = offered && (offered->by_action || !link.commands.empty() || own.lesson->steps[step].goal->alone);
+  const std::string text = counts ? encode_link(link, scenario) : "";
   if (text.empty())
     return notifier_.tell(
         {.tone = Tone::waiting,

@@ -51,6 +51,10 @@ class Notebook {
 
   /// Makes this the current homework, with whatever was done for it before. False if it already was.
   bool take(const homework::Assignment& assignment);
+  /// Stores the teacher's own lessons of a link that was made or opened here.
+  void keep_own_lessons(const homework::Assignment& assignment);
+  /// Of a built-in lesson or one of those; empty if there is none.
+  std::string text_of(const std::string& scenario) const;
   /// Lessons are ordinary ones again. The work stays stored, and the link brings it back.
   void put_away();
   /// Null without a current homework.
@@ -78,8 +82,9 @@ class Notebook {
   Notifier& notifier_;
   LessonStorage storage_{platform_};
   std::optional<homework::Result> result_;
-  std::string key_;     ///< under which the result is stored
-  std::string stored_;  ///< what was last seen there; another tab may change it
+  homework::OwnLessons own_;  ///< for a browser that stores nothing
+  std::string key_;           ///< under which the result is stored
+  std::string stored_;        ///< what was last seen there; another tab may change it
   bool storage_works_ = true;
   /// The steps of the open lesson, as they were in the last frame. Empty if it is no homework.
   struct Seen {

@@ -177,6 +177,7 @@ bool App::open_own(const std::string& text, const std::string& place) {
 bool App::open_named(std::string_view name) {
   const EmbeddedScenario* embedded = find_embedded(name);
   if (embedded) return open_text(embedded->text, embedded->name);
+  if (const std::string set = notebook_.text_of(std::string(name)); !set.empty()) return open_text(set, name);
   if (name.starts_with(kOwnScenarios)) {
     if (const std::string own = platform_.kept(std::string(name)); !own.empty())
       return open_own(own, std::string(name));
@@ -203,7 +204,8 @@ void App::open_address(std::string_view name) {
 }
 
 bool App::open_text(std::string_view text, std::string_view name) {
-  const bool built_in = find_embedded(name);
+  // A teacher's lesson keeps its name like a built-in one, and stays out of the student's own scenarios.
+  const bool built_in = find_embedded(name) || name == homework::own_lesson_name(text);
   const bool kept = name.starts_with(kOwnScenarios);
   const std::string short_name = built_in ? std::string(name)
                                  : kept   ? std::string(name.substr(kOwnScenarios.size()))

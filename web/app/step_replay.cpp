@@ -22,7 +22,7 @@ void StepReplay::begin(std::span<const LessonStep> steps, double speed) {
       if (!action.distractor) moves_.push_back({action.at.value_or(Time{}), &action});
     const double goal_speed = step.goal->speed > 0 ? step.goal->speed : step.speed > 0 ? step.speed : speed;
     const Duration every{std::llround(goal_speed * kSecondsBetweenGoalChecks * 1e9)};
-    goal_ = LastGoal{ConditionWatch(step.goal->when), every, kMostGoalChecks};
+    goal_ = LastGoal{ConditionWatch(*step.goal), every, kMostGoalChecks};
     moves_.emplace_back();  // The replay stays at this move while it waits for the goal.
   }
 }

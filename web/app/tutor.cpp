@@ -8,6 +8,7 @@
 #include <cmath>
 #include <utility>
 
+#include "core/lesson/step_run.h"
 #include "core/scenario/listing.h"
 #include "core/scenario/settings.h"
 #include "core/scenario/slider_field.h"
@@ -19,8 +20,6 @@ namespace netsplit {
 namespace {
 
 constexpr std::uint64_t kMeasuredAFrame = 3'000;  ///< Events of a background run per frame: at most 1 to 2 ms.
-constexpr double kSecondsAfterDistractor = 5;     ///< This and the next are real seconds.
-constexpr double kSecondsAfterInstantGoal = 2;
 /// The stored name of the lesson that is under way.
 constexpr const char* kOpenLesson = "open_lesson";
 
@@ -33,6 +32,8 @@ void Tutor::open() {
   pending_.reset();
   replay_.cancel();
   speed_before_.reset();
+  speed_outside_pace_.reset();
+  has_action_settings_ = false;
   workbench_.forget_step_view();
   if (lesson_.active() && !options_.embed) platform_.keep(kOpenLesson, {});
   const std::string_view other = other_part_of(scenario.name);
@@ -168,15 +169,59 @@ void Tutor::handle(const request::Learn& asked) {
         show_step();
       }
       break;
-    case What::watch:
-      if (!lesson_.active() || lesson_.at_verdict() || !lesson_.step().question || !lesson_.step().question->show)
-        break;
-      workbench_.show_stage_over_static_view();
-      run_.watch(lesson_.step().at, *lesson_.step().question->show);
-      break;
+    case What::watch: watch(); break;
   }
   answered_here_ = answered_here_ || asked.what == What::choose || asked.what == What::type;
   keep();
+}
+
+/// Opens the run of the step, or of one of its actions. False if the settings are refused.
+bool Tutor::use_settings(const GoalAction* action) {
+  LoadOptions how = run_.how();
+  how.settings = settings_of(lesson_.step(), action);
+  auto loaded = lesson::run_with(own_text_, run_.scenario().name, how);
+  if (const auto* error = std::get_if<InputError>(&loaded)) {
+    notifier_.tell({Tone::bad, tr("This lesson has a setting that does not work"), error->path, error->message});
+    return false;
+  }
+  has_action_settings_ = action != nullptr;
+  const double speed = run_.playback().speed();
+  rerun_(std::get<Scenario>(std::move(loaded)));
+  run_.playback().set_speed(speed);
+  commands_before_.clear();
+  return true;
+}
+
+/// Until the step ends.
+void Tutor::use_speed(double speed) {
+  if (!speed_before_) speed_before_ = speed_outside_pace_.value_or(run_.playback().speed());
+  speed_outside_pace_.reset();
+  run_.playback().set_speed(speed);
+}
+
+void Tutor::keep_pace() {
+  const Time now = run_.world().now();
+  if (lesson_.active() && !lesson_.at_verdict() && run_.playback().playing())
+    for (const LessonPace& pace : lesson_.step().pace) {
+      if (now < pace.from || now >= pace.to) continue;
+      if (!speed_outside_pace_) speed_outside_pace_ = run_.playback().speed();
+      return run_.playback().set_speed(pace.speed);
+    }
+  if (const auto speed = std::exchange(speed_outside_pace_, std::nullopt)) run_.playback().set_speed(*speed);
+}
+
+/// Plays what the question is about. Unless the step sets the pace, that takes neither a blink nor a long wait.
+void Tutor::watch() {
+  constexpr double kLeastSeconds = 3;
+  constexpr double kMostSeconds = 12;
+  if (!lesson_.active() || lesson_.at_verdict() || !lesson_.step().question || !lesson_.step().question->show) return;
+  const LessonStep& step = lesson_.step();
+  const Time end = *step.question->show;
+  const Time from = run_.world().now() < end ? run_.world().now() : step.at.value_or(end);
+  if (const double span = std::chrono::duration<double>(end - from).count(); span > 0 && step.pace.empty())
+    use_speed(std::clamp(run_.playback().speed(), span / kMostSeconds, span / kLeastSeconds));
+  workbench_.show_stage_over_static_view();
+  run_.watch(step.at, end);
 }
 
 /// Applies the step's view, time, speed and focus.
@@ -185,12 +230,14 @@ void Tutor::enter_step() {
   replay_.cancel();
   answered_here_ = false;
   notifier_.tell_step({});  // Drops what was still to be said about the step before.
+  if (const auto speed = std::exchange(speed_outside_pace_, std::nullopt)) run_.playback().set_speed(*speed);
   if (const auto speed = std::exchange(speed_before_, std::nullopt)) run_.playback().set_speed(*speed);
   if (lesson_.at_verdict()) {
     workbench_.begin_step({});
     const char* over = lesson_.steps_after() > 0 ? tr("The first part is over. ") : tr("The lesson is over. ");
     return notifier_.say(over + plain_lesson_text(verdict_words(lesson_)));
   }
+  if (has_action_settings_ || !lesson_.step().settings.empty()) use_settings(nullptr);
   announce_step();
   workbench_.begin_step(lesson_.step().view);
   show_step();
@@ -244,78 +291,11 @@ void Tutor::show_step() {
     run_.show_script(*step.at);
     notifier_.dismiss();  // It is about another moment, or about a change that the reader did not make.
   }
-  run_.stop_at(step.to);
+  // A step that would play past what its question asks about waits for the answer.
+  const bool gives_away = lesson_.is_predicting() && step.question->show && step.to >= step.question->show;
+  run_.stop_at(gives_away ? std::nullopt : step.to);
   commands_before_ = run_.timeline().commands();
   goal_begins_ = std::max(step.at.value_or(run_.world().now()), step.to.value_or(Time{}));
-}
-
-void Tutor::try_again() {
-  pending_.reset();
-  lesson_.forget_actions();
-  notifier_.dismiss();
-  run_.rewind(commands_before_, goal_begins_);
-}
-
-/// An action without a moment of its own is not taken before the step has played to its end.
-void Tutor::begin_action(int number) {
-  const GoalAction* action = lesson_.action(number);
-  if (!action || lesson_.is_taken(number) || pending_ || replay_.active()) return;
-  if (lesson_.took_distractor()) try_again();
-  Time at = action->at.value_or(run_.world().now());
-  if (!action->at && !lesson_.took_action()) at = run_.seeking() ? goal_begins_ : std::max(at, goal_begins_);
-  run_.stay();
-  run_.seek(at);
-  pending_ = PendingAction{number, at};
-}
-
-void Tutor::finish_action(int number) {
-  for (const Command& command : lesson_.action(number)->commands) run_.act(command);
-  notifier_.dismiss();  // The future that the action replaces is not the reader's concern.
-  play_after_action(number);
-}
-
-/// What the reader does on the stage counts as the goal's next action if it is of the same kind and about the same node.
-void Tutor::follow_commands() {
-  const std::vector<PlacedCommand>& commands = run_.timeline().commands();
-  if (std::exchange(commands_seen_, commands.size()) + 1 != commands.size() || run_.busy()) return;
-  const GoalAction* next = lesson_.next_action();
-  if (!next || next->commands.size() != 1 || lesson_.just_reached()) return;
-  const Command& given = commands.back().command;
-  const Command& needed = next->commands.front();
-  if (given.index() != needed.index() || node_of(given) != node_of(needed)) return;
-  // A request may differ in all that matters.
-  if (std::holds_alternative<command::Tell>(given) && !(given == needed)) return;
-  play_after_action(static_cast<int>(next - lesson_.action(0)));
-}
-
-void Tutor::play_after_action(int number) {
-  const LessonGoal& goal = *lesson_.step().goal;
-  commands_seen_ = run_.timeline().commands().size();
-  lesson_.take_action(number);
-  lesson_.run_changed();
-  if (goal.speed > 0) {
-    if (!speed_before_) speed_before_ = run_.playback().speed();
-    run_.playback().set_speed(goal.speed);
-  }
-  const Time now = run_.world().now();
-  const auto after = [&](double seconds) {
-    return now + Duration{std::llround(seconds * run_.playback().speed() * 1e9)};
-  };
-  const auto reached = [this] {
-    if (!lesson_.check_goal(run_.timeline())) return false;
-    announce_goal();
-    return true;
-  };
-  if (run_.world().taken_over()) return;  // Nothing happens by itself.
-  if (reached()) return run_.play_until(nullptr, after(kSecondsAfterInstantGoal));
-  if (lesson_.took_distractor()) return run_.play_until(reached, after(kSecondsAfterDistractor));
-  const GoalAction* next = lesson_.next_action();
-  run_.play_until(reached, next && next->at >= now ? next->at : std::nullopt);
-}
-
-void Tutor::announce_goal() {
-  keep();
-  notifier_.say(tr("You did it. ") + plain_lesson_text(lesson_.step().goal->done));
 }
 
 void Tutor::follow(const FirstSteps::Now& reader) {
@@ -330,6 +310,7 @@ void Tutor::follow(const FirstSteps::Now& reader) {
     // The reader may have gone elsewhere meanwhile.
     if (lesson_.action(pending.number) && run_.world().now() == pending.at) finish_action(pending.number);
   }
+  keep_pace();
   follow_commands();
   if (lesson_.follow(run_.timeline())) announce_goal();
   const std::string said = outcome_words(lesson_);

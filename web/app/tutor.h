@@ -1,4 +1,5 @@
 #pragma once
+#include <functional>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -19,8 +20,15 @@ namespace netsplit {
 /// steps move the run and the workbench to what they refer to. Progress is stored for the next visit, except in embeds.
 class Tutor {
  public:
-  Tutor(Platform& platform, Notifier& notifier, OpenRun& run, Workbench& workbench, const AppOptions& options)
-      : platform_(platform), notifier_(notifier), run_(run), workbench_(workbench), options_(options) {}
+  /// `rerun` replaces the run with one of the same lesson, and then calls take_up().
+  Tutor(Platform& platform, Notifier& notifier, OpenRun& run, Workbench& workbench, const AppOptions& options,
+        std::function<void(Scenario)> rerun)
+      : platform_(platform),
+        notifier_(notifier),
+        run_(run),
+        workbench_(workbench),
+        options_(options),
+        rerun_(std::move(rerun)) {}
 
   /// Called when another run opens. Its lesson waits where the reader left it.
   void open();
@@ -66,6 +74,11 @@ class Tutor {
   bool skips_needed_goal(int step) const;
   void replay_steps_from(std::size_t first);
   void catch_up();
+  bool use_settings(const GoalAction* action);
+  void watch();
+  void use_speed(double speed);
+  void keep_pace();
+  // tutor_goal.cpp
   void begin_action(int number);
   void finish_action(int number);
   void play_after_action(int number);
@@ -78,6 +91,7 @@ class Tutor {
   OpenRun& run_;
   Workbench& workbench_;
   const AppOptions& options_;
+  std::function<void(Scenario)> rerun_;
   LessonGuide lesson_;
   /// An embed stores nothing, but has to remember both parts of its lesson: each scenario's name and progress.
   std::vector<std::pair<std::string, std::string>> in_embed_;
@@ -95,9 +109,11 @@ class Tutor {
   std::vector<PlacedCommand> commands_before_;  ///< this and the next are what "Try again" returns to
   Time goal_begins_{};
   std::size_t commands_seen_ = 0;
-  std::optional<double> speed_before_;  ///< while the goal's own speed is in effect
-  bool answered_here_ = false;          ///< the question was answered since the step was entered
-  std::string said_;                    ///< what was last announced about the question
+  std::optional<double> speed_before_;        ///< while the goal's own speed is in effect
+  std::optional<double> speed_outside_pace_;  ///< while a stretch plays at its own speed
+  bool has_action_settings_ = false;          ///< the run is that of an action with settings
+  bool answered_here_ = false;                ///< the question was answered since the step was entered
+  std::string said_;                          ///< what was last announced about the question
 };
 
 }  // namespace netsplit

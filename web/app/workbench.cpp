@@ -284,7 +284,7 @@ void Workbench::draw_stage(const PanelContext& context, Rect rect, const Frame& 
     // An embed has no top bar, and a phone's top bar has no text.
     const bool withheld = withholds_verdict(context);
     const bool alarming = (options_.embed || context.phone || choice_.presenting) && !frame.bare && !withheld &&
-                          verdict.tone != Tone::good && verdict.tone != Tone::plain;
+                          !context.lesson.picture() && verdict.tone != Tone::good && verdict.tone != Tone::plain;
     std::string asked;
     const StageContext stage{.timeline = context.timeline,
                              .scenario = context.scenario,
@@ -301,11 +301,15 @@ void Workbench::draw_stage(const PanelContext& context, Rect rect, const Frame& 
                              .asked = &asked,
                              .hides_violations = withheld,
                              .shows_logs = shows_logs_,
-                             .paused = !context.playback.playing()};
+                             .paused = !context.playback.playing(),
+                             .in_lesson = context.lesson.active(),
+                             .picture = context.lesson.picture(),
+                             .pointed = context.pointed ? context.pointed->shown : kNobody};
     // Two futures, logs and a followed message need the single nodes.
-    shows_parts_ = choice_.parts && !both && !shows_logs_ && stage_.followed() == kNoRecord && parts_.follow(context);
+    shows_parts_ = choice_.parts && !stage.picture && !both && !shows_logs_ && stage_.followed() == kNoRecord &&
+                   parts_.follow(context);
     // A phone has no room for this row, and uses the menu.
-    if (offers_parts_ && !choice_.parts && !stage.bare && (!context.phone || options_.embed))
+    if (offers_parts_ && !choice_.parts && !stage.picture && !stage.bare && (!context.phone || options_.embed))
       rect.min.y = draw_way_to_parts(context, rect);
     shows_parts_ ? parts_.draw(context, stage, rect, commands) : stage_.draw(stage, rect.min, rect.max, commands);
     if (!asked.empty() && !options_.embed) tell_view(kConsoleView, asked);

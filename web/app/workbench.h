@@ -102,7 +102,7 @@ class Workbench {
   }
   void walk() { shows_parts_ ? parts_.walk() : stage_.walk(); }
   std::vector<std::string> picture_in_words() const {
-    return shows_parts_ ? parts_.lines_in_words() : std::vector<std::string>();
+    return shows_parts_ ? parts_.lines_in_words() : stage_.picture_in_words();
   }
   bool animating() const { return (shows_parts_ ? parts_.animating() : stage_.animating()) || second_.animating(); }
   void pinch(const TwoFingers::Move& move);

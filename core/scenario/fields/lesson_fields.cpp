@@ -8,6 +8,7 @@
 #include <utility>
 
 #include "core/scenario/fields/measure_fields.h"
+#include "core/scenario/fields/picture_fields.h"
 #include "core/scenario/per_cent.h"
 #include "core/scenario/settings.h"
 #include "core/scenario/slider_field.h"
@@ -34,15 +35,22 @@ constexpr std::array<std::string_view, 5> kUnits{"us", "ms", "s", "min", kPerCen
 void question_fields(Fields& f, LessonQuestion& q, const Directory& directory) {
   f.required("ask");
   f.text("ask", q.ask, kLongestLine, "The question.");
-  f.required("answer");
+
   f.object(
       "answer", [&](Fields& g) { measure_fields(g, q.answer, MeasureUse::answer); },
-      "What is measured in a fresh run of the scenario to find the right answer.");
+      "What is measured in a fresh run of the scenario to find the right answer. Without it, one choice is marked as "
+      "`right`.");
   const auto choice = [&](Fields& g) {
     LessonQuestion::Choice c;
     g.required("text");
     g.text("text", c.text, kLongestLine, "What the reader can choose.");
-    range_fields(g, c.right_if, q.answer, directory);
+    bool right = false;
+    g.flag("right", right, "Marks the right choice of a question without a measured `answer`.");
+    if (!g.reading() || !q.is_marked())
+      range_fields(g, c.right_if, q.answer, directory);
+    else
+      c.right_if.is = right ? LessonQuestion::marked_answer() : Amount{};
+    g.check_that(!right || q.is_marked(), R"(found both "right" and a measured "answer", expected one of the two)");
     g.text("reply", c.reply, kLongestProse, "The reply to readers who chose it, in CommonMark.");
     if (g.reading()) q.choices.push_back(std::move(c));
   };
@@ -61,6 +69,12 @@ void question_fields(Fields& f, LessonQuestion& q, const Directory& directory) {
   f.check_that(number != !q.choices.empty(),
                "found both \"choices\" and \"number\" or neither of them, expected one of the two");
   f.check_that(number || q.choices.size() >= 2, "found a single choice, expected at least two, or a number");
+  const auto is_marked = [](const LessonQuestion::Choice& c) {
+    return c.right_if.is == LessonQuestion::marked_answer();
+  };
+  f.check_that(
+      !q.is_marked() || std::any_of(q.choices.begin(), q.choices.end(), is_marked),
+      R"(found no right answer, expected "right": true in one choice, or an "answer" that says what to measure in the run)");
   const auto unit = unit_of(q.answer);
   f.check_that(q.unit != kPerCent || q.answer.kind == Measure::Kind::field,
                "found the unit \"%\", expected it only for a field that counts in thousandths");
@@ -73,6 +87,37 @@ void speed_field(Fields& f, double& speed, std::string_view doc) {
   Ratio factor{};
   f.factor("speed", factor, {1'000}, {1'000'000 * Ratio::kOne}, doc);
   speed = static_cast<double>(factor.ppb) / static_cast<double>(Ratio::kOne);
+}
+
+void settings_field(Fields& f, std::vector<Setting>& settings, std::string_view doc) {
+  std::vector<std::string> typed;
+  f.texts("set", typed, doc);
+  f.check_that(typed.size() <= kMostActionCommands,
+               fmt::format("found more than {} settings, expected fewer", kMostActionCommands));
+  for (const std::string& text : typed) {
+    auto setting = parse_setting(text);
+    if (const auto* error = std::get_if<InputError>(&setting)) return f.check(error->message);
+    settings.push_back(std::get<Setting>(std::move(setting)));
+  }
+}
+
+void pace_fields(Fields& f, std::vector<LessonPace>& all) {
+  LessonPace pace;
+  for (const std::string_view name : {"from", "to", "speed"}) f.required(name);
+  f.duration("from", pace.from, {}, kLongest, "Where the stretch begins.");
+  f.duration("to", pace.to, {}, kLongest, "Where it ends.");
+  speed_field(f, pace.speed, "How many virtual seconds pass in a real second there.");
+  if (f.reading()) all.push_back(pace);
+}
+
+void picture_field(Fields& f, std::shared_ptr<const LessonPicture>& picture, std::string_view doc) {
+  const auto members = [&](Fields& g) {
+    LessonPicture read = picture ? *picture : LessonPicture{};
+    g.aside(
+        "picture", [&](Fields& h) { picture_fields(h, read); }, "The fields of a picture, below.");
+    if (g.reading()) picture = std::make_shared<const LessonPicture>(std::move(read));
+  };
+  f.object("picture", members, doc);
 }
 
 void action_fields(Fields& f, GoalAction& action, const Directory& directory) {
@@ -89,10 +134,15 @@ void action_fields(Fields& f, GoalAction& action, const Directory& directory) {
                  fmt::format("found more than {} commands and nodes, expected fewer", kMostActionWeight));
     for (Command& built : build_commands(draft, directory.size())) action.commands.push_back(std::move(built));
   };
-  f.required("commands");
+  settings_field(f, action.settings,
+                 "`PATH=VALUE`, as for `--set`. The step plays again in a run that has had these from its start.");
   f.list("commands", kMostActionCommands, command, "What the button does: lines as in `faults`, without their times.");
   f.flag("distractor", action.distractor, "The action is plausible, but does not lead to the goal.");
-  if (f.reading()) f.check_that(!action.commands.empty(), "found an action without commands, expected at least one");
+  f.moment("to", action.to, "The moment up to which a distractor plays; the goal's `after` when left out.");
+  f.text("reply", action.reply, kLongestProse, "Shown when a distractor has played out, in CommonMark.");
+  if (f.reading())
+    f.check_that(!action.commands.empty() || !action.settings.empty(),
+                 R"(found an action without commands, expected at least one, or "set")");
 }
 
 void goal_fields(Fields& f, LessonGoal& goal, const Directory& directory) {
@@ -107,6 +157,7 @@ void goal_fields(Fields& f, LessonGoal& goal, const Directory& directory) {
   };
   f.list("when", kMostConditions, condition,
          "The goal is reached when all of these hold at one moment of the reader's run.");
+  f.duration("after", goal.after, {}, kLongest, "The goal is judged only from this moment on.");
   f.text("hint", goal.hint, kLongestProse, "Shown when asked for, in CommonMark.");
   f.text("done", goal.done, kLongestProse, "Shown when the goal is reached, in CommonMark.");
   f.flag("alone", goal.alone, "Whether the goal can also be reached without doing anything by hand.");
@@ -150,6 +201,14 @@ void step_fields(Fields& f, LessonStep& step, const Directory& directory) {
          "The view that is shown besides the stage, by its name in links, such as `events`; or `inspector`; or `stage` "
          "for none. `stage/logs` draws the servers' replicated log on the stage. `dashboard/2` scrolls to the second "
          "panel. `/plain` at the end hides the controls of `dashboard` and `traces`.");
+  f.list(
+      "pace", kMostConditions, [&](Fields& g) { pace_fields(g, step.pace); },
+      "Stretches that play slower or faster than the rest of the step.");
+  settings_field(f, step.settings,
+                 "`PATH=VALUE`, as for `--set`. The step shows the run with these, and its answer is measured there.");
+  if (f.reading())
+    f.check_that(step.settings.empty() || step.at, R"(found "set" without "at", expected the moment that is shown)");
+  picture_field(f, step.picture, "What this step adds to the lesson's picture.");
   f.node("focus", step.focus, "The node that is selected.");
   const auto slider = [&](Fields& g) {
     LessonSlider s;
@@ -180,9 +239,12 @@ void step_fields(Fields& f, LessonStep& step, const Directory& directory) {
 void lesson_fields(Fields& f, Lesson& lesson, const Directory& directory) {
   f.integer("minutes", lesson.minutes, 1, 120, "How many minutes the lesson takes.");
   f.texts("teaches", lesson.teaches, "What the reader knows afterwards, each point in a few words.");
+  std::shared_ptr<const LessonPicture> picture;
+  picture_field(f, picture, "What the stage shows in all steps.");
   f.required("steps");
   const auto step = [&](Fields& g) {
     LessonStep s;
+    s.picture = picture;
     step_fields(g, s, directory);
     if (g.reading()) lesson.steps.push_back(std::move(s));
   };
@@ -234,6 +296,7 @@ std::optional<InputError> check_lesson(const Lesson& lesson, Time until, std::sp
     if (step.question) moments.emplace_back("/question/show", step.question->show);
     for (std::size_t n = 0; step.goal && n < step.goal->actions.size(); ++n)
       moments.emplace_back(path_to("/goal/actions", n) + "/at", step.goal->actions[n].at);
+    if (step.goal) moments.emplace_back("/goal/after", step.goal->after);
     for (const auto& [name, at] : moments)
       if (late(at))
         return InputError{path + name, fmt::format("found {}, expected a moment before the end of the run, {}",

@@ -114,7 +114,7 @@ class ReadingFields final : public Fields {
     if (!j) return;
     expect_kind(*j, at(n), Json::Kind::array, "an array of texts");
     if (j->size() > 100) refuse(at(n), fmt::format("found {} texts, expected at most 100", j->size()));
-    j->for_each([&](Json text) { v.push_back(read_text(text, path_to(at(n), v.size()), 100)); });
+    j->for_each([&](Json text) { v.push_back(read_text(text, path_to(at(n), v.size()), 500)); });
   }
 
   void new_names(std::string_view n, std::vector<std::string>& v, std::string_view) override {

@@ -100,7 +100,9 @@ LessonGuide::~LessonGuide() = default;
 void LessonGuide::read_progress(const Scenario& scenario, std::string_view kept) {
   scenario_ = &scenario;
   lesson_ = scenario.lesson;
-  if (lesson_) progress_ = LessonProgress::from_text(kept, *lesson_);
+  if (!lesson_) return;
+  progress_ = LessonProgress::from_text(kept, *lesson_);
+  if (!key_) key_ = std::make_unique<lesson::AnswerKey>(scenario);
 }
 
 void LessonGuide::open(const Scenario& scenario, std::string_view kept, std::string_view kept_of_other) {
@@ -117,7 +119,7 @@ void LessonGuide::open(const Scenario& scenario, std::string_view kept, std::str
   other.read_progress(other_->scenario, kept_of_other);
   (first_part_of(scenario.name).empty() ? steps_after_ : steps_before_) = other.steps();
   if (left.measured_ && left.other_ && left.other_->scenario.name == scenario.name) {
-    other.answers_ = std::move(left.answers_);
+    other.key_ = std::move(left.key_);
     other.measured_ = true;
   }
 }
@@ -148,6 +150,7 @@ void LessonGuide::go(int step) {
   progress_.step = std::clamp(step, 0, steps());
   progress_.furthest = std::max(progress_.furthest, progress_.step);
   hint_shown_ = just_reached_ = false;
+  watched_ = !at_verdict() && answered(progress_.step);
   taken_.clear();
   watch();
 }
@@ -166,8 +169,10 @@ void LessonGuide::take_action(int number) {
 
 bool LessonGuide::is_taken(int action) const { return std::find(taken_.begin(), taken_.end(), action) != taken_.end(); }
 
-bool LessonGuide::took_distractor() const {
-  return std::any_of(taken_.begin(), taken_.end(), [&](int taken) { return action(taken)->distractor; });
+const GoalAction* LessonGuide::distractor() const {
+  for (const int taken : taken_)
+    if (action(taken) && action(taken)->distractor) return action(taken);
+  return nullptr;
 }
 
 const GoalAction* LessonGuide::next_action() const {
@@ -214,9 +219,26 @@ bool LessonGuide::answered(int step) const {
   return s.choice >= 0 || !s.typed.empty();
 }
 
+bool LessonGuide::awaits_watching() const { return is_predicting() && answered(progress_.step); }
+
+bool LessonGuide::is_predicting() const {
+  if (!active_ || at_verdict() || !step().question) return false;
+  return !answered(progress_.step) || (step().question->show && !watched_);
+}
+
+bool LessonGuide::hides_future() const {
+  for (int later = progress_.step + 1; active_ && later < steps(); ++later)
+    if (lesson_->steps[static_cast<std::size_t>(later)].question && !answered(later)) return true;
+  return is_predicting();
+}
+
+std::shared_ptr<const LessonPicture> LessonGuide::picture() const {
+  if (!active_ || steps() == 0) return nullptr;
+  return (at_verdict() ? lesson_->steps.back() : step()).picture;
+}
+
 std::optional<Amount> LessonGuide::answer(int step) const {
-  const auto found = answers_.find(step);
-  return found == answers_.end() ? std::nullopt : found->second;
+  return measured_ ? key_->answer(static_cast<std::size_t>(step)) : std::nullopt;
 }
 
 bool LessonGuide::is_right(int step, int choice) const {
@@ -228,7 +250,7 @@ bool LessonGuide::is_right(int step, int choice) const {
 LessonGuide::Mark LessonGuide::mark(int step) const {
   const auto& question = lesson_->steps[static_cast<std::size_t>(step)].question;
   if (!question || !answered(step)) return Mark::open;
-  if (!answers_.contains(step)) return Mark::working;
+  if (!measured_) return Mark::working;
   const LessonProgress::Step& s = progress_.steps[static_cast<std::size_t>(step)];
   const auto amount = answer(step);
   return amount && is_right_answer(*question, s.choice, s.typed, *amount) ? Mark::right : Mark::wrong;
@@ -265,11 +287,17 @@ void LessonGuide::watch() {
       }
   goal_.reset();
   if (!active_ || at_verdict() || !step().goal || just_reached_) return;
-  goal_.emplace(step().goal->when);
+  goal_.emplace(*step().goal);
 }
 
 const LessonGuide::Told* LessonGuide::figure(std::string_view name) const { return find(figures_, name); }
-const LessonGuide::Told* LessonGuide::outcome(std::string_view name) const { return find(outcomes_, name); }
+
+std::optional<LessonGuide::Told> LessonGuide::outcome(std::string_view name) const {
+  for (const NamedMeasure& named : scenario_->measures)
+    if (measured_ && named.name == name)
+      return Told{named, key_->figure(static_cast<std::size_t>(progress_.step), name)};
+  return std::nullopt;
+}
 
 void LessonGuide::run_changed() {
   for (Gauge& gauge : gauges_) gauge.restart();
@@ -281,35 +309,26 @@ bool LessonGuide::follow(const Timeline& timeline) {
     gauges_[i].follow_shown(timeline);
     figures_[i].amount = gauges_[i].read(timeline.world(), timeline.world().now());
   }
+  const bool ended = timeline.finished() && timeline.at_live_edge();
+  if (awaits_watching() && (ended || timeline.world().now() >= *step().question->show)) watched_ = true;
   return check_goal(timeline);
 }
 
 bool LessonGuide::check_goal(const Timeline& timeline) {
   // Goals are checked only at the live edge of the run, so rewinding changes nothing.
-  if (!goal_ || !timeline.at_live_edge()) return false;
-  if (!goal_->holds(timeline) || (!step().goal->alone && timeline.commands().empty())) return false;
+  if (!active_ || !goal_ || !timeline.at_live_edge()) return false;
+  const bool changed_settings = took_action() && !action(taken_.front())->settings.empty();
+  if (!goal_->holds(timeline) || (!step().goal->alone && timeline.commands().empty() && !changed_settings))
+    return false;
   changed_step()->reached = just_reached_ = true;
   goal_.reset();
   return true;
 }
 
-/// The measures whose values the lesson's texts quote from a run of the scenario.
-std::vector<NamedMeasure> LessonGuide::told() const {
-  std::vector<NamedMeasure> measures;
-  const std::vector<TellingText> texts = telling_texts(*lesson_);
-  for (const NamedMeasure& m : scenario_->measures)
-    if (std::any_of(texts.begin(), texts.end(),
-                    [&](const TellingText& t) { return !t.own_run && names(t.text, m.name); }))
-      measures.push_back(m);
-  return measures;
-}
-
 void LessonGuide::measure_anew() {
   run_changed();
   if (other_) other_->guide.measure_anew();
-  if (measured_) return;
-  measuring_.reset();
-  outcomes_.clear();
+  if (!measured_ && lesson_) key_ = std::make_unique<lesson::AnswerKey>(*scenario_);
 }
 
 bool LessonGuide::measure(std::uint64_t events) {
@@ -322,24 +341,7 @@ bool LessonGuide::measure(std::uint64_t events) {
 
 bool LessonGuide::measure_own(std::uint64_t events) {
   if (measured_) return false;
-  if (!measuring_) {
-    std::vector<Measure> measures;
-    for (const LessonStep& step : lesson_->steps)
-      if (step.question) measures.push_back(step.question->answer);
-    for (const NamedMeasure& m : told()) {
-      measures.push_back(m.measure);
-      outcomes_.push_back({m, {}});
-    }
-    if (measures.empty()) return false;
-    measuring_ = std::make_unique<Measurement>(*scenario_, measures);
-  }
-  if (!measuring_->advance(events)) return true;
-  std::size_t n = 0;
-  for (int i = 0; i < steps(); ++i)
-    if (lesson_->steps[static_cast<std::size_t>(i)].question) answers_[i] = measuring_->amount(n++);
-  for (Told& outcome : outcomes_) outcome.amount = measuring_->amount(n++);
-  measuring_.reset();
-  measured_ = true;
+  measured_ = key_->advance(events);
   return true;
 }
 

@@ -1,13 +1,13 @@
 #pragma once
 #include <cassert>
 #include <cstdint>
-#include <map>
 #include <memory>
 #include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
 
+#include "core/lesson/answer_key.h"
 #include "core/timeline/measure.h"
 
 namespace netsplit {
@@ -93,7 +93,9 @@ class LessonGuide {
   void forget_actions() { taken_.clear(); }
   bool is_taken(int action) const;
   bool took_action() const { return !taken_.empty(); }
-  bool took_distractor() const;
+  bool took_distractor() const { return distractor() != nullptr; }
+  /// The one that was taken; null if none was.
+  const GoalAction* distractor() const;
   /// The first action that is needed and has not been taken; null if there is none.
   const GoalAction* next_action() const;
 
@@ -104,6 +106,14 @@ class LessonGuide {
   /// The choices that are right for that answer. A good lesson has exactly one.
   bool is_right(int step, int choice) const;
   bool answered(int step) const;
+  /// The shown step's question is answered, and its moment has yet to play. Until then nothing says what is right.
+  bool awaits_watching() const;
+  /// The shown step has a question whose outcome is not told yet.
+  bool is_predicting() const;
+  /// That, or a later question is still open.
+  bool hides_future() const;
+  /// Of the step that is shown, or at the verdict of the last one; may be null.
+  std::shared_ptr<const LessonPicture> picture() const;
   /// The number that the reader typed, in the question's unit.
   std::string typed(int step) const;
   /// The number of right answers, and of questions. This and the next count both parts.
@@ -118,8 +128,8 @@ class LessonGuide {
   };
   /// A measure that the step's text names, at the moment shown. Null when the text does not name it.
   const Told* figure(std::string_view name) const;
-  /// A measure that an explanation or the verdict names, taken from a run of the scenario. Null until it is known.
-  const Told* outcome(std::string_view name) const;
+  /// A measure that an explanation or the verdict names, taken from a run of the scenario. Nothing until it is known.
+  std::optional<Told> outcome(std::string_view name) const;
   /// Looks at the reader's run; true when a goal has just been reached.
   bool follow(const Timeline& timeline);
   /// The same, without updating the figures in the text.
@@ -137,7 +147,7 @@ class LessonGuide {
   void read_progress(const Scenario& scenario, std::string_view kept);
   bool measure_own(std::uint64_t events);
   void watch();
-  std::vector<NamedMeasure> told() const;
+
   LessonProgress::Step* changed_step();
 
   std::shared_ptr<const Lesson> lesson_;
@@ -148,12 +158,11 @@ class LessonGuide {
   bool just_reached_ = false;
   int steps_before_ = 0;
   int steps_after_ = 0;
-  std::unique_ptr<OtherPart> other_;              ///< null unless the lesson has two parts
-  std::vector<int> taken_;                        ///< actions of the step that is shown
-  std::map<int, std::optional<Amount>> answers_;  ///< by step
-  std::vector<Told> outcomes_;
+  std::unique_ptr<OtherPart> other_;  ///< null unless the lesson has two parts
+  std::vector<int> taken_;            ///< actions of the step that is shown
+  bool watched_ = false;
   bool measured_ = false;
-  std::unique_ptr<Measurement> measuring_;
+  std::unique_ptr<lesson::AnswerKey> key_;  ///< null without a lesson
   std::optional<ConditionWatch> goal_;
   std::vector<Told> figures_;  ///< those that the step's text names
   std::vector<Gauge> gauges_;  ///< one for each of `figures_`

@@ -38,11 +38,12 @@ template <class Find>
 std::string told(std::string_view text, const Find& find) {
   std::string words;
   for (const TextPart& part : parts_of(text)) {
-    const auto* known = part.names_measure ? find(part.text) : nullptr;
     if (!part.names_measure)
       words += part.text;
+    else if (const auto known = find(part.text); known && known->amount)
+      words += measured_words(known->of.measure, *known->amount);
     else
-      words += known && known->amount ? measured_words(known->of.measure, *known->amount) : "\xe2\x80\x93";
+      words += "\xe2\x80\x93";
   }
   return words;
 }
@@ -99,7 +100,7 @@ void add_question(Elements& out, const LessonGuide& guide) {
   out.add("heading", tr("Question"));
   out.prose(question.ask);
   for (std::size_t i = 0; i < question.choices.size(); ++i) {
-    const bool right = answered && guide.is_right(step, static_cast<int>(i));
+    const bool right = !guide.is_predicting() && guide.is_right(step, static_cast<int>(i));
     const std::string text = question.choices[i].text + (right ? tr(" (correct in this run)") : "");
     out.add(answered ? "item" : "choice", text, answered ? std::string() : fmt::format("choose.{}", i),
             guide.step_progress().choice == static_cast<int>(i));
@@ -113,12 +114,13 @@ void add_question(Elements& out, const LessonGuide& guide) {
     return;
   }
   out.add("said", outcome_words(guide));
+  if (guide.awaits_watching()) return out.add("button", tr("Watch it happen"), "watch");
   const int choice = guide.step_progress().choice;
   if (choice >= 0) out.prose(question.choices[static_cast<std::size_t>(choice)].reply);
   if (guide.mark(step) == LessonGuide::Mark::working) return;
   out.add("text", correction_words(guide));
   out.prose(explanation_words(guide));
-  if (question.show) out.add("button", tr("Watch it happen"), "watch");
+  if (question.show) out.add("button", tr("Watch it again"), "watch");
 }
 
 void add_goal(Elements& out, const LessonGuide& guide) {
@@ -136,6 +138,7 @@ void add_goal(Elements& out, const LessonGuide& guide) {
     else
       out.add("button", action.label, fmt::format("act.{}", i));
   }
+  if (const GoalAction* wrong = guide.distractor()) out.prose(wrong->reply);
   out.add("button", tr("Try it from the start of this step"), "retry");
   if (goal.hint.empty()) return;
   guide.hint_shown() || guide.took_distractor() ? out.prose(goal.hint) : out.add("button", tr("Show a hint"), "hint");
@@ -172,7 +175,8 @@ std::string action_words(const LessonStep& step, std::size_t number) {
   const bool is_sequence = actions.size() > 1 && all([](const GoalAction& a) { return !a.distractor; });
   const bool share_moment = actions.size() > 1 && all([&](const GoalAction& a) { return a.at == action.at; });
   const std::optional<Time> shown = step.to ? step.to : step.at;
-  const bool has_own_moment = action.at && action.at != shown && (shown || !share_moment);
+  const bool has_own_moment =
+      action.at && !step.picture && action.settings.empty() && action.at != shown && (shown || !share_moment);
   return (is_sequence ? fmt::format("{}. ", number + 1) : "") +
          (has_own_moment ? trf("{} (at {})", action.label, short_duration(*action.at)) : action.label);
 }
@@ -213,6 +217,7 @@ std::string outcome_words(const LessonGuide& guide) {
   const int step = guide.progress().step;
   const LessonGuide::Mark mark = guide.mark(step);
   if (mark == LessonGuide::Mark::open) return {};
+  if (guide.awaits_watching()) return tr("Now watch whether you are right.");
   if (mark == LessonGuide::Mark::working) return tr("Running it to find out \xe2\x80\xa6");
   const auto amount = guide.answer(step);
   if (!amount) return tr("This run has no answer");
@@ -221,7 +226,7 @@ std::string outcome_words(const LessonGuide& guide) {
   const std::string measured = measured_words(question.answer, *amount);
   if (question.choices.empty())
     return right ? trf("Yes. In this run it is {}.", measured) : trf("No. In this run it is {}.", measured);
-  if (right) return tr("Yes. That is what happens in this run.");
+  if (right) return question.is_marked() ? tr("Yes. That is right.") : tr("Yes. That is what happens in this run.");
   return trf("No. Your answer was {}.", quoted_choice(question, guide.step_progress().choice));
 }
 

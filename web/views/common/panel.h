@@ -21,6 +21,12 @@
 
 namespace netsplit {
 
+/// The node whose name in a text is under the pointer. The stage marks it one frame later.
+struct PointedName {
+  NodeId shown = kNobody;
+  NodeId next = kNobody;
+};
+
 /// What a panel is drawn from, and where it says what the reader asked for.
 struct PanelContext {
   Ui ui;
@@ -42,6 +48,7 @@ struct PanelContext {
   PaneChoice panes;
   bool phone = false;
   bool seeking = false;  ///< a seek is in progress, so the moment shown is not its target yet
+  PointedName* pointed = nullptr;
 
   const World& world() const { return timeline.world(); }
   const Palette& colours() const { return ui.theme.colours; }

@@ -8,11 +8,14 @@
 #include <utility>
 #include <vector>
 
+#include "core/base/ascii.h"
+#include "core/timeline/standing.h"
 #include "web/base/markdown.h"
 #include "web/base/text/scripts.h"
 #include "web/base/text/text_layer.h"
 #include "web/base/words.h"
 #include "web/views/common/glossary.h"
+#include "web/views/common/node_identity.h"
 
 namespace netsplit {
 namespace {
@@ -35,7 +38,21 @@ struct Piece {
   ImVec2 at{};  ///< from the upper left corner of the block
   float width = 0;
   std::size_t offset = 0;  ///< of its first character in the block's plain text
+  NodeId node = kNobody;   ///< that it names; its icon stands before it
 };
+
+constexpr float kNameIcon = 18;
+
+/// During a lesson, the node that this word names: in bold, or with a digit, as no ordinary word has.
+NodeId named_node(const PanelContext& context, const TextRun& run, std::string_view word) {
+  if (!context.lesson.active() || !run.link.empty() || run.code) return kNobody;
+  const std::string_view name = word.substr(0, word.find_first_of(".,;:!?)' "));
+  if (!(run.strong && word == run.text) && name.find_first_of("0123456789") == std::string_view::npos) return kNobody;
+  NodeId node = context.world().find(name);
+  if (node == kNobody && run.strong) node = context.world().find(lower_case(name));
+  const auto picture = context.lesson.picture();
+  return node != kNobody && (!picture || picture->shows(context.world().host(node).name)) ? node : kNobody;
+}
 
 ImFont* font_of(const PanelContext& context, const TextBlock& block, const TextRun& run) {
   const Fonts& fonts = context.fonts();
@@ -90,7 +107,9 @@ class LineBreaker {
     x_ += margin;
   }
   void place(const TextRun& run, ImFont* font, std::string_view word) {
-    const float width = text_width(font, word);
+    const NodeId node = named_node(context_, run, word);
+    const float icon = node == kNobody ? 0 : kNameIcon;
+    const float width = text_width(font, word) + icon;
     const bool after_ideograph = !pieces.empty() && pieces.back().run == &run;
     // Text that follows without a space, such as a full stop after a link, stays on the same line.
     const bool joined = !std::exchange(after_space_, false) && x_ > 0;
@@ -100,7 +119,8 @@ class LineBreaker {
       if (part.empty()) continue;
       const float part_width = text_width(font, part);
       if (x_ > 0 && x_ + part_width > width_ && (!joined || width > width_)) new_line();
-      pieces.push_back({part, &run, font, {x_, y_}, part_width, offset_});
+      if (part == word) x_ += icon;
+      pieces.push_back({part, &run, font, {x_, y_}, part_width, offset_, part == word ? node : kNobody});
       offset_ += part.size();
       x_ += part_width;
     }
@@ -121,12 +141,32 @@ void slant(ImDrawList& out, int first_vertex, float baseline) {
     out.VtxBuffer[i].pos.x += (baseline - out.VtxBuffer[i].pos.y) * kSlant;
 }
 
+/// Draws the icon before a node's name, and returns its colour.
+ImU32 draw_name_icon(const PanelContext& context, const Piece& piece, ImVec2 origin, float step) {
+  const World& world = context.world();
+  const auto picture = context.lesson.picture();
+  const ImU32 ink = identity_colour(context.ui.theme, world, picture.get(), piece.node);
+  const ImVec2 min{origin.x + piece.at.x - kNameIcon, origin.y + piece.at.y};
+  const ImVec2 max{min.x + kNameIcon + piece.width, min.y + step};
+  ImDrawList& out = *ImGui::GetWindowDrawList();
+  if (context.pointed && ImGui::IsMouseHoveringRect(min, max)) {
+    context.pointed->next = piece.node;
+    out.AddRectFilled(min, {max.x + 2, max.y}, faded(ink, 0.18f), 4);
+  }
+  const std::string standing = is_off(world.state(piece.node)) ? "" : standing_of(world.role(piece.node)).word;
+  draw_icon(out, context.fonts().icon16, {min.x + 8, min.y + step / 2}, ink,
+            identity_icon(world, picture.get(), piece.node, standing));
+  context.ui.log.add("lesson.name." + world.host(piece.node).name, min, max);
+  return ink;
+}
+
 void draw_piece(const PanelContext& context, const Piece& piece, ImVec2 origin, float step, ImU32 ink) {
   ImDrawList& out = *ImGui::GetWindowDrawList();
   const Palette& p = context.colours();
   const float size = piece.font->FontSize * piece.font->Scale;
   const ImVec2 at{origin.x + piece.at.x, origin.y + piece.at.y + std::floor((step - size) / 2)};
   if (piece.run->code) out.AddRectFilled({at.x - 3, at.y - 1}, {at.x + piece.width + 3, at.y + size + 2}, p.hovered, 3);
+  if (piece.node != kNobody) ink = draw_name_icon(context, piece, origin, step);
   const int first = out.VtxBuffer.Size;
   draw_text(out, piece.font, at, piece.run->link.empty() ? ink : p.accent, piece.text);
   if (piece.run->emphasis) slant(out, first, at.y + size * 0.8f);
@@ -163,7 +203,7 @@ void explain_terms(const PanelContext& context, const std::vector<Piece>& pieces
     const Piece* last = nullptr;
     for (const Piece& piece : pieces) {
       const bool inside = piece.offset < place.end && piece.offset + piece.text.size() > place.begin;
-      if (!inside || piece.run->code || !piece.run->link.empty()) continue;
+      if (!inside || piece.node != kNobody || piece.run->code || !piece.run->link.empty()) continue;
       if (!first) first = &piece;
       last = &piece;
     }
@@ -198,6 +238,7 @@ struct CellWidth {
 CellWidth width_of(const PanelContext& context, const TextBlock& cell) {
   CellWidth width;
   for (const TextRun& run : cell.runs) {
+    if (named_node(context, run, run.text) != kNobody) width.whole += kNameIcon;
     ImFont* font = font_of(context, cell, run);
     width.whole += text_width(font, run.text) + (run.code ? 2 * kCodeMargin : 0);
     for (std::string_view rest = run.text; !rest.empty();) {

@@ -4,8 +4,10 @@
 
 namespace netsplit {
 
-/// Whether no view may show the broken claim yet, because that would answer the lesson's first question.
+/// Whether no view may show the verdict yet, because it could answer a question of the lesson.
 inline bool withholds_verdict(const PanelContext& context) {
+  if (context.lesson.is_predicting() || (context.lesson.hides_future() && !context.timeline.at_live_edge()))
+    return true;
   const Record* witness = context.timeline.recorder().find(context.verdict.witness);
   return witness && context.scenario.expected.breaks(context.verdict.claim) &&
          withholds_verdict(context.lesson, witness->time);

@@ -45,7 +45,12 @@ bool is_press(bool released) {
 
 }  // namespace
 
-void HomeworkSheet::open(HomeworkList list, std::optional<Tab> tab) {
+void HomeworkSheet::open(HomeworkList list, std::optional<Tab> tab,
+                         std::function<std::string(const std::string&)> own_text) {
+  own_text_ = std::move(own_text);
+  linked_ = {};
+  std::erase_if(picked_,
+                [&](const std::string& name) { return name.starts_with(kOwnScenarios) && own_text_(name).empty(); });
   list_ = std::move(list);
   tab_ = tab.value_or(!list_.rows.empty() ? Tab::list : tab_ == Tab::list ? Tab::set : tab_);
   found_stale_ = to_top_ = true;
@@ -201,6 +206,26 @@ void HomeworkSheet::draw_hand_in(const PanelContext& context, std::size_t open_t
   if (press(ui, "homework.put_away", away)) context.ask(request::Homework{"put_away", {}});
 }
 
+void HomeworkSheet::pick_only(const std::string& scenario, std::string title) {
+  picked_ = {scenario};
+  title_ = std::move(title);
+  query_.clear();
+}
+
+const std::string& HomeworkSheet::current_link() {
+  const std::string title = homework::tidy_name(title_);
+  homework::Assignment assignment = homework::assignment_of(title.empty() ? tr("Homework") : title, picked_);
+  if (std::exchange(linked_, assignment) == assignment) return link_;
+  for (std::string& name : assignment.scenarios) {
+    if (!name.starts_with(kOwnScenarios)) continue;
+    const std::string text = own_text_(name);
+    name = homework::own_lesson_name(text);
+    if (!assignment.own.emplace(name, text).second) name.clear();  // Two copies of one lesson.
+  }
+  std::erase(assignment.scenarios, "");
+  return link_ = homework::link_to(assignment);
+}
+
 void HomeworkSheet::draw_link(const PanelContext& context, std::span<const GalleryEntry> lessons, bool copied) {
   const Ui& ui = context.ui;
   note(
@@ -209,11 +234,12 @@ void HomeworkSheet::draw_link(const PanelContext& context, std::span<const Galle
          "can be forged, but a goal counts only if its commands really reach it."));
   text_field(ui, "homework.title", title_,
              {.kind = FieldKind::form, .hint = tr("Title, such as Week 3"), .height = 32});
-  const std::string title = homework::tidy_name(title_);
-  const std::string link = homework::link_to(homework::assignment_of(title.empty() ? tr("Homework") : title, picked_));
+  const std::string& link = current_link();
   const bool is_copied = copied && copied_link_ == link;
-  ButtonLook copy{
-      .icon = ICON_COPY, .label = tr("Copy link"), .kind = ButtonKind::primary, .enabled = !picked_.empty()};
+  ButtonLook copy{.icon = ICON_COPY,
+                  .label = tr("Copy link"),
+                  .kind = ButtonKind::primary,
+                  .enabled = !picked_.empty() && !link.empty()};
   copy.width = button_width(ui, copy);
   if (is_copied) copy.icon = ICON_CHECK;
   if (is_copied) copy.label = tr("Copied");
@@ -227,6 +253,7 @@ void HomeworkSheet::draw_link(const PanelContext& context, std::span<const Galle
   for (const std::string& name : picked_) minutes += minutes_of(lessons, name);
   note(ui, "homework.picked",
        picked_.empty()                  ? tr("No lesson is picked yet.")
+       : link.empty()                   ? tr("Your own lessons exceed the 256 KiB that a link can hold. Pick fewer.")
        : picked_.size() == 1            ? trf("1 lesson, about {} minutes.", minutes)
        : picked_.size() == kMostLessons ? trf("{} lessons, which is the limit.", kMostLessons)
                                         : trf("{} lessons, about {} minutes.", picked_.size(), minutes));
@@ -242,7 +269,7 @@ void HomeworkSheet::find(std::span<const GalleryEntry> lessons) {
   found_.clear();
   const auto add = [&](std::string_view name) {
     const std::size_t index = index_of_lesson(lessons, whole_lesson_of(name));
-    if (index < lessons.size() && lessons[index].has_lesson() && lessons[index].topic != kOwnTopic &&
+    if (index < lessons.size() && lessons[index].has_lesson() &&
         std::find(found_.begin(), found_.end(), index) == found_.end())
       found_.push_back(index);
   };
@@ -252,6 +279,8 @@ void HomeworkSheet::find(std::span<const GalleryEntry> lessons) {
     return;
   }
   for (const std::string& name : picked_) add(name);
+  for (const GalleryEntry& entry : lessons)
+    if (entry.topic == kOwnTopic) add(entry.name);
   for (const std::string_view name : lessons_of(learning_paths().front())) add(name);
   for (const GalleryEntry& entry : lessons) add(entry.name);
 }

@@ -1,11 +1,13 @@
 #pragma once
 #include <cstdint>
+#include <functional>
 #include <optional>
 #include <span>
 #include <string>
 #include <vector>
 
 #include "core/homework/grader.h"
+#include "core/homework/homework.h"
 #include "web/base/words.h"
 #include "web/model/gallery/gallery_index.h"
 #include "web/views/common/panel.h"
@@ -37,7 +39,9 @@ class HomeworkSheet {
   static constexpr const char* kLink = later("Homework link");
 
   /// Without a tab it shows the student's list, or else what it showed last.
-  void open(HomeworkList list, std::optional<Tab> tab);
+  /// `own_text` returns one of the reader's own scenarios.
+  void open(HomeworkList list, std::optional<Tab> tab, std::function<std::string(const std::string&)> own_text);
+  void pick_only(const std::string& scenario, std::string title);
   /// `grader` is null without results. `copied`: the link has reached the clipboard. False once the sheet is closed.
   bool draw(const PanelContext& context, std::span<const GalleryEntry> lessons, const homework::Grader* grader,
             bool copied);
@@ -59,6 +63,7 @@ class HomeworkSheet {
   void draw_tabs(const PanelContext& context);
   void draw_list(const PanelContext& context);
   void draw_hand_in(const PanelContext& context, std::size_t open_tasks);
+  const std::string& current_link();
   void draw_link(const PanelContext& context, std::span<const GalleryEntry> lessons, bool copied);
   void draw_picker(const Ui& ui, std::span<const GalleryEntry> lessons);
   void find(std::span<const GalleryEntry> lessons);
@@ -72,6 +77,9 @@ class HomeworkSheet {
   HomeworkList list_;
   std::string title_;
   std::vector<std::string> picked_;  ///< first parts, in the homework's order
+  std::function<std::string(const std::string&)> own_text_;
+  homework::Assignment linked_;  ///< as it was picked, when `link_` was made
+  std::string link_;
   std::string copied_link_;
   std::string query_;
   std::vector<std::size_t> found_;  ///< indices of lessons

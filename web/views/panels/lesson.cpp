@@ -234,9 +234,9 @@ float LessonPanel::draw_page(const PanelContext& context, float room, bool anoth
   begin_scrolling(context, "step", room, another);
   // The scroll bar that appears with the outcome makes the text longer, so one frame's scrolling would fall short.
   constexpr int kFramesToScroll = 4;
-  const bool just_settled = std::exchange(was_open_, false);
+  const bool just_settled = std::exchange(was_open_, guide.awaits_watching());
   frames_to_scroll_ = another ? 0 : just_settled ? kFramesToScroll : std::max(0, frames_to_scroll_ - 1);
-  if (frames_to_scroll_ > 0) context.ask(request::Work{});
+  if (frames_to_scroll_ > 0 && !guide.awaits_watching()) context.ask(request::Work{});
   if (!guide.active()) {
     draw_offer(context);
     if (context.shrinking.story()) draw_shrinking(context);

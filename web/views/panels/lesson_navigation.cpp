@@ -92,6 +92,19 @@ struct ButtonRow {
   }
 };
 
+/// The main button between the answer and the explanation.
+void draw_watch(const PanelContext& context, ButtonRow& row) {
+  const LessonStep& step = context.lesson.step();
+  const Time end = *step.question->show;
+  const bool watching = context.playback.playing() && (step.to >= end || context.world().now() > step.to);
+  if (watching && row.place("lesson.to_end",
+                            {.icon = ICON_FAST_FORWARD, .label = tr("To the end"), .kind = ButtonKind::quiet}, true))
+    context.ask(request::Seek{end});
+  if (!watching &&
+      row.place("lesson.watch", {.icon = ICON_PLAY, .label = tr("Watch it happen"), .kind = ButtonKind::primary}, true))
+    learn(context, LessonAction::watch);
+}
+
 }  // namespace
 
 void draw_progress_row(const PanelContext& context) {
@@ -125,7 +138,9 @@ void draw_navigation(const PanelContext& context, const OtherPicture& other, boo
                         .tip = tr("Previous step"),
                         .kind = ButtonKind::quiet};
   if (can_go_back(guide) && row.place("lesson.back", back, false)) go_back(context);
-  if (can_go_on(guide) && row.place(guide.at_verdict() ? "lesson.on" : "lesson.next", forward_look(guide), true))
+  if (guide.awaits_watching())
+    draw_watch(context, row);
+  else if (can_go_on(guide) && row.place(guide.at_verdict() ? "lesson.on" : "lesson.next", forward_look(guide), true))
     go_on(context);
   const bool missed = has_missed_goal(context);
   const float for_other = other.id.empty() ? 0 : square;
@@ -147,7 +162,8 @@ void draw_navigation(const PanelContext& context, const OtherPicture& other, boo
               context.colours().muted, where);
   // These are the keys that a presenter's remote control sends.
   if (!context.panes.presenting || ImGui::IsPopupOpen("", ImGuiPopupFlags_AnyPopup)) return;
-  if (ImGui::IsKeyPressed(ImGuiKey_PageDown, false) && can_go_on(guide)) go_on(context);
+  if (ImGui::IsKeyPressed(ImGuiKey_PageDown, false) && can_go_on(guide))
+    guide.awaits_watching() ? learn(context, LessonAction::watch) : go_on(context);
   if (ImGui::IsKeyPressed(ImGuiKey_PageUp, false) && can_go_back(guide)) go_back(context);
 }
 

@@ -41,7 +41,7 @@ void draw_choices(const PanelContext& context, const LessonGuide& guide, const L
   const Palette& p = context.colours();
   const int step = guide.progress().step;
   const bool answered = guide.answered(step);
-  const bool known = answered && guide.answer(step).has_value();
+  const bool known = !guide.is_predicting() && guide.answer(step).has_value();
   ImGui::PushStyleVar(ImGuiStyleVar_ItemSpacing, ImVec2(8, 6));
   for (std::size_t i = 0; i < question.choices.size(); ++i) {
     const int choice = static_cast<int>(i);
@@ -49,12 +49,21 @@ void draw_choices(const PanelContext& context, const LessonGuide& guide, const L
     const bool right = known && guide.is_right(step, choice);
     const Tone tone = right ? Tone::good : mine && known ? Tone::bad : Tone::plain;
     const char* icon = right ? ICON_CIRCLE_CHECK : mine && known ? ICON_CIRCLE_X : mine ? ICON_CIRCLE_DOT : ICON_CIRCLE;
-    const ImU32 ink = right || (mine && known) ? context.ui.theme.tone(tone) : answered ? p.muted : p.accent;
+    const ImU32 ink = right || (mine && known) ? context.ui.theme.tone(tone) : answered && !mine ? p.muted : p.accent;
     const ImU32 fill = right || (mine && known) ? context.ui.theme.tone_soft(tone) : p.hovered;
     if (choice_button(context, fmt::format("lesson.choice{}", i), question.choices[i].text, icon, ink, fill, !answered))
       learn(context, LessonAction::choose, choice);
   }
   ImGui::PopStyleVar();
+}
+
+/// On a phone, the answer has pushed the step's figures out of sight, and they are what changes while the run plays.
+void draw_figures(const PanelContext& context) {
+  const std::string figures = context.phone ? figures_words(context.lesson) : "";
+  if (figures.empty()) return;
+  const ImVec2 min = ImGui::GetCursorScreenPos();
+  draw_prose(context, "lesson.figures", figures, context.colours().text);
+  context.ui.log.add("lesson.figures", min, {min.x + ImGui::GetContentRegionAvail().x, ImGui::GetItemRectMax().y});
 }
 
 /// Shows whether the answer was right, and why.
@@ -63,6 +72,10 @@ void draw_outcome(const PanelContext& context, const LessonGuide& guide, const L
   const LessonGuide::Mark mark = guide.mark(step);
   const auto amount = guide.answer(step);
   gap(2);
+  if (guide.awaits_watching()) {
+    label(context, ICON_EYE, context.colours().accent, outcome_words(guide));
+    return draw_figures(context);
+  }
   if (mark == LessonGuide::Mark::working)
     return label(context, ICON_HOURGLASS, context.colours().muted, outcome_words(guide));
   if (!amount) {
@@ -93,14 +106,9 @@ void draw_outcome(const PanelContext& context, const LessonGuide& guide, const L
   }
   if (!question.show) return;
   gap(2);
-  // On a phone, the answer has pushed the step's figures out of sight, and they are what changes while the run plays.
-  if (const std::string figures = context.phone ? figures_words(guide) : ""; !figures.empty()) {
-    const ImVec2 min = ImGui::GetCursorScreenPos();
-    draw_prose(context, "lesson.figures", figures, context.colours().text);
-    context.ui.log.add("lesson.figures", min, {min.x + ImGui::GetContentRegionAvail().x, ImGui::GetItemRectMax().y});
-  }
+  draw_figures(context);
   if (button(context.ui, "lesson.watch",
-             {.icon = ICON_PLAY, .label = tr("Watch it happen"), .tip = tr("Play on to the moment when it happens")}))
+             {.icon = ICON_ROTATE_CCW, .label = tr("Watch it again"), .kind = ButtonKind::quiet}))
     learn(context, LessonAction::watch);
 }
 
@@ -183,7 +191,9 @@ void draw_goal(const PanelContext& context) {
   label(context, ICON_CIRCLE_X, context.ui.theme.tone(Tone::waiting),
         guide.took_distractor() ? tr("No. That does not reach the goal.")
                                 : tr("The run has ended before you reached the goal."));
-  draw_prose(context, "lesson.hinted", goal.hint, context.colours().text);
+  const GoalAction* wrong = guide.distractor();
+  draw_prose(context, "lesson.hinted", wrong && !wrong->reply.empty() ? wrong->reply : goal.hint,
+             context.colours().text);
 }
 
 }  // namespace

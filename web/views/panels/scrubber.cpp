@@ -28,6 +28,7 @@ constexpr float kBurst = 6;  ///< Faults closer than this many pixels share one 
 struct Track {
   Rect rect;
   Duration span{};
+  Time horizon = kForever;  ///< Nothing after it is shown.
 
   float x(Time t) const {
     const double share = static_cast<double>(t.count()) / static_cast<double>(std::max<std::int64_t>(1, span.count()));
@@ -63,7 +64,7 @@ constexpr float kColumn = 3;
 
 std::vector<RunIndex::Bin> columns_of(const RunIndex& index, const Track& track) {
   std::vector<RunIndex::Bin> sums;
-  for (float x = track.rect.min.x; x + kColumn <= track.rect.max.x; x += kColumn)
+  for (float x = track.rect.min.x; x + kColumn <= track.rect.max.x && track.at(x) <= track.horizon; x += kColumn)
     sums.push_back(column(index, track.at(x), track.at(x + kColumn)));
   return sums;
 }
@@ -77,7 +78,8 @@ struct HealthBand {
 HealthBand band_of(const RunHealth& health, const HealthPeriod& period, const Track& track) {
   constexpr float kThinnest = 2;
   const float from = track.x(period.from);
-  return {from, std::max(track.x(period.ongoing ? std::max(period.to, health.at) : period.to), from + kThinnest)};
+  return {from, std::max(track.x(std::min(track.horizon, period.ongoing ? std::max(period.to, health.at) : period.to)),
+                         from + kThinnest)};
 }
 
 /// The bands of the alarms, or of the periods that are no alarm, from left to right. Those that overlap are joined.
@@ -85,7 +87,7 @@ std::vector<HealthBand> health_bands(const RunHealth* health, const Track& track
   std::vector<HealthBand> bands;
   if (!health) return bands;
   for (const HealthPeriod& period : health->periods) {
-    if (period.alarm != alarms) continue;
+    if (period.alarm != alarms || period.from >= track.horizon) continue;
     const HealthBand band = band_of(*health, period, track);
     if (!bands.empty() && band.from <= bands.back().to)
       bands.back().to = std::max(bands.back().to, band.to);
@@ -98,7 +100,7 @@ std::vector<HealthBand> health_bands(const RunHealth* health, const Track& track
 /// The worst period at this position; null if there is none.
 const HealthPeriod* period_at(const RunHealth* health, const Track& track, float x) {
   const HealthPeriod* found = nullptr;
-  if (!health) return found;
+  if (!health || track.horizon != kForever) return found;
   for (const HealthPeriod& period : health->periods) {
     const HealthBand band = band_of(*health, period, track);
     if (x < band.from || x > band.to) continue;
@@ -196,6 +198,7 @@ const RunIndex::Mark* draw_marks(const PanelContext& context, const Track& track
   float last = -100;
   const bool withheld = withholds_verdict(context);
   for (const RunIndex::Mark& mark : context.index.marks()) {
+    if (mark.at > track.horizon) continue;
     const float x = track.x(mark.at);
     if (mark.kind == RecordKind::violated ? withheld : x - last < kBurst) continue;
     last = x;
@@ -213,7 +216,8 @@ const ScriptedCommand* draw_plans(const PanelContext& context, const Track& trac
   float last = -100;
   for (const ScriptedCommand& planned : context.scenario.spec.script) {
     const float x = track.x(planned.at);
-    if (planned.at <= context.timeline.furthest() || std::abs(x - last) < kBurst) continue;
+    if (planned.at > track.horizon || planned.at <= context.timeline.furthest() || std::abs(x - last) < kBurst)
+      continue;
     last = x;
     out.AddQuad({x, y - 4.5f}, {x + 4.5f, y}, {x, y + 4.5f}, {x - 4.5f, y}, context.ui.theme.tone(Tone::waiting), 1.2f);
     if (std::abs(mouse.x - x) < 6 && std::abs(mouse.y - y) < 10) near = &planned;
@@ -280,6 +284,7 @@ void hover_tooltip(const PanelContext& context, const Track& track, const RunInd
                    const ScriptedCommand* plan) {
   if (!ImGui::IsItemHovered()) return;
   const Time at = track.at(ImGui::GetIO().MousePos.x);
+  if (at > track.horizon) return;
   ImGui::PushStyleVar(ImGuiStyleVar_WindowPadding, ImVec2(10, 7));
   if (ImGui::BeginTooltip()) {
     if (plan) {
@@ -355,9 +360,10 @@ void draw_scrubber(const PanelContext& context, Rect rect) {
       future_lanes(context.timeline, context.futures, context.phone ? 1 : kMostFutureLanes);
   const float bottom = rect.max.y;
   if (context.panes.futures > 0) rect.max.y -= lane * static_cast<float>(context.panes.futures);
-  Track track{{{rect.min.x + 8, rect.min.y + kMarks}, {rect.max.x - 8, rect.max.y - kTicks}},
-              scrubber_span(std::max(context.timeline.furthest(), now), last_planned(context.scenario),
-                            context.scenario.until)};
+  Track track{
+      {{rect.min.x + 8, rect.min.y + kMarks}, {rect.max.x - 8, rect.max.y - kTicks}},
+      scrubber_span(std::max(context.timeline.furthest(), now), last_planned(context.scenario), context.scenario.until),
+      context.lesson.hides_future() ? now : kForever};
   ImGui::SetCursorScreenPos(rect.min);
   ImGui::InvisibleButton("scrubber", {rect.width(), rect.height()});
   const bool active = ImGui::IsItemActive();

@@ -18,9 +18,16 @@ struct TimeWords {
   Tone tone = Tone::plain;
 };
 
+std::string clock_words(const PanelContext& context) {
+  const Time now = context.world().now();
+  if (!context.lesson.active()) return format_moment(now);
+  const int decimals = context.playback.speed() < 0.1 ? 3 : context.playback.speed() < 1 ? 2 : 1;
+  return fmt::format("{:.{}f} s", std::chrono::duration<double>(now).count(), decimals);
+}
+
 TimeWords time_words(const PanelContext& context) {
   const Timeline& timeline = context.timeline;
-  TimeWords words{format_moment(timeline.world().now()), tr("now"), Tone::active};
+  TimeWords words{clock_words(context), tr("now"), Tone::active};
   if (context.seeking) {
     words.place = tr("going there \xe2\x80\xa6");
     words.tone = Tone::waiting;
@@ -76,7 +83,7 @@ float draw_buttons(const PanelContext& context, ImVec2 at, bool minimal) {
     context.ask(request::ToLiveEdge{});
   }
   const auto& script = context.scenario.spec.script;
-  if (!minimal && !script.empty() &&
+  if (!minimal && !script.empty() && !context.lesson.hides_future() &&
       place("transport.fault", {.icon = ICON_ZAP,
                                 .tip = trf("Go to the first fault, at {} (J)", format_moment(script.front().at)),
                                 .kind = ButtonKind::quiet}))
@@ -147,7 +154,7 @@ void draw_stacked(const PanelContext& context, Rect rect) {
   constexpr float kEdge = 12;
   ImDrawList& out = *ImGui::GetWindowDrawList();
   const TimeWords words = time_words(context);
-  const std::string now = format_moment(context.world().now());
+  const std::string now = clock_words(context);
   const std::string speed = speed_words(context.playback);
   const float speed_width = text_width(context.fonts().mono12, speed);
   const float now_width = text_width(context.fonts().mono14, now);
@@ -180,7 +187,7 @@ void draw_small(const PanelContext& context, Rect rect) {
   const float end = context.panes.embed        ? rect.max.x - context.ui.pressable(32) - 12
                     : context.panes.presenting ? draw_end_of_presenting(context, rect)
                                                : rect.max.x - 4;
-  draw_text_cut(out, context.fonts().mono14, {x, y}, 110, context.colours().text, format_moment(context.world().now()));
+  draw_text_cut(out, context.fonts().mono14, {x, y}, 110, context.colours().text, clock_words(context));
   draw_text_cut(out, context.fonts().regular12, {x, y + 17}, small ? end - x : 110, context.colours().muted,
                 speed_words(context.playback));
   if (!small) draw_scrubber(context, {{x + 116, rect.min.y + 2}, {end - 4, rect.max.y - 2}});

@@ -8,6 +8,8 @@
 #include "imgui_internal.h"
 #include "web/base/words.h"
 #include "web/model/nodes/node_actions.h"
+#include "web/views/scene/lesson/annotations.h"
+#include "web/views/scene/lesson/picture_layout.h"
 #include "web/views/scene/paint/fitted_layout.h"
 #include "web/views/scene/paint/tips.h"
 #include "web/views/scene/stage_scene.h"
@@ -26,6 +28,11 @@ std::uint64_t fingerprint_of(const StageContext& context) {
   Hasher h;
   netsplit::hash_into(h, context.scenario.name);
   netsplit::hash_into(h, context.scenario.view.layout);
+  if (context.picture) {
+    h.add(static_cast<std::uint64_t>(context.picture->shape));
+    netsplit::hash_into(h, context.picture->hidden);
+    netsplit::hash_into(h, context.picture->groups);
+  }
   for (const HostSpec& host : context.timeline.world().hosts())
     for (const std::string* text : {&host.name, &host.region, &host.zone, &host.rack, &host.role_name})
       h.add(fnv1a(*text));
@@ -59,7 +66,7 @@ void Stage::Scene::refresh(const StageContext& context) {
     captions = Captions();
     shelves.reset();
     const Console* console = console_of(world.hosts());
-    tenants = console ? std::make_unique<Tenants>(*console) : nullptr;
+    tenants = console && !has_own_layout(context.picture.get()) ? std::make_unique<Tenants>(*console) : nullptr;
     logs = 1;
     traffic = Traffic();
     used = UsedLinks();
@@ -101,8 +108,20 @@ void Stage::Scene::refresh(const StageContext& context) {
 }
 
 void Stage::Scene::plan_layout(const StageContext& context) {
-  layout = plan = lay_out_to_fit(context.timeline.world(), context.scenario, planned_for, logs);
+  const World& world = context.timeline.world();
+  const LessonPicture* picture = context.picture.get();
+  const auto is_shown = [&](const HostSpec& host) {
+    return picture->shows(host.name) && world.state(world.find(host.name)) != HostState::absent;
+  };
+  if (picture && std::none_of(world.hosts().begin(), world.hosts().end(), is_shown)) picture = nullptr;
+  layout = plan = has_own_layout(picture) ? lay_out_picture(*picture, world, planned_for)
+                                          : lay_out_to_fit(world, context.scenario, planned_for, logs, picture);
   frame = Frame();
+}
+
+void Stage::Scene::make_frame(const StageContext& context) {
+  frame = compose(context, layout, camera, used, load, std::move(frame));
+  if (context.picture) leave_out_hidden(*context.picture, lesson, frame);
 }
 
 void Stage::Scene::follow_logs(const StageContext& context) {
@@ -177,7 +196,7 @@ void Stage::Scene::go_along(const StageContext& context) {
   const Point wish{std::clamp(at->x, room.min.x, room.max.x), std::clamp(at->y, room.min.y, room.max.y)};
   if (wish == *at) return;
   camera.pan(wish - *at);
-  frame = compose(context, layout, camera, used, load, std::move(frame));
+  make_frame(context);
 }
 
 void Stage::Scene::paint(const StageContext& context) {
@@ -185,8 +204,9 @@ void Stage::Scene::paint(const StageContext& context) {
   std::vector<Box> covered = buttons;
   if (shelves) shelves->add_boxes(covered);
   if (tenants) tenants->add_boxes(covered);
-  const Picture picture{context, layout,  camera, frame,   standings, traffic, load,
-                        follow,  hovered, pane,   covered, &meters,   &legend, &captions};
+  const Picture picture{context, layout,  camera,  frame,     standings,
+                        traffic, load,    follow,  hovered,   pane,
+                        covered, &meters, &legend, &captions, context.picture ? &lesson : nullptr};
   paint_areas(picture, list);
   fill_painter(picture, painter);
   tenants ? tenants->paint(picture, painter, list) : painter.queue(list);
@@ -197,6 +217,7 @@ void Stage::Scene::paint(const StageContext& context) {
   paint_cuts(picture, list);
   paint_area_names(picture, list);
   taken = paint_names(picture, painter, list);
+  if (context.picture) paint_annotations(picture, taken, list);
   paint_reasons(picture, taken, list);
   if (shelves) shelves->paint_key(picture, list);
   const bool telling = follow.on() && !context.bare;
@@ -231,7 +252,13 @@ void Stage::draw(const StageContext& context, ImVec2 min, ImVec2 max, std::vecto
     s.showcase = Showcase();
     s.log_card = LogCard();
   }
-  s.pane = s.log_card.follow(context, s.showcase.follow(context, pane_of(min, max)));
+  s.lesson.follow(context.picture, context.scenario, context.timeline, context.index.edition());
+  s.pane = s.cards.draw(context, s.lesson.shown().cards, pane_of(min, max));
+  if (context.picture && !context.picture->exhibits)
+    s.showcase = Showcase();
+  else
+    s.pane = s.showcase.follow(context, s.pane);
+  s.pane = s.log_card.follow(context, s.pane);
   s.showcase.draw(context);
   s.log_card.draw(context);
   max = px(s.pane.max);
@@ -248,7 +275,7 @@ void Stage::draw(const StageContext& context, ImVec2 min, ImVec2 max, std::vecto
   ImGui::PopItemFlag();
   const bool inside = ImGui::IsItemHovered();
   s.gestures.move_camera(s.camera, inside, ImGui::IsItemActive());
-  s.frame = compose(context, s.layout, s.camera, s.used, s.load, std::move(s.frame));
+  s.make_frame(context);
   s.go_along(context);
   s.point_at(context, inside);
   const Gestures::Action action = s.gestures.read(s.frame, inside, context.real_seconds);
@@ -258,6 +285,7 @@ void Stage::draw(const StageContext& context, ImVec2 min, ImVec2 max, std::vecto
   s.paint(context);
   s.showcase.add_boxes(s.taken);
   s.log_card.add_boxes(s.taken);
+  s.cards.add_boxes(s.taken);
   s.draw_buttons(context, commands);
   s.menus.draw(context, s.load, commands);
   if (const auto message = s.menus.take_followed()) {
@@ -297,6 +325,8 @@ void Stage::set_view(std::string_view view) {
   scene_->camera.set_text(view);
   scene_->looks_there = true;
 }
+
+const std::vector<std::string>& Stage::picture_in_words() const { return scene_->lesson.lines(); }
 
 std::span<const Box> Stage::taken() const { return scene_->taken; }
 

@@ -46,6 +46,8 @@ class Stage {
   std::string view() const;
   void set_view(std::string_view view);
 
+  /// What the picture of a lesson showed last, for the text view.
+  const std::vector<std::string>& picture_in_words() const;
   /// Where a node was drawn last, in pixels of the window's coordinates.
   ImVec2 node_position(NodeId node) const;
   /// What was drawn last that must not be covered: nodes, their names and the tools.

@@ -5,6 +5,7 @@
 
 #include "web/views/scene/gestures.h"
 #include "web/views/scene/layout/overlay.h"
+#include "web/views/scene/lesson/card_deck.h"
 #include "web/views/scene/menus.h"
 #include "web/views/scene/paint/log_card.h"
 #include "web/views/scene/paint/shelves.h"
@@ -43,6 +44,8 @@ struct Stage::Scene {
   std::unique_ptr<Tenants> tenants;  ///< null unless there is a cluster with a console
   Showcase showcase;
   LogCard log_card;
+  LivePicture lesson;
+  CardDeck cards;
   Traffic traffic;
   UsedLinks used;
   LinkLoad load;
@@ -60,6 +63,7 @@ struct Stage::Scene {
 
   // stage.cpp
   void refresh(const StageContext& context);
+  void make_frame(const StageContext& context);
   void plan_layout(const StageContext& context);
   void follow_logs(const StageContext& context);
   void point_at(const StageContext& context, bool inside);

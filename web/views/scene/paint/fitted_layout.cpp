@@ -41,15 +41,16 @@ bool names_its_logs(const Layout& layout, Point room) {
 
 }  // namespace
 
-Layout lay_out_to_fit(const World& world, const Scenario& scenario, Point stage, std::size_t logs) {
+Layout lay_out_to_fit(const World& world, const Scenario& scenario, Point stage, std::size_t logs,
+                      const LessonPicture* picture) {
   constexpr float kLeastReadableZoom = 0.28f;
   const Point room{std::max(64.0f, stage.x - kAroundPicture.x), std::max(64.0f, stage.y - kAroundPicture.y)};
   float aspect = stage.x / std::max(1.0f, stage.y);
-  Layout best = lay_out_system(world, scenario, aspect, logs);
+  Layout best = lay_out_system(world, scenario, aspect, logs, 1, picture);
   if (zoom_to_fit(best, room) >= kLargeEnoughZoom || best.seen() > kMostFittedNodes) return best;
   make_room_on_the_left(best, world, room);
   const auto made = [&](float shape, float shelf_height) {
-    Layout layout = lay_out_system(world, scenario, shape, logs, shelf_height);
+    Layout layout = lay_out_system(world, scenario, shape, logs, shelf_height, picture);
     make_room_on_the_left(layout, world, room);
     return layout;
   };

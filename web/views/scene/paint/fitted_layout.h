@@ -1,10 +1,12 @@
 #pragma once
+#include "core/scenario/lesson_picture.h"
 #include "web/views/scene/paint/frame.h"
 
 namespace netsplit {
 
 /// The layout for a stage of this size. Where the usual one would be drawn small, it takes the shape that is drawn largest, and
 /// makes room for the text that does not shrink with the picture.
-Layout lay_out_to_fit(const World& world, const Scenario& scenario, Point stage, std::size_t logs);
+Layout lay_out_to_fit(const World& world, const Scenario& scenario, Point stage, std::size_t logs,
+                      const LessonPicture* picture = nullptr);
 
 }  // namespace netsplit

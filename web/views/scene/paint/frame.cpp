@@ -113,6 +113,8 @@ void place_falls(Frame& frame, const StageContext& context, const Layout& layout
   recorder.for_each(from, end, [&](RecordId id, const Record& r) {
     if (r.kind != RecordKind::dropped) return true;
     if (index_of(r.node) >= frame.stations.size() || index_of(r.peer) >= frame.stations.size()) return true;
+    if (context.picture && !(frame.stations[index_of(r.node)].seen() && frame.stations[index_of(r.peer)].seen()))
+      return true;
     FallView fall{id, r.peer, r.label, r.reason, frame.ways.between(layout, r.node, r.peer), 0, 0};
     fall.age = share(world.now() - r.time, window);
     fall.background = is_background(recorder, r);
@@ -306,13 +308,14 @@ bool UsedLinks::abandoned(NodeId from, NodeId to, Time now) const {
   return others > 0 && sent_[index_of(from)] - last.number >= kTurnsMissed * others;
 }
 
-Layout lay_out_system(const World& world, const Scenario& scenario, float aspect, std::size_t logs,
-                      float shelf_height) {
+Layout lay_out_system(const World& world, const Scenario& scenario, float aspect, std::size_t logs, float shelf_height,
+                      const LessonPicture* picture) {
   std::vector<LayoutNode> nodes;
   bool has_logs = false;
   for (const HostSpec& host : world.hosts()) {
     const RoleEntry* role = find_role(host.role_name);
-    const bool absent = world.state(node_id(nodes.size())) == HostState::absent;
+    const bool absent =
+        world.state(node_id(nodes.size())) == HostState::absent || (picture && !picture->shows(host.name));
     has_logs = has_logs || (role && role->contract == kLogContract);
     nodes.push_back(
         {host.name, host.region, host.zone, host.role_name, role && role->contract.empty(), host.rack, absent});

@@ -1,6 +1,7 @@
 #pragma once
 #include <algorithm>
 #include "web/base/render/painter.h"
+#include "web/model/lesson/live_picture.h"
 #include "web/model/nodes/follow.h"
 #include "web/model/nodes/standings.h"
 #include "web/model/nodes/traffic.h"
@@ -37,6 +38,9 @@ struct Picture {
   LegendMemory* legend = nullptr;      ///< null in a picture without a legend
   const Captions* captions = nullptr;  ///< null in a picture without names
 
+  const LivePicture* lesson = nullptr;  ///< null unless `context` has a picture
+
+  bool dims(NodeId id) const { return lesson && context.picture->dims(world().host(id).name); }
   const World& world() const { return context.timeline.world(); }
   const Theme& theme() const { return context.ui.theme; }
   const Palette& colours() const { return context.ui.theme.colours; }
@@ -52,6 +56,8 @@ struct NodeLook {
   bool down = false;
   bool paused = false;
   bool slow = false;
+  float opacity = 1;
+  ImU32 identity = 0;  ///< of its name and icon in a lesson; otherwise 0
   bool broke_a_claim = false;
 };
 NodeLook look_of(const Picture& picture, NodeId node);

@@ -36,8 +36,14 @@ void paint_node(const Picture& p, ImDrawList& list, NodeId id) {
   const Palette& c = p.colours();
   const NodeLook look = look_of(p, id);
   if (p.selected(id)) list.AddCircle(px(centre), r + 6, c.accent, 0, 1.8f);
+  if (p.context.pointed == id) {
+    list.AddCircle(px(centre), r + 12, faded(look.identity, 0.8f), 0, 6);
+    p.context.ui.log.add("stage.pointed." + p.world().host(id).name, px(centre - Point{r, r}),
+                         px(centre + Point{r, r}));
+  }
   if (r < 7) return;
   ImU32 colour = look.tone == Tone::plain ? c.text : p.theme().tone(look.tone);
+  colour = faded(look.identity && !look.down ? look.identity : colour, look.opacity);
   if (look.slow) colour = faded(colour, 0.6f);
   if (look.down) colour = faded(colour, 0.85f);
   paint_icon(p, list, centre, std::clamp(r * 0.98f, 8.0f, 44.0f), colour, look.glyph);

@@ -76,6 +76,7 @@ void for_each_gauge(const Picture& p, Visit visit) {
 
 bool has_gauges(const Picture& p, NodeId id) {
   constexpr float kLeast = 6;
+  if (p.lesson && (!p.context.picture->gauges || p.dims(id))) return false;
   const Station& station = p.frame.stations[index_of(id)];
   return station.radius >= kLeast && p.pane.grown(station.radius * 3).contains(station.centre) &&
          !is_off(p.world().state(id));

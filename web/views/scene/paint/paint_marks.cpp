@@ -1,8 +1,7 @@
 #include <algorithm>
 
-#include "core/protocols/catalog.h"
 #include "icons.h"
-#include "web/base/widgets/glyphs.h"
+#include "web/views/common/node_identity.h"
 #include "web/views/scene/paint/paint.h"
 
 // What the GPU draws: links, packets and discs.
@@ -46,6 +45,7 @@ void add_links(const Picture& p, Painter& painter) {
       line.gap = link.parted ? std::min(0.5f, 36 / (distance(link.curve.a, link.curve.d) + 1)) : 0.2f;
       line.gap_at = link.broken_at;
     }
+    if (p.dims(link.from) || p.dims(link.to)) line.colour = faded(line.colour, 0.4f);
     const bool of_selected = p.selected(link.from) || p.selected(link.to);
     if (of_selected && !link.cut && !link.degraded)
       line.colour = faded(mixed(c.link, c.accent, 0.5f), std::max(crowd, link.busy ? 0.6f : 0.35f));
@@ -70,11 +70,20 @@ void add_flights(const Picture& p, Painter& painter) {
       // A halo sets retries apart, because no message kind has one.
       if (want == Want::again) mark.halo = faded(mark.colour, 0.55f);
     }
+    const bool has_content = p.lesson && !p.lesson->content_of(f.packet.id)->text.empty();
+    const Tone tone = p.lesson ? p.lesson->content_of(f.packet.id)->tone : Tone::plain;
+    const bool is_subject = (has_content || tone != Tone::plain) && !p.dims(f.packet.from) && !p.dims(f.packet.to);
     if (p.hovered.is_packet(f.packet.id) || p.context.selection.is_record(f.packet.id)) {
       mark.size *= 1.35f;
       mark.halo = faded(p.colours().accent, 0.8f);
     } else if (p.follow.on()) {
       mark.colour = faded(mark.colour, kDimmed);
+    } else if (is_subject) {
+      mark.colour = p.theme().tone(tone == Tone::plain ? Tone::active : tone);
+    } else if (p.lesson && !p.context.picture->messages.empty()) {
+      mark.colour = faded(p.colours().muted, 0.45f);
+      mark.size *= kBackgroundSize;
+      mark.halo = 0;
     } else if (f.background) {
       mark.colour = faded(mark.colour, kBackgroundInk);
       mark.size *= kBackgroundSize;
@@ -96,6 +105,16 @@ void add_falls(const Picture& p, Painter& painter) {
     if (p.follow.on() && (p.follow.hops().empty() || p.follow.hops().back().ended != f.record))
       mark.colour = faded(mark.colour, kDimmed);
     painter.packets.push_back(mark);
+  }
+}
+
+/// Replaces the word under a node's name, and its tone, with the lesson's.
+void reword(const LessonPicture& picture, const Standing& standing, NodeLook& look) {
+  for (const LessonPicture::Word& word : picture.words) {
+    if (word.of_role != look.word && (look.down || look.paused || word.of_role != standing.word)) continue;
+    look.word = word.shown;
+    look.tone = word.tone;
+    return;
   }
 }
 
@@ -133,6 +152,8 @@ NodeMark disc_of(const Picture& p, NodeId id) {
     mark.fill = mixed(mark.fill, c.background, 0.5f);
     mark.line = mixed(mark.line, c.background, 0.45f);
   }
+  mark.fill = mixed(mark.fill, c.background, 1 - look.opacity);
+  mark.line = mixed(mark.line, c.background, 1 - look.opacity);
   if (look.broke_a_claim) mark.halo = faded(p.theme().tone(Tone::bad), 0.35f);
   if (p.selected(id))
     mark.halo = faded(c.accent, 0.45f);
@@ -150,8 +171,9 @@ NodeLook look_of(const Picture& p, NodeId id) {
   NodeLook look;
   look.tone = standing.tone;
   look.word = standing.word;
-  const RoleEntry* role = find_role(world.host(id).role_name);
-  look.glyph = node_glyph(standing.word, role ? role->glyph : std::string_view{});
+  look.glyph = identity_icon(world, p.context.picture.get(), id, standing.word);
+  if (p.context.in_lesson) look.identity = identity_colour(p.theme(), world, p.context.picture.get(), id);
+  if (p.dims(id)) look.opacity = 0.4f;
   look.down = state == HostState::down;
   look.paused = state == HostState::paused;
   look.slow = world.slowness(id) > Ratio::one();
@@ -177,8 +199,10 @@ NodeLook look_of(const Picture& p, NodeId id) {
   } else if (look.word == "content") {
     look.word = "satisfied";
   }
-  look.broke_a_claim = !p.context.hides_violations && std::any_of(world.violations().begin(), world.violations().end(),
-                                                                  [&](const Violation& v) { return v.node == id; });
+  if (p.lesson) reword(*p.context.picture, standing, look);
+  look.broke_a_claim = !p.lesson && !p.context.hides_violations &&
+                       std::any_of(world.violations().begin(), world.violations().end(),
+                                   [&](const Violation& v) { return v.node == id; });
   return look;
 }
 

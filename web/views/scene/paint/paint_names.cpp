@@ -6,6 +6,7 @@
 #include "web/base/words.h"
 #include "web/views/scene/layout/labels.h"
 #include "web/views/scene/layout/overlay.h"
+#include "web/views/scene/lesson/annotations.h"
 #include "web/views/scene/paint/paint.h"
 
 // Paints names under their nodes, without overlaps.
@@ -40,14 +41,20 @@ std::string meter_words(const PoolMeter& m, bool has_room) {
 /// Where the layout has left no room for it, a meter is shown only while requests wait.
 void add_meter(const Picture& p, Name& name) {
   const PoolMeter* meter = p.meters ? p.meters->of(name.node) : nullptr;
-  if (!meter || p.world().state(name.node) == HostState::paused) return;
+  if (!meter || (p.lesson && !p.context.picture->gauges) || p.world().state(name.node) == HostState::paused) return;
   name.has_meter_room = p.layout.has_meter_room[index_of(name.node)] && p.frame.disc >= 9;
   if (name.has_meter_room || meter->waiting > 0) name.meter = meter;
 }
 
 /// Values take the place of a word that says only that all is well.
 void add_values(const Picture& p, Name& name, const NodeLook& look) {
-  if (!p.captions || p.captions->of(name.node).values.empty() || p.frame.disc < 7) return;
+  if (p.lesson && !p.lesson->of(name.node).captions.empty()) {
+    name.meter = nullptr;
+    return;
+  }
+  if (!p.captions || (p.lesson && !p.context.picture->gauges) || p.captions->of(name.node).values.empty() ||
+      p.frame.disc < 7)
+    return;
   name.caption = &p.captions->of(name.node);
   if (look.tone != Tone::waiting && look.tone != Tone::bad) name.word = {};
 }
@@ -70,7 +77,7 @@ bool repeats(std::string_view name, std::string_view word) {
 /// The size of what stands below the name. A meter's size does not depend on its reading, so that its label stays in place.
 Point size_of_details(const Picture& p, const Name& name) {
   ImFont* small = p.fonts().regular12;
-  const Point values = name.caption ? size_of_values(p, *name.caption) : Point{};
+  const Point values = name.caption ? size_of_values(p, *name.caption) : size_of_lesson_captions(p, name.node);
   if (!name.meter)
     return {std::max(values.x, text_width(small, name.word)), values.y + (name.word.empty() ? 0.0f : kSmallLine)};
   if (!name.has_meter_room) return {kMeterBar.x, kMeterBar.y + kSmallLine};
@@ -141,7 +148,7 @@ std::vector<Name> names_to_place(const Picture& p, std::vector<LabelWish>& wishe
     Name name{c.node, host.name, {}, 0, font};
     if (c.rank > 0) name.text = shown_name(p, host, roomy);
     const bool telling = c.rank < 3 && p.frame.disc >= 11 && !(most_are_well && look.tone == Tone::good);
-    if (((roomy && few) || telling || c.rank == 0) && !repeats(host.name, look.word)) {
+    if (((roomy && few) || telling || c.rank == 0) && !repeats(host.name, look.word) && !p.dims(c.node)) {
       name.word = look.word;
       name.word_colour = look.tone == Tone::plain ? p.colours().muted : p.theme().tone(look.tone);
     }
@@ -157,7 +164,7 @@ std::vector<Name> names_to_place(const Picture& p, std::vector<LabelWish>& wishe
     if (is_circled(p, c.node)) wish.radius += 14;
     wish.size = {std::max(width, details.x) + 4, line + details.y};
     if (details.y > 0) wish.short_size = {width + 4, line};
-    wish.rather_whole = name.caption != nullptr;
+    wish.rather_whole = name.caption != nullptr || p.lesson != nullptr;
     wish.above = p.layout.name_above[index_of(c.node)];
     wish.left = p.layout.name_left[index_of(c.node)];
     wish.must = c.rank < 2 || few;
@@ -250,12 +257,14 @@ void paint_name(const Picture& p, ImDrawList& list, const Name& name, const Labe
   const float middle = label.box.centre().x;
   const float width = text_width(name.font, name.text);
   const Point at{p.theme().snap(middle - width / 2), p.theme().snap(label.box.min.y)};
-  paint_text(p, list, name.font, at, p.colours().text, name.text);
+  const NodeLook look = look_of(p, name.node);
+  paint_text(p, list, name.font, at, faded(look.identity ? look.identity : p.colours().text, look.opacity), name.text);
   p.context.ui.log.add("stage.name." + p.world().host(name.node).name, px(label.box.min), px(label.box.max));
   if (label.shortened) return;
   const Point below{middle, label.box.max.y - size_of_details(p, name).y};
   if (name.meter) return paint_meter(p, list, name, below);
   if (name.caption) paint_values(p, list, name, below + Point{0, name.word.empty() ? 0.0f : kSmallLine});
+  paint_lesson_captions(p, list, name.node, below + Point{0, name.word.empty() ? 0.0f : kSmallLine});
   if (name.word.empty()) return;
   paint_small_line(p, list, below, name.word_colour, name.word);
   p.context.ui.log.add(fmt::format("stage.word.{}.{}", p.world().host(name.node).name, name.word), px(below),

@@ -1,7 +1,9 @@
 #pragma once
+#include <memory>
 #include <string>
 #include <string_view>
 
+#include "core/scenario/lesson_picture.h"
 #include "core/scenario/scenario.h"
 #include "core/timeline/timeline.h"
 #include "web/base/widgets/widgets.h"
@@ -29,6 +31,9 @@ struct StageContext {
   bool hides_violations = false;  ///< a lesson has still to ask about them
   bool shows_logs = false;        ///< the lesson's step is about the servers' logs
   bool paused = false;
+  bool in_lesson = false;
+  std::shared_ptr<const LessonPicture> picture = {};  ///< of the lesson's step; may be null
+  NodeId pointed = kNobody;                           ///< its name in the text is under the pointer
 };
 
 }  // namespace netsplit

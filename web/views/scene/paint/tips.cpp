@@ -170,6 +170,7 @@ std::vector<LegendEntry> merged_by_colour(std::span<const LegendEntry> entries) 
 }
 
 float legend_height(const StageContext& context, float width) {
+  if (context.picture && !context.picture->messages.empty()) return 0;  // The messages say what they are.
   return context.embed || width < 420 || context.index.kinds().empty() ? 0.0f : 26.0f;
 }
 

@@ -1,0 +1,62 @@
+#include "core/cli/lesson.h"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+
+#include "core/cli/output.h"
+#include "core/cli/program.h"
+#include "core/lesson/check.h"
+#include "core/lesson/expression.h"
+#include "core/lesson/inventory.h"
+#include "core/scenario/amount_text.h"
+
+namespace netsplit::cli {
+namespace {
+
+void say_inventory(const lesson::Inventory& inventory) {
+  for (const auto& node : inventory.nodes) {
+    say("{}\n", node.name);
+    for (const auto& [path, value] : node.fields) say("  {} = {}\n", path, value);
+    for (const auto& [path, value] : node.lists) say("  list {} = {}\n", path, value);
+  }
+  for (const auto& [key, sort] : inventory.records) {
+    // These have the labels of `sent` and `armed`.
+    if (key.first == RecordKind::delivered || key.first == RecordKind::fired) continue;
+    say("{} \"{}\": {} from {} on, at {}\n", name_of(key.first), key.second, sort.count, duration_text(sort.first),
+        one_line(fmt::format("{}", fmt::join(sort.nodes, " ")), 80));
+    for (const auto& [path, value] : sort.fields) say("  {} = {}\n", path, value);
+  }
+}
+
+}  // namespace
+
+int check_lesson(const LessonRequest& request) {
+  const auto source = open_source(request.what, request.load);
+  if (const auto* error = std::get_if<InputError>(&source)) return bad_input(request.what, *error);
+  const Scenario& scenario = std::get<Source>(source).scenario;
+  if (!scenario.lesson) return bad_input(request.what, {"/lesson", "found no lesson, expected one with \"steps\""});
+  const lesson::LessonReport report = lesson::check(scenario);
+  if (request.json) {
+    print(report.json());
+  } else {
+    for (std::size_t i = 0; i < report.answers.size(); ++i)
+      if (report.answers[i]) say("The answer of step {} is {}.\n", i + 1, lesson::reading_of(*report.answers[i]).text);
+    for (const auto& [step, finding] : report.findings)
+      say("{}{} [{}]\n", finding.level == ReportLevel::info ? "advice: " : "", finding.sentence(), finding.rule);
+    say("{}\n", report.passes() ? "The lesson passes." : "The lesson does not pass.");
+  }
+  return report.passes() ? kClaimsHold : kClaimViolated;
+}
+
+int list_lesson_fields(const LessonRequest& request) {
+  const auto source = open_source(request.what, request.load);
+  if (const auto* error = std::get_if<InputError>(&source)) return bad_input(request.what, *error);
+  const Scenario& scenario = std::get<Source>(source).scenario;
+  const lesson::Inventory inventory =
+      lesson::inventory_of(scenario, std::min(request.at.value_or(kForever), scenario.until));
+  request.json ? print(lesson::inventory_json(inventory)) : say_inventory(inventory);
+  return kClaimsHold;
+}
+
+}  // namespace netsplit::cli

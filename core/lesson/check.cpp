@@ -1,0 +1,152 @@
+#include "core/lesson/check.h"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <set>
+#include <string_view>
+#include <utility>
+
+#include "core/base/ascii.h"
+#include "core/base/sort_stably.h"
+#include "core/lesson/answer_key.h"
+#include "core/lesson/check_parts.h"
+#include "core/lesson/step_run.h"
+#include "core/text/json_text.h"
+#include "core/text/plain_text.h"
+
+namespace netsplit::lesson {
+namespace {
+
+/// "db" for "db12"; empty for a word that does not end in a number.
+std::string_view stem_of(std::string_view word) {
+  const std::size_t digits = word.find_last_not_of("0123456789") + 1;
+  return digits < word.size() ? word.substr(0, digits) : std::string_view();
+}
+
+/// A word counts as a name if it is a node's in bold, or is numbered like one.
+void check_names(const CheckedStep& checked, std::string_view text, std::set<std::string>& reported) {
+  constexpr std::string_view kInName = "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789_-";
+  const std::vector<HostSpec>& hosts = checked.run.spec.hosts;
+  const LessonPicture* picture = checked.step().picture.get();
+  for (std::size_t at = text.find_first_of(kInName), end = 0; at < text.size(); at = text.find_first_of(kInName, end)) {
+    end = std::min(text.size(), text.find_first_not_of(kInName, at));
+    const std::string word(text.substr(at, end - at));
+    const bool bold = text.substr(0, at).ends_with("**") && text.substr(end).starts_with("**");
+    const std::string_view stem = stem_of(word);
+    const auto host = std::find_if(hosts.begin(), hosts.end(),
+                                   [&](const HostSpec& h) { return lower_case(h.name) == lower_case(word); });
+    const bool numbered = !stem.empty() && ((bold && stem.size() > 1 && word == lower_case(word)) ||
+                                            std::any_of(hosts.begin(), hosts.end(),
+                                                        [&](const HostSpec& h) { return stem_of(h.name) == stem; }));
+    const bool missing = host == hosts.end() ? numbered : (bold || numbered) && picture && !picture->shows(host->name);
+    if (missing && reported.insert(word).second)
+      checked.report.add(checked.number, "name-not-on-stage",
+                         {"the text names {}, which is not on the stage", in_quotes(word)},
+                         host == hosts.end() ? "use the name of a node" : "show it, or leave it out of the text");
+  }
+}
+
+void check_texts(const CheckedStep& checked) {
+  constexpr std::ptrdiff_t kMostWords = 75;
+  const LessonStep& step = checked.step();
+  std::set<std::string> reported;
+  check_names(checked, step.text, reported);
+  if (step.question) check_names(checked, step.question->ask + ' ' + step.question->explain, reported);
+  if (step.goal) check_names(checked, step.goal->say, reported);
+  if (const auto words = std::count(step.text.begin(), step.text.end(), ' ') + 1; words > kMostWords)
+    checked.report.add(checked.number, "long-step", {"the text has {} words", words},
+                       "keep to one idea and about 60 words", ReportLevel::info);
+}
+
+/// The nodes and labels that the picture names outside its expressions.
+void want_names(const LessonPicture& picture, std::size_t step, Bindings& bindings) {
+  const auto want = [&](const std::string& name) {
+    if (!name.empty() && name != "*") bindings.wanted.try_emplace(name, step);
+  };
+  for (const auto& group : picture.groups) std::for_each(group.nodes.begin(), group.nodes.end(), want);
+  std::for_each(picture.hidden.begin(), picture.hidden.end(), want);
+  std::for_each(picture.dimmed.begin(), picture.dimmed.end(), want);
+  for (const auto& node : picture.nodes) want(node.node);
+  for (const auto& callout : picture.callouts) want(callout.node);
+  for (const auto& message : picture.messages) want(message.type);
+  for (const auto& card : picture.cards) {
+    for (const auto& row : card.rows) {
+      want(row.node);
+      if (row.since) want(row.since->label);
+    }
+    for (const auto& entry : card.entries) {
+      want(entry.node);
+      want(entry.label);
+    }
+  }
+}
+
+Rehearsal::Start check_step(const CheckedStep& checked, Rehearsal::Start start) {
+  const LessonStep& step = checked.step();
+  if (step.at) start = {*step.at, {}, start.speed};
+  if (step.speed > 0) start.speed = step.speed;
+  check_texts(checked);
+  if (step.picture) want_names(*step.picture, checked.number, checked.bindings);
+  Rehearsal rehearsal(checked.run, checked.number, start, checked.bindings);
+  rehearsal.play_to(step.to.value_or(start.at));
+  start = rehearsal.here();
+  if (step.question) {
+    check_question(checked, rehearsal);
+    rehearsal.play_to(step.question->show.value_or(start.at));
+  }
+  return step.goal ? check_goal(checked, start) : rehearsal.here();
+}
+
+}  // namespace
+
+void LessonReport::add(std::size_t step, std::string rule, advice::Message problem, advice::Message change,
+                       ReportLevel level) {
+  findings.push_back(
+      {step, {std::move(rule), fmt::format("step {}", step + 1), std::move(problem), std::move(change), {}, level}});
+}
+
+bool LessonReport::passes() const {
+  return std::all_of(findings.begin(), findings.end(),
+                     [](const LessonFinding& f) { return f.finding.level == ReportLevel::info; });
+}
+
+std::string LessonReport::json() const {
+  JsonText json;
+  json.object().put("passes", passes()).array("findings");
+  for (const auto& [step, finding] : findings) {
+    json.break_line().object().put("step", step + 1).put("rule", finding.rule).put("level", advice::level_name(finding.level));
+    json.put("problem", finding.problem.text()).put("change", finding.change.text()).end();
+  }
+  json.end().array("answers");
+  for (std::size_t i = 0; i < answers.size(); ++i)
+    if (answers[i]) json.object().put("step", i + 1).put("answer", reading_of(*answers[i]).text).end();
+  json.end().end();
+  return std::move(json).take() + '\n';
+}
+
+LessonReport check(const Scenario& scenario) {
+  AnswerKey key(scenario);
+  while (!key.advance(1'000'000)) {}
+  LessonReport report;
+  Bindings bindings;
+  Rehearsal::Start start{.speed = scenario.view.speed};
+  for (std::size_t i = 0; i < scenario.lesson->steps.size(); ++i) {
+    const LessonStep& step = scenario.lesson->steps[i];
+    report.answers.push_back(key.answer(i));
+    const auto run = run_with(scenario, step.settings);
+    if (const auto* error = std::get_if<InputError>(&run))
+      report.add(i, "bad-setting", {"{}: {}", error->path, error->message}, {});
+    else
+      start = check_step({scenario, std::get<Scenario>(run), i, report, bindings}, start);
+    if (step.question && step.question->is_marked()) report.answers.back().reset();
+  }
+  for (const auto& [name, step] : bindings.wanted)
+    if (!bindings.found.contains(name))
+      report.add(step, "name-not-on-stage", {"the picture names {}, which no run of the lesson has", in_quotes(name)},
+                 "netsplit lesson fields lists what there is");
+  sort_stably(report.findings, [](const LessonFinding& a, const LessonFinding& b) { return a.step < b.step; });
+  return report;
+}
+
+}  // namespace netsplit::lesson

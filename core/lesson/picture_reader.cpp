@@ -1,0 +1,159 @@
+#include "core/lesson/picture_reader.h"
+
+#include <algorithm>
+
+#include "core/text/plain_text.h"
+
+namespace netsplit::lesson {
+
+ShownText PictureReader::reworded(std::string_view value) const {
+  constexpr std::size_t kLongestValue = 80;
+  const auto find = [&](std::string_view text) {
+    return std::find_if(picture_->words.begin(), picture_->words.end(),
+                        [&](const auto& word) { return word.of_role == text; });
+  };
+  if (const auto whole = find(value); whole != picture_->words.end()) return {whole->shown, whole->tone};
+  ShownText shown;
+  while (!value.empty() && shown.text.size() <= kLongestValue) {
+    const std::string_view token = value.substr(0, std::max<std::size_t>(1, value.find_first_of(" ,;=:(){}[]\"")));
+    const auto word = find(token);
+    shown.text += word == picture_->words.end() ? token : word->shown;
+    if (word != picture_->words.end()) shown.tone = std::max(shown.tone, word->tone);
+    value.remove_prefix(token.size());
+  }
+  shown.text = one_line(shown.text, kLongestValue);
+  return shown;
+}
+
+bool PictureReader::applies(const LessonPicture::Text& text, const Scope& scope) {
+  return text.shown_if.empty() || is_true(values_.read(text.shown_if, scope));
+}
+
+ShownText PictureReader::filled(std::string_view text, const Scope& scope) {
+  ShownText shown;
+  for (const TextPart& part : parts_of(text)) {
+    if (!part.names_measure) {
+      shown.text += part.text;
+      continue;
+    }
+    const auto value = values_.read(part.text, scope);
+    const ShownText word = value ? reworded(value->text) : ShownText{"–"};
+    shown.text += word.text;
+    shown.tone = std::max(shown.tone, word.tone);
+  }
+  return shown;
+}
+
+ShownText PictureReader::filled(const LessonPicture::Text& text, const Scope& scope) {
+  ShownText shown = filled(text.text, scope);
+  if (text.tone != Tone::plain) shown.tone = text.tone;
+  if (is_true(values_.read(text.good_if, scope))) shown.tone = Tone::good;
+  if (is_true(values_.read(text.bad_if, scope))) shown.tone = Tone::bad;
+  return shown;
+}
+
+std::int64_t PictureReader::number(std::string_view expression, const Scope& scope) {
+  const auto value = values_.read(expression, scope);
+  return std::clamp<std::int64_t>(value ? value->number.value_or(0) : 0, -kLongest.count(), kLongest.count());
+}
+
+/// Of several timers with this label, the one that is due first.
+std::optional<PictureReader::Countdown> PictureReader::timer_of(NodeId node, const std::string& label) {
+  const World& world = timeline_->world();
+  std::optional<Countdown> first;
+  if (label.empty() || node == kNobody || is_off(world.state(node))) return first;
+  for (const ArmedTimer& armed : world.timers(node)) {
+    const Duration left = std::max(Duration{}, armed.due - world.now());
+    if (armed.timer.label->name != label || (first && first->left <= left)) continue;
+    const Record* begun = timeline_->recorder().find(armed.record);
+    first = {left, std::max(Duration{1}, begun ? armed.due - begun->time : left)};
+  }
+  values_.note(label, first.has_value());
+  return first;
+}
+
+bool PictureReader::matches(const LessonPicture::Entry& entry, const Record& record) {
+  if (record.kind != entry.record || (!entry.label.empty() && record.label->name != entry.label)) return false;
+  if (!entry.node.empty() && (record.node == kNobody || timeline_->world().host(record.node).name != entry.node))
+    return false;
+  return entry.line.shown_if.empty() || applies(entry.line, scope_of(*timeline_, record));
+}
+
+std::size_t PictureReader::bars_of(const LessonPicture::Card& card) const {
+  constexpr std::int64_t kMostBars = 120;
+  return static_cast<std::size_t>(
+      std::clamp<std::int64_t>((card.to.value_or(until_) - card.from) / card.bar_width, 1, kMostBars));
+}
+
+void PictureReader::count(const LessonPicture::Card& card, const Record& record, Totals& totals) {
+  constexpr std::int64_t kLargestAmount = 1'000'000'000;  // No run has enough records to overflow a sum of these.
+  for (const LessonPicture::Row& row : card.rows)
+    if (row.since && matches(*row.since, record)) since_[&row] = record.time;
+  if (record.time < card.from || record.time > card.to.value_or(kForever)) return;
+  for (std::size_t i = 0; i < card.entries.size(); ++i) {
+    const LessonPicture::Entry& entry = card.entries[i];
+    if (!matches(entry, record)) continue;
+    const std::int64_t amount = entry.amount.empty() ? 1
+                                                     : std::clamp(number(entry.amount, scope_of(*timeline_, record)),
+                                                                  -kLargestAmount, kLargestAmount);
+    totals.sum += amount;
+    if (const auto bar = (record.time - card.from) / card.bar_width; bar < std::ssize(totals.counts[i]))
+      totals.counts[i][static_cast<std::size_t>(bar)] += amount;
+    if (std::ssize(totals.lines) == card.lines) totals.lines.erase(totals.lines.begin());
+    totals.lines.emplace_back(&entry, record);
+    return;
+  }
+}
+
+void PictureReader::follow_records() {
+  const RecordId end = timeline_->world().records();
+  if (end < seen_ || totals_.size() != picture_->cards.size()) {
+    seen_ = 0;
+    since_.clear();
+    totals_.clear();
+    for (const LessonPicture::Card& card : picture_->cards)
+      totals_.emplace_back().counts.assign(card.entries.size(), std::vector<std::int64_t>(bars_of(card)));
+  }
+  timeline_->recorder().for_each(std::exchange(seen_, end), end, [&](RecordId, const Record& record) {
+    for (std::size_t i = 0; i < totals_.size(); ++i) count(picture_->cards[i], record, totals_[i]);
+    return true;
+  });
+}
+
+ShownPicture PictureReader::read(const Scenario& scenario, const Timeline& timeline) {
+  timeline_ = &timeline;
+  until_ = scenario.until;
+  values_.look_at(scenario, timeline);
+  follow_records();
+  ShownPicture shown;
+  for (std::size_t i = 0; i < totals_.size(); ++i) shown.cards.push_back(read_card(picture_->cards[i], totals_[i]));
+  for (const LessonPicture::Node& node : picture_->nodes) {
+    const Scope scope{timeline.world().find(node.node)};
+    if (scope.node == kNobody || !picture_->shows(node.node) || !applies(node.caption, scope)) continue;
+    if (ShownText caption = filled(node.caption, scope); !caption.text.empty())
+      shown.nodes[scope.node].captions.push_back(std::move(caption));
+    if (const auto timer = timer_of(scope.node, node.timer))
+      shown.nodes[scope.node].timer =
+          static_cast<double>(timer->left.count()) / static_cast<double>(timer->whole.count());
+  }
+  for (const LessonPicture::Callout& callout : picture_->callouts) {
+    const Scope scope{timeline.world().find(callout.node)};
+    if (scope.node != kNobody && picture_->shows(callout.node) && applies(callout.sentence, scope))
+      shown.nodes[scope.node].callout = filled(callout.sentence, scope);
+  }
+  return shown;
+}
+
+std::optional<ShownText> PictureReader::content_of(const Packet& packet) {
+  std::optional<Scope> scope;
+  for (const LessonPicture::Message& message : picture_->messages) {
+    if (message.type != "*" && message.type != packet.message->name()) continue;
+    if (message.hidden && message.content.shown_if.empty()) return std::nullopt;
+    if (!scope) scope = scope_of(timeline_->world(), packet);
+    if (applies(message.content, *scope))
+      return message.hidden ? std::nullopt : std::optional(filled(message.content, *scope));
+  }
+  return ShownText{};
+}
+
+}  // namespace netsplit::lesson

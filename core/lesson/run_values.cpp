@@ -1,0 +1,174 @@
+#include "core/lesson/run_values.h"
+
+#include <algorithm>
+
+#include "core/scenario/amount_text.h"
+
+namespace netsplit::lesson {
+namespace {
+
+/// The item that a path leads to, and the rest of the path if that goes on into a table or a log. Names may hold slashes.
+std::pair<const Described*, std::string_view> item_at(const Described& group, std::string_view path) {
+  if (const Described* whole = group.find(path); whole && whole->kind != Described::Kind::group) return {whole, {}};
+  for (const Described& child : group.children) {
+    if (child.kind == Described::Kind::field || !path.starts_with(child.name + '/')) continue;
+    const std::string_view rest = path.substr(child.name.size() + 1);
+    if (child.kind != Described::Kind::group) return {&child, rest};
+    if (const auto found = item_at(child, rest); found.first) return found;
+  }
+  return {};
+}
+
+std::size_t column_of(const Described& table, std::string_view name) {
+  return static_cast<std::size_t>(std::find(table.cells.begin(), table.cells.end(), name) - table.cells.begin());
+}
+
+/// `ROW/COLUMN` is a cell, and `COLUMN=TEXT` counts the rows that have that text.
+std::optional<Reading> table_value(const Described& table, std::string_view path) {
+  const std::size_t equals = path.find('=');
+  if (const std::size_t column = column_of(table, path.substr(0, equals));
+      equals != std::string_view::npos && column < table.cells.size()) {
+    const auto fits = [&](const Described& row) {
+      return column < row.cells.size() && row.cells[column] == path.substr(equals + 1);
+    };
+    return reading_of(std::to_string(std::count_if(table.children.begin(), table.children.end(), fits)));
+  }
+  const std::string_view key = path.substr(0, path.rfind('/'));
+  const std::size_t column = column_of(table, path.substr(path.rfind('/') + 1));
+  for (const Described& row : table.children)
+    if (column < row.cells.size() &&
+        (row.cells[0] == key || key == "first" || (key == "last" && &row == &table.children.back())))
+      return reading_of(row.cells[column]);
+  return std::nullopt;
+}
+
+std::optional<Reading> value_at(const Described& group, std::string_view path) {
+  const auto [item, rest] = item_at(group, path);
+  if (!item) return std::nullopt;
+  if (item->kind == Described::Kind::field) {
+    if (!item->number) return reading_of(item->text);
+    if (item->text == duration_text(Duration{*item->number}))
+      return reading_of(Amount{Amount::Unit::duration, *item->number, {}});
+    return Reading{item->text, item->number};
+  }
+  if (rest.empty()) return reading_of(std::to_string(item->children.size() + item->log.size()));
+  if (item->kind == Described::Kind::table) return table_value(*item, rest);
+  for (const Cell& cell : item->log)
+    if (rest == "first" || rest == std::to_string(cell.position) || (rest == "last" && &cell == &item->log.back()))
+      return reading_of(cell.text);
+  return std::nullopt;
+}
+
+}  // namespace
+
+void Scope::add(std::string name, std::string text) {
+  Described& field = fields.children.emplace_back();
+  field.kind = Described::Kind::field;
+  field.name = std::move(name);
+  field.text = std::move(text);
+}
+
+Scope scope_of(const World& world, const Packet& packet) {
+  const NodeNames names = names_in(world);
+  Scope scope{.fields = describe_value(*packet.message, names)};
+  scope.add("sender", names(packet.from));
+  scope.add("receiver", names(packet.to));
+  return scope;
+}
+
+Scope scope_of(const Timeline& timeline, const Record& record) {
+  const NodeNames names = names_in(timeline.world());
+  const Recorder& recorder = timeline.recorder();
+  Scope scope{.is_past = true};
+  scope.add("node", names(record.node));
+  if (record.peer != kNobody) scope.add("peer", names(record.peer));
+  scope.add("value", std::to_string(record.value));
+  scope.add("now", duration_text(record.time));
+  if (record.kind == RecordKind::dropped) scope.add("reason", std::string(name_of(record.reason)));
+  const bool ended = record.kind == RecordKind::completed;
+  const OpId first = recorder.first_operation();
+  if ((!ended && record.kind != RecordKind::invoked) || record.value < first ||
+      record.value - first >= recorder.operations().size())
+    return scope;
+  const Operation& operation = recorder.operations()[record.value - first];
+  scope.fields.children.emplace_back(describe_value(operation.operation, names)).name = "request";
+  if (!ended) return scope;
+  scope.fields.children.emplace_back(describe_value(operation.result, names)).name = "result";
+  scope.add("outcome", std::string(name_of(operation.outcome)));
+  scope.add("took", duration_text(operation.completed - operation.invoked));
+  return scope;
+}
+
+void RunValues::look_at(const Scenario& scenario, const Timeline& timeline) {
+  scenario_ = &scenario;
+  timeline_ = &timeline;
+  const std::pair state{timeline.world().records_hash(), timeline.world().steps()};
+  if (std::exchange(state_, state) != state) nodes_.clear();
+}
+
+const DescribedNode& RunValues::described(NodeId node) {
+  const auto [place, is_new] = nodes_.try_emplace(node);
+  DescribedNode& all = place->second;
+  if (is_new && node != kNobody) {
+    all = describe_node(timeline_->world(), node);
+    all.role.children.emplace_back(std::move(all.machine)).name = "machine";
+  }
+  return all;
+}
+
+void RunValues::note(std::string_view name, bool found) {
+  const auto known = looked_for_.find(name);
+  if (known == looked_for_.end())
+    looked_for_.emplace(name, found);
+  else if (found)
+    known->second = true;
+}
+
+std::optional<Reading> RunValues::find(std::string_view name, const Scope& scope) {
+  const World& world = timeline_->world();
+  if (auto own = value_at(scope.fields, name); own || scope.is_past) return own;
+  if (name == "now") return reading_of(Amount{Amount::Unit::duration, world.now().count(), {}});
+  const std::size_t colon = name.find(": ");
+  const NodeId named = colon == std::string_view::npos ? kNobody : world.find(name.substr(0, colon));
+  if (const NodeId node = named == kNobody ? scope.node : named; node != kNobody) {
+    const std::string_view path = named == kNobody ? name : name.substr(colon + 2);
+    if (path == "standing") return Reading{described(node).standing};
+    if (auto field = value_at(described(node).role, path)) return field;
+    if (path == "node") return Reading{world.host(node).name};
+  }
+  for (const NamedMeasure& measure : scenario_->measures) {
+    if (measure.name != name) continue;
+    Gauge& gauge = gauges_.try_emplace(measure.name, measure.measure).first->second;
+    gauge.follow_shown(*timeline_);
+    if (const auto amount = gauge.read(world, world.now())) return reading_of(*amount);
+  }
+  return std::nullopt;
+}
+
+std::optional<Reading> RunValues::read(std::string_view expression, const Scope& scope) {
+  return evaluate(expression, [&](std::string_view name) {
+    auto found = find(name, scope);
+    note(name, found.has_value());
+    return found;
+  });
+}
+
+std::vector<Cell> RunValues::list(std::string_view path, NodeId node) {
+  const auto [item, rest] = item_at(described(node).role, path);
+  const std::size_t column = item ? column_of(*item, rest) : 0;
+  note(path, item && (item->kind != Described::Kind::table || column < item->cells.size()));
+  if (!item) return {};
+  std::vector<Cell> cells = item->log;
+  const auto add = [&](std::string_view text) { cells.push_back({std::string(text), {}, 0, true, cells.size()}); };
+  for (const Described& row : item->children)
+    if (column < row.cells.size()) add(row.cells[column]);
+  std::string_view words = item->text == "none" ? std::string_view() : item->text;
+  while (!words.empty()) {
+    const std::string_view word = words.substr(0, words.find_first_of(" ,{}[]"));
+    if (!word.empty()) add(word);
+    words.remove_prefix(std::min(words.size(), word.size() + 1));
+  }
+  return cells;
+}
+
+}  // namespace netsplit::lesson

@@ -1,0 +1,92 @@
+// Plays out the actions of a lesson's goal.
+#include <algorithm>
+#include <cmath>
+#include <optional>
+#include <utility>
+#include <vector>
+
+#include "web/app/tutor.h"
+#include "web/base/words.h"
+#include "web/model/lesson/lesson_words.h"
+
+namespace netsplit {
+namespace {
+
+constexpr double kSecondsAfterDistractor = 5;  ///< This and the next are real seconds.
+constexpr double kSecondsAfterInstantGoal = 2;
+
+}  // namespace
+
+void Tutor::try_again() {
+  pending_.reset();
+  lesson_.forget_actions();
+  notifier_.dismiss();
+  if (has_action_settings_) use_settings(nullptr);
+  run_.rewind(commands_before_, goal_begins_);
+}
+
+/// An action without a moment of its own is not taken before the step has played to its end.
+void Tutor::begin_action(int number) {
+  const GoalAction* action = lesson_.action(number);
+  if (!action || lesson_.is_taken(number) || pending_ || replay_.active()) return;
+  const bool restarts = !action->settings.empty();
+  const std::optional<Time> own_moment = action->at;  // Another run has another copy of the action.
+  if (restarts && !use_settings(action)) return;
+  if (restarts) lesson_.forget_actions();
+  if (lesson_.took_distractor()) try_again();
+  Time at = own_moment.value_or(run_.world().now());
+  if (!own_moment && !lesson_.took_action()) at = run_.seeking() ? goal_begins_ : std::max(at, goal_begins_);
+  run_.stay();
+  run_.seek(at);
+  pending_ = PendingAction{number, at};
+}
+
+void Tutor::finish_action(int number) {
+  for (const Command& command : lesson_.action(number)->commands) run_.act(command);
+  notifier_.dismiss();  // The future that the action replaces is not the reader's concern.
+  play_after_action(number);
+}
+
+/// What the reader does on the stage counts as the goal's next action if it is of the same kind and about the same node.
+void Tutor::follow_commands() {
+  const std::vector<PlacedCommand>& commands = run_.timeline().commands();
+  if (std::exchange(commands_seen_, commands.size()) + 1 != commands.size() || run_.busy()) return;
+  const GoalAction* next = lesson_.next_action();
+  if (!next || next->commands.size() != 1 || !next->settings.empty() || lesson_.just_reached()) return;
+  const Command& given = commands.back().command;
+  const Command& needed = next->commands.front();
+  if (given.index() != needed.index() || node_of(given) != node_of(needed)) return;
+  // A request may differ in all that matters.
+  if (std::holds_alternative<command::Tell>(given) && !(given == needed)) return;
+  play_after_action(static_cast<int>(next - lesson_.action(0)));
+}
+
+void Tutor::play_after_action(int number) {
+  const LessonGoal& goal = *lesson_.step().goal;
+  commands_seen_ = run_.timeline().commands().size();
+  lesson_.take_action(number);
+  lesson_.run_changed();
+  if (goal.speed > 0) use_speed(goal.speed);
+  const Time now = run_.world().now();
+  const auto after = [&](double seconds) {
+    return now + Duration{std::llround(seconds * run_.playback().speed() * 1e9)};
+  };
+  const auto reached = [this] {
+    if (!lesson_.check_goal(run_.timeline())) return false;
+    announce_goal();
+    return true;
+  };
+  if (run_.world().taken_over()) return;  // Nothing happens by itself.
+  if (reached()) return run_.play_until(nullptr, after(kSecondsAfterInstantGoal));
+  if (const GoalAction* wrong = lesson_.distractor())
+    return run_.play_until(reached, wrong->to.value_or(goal.after > now ? goal.after : after(kSecondsAfterDistractor)));
+  const GoalAction* next = lesson_.next_action();
+  run_.play_until(reached, next && next->at >= now ? next->at : std::nullopt);
+}
+
+void Tutor::announce_goal() {
+  keep();
+  notifier_.say(tr("You did it. ") + plain_lesson_text(lesson_.step().goal->done));
+}
+
+}  // namespace netsplit

@@ -1,0 +1,15 @@
+#pragma once
+#include <string_view>
+
+#include "core/scenario/lesson_picture.h"
+#include "core/sim/world.h"
+#include "web/base/widgets/theme.h"
+
+namespace netsplit {
+
+/// The colour of a node's name and icon during a lesson, on the stage and in the text. `picture` may be null.
+ImU32 identity_colour(const Theme& theme, const World& world, const LessonPicture* picture, NodeId node);
+/// Its icon while it has this standing.
+const char* identity_icon(const World& world, const LessonPicture* picture, NodeId node, std::string_view standing);
+
+}  // namespace netsplit

@@ -1,0 +1,183 @@
+// What a lesson's picture adds among the nodes.
+#include "web/views/scene/lesson/annotations.h"
+
+#include <algorithm>
+#include <cmath>
+#include <limits>
+#include <span>
+#include <string>
+#include <string_view>
+
+#include "web/views/scene/layout/blocks.h"
+
+namespace netsplit {
+namespace {
+
+ImFont* pill_font(const Picture& p) {
+  return p.frame.disc >= 18 && p.pane.size().x >= 500 ? p.fonts().semibold14 : p.fonts().semibold12;
+}
+
+Point pill_size(const Picture& p, std::string_view text) {
+  const ImFont* font = pill_font(p);
+  return {std::ceil(text_width(font, text)) + 12, std::ceil(font->FontSize * font->Scale) + 4};
+}
+
+void paint_pill(const Picture& p, ImDrawList& list, Point min, const lesson::ShownText& text, float corner,
+                const std::string& id) {
+  min = {std::round(min.x), std::round(min.y)};
+  const Box box{min, min + pill_size(p, text.text)};
+  paint_toned_box(p.theme(), list, box, text.tone, corner);
+  draw_text(list, pill_font(p), px(min + Point{6, 2}), p.colours().text, text.text);
+  p.context.ui.log.add(id + text.text, px(box.min), px(box.max));
+}
+
+float covered_area(const Box& box, std::span<const Box> others) {
+  float area = 0;
+  for (const Box& other : others)
+    if (box.overlaps(other))
+      area += (std::min(box.max.x, other.max.x) - std::max(box.min.x, other.min.x)) *
+              (std::min(box.max.y, other.max.y) - std::max(box.min.y, other.min.y));
+  return area;
+}
+
+Box box_within(const Box& pane, Point centre, Point size) {
+  const Point min{std::round(std::max(pane.min.x + 4, std::min(centre.x - size.x / 2, pane.max.x - 4 - size.x))),
+                  std::round(std::max(pane.min.y + 4, std::min(centre.y - size.y / 2, pane.max.y - 4 - size.y)))};
+  return {min, min + size};
+}
+
+void paint_timer(const Picture& p, ImDrawList& list, NodeId node, float left) {
+  const Station& station = p.frame.stations[index_of(node)];
+  const float width = std::clamp(station.radius * 0.16f, 2.5f, 5.0f);
+  const float radius = station.radius + width + 1;
+  list.AddCircle(px(station.centre), radius, faded(p.colours().muted, 0.2f), 48, width);
+  list.PathArcTo(px(station.centre), radius, -kPi / 2, -kPi / 2 + 2 * kPi * left, 48);
+  list.PathStroke(p.theme().tone(Tone::waiting), 0, width);
+  p.context.ui.log.add("stage.timer." + p.world().host(node).name, px(station.centre),
+                       px(station.centre + Point{left * radius, 1}));
+}
+
+/// The nearest place around the node that covers least. Lines count a little, since messages travel on them.
+Box callout_place(const Picture& p, const Station& station, Point size, std::span<const Box> taken) {
+  constexpr int kDirections = 12;
+  constexpr float kCostOfLine = 120;
+  Box best;
+  float least = std::numeric_limits<float>::max();
+  for (const float gap : {18.0f, 48.0f, 90.0f})
+    for (int i = 0; i < kDirections; ++i) {
+      const Point way = on_circle({}, 1, -kPi / 2 + 2 * kPi * static_cast<float>(i) / kDirections);
+      const float reach = station.radius + gap;
+      const Box box =
+          box_within(p.pane, station.centre + Point{way.x * (reach + size.x / 2), way.y * (reach + size.y / 2)}, size);
+      float cost = 3 * covered_area(box.grown(4), taken) + 4 * gap + 10 * way.y;
+      for (const Station& other : p.frame.stations)
+        if (other.seen() && box.grown(12).contains(lerp(station.centre, other.centre, 0.5f))) cost += kCostOfLine;
+      if (cost < least) best = box;
+      least = std::min(least, cost);
+    }
+  return best;
+}
+
+Box paint_callout(const Picture& p, ImDrawList& list, NodeId node, std::span<const Box> taken) {
+  const lesson::ShownText& sentence = p.lesson->of(node).callout;
+  const Station& station = p.frame.stations[index_of(node)];
+  const bool small = p.pane.size().x < 500 || p.pane.size().y < 240;
+  ImFont* font = small ? p.fonts().regular12 : p.fonts().regular14;
+  const Point padding = small ? Point{5, 2} : Point{10, 7};
+  float width = 0;
+  for (const std::string_view line : wrapped_lines(font, small ? 170.0f : 220.0f, sentence.text))
+    width = std::max(width, text_width(font, line) + 2);
+  const Box box = callout_place(
+      p, station, Point{width, draw_wrapped(nullptr, font, {}, width, 0, sentence.text)} + padding * 2, taken);
+  const Tone tone = sentence.tone == Tone::plain ? Tone::active : sentence.tone;
+  const Point edge{std::clamp(station.centre.x, box.min.x, box.max.x),
+                   std::clamp(station.centre.y, box.min.y, box.max.y)};
+  list.AddLine(px(station.centre + unit(edge - station.centre) * (station.radius + 2)), px(edge), p.theme().tone(tone),
+               2);
+  paint_toned_box(p.theme(), list, box, tone, Theme::kCorner);
+  draw_wrapped(&list, font, px(box.min + padding), width, p.colours().text, sentence.text);
+  p.context.ui.log.add("stage.callout." + p.world().host(node).name, px(box.min), px(box.max));
+  return box;
+}
+
+/// The content travels beside its arrow, on the side where it covers less. Older messages get the room first.
+void paint_contents(const Picture& p, ImDrawList& list, std::vector<Box>& taken) {
+  constexpr std::size_t kMostPills = 10;
+  std::vector<Box> pills;
+  for (const FlightView& flight : p.frame.flights) {
+    lesson::ShownText content = *p.lesson->content_of(flight.packet.id);
+    if (content.text.empty() || p.dims(flight.packet.from) || p.dims(flight.packet.to) || pills.size() == kMostPills)
+      continue;
+    if (content.tone == Tone::plain) content.tone = Tone::active;
+    const Point size = pill_size(p, content.text);
+    const Point way = unit(flight.curve.d - flight.curve.a);
+    const Point aside{-way.y * (size.x / 2 + 8), way.x * (size.y / 2 + 8)};
+    const float clear = std::min(0.5f, (std::abs(way.x) * size.x + std::abs(way.y) * size.y) / 2 /
+                                           (distance(flight.curve.a, flight.curve.d) + 1));
+    const Point at = flight.curve.at(std::clamp(flight.progress, clear, 1 - clear));
+    const auto cost = [&](const Box& box) { return covered_area(box, taken) + 100 * covered_area(box, pills); };
+    const Box right = box_within(p.pane, at + aside, size);
+    const Box left = box_within(p.pane, at - aside, size);
+    const Box& box = cost(left) + 60 < cost(right) ? left : right;
+    if (covered_area(box, pills) > 0) continue;
+    pills.push_back(box);
+    paint_pill(p, list, box.min, content, size.y / 2, "stage.message.");
+  }
+  taken.insert(taken.end(), pills.begin(), pills.end());
+}
+
+}  // namespace
+
+void paint_toned_box(const Theme& theme, ImDrawList& list, const Box& box, Tone tone, float corner) {
+  const bool plain = tone == Tone::plain;
+  list.AddRectFilled(px(box.min), px(box.max), mixed(theme.colours.raised, theme.tone(tone), plain ? 0 : 0.22f),
+                     corner);
+  list.AddRect(px(box.min), px(box.max), plain ? theme.colours.faint : theme.tone(tone), corner, 0,
+               tone == Tone::bad ? 2.0f : 1.0f);
+}
+
+void leave_out_hidden(const LessonPicture& picture, const LivePicture& live, Frame& frame) {
+  const auto hidden = [&](NodeId a, NodeId b) {
+    return !frame.stations[index_of(a)].seen() || !frame.stations[index_of(b)].seen();
+  };
+  std::erase_if(frame.links, [&](const LinkView& link) { return hidden(link.from, link.to); });
+  std::erase_if(frame.flights, [&](const FlightView& f) {
+    return hidden(f.packet.from, f.packet.to) || !live.content_of(f.packet.id);
+  });
+  std::erase_if(frame.falls, [&](const FallView& fall) {
+    const auto is_it = [&](const LessonPicture::Message& m) {
+      return !m.hidden && (m.type == "*" || m.type == fall.label->name);
+    };
+    return !picture.messages.empty() && std::none_of(picture.messages.begin(), picture.messages.end(), is_it);
+  });
+}
+
+Point size_of_lesson_captions(const Picture& p, NodeId node) {
+  Point size;
+  if (!p.lesson || p.dims(node)) return size;
+  for (const lesson::ShownText& caption : p.lesson->of(node).captions) {
+    const Point pill = pill_size(p, caption.text);
+    size = {std::max(size.x, pill.x), size.y + pill.y + 3};
+  }
+  return size;
+}
+
+void paint_lesson_captions(const Picture& p, ImDrawList& list, NodeId node, Point top) {
+  if (!p.lesson || p.dims(node)) return;
+  for (const lesson::ShownText& caption : p.lesson->of(node).captions) {
+    const Point size = pill_size(p, caption.text);
+    paint_pill(p, list, top + Point{-size.x / 2, 3}, caption, 4, "stage.value." + p.world().host(node).name + '.');
+    top.y += size.y + 3;
+  }
+}
+
+void paint_annotations(const Picture& p, std::vector<Box>& taken, ImDrawList& list) {
+  for (const auto& [id, node] : p.lesson->shown().nodes) {
+    if (!p.frame.stations[index_of(id)].seen()) continue;
+    if (node.timer && !p.dims(id)) paint_timer(p, list, id, static_cast<float>(*node.timer));
+    if (!node.callout.text.empty()) taken.push_back(paint_callout(p, list, id, taken));
+  }
+  paint_contents(p, list, taken);
+}
+
+}  // namespace netsplit

@@ -1,0 +1,21 @@
+#pragma once
+#include <vector>
+
+#include "web/views/scene/paint/paint.h"
+
+namespace netsplit {
+
+/// Removes the messages that the picture hides, and all that leads to a hidden node.
+void leave_out_hidden(const LessonPicture& picture, const LivePicture& live, Frame& frame);
+
+/// What the lesson writes below a node's name. `top` is the middle of the upper edge.
+Point size_of_lesson_captions(const Picture& picture, NodeId node);
+void paint_lesson_captions(const Picture& picture, ImDrawList& list, NodeId node, Point top);
+
+/// Timers, callouts and the content of messages. They avoid `taken`, and add to it.
+void paint_annotations(const Picture& picture, std::vector<Box>& taken, ImDrawList& list);
+
+/// A box in the colours of a tone. Trouble has a thick outline, so that colour is not the only sign.
+void paint_toned_box(const Theme& theme, ImDrawList& list, const Box& box, Tone tone, float corner);
+
+}  // namespace netsplit

@@ -1,0 +1,77 @@
+#include "web/views/scene/lesson/card_deck.h"
+
+#include <algorithm>
+#include <cmath>
+#include <string>
+#include <utility>
+
+#include "web/base/words.h"
+
+namespace netsplit {
+
+/// Stacks the cards in columns of equal height, from the origin. Returns that height.
+float CardDeck::place(std::span<const lesson::ShownCard> cards, float width, std::size_t columns) {
+  constexpr float kWidestLessonCard = 680;
+  const float gap = style_.compact ? 4.0f : 10.0f;
+  columns = std::min(columns, cards.size());
+  const float pitch = std::floor(std::min(kWidestLessonCard, (width - gap) / static_cast<float>(columns)));
+  const float left = std::round((width + gap - pitch * static_cast<float>(columns)) / 2);
+  std::vector<float> bottoms(columns);
+  std::vector<std::size_t> last(columns);
+  boxes_.clear();
+  for (const lesson::ShownCard& card : cards) {
+    const auto column = static_cast<std::size_t>(std::min_element(bottoms.begin(), bottoms.end()) - bottoms.begin());
+    const Point min{left + pitch * static_cast<float>(column), bottoms[column]};
+    last[column] = boxes_.size();
+    boxes_.push_back({min, min + Point{pitch - gap, style_.height(card)}});
+    bottoms[column] = boxes_.back().max.y + gap;
+  }
+  const float height = *std::max_element(bottoms.begin(), bottoms.end());
+  for (const std::size_t i : last) boxes_[i].max.y = height - gap;
+  return height;
+}
+
+void CardDeck::draw_pager(const StageContext& context, std::size_t cards) {
+  const Box& box = boxes_.front();
+  const std::string where = trf("{} of {} →", first_ + 1, cards);
+  draw_text_right(*ImGui::GetWindowDrawList(), context.ui.theme.fonts.semibold12, {box.max.x - 6, box.min.y + 5},
+                  context.ui.theme.colours.accent, where);
+  ImGui::SetCursorScreenPos(px(box.min));
+  if (ImGui::InvisibleButton("stage.cards.next", px(box.size()))) first_ = (first_ + boxes_.size()) % cards;
+  focus_ring(context.ui, px(box.min), px(box.max), Theme::kCorner);
+  context.ui.log.add("stage.cards.next", px(box.min), px(box.max));
+}
+
+Box CardDeck::draw(const StageContext& context, std::span<const lesson::ShownCard> cards, const Box& stage) {
+  const Point size = stage.size();
+  const bool beside = size.x > 1.9f * size.y && size.x >= 600;
+  const float width = beside ? std::min(420.0f, std::round(size.x * 0.46f)) : size.x;
+  const float room = beside ? size.y - 8 : size.y * 0.48f;
+  const std::size_t columns = width >= 620 ? 2 : 1;
+  const bool was_compact = style_.compact;
+  boxes_.clear();
+  if (cards.empty() || size.x < 120) return stage;
+  if (std::exchange(picture_, context.picture) != context.picture) {
+    first_ = 0;
+    widths_.clear();
+  }
+  style_.compact = false;
+  style_.compact = size.x < 600 || place(cards, width, columns) > room;
+  if (style_.compact != was_compact) widths_.clear();
+  widths_.resize(cards.size());
+  if (place(cards, width, columns) <= room) first_ = 0;
+  auto page = cards.subspan(first_);
+  while (page.size() > 1 && place(page, width, columns) > room) page = page.first(page.size() - 1);
+  const float height = place(page, width, columns);
+  const float top =
+      beside ? stage.centre().y - height / 2 + 4 : std::max(stage.max.y - height, stage.min.y + size.y / 4);
+  const Point origin{std::round(stage.max.x - width), std::round(top)};
+  for (std::size_t i = 0; i < page.size(); ++i) {
+    boxes_[i] = {boxes_[i].min + origin, boxes_[i].max + origin};
+    paint_card(context, page[i], boxes_[i], style_, widths_[first_ + i]);
+  }
+  if (page.size() < cards.size()) draw_pager(context, cards.size());
+  return {stage.min, beside ? Point{origin.x, stage.max.y} : Point{stage.max.x, origin.y}};
+}
+
+}  // namespace netsplit
