@@ -2,10 +2,23 @@
 
 #include <algorithm>
 
+#include "core/protocols/exhibit.h"
 #include "core/scenario/amount_text.h"
+#include "core/scenario/settings.h"
 
 namespace netsplit::lesson {
 namespace {
+
+constexpr std::string_view kSetting = "setting: ";
+constexpr std::string_view kExhibit = "exhibit: ";
+
+/// The second cell of the row that begins with this key, in a family's own tables.
+std::optional<Reading> exhibited(const World& world, std::string_view key) {
+  for (const Exhibit& exhibit : exhibits_of({world, {}}))
+    for (const Exhibit::Row& row : exhibit.rows)
+      if (row.cells.size() > 1 && row.cells[0].text == key) return reading_of(row.cells[1].text);
+  return std::nullopt;
+}
 
 /// The item that a path leads to, and the rest of the path if that goes on into a table or a log. Names may hold slashes.
 std::pair<const Described*, std::string_view> item_at(const Described& group, std::string_view path) {
@@ -124,10 +137,20 @@ void RunValues::note(std::string_view name, bool found) {
     known->second = true;
 }
 
+std::optional<Reading> RunValues::setting(std::string_view path) {
+  const auto [place, is_new] = settings_.try_emplace(std::string(path));
+  if (!is_new) return place->second;
+  const auto value = setting_at(scenario_->text, path);
+  if (const auto* text = std::get_if<std::string>(&value)) place->second = reading_of(*text);
+  return place->second;
+}
+
 std::optional<Reading> RunValues::find(std::string_view name, const Scope& scope) {
   const World& world = timeline_->world();
   if (auto own = value_at(scope.fields, name); own || scope.is_past) return own;
   if (name == "now") return reading_of(Amount{Amount::Unit::duration, world.now().count(), {}});
+  if (name.starts_with(kSetting)) return setting(name.substr(kSetting.size()));
+  if (name.starts_with(kExhibit)) return exhibited(world, name.substr(kExhibit.size()));
   const std::size_t colon = name.find(": ");
   const NodeId named = colon == std::string_view::npos ? kNobody : world.find(name.substr(0, colon));
   if (const NodeId node = named == kNobody ? scope.node : named; node != kNobody) {

@@ -40,6 +40,7 @@ class RunValues {
   const std::map<std::string, bool, std::less<>>& looked_for() const { return looked_for_; }
 
  private:
+  std::optional<Reading> setting(std::string_view path);
   std::optional<Reading> find(std::string_view name, const Scope& scope);
 
   const Scenario* scenario_ = nullptr;
@@ -47,6 +48,7 @@ class RunValues {
   std::pair<std::uint64_t, std::uint64_t> state_;  ///< The hash of the records and the steps, for which `nodes_` holds.
   std::map<NodeId, DescribedNode> nodes_;
   std::map<std::string, Gauge> gauges_;
+  std::map<std::string, std::optional<Reading>> settings_;
   std::map<std::string, bool, std::less<>> looked_for_;
 };
 

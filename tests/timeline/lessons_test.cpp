@@ -117,12 +117,13 @@ std::vector<Scenario> lessons() {
   return found;
 }
 
+/// tests/lesson/check_test.cpp plays all of the course, whose steps and actions have runs of their own.
 /// Those whose runs are played: a slow build plays some, and tests/scenario/golden_test.cpp compares all runs in every build.
 std::vector<Scenario> played_lessons() {
   std::vector<Scenario> found;
   std::size_t i = 0;
   for (Scenario& scenario : lessons())
-    if (i++ % thorough(1, 12) == 0) found.push_back(std::move(scenario));
+    if (scenario.topic != "course" && i++ % thorough(1, 12) == 0) found.push_back(std::move(scenario));
   return found;
 }
 

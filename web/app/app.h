@@ -104,6 +104,11 @@ class App {
   /// Something done in the lesson by other means than the panel: "go.2", "choose.0", "type" with a text; see lesson_words.h.
   void learn(std::string_view action, std::string_view text);
 
+  /// What the editor of lessons needs of the open run: see web/toolchain/types/lesson.d.ts.
+  std::string authoring_json() const;
+  /// Gives the scenario this title and lesson (JSON; empty for none), and stores it as one of the reader's own. With
+  /// `scripts_faults`, what was done by hand becomes part of it. Returns why it was refused, or an empty text.
+  std::string write_lesson(std::string_view title, std::string_view lesson, bool scripts_faults);
   /// Lines of results that a worker of the sweep has made.
   void swept(unsigned worker, std::string_view lines, double real_seconds);
   /// The workers of the sweep cannot go on.
@@ -166,6 +171,9 @@ class App {
   void go_on_with_futures();
   void open_trial(std::uint64_t trial);
   void run_again(std::optional<std::uint64_t> seed);
+  // app_authoring.cpp
+  void edit_lesson();
+  const std::string& authored_text() const;
   // app_presenting.cpp
   void toggle_presenting();
   void fit_text_to_screen();
@@ -233,6 +241,7 @@ class App {
   std::vector<Command> stage_commands_;
   std::optional<int> own_text_size_;  ///< the reader's, while presenting sets another
   PointedName pointed_;
+  bool lesson_changed_run_ = false;  ///< by a slider or its settings, which are no part of the scenario
   bool told_of_right_to_left_ = false;
   double now_ = 0;
   std::uint64_t drawn_ = 0;     ///< frames

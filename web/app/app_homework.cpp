@@ -5,6 +5,8 @@
 
 #include "core/text/text_encoding.h"
 #include "web/app/app.h"
+#include "web/base/built_in.h"
+#include "web/base/own_scenarios.h"
 #include "web/base/words.h"
 
 namespace netsplit {
@@ -107,7 +109,11 @@ void App::do_homework(const request::Homework& asked) {
     platform_.set_address_hash({});
     show_homework(HomeworkSheet::Tab::set);
   } else if (asked.action == "set_open") {
-    homework_sheet_.pick_only(std::string(kOwnScenarios) + run_.scenario().name, run_.scenario().title);
+    const std::string& name = run_.scenario().name;
+    homework_sheet_.pick_only(find_embedded(name) ? name
+                                                  : std::string(kOwnScenarios) +
+                                                        keep_place(name.substr(name.rfind('/') + 1), authored_text()),
+                              run_.scenario().title);
     show_homework(HomeworkSheet::Tab::set);
   } else if (asked.action == "copy") {
     const auto read = homework::read_link(asked.text);

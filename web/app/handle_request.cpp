@@ -115,6 +115,7 @@ void App::handle(const Request& asked) {
             if (!platform_.leave(1))
               notifier_.tell({.tone = Tone::waiting, .title = tr("Only the web page has the text view")});
           },
+          [&](const WriteLesson&) { edit_lesson(); },
           [&](const DismissNotice&) { notifier_.dismiss(); },
           [&](const DismissFirstSteps&) { tutor_.end_first_steps(); },
       },
@@ -124,6 +125,7 @@ void App::handle(const Request& asked) {
 void App::rerun_lesson(Scenario scenario) {
   const Time looked_at = run_.world().now();
   begin_run(std::move(scenario), LoadOptions(run_.how()));
+  lesson_changed_run_ = run_.scenario().text != tutor_.own_text();
   run_.go_to(looked_at);
   tutor_.take_up();
 }

@@ -32,6 +32,11 @@ class Tutor {
 
   /// Called when another run opens. Its lesson waits where the reader left it.
   void open();
+  /// Called when the lesson was edited, and the run has stayed.
+  void reopen() {
+    open();
+    own_text_ = run_.scenario().text;
+  }
   const LessonGuide& lesson() const { return lesson_; }
   /// The scenario that must be opened before this request is handled: a slider changes a setting, and the next step
   /// restores it. Nothing when the open run will do.

@@ -73,7 +73,7 @@ Panes Workbench::panes() const {
   choice.tall_view = shows_map();
   choice.lesson_needs = choice.reading ? lesson_.least_height() : 0;
   choice.lesson_wants = choice.reading ? lesson_.wanted_height() : 0;
-  choice.lesson_height_with_logs = shows_logs_ ? lesson_.height_before_answer() : 0;
+  choice.lesson_height_with_logs = shows_logs_ || shows_cards_ ? lesson_.height_before_answer() : 0;
   return arrange_panes(size, choice);
 }
 
@@ -305,6 +305,7 @@ void Workbench::draw_stage(const PanelContext& context, Rect rect, const Frame& 
                              .in_lesson = context.lesson.active(),
                              .picture = context.lesson.picture(),
                              .pointed = context.pointed ? context.pointed->shown : kNobody};
+    shows_cards_ = stage.picture && !stage.picture->cards.empty();
     // Two futures, logs and a followed message need the single nodes.
     shows_parts_ = choice_.parts && !stage.picture && !both && !shows_logs_ && stage_.followed() == kNoRecord &&
                    parts_.follow(context);

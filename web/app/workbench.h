@@ -164,6 +164,7 @@ class Workbench {
   std::string_view step_view_;  ///< the view or the inspector that the step shows besides the stage; empty for none
   bool step_view_in_front_ = false;  ///< it replaces the stage where there is room for only one picture
   bool step_chose_tab_ = false;
+  bool shows_cards_ = false;
   bool shows_logs_ = false;
   Selection selection_seen_;
   float docked_notice_ = 0;  ///< height of the notice that has taken the bottom of the stage; 0 if none has

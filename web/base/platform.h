@@ -75,6 +75,8 @@ class Platform {
   virtual void set_full_screen(bool full) { static_cast<void>(full); }
   /// Opens the platform's own dialog for session scripts, with this script unless it is empty. False where it has none.
   virtual bool show_sessions(const std::string& script) { return static_cast<void>(script), false; }
+  /// Opens the editor of lessons. False where there is none.
+  virtual bool edit_lesson() { return false; }
 };
 
 }  // namespace netsplit

@@ -1,7 +1,8 @@
 // What the page imports when the editor is opened: it fetches the schema, keeps drafts, and talks with the program.
 import { openEditor } from "./editor.mjs";
+import { openLessonEditor } from "./lesson/panel.mjs";
 
-/** @type {OpenEditor | null} */
+/** @type {SideEditor | null} */
 let open = null;
 
 /**
@@ -28,12 +29,23 @@ export async function edit(page, host, { version }) {
     save: (/** @type {string} */ words) => page.download(file, "application/json", new TextEncoder().encode(words)),
     kept: () => page.kept(`draft/${name}`),
     keep: (/** @type {string} */ words) => page.keep(`draft/${name}`, words),
-    closed: () => {
-      open = page.editor = null;
-      host.hidden = true;
-      page.setBeside(false);
-      document.getElementById("canvas").focus({ preventScroll: true });
-    },
+    closed: () => hide(page, host),
   });
   page.editor = open;
+}
+
+/** @type {(page: NetsplitPage, host: HTMLElement, options: { version: string }) => void} */
+export function editLesson(page, host, { version }) {
+  open?.close();
+  host.hidden = false;
+  page.setBeside(true);
+  open = page.editor = openLessonEditor(host, version, () => hide(page, host));
+}
+
+/** @type {(page: NetsplitPage, host: HTMLElement) => void} */
+function hide(page, host) {
+  open = page.editor = null;
+  host.hidden = true;
+  page.setBeside(false);
+  document.getElementById("canvas").focus({ preventScroll: true });
 }

@@ -8,7 +8,7 @@ nav:
 - Start: index.md
 - Install: install.md
 - Learn: [learn/index.md, learn/break.md, learn/sessions.md]
-- Teach: [teach/embed.md, teach/homework.md, teach/lessons.md, teach/host.md]
+- Teach: [teach/embed.md, teach/homework.md, teach/lessons.md, teach/pictures.md, teach/host.md]
 - Model a system: [model/draw.md, model/scenario.md, model/why.md, model/sweep.md, model/explore.md]
 - Check your files:
   - check/drill.md

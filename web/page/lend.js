@@ -22,6 +22,13 @@
     }
   }
 
+  function openEditor(/** @type {"edit" | "editLesson"} */ which) {
+    if (window.parent !== window || location.protocol === "file:") return false;
+    import(`./editor.js?v=${version}`).then((editors) => editors[which](netsplitPage, document.getElementById("editor"), { version }))
+      .catch((error) => call("netsplit_refused", tr("The editor"), trf("could not be loaded ({}); check the connection", error.message)));
+    return true;
+  }
+
   /** @type {Lent} */
   const lent = {
     awsLists(service) {
@@ -59,12 +66,10 @@
     },
     // The scenario as text, to be changed. False where that isn't offered: in somebody's page, or opened as a file.
     edit(name, text) {
-      if (window.parent !== window || location.protocol === "file:") return false;
       netsplitPage.edited = { name, text };
-      import(`./editor.js?v=${version}`).then((editor) => editor.edit(netsplitPage, document.getElementById("editor"), { version }))
-        .catch((error) => call("netsplit_refused", tr("The editor"), trf("could not be loaded ({}); check the connection", error.message)));
-      return true;
+      return openEditor("edit");
     },
+    editLesson: () => openEditor("editLesson"),
     // Shows a session script and its answers; without one, the last that was shown.
     openSessions(script) {
       const loaded = netsplitPage.showSessions ? Promise.resolve() : netsplitPage.load("sessions.js");

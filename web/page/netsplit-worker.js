@@ -7,6 +7,8 @@
 // For a drill it is told { drill: { files } } once, and then { drill: { lines, task, report } }: the results that it lacks, the run to do
 // or -1 for none, and whether to send { report } first. It answers with { task, line, tasks, activity }, or with { failed }.
 //
+// The editor of lessons sends { lesson: text, fields }, and hears { report }.
+//
 // The npm package asks for one run instead: { run: [what, seed, until, mutation, settings] }, and hears { report } or { failed }.
 "use strict";
 
@@ -68,9 +70,14 @@ function drill(program, { files = [], lines, task = -1, report }) {
   postMessage({ ...state, task, line: task < 0 ? "" : program.UTF8ToString(program._netsplit_drill_run?.(task)) });
 }
 
-/** @type {(program: Program, task: { header: string, from: number } | { run: string[] } | { drill: DrillRequest }) => void} */
+/** @type {(program: Program, task: { header: string, from: number } | { run: string[] } | { drill: DrillRequest } | { lesson: string, fields: boolean }) => void} */
 function begin(program, task) {
   if ("drill" in task) return drill(program, task.drill);
+  if ("lesson" in task) {
+    const text = copyIn(program, task.lesson);
+    postMessage({ report: JSON.parse(program.UTF8ToString(program._netsplit_lesson_report?.(text, Number(task.fields)))) });
+    return program._free(text);
+  }
   if ("run" in task) {
     const answer = program.UTF8ToString(program._netsplit_run_to_end(...task.run.map((text) => copyIn(program, text))));
     return postMessage(answer.startsWith("{") ? { report: answer } : { failed: answer });

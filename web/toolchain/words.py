@@ -29,7 +29,8 @@ def value_of(literals: str) -> str:
 
 def texts() -> dict[str, str]:
     found: dict[str, str] = {}
-    patterns = ("core/**/*.cpp", "core/**/*.h", "core/**/*.def", "web/**/*.cpp", "web/**/*.h", "web/page/*.js")
+    patterns = ("core/**/*.cpp", "core/**/*.h", "core/**/*.def", "web/**/*.cpp", "web/**/*.h", "web/page/*.js",
+                "web/editor/lesson/*.mjs")
     for name in sorted(n for p in patterns for n in glob.glob(os.path.join(ROOT, p), recursive=True)):
         with open(name, encoding="utf-8") as source:
             for call in CALL.finditer(re.sub(r"^\s*//.*$", "", source.read(), flags=re.M)):

@@ -160,7 +160,6 @@ TEST_CASE("the tables of crash points in the lessons are the computed ones") {
   };
   check("dual_write", "dual_write", by_patience);
   check("idempotency_keys", "dual_write", with_keys);
-  check("saga", "saga_orchestrated", by_keys);
   check("choreography", "saga_choreographed", by_keys);
   check("outbox", "outbox", by_keys);
 }

@@ -47,6 +47,8 @@ std::string_view why_words(Recommendation::Why why) {
 
 std::string progress_words(const MapTile& tile) {
   if (!tile.path) return trf("{} in this browser", tile.cards);
+  if (tile.cards == 0) return trf("{} examples", tile.examples);
+  if (tile.cards == 1 && tile.done == 0) return tr("1 lesson");
   return tile.done == 0 ? trf("{} lessons", tile.cards) : trf("{} of {} done", tile.done, tile.cards);
 }
 
@@ -76,7 +78,8 @@ std::string gallery_json(std::span<const GalleryEntry> entries, const GalleryLis
     if (tile.is_path())
       join(buttons, button_json(tile.id, tile.title, progress_words(tile), &tile == list.path ? "true" : "false"));
     else if (whole_map)
-      join(sections, section_json(entries, tile.sections.front(), progress_words(tile)));
+      for (const GallerySection& section : tile.sections)
+        join(sections, section_json(entries, section, &section == tile.sections.data() ? progress_words(tile) : ""));
     if (tile.path != &tour_path() || !list.query.empty()) continue;
     const bool fresh = list.tour && list.tour->why == Recommendation::Why::start;
     tour = lead_json(entries[list.tour ? list.tour->entry : tile.sections.front().entries.front()],

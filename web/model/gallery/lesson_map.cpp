@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "core/scenario/listing.h"
 #include "web/base/own_scenarios.h"
 #include "web/base/words.h"
 #include "web/model/gallery/find_entry.h"
@@ -22,14 +23,26 @@ std::string chapter_id(std::string_view title) {
   return id;
 }
 
+std::vector<GallerySection> lessons_then_examples(const GallerySection& chapter,
+                                                  std::span<const GalleryEntry> entries) {
+  std::vector<GallerySection> sections{{chapter.title, {}}, {trf("More examples: {}", chapter.title), {}}};
+  for (const std::size_t i : chapter.entries) sections[is_in_course(entries[i].name) ? 0 : 1].entries.push_back(i);
+  std::erase_if(sections, [](const GallerySection& section) { return section.entries.empty(); });
+  return sections;
+}
+
 void add_tile(std::vector<MapTile>& tiles, MapTile tile, std::span<const GalleryEntry> entries) {
   for (const GallerySection& section : tile.sections)
     for (const std::size_t i : section.entries) {
+      if (tile.path == &map_path() && !is_in_course(entries[i].name)) {
+        ++tile.examples;
+        continue;
+      }
       ++tile.cards;
       tile.done += entries[i].finished() ? 1u : 0u;
       tile.minutes += entries[i].minutes;
     }
-  if (tile.cards > 0) tiles.push_back(std::move(tile));
+  if (tile.cards + tile.examples > 0) tiles.push_back(std::move(tile));
 }
 
 }  // namespace
@@ -42,7 +55,10 @@ std::vector<MapTile> map_of(std::span<const GalleryEntry> entries) {
   const std::vector<GallerySection> sections = sections_of(map_path(), entries);
   for (std::size_t i = 0; i < chapters.size(); ++i) {
     const std::size_t part = std::min(static_cast<std::size_t>(chapters[i].order / kOrdersInPart), kOtherPart - 1);
-    add_tile(tiles, {chapter_id(chapters[i].title), sections[i].title, part, &map_path(), {sections[i]}}, entries);
+    add_tile(tiles,
+             {chapter_id(chapters[i].title), sections[i].title, part, &map_path(),
+              lessons_then_examples(sections[i], entries)},
+             entries);
   }
   for (const LearningPath& path : learning_paths())
     if (&path != &map_path())

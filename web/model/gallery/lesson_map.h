@@ -17,6 +17,7 @@ struct MapTile {
   std::size_t cards = 0;
   std::size_t done = 0;
   std::int64_t minutes = 0;
+  std::size_t examples = 0;  ///< A chapter has them in its last section. They count in none of the above.
 
   bool is_path() const { return path && path != &map_path(); }
 };

@@ -64,7 +64,10 @@ std::vector<std::string_view> lessons_of(const LearningPath& path) {
 }
 
 std::string_view next_on(const LearningPath& path, std::string_view lesson) {
-  const std::vector<std::string_view> all = lessons_of(path);
+  std::vector<std::string_view> all = lessons_of(path);
+  // On the map, the course and the examples are two sequences.
+  if (&path == &map_path())
+    std::erase_if(all, [&](std::string_view other) { return is_in_course(other) != is_in_course(lesson); });
   const std::string_view first = first_part_of(lesson);
   const auto found = std::find(all.begin(), all.end(), first.empty() ? lesson : first);
   return found == all.end() || found + 1 == all.end() ? std::string_view() : *(found + 1);
@@ -107,7 +110,7 @@ std::optional<Recommendation> recommend_on(const LearningPath& path, std::span<c
   bool begun = false;
   for (const std::string_view name : lessons_of(path)) {
     const auto entry = find_entry(entries, name);
-    if (!entry) continue;
+    if (!entry || (&path == &map_path() && !is_in_course(name))) continue;
     if (entries[*entry].begun()) return Recommendation{Why::go_on, *entry};
     begun = begun || entries[*entry].finished();
     if (!first && entries[*entry].has_lesson() && !entries[*entry].finished()) first = entry;

@@ -22,6 +22,7 @@ constexpr int kBeginsTitle = 10'000;
 constexpr int kLeastWordsOfTitle = 4;  ///< Fewer words are a subject, for which another lesson may be the better one.
 constexpr int kPerWordOfPhrase = 100;
 constexpr int kPerRank = 150;
+constexpr int kInCourse = 140;  ///< Of two that have the phrase at one rank, the lesson comes before the example.
 constexpr std::size_t kShortestPrefix = 3;
 
 constexpr std::array<std::string_view, 35> kSmallWords{
@@ -142,7 +143,8 @@ Findings look_up(std::span<const GalleryEntry> entries, std::string_view asked) 
   }
   const bool is_long = std::count(query.begin(), query.end(), ' ') > kLeastWordsOfTitle;
   for (auto& [rank, i] : ranks)
-    rank += by_phrase[i] + (is_long && plain(entries[i].title).starts_with(query) ? kBeginsTitle : 0);
+    rank += by_phrase[i] + (by_phrase[i] > 0 && is_in_course(entries[i].name) ? kInCourse : 0) +
+            (is_long && plain(entries[i].title).starts_with(query) ? kBeginsTitle : 0);
   sort_stably(ranks, [](const auto& a, const auto& b) { return a.first > b.first; });
   for (const auto& [rank, i] : ranks)
     if (rank > 0) out.entries.push_back(i);

@@ -45,8 +45,6 @@ void OpenRun::open(Scenario scenario, const LoadOptions& how) {
   if (const double speed = opening_speed(this->scenario()); speed > 0) playback_.set_speed(speed);
 }
 
-/// Most systems begin with a wait, and Raft with an election. A reader who has just come sees something move instead:
-/// the run begins where a role had something to say for the first time, or where the first message is under way.
 void OpenRun::set_text(std::string name, std::string text) {
   // The undo stack and the other futures share this object, and must have the new text too.
   Scenario& shared = std::const_pointer_cast<OpenedScenario>(run_->of)->scenario;
@@ -55,6 +53,15 @@ void OpenRun::set_text(std::string name, std::string text) {
   ++changes_;
 }
 
+void OpenRun::set_lesson(const Scenario& edited) {
+  Scenario& shared = std::const_pointer_cast<OpenedScenario>(run_->of)->scenario;
+  shared.title = edited.title;
+  shared.lesson = edited.lesson;
+  set_text(edited.name, edited.text);
+}
+
+/// Most systems begin with a wait, and Raft with an election. A reader who has just come sees something move instead:
+/// the run begins where a role had something to say for the first time, or where the first message is under way.
 void OpenRun::begin_warm() {
   constexpr int kMostEvents = 4000;
   const Recorder& recorder = timeline().recorder();

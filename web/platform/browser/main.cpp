@@ -301,6 +301,18 @@ EMSCRIPTEN_KEEPALIVE int netsplit_write(const char* text) {
   handle_page_call([&] { runs = program->app->write(text); });
   return runs ? 1 : 0;
 }
+/// This and the next are valid until the next call.
+EMSCRIPTEN_KEEPALIVE const char* netsplit_authoring() {
+  static std::string answer;
+  handle_page_call([&] { answer = program->app->authoring_json(); });
+  return answer.c_str();
+}
+EMSCRIPTEN_KEEPALIVE const char* netsplit_write_lesson(const char* title, const char* lesson, int scripts_faults) {
+  static std::string answer;
+  answer = "the program failed";
+  handle_page_call([&] { answer = program->app->write_lesson(title, lesson, scripts_faults != 0); });
+  return answer.c_str();
+}
 EMSCRIPTEN_KEEPALIVE void netsplit_learn(const char* action, const char* text) {
   handle_page_call([&] { program->app->learn(action, text); });
 }

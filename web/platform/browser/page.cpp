@@ -81,6 +81,7 @@ EM_JS(char*, page_text, (int which), {
   return address;
 });
 EM_JS(void, page_copy, (const char* text), { netsplitPage.copyText(UTF8ToString(text)); });
+EM_JS(int, page_edit_lesson, (), { return netsplitPage.editLesson() ? 1 : 0; });
 EM_JS(void, page_open_sessions, (const char* script), { netsplitPage.openSessions(UTF8ToString(script)); });
 EM_JS(int, page_edit, (const char* name, const char* text), {
   return netsplitPage.edit(UTF8ToString(name), UTF8ToString(text)) ? 1 : 0;
@@ -251,6 +252,7 @@ std::string query_field(const std::string& name) {
 
 void BrowserPlatform::copy(const std::string& text) { page_copy(text.c_str()); }
 void BrowserPlatform::choose_file() { page_open_file(); }
+bool BrowserPlatform::edit_lesson() { return page_edit_lesson() != 0; }
 bool BrowserPlatform::show_sessions(const std::string& script) {
   page_open_sessions(script.c_str());
   return true;

@@ -49,6 +49,7 @@ class BrowserPlatform final : public Platform {
  public:
   void copy(const std::string& text) override;
   void choose_file() override;
+  bool edit_lesson() override;
   bool show_sessions(const std::string& script) override;
   bool edit(const std::string& name, const std::string& text) override;
   void follow_text(const std::string& name, const std::string& text) override;

@@ -162,7 +162,14 @@ interface SweepShare {
   from: number;
 }
 
-/** The open editor: web/editor/editor.mjs. */
+/** Either editor beside the picture. */
+interface SideEditor {
+  close(): void;
+  follow(name: string, text: string): void;
+  runs(text: string): void;
+}
+
+/** The editor of JSON: web/editor/editor.mjs. */
 interface OpenEditor {
   close(): boolean;
   text(): string;
@@ -205,6 +212,7 @@ interface SessionAnswers {
 interface Lent {
   copyText(text: string): Promise<void>;
   edit(name: string, text: string): boolean;
+  editLesson(): boolean;
   followText(name: string, text: string): void;
   openSessions(script: string): void;
   setBeside(on: boolean): void;
@@ -240,7 +248,7 @@ interface NetsplitPage extends Lent, Shown {
   wantsFrame(): boolean;
   run: string;
   edited: { name: string; text: string } | null;
-  editor: OpenEditor | null;
+  editor: SideEditor | null;
   reasonOf(error: unknown): string;
   beginAnew(reason: string): void;
   workers(): number;

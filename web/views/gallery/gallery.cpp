@@ -96,10 +96,10 @@ void Gallery::point_from_list(std::string_view id) {
   pointed_at_ = entry ? std::string_view(entries_[*entry].name) : id;
   if (!query_.empty() || (tile_ && tile_->is_path())) return;
   tile_ = nullptr;
-  for (const MapTile& tile : tiles_) {
-    const std::vector<std::size_t>& cards = tile.sections.front().entries;
-    if (entry && !tile.is_path() && std::find(cards.begin(), cards.end(), *entry) != cards.end()) tile_ = &tile;
-  }
+  for (const MapTile& tile : tiles_)
+    for (const GallerySection& section : tile.sections)
+      if (entry && !tile.is_path() && std::count(section.entries.begin(), section.entries.end(), *entry) > 0)
+        tile_ = &tile;
   scroll_to_.reset();
   find();
 }
@@ -180,7 +180,7 @@ void Gallery::draw_content(const PanelContext& context) {
   if (tile_) draw_tile_head(context);
   if (tile_ && tile_->is_path() && lead_) draw_lead(context, *lead_);
   for (const GallerySection& section : found_) {
-    if (!tile_ || found_.size() > 1) draw_heading(context, section.title);
+    if (!tile_ || (found_.size() > 1 && section.title != tile_->title)) draw_heading(context, section.title);
     draw_cards(context, section.entries, false);
   }
 }

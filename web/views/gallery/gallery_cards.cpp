@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <cmath>
 
+#include "core/scenario/listing.h"
 #include "icons.h"
 #include "web/base/own_scenarios.h"
 #include "web/base/words.h"
@@ -96,7 +97,10 @@ void Gallery::draw_card(const PanelContext& context, const GalleryEntry& entry, 
   const std::string id = "gallery." + entry.name;
   const bool chosen = pressed(ImGui::InvisibleButton(id.c_str(), size));
   here(&entry, {}, entry.name);
-  if (chosen && entry.error.empty()) context.ask(request::Open{place_to_continue(entry).scenario});
+  if (chosen && is_in_course(entry.name))
+    begin_lesson(context, entry);
+  else if (chosen && entry.error.empty())
+    context.ask(request::Open{place_to_continue(entry).scenario});
   if (!ImGui::IsItemVisible()) return;
   const bool hovered = ImGui::IsItemHovered();
   const Palette& p = context.colours();

@@ -81,8 +81,9 @@ void Gallery::draw_tile(const PanelContext& context, const MapTile& tile, ImVec2
   out.AddRectFilled({min.x, min.y + 6}, {min.x + 3, max.y - 6}, context.ui.theme.kind_hue(tile.part), 1.5f);
   if (hovered) out.AddRect(min, max, p.accent, Theme::kCorner);
   draw_text_cut(out, context.fonts().semibold14, {min.x + 10, min.y + 5}, size.x - 14, p.text, tile.title);
-  draw_text(out, context.fonts().regular12, {min.x + 10, min.y + 25}, tile.done == tile.cards ? good : p.muted, words);
-  if (tile.path)
+  draw_text(out, context.fonts().regular12, {min.x + 10, min.y + 25},
+            tile.done > 0 && tile.done == tile.cards ? good : p.muted, words);
+  if (tile.path && tile.cards > 0)
     card_look::draw_bar(context, {max.x - 50, min.y + 32}, 40,
                         static_cast<float>(tile.done) / static_cast<float>(tile.cards), good);
   focus_ring(context.ui, min, max, Theme::kCorner);
@@ -99,7 +100,7 @@ void Gallery::draw_tile_head(const PanelContext& context) {
   if (pressed(button(context.ui, "gallery.back", look))) chosen_ = nullptr;
   here(nullptr, tr("Back to the map"));
   std::string words = progress_words(*tile_);
-  if (tile_->path) words += trf(", {} minutes", tile_->minutes);
+  if (tile_->path && tile_->cards > 0) words += trf(", {} minutes", tile_->minutes);
   if (tile_->is_path() && !context.phone) words.append(". ").append(tr(tile_->path->summary));
   draw_text_cut(out, context.fonts().semibold17, {at.x + left, at.y}, room_ - left, p.text, tile_->title);
   draw_text_cut(out, context.fonts().regular12, {at.x + left, at.y + 23}, room_ - left, p.muted, words);

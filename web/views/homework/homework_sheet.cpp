@@ -207,7 +207,7 @@ void HomeworkSheet::draw_hand_in(const PanelContext& context, std::size_t open_t
 }
 
 void HomeworkSheet::pick_only(const std::string& scenario, std::string title) {
-  picked_ = {scenario};
+  picked_ = {std::string(whole_lesson_of(scenario))};
   title_ = std::move(title);
   query_.clear();
 }

@@ -109,13 +109,17 @@ const HealthPeriod* period_at(const RunHealth* health, const Track& track, float
   return found;
 }
 
+const RunHealth* shown_health(const PanelContext& context) {
+  return context.lesson.picture() ? nullptr : context.verdict.health;
+}
+
 /// An alarm is a red area with a thick base. A disruption that is no alarm is a thin amber line.
 void draw_health_bands(const PanelContext& context, const Track& track) {
   ImDrawList& out = *ImGui::GetWindowDrawList();
   for (const bool alarms : {false, true}) {
     const ImU32 ink = context.ui.theme.tone(alarms ? Tone::bad : Tone::waiting);
     int number = 0;
-    for (const HealthBand& band : health_bands(context.verdict.health, track, alarms)) {
+    for (const HealthBand& band : health_bands(shown_health(context), track, alarms)) {
       const ImVec2 min{band.from, track.rect.min.y};
       const ImVec2 max{band.to, track.rect.max.y};
       if (alarms) out.AddRectFilled(min, max, faded(ink, 0.3f));
@@ -154,7 +158,7 @@ void draw_bars(const PanelContext& context, const Track& track, Time now) {
   for (const RunIndex::Bin& sum : sums) most = std::max(most, sum.events);
   for (const RunIndex::Bin& sum : others) most = std::max(most, sum.events);
   const float room = track.rect.height();
-  const std::vector<HealthBand> alarms = health_bands(context.verdict.health, track, true);
+  const std::vector<HealthBand> alarms = health_bands(shown_health(context), track, true);
   auto alarm = alarms.begin();
   for (std::size_t i = 0; i < sums.size(); ++i) {
     const RunIndex::Bin& sum = sums[i];
@@ -298,7 +302,7 @@ void hover_tooltip(const PanelContext& context, const Track& track, const RunInd
               format_moment(record ? record->time
                             : plan ? plan->at
                                    : at));
-    if (const HealthPeriod* period = period_at(context.verdict.health, track, ImGui::GetIO().MousePos.x))
+    if (const HealthPeriod* period = period_at(shown_health(context), track, ImGui::GetIO().MousePos.x))
       paragraph(context.ui, context.fonts().regular14, context.ui.theme.tone(period->alarm ? Tone::bad : Tone::waiting),
                 health_words_of(*period));
     const RunIndex::Bin bin = column(context.index, at, at + context.index.bin_width());

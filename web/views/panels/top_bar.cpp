@@ -82,6 +82,7 @@ void draw_menu(const PanelContext& context) {
       context.ask(request::Show{Sheet::gallery});
     if (menu_row(context, "menu.homework", ICON_GRADUATION_CAP, tr("Homework")))
       context.ask(request::Show{Sheet::homework});
+    if (menu_row(context, "menu.lesson", ICON_PENCIL, tr("Write a lesson"))) context.ask(request::WriteLesson{});
     if (menu_row(context, "menu.open", ICON_FOLDER_OPEN, tr("Open a file \xe2\x80\xa6")))
       context.ask(request::OpenFile{});
     if (menu_row(context, "menu.source", ICON_BRACES, tr("View scenario JSON")))
@@ -237,6 +238,8 @@ void draw_run(const PanelContext& context, Rect room) {
 RunVerdict shown_verdict(const PanelContext& context) {
   if (withholds_verdict(context))
     return {.badge = tr("Predict first"), .sentence = tr("The verdict would give the next question away.")};
+  // A picture has one subject, and the health of the whole run would compete with it. The tooltip still has that.
+  if (context.lesson.picture()) return {.badge = tr("Verdict"), .sentence = context.verdict.sentence};
   return context.verdict;
 }
 

@@ -145,10 +145,10 @@ void leave_out_hidden(const LessonPicture& picture, const LivePicture& live, Fra
     return hidden(f.packet.from, f.packet.to) || !live.content_of(f.packet.id);
   });
   std::erase_if(frame.falls, [&](const FallView& fall) {
-    const auto is_it = [&](const LessonPicture::Message& m) {
-      return !m.hidden && (m.type == "*" || m.type == fall.label->name);
-    };
-    return !picture.messages.empty() && std::none_of(picture.messages.begin(), picture.messages.end(), is_it);
+    const auto is_it = [&](const LessonPicture::Message& m) { return m.type == "*" || m.type == fall.label->name; };
+    // A dropped message has no fields any more, so the first entry of its type decides.
+    const auto first = std::find_if(picture.messages.begin(), picture.messages.end(), is_it);
+    return first == picture.messages.end() ? !picture.messages.empty() : first->hidden;
   });
 }
 

@@ -34,7 +34,7 @@ float CardDeck::place(std::span<const lesson::ShownCard> cards, float width, std
 void CardDeck::draw_pager(const StageContext& context, std::size_t cards) {
   const Box& box = boxes_.front();
   const std::string where = trf("{} of {} →", first_ + 1, cards);
-  draw_text_right(*ImGui::GetWindowDrawList(), context.ui.theme.fonts.semibold12, {box.max.x - 6, box.min.y + 5},
+  draw_text_right(*ImGui::GetWindowDrawList(), context.ui.theme.fonts.regular12, {box.max.x - 6, box.min.y + 5},
                   context.ui.theme.colours.accent, where);
   ImGui::SetCursorScreenPos(px(box.min));
   if (ImGui::InvisibleButton("stage.cards.next", px(box.size()))) first_ = (first_ + boxes_.size()) % cards;

@@ -1,0 +1,88 @@
+#include <algorithm>
+#include <catch2/catch_test_macros.hpp>
+#include <string>
+#include <string_view>
+
+#include "core/lesson/check.h"
+#include "core/scenario/lesson.h"
+#include "core/scenario/listing.h"
+#include "core/text/json_edit.h"
+#include "scenarios_embedded.h"
+
+namespace netsplit::lesson {
+namespace {
+
+constexpr const char* kSoundLesson = R"({"version": 1, "until": "6s", "view": {"speed": 1},
+  "nodes": [{"name": "s1..s3", "role": "raft.server"}], "faults": [{"at": "2s", "do": "crash", "node": "s1"}],
+  "lesson": {"steps": [
+    {"text": "Soon **s1** crashes.", "at": "1s", "question": {"ask": "How many lead then?", "show": "4s",
+      "answer": {"standing": {"is": "leader", "at": "4s"}}, "choices": [{"text": "No leader", "is": 0}, {"text": "One leader", "is": 1}]}},
+    {"text": "Now you.", "at": "3s", "goal": {"say": "Have all running.", "after": "4s", "when": [{"standing": {"is": "down"}, "is": 0}],
+      "actions": [{"label": "Crash s2", "distractor": true, "reply": "Worse.", "commands": [{"do": "crash", "node": "s2"}]},
+                  {"label": "No fault", "set": ["/faults=[]"]}]}}]}})";
+
+/// The findings of that lesson after one edit of its steps.
+std::string found_with(const std::string& place, std::string_view value) {
+  std::string rules;
+  const auto loaded = load_scenario(with_json(kSoundLesson, "/lesson/steps/" + place, value), "edited");
+  if (const auto* error = std::get_if<InputError>(&loaded)) return error->message;
+  for (const LessonFinding& found : check(std::get<Scenario>(loaded)).findings) rules += found.finding.id();
+  return rules;
+}
+
+TEST_CASE("the check finds a question without one right choice") {
+  CHECK(found_with("0/title", R"("Sound")").empty());
+  CHECK(found_with("0/question/choices/1/is", "2") == "no-right-choice:step 1");
+  CHECK(found_with("0/question/choices/0/is", "1") == "several-right-choices:step 1");
+  CHECK(found_with("0/question/answer", R"({"field": {"name": "nonsense", "node": "s2"}})") ==
+        "no-right-choice:step 1");
+  CHECK(
+      found_with("0/question", R"({"ask": "Why?", "choices": [{"text": "A"}, {"text": "B", "right": true}]})").empty());
+  CHECK(found_with("0/question", R"({"ask": "Why?", "choices": [{"text": "A"}, {"text": "B"}]})")
+            .starts_with("found no right answer"));
+}
+
+TEST_CASE("the check finds an answer that is already shown") {
+  CHECK(found_with("0/to", R"("4s")") == "answer-shown:step 1");
+  CHECK(found_with("0/question/answer/standing/at", R"("1s")") == "answer-shown:step 1");
+  CHECK(found_with("0/text", R"("There will be *one leader*.")") == "answer-shown:step 1");
+  CHECK(found_with("0/text", R"("One leader, or no leader?")").empty());
+}
+
+TEST_CASE("the check finds a goal that cannot be reached or cannot be failed") {
+  CHECK(found_with("1/goal/when/0/is", "3") == "goal-unreachable:step 2");
+  CHECK(found_with("1/goal/when/0/is", "1") == "goal-cannot-fail:step 2");
+  CHECK(found_with("1/goal/actions/0/commands/0", R"({"do": "restart", "node": "s1"})") == "goal-cannot-fail:step 2");
+  CHECK(found_with("1/goal/actions", R"([{"label": "No fault", "set": ["/faults=[]"]}])") == "goal-cannot-fail:step 2");
+  CHECK(found_with("1/goal/actions", "[]").empty());
+  CHECK(found_with("1/set", R"(["/lesson/steps/1="])") == "bad-setting:step 2");
+}
+
+TEST_CASE("the check finds a name that is not on the stage") {
+  CHECK(found_with("0/text", R"("Soon s7 crashes.")") == "name-not-on-stage:step 1");
+  CHECK(found_with("0/text", R"("The **p99** of **S3** and of a **quorum**.")").empty());
+  CHECK(found_with("0/picture", R"({"hide": ["s1"]})") == "name-not-on-stage:step 1");
+  CHECK(found_with("0/picture", R"({"nodes": [{"node": "s2", "text": "{nonsense}"}]})") == "name-not-on-stage:step 1");
+}
+
+TEST_CASE("the sixty lessons of the course pass the check, and have pictures, a prediction and a goal") {
+  std::size_t lessons = 0;
+  for (const EmbeddedScenario& embedded : embedded_scenarios()) {
+    if (!is_in_course(embedded.name)) continue;
+    INFO(embedded.name);
+    const auto scenario = std::get<Scenario>(load_builtin(embedded.name));
+    for (const LessonFinding& found : check(scenario).findings) FAIL_CHECK(found.finding.sentence());
+    const auto some_step = [&](auto has) {
+      return std::any_of(scenario.lesson->steps.begin(), scenario.lesson->steps.end(), has);
+    };
+    CHECK(some_step([](const LessonStep& step) { return step.picture != nullptr; }));
+    CHECK(some_step([](const LessonStep& step) { return step.question && !step.question->is_marked(); }));
+    CHECK(some_step([](const LessonStep& step) { return step.goal && step.goal->actions.size() > 1; }));
+    ++lessons;
+  }
+  CHECK(lessons == 60);
+}
+
+}  // namespace
+
+}  // namespace netsplit::lesson

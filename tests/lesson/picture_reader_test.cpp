@@ -1,0 +1,66 @@
+#include <catch2/catch_test_macros.hpp>
+#include <optional>
+#include <string>
+#include <string_view>
+
+#include "core/lesson/picture_reader.h"
+#include "core/text/json_edit.h"
+
+namespace netsplit::lesson {
+namespace {
+
+std::string calculated(std::string_view expression) {
+  const auto value = evaluate(expression, [](std::string_view name) {
+    return name == "in use" ? std::optional(reading_of("7 of 10")) : std::nullopt;
+  });
+  return value ? value->text : "nothing";
+}
+
+/// The card's line at the last of these moments of the saga's run.
+std::string card_at(const std::string& card, std::initializer_list<Time> moments) {
+  const std::string text = std::get<Scenario>(load_builtin("course/saga")).text;
+  const auto scenario = std::get<Scenario>(load_scenario(
+      with_json(text, "/lesson", R"({"steps": [{"text": "", "picture": {"cards": [{"title": "T", )" + card + "}]}}]}"),
+      "card"));
+  Timeline timeline(scenario.spec);
+  PictureReader reader(scenario.lesson->steps[0].picture);
+  std::string line;
+  for (const Time at : moments) {
+    timeline.seek(at);
+    line = picture_lines(reader.read(scenario, timeline), timeline.world()).at(0);
+  }
+  return line;
+}
+
+TEST_CASE("a picture's expressions have the usual precedence, and no value where none exists") {
+  CHECK(calculated("20 - in use * 2 - 1") == "5");
+  CHECK(calculated("5s - 1234567us") == "3.77 s");
+  CHECK(calculated("missing ?? 2 + 1") == "3");
+  CHECK(calculated("missing > 0 || in use >= 7 && 'a + b' ~ 'b'") == "yes");
+  for (const char* expression : {"1 / 0", "9223372036854775807 + 1", "'a' * 2", " + ", "missing", "'"})
+    CHECK(calculated(expression) == "nothing");
+}
+
+TEST_CASE("cards show the run at the moment shown, also after a rewind") {
+  const std::string ledger =
+      R"("kind": "ledger", "entries": [{"label": "charged a card", "text": "{node}", "amount": "20"}], "note": {"text": "{total}"})";
+  CHECK(card_at(ledger, {ms(5000)}) == "T. 1.33 s: bank. 20");
+  CHECK(card_at(ledger, {ms(5000), ms(1000)}) == "T. 0");
+  CHECK(card_at(R"("kind": "countdown", "rows": [{"node": "anna", "timer": "patience"}])", {ms(2500)}) ==
+        "T. anna: 10 s.");
+  CHECK(
+      card_at(
+          R"("kind": "slots", "rows": [{"node": "shop", "list": "orders, the last/order", "size": "setting: shop/config/attempts"}])",
+          {ms(2000)}) == "T. shop: [anna/1] 1 / 2.");
+  CHECK(card_at(R"("kind": "tally", "rows": [{"count": "bank: charges", "size": "3", "needed": "2"}])", {ms(2000)}) ==
+        "T. 1 / 3.");
+  CHECK(card_at(R"("kind": "values", "rows": [{"node": "mail", "text": "{standing}"}])", {ms(2000)}) ==
+        "T. mail: down.");
+  CHECK(card_at(R"("kind": "log", "rows": [{"node": "bank", "list": "done, the last/what"}])", {ms(2000)}) ==
+        "T. bank: [charge].");
+  CHECK(card_at(R"("kind": "chart", "entries": [{"record": "dropped", "text": "lost"}])", {ms(5000)}) == "T. lost: 2.");
+}
+
+}  // namespace
+
+}  // namespace netsplit::lesson
