@@ -147,7 +147,8 @@ class ScenarioExpander {
           if (options.contains(option)) options[option] = names_of(options[option]);
       return line;
     }
-    if (line["do"] == "move_address") return line;  // names one node on each side
+    for (const char* verb : {"move_address", "fire", "finish_write"})
+      if (line["do"] == verb) return line;  // These name single nodes.
     for (const char* field : {"node", "from", "to"})
       if (line.contains(field)) line[field] = targets_of(line[field]);
     return line;

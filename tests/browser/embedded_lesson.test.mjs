@@ -51,6 +51,7 @@ for (const [width, height] of [[900, 560], [390, 700]]) {
     await click("lesson.next");
     await shows("Step 2 of 5");
     await answer("200");
+    await click("lesson.watch");
     await shows("Yes. In this run it is 203 ms.");
     await click("lesson.next");
     await shows("Step 3 of 5", "events");
@@ -60,6 +61,7 @@ for (const [width, height] of [[900, 560], [390, 700]]) {
     await shows("Step 4 of 5");
     await reach("lesson.choice1");
     await shows("Your choice: s3");
+    await click("lesson.watch");
     await click("lesson.next");
     await until(frame, (s) => !s.seeking && s.time_ns === 6e9, "the goal's moment");
     await press(page, (await probe(frame, "nodes")).s3, frame);

@@ -1,5 +1,5 @@
 // How large, how early and how quick the page is, each figure beside its target: tests/run figures, or
-//   node tests/browser/figures.mjs [size] [network] [first] [seek] [frame] [tour] [text] [services] [cluster] [dashboard] [turn] [cures] [spacetime] [idle] [memory]
+//   node tests/browser/figures.mjs [size] [network] [first] [seek] [frame] [course] [text] [services] [cluster] [dashboard] [turn] [cures] [spacetime] [idle] [memory]
 // after `cmake --build --preset web-browser`. A person reads this on a machine with nothing else to do; nothing here is a
 // test. Rendering is by software, which costs what a real graphics card would not.
 import { readFileSync, writeFileSync } from "node:fs";
@@ -450,10 +450,10 @@ const figures = {
   },
 
   // Painted by the processor, as in `services`. Each lesson's last step plays from its start, at the step's speed.
-  async tour() {
+  async course() {
     await withPage({ flags: ["--disable-gpu-compositing"], scale: 1, query: "scenario=tour/one_server" }, async (page) => {
       const clock = await scriptClock(page);
-      for (let name = "tour/one_server"; name.startsWith("tour/");) {
+      for (let name = "tour/one_server"; /^(tour|course)\//.test(name);) {
         const { steps, next } = JSON.parse(readFileSync(join(root, "scenarios", `${name}.json`), "utf8")).lesson;
         await page.evaluate((lesson) => netsplitPage.call("netsplit_named", lesson), name);
         let slowest = 0;

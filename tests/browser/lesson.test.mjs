@@ -41,9 +41,9 @@ test("a lesson is done with mouse and keys or only through the elements beside t
   await page.keyboard.type("2 0");
   assert.equal((await state(page)).playing, false, "keys that are typed must not drive the run");
   await page.keyboard.press("Enter");
+  await click(page, "lesson.watch");
   await says(page, "No. In this run it is 203 ms.");
   await screenshot(page, "lesson_wrong_number");
-  await reach(page, "lesson.watch");
   await until(page, (s) => !s.playing && !s.seeking && s.time_ns === 5.25e9, "what was to be watched");
   // On without the picture.
   await button("Next step");
@@ -57,6 +57,7 @@ test("a lesson is done with mouse and keys or only through the elements beside t
   assert.match(await page.locator("#status").textContent(), /Step 4 of 5/);
   await button("s1 takes its place again");
   await says(page, "Your choice: s1 takes its place again");
+  await button("Watch it happen");
   await says(page, "(correct in this run)");
   await page.waitForFunction(() => document.getElementById("status").textContent.startsWith("No. Your answer was"));
   await settle(page);

@@ -32,6 +32,7 @@ async function takeTour({ page, frame, use, label }) {
       await screenshot(page, `tour_${label}_${name.slice(5)}_${index + 1}`);
       if (step.question) {
         await pressTask("lesson.choice0");
+        await use(middle(await widget(frame, "lesson.watch")));
         await says(frame, "(Yes\\. That is what happens|No\\. Your answer was)");
       }
       for (const [number, action] of (step.goal?.actions ?? []).entries()) {

@@ -122,8 +122,9 @@ TEST_CASE("On a phone, the figures of a question stay in sight after the answer"
   student.open(GENERATE("tour/kafka", "tour/kubernetes", "tour/aws"), 2);
   student.learn("choose.1");
   student.rest(30);
+  CHECK(student.widget("lesson.figures").max.y <= student.widget("lesson.story").max.y);
   CHECK(student.widget("lesson.figures").min.y >= student.widget("lesson.story").min.y);
-  CHECK(student.widget("lesson.watch").max.y <= student.widget("lesson.story").max.y);
+  CHECK(student.widget("lesson.watch").max.y <= kPhone.y);
 }
 
 TEST_CASE("The end of a lesson says where in the tour the next one is", "[tour]") {
@@ -331,7 +332,7 @@ TEST_CASE("On a phone, the stage shows what a policy does", "[tour]") {
 
 TEST_CASE("A paused stage names only the messages that are on it", "[tour]") {
   Student student;
-  student.open("tour/clocks", 2);
+  REQUIRE(student.app->open_named("tour/clocks"));
   student.go_to(3520ms);
   student.pause();
   student.rest();
@@ -348,7 +349,7 @@ TEST_CASE("On a phone, the bars of a machine and the colours of its links have n
   CHECK(student.has_widget("stage.key.Watch event"));
   CHECK(student.has_widget("stage.key.Write"));
   CHECK(student.has_widget("scrubber.tick.20 s"));
-  student.open("tour/kubernetes", 3);
+  student.open("tour/kubernetes", 2);
   student.go_to(25s);
   CHECK(student.has_widget("stage.key.CPU above, memory below"));
 }
@@ -453,6 +454,7 @@ TEST_CASE("A screen reader hears nothing of an earlier lesson or step", "[tour]"
   Student student;
   student.open("tour/consensus", 2);
   student.learn("choose.1");
+  student.learn("watch");
   student.rest(20);
   REQUIRE(student.page.status.starts_with("Yes."));
   student.app->set_playing(true);
@@ -485,7 +487,7 @@ TEST_CASE("On a phone, an answer brings the button that plays it into sight", "[
   student.open(GENERATE("tour/partial_failure", "tour/databases", "tour/observability"), 2);
   student.learn("choose.1");
   student.rest(30);
-  CHECK(student.widget("lesson.watch").max.y <= student.widget("lesson.story").max.y);
+  CHECK(student.widget("lesson.watch").max.y <= kPhone.y);
 }
 
 TEST_CASE("Cards and the bars of the history cut no words", "[tour]") {

@@ -7,6 +7,7 @@
 #include "icons.h"
 #include "imgui_internal.h"
 #include "web/base/words.h"
+#include "web/views/scene/lesson/picture_layout.h"
 #include "web/views/scene/stage_scene.h"
 
 // The controls over the picture: the tools, the badge, a button for each cut, and the selected node's button.
@@ -234,7 +235,8 @@ void Stage::Scene::heal_buttons(const StageContext& context, std::vector<Command
 
 void Stage::Scene::draw_buttons(const StageContext& context, std::vector<Command>& commands) {
   draw_badge(context);
-  heal_buttons(context, commands);
+  // In a lesson's own layout, the button would pass for one of its actions. A link's menu still heals.
+  if (!has_own_layout(context.picture.get())) heal_buttons(context, commands);
   tool_buttons(context);
   if (follow.on() && !context.bare) {
     ImGui::SetCursorScreenPos(px(end_follow.min));

@@ -58,7 +58,7 @@ TEST_CASE("the lessons of a chapter stand together, and no two have the same pos
       INFO(scenario.name << " on " << position.path);
       CHECK(positions.emplace(position.path, position.order).second);
     }
-  CHECK(lessons_of(*find_path("beginning")).front() == "services/one_to_many");
+  CHECK(lessons_of(*find_path("beginning")).front() == "course/load_balancing");
 }
 
 TEST_CASE("the map and the tour leave out no lesson, and no path has a second part") {

@@ -28,6 +28,11 @@ struct Learner {
     int slices = 0;
     while (guide.measure(200)) REQUIRE(++slices < 100'000);
   }
+  void watch() {
+    Timeline timeline(scenario.spec);
+    timeline.seek(*guide.step().question->show);
+    guide.follow(timeline);
+  }
   Scenario scenario;
   LessonGuide guide;
 };
@@ -51,6 +56,7 @@ TEST_CASE("an answer is judged by what was measured, and stays as it was given")
   CHECK(guide.is_right(0, 1));
   guide.choose(1);
   CHECK(guide.step_progress().choice == 0);
+  learner.watch();
   CHECK(outcome_words(guide) ==
         "No. Your answer was \xe2\x80\x9c" + guide.step().question->choices[0].text + "\xe2\x80\x9d.");
   CHECK(guide.score() == std::pair{0, 3});
@@ -217,6 +223,7 @@ TEST_CASE("the elements of a lesson say all that the panel shows") {
   CHECK(has(lesson_json(guide), "few"));
   guide.choose(0);
   learner.measure_all();
+  learner.watch();
   json = lesson_json(guide);
   CHECK(has(json, "No. Your answer was"));
   CHECK(has(json, "But one does."));

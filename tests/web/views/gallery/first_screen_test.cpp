@@ -42,44 +42,44 @@ struct System {
 };
 
 constexpr System kSyllabus[] = {
-    {"A1 CDN", "cdn_and_caching", "cdn/old_price_in_sydney"},
-    {"A2 read replicas", "replication", "replication/saved_and_gone"},
-    {"A3 third-party APIs", "third_party_apis", "third_party/their_outage"},
-    {"A3 retry storm", "retries_and_latency", "services/retry_storm"},
-    {"A4 queues", "queues", "queues/duplicate_mail"},
-    {"B1", "the_eight_fallacies", "fallacies/reliable"},
-    {"B2", "the_eight_fallacies", "fallacies/latency"},
-    {"B3", "the_eight_fallacies", "fallacies/bandwidth"},
-    {"B4", "the_eight_fallacies", "fallacies/secure"},
-    {"B5", "the_eight_fallacies", "fallacies/topology"},
-    {"B6", "the_eight_fallacies", "fallacies/administrator"},
-    {"B7", "the_eight_fallacies", "fallacies/transport_cost"},
-    {"B8", "the_eight_fallacies", "fallacies/homogeneous"},
-    {"C1 partial failure", "partial_failure", "payment/dual_write"},
-    {"C2 time", "clocks", "time/profile_or_password"},
-    {"C3 leader election", "consensus", "raft/leader_crash"},
-    {"C3 commit", "transactions", "transactions/two_phase_commit"},
-    {"C4 state", "conflicts_and_crdts", "conflicts/two_leaders"},
-    {"C5 CAP", "cap_and_pacelc", "replication/one_cut_five_stores"},
-    {"D1 Kubernetes", "kubernetes", "kubernetes/yaml_to_pod"},
-    {"D2 service mesh", "service_mesh", "mesh/canary"},
+    {"A1 CDN", "cdn_and_caching", "course/cache_invalidation"},
+    {"A2 read replicas", "replication", "course/replication_lag"},
+    {"A3 third-party APIs", "third_party_apis", "course/bulkhead"},
+    {"A3 retry storm", "retries_and_latency", "course/retry_storm"},
+    {"A4 queues", "queues", "course/at_least_once"},
+    {"B1", "the_eight_fallacies", "course/lost_reply"},
+    {"B2", "the_eight_fallacies", "course/round_trips"},
+    {"B3", "the_eight_fallacies", "course/bandwidth"},
+    {"B4", "the_eight_fallacies", "course/mutual_tls"},
+    {"B5", "the_eight_fallacies", "course/dns_ttl"},
+    {"B6", "the_eight_fallacies", "course/rate_limits"},
+    {"B7", "the_eight_fallacies", "course/egress_cost"},
+    {"B8", "the_eight_fallacies", "course/mtu_black_hole"},
+    {"C1 partial failure", "partial_failure", "course/outbox"},
+    {"C2 time", "clocks", "course/vector_clocks"},
+    {"C3 leader election", "consensus", "course/split_brain"},
+    {"C3 commit", "transactions", "course/two_phase_commit"},
+    {"C4 state", "conflicts_and_crdts", "course/crdt"},
+    {"C5 CAP", "cap_and_pacelc", "course/pacelc"},
+    {"D1 Kubernetes", "kubernetes", "course/rolling_update"},
+    {"D2 service mesh", "service_mesh", "course/canary_release"},
     {"D3 Aurora", "managed_databases", "databases/zone_and_one_more"},
-    {"D3 Spanner", "managed_databases", "databases/commit_wait"},
+    {"D3 Spanner", "managed_databases", "course/truetime"},
     {"D3 CockroachDB", "managed_databases", "databases/hot_range"},
-    {"D4 Kafka", "kafka", "kafka/where_does_it_go"},
-    {"D5 tracing", "tracing", "tracing/find_the_slow_call"},
-    {"D6 observability", "metrics_and_alerts", "monitoring/four_waits"},
-    {"E1 sharding", "sharding", "sharding/celebrity"},
-    {"E2 partitioning", "sharding", "sharding/resharding_day"},
-    {"E3 Raft", "raft_in_depth", "raft/flapping_link"},
-    {"E3 Paxos", "paxos_and_relatives", "agreement/duelling_proposers"},
-    {"E4 AWS", "aws", "aws/tree"},
-    {"F gossip", "quorums_and_gossip", "dynamo/who_is_gone"},
+    {"D4 Kafka", "kafka", "course/kafka_partitions"},
+    {"D5 tracing", "tracing", "course/context_propagation"},
+    {"D6 observability", "metrics_and_alerts", "course/prometheus_alerts"},
+    {"E1 sharding", "sharding", "course/hot_shard"},
+    {"E2 partitioning", "sharding", "course/consistent_hashing"},
+    {"E3 Raft", "raft_in_depth", "course/raft_log"},
+    {"E3 Paxos", "paxos_and_relatives", "course/paxos"},
+    {"E4 AWS", "aws", "course/blast_radius"},
+    {"F gossip", "quorums_and_gossip", "course/gossip"},
     {"F snapshots", "clocks", "time/money_that_never_was"},
-    {"F locks", "clocks", "time/two_holders"},
-    {"F chain replication", "chain_replication", "replication/broken_link"},
-    {"F Byzantine agreement", "byzantine_faults", "agreement/one_liar_among_three"},
-    {"F incidents", "kubernetes_outages", "kubernetes/dns_outage"},
+    {"F locks", "clocks", "course/distributed_lock"},
+    {"F chain replication", "chain_replication", "course/chain_replication"},
+    {"F Byzantine agreement", "byzantine_faults", "course/byzantine_faults"},
+    {"F incidents", "kubernetes_outages", "course/liveness_probe"},
 };
 
 }  // namespace
@@ -118,7 +118,7 @@ TEST_CASE("every system of the syllabus is two clicks from the first screen", "[
     const Visit laptop;
     for (const auto& [id, box] : laptop.widgets("gallery.chapter.")) CHECK(laptop.in_sight(id));
   }
-  Visit desk(nullptr, {1280, 1200});
+  Visit desk(nullptr, {1280, 1600});
   for (const System& system : kSyllabus) {
     INFO(system.row);
     desk.click(std::string("gallery.chapter.") + system.chapter);
@@ -169,14 +169,14 @@ TEST_CASE("a lesson in two parts is one card, which goes on in the part where th
   Visit desk;
   desk.go_to_step("cdn/stampede", kVerdict);
   desk.show_gallery();
-  CHECK_THAT(desk.app->probe("gallery"), ContainsSubstring(R"("title":"CDN and caching","words":"5 lessons")"));
+  CHECK_THAT(desk.app->probe("gallery"), ContainsSubstring(R"("title":"CDN and caching","words":"2 lessons")"));
   desk.click("gallery.chapter.cdn_and_caching");
   CHECK_FALSE(desk.has_widget("gallery.cdn/stampede_cured"));
   desk.click("gallery.cdn/stampede");
   CHECK(desk.state("scenario") == "cdn/stampede_cured");
   desk.go_to_step("cdn/stampede_cured", kVerdict);
   desk.show_gallery();
-  CHECK_THAT(desk.app->probe("gallery"), ContainsSubstring(R"("title":"CDN and caching","words":"1 of 5 done")"));
+  CHECK_THAT(desk.app->probe("gallery"), ContainsSubstring(R"("title":"More examples: CDN and caching")"));
   desk.click("gallery.begin");
   CHECK(desk.state("scenario") == "cdn/origin_down");
 }

@@ -134,6 +134,7 @@ TEST_CASE("in a lesson, the reply to a choice has no bare count, and Next stays 
   desk.rest();
   desk.app->learn("go.0", {});
   desk.app->learn("choose.1", {});
+  desk.app->learn("watch", {});
   for (int i = 0; i < 2000 && !desk.page.status.starts_with("Yes"); ++i) desk.rest(2);
   CHECK(desk.page.status == "Yes. That is what happens in this run.");
   const float bottom = desk.widget("lesson.next").max.y;

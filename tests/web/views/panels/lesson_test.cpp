@@ -54,6 +54,12 @@ struct Learner : Desk {
     for (int i = 0; i < 4000 && moves(); ++i) frame();
     REQUIRE_FALSE(moves());
   }
+  /// The same after an answer, which is told only once its moment has played.
+  void tells(std::string_view words) {
+    rest();
+    app->learn("watch", {});
+    says(words);
+  }
   Page* shown;
 };
 
@@ -86,21 +92,22 @@ TEST_CASE("somebody predicts, is wrong, watches it happen, and reaches a goal th
     CHECK(learner.state("playing") == "false");
     CHECK(learner.time() == 5'000'000'000);
     learner.press(ImGuiKey_Enter);
-    learner.says("No. In this run it is 203 ms.");
-    learner.reach("lesson.watch");
+    learner.says("Now watch");
+    learner.click("lesson.watch");
     if (!reduced) {
       learner.rest();
       CHECK(learner.state("playing") == "true");
     }
     learner.watch();
     CHECK(learner.time() == 5'250'000'000);
+    learner.says("No. In this run it is 203 ms.");
     learner.click("lesson.next");
     learner.says("Step 3 of 5");
     learner.watch();
     learner.click("lesson.next");
     learner.says("Step 4 of 5");
     learner.reach("lesson.choice0");
-    learner.says("No. Your answer was");
+    learner.tells("No. Your answer was");
     learner.says("The right answer is \xe2\x80\x9cs3, which was elected meanwhile");
     learner.says("It would like nothing better");
     learner.click("lesson.next");
@@ -130,7 +137,7 @@ TEST_CASE("a lesson waits where it was left, and can be started again; an embed 
     learner.reach("lesson.number");
     learner.type("200");
     learner.reach("lesson.answer");
-    learner.says("Yes. In this run it is 203 ms.");
+    learner.tells("Yes. In this run it is 203 ms.");
   }
   CHECK(page.notes["last_lesson"] == kCrash);
   CHECK_FALSE(page.notes["lesson/raft/leader_crash"].empty());
@@ -164,12 +171,12 @@ TEST_CASE("without the picture the whole of a lesson can be read and answered") 
   learner.says("Yes. At 5.19 s there is one leader");
   learner.app->learn("choose.0", {});
   learner.says(R"("text":"Yes. At 5.19 s there is one leader","id":"","on":true)");  // the choice that was made
-  learner.says("No. At 5.19 s there are two leaders (correct in this run)");
+  learner.tells("No. At 5.19 s there are two leaders (correct in this run)");
   CHECK(learner.page.status == "No. Your answer was \xe2\x80\x9cYes. At 5.19 s there is one leader\xe2\x80\x9d.");
   learner.app->learn("go.2", {});
   learner.says("Your answer");
   learner.app->learn("type", "0");
-  learner.says("Yes. In this run it is 0.");
+  learner.tells("Yes. In this run it is 0.");
   learner.app->learn("leave", {});
   learner.says("Continue the lesson");
 }
@@ -192,7 +199,7 @@ TEST_CASE("a lesson on a phone is a tab with room for fingers, and has the page'
     type_into_field("lesson.number", "203");
     learner.rest();
     learner.reach("lesson.answer");
-    learner.says("Yes. In this run it is 203 ms.");
+    learner.tells("Yes. In this run it is 203 ms.");
   }
   use_platform_fields(false);
 }
@@ -324,7 +331,8 @@ TEST_CASE("every built-in lesson can be walked through from its offer to its ver
       const LessonStep& step = lesson->steps[i];
       learner.says(fmt::format("Step {} of ", before + i + 1));
       learner.watch();
-      if (step.at) CHECK(learner.time() == step.to.value_or(*step.at).count());
+      const bool waits_for_answer = step.question && step.question->show && step.to >= step.question->show;
+      if (step.at) CHECK(learner.time() == (waits_for_answer ? *step.at : step.to.value_or(*step.at)).count());
       if (step.question) CHECK(has(learner.page.lesson, step.question->choices.empty() ? "Your answer" : "choose.0"));
       if (step.goal) CHECK(learner.has_widget("lesson.goal"));
       learner.click("lesson.next");
