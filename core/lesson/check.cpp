@@ -115,7 +115,11 @@ std::string LessonReport::json() const {
   JsonText json;
   json.object().put("passes", passes()).array("findings");
   for (const auto& [step, finding] : findings) {
-    json.break_line().object().put("step", step + 1).put("rule", finding.rule).put("level", advice::level_name(finding.level));
+    json.break_line()
+        .object()
+        .put("step", step + 1)
+        .put("rule", finding.rule)
+        .put("level", advice::level_name(finding.level));
     json.put("problem", finding.problem.text()).put("change", finding.change.text()).end();
   }
   json.end().array("answers");

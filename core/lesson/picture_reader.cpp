@@ -6,6 +6,14 @@
 
 namespace netsplit::lesson {
 
+namespace {
+
+/// For one read, in comparisons of a record with an entry, so that no picture holds up a frame.
+constexpr std::int64_t kRecordBudget = 400'000;
+constexpr std::int64_t kCostOfMatch = 100;
+
+}  // namespace
+
 ShownText PictureReader::reworded(std::string_view value) const {
   constexpr std::size_t kLongestValue = 80;
   const auto find = [&](std::string_view text) {
@@ -73,9 +81,11 @@ std::optional<PictureReader::Countdown> PictureReader::timer_of(NodeId node, con
 }
 
 bool PictureReader::matches(const LessonPicture::Entry& entry, const Record& record) {
+  --budget_;
   if (record.kind != entry.record || (!entry.label.empty() && record.label->name != entry.label)) return false;
   if (!entry.node.empty() && (record.node == kNobody || timeline_->world().host(record.node).name != entry.node))
     return false;
+  budget_ -= kCostOfMatch;
   return entry.line.shown_if.empty() || applies(entry.line, scope_of(*timeline_, record));
 }
 
@@ -114,9 +124,11 @@ void PictureReader::follow_records() {
     for (const LessonPicture::Card& card : picture_->cards)
       totals_.emplace_back().counts.assign(card.entries.size(), std::vector<std::int64_t>(bars_of(card)));
   }
-  timeline_->recorder().for_each(std::exchange(seen_, end), end, [&](RecordId, const Record& record) {
+  budget_ = kRecordBudget;
+  timeline_->recorder().for_each(std::exchange(seen_, end), end, [&](RecordId id, const Record& record) {
     for (std::size_t i = 0; i < totals_.size(); ++i) count(picture_->cards[i], record, totals_[i]);
-    return true;
+    if (budget_ <= 0) seen_ = id + 1;
+    return budget_ > 0;
   });
 }
 

@@ -69,6 +69,8 @@ class PictureReader {
 
   /// REQUIRES: the same run as in earlier calls, at any moment.
   ShownPicture read(const Scenario& scenario, const Timeline& timeline);
+  /// False if the last read ran out of its budget for records. The next one continues.
+  bool up_to_date() const { return budget_ > 0; }
   /// At the moment that was read last. Nothing if the message is hidden, and an empty text if it is dimmed.
   std::optional<ShownText> content_of(const Packet& packet);
   /// The value in the lesson's words.
@@ -109,6 +111,7 @@ class PictureReader {
   Time until_{};
   RunValues values_;
   RecordId seen_ = 0;
+  std::int64_t budget_ = 1;
   std::vector<Totals> totals_;  ///< By card.
   std::map<const LessonPicture::Row*, Time> since_;
 };

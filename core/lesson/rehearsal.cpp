@@ -30,6 +30,7 @@ void Rehearsal::look() {
                                 });
   if (!reader_) return;
   shown_ = reader_->read(scenario_, timeline_);
+  while (!reader_->up_to_date()) shown_ = reader_->read(scenario_, timeline_);
   world.for_each_packet([&](const Packet& packet) { reader_->content_of(packet); });
   for (const auto& [name, found] : reader_->values().looked_for()) {
     bindings_.wanted.try_emplace(name, step_);

@@ -28,7 +28,7 @@ export default [
       "require-await": "error",
     },
   },
-  { files: ["web/page/*", "web/editor/*"], languageOptions: { globals: inPage } },
+  { files: ["web/page/*", "web/editor/**"], languageOptions: { globals: inPage } },
   { files: ["web/page/*.js"], languageOptions: { sourceType: "script" } },
   { files: ["web/page/page.js"], languageOptions: { globals: { netsplitPage: "off", createNetsplit: "readonly" } } },
   { files: ["web/page/sw.js"], languageOptions: { globals: globals.serviceworker } },

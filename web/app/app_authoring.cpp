@@ -83,6 +83,7 @@ std::string App::write_lesson(std::string_view title, std::string_view lesson, b
     notebook_.open(run_.scenario());
   }
   tutor_.reopen();
+  lesson_changed_run_ = false;
   frames_.need(2);
   return {};
 }

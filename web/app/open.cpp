@@ -446,9 +446,10 @@ void App::start(Scenario scenario, const LoadOptions& options) {
   platform_.set_status({});
   begin_run(std::move(scenario), options);
   sharer_.note_step_in_address(false);
-  lesson_changed_run_ = false;
+
   notebook_.open(run_.scenario());
   tutor_.open();
+  lesson_changed_run_ = lesson_changed_run_ && run_.scenario().text != tutor_.own_text();
 }
 
 void App::begin_run(Scenario scenario, const LoadOptions& options) {

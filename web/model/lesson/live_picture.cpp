@@ -14,7 +14,7 @@ void LivePicture::follow(const std::shared_ptr<const LessonPicture>& picture, co
   }
   const World& world = timeline.world();
   const std::pair moment{world.now(), world.records()};
-  if (!reader_ || std::exchange(moment_, moment) == moment) return;
+  if (!reader_ || (std::exchange(moment_, moment) == moment && up_to_date())) return;
   shown_ = reader_->read(scenario, timeline);
   lines_ = lesson::picture_lines(shown_, world);
   const auto before = std::exchange(contents_, {});

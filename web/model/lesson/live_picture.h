@@ -18,6 +18,7 @@ class LivePicture {
   void follow(const std::shared_ptr<const LessonPicture>& picture, const Scenario& scenario, const Timeline& timeline,
               RunIndex::Edition edition);
 
+  bool up_to_date() const { return !reader_ || reader_->up_to_date(); }
   const lesson::ShownPicture& shown() const { return shown_; }
   const std::vector<std::string>& lines() const { return lines_; }
   const lesson::ShownNode& of(NodeId node) const;

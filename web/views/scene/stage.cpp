@@ -8,8 +8,8 @@
 #include "imgui_internal.h"
 #include "web/base/words.h"
 #include "web/model/nodes/node_actions.h"
-#include "web/views/scene/lesson/annotations.h"
 #include "web/views/scene/lesson/picture_layout.h"
+#include "web/views/scene/paint/annotations.h"
 #include "web/views/scene/paint/fitted_layout.h"
 #include "web/views/scene/paint/tips.h"
 #include "web/views/scene/stage_scene.h"
@@ -298,7 +298,7 @@ void Stage::draw(const StageContext& context, ImVec2 min, ImVec2 max, std::vecto
 bool Stage::animating() const {
   const Scene& s = *scene_;
   if (s.shelves && (s.pointed_anew || !s.shelves->up_to_date())) return true;
-  if (s.tenants && s.tenants->animating()) return true;
+  if ((s.tenants && s.tenants->animating()) || !s.lesson.up_to_date()) return true;
   return s.waits_for_tip || s.hover_changed || s.gestures.holding() || s.menus.is_moving() || !s.standings.up_to_date();
 }
 

@@ -10,8 +10,8 @@
 #include "core/base/ascii.h"
 #include "web/base/format.h"
 #include "web/views/common/node_identity.h"
-#include "web/views/scene/lesson/annotations.h"
 #include "web/views/scene/lesson/card_deck.h"
+#include "web/views/scene/paint/annotations.h"
 
 namespace netsplit {
 namespace {

@@ -6,7 +6,7 @@
 #include "web/base/words.h"
 #include "web/views/scene/layout/labels.h"
 #include "web/views/scene/layout/overlay.h"
-#include "web/views/scene/lesson/annotations.h"
+#include "web/views/scene/paint/annotations.h"
 #include "web/views/scene/paint/paint.h"
 
 // Paints names under their nodes, without overlaps.

@@ -1,5 +1,5 @@
 // What a lesson's picture adds among the nodes.
-#include "web/views/scene/lesson/annotations.h"
+#include "web/views/scene/paint/annotations.h"
 
 #include <algorithm>
 #include <cmath>
