@@ -47,9 +47,22 @@ void check_names(const CheckedStep& checked, std::string_view text, std::set<std
   }
 }
 
+bool has_blank_task(const LessonStep& step) {
+  const auto is_blank = [](const std::string& text) { return text.find_first_not_of(" \t\n") == std::string::npos; };
+  const auto& question = step.question;
+  const auto& goal = step.goal;
+  if (question && (is_blank(question->ask) || std::any_of(question->choices.begin(), question->choices.end(),
+                                                          [&](const auto& choice) { return is_blank(choice.text); })))
+    return true;
+  return goal && (is_blank(goal->say) || std::any_of(goal->actions.begin(), goal->actions.end(),
+                                                     [&](const auto& action) { return is_blank(action.label); }));
+}
+
 void check_texts(const CheckedStep& checked) {
   constexpr std::ptrdiff_t kMostWords = 75;
   const LessonStep& step = checked.step();
+  if (has_blank_task(step))
+    checked.report.add(checked.number, "empty-text", "a question, choice, goal or button has no text", "write it");
   std::set<std::string> reported;
   check_names(checked, step.text, reported);
   if (step.question) check_names(checked, step.question->ask + ' ' + step.question->explain, reported);

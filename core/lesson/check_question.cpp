@@ -92,9 +92,10 @@ void check_question(const CheckedStep& checked, const Rehearsal& asked) {
   check_choices(checked, *answer);
   const Time now = asked.timeline().world().now();
   if (question.show && *question.show <= now)
-    checked.report.add(checked.number, "answer-shown",
-                       {"the step is at {} before the answer, and what is asked happens by {}", now, *question.show},
-                       "stop the step earlier");
+    checked.report.add(
+        checked.number, "answer-shown",
+        {"the step stops at {}, so nothing is left to play up to {} after the answer", now, *question.show},
+        "stop the step earlier, or play to a later moment");
   else if (!question.is_marked() && is_decided(question.answer, *answer, asked.timeline()))
     checked.report.add(checked.number, "answer-shown",
                        {"what is asked has already happened at {}, where the step stops", now},
@@ -103,6 +104,14 @@ void check_question(const CheckedStep& checked, const Rehearsal& asked) {
            !quoted.empty())
     checked.report.add(checked.number, "answer-shown", {"the step already says {}", in_quotes(quoted)},
                        "move that into the explanation");
+  const Measure& measure = question.answer;
+  if (const Time happens = measure.since + Duration{answer->number}; measure.kind == Measure::Kind::time_of &&
+                                                                     measure.minus.empty() && question.show > now &&
+                                                                     *question.show < happens)
+    checked.report.add(
+        checked.number, "answer-not-played",
+        {"the run plays to {} after the answer, but what is asked happens at {}", *question.show, happens},
+        "play to a later moment");
   if (!question.is_marked() && !question.show)
     checked.report.add(checked.number, "nothing-to-watch", "the answer is told, but not played",
                        "give the moment up to which the run plays after the answer", ReportLevel::info);

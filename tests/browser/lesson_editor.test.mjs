@@ -79,6 +79,7 @@ test("a lesson of three steps in Russian goes from the editor to a grade", async
   await press("Set as homework");
   await click(page, "homework.copy");
   const link = await page.evaluate(() => navigator.clipboard.readText());
+  await page.waitForFunction(() => location.hash === "");
 
   const student = await open(t, { reduced: true });
   await student.page.goto("about:blank");

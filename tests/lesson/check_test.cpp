@@ -49,6 +49,16 @@ TEST_CASE("the check finds an answer that is already shown") {
   CHECK(found_with("0/text", R"("One leader, or no leader?")").empty());
 }
 
+TEST_CASE("the check finds empty tasks, and an answer that happens after what is played") {
+  CHECK(found_with("0/question/choices/0/text", R"(" ")") == "empty-text:step 1");
+  CHECK(found_with("1/goal/say", R"("")") == "empty-text:step 2");
+  CHECK(
+      found_with(
+          "0/question",
+          R"({"ask": "When?", "show": "1500ms", "number": {"unit": "s"}, "answer": {"time_of": {"record": "crashed"}}})") ==
+      "answer-not-played:step 1");
+}
+
 TEST_CASE("the check finds a goal that cannot be reached or cannot be failed") {
   CHECK(found_with("1/goal/when/0/is", "3") == "goal-unreachable:step 2");
   CHECK(found_with("1/goal/when/0/is", "1") == "goal-cannot-fail:step 2");

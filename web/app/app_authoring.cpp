@@ -62,7 +62,8 @@ std::string App::write_lesson(std::string_view title, std::string_view lesson, b
   Scenario edited = run_.scenario();
   edited.text = authored_text();
   std::string text = scripts_faults ? with_scripted(edited, scriptable(run_.timeline().commands())) : edited.text;
-  if (find_embedded(edited.name)) text = without_json(text, "/gallery");
+  if (find_embedded(edited.name))
+    for (const char* field : {"/gallery", "/summary", "/hint"}) text = without_json(text, field);
   if (run_.how().seed) text = with_json(text, "/seed", std::to_string(edited.seed));
   if (run_.how().mutation)
     text = edited.mutation.empty() ? without_json(text, "/mutation")

@@ -79,6 +79,8 @@ void App::show_homework(std::optional<HomeworkSheet::Tab> tab) {
 
 void App::draw_homework(const PanelContext& context) {
   const bool copied = sharer_.shared().copied == tr(HomeworkSheet::kLink);
+  // The address has the link only in case copying fails. A reload must lead back to the teacher's own scenario.
+  if (copied && platform_.kept(kPlace).starts_with(kOwnScenarios)) platform_.set_address_hash({});
   if (!homework_sheet_.draw(context, sheets_.scenarios(), grader_.get(), copied)) sheets_.close();
   if (const auto news = homework_sheet_.news()) notifier_.say(*news);
 }

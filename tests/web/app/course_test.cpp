@@ -86,7 +86,14 @@ double take_actions(Desk& desk, const LessonStep& step) {
         goal.actions[i].at ? goal.actions[i].at->count() : std::max(desk.time(), step.to.value_or(Time{}).count());
     desk.click(fmt::format("lesson.action{}", i));
     wait(desk);
-    watched += static_cast<double>(desk.time() - from) / 1e9 / std::stod(desk.state("speed"));
+    std::int64_t unpaced = desk.time() - from;
+    for (const LessonPace& pace : step.pace) {
+      const auto span = std::max<std::int64_t>(
+          0, std::min<std::int64_t>(desk.time(), pace.to.count()) - std::max<std::int64_t>(from, pace.from.count()));
+      watched += static_cast<double>(span) / 1e9 / pace.speed;
+      unpaced -= span;
+    }
+    watched += static_cast<double>(unpaced) / 1e9 / std::stod(desk.state("speed"));
   }
   return watched;
 }

@@ -349,8 +349,11 @@ TEST_CASE("On a phone, the bars of a machine and the colours of its links have n
   CHECK(student.has_widget("stage.key.Watch event"));
   CHECK(student.has_widget("stage.key.Write"));
   CHECK(student.has_widget("scrubber.tick.20 s"));
-  student.open("tour/kubernetes", 2);
+  student.open("tour/kubernetes", 3);
   student.go_to(25s);
+  CHECK(student.widgets("stage.lane.").size() == 4);
+  ImGui::GetIO().DisplaySize.y = 664;
+  student.settle();
   CHECK(student.has_widget("stage.key.CPU above, memory below"));
 }
 

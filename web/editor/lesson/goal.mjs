@@ -57,7 +57,7 @@ function actionForm(actions, index, context) {
     ...values,
     row(textField(tr("Label"), action, "label"), button(tr("Remove"), () => context.change(() => actions.splice(index, 1)))),
     checkField(tr("Tempting, but wrong"), Boolean(action.distractor), (on) => context.change(() => { action.distractor = on || undefined; })),
-    action.distractor ? textField(tr("Why it fails"), action, "reply", 2) : "");
+    ...action.distractor ? [textField(tr("Why it fails"), action, "reply", 2), momentField(tr("Say so at"), action.to, (moment) => { action.to = moment; })] : []);
 }
 
 /** @type {(step: LessonPart, context: FormContext) => HTMLElement} */

@@ -1,7 +1,7 @@
 // The editor of lessons, beside the stage. Each change is stored as a draft at once, and in the scenario as soon as that accepts it.
 import { button, make, momentShown, row, textField } from "./controls.mjs";
 import css from "./lesson.css";
-import { measureOffers, retime } from "./measures.mjs";
+import { measureOffers, retime, stopOf } from "./measures.mjs";
 import { authoring, Reporter, writeLesson } from "./program.mjs";
 import { stepForm } from "./step.mjs";
 
@@ -131,6 +131,9 @@ class LessonEditor {
   }
 
   select(/** @type {number} */ step) {
+    const [, amount, unit] = /^([\d.]+) ?(ms|s)$/.exec(stopOf(this.steps[step] ?? {})) ?? [];
+    if (netsplitPage.probe("state").reading) this.preview(step);
+    else if (amount) netsplitPage.call("netsplit_seek", Number(amount) * (unit === "s" ? 1000 : 1));
     this.selected = step;
     this.draw();
   }

@@ -147,7 +147,7 @@ void draw_share(const PanelContext& context, const SharedRun& shared, std::span<
   }
   offer_scopes(context, shared);
   paragraph(context.ui, context.fonts().regular14, context.colours().muted,
-            is_step ? tr("The lesson, at the beginning of this step. Your answers and changes are not in the link.")
+            is_step ? tr("The lesson, at the beginning of this step. Your answers and faults are not in the link.")
                     : scope_words(shared));
   ImGui::Dummy({0, 2});
   copy_box(context, shared,
