@@ -68,7 +68,7 @@ def section(name: str, command: Help, shared: list[Option], general_notes: list[
 
 def main(program: str) -> None:
     overview = help_text(program)
-    names = re.findall(r"^  ([a-z]+(?: [a-z]+)?)  ", overview, re.M)
+    names = re.findall(r"^  ([a-z]+(?: [a-z]+)?) +[A-Z]", overview, re.M)
     commands = {name: parse(help_text(program, name)) for name in names}
     uses = Counter(option for command in commands.values() for option in command.options)
     shared = [option for option, count in uses.items() if count >= SHARED_FROM and option[0].startswith("--")]

@@ -248,7 +248,7 @@ class ReadingFields final : public Fields {
     const std::string& role_name = context_.directory.role(node);
     const RoleEntry* role = find_role(role_name);
     const std::vector<std::string_view> names = role ? request_names(*role) : std::vector<std::string_view>{};
-    if (names.empty()) refuse(path, fmt::format("found a request, expected none: {} takes none", role_name));
+    if (!role || names.empty()) refuse(path, fmt::format("found a request, expected none: {} takes none", role_name));
     if (!j.is(Json::Kind::object) || j.size() != 1)
       refuse_value(j, path, fmt::format("an object with one field of {}", fmt::join(names, ", ")));
     std::optional<Json> options;

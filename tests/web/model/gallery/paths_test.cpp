@@ -4,6 +4,7 @@
 #include <catch2/catch_test_macros.hpp>
 #include <set>
 
+#include "core/scenario/lesson.h"
 #include "core/scenario/listing.h"
 #include "scenarios_embedded.h"
 #include "web/model/gallery/find_entry.h"
