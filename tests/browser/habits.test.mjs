@@ -57,7 +57,7 @@ test("a lesson's text is selected and copied, and selecting a choice does not an
 test("a search finds words across lines, and the pane scrolls to them", async (t) => {
   const { page } = await open(t, { ...question, width: 640, height: 400 });
   const [, , , before] = await widget(page, "story.end");
-  assert.ok(await page.evaluate(() => window.find("db3 is set to answer from its own copy") &&
+  assert.ok(await page.evaluate(() => window.find("db3 is set not to wait for the other replicas") &&
     document.getElementById("text").contains(getSelection().anchorNode)));
   // Unlike the find bar, which firefox.test.mjs uses, find() does not scroll.
   await page.evaluate(() => getSelection().anchorNode.parentElement.scrollIntoView());

@@ -99,7 +99,8 @@ class LessonPages(unittest.TestCase):
         page = self.page("tour/consensus")
         first, asking, later = self.lessons["tour/consensus"]["lesson"]["steps"][:3]
         self.assertEqual([tag for tag, _ in page.tags].count("circle"), 4)
-        for shown in ("db1..db3", first["text"][:30], asking["question"]["ask"], asking["question"]["choices"][0]["text"]):
+        opening = first["text"].replace("*", "")[:30]
+        for shown in ("db1..db3", opening, asking["question"]["ask"], asking["question"]["choices"][0]["text"]):
             self.assertIn(shown, page.text)
         for hidden in (asking["question"]["explain"][:30], later["title"]):
             self.assertNotIn(hidden, page.text)

@@ -63,6 +63,12 @@ Box CardDeck::draw(const StageContext& context, std::span<const lesson::ShownCar
   auto page = cards.subspan(first_);
   while (page.size() > 1 && place(page, width, columns) > room) page = page.first(page.size() - 1);
   const float height = place(page, width, columns);
+  // A step that asks for the logs is about them, so its cards give way.
+  constexpr float kLeastForLogsAndNodes = 244;
+  if (context.shows_logs && !beside && size.y - height < kLeastForLogsAndNodes) {
+    boxes_.clear();
+    return stage;
+  }
   const float top =
       beside ? stage.centre().y - height / 2 + 4 : std::max(stage.max.y - height, stage.min.y + size.y / 4);
   const Point origin{std::round(stage.max.x - width), std::round(top)};
