@@ -189,8 +189,9 @@ void LessonPanel::draw(const PanelContext& context, const OtherPicture& other) {
   if (!another && (has_open_task(guide) || has_sliders)) wanted_height_ = std::max(wanted_height_, height_);
   const bool answered = guide.active() && !guide.at_verdict() && guide.answered(step);
   if (another || !answered) height_before_answer_ = height_;
-  // The heights of this frame decide the layout of the next, and its scroll bar that of the one after.
-  frames_to_settle_ = height_ != before || another ? 2 : std::max(0, frames_to_settle_ - 1);
+  // Each takes a frame: the heights decide the pane, that the scroll bar, that the line breaks, and those the heights.
+  constexpr int kFramesToSettle = 5;
+  frames_to_settle_ = height_ != before || another ? kFramesToSettle : std::max(0, frames_to_settle_ - 1);
   if (frames_to_settle_ > 0) context.ask(request::Work{});
   context.ui.log.add("lesson.page", min, {min.x + room.x, min.y + room.y});
   if (!guide.lesson()) return;
