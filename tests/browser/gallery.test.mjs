@@ -110,6 +110,7 @@ test("on a phone a question for a number has the phone's digits, and the lesson 
   await page.keyboard.insertText("203");
   await screenshot(page, "lesson_phone_number");
   await page.keyboard.press("Enter");
+  await click(page, "lesson.watch");
   await lessonSays(page, "Yes. In this run it is 203 ms.");
   assert.deepEqual(errors, []);
 });
