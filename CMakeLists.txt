@@ -40,10 +40,14 @@ set(yaml_reader "${PROJECT_SOURCE_DIR}/core/text/yaml.cpp")
 set_source_files_properties("${yaml_reader}" PROPERTIES INCLUDE_DIRECTORIES "${libyaml_dir}/include")
 set(regex_matcher "${PROJECT_SOURCE_DIR}/core/promql/regex.cpp")
 set_source_files_properties("${regex_matcher}" PROPERTIES COMPILE_OPTIONS "-isystem${re2_dir}" COMPILE_DEFINITIONS ${re2_definitions})
+set(interpreter "${PROJECT_SOURCE_DIR}/core/script/interpreter.cpp")
+# Searched last: on a disk that ignores case, QuickJS's file VERSION would pass for <version>. Its macros are C99.
+set_source_files_properties("${interpreter}" PROPERTIES COMPILE_OPTIONS "-idirafter${quickjs_dir};-Wno-pedantic")
+netsplit_embed_modules(dep_quickjs)
 
 netsplit_library(netsplit_core SOURCES ${core_sources} USES dep_fmt dep_zlib dep_yaml netsplit_scenarios
-  ALONE "${yaml_reader}" "${PROJECT_SOURCE_DIR}/core/aws/iam/other_actions.cpp")
-target_link_libraries(netsplit_core PRIVATE dep_re2 dep_math)
+  ALONE "${yaml_reader}" "${interpreter}" "${PROJECT_SOURCE_DIR}/core/aws/iam/other_actions.cpp")
+target_link_libraries(netsplit_core PRIVATE dep_re2 dep_quickjs dep_math)
 if(NETSPLIT_FUZZ)
   # Inputs are led by what they reach in here. The tests run on the same objects.
   foreach(part netsplit_core_hot netsplit_core_cold)

@@ -99,9 +99,14 @@ class Value {
 
   template <Describable T>
   static Value of(T body) {
+    return named(value_type<T>(), std::move(body));
+  }
+
+  /// For a type whose label is known only at run time. REQUIRES: `type` is that of T, apart from its label.
+  template <Describable T>
+  static Value named(const ValueType& type, T body) {
     static_assert(alignof(T) <= alignof(Head));
     Value v;
-    const ValueType& type = value_type<T>();
     v.head_ = ::new (pool_allocate(kHeadSize + sizeof(T))) Head{&type, 1, 0};
     T* placed = ::new (v.body()) T(std::move(body));
     v.head_->bytes = wire_bytes_of(*placed);
@@ -119,6 +124,12 @@ class Value {
   const T* as() const {
     return head_ && head_->type == &value_type<T>() ? static_cast<const T*>(body()) : nullptr;
   }
+  /// The same for a value that `named` made.
+  template <Describable T>
+  const T* as_named() const {
+    return head_ && head_->type->describe == value_type<T>().describe ? static_cast<const T*>(body()) : nullptr;
+  }
+
   void describe(Describer& d) const {
     if (head_) head_->type->describe(body(), d);
   }

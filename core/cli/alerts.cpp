@@ -229,7 +229,7 @@ AlertTotals run_alert_seeds(const AlertsRequest& request, search::SeedRange seed
   const auto worker = [&] {
     return [&, source = std::get<Source>(open_source(request.what, request.load, InputNotes::quiet))](
                std::uint64_t n) mutable -> std::optional<AlertResult> {
-      source.scenario.seed = source.scenario.spec.seed = seeds.first + n;
+      source.scenario.reseed(seeds.first + n);
       search::AlertTrial trial(source.scenario, source.link ? source.link->commands : std::vector<PlacedCommand>{},
                                request.until);
       while (!trial.advance(kEventsBetweenLooks))

@@ -163,6 +163,12 @@ void describe_grade(CLI::App& app, GradeRequest& request) {
   grade->add_option_function<std::string>(
       "--homework", [&request](const std::string& link) { request.homework = link; },
       "The link that you handed out; results of other homework are refused");
+  add_seed_count(
+      *grade, "The seeds with which exercises are tested, such as 5001..5100; by default those that students test with",
+      1'000, [&request](std::uint64_t count, std::optional<std::uint64_t> first) {
+        request.seeds = {first.value_or(1), count};
+      });
+  add_allow_code(*grade);
   add_format(*grade, request.format, {"csv"});
   grade->footer(
       "Exit status: 0 all is graded; 1 a result claims a goal that its commands do not reach; 2 a file was refused; 3 "
@@ -287,6 +293,7 @@ void describe_commands(CLI::App& app, Arguments& a) {
                    "A link, the part of it from #v1. on, a file that the page wrote, or - for standard input")
       ->required();
   add_format(*open, a.format);
+  add_allow_code(*open);
   describe_export(app, a);
   describe_check(app, a);
   describe_traces(app, a);
@@ -304,6 +311,8 @@ void describe_commands(CLI::App& app, Arguments& a) {
   describe_cure(app, a);
   describe_drill(
       *app.add_subcommand("drill", "Try every ordinary fault on your files, and test a fix for each finding"), a.drill);
+  describe_test(*app.add_subcommand("test", "Test a protocol that you wrote, in JavaScript or in any language"),
+                a.test);
   describe_explore(app, a);
   describe_sweep(*app.add_subcommand("sweep", "Run a scenario with many seeds and say what came of it"), a.sweep);
   auto* merge = app.add_subcommand("merge", "Make one file of results out of those of a sweep's shards");

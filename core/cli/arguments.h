@@ -12,6 +12,7 @@
 #include "core/cli/promql.h"
 #include "core/cli/sessions.h"
 #include "core/cli/sweep/sweep.h"
+#include "core/cli/test/test.h"
 
 namespace netsplit::cli {
 
@@ -34,6 +35,7 @@ struct Arguments {
   AwsArguments aws;
   CureRequest cure;
   DrillRequest drill;
+  TestRequest test;
   ExploreRequest explore;
   std::uint64_t seed = 0;
   std::string mutation;

@@ -27,7 +27,7 @@ std::string other_seeds_text(const CureRequest& request, std::uint64_t seed) {
 }  // namespace
 
 int cure(const CureRequest& request) {
-  auto opened = open_source(request.what, request.load);
+  auto opened = open_variable_source(request.what, request.load);
   if (const auto* error = std::get_if<InputError>(&opened)) return bad_input(request.what, *error);
   const Source& source = std::get<Source>(opened);
   if (source.link && !source.link->commands.empty())

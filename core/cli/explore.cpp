@@ -11,6 +11,7 @@
 #include "core/cli/program.h"
 #include "core/cli/progress.h"
 #include "core/cli/stop.h"
+#include "core/protocols/own_program.h"
 #include "core/scenario/fields/posts.h"
 #include "core/scenario/run.h"
 #include "core/search/explore/counterexample.h"
@@ -234,6 +235,7 @@ void put_way(JsonText& json, const Start& start, const Way& way, std::size_t rep
 /// `json` has the search's own fields, and is still open.
 void print_search_json(JsonText json, const Scenario& scenario, Assessment assessment) {
   if (scenario.review) assessment.input = *scenario.review;
+  if (scenario.program) json.put("held_fixed", kHeldFixed);
   json.put("scenario", scenario.name).put("assessment", assessment.json()).array("doubts");
   for (const InputCaveat& caveat : scenario.doubts) json.put({}, caveat.text);
   print(std::move(json.end().end()).take() + '\n');
@@ -283,6 +285,7 @@ std::string explained(const Liveness& liveness) {
 /// What may happen. Lines of the scenario's script may not: they would come at their times, and there is no time here.
 void print_allowed(const Start& start, const ExploreOptions& options) {
   say("{}; {}\n", word_of(options.semantics), word_of(options.faults, start.world.nodes()));
+  if (start.source.scenario.program) say("{}\n", kHeldFixed);
   const auto& script = start.source.scenario.spec.script;
   const bool any = std::any_of(script.begin(), script.end(), [](const ScriptedCommand& line) {
     return !std::holds_alternative<command::TakeOver>(line.command);
@@ -433,6 +436,8 @@ int print_outcome(const Start& start, const Explorer& explorer, const ExploreOpt
     print_allowed(start, options);
     if (options.symmetry) print_symmetry(explorer);
     print_counts(explorer, seconds);
+    if (const auto& space = explorer.space(); space.is_exhausted() && !explorer.broken())
+      say("{}\n", space.stop() ? space.stop()->why : "the heaps of the program's states have used their memory");
     say("claims\n");
     print_claims(explorer, start.world, scenario);
     if (way) print_way(start, *way);
@@ -456,7 +461,7 @@ int explore(const ExploreRequest& request) {
     return bad_input("netsplit", {"--partial-order",
                                   "cannot be used with faults aimed at a post, whose holder depends on all nodes"});
   if (const auto error = misfit(request)) return bad_input("netsplit", *error);
-  auto opened = open_source(request.what, request.load);
+  auto opened = open_variable_source(request.what, request.load);
   if (const auto* error = std::get_if<InputError>(&opened)) return bad_input(request.what, *error);
   if (const auto error = unfit(std::get<Source>(opened).scenario, *faults)) return bad_input(request.what, *error);
   ExploreOptions options = request.options;

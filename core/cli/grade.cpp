@@ -123,7 +123,7 @@ int grade(const GradeRequest& request) {
   }
   std::vector<homework::HandedIn> files;
   for (const std::string& path : request.paths) add_handed_in(path, 1, files);
-  homework::Grader grader(files, assignment);
+  homework::Grader grader(files, assignment, {}, request.seeds);
   while (!grader.done()) {
     try {
       grader.advance(10'000);

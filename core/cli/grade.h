@@ -3,12 +3,15 @@
 #include <string>
 #include <vector>
 
+#include "core/homework/solution_check.h"
+
 namespace netsplit::cli {
 
 struct GradeRequest {
   std::vector<std::string> paths;       ///< files and folders
   std::optional<std::string> homework;  ///< the teacher's link
-  std::string format;                   ///< "json" or "csv"; anything else is text
+  homework::GradingSeeds seeds;
+  std::string format;  ///< "json" or "csv"; anything else is text
 };
 /// Grades homework results. The exit status is the gravest: a refused file, a false claim, then what cannot be checked.
 int grade(const GradeRequest& request);

@@ -14,6 +14,7 @@
 #include "core/promql/rules/file_kind.h"
 #include "core/protocols/importer.h"
 #include "core/protocols/monitoring.h"
+#include "core/protocols/own_program.h"
 #include "core/text/json_edit.h"
 #include "core/text/plain_text.h"
 #include "scenarios_embedded.h"
@@ -435,10 +436,18 @@ Link link_of(const Input& input, const LoadOptions& options, const Source& sourc
 
 std::string run_arguments(const Input& input, const LoadOptions& options) {
   std::string arguments = input.arguments;
+  if (script::was_code_allowed()) arguments += " --allow-code";
   if (options.mutation)
     arguments += " --mutation " + shell_word(options.mutation->empty() ? "none" : *options.mutation);
   for (const Setting& setting : options.settings) arguments += " --set " + shell_word(setting.text());
   return arguments;
+}
+
+Expected<Source> open_variable_source(const Input& input, const LoadOptions& options) {
+  auto source = open_source(input, options);
+  if (const auto* opened = std::get_if<Source>(&source); opened && opened->scenario.is_recording())
+    return InputError{"", kOnlyRecorded};
+  return source;
 }
 
 }  // namespace netsplit::cli

@@ -51,6 +51,8 @@ enum class InputNotes : bool { quiet, printed };
 /// Loads the scenario. If that succeeds, the notes go to standard error.
 Expected<Source> open_source(const Input& input, const LoadOptions& options, InputNotes notes = InputNotes::printed);
 
+/// The same for a command that tries other runs, which refuses a recording.
+Expected<Source> open_variable_source(const Input& input, const LoadOptions& options);
 /// A link to what open_source has opened: the given link or a new one, with the scenario, seed and mutation of this run.
 Link link_of(const Input& input, const LoadOptions& options, const Source& source);
 

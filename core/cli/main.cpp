@@ -194,6 +194,7 @@ int dispatch(const CLI::App& app, Arguments& a) {
     return load_options(command, a, a.cure.load) && read_what(a, a.cure.what) ? cure(a.cure) : kBadInput;
   }
   if (name == "drill") return run_drill(a.drill);
+  if (name == "test") return run_test(a.test);
   if (name == "explore") return explore_with(command, a);
   if (name == "export") return export_with(command, a);
   if (name == "sweep") return sweep(a.sweep);

@@ -1,6 +1,7 @@
 #include "core/cli/options.h"
 
 #include "core/protocols/importer.h"
+#include "core/script/program.h"
 #include "core/search/sweep/sweep_plan.h"
 
 namespace netsplit::cli {
@@ -8,6 +9,7 @@ namespace netsplit::cli {
 CLI::Option* add_input(CLI::App& app, InputArguments& input, std::vector<std::string>& settings,
                        const std::string& doc) {
   add_set(app, settings);
+  add_allow_code(app);
   add_assume(app, input.assumptions);
   for (const Importer* importer : importers())
     app.add_option("--" + std::string(importer->name), input.imports[importer->name], std::string(importer->help))
@@ -24,6 +26,12 @@ void add_assume(CLI::App& app, std::vector<std::string>& assumptions) {
   app.add_option("--assume", assumptions,
                  "ID[:SUBJECT]=VALUE: overrides an assumption, by the id in brackets after it; =no denies one")
       ->allow_extra_args(false);
+}
+
+void add_allow_code(CLI::App& app) {
+  app.add_flag_callback(
+      "--allow-code", [] { script::allow_code(); },
+      "Run JavaScript that comes with the input. Only for authors whom you trust");
 }
 
 void add_require(CLI::App& app, search::Require& require) {

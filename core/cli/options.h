@@ -39,6 +39,7 @@ CLI::Option* add_input(
     const std::string& doc = "A built-in scenario or a link; or files and folders, and - for standard input");
 void add_set(CLI::App& app, std::vector<std::string>& settings);
 void add_assume(CLI::App& app, std::vector<std::string>& assumptions);
+void add_allow_code(CLI::App& app);
 void add_require(CLI::App& app, search::Require& require);
 void add_jobs(CLI::App& app, unsigned& jobs);
 /// --format with text, json and these others; and --json.

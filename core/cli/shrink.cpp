@@ -88,20 +88,6 @@ void print_work(const search::Shrinker& shrinker, bool out_of_time) {
   say("after:  {}\n", search::size_text(shrinker.best()->size));
 }
 
-Expected<std::string> link_to(const search::FailingRun& run) {
-  Link link;
-  link.scenario_text = run.scenario.text;
-  link.commands = run.commands;
-  link.at = run.broken.at;
-  ScenarioRun replay(run.scenario, run.commands, run.until);
-  while (!replay.advance(kEventsBetweenLooks)) {}
-  link.reached = replay.world().now();
-  link.identify(replay.world());
-  std::string text = encode_link(link, run.scenario);
-  if (text.empty()) return InputError{"", "the scenario is too long for a link"};
-  return text;
-}
-
 /// Not any scenario, or `--out *.json` would replace the first of the user's own.
 bool is_shrunk_scenario(std::string_view, std::string_view start) {
   return start.empty() ||
@@ -154,7 +140,7 @@ int report(const ShrinkRequest& request, const search::Shrinker& shrinker, bool 
 }  // namespace
 
 int shrink(const ShrinkRequest& request) {
-  auto opened = open_source(request.what, request.load);
+  auto opened = open_variable_source(request.what, request.load);
   if (const auto* error = std::get_if<InputError>(&opened)) return bad_input(request.what, *error);
   if (const auto error = request.out.empty() ? std::nullopt : check_output(request.out, kShrunkFile))
     return bad_input(request.out, {"--out", error->message});

@@ -55,7 +55,7 @@ void say_inquiry(const search::Inquiry& inquiry, bool verbose) {
 }  // namespace
 
 int why(const WhyRequest& request) {
-  auto opened = open_source(request.what, request.load);
+  auto opened = open_variable_source(request.what, request.load);
   if (const auto* error = std::get_if<InputError>(&opened)) return bad_input(request.what, *error);
   warn_of_other_rules(std::get<Source>(opened));
   const auto& [scenario, link] = std::get<Source>(opened);

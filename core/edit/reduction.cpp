@@ -2,6 +2,8 @@
 
 #include <algorithm>
 #include <charconv>
+#include <deque>
+#include <map>
 #include <nlohmann/json.hpp>
 #include <set>
 #include <utility>
@@ -14,6 +16,7 @@
 #include "core/scenario/fields/directory.h"
 #include "core/scenario/fields/posts.h"
 #include "core/scenario/fields/write_command.h"
+#include "core/scenario/nemesis.h"
 #include "core/text/json_text.h"
 #include "core/text/plain_text.h"
 
@@ -59,7 +62,7 @@ Document* momentary_measure(Document& objective) {
 class ScenarioExpander {
  public:
   explicit ScenarioExpander(const Scenario& scenario)
-      : scenario_(scenario), from_(Document::parse(written_out(scenario.text))) {
+      : scenario_(scenario), from_(Document::parse(written_out(with_drawn_faults(scenario)))) {
     for (const HostSpec& host : scenario.spec.hosts) directory_.add_node(host);
     if (from_.contains("groups"))
       for (const auto& [name, members] : from_["groups"].items()) directory_.add_group(name, resolve(members));
@@ -88,6 +91,7 @@ class ScenarioExpander {
       faults.push_back(with_names(std::move(line)));
     }
     to["expect"] = expectations(claim);
+    if (from_.contains("program")) to["program"] = from_["program"];
     return to;
   }
 
@@ -222,6 +226,29 @@ bool remove_names_from_line(Document& line, const std::set<std::string>& gone) {
   return empty;
 }
 
+void rename_nodes(Document& json, const std::map<std::string, std::string>& names) {
+  if (json.is_structured())
+    for (Document& part : json) rename_nodes(part, names);
+  else if (json.is_string() && names.contains(json.get<std::string>()))
+    json = names.at(json.get<std::string>());
+}
+
+/// A program's nodes are numbered without gaps, so those that are left take the first names of their role.
+void close_gaps(Document& json, const Document& nodes_before, const std::set<std::string>& gone) {
+  std::map<std::string, std::deque<std::string>> free_names;
+  for (const Document& node : nodes_before) free_names[node["role"]].push_back(node["name"]);
+  std::map<std::string, std::string> names;
+  for (Document& node : json["nodes"]) {
+    names[node["name"]] = free_names[node["role"]].front();
+    free_names[node["role"]].pop_front();
+    if (!node.contains("config") || !node["config"].contains("requests")) continue;
+    std::erase_if(node["config"]["requests"].get_ref<Document::array_t&>(),
+                  [&](const Document& request) { return gone.contains(request["to"]); });
+  }
+  for (const char* section : {"nodes", "faults", "network"})
+    if (json.contains(section)) rename_nodes(json[section], names);
+}
+
 void drop_losses(Document& json) {
   if (json.is_object()) json.erase("loss");
   if (json.is_structured())
@@ -278,6 +305,7 @@ std::string without_nodes(std::string_view text, std::size_t first, std::size_t 
       if (gone.contains(links[i]["from"].get<std::string>()) || gone.contains(links[i]["to"].get<std::string>()))
         links.erase(i);
   }
+  if (json.contains("program")) close_gaps(json, Document::parse(text)["nodes"], gone);
   return text_of(json);
 }
 

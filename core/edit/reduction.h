@@ -60,6 +60,11 @@ std::vector<Edit> simpler_surroundings(std::string_view spelled_out);
 std::vector<Edit> simpler_settings(std::string_view spelled_out);
 /// Ways to make the script shorter and its moments rounder.
 std::vector<Edit> simpler_times(std::string_view spelled_out);
+/// Divides the time between two neighbours among all listed requests, faults and ends of faults. Nothing if there is no such gap.
+std::optional<Edit> shorter_gap(std::string_view spelled_out, std::size_t gap, int divisor);
+/// A random variant of a program's run: at most four nodes and some of the listed requests, with requests and faults at other nodes.
+/// Nothing if the run is too small or too large for that.
+std::optional<std::string> resampled(std::string_view spelled_out, std::uint64_t variant);
 /// Applies an edit. Returns nothing if one of its paths is missing or already has that value.
 std::optional<std::string> edited(std::string_view spelled_out, const Edit& edit);
 

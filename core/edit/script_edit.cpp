@@ -9,6 +9,7 @@
 #include "core/scenario/compare/side_by_side.h"
 #include "core/scenario/fields/directory.h"
 #include "core/scenario/fields/write_command.h"
+#include "core/scenario/nemesis.h"
 #include "core/text/json_edit.h"
 #include "core/text/json_text.h"
 #include "core/text/plain_text.h"
@@ -76,6 +77,12 @@ std::string with_scripted(const Scenario& scenario, const std::vector<PlacedComm
 }
 
 std::string without_scripted(const Scenario& scenario, std::size_t command) {
+  if (scenario.nemesis) {
+    Scenario written = scenario;
+    written.text = with_drawn_faults(scenario);
+    written.nemesis.reset();
+    return without_scripted(written, command);
+  }
   const std::vector<ScriptPlace> places = script_places(scenario.text);
   if (command >= places.size()) return scenario.text;
   const ScriptPlace& out = places[command];

@@ -1,6 +1,7 @@
 #include <algorithm>
 #include <functional>
 #include <nlohmann/json.hpp>
+#include <set>
 #include <utility>
 
 #include "core/base/sort_stably.h"
@@ -158,7 +159,8 @@ std::vector<Edit> simpler_surroundings(std::string_view text) {
 std::vector<Edit> simpler_settings(std::string_view text) {
   const Document json = Document::parse(text);
   std::vector<Edit> edits;
-  add_shared_edits(edits, json["nodes"], "/nodes");
+  // With other settings, a program would be put to another test.
+  if (!json.contains("program")) add_shared_edits(edits, json["nodes"], "/nodes");
   add_shared_edits(edits, json["faults"], "/faults");
   return edits;
 }
@@ -180,6 +182,37 @@ std::vector<Edit> simpler_times(std::string_view text) {
       for (const Duration r : rounder(time_at(faults[i], field)))
         edits.push_back(set_duration("/faults/" + std::to_string(i) + "/" + field, r));
   return edits;
+}
+
+std::optional<Edit> shorter_gap(std::string_view text, std::size_t gap, int divisor) {
+  const Document json = Document::parse(text);
+  std::vector<std::string> lines;
+  for (std::size_t i = 0; i < json["faults"].size(); ++i) lines.push_back("/faults/" + std::to_string(i));
+  for (std::size_t n = 0; n < json["nodes"].size(); ++n) {
+    const std::string list = "/nodes/" + std::to_string(n) + "/config/requests";
+    for (std::size_t i = 0; json.contains(Pointer(list)) && i < json[Pointer(list)].size(); ++i)
+      lines.push_back(list + '/' + std::to_string(i));
+  }
+  const auto span_of = [&](const std::string& line) {
+    const Time at = time_at(json[Pointer(line)], "at");
+    return std::pair(at, at + time_at(json[Pointer(line)], "for"));
+  };
+  std::set<Time> moments{Time{}};
+  for (const std::string& line : lines) moments.insert({span_of(line).first, span_of(line).second});
+  if (gap + 1 >= moments.size()) return std::nullopt;
+  const auto from = std::next(moments.begin(), static_cast<std::ptrdiff_t>(gap));
+  const Duration length = *std::next(from) - *from;
+  // Gaps stay long enough to be seen.
+  const Duration by = length - std::max(ms(50), length / divisor / ms(50) * ms(50));
+  Edit edit;
+  for (const std::string& line : lines) {
+    const auto [begin, end] = span_of(line);
+    if (by > Duration{} && end > *from)
+      edit.changes.push_back(
+          (begin > *from ? set_duration(line + "/at", begin - by) : set_duration(line + "/for", end - begin - by))
+              .changes.front());
+  }
+  return edit;
 }
 
 std::optional<std::string> edited(std::string_view text, const Edit& edit) {

@@ -8,6 +8,7 @@
 #include "core/base/ascii.h"
 #include "core/base/sort_stably.h"
 #include "core/scenario/listing.h"
+#include "core/scenario/program.h"
 #include "core/text/plain_text.h"
 
 namespace netsplit::homework {
@@ -40,7 +41,7 @@ bool is_same_work(const Work& a, const Work& b) {
       return theirs && one.goal_at(entry.step)->link == theirs->link;
     });
   };
-  return all_in(a, b) && all_in(b, a);
+  return a.code == b.code && all_in(a, b) && all_in(b, a);
 }
 
 std::string without_markup(std::string text) {
@@ -50,7 +51,9 @@ std::string without_markup(std::string text) {
 
 }  // namespace
 
-Grader::Grader(const std::vector<HandedIn>& files, const std::optional<Assignment>& assignment, const OwnLessons& own) {
+Grader::Grader(const std::vector<HandedIn>& files, const std::optional<Assignment>& assignment, const OwnLessons& own,
+               const GradingSeeds& seeds)
+    : seeds_(seeds) {
   const Assignment& wanted = grades_.assignment = assignment ? *assignment : most_common_assignment(files);
   grades_.assignment.own.insert(own.begin(), own.end());
   for (const HandedIn& handed : files) {
@@ -109,6 +112,8 @@ bool Grader::advance(std::uint64_t events) {
     if (!measuring_->advance(events)) return false;
     for (std::size_t step = 0; step < answers_.size(); ++step) answers_[step] = measuring_->answer(step);
     measuring_.reset();
+  } else if (check_) {
+    if (const auto result = check_->advance(events)) end_check(*result);
   } else if (replay_) {
     if (const auto outcome = replay_->advance(events)) end_replay(*outcome);
   } else if (student_ == grades_.students.size()) {
@@ -127,6 +132,7 @@ bool Grader::advance(std::uint64_t events) {
 void Grader::skip_failed() {
   if (measuring_) return measuring_.reset();
   replay_.reset();
+  check_.reset();
   if (student_ < grades_.students.size() && task_ < grades_.tasks.size()) mark(Mark::unchecked, "the replay failed");
 }
 
@@ -137,7 +143,7 @@ void Grader::open_part() {
   scenario_.reset();
   const auto own = grades_.assignment.own.find(name);
   auto loaded = own == grades_.assignment.own.end() ? load_builtin(name) : load_scenario(own->second, name);
-  if (auto* found = std::get_if<Scenario>(&loaded); found && found->lesson)
+  if (auto* found = std::get_if<Scenario>(&loaded); found && (found->lesson || found->is_exercise()))
     scenario_ = std::make_unique<Scenario>(std::move(*found));
   // The student saw one lesson with the first part's title, and steps that were numbered through both parts.
   const auto before = first_part_of(name).empty() ? InputError{} : load_builtin(first_part_of(name));
@@ -147,11 +153,13 @@ void Grader::open_part() {
   if (grades_.lessons.empty() || grades_.lessons.back().scenario != first_part_of(name))
     grades_.lessons.push_back({name, title, 0});
   const auto add = [&](std::size_t step, bool goal, const std::string& words) {
-    const std::string place = scenario_ ? fmt::format("{}, step {}", title, steps_before + step + 1) : title;
+    const std::string place =
+        scenario_ && !scenario_->is_exercise() ? fmt::format("{}, step {}", title, steps_before + step + 1) : title;
     grades_.tasks.push_back({grades_.lessons.size() - 1, name, step, goal, place, without_markup(words)});
     ++grades_.lessons.back().tasks;
   };
   if (!scenario_) return add(0, false, {});  // Stands for all its tasks, so that no total looks complete.
+  if (scenario_->is_exercise()) return add(0, true, "Write a program that passes the test.");
   const std::vector<LessonStep>& steps = scenario_->lesson->steps;
 
   for (std::size_t step = 0; step < steps.size(); ++step) {
@@ -165,12 +173,16 @@ void Grader::open_part() {
 
 void Grader::grade_task() {
   const Task& task = grades_.tasks[task_];
+  if (!work().code.empty() && !script::is_code_allowed())
+    return mark(Mark::unchecked,
+                "code is not sandboxed outside the browser. Grade it in the page, or add --allow-code");
   if (!scenario_ && task.scenario.starts_with(kOwnLesson))
     return mark(Mark::unchecked,
                 "the teacher's copy of this lesson is needed: give the homework's link with --homework, or open it in "
                 "this browser first");
   if (!scenario_) return mark(Mark::unchecked, "this version of Netsplit does not have the lesson");
   if (work().empty()) return mark(Mark::missing);
+  if (scenario_->is_exercise()) return work().code.empty() ? mark(Mark::missing) : begin_check();
   if (work().tasks != fingerprint_)
     return mark(Mark::unchecked,
                 task_ == first_task_ ? "the student had another version of this whole lesson, or edited the file" : "");
@@ -189,6 +201,21 @@ void Grader::grade_answer(const Answer& answer) {
        fmt::format("the answer is {} here, but the result says otherwise. The student had another seed, setting or "
                    "version, or edited the file",
                    right ? "right" : "wrong"));
+}
+
+void Grader::begin_check() {
+  script::Program files = scenario_->program->files;
+  files.front().text = work().code;
+  auto loaded = load_scenario(with_program(scenario_->text, files), scenario_->name);
+  if (const auto* error = std::get_if<InputError>(&loaded)) return mark(Mark::unchecked, one_line(error->message, 200));
+  check_ = std::make_unique<SolutionCheck>(std::get<Scenario>(std::move(loaded)), seeds_);
+}
+
+void Grader::end_check(const search::SeedResult& result) {
+  check_.reset();
+  if (result.status == search::Status::holds) return mark(Mark::right);
+  mark(result.status == search::Status::violated ? Mark::wrong : Mark::unchecked,
+       fmt::format("seed {}: {}", result.seed, one_line(result.sentence(), 400)));
 }
 
 void Grader::begin_replay(const ReachedGoal& goal) {
@@ -221,7 +248,10 @@ void Grader::end_replay(GoalReplay::Outcome outcome) {
 void Grader::mark(Mark mark, std::string_view why) {
   Student& student = grades_.students[student_];
   if (!why.empty())
-    student.notes.push_back(fmt::format("{} ({}): {}.", mark == Mark::false_claim ? "False claim" : "Cannot check",
+    student.notes.push_back(fmt::format("{} ({}): {}.",
+                                        mark == Mark::false_claim ? "False claim"
+                                        : mark == Mark::wrong     ? "Fails"
+                                                                  : "Cannot check",
                                         grades_.tasks[task_].place, why));
   student.marks.push_back(mark);
   ++task_;

@@ -7,6 +7,7 @@
 
 #include "core/homework/goal_replay.h"
 #include "core/homework/grades.h"
+#include "core/homework/solution_check.h"
 #include "core/lesson/answer_key.h"
 
 namespace netsplit::homework {
@@ -28,7 +29,8 @@ class Grader {
  public:
   /// Refuses results of any other assignment. Without one, it takes the one that most results have.
   /// A teacher's own lessons come from the assignment or from `own`, and never from a result.
-  Grader(const std::vector<HandedIn>& files, const std::optional<Assignment>& assignment, const OwnLessons& own = {});
+  Grader(const std::vector<HandedIn>& files, const std::optional<Assignment>& assignment, const OwnLessons& own = {},
+         const GradingSeeds& seeds = {});
 
   /// Does about so many events of work. True when all is graded.
   bool advance(std::uint64_t events);
@@ -45,6 +47,8 @@ class Grader {
   void open_part();
   void grade_task();
   void grade_answer(const Answer& answer);
+  void begin_check();
+  void end_check(const search::SeedResult& result);
   void begin_replay(const ReachedGoal& goal);
   void end_replay(GoalReplay::Outcome outcome);
   void mark(Mark mark, std::string_view why = {});
@@ -61,6 +65,8 @@ class Grader {
   std::unique_ptr<lesson::AnswerKey> measuring_;
   std::vector<std::optional<Amount>> answers_;  ///< by step
   std::unique_ptr<GoalReplay> replay_;
+  GradingSeeds seeds_;
+  std::unique_ptr<SolutionCheck> check_;
   bool same_version_ = false;  ///< of the scenario and the rules, in the goal that is replayed
 };
 

@@ -9,7 +9,6 @@
 
 #include "core/base/hash.h"
 #include "core/lesson/step_run.h"
-#include "core/link/packing.h"
 #include "core/scenario/listing.h"
 #include "core/scenario/per_cent.h"
 #include "core/scenario/settings.h"
@@ -17,6 +16,7 @@
 #include "core/text/json_edit.h"
 #include "core/text/json_text.h"
 #include "core/text/json_tree.h"
+#include "core/text/packing.h"
 #include "core/text/plain_text.h"
 
 namespace netsplit::homework {
@@ -110,6 +110,8 @@ Work read_work(Reader& in, Json lesson) {
   for (const Json entry : in.list(lesson, "goals", 0, kMostSteps))
     work.goals.push_back({step(entry), std::string(in.text(entry, "link")),
                           in.number(entry, "events", 0, std::uint64_t{1} << 53), tidy_name(in.text(entry, "edition"))});
+  if (json_field(lesson, "code")) work.code = in.text(lesson, "code");
+  if (const auto passes = json_field(lesson, "passes")) work.passes = passes->text() == "true";
   return work;
 }
 
@@ -138,9 +140,7 @@ std::uint64_t hash_without_wording(Json value) {
 std::string system_of(std::string text) {
   for (const char* path : {"/title", "/summary", "/hint", "/lesson", "/gallery", "/view", "/measures"})
     text = without_json(text, path);
-  const Setting any{"/version", "1"};
-  const auto plain = with_settings(text, {&any, 1});
-  return std::holds_alternative<std::string>(plain) ? std::get<std::string>(plain) : text;
+  return normalised_scenario(text);
 }
 
 void add_sliders(const Scenario& lesson, const std::vector<LessonSlider>& offered,
@@ -242,7 +242,9 @@ std::string result_text(const Result& result) {
       json.break_line().object().put("step", goal.step + 1).put("events", goal.events);
       json.put("edition", goal.edition).put("link", goal.link).end();
     }
-    json.end().end();
+    json.end();
+    if (!work.code.empty()) json.break_line().put("passes", work.passes).put("code", work.code);
+    json.end();
   }
   json.end().end();
   return std::move(json).take() + '\n';

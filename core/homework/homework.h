@@ -54,9 +54,11 @@ struct Work {
   std::string tasks;  ///< tasks_fingerprint; empty before the student opens it
   std::vector<Answer> answers;
   std::vector<ReachedGoal> goals;
+  std::string code = {};  ///< The solution of an exercise.
+  bool passes = false;    ///< Whether it passed the student's own test. That earns nothing.
   bool operator==(const Work&) const = default;
 
-  bool empty() const { return answers.empty() && goals.empty(); }
+  bool empty() const { return answers.empty() && goals.empty() && code.empty(); }
   /// Each is null if there is none.
   const Answer* answer_at(std::size_t step) const;
   const ReachedGoal* goal_at(std::size_t step) const;

@@ -11,11 +11,8 @@ Expected<Scenario> run_with(std::string_view text, std::string_view name, const 
   auto loaded = load_scenario(text, name, options);
   const auto* run = std::get_if<Scenario>(&loaded);
   if (!run || options.settings.empty()) return loaded;
-  // Any setting removes the layout of the text, so the original gets one too.
-  const Setting neutral{"/version", "1"};
-  const auto plain = with_settings(text, {&neutral, 1});
-  const auto* original = std::get_if<std::string>(&plain);
-  if (original && json_at(*original, "/lesson") == json_at(run->text, "/lesson")) return loaded;
+  // Any setting removes the layout of the text.
+  if (json_at(normalised_scenario(text), "/lesson") == json_at(run->text, "/lesson")) return loaded;
   return InputError{options.settings.front().path,
                     "found a setting that changes the lesson, expected one of the system"};
 }

@@ -7,9 +7,9 @@
 #include <iterator>
 
 #include "core/edit/draft.h"
-#include "core/link/packing.h"
 #include "core/scenario/fields/read_fields.h"
 #include "core/scenario/fields/write_command.h"
+#include "core/text/packing.h"
 #include "core/text/plain_text.h"
 
 namespace netsplit {

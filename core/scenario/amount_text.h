@@ -5,16 +5,10 @@
 
 #include "core/base/time.h"
 #include "core/scenario/measure.h"
+#include "core/text/plain_text.h"
 
 // Amounts as people read them, rounded to what matters. plain_text.h writes them so that nothing is lost.
 namespace netsplit {
-
-/// n thousandths as "12", "12.5" or "12.345".
-std::string thousandths(std::int64_t n);
-
-/// "850 ns", "12.5 us", "149.7 ms", "2.25 s", "3 min 20.5 s", "2 h 5 min 3 s": whole units and at most three decimals,
-/// exact to what is shown.
-std::string duration_text(Duration d);
 
 /// The unit of all money: nano-dollars.
 inline constexpr std::string_view kMoneyUnit = "n$";

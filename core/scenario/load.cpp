@@ -17,7 +17,9 @@
 #include "core/scenario/conflicts.h"
 #include "core/scenario/fields/name_collector.h"
 #include "core/scenario/fields/scenario_fields.h"
+#include "core/scenario/nemesis.h"
 #include "core/scenario/outline.h"
+#include "core/scenario/program.h"
 #include "core/scenario/scenario.h"
 #include "core/scenario/script_places.h"
 #include "core/scenario/settings.h"
@@ -199,6 +201,7 @@ void collect_caveats(Scenario& s) {
 Scenario finish(ScenarioDraft d, const LoadOptions& options) {
   Scenario& s = d.scenario;
   if (s.spec.hosts.empty()) refuse("/nodes", "found an empty array, expected at least one node");
+  if (s.is_recording() && options.seed.value_or(s.seed) != s.seed) refuse("/seed", kOnlyRecorded);
   if (options.seed) s.seed = *options.seed;
   if (options.mutation) s.mutation = *options.mutation;
   check_mutation(s);
@@ -206,9 +209,10 @@ Scenario finish(ScenarioDraft d, const LoadOptions& options) {
   RoleGroups groups = build_roles(d, callers);
   complete_roles(d);
   let_idle(d, check_roles(d), groups);
-  watch_claims(s, groups);
   sort_stably(s.spec.script, [](const ScriptedCommand& a, const ScriptedCommand& b) { return a.at < b.at; });
-  s.spec.seed = s.seed;
+  install_program(s.spec, s.program.get(), s.nemesis ? s.nemesis->until : Time{}, s.until);
+  watch_claims(s, groups);
+  s.reseed(s.seed);
   s.conflicts = conflicts_of(s.spec, callers);
   collect_caveats(s);
   return std::move(s);

@@ -43,7 +43,7 @@ struct Measure {
     who,         ///< the one node that is standing so
     claim,       ///< whether a claim "holds" or is "broken"
     bill,        ///< what a node, or all of them, have cost, in nano-dollars
-    gap,         ///< the longest time in which nobody was served (checkers/service_log.h)
+    gap,         ///< the longest time in which nobody was served (scenario/service_log.h)
     unserved,    ///< all such times longer than `limit`
     errors,      ///< the share of operations that came to nothing, or took longer than `limit`
     latency,     ///< the time within which `share` of the operations were answered with success

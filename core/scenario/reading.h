@@ -2,8 +2,8 @@
 #include <optional>
 
 #include "core/base/describer.h"
-#include "core/checkers/service_log.h"
 #include "core/scenario/measure.h"
+#include "core/scenario/service_log.h"
 #include "core/sim/world.h"
 
 // What can be read off a world as it is now, besides what its roles tell.

@@ -79,7 +79,7 @@ ScenarioRun::ScenarioRun(const ScenarioRun& from, RecordSink* also)
 ScenarioRun::~ScenarioRun() = default;
 
 bool ScenarioRun::advance(std::uint64_t events) {
-  for (; events > 0; --events) {
+  for (const std::uint64_t charged = world().charged(); events > world().charged() - charged; --events) {
     if (run_.out_of_budget(limits_)) return true;
     if (run_.apply_next(commands_, limits_.end) || run_.step(limits_.end)) continue;
     run_.world.advance_to(limits_.end);
@@ -90,7 +90,7 @@ bool ScenarioRun::advance(std::uint64_t events) {
 
 bool ScenarioRun::advance_to(Time moment, std::uint64_t events) {
   if (moment >= limits_.end) return advance(events);
-  for (; events > 0; --events) {
+  for (const std::uint64_t charged = world().charged(); events > world().charged() - charged; --events) {
     if (run_.out_of_budget(limits_)) return true;
     // A command whose steps have been made comes before the next event, whatever its time: stopping here must not change that.
     const bool event_due = run_.next_command < commands_.size() &&

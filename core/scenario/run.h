@@ -62,6 +62,9 @@ class ScenarioRun final : public RecordSink {
   void record(RecordId id, const Record& r) override;
   void invoked(OpId op, RecordId id, NodeId client, Time at, const Value& operation) override;
   void completed(OpId op, RecordId id, Time at, Outcome outcome, const Value& result) override;
+  void sent(RecordId id, const Value& message) override {
+    if (also_) also_->sent(id, message);
+  }
 
  private:
   Run run_;

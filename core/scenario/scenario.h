@@ -19,6 +19,8 @@ namespace netsplit {
 
 struct InputReview;
 struct Lesson;
+struct Nemesis;
+struct OwnProgram;
 
 using InputDoubt = InputCaveat;  ///< Its released name, like those of Scenario::doubts and is_in_doubt.
 
@@ -63,6 +65,15 @@ struct Scenario {
   std::string text;                      ///< the JSON as it came, for links, "view source" and export
   /// What was found in, and assumed about, the files that it was opened from. Null if nobody has looked.
   std::shared_ptr<const InputReview> review;
+
+  std::shared_ptr<const OwnProgram> program;  ///< Null unless it has a user's code, or a recording of it.
+  std::shared_ptr<const Nemesis> nemesis;     ///< Null unless faults are drawn from the seed.
+
+  /// Sets the seed, and draws the faults that depend on it.
+  void reseed(std::uint64_t other_seed);
+  /// Whether it replays real processes, and so has only one possible run.
+  bool is_recording() const;
+  bool is_exercise() const;
 
   /// Whether input that was not understood could change the verdict on this claim.
   bool is_in_doubt(std::string_view claim) const;

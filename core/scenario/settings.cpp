@@ -291,4 +291,10 @@ std::vector<std::string> split_values(std::string_view typed) {
   return values;
 }
 
+std::string normalised_scenario(std::string_view text) {
+  const Setting unchanged{"/version", "1"};
+  auto plain = with_settings(text, {&unchanged, 1});
+  return std::holds_alternative<std::string>(plain) ? std::get<std::string>(std::move(plain)) : std::string(text);
+}
+
 }  // namespace netsplit

@@ -29,4 +29,7 @@ Expected<Setting> parse_setting(std::string_view typed);
 /// The values in a list, "150ms,[1,2],{"uniform":["1ms","2ms"]}": commas inside of brackets and quotes part nothing.
 std::vector<std::string> split_values(std::string_view typed);
 
+/// The same document as strict JSON in a fixed layout, without comments. A text that cannot be read stays as it is.
+std::string normalised_scenario(std::string_view text);
+
 }  // namespace netsplit

@@ -41,13 +41,13 @@ Trial::~Trial() = default;
 
 /// Stops at each sample of the health probes on the way.
 bool Trial::advance_to(Time moment, std::uint64_t events) {
-  const std::uint64_t start = world().steps();
+  const std::uint64_t start = world().effort();
   std::uint64_t left = events;
   while (health_watch_.next_sample() <= std::min(moment, run_.until()) && health_watch_.next_sample() != kForever) {
     if (!run_.advance_to(health_watch_.next_sample(), left)) return false;
     if (run_.stopped_because()) return true;
     health_watch_.sample(run_.world_between_events());
-    left = events - std::min(events, world().steps() - start);
+    left = events - std::min(events, world().effort() - start);
   }
   return run_.advance_to(moment, left);
 }

@@ -5,9 +5,9 @@
 #include <string>
 #include <vector>
 
-#include "core/checkers/service_log.h"
 #include "core/checkers/store_watch.h"
 #include "core/scenario/run.h"
+#include "core/scenario/service_log.h"
 #include "core/timeline/health_watch.h"
 
 namespace netsplit::search {
@@ -75,6 +75,9 @@ class Trial final : public RecordSink {
   void record(RecordId id, const Record& r) override;
   void invoked(OpId op, RecordId id, NodeId client, Time at, const Value& operation) override;
   void completed(OpId op, RecordId id, Time at, Outcome outcome, const Value& result) override;
+  void sent(RecordId id, const Value& message) override {
+    if (also_) also_->sent(id, message);
+  }
 
  private:
   struct Completion {

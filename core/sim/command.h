@@ -247,8 +247,9 @@ struct ScriptedCommand {
   Time at{};
   Command command;
   std::uint16_t by =
-      0xffff;       ///< the domain that makes it, which may have to wait (sim/domains.h); or nobody in particular
-  Duration pace{};  ///< after it that domain waits so long with the next of such a row
+      0xffff;          ///< the domain that makes it, which may have to wait (sim/domains.h); or nobody in particular
+  Duration pace{};     ///< after it that domain waits so long with the next of such a row
+  bool drawn = false;  ///< from the seed (scenario/nemesis.h)
   bool operator==(const ScriptedCommand&) const = default;
 };
 

@@ -29,6 +29,7 @@ class LocalStep {
   /// The node after it, without what differs from run to run though it means the same: when timers were armed, the
   /// numbers of records, streams of chance.
   Cow<Node> node() const;
+  const World& world() const { return world_; }
   OpId operations() const { return world_.operations(); }
   /// Taken out: what the node has sent.
   std::vector<Sent> take_sent();

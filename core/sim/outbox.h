@@ -10,6 +10,7 @@
 #include "core/base/time.h"
 #include "core/base/value.h"
 #include "core/sim/record.h"
+#include "core/sim/run_stop.h"
 #include "core/sim/timer.h"
 
 namespace netsplit {
@@ -27,7 +28,10 @@ struct Effect {
     create,
     remove,
     move_address,
-    measure
+    measure,
+    send_recorded,
+    charge,
+    stop
   };
   Kind kind{};
   Outcome outcome = Outcome::pending;  ///< complete
@@ -69,6 +73,16 @@ class Outbox {
     e.to = to;
     e.value = std::move(message);
   }
+  /// The same for a message whose content is part of the run's records: it is hashed, and the sink gets it.
+  void send_recorded(NodeId to, Value message) {
+    send(to, std::move(message));
+    effects_.back().kind = Effect::Kind::send_recorded;
+  }
+
+  /// This handling took as much real time as so many ordinary events. Slices of work count it; it has no effect on the run.
+  void charge(std::uint32_t events) { add(Effect::Kind::charge).number = events; }
+  void stop_run(RunStop reason) { add(Effect::Kind::stop).value = Value::of(std::move(reason)); }
+
   /// `timeout(timer)` after a duration on the host's clock that the engine draws from [lo, hi].
   void arm(Timer timer, Duration lo, Duration hi) {
     Effect& e = add(Effect::Kind::arm);
@@ -99,8 +113,11 @@ class Outbox {
   /// A client begins an operation on whatever it tests; the number names it in `complete` and in the history.
   template <Describable Op>
   OpId invoke(Op operation) {
+    return invoke(Value::of(std::move(operation)));
+  }
+  OpId invoke(Value operation) {
     Effect& e = add(Effect::Kind::invoke);
-    e.value = Value::of(std::move(operation));
+    e.value = std::move(operation);
     return e.number = next_op_++;
   }
   /// Its end, as the client sees it; `result` may be an empty Value.

@@ -94,6 +94,8 @@ class RecordSink {
   virtual void record(RecordId id, const Record& r) = 0;
   virtual void invoked(OpId op, RecordId id, NodeId client, Time at, const Value& operation) = 0;
   virtual void completed(OpId op, RecordId id, Time at, Outcome outcome, const Value& result) = 0;
+  /// The content of a message of Outbox::send_recorded, right before its record.
+  virtual void sent(RecordId /*id*/, const Value& /*message*/) {}
 
   /// Where this record is to be written in place of a call of `record`, if the sink has laid out room for it; else null.
   Record* room_for(RecordId id, RecordKind kind) {

@@ -16,6 +16,8 @@ bool Run::apply_next(const std::vector<PlacedCommand>& commands, Time until) {
 
 std::optional<std::string> Run::stopped_because(const RunLimits& limits) const {
   if (!out_of_budget(limits)) return std::nullopt;
+  if (world.stop()) return world.stop()->why;
+  if (world.charged() > kMostCharged) return "its programs have used their budget of work";
   if (world.steps() >= limits.max_steps)
     return "it has used its budget of " + std::to_string(limits.max_steps) + " events";
   if (world.packets_in_flight() > limits.max_in_flight)

@@ -16,6 +16,9 @@ struct RunLimits {
   Time end = kForever;                          ///< the scenario's `until`
 };
 
+/// The budget of a run for its users' programs, in ordinary events: about a minute of real time.
+inline constexpr std::uint64_t kMostCharged = 100'000'000;
+
 /// A run under way: a world, and how far it has come in the list of commands that it is given from outside. Whoever
 /// plays a run, with or without a way back, does it through this, so that all come to the same hash. A copy is a snapshot.
 struct Run {
@@ -41,7 +44,7 @@ struct Run {
   bool out_of_budget(const RunLimits& limits) const {
     const std::uint64_t steps = world.steps();
     return steps >= limits.max_steps || steps - moment_steps >= limits.max_steps_at_once ||
-           world.packets_in_flight() > limits.max_in_flight;
+           world.packets_in_flight() > limits.max_in_flight || world.stop() || world.charged() > kMostCharged;
   }
   /// The budget that stopped the run, in a clause; nothing when none has.
   std::optional<std::string> stopped_because(const RunLimits& limits) const;

@@ -57,6 +57,12 @@ class World {
   Time now() const { return now_; }
   std::uint64_t steps() const { return steps_; }    ///< events taken from the queue so far
   std::uint64_t events() const { return events_; }  ///< of them, those that weren't void by then
+  /// What roles have charged for expensive events (Outbox::charge).
+  std::uint64_t charged() const { return charged_; }
+  /// The real work so far, in ordinary events.
+  std::uint64_t effort() const { return steps_ + charged_; }
+  /// Null unless a role has ended the run.
+  const RunStop* stop() const { return stop_.as<RunStop>(); }
   RecordId records() const { return next_record_; }
   OpId operations() const { return next_op_; }
   std::size_t nodes() const { return nodes_.size(); }
@@ -259,6 +265,8 @@ class World {
   std::uint64_t steps_ = 0;
   std::uint64_t events_ = 0;
   std::uint64_t in_flight_ = 0;
+  std::uint64_t charged_ = 0;
+  Value stop_;
   RecordId next_record_ = 0;
   OpId next_op_ = 0;
   Hasher records_hash_;

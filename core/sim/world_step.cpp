@@ -301,6 +301,15 @@ bool World::free_core(Event& event) {
 [[gnu::noinline]] bool World::take_effect(NodeId id, Node& n, Effect& e, RecordId cause) {
   switch (e.kind) {
     case Effect::Kind::send: send(id, n, e.to, std::move(e.value), cause); break;
+    case Effect::Kind::send_recorded:
+      e.value.hash_into(records_hash_);
+      if (sink_.pointer) sink_.pointer->sent(next_record_, e.value);
+      send(id, n, e.to, std::move(e.value), cause);
+      break;
+    case Effect::Kind::charge: charged_ += e.number; break;
+    case Effect::Kind::stop:
+      if (!stop_) stop_ = std::move(e.value);
+      break;
     case Effect::Kind::arm: arm(id, n, e, cause); break;
     case Effect::Kind::cancel: n.timers.cancel(e.timer); break;
     case Effect::Kind::sync: sync(id, n, e, cause); break;

@@ -290,4 +290,28 @@ std::string did_you_mean(std::string_view found, std::span<const std::string_vie
   return name.empty() ? "" : fmt::format("; did you mean \"{}\"?", name);
 }
 
+std::string thousandths(std::int64_t n) {
+  std::string text = std::to_string(n / 1000);
+  if (n % 1000 == 0) return text;
+  text += fmt::format(".{:03}", n % 1000);
+  text.erase(text.find_last_not_of('0') + 1);
+  return text;
+}
+
+std::string duration_text(Duration d) {
+  const std::int64_t ns = d.count();
+  if (ns < 0) return "-" + duration_text(-d);
+  if (ns < 1'000) return fmt::format("{} ns", ns);
+  if (ns < 1'000'000) return thousandths(ns) + " us";
+  if (ns < 1'000'000'000) return thousandths(ns / 1'000) + " ms";
+  const std::int64_t millis = ns / 1'000'000;
+  const std::int64_t minutes = millis / 60'000;
+  if (minutes == 0) return thousandths(millis) + " s";
+  const std::string seconds = thousandths(millis % 60'000) + " s";
+  if (minutes < 60) return fmt::format("{} min {}", minutes, seconds);
+  if (millis % 3'600'000 == 0) return fmt::format("{} h", minutes / 60);
+  if (millis % 60'000 == 0) return fmt::format("{} h {} min", minutes / 60, minutes % 60);
+  return fmt::format("{} h {} min {}", minutes / 60, minutes % 60, seconds);
+}
+
 }  // namespace netsplit

@@ -41,4 +41,13 @@ std::string_view nearest_name(std::string_view found, std::span<const std::strin
 /// "; did you mean "x"?", or nothing.
 std::string did_you_mean(std::string_view found, std::span<const std::string_view> candidates);
 
+// These two round, for people to read.
+
+/// n thousandths as "12", "12.5" or "12.345".
+std::string thousandths(std::int64_t n);
+
+/// "850 ns", "12.5 us", "149.7 ms", "2.25 s", "3 min 20.5 s", "2 h 5 min 3 s": whole units and at most three decimals,
+/// exact to what is shown.
+std::string duration_text(Duration d);
+
 }  // namespace netsplit

@@ -4,12 +4,12 @@
 #include <optional>
 #include <vector>
 
-#include "core/checkers/service_log.h"
 #include "core/checkers/store_watch.h"
 #include "core/scenario/amount_text.h"
 #include "core/scenario/lesson.h"
 #include "core/scenario/measure.h"
 #include "core/scenario/scenario.h"
+#include "core/scenario/service_log.h"
 #include "core/timeline/timeline.h"
 
 namespace netsplit {

@@ -156,7 +156,25 @@ void Recorder::thin_operations() {
   first_operation_ += static_cast<OpId>(count);
 }
 
+void Recorder::sent(RecordId id, const Value& message) {
+  if (id < tape_.end) return;
+  messages_.emplace_back(id, message);
+  message_bytes_ += kOperationBytes + message.bytes();
+  for (; message_bytes_ > history_bytes_; messages_.pop_front())
+    message_bytes_ -= kOperationBytes + messages_.front().second.bytes();
+}
+
+const Value* Recorder::message_of(RecordId id) const {
+  const Record* r = find(id);
+  while (r && (r->kind == RecordKind::delivered || r->kind == RecordKind::dropped)) r = find(id = r->cause);
+  const auto at =
+      std::partition_point(messages_.begin(), messages_.end(), [&](const auto& kept) { return kept.first < id; });
+  return r && at != messages_.end() && at->first == id && &at->second.label() == r->label ? &at->second : nullptr;
+}
+
 void Recorder::cut_off(RecordId records, OpId operations) {
+  for (; !messages_.empty() && messages_.back().first >= records; messages_.pop_back())
+    message_bytes_ -= kOperationBytes + messages_.back().second.bytes();
   while (!operations_.empty() && operations_.back().id >= operations) {
     operation_bytes_ -= bytes_of(operations_.back());
     operations_.pop_back();

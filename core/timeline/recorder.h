@@ -3,6 +3,7 @@
 #include <array>
 #include <cstddef>
 #include <cstdint>
+#include <deque>
 #include <optional>
 #include <utility>
 #include <vector>
@@ -42,6 +43,7 @@ class Recorder final : public RecordSink {
   void record(RecordId id, const Record& r) override;
   void invoked(OpId op, RecordId id, NodeId client, Time at, const Value& operation) override;
   void completed(OpId op, RecordId id, Time at, Outcome outcome, const Value& result) override;
+  void sent(RecordId id, const Value& message) override;
 
   /// Forgets everything from this record and this operation on: another future begins here.
   void cut_off(RecordId records, OpId operations);
@@ -55,6 +57,8 @@ class Recorder final : public RecordSink {
   RecordId detailed_from() const { return detailed_from_; }
   /// Null when it was thinned out.
   const Record* find(RecordId id) const;
+  /// The content of the message that this record sends, delivers or drops. Null unless it was recorded and is still kept.
+  const Value* message_of(RecordId id) const;
   /// The first record at or after `at` among those kept in detail or as landmarks; `end()` when there is none.
   RecordId first_at(Time at) const;
   /// Visits the kept records with ids in [from, to) in order: visit(id, record); stops when that returns false.
@@ -108,6 +112,8 @@ class Recorder final : public RecordSink {
   std::vector<Operation> operations_;
   OpId first_operation_ = 0;
   std::size_t operation_bytes_ = 0;
+  std::deque<std::pair<RecordId, Value>> messages_;  ///< in order of records
+  std::size_t message_bytes_ = 0;
   std::optional<RecordId> divergence_;
 };
 

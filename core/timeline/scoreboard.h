@@ -5,9 +5,9 @@
 #include <string>
 #include <vector>
 
-#include "core/checkers/service_log.h"
 #include "core/checkers/store_watch.h"
 #include "core/scenario/compare/side_by_side.h"
+#include "core/scenario/service_log.h"
 #include "core/timeline/database_tally.h"
 #include "core/timeline/timeline.h"
 #include "core/timeline/write_costs.h"

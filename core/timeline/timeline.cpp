@@ -155,7 +155,7 @@ bool Timeline::travel(const Target& asked, std::uint64_t budget) {
   target.at = std::min(target.at, limits_.end);
   restore_nearest(target);
   const World& world = here_.world;
-  const std::uint64_t last = world.steps() + std::min(budget, kUnlimited - world.steps());
+  const std::uint64_t last = world.effort() + std::min(budget, kUnlimited - world.effort());
   bool arrived = false;
   half_done_ = HalfDone::event;
   while (!arrived) {
@@ -163,12 +163,12 @@ bool Timeline::travel(const Target& asked, std::uint64_t budget) {
     if (!counted_out && apply_next(target.at)) continue;
     if (counted_out || world.steps() >= target.steps || out_of_budget()) {
       arrived = true;
-    } else if (world.steps() >= last) {
+    } else if (world.effort() >= last) {
       break;
     } else {
       const std::uint64_t from = world.steps();
-      arrived = !run_to(std::min(last, next_stop(target)), target);
-      if (world.steps() > from && world.steps() % spacing_ == 0) pass_keyframe();
+      arrived = !run_to(std::min(last - world.charged(), next_stop(target)), target);
+      if (world.steps() > from && world.steps() % spacing() == 0) pass_keyframe();
     }
   }
   half_done_ = HalfDone::nothing;
@@ -190,7 +190,7 @@ bool Timeline::apply_next(Time until) {
 /// The next step at which there is something to do besides taking events.
 std::uint64_t Timeline::next_stop(const Target& target) const {
   const std::uint64_t steps = here_.world.steps();
-  std::uint64_t stop = std::min({target.steps, limits_.max_steps, (steps / spacing_ + 1) * spacing_});
+  std::uint64_t stop = std::min({target.steps, limits_.max_steps, (steps / spacing() + 1) * spacing()});
   if (here_.next_command < commands_.size()) {
     const std::uint64_t command_steps = commands_[here_.next_command].steps;
     if (command_steps > steps) stop = std::min(stop, command_steps);
@@ -202,7 +202,8 @@ std::uint64_t Timeline::next_stop(const Target& target) const {
 /// the fields and the health are sampled, each time when all that was due by then has happened.
 bool Timeline::run_to(std::uint64_t step, const Target& target) {
   const World& world = here_.world;
-  while (world.steps() < step) {
+  const std::uint64_t charged = world.charged();
+  while (world.steps() < step && world.charged() == charged) {
     const Time next_sample = std::min(fields_.next(), next_health_sample());
     if (!here_.step(std::min(target.at, next_sample))) {
       if (next_sample > target.at || std::min(target.at, world.next_event()) == kForever) return false;
@@ -236,9 +237,10 @@ void Timeline::pass_keyframe() {
 }
 
 void Timeline::make_room() {
-  while (keyframes_.size() > 2 && (keyframe_bytes_ > limits_.keyframe_bytes || keyframes_.size() > kMostKeyframes)) {
+  while (keyframes_.size() > 2 &&
+         (keyframe_bytes_ > limits_.keyframe_bytes * density() || keyframes_.size() > kMostKeyframes)) {
     const auto odd = std::find_if(keyframes_.begin() + 1, keyframes_.end(),
-                                  [&](const auto& k) { return k->place.world.steps() / spacing_ % 2 == 1; });
+                                  [&](const auto& k) { return k->place.world.steps() / spacing() % 2 == 1; });
     if (odd == keyframes_.end()) {
       spacing_ *= 2;
       continue;

@@ -96,6 +96,8 @@ class Timeline {
  private:
   static constexpr std::uint64_t kUnlimited = std::numeric_limits<std::uint64_t>::max();
   static constexpr std::uint64_t kFirstSpacing = 2048;
+  /// A run with charged events has keyframes that are so many times closer, and so many times the memory for them.
+  static constexpr std::uint64_t kDenserKeyframes = 8;
   static constexpr std::size_t kMostKeyframes = 512;
   static constexpr std::size_t kMostBranches = 64;
 
@@ -110,6 +112,7 @@ class Timeline {
     void record(RecordId id, const Record& r) override;
     void invoked(OpId op, RecordId id, NodeId client, Time at, const Value& operation) override;
     void completed(OpId op, RecordId id, Time at, Outcome outcome, const Value& result) override;
+    void sent(RecordId id, const Value& message) override { timeline_.recorder_.sent(id, message); }
 
    private:
     Timeline& timeline_;
@@ -143,6 +146,8 @@ class Timeline {
   void restore(const Place& place);
   std::uint64_t next_stop(const Target& target) const;
   bool run_to(std::uint64_t step, const Target& target);
+  std::uint64_t density() const { return here_.world.charged() > 0 ? kDenserKeyframes : 1; }
+  std::uint64_t spacing() const { return spacing_ / density(); }
   void pass_keyframe();
   void make_room();
   bool out_of_budget() const { return here_.out_of_budget(limits_); }

@@ -5,7 +5,7 @@
 #include <cstdlib>
 
 #include "core/homework/grader.h"
-#include "core/link/packing.h"
+#include "core/text/packing.h"
 
 namespace {
 

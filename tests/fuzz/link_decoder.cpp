@@ -3,7 +3,7 @@
 #include <cstdlib>
 
 #include "core/link/link.h"
-#include "core/link/packing.h"
+#include "core/text/packing.h"
 
 namespace {
 

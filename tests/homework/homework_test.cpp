@@ -3,8 +3,8 @@
 #include <catch2/catch_test_macros.hpp>
 #include <string>
 
-#include "core/link/packing.h"
 #include "core/scenario/settings.h"
+#include "core/text/packing.h"
 
 namespace netsplit::homework_test {
 namespace {

@@ -4,9 +4,9 @@
 
 #include "core/base/rng.h"
 #include "core/edit/draft.h"
-#include "core/link/packing.h"
 #include "core/protocols/parts/raft/config.h"
 #include "core/text/json_tree.h"
+#include "core/text/packing.h"
 
 namespace netsplit::link_test {
 namespace {

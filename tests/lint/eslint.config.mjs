@@ -36,6 +36,10 @@ export default [
   { files: ["web/npm/browser.mjs", "web/manual/theme/*.js"], languageOptions: { globals: globals.browser } },
   { files: ["web/npm/index.mjs", "web/npm/program.mjs", "web/toolchain/*", "tests/**"], languageOptions: { globals: globals.nodeBuiltin } },
   {
+    files: ["core/script/runtime/*", "tests/protocols/own_code/**"],
+    languageOptions: { sourceType: "commonjs", globals: { ...globals["shared-node-browser"], host: "readonly" } },
+  },
+  {
     files: ["tests/browser/*"],
     languageOptions: { globals: inPage },
     // A function that is run in the page gets what it needs as arguments, under the same names.

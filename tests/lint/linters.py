@@ -24,7 +24,7 @@ KEPT_DAYS = 30
 
 # clang-tidy reads the C++ files that were added or changed since this commit, or all with --all. A clean clone cannot tell which
 # commits have passed CI, so move this to the last one that has when you begin a change.
-LINTED_AT = "1d9da3b2"
+LINTED_AT = "467de483"
 CLANG_TIDY = "clang-tidy-22"
 
 # Rules of shellcheck that are off:
@@ -137,7 +137,7 @@ def type_findings(place: str) -> list[tuple[str, str, str]]:
 
 def check_javascript_types(all_files: list[str]) -> Iterator[str]:
     """Of the sources alone: tests need no types."""
-    found = [one for place in ("page", "worker", "node", "npm", "manual") for one in type_findings(place)]
+    found = [one for place in ("page", "worker", "node", "npm", "manual", "script") for one in type_findings(place)]
     yield from (f"{name}:{line}: {words}" for name, line, words in found if words)
     for name in set(javascript_files(all_files)) - {name for name, _, _ in found}:
         if not name.startswith("tests/"):

@@ -109,6 +109,18 @@ class App {
   /// Gives the scenario this title and lesson (JSON; empty for none), and stores it as one of the reader's own. With
   /// `scripts_faults`, what was done by hand becomes part of it. Returns why it was refused, or an empty text.
   std::string write_lesson(std::string_view title, std::string_view lesson, bool scripts_faults);
+
+  /// For the editor of code: the exercise of this name, or without a name the open scenario. See web/toolchain/types/code.d.ts.
+  std::string code_scenario(const std::string& name) const;
+  /// Opens an exercise, or a new scenario for the workload of this name.
+  void open_code(const std::string& name);
+  /// Each replaces the run by one of the scenario `name` with the reader's code. The address stays.
+  void run_code(std::string_view name, std::string_view text, std::uint64_t seed);
+  void open_failure(std::string_view name, std::string_view link);
+  void hand_in_code(const std::string& name, std::string_view code, bool passes) {
+    notebook_.note_code(name, code, passes);
+  }
+
   /// Lines of results that a worker of the sweep has made.
   void swept(unsigned worker, std::string_view lines, double real_seconds);
   /// The workers of the sweep cannot go on.
@@ -174,6 +186,9 @@ class App {
   // app_authoring.cpp
   void edit_lesson();
   const std::string& authored_text() const;
+  // app_code.cpp
+  void edit_code();
+  void point_at_code();
   // app_presenting.cpp
   void toggle_presenting();
   void fit_text_to_screen();
@@ -241,6 +256,8 @@ class App {
   std::vector<Command> stage_commands_;
   std::optional<int> own_text_size_;  ///< the reader's, while presenting sets another
   PointedName pointed_;
+  std::string code_place_;  ///< what the editor of code was last told to show
+  homework::GradingSeeds grading_seeds_;
   bool lesson_changed_run_ = false;  ///< by a slider or its settings, which are no part of the scenario
   bool told_of_right_to_left_ = false;
   double now_ = 0;

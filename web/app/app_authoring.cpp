@@ -48,11 +48,9 @@ const std::string& App::authored_text() const { return lesson_changed_run_ ? tut
 std::string App::authoring_json() const {
   Scenario bare = run_.scenario();
   bare.text = R"({"faults": []})";
-  const Setting any{"/version", "1"};  // It removes comments, which JavaScript cannot parse.
-  const auto plain = with_settings(authored_text(), {&any, 1});
-  const auto* text = std::get_if<std::string>(&plain);
+
   return fmt::format(R"({{"name":{},"text":{},"by_hand":{}}})", quoted_json(bare.name),
-                     quoted_json(text ? *text : "{}"),
+                     quoted_json(normalised_scenario(authored_text())),
                      json_at(with_scripted(bare, scriptable(run_.timeline().commands())), "/faults"));
 }
 

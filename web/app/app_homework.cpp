@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "core/text/text_encoding.h"
+#include "core/text/words.h"
 #include "web/app/app.h"
 #include "web/base/built_in.h"
 #include "web/base/own_scenarios.h"
@@ -52,7 +53,7 @@ void App::start_grading() {
       for (const homework::Work& work : result->work)
         if (work.scenario.starts_with(homework::kOwnLesson) && !own.contains(work.scenario))
           own[work.scenario] = notebook_.text_of(work.scenario);
-  grader_ = std::make_unique<homework::Grader>(handed_in_, std::nullopt, own);
+  grader_ = std::make_unique<homework::Grader>(handed_in_, std::nullopt, own, grading_seeds_);
 }
 
 bool App::open_results(std::vector<std::pair<std::string, std::string>> files) {
@@ -125,6 +126,9 @@ void App::do_homework(const request::Homework& asked) {
     sharer_.copy({platform_.base_address() + asked.text, tr(HomeworkSheet::kLink)});
   } else if (asked.action == "csv" && grader_ && grader_->done()) {
     platform_.save_file(homework_file_name(grader_->grades().assignment.title, ".csv"), grader_->grades().csv());
+  } else if (asked.action == "seeds") {
+    grading_seeds_.first = static_cast<std::uint64_t>(parse_integer(asked.text).value_or(1));
+    start_grading();
   } else if (asked.action == "clear") {
     grader_.reset();
     handed_in_.clear();

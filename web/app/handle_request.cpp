@@ -14,6 +14,12 @@ struct Overloaded : F... {
 template <class... F>
 Overloaded(F...) -> Overloaded<F...>;
 
+bool needs_other_runs(const Request& asked) {
+  return std::holds_alternative<request::Shrink>(asked) || std::holds_alternative<request::Sweep>(asked) ||
+         std::holds_alternative<request::Cure>(asked) || std::holds_alternative<request::Turn>(asked) ||
+         std::holds_alternative<request::NewSeed>(asked) || std::holds_alternative<request::LayBeside>(asked);
+}
+
 }  // namespace
 
 void App::show(std::string_view sheet) {
@@ -27,7 +33,10 @@ void App::handle() {
   stage_commands_.clear();
   requests_.clear();
   for (const Command& command : commands) do_guarded([&] { run_.act(command); });
-  for (const Request& request : requests) do_guarded([&] { handle(request); });
+  for (const Request& request : requests)
+    do_guarded([&] {
+      if (!needs_other_runs(request) || !run_.refuses_other_runs()) handle(request);
+    });
   if (!commands.empty() || !requests.empty()) frames_.need(2);
 }
 
@@ -115,6 +124,7 @@ void App::handle(const Request& asked) {
             if (!platform_.leave(1))
               notifier_.tell({.tone = Tone::waiting, .title = tr("Only the web page has the text view")});
           },
+          [&](const WriteCode&) { edit_code(); },
           [&](const WriteLesson&) { edit_lesson(); },
           [&](const DismissNotice&) { notifier_.dismiss(); },
           [&](const DismissFirstSteps&) { tutor_.end_first_steps(); },

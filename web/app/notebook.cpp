@@ -7,6 +7,7 @@
 #include "core/homework/goal_replay.h"
 #include "core/scenario/listing.h"
 #include "core/scenario/outline.h"
+#include "core/script/program.h"
 #include "web/base/built_in.h"
 #include "web/base/words.h"
 #include "web/views/gallery/gallery.h"
@@ -22,6 +23,9 @@ HomeworkList::Row row_of_work(const homework::Work& work, std::string_view text)
   const auto loaded =
       find_embedded(work.scenario) ? load_outline(text, work.scenario) : load_scenario(text, work.scenario);
   const auto* scenario = std::get_if<Scenario>(&loaded);
+  if (scenario && scenario->is_exercise())
+    return {
+        .scenario = work.scenario, .title = scenario->title, .known = true, .done = work.passes ? 1U : 0U, .tasks = 1};
   if (!scenario || !scenario->lesson) return row;
   row.title = scenario->title;
   row.known = true;
@@ -142,8 +146,15 @@ std::size_t Notebook::index_of(const std::string& scenario) const {
   return index;
 }
 
-bool Notebook::includes(const Scenario& scenario) const {
-  return result_ && scenario.lesson && index_of(scenario.name) < result_->work.size();
+bool Notebook::includes(const Scenario& scenario) const { return scenario.lesson && has(scenario.name); }
+
+void Notebook::note_code(const std::string& scenario, std::string_view code, bool passes) {
+  if (!has(scenario)) return;
+  read_stored();
+  homework::Work& work = result_->work[index_of(scenario)];
+  work.passes = passes || (work.passes && work.code == code);
+  work.code = code.substr(0, script::kLongestFile);
+  store();
 }
 
 void Notebook::lead_along(Scenario& scenario) const {

@@ -60,6 +60,9 @@ class Notebook {
   /// Null without a current homework.
   const homework::Result* result() const { return result_ ? &*result_ : nullptr; }
   bool includes(const Scenario& scenario) const;
+  bool has(const std::string& scenario) const { return result_ && index_of(scenario) < result_->work.size(); }
+  /// Notes the solution of an exercise, if the homework has it. Code that has passed the test keeps that mark until it changes.
+  void note_code(const std::string& scenario, std::string_view code, bool passes);
   void sign(std::string_view student);
   HomeworkList list();
 

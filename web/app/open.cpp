@@ -469,6 +469,9 @@ void App::begin_run(Scenario scenario, const LoadOptions& options) {
   publisher_.begin_run();
   // What is drawn has changed, or there is another run: that is known when the change has been made.
   if (!drawing_.on()) platform_.text_runs(opened.text);
+  if (!opened.program) return;
+  tutor_.end_first_steps();
+  if (!opened.is_recording() && !options_.embed) platform_.edit_code(false);
 }
 
 void App::provoke(const std::string& part, const std::string& how) {

@@ -77,6 +77,10 @@ class Platform {
   virtual bool show_sessions(const std::string& script) { return static_cast<void>(script), false; }
   /// Opens the editor of lessons. False where there is none.
   virtual bool edit_lesson() { return false; }
+  /// The same for the open scenario's program. Unless it `insists`, another editor that is open stays.
+  virtual bool edit_code(bool /*insists*/) { return false; }
+  /// Has that editor show a line: a CodePlace of web/toolchain/types/code.d.ts.
+  virtual void show_code_line(const std::string& /*place*/) {}
 };
 
 }  // namespace netsplit

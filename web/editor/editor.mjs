@@ -1,18 +1,16 @@
 // The scenario editor of the page: CodeMirror in a side sheet, loaded only when it is opened. What is typed is checked by
 // the program itself (the loader that every scenario goes through), never by a second set of rules; the schema only
 // offers fields and explains them. Drafts are kept on this machine, and nothing but the reader throws one away.
-import { autocompletion, closeBrackets, closeBracketsKeymap, completionKeymap } from "@codemirror/autocomplete";
-import { defaultKeymap, history, historyKeymap, redo, redoDepth, undo, undoDepth } from "@codemirror/commands";
+import { autocompletion } from "@codemirror/autocomplete";
+import { history, redo, redoDepth, undo, undoDepth } from "@codemirror/commands";
 import { json } from "@codemirror/lang-json";
-import { HighlightStyle, bracketMatching, indentOnInput, syntaxHighlighting, syntaxTree } from "@codemirror/language";
-import { forceLinting, lintGutter, lintKeymap, linter } from "@codemirror/lint";
-import { highlightSelectionMatches, searchKeymap } from "@codemirror/search";
+import { syntaxTree } from "@codemirror/language";
+import { forceLinting, linter } from "@codemirror/lint";
 import { Compartment, EditorState } from "@codemirror/state";
-import { EditorView, drawSelection, highlightActiveLine, hoverTooltip, keymap, lineNumbers } from "@codemirror/view";
-import { tags } from "@lezer/highlight";
+import { EditorView, hoverTooltip, keymap } from "@codemirror/view";
+import { commonExtensions, commonKeys, shadowRootOf } from "./common.mjs";
 import { completeWith, explanationAt } from "./complete.mjs";
 import { placeComplaint } from "./places.mjs";
-import sheet from "./editor.css";
 
 /** @import { Command } from "@codemirror/view" */
 /** @import { Schema } from "./schema.mjs" */
@@ -34,13 +32,6 @@ import sheet from "./editor.css";
  * @property {() => void} closed
  */
 
-const highlighting = HighlightStyle.define([
-  { tag: tags.propertyName, class: "tok-name" },
-  { tag: tags.string, class: "tok-text" },
-  { tag: [tags.number, tags.bool, tags.null], class: "tok-value" },
-  { tag: [tags.separator, tags.bracket], class: "tok-mark" },
-]);
-
 /** @type {<Name extends keyof HTMLElementTagNameMap>(is: Name, text: string, attributes?: Record<string, string>) => HTMLElementTagNameMap[Name]} */
 const element = (is, text, attributes = {}) => {
   const made = document.createElement(is);
@@ -59,11 +50,7 @@ const explanations = (/** @type {Schema} */ schema) => hoverTooltip((view, posit
  * @type {(host: HTMLElement, of: Edited) => OpenEditor}
  */
 export function openEditor(host, of) {
-  const root = host.shadowRoot ?? host.attachShadow({ mode: "open" });
-  // In a shadow tree CodeMirror adopts its style sheets, which a strict content policy allows.
-  const style = new CSSStyleSheet();
-  style.replaceSync(sheet);
-  root.adoptedStyleSheets = [style];
+  const root = shadowRootOf(host);
 
   const head = element("header", "");
   const title = element("h2", of.name);
@@ -124,15 +111,14 @@ export function openEditor(host, of) {
     state: EditorState.create({
       doc: of.text,
       extensions: [
-        lineNumbers(), lintGutter(), typed.of(history()), drawSelection(), indentOnInput(), bracketMatching(), closeBrackets(),
-        highlightActiveLine(), highlightSelectionMatches(), syntaxHighlighting(highlighting), json(), EditorView.lineWrapping,
+        commonExtensions(), typed.of(history()), json(),
         autocompletion({ override: [completeWith(of.schema)] }), explanations(of.schema), complaint, keeping,
         EditorView.contentAttributes.of({ "aria-label": "The scenario as JSON" }),
         keymap.of([
           { key: "Mod-Enter", run: start }, { key: "Mod-s", run: start, preventDefault: true },
           { key: "Mod-z", run: takeBack(undoDepth, undo, of.undo), preventDefault: true },
           { key: "Mod-y", mac: "Mod-Shift-z", run: takeBack(redoDepth, redo, of.redo), preventDefault: true },
-          ...closeBracketsKeymap, ...completionKeymap, ...searchKeymap, ...lintKeymap, ...historyKeymap, ...defaultKeymap,
+          ...commonKeys,
           { key: "Escape", run: leave },
         ]),
       ],

@@ -1,4 +1,6 @@
 // What the page imports when the editor is opened: it fetches the schema, keeps drafts, and talks with the program.
+import { CodeEditor } from "./code/panel.mjs";
+import { scenarioToEdit } from "./code/program.mjs";
 import { openEditor } from "./editor.mjs";
 import { openLessonEditor } from "./lesson/panel.mjs";
 
@@ -42,10 +44,22 @@ export function editLesson(page, host, { version }) {
   open = page.editor = openLessonEditor(host, version, () => hide(page, host));
 }
 
+/** @type {(page: NetsplitPage, host: HTMLElement, options: { version: string }) => void} */
+export function editCode(page, host, { version }) {
+  const scenario = scenarioToEdit();
+  if (!scenario || open instanceof CodeEditor) return;
+  open?.close();
+  host.hidden = false;
+  document.body.classList.add("coding");
+  page.setBeside(true);
+  open = page.editor = new CodeEditor(host, scenario, version, () => hide(page, host));
+}
+
 /** @type {(page: NetsplitPage, host: HTMLElement) => void} */
 function hide(page, host) {
   open = page.editor = null;
   host.hidden = true;
+  document.body.classList.remove("coding");
   page.setBeside(false);
   document.getElementById("canvas").focus({ preventScroll: true });
 }

@@ -7,7 +7,7 @@ markdown_extensions: [attr_list, toc: {anchorlink: true}]
 nav:
 - Start: index.md
 - Install: install.md
-- Learn: [learn/index.md, learn/break.md, learn/sessions.md]
+- Learn: [learn/index.md, learn/break.md, learn/code.md, learn/sessions.md]
 - Teach: [teach/embed.md, teach/homework.md, teach/lessons.md, teach/pictures.md, teach/host.md]
 - Model a system: [model/draw.md, model/scenario.md, model/why.md, model/sweep.md, model/explore.md]
 - Check your files:
@@ -34,6 +34,7 @@ nav:
   - reference/assumptions.md
   - reference/histories.md
   - reference/sessions.md
+  - reference/own-code.md
   - reference/mesh.md
   - reference/promql.md
   - reference/iam.md

@@ -169,21 +169,21 @@ struct OpenManual {
 };
 struct OpenTextView {};
 struct WriteLesson {};
+struct WriteCode {};
 }  // namespace request
 
 using Sheet = request::Sheet;
-using AnyRequest =
-    std::variant<request::PlayPause, request::Seek, request::SeekRecord, request::Step, request::ToStart,
-                 request::ToLiveEdge, request::Slider, request::Faster, request::Slower, request::Act,
-                 request::SelectNode, request::FollowMessage, request::SwitchBranch, request::Open, request::OpenFile,
-                 request::SaveFile, request::SaveText, request::Work, request::Share, request::Export, request::NewSeed,
-                 request::RunAgain, request::Copy, request::Browse, request::Show, request::TogglePane,
-                 request::ShowView, request::Compare, request::Turn, request::LayBeside, request::GoOver,
-                 request::ResizeLower, request::Learn, request::Shrink, request::Sweep, request::Cure,
-                 request::OpenCured, request::OpenTrial, request::NewSystem, request::Draw, request::ToFirstFault,
-                 request::AddMonitoring, request::Undo, request::Redo, request::ToggleTheme, request::TextSize,
-                 request::DismissNotice, request::DismissFirstSteps, request::TogglePresenting, request::OpenSample,
-                 request::Homework, request::OpenManual, request::WriteLesson, request::OpenTextView>;
+using AnyRequest = std::variant<
+    request::PlayPause, request::Seek, request::SeekRecord, request::Step, request::ToStart, request::ToLiveEdge,
+    request::Slider, request::Faster, request::Slower, request::Act, request::SelectNode, request::FollowMessage,
+    request::SwitchBranch, request::Open, request::OpenFile, request::SaveFile, request::SaveText, request::Work,
+    request::Share, request::Export, request::NewSeed, request::RunAgain, request::Copy, request::Browse, request::Show,
+    request::TogglePane, request::ShowView, request::Compare, request::Turn, request::LayBeside, request::GoOver,
+    request::ResizeLower, request::Learn, request::Shrink, request::Sweep, request::Cure, request::OpenCured,
+    request::OpenTrial, request::NewSystem, request::Draw, request::ToFirstFault, request::AddMonitoring, request::Undo,
+    request::Redo, request::ToggleTheme, request::TextSize, request::DismissNotice, request::DismissFirstSteps,
+    request::TogglePresenting, request::OpenSample, request::Homework, request::OpenManual, request::WriteLesson,
+    request::WriteCode, request::OpenTextView>;
 
 class Request : public AnyRequest {
  public:

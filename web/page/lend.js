@@ -22,7 +22,7 @@
     }
   }
 
-  function openEditor(/** @type {"edit" | "editLesson"} */ which) {
+  function openEditor(/** @type {"edit" | "editLesson" | "editCode"} */ which) {
     if (window.parent !== window || location.protocol === "file:") return false;
     import(`./editor.js?v=${version}`).then((editors) => editors[which](netsplitPage, document.getElementById("editor"), { version }))
       .catch((error) => call("netsplit_refused", tr("The editor"), trf("could not be loaded ({}); check the connection", error.message)));
@@ -70,6 +70,7 @@
       return openEditor("edit");
     },
     editLesson: () => openEditor("editLesson"),
+    editCode: (insists) => (insists || !netsplitPage.editor) && openEditor("editCode"),
     // Shows a session script and its answers; without one, the last that was shown.
     openSessions(script) {
       const loaded = netsplitPage.showSessions ? Promise.resolve() : netsplitPage.load("sessions.js");

@@ -11,6 +11,7 @@
 //   netsplit_sessions(script, products, levels)  the answers to a session script, as JSON
 //   netsplit_drill_group(text)           with which other files this one is drilled; empty when it starts no drill
 //   netsplit_write(text)                 a text was typed that can run; 1 when that is the system that is drawn
+//   netsplit_code_*          for the editor of code: web/app/app.h
 //   netsplit_authoring(), netsplit_write_lesson(title, lesson, scripts_faults)  for the editor of lessons: web/app/app.h
 //   netsplit_learn(action, text)         something was pressed in the lesson's elements
 //   netsplit_film(what, words)           how it goes with a film: ready, refused, cancelled or saved

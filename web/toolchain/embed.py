@@ -2,6 +2,7 @@
 """Writes files into C++ sources.
 
     embed.py scenarios OUT.cpp ROOT FILE...      every scenarios/<topic>/<lesson>.json
+    embed.py modules OUT.c FILE...               every core/script/runtime/<name>.js
     embed.py shaders OUT.h FILE...               every shaders/<name>.glsl
     embed.py bytes OUT.cpp HEADER NAMESPACE NAME=FILE...   binary files as arrays
     embed.py icons OUT.h NAMES.txt LUCIDE_CODEPOINTS.json OUT_CODEPOINTS.txt
@@ -57,6 +58,11 @@ def scenarios(out: str, root: str, files: list[str]) -> None:
                f"namespace netsplit {{\nnamespace {{\n{defined}"
                f"constexpr std::array<EmbeddedScenario, {len(texts)}> all{{{{\n{rows}}}}};\n}} // namespace\n\n"
                "std::span<const EmbeddedScenario> embedded_scenarios() { return all; }\n} // namespace netsplit\n")
+
+
+def modules(out: str, files: list[str]) -> None:
+    cases = "".join(f'  if (!strcmp(name, "node:{os.path.basename(path)[:-3]}")) return {json.dumps(text_of(path))};\n' for path in files)
+    write(out, f"#include <string.h>\nconst char* netsplit_built_in_module(const char* name) {{\n{cases}  return 0;\n}}\n")
 
 
 def shaders(out: str, files: list[str]) -> None:
@@ -123,6 +129,8 @@ def main(arguments: list[str]) -> None:
     what, rest = arguments[0], arguments[1:]
     if what == "scenarios":
         scenarios(rest[0], rest[1], rest[2:])
+    elif what == "modules":
+        modules(rest[0], rest[1:])
     elif what == "shaders":
         shaders(rest[0], rest[1:])
     elif what == "bytes":

@@ -1,4 +1,4 @@
-// Read before the sources of musl's math. It gives their functions names of our own, so that they stand beside those of the
+// Read before the sources of musl's math and of QuickJS. It gives the functions names of our own, so that they stand beside those of the
 // platform's C library. core/promql/portable_math.h declares them.
 #pragma once
 #include <math.h>
@@ -15,11 +15,13 @@
 #define atan netsplit_atan
 #define atan2 netsplit_atan2
 #define atanh netsplit_atanh
+#define cbrt netsplit_cbrt
 #define cos netsplit_cos
 #define cosh netsplit_cosh
 #define exp netsplit_exp
 #define exp2 netsplit_exp2
 #define expm1 netsplit_expm1
+#define hypot netsplit_hypot
 #define log netsplit_log
 #define log10 netsplit_log10
 #define log1p netsplit_log1p
@@ -50,9 +52,7 @@
 #define __sinl netsplit_internal_sinl
 #define __tanl netsplit_internal_tanl
 
-// Those that the others call.
-double atan(double);
-double exp(double);
-double expm1(double);
-double log(double);
-double log1p(double);
+double acos(double), acosh(double), asin(double), asinh(double), atan(double), atanh(double), cbrt(double), cos(double),
+    cosh(double), exp(double), expm1(double), log(double), log10(double), log1p(double), log2(double), sin(double),
+    sinh(double), tan(double), tanh(double);
+double atan2(double, double), hypot(double, double), pow(double, double);

@@ -93,7 +93,7 @@ Expected<search::SweepPlan> plan_of(const SweepRequest& request) {
     if (const auto* error = std::get_if<InputError>(&setting)) return about("--set", *error);
     options.settings.push_back(std::get<Setting>(std::move(setting)));
   }
-  auto opened = open_source(request.what, options);
+  auto opened = open_variable_source(request.what, options);
   if (const auto* error = std::get_if<InputError>(&opened)) return *error;
   Source& source = std::get<Source>(opened);
   if (source.link)

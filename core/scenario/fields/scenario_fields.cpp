@@ -14,6 +14,8 @@
 #include "core/scenario/fields/measure_fields.h"
 #include "core/scenario/fields/network_fields.h"
 #include "core/scenario/listing.h"
+#include "core/scenario/nemesis.h"
+#include "core/scenario/program.h"
 #include "core/text/plain_text.h"
 
 namespace netsplit {
@@ -440,6 +442,10 @@ void scenario_fields(Fields& f, ScenarioDraft& d) {
   if (f.reading()) admit_domains(d);
   f.list(
       "faults", kMostFaults, [&](Fields& g) { fault_fields(g, d); }, "The script of the run: what happens when.");
+  f.object(
+      "nemesis", [&](Fields& g) { nemesis_fields(g, d.scenario); },
+      "Further faults, which are drawn from the seed: each seed has another schedule.");
+  program_fields(f, d.scenario);
   run_fields(f, d);
   Listing listing;  // Only checked here; builtin_listings() reads it for the page.
   f.object(

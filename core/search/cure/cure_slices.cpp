@@ -7,7 +7,7 @@ bool CureSlices::advance(std::uint64_t events) {
   if (!trial_) {
     if (next_ == 0) round_ = *search_.round();
     scenario_ = std::get<Scenario>(round_.plan.scenario_of(round_.plan.variant_of(next_)));
-    scenario_->seed = scenario_->spec.seed = round_.plan.seed_of(next_);
+    scenario_->reseed(round_.plan.seed_of(next_));
     trial_ = std::make_unique<SweepTrial>(round_, *scenario_, next_);
   }
   if (!trial_->advance(events)) return false;

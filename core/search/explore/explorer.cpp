@@ -258,7 +258,7 @@ std::vector<std::uint64_t> Explorer::path() const {
 }
 
 std::size_t Explorer::bytes() const {
-  std::size_t bytes = visited_.bytes();
+  std::size_t bytes = visited_.bytes() + space_->program_bytes();
   for (const Worker& w : workers_) bytes += w.level.bytes() + w.next.bytes();
   return bytes;
 }

@@ -53,7 +53,9 @@ class Explorer {
   /// the counts at the end of each level are the same with any number of them.
   bool advance(std::uint64_t states, unsigned threads = 1);
 
-  End end() const { return end_; }
+  End end() const {
+    return space_->stop() && (end_ == End::whole || end_ == End::out_of_depth) ? End::out_of_states : end_;
+  }
   bool reduces() const { return options_.partial_order; }
   const Counts& counts() const { return counts_; }
   const Broken* broken() const { return broken_ ? &*broken_ : nullptr; }
@@ -94,7 +96,7 @@ class Explorer {
   bool advance_random(std::uint64_t states);
   void take_counts();
   static bool comes_first(const Broken& a, const std::optional<Broken>& b);
-  bool out_of_states() const { return visited_.size() >= options_.states; }
+  bool out_of_states() const { return visited_.size() >= options_.states || space_->is_exhausted(); }
 
   const ExploreOptions& options_;
   std::unique_ptr<StateSpace> space_;

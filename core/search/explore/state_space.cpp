@@ -12,6 +12,7 @@ std::uint64_t key_of(std::uint32_t a, std::uint32_t b) { return std::uint64_t{a}
 
 /// All orders of so many nodes are tried, at most.
 constexpr std::size_t kMostRenamings = 720;
+constexpr std::size_t kMostProgramBytes = std::size_t{sizeof(void*) > 4 ? 2048 : 256} << 20;
 
 template <class... Parts>
 std::uint64_t hash_together(Hasher h, const Parts&... parts) {
@@ -197,6 +198,8 @@ const Transition* StateSpace::transition(LocalId node, LocalEvent event) {
 }
 
 Transition StateSpace::compute(const LocalState& state, LocalEvent event) {
+  const std::uint64_t charged = step_.world().charged();
+  const std::size_t known = locals_.size();
   step_.place(state.at, state.node, state.operations);
   switch (event.kind) {
     case LocalEvent::Kind::deliver: {
@@ -211,6 +214,9 @@ Transition StateSpace::compute(const LocalState& state, LocalEvent event) {
   }
   Transition transition;
   transition.next = intern(state.at, step_.node(), step_.operations());
+  if (step_.world().charged() > charged && locals_.size() > known)
+    program_bytes_ += locals_.items.back().node->footprint();
+  if (program_bytes_ > kMostProgramBytes || stop()) exhausted_ = true;
   transition.change = locals_.items[transition.next].hash - state.hash;
   for (const LocalStep::Sent& sent : step_.take_sent())
     transition.sent.push_back(intern(state.at, sent.to, sent.message));

@@ -1,4 +1,5 @@
 #pragma once
+#include <atomic>
 #include <cstdint>
 #include <deque>
 #include <map>
@@ -91,6 +92,12 @@ class StateSpace {
   /// Other namings of the nodes under which the first state is the same, without the nodes' own names.
   const std::vector<Renaming>& symmetries() const { return symmetries_; }
   bool watched() const { return watched_; }
+  /// The heaps of users' programs that it holds.
+  std::size_t program_bytes() const { return program_bytes_; }
+  /// Whether those have used their memory, or one has failed. The search cannot go on then.
+  bool is_exhausted() const { return exhausted_; }
+  /// Null unless a program has failed or exceeded a budget.
+  const RunStop* stop() const { return step_.world().stop(); }
   std::size_t local_states() const { return locals_.size(); }
   std::size_t letters() const { return letters_.size(); }
 
@@ -113,6 +120,8 @@ class StateSpace {
 
   std::mutex mutex_;
   LocalStep step_;
+  std::size_t program_bytes_ = 0;
+  std::atomic<bool> exhausted_ = false;
   Table<LocalState> locals_;
   Table<Letter> letters_;
   Table<Memory> memories_;

@@ -74,7 +74,7 @@ bool Attempt::advance() {
   if (!trial_) return true;
   if (broken_) return advance_fault_free();
   bool over = false;
-  const std::uint64_t steps_before = trial_->world().steps();
+  const std::uint64_t effort_before = trial_->world().effort();
   if (draft_.decisions.empty() && draft_.manual_steps.empty()) {
     over = trial_->advance(kSlice);
   } else {
@@ -84,7 +84,7 @@ bool Attempt::advance() {
     }
   }
   // Judging makes no steps, but takes time.
-  spent_ += std::max<std::uint64_t>(trial_->world().steps() - steps_before, over ? kCostOfJudging : 1);
+  spent_ += std::max<std::uint64_t>(trial_->world().effort() - effort_before, over ? kCostOfJudging : 1);
   const bool decided = found_by_monitor() || (over && finish());
   return decided && (!broken_ || advance_fault_free());
 }
@@ -105,9 +105,9 @@ bool Attempt::advance_fault_free() {
     fault_free.spec.script.clear();
     fault_free_run_ = std::make_unique<ScenarioRun>(fault_free, std::vector<PlacedCommand>(), deadline);
   }
-  const std::uint64_t steps_before = fault_free_run_->world().steps();
+  const std::uint64_t effort_before = fault_free_run_->world().effort();
   const bool over = fault_free_run_->advance(kSlice);
-  spent_ += std::max<std::uint64_t>(fault_free_run_->world().steps() - steps_before, 1);
+  spent_ += std::max<std::uint64_t>(fault_free_run_->world().effort() - effort_before, 1);
   bool waits = false;
   aims(fault_free_run_->world(), [&](const Monitor& m) { waits = waits || m.waits(); });
   fault_free_ = waits ? FaultFree::misses_aim : FaultFree::reaches_aim;

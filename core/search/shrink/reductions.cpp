@@ -148,4 +148,14 @@ std::vector<std::unique_ptr<Reduction>> reductions() {
   return all;
 }
 
+std::vector<std::unique_ptr<Reduction>> program_reductions() {
+  std::vector<std::unique_ptr<Reduction>> all = manual_step_reductions();
+  all.push_back(fewer_requests());
+  all.push_back(std::make_unique<Faults>());
+  all.push_back(std::make_unique<Nodes>());
+  all.push_back(other_nodes());
+  all.push_back(shorter_gaps());
+  return all;
+}
+
 }  // namespace netsplit::search

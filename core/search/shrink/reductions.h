@@ -43,6 +43,8 @@ class Reduction {
   virtual void try_harder() {}
   /// True if its results would hinder other reductions, so it runs after they have finished.
   virtual bool comes_last() const { return false; }
+  /// True if it needs the result of its last draft even if that was tried before.
+  virtual bool repeats_drafts() const { return false; }
 };
 
 /// The reductions of decisions on single messages, most promising first. The last one has `comes_last`.
@@ -53,5 +55,10 @@ std::vector<std::unique_ptr<Reduction>> manual_step_reductions();
 std::unique_ptr<Reduction> with_nearest_message(std::unique_ptr<Reduction> inner);
 /// All reductions, most promising first.
 std::vector<std::unique_ptr<Reduction>> reductions();
+/// The same for a scenario with a user's program, whose runs cost more and whose settings are the test.
+std::vector<std::unique_ptr<Reduction>> program_reductions();
+std::unique_ptr<Reduction> fewer_requests();
+std::unique_ptr<Reduction> other_nodes();
+std::unique_ptr<Reduction> shorter_gaps();
 
 }  // namespace netsplit::search

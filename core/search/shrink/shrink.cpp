@@ -6,6 +6,8 @@
 #include <utility>
 
 #include "core/edit/reduction.h"
+#include "core/link/link.h"
+#include "core/protocols/own_program.h"
 #include "core/search/shrink/attempt.h"
 #include "core/search/shrink/reductions.h"
 #include "core/text/plain_text.h"
@@ -111,7 +113,7 @@ Shrinker::Shrinker(const Scenario& scenario, std::vector<PlacedCommand> commands
       budget_(budget),
       attempt_(std::make_unique<Attempt>(scenario_, commands_, until_, claim_)),
       best_run_(std::make_unique<BestRun>()),
-      reductions_(reductions()) {
+      reductions_(scenario.program ? program_reductions() : reductions()) {
   for (const auto& reduction : reductions_) tried_.push_back({reduction->name(), 0, 0, 0});
 }
 
@@ -139,7 +141,8 @@ bool Shrinker::advance(std::uint64_t events) {
 }
 
 void Shrinker::take_result() {
-  const bool broke = attempt_->broken() && (!blames_commands_ || attempt_->blames_commands());
+  const bool broke =
+      attempt_->broken() && (!blames_commands_ || attempt_->blames_commands()) && attempt_->stopped_at() == stopped_at_;
   if (stage_ == Stage::original) return take_original();
   if (stage_ == Stage::spelled_out) {
     stage_ = Stage::passes;
@@ -170,11 +173,12 @@ void Shrinker::take_original() {
     return;
   }
   blames_commands_ = attempt_->blames_commands();
+  stopped_at_ = attempt_->stopped_at();
   best_run_->draft = draft_of_run(scenario_, commands_, attempt_->messages(), claim_);
   const Size size = size_of(*attempt_, until_);
   before_ = size;
   best_ = FailingRun{scenario_, commands_, until_, *attempt_->broken(), size};
-  stage_ = Stage::spelled_out;
+  stage_ = scenario_.is_recording() || is_statistical(claim_) ? Stage::done : Stage::spelled_out;
   attempt_ = std::make_unique<Attempt>(best_run_->draft, claim_, until_);
 }
 
@@ -182,7 +186,7 @@ void Shrinker::take_original() {
 bool Shrinker::begin_candidate() {
   for (;;) {
     while (auto draft = reductions_[current_]->next(*best_run_)) {
-      if (!seen_.insert(hash_of(*draft)).second) {
+      if (!seen_.insert(hash_of(*draft)).second && !reductions_[current_]->repeats_drafts()) {
         reductions_[current_]->tried(false, false);
         continue;
       }
@@ -241,6 +245,20 @@ void Shrinker::keep(Size size) {
   auto loaded = load_scenario(condensed(best_run_->draft.text, title), "shrunk");
   if (auto* scenario = std::get_if<Scenario>(&loaded))
     best_ = FailingRun{std::move(*scenario), best_run_->placed, attempt_->until(), *attempt_->broken(), size};
+}
+
+Expected<std::string> link_to(const FailingRun& run) {
+  Link link;
+  link.scenario_text = run.scenario.text;
+  link.commands = run.commands;
+  link.at = run.broken.at;
+  ScenarioRun replay(run.scenario, run.commands, run.until);
+  while (!replay.advance(1 << 20)) {}
+  link.reached = replay.world().now();
+  link.identify(replay.world());
+  std::string text = encode_link(link, run.scenario);
+  if (text.empty()) return InputError{"", "the scenario is too long for a link"};
+  return text;
 }
 
 }  // namespace netsplit::search

@@ -41,6 +41,9 @@ struct FailingRun {
   Size size;
 };
 
+/// Opens where the claim is broken.
+Expected<std::string> link_to(const FailingRun& run);
+
 /// The statistics of one reduction.
 struct ShrinkPass {
   std::string_view name;
@@ -111,6 +114,7 @@ class Shrinker {
   int harder_ = 0;                ///< calls of Reduction::try_harder
   bool closing_ = false;          ///< the last round, for reductions with `comes_last`
   bool blames_commands_ = false;  ///< of the original run; every candidate must keep it
+  FileLocation stopped_at_;       ///< likewise: an error at another line is another error
   std::set<std::uint64_t> seen_;
   bool exhausted_ = false;
 };

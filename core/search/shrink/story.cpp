@@ -13,6 +13,7 @@
 #include "core/protocols/family.h"
 #include "core/search/command_words.h"
 #include "core/search/record_words.h"
+#include "core/search/shrink/message_story.h"
 #include "core/search/shrink/story_replay.h"
 #include "core/search/transaction_words.h"
 #include "core/timeline/causality.h"
@@ -37,18 +38,22 @@ class StoryWriter {
   StoryWriter(const FailingRun& failing, const StoryReplay& replay) : failing_(failing), replay_(replay) {}
 
   Story tell() {
-    follow_back();
+    if (failing_.scenario.program)
+      add_program_messages(story_, replay_, failing_.broken.record);
+    else
+      follow_back();
     find_forgotten();
     find_choices();
     add_commands();
     for (const RecordId hop : hops_) add(hop, step_words(hop));
-    if (about_answers()) add_answers();
+    if (about_answers() && !failing_.scenario.program) add_answers();
     add_end();
     add_notes();
     std::stable_sort(story_.steps.begin(), story_.steps.end(), [](const StoryStep& a, const StoryStep& b) {
       return std::pair(a.at, a.record + 1) < std::pair(b.at, b.record + 1);  // commands, without one, come first
     });
-    story_.setting = setting();
+    const std::vector<std::string> lines = setting();
+    story_.setting.insert(story_.setting.begin(), lines.begin(), lines.end());
     return std::move(story_);
   }
 
@@ -309,7 +314,8 @@ class StoryWriter {
     }
     what += fmt::format("{} is broken: {}.", failing_.broken.claim, failing_.broken.why);
     told_.insert(shown);
-    story_.steps.push_back({failing_.broken.at, shown, std::move(what)});
+    const RunStop* stop = replay_.world().stop();
+    story_.steps.push_back({failing_.broken.at, shown, std::move(what), stop ? stop->at : FileLocation{}});
   }
 
   /// Adds the latest notes before the broken claim that no step mentions yet.
@@ -350,6 +356,7 @@ class StoryWriter {
     const World& world = replay_.world();
     for (std::size_t i = 0; i < world.nodes(); ++i) roles[world.host(node_id(i)).role_name].push_back(node_id(i));
     std::vector<std::string> lines;
+    if (failing_.scenario.program) roles.clear();
     for (const auto& [role, nodes] : roles)
       lines.push_back(fmt::format("{} {} {}", names_of(nodes, world), nodes.size() == 1 ? "is a" : "are", role));
     for (const RoleEntry& role : catalog())
@@ -387,6 +394,23 @@ std::string to_text(const Story& story) {
   for (std::size_t i = 0; i < story.steps.size(); ++i)
     text += fmt::format("{:3}. {:>{}}  {}\n", i + 1, duration_text(story.steps[i].at), widest, story.steps[i].what);
   return text;
+}
+
+JsonText story_json(const FailingRun& failing) {
+  const Story story = tell_story(failing);
+  const auto link = link_to(failing);
+  JsonText json;
+  json.object()
+      .put("link", std::holds_alternative<std::string>(link) ? std::get<std::string>(link) : "")
+      .array("setting");
+  for (const std::string& line : story.setting) json.put({}, line);
+  json.end().array("steps");
+  for (const StoryStep& step : story.steps) {
+    json.break_line().object().put("at_ns", step.at.count()).put("text", step.what);
+    if (step.source.line != 0) json.put("file", step.source.file).put("line", step.source.line);
+    json.end();
+  }
+  return std::move(json.end().end());
 }
 
 }  // namespace netsplit::search

@@ -3,6 +3,7 @@
 #include <vector>
 
 #include "core/search/shrink/shrink.h"
+#include "core/text/json_text.h"
 
 namespace netsplit::search {
 
@@ -11,6 +12,7 @@ struct StoryStep {
   Time at{};
   RecordId record = kNoRecord;  ///< kNoRecord: a command that made none
   std::string what;             ///< one sentence with its subject
+  FileLocation source = {};     ///< the line of a user's program that it is about
 };
 
 /// How a claim was broken, for a reader who has not seen the run.
@@ -25,5 +27,8 @@ struct Story {
 Story tell_story(const FailingRun& failing);
 /// The setting, then one line for each step.
 std::string to_text(const Story& story);
+
+/// An object with the run's `link` (empty if it is too long), its `setting` and its `steps`.
+JsonText story_json(const FailingRun& failing);
 
 }  // namespace netsplit::search

@@ -22,7 +22,7 @@ TrialRunner::TrialRunner(const SweepHeader& header) : header_(header) {
 
 TrialResult TrialRunner::run(std::uint64_t number) {
   Scenario& scenario = scenarios_[header_.plan.variant_of(number)];
-  scenario.seed = scenario.spec.seed = header_.plan.seed_of(number);
+  scenario.reseed(header_.plan.seed_of(number));
   SweepTrial trial(header_, scenario, number);
   while (!trial.advance(kEventsAtOnce)) {}
   return trial.result();

@@ -1,5 +1,5 @@
 // The form of a step's goal, with its conditions and its buttons.
-import { button, checkField, group, labelled, make, momentField, row, selectField, textField } from "./controls.mjs";
+import { button, checkField, group, labelled, make, momentField, row, selectField, textField } from "../controls.mjs";
 import { limitsField, offerIndex, stopOf, usualLimits } from "./measures.mjs";
 import { authoring } from "./program.mjs";
 

@@ -1,5 +1,5 @@
 // What questions and goals can measure, in a teacher's words, and the limits that are set on it.
-import { labelled, make, row, selectField } from "./controls.mjs";
+import { labelled, make, row, selectField } from "../controls.mjs";
 
 const { tr, trf } = netsplitPage;
 const limits = ["is", "at_least", "at_most"];

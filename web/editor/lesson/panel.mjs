@@ -1,5 +1,5 @@
 // The editor of lessons, beside the stage. Each change is stored as a draft at once, and in the scenario as soon as that accepts it.
-import { button, make, momentShown, row, textField } from "./controls.mjs";
+import { button, make, momentShown, row, textField } from "../controls.mjs";
 import css from "./lesson.css";
 import { measureOffers, retime, stopOf } from "./measures.mjs";
 import { authoring, Reporter, writeLesson } from "./program.mjs";

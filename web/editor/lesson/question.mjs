@@ -1,5 +1,5 @@
 // The form of a step's question.
-import { button, checkField, group, make, momentField, row, selectField, textField } from "./controls.mjs";
+import { button, checkField, group, make, momentField, row, selectField, textField } from "../controls.mjs";
 import { isTime, limitsField, offerIndex, setLimits, stopOf, usualLimits } from "./measures.mjs";
 
 const { tr, trf } = netsplitPage;

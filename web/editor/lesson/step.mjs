@@ -1,5 +1,5 @@
 // The form of one step.
-import { button, checkField, make, momentField, row, selectField, textField } from "./controls.mjs";
+import { button, checkField, make, momentField, row, selectField, textField } from "../controls.mjs";
 import { goalForm, newGoal } from "./goal.mjs";
 import { newQuestion, questionForm } from "./question.mjs";
 

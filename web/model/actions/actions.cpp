@@ -144,6 +144,7 @@ void add_sheets(Actions& out, const ActionContext& here) {
           request::Show{Sheet::sessions});
   out.add("homework", tr("Homework: set, hand in or grade an assignment"), ICON_GRADUATION_CAP,
           request::Show{Sheet::homework});
+  out.add("write_code", tr("Write code: your own protocol in JavaScript"), ICON_BRACES, request::WriteCode{});
   out.add("write_lesson", tr("Write a lesson about this run"), ICON_PENCIL, request::WriteLesson{});
   if (here.scenario.lesson)
     out.add("set_homework", tr("Set this lesson as homework"), ICON_GRADUATION_CAP, request::Homework{"set_open", {}});

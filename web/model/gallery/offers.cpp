@@ -19,6 +19,9 @@ std::vector<GalleryOffer> gallery_offers() {
   add("shop", nullptr, tr("Try a sample"),
       tr("A shop with a CDN, APIs, a cache, a database and an event log, ready to change."),
       request::NewSystem{"templates/shop"});
+  add("code", ICON_BRACES, tr("Write code"),
+      tr("Write broadcast, a counter or a log in JavaScript, and get the smallest run that breaks it."),
+      request::WriteCode{});
   add("file", ICON_FOLDER_OPEN, tr("Choose"), tr("Open your own files, or a saved scenario."), request::OpenFile{});
   for (const SampleFile& sample : sample_kinds())
     add("sample." + std::string(sample.kind), nullptr, tr(sample.label), tr(sample.shows),

@@ -64,11 +64,14 @@ void OpenRun::set_lesson(const Scenario& edited) {
 /// the run begins where a role had something to say for the first time, or where the first message is under way.
 void OpenRun::begin_warm() {
   constexpr int kMostEvents = 4000;
+  constexpr std::uint64_t kMostChargedWork = 100'000;
   const Recorder& recorder = timeline().recorder();
   const Time latest = scenario().until / 10;
   std::optional<std::uint64_t> first_message;
   bool noted = false;
-  for (int i = 0; !noted && i < kMostEvents && world().now() <= latest && line().step_forward(); ++i) {
+  for (int i = 0; !noted && i < kMostEvents && world().charged() < kMostChargedWork && world().now() <= latest &&
+                  line().step_forward();
+       ++i) {
     if (!first_message && world().packets_in_flight() > 0) first_message = world().steps();
     noted = recorder.count(RecordKind::note) > 0 && world().packets_in_flight() > 0;
   }
@@ -364,7 +367,8 @@ void OpenRun::tell_of_budgets() {
     if (const auto why = timeline().stopped_because()) {
       told_.stopped = true;
       playback_.pause();
-      const char* next = options_.embed ? "" : tr(" The title above opens the list of scenarios.");
+      if (world().stop() && !world().violations().empty()) return;  // The verdict says it.
+      const char* next = options_.embed || world().stop() ? "" : tr(" The title above opens the list of scenarios.");
       notifier_.tell({.tone = timeline().fails() ? Tone::bad : Tone::waiting,
                       .title = timeline().fails() ? tr("An event failed") : tr("This run has reached a limit"),
                       .text = *why + tr(" You can still look at everything up to that moment.") + next});

@@ -72,6 +72,8 @@ class OpenRun {
   void step(int direction);
   void play_pause();
   void act(Command command);
+  /// True for a recording of real processes, and then a notice says why.
+  bool refuses_other_runs();
   /// Simulates the other future again to its end, and then shows the same moment as before, so that switching back and
   /// forth compares the two.
   void switch_branch(std::size_t branch);

@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "core/protocols/own_program.h"
 #include "web/base/format.h"
 #include "web/base/words.h"
 #include "web/model/run/open_run.h"
@@ -45,7 +46,15 @@ void OpenRun::another_run() {
   if (std::holds_alternative<RecordId>(selection_.what)) selection_.clear();
 }
 
+bool OpenRun::refuses_other_runs() {
+  if (scenario().is_recording())
+    notifier_.tell({.tone = Tone::waiting, .title = tr("A recording has no other futures"), .text = tr(kOnlyRecorded)},
+                   Notifier::kLong);
+  return scenario().is_recording();
+}
+
 void OpenRun::act(Command command) {
+  if (refuses_other_runs()) return;
   const RecordId from = world().records();
   const Time at = world().now();
   const bool cut = !timeline().at_live_edge();

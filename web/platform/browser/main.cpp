@@ -313,6 +313,25 @@ EMSCRIPTEN_KEEPALIVE const char* netsplit_write_lesson(const char* title, const 
   handle_page_call([&] { answer = program->app->write_lesson(title, lesson, scripts_faults != 0); });
   return answer.c_str();
 }
+/// Valid until the next call.
+EMSCRIPTEN_KEEPALIVE const char* netsplit_code_scenario(const char* name) {
+  static std::string answer;
+  answer = "null";
+  handle_page_call([&] { answer = program->app->code_scenario(name); });
+  return answer.c_str();
+}
+EMSCRIPTEN_KEEPALIVE void netsplit_code_open(const char* name) {
+  handle_page_call([&] { program->app->open_code(name); });
+}
+EMSCRIPTEN_KEEPALIVE void netsplit_code_run(const char* name, const char* text, double seed) {
+  handle_page_call([&] { program->app->run_code(name, text, static_cast<std::uint64_t>(seed)); });
+}
+EMSCRIPTEN_KEEPALIVE void netsplit_code_failure(const char* name, const char* link) {
+  handle_page_call([&] { program->app->open_failure(name, link); });
+}
+EMSCRIPTEN_KEEPALIVE void netsplit_code_hand_in(const char* name, const char* code, int passes) {
+  handle_page_call([&] { program->app->hand_in_code(name, code, passes != 0); });
+}
 EMSCRIPTEN_KEEPALIVE void netsplit_learn(const char* action, const char* text) {
   handle_page_call([&] { program->app->learn(action, text); });
 }

@@ -81,6 +81,11 @@ EM_JS(char*, page_text, (int which), {
   return address;
 });
 EM_JS(void, page_copy, (const char* text), { netsplitPage.copyText(UTF8ToString(text)); });
+EM_JS(int, page_edit_code, (int insists), { return netsplitPage.editCode(Boolean(insists)) ? 1 : 0; });
+EM_JS(void, page_show_code_line, (const char* place), {
+  const editor = netsplitPage.editor;
+  if (editor && editor.showLine) editor.showLine(JSON.parse(UTF8ToString(place)));
+});
 EM_JS(int, page_edit_lesson, (), { return netsplitPage.editLesson() ? 1 : 0; });
 EM_JS(void, page_open_sessions, (const char* script), { netsplitPage.openSessions(UTF8ToString(script)); });
 EM_JS(int, page_edit, (const char* name, const char* text), {
@@ -252,6 +257,10 @@ std::string query_field(const std::string& name) {
 
 void BrowserPlatform::copy(const std::string& text) { page_copy(text.c_str()); }
 void BrowserPlatform::choose_file() { page_open_file(); }
+bool BrowserPlatform::edit_code(bool insists) { return page_edit_code(insists ? 1 : 0) != 0; }
+
+void BrowserPlatform::show_code_line(const std::string& place) { page_show_code_line(place.c_str()); }
+
 bool BrowserPlatform::edit_lesson() { return page_edit_lesson() != 0; }
 bool BrowserPlatform::show_sessions(const std::string& script) {
   page_open_sessions(script.c_str());

@@ -49,6 +49,8 @@ class BrowserPlatform final : public Platform {
  public:
   void copy(const std::string& text) override;
   void choose_file() override;
+  bool edit_code(bool insists) override;
+  void show_code_line(const std::string& place) override;
   bool edit_lesson() override;
   bool show_sessions(const std::string& script) override;
   bool edit(const std::string& name, const std::string& text) override;

@@ -1,6 +1,7 @@
 #include <cstdlib>
 
 #include "core/base/leading_number.h"
+#include "core/script/program.h"
 #include "web/platform/desktop/desktop.h"
 
 namespace netsplit {
@@ -13,6 +14,8 @@ std::string read_arguments(const std::vector<std::string>& arguments, DesktopOpt
       options.light = true;
     } else if (a == "--embed") {
       options.embed = true;
+    } else if (a == "--allow-code") {
+      script::allow_code();
     } else if (a == "--reduced-motion") {
       options.reduced_motion = true;
     } else if (a == "--help" || a == "-h") {

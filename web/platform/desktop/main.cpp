@@ -16,6 +16,7 @@ constexpr const char* kUsage =
     "  NAME             a built-in scenario, as netsplit list names it\n"
     "  --light          the light theme\n"
     "  --embed          the stage and a small transport only\n"
+    "  --allow-code     run JavaScript that comes in a scenario, a link or homework\n"
     "  --reduced-motion nothing starts to move by itself\n"
     "  --size WxH       of the window\n"
     "  --scale N        device pixels per unit\n"

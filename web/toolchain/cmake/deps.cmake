@@ -1,5 +1,5 @@
 # Dependencies as targets: dep_headers, dep_fmt, dep_zlib, dep_yaml, dep_re2, dep_math, dep_catch2, dep_imgui, dep_imgui_sdl2,
-# dep_implot, dep_md4c, dep_allocator.
+# dep_implot, dep_quickjs, dep_md4c, dep_allocator.
 # web/toolchain/sources.json pins their sources.
 
 set(NETSPLIT_SETUP "${PROJECT_SOURCE_DIR}/web/toolchain/setup.sh")
@@ -20,7 +20,7 @@ if(PROJECT_IS_TOP_LEVEL AND CMAKE_SYSTEM_NAME STREQUAL "Linux" AND NOT NETSPLIT_
   set(uses_mimalloc ON)
 endif()
 
-set(needed json fmt zlib libyaml re2 musl)
+set(needed json fmt zlib libyaml re2 musl quickjs)
 if(PROJECT_IS_TOP_LEVEL)
   list(APPEND needed cli11 catch2 valijson)
 endif()
@@ -96,7 +96,8 @@ set(math_bundles
   "asin asinh log1p __tan __cos __sin sin cos tan exp exp_data"
   "acos acosh expm1 log10 __rem_pio2 __rem_pio2_large __expo2 sinh cosh tanh atanh exp2"
   "atan atan2 __math_divzero __math_invalid __math_oflow __math_uflow __math_xflow log2 log2_data"
-  "log log_data pow pow_data")
+  "log log_data pow pow_data"
+  "cbrt hypot")
 set(math_generated "${PROJECT_BINARY_DIR}/generated/math")
 add_library(dep_math STATIC)
 foreach(bundle IN LISTS math_bundles)
@@ -111,6 +112,23 @@ foreach(header endian features fp_arch)
 endforeach()
 target_compile_options(dep_math PRIVATE -w -fno-sanitize=undefined "-iquote${PROJECT_SOURCE_DIR}/web/toolchain"
   "-iquote${musl_dir}/src/math" "-iquote${musl_dir}/src/internal" "-idirafter${math_generated}")
+
+# QuickJS without its library for the operating system. C++ exceptions pass through it. Its heap is an arena, which sanitizers
+# cannot see into.
+set(quickjs_patched "${PROJECT_BINARY_DIR}/generated/quickjs/quickjs_patched.c")
+set(quickjs_patcher "${PROJECT_SOURCE_DIR}/web/toolchain/patch_quickjs.py")
+set(quickjs_hooks "${PROJECT_SOURCE_DIR}/core/script/quickjs/hooks.c")
+add_custom_command(OUTPUT "${quickjs_patched}" COMMAND python3 "${quickjs_patcher}" "${quickjs_dir}/quickjs.c" "${quickjs_patched}"
+  DEPENDS "${quickjs_patcher}" VERBATIM)
+set_source_files_properties("${quickjs_hooks}" PROPERTIES OBJECT_DEPENDS "${quickjs_patched}")
+set(quickjs_files cutils.c dtoa.c libregexp.c libunicode.c)
+list(TRANSFORM quickjs_files PREPEND "${quickjs_dir}/")
+add_library(dep_quickjs STATIC "${quickjs_hooks}" ${quickjs_files})
+target_include_directories(dep_quickjs PRIVATE "${PROJECT_SOURCE_DIR}" "${quickjs_dir}" "${PROJECT_BINARY_DIR}/generated/quickjs")
+target_compile_definitions(dep_quickjs PRIVATE _GNU_SOURCE NDEBUG "CONFIG_VERSION=\"2025-04-26\"")
+target_compile_options(dep_quickjs PRIVATE -w -fwrapv -fno-strict-aliasing -fno-sanitize=all
+  "$<IF:$<BOOL:${EMSCRIPTEN}>,-Os,-O1;-funwind-tables>" -include "${PROJECT_SOURCE_DIR}/web/toolchain/musl_math.h")
+target_link_libraries(dep_quickjs PRIVATE dep_math)
 
 if(NOT PROJECT_IS_TOP_LEVEL)
   return()

@@ -33,6 +33,15 @@ std::span<const EmbeddedScenario> embedded_scenarios();
   target_include_directories(${target} PUBLIC "${folder}")
 endfunction()
 
+# The built-in modules of scripts, added to this target. core/script/interpreter.cpp declares the function.
+function(netsplit_embed_modules target)
+  file(GLOB files CONFIGURE_DEPENDS "${PROJECT_SOURCE_DIR}/core/script/runtime/*.js")
+  set(source "${NETSPLIT_GENERATED}/quickjs/modules.c")
+  add_custom_command(OUTPUT "${source}" COMMAND "${Python3_EXECUTABLE}" "${NETSPLIT_EMBED}" modules "${source}" ${files}
+    DEPENDS "${NETSPLIT_EMBED}" ${files} VERBATIM)
+  target_sources(${target} PRIVATE "${source}")
+endfunction()
+
 # Shaders: #include "shaders.h".
 function(netsplit_embed_shaders target)
   file(GLOB files CONFIGURE_DEPENDS "${PROJECT_SOURCE_DIR}/shaders/*.glsl")

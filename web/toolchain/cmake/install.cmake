@@ -24,7 +24,7 @@ set(libraries "${CMAKE_INSTALL_LIBDIR}/netsplit")
 install(DIRECTORY "${PROJECT_SOURCE_DIR}/core" DESTINATION "${CMAKE_INSTALL_INCLUDEDIR}/netsplit"
   FILES_MATCHING PATTERN "*.h" PATTERN "cli" EXCLUDE)
 install(FILES $<TARGET_FILE:netsplit_core> $<TARGET_FILE:netsplit_scenarios> $<TARGET_FILE:dep_fmt> $<TARGET_FILE:dep_zlib>
-  $<TARGET_FILE:dep_yaml> $<TARGET_FILE:dep_re2> $<TARGET_FILE:dep_math> DESTINATION "${libraries}")
+  $<TARGET_FILE:dep_yaml> $<TARGET_FILE:dep_re2> $<TARGET_FILE:dep_quickjs> $<TARGET_FILE:dep_math> DESTINATION "${libraries}")
 set(headers "${CMAKE_INSTALL_INCLUDEDIR}/netsplit")
 configure_package_config_file("${installing}/netsplit-config.cmake.in" "${PROJECT_BINARY_DIR}/netsplit-config.cmake"
   INSTALL_DESTINATION "${CMAKE_INSTALL_LIBDIR}/cmake/netsplit" PATH_VARS libraries headers)

@@ -4,8 +4,8 @@
 
 # Regular expressions for the start of a path.
 set(NETSPLIT_HOT_PATHS
-  "core/(base|sim|contracts|text|scenario|timeline|checkers|promql)/"
-  "core/protocols/(parts|dynamo|kafka|kubernetes|kv|prometheus|raft|service)/"
+  "core/(base|sim|contracts|text|script|scenario|timeline|checkers|promql)/"
+  "core/protocols/(parts|dynamo|kafka|kubernetes|kv|own_code|prometheus|raft|service)/"
   "core/protocols/[a-z_]+\\.cpp"
   "core/search/(explore/|trial|figures)"
   "core/mesh/(routing|matching|authorization)"

@@ -162,9 +162,10 @@ interface SweepShare {
   from: number;
 }
 
-/** Either editor beside the picture. */
+/** Any editor beside the picture. */
 interface SideEditor {
   close(): void;
+  showLine?(place: CodePlace): void;
   follow(name: string, text: string): void;
   runs(text: string): void;
 }
@@ -213,6 +214,8 @@ interface Lent {
   copyText(text: string): Promise<void>;
   edit(name: string, text: string): boolean;
   editLesson(): boolean;
+  /** Without `insists`, another editor that is open stays. */
+  editCode(insists: boolean): boolean;
   followText(name: string, text: string): void;
   openSessions(script: string): void;
   setBeside(on: boolean): void;

@@ -4,6 +4,7 @@
 
 #include <algorithm>
 
+#include "core/protocols/own_program.h"
 #include "icons.h"
 #include "web/base/format.h"
 #include "web/base/words.h"
@@ -194,6 +195,8 @@ void ExploreView::draw_outlook(const PanelContext& context) {
       default: rest += tr("There are more, but none of these breaks a claim."); break;
     }
     paragraph(context.ui, context.fonts().regular14, context.colours().muted, states + rest);
+    if (context.scenario.program)
+      paragraph(context.ui, context.fonts().regular14, context.colours().muted, tr(kHeldFixed));
   }
   ImGui::Unindent(kMargin);
 }

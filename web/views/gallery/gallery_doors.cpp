@@ -56,7 +56,7 @@ void Gallery::draw_doors(const PanelContext& context) {
     draw_files(context, {files, min.y}, {right, foot});
   } else {
     const float drawing = min.y + 136 + button;
-    const float files = drawing + 110 + button;
+    const float files = drawing + 116 + 2 * button;
     foot += files - min.y;
     draw_tour(context, min, {right, drawing - 10});
     draw_drawing(context, {min.x, drawing}, {right, files - 10});
@@ -110,13 +110,15 @@ void Gallery::draw_tour(const PanelContext& context, ImVec2 min, ImVec2 max) {
 
 void Gallery::draw_drawing(const PanelContext& context, ImVec2 min, ImVec2 max) {
   using card_look::kInset;
-  const float foot = max.y - kInset - context.ui.pressable(32);
-  draw_door(context, min, max, foot, tr("Draw a system"),
-            tr("Connect services, queues and databases. Then run it and break it."),
+  const float row = context.ui.pressable(32) + kButtonGap;
+  const float foot = max.y - kInset - 2 * row + kButtonGap;
+  draw_door(context, min, max, foot, tr("Build a system"),
+            tr("Draw services and databases, or program a protocol. Then break it."),
             room_ >= kRoomForThreeDoors ? 50 : 42);
   const ButtonLook fresh = look_of("new");
   draw_offer(context, "new", {min.x + kInset, foot}, fresh);
   draw_offer(context, "shop", {min.x + kInset + button_width(context.ui, fresh) + kButtonGap, foot}, look_of("shop"));
+  draw_offer(context, "code", {min.x + kInset, foot + row}, look_of("code"));
 }
 
 void Gallery::draw_files(const PanelContext& context, ImVec2 min, ImVec2 max) {

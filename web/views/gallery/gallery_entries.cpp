@@ -21,6 +21,9 @@ GalleryEntry entry_of(const Scenario& scenario) {
   e.title = scenario.title.empty() ? title_case(e.name.substr(e.name.find('/') + 1)) : scenario.title;
   e.summary = scenario.summary;
   e.breaks = !scenario.expected.broken.empty();
+  constexpr int kMinutesOfExercise = 45;
+  e.is_exercise = scenario.is_exercise();
+  if (e.is_exercise) e.minutes = kMinutesOfExercise;
   if (!scenario.lesson) return e;
   const Lesson& lesson = *scenario.lesson;
   for (const std::string& what : lesson.teaches) e.keywords += plain_lesson_text(what) + ' ';

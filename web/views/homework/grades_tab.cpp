@@ -2,6 +2,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "core/text/words.h"
 #include "icons.h"
 #include "web/views/homework/homework_sheet.h"
 
@@ -25,6 +26,21 @@ std::string grade_words(std::string_view of, const homework::Tally& tally) {
 
 }  // namespace
 
+void HomeworkSheet::draw_seeds(const PanelContext& context, const homework::Grades& grades) {
+  const auto has_code = [](const homework::Student& student) {
+    return std::any_of(student.result.work.begin(), student.result.work.end(),
+                       [](const homework::Work& work) { return !work.code.empty(); });
+  };
+  if (std::none_of(grades.students.begin(), grades.students.end(), has_code)) return;
+  note(context.ui, "homework.seeds",
+       tr("Students test their code with the seeds from 1 on. You can grade it with others."));
+  text_field(context.ui, "homework.first_seed", first_seed_,
+             {.kind = FieldKind::form, .hint = tr("First seed"), .width = 140, .height = 32});
+  if (press(context.ui, "homework.regrade", {.label = tr("Grade again"), .enabled = parse_integer(first_seed_) >= 0},
+            true))
+    context.ask(request::Homework{"seeds", first_seed_});
+}
+
 void HomeworkSheet::draw_grading(const PanelContext& context, const homework::Grader* grader) {
   const Ui& ui = context.ui;
   if (grader && !grader->done()) {
@@ -45,6 +61,7 @@ void HomeworkSheet::draw_grading(const PanelContext& context, const homework::Gr
   if (press(ui, "homework.add", add, graded)) context.ask(request::OpenFile{});
   if (grader && press(ui, "homework.clear", {.label = tr("Clear"), .kind = ButtonKind::quiet}, true))
     context.ask(request::Homework{"clear", {}});
+  if (grader) draw_seeds(context, grader->grades());
   if (grader) draw_grades(ui, grader->grades());
   heading(ui, tr("What can be forged"));
   note(ui, "homework.forged",

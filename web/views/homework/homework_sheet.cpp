@@ -198,7 +198,8 @@ void HomeworkSheet::draw_hand_in(const PanelContext& context, std::size_t open_t
                         .enabled = named};
   if (press(ui, "homework.save", save, true)) context.ask(request::Homework{"save", list_.student});
   note(ui, "homework.how",
-       tr("Type your name, save the file, and give it to your teacher. It holds your answers and the commands with "
+       tr("Type your name, save the file, and give it to your teacher. It holds your answers, your code and the "
+          "commands with "
           "which you reached each goal. Nothing is sent anywhere: your work stays in this browser."));
   const ButtonLook away{.label = tr("Put this homework away"),
                         .tip = tr("Its link brings it back, with all that you did"),
@@ -269,7 +270,7 @@ void HomeworkSheet::find(std::span<const GalleryEntry> lessons) {
   found_.clear();
   const auto add = [&](std::string_view name) {
     const std::size_t index = index_of_lesson(lessons, whole_lesson_of(name));
-    if (index < lessons.size() && lessons[index].has_lesson() &&
+    if (index < lessons.size() && (lessons[index].has_lesson() || lessons[index].is_exercise) &&
         std::find(found_.begin(), found_.end(), index) == found_.end())
       found_.push_back(index);
   };

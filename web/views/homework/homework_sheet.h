@@ -70,6 +70,7 @@ class HomeworkSheet {
   void pick(std::string_view scenario);
   // grades_tab.cpp
   void draw_grading(const PanelContext& context, const homework::Grader* grader);
+  void draw_seeds(const PanelContext& context, const homework::Grades& grades);
   void draw_grades(const Ui& ui, const homework::Grades& grades);
   void draw_columns(const Ui& ui, const homework::Grades& grades, std::size_t first, std::size_t count);
 
@@ -82,6 +83,7 @@ class HomeworkSheet {
   std::string link_;
   std::string copied_link_;
   std::string query_;
+  std::string first_seed_;
   std::vector<std::size_t> found_;  ///< indices of lessons
   bool found_stale_ = true;
   bool to_top_ = false;

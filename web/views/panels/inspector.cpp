@@ -332,9 +332,9 @@ void Inspector::draw_message(const PanelContext& context, RecordId sent) {
     if (p.id == sent) packet = p;
   });
   const bool flying = packet.id == sent;
-  if (flying && packet.message) {
+  if (const Value* content = flying ? packet.message : context.timeline.recorder().message_of(sent)) {
     message_id_ = sent;
-    message_ = *packet.message;
+    message_ = *content;
   }
   if (flying) {
     ImGui::PushStyleVar(ImGuiStyleVar_ItemSpacing, ImVec2(8, 0));

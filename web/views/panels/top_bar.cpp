@@ -82,6 +82,7 @@ void draw_menu(const PanelContext& context) {
       context.ask(request::Show{Sheet::gallery});
     if (menu_row(context, "menu.homework", ICON_GRADUATION_CAP, tr("Homework")))
       context.ask(request::Show{Sheet::homework});
+    if (menu_row(context, "menu.code", ICON_BRACES, tr("Write code"))) context.ask(request::WriteCode{});
     if (menu_row(context, "menu.lesson", ICON_PENCIL, tr("Write a lesson"))) context.ask(request::WriteLesson{});
     if (menu_row(context, "menu.open", ICON_FOLDER_OPEN, tr("Open a file \xe2\x80\xa6")))
       context.ask(request::OpenFile{});

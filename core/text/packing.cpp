@@ -1,4 +1,4 @@
-#include "core/link/packing.h"
+#include "core/text/packing.h"
 
 #include <zlib.h>
 

@@ -1,8 +1,8 @@
-#include "core/checkers/service_log.h"
+#include "core/scenario/service_log.h"
 
 #include <algorithm>
 
-#include "core/checkers/inner_operations.h"
+#include "core/scenario/inner_operations.h"
 
 namespace netsplit::checkers {
 namespace {

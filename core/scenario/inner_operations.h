@@ -1,6 +1,6 @@
 #pragma once
-#include "core/checkers/service_log.h"
 #include "core/protocols/catalog.h"
+#include "core/scenario/service_log.h"
 
 namespace netsplit::checkers {
 

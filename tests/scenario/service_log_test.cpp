@@ -1,4 +1,4 @@
-#include "core/checkers/service_log.h"
+#include "core/scenario/service_log.h"
 
 #include <catch2/catch_test_macros.hpp>
 

@@ -1,0 +1,52 @@
+#include "core/cli/test/script_files.h"
+
+#include <algorithm>
+#include <filesystem>
+#include <string_view>
+#include <utility>
+#include <vector>
+
+#include "core/cli/files.h"
+#include "core/text/words.h"
+
+namespace netsplit::cli {
+namespace {
+
+std::vector<std::string> relative_imports(std::string_view source) {
+  std::vector<std::string> names;
+  for (const std::string_view word : {"require", "from", "import"})
+    for (std::size_t at = 0; (at = source.find(word, at)) != std::string_view::npos; at += word.size()) {
+      std::string_view rest = trimmed(source.substr(at + word.size(), 200));
+      if (rest.starts_with('(')) rest = trimmed(rest.substr(1));
+      if (rest.find_first_of("\"'`") == 0 && rest.find('.') == 1)
+        names.emplace_back(rest.substr(1, rest.find(rest[0], 1) - 1));
+    }
+  return names;
+}
+
+}  // namespace
+
+Expected<script::Program> read_script(const std::string& path) {
+  using Path = std::filesystem::path;
+  constexpr std::string_view kEndings[] = {".js", ".mjs", ".cjs", ".json"};
+  const Path folder = Path(path).parent_path();
+  script::Program files{{Path(path).filename().string(), {}}};
+  for (std::size_t i = 0; i < std::min(files.size(), script::kMostFiles); ++i) {
+    auto text = read_user_file((folder / files[i].name).string());
+    if (const auto* error = std::get_if<InputError>(&text))
+      return InputError{i == 0 ? "" : files[i].name, error->message};
+    files[i].text = std::get<std::string>(std::move(text));
+    for (const std::string& wanted : relative_imports(files[i].text))
+      for (const char* ending : {"", ".js", ".json", "/index.js"}) {
+        const std::string name =
+            (Path(files[i].name).parent_path() / (wanted + ending)).lexically_normal().generic_string();
+        if (!has_ending(name, kEndings) || !path_exists((folder / name).string())) continue;
+        if (std::none_of(files.begin(), files.end(), [&](const script::SourceFile& file) { return file.name == name; }))
+          files.push_back({name, {}});
+        break;
+      }
+  }
+  return files;
+}
+
+}  // namespace netsplit::cli

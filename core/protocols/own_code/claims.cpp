@@ -1,0 +1,35 @@
+#include "core/protocols/own_code/claims.h"
+
+#include <fmt/format.h>
+
+#include <array>
+
+namespace netsplit::own_code {
+
+void EventMonitor::observe(NodeId, const Role&, Emitted events, Time, std::vector<Finding>& findings) {
+  for (const Value& event : events) {
+    if (const auto* breach = event.as<Breach>()) findings.push_back({breach->claim, breach->why});
+    if (event.as<Statement>()) compare(event, findings);
+  }
+}
+
+void EventMonitor::compare(const Value& statement, std::vector<Finding>& findings) {
+  constexpr std::size_t kBuckets = 4096;
+  constexpr std::size_t kMostKeys = 300'000;
+  while (buckets_.size() < kBuckets) buckets_.push_back({});
+  const Statement& now = *statement.as<Statement>();
+  const auto bucket = static_cast<std::size_t>(now.key % kBuckets);
+  for (const Value& known : buckets_[bucket]) {
+    const Statement& before = *known.as<Statement>();
+    if (before.claim != now.claim || before.key != now.key) continue;
+    if (before.value != now.value)
+      findings.push_back({now.claim, fmt::format("{}, and then {}", before.words, now.words)});
+    return;
+  }
+  if (++keys_ > kMostKeys)
+    return findings.push_back({&kNoErrors, fmt::format("agree() was called with more than {} keys", kMostKeys)});
+  buckets_.write(bucket).push_back(statement);
+  hash_ += hash_of(std::array{now.claim->hash, now.key, now.value});
+}
+
+}  // namespace netsplit::own_code

@@ -1,0 +1,156 @@
+#include "core/protocols/own_code/judges.h"
+
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
+#include <algorithm>
+#include <map>
+#include <optional>
+
+#include "core/checkers/audit.h"
+#include "core/text/plain_text.h"
+
+namespace netsplit::own_code {
+namespace {
+
+using checkers::Answer;
+
+/// Averages and shares of fewer requests say nothing.
+constexpr std::size_t kFewestForStatistics = 20;
+constexpr const char* kTooFewRequests = "there were too few requests for an average";
+
+std::string failure_words(const Call& call) {
+  const std::string request =
+      fmt::format("{}{} at {}", call.is_final ? "the final " : "", call.type, duration_text(call.began));
+  return call.reply.empty()
+             ? fmt::format("{} did not answer {}", node_name(call.node), request)
+             : fmt::format("{} answered {} with {}", node_name(call.node), request, one_line(call.reply, 160));
+}
+
+/// For each value: from when it was first acknowledged or read, to the start of the last read that lacks it.
+std::vector<Duration> broadcast_latencies(const Observed& seen) {
+  struct Spread {
+    Time known{};
+    Duration latency{};
+    const Call* last_read = nullptr;
+  };
+  std::map<std::string, Spread> values;
+  for (const Call* call : seen.calls) {
+    if (!call->is_served) continue;
+    if (call->type == "broadcast") {
+      values.try_emplace(Body(call->request).value("message"), Spread{call->ended});
+      continue;
+    }
+    const Body reply(call->reply);
+    for (const Json value : children_of(reply["messages"]))
+      values.try_emplace(canonical_json(value), Spread{call->ended}).first->second.last_read = call;
+    for (auto& [value, spread] : values)
+      if (spread.last_read != call) spread.latency = std::max(spread.latency, call->began - spread.known);
+  }
+  std::vector<Duration> latencies;
+  latencies.reserve(values.size());
+  for (const auto& [value, spread] : values) latencies.push_back(spread.latency);
+  std::sort(latencies.begin(), latencies.end());
+  return latencies;
+}
+
+}  // namespace
+
+WorkloadFigures figures_of(const Observed& seen) {
+  WorkloadFigures figures{.operations = seen.calls.size(), .messages = seen.messages};
+  for (const Call* call : seen.calls) figures.served += call->is_served;
+  if (seen.config.workload != Workload::broadcast) return figures;
+  if (const std::vector<Duration> latencies = broadcast_latencies(seen); !latencies.empty()) {
+    figures.median_latency = latencies[latencies.size() / 2];
+    figures.longest_latency = latencies.back();
+  }
+  return figures;
+}
+
+Judgement judge_service(const Observed& seen) {
+  // A few requests may all meet a fault or an election.
+  constexpr std::size_t kEnoughTries = 5;
+  if (seen.calls.empty()) return {Answer::unknown, "the clients made no request"};
+  std::map<std::string, std::vector<const Call*>> by_type;
+  std::vector<const Call*> finals;
+  for (const Call* call : seen.calls) {
+    by_type[call->type].push_back(call);
+    if (call->is_final) finals.push_back(call);
+    if (call->is_final && !call->is_served && needs_final_reads(seen.config.workload))
+      return {Answer::broken, failure_words(*call)};
+  }
+  const auto all_failed = [](const std::vector<const Call*>& calls) {
+    return !calls.empty() && std::none_of(calls.begin(), calls.end(), [](const Call* call) { return call->is_served; });
+  };
+  if (all_failed(finals))
+    return {Answer::broken, "no node serves requests after the faults have ended: " + failure_words(*finals.back())};
+  Judgement judgement;
+  for (const auto& [type, calls] : by_type) {
+    if (!all_failed(calls) || judgement.answer == Answer::broken) continue;
+    const bool is_certain = calls.size() >= kEnoughTries || seen.config.workload < Workload::lin_kv;
+    judgement = {is_certain ? Answer::broken : Answer::unknown,
+                 fmt::format("no {} ever succeeded: {}", type, failure_words(*calls.back()))};
+  }
+  return judgement;
+}
+
+Judgement judge_availability(const Observed& seen) {
+  std::vector<const Call*> failed = seen.calls;
+  std::erase_if(failed, [](const Call* call) { return call->is_served; });
+  const Ratio share = seen.config.demands.availability;
+  if (std::uint64_t{seen.calls.size() - failed.size()} * Ratio::kOne >= share.ppb * seen.calls.size()) return {};
+  if (share != Ratio::one() && seen.calls.size() < kFewestForStatistics) return {Answer::unknown, kTooFewRequests};
+  return {Answer::broken, fmt::format("{} of {} requests failed, but {} must succeed: {}", failed.size(),
+                                      seen.calls.size(), checkers::percent(share), failure_words(*failed.front()))};
+}
+
+Judgement judge_efficiency(const Observed& seen) {
+  if (seen.calls.size() < kFewestForStatistics) return {Answer::unknown, kTooFewRequests};
+  const WorkloadFigures figures = figures_of(seen);
+  const WorkloadConfig::Demands& limits = seen.config.demands;
+  std::vector<std::string> excesses;
+  if (limits.messages_per_operation > 0 &&
+      as_number(figures.messages) > limits.messages_per_operation * as_number(figures.operations)) {
+    const std::uint64_t tenths = (10 * figures.messages + figures.operations - 1) / figures.operations;
+    excesses.push_back(fmt::format("the nodes send {}.{} messages per operation, and the limit is {}", tenths / 10,
+                                   tenths % 10, limits.messages_per_operation));
+  }
+  const auto check = [&](std::string_view which, std::optional<Duration> latency, Duration limit) {
+    if (limit > Duration{} && latency > limit)
+      excesses.push_back(fmt::format("the {} value takes {} to reach all nodes, and the limit is {}", which,
+                                     duration_text(*latency), duration_text(limit)));
+  };
+  check("median", figures.median_latency, limits.median_latency);
+  check("slowest", figures.longest_latency, limits.longest_latency);
+  return {excesses.empty() ? Answer::holds : Answer::broken, fmt::format("{}", fmt::join(excesses, "; "))};
+}
+
+Judgement judge_leader(const Observed& seen) {
+  constexpr Duration kTimeToNotice = std::chrono::seconds{3};
+  std::optional<std::string> last_leader;
+  for (const Call* call : seen.calls) {
+    if (!call->is_served) continue;
+    const std::string node = node_name(call->node);
+    const std::string leader = one_line(Body(call->reply).string("leader"), 40);
+    const Time since = call->began - kTimeToNotice;
+    const auto was_down = [&](const Downtime& down) {
+      return down.node == call->node && down.to > since && down.from <= call->ended;
+    };
+    for (const Downtime& down : seen.downtimes)
+      if (node_name(down.node) == leader && down.from < since && down.to > call->ended &&
+          std::none_of(seen.downtimes.begin(), seen.downtimes.end(), was_down))
+        return {Answer::broken, fmt::format("at {}, {} still names {} as the leader, which stopped at {}",
+                                            duration_text(call->began), node, leader, duration_text(down.from))};
+    if (!call->is_final) continue;
+    if (!leader.starts_with('n') || seen.config.cluster->address_of(leader) == kNobody)
+      return {Answer::broken, fmt::format("{} names no node as the leader, after {} without faults", node,
+                                          duration_text(seen.config.settle))};
+    if (last_leader && leader != last_leader)
+      return {Answer::broken, fmt::format("in the end {} names {} as the leader, but another node names {}", node,
+                                          leader, *last_leader)};
+    last_leader = leader;
+  }
+  return last_leader ? Judgement{} : Judgement{Answer::unknown, "no final request was answered"};
+}
+
+}  // namespace netsplit::own_code

@@ -1,0 +1,58 @@
+#pragma once
+#include <cstdint>
+#include <string>
+#include <string_view>
+#include <utility>
+#include <vector>
+
+#include "core/base/derived.h"
+#include "core/base/options.h"
+#include "core/protocols/own_code/cluster.h"
+#include "core/script/machine.h"
+
+namespace netsplit::own_code {
+
+/// Runs the user's program, or stands for a real process. It turns messages into lines of standard input and lines of standard
+/// output into messages, and sends `init` and `topology` after each start.
+struct ProgramNode {
+  struct Config {
+    Constant<Cluster> cluster;
+    void options(Options&) {}
+    bool operator==(const Config&) const = default;
+  };
+  struct Disk {
+    static constexpr std::string_view kName = "own_code.disk";
+    std::string json;
+    void describe(Describer& d) const;
+    bool operator==(const Disk&) const = default;
+  };
+  enum class Phase : std::uint8_t { awaits_init, awaits_topology, ready, failed };
+  /// What the program has used, and said about itself. It tells no two states apart.
+  struct Usage {
+    std::vector<std::pair<Time, std::string>> log;  ///< Its last lines.
+    std::vector<const Label*> types;                ///< Of its messages.
+    std::uint64_t inputs = 0;
+    Time second{};  ///< The following count from this moment.
+    std::uint64_t outputs = 0;
+    std::uint64_t bytes = 0;
+    std::int64_t ticks = 0;
+  };
+
+  Config config;
+  Disk disk;
+  script::Machine machine;
+  Phase phase = Phase::awaits_init;
+  Time started{};
+  std::vector<Value> held;  ///< Requests of clients wait until the node is ready.
+  std::string standing;
+  std::uint64_t replayed = 0;  ///< Lines of the recording.
+  Derived<Usage> usage;
+
+  void start(Outbox& out);
+  bool receive(NodeId from, const Value& message, Outbox& out);
+  void timeout(Timer timer, Outbox& out);
+  void describe(Describer& d) const;
+  bool operator==(const ProgramNode&) const = default;
+};
+
+}  // namespace netsplit::own_code

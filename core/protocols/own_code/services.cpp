@@ -1,0 +1,129 @@
+#include "core/protocols/own_code/services.h"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <string_view>
+
+#include "core/protocols/own_code/json.h"
+#include "core/text/json_text.h"
+#include "core/text/plain_text.h"
+#include "core/text/words.h"
+
+namespace netsplit::own_code {
+namespace {
+
+struct ServiceReply {
+  std::string body;
+  std::string written = {};  ///< The key's new value, if it has changed.
+};
+
+ServiceReply error_reply(int code, std::string_view text) {
+  return {fmt::format(R"({{"type":"error","code":{},"text":{}}})", code, quoted_json(text))};
+}
+
+/// `value`: what the key has; empty if it does not exist.
+ServiceReply apply_request(const Body& request, std::string_view value, bool may_create) {
+  const std::string_view type = request.string("type");
+  const auto set_to = [&](const char* field) {
+    const std::string written = request.value(field);
+    return ServiceReply{fmt::format(R"({{"type":"{}_ok"}})", type), written == value ? "" : written};
+  };
+  if (!is_one_of(type, "read write cas")) return error_reply(kNotSupported, "this service knows read, write and cas");
+  if (!request["key"] || (type == "write" && !request["value"]) ||
+      (type == "cas" && !(request["from"] && request["to"])))
+    return error_reply(kMalformedRequest, "read needs a key, write also a value, and cas also from and to");
+  if (type == "write") return set_to("value");
+  if (value.empty())
+    return type == "cas" && may_create && request.value("create_if_not_exists") == "true"
+               ? set_to("to")
+               : error_reply(kNoSuchKey, "key does not exist");
+  if (type == "read") return {with_field(R"({"type":"read_ok"})", "value", value)};
+  if (request.value("from") == value) return set_to("to");
+  return error_reply(kPreconditionFailed, fmt::format("current value {} is not {}", one_line(value, 200),
+                                                      one_line(request.value("from"), 200)));
+}
+
+std::string stored_value(const kv::Map& map, const std::string& key) {
+  const std::string* value = map.find(key);
+  return value ? *value : "";
+}
+
+ServiceReply serve_latest(kv::Map& map, const Body& request) {
+  const std::string key = request.value("key");
+  ServiceReply reply = apply_request(request, stored_value(map, key), true);
+  if (!reply.written.empty()) map.apply({kv::OpKind::put, key, reply.written, {}});
+  return reply;
+}
+
+ServiceReply serve_sequential(Services::Sequential& store, const Body& request, NodeId caller, Outbox& out) {
+  constexpr std::size_t kOlderStates = 31;
+  const std::string key = request.value("key");
+  const std::string latest = stored_value(store.latest, key);
+  std::uint64_t& seen = store.seen[caller];
+  const auto back = static_cast<std::ptrdiff_t>(
+      out.pick(1 + std::min<std::uint64_t>(store.changes - seen, store.overwritten.size())));
+  const auto older = std::find_if(store.overwritten.end() - back, store.overwritten.end(),
+                                  [&](const Services::Entry& e) { return e.first == key; });
+  ServiceReply reply = apply_request(request, older == store.overwritten.end() ? latest : older->second, true);
+  seen = store.changes - static_cast<std::uint64_t>(back);
+  if (reply.written.empty()) return reply;
+
+  reply = serve_latest(store.latest, request);
+  if (store.overwritten.size() == kOlderStates) store.overwritten.erase(store.overwritten.begin());
+  store.overwritten.emplace_back(key, latest);
+  seen = ++store.changes;
+  return reply;
+}
+
+ServiceReply serve_replica(Services::LastWriteWins& store, const Body& request, Outbox& out) {
+  if (out.pick(2) == 0)
+    for (const auto& write : std::exchange(store.unmerged, {}))
+      store.merged.apply({kv::OpKind::put, write.second.first, write.second.second, {}});
+  const std::uint64_t replica = out.pick(2);
+  const std::string key = request.value("key");
+  std::string value = stored_value(store.merged, key);
+  for (const auto& [at, entry] : store.unmerged)
+    if (at == replica && entry.first == key) value = entry.second;
+  ServiceReply reply = apply_request(request, value, false);
+  const std::string written =
+      request.string("type") == "write" && !key.empty() ? request.value("value") : reply.written;
+  if (!written.empty()) store.unmerged.emplace_back(replica, Services::Entry{key, written});
+  return reply;
+}
+
+}  // namespace
+
+bool Services::receive(NodeId from, const Value& message, Outbox& out) {
+  constexpr std::uint64_t kMostStoredBytes = std::uint64_t{64} << 20;
+  const auto* json = message.as_named<JsonMessage>();
+  if (!json) return false;
+  const Body request(json->body);
+  ServiceReply reply;
+  if (json->destination == "lin-kv")
+    reply = serve_latest(linearizable, request);
+  else if (json->destination == "seq-kv")
+    reply = serve_sequential(sequential, request, from, out);
+  else if (json->destination == "lww-kv")
+    reply = serve_replica(last_write_wins, request, out);
+  else if (request.string("type") == "ts")
+    reply.body = with_field(R"({"type":"ts_ok"})", "ts", std::to_string(timestamp++));
+  else
+    reply = error_reply(kNotSupported, "this service knows only ts");
+  if (request["msg_id"]) reply.body = with_field(reply.body, "in_reply_to", request.value("msg_id"));
+  out.send_recorded(from,
+                    message_value(Body(reply.body).string("type"), {json->destination, json->source, reply.body}));
+  if (linearizable.bytes() + sequential.latest.bytes() + last_write_wins.merged.bytes() > kMostStoredBytes)
+    out.stop_run(
+        {fmt::format("{} has filled the {} MB of the services", json->source, kMostStoredBytes >> 20), json->site.at});
+  return true;
+}
+
+void Services::describe(Describer& d) const {
+  d.nested("lin-kv", linearizable);
+  d.nested("seq-kv", sequential.latest);
+  d.nested("lww-kv", last_write_wins.merged);
+  d.number("lin-tso", timestamp);
+}
+
+}  // namespace netsplit::own_code

@@ -1,0 +1,181 @@
+#include "core/protocols/own_code/workload.h"
+
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
+#include <algorithm>
+#include <array>
+#include <set>
+#include <string_view>
+
+#include "core/base/sort_stably.h"
+
+namespace netsplit::own_code {
+namespace {
+
+/// Writes give each key the values 1, 2, 3 ..., so that a read tells which write it saw. A key that is full is replaced by a new one.
+class RequestGenerator {
+ public:
+  RequestGenerator(const WorkloadConfig& config, Rng& rng) : config_(config), rng_(rng) {
+    while (next_key_ < config.key_count) keys_.push_back({next_key_++, 0});
+  }
+
+  std::string next() {
+    constexpr const char* kRead = R"({"type":"read"})";
+    const bool reads = rng_.below(2) == 0;
+    switch (config_.workload) {
+      case Workload::echo: return fmt::format(R"({{"type":"echo","echo":"Please echo {}"}})", rng_.below(128));
+      case Workload::unique_ids: return R"({"type":"generate"})";
+      case Workload::election: return R"({"type":"leader"})";
+      case Workload::broadcast:
+        return reads ? kRead : fmt::format(R"({{"type":"broadcast","message":{}}})", next_element_++);
+      case Workload::g_set: return reads ? kRead : fmt::format(R"({{"type":"add","element":{}}})", next_element_++);
+      case Workload::g_counter: return reads ? kRead : fmt::format(R"({{"type":"add","delta":{}}})", rng_.below(5));
+      case Workload::pn_counter:
+        return reads ? kRead : fmt::format(R"({{"type":"add","delta":{}}})", as_number(rng_.below(10)) - 5);
+      case Workload::lin_kv:
+        return reads ? fmt::format(R"({{"type":"read","key":{}}})", any_key().name) : register_write();
+      case Workload::log: return reads ? consumer_request() : log_append();
+      case Workload::txn_register: return transaction("w");
+      case Workload::txn_list: return transaction("append");
+    }
+    return {};
+  }
+
+ private:
+  struct Key {
+    std::int64_t name;
+    std::int64_t writes;
+  };
+
+  Key& any_key() { return keys_[static_cast<std::size_t>(rng_.below(keys_.size()))]; }
+
+  Key next_write() {
+    Key& key = any_key();
+    if (key.writes == config_.max_writes_per_key) key = {next_key_++, 0};
+    ++key.writes;
+    return key;
+  }
+
+  std::string register_write() {
+    const Key key = next_write();
+    if (rng_.below(2) == 0) return fmt::format(R"({{"type":"write","key":{},"value":{}}})", key.name, key.writes);
+    const std::int64_t from = std::max<std::int64_t>(0, key.writes - (rng_.below(3) == 0 ? 2 : 1));
+    return fmt::format(R"({{"type":"cas","key":{},"from":{},"to":{}}})", key.name, from, key.writes);
+  }
+
+  std::string log_append() {
+    const Key key = next_write();
+    return fmt::format(R"({{"type":"send","key":"{}","msg":{}}})", key.name, key.writes);
+  }
+
+  std::string consumer_request() {
+    constexpr std::array kTypes{"poll", "poll", "poll", "commit_offsets", "list_committed_offsets"};
+    const std::set<std::int64_t> keys{any_key().name, any_key().name};
+    return fmt::format(R"({{"type":"{}","keys":["{}"]}})", kTypes[static_cast<std::size_t>(rng_.below(kTypes.size()))],
+                       fmt::join(keys, "\",\""));
+  }
+
+  std::string transaction(std::string_view write) {
+    std::vector<std::string> steps(
+        1 + static_cast<std::size_t>(rng_.below(static_cast<std::uint64_t>(config_.max_txn_length))));
+    for (std::string& step : steps) {
+      const bool reads = rng_.below(2) == 0;
+      const Key key = reads ? any_key() : next_write();
+      step = reads ? fmt::format(R"(["r",{},null])", key.name)
+                   : fmt::format(R"(["{}",{},{}])", write, key.name, key.writes);
+    }
+    return fmt::format(R"({{"type":"txn","txn":[{}]}})", fmt::join(steps, ","));
+  }
+
+  const WorkloadConfig& config_;
+  Rng& rng_;
+  std::vector<Key> keys_;
+  std::int64_t next_key_ = 0;
+  std::int64_t next_element_ = 0;
+};
+
+/// The keys of the last requests, as JSON.
+std::set<std::string> last_keys(std::span<const Request> plan, std::size_t most) {
+  std::set<std::string> keys;
+  for (auto request = plan.rbegin(); request != plan.rend() && keys.size() < most; ++request) {
+    const Body body(request->body);
+    if (body["key"]) keys.insert(body.value("key"));
+    if (body.string("type") != "txn") continue;
+    for (const Json step : children_of(body["txn"])) keys.insert(canonical_json(children_of(step)[1]));
+  }
+  return keys;
+}
+
+}  // namespace
+
+bool needs_final_reads(Workload workload) {
+  return (workload >= Workload::broadcast && workload <= Workload::pn_counter) || workload == Workload::log ||
+         workload == Workload::election;
+}
+
+void Request::options(Options& o) {
+  o.duration("at", at, {}, std::chrono::hours{1},
+             "When it is sent. It is left out if its client still waits for an answer.");
+  o.integer("client", client, 1, WorkloadConfig::kMostClients, "The number of the client.");
+  o.node("to", to, "The node that is asked.");
+  o.text("body", body, 2'000, "The request as JSON, without `msg_id`.");
+}
+
+void WorkloadConfig::options(Options& o) {
+  constexpr Duration kHour = std::chrono::hours{1};
+  static constexpr std::string_view kTopologies[] = {"grid", "line", "total", "tree", "tree2", "tree3", "tree4"};
+  o.one_of("workload", workload, workload_names(), "What the clients ask for, and which claims are checked.");
+  o.integer("rate", rate, 0, 100'000, "About how many requests all clients together make in a second.");
+  o.duration("stop", stop, {}, kHour, "When they stop making them.");
+  o.duration("settle", settle, {}, kHour,
+             "How long after the last request and the last fault the final reads come. With 0 there are none.");
+  o.duration("timeout", timeout, ms(1), kHour, "How long a client waits for an answer.");
+  o.integer("concurrency", concurrency, 0, kMostClients,
+            "How many clients there are, each with one node. With 0, as many as nodes.");
+  o.one_of("topology", topology, kTopologies, "The neighbours that a broadcast's `topology` message suggests.");
+  o.integer("key_count", key_count, 1, 1'000, "How many keys are in use at a time.");
+  o.integer("max_txn_length", max_txn_length, 1, 32, "The most steps in a transaction.");
+  o.integer("max_writes_per_key", max_writes_per_key, 1, kMostRequests,
+            "After how many writes a new key takes the place of a key.");
+  o.text("consistency_models", demands.consistency_models, 200, "What transactions must keep, separated by commas.");
+  o.ratio("availability", demands.availability, "The share of the requests that must succeed.");
+  o.integer("messages_per_operation", demands.messages_per_operation, 0, 1'000'000,
+            "The most messages between nodes for each request. 0 is no limit.");
+  o.duration("median_latency", demands.median_latency, {}, kHour,
+             "How soon all nodes must have half of the broadcast values. 0 is no limit.");
+  o.duration("longest_latency", demands.longest_latency, {}, kHour, "The same for every value.");
+  o.list("requests", requests, 2'000,
+         "Requests in addition to those that `rate` draws. A shrunk run lists its own here.");
+}
+
+std::vector<Request> plan_requests(const WorkloadConfig& config, Rng rng) {
+  std::vector<Request> plan = config.requests;
+  const std::vector<NodeId>& nodes = config.cluster->nodes;
+  const auto clients = config.concurrency > 0 ? static_cast<std::uint64_t>(config.concurrency) : nodes.size();
+  RequestGenerator generator(config, rng);
+  for (Time at{}; config.rate > 0;) {
+    at += us(1 + as_number(rng.below(static_cast<std::uint64_t>(2'000'000 / config.rate))));
+    if (at >= config.stop) break;
+    const auto client = static_cast<std::size_t>(rng.below(clients));
+    plan.push_back({at, as_number(client) + 1, nodes[client % nodes.size()], generator.next()});
+  }
+  if (!config.requests.empty()) sort_stably(plan, [](const Request& a, const Request& b) { return a.at < b.at; });
+  return plan;
+}
+
+std::vector<std::string> final_requests(Workload workload, std::span<const Request> plan) {
+  constexpr std::size_t kKeysRead = 4;
+  if (workload == Workload::election) return {R"({"type":"leader"})"};
+  if (workload == Workload::log)
+    return {fmt::format(R"({{"type":"poll","keys":[{}]}})", fmt::join(last_keys(plan, plan.size()), ","))};
+  if (needs_final_reads(workload)) return {R"({"type":"read"})"};
+  std::vector<std::string> reads;
+  if (workload < Workload::lin_kv) return reads;
+  for (const std::string& key : last_keys(plan, kKeysRead))
+    reads.push_back(workload == Workload::lin_kv ? fmt::format(R"({{"type":"read","key":{}}})", key)
+                                                 : fmt::format(R"({{"type":"txn","txn":[["r",{},null]]}})", key));
+  return reads;
+}
+
+}  // namespace netsplit::own_code

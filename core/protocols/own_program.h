@@ -1,0 +1,105 @@
+#pragma once
+// Users' own programs, as the loader, the shrinker and the command line see them. The family that runs them defines all this.
+#include <cstdint>
+#include <optional>
+#include <span>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "core/script/program.h"
+#include "core/sim/world.h"
+
+#include "core/text/setting.h"
+
+namespace netsplit {
+
+struct Exercise {
+  std::string task;  ///< Paragraphs, in which `backticks` mark code.
+  std::vector<std::string> hints;
+  std::int64_t order = 0;
+  std::int64_t seeds = 100;  ///< A solution has to pass so many.
+};
+
+/// The part of a scenario that says what its programmable nodes run.
+struct OwnProgram {
+  script::Program files;
+  std::string recording;  ///< In place of files: what real processes printed. See `pack_recording`.
+  std::optional<Exercise> exercise;
+};
+
+inline constexpr const char* kOnlyRecorded = told_as(
+    "This run is a recording of real processes, which cannot say what they would have done otherwise. Run netsplit "
+    "test again");
+
+inline constexpr const char* kHeldFixed = told_as(
+    "Held fixed: clocks stand still, Math.random gives a node the same numbers in every event, and the clients make "
+    "one list of requests. "
+    "Claims about final reads, availability and the whole history are not checked");
+
+/// Gives the nodes their program, which may be null, and adds the workload's claims.
+/// `drawn_until`: the end of the faults that are drawn from the seed.
+/// Throws a Refusal if the scenario does not fit. REQUIRES: the script is in order of time.
+void install_program(WorldSpec& spec, const OwnProgram* program, Time drawn_until, Time until);
+
+/// The options of `netsplit test`.
+struct TestPlan {
+  std::string workload;
+  std::int64_t nodes = 5;
+  Duration time_limit = std::chrono::seconds{60};
+  Duration latency{};
+  std::string latency_distribution = "constant";
+  std::vector<std::string> faults;
+  Duration fault_interval = std::chrono::seconds{10};
+  std::vector<Setting> client_options;  ///< By name, as JSON.
+};
+/// The scenario of a test, without its program.
+std::string test_scenario(const TestPlan& plan);
+std::span<const std::string_view> workload_names();
+
+/// The requests that the clients draw from the seed, as the value of their option `requests`.
+struct DrawnRequests {
+  NodeId clients = kNobody;
+  std::vector<std::string> requests;  ///< JSON
+};
+DrawnRequests drawn_requests(const WorldSpec& spec);
+
+/// Whether the claim is about averages and shares, so that a smaller run says nothing about it.
+bool is_statistical(std::string_view claim);
+
+struct WorkloadFigures {
+  std::uint64_t operations = 0;
+  std::uint64_t served = 0;
+  std::uint64_t messages = 0;  ///< Between the program's nodes, and to and from services.
+  /// Of a broadcast: how long reads still lacked a value after it was first acknowledged or read.
+  std::optional<Duration> median_latency;
+  std::optional<Duration> longest_latency;
+};
+WorkloadFigures workload_figures(const World& world);
+/// Why a claim could not be judged, as a clause; empty if that is not known.
+std::string why_unjudged(const World& world);
+
+/// Emitted by a node without a script: a line for the standard input of its process.
+struct ProcessInput {
+  static constexpr std::string_view kName = "process.input";
+  std::string line;
+  void describe(Describer&) const {}
+  bool operator==(const ProcessInput&) const = default;
+};
+
+/// Told to such a node by the command line. No scenario or link can express it.
+struct ProcessOutput {
+  static constexpr std::string_view kName = "process.output";
+  Time at{};
+  NodeId node = kNobody;
+  std::uint64_t inputs = 0;  ///< How many lines the process had been sent. A replay that differs in this is stopped.
+  bool has_ended = false;
+  std::string text;  ///< A line of its standard output, or how it ended.
+  void describe(Describer&) const {}
+  bool operator==(const ProcessOutput&) const = default;
+};
+
+/// REQUIRES: they are in order of time.
+std::string pack_recording(std::span<const ProcessOutput> outputs);
+
+}  // namespace netsplit

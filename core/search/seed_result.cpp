@@ -1,0 +1,72 @@
+#include "core/search/seed_result.h"
+
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
+#include <algorithm>
+#include <array>
+#include <utility>
+#include <vector>
+
+#include "core/search/trial.h"
+#include "core/text/plain_text.h"
+
+namespace netsplit::search {
+
+std::string SeedResult::sentence() const {
+  if (status == Status::holds) return "All claims hold";
+  return status == Status::violated ? fmt::format("{} is broken: {}", claim, why) : "No verdict: " + why;
+}
+
+std::string SeedResult::figures_text() const {
+  const std::uint64_t tenths = 10 * figures.messages / std::max<std::uint64_t>(figures.operations, 1);
+  std::string text = fmt::format("{} of {} requests served, {}.{} messages per operation", figures.served,
+                                 figures.operations, tenths / 10, tenths % 10);
+  if (figures.median_latency)
+    text += fmt::format("; reads lacked a value for {} at the median, and {} at most",
+                        duration_text(*figures.median_latency), duration_text(*figures.longest_latency));
+  return text;
+}
+
+JsonText SeedResult::json() const {
+  constexpr std::array kStatuses{"holds", "unknown", "violated"};
+  JsonText json;
+  json.object()
+      .put("seed", seed)
+      .put("status", kStatuses[static_cast<std::size_t>(status)])
+      .put("claim", claim)
+      .put("why", why);
+  if (at.line != 0) json.put("file", at.file).put("line", at.line);
+  json.put("operations", figures.operations).put("served", figures.served).put("messages", figures.messages);
+  if (figures.median_latency)
+    json.put("median_latency_ns", figures.median_latency->count())
+        .put("longest_latency_ns", figures.longest_latency->count());
+  return std::move(json.put("records_hash", fmt::format("{:016x}", records_hash)).end());
+}
+
+SeedResult seed_result(const Trial& trial) {
+  const World& world = trial.world();
+  SeedResult result{.seed = trial.scenario().seed,
+                    .status = assess(trial).status(),
+                    .figures = workload_figures(world),
+                    .records_hash = world.records_hash()};
+  if (world.stop()) result.at = world.stop()->at;
+  if (const std::vector<Broken> broken = trial.broken(); !broken.empty()) {
+    result.claim = broken.front().claim;
+    result.why = broken.front().why;
+  } else if (result.status != Status::holds) {
+    result.why = trial.run().stopped_because().value_or(why_unjudged(world));
+    if (result.why.empty())
+      result.why = fmt::format("{} could not be judged within the budget", fmt::join(trial.undecided(), ", "));
+  }
+  return result;
+}
+
+SeedResult test_seed(Scenario scenario, std::uint64_t seed) {
+  scenario.reseed(seed);
+  Trial trial(scenario, {}, scenario.until);
+  while (!trial.advance(1 << 20)) {}
+  return seed_result(trial);
+}
+
+}  // namespace netsplit::search

@@ -1,0 +1,31 @@
+#pragma once
+#include <cstdint>
+#include <string>
+
+#include "core/protocols/own_program.h"
+#include "core/search/assessment.h"
+
+namespace netsplit::search {
+
+/// The verdict on a user's program under one seed.
+struct SeedResult {
+  std::uint64_t seed = 0;
+  Status status = Status::unknown;
+  std::string claim;  ///< The first that is broken.
+  std::string why;    ///< Empty if all claims hold.
+  FileLocation at;    ///< Where the program failed, if it did.
+  WorkloadFigures figures;
+  std::uint64_t records_hash = 0;
+
+  /// "Nothing Lost is broken: ..."
+  std::string sentence() const;
+  /// "205 of 205 requests served, 3.1 messages per operation ..."
+  std::string figures_text() const;
+  JsonText json() const;
+};
+
+/// REQUIRES: the trial is over.
+SeedResult seed_result(const Trial& trial);
+SeedResult test_seed(Scenario scenario, std::uint64_t seed);
+
+}  // namespace netsplit::search

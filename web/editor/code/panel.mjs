@@ -1,0 +1,219 @@
+// The screen "Write code": the task, the editor and the results, beside the stage.
+import { shadowRootOf } from "../common.mjs";
+import { button, make } from "../controls.mjs";
+import css from "./code.css";
+import { runningFiles, sameFiles, savedFiles, saveFiles, scenarioToEdit, Tester, textWith } from "./program.mjs";
+import { headline, resultParts } from "./results.mjs";
+import { Source } from "./source.mjs";
+import { libraryParts, taskParts } from "./task.mjs";
+
+const { call, tr, trf } = netsplitPage;
+const checkAfterMs = 700;
+
+export class CodeEditor {
+  /** @type {CodeTest | null} */
+  test = null;
+  /** The files of the runs that this editor has put on the stage. @type {SourceFile[] | null} */
+  staged = runningFiles();
+  stagedLink = "";
+  timer = 0;
+  status = make("p", { role: "status", className: "status" });
+  results = make("div", {}, make("p", {}, tr("Run plays one seed on the stage. Test tries many, and shows the smallest run that fails.")));
+  pane = make("section", { className: "pane", tabIndex: 0 });
+  tabs = make("nav");
+  testButton = Object.assign(button(tr("Test"), () => this.toggleTest()), { className: "first", title: "Ctrl+Shift+Enter" });
+
+  /** @param {HTMLElement} host @param {CodeScenario} scenario @param {string} version @param {() => void} closed */
+  constructor(host, scenario, version, closed) {
+    this.scenario = scenario;
+    this.seed = scenario.seed;
+    this.closed = closed;
+    this.tester = new Tester(version);
+    this.root = shadowRootOf(host, css);
+    const key = (/** @type {string} */ name, /** @type {() => void} */ act) => ({ key: name, run: () => (act(), true), preventDefault: true });
+    const keys = [key("Mod-Enter", () => this.run()), key("Mod-s", () => this.run()), key("Mod-Shift-Enter", () => this.toggleTest())];
+    this.source = new Source(this.root, savedFiles(scenario.key) ?? scenario.files, keys, () => this.edited());
+    this.fileList = make("select", { ariaLabel: tr("File"), hidden: this.source.names.length === 1, onchange: () => this.source.showFile(this.fileList.selectedIndex) },
+      ...this.source.names.map((name) => make("option", {}, name)));
+    this.panes = new Map([[tr("Task"), taskParts(scenario)], [tr("Results"), [this.results]], [tr("Library"), libraryParts()], [tr("More"), this.moreParts()]]);
+    for (const name of this.panes.keys()) this.tabs.append(button(name, () => this.showPane(this.pane.ariaLabel === name ? "" : name)));
+    this.root.replaceChildren(
+      make("header", {}, this.exerciseList(), this.fileList, Object.assign(button(tr("Run"), () => this.run()), { title: "Ctrl+Enter" }), this.testButton,
+        button(tr("Close"), () => this.close())),
+      this.source.view.dom, this.status, this.tabs, this.pane);
+    this.showPane(tr("Task"));
+    this.say(scenario.name === "link" ? tr("This code came with a link. Your own solutions are kept apart from it.") : tr("Your code is saved in this browser as you type."));
+    addEventListener("storage", this.followOtherTab);
+    if (sameFiles(this.source.files, scenario.files)) return;
+    this.handIn(false);
+    if (sameFiles(this.staged, scenario.files)) this.stage(this.source.files);
+  }
+
+  followOtherTab = (/** @type {StorageEvent} */ { key }) => {
+    if (key === `netsplit/code/${this.scenario.key}`) this.source.replace(savedFiles(this.scenario.key) ?? []);
+  };
+
+  exerciseList() {
+    const { key, title, exercises, workloads } = this.scenario;
+    const option = (/** @type {string} */ value, /** @type {string} */ words) => make("option", { value, selected: value === key }, words);
+    const list = make("select", { ariaLabel: tr("Exercise"), className: "title", onchange: () => call("netsplit_code_open", list.value) },
+      ...exercises.some(({ name }) => name === key) ? [] : [option(key, title)],
+      make("optgroup", { label: tr("Exercises") }, ...exercises.map((each, i) => option(each.name, `${i + 1}. ${each.title}`))),
+      make("optgroup", { label: tr("Start from nothing") }, ...workloads.map((name) => option(name, name))));
+    return list;
+  }
+
+  moreParts() {
+    const { link, files, is_homework: isHomework } = this.scenario;
+    const save = () => {
+      const { name, text } = this.source.files[this.source.shown];
+      netsplitPage.download(name.replace(/.*\//, ""), "text/javascript", new TextEncoder().encode(text));
+    };
+    const reset = () => {
+      this.source.replace(files);
+      this.say(tr("The starter code is back. Undo brings yours back: Ctrl+Z."));
+      this.source.view.focus();
+    };
+    const copy = () => navigator.clipboard.writeText(netsplitPage.baseUrl() + link).then(
+      () => this.say(tr("The link is copied. It has the task, and none of your code.")), () => this.say(netsplitPage.baseUrl() + link));
+    return [
+      make("div", { className: "row" }, button(tr("Save as a file"), save), button(tr("Back to the starter code"), reset),
+        button(tr("Copy a link without my code"), copy, link !== ""), ...isHomework ? [button(tr("Your homework list"), () => netsplitPage.ask("homework"))] : []),
+      make("p", {}, tr("Share, at the top of the page, makes a link to the run on the stage. That one has your code.")),
+    ];
+  }
+
+  /** Without a name, the code gets all the room. */
+  showPane(/** @type {string} */ name) {
+    Object.assign(this.pane, { ariaLabel: name, hidden: !name }).replaceChildren(...this.panes.get(name) ?? []);
+    this.pane.scrollTop = 0;
+    for (const tab of this.tabs.children) tab.ariaPressed = String(tab.textContent === name);
+  }
+
+  say(/** @type {string} */ words, tone = "") {
+    Object.assign(this.status, { textContent: words, className: `status ${tone}` });
+  }
+
+  handIn(/** @type {boolean} */ passes) {
+    call("netsplit_code_hand_in", this.scenario.key, this.source.files[0].text, Number(passes));
+  }
+
+  edited() {
+    const isSaved = saveFiles(this.scenario, this.source.files);
+    this.handIn(false);
+    clearTimeout(this.timer);
+    this.timer = setTimeout(() => {
+      /** @type {CodePlace} */
+      const error = JSON.parse(netsplitPage.text("netsplit_code_check", textWith(this.scenario, this.source.files)));
+      this.source.markError(error);
+      const trouble = isSaved ? error.why : tr("This browser does not store your code. Save it as a file, under More.");
+      if (trouble || this.test?.state !== "running") this.say(trouble ?? tr("Saved. Press Run or Test."), trouble ? "bad" : "");
+    }, checkAfterMs);
+  }
+
+  /** Plays the files on the stage. */
+  stage(/** @type {SourceFile[]} */ files) {
+    this.staged = files;
+    call("netsplit_code_run", this.scenario.name, textWith(this.scenario, files), this.seed);
+  }
+
+  run() {
+    this.stage(this.source.files);
+    this.begin([this.seed]);
+  }
+
+  toggleTest() {
+    if (this.test?.state !== "running" || this.test.seeds.length === 1) return this.begin(Array.from({ length: this.scenario.seeds }, (_, i) => i + 1));
+    this.tester.cancel();
+    return this.report(Object.assign(this.test, { state: "stopped" }));
+  }
+
+  async begin(/** @type {number[]} */ seeds) {
+    clearTimeout(this.timer);
+    this.tester.cancel();
+    /** @type {CodeTest} */
+    const test = this.test = { files: this.source.files, seeds, reports: [], state: "running" };
+    this.source.markError({});
+    this.results.replaceChildren();
+    this.showPane(tr("Results"));
+    this.report(test);
+    try {
+      await this.tester.test(textWith(this.scenario, test.files), test, () => this.report(test));
+      this.report(Object.assign(test, { state: "done" }));
+      if (test.failure || seeds.length < this.scenario.seeds || !sameFiles(test.files, this.source.files)) return;
+      this.handIn(true);
+      if (!sameFiles(this.staged, test.files)) this.stage(test.files);
+    } catch (error) {
+      this.tester.cancel();
+      this.report(Object.assign(test, { state: "stopped" }));
+      this.say(trf("The test could not go on: {}", /** @type {Error} */ (error).message), "bad");
+    }
+  }
+
+  report(/** @type {CodeTest} */ test) {
+    const isTesting = test.state === "running" && test.seeds.length > 1;
+    this.status.ariaBusy = String(isTesting);
+    this.say(headline(test), test.failure ? "bad" : test.state === "done" ? "good" : "");
+    this.testButton.textContent = isTesting ? tr("Stop") : tr("Test");
+    const news = test.story !== undefined ? test.story : test.failure ?? test.reports[0];
+    if (test.shown === news) return;
+    test.shown = news;
+    this.results.replaceChildren(...resultParts(test, (step) => this.showStep(test, step)));
+    if (!test.failure) return;
+    this.seed = test.failure.result.seed;
+    if (sameFiles(test.files, this.source.files)) this.point(test.failure.result);
+    if (test.story?.link) this.openStory(test);
+    else if (test.story !== undefined) this.stage(test.files);
+  }
+
+  openStory(/** @type {CodeTest} */ { story, files }) {
+    if (!story?.link || this.stagedLink === story.link) return;
+    this.staged = files;
+    call("netsplit_code_failure", this.scenario.name, story.link);
+    this.stagedLink = story.link;
+  }
+
+  /** @type {(test: CodeTest, step: StoryStep) => void} */
+  showStep(test, step) {
+    this.openStory(test);
+    call("netsplit_seek", step.at_ns / 1e6 + 0.05);
+    this.point(step);
+  }
+
+  point(/** @type {CodePlace} */ place) {
+    this.source.goTo(place);
+    this.fileList.selectedIndex = this.source.shown;
+    if (place.why) this.source.markError(place);
+  }
+
+  /** The stage has an error, or the reader has selected a message. Its line may have moved since. */
+  showLine(/** @type {CodePlace} */ place) {
+    if (!place.why || sameFiles(this.staged, this.source.files)) this.point(place);
+  }
+
+  /** Another seed and a shrunk run are still this code. Anything else gets its own editor, or none. */
+  runs() {
+    this.stagedLink = "";
+    queueMicrotask(() => {
+      if (netsplitPage.editor !== this) return;
+      const next = scenarioToEdit();
+      const isOtherExercise = next && next.key === next.name && next.key !== this.scenario.key;
+      if (!isOtherExercise && sameFiles(runningFiles(), this.staged)) return;
+      this.close();
+      if (next) netsplitPage.editCode(true);
+    });
+  }
+
+  follow() {
+    this.runs();
+  }
+
+  close() {
+    clearTimeout(this.timer);
+    removeEventListener("storage", this.followOtherTab);
+    this.tester.close();
+    this.source.view.destroy();
+    this.root.replaceChildren();
+    this.closed();
+  }
+}
