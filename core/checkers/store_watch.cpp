@@ -180,8 +180,8 @@ std::string StoreWatch::why(const World& world) const {
     others.append(others.empty() ? "" : ", ").append(told(call, atoms_, world));
   }
   if (left_out > 0) others += fmt::format(" and {} earlier", left_out);
-  return fmt::format("no order of the operations explains {}; it does not go together with {}",
-                     told(broken_->stuck, atoms_, world), others);
+  return fmt::format("no order of the operations explains {}{}{}", told(broken_->stuck, atoms_, world),
+                     others.empty() ? "" : "; it does not go together with ", others);
 }
 
 Answer StoreWatch::answer() const {

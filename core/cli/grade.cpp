@@ -5,7 +5,7 @@
 
 #include "core/cli/output.h"
 #include "core/cli/program.h"
-#include "core/homework/grader.h"
+#include "core/search/grading/grader.h"
 #include "core/text/json_text.h"
 
 namespace netsplit::cli {

@@ -3,7 +3,7 @@
 #include <string>
 #include <vector>
 
-#include "core/homework/solution_check.h"
+#include "core/search/grading/solution_check.h"
 
 namespace netsplit::cli {
 

@@ -9,6 +9,7 @@
 #include "core/edit/draft.h"
 #include "core/scenario/fields/read_fields.h"
 #include "core/scenario/fields/write_command.h"
+#include "core/script/program.h"
 #include "core/text/packing.h"
 #include "core/text/plain_text.h"
 
@@ -91,7 +92,9 @@ void load_linked_scenario(LinkDraft& d) {
                                            : load_stage(link.scenario_text, "link", options);
   if (const auto* error = std::get_if<InputError>(&loaded))
     refuse(fmt::format("link: scenario{}", error->path),
-           error->message + "; the link is damaged, or was made by a newer Netsplit");
+           error->message + (error->path == "/program" && !script::is_code_allowed()
+                                 ? ""
+                                 : "; the link is damaged, or was made by a newer Netsplit"));
   d.opened.scenario = std::move(std::get<Scenario>(loaded));
   d.context.directory = directory_of(d.opened.scenario);
 }

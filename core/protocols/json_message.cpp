@@ -63,8 +63,10 @@ void JsonMessage::describe(Describer& d) const {
 
 std::string site_text(const script::CallSite& site) {
   if (site.at.line == 0) return {};
-  const std::string text = fmt::format("{}:{}", one_line(site.at.file, 80), site.at.line);
-  return site.caller == 0 ? text : fmt::format("{}, called from line {}", text, site.caller);
+  std::string text = fmt::format("{}:{}", one_line(site.at.file, 80), site.at.line);
+  for (const std::uint32_t caller : site.callers)
+    if (caller != 0) text += fmt::format(", from {}", caller);
+  return text;
 }
 
 std::string payload_text(const JsonMessage& message) {

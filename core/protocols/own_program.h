@@ -74,6 +74,13 @@ struct WorkloadFigures {
   /// Of a broadcast: how long reads still lacked a value after it was first acknowledged or read.
   std::optional<Duration> median_latency;
   std::optional<Duration> longest_latency;
+  bool reads_nothing = false;  ///< No transaction has read any write, which weak models allow.
+
+  /// "7.8", rounded up.
+  std::string messages_per_operation() const {
+    const std::uint64_t tenths = operations == 0 ? 0 : (10 * messages + operations - 1) / operations;
+    return std::to_string(tenths / 10) + '.' + std::to_string(tenths % 10);
+  }
 };
 WorkloadFigures workload_figures(const World& world);
 /// Why a claim could not be judged, as a clause; empty if that is not known.

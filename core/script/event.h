@@ -1,5 +1,6 @@
 #pragma once
 // What goes into a script, and what comes out.
+#include <array>
 #include <cstdint>
 #include <optional>
 #include <string>
@@ -34,7 +35,7 @@ struct Input {
 /// A line of the user's code; in the main file, if that was running.
 struct CallSite {
   FileLocation at = {};
-  std::size_t caller = 0;  ///< The line of the same file from which its function was called, or 0.
+  std::array<std::uint32_t, 2> callers = {};  ///< The next lines of that file on the stack, or 0.
   bool operator==(const CallSite&) const = default;
 };
 

@@ -35,7 +35,7 @@ std::time_t processor_seconds() {
   constexpr clockid_t kClock = CLOCK_THREAD_CPUTIME_ID;
 #endif
   timespec now{};
-  clock_gettime(kClock, &now);  // tidy: allow clock
+  clock_gettime(kClock, &now);  // tidy: allow clock, because it decides no verdict
   return now.tv_sec;
 }
 
@@ -112,8 +112,9 @@ class Interpreter::Engine : QjsHost {
     if (first == end) first = frames.data();
     if (first == end) return {};
     CallSite site{{first->file, static_cast<std::size_t>(first->line)}};
-    if (first + 1 != end && site.at.file == first[1].file && first[1].line != first->line)
-      site.caller = static_cast<std::size_t>(first[1].line);
+    for (std::size_t found = 0; ++first != end && found < site.callers.size();)
+      if (site.at.file == first->file && first->line != first[-1].line)
+        site.callers[found++] = static_cast<std::uint32_t>(first->line);
     return site;
   }
 
@@ -257,7 +258,7 @@ class Interpreter::Engine : QjsHost {
     define<&Engine::host_caller>(host, "caller");
     define<&Engine::host_fail>(host, "fail");
     JS_SetPropertyStr(context, host, "main", string_of(program_->front().name));
-    for (int kind = 0; const char* name : {"LINE", "LOG", "ARM", "CANCEL", "SYNC", "CLAIM", "STANDING"})
+    for (int kind = 0; const char* name : {"LINE", "LOG", "ARM", "CANCEL", "STORE", "CLAIM", "STANDING"})
       JS_SetPropertyStr(context, host, name, JS_NewInt32(context, kind++));
     return host;
   }

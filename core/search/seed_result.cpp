@@ -19,12 +19,12 @@ std::string SeedResult::sentence() const {
 }
 
 std::string SeedResult::figures_text() const {
-  const std::uint64_t tenths = 10 * figures.messages / std::max<std::uint64_t>(figures.operations, 1);
-  std::string text = fmt::format("{} of {} requests served, {}.{} messages per operation", figures.served,
-                                 figures.operations, tenths / 10, tenths % 10);
+  std::string text = fmt::format("{} of {} requests served, {} messages per operation", figures.served,
+                                 figures.operations, figures.messages_per_operation());
   if (figures.median_latency)
-    text += fmt::format("; reads lacked a value for {} at the median, and {} at most",
-                        duration_text(*figures.median_latency), duration_text(*figures.longest_latency));
+    text += fmt::format("; latency of a value {} ms (median), {} ms (longest)", *figures.median_latency / ms(1),
+                        *figures.longest_latency / ms(1));
+  if (figures.reads_nothing) text += ". Warning: no read ever returned a value, so the test says little";
   return text;
 }
 
@@ -62,10 +62,11 @@ SeedResult seed_result(const Trial& trial) {
   return result;
 }
 
-SeedResult test_seed(Scenario scenario, std::uint64_t seed) {
+SeedResult test_seed(Scenario scenario, std::uint64_t seed, const std::atomic<bool>* stop) {
   scenario.reseed(seed);
   Trial trial(scenario, {}, scenario.until);
-  while (!trial.advance(1 << 20)) {}
+  while (!trial.advance(100'000))
+    if (stop && *stop) return {.seed = seed, .why = "the test was interrupted"};
   return seed_result(trial);
 }
 

@@ -1,4 +1,5 @@
 #pragma once
+#include <atomic>
 #include <cstdint>
 #include <string>
 
@@ -26,6 +27,7 @@ struct SeedResult {
 
 /// REQUIRES: the trial is over.
 SeedResult seed_result(const Trial& trial);
-SeedResult test_seed(Scenario scenario, std::uint64_t seed);
+/// Once `stop` is set, the verdict is unknown.
+SeedResult test_seed(Scenario scenario, std::uint64_t seed, const std::atomic<bool>* stop = nullptr);
 
 }  // namespace netsplit::search

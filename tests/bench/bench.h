@@ -106,6 +106,7 @@ void bench_promql(const Options& options, Report& report);
 void bench_traces(const Options& options, Report& report);
 void bench_iam(const Options& options, Report& report);
 void bench_drill(const Options& options, Report& report);
+void bench_own_code(const Options& options, Report& report);
 void bench_vpc(const Options& options, Report& report);
 
 }  // namespace netsplit::bench

@@ -41,6 +41,7 @@ constexpr Group kGroups[] = {{"engine", bench_engine},
                              {"iam", bench_iam},
                              {"vpc", bench_vpc},
                              {"drill", bench_drill},
+                             {"code", bench_own_code},
                              {"growth", bench_growth, false}};
 
 int usage() {

@@ -4,7 +4,7 @@
 #include <cstdint>
 #include <cstdlib>
 
-#include "core/homework/grader.h"
+#include "core/search/grading/grader.h"
 #include "core/text/packing.h"
 
 namespace {

@@ -1,4 +1,4 @@
-#include "core/homework/grader.h"
+#include "core/search/grading/grader.h"
 
 #include <algorithm>
 #include <catch2/catch_test_macros.hpp>

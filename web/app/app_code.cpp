@@ -107,7 +107,9 @@ void App::open_failure(std::string_view name, std::string_view link) {
   auto decoded = decode_link(link);
   if (const auto* error = std::get_if<InputError>(&decoded)) return fail(*error);
   auto& opened = std::get<OpenedLink>(decoded);
+  constexpr double kSpeedOfShrunkRun = 0.1;
   opened.scenario.name = name;
+  opened.scenario.view.speed = kSpeedOfShrunkRun;
   notifier_.dismiss();
   start(std::move(opened.scenario), {});
   run_.seek(opened.link.at);

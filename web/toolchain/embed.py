@@ -61,7 +61,8 @@ def scenarios(out: str, root: str, files: list[str]) -> None:
 
 
 def modules(out: str, files: list[str]) -> None:
-    cases = "".join(f'  if (!strcmp(name, "node:{os.path.basename(path)[:-3]}")) return {json.dumps(text_of(path))};\n' for path in files)
+    cases = "".join(f'  if (!strcmp(name, "node:{os.path.basename(path)[:-3]}")) return {json.dumps(text_of(path))};\n'
+                    for path in files)
     write(out, f"#include <string.h>\nconst char* netsplit_built_in_module(const char* name) {{\n{cases}  return 0;\n}}\n")
 
 

@@ -24,6 +24,7 @@ PROLOGUES = [
     ("string_cmp", "hook_charge(len / 64);"),
     ("lre_check_timeout", "hook_charge(2000); return 0;"),
     ("js_check_stack_overflow", "return hook_check_stack(alloca_size);"),
+    ("js_compile_regexp", "hook_check_pattern(pattern);"),
     ("date_now", "return current_host->wall_ms;"),
     ("getTimezoneOffset", "return 0;"),
     ("JS_MarkValue", "if (mark_func == walk_reference) { walk_value(val); return; }"),

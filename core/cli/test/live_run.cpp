@@ -18,10 +18,12 @@
 #include "core/cli/progress.h"
 #include "core/cli/stop.h"
 #include "core/cli/test/process.h"
+#include "core/search/command_words.h"
 #include "core/search/trial.h"
 #include "core/text/json_edit.h"
 #include "core/text/plain_text.h"
 #include "core/text/words.h"
+#include "core/timeline/recorder.h"
 
 namespace netsplit::cli {
 namespace {
@@ -61,7 +63,8 @@ class LiveRun final : RecordSink {
       lag_ = std::max<Duration>(lag_, wall() - next);
       advance_to(std::max<Time>(now_, wall()));
       exchange();
-      progress.show(now_, scenario_.until);
+      if (progress.due())
+        progress.show_text(fmt::format("{} s, {} requests", now_ / ms(1000), trial_.world().operations()));
     }
     return finish();
   }
@@ -190,6 +193,18 @@ class LiveRun final : RecordSink {
     return text;
   }
 
+  std::string fault_lines() const {
+    const Recorder no_messages;
+    std::vector<std::string> lines;
+    for (const ScriptedCommand& line : scenario_.spec.script)
+      if (const std::vector nodes{node_of(line.command)}; line.at <= now_ && line.command.posts.empty())
+        lines.push_back(fmt::format("  {}: {}\n", duration_text(line.at),
+                                    search::words_for(line.command, nodes, trial_.world(), no_messages)));
+    std::string text = lines.empty() ? "" : "The last faults:\n";
+    for (const std::string& line : std::span(lines).last(std::min(lines.size(), kShownLogLines))) text += line;
+    return text;
+  }
+
   LiveResult finish() {
     const Time end = std::min(std::max(now_, trial_.world().now()) + us(1), scenario_.until);
     trial_.end_at(end);
@@ -208,8 +223,10 @@ class LiveRun final : RecordSink {
       verdict.status = search::Status::unknown;
       verdict.why += ", but this machine was too busy for latencies to count";
     }
-    const bool has_failed = trial_.world().stop() || verdict.figures.served < verdict.figures.operations;
+    const bool has_failed =
+        trial_.world().stop() || (scenario_.spec.script.empty() && verdict.figures.served < verdict.figures.operations);
     if (verdict.status != search::Status::holds && has_failed && !children_.empty()) result.log = log_of(suspect());
+    if (verdict.status != search::Status::holds) result.log += fault_lines();
     children_.clear();
     if (output_bytes_ > kMostOutputBytes / 4)
       result.recording.clear();
@@ -233,7 +250,8 @@ class LiveRun final : RecordSink {
 LiveResult run_live(const Scenario& scenario, const LiveOptions& options) {
   // An interrupt or a closed terminal must end the loop, so that the processes are killed.
   stop_when_asked();
-  static_cast<void>(std::signal(SIGHUP, [](int) { static_cast<void>(std::raise(SIGTERM)); }));
+  for (const int other : {SIGHUP, SIGQUIT})
+    static_cast<void>(std::signal(other, [](int) { static_cast<void>(std::raise(SIGTERM)); }));
   static_cast<void>(std::signal(SIGPIPE, SIG_IGN));
   return LiveRun(scenario, options).run();
 }

@@ -16,7 +16,7 @@ struct LiveResult {
   search::SeedResult verdict;
   std::string recording;  ///< A scenario that replays the run; empty if the run is too long for one.
   Duration lag{};         ///< The most by which the simulation fell behind the wall clock.
-  std::string log;        ///< The last lines of a process that failed or did not answer, with a heading.
+  std::string log;        ///< The last lines of a process that failed or did not answer, and the last faults.
 };
 
 /// Plays the scenario at the speed of the wall clock, with a process for each node that waits for a program.

@@ -90,16 +90,22 @@ std::vector<SeedResult> test_seeds(const Scenario& scenario, const TestRequest& 
       request.seeds.value_or(exercise ? static_cast<std::uint64_t>(exercise->seeds) : kDefaultSeeds)));
   std::atomic<std::size_t> next = 0;
   const std::atomic<bool>& stop = stop_when_asked();
+  // A run that reaches a limit takes long, and the next seed would do the same.
+  const auto is_cut_short = [&](const SeedResult& result) {
+    return result.status == Status::unknown && (stop || result.at.line != 0);
+  };
+  std::atomic<bool> gives_up = false;
   Progress progress;
   search::in_parallel(request.jobs > 0 ? request.jobs : std::max(1U, std::thread::hardware_concurrency()),
                       [&](unsigned worker) {
                         const Scenario own = accepted(load_scenario(scenario.text, scenario.name));
-                        for (std::size_t i = next++; i < results.size(); i = stop ? results.size() : next++) {
-                          results[i] = search::test_seed(own, request.first_seed + i);
+                        for (std::size_t i = next++; i < results.size(); i = gives_up ? results.size() : next++) {
+                          results[i] = search::test_seed(own, request.first_seed + i, &stop);
+                          if (is_cut_short(results[i])) gives_up = true;
                           if (worker == 0) progress.show(i + 1, results.size(), "seeds");
                         }
                       });
-  results.resize(std::min<std::size_t>(next, results.size()));
+  if (gives_up) results.erase(std::find_if(results.begin(), results.end(), is_cut_short) + 1, results.end());
   return results;
 }
 
@@ -117,8 +123,7 @@ TestReport test_script(const TestRequest& request, const std::string& text) {
   while (!stop_when_asked() && !shrinker.advance(kEventsBetweenLooks))
     progress.show(shrinker.spent(), shrinker.budget(), "shrinking");
   if (shrinker.best()) report.smallest = *shrinker.best();
-  if (report.smallest)
-    report.run = with_json(report.smallest->scenario.text, "/seed", std::to_string(report.smallest->scenario.seed));
+  if (report.smallest) report.run = without_json(report.smallest->scenario.text, "/expect");
   return report;
 }
 

@@ -23,8 +23,11 @@ inline constexpr Label kOneLeader{"One Leader a Term", "Two leaders in one term"
 inline constexpr Label kRequestsServed{
     "Requests Served", "Requests are not served",
     told_as("Each kind of request succeeds at times, and once the faults have ended, the final requests do.")};
-inline constexpr Label kAvailable{"Available Enough", "Too many requests failed",
-                                  told_as("The demanded share of all requests succeeds, also during faults.")};
+inline constexpr Label kAvailable{
+    "Available Enough", "Too many requests failed",
+    told_as("The demanded share of the requests to running nodes succeeds, also during faults.")};
+inline constexpr Label kAlwaysAvailable{"Always Available", "A request failed",
+                                        told_as("Every request to a running node succeeds, also during faults.")};
 inline constexpr Label kNothingLost{"Nothing Lost", "The final reads are wrong",
                                     told_as("Once the faults have ended and time has passed, reads show all that was "
                                             "acknowledged. No read shows what nobody wrote.")};

@@ -197,8 +197,8 @@ void Clients::finish(Client& client, const Value& reply, Outbox& out) {
            : out.complete(client.operation, call.outcome, reply);
 
   if (call.outcome == Outcome::ok) state_answer(call, body, out);
-  const bool polls_again =
-      call.outcome == Outcome::ok && follow_offsets(client, call, body) && client.message_id <= std::ssize(*plan.value);
+  const bool polls_again = call.outcome == Outcome::ok && follow_offsets(client, call, body) &&
+                           client.message_id <= 2 * std::ssize(*plan.value);
   if (call.is_final && !polls_again) client.final_reads.pop_back();
   if (!client.final_reads.empty() && reply)
     ask(call.client, config.cluster->nodes[call.node], client.final_reads.back(), out);

@@ -27,10 +27,10 @@ constexpr std::array kRoles{
               .draft = &make_draft<Services>},
 };
 
-constexpr std::array kTerms{term_of(kNoErrors),    term_of(kValidMessages),  term_of(kUniqueIds),
-                            term_of(kOneLeader),   term_of(kRequestsServed), term_of(kAvailable),
-                            term_of(kNothingLost), term_of(kEfficient),      term_of(kOrderedLog),
-                            term_of(kIsolated),    term_of(kLiveLeader)};
+constexpr std::array kTerms{term_of(kNoErrors),        term_of(kValidMessages),  term_of(kUniqueIds),
+                            term_of(kOneLeader),       term_of(kRequestsServed), term_of(kAvailable),
+                            term_of(kAlwaysAvailable), term_of(kNothingLost),    term_of(kEfficient),
+                            term_of(kOrderedLog),      term_of(kIsolated),       term_of(kLiveLeader)};
 
 }  // namespace
 

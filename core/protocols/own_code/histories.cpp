@@ -217,7 +217,7 @@ Judgement judge_log(const Observed& seen) {
       if (step != streams::kNone)
         steps.push_back(fmt::format("{} {}", history.processes.text(history.operation_of(step).process),
                                     streams::tell(step, history)));
-    return {Answer::broken, fmt::format("{}: {}", streams::name_of(anomaly), fmt::join(steps, "; "))};
+    return {Answer::broken, fmt::format("{} ({})", fmt::join(steps, ", and "), streams::name_of(anomaly))};
   }
   return judge_committed_offsets(seen);
 }

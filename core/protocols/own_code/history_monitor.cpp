@@ -19,6 +19,7 @@ void HistoryMonitor::observe(NodeId, const Role&, Emitted events, Time, std::vec
 
 void HistoryMonitor::hear(const Record& record, Outcome) {
   const Cluster& cluster = *config_->cluster.value;
+  has_lost_messages_ |= record.kind == RecordKind::dropped;
   if (record.kind == RecordKind::sent) {
     messages_ += !has_finished_ && record.node != cluster.clients && record.peer != cluster.clients;
   } else if (record.kind == RecordKind::crashed || record.kind == RecordKind::paused) {
@@ -30,7 +31,7 @@ void HistoryMonitor::hear(const Record& record, Outcome) {
 }
 
 Observed HistoryMonitor::observed() const {
-  Observed seen{*config_, {}, messages_, downtimes_};
+  Observed seen{*config_, {}, messages_, downtimes_, has_lost_messages_};
   calls_.for_each([&](const Value& call) { seen.calls.push_back(call.as<Call>()); });
   return seen;
 }

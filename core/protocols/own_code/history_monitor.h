@@ -37,6 +37,7 @@ class HistoryMonitor {
   CowVector<Value> calls_;
   std::uint64_t messages_ = 0;
   std::vector<Downtime> downtimes_;
+  bool has_lost_messages_ = false;
   bool has_finished_ = false;
   Judgement judgement_{checkers::Answer::unknown, "the run ended before the clients had finished"};
 };

@@ -160,7 +160,8 @@ std::vector<std::pair<const Label*, Judge>> history_claims(const WorkloadConfig&
   else if (config.workload == Workload::txn_register || config.workload == Workload::txn_list)
     claims = {{&kIsolated, &judge_isolation}};
   claims.emplace_back(&kRequestsServed, once_healed(&judge_service));
-  if (demands.availability.ppb > 0) claims.emplace_back(&kAvailable, &judge_availability);
+  if (demands.availability.ppb > 0)
+    claims.emplace_back(demands.availability == Ratio::one() ? &kAlwaysAvailable : &kAvailable, &judge_availability);
   if (demands.messages_per_operation > 0 || demands.median_latency + demands.longest_latency > Duration{})
     claims.emplace_back(&kEfficient, &judge_efficiency);
   return claims;

@@ -9,6 +9,7 @@
 
 #include "core/checkers/audit.h"
 #include "core/text/plain_text.h"
+#include "core/text/words.h"
 
 namespace netsplit::own_code {
 namespace {
@@ -25,6 +26,38 @@ std::string failure_words(const Call& call) {
   return call.reply.empty()
              ? fmt::format("{} did not answer {}", node_name(call.node), request)
              : fmt::format("{} answered {} with {}", node_name(call.node), request, one_line(call.reply, 160));
+}
+
+/// Nobody expects an answer of a node that is down or paused.
+bool is_excused(const Call& call, const Observed& seen) {
+  const auto overlaps = [&](const Downtime& down) {
+    return down.node == call.node && down.from <= call.ended && down.to >= call.began;
+  };
+  return call.reply.empty() && !call.is_final && std::any_of(seen.downtimes.begin(), seen.downtimes.end(), overlaps);
+}
+
+/// Without any fault, a node whose last requests all went unanswered hangs.
+Judgement judge_silence(const Observed& seen) {
+  if (seen.has_lost_messages || !seen.downtimes.empty()) return {};
+  std::map<std::uint32_t, std::vector<const Call*>> unanswered;
+  std::map<std::uint32_t, Time> last_answered;
+  for (const Call* call : seen.calls)
+    if (!call->reply.empty()) last_answered[call->node] = std::max(last_answered[call->node], call->began);
+  for (const Call* call : seen.calls)
+    if (call->began > last_answered[call->node]) unanswered[call->node].push_back(call);
+  for (const auto& [node, calls] : unanswered)
+    if (calls.back()->began >= calls.front()->ended)
+      return {Answer::broken, failure_words(*calls.front()) + ", nor any request after it, though there was no fault"};
+  return {};
+}
+
+bool reads_a_value(const Call* transaction) {
+  const Body reply(transaction->is_served ? transaction->reply : "{}");
+  const std::vector<Json> steps = children_of(reply["txn"]);
+  return std::any_of(steps.begin(), steps.end(), [](Json step) {
+    const std::vector<Json> parts = children_of(step);
+    return parts[0].text() == "r" && !is_one_of(compact_json(parts[2]), "null []");
+  });
 }
 
 /// For each value: from when it was first acknowledged or read, to the start of the last read that lacks it.
@@ -59,6 +92,8 @@ std::vector<Duration> broadcast_latencies(const Observed& seen) {
 WorkloadFigures figures_of(const Observed& seen) {
   WorkloadFigures figures{.operations = seen.calls.size(), .messages = seen.messages};
   for (const Call* call : seen.calls) figures.served += call->is_served;
+  figures.reads_nothing = figures.served >= kFewestForStatistics && seen.calls.front()->type == "txn" &&
+                          std::none_of(seen.calls.begin(), seen.calls.end(), &reads_a_value);
   if (seen.config.workload != Workload::broadcast) return figures;
   if (const std::vector<Duration> latencies = broadcast_latencies(seen); !latencies.empty()) {
     figures.median_latency = latencies[latencies.size() / 2];
@@ -70,21 +105,22 @@ WorkloadFigures figures_of(const Observed& seen) {
 Judgement judge_service(const Observed& seen) {
   // A few requests may all meet a fault or an election.
   constexpr std::size_t kEnoughTries = 5;
-  if (seen.calls.empty()) return {Answer::unknown, "the clients made no request"};
+
   std::map<std::string, std::vector<const Call*>> by_type;
   std::vector<const Call*> finals;
   for (const Call* call : seen.calls) {
-    by_type[call->type].push_back(call);
+    if (!is_excused(*call, seen)) by_type[call->type].push_back(call);
     if (call->is_final) finals.push_back(call);
     if (call->is_final && !call->is_served && needs_final_reads(seen.config.workload))
       return {Answer::broken, failure_words(*call)};
   }
+  if (by_type.empty()) return {Answer::unknown, "no request reached a node that was running"};
   const auto all_failed = [](const std::vector<const Call*>& calls) {
     return !calls.empty() && std::none_of(calls.begin(), calls.end(), [](const Call* call) { return call->is_served; });
   };
   if (all_failed(finals))
     return {Answer::broken, "no node serves requests after the faults have ended: " + failure_words(*finals.back())};
-  Judgement judgement;
+  Judgement judgement = judge_silence(seen);
   for (const auto& [type, calls] : by_type) {
     if (!all_failed(calls) || judgement.answer == Answer::broken) continue;
     const bool is_certain = calls.size() >= kEnoughTries || seen.config.workload < Workload::lin_kv;
@@ -96,12 +132,14 @@ Judgement judge_service(const Observed& seen) {
 
 Judgement judge_availability(const Observed& seen) {
   std::vector<const Call*> failed = seen.calls;
+  std::erase_if(failed, [&](const Call* call) { return is_excused(*call, seen); });
+  const std::size_t asked = failed.size();
   std::erase_if(failed, [](const Call* call) { return call->is_served; });
   const Ratio share = seen.config.demands.availability;
-  if (std::uint64_t{seen.calls.size() - failed.size()} * Ratio::kOne >= share.ppb * seen.calls.size()) return {};
-  if (share != Ratio::one() && seen.calls.size() < kFewestForStatistics) return {Answer::unknown, kTooFewRequests};
-  return {Answer::broken, fmt::format("{} of {} requests failed, but {} must succeed: {}", failed.size(),
-                                      seen.calls.size(), checkers::percent(share), failure_words(*failed.front()))};
+  if (std::uint64_t{asked - failed.size()} * Ratio::kOne >= share.ppb * asked) return {};
+  if (share != Ratio::one() && asked < kFewestForStatistics) return {Answer::unknown, kTooFewRequests};
+  return {Answer::broken, fmt::format("{} of {} requests failed, but {} must succeed. For example, {}", failed.size(),
+                                      asked, checkers::percent(share), failure_words(*failed[failed.size() / 2]))};
 }
 
 Judgement judge_efficiency(const Observed& seen) {
@@ -111,9 +149,8 @@ Judgement judge_efficiency(const Observed& seen) {
   std::vector<std::string> excesses;
   if (limits.messages_per_operation > 0 &&
       as_number(figures.messages) > limits.messages_per_operation * as_number(figures.operations)) {
-    const std::uint64_t tenths = (10 * figures.messages + figures.operations - 1) / figures.operations;
-    excesses.push_back(fmt::format("the nodes send {}.{} messages per operation, and the limit is {}", tenths / 10,
-                                   tenths % 10, limits.messages_per_operation));
+    excesses.push_back(fmt::format("the nodes send {} messages per operation, and the limit is {}",
+                                   figures.messages_per_operation(), limits.messages_per_operation));
   }
   const auto check = [&](std::string_view which, std::optional<Duration> latency, Duration limit) {
     if (limit > Duration{} && latency > limit)

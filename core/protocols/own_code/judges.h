@@ -24,6 +24,7 @@ struct Observed {
   std::vector<const Call*> calls;  ///< In the order of their ends.
   std::uint64_t messages = 0;
   std::span<const Downtime> downtimes;
+  bool has_lost_messages = false;
 };
 
 struct Judgement {

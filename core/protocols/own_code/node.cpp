@@ -37,6 +37,7 @@ constexpr std::int64_t kMostTicksASecond = 10 * script::kMostTicks;
 constexpr std::int64_t kChargeOfStart = 2'000;
 constexpr std::int64_t kChargeOfEvent = 10;
 constexpr std::int64_t kTicksPerCharge = 16;
+constexpr std::int64_t kChargeOfAllNodes = 40'000'000;
 
 /// One event at a node.
 class Handling {
@@ -133,8 +134,10 @@ class Handling {
     input.seed = hash_of(std::pair(out_.pick(std::uint64_t{1} << 63), name_));
     script::EventResult result = node_.machine.handle(input);
     result.ticks += static_cast<std::int64_t>(input.text.size() / 4);
-    out_.charge(static_cast<std::uint32_t>((input.kind == Input::Kind::start ? kChargeOfStart : kChargeOfEvent) +
-                                           result.ticks / kTicksPerCharge + 2 * std::ssize(result.outputs)));
+    const std::int64_t charge = (input.kind == Input::Kind::start ? kChargeOfStart : kChargeOfEvent) +
+                                result.ticks / kTicksPerCharge + 2 * std::ssize(result.outputs);
+    usage_.charged += charge;
+    out_.charge(static_cast<std::uint32_t>(charge));
     if (result.failure && result.failure->is_limit)
       std::erase_if(result.outputs, [](const Output& output) { return output.kind != Output::Kind::log; });
     else
@@ -145,6 +148,10 @@ class Handling {
     if (result.failure)
       fail(result.failure->is_limit ? nullptr : &kNoErrors, result.failure->what, {result.failure->at});
     go_on_with_set_up(before);
+  }
+
+  static std::string example(const Output& output) {
+    return output.kind == Output::Kind::line ? ". The last that it sent was " + one_line(output.text, 160) : "";
   }
 
   void check_rates(const script::EventResult& result) {
@@ -158,7 +165,12 @@ class Handling {
       usage_.outputs += output.kind != Output::Kind::claim && output.kind != Output::Kind::standing;
       if (usage_.outputs > kMostOutputsASecond)
         return fail(nullptr,
-                    fmt::format("a flood of more than {} messages and timers in one second", kMostOutputsASecond),
+                    fmt::format("a flood of more than {} messages and timers in one second{}", kMostOutputsASecond,
+                                example(output)),
+                    output.site);
+      if (usage_.charged > kChargeOfAllNodes / std::ssize(cluster_.nodes))
+        return fail(nullptr,
+                    fmt::format("it has used its budget of work, on {} messages{}", usage_.inputs, example(output)),
                     output.site);
       if ((usage_.bytes += output.text.size()) > kMostBytesASecond)
         return fail(nullptr, fmt::format("it sends or syncs more than {} MB in one second", kMostBytesASecond >> 20),

@@ -32,6 +32,7 @@ struct ProgramNode {
     std::vector<std::pair<Time, std::string>> log;  ///< Its last lines.
     std::vector<const Label*> types;                ///< Of its messages.
     std::uint64_t inputs = 0;
+    std::int64_t charged = 0;
     Time second{};  ///< The following count from this moment.
     std::uint64_t outputs = 0;
     std::uint64_t bytes = 0;

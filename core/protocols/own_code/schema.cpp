@@ -34,7 +34,7 @@ struct Shape {
   std::string_view words;
   bool (*fits)(Json);
 };
-constexpr Shape kAny{"any value", [](Json) { return true; }};
+constexpr Shape kAny{"a value", [](Json) { return true; }};
 constexpr Shape kWhole{"a whole number", &is_whole};
 constexpr Shape kOffset{"a whole number from 0 on", &is_offset};
 constexpr Shape kString{"a string", &is_string};

@@ -25,23 +25,23 @@ ServiceReply error_reply(int code, std::string_view text) {
 /// `value`: what the key has; empty if it does not exist.
 ServiceReply apply_request(const Body& request, std::string_view value, bool may_create) {
   const std::string_view type = request.string("type");
+  // JSON.stringify leaves out a field that is undefined. Maelstrom takes that for null.
+  const auto value_of = [&](const char* field) { return request[field] ? request.value(field) : "null"; };
   const auto set_to = [&](const char* field) {
-    const std::string written = request.value(field);
+    const std::string written = value_of(field);
     return ServiceReply{fmt::format(R"({{"type":"{}_ok"}})", type), written == value ? "" : written};
   };
   if (!is_one_of(type, "read write cas")) return error_reply(kNotSupported, "this service knows read, write and cas");
-  if (!request["key"] || (type == "write" && !request["value"]) ||
-      (type == "cas" && !(request["from"] && request["to"])))
-    return error_reply(kMalformedRequest, "read needs a key, write also a value, and cas also from and to");
+  if (!request["key"]) return error_reply(kMalformedRequest, "the request has no key");
   if (type == "write") return set_to("value");
   if (value.empty())
     return type == "cas" && may_create && request.value("create_if_not_exists") == "true"
                ? set_to("to")
                : error_reply(kNoSuchKey, "key does not exist");
   if (type == "read") return {with_field(R"({"type":"read_ok"})", "value", value)};
-  if (request.value("from") == value) return set_to("to");
-  return error_reply(kPreconditionFailed, fmt::format("current value {} is not {}", one_line(value, 200),
-                                                      one_line(request.value("from"), 200)));
+  if (value_of("from") == value) return set_to("to");
+  return error_reply(kPreconditionFailed,
+                     fmt::format("current value {} is not {}", one_line(value, 200), one_line(value_of("from"), 200)));
 }
 
 std::string stored_value(const kv::Map& map, const std::string& key) {
@@ -120,6 +120,7 @@ bool Services::receive(NodeId from, const Value& message, Outbox& out) {
 }
 
 void Services::describe(Describer& d) const {
+  d.standing("serving", Tone::plain);
   d.nested("lin-kv", linearizable);
   d.nested("seq-kv", sequential.latest);
   d.nested("lww-kv", last_write_wins.merged);

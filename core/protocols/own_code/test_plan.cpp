@@ -54,7 +54,7 @@ std::string test_scenario(const TestPlan& plan) {
         R"(  "nemesis": {{"faults": ["{}"], "nodes": "{}", "interval": "{}", "until": "{}"}})",
         fmt::join(plan.faults, "\", \""), nodes, format_duration(plan.fault_interval), stop);
   // A log is read to its end in several polls.
-  const Duration last_answers = (workload == own_code::Workload::log ? 6 : 1) * timeout + seconds{1};
+  const Duration last_answers = (workload == own_code::Workload::log ? 24 : 1) * timeout + seconds{1};
   return fmt::format(R"({{
   "version": 1,
   "title": {},
@@ -87,6 +87,8 @@ DrawnRequests drawn_requests(const WorldSpec& spec) {
   return drawn;
 }
 
-bool is_statistical(std::string_view claim) { return claim == own_code::kEfficient.name; }
+bool is_statistical(std::string_view claim) {
+  return claim == own_code::kEfficient.name || claim == own_code::kAvailable.name;
+}
 
 }  // namespace netsplit

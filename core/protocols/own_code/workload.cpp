@@ -107,6 +107,18 @@ std::set<std::string> last_keys(std::span<const Request> plan, std::size_t most)
   return keys;
 }
 
+/// All keys, a few at a time, since a node may ask a service for each.
+std::vector<std::string> final_polls(std::span<const Request> plan) {
+  constexpr std::size_t kKeysPerPoll = 4;
+  const std::set<std::string> all = last_keys(plan, plan.size());
+  const std::vector<std::string> keys(all.begin(), all.end());
+  std::vector<std::string> polls;
+  for (std::size_t i = 0; i < keys.size(); i += kKeysPerPoll)
+    polls.push_back(fmt::format(R"({{"type":"poll","keys":[{}]}})",
+                                fmt::join(std::span(keys).subspan(i, std::min(kKeysPerPoll, keys.size() - i)), ",")));
+  return polls;
+}
+
 }  // namespace
 
 bool needs_final_reads(Workload workload) {
@@ -167,8 +179,7 @@ std::vector<Request> plan_requests(const WorkloadConfig& config, Rng rng) {
 std::vector<std::string> final_requests(Workload workload, std::span<const Request> plan) {
   constexpr std::size_t kKeysRead = 4;
   if (workload == Workload::election) return {R"({"type":"leader"})"};
-  if (workload == Workload::log)
-    return {fmt::format(R"({{"type":"poll","keys":[{}]}})", fmt::join(last_keys(plan, plan.size()), ","))};
+  if (workload == Workload::log) return final_polls(plan);
   if (needs_final_reads(workload)) return {R"({"type":"read"})"};
   std::vector<std::string> reads;
   if (workload < Workload::lin_kv) return reads;

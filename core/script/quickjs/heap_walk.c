@@ -127,16 +127,20 @@ static void walk_class_state(const JSObject* object) {
   switch (object->class_id) {
     case JS_CLASS_REGEXP: return walk_bytes(object->u.regexp.bytecode->u.str8, object->u.regexp.bytecode->len);
     case JS_CLASS_ARRAY_BUFFER:
-    case JS_CLASS_SHARED_ARRAY_BUFFER: return walk_bytes(object->u.array_buffer->data, object->u.array_buffer->byte_length);
+    case JS_CLASS_SHARED_ARRAY_BUFFER:
+      return walk_bytes(object->u.array_buffer->data, object->u.array_buffer->byte_length);
     case JS_CLASS_ARRAY_ITERATOR:
-    case JS_CLASS_STRING_ITERATOR: return walk_mix(object->u.array_iterator_data->idx * 4ull + object->u.array_iterator_data->kind);
+    case JS_CLASS_STRING_ITERATOR:
+      return walk_mix(object->u.array_iterator_data->idx * 4ull + object->u.array_iterator_data->kind);
     case JS_CLASS_C_FUNCTION_DATA: return walk_mix(object->u.c_function_data_record->magic);
     case JS_CLASS_GENERATOR: return walk_mix(object->u.generator_data->state);
     case JS_CLASS_ASYNC_GENERATOR: return walk_mix(object->u.async_generator_data->state);
     case JS_CLASS_PROXY: return walk_mix(object->u.proxy_data->is_revoked);
-    case JS_CLASS_PROMISE: return walk_mix(object->u.promise_data->promise_state * 2 + object->u.promise_data->is_handled);
+    case JS_CLASS_PROMISE:
+      return walk_mix(object->u.promise_data->promise_state * 2 + object->u.promise_data->is_handled);
     case JS_CLASS_PROMISE_RESOLVE_FUNCTION:
-    case JS_CLASS_PROMISE_REJECT_FUNCTION: return walk_mix(object->u.promise_function_data->presolved->already_resolved);
+    case JS_CLASS_PROMISE_REJECT_FUNCTION:
+      return walk_mix(object->u.promise_function_data->presolved->already_resolved);
     case JS_CLASS_FOR_IN_ITERATOR:
     case JS_CLASS_MAP_ITERATOR:
     case JS_CLASS_SET_ITERATOR:

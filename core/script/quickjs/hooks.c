@@ -22,6 +22,7 @@ static inline int hook_check_stack(size_t bytes) {
 }
 
 static int64_t hook_size(JSValue value);
+static void hook_check_pattern(JSValue pattern);
 static void hook_charge_builtin(JSValue function, JSValue self, int argc, JSValue* argv);
 static void walk_reference(JSRuntime* rt, JSGCObjectHeader* object);
 static void walk_value(JSValue value);
@@ -38,12 +39,23 @@ static int64_t hook_size(JSValue value) {
 
 /// A built-in function is taken to pass over its receiver and its first argument, unless it is known not to.
 static void hook_charge_builtin(JSValue function, JSValue self, int argc, JSValue* argv) {
-  static const void* const kConstantTime[] = {js_array_push, js_array_pop, js_array_at, js_array_isArray, js_string_charAt, js_string_charCodeAt, js_string_codePointAt, js_object_hasOwnProperty, js_object_hasOwn};
+  static const void* const kConstantTime[] = {
+      js_array_push,    js_array_pop,         js_array_at,           js_array_isArray,
+      js_string_charAt, js_string_charCodeAt, js_string_codePointAt, js_object_hasOwnProperty,
+      js_object_hasOwn};
   const int64_t ticks = (hook_size(self) + (argc > 0 ? hook_size(argv[0]) : 0)) / 16;
   if (ticks == 0) return;
   for (size_t i = 0; i < countof(kConstantTime); ++i)
     if (kConstantTime[i] == JS_VALUE_GET_OBJ(function)->u.cfunc.c_function.generic) return;
   hook_charge(ticks);
+}
+
+/// The parser of regular expressions recurses for each group.
+static void hook_check_pattern(JSValue pattern) {
+  if (JS_VALUE_GET_TAG(pattern) != JS_TAG_STRING) return;
+  const JSString* text = JS_VALUE_GET_STRING(pattern);
+  for (int i = 0, groups = 0; i < text->len; ++i)
+    if (string_get(text, i) == '(' && ++groups > current_host->depth_left) current_host->too_deep(current_host);
 }
 
 void qjs_enter(struct QjsHost* host) { current_host = host; }

@@ -20,27 +20,38 @@ struct QjsVariables* qjs_new_variables(JSContext* ctx) {
   return variables;
 }
 
-static JSObject* plain_object(JSValue value) {
-  return JS_IsObject(value) && JS_VALUE_GET_OBJ(value)->class_id == JS_CLASS_OBJECT ? JS_VALUE_GET_OBJ(value) : NULL;
+/// Whether a built-in module defines its class. The fields of a timer or a stream are not the user's state.
+static BOOL is_built_in(JSContext* ctx, const JSObject* object) {
+  JSProperty* property;
+  const JSShapeProperty* found =
+      object->shape->proto ? find_own_property(&property, object->shape->proto, JS_ATOM_constructor) : NULL;
+  return found && !(found->flags & JS_PROP_TMASK) && JS_GetFunctionBytecode(property->u.value) &&
+         !user_code(ctx, property->u.value);
+}
+
+static JSObject* plain_object(JSContext* ctx, JSValue value) {
+  JSObject* object = JS_IsObject(value) ? JS_VALUE_GET_OBJ(value) : NULL;
+  return object && object->class_id == JS_CLASS_OBJECT && !is_built_in(ctx, object) ? object : NULL;
 }
 
 static BOOL is_data_field(JSContext* ctx, const JSObject* object, int index) {
   const JSShapeProperty* property = &get_shape_prop(object->shape)[index];
-  return property->atom != JS_ATOM_NULL && !(property->flags & JS_PROP_TMASK) && (property->flags & JS_PROP_ENUMERABLE) &&
-         !JS_IsFunction(ctx, object->prop[index].u.value);
+  return property->atom != JS_ATOM_NULL && !(property->flags & JS_PROP_TMASK) &&
+         (property->flags & JS_PROP_ENUMERABLE) && !JS_IsFunction(ctx, object->prop[index].u.value);
 }
 
 static void watch_variable(JSContext* ctx, struct QjsVariables* variables, JSAtom name, JSVarRef* variable) {
   if (!variable || variables->count == kMostVariables || JS_IsFunction(ctx, *variable->pvalue)) return;
   char buffer[ATOM_GET_STR_BUF_SIZE];
   if (JS_IsSymbol(*variable->pvalue) || JS_AtomGetStr(ctx, buffer, sizeof buffer, name)[0] == '<') return;
-  const JSObject* object = plain_object(*variable->pvalue);
+  const JSObject* object = plain_object(ctx, *variable->pvalue);
   for (int i = 0; i < variables->count; ++i) {
     const Watched* known = &variables->watched[i];
-    if (known->name == name || (object && object == plain_object(*known->variable->pvalue))) return;
+    if (known->name == name || (object && object == plain_object(ctx, *known->variable->pvalue))) return;
   }
   ++variable->header.ref_count;
-  variables->watched[variables->count++] = (Watched){JS_DupAtom(ctx, name), variable, object && object->shape->prop_count > 0};
+  variables->watched[variables->count++] =
+      (Watched){JS_DupAtom(ctx, name), variable, object && object->shape->prop_count > 0};
 }
 
 void qjs_watch_variables(JSContext* ctx, JSValue root, struct QjsVariables* variables) {
@@ -65,7 +76,8 @@ static BOOL is_full(const Preview* preview) { return preview->length >= kLongest
 
 /// Cuts only between the characters of UTF-8.
 static void preview_text(Preview* preview, const char* text) {
-  for (int put = 0; *text && (!is_full(preview) || (put && (*text & 0xc0) == 0x80)); put = 1) preview->text[preview->length++] = *text++;
+  for (int put = 0; *text && (!is_full(preview) || (put && (*text & 0xc0) == 0x80)); put = 1)
+    preview->text[preview->length++] = *text++;
 }
 
 static void preview_atom(Preview* preview, JSAtom atom) {
@@ -89,7 +101,8 @@ static void preview_characters(Preview* preview, JSValue text) {
   const JSString* string = JS_VALUE_GET_STRING(text);
   for (int i = 0; i < string->len && !is_full(preview);) {
     const int code = string_getc(string, &i);
-    preview->length += unicode_to_utf8((uint8_t*)preview->text + preview->length, code < ' ' || is_surrogate(code) ? ' ' : code);
+    preview->length +=
+        unicode_to_utf8((uint8_t*)preview->text + preview->length, code < ' ' || is_surrogate(code) ? ' ' : code);
   }
 }
 
@@ -135,7 +148,8 @@ static void preview_object(Preview* preview, const JSObject* object, int depth) 
   if (depth > kDeepestPreview) return preview_text(preview, "…");
   if (kind == JS_CLASS_ARRAY && object->fast_array) return preview_array(preview, object, depth);
   if (kind == JS_CLASS_MAP || kind == JS_CLASS_SET) return preview_collection(preview, object, depth);
-  if (kind != JS_CLASS_OBJECT && kind != JS_CLASS_ARRAY) return preview_atom(preview, preview->ctx->rt->class_array[kind].class_name);
+  if ((kind != JS_CLASS_OBJECT && kind != JS_CLASS_ARRAY) || is_built_in(preview->ctx, object))
+    return preview_atom(preview, preview->ctx->rt->class_array[kind].class_name);
   preview_text(preview, "{");
   for (int i = 0, shown = 0; i < object->shape->prop_count && !is_full(preview); ++i) {
     if (!is_data_field(preview->ctx, object, i)) continue;
@@ -149,7 +163,8 @@ static void preview_object(Preview* preview, const JSObject* object, int depth) 
 
 static void preview_big_int(Preview* preview, JSValue value) {
   JSBigIntBuf buffer;
-  const JSBigInt* number = JS_VALUE_GET_TAG(value) == JS_TAG_BIG_INT ? JS_VALUE_GET_PTR(value) : js_bigint_set_short(&buffer, value);
+  const JSBigInt* number =
+      JS_VALUE_GET_TAG(value) == JS_TAG_BIG_INT ? JS_VALUE_GET_PTR(value) : js_bigint_set_short(&buffer, value);
   const double nearest = js_bigint_to_float64(preview->ctx, number);
   preview_text(preview, fabs(nearest) > MAX_SAFE_INTEGER ? "about " : "");
   preview_number(preview, nearest);
@@ -195,7 +210,8 @@ static void show_variable(const Shown* to, JSAtom owner, JSAtom name, JSValue va
 
 static void show_fields(const Shown* to, JSAtom owner, const JSObject* object, int first) {
   for (int i = first; i < min_int(object->shape->prop_count, first + kMostFields); ++i)
-    if (is_data_field(to->ctx, object, i)) show_variable(to, owner, get_shape_prop(object->shape)[i].atom, object->prop[i].u.value);
+    if (is_data_field(to->ctx, object, i))
+      show_variable(to, owner, get_shape_prop(object->shape)[i].atom, object->prop[i].u.value);
 }
 
 void qjs_show_variables(JSContext* ctx, const struct QjsVariables* variables,
@@ -203,7 +219,7 @@ void qjs_show_variables(JSContext* ctx, const struct QjsVariables* variables,
   const Shown to = {ctx, show, reader};
   for (int i = 0; i < variables->count; ++i) {
     const Watched* watched = &variables->watched[i];
-    const JSObject* object = plain_object(*watched->variable->pvalue);
+    const JSObject* object = plain_object(ctx, *watched->variable->pvalue);
     if (watched->by_field && object && object->shape->prop_count <= kMostFields)
       show_fields(&to, watched->name, object, 0);
     else

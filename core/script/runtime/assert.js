@@ -1,4 +1,4 @@
-const { inspect, isDeepStrictEqual } = require("util");
+const { inspect, isDeepStrictEqual } = require("./util");
 
 /** @param {unknown} condition */
 function assert(condition, message = "the condition is false") {

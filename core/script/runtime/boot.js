@@ -9,6 +9,7 @@ let lastTimer = 0;
 
 /** The file that a `require` or an `import` means. @param {string} from @param {string} name */
 function resolve(from, name) {
+  if (from.startsWith("node:")) return name.replace("./", "node:");
   if (!name.startsWith(".")) {
     const builtIn = "node:" + name.replace(/^node:/, "").replace(/^(readline|assert)\/\w+$/, "$1").replace("/", "_");
     if (builtIn !== "node:boot" && host.source(builtIn) !== null) return builtIn;

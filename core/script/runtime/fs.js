@@ -1,4 +1,4 @@
-const { stdout, stderr } = require("process");
+const { stdout, stderr } = require("./process");
 
 function refuse() {
   throw new Error('Scripts have no files. Log with console.error, and keep data on the disk of require("netsplit")');
@@ -11,5 +11,5 @@ function writeSync(fd, text) {
   return text.length;
 }
 
-module.exports = { writeSync, writeFileSync: writeSync, appendFileSync: writeSync };
-for (const name of ["readSync", "readFileSync", "openSync", "createWriteStream", "readFile", "writeFile", "appendFile"]) module.exports[name] = refuse;
+const refused = ["readSync", "readFileSync", "openSync", "createWriteStream", "readFile", "writeFile", "appendFile"];
+module.exports = { writeSync, writeFileSync: writeSync, appendFileSync: writeSync, ...Object.fromEntries(refused.map((name) => [name, refuse])) };

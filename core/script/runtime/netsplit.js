@@ -68,7 +68,7 @@ function sync() {
   const id = ++lastSync;
   for (const [name, value] of Object.entries(disk))
     if (value instanceof Map || value instanceof Set) throw new TypeError(`The disk holds JSON. Store disk.${name} as an array or an object`);
-  host.output(host.SYNC, JSON.stringify(disk), id);
+  host.output(host.STORE, JSON.stringify(disk), id);
   return new Promise((resolve) => pendingSyncs.set(id, resolve));
 }
 

@@ -1,5 +1,5 @@
-const EventEmitter = require("events");
-const { LineSource } = require("readline");
+const EventEmitter = require("./events");
+const { LineSource } = require("./readline");
 
 /** A stream that passes on whole lines. @param {number} fd @param {number} kind */
 function lineWriter(fd, kind) {

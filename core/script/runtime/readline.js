@@ -1,4 +1,4 @@
-const EventEmitter = require("events");
+const EventEmitter = require("./events");
 
 /** Emits each line of standard input. Lines wait until somebody listens. */
 class LineSource extends EventEmitter {
@@ -12,7 +12,7 @@ class LineSource extends EventEmitter {
     if (!this.emit(this.#event, line + this.#ending) && !reader) host.unread.push(line);
   };
   #attach() {
-    host.write ??= require("process").stdout.write;
+    host.write ??= require("./process").stdout.write;
     host.receive = this.#receive;
   }
   /** @param {string} event @param {string} ending */

@@ -45,9 +45,9 @@ function isDeepStrictEqual(a, b) {
   return keys.length === Object.keys(b).length && keys.every((key) => key in b && isDeepStrictEqual(a[key], b[key]));
 }
 
-/** @param {Function} original @returns {(...values: unknown[]) => Promise<unknown>} */
+/** @param {Function} original @returns {(...values: any[]) => Promise<unknown>} */
 function promisify(original) {
-  if (original === setTimeout) return require("timers/promises").setTimeout;
+  if (original === setTimeout) return require("./timers_promises").setTimeout;
   return (...values) => new Promise((resolve, reject) => {
     original(...values, (/** @type {unknown} */ error, /** @type {unknown} */ result) => (error ? reject(error) : resolve(result)));
   });

@@ -4,6 +4,7 @@
 #include <fmt/ranges.h>
 
 #include <map>
+#include <set>
 #include <string>
 #include <utility>
 #include <vector>
@@ -23,7 +24,7 @@ struct ToldMessage {
   RecordId fate = kNoRecord;  ///< Its delivery, or its loss.
   std::string words = {};
   std::size_t repeats = 0;
-  std::vector<std::string> also_at = {};  ///< Other nodes that have the same exchange with a client at this moment.
+  std::set<std::string> also_at = {};  ///< Other nodes that have the same exchange with a client at this moment.
   int weight = 0;
 };
 
@@ -34,8 +35,9 @@ std::string changed_variables(const StoryReplay& replay, RecordId delivered) {
   for (const Difference& d : handled->second.changes)
     if (d.path.find_first_of(": ") == std::string::npos && !d.right.empty() && changes.size() < kMostToldVariables)
       changes.push_back(fmt::format("{} = {}", d.path, one_line(d.right, 60)));
-  return changes.empty() ? ""
-                         : fmt::format("; then {} has {}", replay.name(handled->second.node), fmt::join(changes, ", "));
+  return changes.empty()
+             ? ""
+             : fmt::format("; on arrival {} has {}", replay.name(handled->second.node), fmt::join(changes, ", "));
 }
 
 std::string message_words(const Recorder& recorder, const ToldMessage& told) {
@@ -56,8 +58,13 @@ void add_program_messages(Story& story, const StoryReplay& replay, RecordId brok
   const Recorder& recorder = replay.recorder();
   std::map<RecordId, ToldMessage> all;
   NodeId clients = kNobody;
+  RecordId last_cause = kNoRecord;
+  RecordId final_reads = kNoRecord;  // Only they begin several operations in one event.
   recorder.for_each(0, broken, [&](RecordId id, const Record& r) {
-    if (r.kind == RecordKind::invoked) clients = r.node;
+    if (r.kind == RecordKind::invoked) {
+      clients = r.node;
+      if (std::exchange(last_cause, r.cause) == r.cause) final_reads = r.cause;
+    }
     if (r.kind == RecordKind::sent && recorder.message_of(id)) all[id].sent = id;
     if ((r.kind == RecordKind::delivered || r.kind == RecordKind::dropped) && all.contains(r.cause))
       all[r.cause].fate = id;
@@ -65,7 +72,7 @@ void add_program_messages(Story& story, const StoryReplay& replay, RecordId brok
   });
   // What led to the broken claim weighs most. Then come the clients' messages, lost ones, and those that changed something.
   for (const Record* r = recorder.find(broken); r && r->kind != RecordKind::fired; r = recorder.find(r->cause))
-    if (all.contains(r->cause)) all[r->cause].weight = 4;
+    if (all.contains(r->cause) && r->cause < final_reads) all[r->cause].weight = 4;
 
   std::vector<ToldMessage> told;
   std::map<std::string, std::size_t> first_with;
@@ -76,15 +83,18 @@ void add_program_messages(Story& story, const StoryReplay& replay, RecordId brok
     const std::string changes = sent.peer == clients ? "" : changed_variables(replay, message.fate);
     message.words = message_words(recorder, message) + changes;
     const std::string payload = payload_text(*recorder.message_of(id)->as_named<JsonMessage>());
-    const std::string key = of_clients ? fmt::format("{} {} {}", sent.time.count(), sent.label->name, payload)
-                                       : message_words(recorder, message);
+    const std::string key =
+        of_clients ? fmt::format("{} {} {}", id > final_reads ? sent.time.count() : id, sent.label->name, payload)
+                   : message_words(recorder, message);
     const auto [first, is_new] = first_with.try_emplace(key, told.size());
     if (!is_new && of_clients)
-      told[first->second].also_at.push_back(replay.name(sent.node == clients ? sent.peer : sent.node));
+      told[first->second].also_at.insert(replay.name(sent.node == clients ? sent.peer : sent.node));
     const bool repeats = !is_new && !of_clients && message.weight == 0 && changes.empty();
     if (repeats) ++told[first->second].repeats;
     if (repeats || (!is_new && of_clients)) continue;
-    if (of_clients)
+    if (id > final_reads && sent.peer != clients)
+      message.weight = -1;
+    else if (of_clients)
       message.weight += payload.empty() ? 2 : 3;
     else
       message.weight += fate && fate->kind == RecordKind::dropped ? 2 : changes.empty() ? 0 : 1;

@@ -127,6 +127,15 @@ class OtherSeeds final : public Reduction {
   std::uint64_t seed_ = 0;
 };
 
+/// Only those that replace a random latency by one of its values. Any other network would be another test.
+std::vector<Edit> constant_latencies(std::string_view text) {
+  std::vector<Edit> edits = simpler_surroundings(text);
+  std::erase_if(edits, [](const Edit& edit) {
+    return edit.changes[0].value.empty() || !edit.changes[0].path.ends_with("/latency");
+  });
+  return edits;
+}
+
 std::unique_ptr<Reduction> with_other_seeds(std::unique_ptr<Reduction> inner, std::uint64_t seeds) {
   return std::make_unique<OtherSeeds>(std::move(inner), seeds);
 }
@@ -153,6 +162,7 @@ std::vector<std::unique_ptr<Reduction>> program_reductions() {
   all.push_back(fewer_requests());
   all.push_back(std::make_unique<Faults>());
   all.push_back(std::make_unique<Nodes>());
+  all.push_back(std::make_unique<Edits>("latencies", constant_latencies));
   all.push_back(other_nodes());
   all.push_back(shorter_gaps());
   return all;

@@ -69,6 +69,7 @@ class Played final : RecordSink {
       if (r.kind == kind && r.time >= from && (label.empty() || r.label->name == label)) found.push_back(r.time);
     return found;
   }
+  using RecordSink::sent;
   std::size_t sent(std::string_view label, Time from = {}) const { return times(RecordKind::sent, label, from).size(); }
 
  private:

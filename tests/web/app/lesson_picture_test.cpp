@@ -4,7 +4,7 @@
 #include <string_view>
 #include <vector>
 
-#include "core/homework/grader.h"
+#include "core/search/grading/grader.h"
 #include "core/text/json_edit.h"
 #include "tests/web/app/desk.h"
 

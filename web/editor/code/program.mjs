@@ -83,10 +83,13 @@ export class Tester {
    */
   async test(text, test, changed) {
     let next = 0;
+    /** Results are taken in the order of their seeds, so that the same one is shrunk each time. @type {Promise<any>} */
+    let previous = Promise.resolve();
     const work = async () => {
       while (next < test.seeds.length && !test.failure?.result.line) {
+        previous = Promise.all([this.ask(text, test.seeds[next++]), previous]);
         /** @type {SeedReport} */
-        const report = await this.ask(text, test.seeds[next++]);
+        const report = (await previous)[0];
         test.reports.push(report);
         if (report.result.status !== "holds") test.failure ??= report;
         changed();

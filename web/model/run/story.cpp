@@ -237,10 +237,11 @@ RunVerdict broken_claim(const Scenario& scenario, const Label& claim, Time at, c
   // An objective keeps its author's spelling, because only the author knows which words are names.
   const bool is_objective = std::any_of(scenario.expected.objectives.begin(), scenario.expected.objectives.end(),
                                         [&](const Objective& objective) { return objective.claim == claim.name; });
-  const std::string name = is_objective ? std::string(claim.name) : humanize(claim.name);
+  const std::string name = is_objective || scenario.program ? std::string(claim.name) : humanize(claim.name);
   const std::string headline = claim.broken.empty() ? tr("Broken: ") + name : std::string(tr(claim.broken));
   std::string sentence = trf("{}, at {}: {}.", headline, format_moment(at), why);
-  if (scenario.expected.breaks(claim.name)) sentence += tr(" This scenario is meant to show that.");
+  if (scenario.expected.breaks(claim.name) && !scenario.program)
+    sentence += tr(" This scenario is meant to show that.");
   return {Tone::bad, std::string(claim.name), headline, std::move(sentence), witness};
 }
 
@@ -284,6 +285,13 @@ RunVerdict judge(const Timeline& timeline, const Scenario& scenario, const Store
             {},
             tr("Verdict unknown"),
             why_unknown(assessment.findings.front(), timeline, scenario, store),
+            kNoRecord};
+  const auto waits = [](const Monitor& monitor) { return monitor.waits(); };
+  if (scenario.program && std::any_of(world.monitors().begin(), world.monitors().end(), waits))
+    return {Tone::plain,
+            {},
+            tr("Not judged yet"),
+            tr("No claim is broken so far. The answers are judged when the clients have finished."),
             kNoRecord};
   std::size_t claims = (store.empty() ? 0 : 1) + store.isolation().size();
   for (const Monitor& monitor : world.monitors()) claims += monitor.made().size();

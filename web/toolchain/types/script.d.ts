@@ -2,7 +2,7 @@
 
 declare const host: {
   /** The kinds of script::Output. */
-  readonly [kind in "LINE" | "LOG" | "ARM" | "CANCEL" | "SYNC" | "CLAIM" | "STANDING"]: number;
+  readonly [kind in "LINE" | "LOG" | "ARM" | "CANCEL" | "STORE" | "CLAIM" | "STANDING"]: number;
 } & {
   readonly main: string;
   output(kind: number, text: string, id?: number, afterMs?: number): void;

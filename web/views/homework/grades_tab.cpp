@@ -4,6 +4,7 @@
 
 #include "core/text/words.h"
 #include "icons.h"
+#include "web/base/widgets/text_fields.h"
 #include "web/views/homework/homework_sheet.h"
 
 namespace netsplit {

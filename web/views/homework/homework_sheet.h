@@ -6,8 +6,8 @@
 #include <string>
 #include <vector>
 
-#include "core/homework/grader.h"
 #include "core/homework/homework.h"
+#include "core/search/grading/grader.h"
 #include "web/base/words.h"
 #include "web/model/gallery/gallery_index.h"
 #include "web/views/common/panel.h"

@@ -256,7 +256,9 @@ void Inspector::draw_item(const PanelContext& context, const Described& item) {
   using Kind = Described::Kind;
   // "r3" and "orders-0" are names, which keep their spelling.
   const bool proper = item.name.find_first_of("0123456789") < item.name.find_first_of(" _") || has_offsets(item);
-  const std::string name = proper && item.kind != Kind::field ? item.name : title_case(item.name);
+  // A program's variables and fields keep their spelling.
+  const std::string name =
+      context.scenario.program || (proper && item.kind != Kind::field) ? item.name : title_case(item.name);
   if (item.kind == Kind::field) {
     const bool clicked = explained_field(context, name, item.text, {item.tone, item.changed});
     if (item.node != kNobody && clicked) context.selection.node(item.node);

@@ -1,4 +1,4 @@
-#include "core/homework/grader.h"
+#include "core/search/grading/grader.h"
 
 #include <fmt/format.h>
 

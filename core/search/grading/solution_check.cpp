@@ -1,4 +1,4 @@
-#include "core/homework/solution_check.h"
+#include "core/search/grading/solution_check.h"
 
 #include <utility>
 #include <vector>

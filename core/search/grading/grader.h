@@ -7,8 +7,8 @@
 
 #include "core/homework/goal_replay.h"
 #include "core/homework/grades.h"
-#include "core/homework/solution_check.h"
 #include "core/lesson/answer_key.h"
+#include "core/search/grading/solution_check.h"
 
 namespace netsplit::homework {
 

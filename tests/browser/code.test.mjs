@@ -1,0 +1,128 @@
+// The screen "Write code".
+import { test } from "node:test";
+import assert from "node:assert/strict";
+import { readFile } from "node:fs/promises";
+import { deflateRawSync, inflateRawSync } from "node:zlib";
+import { open, ready } from "./harness.mjs";
+import { click, drop, probe, seen, state, textFile, until, widget } from "./hands.mjs";
+
+const solution = (name) => readFile(new URL(`../protocols/own_code/solutions/${name}.js`, import.meta.url), "utf8");
+const packed = (json) => deflateRawSync(JSON.stringify(json)).toString("base64url");
+
+function editorOf(page) {
+  const editor = page.locator("#editor");
+  return {
+    editor,
+    press: (name) => editor.getByRole("button", { name, exact: true }).click(),
+    says: (words) => editor.getByText(words).first().waitFor({ timeout: 60000 }),
+    async type(code) {
+      await editor.locator(".cm-content").click();
+      await page.keyboard.press("Control+a");
+      await page.keyboard.press("Backspace");
+      await page.keyboard.insertText(code);
+    },
+  };
+}
+
+async function saved(page, button) {
+  await widget(page, button, 60000);
+  const download = page.waitForEvent("download");
+  await click(page, button);
+  return readFile(await (await download).path(), "utf8");
+}
+
+test("a failure opens shrunk, its messages lead to their lines, and a solution passes and stays", async (t) => {
+  const { page, errors } = await open(t, { reduced: true });
+  const { editor, press, says, type } = editorOf(page);
+  await click(page, "top.menu");
+  await click(page, "menu.code");
+  await editor.getByLabel("Exercise").selectOption("exercises/broadcast_partitions");
+  await until(page, (s) => s.scenario === "exercises/broadcast_partitions", "the exercise");
+  await says("now the network splits");
+  await press("Test");
+  await says("but it is lost");
+  await until(page, (s) => /lacks/.test(s.verdict), "the failure");
+  assert.deepEqual(Object.keys(await probe(page, "nodes")), ["n0", "n1", "clients"]);
+  await editor.getByText("but it is lost").first().click();
+  assert.match(await editor.locator(".cm-activeLine").innerText(), /send\(/);
+  await says(/of 100 tested seeds did not pass/);
+
+  await type("// my own\n" + await solution("broadcast_partitions"));
+  await press("Test");
+  await says("All 100 seeds pass.");
+  await press("More");
+  await press("Copy a link without my code");
+  await says("The link is copied");
+  const link = await page.evaluate(() => navigator.clipboard.readText());
+  const content = inflateRawSync(Buffer.from(link.split("#v1.")[1], "base64url")).toString();
+  assert.match(content, /broadcast_partitions/);
+  assert.doesNotMatch(content, /my own/);
+  await page.reload();
+  await ready(page, errors);
+  await says("// my own");
+  assert.match(await probe(page, "text"), /my own/);
+  assert.deepEqual(errors, []);
+});
+
+test("errors and limits are marked at their line, and the page goes on", async (t) => {
+  const { page, errors } = await open(t, { query: "scenario=exercises/echo", reduced: true });
+  const { editor, press, says, type } = editorOf(page);
+  const marked = () => editor.locator(".cm-line:has(.cm-lintRange-error)").innerText();
+  await type("let a;\nlet b = = 1;\n");
+  await says("SyntaxError");
+  assert.equal(await marked(), "let b = = 1;");
+  for (const [line, words] of [["while (true) {}", "endless loop"], ["const f = () => [1].map(f); f();", "nested"], ["document.title;", "ReferenceError"],
+    ["for (const a = []; ; ) a.push(new Uint8Array(1e5));", "memory"], ["for (;;) send('n0', { type: 'x' });", "messages"], ["RegExp('(?:'.repeat(1e5));", "nested"]]) {
+    await type(`const { on, send } = require("netsplit");\non("echo", () => {\n${line}\n});`);
+    await press("Run");
+    await says(new RegExp(`n\\d \\(node.js:3\\).*${words}`));
+    await page.evaluate(() => netsplitPage.call("netsplit_seek", 5000));
+    await until(page, (s) => s.stopped && s.verdict.includes(words), words);
+    assert.equal(await marked(), line);
+  }
+  await type(await solution("echo"));
+  await press("Run");
+  await says("Seed 1 passes");
+  assert.equal((await state(page)).stopped, false);
+  assert.deepEqual(errors, []);
+});
+
+test("code in a link plays, also in an embed, and does not replace the reader's own", async (t) => {
+  const { page, errors } = await open(t, { query: "scenario=exercises/echo", reduced: true });
+  const { editor, press, says, type } = editorOf(page);
+  await type("// theirs\n" + await solution("echo"));
+  await press("Run");
+  await page.evaluate(() => netsplitPage.call("netsplit_seek", 2000));
+  const { records_hash: hash } = await until(page, (s) => s.time_ns === 2e9 && !s.seeking, "2 s");
+  const link = await page.evaluate(() => netsplitPage.text("netsplit_link"));
+  await type("// mine");
+  const base = page.url().split("?")[0];
+  for (const address of [`${base}?embed=1#${link}`, `${base}#${link}`]) {
+    await page.goto(address);
+    await ready(page, errors);
+    await until(page, (s) => s.records_hash === hash, "the same run");
+  }
+  await says("// theirs");
+  await type("// changed");
+  await editor.getByLabel("Exercise").selectOption("exercises/echo");
+  await says("// mine");
+  assert.deepEqual(errors, []);
+});
+
+test("an exercise is handed in as homework, and graded", async (t) => {
+  const { page, errors } = await open(t, { reduced: true });
+  const { press, says, type } = editorOf(page);
+  await drop(page, { text: "#hw1." + packed({ title: "Week 1", lessons: ["exercises/echo", "exercises/counter"] }) });
+  await click(page, "homework.go_on");
+  await type(await solution("echo"));
+  await press("Test");
+  await says(/All \d+ seeds pass/);
+  await press("More");
+  await press("Your homework list");
+  await page.getByPlaceholder("Your name").fill("A");
+  await seen(page);
+  await drop(page, { files: [textFile("a.json", await saved(page, "homework.save"))] });
+  assert.match(await saved(page, "homework.csv"), /^"A","a.json",1,,1,2,/m);
+  await widget(page, "homework.regrade");
+  assert.deepEqual(errors, []);
+});

@@ -1,0 +1,90 @@
+#!/usr/bin/env bash
+# netsplit test with real processes, and who may run code. Workloads and scripts are tried in tests/protocols/own_code.
+set -u
+. "$(dirname "${BASH_SOURCE[0]}")/expect.bash"
+
+cat >"$work/node.py" <<'PYTHON'
+import json, os, subprocess, sys, time
+how, count = sys.argv[1], 0
+child = subprocess.Popen(["sleep", "100"])
+with open(sys.argv[2], "a") as pids:
+    print(os.getpid(), child.pid, file=pids)
+for line in sys.stdin:
+    message = json.loads(line)
+    count += 1
+    print("got number", count, "\x1b[2J", file=sys.stderr, flush=True)
+    if count == 2 and how == "crash": sys.exit(7)
+    if count == 2 and how == "chatter": print("hello", flush=True)
+    if count == 2 and how == "hang": time.sleep(100)
+    body = {"type": message["body"]["type"] + "_ok", "in_reply_to": message["body"]["msg_id"], "id": [how == "right" and os.getpid(), count]}
+    print(json.dumps({"src": message["dest"], "dest": message["src"], "body": body}), flush=True)
+PYTHON
+flags=(test -w unique-ids --node-count 2 --concurrency 2n --topology tree4 --rate 50 --out "$work/run.json" --bin python3)
+none_left() {
+  local pid
+  sleep 0.2
+  for pid in $(<"$work/pids"); do
+    if grep -qs '^State:.[RSTD]' "/proc/$pid/status"; then fail "$1 left the process $pid"; fi
+  done
+  rm "$work/pids"
+}
+# processes STATUS HOW FLAG...
+processes() {
+  local want="$1" how="$2"; shift 2
+  status "$want" "$NETSPLIT" "${flags[@]}" --time-limit 1 "$@" -- "$work/node.py" "$how" "$work/pids"
+  none_left "$how"
+}
+
+processes 1 crash
+says out 'the process exited with status 7'
+says out 'got number 2'
+if grep -q $'\x1b' "$work/out"; then fail "a log steers the terminal"; fi
+processes 1 chatter
+says out 'Logs belong on standard error'
+processes 1 hang
+says out 'did not answer generate'
+says out 'got number 2'
+processes 1 wrong
+says out 'Unique Ids is broken'
+status 1 "$NETSPLIT" run "$work/run.json"
+processes 0 right --nemesis kill,pause --nemesis-interval 0.4
+served="$(sed -n 's/.*: \([0-9]*\) of .* requests served.*/\1/p' "$work/out")"
+status 0 "$NETSPLIT" run "$work/run.json"
+says out "operations: $served ok"
+for command in shrink explore cure; do
+  status 2 "$NETSPLIT" "$command" "$work/run.json"
+  says err 'is a recording'
+done
+status 3 "$NETSPLIT" run "$work/run.json" --set clients/config/rate=9
+status 4 timeout --preserve-status 2 "$NETSPLIT" "${flags[@]}" -- "$work/node.py" right "$work/pids"
+none_left "an interrupt"
+
+status 2 "$NETSPLIT" test -w echo --bin "$work/node.py" --out "$work/run.json"
+says err 'chmod +x'
+status 2 "$NETSPLIT" test -w echo --bin true --out "$work/node.py"
+one_error_line
+status 2 "$NETSPLIT" test -w broadcats --bin true
+says err 'did you mean "broadcast"'
+
+mkdir "$work/lib"
+cp tests/protocols/own_code/solutions/echo.js "$work/lib/echo.js"
+echo 'require("./lib/echo");' >"$work/main.js"
+status 0 "$NETSPLIT" test --exercise echo --script "$work/main.js" --seeds 3..4 --out "$work/script.json"
+says out 'PASS: 2 of 2'
+status 0 "$NETSPLIT" link "$work/script.json" --allow-code
+link="$(<"$work/out")"
+for command in run why explore shrink cure drill open; do
+  status 2 "$NETSPLIT" "$command" "$link"
+  says err '--allow-code'
+done
+status 2 "$NETSPLIT" sweep "$work/run.json" --seeds 1..2
+says err 'is a recording'
+status 2 "$NETSPLIT" sweep "$work/script.json" --seeds 1..2
+says err '--allow-code'
+status 2 "$NETSPLIT" run exercises/echo --set '/program/0/text="1"'
+status 1 "$NETSPLIT" run exercises/echo
+status 0 "$NETSPLIT" open "$link" --allow-code
+status 0 "$NETSPLIT" sweep "$work/script.json" --seeds 1..4 --allow-code
+status 0 "$NETSPLIT" explore "$work/script.json" --depth 3 --allow-code
+says out 'Held fixed'
+exit "$failures"
