@@ -65,7 +65,7 @@ std::string site_text(const script::CallSite& site) {
   if (site.at.line == 0) return {};
   std::string text = fmt::format("{}:{}", one_line(site.at.file, 80), site.at.line);
   for (const std::uint32_t caller : site.callers)
-    if (caller != 0) text += fmt::format(", from {}", caller);
+    if (caller != 0) text += fmt::format(", from line {}", caller);
   return text;
 }
 

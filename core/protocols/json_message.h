@@ -24,7 +24,7 @@ struct JsonMessage {
 /// and from the 30,000th on, new ones share one label.
 const ValueType& json_message_type(std::string_view name);
 
-/// "node.js:12, from 40", where line 40 made the call; empty if the place is not known.
+/// "node.js:12, from line 40", where line 40 made the call; empty if the place is not known.
 std::string site_text(const script::CallSite& site);
 /// Its fields without type and ids, shortened: `{"message":3}`. Empty if there are none.
 std::string payload_text(const JsonMessage& message);

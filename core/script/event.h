@@ -50,7 +50,7 @@ struct Output {
 
 /// Why a script cannot go on.
 struct Failure {
-  bool is_limit = false;  ///< It is not known to be wrong, but exceeds a budget.
+  bool is_limit = false;  ///< It is not known to be wrong, but exceeds a budget or needs what scripts lack.
   std::string what;
   FileLocation at = {};
 };

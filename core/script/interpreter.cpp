@@ -307,11 +307,13 @@ class Interpreter::Engine : QjsHost {
 
   /// Fails, as Node.js would, unless the program listens for this event of `process`. Frees the error.
   void raise(JSValue error, const char* event) const {
+    const bool is_unsupported =
+        JS_IsError(context, error) && JS_IsBool(JS_GetPropertyStr(context, error, "unsupported"));
     const std::string text = ask("describeError", error, string_of(event)).value_or("An error handler has failed");
     if (text.empty()) return;
     std::string_view stack = text;
     const std::string_view what = take_line(stack);
-    throw Failure{false, one_line(what, 300), location_in(stack, *program_)};
+    throw Failure{is_unsupported, one_line(what, 300), location_in(stack, *program_)};
   }
 
   void dispatch(const Input& input) {

@@ -22,7 +22,7 @@ std::string SeedResult::figures_text() const {
   std::string text = fmt::format("{} of {} requests served, {} messages per operation", figures.served,
                                  figures.operations, figures.messages_per_operation());
   if (figures.median_latency)
-    text += fmt::format("; latency of a value {} ms (median), {} ms (longest)", *figures.median_latency / ms(1),
+    text += fmt::format("; reads lacked a value for {} ms (median), {} ms (longest)", *figures.median_latency / ms(1),
                         *figures.longest_latency / ms(1));
   if (figures.reads_nothing) text += ". Warning: no read ever returned a value, so the test says little";
   return text;
@@ -52,8 +52,12 @@ SeedResult seed_result(const Trial& trial) {
                     .records_hash = world.records_hash()};
   if (world.stop()) result.at = world.stop()->at;
   if (const std::vector<Broken> broken = trial.broken(); !broken.empty()) {
-    result.claim = broken.front().claim;
-    result.why = broken.front().why;
+    // A missed average is often only the consequence of another broken claim.
+    const auto first = std::min_element(broken.begin(), broken.end(), [](const Broken& a, const Broken& b) {
+      return is_statistical(a.claim) < is_statistical(b.claim);
+    });
+    result.claim = first->claim;
+    result.why = first->why;
   } else if (result.status != Status::holds) {
     result.why = trial.run().stopped_because().value_or(why_unjudged(world));
     if (result.why.empty())

@@ -6,6 +6,7 @@
 #include <stdexcept>
 
 #include "tests/bench/bench.h"
+#include "tests/code_allowed.h"
 #include "tests/kept_table.h"
 
 // netsplit-bench: how fast the engine is, beside bare reference loops in the same run.
@@ -66,6 +67,7 @@ void record(const std::string& table) {
 }
 
 int run(int argc, char** argv) {
+  const CodeAllowed allowed;
   Options options;
   Report report;
   bool json = false;

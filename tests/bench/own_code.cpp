@@ -10,7 +10,6 @@
 namespace netsplit::bench {
 
 void bench_own_code(const Options& options, Report& report) {
-  const own_code::test::CodeAllowed allowed;
   const std::string exercise = "exercises/broadcast_partitions";
   const Scenario scenario = own_code::test::solved(exercise);
   const std::uint64_t seeds = options.quick ? 10 : 100;

@@ -60,7 +60,7 @@ test("a failure opens shrunk, its messages lead to their lines, and a solution p
   await page.reload();
   await ready(page, errors);
   await says("// my own");
-  assert.match(await probe(page, "text"), /my own/);
+  assert.match(await page.evaluate(() => netsplitPage.text("netsplit_code_scenario", "")), /my own/);
   assert.deepEqual(errors, []);
 });
 
@@ -109,20 +109,37 @@ test("code in a link plays, also in an embed, and does not replace the reader's 
   assert.deepEqual(errors, []);
 });
 
-test("an exercise is handed in as homework, and graded", async (t) => {
+test("an exercise that was solved before the homework came is handed in, and graded", async (t) => {
   const { page, errors } = await open(t, { reduced: true });
-  const { press, says, type } = editorOf(page);
-  await drop(page, { text: "#hw1." + packed({ title: "Week 1", lessons: ["exercises/echo", "exercises/counter"] }) });
-  await click(page, "homework.go_on");
+  const { type } = editorOf(page);
+  await page.evaluate(() => netsplitPage.ask("write_code"));
   await type(await solution("echo"));
-  await press("Test");
-  await says(/All \d+ seeds pass/);
-  await press("More");
-  await press("Your homework list");
+  await drop(page, { text: "#hw1." + packed({ title: "Week 1", lessons: ["exercises/echo", "exercises/counter"] }) });
   await page.getByPlaceholder("Your name").fill("A");
   await seen(page);
   await drop(page, { files: [textFile("a.json", await saved(page, "homework.save"))] });
   assert.match(await saved(page, "homework.csv"), /^"A","a.json",1,,1,2,/m);
   await widget(page, "homework.regrade");
   assert.deepEqual(errors, []);
+});
+
+test("code survives sharing and a reload, and moves to another browser in one file", async (t) => {
+  const { page, errors } = await open(t, { query: "scenario=exercises/echo", reduced: true });
+  const { press, says, type } = editorOf(page);
+  await type("// first");
+  await press("Run");
+  await click(page, "top.share");
+  await page.waitForFunction(() => location.hash !== "");
+  await type("// second");
+  await page.reload();
+  await says("// second");
+  await press("More");
+  const download = page.waitForEvent("download");
+  await press("Save all my work in one file");
+  const file = await readFile(await (await download).path(), "utf8");
+  await page.evaluate(() => localStorage.clear());
+  await page.reload();
+  await ready(page, errors);
+  await drop(page, { files: [textFile("all.json", file)] });
+  await says("// second");
 });

@@ -33,6 +33,10 @@ test("every chapter can be chosen, and every scenario but a second part has a ca
   await page.keyboard.type("templates");
   await widget(page, "gallery.templates/shop");
   await look();
+  await page.keyboard.press("Control+a");
+  await page.keyboard.type("exercises");
+  await widget(page, "gallery.exercises/echo");
+  await look();
   const isSecondPart = (name) => name.endsWith("_cured") && names.includes(name.slice(0, -"_cured".length));
   assert.deepEqual([...seen].sort(), names.filter((name) => !isSecondPart(name)).sort());
   assert.deepEqual(errors, []);

@@ -1,5 +1,5 @@
 // How large, how early and how quick the page is, each figure beside its target: tests/run figures, or
-//   node tests/browser/figures.mjs [size] [network] [first] [seek] [frame] [course] [text] [services] [cluster] [dashboard] [turn] [cures] [spacetime] [idle] [memory]
+//   node tests/browser/figures.mjs [size] [network] [first] [seek] [frame] [course] [text] [services] [cluster] [dashboard] [turn] [cures] [code] [spacetime] [idle] [memory]
 // after `cmake --build --preset web-browser`. A person reads this on a machine with nothing else to do; nothing here is a
 // test. Rendering is by software, which costs what a real graphics card would not.
 import { readFileSync, writeFileSync } from "node:fs";
@@ -498,6 +498,36 @@ const figures = {
       report(`ten virtual minutes of Raft, ${(ended.steps / 1e6).toFixed(1)} million events: real time`, (Date.now() - began) / 1000, "s");
       report("  JavaScript heap and WebAssembly memory of the page", heap + wasm, "MiB");
       report("  of these history and keyframes: what came since the page opened", heap + wasm - heapBefore - wasmBefore, "MiB", 256);
+    });
+  },
+
+  async code() {
+    await withPage({ query: "scenario=exercises/broadcast_partitions" }, async (page) => {
+      const timed = async (work) => {
+        const began = performance.now();
+        await work();
+        return performance.now() - began;
+      };
+      await page.locator(".cm-content").fill(readFileSync(join(root, "tests/protocols/own_code/solutions/broadcast_partitions.js"), "utf8"));
+      report("own code: from Ctrl+Enter to a moving picture", await timed(async () => {
+        await page.keyboard.press("Control+Enter");
+        const { time_ns: first } = await probe(page, "moment");
+        await page.waitForFunction((from) => netsplitPage.probe("moment").time_ns > from, first);
+      }), "ms", 1000);
+      report("  100 seeds of a broadcast with five nodes, 20 s and partitions", await timed(async () => {
+        await page.keyboard.press("Control+Shift+Enter");
+        await page.getByText("All 100 seeds pass").waitFor({ timeout: 300000 });
+      }) / 1000, "s", 30);
+      const seek = (ms) => page.evaluate(async (to) => {
+        const began = performance.now();
+        netsplitPage.call("netsplit_seek", to);
+        while (netsplitPage.probe("moment").seeking) await new Promise(requestAnimationFrame);
+        return performance.now() - began;
+      }, ms);
+      await seek(26000);
+      const seeks = [];
+      for (let i = 1; i <= 40; i++) seeks.push(await seek((i * 7919) % 25000));
+      report("  the slowest of 40 seeks, with its frame", Math.max(...seeks), "ms", 100);
     });
   },
 };

@@ -41,7 +41,7 @@ for number, text in enumerate(whole):
     open(f"{sys.argv[1]}/shown{number}.json", "w").write(text)
 PY
 for file in "$work"/shown*.json; do
-  "$NETSPLIT" run "$file" --until 1s >"$work/out" 2>"$work/err" || fail "a scenario in a page: status $?: $(cat "$work/err" "$file")"
+  "$NETSPLIT" run "$file" --allow-code --until 1s >"$work/out" 2>"$work/err" || fail "a scenario in a page: status $?: $(cat "$work/err" "$file")"
 done
 
 exit "$failures"

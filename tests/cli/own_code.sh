@@ -42,7 +42,7 @@ if grep -q $'\x1b' "$work/out"; then fail "a log steers the terminal"; fi
 processes 1 chatter
 says out 'Logs belong on standard error'
 processes 1 hang
-says out 'did not answer generate'
+says out 'did not answer the generate'
 says out 'got number 2'
 processes 1 wrong
 says out 'Unique Ids is broken'

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <catch2/catch_test_macros.hpp>
 
+#include "core/scenario/nemesis.h"
 #include "core/scenario/run.h"
 #include "scenarios_embedded.h"
 
@@ -78,7 +79,7 @@ TEST_CASE("without any one of its first faults every built-in scenario can be re
   for (const EmbeddedScenario& embedded : embedded_scenarios()) {
     const Scenario scenario = loaded(embedded.text);
     const auto& script = scenario.spec.script;
-    REQUIRE(script_places(embedded.text).size() == script.size());
+    REQUIRE(script_places(with_drawn_faults(scenario)).size() == script.size());
     for (std::size_t out = 0; out < std::min(script.size(), kLooked); ++out) {
       INFO(embedded.name << " without " << out);
       const auto rest = loaded(without_scripted(scenario, out)).spec.script;

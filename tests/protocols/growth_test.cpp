@@ -4,11 +4,12 @@
 
 #include "core/protocols/family.h"
 #include "core/scenario/scenario.h"
+#include "tests/code_allowed.h"
 
 namespace netsplit::growth_test {
 namespace {
 
-TEST_CASE("each family gives the benchmark scenarios of its usual size, and of ten times that") {
+TEST_CASE_METHOD(CodeAllowed, "each family gives the benchmark scenarios of its usual size, and of ten times that") {
   for (const Family* family : families()) {
     const std::vector<test::Growth> all = test::growth_of(name_of(*family));
     INFO(name_of(*family));

@@ -27,7 +27,7 @@ std::string feed(Machine& machine, std::string line) {
 }
 
 std::string on_line(const std::string& state, const std::string& body) {
-  return state + "\nrequire('readline').createInterface().on('line', async (line) => {\n" + body + "\n});";
+  return state + "\nrequire('readline').createInterface().addListener('line', async (line) => {\n" + body + "\n});";
 }
 
 }  // namespace
@@ -109,7 +109,7 @@ TEST_CASE("an uncaught error has its line", "[script]") {
     INFO(code);
     const EventResult result = Started(std::string("#!node\n") + code + "\n\n").result;
     REQUIRE(result.failure);
-    CHECK_FALSE(result.failure->is_limit);
+    CHECK(result.failure->is_limit == std::string_view(code).starts_with("require"));
     CHECK(result.failure->at.line == 2);
   }
   CHECK(printed(Started("process.on('unhandledRejection', (e) => console.log(e)); Promise.reject(7); "

@@ -100,7 +100,6 @@ void App::run_code(std::string_view name, std::string_view text, std::uint64_t s
   notifier_.dismiss();
   start(std::get<Scenario>(std::move(loaded)), {.seed = seed});
   run_.begin_warm();
-  set_playing(true);
 }
 
 void App::open_failure(std::string_view name, std::string_view link) {

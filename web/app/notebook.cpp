@@ -8,6 +8,7 @@
 #include "core/scenario/listing.h"
 #include "core/scenario/outline.h"
 #include "core/script/program.h"
+#include "core/text/json_tree.h"
 #include "web/base/built_in.h"
 #include "web/base/words.h"
 #include "web/views/gallery/gallery.h"
@@ -112,6 +113,7 @@ bool Notebook::take(const homework::Assignment& assignment) {
     seen_.clear();
   }
   read_stored();
+  collect_code();
   store();
   platform_.keep(kCurrentHomework, key_);
   return is_new;
@@ -127,6 +129,7 @@ void Notebook::put_away() {
 void Notebook::sign(std::string_view student) {
   if (!result_) return;
   read_stored();
+  collect_code();
   result_->student = homework::tidy_name(student);
   store();
 }
@@ -147,6 +150,19 @@ std::size_t Notebook::index_of(const std::string& scenario) const {
 }
 
 bool Notebook::includes(const Scenario& scenario) const { return scenario.lesson && has(scenario.name); }
+
+/// The editor also stores code that was written before this homework, or in a tab without it (web/editor/code/program.mjs).
+void Notebook::collect_code() {
+  for (homework::Work& work : result_->work) {
+    const auto files = JsonTree::parse(platform_.kept("code/" + work.scenario));
+    std::optional<Json> main;
+    if (const auto* tree = std::get_if<JsonTree>(&files))
+      tree->root().for_each([&](Json file) { main = main ? main : json_field(file, "text"); });
+    if (main && storage_works_ &&
+        std::exchange(work.code, main->text().substr(0, script::kLongestFile)) != main->text())
+      work.passes = false;
+  }
+}
 
 void Notebook::note_code(const std::string& scenario, std::string_view code, bool passes) {
   if (!has(scenario)) return;

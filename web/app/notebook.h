@@ -77,6 +77,7 @@ class Notebook {
   std::size_t index_of(const std::string& scenario) const;
   void read_stored();
   void store();
+  void collect_code();
   homework::Work* work_on(const Scenario& scenario);
   void note_answer(const LessonGuide& guide, const OpenRun& run, std::size_t step);
   void note_goal(const OpenRun& run, std::size_t step);

@@ -6,6 +6,7 @@
 // The id is its address, "?scenario=mine/shop"; times are milliseconds since 1970. What was removed can be put back for 30 days.
 // All of them in one file, which can be dropped on the page again:
 //   { "netsplit": "scenarios", "version": 1, "scenarios": [{ "id", "name", "text", "changed" }] }
+// If code was written in its editor, the file also has "code": what localStorage holds under "netsplit/code/", by key.
 // Drafts of the editor, typed but never run, lie in localStorage under "netsplit/draft/<scenario>".
 "use strict";
 
@@ -123,14 +124,37 @@
     return `mine/${id}`;
   }
 
+  function writtenCode() {
+    const prefix = "netsplit/code/";
+    try {
+      return Object.entries(localStorage).filter(([key]) => key.startsWith(prefix)).map(([key, files]) => [key.slice(prefix.length), files]);
+    } catch {
+      return [];
+    }
+  }
+
+  // Code that this browser already has for an exercise stays. Returns what became of it, in words.
+  function takeCode(/** @type {Record<string, unknown>} */ code) {
+    const programs = Object.entries(code);
+    for (const [key, files] of programs) {
+      if (netsplitPage.kept(`code/${key}`)) continue;
+      netsplitPage.keep(`code/${key}`, String(files));
+      dispatchEvent(new StorageEvent("storage", { key: `netsplit/code/${key}` })); // An open editor follows, as in other tabs.
+    }
+    const left = programs.filter(([key, files]) => netsplitPage.kept(`code/${key}`) !== files).length;
+    if (left > 0) return " " + trf("{} of its {} programs were left out, because this browser has its own version or is full.", left, programs.length);
+    return programs.length > 0 ? " " + tr("Your code is in the editor.") : "";
+  }
+
   // A file with all of them, as saveAll makes it. False when this is another file.
   function takeAll(/** @type {Uint8Array} */ bytes) {
     const text = new TextDecoder().decode(bytes);
     if (!/^\s*\{\s*"netsplit"\s*:\s*"scenarios"/.test(text)) return false;
     /** @type {OwnScenario[]} */
     let scenarios;
+    let code;
     try {
-      ({ scenarios } = JSON.parse(text));
+      ({ scenarios, code } = JSON.parse(text));
       scenarios = scenarios.filter((one) => typeof one?.text === "string" && typeof one.id === "string");
     } catch (error) {
       call("netsplit_refused", tr("This file of scenarios"), /** @type {Error} */ (error).message);
@@ -140,7 +164,7 @@
     const fresh = scenarios.filter((one) => !before.has(one.text));
     for (const one of fresh)
       write({ id: freeId(one.id), name: String(one.name || one.id), text: one.text, changed: Number(one.changed) || now(), removed: 0 });
-    tell(fresh.length ? trf("{} scenarios were added.", fresh.length) : tr("All of these scenarios are here already."),
+    tell((fresh.length ? trf("{} scenarios were added.", fresh.length) : tr("All of these scenarios are here already.")) + takeCode(code ?? {}),
       [tr("My scenarios"), () => netsplitPage.manageOwn()]);
     return true;
   }
@@ -165,7 +189,7 @@
   }
 
   netsplitPage.mine = {
-    keep, takeAll, tell, save, there,
+    keep, takeAll, tell, save, there, writtenCode,
     // What the program reads; see web/base/own_scenarios.h.
     kept(place) {
       if (place === "mine/") return "yes";
@@ -181,7 +205,8 @@
     removed: () => [...all.values()].filter((one) => one.removed).sort((a, b) => b.removed - a.removed),
     saveAll() {
       const scenarios = there().map(({ id, name, text, changed }) => ({ id, name, text, changed }));
-      const file = JSON.stringify({ netsplit: "scenarios", version, scenarios }, null, 1);
+      const code = writtenCode().length > 0 ? Object.fromEntries(writtenCode()) : undefined;
+      const file = JSON.stringify({ netsplit: "scenarios", version, scenarios, code }, null, 1);
       netsplitPage.download("my-scenarios.json", "application/json", encode(file));
     },
     // The list with names and buttons; shelf.js makes it.

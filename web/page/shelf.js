@@ -79,7 +79,7 @@
     const nothing = tr("Scenarios that you write, drop or change are kept in this browser and listed here.");
     const saveAll = button(tr("Save all in one file"), () => mine.saveAll());
     const foot = make("footer", {}, saveAll, button(tr("Open a file …"), () => { dialog.close(); netsplitPage.openFile(); }));
-    saveAll.disabled = !all.length;
+    saveAll.disabled = !all.length && !mine.writtenCode().length;
     dialog.replaceChildren(head, all.length ? make("ul", {}, ...all.map(row)) : make("p", { textContent: nothing }),
       ...part(tr("Drafts that were never run"), draftPlaces().map(draft)),
       ...part(tr("Removed in the last 30 days"), mine.removed().map(removed)), foot);

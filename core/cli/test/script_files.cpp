@@ -29,6 +29,8 @@ std::vector<std::string> relative_imports(std::string_view source) {
 Expected<script::Program> read_script(const std::string& path) {
   using Path = std::filesystem::path;
   constexpr std::string_view kEndings[] = {".js", ".mjs", ".cjs", ".json"};
+  if (constexpr std::string_view kOthers[] = {".ts", ".mts", ".py", ".go", ".rb", ".rs"}; has_ending(path, kOthers))
+    return InputError{"", "found another language, expected JavaScript; compile it to that, or run it with --bin"};
   const Path folder = Path(path).parent_path();
   script::Program files{{Path(path).filename().string(), {}}};
   for (std::size_t i = 0; i < std::min(files.size(), script::kMostFiles); ++i) {

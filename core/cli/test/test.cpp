@@ -111,7 +111,8 @@ std::vector<SeedResult> test_seeds(const Scenario& scenario, const TestRequest& 
 
 TestReport test_script(const TestRequest& request, const std::string& text) {
   auto files = read_script(request.script);
-  if (const auto* error = std::get_if<InputError>(&files)) refuse(request.script, error->line());
+  if (const auto* error = std::get_if<InputError>(&files))
+    refuse(error->path.empty() ? request.script : error->path, error->message);
   Scenario scenario = load_test(request, with_program(text, std::get<script::Program>(files)));
   TestReport report{test_seeds(scenario, request)};
   scenario.reseed(report.worst().seed);

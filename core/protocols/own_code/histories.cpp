@@ -175,6 +175,18 @@ checkers::TransactionHistory transaction_history(const Observed& seen) {
   return history;
 }
 
+std::string witness_words(const checkers::AnomalyFound& found, const Observed& seen) {
+  const std::vector<const Call*> calls = by_invocation(seen.calls);
+  std::string words;
+  for (const std::uint32_t number : found.transactions) {
+    const Call& call = *calls[number];
+    words += fmt::format(". {} is {} on {} at {}", checkers::name_of_transaction(number),
+                         one_line(Body(call.is_served ? call.reply : call.request).value("txn"), 100),
+                         node_name(call.node), duration_text(call.began));
+  }
+  return words;
+}
+
 }  // namespace
 
 /// A node stands for the process, so that the reason names the node that lacks something.
@@ -253,8 +265,8 @@ Judgement judge_isolation(const Observed& seen) {
     if (level.answer != Answer::broken) continue;
     for (const checkers::AnomalyFound& found : verdict.anomalies)
       if (found.breaks(model.level, model.keeps))
-        return {Answer::broken,
-                fmt::format("not {} ({}): {}", model.name, checkers::name_of(found.anomaly), found.why)};
+        return {Answer::broken, fmt::format("not {} ({}): {}{}", model.name, checkers::name_of(found.anomaly),
+                                            found.why, witness_words(found, seen))};
     return {Answer::broken, fmt::format("not {}", model.name)};
   }
   return judgement;

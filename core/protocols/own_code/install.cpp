@@ -206,7 +206,11 @@ void install(WorldSpec& spec, const OwnProgram* program, Time drawn_until, Time 
   else
     cluster->program = std::make_shared<const script::Program>(program->files);
   watch_workload(spec, *cluster, config, program->files, until);
-  for (const NodeId id : cluster->nodes) spec.roles[index_of(id)] = Role::of(ProgramNode{.config = {config.cluster}});
+  for (const NodeId id : cluster->nodes) {
+    ProgramNode node = *spec.roles[index_of(id)].as<ProgramNode>();
+    node.config.cluster = config.cluster;
+    spec.roles[index_of(id)] = Role::of(std::move(node));
+  }
   spec.roles[index_of(cluster->clients)] = Role::of(Clients{.config = std::move(config)});
 }
 

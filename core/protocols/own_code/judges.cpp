@@ -22,7 +22,7 @@ constexpr const char* kTooFewRequests = "there were too few requests for an aver
 
 std::string failure_words(const Call& call) {
   const std::string request =
-      fmt::format("{}{} at {}", call.is_final ? "the final " : "", call.type, duration_text(call.began));
+      fmt::format("the {}{} sent at {}", call.is_final ? "final " : "", call.type, duration_text(call.began));
   return call.reply.empty()
              ? fmt::format("{} did not answer {}", node_name(call.node), request)
              : fmt::format("{} answered {} with {}", node_name(call.node), request, one_line(call.reply, 160));

@@ -24,7 +24,6 @@ constexpr Label kScriptSync{"sync()"};
 constexpr Label kSetUpDue{"init_ok due"};
 constexpr Label kRecordedLine{"recorded output"};
 
-constexpr Duration kSetUpTimeout = std::chrono::seconds{10};
 constexpr std::string_view kSetUpClient = "c0";
 constexpr std::size_t kMemoryOfAllNodes = std::size_t{192} << 20;
 constexpr std::size_t kLogLines = 12;
@@ -64,7 +63,7 @@ class Handling {
     body.object().put("type", "init").put("msg_id", 1).put("node_id", name_).array("node_ids");
     for (std::size_t i = 0; i < cluster_.nodes.size(); ++i) body.put({}, node_name(i));
     deliver({std::string(kSetUpClient), name_, std::move(body.end().end()).take()});
-    if (node_.phase < Phase::ready) out_.arm({kSetUpDue}, kSetUpTimeout);
+    if (node_.phase < Phase::ready) out_.arm({kSetUpDue}, node_.config.init_timeout);
   }
 
   void deliver(const JsonMessage& message) {
@@ -79,13 +78,13 @@ class Handling {
     if (timer.is(kScriptSync)) return run({Input::Kind::synced, {}, timer.key});
     if (timer.is(kRecordedLine)) return replay();
     // `explore` fires timers without letting time pass.
-    if (node_.phase >= Phase::ready || out_.elapsed() < node_.started + kSetUpTimeout) return;
+    if (node_.phase >= Phase::ready || out_.elapsed() < node_.started + node_.config.init_timeout) return;
     const std::string_view type = node_.phase == Phase::awaits_init ? "init" : "topology";
     const std::string_view hint = cluster_.program
                                       ? "A script must read standard input, or require(\"netsplit\")"
                                       : "Does it end each message with a newline, and flush standard output?";
     fail(&kNoErrors,
-         fmt::format("no {0}_ok came within 10 s of {0}. {1}", type,
+         fmt::format("no {0}_ok came within {1} of {0}. {2}", type, duration_text(node_.config.init_timeout),
                      node_.phase == Phase::awaits_init ? hint : "Does it handle that message?"),
          {});
   }
@@ -214,8 +213,8 @@ class Handling {
 
   /// What is expected of a line that is no message; empty if it is one.
   std::string flaw_of(const Body& line) const {
-    if (line.error() || !is_kind(line["body"], Json::Kind::object))
-      return "one JSON object with src, dest and body. Logs belong on standard error";
+    if (line.error()) return "a message in JSON. Logs belong on standard error";
+    if (!is_kind(line["body"], Json::Kind::object)) return "an object with src, dest and body";
     for (const char* end : {"src", "dest"})
       if (cluster_.address_of(line.string(end)) == kNobody)
         return fmt::format(
@@ -287,7 +286,8 @@ bool ProgramNode::receive(NodeId from, const Value& message, Outbox& out) {
     Handling(*this, out).take(*output);
     return true;
   }
-  const auto* json = message.as_named<JsonMessage>();
+  // A node that was just created can be sent a message before it has started.
+  const auto* json = usage.value.inputs > 0 ? message.as_named<JsonMessage>() : nullptr;
   if (json && phase < Phase::ready && from == config.cluster->clients)
     held.push_back(message);
   else if (json)

@@ -17,7 +17,11 @@ namespace netsplit::own_code {
 struct ProgramNode {
   struct Config {
     Constant<Cluster> cluster;
-    void options(Options&) {}
+    Duration init_timeout = std::chrono::seconds{10};
+    void options(Options& o) {
+      o.duration("init_timeout", init_timeout, ms(1), std::chrono::hours{1},
+                 "How long it may take to answer `init` and `topology`.");
+    }
     bool operator==(const Config&) const = default;
   };
   struct Disk {

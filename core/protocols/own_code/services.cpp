@@ -56,8 +56,8 @@ ServiceReply serve_latest(kv::Map& map, const Body& request) {
   return reply;
 }
 
-ServiceReply serve_sequential(Services::Sequential& store, const Body& request, NodeId caller, Outbox& out) {
-  constexpr std::size_t kOlderStates = 31;
+ServiceReply serve_sequential(Services::Sequential& store, std::int64_t visible_states, const Body& request,
+                              NodeId caller, Outbox& out) {
   const std::string key = request.value("key");
   const std::string latest = stored_value(store.latest, key);
   std::uint64_t& seen = store.seen[caller];
@@ -70,8 +70,8 @@ ServiceReply serve_sequential(Services::Sequential& store, const Body& request, 
   if (reply.written.empty()) return reply;
 
   reply = serve_latest(store.latest, request);
-  if (store.overwritten.size() == kOlderStates) store.overwritten.erase(store.overwritten.begin());
   store.overwritten.emplace_back(key, latest);
+  if (std::ssize(store.overwritten) == visible_states) store.overwritten.erase(store.overwritten.begin());
   seen = ++store.changes;
   return reply;
 }
@@ -103,7 +103,7 @@ bool Services::receive(NodeId from, const Value& message, Outbox& out) {
   if (json->destination == "lin-kv")
     reply = serve_latest(linearizable, request);
   else if (json->destination == "seq-kv")
-    reply = serve_sequential(sequential, request, from, out);
+    reply = serve_sequential(sequential, config.visible_states, request, from, out);
   else if (json->destination == "lww-kv")
     reply = serve_replica(last_write_wins, request, out);
   else if (request.string("type") == "ts")

@@ -14,12 +14,16 @@ namespace netsplit::own_code {
 /// The services that a program may call: lin-kv, seq-kv, lww-kv and lin-tso. Keys and values are kept as canonical JSON.
 struct Services {
   struct Config {
-    void options(Options&) {}
+    std::int64_t visible_states = 32;
+    void options(Options& o) {
+      o.integer("visible_states", visible_states, 1, 1'000,
+                "Of how many of its last states seq-kv may show one. With 1 it is linearizable.");
+    }
     bool operator==(const Config&) const = default;
   };
   using Entry = std::pair<std::string, std::string>;
 
-  /// A request that changes nothing may see one of the last 32 states, but none older than its caller has seen.
+  /// A request that changes nothing may see one of the last states, but none older than its caller has seen.
   struct Sequential {
     kv::Map latest;
     std::vector<Entry> overwritten;  ///< By the last changes, oldest first. A new key had the empty value.

@@ -13,7 +13,7 @@ function resolve(from, name) {
   if (!name.startsWith(".")) {
     const builtIn = "node:" + name.replace(/^node:/, "").replace(/^(readline|assert)\/\w+$/, "$1").replace("/", "_");
     if (builtIn !== "node:boot" && host.source(builtIn) !== null) return builtIn;
-    throw new Error(`There is no module "${name}" here. Scripts have "netsplit", a part of Node.js, and your own files`);
+    throw host.unsupported(`Scripts have no module "${name}". Bundle a package into your file, or run Node.js itself with --bin`);
   }
   const parts = from.split("/").slice(0, -1);
   for (const part of name.split("/")) {
@@ -129,6 +129,7 @@ const events = [
   (_, id) => host.synced?.(id),
 ];
 host.unread = [];
+host.unsupported = (text) => Object.assign(new Error(text), { name: "Not supported", unsupported: true });
 
 /** Null if the program handles it. @param {any} error @param {string} event */
 function describeError(error, event) {

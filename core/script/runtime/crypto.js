@@ -17,7 +17,7 @@ function randomBytes(count) {
   const bytes = getRandomValues(new Uint8Array(count));
   /** @param {string} [encoding] */
   bytes.toString = (encoding) => {
-    if (encoding !== "hex") throw new Error('Scripts have only the encoding "hex"');
+    if (encoding !== "hex") throw host.unsupported('Scripts have only the encoding "hex"');
     return Array.from(bytes, (byte) => byte.toString(16).padStart(2, "0")).join("");
   };
   return bytes;

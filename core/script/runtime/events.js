@@ -14,6 +14,10 @@ class EventEmitter {
     return this;
   }
   /** @param {string} event @param {Listener} listener */
+  addListener(event, listener) {
+    return this.on(event, listener);
+  }
+  /** @param {string} event @param {Listener} listener */
   once(event, listener) {
     return this.on(event, listener, true);
   }
@@ -49,5 +53,5 @@ class EventEmitter {
   }
 }
 
-Object.assign(EventEmitter.prototype, { addListener: EventEmitter.prototype.on, removeListener: EventEmitter.prototype.off });
+Object.assign(EventEmitter.prototype, { removeListener: EventEmitter.prototype.off });
 module.exports = EventEmitter;

@@ -1,7 +1,7 @@
 const { stdout, stderr } = require("./process");
 
 function refuse() {
-  throw new Error('Scripts have no files. Log with console.error, and keep data on the disk of require("netsplit")');
+  throw host.unsupported('Scripts have no files. Log with console.error, and keep data on the disk of require("netsplit")');
 }
 
 /** @param {unknown} fd @param {string} text */

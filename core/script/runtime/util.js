@@ -53,4 +53,9 @@ function promisify(original) {
   });
 }
 
-module.exports = { inspect, format, clone, isDeepStrictEqual, promisify };
+/** @param {unknown} _options @param {unknown[]} values */
+const formatWithOptions = (_options, ...values) => format(...values);
+/** @param {Function} original */
+const deprecate = (original) => original;
+
+module.exports = { inspect, format, formatWithOptions, deprecate, clone, isDeepStrictEqual, promisify };

@@ -101,7 +101,9 @@ void Grader::point_out_twins() {
 
 std::size_t Grader::percent() const {
   const std::size_t students = grades_.students.size() + 1;
-  return done() ? 100 : 100 * (part_ * students + student_) / (grades_.assignment.scenarios.size() * students);
+  return done() ? 100
+                : (100 * (part_ * students + student_) + (check_ ? check_->percent() : 0)) /
+                      (grades_.assignment.scenarios.size() * students);
 }
 
 bool Grader::advance(std::uint64_t events) {

@@ -7,6 +7,7 @@ namespace netsplit::homework {
 
 SolutionCheck::SolutionCheck(Scenario scenario, const GradingSeeds& seeds)
     : scenario_(std::move(scenario)),
+      first_(seeds.first),
       next_seed_(seeds.first),
       end_(seeds.first + seeds.count.value_or(scenario_.program->exercise->seeds)) {}
 

@@ -21,8 +21,11 @@ class SolutionCheck {
   /// The result that decides; nothing while there is more to do.
   std::optional<search::SeedResult> advance(std::uint64_t events);
 
+  std::size_t percent() const { return static_cast<std::size_t>(100 * (next_seed_ - first_) / (end_ - first_ + 1)); }
+
  private:
   Scenario scenario_;
+  std::uint64_t first_;
   std::uint64_t next_seed_;
   std::uint64_t end_;
   std::optional<search::Trial> trial_;

@@ -35,9 +35,9 @@ std::string changed_variables(const StoryReplay& replay, RecordId delivered) {
   for (const Difference& d : handled->second.changes)
     if (d.path.find_first_of(": ") == std::string::npos && !d.right.empty() && changes.size() < kMostToldVariables)
       changes.push_back(fmt::format("{} = {}", d.path, one_line(d.right, 60)));
-  return changes.empty()
-             ? ""
-             : fmt::format("; on arrival {} has {}", replay.name(handled->second.node), fmt::join(changes, ", "));
+  return changes.empty() ? ""
+                         : fmt::format("; after handling it, {} has {}", replay.name(handled->second.node),
+                                       fmt::join(changes, ", "));
 }
 
 std::string message_words(const Recorder& recorder, const ToldMessage& told) {

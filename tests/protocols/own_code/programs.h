@@ -10,17 +10,10 @@
 
 #include "core/scenario/program.h"
 #include "core/search/seed_result.h"
+#include "tests/code_allowed.h"
 #include "tests/kept_table.h"
 
 namespace netsplit::own_code::test {
-
-/// Other tests must find code forbidden, as it is by default.
-struct CodeAllowed {
-  CodeAllowed() { script::allow_code(); }
-  ~CodeAllowed() { script::allow_code(false); }
-  CodeAllowed(const CodeAllowed&) = delete;
-  CodeAllowed& operator=(const CodeAllowed&) = delete;
-};
 
 inline Scenario with_source(std::string_view scenario, std::string source) {
   auto loaded = load_scenario(with_program(scenario, {{"node.js", std::move(source)}}), "test");

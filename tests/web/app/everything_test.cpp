@@ -30,6 +30,10 @@ TEST_CASE("every chapter can be chosen, and every scenario but a second part has
   desk.type("templates");
   desk.rest();
   look();
+  desk.press({ImGuiMod_Ctrl, ImGuiKey_A});
+  desk.type("exercises");
+  desk.rest();
+  look();
   std::set<std::string> names;
   for (const EmbeddedScenario& embedded : embedded_scenarios())
     if (first_part_of(embedded.name).empty()) names.emplace(embedded.name);

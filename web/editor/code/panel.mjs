@@ -2,7 +2,7 @@
 import { shadowRootOf } from "../common.mjs";
 import { button, make } from "../controls.mjs";
 import css from "./code.css";
-import { runningFiles, sameFiles, savedFiles, saveFiles, scenarioToEdit, Tester, textWith } from "./program.mjs";
+import { isOneRun, runningFiles, runningScenario, sameFiles, savedFiles, saveFiles, scenarioToEdit, Tester, textWith } from "./program.mjs";
 import { headline, resultParts } from "./results.mjs";
 import { Source } from "./source.mjs";
 import { libraryParts, taskParts } from "./task.mjs";
@@ -42,9 +42,12 @@ export class CodeEditor {
         button(tr("Close"), () => this.close())),
       this.source.view.dom, this.status, this.tabs, this.pane);
     this.showPane(tr("Task"));
-    this.say(scenario.name === "link" ? tr("This code came with a link. Your own solutions are kept apart from it.") : tr("Your code is saved in this browser as you type."));
+    const isEdited = !sameFiles(this.source.files, scenario.files);
+    this.say(scenario.name !== "link" ? tr("Your code is saved in this browser as you type.")
+      : isEdited ? tr("These are your changes to the code of a link. Its own code is under More.")
+        : tr("This code came with a link. Your own solutions are kept apart from it."));
     addEventListener("storage", this.followOtherTab);
-    if (sameFiles(this.source.files, scenario.files)) return;
+    if (!isEdited) return;
     this.handIn(false);
     if (sameFiles(this.staged, scenario.files)) this.stage(this.source.files);
   }
@@ -70,14 +73,15 @@ export class CodeEditor {
       netsplitPage.download(name.replace(/.*\//, ""), "text/javascript", new TextEncoder().encode(text));
     };
     const reset = () => {
+      if (!confirm(tr("Replace your code? Ctrl+Z brings it back only until you leave this exercise."))) return;
       this.source.replace(files);
-      this.say(tr("The starter code is back. Undo brings yours back: Ctrl+Z."));
       this.source.view.focus();
     };
     const copy = () => navigator.clipboard.writeText(netsplitPage.baseUrl() + link).then(
       () => this.say(tr("The link is copied. It has the task, and none of your code.")), () => this.say(netsplitPage.baseUrl() + link));
     return [
       make("div", { className: "row" }, button(tr("Save as a file"), save), button(tr("Back to the starter code"), reset),
+        button(tr("Save all my work in one file"), () => netsplitPage.mine?.saveAll()),
         button(tr("Copy a link without my code"), copy, link !== ""), ...isHomework ? [button(tr("Your homework list"), () => netsplitPage.ask("homework"))] : []),
       make("p", {}, tr("Share, at the top of the page, makes a link to the run on the stage. That one has your code.")),
     ];
@@ -101,6 +105,7 @@ export class CodeEditor {
   edited() {
     const isSaved = saveFiles(this.scenario, this.source.files);
     this.handIn(false);
+    if (this.scenario.name !== "link") netsplitPage.setHash(""); // A reload must not bring back the code that was shared.
     clearTimeout(this.timer);
     this.timer = setTimeout(() => {
       /** @type {CodePlace} */
@@ -112,14 +117,18 @@ export class CodeEditor {
   }
 
   /** Plays the files on the stage. */
-  stage(/** @type {SourceFile[]} */ files) {
+  stage(/** @type {SourceFile[]} */ files, scenario = this.scenario) {
     this.staged = files;
-    call("netsplit_code_run", this.scenario.name, textWith(this.scenario, files), this.seed);
+    call("netsplit_code_run", this.scenario.name, textWith(scenario, files), this.seed);
   }
 
+  /** Keeps the seed and the settings that the reader chose on the stage. Test does not. */
   run() {
-    this.stage(this.source.files);
-    this.begin([this.seed]);
+    const running = runningScenario();
+    const scenario = running?.title === this.scenario.title ? running : this.scenario;
+    if (scenario === running) this.seed = running.seed;
+    this.stage(this.source.files, scenario);
+    this.begin([this.seed], scenario);
   }
 
   toggleTest() {
@@ -128,7 +137,7 @@ export class CodeEditor {
     return this.report(Object.assign(this.test, { state: "stopped" }));
   }
 
-  async begin(/** @type {number[]} */ seeds) {
+  async begin(/** @type {number[]} */ seeds, scenario = this.scenario) {
     clearTimeout(this.timer);
     this.tester.cancel();
     /** @type {CodeTest} */
@@ -138,10 +147,13 @@ export class CodeEditor {
     this.showPane(tr("Results"));
     this.report(test);
     try {
-      await this.tester.test(textWith(this.scenario, test.files), test, () => this.report(test));
+      await this.tester.test(textWith(scenario, test.files), test, () => this.report(test));
       this.report(Object.assign(test, { state: "done" }));
-      if (test.failure || seeds.length < this.scenario.seeds || !sameFiles(test.files, this.source.files)) return;
+      if (!test.failure && isOneRun(scenario))
+        return this.say(tr("These few requests pass now. They are one shrunk run: test your code in the whole exercise, too."));
+      if (test.failure || scenario !== this.scenario || seeds.length < this.scenario.seeds || !sameFiles(test.files, this.source.files)) return;
       this.handIn(true);
+      if (scenario.is_homework) this.status.append(" ", button(tr("Hand it in"), () => netsplitPage.ask("homework")));
       if (!sameFiles(this.staged, test.files)) this.stage(test.files);
     } catch (error) {
       this.tester.cancel();

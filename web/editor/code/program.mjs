@@ -6,6 +6,11 @@ const scenarioNamed = (name) => JSON.parse(netsplitPage.text("netsplit_code_scen
 /** @type {(a: SourceFile[] | null, b: SourceFile[] | null) => boolean} */
 export const sameFiles = (a, b) => JSON.stringify(a) === JSON.stringify(b);
 
+export const runningScenario = () => scenarioNamed("");
+
+/** Whether it lists its requests, so that more seeds try little else. */
+export const isOneRun = (/** @type {CodeScenario} */ { text }) => JSON.parse(text).nodes.some((/** @type {any} */ node) => node.config?.rate === 0);
+
 /** Null if no program runs on the stage. */
 export const runningFiles = () => scenarioNamed("")?.files ?? null;
 

@@ -106,6 +106,7 @@ interface Mine {
   remove(one: OwnScenario): Promise<void>;
   putBack(one: OwnScenario): Promise<void>;
   removed(): OwnScenario[];
+  writtenCode(): string[][];
   saveAll(): void;
   manage(): boolean;
   ready: Promise<void>;

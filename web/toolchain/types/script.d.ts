@@ -21,6 +21,8 @@ declare const host: {
   pid: number;
   /** Lines of standard input that came while nobody was reading. */
   unread: string[];
+  /** An error that says nothing about the program. If it is not caught, the verdict is unknown. */
+  unsupported(text: string): Error;
   receive?(line: string): unknown;
   write?(text: string): unknown;
   synced?(id: number): void;

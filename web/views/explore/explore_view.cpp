@@ -189,8 +189,9 @@ void ExploreView::draw_outlook(const PanelContext& context) {
     switch (ahead->end()) {
       case search::Explorer::End::open: rest += tr("Looking for more \xe2\x80\xa6"); break;
       case search::Explorer::End::whole:
-        rest += cuts_one_off(context) ? tr("If cuts only isolate single nodes, no order breaks a claim.")
-                                      : tr("That is all: no order breaks a claim.");
+        rest += context.scenario.program ? tr("That is all. It says nothing about lost data or unserved requests.")
+                : cuts_one_off(context)  ? tr("If cuts only isolate single nodes, no order breaks a claim.")
+                                         : tr("That is all: no order breaks a claim.");
         break;
       default: rest += tr("There are more, but none of these breaks a claim."); break;
     }

@@ -7,6 +7,7 @@
 #include <chrono>
 #include <set>
 
+#include "core/protocols/own_program.h"
 #include "core/search/cure/cure_words.h"
 #include "core/search/why/postmortem.h"
 #include "icons.h"
@@ -161,6 +162,12 @@ void WhyView::tell(const Cures& cures) {
 
 void WhyView::draw(const PanelContext& context) {
   scroll_by_finger(context.ui);
+  if (context.scenario.is_recording()) {
+    ImGui::Indent(kMarginOfWhy);
+    paragraph(context.ui, context.fonts().regular14, context.colours().text, context.verdict.sentence);
+    paragraph(context.ui, context.fonts().regular14, context.colours().muted, tr(kOnlyRecorded));
+    return ImGui::Unindent(kMarginOfWhy);
+  }
   if (!is_about(context) && context.seeking) return context.ask(request::Work{});  // The run is still being simulated.
   // While the run plays, the text would never stand still, so the reader asks for a new one.
   const bool outdated = known_ && until_ < context.timeline.furthest() && !context.playback.playing() &&
