@@ -51,6 +51,10 @@ nlohmann::ordered_json node_json(const World& world, NodeId id) {
 std::string with_names(std::string_view text, const World& world) {
   std::string named;
   for (std::size_t i = 0; i < text.size(); ++i) {
+    if (text.substr(i).starts_with("##")) {  // An escaped "#".
+      named += text[++i];
+      continue;
+    }
     std::size_t number = 0;
     const char* const end = text.data() + text.size();
     const auto parsed = std::from_chars(text.data() + i + 1, end, number);

@@ -33,7 +33,7 @@ test("every chapter can be chosen, and every scenario but a second part has a ca
   await page.keyboard.type("templates");
   await widget(page, "gallery.templates/shop");
   await look();
-  await page.keyboard.press("Control+a");
+  await click(page, "gallery.clear");
   await page.keyboard.type("exercises");
   await widget(page, "gallery.exercises/echo");
   await look();

@@ -508,7 +508,8 @@ const figures = {
         await work();
         return performance.now() - began;
       };
-      await page.locator(".cm-content").fill(readFileSync(join(root, "tests/protocols/own_code/solutions/broadcast_partitions.js"), "utf8"));
+      for (const key of ["Control+a", "Backspace"]) await page.locator(".cm-content").press(key);
+      await page.keyboard.insertText(readFileSync(join(root, "tests/protocols/own_code/solutions/broadcast_partitions.js"), "utf8"));
       report("own code: from Ctrl+Enter to a moving picture", await timed(async () => {
         await page.keyboard.press("Control+Enter");
         const { time_ns: first } = await probe(page, "moment");

@@ -6,9 +6,15 @@
 
 namespace netsplit::own_code {
 
+Finding literal_finding(const Label* claim, std::string_view why) {
+  std::string escaped;
+  for (const char c : why) escaped.append(c == '#' ? 2 : 1, c);
+  return {claim, std::move(escaped)};
+}
+
 void EventMonitor::observe(NodeId, const Role&, Emitted events, Time, std::vector<Finding>& findings) {
   for (const Value& event : events) {
-    if (const auto* breach = event.as<Breach>()) findings.push_back({breach->claim, breach->why});
+    if (const auto* breach = event.as<Breach>()) findings.push_back(literal_finding(breach->claim, breach->why));
     if (event.as<Statement>()) compare(event, findings);
   }
 }
@@ -23,7 +29,7 @@ void EventMonitor::compare(const Value& statement, std::vector<Finding>& finding
     const Statement& before = *known.as<Statement>();
     if (before.claim != now.claim || before.key != now.key) continue;
     if (before.value != now.value)
-      findings.push_back({now.claim, fmt::format("{}, and then {}", before.words, now.words)});
+      findings.push_back(literal_finding(now.claim, fmt::format("{}, and then {}", before.words, now.words)));
     return;
   }
   if (++keys_ > kMostKeys)

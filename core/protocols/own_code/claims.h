@@ -42,6 +42,9 @@ inline constexpr Label kLiveLeader{
     "Live Leader", "No live leader",
     told_as("A leader that has stopped is given up within three seconds, and in the end all nodes name one leader.")};
 
+/// A finding that quotes the user's text, in which "#3" is no reference to a node (see `with_names`).
+Finding literal_finding(const Label* claim, std::string_view why);
+
 /// Emitted: a role has seen a claim broken.
 struct Breach {
   static constexpr std::string_view kName = "own_code.breach";

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "core/protocols/own_code/claims.h"
 #include "core/text/plain_text.h"
 
 namespace netsplit::own_code {
@@ -12,7 +13,8 @@ void HistoryMonitor::observe(NodeId, const Role&, Emitted events, Time, std::vec
     if (!event.as<Finished>()) continue;
     has_finished_ = true;
     judgement_ = judge_(observed());
-    if (judgement_.answer == checkers::Answer::broken) findings.push_back({claim_, one_line(judgement_.why, 800)});
+    if (judgement_.answer == checkers::Answer::broken)
+      findings.push_back(literal_finding(claim_, one_line(judgement_.why, 800)));
     if (waits()) deadline_ = kForever;
   }
 }

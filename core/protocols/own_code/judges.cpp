@@ -18,6 +18,8 @@ using checkers::Answer;
 
 /// Averages and shares of fewer requests say nothing.
 constexpr std::size_t kFewestForStatistics = 20;
+/// Each read is compared with each value.
+constexpr std::size_t kMostForLatencies = 20'000;
 constexpr const char* kTooFewRequests = "there were too few requests for an average";
 
 std::string failure_words(const Call& call) {
@@ -94,7 +96,7 @@ WorkloadFigures figures_of(const Observed& seen) {
   for (const Call* call : seen.calls) figures.served += call->is_served;
   figures.reads_nothing = figures.served >= kFewestForStatistics && seen.calls.front()->type == "txn" &&
                           std::none_of(seen.calls.begin(), seen.calls.end(), &reads_a_value);
-  if (seen.config.workload != Workload::broadcast) return figures;
+  if (seen.config.workload != Workload::broadcast || seen.calls.size() > kMostForLatencies) return figures;
   if (const std::vector<Duration> latencies = broadcast_latencies(seen); !latencies.empty()) {
     figures.median_latency = latencies[latencies.size() / 2];
     figures.longest_latency = latencies.back();
@@ -159,6 +161,9 @@ Judgement judge_efficiency(const Observed& seen) {
   };
   check("median", figures.median_latency, limits.median_latency);
   check("slowest", figures.longest_latency, limits.longest_latency);
+  if (excesses.empty() && !figures.median_latency && limits.median_latency + limits.longest_latency > Duration{})
+    return {Answer::unknown,
+            fmt::format("latencies are measured only for broadcasts of up to {} requests", kMostForLatencies)};
   return {excesses.empty() ? Answer::holds : Answer::broken, fmt::format("{}", fmt::join(excesses, "; "))};
 }
 

@@ -133,8 +133,10 @@ class Handling {
     input.seed = hash_of(std::pair(out_.pick(std::uint64_t{1} << 63), name_));
     script::EventResult result = node_.machine.handle(input);
     result.ticks += static_cast<std::int64_t>(input.text.size() / 4);
+    std::int64_t bytes = 0;
+    for (const Output& output : result.outputs) bytes += output.kind == Output::Kind::log ? 0 : std::ssize(output.text);
     const std::int64_t charge = (input.kind == Input::Kind::start ? kChargeOfStart : kChargeOfEvent) +
-                                result.ticks / kTicksPerCharge + 2 * std::ssize(result.outputs);
+                                (result.ticks + bytes) / kTicksPerCharge + 2 * std::ssize(result.outputs);
     usage_.charged += charge;
     out_.charge(static_cast<std::uint32_t>(charge));
     if (result.failure && result.failure->is_limit)

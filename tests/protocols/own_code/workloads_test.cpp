@@ -74,6 +74,12 @@ TEST_CASE_METHOD(CodeAllowed, "the services keep their promises, and no more", "
                               {}, {{"rate", "40"}, {"availability", "1"}})) == "holds");
 }
 
+TEST_CASE_METHOD(CodeAllowed, "a number sign in a program's text is not taken for a node", "[own_code]") {
+  const search::SeedResult result =
+      search::test_seed(small_test("echo", "on('echo', () => claim('Kept', false, 'lost #1 and ##0'));"), 1);
+  CHECK(result.why.ends_with("lost #1 and ##0"));
+}
+
 TEST_CASE_METHOD(CodeAllowed, "a malformed answer is a finding at its line", "[own_code]") {
   for (const std::string answer :
        {"reply(m, { echo: 1 })", "reply(m, { ...m.body })", "reply(m, { type: 'error' })", "send('n7', { type: 'x' })",

@@ -30,7 +30,7 @@ TEST_CASE("every chapter can be chosen, and every scenario but a second part has
   desk.type("templates");
   desk.rest();
   look();
-  desk.press({ImGuiMod_Ctrl, ImGuiKey_A});
+  desk.click("gallery.clear");
   desk.type("exercises");
   desk.rest();
   look();
