@@ -4,7 +4,7 @@ import assert from "node:assert/strict";
 import { readFile } from "node:fs/promises";
 import { deflateRawSync, inflateRawSync } from "node:zlib";
 import { open, ready } from "./harness.mjs";
-import { click, drop, probe, seen, state, textFile, until, widget } from "./hands.mjs";
+import { click, drop, press as pressAt, probe, seen, state, textFile, until, widget } from "./hands.mjs";
 
 const solution = (name) => readFile(new URL(`../protocols/own_code/solutions/${name}.js`, import.meta.url), "utf8");
 const packed = (json) => deflateRawSync(JSON.stringify(json)).toString("base64url");
@@ -142,4 +142,33 @@ test("code survives sharing and a reload, and moves to another browser in one fi
   await ready(page, errors);
   await drop(page, { files: [textFile("all.json", file)] });
   await says("// second");
+});
+
+test("a message on the stage leads to the line that sent it", async (t) => {
+  const { page, errors } = await open(t, { query: "scenario=exercises/broadcast", reduced: true });
+  const { editor, press, type } = editorOf(page);
+  const line = 'setInterval(() => send(node.id === "n0" ? "n1" : "n0", { type: "ping" }), 10);';
+  await type(`const { node, on, send } = require("netsplit");\non("ping", () => {});\n${line}\non("topology", () => {});\n`);
+  await press("Run");
+  await page.evaluate(() => netsplitPage.call("netsplit_seek", 205));
+  await until(page, (s) => s.time_ns === 205e6 && !s.seeking, "pings in flight");
+  await pressAt(page, (await probe(page, "nodes")).n0);
+  for (const id of ["stage/node_menu", "stage/menu/messages", "stage/menu/messages/0"]) await click(page, id);
+  await editor.locator(".cm-activeLine", { hasText: line }).waitFor();
+  assert.deepEqual(errors, []);
+});
+
+test("a recording of real processes plays to its verdict, and rewinds", async (t) => {
+  const { page, errors } = await open(t, { reduced: true });
+  await drop(page, { files: [textFile("run.json", await readFile(new URL("recorded_processes.json", import.meta.url), "utf8"))] });
+  await until(page, (s) => s.scenario.startsWith("run"), "the recording");
+  const at = async (ms) => {
+    await page.evaluate((time) => netsplitPage.call("netsplit_seek", time), ms);
+    return until(page, (s) => s.time_ns === ms * 1e6 && !s.seeking, `${ms} ms`);
+  };
+  const early = await at(100);
+  await page.evaluate(() => netsplitPage.call("netsplit_seek", 1000));
+  await until(page, (s) => s.verdict.includes("n0 gave c1 the id 2"), "the repeated id");
+  assert.equal((await at(100)).records_hash, early.records_hash);
+  assert.deepEqual(errors, []);
 });

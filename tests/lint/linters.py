@@ -165,7 +165,7 @@ def compiler_flags() -> dict[str, list[str]]:
         words = shlex.split(unit["command"].replace("-isystem ", "-isystem").replace(str(ROOT), "."))
         bundled = re.findall(r'^#include "(.*\.cpp)"$', file.read_text(), re.M) if "bundles" in file.parts else []
         for source in bundled or [os.path.relpath(file, ROOT)]:
-            flags[source] = [word for word in words if word.startswith(("-D", "-U", "-I", "-isystem", "-std="))]
+            flags[source] = [word for word in words if word.startswith(("-D", "-U", "-I", "-isystem", "-idirafter", "-std="))]
     return flags
 
 

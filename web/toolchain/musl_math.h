@@ -31,6 +31,7 @@
 #define sinh netsplit_sinh
 #define tan netsplit_tan
 #define tanh netsplit_tanh
+// NOLINTBEGIN(bugprone-reserved-identifier): these are the names that musl uses.
 #define __cos netsplit_internal_cos
 #define __exp_data netsplit_internal_exp_data
 #define __expo2 netsplit_internal_expo2
@@ -51,6 +52,7 @@
 #define __cosl netsplit_internal_cosl
 #define __sinl netsplit_internal_sinl
 #define __tanl netsplit_internal_tanl
+// NOLINTEND(bugprone-reserved-identifier)
 
 double acos(double), acosh(double), asin(double), asinh(double), atan(double), atanh(double), cbrt(double), cos(double),
     cosh(double), exp(double), expm1(double), log(double), log10(double), log1p(double), log2(double), sin(double),

@@ -173,11 +173,13 @@ class Handling {
         return fail(nullptr,
                     fmt::format("it has used its budget of work, on {} messages{}", usage_.inputs, example(output)),
                     output.site);
-      if ((usage_.bytes += output.text.size()) > kMostBytesASecond)
+      usage_.bytes += output.text.size();
+      if (usage_.bytes > kMostBytesASecond)
         return fail(nullptr, fmt::format("it sends or syncs more than {} MB in one second", kMostBytesASecond >> 20),
                     output.site);
     }
-    if ((usage_.ticks += result.ticks) > kMostTicksASecond)
+    usage_.ticks += result.ticks;
+    if (usage_.ticks > kMostTicksASecond)
       fail(nullptr, "it computes more in one second than a processor could", {result.busy_at});
   }
 
