@@ -13,8 +13,8 @@ namespace netsplit::own_code {
 /// Collects the clients' calls, and judges one claim when they have finished. If they have not by the end of the run, it is unknown.
 class HistoryMonitor {
  public:
-  HistoryMonitor(const Label& claim, Judge judge, std::shared_ptr<const WorkloadConfig> config, Time until)
-      : claim_(&claim), judge_(judge), config_(std::move(config)), deadline_(until - Duration{1}) {}
+  HistoryMonitor(const Label& claim, Judge checker, std::shared_ptr<const WorkloadConfig> config, Time until)
+      : claim_(&claim), judge_(checker), config_(std::move(config)), deadline_(until - Duration{1}) {}
 
   std::span<const Label* const> claims() const { return {&claim_, 1}; }
   void observe(NodeId, const Role&, Emitted events, Time, std::vector<Finding>& findings);
