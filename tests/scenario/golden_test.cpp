@@ -54,7 +54,8 @@ TEST_CASE("every scenario comes to its golden hash and breaks exactly the claims
     checkers::StoreWatch store;
     ScenarioRun run(scenario, {}, scenario.until, &store);
     while (!run.advance(1'000'000)) {}
-    CHECK_FALSE(run.stopped_because());
+    // A program's malformed answer ends its run.
+    CHECK(run.stopped_because().has_value() == scenario.expected.breaks("Valid Messages"));
     ask_everything(run.world());
     std::set<std::string> broken;
     for (const Verdict& v : run.verdicts())

@@ -31,14 +31,16 @@
   }
 
   /**
-   * Sections with all words; or else with the last one unfinished; or else with any of them.
+   * Sections with all words; or else with the last one unfinished; or else with any of them. A command of that name comes first.
    * @type {(index: LunrIndex, words: string[]) => ManualSection[]}
    */
   function find(index, words) {
     if (words.length === 0) return [];
     const all = words.map((word) => `+${word}`).join(" ");
     const hits = [all, `${all}*`, words.join(" ")].map((query) => index.search(query)).find((found) => found.length > 0);
-    return (hits ?? []).map((hit) => window.manualSections[Number(hit.ref)]);
+    const sections = (hits ?? []).map((hit) => window.manualSections[Number(hit.ref)]);
+    const command = `netsplit ${words.join(" ")}`;
+    return sections.sort((a, b) => Number(b.title === command) - Number(a.title === command));
   }
 
   /** @type {(section: ManualSection, words: string[]) => HTMLElement} */
