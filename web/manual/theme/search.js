@@ -17,6 +17,10 @@
     });
     const { lunr, manualSections } = window;
     lunr.tokenizer.separator = /[^\p{L}\p{N}]/u; // "insync" finds min.insync.replicas.
+    // Lunr merges the nodes of its word graph by this key. Its own has no separators, so digits collide and searches throw.
+    lunr.TokenSet.prototype.toString = function () {
+      return [this.final, ...Object.keys(this.edges).sort().map((label) => label + this.edges[label].id)].join();
+    };
     const builder = new lunr.Builder(); // Without stop words: `why`, `may` and `who` are commands.
     builder.pipeline.add(lunr.stemmer);
     builder.searchPipeline.add(lunr.stemmer);

@@ -2,6 +2,8 @@
 interface ManualSection { address: string; page: string; title: string; text: string }
 interface LunrIndex { search(query: string): { ref: string }[] }
 
+interface LunrTokenSet { id: number; final: boolean; edges: Record<string, LunrTokenSet>; toString(this: LunrTokenSet): string }
+
 interface LunrBuilder {
   pipeline: { add(step: unknown): void };
   searchPipeline: { add(step: unknown): void };
@@ -12,5 +14,10 @@ interface LunrBuilder {
 
 interface Window {
   manualSections: ManualSection[];
-  lunr: { Builder: new () => LunrBuilder; stemmer: unknown; tokenizer: { (text: string): object[]; separator: RegExp } };
+  lunr: {
+    Builder: new () => LunrBuilder;
+    TokenSet: { prototype: LunrTokenSet };
+    stemmer: unknown;
+    tokenizer: { (text: string): object[]; separator: RegExp };
+  };
 }
