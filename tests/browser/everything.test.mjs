@@ -14,7 +14,7 @@ const names = topics.flatMap((topic) =>
 const hasLesson = (name) => "lesson" in JSON.parse(readFileSync(join(folder, `${name}.json`), "utf8"));
 
 test("every chapter can be chosen, and every scenario but a second part has a card with its picture", async (t) => {
-  const { page, errors } = await open(t, { start: true, reduced: true, height: 1600 });
+  const { page, errors } = await open(t, { start: true, reduced: true, height: 3000 });
   await widget(page, "gallery.path.tour");
   const seen = new Set();
   const look = async () => {
