@@ -53,6 +53,7 @@ std::optional<Input> read_input(const InputArguments& arguments);
 std::optional<std::vector<Input>> read_each_input(const InputArguments& arguments);
 /// Whether the word is a path that exists, a link or the name of a built-in scenario.
 bool names_input(const std::string& word);
+bool is_builtin_name(std::string_view word);
 
 enum class InputNotes : bool { quiet, printed };
 /// Loads the scenario. If that succeeds, the notes go to standard error.

@@ -19,6 +19,11 @@ inline HealthCondition not_checked(std::string_view subject) {
   return {.kind = kNotCheckedKind, .subject = subject, .tolerated = kForever, .starting = true};
 }
 
+/// Something that has not had its chance yet. It is never an alarm, but a run that ends meanwhile has no verdict.
+inline HealthCondition not_started_yet(const Workload& workload) {
+  return {.kind = "not started yet", .subject = workload.name, .tolerated = kForever, .starting = true};
+}
+
 // Values of HealthCause::reason. For a drain that waits, it is the full name of the budget.
 inline constexpr const char* kVolumeAttachedReason = "volume-attached";
 inline constexpr const char* kVolumeAffinityReason = "volume-affinity";

@@ -14,12 +14,12 @@
 #include "core/protocols/kubernetes/health/census.h"
 #include "core/protocols/kubernetes/health/cluster_watch.h"
 #include "core/protocols/kubernetes/health/command_watch.h"
+#include "core/protocols/kubernetes/health/schedule_watch.h"
 #include "core/protocols/kubernetes/health/start_watch.h"
 #include "core/protocols/kubernetes/health/step_watch.h"
 #include "core/protocols/kubernetes/health/store_watch.h"
 #include "core/protocols/kubernetes/health/words.h"
 #include "core/protocols/kubernetes/network/ingress.h"
-#include "core/protocols/kubernetes/objects/cron.h"
 #include "core/text/words.h"
 
 namespace netsplit::kubernetes::health {
@@ -27,9 +27,6 @@ namespace {
 
 /// For a new Service to get its endpoints, or the workload behind it to be applied.
 constexpr Duration kServiceStart = 15s;
-/// A CronJob runs one late Job when the earlier one ends, so this many due times mean that two runs are lost.
-constexpr std::int64_t kManyDueRuns = 3;
-constexpr std::int64_t kManyReplacedJobs = 2;
 /// A first start that takes longer must be followed by as much time again, or the run has shown little else.
 constexpr Duration kLongStart = 1min;
 
@@ -50,9 +47,7 @@ struct Past {
   std::string cause_before_loss = {};  ///< See why_never_complete.
   Shortage shortage = {};
   Uid last_failed_job = 0;
-  Uid running_job = 0;             ///< A CronJob's newest unfinished Job.
-  Time busy_since = kForever;      ///< The scheduled time since which it has always had one.
-  std::int64_t replaced_jobs = 0;  ///< In a row.
+  ScheduleWatch schedule = {};
   std::int64_t restarts = 0;
   bool restarts_reported = false;
 };
@@ -60,11 +55,6 @@ struct Past {
 bool selects_no_node(const Object& object) {
   const WorkloadStatus& status = workload_status(object);
   return object.key.kind == Kind::daemon_set && status.desired == 0 && status.observed_generation >= object.generation;
-}
-
-/// Something that has not had its chance yet. It is never an alarm, but a run that ends meanwhile has no verdict.
-HealthCondition not_started_yet(const Workload& workload) {
-  return {.kind = "not started yet", .subject = workload.name, .tolerated = kForever, .starting = true};
 }
 
 void check_long_start(const Workload& workload, const Past& past, Time now, ProbeReport& report) {
@@ -92,77 +82,6 @@ void check_restarts(const Cluster& cluster, const Workload& workload, Past& past
               fmt::format("the containers of {} had already been restarted {} times", workload.name, restarts), cause};
         });
   }
-}
-
-/// Counts the Jobs in a row that were deleted unfinished to make way for the next one.
-void follow_jobs(const Workload& workload, Past& past) {
-  Uid running = 0;
-  bool finished = false;
-  for (const Ref& job : workload.children) {
-    if (is_job_finished(*job))
-      finished = finished || job->uid == past.running_job;
-    else if (!job->is_terminating())
-      running = std::max(running, job->uid);
-  }
-  const auto is_kept = [&](const Ref& job) { return job->uid == past.running_job && !job->is_terminating(); };
-  if (running == 0 || finished) {
-    past.replaced_jobs = 0;
-    past.busy_since = kForever;
-  } else if (past.running_job != 0 && std::none_of(workload.children.begin(), workload.children.end(), is_kept)) {
-    ++past.replaced_jobs;
-  }
-  if (running != 0) past.busy_since = std::min(past.busy_since, workload_status(*workload.object).started);
-  past.running_job = running;
-}
-
-/// Whether so many runs have become due after the one at `since`.
-bool are_runs_due(const Schedule& schedule, Time since, std::int64_t runs, Time now) {
-  for (; runs > 0 && since <= now; --runs) since = schedule.next(since);
-  return since <= now;
-}
-
-void check_schedule(const Cluster& cluster, const Workload& workload, Past& past, ProbeReport& report) {
-  const CronSpec& cron = workload_spec(*workload.object).cron;
-  const WorkloadStatus& status = workload_status(*workload.object);
-  if (workload.object->key.kind != Kind::cron_job) return;
-  if (cron.suspend && status.started == kForever)
-    report.raise(not_checked(workload.name), [&] { return Diagnosis{workload.name + " has suspend: true"}; });
-  const std::optional<Schedule> schedule = parse_schedule(cron.schedule);
-  if (!schedule || cron.suspend) return;
-  if (status.started == kForever && schedule->next({}) == kForever)
-    return report.raise({.kind = "never runs", .subject = workload.name, .tolerated = {}}, [&] {
-      return Diagnosis{
-          workload.name + " never runs",
-          fmt::format("the schedule of {}, \"{}\", names a day that does not exist", workload.name, cron.schedule)};
-    });
-  if (status.started == kForever)
-    return report.raise(not_started_yet(workload), [&] {
-      return Diagnosis{fmt::format("{} has not run yet (its schedule is \"{}\")", workload.name, cron.schedule)};
-    });
-  follow_jobs(workload, past);
-  if (past.running_job == 0) return;
-  const Time now = cluster.world.now();
-  if (cron.concurrency == CronSpec::Concurrency::replace && past.replaced_jobs >= kManyReplacedJobs)
-    return report.raise({.kind = "runs replaced", .subject = workload.name, .tolerated = {}}, [&] {
-      return Diagnosis{
-          workload.name + " finishes none of its runs",
-          fmt::format("each Job of {} is still unfinished when the next is due after {} (schedule \"{}\"), "
-                      "and concurrencyPolicy Replace then deletes it",
-                      workload.name, time_words(schedule->next(status.started) - status.started), cron.schedule)};
-    });
-  if (cron.concurrency == CronSpec::Concurrency::forbid && are_runs_due(*schedule, status.started, kManyDueRuns, now))
-    return report.raise({.kind = "runs skipped", .subject = workload.name, .tolerated = {}}, [&] {
-      return Diagnosis{
-          workload.name + " skips its runs",
-          fmt::format(
-              "the Job that {} was to start at {} has not ended, and concurrencyPolicy Forbid allows no other{}",
-              workload.name, time_words(status.started),
-              workload_spec(*workload.object).job.active_deadline ? "" : "; it has no activeDeadlineSeconds")};
-    });
-  if (!past.served && are_runs_due(*schedule, past.busy_since, 1, now))
-    report.raise(not_started_yet(workload), [&] {
-      return Diagnosis{fmt::format("no Job of {} has completed yet, although its next run became due", workload.name)};
-    });
 }
 
 class ClusterProbe {
@@ -204,7 +123,7 @@ class ClusterProbe {
       }
       check_long_start(workload, past, world.now(), report);
       check_restarts(cluster, workload, past, report);
-      check_schedule(cluster, workload, past, report);
+      past.schedule.check(workload, past.served, cluster.world.now(), report);
       check_cpu(cluster, workload, report);
     }
     if (checked) report.checked("workloads");
