@@ -55,6 +55,8 @@ cure load_spike
 among 1 "4 times the .concurrency. and .cores. of api"
 among 3 "a limit on the queue"
 among 3 "throttling crowd"
+cure too_few_instances
+among 3 "4 more instances of api"
 
 # A bad change is the cause, and no cure touches it. More load is no such change.
 why bad_push

@@ -296,11 +296,18 @@ std::optional<Candidate> with_strength(const Scenario& scenario, const Candidate
       words.push_back(std::exchange(last_amount, amount) == amount ? fmt::format("`{}`", name)
                                                                    : fmt::format("{} the `{}`", amount, name));
     }
-    if (words.empty()) continue;
     advice::Rule rule = *usual;
     rule.fix.options = options;
+    std::string costs = cure.costs;
+    // Rules that add several nodes keep the size of a quorum right, so their number stays.
+    if (rule.fix.more_nodes == 1 && percent > 100) {
+      rule.fix.more_nodes = static_cast<int>(percent / 100);
+      words.push_back(fmt::format("{} more instances", rule.fix.more_nodes));
+      costs = "a machine for each";
+    }
+    if (words.empty()) continue;
     advice::Remedies remedies(scenario.text, scenario.spec);
-    Candidate other{fmt::format("{}", fmt::join(words, " and ")), cure.costs, {}, {}, 1, cure.rules};
+    Candidate other{fmt::format("{}", fmt::join(words, " and ")), costs, {}, {}, 1, cure.rules};
     for (const advice::Remedy& remedy : remedies_of({&rule}, remedies))
       for (const Setting& s : remedy.patch)
         if (std::any_of(cure.settings.begin(), cure.settings.end(), [&](const Setting& t) { return t.path == s.path; }))
@@ -310,6 +317,8 @@ std::optional<Candidate> with_strength(const Scenario& scenario, const Candidate
       continue;
     if (const auto entries = remedies.entries(rule.fix.role); entries.size() == 1)
       other.name += " of " + entries.front().name;
+    else if (rule.fix.more_nodes > 0)
+      other.name += fmt::format(" of each `{}`", rule.fix.role);
     write_lines(scenario, other);
     return other;
   }
