@@ -58,6 +58,17 @@ test("a dropped CloudFormation template serves reach, may and the tree", async (
   assert.deepEqual(errors, []);
 });
 
+test("a template without subnets does not open on the question of reach", async (t) => {
+  const { page, errors } = await open(t, { query: "scenario=raft/leader_crash", reduced: true });
+  await drop(page, { files: [textFile("queue.yaml", "Resources:\n  Jobs:\n    Type: AWS::SQS::Queue\n")] });
+  await widget(page, "aws.page.reach");
+  await settle(page);
+  assert.equal(await page.getByText("There is no subnet here").count(), 0);
+  await click(page, "aws.page.reach");
+  await shows(page, "There is no subnet here");
+  assert.deepEqual(errors, []);
+});
+
 test("the tree fits a phone, and the share sheet warns of one's own account", async (t) => {
   const { page, errors } = await open(t, { query: "scenario=aws/tree&view=aws&theme=light", width: 390, height: 844, reduced: true });
   await click(page, "aws.item.organization");

@@ -45,7 +45,8 @@ std::optional<InputError> AwsView::take(std::vector<aws_view::File> files) {
   step_.reset();
   const aws::IamFiles& iam = files_.cloud->iam;
   const bool has_loose = !iam.loose.identity.empty() || !iam.loose.found.empty();
-  page_ = is_network ? Page::reach : has_loose || iam.organization->accounts.empty() ? Page::may : Page::tree;
+  const bool can_reach = is_network && !files_.cloud->network.subnets.empty();
+  page_ = can_reach ? Page::reach : has_loose || iam.organization->accounts.empty() ? Page::may : Page::tree;
   return std::nullopt;
 }
 
