@@ -27,8 +27,8 @@ struct Badge {
   const char* icon;
 };
 
-Badge badge_of(const DescribedNode& node) {
-  if (node.standing == "down") return {"crashed", Tone::bad, ICON_POWER_OFF};
+Badge badge_of(const DescribedNode& node, bool host_is_up) {
+  if (node.standing == "down") return {host_is_up ? "exited" : "crashed", Tone::bad, ICON_POWER_OFF};
   if (node.standing == "absent") return {tr("absent"), Tone::plain, ICON_CIRCLE};
   if (node.standing == "paused") return {"paused", Tone::waiting, ICON_PAUSE};
   return {node.standing.empty() ? "up" : node.standing, node.tone, Theme::tone_icon(node.tone)};
@@ -195,7 +195,7 @@ void Inspector::draw_overview(const PanelContext& context) {
   while (clipper.Step()) {
     for (int i = clipper.DisplayStart; i < clipper.DisplayEnd; ++i) {
       const NodeId id = node_id(static_cast<std::size_t>(i));
-      const Badge s = badge_of(describe_briefly(world, id));
+      const Badge s = badge_of(describe_briefly(world, id), world.refuses(id));
       if (pick_row(context, fmt::format("node.{}", node_name(world, id)), s.icon, context.ui.theme.tone(s.tone),
                    node_name(world, id), s.word,
                    s.tone == Tone::plain ? context.colours().muted : context.ui.theme.tone(s.tone))) {
@@ -220,7 +220,7 @@ void Inspector::draw_overview(const PanelContext& context) {
 void Inspector::draw_node(const PanelContext& context, NodeId id) {
   const World& world = context.world();
   watch(world, id);
-  const Badge s = badge_of(shown_);
+  const Badge s = badge_of(shown_, world.refuses(id));
   title(context, node_name(world, id), world.host(id).role_name);
   badge(context.ui, s.tone, s.icon, s.word);
   piles_.follow(world);
@@ -228,7 +228,11 @@ void Inspector::draw_node(const PanelContext& context, NodeId id) {
   if (!waiting.empty()) paragraph(context.ui, context.fonts().regular14, context.colours().text, waiting + ".");
   node_actions(context, id);
   knobs_.draw_node(context, id);
-  heading(context.ui, world.state(id) == HostState::down ? tr("State when it crashed") : tr("State"));
+  std::string state = tr("State");
+  if (world.state(id) == HostState::down)
+    state = world.refuses(id) ? tr("State when it exited") : tr("State when it crashed");
+  heading(context.ui, state);
+  context.ui.log.add("inspector.heading." + state, ImGui::GetItemRectMin(), ImGui::GetItemRectMax());
   ImGui::PushStyleVar(ImGuiStyleVar_ItemSpacing, ImVec2(8, 0));
   for (const Described& item : shown_.role.children) draw_item(context, item);
   heading(context.ui, tr("Machine"));

@@ -40,4 +40,19 @@ TEST_CASE("once a node was told something, its settings are headed as those at t
   CHECK(has_heading("names", 1s, "Settings"));
 }
 
+TEST_CASE("a process that was stopped has exited, and only a lost host has crashed") {
+  Desk desk;
+  REQUIRE(desk.app->open_anything(R"({"version": 1, "until": "4s", "nodes": [{"name": "api1..api2", "role": "service"}],
+    "faults": [{"at": "1s", "do": "stop", "node": "api1"}, {"at": "1s", "do": "crash", "node": "api2"}]})",
+                                  "stopped.json"));
+  desk.pause();
+  desk.app->seek_to(3s);
+  desk.arrive();
+  for (const auto& [node, word] : {std::pair{"api1", "exited"}, {"api2", "crashed"}}) {
+    desk.click(desk.node(node));
+    desk.rest();
+    CHECK(desk.has_widget(std::string("inspector.heading.State when it ") + word));
+  }
+}
+
 }  // namespace netsplit::inspector_test

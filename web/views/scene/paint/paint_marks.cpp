@@ -179,7 +179,7 @@ NodeLook look_of(const Picture& p, NodeId id) {
   look.slow = world.slowness(id) > Ratio::one();
   if (look.down) {
     look.tone = Tone::bad;
-    look.word = "crashed";
+    look.word = world.refuses(id) ? "exited" : "crashed";
     look.glyph = ICON_POWER_OFF;
   } else if (look.paused) {
     look.tone = Tone::waiting;
