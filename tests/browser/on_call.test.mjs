@@ -2,12 +2,12 @@
 import { test } from "node:test";
 import assert from "node:assert/strict";
 import { open, screenshot } from "./harness.mjs";
-import { until } from "./hands.mjs";
+import { click, until } from "./hands.mjs";
 
 const SCREENS = {
   desktop: { query: "" },
   phone: { query: "", width: 390, height: 844, reduced: true },
-  embed: { query: "&embed=1", width: 800, height: 520, reduced: true },
+  embed: { query: "&embed=1&view=lesson", width: 800, height: 520, reduced: true },
 };
 
 for (const [name, screen] of Object.entries(SCREENS))
@@ -27,6 +27,7 @@ for (const [name, screen] of Object.entries(SCREENS))
     await choose("Restart the proxies");
     await says("They start, load the newest file");
     await says("does not reach the goal: Limit the incoming traffic");
+    await click(page, "lesson.help");
     await screenshot(page, `on_call_${name}`);
     await choose("Stop new files");
     await says("You did it");

@@ -144,16 +144,20 @@ void draw_navigation(const PanelContext& context, const OtherPicture& other, boo
     go_on(context);
   const bool missed = has_missed_goal(context);
   const float for_other = other.id.empty() ? 0 : square;
-  if (missed || (has_open_task(guide) && guide.took_action())) {
+  const bool can_retry = missed || (has_open_task(guide) && guide.took_action());
+  if (can_retry) {
     // In a live goal, the reader goes on after a wrong action.
     const bool must_retry = missed && (!guide.has_live_goal() || context.timeline.finished());
     const ButtonLook retry{.icon = ICON_ROTATE_CCW,
                            .label = tr("Try again"),
                            .kind = must_retry ? ButtonKind::primary : ButtonKind::quiet};
     if (row.place("lesson.retry", retry, true, for_other)) learn(context, LessonAction::retry);
-  } else if (offers_hint(guide)) {
-    const ButtonLook hint{
-        .icon = ICON_LIGHTBULB, .label = narrow ? "" : tr("Hint"), .tip = tr("Show a hint"), .kind = ButtonKind::quiet};
+  }
+  if (offers_hint(guide) && (!can_retry || guide.has_live_goal())) {
+    const ButtonLook hint{.icon = ICON_LIGHTBULB,
+                          .label = narrow || can_retry ? "" : tr("Hint"),
+                          .tip = tr("Show a hint"),
+                          .kind = ButtonKind::quiet};
     if (row.place("lesson.help", hint, true, for_other)) learn(context, LessonAction::hint);
   }
   if (!other.id.empty() &&

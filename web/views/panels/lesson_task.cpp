@@ -192,8 +192,9 @@ void draw_goal(const PanelContext& context) {
         guide.took_distractor() ? tr("No. That does not reach the goal.")
                                 : tr("The run has ended before you reached the goal."));
   const GoalAction* wrong = guide.distractor();
-  draw_prose(context, "lesson.hinted", wrong && !wrong->reply.empty() ? wrong->reply : goal.hint,
-             context.colours().text);
+  const bool replies = wrong && !wrong->reply.empty();
+  draw_prose(context, "lesson.reply", replies ? wrong->reply : goal.hint, context.colours().text);
+  if (replies && guide.has_live_goal()) draw_shown_hint(context, goal.hint);
 }
 
 }  // namespace
