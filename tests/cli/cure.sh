@@ -64,6 +64,9 @@ says out "all of api1..api3 were set to"
 says out "The change at 10 s is the cause: roll it back sooner."
 status 1 "$NETSPLIT" cure "$incidents/bad_push.yaml" --seeds 1 --jobs 1
 says out "Push such changes in stages"
+"$NETSPLIT" cure on_call/cloudflare_2025 --seeds 1 --jobs 1 --verbose >"$work/out" 2>/dev/null
+says out "As it is"
+lacks '"name": "db1..'
 why surge
 lacks "roll it back"
 

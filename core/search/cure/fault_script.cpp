@@ -8,6 +8,7 @@
 #include <variant>
 
 #include "core/protocols/parts/written_config.h"
+#include "core/scenario/fields/directory.h"
 #include "core/scenario/settings.h"
 #include "core/text/plain_text.h"
 #include "core/text/words.h"
@@ -66,17 +67,21 @@ bool is_hit_as_a_service(const JsonTree& scenario, std::size_t entry) {
   parts::for_each_item(scenario, "nodes", [&](const std::string&, Json node) {
     if (index++ == entry) name = parts::field_text(node, "name");
   });
-  if (name.find("..") != std::string_view::npos) return false;
-  bool hit = false;
+  std::vector<std::string> spared = expand_range(name);
+  const auto hit = [&](Json target) {
+    // A fault that names the entry's own range grows with it.
+    if (!target.is(Json::Kind::string) || (target.text() == name && name.find("..") != std::string_view::npos)) return;
+    for (const std::string& node : expand_range(target.text())) std::erase(spared, node);
+  };
   parts::for_each_item(scenario, "faults", [&](const std::string&, Json fault) {
     if (is_one_of(parts::field_text(fault, "do"), "crash kill stop restart pause resume")) return;
     for (const char* field : {"node", "from", "to"})
       if (const std::optional<Json> nodes = json_field(fault, field)) {
-        hit = hit || nodes->text() == name;
-        nodes->for_each([&](Json node) { hit = hit || node.text() == name; });
+        hit(*nodes);
+        nodes->for_each(hit);
       }
   });
-  return hit;
+  return spared.empty();
 }
 
 }  // namespace netsplit::search

@@ -27,8 +27,8 @@ std::string with_no_faults(const std::string& scenario);
 
 /// Whether it changes what a line of the script does. Adding a line does not, nor does following a machine's new name.
 bool edits_faults(const Candidate& candidate);
-/// Whether this entry of "nodes" is a single node with a fault that stands for its whole service, such as its removal.
-/// A second instance would escape that fault only because the script does not name it.
+/// Whether every node of this entry of "nodes" is named by a fault that stands for the whole service, such as a bad setting.
+/// A new instance would escape that fault only because the script does not name it.
 bool is_hit_as_a_service(const JsonTree& scenario, std::size_t entry);
 
 }  // namespace netsplit::search
