@@ -164,6 +164,7 @@ void check_written_changes(const ScenarioDraft& d, const WrittenConfigs& configs
         script.push_back({c.at, &c.command, path_to("/faults", line)});
   std::uint64_t effort = 0;
   check_changes(configs, script, effort);
+  check_change_names(script);  // Shrinking and drawing remove the lesson, so the script must be valid alone.
   std::vector<WrittenCommand> all = script;
   if (d.scenario.lesson)
     for (const std::vector<WrittenCommand>& action : changes_of_actions(*d.scenario.lesson)) {

@@ -148,6 +148,15 @@ class Changes(unittest.TestCase):
             self.assertEqual((answer.returncode, len(answer.stderr.splitlines())), (2, 1), faults)
             self.assertIn(words, answer.stderr)
 
+    def test_the_script_is_valid_without_its_lesson(self) -> None:
+        for name, status in (("fix", 2), ("'#fix'", 0)):
+            button = f"{{label: Fix, commands: [{{do: set, node: api, name: {name}, config: {{errors: 0}}}}]}}"
+            goal = f"{{say: Fix it., when: [{{count: {{record: crashed}}, is: 1}}], actions: [{button}]}}"
+            for lesson in ("", f"lesson: {{steps: [{{title: Act, text: Act., goal: {goal}}}]}}"):
+                answer = play("run", PAIR, change(1, "errors: 1"), fault(2, "roll_back", more=f"name: {name}"), more=lesson)
+                self.assertEqual(answer.returncode, status, answer.stderr)
+                self.assertEqual('the name of a "set"' in answer.stderr, status == 2)
+
     def test_links_are_checked(self) -> None:
         for rate, status in (5, 0), (10**9, 2):
             command = {"at": "0s", "steps": 0, "do": "set", "node": "shoppers", "config": {"rate": rate}}
