@@ -38,6 +38,11 @@ bool differ_in_values(const Candidate& milder, const Candidate& stronger) {
   return milder.rules == stronger.rules && std::all_of(milder.settings.begin(), milder.settings.end(), is_set_again);
 }
 
+bool adds_nodes(const Candidate& cure) {
+  return std::any_of(cure.settings.begin(), cure.settings.end(),
+                     [](const Setting& s) { return s.path.ends_with("/name"); });
+}
+
 bool breaks_another_claim(const TrialResult& result, const TrialResult& unchanged) {
   return std::any_of(result.broken.begin(), result.broken.end(), [&](const auto& is) {
     return std::none_of(unchanged.broken.begin(), unchanged.broken.end(),
@@ -236,7 +241,9 @@ void CureSearch::choose_values() {
     for (Tried* other : others) {
       const bool better = other->saved > chosen->saved ||
                           (other->saved > 0 && harm_with(*other).is_clearly_less_than(harm_with(*chosen)));
-      Tried* loser = better ? std::exchange(chosen, other) : other;
+      // More machines always dilute the loss of one. That is worth their cost only if it ends the trouble.
+      const bool only_dilutes = adds_nodes(other->candidate) && !is_enough(*other);
+      Tried* loser = better && !only_dilutes ? std::exchange(chosen, other) : other;
       loser->superseded = loser->given_up = true;
     }
   }
