@@ -150,7 +150,9 @@ void Shrinker::take_result() {
       stage_ = Stage::done;
       return;
     }
+    FailingRun original = *best_;
     keep(size_of(*attempt_, attempt_->until()));
+    if (best_->size.weight() > original.size.weight()) best_ = std::move(original);
     reductions_.front()->begin(*best_run_);
   } else {
     const Size size = broke ? size_of(*attempt_, attempt_->until()) : Size{};
