@@ -50,7 +50,7 @@ class RuleSurvey {
   bool is_from_the_start(const Activation& alert) const { return alert.pending <= start_time(); }
   /// By then, a rule that holds whatever happens is pending.
   Time start_time() const {
-    return has_past_ ? alerts_from_ + 10ms : std::max(alerts_from_ + 10ms, 2 * interval_ + delay_);
+    return has_past_ ? alerts_from_ + 10ms : std::max<Time>(alerts_from_ + 10ms, 2 * interval_ + delay_);
   }
   bool has_past() const { return has_past_; }
   /// Whether the outage began, or ended, while the steady state was being measured.
