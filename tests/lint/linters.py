@@ -25,7 +25,7 @@ KEPT_DAYS = 30
 
 # clang-tidy reads the C++ files that were added or changed since this commit, or all with --all. A clean clone cannot tell which
 # commits have passed CI, so move this to the last one that has when you begin a change.
-LINTED_AT = "22666603"
+LINTED_AT = "05d0dcca"
 CLANG_TIDY = "clang-tidy-22"
 CLANG_TIDY_NOISE = r"(?!\S+:\d+: (warning|error): )"
 # Most of clang-tidy's time goes into the headers that sources share, so it reads up to this many together.
