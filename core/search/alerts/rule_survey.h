@@ -50,7 +50,8 @@ class RuleSurvey {
   bool is_from_the_start(const Activation& alert) const { return alert.pending <= start_time(); }
   /// By then, a rule that holds whatever happens is pending.
   Time start_time() const {
-    return has_past_ ? alerts_from_ + 10ms : std::max<Time>(alerts_from_ + 10ms, 2 * interval_ + delay_);
+    const Time first_evaluation = alerts_from_ + 10ms;
+    return has_past_ ? first_evaluation : std::max<Time>(first_evaluation, 2 * interval_ + delay_);
   }
   bool has_past() const { return has_past_; }
   /// Whether the outage began, or ended, while the steady state was being measured.
