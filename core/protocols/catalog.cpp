@@ -50,11 +50,16 @@ const RoleEntry* find_role(std::string_view name) {
 }
 
 const RoleEntry& entry_of(const Role& role) {
-  const auto roles = catalog();
-  const auto found =
-      std::find_if(roles.begin(), roles.end(), [&](const RoleEntry& e) { return e.draft()->makes(role); });
-  assert(found != roles.end());
-  return *found;
+  // Loading asks once for each step of a route, and a draft builds a whole role.
+  // The drafts are never destroyed, because they may hold memory from the pool of a thread that has ended.
+  static const auto& drafts = *[] {
+    auto all = std::make_unique<std::vector<std::unique_ptr<const RoleDraft>>>();
+    for (const RoleEntry& entry : catalog()) all->push_back(entry.draft());
+    return all.release();
+  }();
+  const auto found = std::find_if(drafts.begin(), drafts.end(), [&](const auto& draft) { return draft->makes(role); });
+  assert(found != drafts.end());
+  return catalog()[static_cast<std::size_t>(found - drafts.begin())];
 }
 
 const NoteWords* find_note_words(const Label& label) {

@@ -347,7 +347,7 @@ std::string Candidate::command() const {
 std::vector<Candidate> candidates_for(const Scenario& scenario) {
   std::vector<Candidate> candidates;
   if (scenario.text.empty()) return candidates;
-  std::vector<std::string> known;
+  std::vector<std::string> known{scenario.text};
   for (Candidate& candidate : all_cures(scenario)) {
     if (candidate.settings.empty()) continue;
     const auto changed = with_settings(scenario.text, candidate.settings);

@@ -319,6 +319,9 @@ bool CureSearch::combine() {
 void CureSearch::add_pairs() {
   std::vector<std::size_t> singles = joinable();
   const bool none_is_enough = std::erase_if(singles, [&](std::size_t i) { return is_enough(tried_[i]); }) == 0;
+  // Beside a sufficient cure, long runs are not spent on pairs of changes that did nothing alone.
+  if (!none_is_enough && has_budget_ && 2 * events_ > kEventsOfSearch)
+    std::erase_if(singles, [&](std::size_t i) { return tried_[i].saved == 0 && !is_blamed(tried_[i]); });
   const bool one_helps =
       none_is_enough && !singles.empty() && (tried_[singles.front()].saved > 0 || is_blamed(tried_[singles.front()]));
   const std::size_t partners = one_helps ? affordable(kEventsOfSearch / 8, kLeastPartners) : kPaired;
