@@ -96,6 +96,10 @@ spec: {hosts: [reviews], http: [{route: [{destination: {host: reviews, subset: v
     CHECK_THAT(notice, ContainsSubstring("Warning: VirtualService default/reviews"));
     CHECK_THAT(notice, ContainsSubstring(R"(defines the subset "v3"; did you mean "v1"?)"));
     CHECK(notice.find("did you mean") < notice.find("Now in use"));
+    desk.app->seek_to(50s);
+    desk.arrive();
+    desk.rest(20);
+    CHECK_THAT(desk.state("verdict"), ContainsSubstring(R"(did you mean "v1"?)") && !ContainsSubstring("?."));
   }
 }
 

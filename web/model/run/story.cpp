@@ -211,9 +211,11 @@ RunVerdict verdict_on_history(const StoreJudge& store, bool over) {
 std::string why_unknown(const search::RunFinding& finding, const Timeline& timeline, const Scenario& scenario,
                         const StoreJudge& store) {
   using Rule = search::RunFinding::Rule;
-  if (finding.rule == Rule::input_not_modelled)
-    return trf("No claim is broken, but this could change the answer: {}.",
-               one_line(scenario.doubts.front().text, 300));
+  if (finding.rule == Rule::input_not_modelled) {
+    std::string caveat = one_line(scenario.doubts.front().text, 300);
+    if (!caveat.ends_with('.') && !caveat.ends_with('?')) caveat += '.';
+    return trf("No claim is broken, but this could change the answer: {}", caveat);
+  }
   if (finding.rule == Rule::run_stopped)
     return trf("No claim is broken, but the run was stopped early: {}.", timeline.stopped_because().value_or(""));
   for (const checkers::IsolationVerdict& level : store.isolation())
