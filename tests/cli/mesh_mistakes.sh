@@ -51,6 +51,18 @@ says out "refuses plaintext"
 sed 's/{name: batch}/{name: batch, labels: {istio-injection: enabled}}/' "$file" >"$work/sound.yaml"
 analyze 0 "$work/sound.yaml"
 
+retried() {
+  istio networking VirtualService api \
+    "hosts: [api], http: [{route: [{destination: {host: api}}], retries: {attempts: 3, perTryTimeout: 3s$1}${2:-}}]" >"$variant"
+  drill 0 "$work/sound.yaml" "$variant" --format json
+}
+retried ""
+says out "timeouts-not-retried:shop/virtualservice/api"
+lacks fault-before-retries
+retried ", retryOn: reset" ", fault: {delay: {fixedDelay: 1ms, percentage: {value: 1}}}"
+says out "fault-before-retries:shop/virtualservice/api"
+lacks timeouts-not-retried
+
 for percent in 30 100; do
   istio networking VirtualService api \
     "hosts: [api], http: [{route: [{destination: {host: api}}], fault: {abort: {httpStatus: 503, percentage: {value: $percent}}}}]" >"$variant"

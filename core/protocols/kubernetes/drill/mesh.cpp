@@ -20,15 +20,16 @@
 namespace netsplit::kubernetes::drills {
 namespace {
 
-/// A finding of the analysis that test requests cannot show, since they take only ways that are open.
-struct BlockedTraffic {
+/// A finding of the analysis that the drill's test requests cannot show, as when it is about a way that they do not take.
+struct StaticFinding {
   std::string_view rule;
   const char* title;
   const char* harm;  ///< `{}` stands for the object.
   const char* change;
   ReportLevel level = ReportLevel::error;
+  const char* trigger = "without any fault";
 };
-constexpr BlockedTraffic kBlockedTraffic[] = {
+constexpr StaticFinding kStaticFindings[] = {
     {"tls-conflict", "A caller without a proxy", "calls of {} are refused",
      "mark the workload or its Namespace for injection"},
     {"call-refused", "Calls that a policy refuses", "calls of {} are refused", "allow these calls in the policy"},
@@ -44,6 +45,11 @@ constexpr BlockedTraffic kBlockedTraffic[] = {
      ReportLevel::warning},
     {"headless-service", "Rules for a headless Service", "settings of {} have no effect",
      "call a Service that has a cluster IP", ReportLevel::warning},
+    {"timeouts-not-retried", "Timeouts that are not retried", "a request through {} fails after its first timeout",
+     "add reset to retryOn, if the requests are safe to repeat", ReportLevel::info, "a pod is slow"},
+    {"fault-before-retries", "An injected fault that tests no retries",
+     "the retries and the timeout of {} stay untested", "inject the fault one hop further on", ReportLevel::info,
+     "the route injects its fault"},
 };
 
 std::string clause_of(const mesh::Finding& found) {
@@ -92,11 +98,12 @@ void add_mesh_finding(const mesh::Finding& found, const mesh::Demonstration& sho
 }
 
 /// Returns false if the finding is of another kind. Test requests do show a DestinationRule's wrong TLS mode.
-bool add_blocked_traffic(const mesh::Finding& found, const ClusterModel& model, WeaknessWriter& writer) {
+bool add_static_finding(const mesh::Finding& found, const ClusterModel& model, WeaknessWriter& writer) {
   const mesh::Origin& origin = found.origin;
-  const auto* kind = std::find_if(std::begin(kBlockedTraffic), std::end(kBlockedTraffic),
-                                  [&](const BlockedTraffic& each) { return each.rule == found.rule; });
-  if (kind == std::end(kBlockedTraffic) || (found.rule == "tls-conflict" && !found.blocks_traffic())) return false;
+  const auto* kind = std::find_if(std::begin(kStaticFindings), std::end(kStaticFindings),
+                                  [&](const StaticFinding& each) { return each.rule == found.rule; });
+  if (kind == std::end(kStaticFindings) || (found.rule == "tls-conflict" && !found.blocks_traffic())) return false;
+  if (found.level == ReportLevel::info && kind->level != ReportLevel::info) return false;
   const std::string name =
       fmt::format("{}{}/{}", origin.space == "default" ? "" : origin.space + '/', lower_case(origin.kind), origin.name);
   Weakness& weakness = writer.begin(found.rule, name, {"{}", clause_of(found)});
@@ -104,7 +111,7 @@ bool add_blocked_traffic(const mesh::Finding& found, const ClusterModel& model, 
                  origin.field.empty() ? "/metadata/name" : pointer_of(origin));
   weakness.title = kind->title;
   weakness.level = kind->level;
-  weakness.trigger = "without any fault";
+  weakness.trigger = kind->trigger;
   weakness.harm = fmt::format(fmt::runtime(kind->harm), name);
   weakness.change = kind->change;
   return true;
@@ -132,10 +139,9 @@ std::set<std::string> add_mesh_findings(const mesh::Mesh& objects, ClusterModel&
   WeaknessWriter writer(model, model.mesh_findings);
   std::set<std::string> reported;
   for (const mesh::Finding& found : mesh::analyze(objects).findings) {
-    if (found.level == ReportLevel::info) continue;
-    if (found.demonstration)
+    if (found.demonstration && found.level != ReportLevel::info)
       add_mesh_finding(found, *found.demonstration, model, writer);
-    else if (add_blocked_traffic(found, model, writer))
+    else if (add_static_finding(found, model, writer))
       reported.insert(found.text_with_origin());
   }
   for (const mesh::RouteSet& set : objects.objects().route_sets)
