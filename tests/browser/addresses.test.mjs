@@ -19,8 +19,8 @@ test("from the gallery to a lesson and on, back, forward, and a reload stays whe
   await page.keyboard.type("split brain");
   await settle(page);
   await page.keyboard.press("Enter");
-  await shows(page, "replication/split_brain");
-  assert.equal(address(page), "?scenario=replication/split_brain");
+  await shows(page, "course/split_brain");
+  assert.equal(address(page), "?scenario=course/split_brain");
   await page.goBack();
   await shows(page, "raft/steady_state");
   await page.goBack();
@@ -28,10 +28,10 @@ test("from the gallery to a lesson and on, back, forward, and a reload stays whe
   assert.equal(address(page), "");
   await page.goForward();
   await page.goForward();
-  await shows(page, "replication/split_brain");
+  await shows(page, "course/split_brain");
   await page.reload();
   await ready(page);
-  await shows(page, "replication/split_brain");
+  await shows(page, "course/split_brain");
   await page.goBack();
   await shows(page, "raft/steady_state");
   assert.deepEqual(errors, []);
