@@ -69,6 +69,38 @@ test("a template without subnets does not open on the question of reach", async 
   assert.deepEqual(errors, []);
 });
 
+test("reach names the parameter that would place a template's hosts", async (t) => {
+  const { page, errors } = await open(t, { query: "scenario=raft/leader_crash", reduced: true });
+  const host = { Type: "AWS::EC2::Instance", Properties: { SubnetId: { Ref: "Place" } } };
+  const template = { Parameters: { Place: { Type: "AWS::EC2::Subnet::Id" } }, Resources: { Web: host, Api: host } };
+  await drop(page, { files: [textFile("hosts.json", JSON.stringify(template))] });
+  await click(page, "aws.page.reach");
+  for (const [label, text] of [[/^From:/, "Web"], [/^To:/, "Api"]]) {
+    await page.getByLabel(label).fill(text);
+    await settle(page);
+  }
+  await shows(page, "The parameter Place has no default");
+  assert.deepEqual(errors, []);
+});
+
+test("the tree says where to give a zone that is a parameter", async (t) => {
+  const { page, errors } = await open(t, { query: "scenario=raft/leader_crash", reduced: true });
+  const Resources = {
+    Vpc: { Type: "AWS::EC2::VPC", Properties: { CidrBlock: "10.0.0.0/16" } },
+    Subnet: { Type: "AWS::EC2::Subnet", Properties: { VpcId: { Ref: "Vpc" }, CidrBlock: "10.0.0.0/24", AvailabilityZone: { Ref: "Zone" } } },
+  };
+  await drop(page, { files: [textFile("vpc.json", JSON.stringify({ Parameters: { Zone: { Type: "String" } }, Resources }))] });
+  await click(page, "aws.page.tree");
+  await shows(page, "Some subnets are in no known zone");
+  await click(page, "aws.page.reach");
+  await page.getByLabel(/^Parameters:/).fill("Zone=eu-west-1a");
+  await settle(page);
+  await click(page, "aws.page.tree");
+  await shows(page, "eu-west-1a");
+  assert.equal(await page.getByText("in no known zone").count(), 0);
+  assert.deepEqual(errors, []);
+});
+
 test("the tree fits a phone, and the share sheet warns of one's own account", async (t) => {
   const { page, errors } = await open(t, { query: "scenario=aws/tree&view=aws&theme=light", width: 390, height: 844, reduced: true });
   await click(page, "aws.item.organization");

@@ -46,7 +46,8 @@
     const fixes = [...new Set(findings.map(({ fix }) => fix.text))].flatMap((text) => {
       const own = findings.filter(({ fix }) => fix.text === text);
       const hint = own[0].fix.needs_kind_of && own[0].fails ? tr("For a patch, set its kind to stateless.") : "";
-      return [...worst.accepted ? [] : [make("p", {}, make("strong", {}, tr("Fix")), ` ${text}`, ...small(own[0].fix.costs, hint))],
+      const costs = own[0].fix.costs && trf("Its cost: {}", own[0].fix.costs);
+      return [...worst.accepted ? [] : [make("p", {}, make("strong", {}, tr("Fix")), ` ${text}`, ...small(costs, hint))],
         make("ul", { className: "drill-lines" }, ...own.map((finding) => lineOf(finding, actions)))];
     });
     return make("article", { className: standing(worst) },

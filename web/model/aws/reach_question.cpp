@@ -141,9 +141,9 @@ ReachReply ask_reach(const CloudMoment& moment, const ReachQuestion& question) {
     add_line(reply.verdict, Style::plain, text);
     return reply;
   };
-  if (cloud.network.subnets.empty())
+  if (cloud.network.subnets.empty() && cloud.network.hosts.empty())
     return only(
-        tr("There is no subnet here. Paste or drop a CloudFormation template, or the output of aws ec2 "
+        tr("There is no subnet here. Paste or drop a CloudFormation template with a VPC, or the output of aws ec2 "
            "describe-subnets, describe-route-tables and the like."));
   network::Question typed{question.from, question.to};
   if (!read_port(question.port, typed)) {

@@ -172,6 +172,12 @@ void AwsView::answer() {
   path_ = {};
   if (page_ == Page::tree)
     reply_ = {tree_.selected() ? tree_.radius_lines(moment_) : aws_view::Lines(), aws_view::refusal_lines(moment_)};
+  const auto& subnets = moment_.cloud->network.subnets;
+  if (page_ == Page::tree && shows_files_ &&
+      std::any_of(subnets.begin(), subnets.end(), [](const auto& subnet) { return subnet.second.zone.empty(); }))
+    aws_view::add_line(reply_.details, aws_view::Style::plain,
+                       tr("Some subnets are in no known zone. If a template takes its zones as parameters, give them "
+                          "under \"Can it reach it?\"."));
   if (page_ == Page::may) reply_ = (asks_who_ ? aws_view::ask_who : aws_view::ask_may)(moment_, may_, what_if_);
   if (page_ == Page::reach) {
     path_ = aws_view::ask_reach(moment_, reach_);
@@ -243,7 +249,7 @@ std::vector<std::string> AwsView::lines() const {
   std::vector<std::string> lines;
   const auto add = [&](const aws_view::Lines& some) {
     for (const aws_view::Line& line : some)
-      lines.push_back(line.text + (line.detail.empty() ? "" : ". ") + line.detail);
+      lines.push_back(line.text + (line.detail.empty() ? "" : line.text.ends_with('.') ? " " : ". ") + line.detail);
   };
   if (shows_files_) add(files_error_);
   add(reply_.verdict);
