@@ -78,7 +78,7 @@ struct Judge::Run {
       const RunHealth health = trial.health_so_far();
       for (const HealthPeriod& period : health.periods)
         if (period.alarm && period.to > objective.measure.from)
-          return std::min(violation.at, std::max(period.from, objective.measure.from) + 4s);
+          return std::min<Duration>(violation.at, std::max(period.from, objective.measure.from) + 4s);
     }
     return violation.at;
   }

@@ -251,7 +251,8 @@ class Follower {
 
   void follow_down(NodeId node) {
     // The kill may be what began the trouble.
-    const resource::Span since_calm{scene_.calm ? std::min(scene_.calm->to, span_.from) - 1s : Time{}, span_.to};
+    const resource::Span since_calm{scene_.calm ? std::min(scene_.calm->to, span_.from) - Duration{1s} : Time{},
+                                    span_.to};
     if (const auto memory = profile_.use({node, ResourceKind::memory}, since_calm); memory && memory->is_saturated())
       return follow_resource(*memory);
     end_at(Cause::Is::down, node);
