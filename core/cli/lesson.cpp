@@ -7,7 +7,9 @@
 #include "core/cli/output.h"
 #include "core/cli/program.h"
 #include "core/lesson/check.h"
+#include "core/lesson/check_incident.h"
 #include "core/lesson/expression.h"
+#include "core/lesson/figure_run.h"
 #include "core/lesson/inventory.h"
 #include "core/scenario/amount_text.h"
 #include "core/text/json_text.h"
@@ -30,10 +32,20 @@ void say_inventory(const lesson::Inventory& inventory) {
   }
 }
 
+void say_figure_trial(const LiveFigure::Control& control, const lesson::FigureTrial& trial) {
+  using Kind = LiveFigure::Control::Kind;
+  std::string position = control.positions[trial.position].name;
+  if (control.kind == Kind::toggle) position = trial.position == 1 ? "on" : "off";
+  if (control.kind == Kind::crash) position = trial.position == 1 ? "crashed" : "left alone";
+  say("{}\n",
+      one_line(fmt::format("Figure, {}: {}. {}.", control.label, position, fmt::join(trial.numbers, ". ")), 400));
+}
+
+InputError missing_lesson() { return {"/lesson", "found no lesson, expected one with \"steps\""}; }
+
 Expected<Source> open_lesson(const LessonRequest& request) {
   auto source = open_source(request.what, request.load);
-  if (const auto* opened = std::get_if<Source>(&source); opened && !opened->scenario.lesson)
-    return InputError{"/lesson", "found no lesson, expected one with \"steps\""};
+  if (const auto* opened = std::get_if<Source>(&source); opened && !opened->scenario.lesson) return missing_lesson();
   return source;
 }
 
@@ -73,15 +85,22 @@ int play_lesson(const LessonRequest& request) {
 }
 
 int check_lesson(const LessonRequest& request) {
-  const auto source = open_lesson(request);
+  const auto source = open_source(request.what, request.load);
   if (const auto* error = std::get_if<InputError>(&source)) return bad_input(request.what, *error);
   const Scenario& scenario = std::get<Source>(source).scenario;
-  const lesson::LessonReport report = lesson::check(scenario);
+  const auto figure = figure_of(scenario);
+  const auto incident = incident_of(scenario);
+  if (!scenario.lesson && !figure && !incident) return bad_input(request.what, missing_lesson());
+  lesson::LessonReport report = scenario.lesson ? lesson::check(scenario) : lesson::LessonReport();
+  const auto trials = figure ? lesson::check_figure(scenario, *figure, report) : std::vector<lesson::FigureTrial>();
+  const auto best = incident ? lesson::check_incident(scenario, *incident, report) : std::nullopt;
   if (request.json) {
     print(report.json());
   } else {
     for (std::size_t i = 0; i < report.answers.size(); ++i)
       if (report.answers[i]) say("The answer of step {} is {}.\n", i + 1, lesson::reading_of(*report.answers[i]).text);
+    for (const lesson::FigureTrial& trial : trials) say_figure_trial(figure->controls[trial.control], trial);
+    if (best) say("The best known downtime is {}.\n", duration_text(*best));
     for (const auto& [step, finding, verb, nodes] : report.findings)
       say("{}{} [{}]\n", finding.level == ReportLevel::info ? "advice: " : "", finding.sentence(), finding.rule);
     say("{}\n", report.passes() ? "The lesson passes." : "The lesson does not pass.");

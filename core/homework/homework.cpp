@@ -141,7 +141,8 @@ std::uint64_t hash_without_wording(Json value) {
 
 /// The scenario without its layout, and without what has no effect on the run.
 std::string system_of(std::string text) {
-  for (const char* path : {"/title", "/summary", "/hint", "/lesson", "/gallery", "/view", "/measures"})
+  for (const char* path :
+       {"/title", "/summary", "/hint", "/lesson", "/figure", "/incident", "/gallery", "/view", "/measures"})
     text = without_json(text, path);
   return normalised_scenario(text);
 }

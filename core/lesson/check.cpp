@@ -140,6 +140,12 @@ void LessonReport::add(std::size_t step, std::string rule, advice::Message probl
       {step, {std::move(rule), fmt::format("step {}", step + 1), std::move(problem), std::move(change), {}, level}});
 }
 
+void LessonReport::add_about(std::string part, std::string rule, advice::Message problem, advice::Message change) {
+  findings.push_back(
+      {LessonFinding::kNoStep,
+       {std::move(rule), std::move(part), std::move(problem), std::move(change), {}, ReportLevel::error}});
+}
+
 bool LessonReport::passes() const {
   return std::all_of(findings.begin(), findings.end(),
                      [](const LessonFinding& f) { return f.finding.level == ReportLevel::info; });
@@ -151,7 +157,7 @@ std::string LessonReport::json() const {
   for (const auto& [step, finding, verb, nodes] : findings) {
     json.break_line()
         .object()
-        .put("step", step + 1)
+        .put("step", step == LessonFinding::kNoStep ? 0 : step + 1)
         .put("rule", finding.rule)
         .put("level", advice::level_name(finding.level));
     json.put("problem", finding.problem.text()).put("change", finding.change.text());

@@ -11,6 +11,8 @@
 namespace netsplit::lesson {
 
 struct LessonFinding {
+  static constexpr std::size_t kNoStep = SIZE_MAX;
+
   std::size_t step = 0;
   advice::Finding finding;  ///< At the level `info` it is advice, which fails nothing.
   std::string verb = {};    ///< This and the next: the solution that would list an `unlisted-win`.
@@ -23,6 +25,8 @@ struct LessonReport {
 
   void add(std::size_t step, std::string rule, advice::Message problem, advice::Message change,
            ReportLevel level = ReportLevel::error);
+  /// A finding about another part of the scenario than a step.
+  void add_about(std::string part, std::string rule, advice::Message problem, advice::Message change);
   bool passes() const;
   std::string json() const;
 };

@@ -168,6 +168,8 @@ ShownPicture PictureReader::read(const Scenario& scenario, const Timeline& timel
       if (is_from_before_crash(node.caption, timeline.world(), scope.node)) caption = {"was: " + caption.text};
       shown.nodes[scope.node].captions.push_back(std::move(caption));
     }
+    if (!node.queue.empty())
+      shown.nodes[scope.node].queue = is_off(timeline.world().state(scope.node)) ? 0 : number(node.queue, scope);
     if (const auto timer = timer_of(scope.node, node.timer))
       shown.nodes[scope.node].timer =
           static_cast<double>(timer->left.count()) / static_cast<double>(timer->whole.count());

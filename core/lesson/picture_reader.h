@@ -57,6 +57,7 @@ struct ShownNode {
   std::vector<ShownText> captions;
   std::optional<double> timer;  ///< The share that is left.
   ShownText callout;
+  std::optional<std::int64_t> queue;
 };
 
 struct ShownPicture {

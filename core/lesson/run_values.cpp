@@ -10,6 +10,7 @@ namespace netsplit::lesson {
 namespace {
 
 constexpr std::string_view kSetting = "setting: ";
+constexpr std::string_view kRequests = "requests/";
 constexpr std::string_view kExhibit = "exhibit: ";
 
 /// The second cell of the row that begins with this key, in a family's own tables.
@@ -176,8 +177,9 @@ std::optional<Reading> RunValues::find(std::string_view name, const Scope& scope
   if (name.starts_with(kExhibit)) return exhibited(world, name.substr(kExhibit.size()));
   const std::size_t colon = name.find(": ");
   const NodeId named = colon == std::string_view::npos ? kNobody : world.find(name.substr(0, colon));
-  if (const NodeId node = named == kNobody ? scope.node : named; node != kNobody) {
-    const std::string_view path = named == kNobody ? name : name.substr(colon + 2);
+  const NodeId node = named == kNobody ? scope.node : named;
+  const std::string_view path = named == kNobody ? name : name.substr(colon + 2);
+  if (node != kNobody) {
     if (path == "standing") return Reading{described(node).standing};
     if (auto field = value_at(described(node).role, path)) return field;
     if (path == "node") return Reading{world.host(node).name};
@@ -188,7 +190,10 @@ std::optional<Reading> RunValues::find(std::string_view name, const Scope& scope
     gauge.follow_shown(*timeline_);
     if (const auto amount = gauge.read(world, world.now())) return reading_of(*amount);
   }
-  return std::nullopt;
+  if (!path.starts_with(kRequests)) return std::nullopt;
+  RequestTally& tally = requests_.try_emplace(node, node).first->second;
+  tally.follow(*timeline_);
+  return tally.read(path.substr(kRequests.size()));
 }
 
 std::optional<Reading> RunValues::read(std::string_view expression, const Scope& scope) {

@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "core/lesson/expression.h"
+#include "core/lesson/request_tally.h"
 #include "core/timeline/description.h"
 #include "core/timeline/measure.h"
 
@@ -52,6 +53,7 @@ class RunValues {
   std::pair<std::uint64_t, std::uint64_t> state_;  ///< The hash of the records and the steps, for which `nodes_` holds.
   std::map<NodeId, DescribedNode> nodes_;
   std::map<std::string, Gauge> gauges_;
+  std::map<NodeId, RequestTally> requests_;
   std::map<std::string, std::optional<Reading>> settings_;
   std::map<std::string, bool, std::less<>> looked_for_;
 };

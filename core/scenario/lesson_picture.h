@@ -30,6 +30,7 @@ struct LessonPicture {
     std::string icon;
     std::string timer;
     Text caption;
+    std::string queue = {};
   };
   struct Message {
     std::string type;

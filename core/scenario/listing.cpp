@@ -3,6 +3,7 @@
 #include <utility>
 
 #include "core/scenario/fields/read_fields.h"
+#include "core/text/json_edit.h"
 #include "scenarios_embedded.h"
 
 namespace netsplit {
@@ -29,15 +30,13 @@ void search_words_fields(Fields& f, Listing& listing) {
 
 Listing listing_in(std::string_view text) {
   Listing listing;
-  const auto parsed = JsonTree::parse(text);
+  // The page reads all listings when it starts, so the rest of each scenario is only skipped.
+  const auto parsed = JsonTree::parse(json_at(text, "/gallery"));
   const auto* tree = std::get_if<JsonTree>(&parsed);
   if (!tree) return listing;
   try {
-    tree->root().for_each([&](Json member) {
-      if (member.key() != "gallery") return;
-      ReadContext context;
-      read_object(member, "/gallery", context, [&](Fields& f) { listing_fields(f, listing); });
-    });
+    ReadContext context;
+    read_object(tree->root(), "/gallery", context, [&](Fields& f) { listing_fields(f, listing); });
   } catch (const Refusal&) {
     return {};  // Loading the scenario reports the mistake.
   }

@@ -60,8 +60,8 @@ class PlaceSearch {
     if (!json.is(Json::Kind::object) && !json.is(Json::Kind::array)) return;
     std::size_t index = 0;
     json.for_each([&](Json child) {
-      // The fields of the gallery and of a lesson's pictures must not compete with options of the same names.
-      if (way_.empty() && child.key() == "gallery") return;
+      // Fields that only present the run must not compete with options of the same names.
+      if (way_.empty() && (child.key() == "gallery" || child.key() == "figure" || child.key() == "incident")) return;
       if (!way_.empty() && way_.front().child.key() == "lesson" && (child.key() == "picture" || child.key() == "pace"))
         return;
       way_.push_back({json, child, index});
@@ -181,7 +181,7 @@ class Rewriter {
       lead_in(child.key());
       write(child, depth + 1, next);
     });
-    if (!met && !object)
+    if (!met && !object && steps_[depth] != "-")
       refuse(pointer_to(std::span(steps_).first(depth + 1)),
              "found no such entry, expected the number or the name of one in the list");
     if (!met && !value_ && !is_mutation(steps_))

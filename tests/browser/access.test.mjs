@@ -54,7 +54,7 @@ test("axe-core finds nothing serious in the plain page and in a course", async (
   assert.deepEqual(await findings(page), []);
   const course = await open(t, { ready: false });
   await course.page.goto(await address() + "course.html");
-  for (const frame of course.page.frames().slice(1)) await ready(frame);
+  await course.page.frameLocator("iframe").first().locator("html[data-ready]").waitFor({ state: "attached" });
   assert.deepEqual(await findings(course.page), []);
 });
 

@@ -5,7 +5,8 @@
 //   node --test tests/browser/stage.test.mjs                one file alone
 import { readdirSync } from "node:fs";
 
-const MAIN = ["app", "code", "design", "draw", "drill", "editor", "embed", "faults", "habits", "homework", "lesson_editor", "manual", "mine", "page", "promises", "schema", "screens", "share", "tour", "why"];
+const MAIN = ["app", "code", "design", "draw", "drill", "editor", "embed", "faults", "figure", "habits", "homework", "lesson_editor", "manual", "mine",
+  "page", "promises", "schema", "screens", "share", "tour", "why"];
 const isChosen = (name) => !process.argv.includes("--main") || MAIN.includes(name.split(".")[0]);
 
 const folders = ["../web/editor/", "./"].map((folder) => new URL(folder, import.meta.url));

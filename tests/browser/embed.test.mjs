@@ -187,8 +187,11 @@ test("an embed does what the page around it asks, tells what happens in it, and 
   assert.deepEqual(errors, []);
 });
 
-test("the sample course page keeps three embeds in step: one is moved and all stand there", async (t) => {
-  const { page, errors } = await open(t, { width: 1280, height: 1400, path: "course.html", ready: false });
+test("a course page keeps three embeds in step: one is moved and all stand there", async (t) => {
+  const { page, errors, base } = await open(t, { width: 1280, height: 1400, address: false });
+  for (const name of ["in_step/page.html", "in_step/page.mjs"])
+    await page.route(base + name, (route) => route.fulfill({ path: new URL(name, import.meta.url).pathname }));
+  await page.goto(base + "in_step/page.html");
   await page.waitForFunction(() => document.documentElement.dataset.ready, null, { timeout: 120000 });
   const frames = page.frames().filter((frame) => frame.url().includes("embed=1"));
   assert.equal(frames.length, 3);

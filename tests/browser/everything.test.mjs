@@ -16,6 +16,7 @@ const hasLesson = (name) => "lesson" in scenarioOf(name);
 
 test("every chapter can be chosen, and every scenario but a second part or a superseded one has a card with its picture", async (t) => {
   const { page, errors } = await open(t, { start: true, reduced: true, height: 3000 });
+  await click(page, "gallery.map");
   await widget(page, "gallery.path.tour");
   const seen = new Set();
   const look = async () => {

@@ -27,6 +27,7 @@ test("what divides by zero, aborts or throws is told in its place, and all else 
   await click(page, "notice.close");
   await provoke(page, "picture/raft/leader_crash", "divides");
   await click(page, "top.title");
+  await click(page, "gallery.map");
   await click(page, "gallery.chapter.consensus");
   await widget(page, "gallery.fault.raft/leader_crash");
   await widget(page, "gallery.picture.raft/steady_state");

@@ -6,7 +6,7 @@ import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { allCode, close, open, pageFolder, paintForNobody, pretendGraphicsCard, root, weigh } from "./browser.mjs";
 import { click, drop, idles, pause, probe, scrubTo, settle, state, textFile, until, widget } from "./hands.mjs";
-import { firstVisits } from "./slow_network.mjs";
+import { firstVisits, readArticle } from "./slow_network.mjs";
 
 const wanted = process.argv.slice(2);
 const median = (values) => [...values].sort((a, b) => a - b)[Math.floor(values.length / 2)];
@@ -163,12 +163,23 @@ const figures = {
   },
 
   async network() {
-    for (const [name, query] of [["the start page", ""], ["a lesson", "?scenario=raft/leader_crash"]]) {
+    for (const [name, query] of [["the start page", ""], ["a lesson", "?scenario=course/retry_storm"],
+      ["a figure", "?embed=1&view=figure&scenario=course/retry_storm"]]) {
       const visits = await firstVisits(query, 3);
-      report(`${name} at 10 Mbit/s: first frame, median of 3`, median(visits.map((one) => one.frame)), "ms");
+      report(`${name} at 10 Mbit/s: first frame, median of 3`, median(visits.map((one) => one.frame)), "ms", 4500);
+      report("  text and still picture", median(visits.map((one) => Math.max(one.painted, one.still))), "ms", 1000);
       report("  plain page painted", median(visits.map((one) => one.painted)), "ms");
       report("  takes input", median(visits.map((one) => one.usable)), "ms");
     }
+  },
+
+  async article() {
+    const { downloads, waits, blank, most } = await readArticle();
+    report("the article: downloads of the program", downloads, "", 1);
+    report("  a further figure is live after, median", median(waits.slice(1)), "ms", 500);
+    report("  and at most", Math.max(...waits.slice(1)), "ms", 500);
+    report("  most memory above a blank tab, all processes", most - blank, "MB", 500);
+    report("  the browser with a blank tab", blank, "MB");
   },
 
   async first() {

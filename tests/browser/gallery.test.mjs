@@ -14,6 +14,7 @@ test("a stranger meets pictures of real runs, finds one by typing, takes the tou
   await until(page, (s) => s.sheet === 1 && s.playing, "the gallery");
   await widget(page, "gallery.picture.tour/one_server");
   await screenshot(page, "gallery");
+  await click(page, "gallery.map");
   await click(page, "gallery.chapter.consensus");
   for (const name of ["steady_state", "leader_crash", "majority_partition", "split_votes"]) await widget(page, picture(name));
   await screenshot(page, "gallery_chapter");
@@ -66,6 +67,7 @@ test("the search is a field of the browser: it can be selected, pasted into and 
 
 test("a path shows its chapters, and the end of a lesson names the next one on it", async (t) => {
   const { page, errors } = await open(t, { start: true, dark: false });
+  await click(page, "gallery.map");
   await click(page, "gallery.path.on_call");
   await widget(page, "gallery.course/retry_storm");
   await settle(page);
@@ -121,6 +123,7 @@ test("on a phone a tap opens a row", async (t) => {
   await until(page, (s) => s.sheet === 1, "the gallery");
   await screenshot(page, "gallery_phone");
   await page.mouse.move(195, 600);
+  await click(page, "gallery.map");
   for (let turns = 0; turns < 20 && (await widget(page, "gallery.chapter.consensus"))[3] > 780; turns++) await page.mouse.wheel(0, 200);
   await click(page, "gallery.chapter.consensus");
   const [left, top, right, bottom] = await widget(page, "gallery.raft/leader_crash");

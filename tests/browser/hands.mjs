@@ -71,7 +71,23 @@ export async function press(page, { x, y }, inner = page) {
   await page.mouse.up();
   await settle(inner);
 }
-export const click = async (page, id) => press(page, middle(await widget(page, id)));
+// Turns the wheel until a widget of a lesson, an incident or the home screen is in sight. Returns its place.
+export async function scrollTo(page, id) {
+  const atHome = /^gallery\.(?!close|manual|search|lab|clear)/.test(id);
+  if (!atHome && !/^(lesson\.(choice|action|number|answer|slider|details|map|question|goal)|incident\.)/.test(id)) return widget(page, id);
+  const area = await widget(page, atHome ? "home.scrolled" : "lesson.story");
+  for (let turns = 0; turns < 40; turns++) {
+    const { y } = middle(await widget(page, id));
+    if (y > area[1] + 8 && y < area[3] - 8) break;
+    await page.mouse.move(area[0] + 1, area[1] + 4);
+    await seen(page);
+    await page.mouse.wheel(0, y - middle(area).y);
+    await seen(page);
+  }
+  return widget(page, id);
+}
+
+export const click = async (page, id) => press(page, middle(await scrollTo(page, id)));
 
 export async function drag(page, from, to) {
   await page.mouse.move(from.x, from.y);

@@ -75,7 +75,7 @@ test("the second visit works with the server gone, with a sweep and as an embed 
   assert.equal((await probe(page, "view")).runs, 100);
   await page.waitForFunction(() => netsplitPage.awsLists("sns").includes("\tAddPermission"), null, { polling: 100 });
   await page.goto(base + "course.html");
-  await page.waitForFunction(() => document.documentElement.dataset.ready, null, { timeout: 120000 });
+  await page.frameLocator("iframe").first().locator("html[data-ready]").waitFor({ state: "attached", timeout: 120000 });
 });
 
 test("a newer version is offered, keeps the run, and takes over when it is agreed to", async (t) => {

@@ -51,7 +51,7 @@ test("at 200 % zoom, Begin and the choices are in sight, and the wheel brings th
   assert.ok(isInside(await widget(page, "lesson.begin"), [0, 0, 640, 400]));
   await click(page, "lesson.begin");
   await click(page, "lesson.next");
-  assert.ok(isInside(await widget(page, "lesson.choice2"), await widget(page, "lesson.task")));
+  assert.ok(isInside(await widget(page, "lesson.choice2"), await widget(page, "lesson.story")));
   await widget(page, "stage.logs");
   const story = await widget(page, "lesson.story");
   await page.mouse.move(middle(story).x, middle(story).y);
@@ -63,7 +63,7 @@ test("at 200 % zoom, Begin and the choices are in sight, and the wheel brings th
 test("on a phone, a question shows its premise, and a step its slider", async (t) => {
   const { page } = await open(t, { query: "scenario=tour/cap&step=2", width: 390, height: 664, reduced: true });
   assert.ok(isInside(await widget(page, "story.end"), await widget(page, "lesson.story")));
-  assert.ok(isInside(await widget(page, "lesson.choice2"), await widget(page, "lesson.task")));
+  assert.ok(isInside(await widget(page, "lesson.choice2"), await widget(page, "lesson.story")));
   await click(page, "lesson.next");
   assert.ok(isInside(await widget(page, "lesson.slider0"), await widget(page, "lesson.story")));
 });

@@ -19,6 +19,12 @@ async function serveCompressed() {
   return server;
 }
 
+async function throttle(page) {
+  const devtools = await page.context().newCDPSession(page);
+  await devtools.send("Network.enable");
+  await devtools.send("Network.emulateNetworkConditions", line);
+}
+
 // Milliseconds from the navigation until something is painted, the program has drawn a frame, and it takes input.
 async function visit(url) {
   const context = await (await browser([], true)).newContext({ viewport: { width: 1280, height: 800 }, serviceWorkers: "block" });
@@ -26,15 +32,13 @@ async function visit(url) {
     const page = await context.newPage();
     await page.addInitScript(() => new MutationObserver(() => performance.mark("usable"))
       .observe(document, { subtree: true, attributeFilter: ["data-ready"] }));
-    const devtools = await context.newCDPSession(page);
-    await devtools.send("Network.enable");
-    await devtools.send("Network.emulateNetworkConditions", line);
+    await throttle(page);
     await page.goto(url, { timeout: 600000 });
     await page.waitForFunction(() => performance.getEntriesByName("usable").length, null, { timeout: 600000, polling: 200 });
     await ready(page);
     return await page.evaluate(() => {
       const at = (name) => performance.getEntriesByName(name)[0].startTime;
-      return { painted: at("first-contentful-paint"), frame: at("netsplit-first-frame"), usable: at("usable") };
+      return { painted: at("first-contentful-paint"), still: at("netsplit-still"), frame: at("netsplit-first-frame"), usable: at("usable") };
     });
   } finally {
     await context.close();
@@ -49,6 +53,42 @@ export async function firstVisits(query, count) {
     while (visits.length <= count) visits.push(await visit(`http://localhost:${server.address().port}/${query}`));
     return visits.slice(1);
   } finally {
+    server.close();
+  }
+}
+
+// The proportional set size of all of the browser's processes, in MB.
+async function memoryOf(running) {
+  const devtools = await running.newBrowserCDPSession();
+  const { processInfo } = await devtools.send("SystemInfo.getProcessInfo");
+  await devtools.detach();
+  return processInfo.reduce((sum, { id }) => sum + Number(/^Pss: +(\d+)/m.exec(readFileSync(`/proc/${id}/smaps_rollup`, "utf8"))[1]) / 1024, 0);
+}
+
+// Brings each figure of the article to the middle of the window, and stays there for a second once it is live.
+export async function readArticle() {
+  const server = await serveCompressed();
+  const running = await browser([], true);
+  const context = await running.newContext({ viewport: { width: 1280, height: 800 }, serviceWorkers: "block" });
+  try {
+    const page = await context.newPage();
+    const result = { downloads: 0, waits: [], blank: await memoryOf(running), most: 0 };
+    page.on("request", (request) => { if (request.url().includes(".wasm")) result.downloads++; });
+    await throttle(page);
+    await page.goto(`http://localhost:${server.address().port}/course.html`, { timeout: 600000 });
+    for (const figure of await page.locator("iframe").all()) {
+      result.waits.push(await figure.evaluate(async (frame) => {
+        const began = performance.now();
+        frame.scrollIntoView({ block: "center" });
+        while (!frame.contentDocument.documentElement?.dataset.ready) await new Promise((done) => setTimeout(done, 10));
+        return performance.now() - began;
+      }));
+      await page.waitForTimeout(1000);
+      result.most = Math.max(result.most, await memoryOf(running));
+    }
+    return result;
+  } finally {
+    await context.close();
     server.close();
   }
 }

@@ -18,7 +18,7 @@ const rests = (frame) => until(frame, (s) => !s.playing && !s.seeking, "a run th
 async function takeTour({ page, frame, use, label }) {
   const pressTask = async (id) => {
     const box = await widget(frame, id);
-    const task = await widget(frame, "lesson.task");
+    const task = await widget(frame, "lesson.story");
     assert.ok(box[1] >= task[1] && box[3] <= task[3] + 1, `${id} at ${box} is not within ${task}`);
     await use(middle(box));
   };

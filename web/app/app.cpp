@@ -56,6 +56,7 @@ bool App::wants_frame(double real_seconds) const {
       run_.judge().thinking() || tutor_.working() || exporter_.working() || shrinking_.working() || futures_.working())
     return true;
   if ((workbench_.animating() && sheets_.shown() != Sheet::gallery) || notifier_.due(real_seconds)) return true;
+  if (!sheets_.any() && activities_.wants_frame(real_seconds)) return true;
   return sweeper_.has_news(real_seconds) || cures_.has_news(real_seconds) || cures_.needs_frames() || sheets_.working();
 }
 
@@ -79,12 +80,12 @@ void App::frame(double real_seconds) {
     follower_.keep_pace();
     // No notice interrupts the reader while a sheet covers the run.
     notifier_.follow(run_.timeline(), run_.verdict(), health_at(run_.health(), run_.world().now()),
-                     run_.played() && !sheets_.any());
+                     run_.played() && !sheets_.any() && !activities_.scenario());
   });
   keyboard_.pass_tab_on(sheets_.shown());
   if (own_text_size_) fit_text_to_screen();
   handle();
-  run_guarded(kTheTextView, [&] { publisher_.publish(now_, run_, tutor_.lesson(), here()); });
+  run_guarded(kTheTextView, [&] { publisher_.publish(now_, run_, elements_json(), here()); });
   if (const auto news = sheets_.news()) notifier_.say(*news);
   // The dimming behind a sheet fades in over several frames, so keep drawing until it has finished.
   if (const float dimmed = ImGui::GetCurrentContext()->DimBgRatio; dimmed > 0 && dimmed < 1) frames_.need(2);
@@ -114,6 +115,7 @@ void App::go_on() {
   run_guarded(kTheLesson, [&] { tutor_.follow(reader()); });
   if (faults_.is_new(tr(kTheLesson))) tutor_.measure_anew();
   run_guarded(kTheHomework, [&] { notebook_.follow(tutor_.lesson(), run_); });
+  run_guarded(kTheLesson, [&] { go_on_with_activities(); });
   go_on_grading();
   run_guarded(kTheSearch, [&] { go_on_designing(); });
   point_at_code();
@@ -165,6 +167,7 @@ void App::draw() {
                                                     lesson.at_verdict() || lesson.step().goal));
   workbench_.make_room_for_futures(
       without_futures ? 0 : future_lanes(run_.timeline(), futures_, workbench_.phone() ? 1 : kMostFutureLanes).size());
+  workbench_.make_room_for_activity(activities_.figure() != nullptr, activities_.incident() != nullptr);
   const Panes panes = workbench_.panes();
   PaneChoice choice = workbench_.choice();
   if (panes.lower.empty() && choice.controls == EmbedControls::full) choice.controls = EmbedControls::min;
@@ -187,7 +190,9 @@ void App::draw() {
                              .panes = choice,
                              .phone = panes.phone,
                              .seeking = run_.seeking(),
-                             .pointed = &pointed_};
+                             .pointed = &pointed_,
+                             .figure = activities_.figure(),
+                             .incident = activities_.incident()};
   pointed_ = {.shown = pointed_.next};
   if (sheets_.shown() == Sheet::gallery) {
     draw_sheet(context);
@@ -274,7 +279,7 @@ std::optional<std::string> App::link_to_keep() {
   if (std::exchange(kept_, run_.changes()) == run_.changes()) return std::nullopt;
   std::string link = sharer_.plain_fragment();
   const std::string own = std::string(kOwnScenarios) + run_.scenario().name;
-  if (!options_.embed && !tutor_.lesson().active() && platform_.kept(kPlace) == own)
+  if (!options_.embed && !tutor_.lesson().active() && !activities_.scenario() && platform_.kept(kPlace) == own)
     platform_.keep(kOwnFaults + own, run_.timeline().commands().empty() ? "" : link);
   return link;
 }
@@ -287,12 +292,15 @@ void App::tell_of_beginning_anew(const std::string& reason, bool back) {
 }
 
 void App::seek_to(Time at) {
+  if (activities_.incident()) return;
+  if (activities_.figure()) activities_.figure()->set_playing(false);
   run_.seek(at);
   frames_.need(2);
 }
 
 void App::set_playing(bool playing) {
-  if (run_.playback().playing() != playing) run_.play_pause();
+  if (activities_.figure()) activities_.figure()->set_playing(playing);
+  if (!activities_.scenario() && run_.playback().playing() != playing) run_.play_pause();
   frames_.need(2);
 }
 

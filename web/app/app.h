@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "core/protocols/importer.h"
+#include "web/app/activities.h"
 #include "web/app/exporter.h"
 #include "web/app/follower.h"
 #include "web/app/keyboard.h"
@@ -154,6 +155,7 @@ class App {
   std::string probe(std::string_view what) const;
 
  private:
+  bool begin_view_of_address();
   bool open_chosen(const std::string& name);
   bool open_imported(const Importer& importer, std::string_view text, std::string_view name, bool into_open_run);
   void open_sample(std::string_view kind);
@@ -187,7 +189,18 @@ class App {
   void go_on_with_futures();
   void open_trial(std::uint64_t trial);
   void run_again(std::optional<std::uint64_t> seed);
+  // app_activities.cpp
+  bool begin_activity(std::string_view view);
+  void end_activity(bool keeps_run);
+  bool passes_activity(const Request& asked);
+  void use_figure(const request::UseFigure& asked);
+  void make_figure(std::string_view json);
+  void be_on_call(const request::OnCall& asked);
+  void begin_lesson_or_game();
+  void go_on_with_activities();
+  std::string elements_json() const;
   // app_authoring.cpp
+  std::string own_copy(const std::string& original, bool scripts_faults) const;
   void edit_lesson();
   const std::string& authored_text() const;
   // app_code.cpp
@@ -255,8 +268,12 @@ class App {
   Tutor tutor_{notebook_.lesson_storage(), notifier_, run_, workbench_, options_, [this](Scenario scenario) {
                  rerun_lesson(std::move(scenario));
                }};
+  Activities activities_{platform_, notifier_, run_, options_, [this](Scenario scenario) {
+                           begin_run(std::move(scenario), LoadOptions(run_.how()));
+                           tutor_.take_up();
+                         }};
   Exporter exporter_{platform_, frames_, notifier_, run_, workbench_, widgets_};
-  Sharer sharer_{platform_, notifier_, run_, workbench_, tutor_};
+  Sharer sharer_{platform_, notifier_, run_, workbench_, tutor_, activities_};
   Sheets sheets_{platform_, options_, run_, workbench_, sharer_, exporter_};
   Keyboard keyboard_{platform_, frames_, run_, workbench_, widgets_};
   Publisher publisher_{platform_, notifier_};
@@ -280,6 +297,7 @@ class App {
   std::string code_place_;  ///< what the editor of code was last told to show
   homework::GradingSeeds grading_seeds_;
   bool lesson_changed_run_ = false;  ///< by a slider or its settings, which are no part of the scenario
+  bool was_at_verdict_ = false;
   bool told_of_right_to_left_ = false;
   double now_ = 0;
   std::uint64_t drawn_ = 0;     ///< frames

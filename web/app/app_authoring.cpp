@@ -43,7 +43,10 @@ void App::edit_lesson() {
   run_.playback().pause();
 }
 
-const std::string& App::authored_text() const { return lesson_changed_run_ ? tutor_.own_text() : run_.scenario().text; }
+const std::string& App::authored_text() const {
+  if (activities_.scenario()) return activities_.scenario()->text;
+  return lesson_changed_run_ ? tutor_.own_text() : run_.scenario().text;
+}
 
 std::string App::authoring_json() const {
   Scenario bare = run_.scenario();
@@ -54,18 +57,27 @@ std::string App::authoring_json() const {
                      json_at(with_scripted(bare, scriptable(run_.timeline().commands())), "/faults"));
 }
 
-std::string App::write_lesson(std::string_view title, std::string_view lesson, bool scripts_faults) {
-  const auto parsed = JsonTree::parse(lesson.empty() ? "{}" : lesson);
-  if (const auto* error = std::get_if<InputError>(&parsed)) return error->line();
+/// The text with which the reader's own copy gives the run on the screen.
+std::string App::own_copy(const std::string& original, bool scripts_faults) const {
   Scenario edited = run_.scenario();
-  edited.text = authored_text();
+  edited.text = original;
   std::string text = scripts_faults ? with_scripted(edited, scriptable(run_.timeline().commands())) : edited.text;
   if (find_embedded(edited.name))
-    for (const char* field : {"/gallery", "/summary", "/hint"}) text = without_json(text, field);
+    for (const char* field : {"/gallery", "/summary", "/hint", "/figure", "/incident"})
+      text = without_json(text, field);
   if (run_.how().seed) text = with_json(text, "/seed", std::to_string(edited.seed));
   if (run_.how().mutation)
     text = edited.mutation.empty() ? without_json(text, "/mutation")
                                    : with_json(text, "/mutation", quoted_json(edited.mutation));
+  return text;
+}
+
+std::string App::write_lesson(std::string_view title, std::string_view lesson, bool scripts_faults) {
+  end_activity(false);
+  const auto parsed = JsonTree::parse(lesson.empty() ? "{}" : lesson);
+  if (const auto* error = std::get_if<InputError>(&parsed)) return error->line();
+  Scenario edited = run_.scenario();
+  std::string text = own_copy(authored_text(), scripts_faults);
   text = with_json(text, "/title", quoted_json(title));
   text = lesson.empty() ? without_json(text, "/lesson") : with_json(text, "/lesson", lesson);
   auto loaded = load_scenario(text, edited.name.substr(edited.name.rfind('/') + 1));

@@ -35,7 +35,7 @@ void App::handle() {
   for (const Command& command : commands) do_guarded([&] { run_.act(command); });
   for (const Request& request : requests)
     do_guarded([&] {
-      if (!needs_other_runs(request) || !run_.refuses_other_runs()) handle(request);
+      if (passes_activity(request) && (!needs_other_runs(request) || !run_.refuses_other_runs())) handle(request);
     });
   if (!commands.empty() || !requests.empty()) frames_.need(2);
 }
@@ -125,6 +125,8 @@ void App::handle(const Request& asked) {
             if (!platform_.leave(1))
               notifier_.tell({.tone = Tone::waiting, .title = tr("Only the web page has the text view")});
           },
+          [&](const UseFigure& r) { use_figure(r); },
+          [&](const OnCall& r) { be_on_call(r); },
           [&](const WriteCode&) { edit_code(); },
           [&](const WriteLesson&) { edit_lesson(); },
           [&](const DismissNotice&) { notifier_.dismiss(); },
@@ -147,9 +149,17 @@ void App::learn(const request::Learn& asked) {
     const Scenario& next = run_.scenario();
     const bool has_quiz =
         tutor_.lesson().is_offered() || tutor_.lesson().steps_before() > 0 || notebook_.includes(next);
-    if (asked.what == request::Learn::What::follow_on) return has_quiz ? tutor_.resume() : void();
+    if (asked.what == request::Learn::What::follow_on) return has_quiz ? begin_lesson_or_game() : void();
     if (asked.what == request::Learn::What::again) return tutor_.handle(asked);
     return tutor_.handle({request::Learn::What::go, tutor_.lesson().steps(), {}});
+  }
+  if (asked.what == request::Learn::What::resume) return begin_lesson_or_game();
+  if (activities_.scenario()) {
+    if (activities_.incident()) platform_.set_address_hash({});
+    end_activity(asked.what == request::Learn::What::leave);
+    // The run is new, so the steps on which this one builds are replayed.
+    asked.what == request::Learn::What::go ? tutor_.begin_at(asked.number) : tutor_.handle(asked);
+    return sharer_.follow_step();
   }
   if (auto another = tutor_.run_for(asked)) {
     if (const auto* error = std::get_if<InputError>(&*another)) return fail(*error);
@@ -160,6 +170,7 @@ void App::learn(const request::Learn& asked) {
 }
 
 void App::learn(std::string_view action, std::string_view text) {
+  if (auto request = activities_.request_for(action, text)) requests_.push_back(std::move(*request));
   if (auto request = tutor_.request_for(action, text)) requests_.push_back(std::move(*request));
   frames_.need();
 }

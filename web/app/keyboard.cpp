@@ -30,7 +30,8 @@ void Keyboard::read_walk(Sheet sheet) {
   if (tabbed) (walking ? tabbing_ : walks_in_) = io.KeyShift ? -1 : 1;
   if (const int direction = std::exchange(walks_in_, 0)) {
     io.ConfigFlags |= ImGuiConfigFlags_NavEnableKeyboard;
-    const bool at_stage = direction > 0 && !workbench_.choice().large;
+    const bool at_stage =
+        direction > 0 && !workbench_.choice().large && !workbench_.choice().figure && !workbench_.choice().incident;
     if (!covered_) at_stage ? workbench_.walk() : static_cast<void>(focus_next_pane(widgets_, direction));
   }
   if (ImGui::IsKeyPressed(ImGuiKey_F6, false) && !covered_) {

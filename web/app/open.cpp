@@ -29,6 +29,7 @@
 #include "web/base/format.h"
 #include "web/base/own_scenarios.h"
 #include "web/base/words.h"
+#include "web/model/figure/numbered_view.h"
 #include "web/model/mesh_lanes.h"
 #include "web/views/aws/aws_view.h"
 #include "web/views/mesh/mesh_view.h"
@@ -190,16 +191,27 @@ bool App::open_named(std::string_view name) {
   return false;
 }
 
+/// True if the address names a figure or an incident, and that is under way.
+bool App::begin_view_of_address() {
+  if (activities_.scenario() || begin_activity(options_.view)) return true;
+  if (numbers_of_view(kFigureView, options_.view) && !figure_of(run_.scenario()))
+    embed_trouble_ = tr("This scenario has no figure. Choose Make a figure in Netsplit's menu");
+  if (numbers_of_view(kIncidentView, options_.view)) embed_trouble_ = tr("This scenario has no incident");
+  return false;
+}
+
 void App::open_lesson(std::string_view name, std::optional<int> step) {
-  if (!open_named(name) || step == 0) return;
+  if (!open_named(name) || step == 0 || begin_view_of_address()) return;
   if (step)
     tutor_.begin_at(*step - 1);
   else if (!options_.embed && options_.view.empty() && tutor_.lesson().is_offered())
-    tutor_.resume();
+    begin_lesson_or_game();
 }
 
 void App::open_address(std::string_view name) {
-  if (open_named(name)) tutor_.come_back();
+  if (!open_named(name) || begin_view_of_address()) return;
+  tutor_.come_back();
+  if (!options_.embed && options_.view.empty() && tutor_.lesson().progress().step < 0) begin_activity(kIncidentView);
 }
 
 bool App::open_text(std::string_view text, std::string_view name) {
@@ -235,10 +247,12 @@ bool App::open_text(std::string_view text, std::string_view name) {
   // On a phone it shares its place with the views, and comes first unless the address names one.
   if (workbench_.phone() && tutor_.lesson().lesson() && !options_.embed && options_.view.empty())
     workbench_.open_view(kLessonView);
+  if (options_.embed) begin_view_of_address();
   return true;
 }
 
 bool App::open_anything(std::string_view bytes, std::string_view name) {
+  if (!options_.embed) end_activity(false);  // A file may be added to the open scenario.
   const auto open_traces = [&](std::string_view traces_text) {
     const auto read = scenario_of_traces(traces_text, name);
     if (const auto* error = std::get_if<InputError>(&read)) {
@@ -429,6 +443,7 @@ bool App::open_link(std::string_view link) {
         std::holds_alternative<Scenario>(corrected))
       opened.scenario = std::get<Scenario>(std::move(corrected));
   start(std::move(opened.scenario), {opened.link.seed, opened.link.mutation});
+  if (begin_activity(opened.link.view) || (options_.embed && begin_view_of_address())) return true;
   if (const auto step = Sharer::step_of(opened.link); step && tutor_.lesson().lesson()) {
     notifier_.dismiss();
     run_.begin_warm();

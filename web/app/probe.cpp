@@ -38,8 +38,9 @@ std::string App::host_state() const {
       R"({{"scenario":{},"title":{},"time_ms":{},"end_ms":{},"playing":{},"seeking":{},"finished":{},"commands":{},)"
       R"("verdict":{{"tone":"{}","badge":{},"text":{}}},"height":{},"answers":{},"changes":{},"notice":{}}})",
       quoted_json(run_.scenario().name), quoted_json(run_.scenario().title), milliseconds(t.world().now()),
-      milliseconds(t.furthest()), run_.playback().playing(), run_.seeking(), t.finished() && t.at_live_edge(),
-      t.commands().size(), kTones[static_cast<std::size_t>(run_.verdict().tone)], quoted_json(run_.verdict().badge),
+      milliseconds(t.furthest()), activities_.figure() ? activities_.figure()->playing() : run_.playback().playing(),
+      run_.seeking(), t.finished() && t.at_live_edge(), t.commands().size(),
+      kTones[static_cast<std::size_t>(run_.verdict().tone)], quoted_json(run_.verdict().badge),
       quoted_json(run_.verdict().sentence), workbench_.liked_height(), answers_of(tutor_.lesson()), run_.changes(),
       quoted_json(notice ? notice->path + ": " + notice->text.substr(0, notice->text.find('\n')) : ""));
 }

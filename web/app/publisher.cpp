@@ -5,17 +5,16 @@
 #include <utility>
 
 #include "web/base/words.h"
-#include "web/model/lesson/lesson_words.h"
 
 namespace netsplit {
 
-void Publisher::publish(double now, const OpenRun& run, const LessonGuide& lesson, const ActionContext& here) {
+void Publisher::publish(double now, const OpenRun& run, std::string elements, const ActionContext& here) {
   if (!(run.selection() == selected_)) {
     selected_ = run.selection();
     if (const std::string line = selection_line(run.timeline(), selected_); !line.empty()) notifier_.say(line);
   }
-  if (std::string words = lesson_json(lesson); words != lesson_) {
-    lesson_ = std::move(words);
+  if (elements != lesson_) {
+    lesson_ = std::move(elements);
     platform_.set_lesson(lesson_);
   }
   if (run.busy() && told_at_ >= 0 && now - told_at_ < kEvery) return;

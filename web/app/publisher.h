@@ -14,7 +14,7 @@ class Publisher {
   Publisher(Platform& platform, Notifier& notifier) : platform_(platform), notifier_(notifier) {}
 
   /// Call after every frame. While time runs, the scene is updated less often, because nobody could follow it.
-  void publish(double now, const OpenRun& run, const LessonGuide& lesson, const ActionContext& here);
+  void publish(double now, const OpenRun& run, std::string elements, const ActionContext& here);
   /// Called when another run opens, so that the next frame is published.
   void begin_run() { told_at_ = kNever; }
 

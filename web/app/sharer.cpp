@@ -1,11 +1,13 @@
 // Builds the link to the open run and the share sheet's description of it.
 #include "web/app/sharer.h"
 
+#include <utility>
 #include "core/base/leading_number.h"
 #include "core/text/json_text.h"
 #include "web/base/built_in.h"
 #include "web/base/words.h"
 #include "web/model/aws/own_ids.h"
+#include "web/model/figure/numbered_view.h"
 #include "web/model/run/story.h"
 #include "web/views/aws/aws_view.h"
 
@@ -20,16 +22,46 @@ std::optional<int> Sharer::step_of(const Link& link) {
   return leading_number(link.view.substr(kStepView.size(), 4));
 }
 
-/// It has nothing of what the reader did, which might give the answer away.
-Link Sharer::link_to_step() const {
-  Link link{.seed = run_.how().seed, .mutation = run_.how().mutation};
+Link Sharer::link_to(const std::string& text, std::string view) const {
+  Link link{.seed = run_.how().seed, .mutation = run_.how().mutation, .view = std::move(view)};
   const EmbeddedScenario* built_in = find_embedded(run_.scenario().name);
-  if (built_in && built_in->text == tutor_.own_text())
+  if (built_in && built_in->text == text)
     link.scenario_name = built_in->name;
   else
-    link.scenario_text = tutor_.own_text();
-  if (tutor_.lesson().active()) link.view = std::string(kStepView) + std::to_string(tutor_.lesson().progress().step);
+    link.scenario_text = text;
   return link;
+}
+
+/// It has nothing of what the reader did, which might give the answer away.
+Link Sharer::link_to_step() const {
+  const LessonGuide& lesson = tutor_.lesson();
+  return link_to(tutor_.own_text(),
+                 lesson.active() ? std::string(kStepView) + std::to_string(lesson.progress().step) : "");
+}
+
+/// To the one under way, or else to the scenario's figure.
+Link Sharer::link_to_activity() const {
+  if (const IncidentGame* game = activities_.incident()) return link_to(game->scenario().text, game->view());
+  if (const FigurePlayer* figure = activities_.figure()) return link_to(figure->scenario().text, figure->view());
+  return link_to(
+      find_embedded(run_.scenario().name) || tutor_.lesson().active() ? tutor_.own_text() : run_.scenario().text,
+      std::string(kFigureView));
+}
+
+void Sharer::follow_activity() {
+  if (activities_.incident() || (activities_.figure() && workbench_.choice().embed && !tutor_.lesson().active()))
+    platform_.set_address_hash(plain_fragment());
+}
+
+/// A built-in figure is named in the query, where the page finds its still picture before the program has loaded.
+void Sharer::word_activity() {
+  const Link link = link_to_activity();
+  const bool by_name = !activities_.incident() && !link.scenario_name.empty() && !link.seed && !link.mutation;
+  const std::string base = platform_.base_address();
+  const std::string rest = by_name ? "&scenario=" + link.scenario_name : encode_link(link, run_.scenario());
+  shared_.copied.clear();
+  shared_.link = rest.empty() ? "" : base + (by_name ? "?view=" + link.view : "") + rest;
+  shared_.embed = embed_code(base + "?embed=1&view=" + link.view + rest, {}, run_.scenario().title);
 }
 
 void Sharer::follow_step() {
@@ -44,6 +76,7 @@ Link Sharer::link_with_view() {
 }
 
 std::string Sharer::fragment() {
+  if (activities_.scenario()) return plain_fragment();
   const std::string fragment = encode_link(link_with_view(), run_.scenario());
   return fragment.empty() ? fragment : fragment.substr(1);
 }
@@ -51,7 +84,7 @@ std::string Sharer::fragment() {
 std::string Sharer::plain_fragment() const {
   Link link = run_.plain_link();
   link.view = workbench_.words(run_.playback());
-  const std::string fragment = encode_link(link, run_.scenario());
+  const std::string fragment = encode_link(activities_.scenario() ? link_to_activity() : link, run_.scenario());
   return fragment.empty() ? fragment : fragment.substr(1);
 }
 
@@ -61,11 +94,16 @@ void Sharer::share() {
   ShareChoice choice = shared_.choice;
   choice.view = tutor_.lesson().active() ? kLessonView : workbench_.shown_view();
   if (tutor_.lesson().active()) choice.size = kEmbedSizes.size() - 1;
+  const bool has_figure = figure_of(run_.scenario()).has_value();
+  if (choice.scope == ShareScope::figure) choice.scope = ShareScope::view;
+  if (activities_.figure() || (has_figure && tutor_.lesson().active() && !workbench_.choice().embed))
+    choice.scope = ShareScope::figure;
   shared_ = {.choice = choice,
              .records_hash = link.records_hash,
              .at = link.at,
              .reached = link.reached,
-             .commands = link.commands.size()};
+             .commands = link.commands.size(),
+             .has_figure = has_figure};
   link_ = link;
   std::string carried = run_.scenario().text;
   for (const PlacedCommand& placed : link.commands)
@@ -92,6 +130,7 @@ std::string Sharer::address() {
 
 /// Writes the link and the embed code for the chosen options.
 void Sharer::word() {
+  if (activities_.incident() || shared_.choice.scope == ShareScope::figure) return word_activity();
   Link link = link_;
   const ShareScope scope = shared_.choice.scope;
   if (scope == ShareScope::run) link.at = Time{};

@@ -3,6 +3,7 @@
 #include <vector>
 
 #include "core/link/link.h"
+#include "web/app/activities.h"
 #include "web/app/tutor.h"
 #include "web/app/workbench.h"
 #include "web/base/platform.h"
@@ -14,8 +15,14 @@ namespace netsplit {
 /// Makes links to the open run, and the share sheet's information about them.
 class Sharer {
  public:
-  Sharer(Platform& platform, Notifier& notifier, OpenRun& run, const Workbench& workbench, const Tutor& tutor)
-      : platform_(platform), notifier_(notifier), run_(run), workbench_(workbench), tutor_(tutor) {}
+  Sharer(Platform& platform, Notifier& notifier, OpenRun& run, const Workbench& workbench, const Tutor& tutor,
+         const Activities& activities)
+      : platform_(platform),
+        notifier_(notifier),
+        run_(run),
+        workbench_(workbench),
+        tutor_(tutor),
+        activities_(activities) {}
 
   /// What the sheet offers, made by the last share().
   const SharedRun& shared() const { return shared_; }
@@ -36,6 +43,8 @@ class Sharer {
   /// Such a link in the address follows the reader through the lesson, so that a reload keeps the step.
   void note_step_in_address(bool is_there = true) { step_in_address_ = is_there; }
   void follow_step();
+  /// The address follows a game, and an embedded figure, so that a reload loses nothing.
+  void follow_activity();
 
   void copy(const request::Copy& asked);
   /// The platform's report on whether the text reached the clipboard.
@@ -43,7 +52,10 @@ class Sharer {
 
  private:
   Link link_with_view();
+  Link link_to(const std::string& text, std::string view) const;
   Link link_to_step() const;
+  Link link_to_activity() const;
+  void word_activity();
   void word();
 
   Platform& platform_;
@@ -51,6 +63,7 @@ class Sharer {
   OpenRun& run_;
   const Workbench& workbench_;
   const Tutor& tutor_;
+  const Activities& activities_;
   bool step_in_address_ = false;
   SharedRun shared_;
   Link link_;  ///< what `shared_` was made of

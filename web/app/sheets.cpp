@@ -10,8 +10,8 @@
 namespace netsplit {
 
 Sheet Sheets::called(std::string_view name) {
-  constexpr std::string_view kNames[] = {"gallery", "share", "source",   "about",   "export",
-                                         "palette", "new",   "sessions", "homework"};
+  constexpr std::string_view kNames[] = {"gallery", "share", "source",   "about",    "export",
+                                         "palette", "new",   "sessions", "homework", "figure"};
   const auto* found = std::find(std::begin(kNames), std::end(kNames), name);
   return found == std::end(kNames) ? Sheet::none : static_cast<Sheet>(found - std::begin(kNames) + 1);
 }
@@ -25,7 +25,8 @@ const char* Sheets::words_for(Sheet sheet) {
                                     later("The palette"),
                                     later("The dialog for new systems"),
                                     later("The dialog for SQL sessions"),
-                                    later("The Homework dialog")};
+                                    later("The Homework dialog"),
+                                    later("The dialog for figures")};
   return sheet == Sheet::none ? "" : tr(kWords[static_cast<std::size_t>(sheet) - 1]);
 }
 
@@ -39,6 +40,7 @@ void Sheets::show(Sheet sheet) {
     gallery_.refresh();
     palette_.begin();
   }
+  if (sheet == Sheet::figure) figure_.open(run_.scenario(), run_.world());
   if (sheet == Sheet::share) sharer_.share();
   if (sheet != Sheet::homework) return;
   open_gallery();  // Homework is picked from its lessons.
@@ -69,6 +71,7 @@ void Sheets::draw(const PanelContext& context, const ActionContext& here) {
     case Sheet::about: draw_about(context, open); break;
     case Sheet::fresh: draw_new(context, open); break;
     case Sheet::sessions: sessions_.draw(context, open); break;
+    case Sheet::figure: figure_.draw(context, open); break;
     case Sheet::palette: palette_.draw(context, all_actions(here), here.scenarios, open); break;
   }
   if (!open) close();

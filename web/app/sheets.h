@@ -6,6 +6,7 @@
 #include "web/app/exporter.h"
 #include "web/app/sharer.h"
 #include "web/model/actions/actions.h"
+#include "web/views/figure/figure_sheet.h"
 #include "web/views/gallery/gallery.h"
 #include "web/views/sheets/palette.h"
 #include "web/views/sheets/sessions_sheet.h"
@@ -24,7 +25,7 @@ class Sheets {
         sharer_(sharer),
         exporter_(exporter) {}
 
-  /// The sheet of this name: gallery, share, source, about, export, palette, new, sessions or homework. Sheet::none for any other name.
+  /// The sheet of this name: gallery, share, source, about, export, palette, new, sessions, homework or figure. Sheet::none for any other name.
   static Sheet called(std::string_view name);
   /// The sheet's name at the beginning of a sentence.
   static const char* words_for(Sheet sheet);
@@ -59,9 +60,10 @@ class Sheets {
   Sharer& sharer_;
   const Exporter& exporter_;
   Sheet shown_ = Sheet::none;
-  Gallery gallery_;
+  Gallery gallery_{platform_};
   PalettePanel palette_;
   SessionsSheet sessions_;
+  FigureSheet figure_;
 };
 
 }  // namespace netsplit

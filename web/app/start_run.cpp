@@ -19,6 +19,8 @@ void App::run_again(std::optional<std::uint64_t> seed) {
 
 void App::start(Scenario scenario, const LoadOptions& options) {
   if (!run_.is_open() || scenario.name != run_.scenario().name) imported_files_.clear();
+  activities_.end();
+  was_at_verdict_ = false;
   // What was said, or waits to be said, is about another run.
   notifier_.tell_step({});
   platform_.set_status({});
@@ -49,7 +51,7 @@ void App::begin_run(Scenario scenario, const LoadOptions& options) {
   if (!drawing_.on()) platform_.text_runs(opened.text);
   if (!opened.program) return;
   tutor_.end_first_steps();
-  if (!opened.is_recording() && !options_.embed) platform_.edit_code(false);
+  if (!opened.is_recording() && !activities_.scenario() && !options_.embed) platform_.edit_code(false);
 }
 
 void App::provoke(const std::string& part, const std::string& how) {

@@ -90,8 +90,8 @@ void Tutor::keep() {
 
 std::optional<Request> Tutor::request_for(std::string_view action, std::string_view text) const {
   using What = request::Learn::What;
-  constexpr std::string_view kActions[] = {"go",    "choose", "type", "hint",  "watch", "leave",
-                                           "again", "slide",  "act",  "retry", "next",  "back"};
+  constexpr std::string_view kActions[] = {"go",    "choose", "type",  "hint", "watch", "leave", "again",
+                                           "slide", "act",    "retry", "next", "back",  "resume"};
   const std::string_view verb = action.substr(0, action.find('.'));
   const std::string_view digits = action.substr(std::min(action.size(), verb.size() + 1));
   int number = 0;
@@ -157,6 +157,7 @@ void Tutor::handle(const request::Learn& asked) {
       if (!lesson_.active() || lesson_.at_verdict()) break;
       try_again();
       break;
+    case What::resume: return resume();
     case What::follow_on:
     case What::go_back: break;  // See destination_of().
     case What::leave:

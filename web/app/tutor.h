@@ -42,7 +42,10 @@ class Tutor {
   /// restores it. Nothing when the open run will do.
   std::optional<Expected<Scenario>> run_for(const request::Learn& asked) const;
   /// Called once that scenario is open.
-  void take_up() { lesson_.take_up(run_.scenario()); }
+  void take_up() {
+    replay_.cancel();
+    lesson_.take_up(run_.scenario());
+  }
   /// The request for an action's id: "go.2", "choose.0", or "type" with a text. See lesson_words.h.
   std::optional<Request> request_for(std::string_view action, std::string_view text) const;
   void handle(const request::Learn& asked);

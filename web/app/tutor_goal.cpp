@@ -20,6 +20,7 @@ constexpr double kSecondsAfterInstantGoal = 2;  ///< Real seconds.
 void Tutor::try_again() {
   pending_.reset();
   lesson_.forget_actions();
+  lesson_.reopen_goal();
   notifier_.dismiss();
   if (has_action_settings_) use_settings(nullptr);
   run_.rewind(commands_before_, goal_begins_);
@@ -35,8 +36,9 @@ void Tutor::start_clock() {
 
 /// An action without a moment of its own is not taken before the step has played to its end.
 void Tutor::begin_action(int number) {
+  if (!lesson_.action(number) || lesson_.is_taken(number) || pending_ || replay_.active()) return;
+  if (lesson_.just_reached()) try_again();
   const GoalAction* action = lesson_.action(number);
-  if (!action || lesson_.is_taken(number) || pending_ || replay_.active()) return;
   const bool restarts = !action->settings.empty();
   const std::optional<Time> own_moment = action->at;  // Another run has another copy of the action.
   if (restarts && !use_settings(action)) return;

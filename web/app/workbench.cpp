@@ -11,12 +11,14 @@
 #include "icons.h"
 #include "web/base/words.h"
 #include "web/model/draw/design_words.h"
+#include "web/model/figure/numbered_view.h"
 #include "web/model/run/chain_mark.h"
 #include "web/views/aws/aws_view.h"
 #include "web/views/common/fault_boundary.h"
 #include "web/views/common/withheld_verdict.h"
 #include "web/views/dashboard/dashboard_view.h"
 #include "web/views/draw/design_strip.h"
+#include "web/views/figure/figure_view.h"
 #include "web/views/mesh/mesh_view.h"
 #include "web/views/panels/console.h"
 #include "web/views/panels/notice.h"
@@ -59,7 +61,8 @@ Workbench::Workbench(const AppOptions& options, Drawing& drawing)
 
 std::string Workbench::complaint() const {
   if (!options_.embed) return {};
-  if (!options_.view.empty() && !is_view(options_.view))
+  if (!options_.view.empty() && !is_view(options_.view) && !numbers_of_view(kFigureView, options_.view) &&
+      !numbers_of_view(kIncidentView, options_.view))
     return trf("There is no view \"{}\", so this is the stage", one_line(options_.view, 30));
   if (!options_.controls.empty() && !controls_called(options_.controls))
     return trf("Controls can be none, min or full, not \"{}\"", one_line(options_.controls, 30));
@@ -76,8 +79,6 @@ Panes Workbench::panes() const {
   }
   if (choice.presenting && !choice.reading) choice.lesson = choice.inspector = choice.lower = false;
   choice.tall_view = shows_map();
-  choice.lesson_needs = choice.reading ? lesson_.least_height() : 0;
-  choice.lesson_wants = choice.reading ? lesson_.wanted_height() : 0;
   choice.lesson_height_with_logs = shows_logs_ || shows_cards_ ? lesson_.height_before_answer() : 0;
   return arrange_panes(size, choice);
 }
@@ -104,6 +105,8 @@ float Workbench::liked_height() const {
   constexpr float kMost = 4000;
   constexpr float kLeastLessonPicture = 400;
   const float width = ImGui::GetIO().DisplaySize.x;
+  if (choice_.incident) return 720;
+  if (choice_.figure) return width < kWideFigure || choice_.reading ? 560 : 420;
   PaneChoice picture_alone = choice_;
   picture_alone.embedded_lesson = false;
   const float around = 600 - arrange_panes({width, 600}, picture_alone).stage.height();
@@ -256,7 +259,11 @@ Rect Workbench::make_room_for_notice(const PanelContext& context, const Notice& 
 }
 
 void Workbench::draw(const PanelContext& context, Panes panes, const Frame& frame, std::vector<Command>& commands) {
-  const Notice* notice = frame.notice;
+  const bool in_activity = context.figure || context.incident;
+  const Notice* notice =
+      in_activity && frame.notice && frame.notice->tone != Tone::bad && !context.timeline.stopped_because()
+          ? nullptr
+          : frame.notice;
   chain_words_.clear();
   design_words_.clear();
   // The hint has its own strip, so that it never covers a node.
@@ -273,7 +280,9 @@ void Workbench::draw(const PanelContext& context, Panes panes, const Frame& fram
     if (!rect.empty()) draw_guarded(context, name, rect, draw_it);
   };
   part(tr("The load"), strip, [&] { draw_design(context, strip); });
-  if (large)
+  if (in_activity)
+    part(tr("The stage"), panes.stage, [&] { draw_activity(context, panes.stage, frame); });
+  else if (large)
     draw_large(context, panes.stage, *large);
   else
     part(tr("The stage"), panes.stage, [&] { draw_stage(context, panes.stage, frame, commands); });
@@ -286,7 +295,7 @@ void Workbench::draw(const PanelContext& context, Panes panes, const Frame& fram
   part(tr("The inspector"), panes.inspector, [&] { draw_side(context, "inspector", panes.inspector); });
   part(tr("The timeline"), panes.transport, [&] { draw_transport(context, panes.transport); });
   part(tr("The lower panel"), panes.lower, [&] { draw_lower(context, panes.lower); });
-  if (options_.embed && panes.transport.empty()) draw_open_mark(context, panes.stage);
+  if (options_.embed && panes.transport.empty() && !in_activity) draw_open_mark(context, panes.stage);
   follow_selection(context);
 }
 
@@ -342,7 +351,7 @@ void Workbench::draw_stage(const PanelContext& context, Rect rect, const Frame& 
                              .shows_logs = shows_logs_,
                              .paused = !context.playback.playing(),
                              .in_lesson = context.lesson.active(),
-                             .picture = context.lesson.picture(),
+                             .picture = stage_picture(context),
                              .pointed = context.pointed ? context.pointed->shown : kNobody,
                              .chain = chain_mark(context)};
     if (stage.chain) chain_words_ = stage.chain->in_words(context.world());
@@ -350,6 +359,7 @@ void Workbench::draw_stage(const PanelContext& context, Rect rect, const Frame& 
     // Two futures, logs and a followed message need the single nodes.
     shows_parts_ = choice_.parts && !stage.picture && !both && !shows_logs_ && stage_.followed() == kNoRecord &&
                    parts_.follow(context);
+    if (!stage.bare) rect.min.y = draw_picture_switch(context, rect);
     // A phone has no room for this row, and uses the menu.
     if (offers_parts_ && !choice_.parts && !stage.picture && !stage.bare && (!context.phone || options_.embed))
       rect.min.y = draw_way_to_parts(context, rect);

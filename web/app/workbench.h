@@ -44,6 +44,10 @@ class Workbench {
   void resize_lower(float height) { choice_.lower_height = height; }
   /// Once a frame: whether the scenario has a lesson, and whether that is under way.
   void make_room_to_read(bool has_lesson, bool reading);
+  void make_room_for_activity(bool figure, bool incident) {
+    choice_.figure = figure;
+    choice_.incident = incident;
+  }
   void make_room_for_futures(std::size_t lanes) { choice_.futures = lanes; }
   /// Unless the reader has chosen, the lesson is shown where it leaves the stage enough room.
   void fit(float width) {
@@ -137,6 +141,10 @@ class Workbench {
   void draw_embed_tabs(const PanelContext& context, Rect rect) const;
   void draw_tab_tools(const PanelContext& context, float right, float y) const;
   void draw_tab(const PanelContext& context, Rect rect, int number);
+  // workbench_pictures.cpp
+  void draw_activity(const PanelContext& context, Rect rect, const Frame& frame);
+  std::shared_ptr<const LessonPicture> stage_picture(const PanelContext& context);
+  float draw_picture_switch(const PanelContext& context, Rect rect);
   // workbench_lesson.cpp
   void restore_panes();
   void show_step_view(std::string_view id);
@@ -169,8 +177,14 @@ class Workbench {
   bool step_chose_tab_ = false;
   bool shows_cards_ = false;
   bool shows_logs_ = false;
+  /// The picture of the lesson, figure or incident from which the reader came.
+  struct {
+    std::shared_ptr<const LessonPicture> picture;
+    std::string scenario;
+    bool shown = false;
+  } kept_;
   Selection selection_seen_;
-  std::string design_words_;  ///< the strip above a drawing in this frame; empty without one
+  std::string design_words_;  ///< the strip above a drawing, or the numbers of a figure, in this frame
   std::string chain_words_;   ///< what the picture marks in this frame; empty for nothing
   float docked_notice_ = 0;   ///< height of the notice that has taken the bottom of the stage; 0 if none has
   float lesson_height_ = 0;   ///< of the whole lesson, when it was last drawn

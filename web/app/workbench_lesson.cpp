@@ -8,6 +8,7 @@
 #include "web/model/lesson/lesson_words.h"
 #include "web/views/aws/aws_view.h"
 #include "web/views/dashboard/dashboard_view.h"
+#include "web/views/incident/incident_panel.h"
 #include "web/views/panels/console.h"
 #include "web/views/trace_search/trace_search_view.h"
 
@@ -131,7 +132,7 @@ std::optional<int> Workbench::tab_in_place_of_stage(const Panes& panes) const {
 
 /// What the lesson offers in place of the picture that is shown; without an id if there is nothing to offer.
 ViewName Workbench::other_picture(const Selection& selection) const {
-  if (!choice_.reading || !has_one_picture(panes())) return {};
+  if (!choice_.reading || choice_.figure || !has_one_picture(panes())) return {};
   if (step_view_in_front_ && !step_view_.empty()) return {kStageView, tr("Stage")};
   for (const NamedView& named : views_)
     if (named.id == step_view_) return {named.id, named.name};
@@ -140,6 +141,7 @@ ViewName Workbench::other_picture(const Selection& selection) const {
 }
 
 void Workbench::draw_lesson(const PanelContext& context) {
+  if (context.incident) return draw_incident_panel(context);
   if (drawing_.on()) return draw_panel_.draw(context);
   const ViewName other = other_picture(context.selection);
   lesson_.draw(context, {other.id, other.name});

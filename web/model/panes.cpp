@@ -20,7 +20,6 @@ constexpr float kInspector = 304;
 constexpr float kLeastStage = 160;
 constexpr float kLeastLower = 96;
 constexpr float kTransportReading = 52;
-constexpr float kLeastStageAboveLesson = 120;
 
 /// Puts the text on the left of the picture, and the step's view below the picture if both stay readable.
 void add_lesson_beside(Panes& panes, bool step_view) {
@@ -35,18 +34,11 @@ void add_lesson_beside(Panes& panes, bool step_view) {
   panes.step_view = {{panes.stage.min.x, panes.stage.max.y}, all.max};
 }
 
-/// The picture gives way to the step's question or goal, and a little less far to its premise.
-float picture_above_lesson(float liked, float room, const PaneChoice& choice) {
-  const float above_premise = std::max(150.0f, 0.69f * liked);
-  return std::round(std::min({liked, std::max(kLeastStageAboveLesson, room - choice.lesson_needs),
-                              std::max(above_premise, room - choice.lesson_wants)}));
-}
-
 /// One column, as on a phone: picture, transport, text.
-void add_lesson_below(Panes& panes, const PaneChoice& choice) {
+void add_lesson_below(Panes& panes) {
   const Rect all = panes.stage;
   const float liked = std::min(all.height() * 0.42f, all.width() * kLessonPictureShape);
-  const float picture = picture_above_lesson(liked, all.height(), choice);
+  const float picture = std::round(liked);
   const float end = panes.transport.max.y;
   const float text = picture + panes.transport.height();
   panes.stage.max.y = picture;
@@ -74,7 +66,7 @@ Panes embedded(ImVec2 size, const PaneChoice& choice) {
   if (size.x >= kWideEmbed || size.x > 1.3f * y)
     add_lesson_beside(out, choice.step_view);
   else
-    add_lesson_below(out, choice);
+    add_lesson_below(out);
   return out;
 }
 
@@ -89,7 +81,7 @@ Panes stacked_lesson(ImVec2 size, const PaneChoice& choice) {
   const float usual = room * 0.39f;
   const float free = choice.lesson_height_with_logs > 0 ? room - usual - choice.lesson_height_with_logs - kStep / 2 : 0;
   const float liked = usual + std::clamp(std::floor(free / kStep) * kStep, 0.0f, kMostForLogs);
-  const float stage_end = top + (choice.reading ? picture_above_lesson(liked, room, choice) : room);
+  const float stage_end = top + (choice.reading ? std::round(liked) : room);
   out.top = {{0, 0}, {size.x, top}};
   out.stage = {{0, top}, {size.x, stage_end}};
   out.transport = {{0, stage_end}, {size.x, stage_end + kTransportReading}};
@@ -133,9 +125,29 @@ Panes stacked(ImVec2 size, const PaneChoice& choice) {
   return out;
 }
 
+Panes figure_or_incident(ImVec2 size, const PaneChoice& choice) {
+  Panes out;
+  out.phone = size.x < (choice.embed ? kNarrowEmbed : kPhoneWidth);
+  const float top = choice.embed || choice.presenting ? 0 : kTop;
+  out.top = {{0, 0}, {size.x, top}};
+  out.stage = {{0, top}, size};
+  if (choice.figure && !(choice.reading && has_room_for_figure(size))) return out;
+  if (size.x < kPhoneWidth && size.x < size.y) {
+    out.stage.max.y = std::round(top + (size.y - top) * 0.42f);
+    out.lesson = {{0, out.stage.max.y}, size};
+  } else {
+    out.stage.min.x = std::min(std::round(size.x / 2), lesson_width(size, {.inspector = false, .reading = true}));
+    out.lesson = {{0, top}, {out.stage.min.x, size.y}};
+  }
+  return out;
+}
+
 }  // namespace
 
+bool has_room_for_figure(ImVec2 size) { return size.x >= 900 && size.y >= 460; }
+
 Panes arrange_panes(ImVec2 size, const PaneChoice& choice) {
+  if (choice.figure || choice.incident) return figure_or_incident(size, choice);
   if (choice.embed) return embedded(size, choice);
   if (size.x < kPhoneWidth && size.x > 1.3f * size.y && (choice.reading || !choice.presenting))
     return side_by_side_panes(size, choice);

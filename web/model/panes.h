@@ -32,8 +32,8 @@ struct PaneChoice {
   bool embedded_lesson = false;                 ///< an embed shows a lesson's text together with the picture
   bool step_view = false;                       ///< and the view that the lesson's step refers to, where there is room
   bool presenting = false;                      ///< only the stage, the transport and the lesson are shown
-  float lesson_needs = 0;                       ///< the least height that shows the step's question or goal
-  float lesson_wants = 0;                       ///< the height that also shows all of its premise, or its sliders
+  bool figure = false;                          ///< the stage is a figure, with no transport and no views
+  bool incident = false;                        ///< an incident's panel stands in place of the lesson's, likewise
   float lesson_height_with_logs = 0;  ///< the height of the whole lesson while the stage also shows logs; else 0
 };
 
@@ -61,6 +61,8 @@ inline constexpr float kWideEmbed = 600;
 /// The greatest height of the picture above an embedded lesson's text, as a share of its width.
 inline constexpr float kLessonPictureShape = 0.7f;
 
+/// Whether a figure fits beside the end of its lesson.
+bool has_room_for_figure(ImVec2 size);
 Panes arrange_panes(ImVec2 size, const PaneChoice& choice);
 
 }  // namespace netsplit

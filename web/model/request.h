@@ -78,7 +78,19 @@ struct Copy {
 struct Browse {
   std::string address;
 };
-enum class Sheet : std::uint8_t { none, gallery, share, source, about, exporting, palette, fresh, sessions, homework };
+enum class Sheet : std::uint8_t {
+  none,
+  gallery,
+  share,
+  source,
+  about,
+  exporting,
+  palette,
+  fresh,
+  sessions,
+  homework,
+  figure
+};
 struct Show {
   Sheet sheet = Sheet::none;
 };
@@ -115,7 +127,21 @@ struct ResizeLower {
 };
 /// Something done in a lesson.
 struct Learn {
-  enum class What : std::uint8_t { go, choose, type, hint, watch, leave, again, slide, act, retry, follow_on, go_back };
+  enum class What : std::uint8_t {
+    go,
+    choose,
+    type,
+    hint,
+    watch,
+    leave,
+    again,
+    slide,
+    act,
+    retry,
+    follow_on,
+    go_back,
+    resume
+  };
   What what{};
   int number = 0;    ///< of the step, the choice, the slider or the goal's action
   std::string text;  ///< what was typed
@@ -174,6 +200,20 @@ struct OpenManual {
 struct OpenTextView {};
 struct WriteLesson {};
 struct WriteCode {};
+/// Something done with the scenario's figure.
+struct UseFigure {
+  enum class What : std::uint8_t { open, close, set, play, make };
+  What what{};
+  std::size_t control = 0;
+  std::size_t position = 0;
+  std::string json = {};  ///< The figure to make.
+};
+/// Something done in the game of the scenario's incident.
+struct OnCall {
+  enum class What : std::uint8_t { begin, move, give_up };
+  What what{};
+  std::uint8_t move = 0;  ///< A lesson::IncidentMove.
+};
 }  // namespace request
 
 using Sheet = request::Sheet;
@@ -187,7 +227,7 @@ using AnyRequest = std::variant<
     request::OpenTrial, request::NewSystem, request::Draw, request::ToFirstFault, request::AddMonitoring, request::Undo,
     request::Redo, request::ToggleTheme, request::TextSize, request::DismissNotice, request::DismissFirstSteps,
     request::TogglePresenting, request::OpenSample, request::Homework, request::OpenManual, request::WriteLesson,
-    request::WriteCode, request::OpenTextView, request::ChangeSetting>;
+    request::WriteCode, request::OpenTextView, request::ChangeSetting, request::UseFigure, request::OnCall>;
 
 class Request : public AnyRequest {
  public:

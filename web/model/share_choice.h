@@ -14,8 +14,9 @@ enum class EmbedControls : std::uint8_t { none, min, full };
 inline constexpr std::array<std::string_view, 3> kControlsNames{"none", "min", "full"};
 std::optional<EmbedControls> controls_called(std::string_view name);
 
-/// Where somebody who opens a link begins: at the start, at this moment, or at this moment and looking at the same.
-enum class ShareScope : std::uint8_t { run, moment, view };
+/// Where somebody who opens a link begins: at the start, at this moment, or at this moment and looking at the same; or at the
+/// scenario's figure.
+enum class ShareScope : std::uint8_t { run, moment, view, figure };
 
 struct EmbedSize {
   int width = 0;
@@ -42,6 +43,7 @@ struct SharedRun {
   Time at{};
   Time reached{};
   std::size_t commands = 0;
+  bool has_figure = false;
   std::string copied;  ///< the widget whose text was copied last
 };
 

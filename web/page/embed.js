@@ -124,9 +124,23 @@
   function receive(/** @type {MessageEvent} */ event) {
     const message = event.data;
     if (event.source !== host || typeof message !== "object" || message === null || message.netsplit !== version) return;
+    window.netsplitUnload = undefined; // The page around relies on this run.
     if ("do" in message) obey(message, event.origin);
   }
   addEventListener("message", receive);
+
+  // A figure's address holds its controls, so it can begin again when the reader comes back.
+  if (new URLSearchParams(location.search).get("view")?.startsWith("figure")) {
+    let inSight = true;
+    new IntersectionObserver((changes) => { inSight = changes[changes.length - 1].isIntersecting; }, { rootMargin: "400px" })
+      .observe(document.documentElement);
+    window.netsplitUnload = () => {
+      if (inSight) return;
+      window.netsplitModule = undefined;
+      document.getElementById("canvas").getContext("webgl2")?.getExtension("WEBGL_lose_context")?.loseContext();
+      location.reload();
+    };
+  }
 
   netsplitPage.drawn = look;
   tell("ready", { version, state: publicState(read()) });

@@ -76,7 +76,7 @@
     /** @type {(title: string, items: HTMLElement[]) => HTMLElement[]} */
     const under = (title, items) => [make("h2", { textContent: title }), make("ul", {}, ...items)];
     list.replaceChildren(
-      ...(query ? [] : [...under(tr("Draw a system, or bring your own files"), buttons.filter(({ chosen }) => chosen === null).map(buttonFor)),
+      ...(query ? [] : [...under(tr("Design, be on call, write code, or check your files"), buttons.filter(({ chosen }) => chosen === null).map(buttonFor)),
         ...under(tr("Paths"), buttons.filter(({ chosen }) => chosen !== null).map(buttonFor))]),
       ...sections.flatMap(({ title, words, links }) => under(words ? `${title}: ${words}` : title, links.map(linkTo))));
     const all = /** @type {NodeListOf<HTMLElement>} */ (section.querySelectorAll("a:not([hidden]), button"));
@@ -99,6 +99,7 @@
     if (!link || event.ctrlKey || event.metaKey || event.shiftKey) return;
     event.preventDefault();
     open(placeOf(link));
+    if (placeOf(link).startsWith("on_call/")) call("netsplit_learn", "resume", "");
     document.getElementById("lesson").focus();
   });
 })();

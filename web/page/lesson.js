@@ -5,12 +5,13 @@
   const { call, tr } = netsplitPage;
 
   // {is: "slider"} has what an input needs besides.
-  function lessonSlider(/** @type {LessonElement} */ { text, id, at_least, at_most, value }) {
+  function lessonSlider(/** @type {LessonElement} */ { text, id, at_least, at_most, value, name: valueName }) {
     const name = document.createElement("label");
     const slider = document.createElement("input");
     name.textContent = text + " ";
     Object.assign(slider, { type: "range", min: at_least, max: at_most, value });
     slider.dataset.id = id;
+    if (valueName) slider.ariaValueText = valueName;
     slider.addEventListener("change", () => call("netsplit_learn", id, slider.value));
     name.append(slider);
     return name;
@@ -36,11 +37,12 @@
       });
       return form;
     }
-    const pressed = is === "button" || is === "choice";
+    const pressed = is === "button" || is === "choice" || is === "switch";
     const element = /** @type {HTMLButtonElement} */ (document.createElement(pressed ? "button" : is === "heading" ? "h2" : "p"));
     element.textContent = (is === "item" ? (on ? tr("Your choice: ") : "\u2022 ") : "") + text;
     if (!pressed) return element;
     element.type = "button";
+    if (is === "switch") Object.assign(element, { role: "switch", ariaChecked: String(on) });
     element.dataset.id = id;
     element.addEventListener("click", () => call("netsplit_learn", id, ""));
     return element;

@@ -40,6 +40,31 @@
     return WebAssembly.compile(Uint8Array.from(atob(window.netsplitWasm), (letter) => letter.charCodeAt(0)));
   }
 
+  // The other embeds of this site in the page around. Frames of other sites throw.
+  function siblings() {
+    return Array.from({ length: window.parent.length }, (_, i) => window.parent[i]).filter((frame) => {
+      try {
+        return frame !== window && frame.netsplitModule && frame.document.querySelector("script[data-version]").dataset.version === version;
+      } catch {
+        return false;
+      }
+    });
+  }
+
+  // However many embeds a page has, it downloads and compiles the program once, and runs only the figures near the reader.
+  async function takeOrCompile() {
+    const [first] = siblings();
+    if (!first) return location.protocol === "file:" ? compileFromScript() : compileFromServer();
+    const gone = new Promise((done) => first.addEventListener("pagehide", () => done(null)));
+    try {
+      // The copy shares the code, but does not keep the other frame in memory.
+      const module = structuredClone(await Promise.race([first.netsplitModule, gone]));
+      if (module) return module;
+    } catch { /* This frame tries for itself. */ }
+    return compileFromServer();
+  }
+  addEventListener("netsplit-ready", () => siblings().forEach((frame) => frame.netsplitUnload?.()));
+
   // An embed starts when it comes into view, or when the page around it asks for something. embed.js answers those requests.
   window.netsplitEarly = [];
   window.netsplitWanted = new Promise((start) => {
@@ -57,11 +82,11 @@
       if (!changes.some((change) => change.isIntersecting)) return window.parent.postMessage({ netsplit: 1, reply: null, ok: true }, "*");
       observer.disconnect();
       return start();
-    });
+    }, { rootMargin: query.get("view")?.startsWith("figure") ? "300px" : "0px" }); // Browsers heed the margin within one origin.
     observer.observe(root);
   });
 
   if (typeof WebAssembly === "undefined") return; // page.js says so.
-  window.netsplitProgram = window.netsplitWanted.then(location.protocol === "file:" ? compileFromScript : compileFromServer);
+  window.netsplitProgram = window.netsplitWanted.then(() => (window.netsplitModule = takeOrCompile()));
   window.netsplitProgram.catch(() => {}); // page.js reports it.
 })();

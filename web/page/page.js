@@ -256,6 +256,7 @@
       netsplitPage.restore?.();
       for (const values of asked.splice(0)) arrive(...values);
       comeBack();
+      dispatchEvent(new Event("netsplit-ready"));
     },
     frame() {
       if (!failed) program._netsplit_frame?.();
@@ -325,10 +326,9 @@
 
   function whatIsMissing() {
     if (typeof WebAssembly === "undefined") return tr("Netsplit needs WebAssembly, and this browser does not have it.");
-    const probe = document.createElement("canvas");
-    const context = probe.getContext("webgl2");
+    // SDL later gets this context, which is slow to make. So it is made while the program is on its way.
+    const context = canvas.getContext("webgl2", { depth: false, antialias: false });
     if (!context) return tr("Netsplit needs WebGL2, and this browser does not offer it here. Turn on hardware acceleration, or try another browser.");
-    context.getExtension("WEBGL_lose_context")?.loseContext();
     return null;
   }
 

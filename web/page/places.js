@@ -17,6 +17,7 @@
     const query = new URLSearchParams(location.search);
     query.delete("scenario");
     query.delete("step");
+    if (/^(figure|incident)/.test(query.get("view") ?? "")) query.delete("view");
     const fields = [name && "scenario=" + encodeURIComponent(name).replaceAll("%2F", "/"), String(query)].filter(Boolean);
     return location.pathname + (fields.length ? "?" + fields.join("&") : "");
   }

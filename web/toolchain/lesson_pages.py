@@ -10,7 +10,7 @@ Scenarios = dict[str, dict[str, Any]]  # by name: "raft/leader_crash"
 
 SECOND_PART = "_cured"
 PATHS = ("tour", "beginning")  # The index lists their chapters, in this order.
-POLICY = "default-src 'none'; style-src 'self'; img-src 'self'; base-uri 'none'; form-action 'none'"
+POLICY = "default-src 'none'; style-src 'self'; img-src 'self'; frame-src 'self'; base-uri 'none'; form-action 'none'"
 
 
 def page(root: str, site: str, title: str, description: str, body: list[str]) -> bytes:
@@ -79,6 +79,13 @@ def opening(scenario: dict[str, Any]) -> list[str]:
     return body
 
 
+def still(root: str, name: str) -> str:
+    """stills.mjs makes the files."""
+    stem = f"{root}stills/{quote(name)}"
+    return (f'<figure><picture><source srcset="{stem}.dark.svg" media="(prefers-color-scheme: dark)">'
+            f'<img src="{stem}.light.svg" width="640" height="260" alt="The system of this lesson"></picture></figure>')
+
+
 def lesson_page(name: str, parts: list[dict[str, Any]], site: str) -> bytes:
     address = f"index.html?scenario={quote(name)}"
     root = "../" * (name.count("/") + 1)
@@ -92,7 +99,7 @@ def lesson_page(name: str, parts: list[dict[str, Any]], site: str) -> bytes:
         f"<p>{escape(summary)}</p>",
         f'<p><a class="open" href="{root}{address}">Open this lesson in Netsplit</a></p>',
         *([f'<p>The course has <a href="{root}lessons/{quote(better)}.html">a newer lesson</a> on this.</p>'] if better else []),
-        picture(parts[0]),
+        still(root, name) if "figure" in parts[0] else picture(parts[0]),
         *(["<h2>You learn</h2>", "<ul>", *aims, "</ul>"] if aims else []),
         *opening(parts[0]),
         f'<p><a class="open" href="{root}{address}">Find out in Netsplit</a></p>',

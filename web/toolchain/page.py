@@ -2,7 +2,8 @@
 """Lays out the page as a static folder: page.py PAGE_FOLDER CHECKOUT PROGRAM_FOLDER ESBUILD
 
 The folder then holds the shell of web/page, netsplit.js and netsplit.wasm, the editor, the scenarios with an index and their
-schema, a plain page for each lesson, the manual, the licences, and nothing else. What every visit loads is minified.
+schema, a plain page for each lesson, the stills, the article, the manual, the licences, and nothing else.
+What every visit loads is minified.
 NETSPLIT_SITE_URL, if set, is where the folder will be served: link previews need the whole address of their picture.
 Addresses in index.html end in ?v=<hash of the content>, so that a cache never mixes two versions.
 """
@@ -13,6 +14,7 @@ import subprocess
 import sys
 from pathlib import Path
 
+from article import article_page
 from lesson_pages import lesson_pages
 
 
@@ -24,7 +26,7 @@ def read(path: str) -> bytes:
 MINIFIED = ("loading.js", "netsplit.js", "page.js", "lend.js", "places.js", "mine.js", "fields.js", "gallery.js", "lesson.js",
             "mirror.js", "offline.js", "page.css", "drill.js", "drill-report.js",
             "drill.css", "sessions.js", "sessions.css", "export.js",
-            "shelf.js", "shelf.css", "sweep.js", "files.js", "frames.js", "keys.js", "pointer.js", "text.js")
+            "shelf.js", "shelf.css", "sweep.js", "files.js", "frames.js", "keys.js", "pointer.js", "text.js", "still.js")
 
 
 def minified(esbuild: str, name: str, data: bytes) -> bytes:
@@ -51,8 +53,14 @@ def main(page: str, checkout: str, program: str, esbuild: str) -> None:
     for built in Path(program).glob("manual/**/*.*"):  # manual.py puts it there.
         files[built.relative_to(program).as_posix()] = built.read_bytes()
     for name in sorted(os.listdir(shell)):
-        if not name.endswith(".md"):
+        if name != "README.md":
             files[name] = read(os.path.join(shell, name))
+
+    site = os.environ.get("NETSPLIT_SITE_URL", "")
+    files["course.html"] = article_page(files["course.md"].decode(), site)
+    stills = {made.relative_to(program).as_posix(): made.read_bytes() for made in sorted(Path(program).glob("stills/*/*"))}
+    with_still = [name.removeprefix("stills/").removesuffix(".json") for name in stills if name.endswith(".json")]
+    files["still.js"] = files["still.js"].replace(b"/*@STILLS@*/", json.dumps(with_still)[1:-1].encode())
 
     for name in MINIFIED:
         files[name] = minified(esbuild, name, files[name])
@@ -86,14 +94,15 @@ def main(page: str, checkout: str, program: str, esbuild: str) -> None:
     files["index.html"] = files["index.html"].replace(b"@BYTES@", b"%d" % len(files["netsplit.wasm"]))
 
     version = hashlib.sha256(b"".join(hashlib.sha256(files[n]).digest() for n in sorted(files))).hexdigest()[:12]
-    for name in ("index.html", "course.html", "sw.js"):
+    for name in ("index.html", "sw.js"):
         files[name] = files[name].replace(b"@VERSION@", version.encode())
     # All that a page without a network is made of; pictures for a README are not.
     kept = {name: hashlib.sha256(data).hexdigest() for name, data in sorted(files.items())
             if name not in ("sw.js", "screenshot.png")}
     files["sw.js"] = files["sw.js"].replace(b"/*@FILES@*/", json.dumps(kept)[1:-1].encode())
     # These are for those who come from elsewhere, so no browser keeps them.
-    files.update(lesson_pages(readable, os.environ.get("NETSPLIT_SITE_URL", "")))
+    files.update(lesson_pages(readable, site))
+    files.update(stills)
 
     for folder, _, names in os.walk(page, topdown=False):
         for name in names:

@@ -115,7 +115,7 @@ void remove_sample_fault(Time until, Imported& into) {
   if (is_done) return;
   // A drill has removed the fault already, and brings its own.
   if (json_size(into.scenario, "/faults") > 0) into.note("No node fails in this run. To try that, add `faults`.");
-  for (const char* path : {"/faults", "/lesson", "/gallery", "/measures"}) into.remove(path);
+  for (const char* path : {"/faults", "/lesson", "/figure", "/incident", "/gallery", "/measures"}) into.remove(path);
   set_or_refuse(into, "/title", std::string(kMeshTitle));
   set_or_refuse(into, "/summary",
                 R"("Test requests go through your routes and policies, to pods that answer at once.")");

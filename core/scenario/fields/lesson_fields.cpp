@@ -84,24 +84,6 @@ void question_fields(Fields& f, LessonQuestion& q, const Directory& directory) {
                "for a count");
 }
 
-void speed_field(Fields& f, double& speed, std::string_view doc) {
-  Ratio factor{};
-  f.factor("speed", factor, {1'000}, {1'000'000 * Ratio::kOne}, doc);
-  speed = static_cast<double>(factor.ppb) / static_cast<double>(Ratio::kOne);
-}
-
-void settings_field(Fields& f, std::vector<Setting>& settings, std::string_view doc) {
-  std::vector<std::string> typed;
-  f.texts("set", typed, doc);
-  f.check_that(typed.size() <= kMostActionCommands,
-               fmt::format("found more than {} settings, expected fewer", kMostActionCommands));
-  for (const std::string& text : typed) {
-    auto setting = parse_setting(text);
-    if (const auto* error = std::get_if<InputError>(&setting)) return f.check(error->message);
-    settings.push_back(std::get<Setting>(std::move(setting)));
-  }
-}
-
 void pace_fields(Fields& f, std::vector<LessonPace>& all) {
   LessonPace pace;
   for (const std::string_view name : {"from", "to", "speed"}) f.required(name);
@@ -111,33 +93,13 @@ void pace_fields(Fields& f, std::vector<LessonPace>& all) {
   if (f.reading()) all.push_back(pace);
 }
 
-void picture_field(Fields& f, std::shared_ptr<const LessonPicture>& picture, std::string_view doc) {
-  const auto members = [&](Fields& g) {
-    LessonPicture read = picture ? *picture : LessonPicture{};
-    g.aside(
-        "picture", [&](Fields& h) { picture_fields(h, read); }, "The fields of a picture, below.");
-    if (g.reading()) picture = std::make_shared<const LessonPicture>(std::move(read));
-  };
-  f.object("picture", members, doc);
-}
-
 void action_fields(Fields& f, GoalAction& action, const Directory& directory) {
   f.required("label");
   f.text("label", action.label, kLongestHeading, "The words on the button.");
   f.moment("at", action.at, "The moment at which it is done. When left out, it is done at the moment shown.");
-  std::size_t weight = 0;
-  const auto command = [&](Fields& g) {
-    CommandDraft draft;
-    g.command(draft, [](Fields&, std::string_view) {});
-    if (!g.reading()) return;
-    weight += weight_of(draft, directory.size());
-    g.check_that(weight <= kMostActionWeight,
-                 fmt::format("found more than {} commands and nodes, expected fewer", kMostActionWeight));
-    for (Command& built : build_commands(draft, directory.size())) action.commands.push_back(std::move(built));
-  };
   settings_field(f, action.settings,
                  "`PATH=VALUE`, as for `--set`. The step plays again in a run that has had these from its start.");
-  f.list("commands", kMostActionCommands, command, "What the button does: lines as in `faults`, without their times.");
+  commands_field(f, action.commands, directory.size());
   f.flag("distractor", action.distractor, "The action is plausible, but does not lead to the goal.");
   f.moment("to", action.to, "The moment up to which a distractor plays; the goal's `after` when left out.");
   f.text("reply", action.reply, kLongestProse, "Shown when a distractor has played out, in CommonMark.");
@@ -266,6 +228,65 @@ void step_fields(Fields& f, LessonStep& step, const Directory& directory) {
 }
 
 }  // namespace
+
+void speed_field(Fields& f, double& speed, std::string_view doc) {
+  Ratio factor{};
+  f.factor("speed", factor, {1'000}, {1'000'000 * Ratio::kOne}, doc);
+  speed = static_cast<double>(factor.ppb) / static_cast<double>(Ratio::kOne);
+}
+
+void settings_field(Fields& f, std::vector<Setting>& settings, std::string_view doc) {
+  std::vector<std::string> typed;
+  f.texts("set", typed, doc);
+  f.check_that(typed.size() <= kMostActionCommands,
+               fmt::format("found more than {} settings, expected fewer", kMostActionCommands));
+  for (const std::string& text : typed) {
+    auto setting = parse_setting(text);
+    if (const auto* error = std::get_if<InputError>(&setting)) return f.check(error->message);
+    settings.push_back(std::get<Setting>(std::move(setting)));
+  }
+}
+
+void picture_field(Fields& f, std::shared_ptr<const LessonPicture>& picture, std::string_view doc) {
+  const auto members = [&](Fields& g) {
+    LessonPicture read = picture ? *picture : LessonPicture{};
+    g.aside(
+        "picture", [&](Fields& h) { picture_fields(h, read); }, "The fields of a picture, below.");
+    if (g.reading()) picture = std::make_shared<const LessonPicture>(std::move(read));
+  };
+  f.object("picture", members, doc);
+}
+
+void commands_field(Fields& f, std::vector<Command>& commands, std::size_t nodes) {
+  std::size_t weight = 0;
+  const auto command = [&](Fields& g) {
+    CommandDraft draft;
+    g.command(draft, [](Fields&, std::string_view) {});
+    if (!g.reading()) return;
+    weight += weight_of(draft, nodes);
+    g.check_that(weight <= kMostActionWeight,
+                 fmt::format("found more than {} commands and nodes, expected fewer", kMostActionWeight));
+    for (Command& built : build_commands(draft, nodes)) commands.push_back(std::move(built));
+  };
+  f.list("commands", kMostActionCommands, command, "What the button does: lines as in `faults`, without their times.");
+}
+
+std::shared_ptr<const LessonPicture> borrowed_picture(const Lesson* lesson, std::size_t step,
+                                                      std::span<const std::string> cards) {
+  const auto& lent = lesson ? lesson->steps[std::min(step, lesson->steps.size() - 1)].picture : nullptr;
+  if (!lent) return nullptr;
+  auto picture = std::make_shared<LessonPicture>(*lent);
+  picture->callouts.clear();
+  picture->dimmed.clear();
+  std::vector<LessonPicture::Card> all = std::exchange(picture->cards, {});
+  for (const LessonStep& other : lesson->steps)
+    if (other.picture) all.insert(all.end(), other.picture->cards.begin(), other.picture->cards.end());
+  for (const std::string& title : cards) {
+    const auto found = std::find_if(all.begin(), all.end(), [&](const auto& card) { return card.title == title; });
+    if (found != all.end()) picture->cards.push_back(*found);
+  }
+  return picture;
+}
 
 void lesson_fields(Fields& f, Lesson& lesson, const Directory& directory) {
   f.integer("minutes", lesson.minutes, 1, 120, "How many minutes the lesson takes.");

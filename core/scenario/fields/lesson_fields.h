@@ -13,6 +13,18 @@ namespace netsplit {
 /// Declares every field of a lesson. `directory` must already know the nodes.
 void lesson_fields(Fields& f, Lesson& lesson, const Directory& directory);
 
+// Fields that figures and incidents have, too.
+void speed_field(Fields& f, double& speed, std::string_view doc);
+void settings_field(Fields& f, std::vector<Setting>& settings, std::string_view doc);
+/// `nodes` is how many the scenario has.
+void commands_field(Fields& f, std::vector<Command>& commands, std::size_t nodes);
+/// Adds to `picture`, which may be null.
+void picture_field(Fields& f, std::shared_ptr<const LessonPicture>& picture, std::string_view doc);
+/// A step's picture without what belongs to its text, and with the lesson's cards of these titles. The lesson may have been edited
+/// or removed, so whatever it lacks is left out.
+std::shared_ptr<const LessonPicture> borrowed_picture(const Lesson* lesson, std::size_t step,
+                                                      std::span<const std::string> cards);
+
 /// Looks up the scenario's current value for each slider. Returns the error, if there is one.
 std::optional<InputError> find_slider_values(Lesson& lesson, std::string_view text);
 

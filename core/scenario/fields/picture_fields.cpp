@@ -66,14 +66,6 @@ void tone_field(Fields& f, Tone& tone) {
   f.one_of("tone", tone, kTones, "What its colour says.");
 }
 
-void picture_text_fields(Fields& f, LessonPicture::Text& text) {
-  f.text("text", text.text, kLongestExpression, "What is shown, with expressions in braces.");
-  f.text("if", text.shown_if, kLongestExpression, "It is shown only while this condition holds.");
-  f.text("bad_if", text.bad_if, kLongestExpression, "The condition for the tone `bad`.");
-  f.text("good_if", text.good_if, kLongestExpression, "The condition for the tone `good`.");
-  tone_field(f, text.tone);
-}
-
 void picture_group_fields(Fields& f, LessonPicture::Group& group) {
   f.text("name", group.name, kLongestPictureName, "A group with a name gets a frame.");
   f.required("nodes");
@@ -85,6 +77,7 @@ void picture_node_fields(Fields& f, LessonPicture::Node& node) {
   f.text("node", node.node, kLongestPictureName, "A name or a range.");
   f.word("icon", node.icon, kPictureIcons, "Replaces the icon of its role.");
   f.text("timer", node.timer, kLongestPictureName, "A timer that runs down as a ring around it.");
+  f.text("queue", node.queue, kLongestExpression, "How many wait for it. They are drawn as a pile beside it.");
   picture_text_fields(f, node.caption);
 }
 
@@ -192,6 +185,14 @@ void remove_inherited(Fields& f, LessonPicture& picture) {
 }
 
 }  // namespace
+
+void picture_text_fields(Fields& f, LessonPicture::Text& text) {
+  f.text("text", text.text, kLongestExpression, "What is shown, with expressions in braces.");
+  f.text("if", text.shown_if, kLongestExpression, "It is shown only while this condition holds.");
+  f.text("bad_if", text.bad_if, kLongestExpression, "The condition for the tone `bad`.");
+  f.text("good_if", text.good_if, kLongestExpression, "The condition for the tone `good`.");
+  tone_field(f, text.tone);
+}
 
 void picture_fields(Fields& f, LessonPicture& picture) {
   constexpr std::string_view kShapes[] = {"automatic", "chain", "lanes", "ring", "star"};

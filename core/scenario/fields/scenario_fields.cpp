@@ -18,6 +18,8 @@
 #include "core/scenario/fields/lesson_fields.h"
 #include "core/scenario/fields/measure_fields.h"
 #include "core/scenario/fields/network_fields.h"
+#include "core/scenario/figure.h"
+#include "core/scenario/incident.h"
 #include "core/scenario/listing.h"
 #include "core/scenario/nemesis.h"
 #include "core/scenario/price_list.h"
@@ -406,6 +408,13 @@ void scenario_fields(Fields& f, ScenarioDraft& d) {
     d.scenario.lesson = std::make_shared<const Lesson>(std::move(read));
   };
   f.object("lesson", lesson, "What the page teaches with this run, step by step.");
+  LiveFigure figure;
+  f.object(
+      "figure", [&](Fields& g) { figure_fields(g, figure, d.scenario.lesson.get()); },
+      "A moving picture of the run with a few controls, for a course page.");
+  Incident incident;
+  f.object(
+      "incident", [&](Fields& g) { incident_fields(g, incident, d.scenario); }, "The run's outage as a game.");
 }
 
 }  // namespace netsplit

@@ -65,7 +65,8 @@ struct SteadyScenario {
 SteadyScenario steady_scenario(const Scenario& scenario, const Outage& outage, double load, Duration length) {
   SteadyScenario steady{scenario.text};
   std::string& text = steady.text;
-  for (const char* field : {"/faults", "/nemesis", "/expect", "/measures", "/lesson"}) text = without_json(text, field);
+  for (const char* field : {"/faults", "/nemesis", "/expect", "/measures", "/lesson", "/incident"})
+    text = without_json(text, field);
   text = with_load(text, load);
   for (const LoadSource& source : load_sources(text)) {
     const std::string config = fmt::format("/nodes/{}/config", source.entry);

@@ -92,8 +92,8 @@ Expected<DrillSetup> setup_of(const System& system, const Sources& sources, bool
   if (system.is_given && sources.scenario_is_recorded) remove_recorded_errors(into.scenario, into);
   if (!setup.recorded.empty()) remove_recorded_errors(setup.recorded, into);
   into.scenario = without_objectives_in_holds(std::move(into.scenario));
-  for (const char* path : {"/faults", "/compare/fault", "/lesson", "/gallery", "/measures", "/hint", "/summary",
-                           "/expect/broken", "/expect/eventually", "/expect/objectives"})
+  for (const char* path : {"/faults", "/compare/fault", "/lesson", "/figure", "/incident", "/gallery", "/measures",
+                           "/hint", "/summary", "/expect/broken", "/expect/eventually", "/expect/objectives"})
     into.scenario = without_json(into.scenario, path);
   if (auto error = import_into(setup, system, false)) return *std::move(error);
   if (auto error = into.store_denials()) return *std::move(error);

@@ -136,7 +136,8 @@ bool make_the_same_runs(std::string_view text, std::string_view other) {
     const auto parsed = JsonTree::parse(whole);
     if (const auto* tree = std::get_if<JsonTree>(&parsed))
       tree->root().for_each([&](Json member) {
-        constexpr std::string_view kForPeople[] = {"title", "summary", "lesson", "view", "gallery"};
+        constexpr std::string_view kForPeople[] = {"title",    "summary", "lesson", "figure",
+                                                   "incident", "view",    "gallery"};
         if (std::find(std::begin(kForPeople), std::end(kForPeople), member.key()) == std::end(kForPeople))
           run.array().put({}, member.key()).put({}, member).end();
       });

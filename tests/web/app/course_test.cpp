@@ -1,4 +1,4 @@
-// Every built-in lesson as a reader meets it: the question or goal is in sight, and a goal's buttons reach it.
+// Every built-in lesson as a reader meets it: the question or goal can be found, and a goal's buttons reach it.
 #include <fmt/format.h>
 
 #include <algorithm>
@@ -54,11 +54,12 @@ struct Screen {
   bool embed = false;
 };
 
-void check_step(const Desk& desk, const LessonStep& step, const Screen& screen) {
+void check_step(Desk& desk, const LessonStep& step, const Screen& screen) {
   const std::map<std::string, Rect> all = desk.widgets();
   const Rect window{{0, 0}, screen.size};
   CHECK(contains(window, all.at("lesson.next")));
-  CHECK(all.at("lesson.story").height() >= 38);
+  CHECK(all.at("lesson.story").height() >= 200);
+  CHECK(contains(window, all.at("lesson.story")));
   const Rect picture = all.at(all.contains("pane.stage") ? "pane.stage" : "pane.large");
   CHECK(picture.height() >= 200);
   if (step.view.starts_with("stage")) CHECK((!all.contains("pane.lower") && !all.contains("pane.inspector")));
@@ -66,7 +67,7 @@ void check_step(const Desk& desk, const LessonStep& step, const Screen& screen) 
   for (const std::string& id : task_of(step)) {
     INFO(id);
     REQUIRE(all.contains(id));
-    CHECK((contains(all.at("lesson.task"), all.at(id)) && contains(window, all.at(id))));
+    CHECK(within(all.at("lesson.story"), middle(desk.scroll_to(id))));
   }
 }
 
@@ -127,7 +128,7 @@ constexpr const char* kTwoButtons = R"({"version": 1, "until": "20s", "view": {"
 
 }  // namespace
 
-TEST_CASE("at every step of every lesson, the question with all its choices or the goal with its buttons is in sight") {
+TEST_CASE("at every step of every lesson, one scrolling text leads to the question's choices or the goal's buttons") {
   const std::vector<Scenario> all = lessons();
   for (const Screen& screen : {Screen{"laptop", {1280, 800}}, Screen{"projector", {900, 560}, true},
                                Screen{"phone", kPhone}, Screen{"embed", {900, 620}, false, true}}) {
@@ -222,6 +223,23 @@ TEST_CASE("the explanation of a win belongs to what the reader did") {
   CHECK(has(said_after({"restart.mail"}), "was back in time for a retry"));
   CHECK(has(said_after({"restart.mail", "crash.bank"}), "a way of your own"));
   CHECK_FALSE(has(said_after({"crash.bank"}), "You did it"));
+}
+
+TEST_CASE("after a win the other actions can be tried, and the win tells a first try from a second") {
+  Reader desk("course/saga");
+  desk.go(2);
+  const auto press = [&](const char* id) {
+    desk.click(id);
+    wait(desk);
+    return desk.page.lesson;
+  };
+  press("lesson.action0");
+  CHECK(has(press("lesson.action1"), "You did it, at try 2"));
+  CHECK(has(desk.page.lesson, "Done: Reverse the steps"));
+  CHECK(has(press("lesson.action2"), "No, this does not reach the goal"));
+  CHECK_FALSE(has(desk.page.lesson, "You did it"));
+  desk.go(3);
+  CHECK(has(desk.page.lesson, "Goals reached: 1 of 1"));
 }
 
 TEST_CASE("a step says that the reader has changed its run, and takes that back") {

@@ -1,5 +1,6 @@
 #include "tests/web/app/desk.h"
 
+#include <algorithm>
 #include <array>
 #include <nlohmann/json.hpp>
 
@@ -137,8 +138,29 @@ void Desk::click(ImVec2 at) {
   rest();
 }
 
+Rect Desk::scroll_to(const std::string& id) {
+  const auto is_one_of = [&](std::initializer_list<const char*> prefixes) {
+    return std::any_of(prefixes.begin(), prefixes.end(), [&](const char* prefix) { return id.starts_with(prefix); });
+  };
+  const bool at_home = id.starts_with("gallery.") && !is_one_of({"gallery.close", "gallery.manual", "gallery.search",
+                                                                 "gallery.lab", "gallery.clear"});
+  if (!at_home && !is_one_of({"lesson.choice", "lesson.action", "lesson.number", "lesson.answer", "lesson.slider",
+                              "lesson.details", "lesson.map", "lesson.question", "lesson.goal", "incident."}))
+    return widget(id);
+  const Rect area = widget(at_home ? "home.scrolled" : "lesson.story");
+  for (int turns = 0; turns < 80; ++turns) {
+    const Rect box = has_widget(id) ? widget(id) : Rect{area.max, area.max};
+    const float middle = (box.min.y + box.max.y) / 2;
+    if (middle > area.min.y + 8 && middle < area.max.y - 8) break;
+    ImGui::GetIO().AddMousePosEvent(area.min.x + 1, area.min.y + 4);
+    ImGui::GetIO().AddMouseWheelEvent(0, ((area.min.y + area.max.y) / 2 - middle) / 100);
+    rest();
+  }
+  return widget(id);
+}
+
 void Desk::click(const std::string& id) {
-  const Rect box = widget(id);
+  const Rect box = scroll_to(id);
   click(ImVec2{(box.min.x + box.max.x) / 2, (box.min.y + box.max.y) / 2});
 }
 

@@ -52,6 +52,8 @@ class Desk {
   void move(ImVec2 at);
   void click(ImVec2 at);
   void click(const std::string& id);
+  /// Turns the wheel until a widget of a lesson, an incident or the home screen is in sight. Returns its place.
+  Rect scroll_to(const std::string& id);
   void drag(ImVec2 from, ImVec2 to);
   void scrub_to(float share);
   /// The same, and then to the live edge: what was looked at while the finger came down may lie further.

@@ -19,6 +19,7 @@ TEST_CASE("every chapter can be chosen, and every scenario but a second part has
       pictures.insert(id.substr(std::string("gallery.picture.").size()));
     CHECK(desk.widgets("gallery.fault.").empty());
   };
+  desk.click("gallery.map");
   auto tiles = desk.widgets("gallery.chapter.");
   tiles.merge(desk.widgets("gallery.path.tour"));
   for (const auto& [id, box] : tiles) {

@@ -41,7 +41,7 @@ inline void tap(Desk& desk, ImVec2 at) {
   finger_down(desk, at);
   finger_up(desk);
 }
-inline void tap(Desk& desk, const std::string& id) { tap(desk, middle(desk.widget(id))); }
+inline void tap(Desk& desk, const std::string& id) { tap(desk, middle(desk.scroll_to(id))); }
 
 inline void wheel(Desk& desk, ImVec2 at, float turns) {
   desk.move(at);

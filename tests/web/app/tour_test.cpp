@@ -167,7 +167,6 @@ TEST_CASE("On a phone, an answer leaves the stage as it is, and the mark below a
   CHECK(student.widget("stage.logs").max.y == bottom);
   ImGui::GetIO().DisplaySize.y = 560;  // too low for the whole text
   student.open("tour/one_server", 3);
-  student.act(0, 20s);
   student.rest(30);
   const float end = student.widget("story.end").max.y;
   student.click("lesson.more");
@@ -313,7 +312,8 @@ TEST_CASE("A finished lesson opens its summary beside its last step, and leaves 
   CHECK_FALSE(student.has_widget("tabs.AWS"));
   REQUIRE(student.app->open_named("tour/aws"));
   student.settle();
-  student.click("lesson.begin");
+  ImGui::GetIO().DisplaySize.x = 880;  // In a wider window, the figure takes the run's place.
+  student.learn("go.3");
   student.catch_up();
   CHECK(student.state("playing") == "false");
   CHECK(student.standing("photos-eu") != "absent");
@@ -491,8 +491,8 @@ TEST_CASE("On a phone, the figures of a goal stay in sight after a wrong action"
   student.pause();
   student.rest(6);
   const Rect story = student.widget("lesson.story");
-  const Rect text = student.widget("story.end");
-  REQUIRE(story.height() < 120);
+  const Rect text = student.widget("lesson.figures");
+  CHECK(text.min.y >= story.min.y);
   CHECK(text.max.y <= story.max.y + 1);
 }
 

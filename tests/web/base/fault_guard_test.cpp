@@ -101,6 +101,7 @@ TEST_CASE("a card whose picture fails says so, and the others have theirs") {
   desk.app->faults().provoke("picture/raft/leader_crash", "throws");
   desk.app->open_start();
   desk.rest();
+  desk.click("gallery.map");
   desk.click("gallery.chapter.consensus");
   for (int i = 0; i < 500 && !desk.has_widget("gallery.picture.raft/majority_partition"); ++i) desk.frame();
   CHECK(desk.has_widget("gallery.picture.raft/steady_state"));

@@ -83,7 +83,6 @@ TEST_CASE("a phone stacks the stage, the transport and one tab") {
   check_sound(reading, {390, 844});
   CHECK(reading.stage.height() > 280);
   CHECK(reading.lesson.height() > 400);
-  CHECK(arrange_panes({390, 844}, {.reading = true, .lesson_needs = 520}).lesson.height() == 520);
 }
 
 TEST_CASE("a lower pane dragged too far leaves the stage its least height") {

@@ -13,16 +13,20 @@ namespace {
 
 /// Titles need fewer glyphs than running text: no arrows, no mathematics.
 constexpr ImWchar kTitleGlyphs[] = {0x20, 0x7e, 0xa0, 0x17f, 0x2010, 0x2026, 0};
+constexpr ImWchar kCodeGlyphs[] = {0x20, 0x7e, 0xa0, 0xff, 0};
 constexpr ImWchar kIconGlyphs[] = {ICON_MIN, ICON_MAX, 0};
 
 /// ImGui sizes a font by its line height, designers by the em. These factors make up for most of the difference.
 constexpr float kInter = 1.1f;
 constexpr float kMono = 1.2f;
+/// The line heights at which the em is 16 pixels.
+constexpr float kInterReading = 19.4f;
+constexpr float kMonoReading = 21.2f;
 
 ImFont* add_font(std::span<const unsigned char> file, float units, float scale, const ImWchar* glyphs) {
   ImFontConfig config;
   config.FontDataOwnedByAtlas = false;
-  config.OversampleH = units > 30 ? 1 : scale < 1.5f ? 3 : 2;
+  config.OversampleH = units > 30 ? 1 : scale < 1.5f && units < 19 ? 3 : 2;
   config.OversampleV = 1;
   // ImGui takes a mutable pointer, but only reads bytes that it does not own.
   void* bytes = const_cast<unsigned char*>(file.data());
@@ -83,17 +87,27 @@ void load_fonts(Theme& theme, float scale) {
   const ImWchar* text = fonts::text_ranges();
   f.regular14 = add_font(fonts::inter_regular(), 14 * kInter, scale, text);
   f.regular12 = add_font(fonts::inter_regular(), 12 * kInter, scale, text);
-  f.regular17 = add_font(fonts::inter_regular(), 17 * kInter, scale, kTitleGlyphs);
+  f.regular17 = add_font(fonts::inter_regular(), kInterReading, scale, text);
   f.semibold12 = add_font(fonts::inter_semibold(), 12 * kInter, scale, kTitleGlyphs);
   f.semibold14 = add_font(fonts::inter_semibold(), 14 * kInter, scale, kTitleGlyphs);
-  f.semibold17 = add_font(fonts::inter_semibold(), 17 * kInter, scale, kTitleGlyphs);
+  f.semibold17 = add_font(fonts::inter_semibold(), kInterReading, scale, kTitleGlyphs);
   f.semibold22 = add_font(fonts::inter_semibold(), 22 * kInter, scale, kTitleGlyphs);
   f.mono12 = add_font(fonts::mono(), 12 * kMono, scale, text);
   f.mono14 = add_font(fonts::mono(), 14 * kMono, scale, text);
+  f.mono17 = add_font(fonts::mono(), kMonoReading, scale, kCodeGlyphs);
   f.icon16 = add_font(fonts::icons(), 16, scale, kIconGlyphs);
   f.icon22 = add_font(fonts::icons(), 22, scale, kIconGlyphs);
   f.icon44 = add_font(fonts::icons(), 44, std::min(scale, 1.5f), kIconGlyphs);
   ImGui::GetIO().FontDefault = f.regular14;
+}
+
+Theme reading_theme(Theme theme) {
+  Fonts& f = theme.fonts;
+  f.regular14 = f.regular17;
+  f.semibold14 = f.semibold17;
+  f.semibold17 = f.semibold22;
+  f.mono12 = f.mono17;
+  return theme;
 }
 
 void apply_palette(Theme& theme, bool dark) {

@@ -48,6 +48,7 @@ struct Fonts {
   ImFont* semibold22 = nullptr;
   ImFont* mono12 = nullptr;
   ImFont* mono14 = nullptr;
+  ImFont* mono17 = nullptr;
   ImFont* icon16 = nullptr;  ///< glyphs from icons.h
   ImFont* icon22 = nullptr;
   ImFont* icon44 = nullptr;
@@ -74,6 +75,9 @@ struct Theme {
   float snap(float units) const;
   float hairline() const { return 1.0f / scale < 0.5f ? 0.5f : 1.0f; }
 };
+
+/// The theme for the text of a lesson, in which the usual fonts are one size larger: 16 pixels to the em.
+Theme reading_theme(Theme theme);
 
 /// Same colour, `alpha` times as opaque.
 ImU32 faded(ImU32 colour, float alpha);

@@ -149,6 +149,7 @@ void add_sheets(Actions& out, const ActionContext& here) {
           request::Show{Sheet::homework});
   out.add("write_code", tr("Write code: your own protocol in JavaScript"), ICON_BRACES, request::WriteCode{});
   out.add("write_lesson", tr("Write a lesson about this run"), ICON_PENCIL, request::WriteLesson{});
+  out.add("make_figure", tr("Make a figure for a web page"), ICON_SLIDERS_HORIZONTAL, request::Show{Sheet::figure});
   if (here.scenario.lesson || here.scenario.challenge)
     out.add("set_homework", tr("Set this lesson as homework"), ICON_GRADUATION_CAP, request::Homework{"set_open", {}});
   out.add("export", tr("Export pictures, videos and data"), ICON_DOWNLOAD, request::Show{Sheet::exporting});

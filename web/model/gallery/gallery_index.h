@@ -1,6 +1,7 @@
 #pragma once
 #include <cstddef>
 #include <cstdint>
+#include <optional>
 #include <span>
 #include <string>
 #include <string_view>
@@ -32,6 +33,8 @@ struct GalleryEntry {
   bool is_exercise = false;    ///< Code to write, or a challenge to win.
   bool is_example = false;     ///< Built in, but no part of the course.
   bool is_superseded = false;  ///< Neither the map nor the search has it.
+
+  std::optional<int> downtime = {};  ///< The reader's best in its incident, in seconds.
 
   bool has_lesson() const { return steps > 0; }
   bool finished() const { return has_lesson() && furthest >= steps; }

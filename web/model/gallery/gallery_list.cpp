@@ -62,6 +62,7 @@ std::string facts_told(const GalleryEntry& entry) {
   if (entry.has_lesson())
     words +=
         trf("{} minutes, {} {}. ", entry.minutes, entry.questions, entry.questions == 1 ? "question" : "questions");
+  if (entry.downtime) words += trf("Your best downtime: {} s. ", *entry.downtime);
   return words + (entry.finished() ? tr("Done. ") : entry.begun() ? tr("Started. ") : "");
 }
 

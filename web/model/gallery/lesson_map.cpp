@@ -71,6 +71,22 @@ std::vector<MapTile> map_of(std::span<const GalleryEntry> entries) {
   return tiles;
 }
 
+std::vector<GallerySection> course_groups(std::span<const MapTile> tiles, std::span<const GalleryEntry> entries) {
+  constexpr std::size_t kParts = 4;  // The few lessons of the fifth join the fourth.
+  std::vector<GallerySection> groups{{tr("The tour"), {}}};
+  for (std::size_t part = 0; part < kParts; ++part) groups.push_back({tr(kMapParts[part]), {}});
+  groups.push_back({tr("Real outages"), {}});
+  for (const MapTile& tile : tiles)
+    for (const GallerySection& section : tile.sections)
+      for (const std::size_t i : section.entries) {
+        if (tile.path == &tour_path()) groups.front().entries.push_back(i);
+        if (tile.path != &map_path()) continue;
+        if (entries[i].topic == "on_call") groups.back().entries.push_back(i);
+        if (entries[i].topic == "course") groups[1 + std::min(tile.part, kParts - 1)].entries.push_back(i);
+      }
+  return groups;
+}
+
 void arrange_by_map(std::vector<GalleryEntry>& entries) {
   std::size_t placed = 0;
   for (const PathChapter& chapter : chapters_of(map_path()))

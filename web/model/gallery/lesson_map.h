@@ -26,6 +26,8 @@ struct MapTile {
 std::span<const char* const> map_parts();
 /// In the order of the parts. No tile is empty.
 std::vector<MapTile> map_of(std::span<const GalleryEntry> entries);
+/// The course as the home screen lists it, each lesson once: the tour, the parts of the map, and the outages.
+std::vector<GallerySection> course_groups(std::span<const MapTile> tiles, std::span<const GalleryEntry> entries);
 /// Sorts the entries along the map, with all others at the end, and adds their chapters to their keywords.
 void arrange_by_map(std::vector<GalleryEntry>& entries);
 

@@ -9,7 +9,7 @@
 
 namespace netsplit {
 
-std::vector<GalleryOffer> gallery_offers() {
+std::vector<GalleryOffer> gallery_offers(const std::string& outage) {
   std::vector<GalleryOffer> offers;
   const auto add = [&](std::string id, const char* icon, const char* label, const char* tip, Request request) {
     offers.push_back({std::move(id), icon, label, tip, {std::move(request)}});
@@ -19,6 +19,11 @@ std::vector<GalleryOffer> gallery_offers() {
   add("shop", nullptr, tr("Try a sample"),
       tr("A shop with a CDN, APIs, a cache, a database and an event log, ready to change."),
       request::NewSystem{"templates/shop"});
+  add("on_call", ICON_BELL, tr("Take a call"), tr("End a real outage, without being told its cause."),
+      request::Open{outage});
+  offers.back().requests.push_back(request::OnCall{});
+  add("article", ICON_BOOK_OPEN, tr("Introduction"), tr("An illustrated introduction to distributed systems."),
+      request::OpenManual{"../course.html"});
   add("code", ICON_BRACES, tr("Write code"),
       tr("Write broadcast, a counter or a log in JavaScript, and get the smallest run that breaks it."),
       request::WriteCode{});

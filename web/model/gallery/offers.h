@@ -14,6 +14,7 @@ struct GalleryOffer {
   const char* tip = "";
   std::vector<Request> requests;
 };
-std::vector<GalleryOffer> gallery_offers();
+/// `outage` is the scenario that being on call begins with.
+std::vector<GalleryOffer> gallery_offers(const std::string& outage);
 
 }  // namespace netsplit

@@ -186,6 +186,7 @@ void LessonGuide::go(int step) {
   hint_shown_ = just_reached_ = off_script_ = false;
   watched_ = !at_verdict() && answered(progress_.step);
   taken_.clear();
+  wrong_tries_ = 0;
   watch();
 }
 
@@ -202,6 +203,7 @@ void LessonGuide::take_action(int number) {
   if (has_live_goal() && action(number)->distractor)
     std::erase_if(taken_, [&](int other) { return !action(other)->distractor; });
   taken_.push_back(number);
+  if (action(number)->distractor && !step_progress().reached) ++wrong_tries_;
 }
 
 bool LessonGuide::is_taken(int action) const { return std::find(taken_.begin(), taken_.end(), action) != taken_.end(); }

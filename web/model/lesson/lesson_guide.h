@@ -108,6 +108,13 @@ class LessonGuide {
   /// Marks the action as taken. Actions at later moments were undone by it.
   void take_action(int number);
   void forget_actions() { taken_.clear(); }
+  /// After a win, so that the other actions can be tried. The win still counts.
+  void reopen_goal() {
+    just_reached_ = false;
+    watch();
+  }
+  /// The wrong buttons that were pressed in this step before its first win.
+  int wrong_tries() const { return wrong_tries_; }
   bool is_taken(int action) const;
   bool took_action() const { return !taken_.empty(); }
   bool took_distractor() const { return distractor() != nullptr; }
@@ -174,6 +181,7 @@ class LessonGuide {
   bool active_ = false;
   bool hint_shown_ = false;
   bool just_reached_ = false;
+  int wrong_tries_ = 0;
   int steps_before_ = 0;
   int steps_after_ = 0;
   std::unique_ptr<OtherPart> other_;  ///< null unless the lesson has two parts

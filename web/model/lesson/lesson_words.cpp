@@ -7,7 +7,6 @@
 
 #include "core/checkers/audit.h"
 #include "core/scenario/per_cent.h"
-#include "core/text/json_text.h"
 #include "core/timeline/bill.h"
 #include "web/base/built_in.h"
 #include "web/base/format.h"
@@ -58,39 +57,6 @@ std::string with_paragraph(std::string words, std::string_view heading, std::str
   return words;
 }
 
-class Elements {
- public:
-  void add(std::string_view is, std::string_view text, std::string_view id = {}, bool on = false) {
-    if (text.empty() && id.empty()) return;
-    json_ += fmt::format("{}{{\"is\":{},\"text\":{},\"id\":{},\"on\":{}}}", json_.empty() ? "" : ",", quoted_json(is),
-                         quoted_json(text), quoted_json(id), on);
-  }
-  void slider(const LessonSlider& s, std::size_t number) {
-    json_ +=
-        fmt::format(R"({}{{"is":"slider","text":{},"id":"slide.{}","on":false,"at_least":{},"at_most":{},"value":{}}})",
-                    json_.empty() ? "" : ",", quoted_json(s.name), number, s.at_least, s.at_most, s.value);
-  }
-  void prose(std::string_view markdown) {
-    std::string row;
-    for (const TextBlock& block : parse_markdown(markdown)) {
-      const bool cell = block.kind == TextBlock::Kind::cell;
-      if (block.column == 0) add("item", std::exchange(row, {}));
-      if (cell)
-        row += (row.empty() ? "" : "; ") + plain_text(block);
-      else
-        add(block.kind == TextBlock::Kind::heading ? "heading"
-            : block.marker.empty()                 ? "text"
-                                                   : "item",
-            plain_text(block));
-    }
-    add("item", row);
-  }
-  std::string done() const { return "[" + json_ + "]"; }
-
- private:
-  std::string json_;
-};
-
 std::string quoted_choice(const LessonQuestion& question, int choice) {
   std::string_view text = question.choices[static_cast<std::size_t>(choice)].text;
   if (text.ends_with('.')) text.remove_suffix(1);
@@ -99,7 +65,7 @@ std::string quoted_choice(const LessonQuestion& question, int choice) {
 
 std::string go(int step) { return fmt::format("go.{}", step); }
 
-void add_question(Elements& out, const LessonGuide& guide) {
+void add_question(TextElements& out, const LessonGuide& guide) {
   const LessonQuestion& question = *guide.step().question;
   const int step = guide.progress().step;
   const bool answered = guide.answered(step);
@@ -129,13 +95,13 @@ void add_question(Elements& out, const LessonGuide& guide) {
   if (question.show) out.add("button", tr("Watch it again"), "watch");
 }
 
-void add_goal(Elements& out, const LessonGuide& guide) {
+void add_goal(TextElements& out, const LessonGuide& guide) {
   const LessonGoal& goal = *guide.step().goal;
   const bool reached = guide.just_reached();
-  out.add("heading", reached ? tr("You did it") : tr("Your goal"));
+  out.add("heading", reached ? win_title(guide) : tr("Your goal"));
   out.prose(goal.say);
-  if (reached) return out.prose(win_words(guide));
-  if (guide.step_progress().reached) out.add("text", tr("You have reached this goal before."));
+  if (reached) out.prose(win_words(guide));
+  if (!reached && guide.step_progress().reached) out.add("text", tr("You have reached this goal before."));
   for (int i = 0; guide.action(i); ++i) {
     const GoalAction& action = *guide.action(i);
     if (guide.is_taken(i))
@@ -144,6 +110,7 @@ void add_goal(Elements& out, const LessonGuide& guide) {
     else
       out.add("button", action.label, fmt::format("act.{}", i));
   }
+  if (reached) return;
   out.prose(distractor_words(guide));
   out.add("button", tr("Try it from the start of this step"), "retry");
   if (goal.hint.empty()) return;
@@ -208,6 +175,10 @@ std::string explanation_words(const LessonGuide& guide) {
   if (!guide.step().question) return {};
   return with_paragraph(told_of_the_scenario(guide, guide.step().question->explain), tr("Other runs."),
                         guide.step().rare);
+}
+
+std::string win_title(const LessonGuide& guide) {
+  return guide.wrong_tries() == 0 ? tr("You did it") : trf("You did it, at try {}", guide.wrong_tries() + 1);
 }
 
 std::string win_words(const LessonGuide& guide) {
@@ -303,8 +274,7 @@ std::string result_words(const LessonGuide& guide) {
   return text;
 }
 
-std::string lesson_json(const LessonGuide& guide) {
-  Elements out;
+std::string lesson_json(const LessonGuide& guide, TextElements out) {
   if (!guide.is_offered()) return out.done();
   const Lesson& lesson = *guide.lesson();
   const int step = guide.progress().step;
@@ -334,7 +304,10 @@ std::string lesson_json(const LessonGuide& guide) {
       out.add("text", changed);
       out.add("button", tr("Undo my changes"), "retry");
     }
-    for (std::size_t i = 0; i < guide.step().sliders.size(); ++i) out.slider(guide.step().sliders[i], i);
+    for (std::size_t i = 0; i < guide.step().sliders.size(); ++i) {
+      const LessonSlider& slider = guide.step().sliders[i];
+      out.slider(slider.name, fmt::format("slide.{}", i), {slider.at_least, slider.at_most, slider.value, {}});
+    }
     if (guide.step().question) add_question(out, guide);
     if (guide.step().goal) add_goal(out, guide);
     const bool last = step + 1 == guide.steps() && guide.steps_after() == 0;

@@ -4,6 +4,7 @@
 #include <vector>
 
 #include "web/model/lesson/lesson_guide.h"
+#include "web/model/lesson/text_elements.h"
 
 namespace netsplit {
 
@@ -39,12 +40,10 @@ std::string share_words(Ratio share);
 /// CommonMark as plain words in one line.
 std::string plain_lesson_text(std::string_view markdown);
 
-/// The lesson as it stands, for those who read it without the picture: a JSON array of elements in order, each
-///     {"is": "heading|text|item|choice|number|button|said", "text": "...", "id": "what App::learn takes", "on": true}
-/// "on" marks the choice that was made. A "slider" has "at_least", "at_most" and its "value" besides. Empty when the
-/// scenario has no lesson.
-std::string lesson_json(const LessonGuide& guide);
+/// The lesson as it stands, after the elements that `out` has. It adds none if the scenario has no lesson.
+std::string lesson_json(const LessonGuide& guide, TextElements out = {});
 
+std::string win_title(const LessonGuide& guide);
 /// In CommonMark. REQUIRES: the step's goal has just been reached.
 std::string win_words(const LessonGuide& guide);
 /// Says that the step's text is about another run than the reader's; empty if it is not.

@@ -15,6 +15,8 @@ function(netsplit_page_program target folder)
   target_link_options(${target} PRIVATE
     -sMODULARIZE=1 -sEXPORT_NAME=createNetsplit -sENVIRONMENT=web,worker
     -sMIN_WEBGL_VERSION=2 -sMAX_WEBGL_VERSION=2
+    # The page uses no extension of WebGL, and enabling all of them delays its start.
+    -sGL_SUPPORT_AUTOMATIC_ENABLE_EXTENSIONS=0
     # In small steps: a fifth more each time, as it is by itself, is up to a fifth too much.
     -sALLOW_MEMORY_GROWTH=1 -sMEMORY_GROWTH_GEOMETRIC_STEP=0.05 -sINITIAL_MEMORY=67108864 -sMAXIMUM_MEMORY=2147483648
     -sDYNAMIC_EXECUTION=0
@@ -58,6 +60,12 @@ add_custom_command(OUTPUT "${page_program}/schema.json"
     "${page_program}" "${page_program}/schema.json"
   DEPENDS netsplit-page "${PROJECT_SOURCE_DIR}/web/toolchain/schema.mjs" VERBATIM)
 
+# What the page shows of a figure while the program loads.
+add_custom_command(OUTPUT "${page_program}/stills.done"
+  COMMAND "${NETSPLIT_NODE}" --liftoff-only --wasm-lazy-compilation "${PROJECT_SOURCE_DIR}/web/toolchain/stills.mjs"
+    "${page_program}" "${PROJECT_SOURCE_DIR}/scenarios"
+  DEPENDS netsplit-page "${PROJECT_SOURCE_DIR}/web/toolchain/stills.mjs" VERBATIM)
+
 # The scenario editor: one script of its own, loaded when it is opened.
 netsplit_sources(editor_files IN web/editor/*)
 add_custom_command(OUTPUT "${page_program}/editor.js"
@@ -82,7 +90,8 @@ add_custom_command(OUTPUT "${NETSPLIT_PAGE_DIR}/index.html" "${NETSPLIT_PAGE_DIR
     "${PROJECT_SOURCE_DIR}" "${page_program}" "${npm_dir}/.bin/esbuild"
   DEPENDS netsplit-page "${page_program}/schema.json" "${page_program}/editor.js" "${page_program}/manual/index.html" ${licences}
     "${PROJECT_SOURCE_DIR}/web/toolchain/page.py" "${PROJECT_SOURCE_DIR}/web/toolchain/lesson_pages.py"
-    "${PROJECT_SOURCE_DIR}/web/toolchain/lesson_picture.py" ${page_files} ${scenario_files} VERBATIM)
+    "${PROJECT_SOURCE_DIR}/web/toolchain/lesson_picture.py" "${PROJECT_SOURCE_DIR}/web/toolchain/article.py"
+    "${page_program}/stills.done" ${page_files} ${scenario_files} VERBATIM)
 add_custom_target(page ALL DEPENDS "${NETSPLIT_PAGE_DIR}/index.html")
 
 # The package for npm: the page, the command line program for node, and what others import.

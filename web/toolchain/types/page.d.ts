@@ -60,6 +60,8 @@ interface Scene {
 
 /** One element of a lesson's step. `is`: heading, text, item, button, choice, number or slider. */
 interface LessonElement {
+  /** Of a slider's value. */
+  name?: string;
   is: string;
   text: string;
   id: string;
@@ -348,7 +350,7 @@ declare const netsplitPage: NetsplitPage & Required<Pick<NetsplitPage, "probe" |
 type Make = <K extends keyof HTMLElementTagNameMap>(
   tag: K, properties?: { text?: string, [property: string]: unknown }, ...children: (Node | string)[]) => HTMLElementTagNameMap[K];
 
-/** The elements of index.html, and below them those of course.html, by their ids. */
+/** The elements of index.html, by their ids. */
 interface ElementsOfPage {
   canvas: HTMLCanvasElement;
   pixels: HTMLCanvasElement;
@@ -366,6 +368,8 @@ interface ElementsOfPage {
   "gallery-list": HTMLElement;
   lesson: HTMLElement;
   loading: HTMLElement;
+  "loading-about": HTMLElement;
+  "loading-picture": HTMLImageElement;
   "loading-lessons": HTMLElement;
   "loading-text": HTMLElement;
   mirror: HTMLElement;
@@ -375,14 +379,6 @@ interface ElementsOfPage {
   update: HTMLElement;
   "update-later": HTMLButtonElement;
   "update-now": HTMLButtonElement;
-
-  events: HTMLIFrameElement;
-  now: HTMLOutputElement;
-  requests: HTMLIFrameElement;
-  stage: HTMLIFrameElement;
-  time: HTMLInputElement;
-  tone: HTMLElement;
-  verdict: HTMLElement;
 }
 type ById = <K extends keyof ElementsOfPage>(id: K) => ElementsOfPage[K];
 
@@ -403,6 +399,10 @@ interface Window {
   netsplitProgram: Promise<WebAssembly.Module>;
   /** Kept when the program is to start; and the requests to an embed until embed.js takes them. */
   netsplitWanted: Promise<void>;
+  /** The compiled program, which other embeds in the same page may take. */
+  netsplitModule?: Promise<WebAssembly.Module>;
+  /** Of a running figure: frees its memory, if it is out of sight. */
+  netsplitUnload?: () => void;
   netsplitEarly: MessageEvent[] | null;
   /** The program in base64, where the page was opened as a file. */
   netsplitWasm: string;

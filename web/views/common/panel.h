@@ -21,6 +21,9 @@
 
 namespace netsplit {
 
+class FigurePlayer;
+class IncidentGame;
+
 /// The node whose name in a text is under the pointer. The stage marks it one frame later.
 struct PointedName {
   NodeId shown = kNobody;
@@ -49,10 +52,16 @@ struct PanelContext {
   bool phone = false;
   bool seeking = false;  ///< a seek is in progress, so the moment shown is not its target yet
   PointedName* pointed = nullptr;
+  const FigurePlayer* figure = nullptr;  ///< this and the next are null unless one is under way
+  const IncidentGame* incident = nullptr;
 
   const World& world() const { return timeline.world(); }
   const Palette& colours() const { return ui.theme.colours; }
   const Fonts& fonts() const { return ui.theme.fonts; }
+  /// Of the figure, the incident or the lesson that is under way; may be null.
+  std::shared_ptr<const LessonPicture> picture() const;
+  /// The theme must outlive the result.
+  PanelContext with_theme(const Theme& theme) const;
   /// Out of line: a list of requests takes half a second to compile.
   void ask(Request&& request) const;
 };

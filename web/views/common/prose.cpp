@@ -45,12 +45,12 @@ constexpr float kNameIcon = 18;
 
 /// During a lesson, the node that this word names: in bold, or with a digit, as no ordinary word has.
 NodeId named_node(const PanelContext& context, const TextRun& run, std::string_view word) {
-  if (!context.lesson.active() || !run.link.empty() || run.code) return kNobody;
+  if (!(context.lesson.active() || context.incident) || !run.link.empty() || run.code) return kNobody;
   const std::string_view name = word.substr(0, word.find_first_of(".,;:!?)' "));
   if (!(run.strong && word == run.text) && name.find_first_of("0123456789") == std::string_view::npos) return kNobody;
   NodeId node = context.world().find(name);
   if (node == kNobody && run.strong) node = context.world().find(lower_case(name));
-  const auto picture = context.lesson.picture();
+  const auto picture = context.picture();
   return node != kNobody && (!picture || picture->shows(context.world().host(node).name)) ? node : kNobody;
 }
 
@@ -80,6 +80,12 @@ class LineBreaker {
   void new_line() {
     x_ = 0;
     y_ += step_;
+  }
+  /// An opening bracket goes with the word after it.
+  void carry_bracket() {
+    if (pieces.empty() || pieces.back().text != "(") return;
+    pieces.back().at = {0, y_};
+    x_ = pieces.back().width;
   }
   void set(const TextRun& run) {
     if (run.text == "\n") {
@@ -113,7 +119,10 @@ class LineBreaker {
     const bool after_ideograph = !pieces.empty() && pieces.back().run == &run;
     // Text that follows without a space, such as a full stop after a link, stays on the same line.
     const bool joined = !std::exchange(after_space_, false) && x_ > 0;
-    if (x_ > 0 && x_ + width > width_ && !(joined && word.size() <= 2 && !after_ideograph)) new_line();
+    if (x_ > 0 && x_ + width > width_ && !(joined && word.size() <= 2 && !after_ideograph)) {
+      new_line();
+      if (joined) carry_bracket();
+    }
     for (const std::string_view part :
          width > width_ ? wrapped_lines(font, width_, word) : std::vector<std::string_view>{word}) {
       if (part.empty()) continue;
@@ -144,7 +153,7 @@ void slant(ImDrawList& out, int first_vertex, float baseline) {
 /// Draws the icon before a node's name, and returns its colour.
 ImU32 draw_name_icon(const PanelContext& context, const Piece& piece, ImVec2 origin, float step) {
   const World& world = context.world();
-  const auto picture = context.lesson.picture();
+  const auto picture = context.picture();
   const ImU32 ink = identity_colour(context.ui.theme, world, picture.get(), piece.node);
   const ImVec2 min{origin.x + piece.at.x - kNameIcon, origin.y + piece.at.y};
   const ImVec2 max{min.x + kNameIcon + piece.width, min.y + step};

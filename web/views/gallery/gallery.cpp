@@ -30,7 +30,7 @@ void Gallery::open(Kept kept, Keep keep) {
   scroll_to_ = 0.0f;
   query_.clear();
   tile_ = nullptr;
-  point_at_first_ = pointed_ = false;
+  point_at_first_ = pointed_ = on_map_ = false;
   told_.clear();
   pointed_at_.clear();
   pressed_.clear();
@@ -51,6 +51,7 @@ void Gallery::find() {
 
 void Gallery::find_typed(std::string typed) {
   if (typed == query_) return;
+  refresh();
   query_ = std::move(typed);
   tile_ = nullptr;
   find();
@@ -96,6 +97,7 @@ void Gallery::point_from_list(std::string_view id) {
   pointed_at_ = entry ? std::string_view(entries_[*entry].name) : id;
   if (!query_.empty() || (tile_ && tile_->is_path())) return;
   tile_ = nullptr;
+  on_map_ = tile_called(id) != nullptr;
   for (const MapTile& tile : tiles_)
     for (const GallerySection& section : tile.sections)
       if (entry && !tile.is_path() && std::count(section.entries.begin(), section.entries.end(), *entry) > 0)
@@ -132,7 +134,12 @@ void Gallery::read_typing() {
 }
 
 void Gallery::draw(const PanelContext& context, bool reduced_motion, bool& open) {
-  if (stale_) read();
+  // A moving figure need not wait for the hundreds of scenarios. Any input has them read at once.
+  constexpr double kReadingBudget = 0.03;
+  const bool has_input = ImGui::IsAnyMouseDown() || !ImGui::GetIO().InputQueueCharacters.empty();
+  if (stale_ && (reduced_motion || has_input || read_built_in(kReadingBudget))) read();
+  if (offers_.empty()) offers_ = gallery_offers({});
+  figure_moves_ = false;
   leave_space_to_typing();
   if (!begin_screen(context.ui, "gallery", 1160)) return;
   open = !draw_masthead(context) && !ImGui::IsKeyPressed(ImGuiKey_Escape, false);
@@ -151,9 +158,10 @@ void Gallery::draw(const PanelContext& context, bool reduced_motion, bool& open)
   if (!tile_ && !scroll_to_) map_scroll_ = ImGui::GetScrollY();
   if (const auto y = std::exchange(scroll_to_, std::nullopt)) ImGui::SetScrollY(*y);
   scroll_by_finger(context.ui);
-  draw_content(context);
+  draw_content(context, reduced_motion);
   draw_pictures(context, reduced_motion);
   ImGui::EndChild();
+  context.ui.log.add("home.scrolled", ImGui::GetItemRectMin(), ImGui::GetItemRectMax());
   end_sheet();
   for (const GalleryOffer& offer : offers_)
     if (offer.id == pressed_)
@@ -170,13 +178,9 @@ void Gallery::draw(const PanelContext& context, bool reduced_motion, bool& open)
   make_pictures(context.faults);
 }
 
-void Gallery::draw_content(const PanelContext& context) {
+void Gallery::draw_content(const PanelContext& context, bool reduced_motion) {
   if (!query_.empty() && found_.empty()) return draw_nothing(context);
-  if (query_.empty() && !tile_) {
-    draw_doors(context);
-    if (lead_) draw_lead(context, *lead_);
-    return draw_map(context);
-  }
+  if (query_.empty() && !tile_) return on_map_ ? draw_map(context) : draw_home(context, reduced_motion);
   if (tile_) draw_tile_head(context);
   if (tile_ && tile_->is_path() && lead_) draw_lead(context, *lead_);
   for (const GallerySection& section : found_) {
@@ -189,7 +193,10 @@ void Gallery::begin_lesson(const PanelContext& context, const GalleryEntry& entr
   const LessonPlace place = place_to_continue(entry);
   context.ask(request::Open{place.scenario});
   if (context.phone) context.ask(request::ShowView{"lesson"});
-  context.ask(request::Learn{request::Learn::What::go, place.step, {}});
+  context.ask(request::Learn{
+      place.step == 0 && entry.topic == "on_call" ? request::Learn::What::resume : request::Learn::What::go,
+      place.step,
+      {}});
 }
 
 /// Records the focused item for news(). If requested, moves the focus to the item named `id`, or to the first lesson or what stands for it.

@@ -9,12 +9,13 @@
 #include "web/model/gallery/lesson_map.h"
 #include "web/model/gallery/offers.h"
 #include "web/views/common/panel.h"
+#include "web/views/figure/standalone_figure.h"
 #include "web/views/scene/paint/miniature.h"
 
 namespace netsplit {
 
-/// The first screen: three ways in, and below them the map, whose chapters have a card for each lesson. Lies over everything as a
-/// sheet. Its pictures are real runs, made a few milliseconds a frame while they are looked at.
+/// The home screen: a live figure, five doors and the course. Behind it are the search, and the map with all examples and paths. Lies
+/// over everything as a sheet. Its pictures are real runs, made a few milliseconds a frame while they are looked at.
 class Gallery {
  public:
   /// Reads what is stored under a key on this machine; empty when nothing is.
@@ -23,6 +24,8 @@ class Gallery {
   /// The key under which the name of the most recent lesson is stored.
   static constexpr const char* kLastLesson = "last_lesson";
   static std::string place_of_lesson(const std::string& scenario) { return "lesson/" + scenario; }
+
+  explicit Gallery(Platform& platform) : platform_(platform) {}
 
   /// Prepares the gallery for showing, so that the reader's progress is read again.
   void open(Kept kept, Keep keep);
@@ -40,11 +43,14 @@ class Gallery {
   /// was pressed: "press.sample.traces", "press.path.on_call". Or the tour is taken: "press.tour".
   void follow_list(std::string_view what);
   /// A picture is still to be made, or plays: the next frames are needed.
-  bool working() const { return making_ || playing_; }
+  bool working() const { return making_ || playing_ || figure_moves_ || stale_; }
   /// The newly focused item, in words. Each is returned once.
   std::optional<std::string> news();
   /// Called when the WebGL context, and all its objects, were lost.
-  void forget_pictures() { painter_.forget(); }
+  void forget_pictures() {
+    painter_.forget();
+    if (figure_) figure_->on_context_lost();
+  }
 
  private:
   /// The run that a picture shows, or a sentence on why it failed.
@@ -69,12 +75,13 @@ class Gallery {
   void point_from_list(std::string_view id);
   const MapTile* tile_called(std::string_view id) const;
   void read_typing();
-  void draw_content(const PanelContext& context);
+  void draw_content(const PanelContext& context, bool reduced_motion);
   void begin_lesson(const PanelContext& context, const GalleryEntry& entry);
   void here(const GalleryEntry* entry, std::string_view words, std::string_view id = {});
   static bool pressed(bool released);
   // gallery_entries.cpp
   void read();
+  bool read_built_in(double seconds);
   void add(std::string_view text, std::string_view name, std::string_view title = {});
   void read_own();
   PartProgress progress_in(const std::string& scenario);
@@ -84,11 +91,15 @@ class Gallery {
   void draw_head(const PanelContext& context);
   void draw_query(const PanelContext& context, float width);
   void draw_nothing(const PanelContext& context);
+  // gallery_home.cpp
+  void draw_home(const PanelContext& context, bool reduced_motion);
+  void draw_home_figure(const PanelContext& context, bool reduced_motion);
+  void draw_own(const PanelContext& context);
+  void draw_course(const PanelContext& context);
   // gallery_doors.cpp
   void draw_doors(const PanelContext& context);
-  void draw_tour(const PanelContext& context, ImVec2 min, ImVec2 max);
-  void draw_drawing(const PanelContext& context, ImVec2 min, ImVec2 max);
-  void draw_files(const PanelContext& context, ImVec2 min, ImVec2 max);
+  void draw_tour(const PanelContext& context, Rect rect);
+  void draw_files(const PanelContext& context, Rect rect);
   ButtonLook look_of(std::string_view offer) const;
   void draw_offer(const PanelContext& context, std::string_view id, ImVec2 at, const ButtonLook& look);
   // gallery_map.cpp
@@ -108,6 +119,12 @@ class Gallery {
   void make_pictures(FaultGuard& faults);
   static void give_up(Picture& picture, std::string_view reason, FaultGuard& faults);
 
+  Platform& platform_;
+  std::unique_ptr<StandaloneFigure> figure_;
+  bool figure_moves_ = false;
+  bool on_map_ = false;
+  std::vector<GallerySection> groups_;
+  std::size_t read_ = 0;  ///< how far `read_built_in` has come
   Kept kept_;
   Keep keep_;
   bool keeps_own_ = false;  ///< the platform stores the reader's own scenarios

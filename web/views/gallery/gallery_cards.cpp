@@ -19,7 +19,7 @@ constexpr float kLeastCard = 240;
 constexpr float kLeastRow = 320;
 constexpr float kRowHeight = 120;
 constexpr float kRowPicture = 104;
-constexpr float kWordsHeight = 154;  ///< of a card, below its picture
+constexpr float kWordsHeight = 142;  ///< of a card, below its picture
 constexpr float kSmallLine = 18;     ///< line height of the size 12 font
 
 /// An icon and a word; returns where the next one goes.
@@ -130,17 +130,19 @@ void Gallery::draw_progress(const PanelContext& context) const {
   ImDrawList& out = *ImGui::GetWindowDrawList();
   const Palette& p = context.colours();
   for (const auto& [entry, min, max, hovered] : wishes_) {
-    if (!entry->begun() && !entry->finished()) continue;
-    const ImU32 ink = entry->finished() ? context.ui.theme.tone(Tone::good) : p.accent;
-    const float share =
-        entry->finished() ? 1 : static_cast<float>(entry->furthest + 1) / static_cast<float>(entry->steps + 1);
+    const bool done = entry->finished() || entry->downtime;
+    if (!entry->begun() && !done) continue;
+    const ImU32 ink = done ? context.ui.theme.tone(Tone::good) : p.accent;
+    const float share = done ? 1 : static_cast<float>(entry->furthest + 1) / static_cast<float>(entry->steps + 1);
     card_look::draw_bar(context, {min.x, max.y - 3}, max.x - min.x, share, ink);
-    const std::string words = entry->finished() ? tr("Done") : trf("Step {} of {}", entry->step + 1, entry->steps);
+    const std::string words = entry->downtime ? trf("Best: {} s", *entry->downtime)
+                              : done          ? tr("Done")
+                                              : trf("Step {} of {}", entry->step + 1, entry->steps);
     const float width = text_width(context.fonts().regular12, words) + 34;
     const ImVec2 at{max.x - width - 6, min.y + 6};
     if (at.x < min.x) continue;
     out.AddRectFilled(at, {at.x + width, at.y + 24}, p.raised, 12);
-    mark(context, {at.x + 8, at.y + 3}, ink, entry->finished() ? ICON_CIRCLE_CHECK : ICON_GRADUATION_CAP, words);
+    mark(context, {at.x + 8, at.y + 3}, ink, done ? ICON_CIRCLE_CHECK : ICON_GRADUATION_CAP, words);
   }
 }
 

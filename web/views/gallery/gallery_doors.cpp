@@ -1,5 +1,4 @@
-// Draws the three ways in: the tour, a system of one's own, and one's own files.
-#include <algorithm>
+// Draws the five ways in: learn, design, be on call, write code, and check one's own files.
 #include <cmath>
 
 #include "icons.h"
@@ -12,20 +11,23 @@
 namespace netsplit {
 namespace {
 
-constexpr float kRoomForThreeDoors = 900;
 constexpr float kButtonGap = 6;
+constexpr float kDoorWords = 108;  ///< height of its title and text
 
-/// Draws a door's frame and title, and its text down to `foot`.
-void draw_door(const PanelContext& context, ImVec2 min, ImVec2 max, float foot, const char* title, const char* text,
-               float text_top) {
+void draw_door(const PanelContext& context, Rect rect, const char* title, std::string_view text,
+               bool is_first = false) {
   using namespace card_look;
   const Palette& p = context.colours();
   ImDrawList& out = *ImGui::GetWindowDrawList();
-  const ImVec2 at{min.x + kInset, min.y + text_top};
-  out.AddRectFilled(min, max, p.hovered, kCorner);
-  out.AddRect(min, max, p.hairline, kCorner);
-  draw_text(out, context.fonts().semibold17, {at.x, min.y + 16}, p.text, title);
-  draw_lines(context.fonts().regular14, at, {max.x - kInset - at.x, foot - at.y}, p.muted, text, kLine);
+  out.AddRectFilled(rect.min, rect.max, is_first ? p.accent_soft : p.hovered, kCorner);
+  out.AddRect(rect.min, rect.max, is_first ? p.accent : p.hairline, kCorner);
+  draw_text(out, context.fonts().semibold17, {rect.min.x + kInset, rect.min.y + 14}, p.text, title);
+  draw_lines(context.fonts().regular14, {rect.min.x + kInset, rect.min.y + 44}, {rect.width() - 2 * kInset, 3 * kLine},
+             is_first ? p.text : p.muted, text, kLine);
+}
+
+ImVec2 door_row(const PanelContext& context, Rect door, float row) {
+  return {door.min.x + card_look::kInset, door.min.y + kDoorWords + row * (context.ui.pressable(32) + kButtonGap)};
 }
 
 }  // namespace
@@ -42,95 +44,71 @@ void Gallery::draw_offer(const PanelContext& context, std::string_view id, ImVec
   here(nullptr, std::string(look_of(id).label).append(". ").append(look.tip), id);
 }
 
+/// The door to files is twice as wide as the others, and they wrap where there is less room.
 void Gallery::draw_doors(const PanelContext& context) {
-  using card_look::kGap;
+  constexpr float kBetween = 10;
   const ImVec2 min = ImGui::GetCursorScreenPos();
-  const float right = min.x + room_;
-  const float button = context.ui.pressable(32);
-  float foot = min.y + 112 + 2 * button;
-  if (room_ >= kRoomForThreeDoors) {
-    const float files = right - 360;
-    const float drawing = files - kGap - 264;
-    draw_tour(context, min, {drawing - kGap, foot});
-    draw_drawing(context, {drawing, min.y}, {files - kGap, foot});
-    draw_files(context, {files, min.y}, {right, foot});
-  } else {
-    const float drawing = min.y + 136 + button;
-    const float files = drawing + 116 + 2 * button;
-    foot += files - min.y;
-    draw_tour(context, min, {right, drawing - 10});
-    draw_drawing(context, {min.x, drawing}, {right, files - 10});
-    draw_files(context, {min.x, files}, {right, foot});
-  }
-  card_look::go_on_below({min.x, foot + 10});
+  const int columns = room_ >= 1000 ? 6 : room_ >= 520 ? 3 : 2;
+  const ImVec2 pitch{(room_ + kBetween) / static_cast<float>(columns),
+                     kDoorWords + 2 * context.ui.pressable(32) + kButtonGap + card_look::kInset + kBetween};
+  const auto place = [&](int number, float width) {
+    const int row = number / columns;
+    const ImVec2 at{std::round(min.x + pitch.x * static_cast<float>(number % columns)),
+                    min.y + pitch.y * static_cast<float>(row)};
+    return Rect{at, {std::round(at.x + pitch.x * width - kBetween), at.y + pitch.y - kBetween}};
+  };
+  const auto offer = [&](int door, float row, std::string_view id) {
+    ButtonLook look = look_of(id);
+    look.width = place(door, 1).width() - 2 * card_look::kInset;
+    draw_offer(context, id, door_row(context, place(door, 1), row), look);
+  };
+  draw_tour(context, place(0, 1));
+  offer(0, 1, "article");
+  draw_door(context, place(1, 1), tr("Design"), tr("Draw a system, load it, and see what breaks first."));
+  offer(1, 0, "new");
+  offer(1, 1, "shop");
+  draw_door(context, place(2, 1), tr("Be on call"), tr("Find the cause of a real outage while the downtime grows."));
+  offer(2, 0, "on_call");
+  draw_door(context, place(3, 1), tr("Write code"), tr("Program a protocol, and get the smallest run that breaks it."));
+  offer(3, 0, "code");
+  draw_files(context, place(4, 2));
+  card_look::go_on_below({min.x, place(4, 2).max.y + kBetween});
 }
 
-void Gallery::draw_tour(const PanelContext& context, ImVec2 min, ImVec2 max) {
-  using namespace card_look;
+void Gallery::draw_tour(const PanelContext& context, Rect rect) {
   const MapTile* tile = tile_called("path.tour");
-  if (!tile) return;
-  const GalleryEntry& entry = entries_[tour_ ? tour_->entry : tile->sections.front().entries.front()];
-  const bool fresh = tour_ && tour_->why == Recommendation::Why::start;
-  const Palette& p = context.colours();
-  ImDrawList& out = *ImGui::GetWindowDrawList();
-  out.AddRectFilled(min, max, p.accent_soft, kCorner);
-  const float picture = max.x - min.x >= 400 ? 160 : 0;
-  if (picture > 0) {
-    out.AddRectFilled({max.x - picture, min.y}, max, p.background, kCorner, ImDrawFlags_RoundCornersRight);
-    wish(entry, {max.x - picture + 6, min.y}, {max.x - 6, max.y - 6});
-  }
-  out.AddRect(min, max, p.accent, kCorner);
-  const float left = min.x + kInset;
-  const float room = max.x - picture - kInset - left;
+  const bool fresh = !tile || (tour_ && tour_->why == Recommendation::Why::start);
   const std::string label = fresh ? tr("Start here") : progress_words(*tile);
-  const std::string text =
-      fresh   ? trf("{} short lessons, about an hour: from one server to clocks, consensus and the cloud.", tile->cards)
-      : tour_ ? trf("Next: {}", entry.title)
-              : tr("You have finished the tour. Taking it again clears your answers. The map below has much more.");
-  const ButtonLook look{.icon = ICON_PLAY, .label = tour_words(tour_), .kind = ButtonKind::primary};
-  const float foot = max.y - kInset - button_height(context.ui, look);
-  draw_text(out, context.fonts().semibold12, {left, min.y + 12}, p.accent, label);
-  if (!fresh) {
-    const float x = left + text_width(context.fonts().semibold12, label) + 10;
-    draw_bar(context, {x, min.y + 19}, left + room - x,
-             static_cast<float>(tile->done) / static_cast<float>(tile->cards), context.ui.theme.tone(Tone::good));
-  }
-  draw_text_cut(out, context.fonts().semibold22, {left, min.y + 30}, room, p.text, tr("The tour"));
-  draw_lines(context.fonts().regular14, {left, min.y + 62}, {room, foot - min.y - 66}, p.text, text, kLine);
-  ImGui::SetCursorScreenPos({left, foot});
-  if (pressed(button(context.ui, "gallery.tour", look))) {
+  const std::string text = fresh   ? tr("An hour, from one server to consensus and the cloud.")
+                           : tour_ ? trf("Next: {}", entries_[tour_->entry].title)
+                                   : tr("Taking it again clears your answers.");
+  draw_door(context, rect, tr("Learn"), text, true);
+  draw_text_right(*ImGui::GetWindowDrawList(), context.fonts().semibold12,
+                  {rect.max.x - card_look::kInset, rect.min.y + 18}, context.colours().accent, label);
+  const ButtonLook look{.label = tile ? tour_words(tour_) : tr("Take the tour"),
+                        .kind = ButtonKind::primary,
+                        .width = rect.width() - 2 * card_look::kInset};
+  ImGui::SetCursorScreenPos(door_row(context, rect, 0));
+  if (pressed(button(context.ui, "gallery.tour", look)) && tile) {
     follow(tour_path());
     if (!tour_)
-      for (const GallerySection& section : tile->sections)
-        for (const std::size_t lesson : section.entries) keep_(place_of_lesson(entries_[lesson].name), {});
-    begin_lesson(context, entry);
+      for (const std::size_t lesson : groups_.front().entries) keep_(place_of_lesson(entries_[lesson].name), {});
+    begin_lesson(context, entries_[tour_ ? tour_->entry : groups_.front().entries.front()]);
   }
   here(nullptr, label + ": " + std::string(look.label) + ". " + text, "tour");
 }
 
-void Gallery::draw_drawing(const PanelContext& context, ImVec2 min, ImVec2 max) {
-  using card_look::kInset;
-  const float row = context.ui.pressable(32) + kButtonGap;
-  const float foot = max.y - kInset - 2 * row + kButtonGap;
-  draw_door(context, min, max, foot, tr("Build a system"),
-            tr("Draw services and databases, or program a protocol. Then break it."),
-            room_ >= kRoomForThreeDoors ? 50 : 42);
-  const ButtonLook fresh = look_of("new");
-  draw_offer(context, "new", {min.x + kInset, foot}, fresh);
-  draw_offer(context, "shop", {min.x + kInset + button_width(context.ui, fresh) + kButtonGap, foot}, look_of("shop"));
-  draw_offer(context, "code", {min.x + kInset, foot + row}, look_of("code"));
-}
-
-void Gallery::draw_files(const PanelContext& context, ImVec2 min, ImVec2 max) {
+void Gallery::draw_files(const PanelContext& context, Rect rect) {
   using card_look::kInset;
   constexpr int kColumns = 3;
+  const auto [min, max] = rect;
   const float height = context.ui.pressable(32);
-  const float foot = max.y - kInset - 2 * height - kButtonGap;
-  draw_door(context, min, max, foot, tr("Bring your own files"),
-            tr("Drop or paste them on this page. They stay in your browser. Or try a sample:"), 50);
+  const float foot = door_row(context, rect, 0).y;
+  draw_door(context, rect, tr("Check your files"),
+            tr("Drop or paste them on this page. They stay in your browser. Or try a sample:"));
   ButtonLook choose = look_of("file");
   if (max.x - min.x < 300) choose.label = {};
-  draw_offer(context, "file", {max.x - kInset - button_width(context.ui, choose), min.y + 27 - height / 2}, choose);
+  draw_offer(context, "file", {max.x - kInset - button_width(context.ui, choose), min.y + 23 - height / 2}, choose);
   const float width = std::floor((max.x - min.x - 2 * kInset - (kColumns - 1) * kButtonGap) / kColumns);
   int place = 0;
   for (const SampleFile& sample : sample_kinds()) {

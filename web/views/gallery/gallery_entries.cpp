@@ -1,5 +1,7 @@
 // Reads the gallery's scenarios, and how far the reader is in each.
 #include <algorithm>
+#include <chrono>
+#include <cmath>
 #include <utility>
 
 #include "core/scenario/listing.h"
@@ -8,6 +10,7 @@
 #include "web/base/format.h"
 #include "web/base/own_scenarios.h"
 #include "web/model/gallery/find_entry.h"
+#include "web/model/incident/incident_game.h"
 #include "web/model/lesson/lesson_words.h"
 #include "web/views/gallery/gallery.h"
 
@@ -101,22 +104,36 @@ PartProgress Gallery::progress_in(const std::string& scenario) {
   return {progress.step, progress.furthest};
 }
 
-/// Called only when the gallery is drawn, so that the page's first frame does not wait for it.
+/// Reads on for about so long. True when all are read.
+bool Gallery::read_built_in(double seconds) {
+  const auto begin = std::chrono::steady_clock::now();
+  const auto all = embedded_scenarios();
+  if (read_ == 2 * all.size()) return true;
+  // Second parts join their first ones, so they have a pass of their own.
+  for (; read_ < 2 * all.size(); ++read_) {
+    if (std::chrono::duration<double>(std::chrono::steady_clock::now() - begin).count() > seconds) return false;
+    const EmbeddedScenario& embedded = all[read_ % all.size()];
+    if (first_part_of(embedded.name).empty() == (read_ < all.size())) add(embedded.text, embedded.name);
+  }
+  arrange_by_map(entries_);
+  return true;
+}
+
 void Gallery::read() {
   stale_ = false;
-  if (entries_.empty()) {
-    for (const bool second : {false, true})
-      for (const EmbeddedScenario& embedded : embedded_scenarios())
-        if (first_part_of(embedded.name).empty() != second) add(embedded.text, embedded.name);
-    arrange_by_map(entries_);
-  }
+  read_built_in(HUGE_VAL);
   read_own();
   for (GalleryEntry& e : entries_)
     if (e.has_lesson()) set_progress(e, progress_in(e.name), progress_in(e.second_part));
   last_lesson_ = kept_(kLastLesson);
   followed_ = find_path(kept_(kPathPlace));
-  offers_ = gallery_offers();
   tiles_ = map_of(entries_);
+  groups_ = course_groups(tiles_, entries_);
+  const std::vector<std::size_t>& outages = groups_.back().entries;
+  for (const std::size_t i : outages) entries_[i].downtime = kept_downtime(kept_(place_of_incident(entries_[i].name)));
+  const auto unplayed =
+      std::find_if(outages.begin(), outages.end(), [&](std::size_t i) { return !entries_[i].downtime; });
+  offers_ = gallery_offers(entries_[unplayed == outages.end() ? outages.front() : *unplayed].name);
   tile_ = nullptr;
   tour_ = recommend_on(tour_path(), entries_);
   find();

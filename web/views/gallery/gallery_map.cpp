@@ -16,24 +16,16 @@ constexpr float kLeastTile = 150;
 constexpr float kTileHeight = 46;
 constexpr float kTileGap = 6;
 constexpr float kPartHeading = 22;
-constexpr std::size_t kLatestOwn = 3;
 
 }  // namespace
 
 /// The parts stand side by side if there is room, and otherwise one below the other.
 void Gallery::draw_map(const PanelContext& context) {
-  if (const MapTile* own = tile_called("own")) {
-    const ImVec2 at = ImGui::GetCursorScreenPos();
-    draw_manage(context, {at.x + room_, at.y});
-    card_look::go_on_below({at.x, at.y + context.ui.pressable(32) - 32});
-    draw_heading(context, own->title);
-    draw_cards(context, {own->sections.front().entries.data(), std::min(own->cards, kLatestOwn)}, true);
+  if (pressed(button(context.ui, "gallery.home", {.icon = ICON_CHEVRON_LEFT, .label = tr("Home")}))) {
+    on_map_ = false;
+    chosen_ = nullptr;
   }
-  const ImVec2 min = ImGui::GetCursorScreenPos();
-  ButtonLook homework = look_of("homework");
-  homework.kind = ButtonKind::quiet;
-  draw_offer(context, "homework", {min.x + room_ - button_width(context.ui, homework), min.y}, homework);
-  card_look::go_on_below({min.x, min.y + (context.ui.pressable(32) - 32) / 2});
+  here(nullptr, tr("Home"), "all");
   draw_heading(context, tr(map_path().title));
   const std::size_t parts = map_parts().size();
   const std::size_t fit =
@@ -56,20 +48,14 @@ void Gallery::draw_map(const PanelContext& context) {
     }
     at = fit == parts ? ImVec2{at.x + step.x, at.y} : ImVec2{at.x, foot + card_look::kGap};
   }
-  // Removed scenarios can be put back even when none is left.
-  if (keeps_own_ && !tile_called("own")) {
-    const ButtonLook look{.label = tr("My scenarios \xe2\x80\xa6"), .kind = ButtonKind::quiet};
-    ImGui::SetCursorScreenPos({min.x + room_ - button_width(context.ui, look),
-                               fit == parts ? foot - context.ui.pressable(32) : foot + kTileGap});
-    if (pressed(button(context.ui, "gallery.mine", look))) context.ask(request::Browse{std::string(kOwnScenarios)});
-    here(nullptr, look.label);
-  }
 }
 
 void Gallery::draw_tile(const PanelContext& context, const MapTile& tile, ImVec2 min, ImVec2 size) {
   const ImVec2 max{min.x + size.x, min.y + size.y};
   const std::string id = "gallery." + tile.id;
-  const std::string words = progress_words(tile);
+  const std::string words = tile.path == &map_path() && tile.done == 0 && tile.cards > 0
+                                ? trf("{} to explore", tile.cards + tile.examples)
+                                : progress_words(tile);
   ImGui::SetCursorScreenPos(min);
   if (pressed(ImGui::InvisibleButton(id.c_str(), size))) chosen_ = &tile;
   const bool hovered = ImGui::IsItemHovered();
@@ -95,7 +81,7 @@ void Gallery::draw_tile_head(const PanelContext& context) {
   const ImVec2 at = ImGui::GetCursorScreenPos();
   const Palette& p = context.colours();
   ImDrawList& out = *ImGui::GetWindowDrawList();
-  const ButtonLook look{.icon = ICON_CHEVRON_LEFT, .label = tr("Map"), .height = 40};
+  const ButtonLook look{.icon = ICON_CHEVRON_LEFT, .label = on_map_ ? tr("Map") : tr("Home"), .height = 40};
   const float left = button_width(context.ui, look) + 12;
   if (pressed(button(context.ui, "gallery.back", look))) chosen_ = nullptr;
   here(nullptr, tr("Back to the map"));

@@ -6,6 +6,7 @@
 #include <cmath>
 #include <utility>
 
+#include "core/scenario/figure.h"
 #include "icons.h"
 #include "imgui_internal.h"
 #include "web/base/widgets/card.h"
@@ -21,8 +22,6 @@ namespace {
 
 using namespace lesson_parts;
 
-constexpr float kLeastText = 84;  ///< the title and three lines, above a question that takes the rest
-constexpr float kPinnedGap = 12;
 constexpr float kLeastForOneRow = 280;
 
 void draw_hint(const PanelContext& context) {
@@ -76,7 +75,7 @@ void draw_verdict(const PanelContext& context, const LessonGuide& guide) {
   if (button(context.ui, "lesson.again",
              {.icon = ICON_ROTATE_CCW, .label = tr("Start again"), .kind = ButtonKind::quiet}))
     learn(context, LessonAction::again);
-  const ButtonLook map{.icon = ICON_LAYOUT_GRID, .label = tr("Open the map of all lessons"), .kind = ButtonKind::quiet};
+  const ButtonLook map{.icon = ICON_LAYOUT_GRID, .label = tr("All lessons"), .kind = ButtonKind::quiet};
   if (!context.panes.embed && button(context.ui, "lesson.map", map)) context.ask(request::Show{Sheet::gallery});
 }
 
@@ -136,51 +135,6 @@ void draw_rule(const PanelContext& context) {
                                             context.colours().hairline);
 }
 
-void begin_scrolling(const PanelContext& context, const char* id, float height, bool to_top,
-                     ImGuiWindowFlags flags = 0) {
-  ImGui::PushStyleVar(ImGuiStyleVar_WindowPadding, ImVec2(0, 0));
-  if (to_top) ImGui::SetNextWindowScroll({0, 0});
-  ImGui::BeginChild(id, {0, height}, ImGuiChildFlags_None, ImGuiWindowFlags_NavFlattened | flags);
-  ImGui::PopStyleVar();
-  // Punctuation after an emphasized word stays on its line, and needs this room.
-  ImGui::GetCurrentWindow()->ContentRegionRect.Max.x -= 5;
-  scroll_by_finger(context.ui);
-}
-
-/// Marks content that continues below the edge, since a scroll bar is easily missed. A press on the mark scrolls.
-void draw_more_below(const PanelContext& context) {
-  constexpr float kStrip = 12;
-  constexpr float kSlack = 10;
-  if (ImGui::GetScrollY() >= ImGui::GetScrollMaxY() - 4) return;
-  const ImRect inner = ImGui::GetCurrentWindow()->InnerRect;
-  const ImU32 fill = context.colours().surface;
-  ImDrawList& out = *ImGui::GetWindowDrawList();
-  // The mark has a strip of its own, so that it stands on no word.
-  out.AddRectFilled({inner.Min.x, inner.Max.y - kStrip}, inner.Max, fill);
-  const ImVec2 centre{inner.GetCenter().x, inner.Max.y - kStrip / 2};
-  const ImRect pill{{centre.x - 18, centre.y - kStrip / 2}, {centre.x + 18, centre.y + kStrip / 2}};
-  context.ui.log.add("lesson.more", pill.Min, pill.Max);
-  const ImGuiIO& io = ImGui::GetIO();
-  const bool tapped = ImGui::IsMouseReleased(0) && io.MouseDragMaxDistanceSqr[0] < kSlack * kSlack;
-  ImRect target = pill;
-  target.Expand(kSlack);
-  if (tapped && target.Contains(io.MouseClickedPos[0]) &&
-      ImGui::IsWindowHovered(ImGuiHoveredFlags_AllowWhenBlockedByActiveItem))
-    ImGui::SetScrollY(ImGui::GetScrollY() + inner.GetHeight() - 2 * kStrip);
-  out.AddRectFilled(pill.Min, pill.Max, context.colours().pressed, 9);
-  draw_icon(out, context.fonts().icon16, centre, context.colours().text, ICON_CHEVRON_DOWN);
-}
-
-/// Returns the height of the content.
-float end_scrolling(const PanelContext& context, const char* logged_as) {
-  const ImGuiWindowTempData& content = ImGui::GetCurrentWindow()->DC;
-  const float height = content.CursorMaxPos.y - content.CursorStartPos.y;
-  draw_more_below(context);
-  ImGui::EndChild();
-  context.ui.log.add(logged_as, ImGui::GetItemRectMin(), ImGui::GetItemRectMax());
-  return std::ceil(height);
-}
-
 }  // namespace
 
 void LessonPanel::draw(const PanelContext& context, const OtherPicture& other) {
@@ -191,7 +145,7 @@ void LessonPanel::draw(const PanelContext& context, const OtherPicture& other) {
   scenario_ = context.scenario.name;
   if (another) {
     typed_.clear();
-    least_height_ = wanted_height_ = 0;
+    has_figure_ = guide.at_verdict() && figure_of(context.scenario);
   }
   const bool one_row = context.phone && ImGui::GetContentRegionAvail().x >= kLeastForOneRow;
   if (guide.active() && !one_row) draw_progress_row(context);
@@ -201,15 +155,7 @@ void LessonPanel::draw(const PanelContext& context, const OtherPicture& other) {
   const ImVec2 min = ImGui::GetCursorScreenPos();
   const ImVec2 room{ImGui::GetContentRegionAvail().x, std::max(40.0f, ImGui::GetContentRegionAvail().y - foot)};
   const float before = height_;
-  if (has_open_task(guide)) {
-    height_ = around + draw_pinned(context, room.y, another);
-    if (!another)
-      least_height_ = std::max(least_height_, around + std::min(text_height_, kLeastText) + kPinnedGap + task_height_);
-  } else {
-    height_ = around + draw_page(context, room.y, another);
-  }
-  const bool has_sliders = guide.active() && !guide.at_verdict() && !guide.step().sliders.empty();
-  if (!another && (has_open_task(guide) || has_sliders)) wanted_height_ = std::max(wanted_height_, height_);
+  height_ = around + draw_page(context, room.y, another);
   const bool answered = guide.active() && !guide.at_verdict() && guide.answered(step);
   if (another || !answered) height_before_answer_ = height_;
   // Each takes a frame: the heights decide the pane, that the scroll bar, that the line breaks, and those the heights.
@@ -224,48 +170,32 @@ void LessonPanel::draw(const PanelContext& context, const OtherPicture& other) {
   guide.active() ? draw_navigation(context, other, one_row) : draw_begin(context, guide);
 }
 
-/// An open question or goal is always in sight. If the room is too small for both, the text above it scrolls.
-float LessonPanel::draw_pinned(const PanelContext& context, float room, bool another) {
-  const float top = ImGui::GetCursorPosY();
-  const float text = std::max(
-      1.0f, std::min(text_height_, std::max(std::min(kLeastText, room / 3), room - kPinnedGap - task_height_)));
-  begin_scrolling(context, "step", text, another);
-  draw_step_text(context);
-  // Once the reader acts, the figures at the end of the text matter more than its beginning.
-  const bool counts = context.lesson.took_action() && !figures_words(context.lesson).empty();
-  const float hidden = counts ? ImGui::GetScrollMaxY() : 0;
-  if (std::exchange(hidden_text_, hidden) != hidden && counts) ImGui::SetScrollY(hidden);
-  context.ui.log.add("story.end", ImGui::GetItemRectMin(), ImGui::GetItemRectMax());
-  text_height_ = end_scrolling(context, "lesson.story");
-  ImGui::SetCursorPosY(top + text + kPinnedGap - 2);
-  if (text < text_height_) draw_rule(context);
-  ImGui::SetCursorPosY(top + text + kPinnedGap);
-  // A scroll bar would make the lines shorter, and so change the height that decides whether it is needed.
-  begin_scrolling(context, "task", std::max(1.0f, room - text - kPinnedGap), another, ImGuiWindowFlags_NoScrollbar);
-  draw_task(context, typed_);
-  // A hint comes last, and is of no use out of sight.
-  const bool hinted = context.lesson.hint_shown() || has_missed_goal(context);
-  if (hinted && !hinted_) ImGui::SetScrollHereY(1);
-  hinted_ = hinted;
-  task_height_ = end_scrolling(context, "lesson.task");
-  was_open_ = true;
-  return text_height_ + kPinnedGap + task_height_;
-}
-
 float LessonPanel::draw_page(const PanelContext& context, float room, bool another) {
   constexpr float kOutcomeFromTop = 0.05f;
   const LessonGuide& guide = context.lesson;
   begin_scrolling(context, "step", room, another);
   // The scroll bar that appears with the outcome makes the text longer, so one frame's scrolling would fall short.
   constexpr int kFramesToScroll = 4;
-  const bool just_settled = std::exchange(was_open_, guide.awaits_watching());
+  const Theme theme = reading_theme(context.ui.theme);
+  const PanelContext large = context.with_theme(theme);
+  const bool in_step = guide.active() && !guide.at_verdict();
+  // A hint and the reply to a wrong button come last, and are of no use out of sight.
+  const bool hinted =
+      in_step && !guide.just_reached() && !guide.answered(shown_) && (guide.hint_shown() || has_missed_goal(context));
+  const Outcome now{hinted, in_step && guide.answered(shown_),
+                    in_step && !guide.is_predicting() && guide.mark(shown_) != LessonGuide::Mark::working,
+                    guide.just_reached(), in_step && has_missed_goal(context)};
+  const bool just_settled = std::exchange(outcome_, now) != now;
   frames_to_scroll_ = another ? 0 : just_settled ? kFramesToScroll : std::max(0, frames_to_scroll_ - 1);
-  if (frames_to_scroll_ > 0 && !guide.awaits_watching()) context.ask(request::Work{});
+  if (frames_to_scroll_ > 0) context.ask(request::Work{});
   if (!guide.active()) {
     draw_offer(context);
     if (context.shrinking.story()) draw_shrinking(context);
   } else if (guide.at_verdict()) {
-    draw_verdict(context, guide);
+    if (has_figure_ && !context.figure &&
+        button(context.ui, "lesson.figure", {.icon = ICON_SLIDERS_HORIZONTAL, .label = tr("Play with the figure")}))
+      context.ask(request::UseFigure{});
+    draw_verdict(large, guide);
     if (button(context.ui, "lesson.details",
                {.icon = ICON_LIST,
                 .label = tr("Details of the run"),
@@ -274,10 +204,12 @@ float LessonPanel::draw_page(const PanelContext& context, float room, bool anoth
                 .chosen = details_}))
       details_ = !details_;
   } else {
-    draw_step_text(context);
-    ImGui::SetCursorPosY(ImGui::GetCursorPosY() - ImGui::GetStyle().ItemSpacing.y + kPinnedGap);
-    const float outcome = draw_task(context, typed_);
-    if (frames_to_scroll_ > 0) ImGui::SetScrollY(std::max(0.0f, outcome - room * kOutcomeFromTop));
+    draw_step_text(large);
+    context.ui.log.add("story.end", ImGui::GetItemRectMin(), ImGui::GetItemRectMax());
+    gap(0);
+    const float outcome = draw_task(large, typed_);
+    if (frames_to_scroll_ > 0)
+      ImGui::SetScrollY(hinted ? ImGui::GetScrollMaxY() : std::max(0.0f, outcome - room * kOutcomeFromTop));
     gap(1);
   }
   if (!guide.active() || (guide.at_verdict() && details_)) {

@@ -20,31 +20,30 @@ class LessonPanel {
   float height() const { return height_; }
   /// The same without what an answer has added since the step was entered.
   float height_before_answer() const { return height_before_answer_; }
-  /// Of a pane that shows the step's whole question or goal. It never shrinks within a step, so that the stage keeps still.
-  float least_height() const { return least_height_; }
-
-  /// Of one that also shows all of the premise, or the sliders.
-  float wanted_height() const { return wanted_height_; }
 
  private:
-  // These two return the height of their content.
-  float draw_pinned(const PanelContext& context, float room, bool another);
+  /// What the step has told the reader so far. A change is brought into sight.
+  struct Outcome {
+    bool hinted = false;
+    bool answered = false;
+    bool judged = false;
+    bool reached = false;
+    bool missed = false;
+    bool operator==(const Outcome&) const = default;
+  };
+
+  /// Returns the height of the content.
   float draw_page(const PanelContext& context, float room, bool another);
   static void draw_offer(const PanelContext& context);
 
   std::string scenario_;  ///< with the next, the step that was drawn last: a new one begins at its top
   int shown_ = -2;
-  bool was_open_ = false;  ///< the question had no answer in the last frame, or the goal was not reached
-  bool hinted_ = false;
+  Outcome outcome_;
+  bool has_figure_ = false;
   bool details_ = false;  ///< the claims and facts are shown below the verdict
   int frames_to_settle_ = 0;
   int frames_to_scroll_ = 0;  ///< in which the outcome is still brought into sight
   std::string typed_;
-  float hidden_text_ = 0;  ///< how much of the text was out of sight when it was last scrolled to its end
-  float text_height_ = 0;
-  float task_height_ = 0;
-  float least_height_ = 0;
-  float wanted_height_ = 0;
   float height_ = 0;
   float height_before_answer_ = 0;
 };

@@ -144,7 +144,7 @@ void draw_navigation(const PanelContext& context, const OtherPicture& other, boo
     go_on(context);
   const bool missed = has_missed_goal(context);
   const float for_other = other.id.empty() ? 0 : square;
-  const bool can_retry = missed || (has_open_task(guide) && guide.took_action());
+  const bool can_retry = missed || (!guide.just_reached() && guide.took_action());
   if (can_retry) {
     // In a live goal, the reader goes on after a wrong action.
     const bool must_retry = missed && (!guide.has_live_goal() || context.timeline.finished());

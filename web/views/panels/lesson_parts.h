@@ -16,8 +16,20 @@ inline void learn(const PanelContext& context, LessonAction what, int number = 0
   context.ask(request::Learn{what, number, std::move(text)});
 }
 
+/// A finger that has scrolled the text does not press the button on which it ends.
+inline bool has_dragged() { return ImGui::IsMouseReleased(0) && ImGui::GetIO().MouseDragMaxDistanceSqr[0] > 100; }
+
+// lesson_scrolling.cpp
+
+void begin_scrolling(const PanelContext& context, const char* id, float height, bool to_top);
+/// Returns the height of the content.
+float end_scrolling(const PanelContext& context, const char* logged_as);
+
 // lesson_task.cpp
 
+/// A button as wide as the pane whose words may take several lines.
+bool choice_button(const PanelContext& context, const std::string& id, std::string_view text, const char* icon,
+                   ImU32 ink, ImU32 fill, bool enabled);
 /// An icon and a short text in one colour.
 void label(const PanelContext& context, const char* icon, ImU32 ink, std::string_view text);
 /// The step that is shown has a question without a result, or a goal that is not reached.

@@ -14,29 +14,6 @@
 namespace netsplit::lesson_parts {
 namespace {
 
-/// A button as wide as the pane whose words may take several lines.
-bool choice_button(const PanelContext& context, const std::string& id, std::string_view text, const char* icon,
-                   ImU32 ink, ImU32 fill, bool enabled) {
-  const ImVec2 min = ImGui::GetCursorScreenPos();
-  const float width = ImGui::GetContentRegionAvail().x;
-  ImFont* font = context.fonts().regular14;
-  const float words = draw_wrapped(nullptr, font, min, width - 42, 0, text);
-  const ImVec2 max{min.x + width, min.y + std::max(context.ui.pressable(34), words + 14)};
-  ImGui::BeginDisabled(!enabled);
-  const bool pressed = ImGui::InvisibleButton(id.c_str(), {width, max.y - min.y});
-  ImGui::EndDisabled();
-  const bool hovered = enabled && ImGui::IsItemHovered();
-  const Palette& p = context.colours();
-  ImDrawList& out = *ImGui::GetWindowDrawList();
-  out.AddRectFilled(min, max, hovered ? p.pressed : fill, Theme::kCorner);
-  out.AddRect(min, max, hovered ? p.accent : p.hairline, Theme::kCorner);
-  draw_icon(out, context.fonts().icon16, {min.x + 17, (min.y + max.y) / 2}, ink, icon);
-  draw_wrapped(&out, font, {min.x + 32, (min.y + max.y - words) / 2}, width - 42, enabled ? p.text : ink, text);
-  focus_ring(context.ui, min, max, Theme::kCorner);
-  context.ui.log.add(id, min, max);
-  return pressed;
-}
-
 void draw_choices(const PanelContext& context, const LessonGuide& guide, const LessonQuestion& question) {
   const Palette& p = context.colours();
   const int step = guide.progress().step;
@@ -178,13 +155,13 @@ void draw_goal(const PanelContext& context) {
   card(fill, [&] {
     const ImU32 ink = reached ? context.ui.theme.tone(Tone::good) : context.colours().accent;
     const char* open = guide.step_progress().reached ? tr("Your goal, which you reached before") : tr("Your goal");
-    label(context, reached ? ICON_CIRCLE_CHECK : ICON_TARGET, ink, reached ? tr("You did it") : open);
+    label(context, reached ? ICON_CIRCLE_CHECK : ICON_TARGET, ink, reached ? win_title(guide) : open);
     draw_prose(context, "lesson.goal", goal.say, context.colours().text);
   });
   context.ui.log.add(reached ? "lesson.reached" : "lesson.goal", min, ImGui::GetItemRectMax());
   if (reached) {
     draw_prose(context, "lesson.done", win_words(guide), context.colours().text);
-    return;
+    return draw_actions(context);
   }
   draw_actions(context);
   if (!has_missed_goal(context)) return draw_shown_hint(context, goal.hint);
@@ -194,10 +171,33 @@ void draw_goal(const PanelContext& context) {
   const std::string reply = distractor_words(guide);
   const bool replies = !reply.empty();
   draw_prose(context, "lesson.reply", replies ? reply : goal.hint, context.colours().text);
+  draw_figures(context);
   if (replies && guide.has_live_goal()) draw_shown_hint(context, goal.hint);
 }
 
 }  // namespace
+
+bool choice_button(const PanelContext& context, const std::string& id, std::string_view text, const char* icon,
+                   ImU32 ink, ImU32 fill, bool enabled) {
+  const ImVec2 min = ImGui::GetCursorScreenPos();
+  const float width = ImGui::GetContentRegionAvail().x;
+  ImFont* font = context.fonts().regular14;
+  const float words = draw_wrapped(nullptr, font, min, width - 42, 0, text);
+  const ImVec2 max{min.x + width, min.y + std::max(context.ui.pressable(34), words + 14)};
+  ImGui::BeginDisabled(!enabled);
+  const bool pressed = ImGui::InvisibleButton(id.c_str(), {width, max.y - min.y});
+  ImGui::EndDisabled();
+  const bool hovered = enabled && ImGui::IsItemHovered();
+  const Palette& p = context.colours();
+  ImDrawList& out = *ImGui::GetWindowDrawList();
+  out.AddRectFilled(min, max, hovered ? p.pressed : fill, Theme::kCorner);
+  out.AddRect(min, max, hovered ? p.accent : p.hairline, Theme::kCorner);
+  draw_icon(out, context.fonts().icon16, {min.x + 17, (min.y + max.y) / 2}, ink, icon);
+  draw_wrapped(&out, font, {min.x + 32, (min.y + max.y - words) / 2}, width - 42, enabled ? p.text : ink, text);
+  focus_ring(context.ui, min, max, Theme::kCorner);
+  context.ui.log.add(id, min, max);
+  return pressed && !has_dragged();
+}
 
 void label(const PanelContext& context, const char* icon, ImU32 ink, std::string_view text) {
   const ImVec2 at = ImGui::GetCursorScreenPos();

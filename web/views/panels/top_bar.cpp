@@ -84,6 +84,8 @@ void draw_menu(const PanelContext& context) {
       context.ask(request::Show{Sheet::homework});
     if (menu_row(context, "menu.code", ICON_BRACES, tr("Write code"))) context.ask(request::WriteCode{});
     if (menu_row(context, "menu.lesson", ICON_PENCIL, tr("Write a lesson"))) context.ask(request::WriteLesson{});
+    if (menu_row(context, "menu.figure", ICON_SLIDERS_HORIZONTAL, tr("Make a figure")))
+      context.ask(request::Show{Sheet::figure});
     if (menu_row(context, "menu.open", ICON_FOLDER_OPEN, tr("Open a file \xe2\x80\xa6")))
       context.ask(request::OpenFile{});
     if (menu_row(context, "menu.source", ICON_BRACES, tr("View scenario JSON")))
@@ -126,7 +128,8 @@ float draw_actions(const PanelContext& context, Rect rect) {
     return pressed;
   };
   if (place("top.menu", {.icon = ICON_MENU, .tip = tr("Menu"), .kind = ButtonKind::quiet})) ImGui::OpenPopup("menu");
-  if (!context.phone) {
+  const bool has_own_screen = context.figure || context.incident;
+  if (!context.phone && !has_own_screen) {
     const auto toggle = [&](const char* id, const char* icon, const char* tip, bool on, request::Pane pane) {
       const ButtonLook look{.icon = icon, .tip = tip, .kind = ButtonKind::quiet, .toggle = true, .chosen = on};
       if (place(id, look)) context.ask(request::TogglePane{pane});
@@ -142,17 +145,17 @@ float draw_actions(const PanelContext& context, Rect rect) {
                          .tip = tr("Get a link that replays exactly this run"),
                          .kind = ButtonKind::primary};
   if (place("top.share", share)) context.ask(request::Show{Sheet::share});
-  if (context.phone) return x;  // on a phone the rest is in the menu
+  if (context.phone && !has_own_screen) return x;  // on a phone the rest is in the menu
   const ButtonLook save{.icon = ICON_DOWNLOAD,
                         .label = tr("Export"),
                         .tip = tr("Save a picture, a video, or data for other tools"),
                         .kind = ButtonKind::quiet};
-  if (place("top.export", save)) context.ask(request::Show{Sheet::exporting});
+  if (!has_own_screen && place("top.export", save)) context.ask(request::Show{Sheet::exporting});
   const ButtonLook workbench{.icon = ICON_SLIDERS_HORIZONTAL,
                              .label = rect.width() < kNarrowWidth ? "" : tr("Workbench"),
                              .tip = tr("Open this run with all views and settings"),
                              .kind = ButtonKind::quiet};
-  if ((context.panes.reading || context.panes.drawing) && place("top.workbench", workbench))
+  if ((context.panes.reading || context.panes.drawing || has_own_screen) && place("top.workbench", workbench))
     context.panes.drawing ? context.ask(request::Draw{request::Draw::What::end})
                           : context.ask(request::Learn{request::Learn::What::leave, 0, {}});
   return x;
@@ -225,6 +228,7 @@ void draw_shrink(const PanelContext& context, const RunVerdict& verdict, ImVec2 
 /// Draws the scenario's title, and its verdict.
 void draw_run(const PanelContext& context, Rect room) {
   const std::string& title = context.scenario.title.empty() ? context.scenario.name : context.scenario.title;
+  if (context.figure || context.incident) return static_cast<void>(draw_title(context, title, room));
   const RunVerdict verdict = shown_verdict(context);
   const float wanted = badge_size(context.ui, verdict.badge).x + 8;
   const float for_badge = room.width() - 12 - wanted > 220 ? wanted : 34;

@@ -8,6 +8,7 @@
 #include "imgui_internal.h"
 #include "web/base/words.h"
 #include "web/model/nodes/node_actions.h"
+#include "web/views/scene/lesson/paint_queues.h"
 #include "web/views/scene/lesson/picture_layout.h"
 #include "web/views/scene/paint/annotations.h"
 #include "web/views/scene/paint/fitted_layout.h"
@@ -204,6 +205,7 @@ void Stage::Scene::paint(const StageContext& context) {
   std::vector<Box> covered = buttons;
   if (shelves) shelves->add_boxes(covered);
   if (tenants) tenants->add_boxes(covered);
+  if (context.picture) paint_queues(context, lesson, frame, pane, covered);
   const Picture picture{context, layout,  camera,  frame,     standings,
                         traffic, load,    follow,  hovered,   pane,
                         covered, &meters, &legend, &captions, context.picture ? &lesson : nullptr};
@@ -266,7 +268,10 @@ void Stage::draw(const StageContext& context, ImVec2 min, ImVec2 max, std::vecto
   max = px(s.pane.max);
   s.refresh(context);
   s.showcase.correct(s.standings);
+  if (max.y - min.y < 8) return;  // A card has taken all the room.
+  if (context.read_only) s.camera.fit();
   ImGui::PushClipRect(min, max, true);
+  ImGui::PushItemFlag(ImGuiItemFlags_Disabled, context.read_only);
   ImGui::SetCursorScreenPos(min);
   ImGui::SetNextItemAllowOverlap();
   // Keyboard focus stops at the nodes, not at the background.
@@ -282,7 +287,8 @@ void Stage::draw(const StageContext& context, ImVec2 min, ImVec2 max, std::vecto
   s.point_at(context, inside);
   const Gestures::Action action = s.gestures.read(s.frame, inside, context.real_seconds);
   s.act_on(context, action, commands);
-  if (const auto node = s.walk.step(context, s.frame)) s.menus.open({Pick::Kind::node, *node, kNobody, kNoRecord});
+  if (const auto node = context.read_only ? std::nullopt : s.walk.step(context, s.frame))
+    s.menus.open({Pick::Kind::node, *node, kNobody, kNoRecord});
   s.place_buttons(context);
   s.paint(context);
   s.showcase.add_boxes(s.taken);
@@ -294,6 +300,7 @@ void Stage::draw(const StageContext& context, ImVec2 min, ImVec2 max, std::vecto
     context.selection.record(*message);
     follow(*message);
   }
+  ImGui::PopItemFlag();
   ImGui::PopClipRect();
 }
 

@@ -105,7 +105,8 @@ void Stage::Scene::place_tools(const StageContext& context, float margin) {
   const auto fill = [&](const Box& picture) {
     if (stretches) layout = stretched(plan, picture.size());
     overlay = context.bare ? Overlay{picture, {}, false}
-                           : place_overlay(clear, picture, layout, tools_of(context, pane), tool_size(context));
+                           : place_overlay(clear, picture, layout, tools_of(context, pane), tool_size(context),
+                                           context.in_lesson && !is_small_stage(pane));
     if (stretches && overlay.picture.size() != picture.size()) layout = stretched(plan, overlay.picture.size());
   };
   Box picture = clear.grown(-margin);

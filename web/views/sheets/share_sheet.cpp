@@ -55,9 +55,12 @@ void offer_scopes(const PanelContext& context, const SharedRun& shared) {
     choice.scope = scope;
     context.ask(request::Share{choice});
   };
+  if (shared.has_figure) offer("figure", tr("The figure"), ShareScope::figure);
   offer("run", tr("The whole run"), ShareScope::run);
   offer("moment", tr("This moment"), ShareScope::moment);
   offer("view", context.lesson.active() ? tr("This step") : tr("This view"), ShareScope::view);
+  if (!shared.has_figure && !context.panes.embed && row.offer("make", tr("Make a figure …"), false))
+    context.ask(request::Show{Sheet::figure});
 }
 
 void warn(const PanelContext& context, const char* id, std::string_view text) {
@@ -125,15 +128,36 @@ void offer_embed(const PanelContext& context, const SharedRun& shared, std::span
   if (row.offer("yes", tr("Playing"), chosen.autoplay)) ask([](ShareChoice& c) { c.autoplay = true; });
 }
 
+/// A figure and an attempt at an incident have no options.
+void offer_as_it_is(const PanelContext& context, const SharedRun& shared) {
+  paragraph(context.ui, context.fonts().regular14, context.colours().muted,
+            context.incident ? tr("The link replays your moves, and shows where they led.")
+                             : tr("A moving picture with a caption and a few controls, to put beside your text."));
+  copy_box(context, shared, {"share.copy", tr("Link"), tr("Copy link"), ButtonKind::primary}, shared.link);
+  if (context.incident) return;
+  heading(context.ui, tr("For your own web page"));
+  copy_box(context, shared, {"share.embed", tr("Embed code"), tr("Copy code")}, shared.embed);
+  if (!context.figure && button(context.ui, "share.preview", {.icon = ICON_EYE, .label = tr("Show the figure")}))
+    context.ask(request::UseFigure{});
+}
+
 }  // namespace
 
 void draw_share(const PanelContext& context, const SharedRun& shared, std::span<const std::string> warnings,
                 std::span<const ViewName> views, bool& open) {
   const bool is_step = context.lesson.active() && shared.choice.scope == ShareScope::view;
   const bool is_long = shared.link.size() > kLongLink;
-  const float height = context.phone ? 800.0f : shared.link.empty() ? 180.0f : is_long ? 616.0f : 560.0f;
-  if (!begin_sheet(context.ui, "share", is_step ? tr("Share this lesson") : tr("Share this run"),
-                   {600, height + 64.0f * static_cast<float>(warnings.size())}, open))
+  const bool is_figure = shared.choice.scope == ShareScope::figure;
+  const char* title = context.incident ? tr("Share this attempt")
+                      : is_figure      ? tr("Share the figure")
+                      : is_step        ? tr("Share this lesson")
+                                       : tr("Share this run");
+  const float height = context.phone                             ? 800.0f
+                       : shared.link.empty() || context.incident ? 180.0f
+                       : is_figure                               ? 320.0f
+                       : is_long                                 ? 616.0f
+                                                                 : 560.0f;
+  if (!begin_sheet(context.ui, "share", title, {600, height + 64.0f * static_cast<float>(warnings.size())}, open))
     return;
   scroll_by_finger(context.ui);
   for (const std::string& warning : warnings) warn(context, "share.private", warning);
@@ -145,7 +169,11 @@ void draw_share(const PanelContext& context, const SharedRun& shared, std::span<
     end_sheet();
     return;
   }
-  offer_scopes(context, shared);
+  if (!context.incident) offer_scopes(context, shared);
+  if (is_figure || context.incident) {
+    offer_as_it_is(context, shared);
+    return end_sheet();
+  }
   paragraph(context.ui, context.fonts().regular14, context.colours().muted,
             is_step ? tr("The lesson, at the beginning of this step. Your answers and faults are not in the link.")
                     : scope_words(shared));

@@ -10,6 +10,7 @@
 #include "core/scenario/scenario.h"
 #include "scenarios_embedded.h"
 #include "tests/web/app/desk.h"
+#include "tests/web/app/page.h"
 #include "web/model/actions/action_search.h"
 #include "web/model/gallery/find_entry.h"
 #include "web/views/gallery/gallery.h"
@@ -21,7 +22,8 @@ namespace {
 /// What the gallery knows of all built-in scenarios.
 const std::vector<GalleryEntry>& shelf() {
   static const std::vector<GalleryEntry> all = [] {
-    Gallery gallery;
+    Page page;
+    Gallery gallery(page);
     gallery.open([](const std::string&) { return std::string(); }, {});
     gallery.refresh();
     return std::vector<GalleryEntry>(gallery.entries().begin(), gallery.entries().end());

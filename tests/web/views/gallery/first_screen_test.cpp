@@ -84,9 +84,14 @@ constexpr System kSyllabus[] = {
 
 }  // namespace
 
-TEST_CASE("the three ways in are in sight without scrolling, and there is one Start here", "[gallery]") {
-  const Visit desk(nullptr, GENERATE(ImVec2{1280, 800}, ImVec2{390, 844}));
-  for (const char* id : {"tour", "new", "shop", "file", "homework", "lab", "search"}) {
+TEST_CASE("the figure and the five doors are in sight without scrolling, and there is one Start here", "[gallery]") {
+  {
+    const Visit phone(nullptr, {390, 844});
+    for (const char* id : {"figure.control0", "gallery.tour", "gallery.new"}) CHECK(phone.in_sight(id));
+  }
+  const Visit desk;
+  CHECK(desk.in_sight("figure.control0"));
+  for (const char* id : {"tour", "new", "shop", "on_call", "code", "file", "homework", "lab", "search"}) {
     INFO(id);
     CHECK(desk.in_sight(std::string("gallery.") + id));
   }
@@ -113,14 +118,16 @@ TEST_CASE("no two things to press in the gallery overlap, at any width", "[galle
     }
 }
 
-TEST_CASE("every system of the syllabus is two clicks from the first screen", "[gallery]") {
+TEST_CASE("every system of the syllabus is two clicks from the map", "[gallery]") {
   {
-    const Visit laptop;
+    Visit laptop;
+    laptop.click("gallery.map");
     for (const auto& [id, box] : laptop.widgets("gallery.chapter.")) CHECK(laptop.in_sight(id));
   }
   Visit desk(nullptr, {1280, 1600});
   for (const System& system : kSyllabus) {
     INFO(system.row);
+    desk.click("gallery.map");
     desk.click(std::string("gallery.chapter.") + system.chapter);
     desk.click(std::string("gallery.") + system.lesson);
     CHECK(desk.state("scenario") == system.lesson);
@@ -170,6 +177,7 @@ TEST_CASE("a lesson in two parts is one card, which goes on in the part where th
   desk.go_to_step("kafka/jepsen_2013", kVerdict);
   desk.show_gallery();
   CHECK_THAT(desk.app->probe("gallery"), ContainsSubstring(R"("title":"Kafka incidents","words":"1 lesson")"));
+  desk.click("gallery.map");
   desk.click("gallery.chapter.kafka_incidents");
   CHECK_FALSE(desk.has_widget("gallery.kafka/jepsen_2013_cured"));
   desk.click("gallery.kafka/jepsen_2013");

@@ -56,6 +56,7 @@ TEST_CASE("who asks for nothing meets a home screen that fills the window") {
   desk.click("gallery.manual");
   CHECK(desk.page.browsed == "http://localhost/manual/index.html");
   CHECK(desk.state("scenario") == "raft/steady_state");
+  desk.scroll_to("gallery.tour/one_server");
   wait_for_picture(desk, "tour/one_server");
 }
 
@@ -79,6 +80,7 @@ TEST_CASE("a chapter has a card for each lesson and a picture of each that is se
   desk.app->show("gallery");
   desk.rest();
   std::size_t seen = 0;
+  desk.click("gallery.map");
   for (const char* chapter : {"gallery.chapter.consensus", "gallery.chapter.raft_in_depth"}) {
     desk.click(chapter);
     wait_for_pictures(desk);
@@ -95,6 +97,7 @@ TEST_CASE("a chapter has a card for each lesson and a picture of each that is se
 TEST_CASE("a chapter shows its lessons alone") {
   Desk desk;
   open_gallery(desk);
+  desk.click("gallery.map");
   desk.click("gallery.chapter.cap_and_pacelc");
   CHECK(cards(desk).empty());
   CHECK(desk.has_widget("gallery.correctness/what_linearizable_means"));
@@ -143,12 +146,13 @@ TEST_CASE("arrows walk over the cards, each is told, Escape leaves and Enter ope
     wait_for_pictures(desk);
     desk.press(ImGuiKey_DownArrow);
     CHECK(desk.page.status.starts_with("Start here: Take the tour."));
-    for (int row = 0; row < 3 && !desk.page.status.ends_with(" lessons"); ++row) {
-      desk.press(ImGuiKey_DownArrow);
+    // Down to the button for the map, and there to the first chapter.
+    for (const ImGuiKey key : {ImGuiKey_DownArrow, ImGuiKey_DownArrow, ImGuiKey_Enter, ImGuiKey_DownArrow}) {
+      desk.press(key);
       desk.rest();
     }
     const std::string chapter = desk.page.status;
-    REQUIRE(chapter.ends_with(" lessons"));
+    REQUIRE(chapter.ends_with(" to explore"));
     // The focus follows into the chapter, back to its tile, and into it again.
     for (const ImGuiKey key : {ImGuiKey_Enter, ImGuiKey_UpArrow, ImGuiKey_Enter}) {
       desk.press(key);
@@ -182,6 +186,7 @@ TEST_CASE("a lesson that was begun comes first on the next visit, and goes on wh
     desk.app->open_start();
     desk.rest();
     CHECK_FALSE(desk.has_widget("gallery.begin"));
+    desk.click("gallery.map");
     desk.click("gallery.chapter.consensus");
     desk.click("gallery.raft/steady_state");
     desk.click("lesson.begin");
@@ -217,7 +222,7 @@ TEST_CASE("what somebody wrote is the first thing in the gallery on the next vis
   again.app->open_start();
   wait_for_pictures(again);
   CHECK(again.has_widget("gallery.picture.mine/shop"));
-  CHECK(again.widget("gallery.mine/shop").max.y < again.widget("gallery.chapter.scaling_up").min.y);
+  CHECK(again.widget("gallery.mine/shop").max.y < again.widget("gallery.map").min.y);
   CHECK(again.app->probe("gallery").find(R"("title":"My scenarios")") != std::string::npos);
   again.click("gallery.manage");
   again.rest();
@@ -233,6 +238,7 @@ TEST_CASE("a path is shown chapter by chapter, is remembered, and its next lesso
   Page page;
   Desk desk({}, &page);
   open_gallery(desk);
+  desk.click("gallery.map");
   desk.click("gallery.path.on_call");
   desk.rest();
   CHECK(page.notes["path"] == "on_call");
@@ -292,6 +298,7 @@ TEST_CASE("on a phone a finger pushes the map without choosing a chapter, and co
   ImGui::GetIO().AddMouseSourceEvent(ImGuiMouseSource_TouchScreen);
   desk.app->open_start();
   desk.rest();
+  desk.click("gallery.map");
   const Rect first = desk.widget("gallery.chapter.scaling_up");
   desk.drag({first.min.x + 20, first.min.y + 20}, {first.min.x + 20, 150});
   const float pushed = desk.widget("gallery.chapter.consensus").min.y;

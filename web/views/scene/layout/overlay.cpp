@@ -63,7 +63,8 @@ std::size_t best_free(std::span<const Box> places, std::span<const Box> taken, c
   return outside < places.size() ? outside : first_free(places, taken);
 }
 
-Overlay place_overlay(const Box& pane, const Box& picture, const Layout& layout, std::size_t count, float tool) {
+Overlay place_overlay(const Box& pane, const Box& picture, const Layout& layout, std::size_t count, float tool,
+                      bool fixed) {
   const float length = static_cast<float>(count) * (tool + Overlay::kGap) - Overlay::kGap;
   const Point column{tool, length};
   const Point row{length, tool};
@@ -74,13 +75,14 @@ Overlay place_overlay(const Box& pane, const Box& picture, const Layout& layout,
   const std::array places{in_corner(pane, column, true, false), in_corner(pane, row, true, false),
                           in_corner(pane, column, true, true),  in_corner(pane, row, true, true),
                           in_corner(pane, column, false, true), in_corner(pane, column, false, false)};
-  const std::size_t free = best_free(places, taken, layout, camera);
-  if (free < places.size()) return {picture, places[free], places[free].size().x > tool};
+  const auto allowed = std::span<const Box>(places).first(fixed ? 1 : places.size());
+  const std::size_t free = best_free(allowed, taken, layout, camera);
+  if (free < allowed.size()) return {picture, places[free], places[free].size().x > tool};
   Box beside = picture;
   beside.max.x = std::min(beside.max.x, places[0].min.x - kApart);
   Box below = picture;
   below.min.y = std::max(below.min.y, places[1].max.y + kApart);
-  if (fitted_zoom(beside, layout) >= fitted_zoom(below, layout)) return {beside, places[0], false};
+  if (fixed || fitted_zoom(beside, layout) >= fitted_zoom(below, layout)) return {beside, places[0], false};
   return {below, places[1], true};
 }
 

@@ -25,7 +25,9 @@ struct Overlay {
 
 /// `count` tools, each `tool` large, stand in a corner of the pane where neither a node nor a name is when everything is
 /// in sight; where there is none, the picture leaves the room of a column or a row.
-Overlay place_overlay(const Box& pane, const Box& picture, const Layout& layout, std::size_t count, float tool);
+/// `fixed` tools stay in the top right corner, so that they keep their place from one step of a lesson to the next.
+Overlay place_overlay(const Box& pane, const Box& picture, const Layout& layout, std::size_t count, float tool,
+                      bool fixed = false);
 
 /// What each node takes with its name, while the camera looks like this.
 std::vector<Box> cells(const Layout& layout, const Camera& camera);

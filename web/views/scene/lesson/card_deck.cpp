@@ -42,6 +42,41 @@ void CardDeck::draw_pager(const StageContext& context, std::size_t cards) {
   context.ui.log.add("stage.cards.next", px(box.min), px(box.max));
 }
 
+/// A ring is the figure's subject, and gets all the height. Any other card is left out where the nodes would get too small.
+Box CardDeck::draw_in_figure(const StageContext& context, lesson::ShownCard card, const Box& stage) {
+  const auto& groups = context.picture->groups;
+  const bool one_row =
+      context.picture->shape == LessonPicture::Shape::chain &&
+      std::all_of(groups.begin(), groups.end(), [](const auto& group) { return group.nodes.size() == 1; });
+  const float least_for_nodes = one_row ? 130 : 176;
+  constexpr float kLeastForBoth = 560;
+  const Box room{stage.min + Point{12, 2}, stage.max - Point{12, 2}};
+  const bool is_ring = card.kind == LessonPicture::Card::Kind::ring;
+  const bool wide = room.size().x >= kLeastForBoth;
+  const bool compact = room.size().y < 400 || !wide;
+  if (std::exchange(style_.compact, compact) != compact) widths_.clear();
+  widths_.resize(1);
+  if (is_ring && (card.rows.empty() || card.rows.front().slots.empty())) return stage;
+  if (is_ring)
+    card.room =
+        static_cast<std::size_t>(std::max(2.0f, (room.size().y - 1.4f * style_.padding()) / style_.pitch())) - 1;
+  const float height = style_.height(card);
+  Box box = room;
+  Box rest = stage;
+  if (is_ring ? !wide : room.size().y - height >= least_for_nodes) {
+    rest.max.y = box.min.y = is_ring ? room.min.y : room.max.y - height;
+  } else if (wide && height <= room.size().y + 1) {
+    box.min = {std::round(room.max.x - room.size().x * (is_ring ? 0.52f : 0.42f)),
+               std::round(room.centre().y - height / 2)};
+    box.max.y = box.min.y + height;
+    rest.max.x = box.min.x;
+  } else {
+    return stage;
+  }
+  paint_card(context, card, boxes_.emplace_back(box), style_, widths_.front());
+  return rest;
+}
+
 Box CardDeck::draw(const StageContext& context, std::span<const lesson::ShownCard> cards, const Box& stage) {
   const Point size = stage.size();
   const bool beside = size.x > 1.9f * size.y && size.x >= 600;
@@ -55,6 +90,7 @@ Box CardDeck::draw(const StageContext& context, std::span<const lesson::ShownCar
     first_ = 0;
     widths_.clear();
   }
+  if (context.in_figure) return draw_in_figure(context, cards.front(), stage);
   style_.compact = false;
   style_.compact = size.x < 600 || place(cards, width, columns) > room;
   if (style_.compact != was_compact) widths_.clear();

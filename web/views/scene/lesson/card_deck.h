@@ -35,6 +35,7 @@ class CardDeck {
 
  private:
   float place(std::span<const lesson::ShownCard> cards, float width, std::size_t columns);
+  Box draw_in_figure(const StageContext& context, lesson::ShownCard card, const Box& stage);
   void draw_pager(const StageContext& context, std::size_t cards);
 
   std::shared_ptr<const LessonPicture> picture_;

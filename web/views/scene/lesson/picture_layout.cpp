@@ -79,7 +79,7 @@ Layout lay_out_picture(const LessonPicture& picture, const World& world, Point s
   for (const PlacedGroup& group : groups)
     cells = lanes ? Point{std::max(cells.x, group.cells.x), cells.y + 1}
                   : Point{cells.x + group.cells.x, std::max(cells.y, group.cells.y)};
-  const float margins = stage.x < 420 ? 12.0f : 48.0f;
+  const float margins = stage.x < 420 || stage.y < 300 ? 12.0f : 48.0f;
   const Point room{std::max(64.0f, stage.x - margins), std::clamp(stage.y - margins, 64.0f, 230 * cells.y)};
   const float zoom = std::clamp(std::min(room.x / cells.x / kRoomyCell.x, room.y / cells.y / kRoomyCell.y), 0.5f, 1.5f);
   const Point whole = room * (1 / zoom);

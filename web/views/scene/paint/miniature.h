@@ -34,12 +34,15 @@ class Miniature {
   friend void paint_miniatures(std::span<PlacedMiniature>, const Ui&, Painter&, ImDrawList&, FaultGuard&);
 
   void gather();
-  bool reached();
+  void lay_out();
   bool is_telling() const;
 
   std::shared_ptr<const Scenario> scenario_;
   Timeline timeline_;
+  std::shared_ptr<const LessonPicture> picture_;  ///< null unless it is a lesson of the course
+  LivePicture live_;
   Layout layout_;
+  std::optional<std::size_t> nodes_;  ///< how many existed when it was laid out
   RunIndex index_;
   UsedLinks used_;
   Standings standings_;

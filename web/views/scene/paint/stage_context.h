@@ -37,6 +37,8 @@ struct StageContext {
   std::shared_ptr<const LessonPicture> picture = {};  ///< of the lesson's step; may be null
   NodeId pointed = kNobody;                           ///< its name in the text is under the pointer
   const ChainMark* chain = nullptr;                   ///< what Why has found; may be null
+  bool in_figure = false;                             ///< its card gives way to the nodes
+  bool read_only = false;                             ///< the nodes take no input
 };
 
 }  // namespace netsplit

@@ -1,22 +1,18 @@
-// A course page with three embeds of one run: the first leads, the others follow it. Copy it to begin your own.
-import { embed } from "./netsplit-embed.mjs";
+// A course page with three embeds of one run: the first leads, the others follow it.
+import { embed } from "../netsplit-embed.mjs";
 
-/** @import { Embed, State } from "./netsplit-embed.mjs" */
-
-/** @type {ById} */
 const byId = (id) => document.getElementById(id);
 const slider = byId("time");
 const leader = await embed(byId("stage"));
 const followers = await Promise.all([byId("events"), byId("requests")].map((frame) => embed(frame)));
 
-function showTime(/** @type {number} */ time_ms) {
+function showTime(time_ms) {
   byId("now").value = `${(time_ms / 1000).toFixed(2)} s`;
   slider.value = String(time_ms);
 }
 
 // While followers are on their way to a moment, only the latest next one counts.
 const wanted = new Map();
-/** @type {(sim: Embed, time_ms: number) => Promise<void>} */
 async function follow(sim, time_ms) {
   const busy = wanted.has(sim);
   wanted.set(sim, time_ms);
@@ -28,7 +24,7 @@ async function follow(sim, time_ms) {
   wanted.delete(sim);
 }
 
-function showVerdict(/** @type {State["verdict"]} */ { tone, text }) {
+function showVerdict({ tone, text }) {
   byId("tone").textContent = tone === "good" ? "✓" : tone === "bad" ? "✗" : "…";
   byId("verdict").textContent = text;
 }
@@ -47,7 +43,7 @@ leader.on("changed", async ({ commands }) => {
 });
 
 slider.addEventListener("input", () => leader.seek(Number(slider.value)));
-for (const button of /** @type {NodeListOf<HTMLButtonElement>} */ (document.querySelectorAll("button[data-ms]"))) {
+for (const button of document.querySelectorAll("button[data-ms]")) {
   button.addEventListener("click", () => leader.seek(Number(button.dataset.ms)));
 }
 

@@ -1,0 +1,109 @@
+#include "core/lesson/figure_run.h"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <map>
+#include <memory>
+
+#include "core/lesson/step_run.h"
+#include "core/text/plain_text.h"
+
+namespace netsplit::lesson {
+namespace {
+
+bool is_crash(const LiveFigure::Control& control) { return control.kind == LiveFigure::Control::Kind::crash; }
+
+std::vector<std::string> final_numbers(const Scenario& run, const LiveFigure& figure, const FigurePositions& positions,
+                                       std::map<std::string, bool>& found) {
+  Timeline timeline(run.spec, {run.limits(run.until)});
+  PictureReader reader = number_reader(figure);
+  const auto play_to = [&](Time end) {
+    while (!timeline.seek(end, 20'000)) reader.read(run, timeline);
+  };
+  play_to(figure.from);
+  for (std::size_t i = 0; i < positions.size(); ++i)
+    if (is_crash(figure.controls[i]) && positions[i] == 1)
+      timeline.act(command::Crash{timeline.world().find(figure.controls[i].label)});
+  play_to(end_of_loop(figure, run));
+  const ShownPicture shown = reader.read(run, timeline);
+  for (const auto& [name, is_found] : reader.values().looked_for()) found[name] |= is_found;
+  std::vector<std::string> numbers;
+  for (const ShownCard::Row& row : shown.cards.front().rows)
+    numbers.push_back(row.label + ": " + row.cells.front().text);
+  return numbers;
+}
+
+}  // namespace
+
+FigurePositions first_positions(const LiveFigure& figure) {
+  FigurePositions positions;
+  for (const LiveFigure::Control& control : figure.controls) positions.push_back(control.start);
+  return positions;
+}
+
+Expected<Scenario> figure_run(const Scenario& scenario, const LiveFigure& figure, const FigurePositions& positions) {
+  std::vector<Setting> settings = figure.settings;
+  for (std::size_t i = 0; i < positions.size(); ++i)
+    for (const Setting& setting : figure.controls[i].positions[positions[i]].settings) settings.push_back(setting);
+  auto loaded = run_with(scenario, settings);
+  const auto* run = std::get_if<Scenario>(&loaded);
+  if (!run) return loaded;
+  if (figure.from >= run->until)
+    return InputError{"/figure/from", fmt::format("found {}, expected a moment before the end of the run, {}",
+                                                  format_duration(figure.from), format_duration(run->until))};
+  std::vector<std::string_view> names;
+  for (const HostSpec& host : run->spec.hosts) names.push_back(host.name);
+  for (const LiveFigure::Control& control : figure.controls)
+    if (is_crash(control) && std::find(names.begin(), names.end(), control.label) == names.end())
+      return InputError{"/figure/controls", fmt::format("found {}, expected the name of a node to crash{}",
+                                                        in_quotes(control.label), did_you_mean(control.label, names))};
+  return loaded;
+}
+
+Time end_of_loop(const LiveFigure& figure, const Scenario& run) {
+  return std::min(figure.to.value_or(kForever), run.until);
+}
+
+PictureReader number_reader(const LiveFigure& figure) {
+  auto picture = std::make_shared<LessonPicture>();
+  if (figure.picture) picture->words = figure.picture->words;
+  // A lesson may have a word for the message with the number 1, but here a 1 is a count.
+  std::erase_if(picture->words,
+                [](const LessonPicture::Word& word) { return !word.node.empty() || reading_of(word.of_role).number; });
+  LessonPicture::Card& card = picture->cards.emplace_back();
+  for (const LiveFigure::Number& number : figure.numbers) {
+    card.rows.emplace_back().label = number.label;
+    card.rows.back().value = number.value;
+  }
+  return PictureReader(picture);
+}
+
+std::vector<FigureTrial> check_figure(const Scenario& scenario, const LiveFigure& figure, LessonReport& report) {
+  std::vector<FigureTrial> trials;
+  std::map<std::string, bool> found;
+  for (std::size_t i = 0; i < figure.controls.size(); ++i) {
+    const std::size_t first = trials.size();
+    FigurePositions positions = first_positions(figure);
+    for (positions[i] = 0; positions[i] < figure.controls[i].positions.size(); ++positions[i]) {
+      const auto run = figure_run(scenario, figure, positions);
+      if (const auto* error = std::get_if<InputError>(&run)) {
+        report.add_about("figure", "bad-setting", {"{}: {}", error->path, error->message}, {});
+        return trials;
+      }
+      trials.push_back({i, positions[i], final_numbers(std::get<Scenario>(run), figure, positions, found)});
+    }
+    if (trials[first].numbers == trials.back().numbers)
+      report.add_about("figure", "control-moves-nothing",
+                       {"both ends of {} give the same numbers", in_quotes(figure.controls[i].label)},
+                       "show a number that it changes, or widen its range");
+  }
+  for (const auto& [name, is_found] : found)
+    if (!is_found)
+      report.add_about("figure", "name-not-on-stage",
+                       {"a number names {}, which no run of the figure has", in_quotes(name)},
+                       "netsplit lesson fields lists what there is");
+  return trials;
+}
+
+}  // namespace netsplit::lesson

@@ -1,0 +1,79 @@
+#include "core/lesson/figure_run.h"
+
+#include <catch2/catch_test_macros.hpp>
+#include <catch2/matchers/catch_matchers_string.hpp>
+
+#include "core/scenario/listing.h"
+#include "core/text/json_edit.h"
+#include "scenarios_embedded.h"
+
+namespace netsplit::lesson::figure_run_test {
+namespace {
+
+/// Ten requests, each of which takes 2 x 10 ms on the network and 30 ms at the service.
+constexpr const char* kTenRequests = R"({"version": 2, "until": "15s", "network": {"default": {"latency": "10ms"}},
+  "nodes": [{"name": "users", "role": "service.client", "config": {"servers": "api", "gaps": "1s", "most": 10, "timeout": "500ms"}},
+            {"name": "api", "role": "service", "config": {"steps": [{"do": "wait", "time": "30ms"}]}}],
+  "faults": [],
+  "figure": {"caption": "Ten requests.",
+    "controls": [{"slider": "Work", "set": ["api/config/steps/0/time={}"], "values": "30ms, 80ms, 1s"}, {"crash": "api"}],
+    "numbers": [{"label": "Failed", "text": "{requests/failed}"}, {"label": "Last", "text": "{users: requests/last}"}]}})";
+
+/// The refusal, or the first finding's rule.
+std::string complaint(std::string_view place, std::string_view value) {
+  const auto loaded = load_scenario(with_json(kTenRequests, place, value), "test");
+  if (const auto* error = std::get_if<InputError>(&loaded)) return error->message;
+  LessonReport report;
+  check_figure(std::get<Scenario>(loaded), figure_of(std::get<Scenario>(loaded)).value(), report);
+  return report.findings.empty() ? "" : report.findings.front().finding.rule;
+}
+
+}  // namespace
+
+TEST_CASE("a figure's numbers come from the run with its controls' settings") {
+  const auto scenario = std::get<Scenario>(load_scenario(kTenRequests, "test"));
+  LessonReport report;
+  const auto trials = check_figure(scenario, figure_of(scenario).value(), report);
+  CHECK(report.passes());
+  REQUIRE(trials.size() == 5);
+  CHECK(trials[0].numbers == std::vector<std::string>{"Failed: 0", "Last: 50 ms"});
+  CHECK(trials[1].numbers[1] == "Last: 100 ms");
+  CHECK(trials[2].numbers == std::vector<std::string>{"Failed: 10", "Last: –"});
+  CHECK(trials[4].numbers[0] == "Failed: 10");
+}
+
+TEST_CASE("a figure with a mistake is refused, or fails its check") {
+  using Catch::Matchers::ContainsSubstring;
+  CHECK(complaint("/figure/controls/1", R"({"switch": "Title", "set": ["title=x"]})") == "control-moves-nothing");
+  CHECK(complaint("/figure/controls/1",
+                  R"({"switch": "Fault", "set": ["/faults/-={\"at\": \"1s\", \"do\": \"crash\", \"node\": \"api\"}"]})")
+            .empty());
+  CHECK(complaint("/figure/controls/0/values", R"("30ms, soon")") == "bad-setting");
+  CHECK(complaint("/figure/controls/1/crash", R"("apu")") == "bad-setting");
+  CHECK(complaint("/figure/from", R"("20s")") == "bad-setting");
+  CHECK(complaint("/figure/numbers/1/text", R"("{requests/lost}")") == "name-not-on-stage");
+  CHECK_THAT(complaint("/figure/controls", "[]"), ContainsSubstring("at least one control"));
+  CHECK_THAT(complaint("/figure/controls/0/values", R"("1s")"), ContainsSubstring("expected 2 to 24"));
+  CHECK_THAT(complaint("/figure/controls/0/names", R"("a, b")"), ContainsSubstring("one for each"));
+  CHECK_THAT(complaint("/figure/controls/0/start", R"("2s")"), ContainsSubstring("expected one of"));
+  CHECK_THAT(complaint("/figure/controls/0/set", R"(["title=x"])"), ContainsSubstring("found no {}"));
+  CHECK_THAT(complaint("/figure/controls/0/crash", R"("api")"), ContainsSubstring("found 2 of"));
+}
+
+TEST_CASE("each lesson of the course has a figure, in which the ends of each control give different numbers") {
+  for (const EmbeddedScenario& embedded : embedded_scenarios()) {
+    if (!is_in_course(embedded.name)) continue;
+    INFO(embedded.name);
+    const auto scenario = std::get<Scenario>(load_builtin(embedded.name));
+    const LiveFigure figure = figure_of(scenario).value();
+    CHECK(figure.picture->cards.size() == (json_at(scenario.text, "/figure/card").empty() ? 0 : 1));
+    LessonReport report;
+    check_figure(scenario, figure, report);
+    for (const LessonFinding& found : report.findings) FAIL_CHECK(found.finding.sentence());
+    FigurePositions all_at_end;
+    for (const auto& control : figure.controls) all_at_end.push_back(control.positions.size() - 1);
+    CHECK(std::holds_alternative<Scenario>(figure_run(scenario, figure, all_at_end)));
+  }
+}
+
+}  // namespace netsplit::lesson::figure_run_test

@@ -1,0 +1,178 @@
+// Figures as a reader and an author meet them.
+#include <catch2/matchers/catch_matchers_string.hpp>
+
+#include "core/scenario/listing.h"
+#include "scenarios_embedded.h"
+#include "tests/web/app/hands.h"
+
+namespace netsplit::figure_test {
+namespace {
+
+using Catch::Matchers::ContainsSubstring;
+
+void settle(Desk& desk) {
+  for (int i = 0; i < 3; ++i) desk.arrive();
+  desk.rest();
+}
+
+std::string numbers(Desk& desk) {
+  constexpr std::string_view kPrefix = "figure.number.";
+  settle(desk);
+  std::string all;
+  for (const auto& [id, place] : desk.widgets(std::string(kPrefix))) all += id.substr(kPrefix.size()) + ". ";
+  return all;
+}
+
+struct Embedded : Desk {
+  explicit Embedded(const char* scenario, const char* view = "figure", bool moves = false)
+      : Desk({.embed = true, .view = view}, nullptr, {640, 420}) {
+    app->set_reduced_motion(!moves);
+    app->open_lesson(scenario, std::nullopt);
+    settle(*this);
+  }
+};
+
+}  // namespace
+
+TEST_CASE("every figure fits an embed and a phone, with no tabs, no scrolling and no cut words") {
+  Embedded desk("course/saga");
+  for (const EmbeddedScenario& embedded : embedded_scenarios()) {
+    if (!is_in_course(embedded.name)) continue;
+    REQUIRE(desk.app->open_named(embedded.name));
+    for (const ImVec2 size : {ImVec2{640, 420}, ImVec2{356, 560}, ImVec2{356, 420}}) {
+      INFO(embedded.name << " at " << size.x << " x " << size.y);
+      ImGui::GetIO().DisplaySize = size;
+      settle(desk);
+      CHECK(desk.widgets("pane.").size() == 1);
+      CHECK(desk.widget("figure.picture").height() >= 0.4f * size.y);
+      for (const auto& [id, place] : desk.widgets()) {
+        if (id.find(".cut.") != std::string::npos) FAIL_CHECK(id);
+        if (id.starts_with("figure.")) CHECK(within({{}, size}, place.max, 1));
+      }
+    }
+  }
+}
+
+TEST_CASE("a figure's slider and switch move its numbers, and its address holds them") {
+  std::string address;
+  std::string changed;
+  {
+    Embedded desk("course/retry_storm");
+    const std::string stormy = numbers(desk);
+    CHECK(desk.has_widget("stage.queue.db"));
+    desk.click("figure.control1");
+    CHECK_THAT(numbers(desk), ContainsSubstring("Queries waiting: 0."));
+    CHECK_FALSE(desk.has_widget("stage.queue.db"));
+    desk.app->learn("figure.1", {});
+    CHECK(numbers(desk) == stormy);
+    const Rect slider = desk.widget("figure.control0");
+    desk.drag(middle(slider), slider.min);
+    changed = numbers(desk);
+    CHECK(changed != stormy);
+    CHECK_THAT(desk.page.status, ContainsSubstring("Queries waiting: 0."));
+    address = desk.page.hash;
+  }
+  Embedded desk("course/retry_storm", "figure/0.99.7");
+  CHECK(numbers(desk) == changed);
+  REQUIRE(desk.app->open_named("course/saga"));
+  REQUIRE(desk.app->open_link(address));
+  CHECK(numbers(desk) == changed);
+}
+
+TEST_CASE("a figure plays in a loop, and a crashed node stays down until it is restarted") {
+  Embedded desk("course/paxos", "figure", true);
+  desk.idle(3);
+  desk.click(desk.node("ben"));
+  desk.idle(13);
+  CHECK(desk.time() == 10'000'000'000);
+  desk.idle(5);
+  CHECK(desk.time() < 3'000'000'000);
+  CHECK(desk.standing("ben") == "down");
+  desk.click("figure.control1");
+  desk.click("figure.play");
+  CHECK(desk.standing("ben") != "down");
+  desk.idle(3);
+  CHECK_FALSE(desk.app->wants_frame(desk.seconds + 60));
+}
+
+TEST_CASE("the figure is a lesson's last step and the first offer under Share, and the workbench keeps the picture") {
+  Desk desk;
+  desk.app->open_lesson("course/saga", 1);
+  settle(desk);
+  desk.click("top.share");
+  desk.click("share.embed");
+  CHECK_THAT(desk.page.copied, ContainsSubstring("?embed=1&amp;view=figure&amp;scenario=course/saga"));
+  desk.press(ImGuiKey_Escape);
+  desk.app->learn("go.3", {});
+  CHECK_THAT(numbers(desk), ContainsSubstring("Anna has paid: $20"));
+  desk.click("figure.control0");
+  CHECK_THAT(numbers(desk), ContainsSubstring("Anna has paid: $0"));
+  desk.click("lesson.back");
+  CHECK(numbers(desk).empty());
+  CHECK(desk.read("text", "") == std::get<Scenario>(load_builtin("course/saga")).text);
+  desk.click("top.workbench");
+  CHECK(desk.has_widget("pane.lower"));
+  CHECK_FALSE(desk.widgets("stage.card.").empty());
+  desk.click("stage.picture");
+  CHECK(desk.widgets("stage.card.").empty());
+}
+
+TEST_CASE("on a phone, the end of a lesson leads to its figure and back") {
+  Desk desk({}, nullptr, kPhone);
+  desk.app->open_lesson("course/saga", 4);
+  settle(desk);
+  tap(desk, "lesson.figure");
+  CHECK_FALSE(numbers(desk).empty());
+  CHECK_FALSE(desk.has_widget("pane.lesson"));
+  tap(desk, "figure.close");
+  CHECK(desk.has_widget("lesson.on"));
+}
+
+TEST_CASE("a drawing becomes a figure by choosing its controls, and its link opens that figure") {
+  Desk desk;
+  desk.app->open_start();
+  desk.rest();
+  desk.click("gallery.shop");
+  desk.app->ask("make_figure");
+  desk.rest();
+  std::string rate;
+  for (const auto& [id, place] : desk.widgets("maker.control."))
+    if (rate.empty() && id.ends_with("rate")) rate = id;
+  desk.click(rate);
+  desk.click("maker.make");
+  const std::string before = numbers(desk);
+  CHECK_THAT(before, ContainsSubstring("Requests served"));
+  desk.app->learn("figure.0", "0");
+  const std::string after = numbers(desk);
+  CHECK(after != before);
+  const std::string link = desk.app->link_here();
+  REQUIRE(desk.app->open_named("course/saga"));
+  REQUIRE(desk.app->open_link(link));
+  CHECK(numbers(desk) == after);
+}
+
+TEST_CASE("an embed that asks for a figure of a scenario without one says so") {
+  Embedded desk("raft/leader_crash");
+  CHECK_THAT(desk.state("notice"), ContainsSubstring("has no figure"));
+}
+
+TEST_CASE("the home screen's figure breaks at a click, and asks for no frames out of sight or with reduced motion") {
+  for (const bool reduced : {false, true}) {
+    Desk desk;
+    desk.app->set_reduced_motion(reduced);
+    desk.app->open_start();
+    desk.rest();
+    desk.click("figure.control0");
+    desk.idle(8);
+    CHECK_THAT(numbers(desk), ContainsSubstring("Servers down: 1"));
+    CHECK(desk.state("commands") == "0");
+    CHECK(desk.app->wants_frame(desk.seconds + 1) == !reduced);
+    wheel(desk, middle(desk.widget("figure.picture")), -8);
+    desk.move({0, 0});
+    desk.idle(20);
+    CHECK_FALSE(desk.has_widget("figure.picture"));
+    CHECK_FALSE(desk.app->wants_frame(desk.seconds + 1));
+  }
+}
+
+}  // namespace netsplit::figure_test

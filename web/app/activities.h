@@ -1,0 +1,51 @@
+#pragma once
+#include <functional>
+#include <memory>
+#include <optional>
+#include <string>
+#include <string_view>
+
+#include "web/model/figure/figure_player.h"
+#include "web/model/incident/incident_game.h"
+#include "web/model/request.h"
+
+namespace netsplit {
+
+/// What takes over the open run and the screen: the scenario's figure, or the game of its incident. One at a time.
+class Activities {
+ public:
+  /// `rerun` replaces the open run by one of the same lesson.
+  Activities(Platform& platform, Notifier& notifier, OpenRun& run, const AppOptions& options,
+             std::function<void(Scenario)> rerun)
+      : platform_(platform), notifier_(notifier), run_(run), options_(options), rerun_(std::move(rerun)) {}
+
+  /// Begins what this view names (numbered_view.h). False if it names neither, or the scenario has none.
+  bool begin(const Scenario& scenario, std::string_view view);
+  /// Leaves the run as it is.
+  void end();
+  /// The scenario from which the one under way began; null if none is.
+  const Scenario* scenario() const;
+  FigurePlayer* figure() const { return figure_.get(); }
+  const IncidentGame* incident() const { return incident_.get(); }
+
+  void handle(const request::UseFigure& asked);
+  void handle(const request::OnCall& asked);
+  /// The request for the id of one of their TextElements.
+  std::optional<Request> request_for(std::string_view action, std::string_view text) const;
+  void advance(double now);
+  bool wants_frame(double now) const;
+
+ private:
+  bool refuse(const std::optional<InputError>& error);
+  void keep_result();
+
+  Platform& platform_;
+  Notifier& notifier_;
+  OpenRun& run_;
+  const AppOptions& options_;
+  std::function<void(Scenario)> rerun_;
+  std::unique_ptr<FigurePlayer> figure_;
+  std::unique_ptr<IncidentGame> incident_;
+};
+
+}  // namespace netsplit

@@ -1,0 +1,187 @@
+#include "web/model/figure/figure_player.h"
+
+#include <algorithm>
+#include <chrono>
+#include <utility>
+
+#include "web/base/words.h"
+#include "web/model/figure/numbered_view.h"
+
+namespace netsplit {
+namespace {
+
+// In real seconds.
+constexpr double kUsualLoop = 15;
+constexpr double kRestAtEnd = 4;
+
+}  // namespace
+
+FigurePlayer::FigurePlayer(Scenario scenario, LiveFigure figure, OpenRun& run, std::function<void(Scenario)> rerun)
+    : scenario_(std::move(scenario)),
+      figure_(std::move(figure)),
+      run_(run),
+      rerun_(std::move(rerun)),
+      positions_(lesson::first_positions(figure_)),
+      reader_(lesson::number_reader(figure_)) {
+  if (!figure_.picture) return;
+  auto picture = std::make_shared<LessonPicture>(*figure_.picture);
+  if (picture->cards.size() > 1) picture->cards.resize(1);
+  for (LessonPicture::Card& card : picture->cards) {
+    if (card.kind == LessonPicture::Card::Kind::chart) card.from = figure_.from;
+    card.to = figure_.to;
+  }
+  picture_ = std::move(picture);
+}
+
+bool FigurePlayer::is_crash(std::size_t control) const {
+  return figure_.controls[control].kind == LiveFigure::Control::Kind::crash;
+}
+
+bool FigurePlayer::at_end() const {
+  return now() >= lesson::end_of_loop(figure_, run_.scenario()) ||
+         (run_.timeline().finished() && run_.timeline().at_live_edge());
+}
+
+std::optional<InputError> FigurePlayer::begin(const lesson::FigurePositions& positions, bool plays) {
+  for (std::size_t i = 0; i < std::min(positions.size(), positions_.size()); ++i)
+    if (positions[i] < figure_.controls[i].positions.size()) positions_[i] = positions[i];
+  playing_ = plays;
+  crash_from_beginning();
+  return run_again(plays ? figure_.from : kForever);
+}
+
+std::optional<InputError> FigurePlayer::run_again(Time shown) {
+  auto loaded = lesson::figure_run(scenario_, figure_, positions_);
+  if (const auto* error = std::get_if<InputError>(&loaded)) return *error;
+  rerun_(std::get<Scenario>(std::move(loaded)));
+  const Time end = lesson::end_of_loop(figure_, run_.scenario());
+  run_.playback().set_speed(figure_.speed > 0 ? figure_.speed
+                                              : std::chrono::duration<double>(end - figure_.from).count() / kUsualLoop);
+  reader_ = lesson::number_reader(figure_);
+  applied_ = 0;
+  target_ = std::min(shown, end);
+  ended_at_.reset();
+  catch_up();
+  return std::nullopt;
+}
+
+void FigurePlayer::crash_from_beginning() {
+  changes_.clear();
+  for (std::size_t i = 0; i < positions_.size(); ++i)
+    if (is_crash(i) && positions_[i] == 1) changes_.push_back({figure_.from, i, true});
+}
+
+std::optional<InputError> FigurePlayer::set(std::size_t control, std::size_t position) {
+  if (control >= positions_.size() || position >= figure_.controls[control].positions.size()) return std::nullopt;
+  const std::size_t before = std::exchange(positions_[control], position);
+  Time shown = target_.value_or(now());
+  has_news_ = true;
+  if (is_crash(control) && at_end()) {
+    crash_from_beginning();
+    if (playing_) shown = figure_.from;
+  } else if (is_crash(control)) {
+    std::erase_if(changes_, [&](const NodeChange& change) { return change.at > shown; });
+    changes_.push_back({shown, control, position == 1});
+  }
+  auto error = run_again(shown);
+  if (error) positions_[control] = before;
+  return error;
+}
+
+void FigurePlayer::set_playing(bool playing) {
+  if (playing && !playing_ && at_end()) loop();
+  playing_ = playing;
+  if (!playing) run_.playback().pause();
+}
+
+void FigurePlayer::loop() {
+  ended_at_.reset();
+  if (changes_.empty()) return run_.go_to(figure_.from);
+  crash_from_beginning();
+  run_again(figure_.from);
+}
+
+/// Takes a new run through the crashes to the moment shown. True while there is more to do.
+bool FigurePlayer::catch_up() {
+  const auto is_ahead = [&](Time at) {
+    if (now() < at && !run_.timeline().finished()) run_.go_to(at);
+    return run_.seeking();
+  };
+  for (; applied_ < changes_.size(); ++applied_) {
+    const NodeChange& change = changes_[applied_];
+    if (is_ahead(change.at)) return true;
+    const NodeId node = run_.world().find(figure_.controls[change.control].label);
+    run_.act(change.down ? Command{command::Crash{node}} : Command{command::Restart{node}});
+  }
+  if (target_ && is_ahead(*target_)) return true;
+  target_.reset();
+  return false;
+}
+
+bool FigurePlayer::advance(double now) {
+  // The reader also follows a seek, since a busy run drops its oldest records.
+  lesson::ShownPicture shown = reader_.read(run_.scenario(), run_.timeline());
+  if (run_.seeking() || catch_up()) return false;
+  numbers_ = std::move(shown.cards.front().rows);
+  if (!at_end()) {
+    ended_at_.reset();
+    if (playing_) run_.play_until(nullptr, lesson::end_of_loop(figure_, run_.scenario()));
+    return false;
+  }
+  ended_at_ = ended_at_.value_or(now);
+  if (wants_frame(now)) loop();
+  return std::exchange(has_news_, false);
+}
+
+bool FigurePlayer::wants_frame(double now) const {
+  return target_ || (playing_ && (!ended_at_ || now >= *ended_at_ + kRestAtEnd));
+}
+
+std::size_t FigurePlayer::position(std::size_t control) const {
+  if (!is_crash(control) || target_) return positions_[control];
+  return is_off(run_.world().state(run_.world().find(figure_.controls[control].label))) ? 1 : 0;
+}
+
+std::string FigurePlayer::label(std::size_t control) const {
+  const std::string& label = figure_.controls[control].label;
+  if (!is_crash(control)) return label;
+  return position(control) == 1 ? trf("Restart {}", label) : trf("Crash {}", label);
+}
+
+float FigurePlayer::progress() const {
+  const auto done = static_cast<float>((now() - figure_.from).count());
+  return std::clamp(done / static_cast<float>((lesson::end_of_loop(figure_, run_.scenario()) - figure_.from).count()),
+                    0.0f, 1.0f);
+}
+
+std::string FigurePlayer::numbers_in_words() const {
+  std::string words;
+  for (const lesson::ShownCard::Row& row : numbers_)
+    words += fmt::format("{}{}: {}.", words.empty() ? "" : " ", row.label, row.cells.front().text);
+  return words;
+}
+
+std::string FigurePlayer::view() const {
+  return numbered_view(kFigureView,
+                       positions_ == lesson::first_positions(figure_) ? lesson::FigurePositions() : positions_);
+}
+
+void FigurePlayer::add_elements(TextElements& out) const {
+  out.add("heading", tr("Figure"));
+  out.add("text", figure_.caption);
+  for (std::size_t i = 0; i < positions_.size(); ++i) {
+    const LiveFigure::Control& control = figure_.controls[i];
+    const std::string id = fmt::format("figure.{}", i);
+    if (control.kind == LiveFigure::Control::Kind::slider)
+      out.slider(control.label, id,
+                 {0, std::ssize(control.positions) - 1, static_cast<std::int64_t>(positions_[i]),
+                  control.positions[positions_[i]].name});
+    else
+      out.add(is_crash(i) ? "button" : "switch", label(i), id, position(i) == 1);
+  }
+  out.add("button", playing_ ? tr("Pause") : tr("Play"), "figure.play");
+  // Numbers that keep changing would make a screen reader begin again and again.
+  if (!playing_) out.add("text", numbers_in_words());
+}
+
+}  // namespace netsplit

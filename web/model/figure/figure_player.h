@@ -1,0 +1,76 @@
+#pragma once
+#include <functional>
+#include <memory>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "core/lesson/figure_run.h"
+#include "web/model/lesson/text_elements.h"
+#include "web/model/run/open_run.h"
+
+namespace netsplit {
+
+/// Plays a figure in a loop. A slider or a switch replaces the run by the one with that setting, at the same moment. A crash happens
+/// at once, and again at the beginning of each later loop.
+class FigurePlayer {
+ public:
+  /// `rerun` opens a scenario in `run`.
+  FigurePlayer(Scenario scenario, LiveFigure figure, OpenRun& run, std::function<void(Scenario)> rerun);
+
+  /// Must succeed before anything else is called. Positions that the figure lacks are ignored. Without motion it stands at its end.
+  std::optional<InputError> begin(const lesson::FigurePositions& positions, bool plays);
+  /// A refused position changes nothing.
+  std::optional<InputError> set(std::size_t control, std::size_t position);
+  void set_playing(bool playing);
+  /// Once a frame, after the run has advanced. True when the numbers first show the result of a change.
+  bool advance(double now);
+  bool wants_frame(double now) const;
+
+  /// Without any of the figure's settings.
+  const Scenario& scenario() const { return scenario_; }
+  const LiveFigure& figure() const { return figure_; }
+  const std::shared_ptr<const LessonPicture>& picture() const { return picture_; }
+  /// Of a crash: whether the node is down, for whatever reason.
+  std::size_t position(std::size_t control) const;
+  std::string label(std::size_t control) const;
+  bool playing() const { return playing_; }
+  Time now() const { return run_.world().now(); }
+  /// Of the loop, from 0 to 1.
+  float progress() const;
+  const std::vector<lesson::ShownCard::Row>& numbers() const { return numbers_; }
+  std::string numbers_in_words() const;
+  /// For addresses and links.
+  std::string view() const;
+  void add_elements(TextElements& out) const;
+
+ private:
+  struct NodeChange {
+    Time at{};
+    std::size_t control = 0;
+    bool down = false;
+  };
+  bool is_crash(std::size_t control) const;
+  bool at_end() const;
+  std::optional<InputError> run_again(Time shown);
+  void crash_from_beginning();
+  void loop();
+  bool catch_up();
+
+  Scenario scenario_;
+  LiveFigure figure_;
+  OpenRun& run_;
+  std::function<void(Scenario)> rerun_;
+  std::shared_ptr<const LessonPicture> picture_;
+  lesson::FigurePositions positions_;
+  lesson::PictureReader reader_;
+  std::vector<lesson::ShownCard::Row> numbers_;
+  std::vector<NodeChange> changes_;  ///< Of this loop, in order of time.
+  std::size_t applied_ = 0;          ///< So many of them are in the open run.
+  std::optional<Time> target_;       ///< The moment to show, until a new run has reached it.
+  std::optional<double> ended_at_;   ///< In real seconds.
+  bool playing_ = false;
+  bool has_news_ = false;
+};
+
+}  // namespace netsplit

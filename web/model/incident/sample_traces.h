@@ -1,0 +1,25 @@
+#pragma once
+#include <string>
+#include <vector>
+
+#include "core/protocols/trace_store.h"
+
+namespace netsplit {
+
+struct SampleTrace {
+  struct Row {
+    std::string title;
+    int depth = 0;
+    Duration start{};
+    Duration duration{};
+    bool failed = false;
+  };
+  std::vector<Row> rows;
+  std::size_t more_rows = 0;  ///< Left out.
+  Duration length{};
+};
+
+/// Of the last seconds: the slowest request of each operation and outcome.
+std::vector<SampleTrace> sample_traces(const World& world);
+
+}  // namespace netsplit

@@ -1,0 +1,57 @@
+// The build asks the page's module for the still picture of each figure (web/toolchain/stills.mjs).
+#include <emscripten.h>
+
+#include <string>
+
+#include "web/platform/browser/page.h"
+#include "web/views/export/svg.h"
+#include "web/views/figure/standalone_figure.h"
+
+namespace netsplit {
+namespace {
+
+constexpr ImVec2 kStillSize{640, 260};
+/// Early enough not to give the lesson's answers away.
+constexpr float kStillMoment = 0.15f;
+
+Theme theme_without_window() {
+  ImGui::CreateContext();
+  ImGuiIO& io = ImGui::GetIO();
+  io.IniFilename = nullptr;
+  io.DisplaySize = kStillSize;
+  Theme theme;
+  load_fonts(theme, 1);
+  io.Fonts->Build();
+  return theme;
+}
+
+std::string still_of(StandaloneFigure& figure, const Theme& theme) {
+  constexpr int kFramesToSettle = 3;
+  const SvgStyle style;
+  WidgetLog log;
+  const Ui ui{theme, log};
+  for (int frame = 0; frame < kFramesToSettle; ++frame) {
+    ImGui::NewFrame();
+    begin_pane(ui, "still", {}, kStillSize, theme.colours.background, {}, false);
+    figure.draw_still(ui, {{}, kStillSize}, kStillMoment);
+    end_pane();
+    ImGui::Render();
+  }
+  return svg_of(*ImGui::GetDrawData(), {{}, {kStillSize.x, kStillSize.y}}, theme.colours.background,
+                {figure.player().scenario().title, {}});
+}
+
+}  // namespace
+}  // namespace netsplit
+
+/// A built-in figure as SVG, valid until the next call. Only for a module whose main() has not run.
+extern "C" EMSCRIPTEN_KEEPALIVE const char* netsplit_still(const char* scenario, int dark) {
+  using namespace netsplit;
+  static Theme theme = theme_without_window();
+  static std::string svg;
+  page::BrowserPlatform platform;
+  StandaloneFigure figure(platform, scenario, true);
+  apply_palette(theme, dark != 0);
+  svg = still_of(figure, theme);
+  return svg.c_str();
+}

@@ -1,0 +1,189 @@
+#include "web/views/figure/figure_view.h"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <chrono>
+#include <cmath>
+#include <string>
+
+#include "icons.h"
+#include "imgui_internal.h"
+#include "web/base/words.h"
+
+namespace netsplit {
+namespace {
+
+using ControlKind = LiveFigure::Control::Kind;
+
+constexpr float kFigureInset = 14;
+constexpr float kFigureRow = 46;
+
+class FigurePainter {
+ public:
+  FigurePainter(const Ui& ui, const FigurePlayer& player, const FigureFrame& frame, std::vector<Request>& requests)
+      : ui_(ui), player_(player), frame_(frame), requests_(requests) {}
+
+  void draw() {
+    const Rect& all = frame_.rect;
+    const float left = all.min.x + kFigureInset;
+    const float right = all.max.x - kFigureInset;
+    const auto& controls = player_.figure().controls;
+    const bool one_row = all.width() >= kWideFigure || std::all_of(controls.begin(), controls.end(), [](const auto& c) {
+                           return c.kind == ControlKind::crash;
+                         });
+    const auto count = static_cast<float>(controls.size());
+    const float foot = all.max.y - 8 - kFigureRow * (one_row ? 2 : count + 1);
+    ImFont* font = all.width() * all.height() < 170'000 ? fonts_.regular14 : fonts_.regular17;
+    const float top =
+        all.min.y + 12 +
+        draw_wrapped(&list_, font, {left, all.min.y + 10}, right - left, colours_.text, player_.figure().caption);
+    const Rect picture{{all.min.x, std::round(top)}, {all.max.x, foot - 4}};
+    ui_.log.add("figure.picture", picture.min, picture.max);
+    if (picture.height() > kFigureRow) frame_.draw_picture(picture);
+    list_.AddRectFilled({all.min.x, foot}, all.max, colours_.surface);
+    list_.AddRectFilled({all.min.x, foot}, {all.max.x, foot + 2}, colours_.hairline);
+    list_.AddRectFilled({all.min.x, foot}, {all.min.x + all.width() * player_.progress(), foot + 2}, colours_.accent);
+    const float gap = all.width() >= kWideFigure ? 24 : 6;
+    const float pitch = std::min(400.0f, (right - left + gap) / count);
+    for (std::size_t i = 0; i < controls.size(); ++i) {
+      const auto place = static_cast<float>(i);
+      const ImVec2 min{std::round(left + (one_row ? place * pitch : 0)),
+                       foot + 6 + kFigureRow * (one_row ? 1 : place + 1)};
+      draw_control(i, {min, {one_row ? min.x + pitch - gap : right, min.y + kFigureRow}});
+    }
+    draw_numbers({{left, foot + 6}, {draw_tools({right + 8, foot + 8}), foot + kFigureRow}});
+  }
+
+ private:
+  void set(std::size_t control, std::size_t position) {
+    if (position != player_.position(control))
+      requests_.push_back(request::UseFigure{request::UseFigure::What::set, control, position});
+  }
+
+  /// Takes the small font before it cuts anything.
+  void text(ImFont* font, ImVec2 at, float width, ImU32 ink, const std::string& words) {
+    if (text_width(font, words) > width) font = fonts_.regular12;
+    if (draw_text_cut(list_, font, at, width, ink, words)) ui_.log.add("figure.cut." + words, at, at);
+  }
+
+  void draw_control(std::size_t i, const Rect& rect) {
+    const std::string id = fmt::format("figure.control{}", i);
+    switch (player_.figure().controls[i].kind) {
+      case ControlKind::slider: return draw_slider(i, id, rect);
+      case ControlKind::toggle: return draw_switch(i, id, rect);
+      case ControlKind::crash: return draw_crash(i, id, rect);
+    }
+  }
+
+  void draw_slider(std::size_t i, const std::string& id, const Rect& rect) {
+    const LiveFigure::Control& control = player_.figure().controls[i];
+    const std::string& value = control.positions[player_.position(i)].name;
+    const auto last = static_cast<float>(control.positions.size() - 1);
+    text(fonts_.regular14, {rect.min.x, rect.min.y + 3}, rect.width() - text_width(fonts_.semibold14, value) - 8,
+         colours_.text, control.label);
+    draw_text_right(list_, fonts_.semibold14, {rect.max.x, rect.min.y + 3}, colours_.accent, value);
+    float share = static_cast<float>(player_.position(i)) / last;
+    ImGui::SetCursorScreenPos({rect.min.x, rect.max.y - 32});
+    slider(ui_, id, rect.width(), share);
+    const int way = ImGui::IsKeyPressed(ImGuiKey_RightArrow) - ImGui::IsKeyPressed(ImGuiKey_LeftArrow);
+    if (way != 0 && ImGui::IsItemFocused()) {
+      ImGui::NavMoveRequestCancel();
+      share = std::clamp(share + static_cast<float>(way) / last, 0.0f, 1.0f);
+    }
+    set(i, static_cast<std::size_t>(std::lround(share * last)));
+  }
+
+  void draw_switch(std::size_t i, const std::string& id, const Rect& rect) {
+    const bool on = player_.position(i) == 1;
+    const ImVec2 at{rect.min.x, (rect.min.y + rect.max.y) / 2};
+    ImGui::SetCursorScreenPos(rect.min);
+    if (ImGui::InvisibleButton(id.c_str(), {std::max(1.0f, rect.width()), rect.height()})) set(i, on ? 0 : 1);
+    list_.AddRectFilled({at.x, at.y - 10}, {at.x + 36, at.y + 10}, on ? colours_.accent : colours_.pressed, 10);
+    list_.AddRect({at.x, at.y - 10}, {at.x + 36, at.y + 10},
+                  on || ImGui::IsItemHovered() ? colours_.accent : colours_.muted, 10);
+    list_.AddCircleFilled({at.x + (on ? 26.0f : 10.0f), at.y}, 7, on ? colours_.on_accent : colours_.muted, 20);
+    text(fonts_.regular14, {at.x + 46, at.y - 8}, rect.width() - 46, colours_.text, player_.label(i));
+    focus_ring(ui_, rect.min, rect.max, Theme::kCorner);
+    ui_.log.add(id, rect.min, rect.max);
+  }
+
+  /// The node in the picture is a button, too.
+  void draw_crash(std::size_t i, const std::string& id, const Rect& rect) {
+    constexpr float kOnNode = 30;
+    const bool down = player_.position(i) == 1;
+    const std::string label = player_.label(i);
+    ButtonLook look{.icon = down ? ICON_POWER : ICON_ZAP,
+                    .label = label,
+                    .kind = down || i > 0 ? ButtonKind::plain : ButtonKind::primary};
+    if (button_width(ui_, look) > rect.width()) look.icon = nullptr;
+    look.width = rect.width();
+    ImGui::SetCursorScreenPos({rect.min.x, (rect.min.y + rect.max.y - button_height(ui_, look)) / 2});
+    const ImGuiIO& io = ImGui::GetIO();
+    const ImVec2 node = frame_.node_position(player_.figure().controls[i].label);
+    const bool on_node = std::hypot(io.MousePos.x - node.x, io.MousePos.y - node.y) < kOnNode &&
+                         ImGui::IsWindowHovered(ImGuiHoveredFlags_AllowWhenBlockedByActiveItem);
+    if (on_node) ImGui::SetMouseCursor(ImGuiMouseCursor_Hand);
+    const bool pressed = button(ui_, id, look) || (on_node && ImGui::IsMouseReleased(0));
+    const bool has_scrolled = ImGui::IsMouseReleased(0) && io.MouseDragMaxDistanceSqr[0] > 100;
+    if (pressed && !has_scrolled) set(i, down ? 0 : 1);
+  }
+
+  /// From right to left. Returns their left edge.
+  float draw_tools(ImVec2 at) {
+    const auto tool = [&](const char* id, const char* icon, const char* tip, Request request) {
+      const ButtonLook look{.icon = icon, .tip = tip, .kind = ButtonKind::quiet};
+      at.x -= button_width(ui_, look);
+      ImGui::SetCursorScreenPos(at);
+      if (button(ui_, id, look)) requests_.push_back(std::move(request));
+    };
+    using What = request::UseFigure::What;
+    const bool wide = frame_.rect.width() >= kWideFigure;
+    if (frame_.exit == FigureFrame::Exit::to_lesson)
+      tool("figure.close", ICON_X, tr("Back to the lesson"), request::UseFigure{What::close});
+    if (frame_.exit == FigureFrame::Exit::to_netsplit && wide)
+      tool("embed.open", ICON_EXTERNAL_LINK, tr("Open in Netsplit"), request::Browse{});
+    tool("figure.play", player_.playing() ? ICON_PAUSE : ICON_PLAY, player_.playing() ? tr("Pause") : tr("Play"),
+         request::UseFigure{What::play});
+    if (!wide) return at.x;
+    draw_text_right(list_, fonts_.mono12, {at.x - 6, at.y + ui_.pressable(32) / 2 - 7}, colours_.muted,
+                    fmt::format("{:.1f} s", std::chrono::duration<double>(player_.now()).count()));
+    return at.x - 64;
+  }
+
+  /// Each gets room by its label, so that none moves when a value changes.
+  void draw_numbers(const Rect& rect) {
+    const auto wanted = [&](const lesson::ShownCard::Row& row) {
+      return std::max(70.0f, text_width(fonts_.regular14, row.label)) + 16;
+    };
+    float all = 0;
+    for (const auto& row : player_.numbers()) all += wanted(row);
+    const float scale = std::min(1.5f, rect.width() / std::max(1.0f, all));
+    ImVec2 at = rect.min;
+    for (const auto& row : player_.numbers()) {
+      const lesson::ShownText& value = row.cells.front();
+      const float width = std::floor(wanted(row) * scale);
+      text(scale < 1 ? fonts_.regular12 : fonts_.regular14, at, width - 6, colours_.muted, row.label);
+      text(fonts_.semibold22, {at.x, at.y + 17}, width - 6,
+           value.tone == Tone::plain ? colours_.text : ui_.theme.tone(value.tone), value.text);
+      ui_.log.add("figure.number." + row.label + ": " + value.text, at, {at.x + width, rect.max.y});
+      at.x += width;
+    }
+  }
+
+  const Ui& ui_;
+  const FigurePlayer& player_;
+  const FigureFrame& frame_;
+  std::vector<Request>& requests_;
+  const Fonts& fonts_ = ui_.theme.fonts;
+  const Palette& colours_ = ui_.theme.colours;
+  ImDrawList& list_ = *ImGui::GetWindowDrawList();
+};
+
+}  // namespace
+
+void draw_figure(const Ui& ui, const FigurePlayer& player, const FigureFrame& frame, std::vector<Request>& requests) {
+  FigurePainter(ui, player, frame, requests).draw();
+}
+
+}  // namespace netsplit

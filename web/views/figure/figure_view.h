@@ -1,0 +1,26 @@
+#pragma once
+#include <functional>
+#include <vector>
+
+#include "web/base/widgets/widgets.h"
+#include "web/model/figure/figure_player.h"
+#include "web/model/panes.h"
+#include "web/model/request.h"
+
+namespace netsplit {
+
+/// Below this width, a figure has each control in a row of its own.
+inline constexpr float kWideFigure = 520;
+
+struct FigureFrame {
+  enum class Exit : std::uint8_t { none, to_lesson, to_netsplit };
+  Rect rect;
+  Exit exit = Exit::none;
+  std::function<void(Rect)> draw_picture;
+  std::function<ImVec2(const std::string& node)> node_position;
+};
+
+/// Draws the caption, the picture, the numbers and the controls into the current window.
+void draw_figure(const Ui& ui, const FigurePlayer& player, const FigureFrame& frame, std::vector<Request>& requests);
+
+}  // namespace netsplit

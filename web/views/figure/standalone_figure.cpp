@@ -1,0 +1,61 @@
+#include "web/views/figure/standalone_figure.h"
+
+#include <chrono>
+#include <utility>
+
+#include "web/views/figure/figure_view.h"
+
+namespace netsplit {
+
+StandaloneFigure::StandaloneFigure(Platform& platform, std::string_view scenario, bool plays)
+    : notifier_(platform, frames_) {
+  const auto loaded = std::get<Scenario>(load_builtin(scenario));
+  player_.emplace(loaded, figure_of(loaded).value(), run_, [this](Scenario run) { run_.open(std::move(run), {}); });
+  player_->begin({}, plays);
+}
+
+void StandaloneFigure::draw_stage(const Ui& ui, Rect rect) {
+  std::vector<Command> none;
+  stage_.draw({.timeline = run_.timeline(),
+               .scenario = run_.scenario(),
+               .selection = run_.selection(),
+               .ui = ui,
+               .index = run_.index(),
+               .real_seconds = ImGui::GetTime(),
+               .embed = rect.width() < kPhoneWidth,
+               .bare = true,
+               .paused = !player_->playing(),
+               .in_lesson = true,
+               .picture = player_->picture(),
+               .in_figure = true,
+               .read_only = true},
+              rect.min, rect.max, none);
+}
+
+void StandaloneFigure::draw(const Ui& ui, Rect rect) {
+  run_.advance(ImGui::GetTime());
+  if (player_->advance(ImGui::GetTime())) notifier_.say(player_->numbers_in_words());
+  std::vector<Request> requests;
+  draw_figure(ui, *player_,
+              {.rect = rect,
+               .draw_picture = [&](Rect picture) { draw_stage(ui, picture); },
+               .node_position = [&](const std::string& node) { return stage_.node_position(run_.world().find(node)); }},
+              requests);
+  for (const Request& request : requests) {
+    const auto& asked = std::get<request::UseFigure>(request);
+    if (asked.what == request::UseFigure::What::play)
+      player_->set_playing(!player_->playing());
+    else
+      player_->set(asked.control, asked.position);
+  }
+}
+
+void StandaloneFigure::draw_still(const Ui& ui, Rect rect, float share) {
+  const LiveFigure& figure = player_->figure();
+  run_.go_to(figure.from + std::chrono::duration_cast<Duration>(
+                               (lesson::end_of_loop(figure, run_.scenario()) - figure.from) * share));
+  while (run_.seeking()) run_.advance(0);
+  draw_stage(ui, rect);
+}
+
+}  // namespace netsplit

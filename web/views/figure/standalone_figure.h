@@ -1,0 +1,39 @@
+#pragma once
+#include <optional>
+#include <string_view>
+
+#include "web/model/figure/figure_player.h"
+#include "web/model/panes.h"
+#include "web/views/scene/stage.h"
+
+namespace netsplit {
+
+/// The scenario whose figure opens the home screen.
+inline constexpr std::string_view kHomeFigure = "tour/consensus";
+
+/// A built-in figure with a run of its own, so that the open run stays as it is. It moves only in frames that draw it.
+class StandaloneFigure {
+ public:
+  /// REQUIRES: the scenario has a figure.
+  StandaloneFigure(Platform& platform, std::string_view scenario, bool plays);
+
+  void draw(const Ui& ui, Rect rect);
+  /// Only the picture, as it is after this share of the loop.
+  void draw_still(const Ui& ui, Rect rect, float share);
+  bool is_moving() const { return player_->wants_frame(kNever) || run_.busy() || stage_.animating(); }
+  FigurePlayer& player() { return *player_; }
+  void on_context_lost() { stage_.on_context_lost(); }
+
+ private:
+  static constexpr double kNever = 1e18;
+  void draw_stage(const Ui& ui, Rect rect);
+
+  AppOptions options_;
+  RedrawSchedule frames_;
+  Notifier notifier_;
+  OpenRun run_{notifier_, options_};
+  std::optional<FigurePlayer> player_;
+  Stage stage_;
+};
+
+}  // namespace netsplit

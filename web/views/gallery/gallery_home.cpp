@@ -1,0 +1,76 @@
+// Draws the first screen: a live figure, the doors, the reader's own scenarios and the course.
+#include <algorithm>
+
+#include "icons.h"
+#include "web/base/own_scenarios.h"
+#include "web/base/words.h"
+#include "web/views/gallery/card_look.h"
+#include "web/views/gallery/gallery.h"
+
+namespace netsplit {
+
+void Gallery::draw_home(const PanelContext& context, bool reduced_motion) {
+  draw_home_figure(context, reduced_motion);
+  draw_doors(context);
+  if (stale_) return;
+  if (lead_) draw_lead(context, *lead_);
+  draw_own(context);
+  draw_course(context);
+}
+
+void Gallery::draw_home_figure(const PanelContext& context, bool reduced_motion) {
+  constexpr float kHeight = 390;
+  const ImVec2 min = ImGui::GetCursorScreenPos();
+  const ImVec2 max{min.x + room_, min.y + kHeight};
+  if (ImGui::IsRectVisible(min, max)) {
+    if (!figure_) figure_ = std::make_unique<StandaloneFigure>(platform_, kHomeFigure, !reduced_motion);
+    ImDrawList& out = *ImGui::GetWindowDrawList();
+    out.AddRectFilled(min, max, context.colours().background);
+    figure_->draw(context.ui, {min, max});
+    out.AddRect(min, max, context.colours().hairline);
+    figure_moves_ = figure_->is_moving();
+  }
+  card_look::go_on_below({min.x, max.y + card_look::kGap});
+}
+
+void Gallery::draw_own(const PanelContext& context) {
+  constexpr std::size_t kLatestOwn = 3;
+  const MapTile* own = tile_called("own");
+  if (!own) return;
+  const ImVec2 at = ImGui::GetCursorScreenPos();
+  draw_manage(context, {at.x + room_, at.y});
+  card_look::go_on_below({at.x, at.y + context.ui.pressable(32) - 32});
+  draw_heading(context, own->title);
+  draw_cards(context, {own->sections.front().entries.data(), std::min(own->cards, kLatestOwn)}, true);
+}
+
+void Gallery::draw_course(const PanelContext& context) {
+  const ImVec2 min = ImGui::GetCursorScreenPos();
+  if (pressed(button(context.ui, "gallery.map",
+                     {.icon = ICON_LAYOUT_GRID, .label = tr("All examples and paths"), .kind = ButtonKind::quiet}))) {
+    on_map_ = true;
+    chosen_ = nullptr;
+  }
+  here(nullptr, tr("All examples and paths"));
+  ButtonLook homework = look_of("homework");
+  homework.kind = ButtonKind::quiet;
+  draw_offer(context, "homework", {ImGui::GetItemRectMax().x + 4, min.y}, homework);
+  // Removed scenarios can be put back even when none is left.
+  if (keeps_own_ && !tile_called("own")) {
+    const ButtonLook look{.label = tr("My scenarios …"), .kind = ButtonKind::quiet};
+    if (!context.phone) ImGui::SameLine(0, 4);
+    if (pressed(button(context.ui, "gallery.mine", look))) context.ask(request::Browse{std::string(kOwnScenarios)});
+    here(nullptr, look.label);
+  }
+  for (const GallerySection& group : groups_) {
+    const auto done = std::count_if(group.entries.begin(), group.entries.end(),
+                                    [&](std::size_t i) { return entries_[i].finished() || entries_[i].downtime; });
+    const ImVec2 at = ImGui::GetCursorScreenPos();
+    draw_text_right(*ImGui::GetWindowDrawList(), context.fonts().regular14, {at.x + room_, at.y + 8},
+                    context.colours().muted, trf("{} of {} done", done, group.entries.size()));
+    draw_heading(context, group.title);
+    draw_cards(context, group.entries, false);
+  }
+}
+
+}  // namespace netsplit
