@@ -39,7 +39,7 @@ void mark_differences(ShownCard& card) {
 }
 
 std::string card_line(const ShownCard& card) {
-  std::string line = card.title + '.';
+  std::string line = card.title + (card.kind == CardKind::chart ? ". In all:" : ".");
   for (const ShownCard::Row& row : card.rows) {
     if (!row.label.empty()) line += ' ' + row.label + ':';
     for (const ShownCard::Slot& slot : row.slots)

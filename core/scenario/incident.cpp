@@ -52,6 +52,7 @@ void incident_fields(Fields& f, Incident& incident, const Scenario& scenario) {
   picture_field(f, incident.dashboards, "What it adds to the picture of the lesson's last step.");
   f.list(
       "logs", kMostIncidentItems, [&](Fields& g) { log_rule_fields(g, incident.logs); }, "What the nodes log.");
+  f.nodes("untraced", incident.untraced, "The player sees no traces that begin at these nodes.");
   f.texts("changes", incident.changes, "What was changed before the alert, the latest first.");
   f.list(
       "actions", kMostIncidentItems,

@@ -35,6 +35,7 @@ struct Incident {
   std::vector<NodeId> users;
   std::shared_ptr<const LessonPicture> dashboards;  ///< May be null.
   std::vector<LogRule> logs;
+  std::vector<NodeId> untraced;
   std::vector<std::string> changes;
   std::vector<Action> actions;  ///< Links name them by their places.
   std::string harm_if;

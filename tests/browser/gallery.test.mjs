@@ -12,7 +12,7 @@ const lessonSays = (page, words) =>
 test("a stranger meets pictures of real runs, finds one by typing, takes the tour, and goes on with it at the next visit", async (t) => {
   const { page, errors } = await open(t, { start: true, dark: false });
   await until(page, (s) => s.sheet === 1 && s.playing, "the gallery");
-  await widget(page, "gallery.picture.tour/one_server");
+  await widget(page, "figure.picture");
   await screenshot(page, "gallery");
   await click(page, "gallery.map");
   await click(page, "gallery.chapter.consensus");
@@ -28,7 +28,7 @@ test("a stranger meets pictures of real runs, finds one by typing, takes the tou
   assert.deepEqual([chosen.scenario, chosen.commands], ["raft/majority_partition", 0]);
   await pause(page);
   await click(page, "top.title");
-  await widget(page, "gallery.picture.tour/one_server");
+  await click(page, "figure.play");
   await page.mouse.move(5, 795);
   await idles(page);
   await click(page, "gallery.tour");
@@ -38,7 +38,7 @@ test("a stranger meets pictures of real runs, finds one by typing, takes the tou
   await page.goto(page.url().split("?")[0]);
   await ready(page);
   await until(page, (s) => s.sheet === 1, "the gallery");
-  await widget(page, "gallery.picture.tour/one_server");
+  await widget(page, "gallery.map");
   await screenshot(page, "gallery_again");
   await click(page, "gallery.tour");
   await lessonSays(page, "Step 2 of");

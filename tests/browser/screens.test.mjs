@@ -2,7 +2,7 @@
 import { test } from "node:test";
 import assert from "node:assert/strict";
 import { open, ready } from "./harness.mjs";
-import { click, drop, middle, probe, settle, textFile, until, widget } from "./hands.mjs";
+import { click, drop, middle, probe, scrollTo, settle, textFile, until, widget } from "./hands.mjs";
 
 const heading = (page) => page.locator("#lesson h2").first().textContent();
 const isInside = (inner, outer) => inner[1] >= outer[1] && inner[3] <= outer[3] + 1;
@@ -27,6 +27,7 @@ test("a lesson's address opens the lesson, and its link and embed open the step 
   await click(page, "lesson.next");
   const third = await heading(page);
   await click(page, "top.share");
+  await click(page, "share.scope.view");
   await click(page, "share.embed");
   const code = new URL(/src="([^"]*)"/.exec(await page.evaluate(() => navigator.clipboard.readText()))[1].replaceAll("&amp;", "&"));
   assert.equal(code.searchParams.get("view"), "lesson");
@@ -46,24 +47,22 @@ test("a lesson's address opens the lesson, and its link and embed open the step 
   assert.deepEqual(errors, []);
 });
 
-test("at 200 % zoom, Begin and the choices are in sight, and the wheel brings the premise", async (t) => {
+test("at 200 % zoom, Begin is in sight, and the wheel brings the choices", async (t) => {
   const { page } = await open(t, { query: "scenario=tour/consensus", width: 640, height: 400, reduced: true });
   assert.ok(isInside(await widget(page, "lesson.begin"), [0, 0, 640, 400]));
   await click(page, "lesson.begin");
   await click(page, "lesson.next");
-  assert.ok(isInside(await widget(page, "lesson.choice2"), await widget(page, "lesson.story")));
   await widget(page, "stage.logs");
   const story = await widget(page, "lesson.story");
   await page.mouse.move(middle(story).x, middle(story).y);
   for (let i = 0; i < 5; i++) await page.mouse.wheel(0, 200);
   await settle(page);
-  assert.ok((await widget(page, "story.end"))[3] <= story[3] + 1);
+  assert.ok(isInside(await widget(page, "lesson.choice2"), story));
 });
 
-test("on a phone, a question shows its premise, and a step its slider", async (t) => {
+test("on a phone, one scrolling text leads to the choices and to a slider", async (t) => {
   const { page } = await open(t, { query: "scenario=tour/cap&step=2", width: 390, height: 664, reduced: true });
-  assert.ok(isInside(await widget(page, "story.end"), await widget(page, "lesson.story")));
-  assert.ok(isInside(await widget(page, "lesson.choice2"), await widget(page, "lesson.story")));
+  assert.ok(isInside(await scrollTo(page, "lesson.choice2"), await widget(page, "lesson.story")));
   await click(page, "lesson.next");
-  assert.ok(isInside(await widget(page, "lesson.slider0"), await widget(page, "lesson.story")));
+  assert.ok(isInside(await scrollTo(page, "lesson.slider0"), await widget(page, "lesson.story")));
 });

@@ -14,12 +14,14 @@ const says = (frame, pattern) =>
     .catch(async () => assert.fail(`${(await state(frame)).scenario} does not say ${pattern}, but: ${await frame.textContent("#lesson")}`));
 const rests = (frame) => until(frame, (s) => !s.playing && !s.seeking, "a run that stands still", 90000);
 
-// `use` presses a point of the frame. Only what is wholly in sight is pressed.
+// `use` presses a point of the frame. Only what is in sight is pressed.
 async function takeTour({ page, frame, use, label }) {
   const pressTask = async (id) => {
-    const box = await widget(frame, id);
     const task = await widget(frame, "lesson.story");
-    assert.ok(box[1] >= task[1] && box[3] <= task[3] + 1, `${id} at ${box} is not within ${task}`);
+    for (let pages = 0; pages < 6 && middle(await widget(frame, id)).y > task[3] - 22 && (await probe(frame, "widgets"))["lesson.more"]; pages++)
+      await use(middle(await widget(frame, "lesson.more")));
+    const box = await widget(frame, id);
+    assert.ok(middle(box).y > task[1] && middle(box).y < task[3], `${id} at ${box} is not within ${task}`);
     await use(middle(box));
   };
   let lessons = 0;

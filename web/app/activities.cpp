@@ -61,6 +61,7 @@ std::optional<Request> Activities::request_for(std::string_view action, std::str
   if (action == "figure.open") return UseFigure{UseFigure::What::open};
   if (action == "figure.play") return UseFigure{UseFigure::What::play};
   if (action == "incident.begin") return OnCall{OnCall::What::begin};
+  if (action == "incident.share") return request::Show{Sheet::share};
   if (action == "incident.give_up") return OnCall{OnCall::What::give_up};
   const auto number = static_cast<std::uint8_t>(leading_number(action.substr(action.find('.') + 1)));
   if (action.starts_with("incident.")) return OnCall{OnCall::What::move, number};

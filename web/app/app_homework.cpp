@@ -69,6 +69,7 @@ bool App::open_results(std::vector<std::pair<std::string, std::string>> files) {
 }
 
 void App::show_homework(std::optional<HomeworkSheet::Tab> tab) {
+  end_activity(false);
   if (refuses_homework()) return;
   if (!run_.is_open()) open_first();  // The sheet lies over a run.
   run_.playback().pause();

@@ -13,7 +13,7 @@
     slider.dataset.id = id;
     if (valueName) slider.ariaValueText = valueName;
     slider.addEventListener("change", () => call("netsplit_learn", id, slider.value));
-    name.append(slider);
+    name.append(slider, valueName ?? "");
     return name;
   }
 

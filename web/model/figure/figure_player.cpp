@@ -46,7 +46,7 @@ std::optional<InputError> FigurePlayer::begin(const lesson::FigurePositions& pos
   for (std::size_t i = 0; i < std::min(positions.size(), positions_.size()); ++i)
     if (positions[i] < figure_.controls[i].positions.size()) positions_[i] = positions[i];
   playing_ = plays;
-  crash_from_beginning();
+  plan_crashes();
   return run_again(plays ? figure_.from : kForever);
 }
 
@@ -65,10 +65,12 @@ std::optional<InputError> FigurePlayer::run_again(Time shown) {
   return std::nullopt;
 }
 
-void FigurePlayer::crash_from_beginning() {
+/// A figure that stands at its end has them halfway, so that its numbers still show the time before.
+void FigurePlayer::plan_crashes() {
+  const Time at = playing_ ? figure_.from : (figure_.from + figure_.to.value_or(scenario_.until)) / 2;
   changes_.clear();
   for (std::size_t i = 0; i < positions_.size(); ++i)
-    if (is_crash(i) && positions_[i] == 1) changes_.push_back({figure_.from, i, true});
+    if (is_crash(i) && positions_[i] == 1) changes_.push_back({at, i, true});
 }
 
 std::optional<InputError> FigurePlayer::set(std::size_t control, std::size_t position) {
@@ -77,7 +79,7 @@ std::optional<InputError> FigurePlayer::set(std::size_t control, std::size_t pos
   Time shown = target_.value_or(now());
   has_news_ = true;
   if (is_crash(control) && at_end()) {
-    crash_from_beginning();
+    plan_crashes();
     if (playing_) shown = figure_.from;
   } else if (is_crash(control)) {
     std::erase_if(changes_, [&](const NodeChange& change) { return change.at > shown; });
@@ -89,15 +91,14 @@ std::optional<InputError> FigurePlayer::set(std::size_t control, std::size_t pos
 }
 
 void FigurePlayer::set_playing(bool playing) {
-  if (playing && !playing_ && at_end()) loop();
-  playing_ = playing;
+  if (!std::exchange(playing_, playing) && playing && at_end()) loop();
   if (!playing) run_.playback().pause();
 }
 
 void FigurePlayer::loop() {
   ended_at_.reset();
   if (changes_.empty()) return run_.go_to(figure_.from);
-  crash_from_beginning();
+  plan_crashes();
   run_again(figure_.from);
 }
 
@@ -138,7 +139,7 @@ bool FigurePlayer::wants_frame(double now) const {
 }
 
 std::size_t FigurePlayer::position(std::size_t control) const {
-  if (!is_crash(control) || target_) return positions_[control];
+  if (!is_crash(control) || target_ || positions_[control] == 1) return positions_[control];
   return is_off(run_.world().state(run_.world().find(figure_.controls[control].label))) ? 1 : 0;
 }
 

@@ -31,7 +31,7 @@ class FigurePlayer {
   const Scenario& scenario() const { return scenario_; }
   const LiveFigure& figure() const { return figure_; }
   const std::shared_ptr<const LessonPicture>& picture() const { return picture_; }
-  /// Of a crash: whether the node is down, for whatever reason.
+  /// Of a crash: whether the reader has crashed the node, or it is down anyway.
   std::size_t position(std::size_t control) const;
   std::string label(std::size_t control) const;
   bool playing() const { return playing_; }
@@ -53,7 +53,7 @@ class FigurePlayer {
   bool is_crash(std::size_t control) const;
   bool at_end() const;
   std::optional<InputError> run_again(Time shown);
-  void crash_from_beginning();
+  void plan_crashes();
   void loop();
   bool catch_up();
 

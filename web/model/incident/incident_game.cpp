@@ -50,7 +50,7 @@ void IncidentGame::give_up() {
 }
 
 void IncidentGame::read_traces() {
-  if (look() == lesson::IncidentMove::traces) traces_ = sample_traces(run_.world());
+  if (look() == lesson::IncidentMove::traces) traces_ = sample_traces(run_.world(), incident_.untraced);
 }
 
 bool IncidentGame::advance(bool reduced_motion) {
@@ -65,6 +65,8 @@ bool IncidentGame::advance(bool reduced_motion) {
       return true;
     }
   }
+  if (play_.calm() > 2s && look_ != lesson::IncidentMove::dashboards)
+    look_.reset();  // The recovery is seen on the stage.
   run_.playback().set_speed(play_.calm() > 2s ? kSpeedWhileCalm : kSpeed);
   if (reduced_motion || play_.moves().size() <= replayed_)
     run_.go_to(play_.next_stop());

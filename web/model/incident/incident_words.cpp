@@ -82,13 +82,15 @@ std::string debrief_words(const IncidentGame& game) {
     words = game.is_replay() ? trf("**This attempt: {}.** ", seconds_words(play.downtime()))
                              : trf("**Your time: {}.** ", seconds_words(play.downtime()));
   const auto best = game.best_downtime();
-  if (best) words += trf("The best known time is {}, without looking anywhere.", seconds_words(*best));
+  if (best) words += trf("The best known time is {}, for a player who knows the cause.", seconds_words(*best));
   words += fmt::format("\n\n**{}** {}\n\n", tr("The cause."), incident.cause);
   std::set<IncidentMove> told;
   for (const auto& made : play.moves()) {
     const Incident::Action* action = lesson::action_of(incident, made.move);
-    words += fmt::format("- **{}.** {}\n", move_words(incident, made.move),
-                         action && told.insert(made.move).second ? action->reply : "");
+    if (!action || !told.insert(made.move).second) continue;
+    if (told.size() == 1)
+      words += fmt::format("{}\n\n", tr("What each of your actions does while that cause is there:"));
+    words += fmt::format("- **{}.** {}\n", action->label, action->reply);
   }
   if (best && (play.state() != PlayState::resolved || play.downtime() > *best))
     words += fmt::format("\n**{}** {}.", tr("The fastest known way:"), fmt::join(incident.best, "; "));
@@ -115,6 +117,7 @@ TextElements incident_elements(const IncidentGame& game, const std::vector<std::
   }
   if (play.is_over()) {
     out.add("button", tr("Try again"), "incident.begin");
+    out.add("button", tr("Share this attempt"), "incident.share");
     if (game.scenario().lesson) out.add("button", tr("Study it step by step"), "go.0");
   } else {
     out.add("button", tr("Give up"), "incident.give_up");

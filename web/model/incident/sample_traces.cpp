@@ -8,25 +8,29 @@
 
 namespace netsplit {
 
-std::vector<SampleTrace> sample_traces(const World& world) {
+std::vector<SampleTrace> sample_traces(const World& world, std::span<const NodeId> untraced) {
   using namespace trace_search;
   constexpr std::size_t kMostSpans = 5'000;
   constexpr std::size_t kMostTraces = 4;
   constexpr std::size_t kMostRows = 14;
-  constexpr Duration kRecent = 6s;
+  constexpr Duration kRecent = 4s;
   const TraceStoreReader* reader = trace_store_of(world);
   if (!reader) return {};
   const TraceSnapshot snapshot = reader->read(world, kMostSpans);
-  std::map<std::pair<bool, std::string>, Hit> slowest;
-  for (const Hit& hit : find_traces(snapshot, {.text = {}, .truth = true}).hits) {
-    if (snapshot.spans[hit.span].truth.start < world.now() - kRecent) continue;
-    Hit& known = slowest.try_emplace({!hit.failed, title_of(snapshot, hit.span)}, hit).first->second;
-    if (hit.duration > known.duration) known = hit;
+  std::map<std::pair<bool, std::string>, std::uint32_t> slowest;
+  for (std::uint32_t i = 0; i < snapshot.spans.size(); ++i) {
+    const ObservedSpan& root = snapshot.spans[i];
+    if (root.parent != kNone || !root.truth.has_duration ||
+        root.truth.start + root.truth.duration < world.now() - kRecent ||
+        std::count(untraced.begin(), untraced.end(), root.node) > 0)
+      continue;
+    std::uint32_t& known = slowest.try_emplace({!root.truth.failed, title_of(snapshot, i)}, i).first->second;
+    if (root.truth.duration > snapshot.spans[known].truth.duration) known = i;
   }
   std::vector<SampleTrace> traces;
-  for (const auto& [kind, hit] : slowest) {
+  for (const auto& [kind, root] : slowest) {
     if (traces.size() == kMostTraces) break;
-    const Waterfall waterfall = waterfall_of(snapshot, hit.span, true, world, world.now());
+    const Waterfall waterfall = waterfall_of(snapshot, root, true, world, world.now());
     SampleTrace& trace = traces.emplace_back();
     trace.length = waterfall.length;
     for (const Waterfall::Row& row : waterfall.rows)

@@ -1,4 +1,5 @@
 #pragma once
+#include <span>
 #include <string>
 #include <vector>
 
@@ -19,7 +20,7 @@ struct SampleTrace {
   Duration length{};
 };
 
-/// Of the last seconds: the slowest request of each operation and outcome.
-std::vector<SampleTrace> sample_traces(const World& world);
+/// Of the requests that ended in the last seconds: the slowest of each operation and outcome.
+std::vector<SampleTrace> sample_traces(const World& world, std::span<const NodeId> untraced);
 
 }  // namespace netsplit

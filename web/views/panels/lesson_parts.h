@@ -17,7 +17,10 @@ inline void learn(const PanelContext& context, LessonAction what, int number = 0
 }
 
 /// A finger that has scrolled the text does not press the button on which it ends.
-inline bool has_dragged() { return ImGui::IsMouseReleased(0) && ImGui::GetIO().MouseDragMaxDistanceSqr[0] > 100; }
+inline bool has_dragged() {
+  return ImGui::GetIO().MouseSource == ImGuiMouseSource_TouchScreen && ImGui::IsMouseReleased(0) &&
+         ImGui::GetIO().MouseDragMaxDistanceSqr[0] > 100;
+}
 
 // lesson_scrolling.cpp
 
