@@ -37,7 +37,7 @@ async function search(page, words) {
 
 /** Goes to the guide on embedding, by search. */
 async function findEmbedding(page) {
-  await search(page, "iframe");
+  await search(page, "postMessage");
   await page.keyboard.press("Enter");
   await page.waitForURL(/manual\/teach\/embed\.html/);
   assert.equal(await page.textContent("h1"), "Embed a run");

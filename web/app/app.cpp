@@ -293,8 +293,7 @@ void App::tell_of_beginning_anew(const std::string& reason, bool back) {
 
 void App::seek_to(Time at) {
   if (activities_.incident()) return;
-  if (activities_.figure()) activities_.figure()->set_playing(false);
-  run_.seek(at);
+  activities_.figure() ? activities_.figure()->seek(at) : run_.seek(at);
   frames_.need(2);
 }
 

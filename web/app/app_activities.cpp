@@ -105,7 +105,11 @@ void App::go_on_with_activities() {
   if (at_verdict && !std::exchange(was_at_verdict_, true) && has_room_for_figure(ImGui::GetIO().DisplaySize))
     begin_activity(kFigureView);
   was_at_verdict_ = at_verdict;
-  if (!sheets_.any()) activities_.advance(now_);
+  if (sheets_.any()) return;
+  // New text may bring a scroll bar, and that changes the lines.
+  constexpr int kFramesToSettle = 4;
+  if (activities_.incident() && activities_.wants_frame(now_)) frames_.need(kFramesToSettle);
+  activities_.advance(now_);
 }
 
 std::string App::elements_json() const {

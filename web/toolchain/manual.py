@@ -46,7 +46,7 @@ def relinked(checkout: Path, source: str, pages: dict[str, str]) -> str:
             sys.exit(f"{source}: links to {path}, which does not exist")
         if path in pages:
             return f"[{found['text']}]({posixpath.relpath(pages[path], posixpath.dirname(pages[source]) or '.')}{rest})"
-        if path.startswith(SITE) and not path.endswith("README.md"):  # As HTML, since MkDocs refuses links that leave its folder.
+        if path.startswith(SITE) and not path.endswith(".md"):  # As HTML, since MkDocs refuses links that leave its folder.
             root = "../" * (pages[source].count("/") + 1)
             return f'<a href="{escape(root + path.removeprefix(SITE) + rest)}">{found["text"]}</a>'
         if source.startswith(MANUAL):

@@ -95,6 +95,25 @@ TEST_CASE("a figure plays in a loop, and a crashed node stays down until it is r
   CHECK_FALSE(desk.app->wants_frame(desk.seconds + 60));
 }
 
+TEST_CASE("a crash gives the same numbers when it, or a seek, comes before the figure's run is computed") {
+  Embedded desk("tour/consensus");
+  const auto crash_two = [&] {
+    for (const char* control : {"figure.0", "figure.1"}) desk.app->learn(control, {});
+  };
+  const std::string calm = numbers(desk);
+  desk.click("figure.control0");
+  settle(desk);
+  desk.click("figure.control1");
+  const std::string crashed = numbers(desk);
+  CHECK(crashed.substr(crashed.find("Writes")) != calm.substr(calm.find("Writes")));
+  REQUIRE(desk.app->open_link(desk.app->link_here()));
+  desk.app->seek_to(std::chrono::seconds{32});
+  CHECK(numbers(desk) == crashed);
+  REQUIRE(desk.app->open_named("tour/consensus"));
+  crash_two();
+  CHECK(numbers(desk) == crashed);
+}
+
 TEST_CASE("the figure is a lesson's last step and the first offer under Share, and the workbench keeps the picture") {
   Desk desk;
   desk.app->open_lesson("course/saga", 1);

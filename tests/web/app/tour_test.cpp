@@ -345,7 +345,7 @@ TEST_CASE("On a phone, the bars of a machine and the colours of its links have n
   Student student(kPhone);
   student.open("tour/kubernetes", 1);
   student.go_to(9s);
-  CHECK(student.widgets("stage.lane.").size() == 4);
+  CHECK(student.has_widget("stage.key.CPU above, memory below"));
   CHECK(student.has_widget("stage.key.Watch event"));
   CHECK(student.has_widget("stage.key.Write"));
   CHECK(student.has_widget("scrubber.tick.20 s"));

@@ -78,7 +78,7 @@ std::optional<InputError> FigurePlayer::set(std::size_t control, std::size_t pos
   const std::size_t before = std::exchange(positions_[control], position);
   Time shown = target_.value_or(now());
   has_news_ = true;
-  if (is_crash(control) && at_end()) {
+  if (is_crash(control) && (at_end() || shown >= lesson::end_of_loop(figure_, run_.scenario()))) {
     plan_crashes();
     if (playing_) shown = figure_.from;
   } else if (is_crash(control)) {
@@ -93,6 +93,15 @@ std::optional<InputError> FigurePlayer::set(std::size_t control, std::size_t pos
 void FigurePlayer::set_playing(bool playing) {
   if (!std::exchange(playing_, playing) && playing && at_end()) loop();
   if (!playing) run_.playback().pause();
+}
+
+void FigurePlayer::seek(Time at) {
+  set_playing(false);
+  // A plain seek could pass a crash that is not in the run yet.
+  if (target_)
+    run_again(at);
+  else
+    run_.seek(at);
 }
 
 void FigurePlayer::loop() {
@@ -115,8 +124,9 @@ bool FigurePlayer::catch_up() {
     run_.act(change.down ? Command{command::Crash{node}} : Command{command::Restart{node}});
   }
   if (target_ && is_ahead(*target_)) return true;
+  if (target_ && *target_ < now()) run_.go_to(*target_);
   target_.reset();
-  return false;
+  return run_.seeking();
 }
 
 bool FigurePlayer::advance(double now) {

@@ -23,6 +23,8 @@ class FigurePlayer {
   /// A refused position changes nothing.
   std::optional<InputError> set(std::size_t control, std::size_t position);
   void set_playing(bool playing);
+  /// Pauses there.
+  void seek(Time at);
   /// Once a frame, after the run has advanced. True when the numbers first show the result of a change.
   bool advance(double now);
   bool wants_frame(double now) const;

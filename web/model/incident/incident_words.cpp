@@ -88,8 +88,7 @@ std::string debrief_words(const IncidentGame& game) {
   for (const auto& made : play.moves()) {
     const Incident::Action* action = lesson::action_of(incident, made.move);
     if (!action || !told.insert(made.move).second) continue;
-    if (told.size() == 1)
-      words += fmt::format("{}\n\n", tr("What each of your actions does while that cause is there:"));
+    if (told.size() == 1) words += fmt::format("{}\n\n", tr("What each of your actions does by itself:"));
     words += fmt::format("- **{}.** {}\n", action->label, action->reply);
   }
   if (best && (play.state() != PlayState::resolved || play.downtime() > *best))
