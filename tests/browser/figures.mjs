@@ -176,8 +176,8 @@ const figures = {
   async article() {
     const { downloads, waits, blank, most } = await readArticle();
     report("the article: downloads of the program", downloads, "", 1);
-    report("  a further figure is live after, median", median(waits.slice(1)), "ms", 500);
-    report("  and at most", Math.max(...waits.slice(1)), "ms", 500);
+    report("  a further figure is live after, at most", Math.max(...waits.slice(1, -3)), "ms", 500);
+    report("  after a jump, median of 3", median(waits.slice(-3)), "ms", 500);
     report("  most memory above a blank tab, all processes", most - blank, "MB", 500);
     report("  the browser with a blank tab", blank, "MB");
   },

@@ -66,6 +66,7 @@ async function memoryOf(running) {
 }
 
 // Brings each figure of the article to the middle of the window, and stays there for a second once it is live.
+// The last three waits are after jumps to figures that have been unloaded.
 export async function readArticle() {
   const server = await serveCompressed();
   const running = await browser([], true);
@@ -76,7 +77,8 @@ export async function readArticle() {
     page.on("request", (request) => { if (request.url().includes(".wasm")) result.downloads++; });
     await throttle(page);
     await page.goto(`http://localhost:${server.address().port}/course.html`, { timeout: 600000 });
-    for (const figure of await page.locator("iframe").all()) {
+    const figures = await page.locator("iframe").all();
+    for (const figure of [...figures, figures[5], figures[15], figures[10]]) {
       result.waits.push(await figure.evaluate(async (frame) => {
         const began = performance.now();
         frame.scrollIntoView({ block: "center" });

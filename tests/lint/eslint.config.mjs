@@ -40,7 +40,7 @@ export default [
     languageOptions: { sourceType: "commonjs", globals: { ...globals["shared-node-browser"], host: "readonly" } },
   },
   {
-    files: ["tests/browser/*"],
+    files: ["tests/browser/**"],
     languageOptions: { globals: inPage },
     // A function that is run in the page gets what it needs as arguments, under the same names.
     rules: { "no-shadow": "off" },

@@ -2,9 +2,11 @@
 
 #include <utility>
 
+#include "core/text/json_edit.h"
 #include "web/base/words.h"
 #include "web/model/figure/numbered_view.h"
 #include "web/model/incident/incident_words.h"
+#include "web/model/lesson/lesson_words.h"
 
 namespace netsplit {
 
@@ -88,6 +90,18 @@ void Activities::keep_result() {
 
 bool Activities::wants_frame(double now) const {
   return (figure_ && figure_->wants_frame(now)) || (incident_ && incident_->working());
+}
+
+std::string Activities::elements_json(const LessonGuide& lesson, const std::vector<std::string>& picture) const {
+  if (incident_) return incident_elements(*incident_, picture).done();
+  TextElements out;
+  if (figure_) {
+    figure_->add_elements(out);
+    if (!lesson.active()) return out.done();
+  } else if (lesson.at_verdict() && !json_at(run_.scenario().text, "/figure").empty()) {
+    out.add("button", tr("Play with the figure"), "figure.open");
+  }
+  return lesson_json(lesson, std::move(out));
 }
 
 }  // namespace netsplit

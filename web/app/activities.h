@@ -4,9 +4,11 @@
 #include <optional>
 #include <string>
 #include <string_view>
+#include <vector>
 
 #include "web/model/figure/figure_player.h"
 #include "web/model/incident/incident_game.h"
+#include "web/model/lesson/lesson_guide.h"
 #include "web/model/request.h"
 
 namespace netsplit {
@@ -30,7 +32,9 @@ class Activities {
 
   void handle(const request::UseFigure& asked);
   void handle(const request::OnCall& asked);
-  /// The request for the id of one of their TextElements.
+  /// The TextElements of what is under way, and of the lesson. `picture` is the stage in words.
+  std::string elements_json(const LessonGuide& lesson, const std::vector<std::string>& picture) const;
+  /// The request for the id of one of them.
   std::optional<Request> request_for(std::string_view action, std::string_view text) const;
   void advance(double now);
   bool wants_frame(double now) const;

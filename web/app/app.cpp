@@ -85,7 +85,9 @@ void App::frame(double real_seconds) {
   keyboard_.pass_tab_on(sheets_.shown());
   if (own_text_size_) fit_text_to_screen();
   handle();
-  run_guarded(kTheTextView, [&] { publisher_.publish(now_, run_, elements_json(), here()); });
+  run_guarded(kTheTextView, [&] {
+    publisher_.publish(now_, run_, activities_.elements_json(tutor_.lesson(), workbench_.picture_in_words()), here());
+  });
   if (const auto news = sheets_.news()) notifier_.say(*news);
   // The dimming behind a sheet fades in over several frames, so keep drawing until it has finished.
   if (const float dimmed = ImGui::GetCurrentContext()->DimBgRatio; dimmed > 0 && dimmed < 1) frames_.need(2);

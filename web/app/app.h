@@ -8,6 +8,7 @@
 
 #include "core/protocols/importer.h"
 #include "web/app/activities.h"
+#include "web/app/designing.h"
 #include "web/app/exporter.h"
 #include "web/app/follower.h"
 #include "web/app/keyboard.h"
@@ -31,7 +32,6 @@
 
 namespace netsplit {
 
-struct Importer;
 namespace aws_view {
 struct File;
 }
@@ -191,14 +191,13 @@ class App {
   void run_again(std::optional<std::uint64_t> seed);
   // app_activities.cpp
   bool begin_activity(std::string_view view);
+  void replace_run(Scenario scenario);
   void end_activity(bool keeps_run);
   bool passes_activity(const Request& asked);
   void use_figure(const request::UseFigure& asked);
   void make_figure(std::string_view json);
-  void be_on_call(const request::OnCall& asked);
   void begin_lesson_or_game();
   void go_on_with_activities();
-  std::string elements_json() const;
   // app_authoring.cpp
   std::string own_copy(const std::string& original, bool scripts_faults) const;
   void edit_lesson();
@@ -268,10 +267,7 @@ class App {
   Tutor tutor_{notebook_.lesson_storage(), notifier_, run_, workbench_, options_, [this](Scenario scenario) {
                  rerun_lesson(std::move(scenario));
                }};
-  Activities activities_{platform_, notifier_, run_, options_, [this](Scenario scenario) {
-                           begin_run(std::move(scenario), LoadOptions(run_.how()));
-                           tutor_.take_up();
-                         }};
+  Activities activities_{platform_, notifier_, run_, options_, [this](Scenario run) { replace_run(std::move(run)); }};
   Exporter exporter_{platform_, frames_, notifier_, run_, workbench_, widgets_};
   Sharer sharer_{platform_, notifier_, run_, workbench_, tutor_, activities_};
   Sheets sheets_{platform_, options_, run_, workbench_, sharer_, exporter_};
@@ -281,12 +277,7 @@ class App {
   std::vector<homework::HandedIn> handed_in_;
   std::unique_ptr<homework::Grader> grader_;  ///< null without results
 
-  struct {
-    std::unique_ptr<Scenario> rules;          ///< Of the challenge that was open last.
-    std::unique_ptr<challenge::Judge> judge;  ///< Only where there is no worker.
-    std::string followed;                     ///< The text that Drawing::level is about.
-    std::string confirmed;                    ///< The text whose limit the worker was last asked for.
-  } designing_;
+  Designing designing_;
   std::string embed_trouble_;  ///< what the address of this embed asks for and is not there; told once
   /// Those of the open scenario, which keeps neither monitors nor annotations. They may hold secrets, so they are never stored.
   std::vector<UserFile> imported_files_;

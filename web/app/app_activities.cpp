@@ -6,8 +6,6 @@
 #include "web/base/built_in.h"
 #include "web/base/words.h"
 #include "web/model/figure/numbered_view.h"
-#include "web/model/incident/incident_words.h"
-#include "web/model/lesson/lesson_words.h"
 
 namespace netsplit {
 namespace {
@@ -18,6 +16,11 @@ bool is_one_of(const Request& asked) {
 }
 
 }  // namespace
+
+void App::replace_run(Scenario scenario) {
+  begin_run(std::move(scenario), LoadOptions(run_.how()));
+  tutor_.take_up();
+}
 
 bool App::begin_activity(std::string_view view) {
   if (!numbers_of_view(kFigureView, view) && !numbers_of_view(kIncidentView, view)) return false;
@@ -43,8 +46,7 @@ void App::end_activity(bool keeps_run) {
   run_.playback().pause();
   lesson_changed_run_ = keeps_run && find_embedded(own.name) && own.text == tutor_.own_text();
   if (lesson_changed_run_) return;
-  begin_run(std::move(own), LoadOptions(run_.how()));
-  tutor_.take_up();
+  replace_run(std::move(own));
   run_.begin_warm();
 }
 
@@ -86,12 +88,6 @@ void App::make_figure(std::string_view json) {
   begin_activity(kFigureView);
 }
 
-void App::be_on_call(const request::OnCall& asked) {
-  if (asked.what == request::OnCall::What::begin) begin_activity(kIncidentView);
-  activities_.handle(asked);
-  sharer_.follow_activity();
-}
-
 /// An outage begins as a game, unless it is homework or its lesson is half done.
 void App::begin_lesson_or_game() {
   const LessonGuide& guide = tutor_.lesson();
@@ -110,19 +106,6 @@ void App::go_on_with_activities() {
   constexpr int kFramesToSettle = 4;
   if (activities_.incident() && activities_.wants_frame(now_)) frames_.need(kFramesToSettle);
   activities_.advance(now_);
-}
-
-std::string App::elements_json() const {
-  if (const IncidentGame* game = activities_.incident())
-    return incident_elements(*game, workbench_.picture_in_words()).done();
-  TextElements out;
-  if (const FigurePlayer* figure = activities_.figure()) {
-    figure->add_elements(out);
-    if (!tutor_.lesson().active()) return out.done();
-  } else if (tutor_.lesson().at_verdict() && !json_at(run_.scenario().text, "/figure").empty()) {
-    out.add("button", tr("Play with the figure"), "figure.open");
-  }
-  return lesson_json(tutor_.lesson(), std::move(out));
 }
 
 }  // namespace netsplit

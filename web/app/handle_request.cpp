@@ -3,6 +3,7 @@
 #include "web/app/app.h"
 #include "web/base/words.h"
 #include "web/model/aws/own_ids.h"
+#include "web/model/figure/numbered_view.h"
 
 namespace netsplit {
 namespace {
@@ -126,7 +127,11 @@ void App::handle(const Request& asked) {
               notifier_.tell({.tone = Tone::waiting, .title = tr("Only the web page has the text view")});
           },
           [&](const UseFigure& r) { use_figure(r); },
-          [&](const OnCall& r) { be_on_call(r); },
+          [&](const OnCall& r) {
+            if (r.what == OnCall::What::begin) begin_activity(kIncidentView);
+            activities_.handle(r);
+            sharer_.follow_activity();
+          },
           [&](const WriteCode&) { edit_code(); },
           [&](const WriteLesson&) { edit_lesson(); },
           [&](const DismissNotice&) { notifier_.dismiss(); },

@@ -132,7 +132,7 @@
   // A figure's address holds its controls, so it can begin again when the reader comes back.
   if (new URLSearchParams(location.search).get("view")?.startsWith("figure")) {
     let inSight = true;
-    new IntersectionObserver((changes) => { inSight = changes[changes.length - 1].isIntersecting; }, { rootMargin: "400px" })
+    new IntersectionObserver((changes) => { inSight = changes[changes.length - 1].isIntersecting; }, { rootMargin: "20px 0px 400px" })
       .observe(document.documentElement);
     window.netsplitUnload = () => {
       if (inSight) return;

@@ -82,7 +82,7 @@
       if (!changes.some((change) => change.isIntersecting)) return window.parent.postMessage({ netsplit: 1, reply: null, ok: true }, "*");
       observer.disconnect();
       return start();
-    }, { rootMargin: query.get("view")?.startsWith("figure") ? "300px" : "0px" }); // Browsers heed the margin within one origin.
+    }, { rootMargin: query.get("view")?.startsWith("figure") ? "0px 0px 300px" : "0px" }); // Heeded within one origin.
     observer.observe(root);
   });
 

@@ -42,10 +42,11 @@ def relinked(checkout: Path, source: str, pages: dict[str, str]) -> str:
             return found[0]
         path = posixpath.normpath(posixpath.join(posixpath.dirname(source), address.path))
         rest = found["target"][len(address.path):]
-        if not (checkout / path).exists() and path != SITE + "course.html":  # article.py makes that.
+        if not (checkout / path).exists():
             sys.exit(f"{source}: links to {path}, which does not exist")
         if path in pages:
             return f"[{found['text']}]({posixpath.relpath(pages[path], posixpath.dirname(pages[source]) or '.')}{rest})"
+        path = path.replace(SITE + "course.md", SITE + "course.html")  # article.py makes one of the other.
         if path.startswith(SITE) and not path.endswith(".md"):  # As HTML, since MkDocs refuses links that leave its folder.
             root = "../" * (pages[source].count("/") + 1)
             return f'<a href="{escape(root + path.removeprefix(SITE) + rest)}">{found["text"]}</a>'

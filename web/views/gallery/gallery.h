@@ -10,7 +10,7 @@
 #include "web/model/gallery/offers.h"
 #include "web/views/common/panel.h"
 #include "web/views/figure/standalone_figure.h"
-#include "web/views/scene/paint/miniature.h"
+#include "web/views/gallery/miniature.h"
 
 namespace netsplit {
 

@@ -1,4 +1,4 @@
-#include "web/views/scene/paint/miniature.h"
+#include "web/views/gallery/miniature.h"
 
 #include <algorithm>
 #include <utility>
