@@ -15,6 +15,7 @@ namespace netsplit::lesson {
 enum class IncidentMove : std::uint8_t { dashboards, logs, traces, changes, wait, first_action };
 inline bool is_look(IncidentMove move) { return move < IncidentMove::wait; }
 inline IncidentMove action_move(std::size_t action) {
+  // NOLINTNEXTLINE(clang-analyzer-optin.core.EnumCastOutOfRange): only the first action has an enumerator
   return static_cast<IncidentMove>(static_cast<std::size_t>(IncidentMove::first_action) + action);
 }
 /// Null if the move is no action of this incident.

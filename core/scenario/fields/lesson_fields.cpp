@@ -273,7 +273,8 @@ void commands_field(Fields& f, std::vector<Command>& commands, std::size_t nodes
 
 std::shared_ptr<const LessonPicture> borrowed_picture(const Lesson* lesson, std::size_t step,
                                                       std::span<const std::string> cards) {
-  const auto& lent = lesson ? lesson->steps[std::min(step, lesson->steps.size() - 1)].picture : nullptr;
+  if (!lesson) return nullptr;
+  const auto& lent = lesson->steps[std::min(step, lesson->steps.size() - 1)].picture;
   if (!lent) return nullptr;
   auto picture = std::make_shared<LessonPicture>(*lent);
   picture->callouts.clear();
