@@ -58,7 +58,8 @@ TEST_CASE("cards show the run at the moment shown, also after a rewind") {
         "T. mail (down): down.");
   CHECK(card_at(R"("kind": "log", "rows": [{"node": "bank", "list": "done, the last/what"}])", {ms(2000)}) ==
         "T. bank: [charge].");
-  CHECK(card_at(R"("kind": "chart", "entries": [{"record": "dropped", "text": "lost"}])", {ms(5000)}) == "T. In all: lost: 2.");
+  CHECK(card_at(R"("kind": "chart", "entries": [{"record": "dropped", "text": "lost"}])", {ms(5000)}) ==
+        "T. In all: lost: 2.");
 }
 
 TEST_CASE("a long chart without an end grows with the run") {

@@ -82,7 +82,11 @@ class LessonPages(unittest.TestCase):
                     self.assertEqual(page.meta(tag), scenario["summary"])
                 self.assertEqual(page.meta("og:image"), "https://example.org/netsplit/screenshot.png")
                 self.assertIn(self.site / "manual/index.html", page.targets())
-                self.assertEqual("svg" in dict(page.tags), "nodes" in scenario or "compare" in scenario)
+                tags = dict(page.tags)
+                if "figure" in scenario:
+                    self.assertEqual(tags["img"]["src"], f"../../stills/{name}.light.svg")
+                    self.assertEqual(tags["source"]["srcset"], f"../../stills/{name}.dark.svg")
+                self.assertEqual("svg" in tags, "figure" not in scenario and ("nodes" in scenario or "compare" in scenario))
                 self.assertNotRegex(page.text, r"\*\*|`|\| ---")
                 self.assertIn(scenario["title"], page.text)
                 self.assertIn(scenario["summary"], page.text)
@@ -98,9 +102,10 @@ class LessonPages(unittest.TestCase):
     def test_a_page_shows_the_nodes_and_the_text_up_to_the_first_question(self) -> None:
         page = self.page("tour/consensus")
         first, asking, later = self.lessons["tour/consensus"]["lesson"]["steps"][:3]
-        self.assertEqual([tag for tag, _ in page.tags].count("circle"), 5)
+        self.assertEqual([tag for tag, _ in self.page("raft/leader_crash").tags].count("circle"), 7)
         opening = first["text"].replace("*", "")[:30]
-        for shown in ("db3", opening, asking["question"]["ask"], asking["question"]["choices"][0]["text"]):
+        self.assertIn("s1..s5", self.page("raft/leader_crash").text)
+        for shown in (opening, asking["question"]["ask"], asking["question"]["choices"][0]["text"]):
             self.assertIn(shown, page.text)
         for hidden in (asking["question"]["explain"][:30], later["title"]):
             self.assertNotIn(hidden, page.text)
