@@ -233,8 +233,9 @@ class EpisodeWriter {
       all_.back().sentence.causes = {p->cause};
     }
     for (const EpisodeFindings::ProvedSetting& setting : found_.settings) {
-      Sentence s =
-          told(*setting.suspicion, e_, std::min(at + kNoticed, episode_.span.to), first_failure(e_, episode_.worst()));
+      // A setting may take effect several times, and the headline is about the worst period.
+      Sentence s = told(*setting.suspicion, e_, std::min(episode_.worst().from + kNoticed, episode_.span.to),
+                        first_failure(e_, episode_.worst()));
       s.finding = finding_of(*setting.suspicion, e_.world());
       // A setting such as a quota may be why the resource could not grow.
       const bool adds =

@@ -274,6 +274,20 @@ std::optional<SizedFix::Part> Fixer::avoid_server(const Scene& scene, const Caus
   return part;
 }
 
+/// Calls that get no answer hold a resource until they time out, so requests that do not need that server fail too.
+std::optional<SizedFix::Part> Fixer::fail_fast(const Chain& chain) const {
+  const auto full = std::find_if(chain.hops.begin(), chain.hops.end(), [](const Hop& hop) { return hop.use; });
+  const auto waits =
+      std::find_if(full, chain.hops.end(), [](const Hop& hop) { return hop.call && hop.call->timeouts > 0; });
+  if (waits == chain.hops.end()) return std::nullopt;
+  const resource::CallUse& call = *waits->call;
+  const Duration timeout = round_time(std::max(call.timeout / 30, ms(300)));
+  if (timeout >= call.timeout) return std::nullopt;
+  auto part = change_call(call, kFailFast, call.step, call.timeout_option, format_duration(timeout));
+  if (part) part->words += ", in place of its timeout of " + format_duration(call.timeout);
+  return part;
+}
+
 std::vector<SizedFix> Fixer::fixes_for(const Scene& scene, const Chain& chain, const Cause& cause) const {
   std::vector<SizedFix> fixes;
   const auto add = [&](std::optional<SizedFix::Part> part) {
@@ -313,6 +327,7 @@ std::vector<SizedFix> Fixer::fixes_for(const Scene& scene, const Chain& chain, c
     case Cause::Is::none:
     case Cause::Is::other: break;
   }
+  if (fixes.empty() && (cause.is_failure() || cause.is == Cause::Is::other)) add(fail_fast(chain));
   return fixes;
 }
 

@@ -53,6 +53,7 @@ class Fixer {
                                             std::string_view option, const std::string& value) const;
   std::optional<SizedFix::Part> limit_retries(const Chain& chain, const Cause& cause, std::string_view option,
                                               const std::string& value) const;
+  std::optional<SizedFix::Part> fail_fast(const Chain& chain) const;
   std::optional<SizedFix::Part> avoid_server(const Scene& scene, const Cause& cause, NodeId server) const;
 
   const Scenario& scenario_;

@@ -12,6 +12,7 @@ inline constexpr std::string_view kRemedyKinds[] = {
     "retries patient-retries failover-retries retry-elsewhere avoid-server",
     "larger-machines more-instances second-replica",
     "longer-timeout sized-timeout",
+    "call-timeout fail-fast",
     "shorter-queue load-shedding lifo",
     "deadlines drop-expired",
     "one-more-server three-more-servers",
