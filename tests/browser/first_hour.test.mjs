@@ -4,7 +4,7 @@
 import { test } from "node:test";
 import assert from "node:assert/strict";
 import { browser, open, ready, screenshot } from "./harness.mjs";
-import { click, middle, press, probe, scrubTo, seen, settle, state, until, widget } from "./hands.mjs";
+import { click, middle, press, probe, scrollTo, scrubTo, seen, settle, state, until, widget } from "./hands.mjs";
 
 const system = ["client", "service", "queue", "worker", "store"];
 const nodeAt = async (page, name) => (await probe(page, "nodes"))[name];
@@ -34,7 +34,7 @@ function finger(page, devtools) {
     await touch("touchEnd", []);
     await settle(page);
   };
-  const on = async (id) => tapAt(middle(await widget(page, id)));
+  const on = async (id) => tapAt(middle(await scrollTo(page, id)));
   return {
     ...mouse(page),
     begin: async () => { for (const id of ["top.menu", "menu.new", "new.empty"]) await on(id); },
@@ -72,7 +72,7 @@ function keys(page) {
     askWhy: () => ask("show why"),
     askForCure: () => ask("what would have saved us"),
     openCure: () => ask("open the run with"),
-    share: async () => { await ask("share a link"); await widget(page, "share.copy"); for (let i = 0; i < 5; i++) await key("Tab"); await key("Enter"); },
+    share: async () => { await ask("share a link"); await widget(page, "share.copy"); for (let i = 0; i < 6; i++) await key("Tab"); await key("Enter"); },
     open: async (name) => { await key("Escape"); await ask(name.replaceAll("_", " ")); },
   };
 }

@@ -60,13 +60,14 @@
     one.dataset.place ?? new URL(/** @type {HTMLAnchorElement} */ (one).href).searchParams.get("scenario") ?? "";
 
   netsplitPage.setGallery = (json) => {
+    const isListed = json !== "" && json !== "null";
     netsplitPage.gallery = json;
     const focused = /** @type {HTMLElement} */ (document.activeElement);
     const inside = section.contains(focused) ? placeOf(focused) : null;
-    section.hidden = !json;
+    section.hidden = !isListed;
     document.title = json && !new URLSearchParams(location.search).get("scenario") && !location.hash
       ? tr("Netsplit: learn distributed systems by breaking them") : netsplitPage.title ?? document.title;
-    if (!json) return list.replaceChildren();
+    if (!isListed) return list.replaceChildren();
     /** @type {Gallery} */
     const { tour, lead, buttons, sections, query } = JSON.parse(json);
     leadTo(begin, "tour", tour);

@@ -139,9 +139,9 @@ class Gallery {
   const MapTile* tile_ = nullptr;           ///< the one whose cards are shown
   std::optional<const MapTile*> chosen_;    ///< chosen in this frame, and shown from the next one on
   const LearningPath* followed_ = nullptr;  ///< of this visit, or of an earlier one
-  std::string list_;
-  std::string pointed_at_;  ///< the item to which the focus is to move
-  std::string pressed_;     ///< the offer that was pressed, here or in the list
+  std::string list_ = "null";               ///< That until the scenarios have been read.
+  std::string pointed_at_;                  ///< the item to which the focus is to move
+  std::string pressed_;                     ///< the offer that was pressed, here or in the list
   std::vector<GallerySection> found_;
   std::optional<Recommendation> tour_;
   std::optional<Recommendation> lead_;
