@@ -38,6 +38,13 @@ class EventualCheck {
     return result_;
   }
 
+  LevelResult run_without_final_reads(bool of_sets) {
+    result_.answer = Answer::holds;
+    for (const ObjectCalls& object : by_object(history_.calls))
+      of_sets ? check_elements(object.calls) : check_range(object.calls);
+    return result_;
+  }
+
  private:
   std::string_view text(Atom atom) const { return history_.atoms.text(atom); }
   std::optional<std::int64_t> number(Atom atom) const {
@@ -231,6 +238,10 @@ LevelResult check_eventual(const History& history, const ModelEntry& model, std:
                            Budget budget) {
   if (has_eventual_level(model)) return EventualCheck(history, failed, budget).run(model.reads == Reads::list);
   return {.why = {fmt::format("eventual is judged for counters and sets only, not for the model {}", model.name)}};
+}
+
+LevelResult check_nothing_invented(const History& history, const ModelEntry& model) {
+  return EventualCheck(history, {}, {}).run_without_final_reads(model.name == "set");
 }
 
 }  // namespace netsplit::checkers

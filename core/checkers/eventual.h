@@ -23,4 +23,7 @@ bool has_eventual_level(const ModelEntry& model);
 LevelResult check_eventual(const History& history, const ModelEntry& model, std::span<const Call> failed,
                            Budget budget = {});
 
+/// Only the second half of the promise, which needs no final read.
+LevelResult check_nothing_invented(const History& history, const ModelEntry& model);
+
 }  // namespace netsplit::checkers

@@ -68,6 +68,12 @@ DrawnRequests drawn_requests(const WorldSpec& spec);
 /// Whether the claim is about averages and shares, so that a smaller run says nothing about it.
 bool is_statistical(std::string_view claim);
 
+/// How often a run has reached a situation that tests a program.
+struct Reached {
+  std::string_view what;  ///< A plural, such as "restarts".
+  std::uint64_t times = 0;
+};
+
 struct WorkloadFigures {
   std::uint64_t operations = 0;
   std::uint64_t served = 0;
@@ -75,7 +81,9 @@ struct WorkloadFigures {
   /// Of a broadcast: how long reads still lacked a value after it was first acknowledged or read.
   std::optional<Duration> median_latency;
   std::optional<Duration> longest_latency;
-  bool reads_nothing = false;  ///< No transaction has read any write, which weak models allow.
+  std::vector<Reached> reached;  ///< The same kinds for each seed of a test.
+  /// Why a pass says less than it seems to, a sentence each. They hold no numbers, so seeds can be compared.
+  std::vector<std::string> warnings;
 
   /// "7.8", rounded up.
   std::string messages_per_operation() const {
@@ -88,6 +96,34 @@ WorkloadFigures workload_figures(const World& world);
 std::string why_unjudged(const World& world);
 /// The files that any node has loaded so far, besides the main one.
 std::set<std::string> loaded_files(const World& world);
+
+/// Something that the story of a failed run may tell, and that its script and its messages do not show.
+struct KeyEvent {
+  Time at{};
+  std::string what;
+  FileLocation source = {};
+  int weight = 0;  ///< From 0 to 9. A long story loses its lightest steps.
+};
+/// The faults that were aimed at what the nodes did.
+std::vector<KeyEvent> aimed_faults(const World& world);
+/// The changes of the nodes' reported state that led to the breach of this claim. Empty if it was not found in reports.
+std::vector<KeyEvent> reported_changes(const World& world, std::string_view claim);
+
+/// Whether the nodes run a program that reports its Raft log.
+bool reports_logs(const World& world);
+
+/// The option of the clients that lists the aimed faults, with spaces between them.
+inline constexpr std::string_view kAimedFaultsOption = "aimed_faults";
+/// The one that was begun last; empty if there is none.
+std::string_view last_aimed_fault(const World& world);
+
+/// Emitted by a node whose script has logged something.
+struct LogLine {
+  static constexpr std::string_view kName = "script.log";
+  std::string text;
+  void describe(Describer&) const {}
+  bool operator==(const LogLine&) const = default;
+};
 
 /// Emitted by a node without a script: a line for the standard input of its process.
 struct ProcessInput {

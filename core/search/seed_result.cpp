@@ -5,6 +5,7 @@
 
 #include <algorithm>
 #include <array>
+#include <map>
 #include <utility>
 #include <vector>
 
@@ -24,7 +25,6 @@ std::string SeedResult::figures_text() const {
   if (figures.median_latency)
     text += fmt::format("; reads lacked a value for {} ms (median), {} ms (longest)", *figures.median_latency / ms(1),
                         *figures.longest_latency / ms(1));
-  if (figures.reads_nothing) text += ". Warning: no read ever returned a value, so the test says little";
   return text;
 }
 
@@ -41,7 +41,37 @@ JsonText SeedResult::json() const {
   if (figures.median_latency)
     json.put("median_latency_ns", figures.median_latency->count())
         .put("longest_latency_ns", figures.longest_latency->count());
+  json.object("reached");
+  for (const Reached& reached : figures.reached) json.put(reached.what, reached.times);
+  json.end().array("warnings");
+  for (const std::string& warning : figures.warnings) json.put({}, warning);
+  json.end();
   return std::move(json.put("records_hash", fmt::format("{:016x}", records_hash)).end());
+}
+
+std::vector<std::string> coverage_sentences(std::span<const SeedResult> results) {
+  std::vector<Reached> totals;
+  std::map<std::string, std::size_t> warnings;
+  for (const SeedResult& result : results) {
+    for (const Reached& reached : result.figures.reached) {
+      const auto total =
+          std::find_if(totals.begin(), totals.end(), [&](const Reached& r) { return r.what == reached.what; });
+      if (total == totals.end())
+        totals.push_back(reached);
+      else
+        total->times += reached.times;
+    }
+    for (const std::string& warning : result.figures.warnings) ++warnings[warning];
+  }
+  std::vector<std::string> reached;
+  std::vector<std::string_view> missed;
+  for (const auto& [what, times] : totals)
+    times > 0 ? reached.push_back(fmt::format("{} ({})", what, times)) : missed.push_back(what);
+  std::vector sentences{fmt::format("Reached: {}.", fmt::join(reached, ", "))};
+  if (!missed.empty()) sentences.push_back(fmt::format("Not tested: {}.", fmt::join(missed, ", ")));
+  for (const auto& [warning, seeds] : warnings)
+    if (2 * seeds >= results.size()) sentences.push_back("Warning: " + warning);
+  return sentences;
 }
 
 SeedResult seed_result(const Trial& trial) {
@@ -55,7 +85,7 @@ SeedResult seed_result(const Trial& trial) {
   if (const std::vector<Broken> broken = trial.broken(); !broken.empty()) {
     // A missed average is often only the consequence of another broken claim.
     const auto first = std::min_element(broken.begin(), broken.end(), [](const Broken& a, const Broken& b) {
-      return is_statistical(a.claim) < is_statistical(b.claim);
+      return std::pair(is_statistical(a.claim), a.at) < std::pair(is_statistical(b.claim), b.at);
     });
     result.claim = first->claim;
     result.why = first->why;

@@ -2,7 +2,9 @@
 #include <atomic>
 #include <cstdint>
 #include <set>
+#include <span>
 #include <string>
+#include <vector>
 
 #include "core/protocols/own_program.h"
 #include "core/search/assessment.h"
@@ -26,6 +28,9 @@ struct SeedResult {
   std::string figures_text() const;
   JsonText json() const;
 };
+
+/// Sentences for a test that passed: what all its seeds together have reached, and the warnings that most of them share.
+std::vector<std::string> coverage_sentences(std::span<const SeedResult> results);
 
 /// REQUIRES: the trial is over.
 SeedResult seed_result(const Trial& trial);

@@ -29,14 +29,15 @@ struct Event {
     supervise,
     configure,
     computed,
-    retransmit
+    retransmit,
+    poll
   };
   Time time{};
   Value message;                 ///< packet; also kept while it is served
   const Label* label = nullptr;  ///< timer
   Time sent{};                   ///< packet: when it left; served, on an instrumented host: when a core took it up
   RecordId cause = kNoRecord;    ///< packet: its `sent` record, then its `delivered` one; timer: its `armed` record
-  std::uint32_t key = 0;  ///< timer: its key; core_free: the held effects that are let go; deadline: the monitor;
+  std::uint32_t key = 0;  ///< timer: its key; core_free: the held effects that are let go; deadline, poll: the monitor;
                           ///< packet: its passport; answer_due: the connection that is waited for
   NodeId node = kNobody;  ///< where it happens
   NodeId peer = kNobody;  ///< packet: the sender

@@ -53,6 +53,9 @@ struct Violation {
 ///     void judge(const World& world, std::vector<Finding>& findings);
 /// One that is about what clients were told is shown the records, too, while `listens()`:
 ///     void hear(const Record& r, Outcome ended);  // `ended`: of one that completes an operation, how that ended
+/// One that looks at the whole world again and again says when it wants to next, or kForever. This is the one place where a monitor
+/// may influence the run: a nemesis applies its commands here.
+///     Time poll(World& world, std::vector<Finding>& findings);
 class Monitor {
  public:
   template <class M>
@@ -87,6 +90,8 @@ class Monitor {
     model_->hash(h);
   }
   void expire(const World& world, std::vector<Finding>& findings) { model_->expire(world, findings); }
+  bool polls() const { return model_->polls(); }
+  Time poll(World& world, std::vector<Finding>& findings) { return model_->poll(world, findings); }
   /// It waits for something that may come to be at any moment up to its deadline.
   bool is_aim() const { return model_->is_aim(); }
   /// True while what has a deadline has not come to be, or is not judged yet.
@@ -117,6 +122,8 @@ class Monitor {
     virtual Time deadline() const = 0;
     virtual void hash(Hasher&) const = 0;
     virtual void expire(const World&, std::vector<Finding>&) = 0;
+    virtual bool polls() const = 0;
+    virtual Time poll(World&, std::vector<Finding>&) = 0;
     virtual bool is_aim() const = 0;
     virtual bool waits() const = 0;
     virtual std::optional<Duration> took() const = 0;
@@ -159,6 +166,11 @@ class Monitor {
       else if constexpr (kHasDeadline)
         monitor.expire(findings);
     }
+    bool polls() const override { return kPolls; }
+    Time poll([[maybe_unused]] World& world, [[maybe_unused]] std::vector<Finding>& findings) override {
+      if constexpr (kPolls) return monitor.poll(world, findings);
+      return kForever;
+    }
     bool is_aim() const override { return kHasDeadline && !kJudges; }
     bool waits() const override {
       if constexpr (kHasDeadline) return monitor.waits();
@@ -168,6 +180,7 @@ class Monitor {
       if constexpr (kHasDeadline && !kJudges) return monitor.took();
       return std::nullopt;
     }
+    static constexpr bool kPolls = requires { &M::poll; };
     static constexpr bool kHears = requires(M & m, const Record& r) { m.hear(r, Outcome::ok); };
     static constexpr bool kHasDeadline = requires(const M& m) { m.deadline(); };
     static constexpr bool kJudges = requires(M & m, const World& world, std::vector<Finding>& findings) {

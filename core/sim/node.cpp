@@ -34,6 +34,15 @@ Duration Outbox::slowed(Duration time) {
   return host_->slowed(time);
 }
 
+std::uint64_t Outbox::draw_by_key(std::uint64_t key) {
+  const bool is_held_fixed = !host_ || rng_ != &host_->chance;  // by an adversary
+  if (is_held_fixed) return 0;
+  Rng keyed{host_->chance.state ^ Rng{key}.next()};
+  host_->wire = {keyed.next()};
+  host_->machine = {keyed.next()};
+  return keyed.next();
+}
+
 std::uint64_t Node::hash() const {
   if (cached_hash != 0) return cached_hash;
   Hasher h;

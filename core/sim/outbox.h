@@ -139,6 +139,10 @@ class Outbox {
   Duration draw(const Distribution& d) { return d.draw(*rng_); }
   bool chance(Ratio p) { return rng_->chance(p); }
 
+  /// Returns a random number that depends only on the seed, the host and `key`, and makes the delays of the host's next messages
+  /// and writes depend only on these too. So a draw is the same however many came before it. REQUIRES: the role draws in no other way.
+  std::uint64_t draw_by_key(std::uint64_t key);
+
   /// A client begins an operation on whatever it tests; the number names it in `complete` and in the history.
   template <Describable Op>
   OpId invoke(Op operation) {

@@ -49,6 +49,7 @@ World::World(WorldSpec spec)
   }
   for (std::size_t i = 0; i < monitors_.size(); ++i) {
     heard_ = heard_ || monitors_[i].listens();
+    if (monitors_[i].polls()) queue_.push({.key = static_cast<std::uint32_t>(i), .kind = Event::Kind::poll});
     if (monitors_[i].deadline() == kForever) continue;
     Event deadline;
     deadline.kind = Event::Kind::deadline;

@@ -52,8 +52,7 @@ class World {
   std::uint64_t events() const { return events_; }  ///< of them, those that weren't void by then
   /// What roles have charged for expensive events (Outbox::charge).
   std::uint64_t charged() const { return charged_; }
-  /// The real work so far, in ordinary events.
-  std::uint64_t effort() const { return steps_ + charged_; }
+  std::uint64_t effort() const { return steps_ + charged_; }  ///< the real work so far, in ordinary events
   const RunTotals& totals() const { return totals_; }
   /// Null unless a role has ended the run.
   const RunStop* stop() const { return stop_.as<RunStop>(); }
@@ -194,6 +193,7 @@ class World {
   const Value& recover_disk(Node& node) const;
   void set_speed(const command::Slow& speed);
   void observe(NodeId id, const Role& role);
+  bool poll_monitor(Event& event);
   void tell_monitors(const Record& r, Outcome ended);
   [[gnu::noinline]] void report_findings(NodeId id);
   void pass_tap(Event& packet, std::uint32_t bytes);

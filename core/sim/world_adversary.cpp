@@ -78,8 +78,8 @@ void World::apply_one(const command::TakeOver& c) {
   adversary_.since = now_;
   queue_.remove_if([&](const Event& e) {
     if (e.kind == Event::Kind::packet) adversary_.waiting.push_back(e);
-    const bool is_put_off =
-        e.kind == Event::Kind::script || e.kind == Event::Kind::deadline || e.kind == Event::Kind::supervise;
+    const bool is_put_off = e.kind == Event::Kind::script || e.kind == Event::Kind::deadline ||
+                            e.kind == Event::Kind::supervise || e.kind == Event::Kind::poll;
     if (is_put_off) adversary_.put_off.push_back(e);
     // Timers and disks are read off the nodes when all goes on.
     return e.kind == Event::Kind::packet || is_put_off || e.kind == Event::Kind::timer ||

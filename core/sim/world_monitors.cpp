@@ -21,6 +21,16 @@ void World::observe(NodeId id, const Role& role) {
   if (!scratch_.findings.empty()) report_findings(id);
 }
 
+/// The event is void unless the monitor has done or found something.
+bool World::poll_monitor(Event& event) {
+  const RecordId before = next_record_;
+  event.time = monitors_[event.key].poll(*this, scratch_.findings);
+  assert(event.time > now_);
+  report_findings(kNobody);
+  if (event.time != kForever) queue_.push(std::move(event));
+  return next_record_ != before;
+}
+
 void World::report_findings(NodeId id) {
   for (Finding& f : scratch_.findings) {
     const auto known = [&](const Violation& v) { return v.claim == f.claim && v.node == id; };

@@ -5,6 +5,7 @@
 #include <algorithm>
 
 #include "core/protocols/catalog.h"
+#include "core/protocols/own_program.h"
 #include "core/text/json_text.h"
 #include "core/timeline/brief.h"
 #include "web/base/format.h"
@@ -125,7 +126,8 @@ std::string edges_json(const ActionContext& here) {
   const Timeline& timeline = here.timeline;
   const ViewReport* view = here.view;
   List out;
-  if (const ReplicaLogs logs = here.shows_logs ? replica_logs_of(timeline.world()) : ReplicaLogs{};
+  if (const ReplicaLogs logs =
+          here.shows_logs || reports_logs(timeline.world()) ? replica_logs_of(timeline.world()) : ReplicaLogs{};
       !logs.copies.empty())
     out.add_text(replica_logs_in_words(logs));
   for (const Exhibit& exhibit : exhibits_of(timeline))

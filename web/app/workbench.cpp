@@ -6,6 +6,7 @@
 #include <charconv>
 #include <cmath>
 
+#include "core/protocols/own_program.h"
 #include "core/text/json_edit.h"
 #include "core/text/plain_text.h"
 #include "icons.h"
@@ -348,7 +349,7 @@ void Workbench::draw_stage(const PanelContext& context, Rect rect, const Frame& 
                              .badge_tone = verdict.tone,
                              .asked = &asked,
                              .hides_violations = withheld,
-                             .shows_logs = shows_logs_,
+                             .shows_logs = shows_logs_ || reports_logs(context.world()),
                              .paused = !context.playback.playing(),
                              .in_lesson = context.lesson.active(),
                              .picture = stage_picture(context),
@@ -357,7 +358,7 @@ void Workbench::draw_stage(const PanelContext& context, Rect rect, const Frame& 
     if (stage.chain) chain_words_ = stage.chain->in_words(context.world());
     shows_cards_ = stage.picture && !stage.picture->cards.empty();
     // Two futures, logs and a followed message need the single nodes.
-    shows_parts_ = choice_.parts && !stage.picture && !both && !shows_logs_ && stage_.followed() == kNoRecord &&
+    shows_parts_ = choice_.parts && !stage.picture && !both && !stage.shows_logs && stage_.followed() == kNoRecord &&
                    parts_.follow(context);
     if (!stage.bare) rect.min.y = draw_picture_switch(context, rect);
     // A phone has no room for this row, and uses the menu.

@@ -4,7 +4,7 @@
 
 #include <array>
 
-#include "core/protocols/own_program.h"
+#include "core/protocols/own_code/cluster.h"
 
 namespace netsplit::own_code {
 
@@ -46,9 +46,8 @@ void EventMonitor::compare(const Value& statement, std::vector<Finding>& finding
 namespace netsplit {
 
 std::set<std::string> loaded_files(const World& world) {
-  for (const Monitor& monitor : world.monitors())
-    if (const auto* events = monitor.as<own_code::EventMonitor>()) return events->loaded_files();
-  return {};
+  const auto* events = own_code::find_monitor<own_code::EventMonitor>(world);
+  return events ? events->loaded_files() : std::set<std::string>{};
 }
 
 }  // namespace netsplit

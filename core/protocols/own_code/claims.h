@@ -32,6 +32,9 @@ inline constexpr Label kAlwaysAvailable{"Always Available", "A request failed",
 inline constexpr Label kNothingLost{"Nothing Lost", "The final reads are wrong",
                                     told_as("Once the faults have ended and time has passed, reads show all that was "
                                             "acknowledged. No read shows what nobody wrote.")};
+inline constexpr Label kValidReads{
+    "Valid Reads", "A read shows what nobody wrote",
+    told_as("A read before the final ones may lag behind, but shows nothing that nobody has added.")};
 inline constexpr Label kEfficient{
     "Efficient Enough", "Too many messages, or too slow",
     told_as("The messages per operation, and the time until all nodes have a value, stay within the demanded limits.")};

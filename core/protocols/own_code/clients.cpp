@@ -92,6 +92,7 @@ void Clients::start(Outbox& out) {
   if (!config.cluster.value || out.elapsed() > Time{}) return;
   plan.value =
       std::make_shared<const std::vector<Request>>(plan_requests(config, Rng{out.pick(std::uint64_t{1} << 63)}));
+  if (!config.aimed_faults.empty()) out.emit(Began{out.pick(std::uint64_t{1} << 63)});
   if (!plan->empty()) out.arm({kNextRequest}, plan->front().at);
   go_on(out);
 }
@@ -99,7 +100,7 @@ void Clients::start(Outbox& out) {
 void Clients::timeout(Timer timer, Outbox& out) {
   if (timer.is(kNextRequest)) {
     const Request& request = plan->at(next_request++);
-    if (!clients[request.client].pending) ask(request.client, request.to, request.body, out);
+    send_planned(request, out);
     if (next_request < plan->size()) out.arm({kNextRequest}, plan->at(next_request).at - request.at);
   } else if (timer.is(kFinalReads)) {
     begin_final_reads(out);
@@ -107,6 +108,17 @@ void Clients::timeout(Timer timer, Outbox& out) {
     finish(client, {}, out);
   }
   go_on(out);
+}
+
+void Clients::send_planned(const Request& request, Outbox& out) {
+  if (!clients[request.client].pending) return ask(request.client, request.to, request.body, out);
+  const std::vector<NodeId>& nodes = config.cluster->nodes;
+  for (std::size_t i = 0; config.harness >= 2 && i < config.client_count(); ++i) {
+    const std::size_t other = (static_cast<std::size_t>(request.client) + i) % config.client_count();
+    if (!clients[as_number(other) + 1].pending)
+      return ask(as_number(other) + 1, nodes[other % nodes.size()], request.body, out);
+  }
+  ++left_out;
 }
 
 void Clients::go_on(Outbox& out) {
@@ -122,7 +134,7 @@ void Clients::go_on(Outbox& out) {
 
 void Clients::begin_final_reads(Outbox& out) {
   phase = Phase::final_reads;
-  const std::vector<std::string> reads = final_requests(config.workload, *plan.value);
+  const std::vector<std::string> reads = final_requests(config, *plan.value);
   if (reads.empty()) return;
   std::int64_t number = clients.empty() ? 0 : clients.rbegin()->first;
   for (const NodeId node : config.cluster->nodes) {

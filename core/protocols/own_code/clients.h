@@ -29,6 +29,14 @@ struct Call {
   bool operator==(const Call&) const = default;
 };
 
+/// Emitted at the start.
+struct Began {
+  static constexpr std::string_view kName = "own_code.began";
+  std::uint64_t seed = 0;  ///< For the aimed faults.
+  void describe(Describer&) const {}
+  bool operator==(const Began&) const = default;
+};
+
 /// Emitted once, when the last request has ended.
 struct Finished {
   static constexpr std::string_view kName = "own_code.finished";
@@ -57,6 +65,7 @@ struct Clients {
   std::uint32_t pending = 0;
   std::uint32_t served = 0;
   std::uint32_t not_served = 0;
+  std::uint32_t left_out = 0;  ///< Planned requests that found no free client.
 
   void start(Outbox& out);
   bool receive(NodeId from, const Value& message, Outbox& out);
@@ -66,6 +75,7 @@ struct Clients {
 
  private:
   std::uint64_t moment() const { return 2 * std::uint64_t{served + not_served} + pending; }
+  void send_planned(const Request& request, Outbox& out);
   void go_on(Outbox& out);
   void begin_final_reads(Outbox& out);
   void ask(std::int64_t number, NodeId node, const std::string& planned, Outbox& out);

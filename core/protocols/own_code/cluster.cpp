@@ -23,6 +23,14 @@ std::size_t Cluster::number_of(NodeId id) const {
 
 std::string node_name(std::size_t number) { return 'n' + std::to_string(number); }
 
+std::string node_names(std::vector<std::size_t> numbers) {
+  std::sort(numbers.begin(), numbers.end());
+  std::string names;
+  for (const std::size_t number : numbers)
+    names.append(names.empty() ? "" : number == numbers.back() ? " and " : ", ").append(node_name(number));
+  return names;
+}
+
 Value message_value(std::string_view type, JsonMessage message) {
   return Value::named(json_message_type(type), std::move(message));
 }

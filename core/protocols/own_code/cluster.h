@@ -26,6 +26,9 @@ struct Cluster {
   NodeId services = kNobody;
   std::string topology;  ///< JSON; empty if the workload has none.
   Time faults_end{};
+  std::int64_t harness = 1;
+  bool has_raft_judge = false;
+  bool has_raft_log = false;
   std::shared_ptr<const script::Program> program;    ///< Null for real processes.
   std::vector<std::vector<ProcessOutput>> recorded;  ///< For each node.
   std::vector<const Label*> own_claims;
@@ -37,6 +40,17 @@ struct Cluster {
 };
 
 std::string node_name(std::size_t number);
+/// "n0, n1 and n2"
+std::string node_names(std::vector<std::size_t> numbers);
+
+/// The world's first monitor of this type, or null.
+template <class M>
+const M* find_monitor(const World& world) {
+  for (const Monitor& monitor : world.monitors())
+    if (const M* found = monitor.as<M>()) return found;
+  return nullptr;
+}
+
 Value message_value(std::string_view type, JsonMessage message);
 
 /// Error codes of the protocol.

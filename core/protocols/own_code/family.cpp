@@ -5,6 +5,8 @@
 #include "core/protocols/own_code/claims.h"
 #include "core/protocols/own_code/clients.h"
 #include "core/protocols/own_code/node.h"
+#include "core/protocols/own_code/progress.h"
+#include "core/protocols/own_code/raft/judge.h"
 #include "core/protocols/own_code/services.h"
 
 namespace netsplit::own_code {
@@ -27,10 +29,12 @@ constexpr std::array kRoles{
               .draft = &make_draft<Services>},
 };
 
-constexpr std::array kTerms{term_of(kNoErrors),        term_of(kValidMessages),  term_of(kUniqueIds),
-                            term_of(kOneLeader),       term_of(kRequestsServed), term_of(kAvailable),
-                            term_of(kAlwaysAvailable), term_of(kNothingLost),    term_of(kEfficient),
-                            term_of(kOrderedLog),      term_of(kIsolated),       term_of(kLiveLeader)};
+constexpr std::array kTerms{
+    term_of(kNoErrors),       term_of(kValidMessages), term_of(kUniqueIds),       term_of(kOneLeader),
+    term_of(kRequestsServed), term_of(kAvailable),     term_of(kAlwaysAvailable), term_of(kNothingLost),
+    term_of(kEfficient),      term_of(kOrderedLog),    term_of(kIsolated),        term_of(kLiveLeader),
+    term_of(kValidReads),     term_of(kProgress),      term_of(kMajorityVotes),   term_of(kElectionRestriction),
+    term_of(kSafeCommits),    term_of(kGrowingTerms),  term_of(kTrueReports)};
 
 }  // namespace
 

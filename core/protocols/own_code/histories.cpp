@@ -14,6 +14,7 @@
 
 #include "core/checkers/eventual.h"
 #include "core/checkers/list_text.h"
+#include "core/checkers/read_atomic.h"
 #include "core/checkers/streams.h"
 #include "core/checkers/transactions.h"
 #include "core/protocols/own_code/judges.h"
@@ -30,6 +31,8 @@ namespace streams = checkers::streams;
 
 constexpr checkers::Budget kJudgingBudget{.steps = 20'000'000, .bytes = std::size_t{1} << 27};
 
+constexpr std::string_view kReadAtomic = "read-atomic";
+
 struct ConsistencyModel {
   std::string_view name;
   Isolation level;
@@ -38,6 +41,7 @@ struct ConsistencyModel {
 constexpr ConsistencyModel kConsistencyModels[] = {
     {"read-uncommitted", Isolation::read_uncommitted},
     {"read-committed", Isolation::read_committed},
+    {kReadAtomic, Isolation::read_committed},
     {"repeatable-read", Isolation::repeatable_read},
     {"snapshot-isolation", Isolation::snapshot_isolation},
     {"strong-session-snapshot-isolation", Isolation::snapshot_isolation, Keeps::processes},
@@ -139,6 +143,26 @@ Judgement judge_committed_offsets(const Observed& seen) {
   return {};
 }
 
+Judgement judge_listed_commits(const Observed& seen) {
+  constexpr Duration kAllowedLag = std::chrono::seconds{1};
+  std::map<std::string, Time, std::less<>> first_commits;
+  for (const Call* call : seen.calls) {
+    if (!call->is_served || !is_one_of(call->type, "commit_offsets list_committed_offsets")) continue;
+    const Body request(call->request);
+    const Body reply(call->reply);
+    for (const Json offset : children_of(request["offsets"])) first_commits.emplace(offset.key(), call->ended);
+    for (const Json key : children_of(request["keys"]))
+      if (const auto commit = first_commits.find(key.text()); commit != first_commits.end() &&
+                                                              commit->second + kAllowedLag < call->began &&
+                                                              !json_field(reply["offsets"], key.text()))
+        return {
+            Answer::broken,
+            fmt::format("at {}, {} lists no committed offset for key {}, but a commit was acknowledged at {}",
+                        duration_text(call->began), node_name(call->node), key.text(), duration_text(commit->second))};
+  }
+  return {};
+}
+
 checkers::TransactionStep transaction_step(Json json, bool of_lists, bool is_answered, checkers::Atoms& atoms) {
   using Kind = checkers::TransactionStep::Kind;
   const std::vector<Json> parts = children_of(json);
@@ -175,10 +199,10 @@ checkers::TransactionHistory transaction_history(const Observed& seen) {
   return history;
 }
 
-std::string witness_words(const checkers::AnomalyFound& found, const Observed& seen) {
+std::string witness_words(const std::vector<std::uint32_t>& transactions, const Observed& seen) {
   const std::vector<const Call*> calls = by_invocation(seen.calls);
   std::string words;
-  for (const std::uint32_t number : found.transactions) {
+  for (const std::uint32_t number : transactions) {
     const Call& call = *calls[number];
     words += fmt::format(". {} is {} on {} at {}", checkers::name_of_transaction(number),
                          one_line(Body(call.is_served ? call.reply : call.request).value("txn"), 100),
@@ -187,16 +211,17 @@ std::string witness_words(const checkers::AnomalyFound& found, const Observed& s
   return words;
 }
 
-}  // namespace
+enum class Reads : std::uint8_t { early, final, all };
 
 /// A node stands for the process, so that the reason names the node that lacks something.
-Judgement judge_convergence(const Observed& seen) {
+Judgement judge_reads(const Observed& seen, Reads which) {
   const bool is_broadcast = seen.config.workload == Workload::broadcast;
   const bool of_sets = is_broadcast || seen.config.workload == Workload::g_set;
   checkers::History history;
   for (std::size_t i = 0; i < seen.config.cluster->nodes.size(); ++i) history.processes.push_back(node_name(i));
   for (const Call* call : by_invocation(seen.calls)) {
     const bool reads = call->type == "read";
+    if (reads && which == (call->is_final ? Reads::early : Reads::final)) continue;
     if (call->is_final && !call->is_served) return {Answer::unknown, "a final read was not answered"};
     if (call->outcome == Outcome::fail || (reads && !call->is_served)) continue;
     checkers::Call& made =
@@ -211,10 +236,20 @@ Judgement judge_convergence(const Observed& seen) {
     else
       made.value = history.atoms.of(body.value(is_broadcast ? "message" : of_sets ? "element" : "delta"));
   }
-  const checkers::LevelResult result =
-      checkers::check_eventual(history, *checkers::find_model(of_sets ? "set" : "counter"), {}, kJudgingBudget);
+  const checkers::ModelEntry& model = *checkers::find_model(of_sets ? "set" : "counter");
+  const checkers::LevelResult result = which == Reads::early
+                                           ? checkers::check_nothing_invented(history, model)
+                                           : checkers::check_eventual(history, model, {}, kJudgingBudget);
   return {result.answer, result.why.empty() ? "" : result.why.front()};
 }
+
+}  // namespace
+
+Judgement judge_convergence(const Observed& seen) {
+  return judge_reads(seen, seen.config.harness >= 2 ? Reads::final : Reads::all);
+}
+
+Judgement judge_early_reads(const Observed& seen) { return judge_reads(seen, Reads::early); }
 
 Judgement judge_log(const Observed& seen) {
   const streams::StreamHistory history = StreamBuilder(seen).history;
@@ -251,11 +286,12 @@ Judgement judge_log_delivery(const Observed& seen) {
       return {Answer::broken, fmt::format("{} acknowledged the message {} for key {}, but no poll ever returned it",
                                           node_name(call->node), send.value("msg"), send.string("key"))};
   }
-  return {};
+  return seen.config.demands.lists_commits ? judge_listed_commits(seen) : Judgement{};
 }
 
 Judgement judge_isolation(const Observed& seen) {
-  const checkers::TransactionVerdict verdict = checkers::check_transactions(transaction_history(seen), kJudgingBudget);
+  const checkers::TransactionHistory history = transaction_history(seen);
+  const checkers::TransactionVerdict verdict = checkers::check_transactions(history, kJudgingBudget);
   const std::vector<std::string_view> wanted = words_in(seen.config.demands.consistency_models, ", ");
   Judgement judgement;
   for (const ConsistencyModel& model : kConsistencyModels) {
@@ -266,9 +302,17 @@ Judgement judge_isolation(const Observed& seen) {
     for (const checkers::AnomalyFound& found : verdict.anomalies)
       if (found.breaks(model.level, model.keeps))
         return {Answer::broken, fmt::format("not {} ({}): {}{}", model.name, checkers::name_of(found.anomaly),
-                                            found.why, witness_words(found, seen))};
+                                            found.why, witness_words(found.transactions, seen))};
     return {Answer::broken, fmt::format("not {}", model.name)};
   }
+  if (std::count(wanted.begin(), wanted.end(), kReadAtomic) == 0) return judgement;
+  if (const auto fractured = checkers::find_fractured_read(history))
+    return {
+        Answer::broken,
+        fmt::format("not {} (fractured read): {} sees a write of {}, but an older value of {}, which that also wrote{}",
+                    kReadAtomic, checkers::name_of_transaction(fractured->reader),
+                    checkers::name_of_transaction(fractured->writer), history.atoms.text(fractured->key),
+                    witness_words({fractured->reader, fractured->writer}, seen))};
   return judgement;
 }
 

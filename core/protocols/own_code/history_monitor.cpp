@@ -21,7 +21,10 @@ void HistoryMonitor::observe(NodeId, const Role&, Emitted events, Time, std::vec
 
 void HistoryMonitor::hear(const Record& record, Outcome) {
   const Cluster& cluster = *config_->cluster.value;
-  has_lost_messages_ |= record.kind == RecordKind::dropped;
+  faults_.lost_messages += record.kind == RecordKind::dropped;
+  faults_.pauses += record.kind == RecordKind::paused;
+  faults_.restarts += record.kind == RecordKind::restarted;
+  faults_.partitions += record.kind == RecordKind::command && record.label == &label_of(command::Cut{});
   if (record.kind == RecordKind::sent) {
     messages_ += !has_finished_ && record.node != cluster.clients && record.peer != cluster.clients;
   } else if (record.kind == RecordKind::crashed || record.kind == RecordKind::paused) {
@@ -33,7 +36,7 @@ void HistoryMonitor::hear(const Record& record, Outcome) {
 }
 
 Observed HistoryMonitor::observed() const {
-  Observed seen{*config_, {}, messages_, downtimes_, has_lost_messages_};
+  Observed seen{*config_, {}, messages_, downtimes_, faults_.lost_messages > 0};
   calls_.for_each([&](const Value& call) { seen.calls.push_back(call.as<Call>()); });
   return seen;
 }
@@ -41,12 +44,6 @@ Observed HistoryMonitor::observed() const {
 }  // namespace netsplit::own_code
 
 namespace netsplit {
-
-WorkloadFigures workload_figures(const World& world) {
-  for (const Monitor& monitor : world.monitors())
-    if (const auto* history = monitor.as<own_code::HistoryMonitor>()) return own_code::figures_of(history->observed());
-  return {};
-}
 
 std::string why_unjudged(const World& world) {
   for (const Monitor& monitor : world.monitors())

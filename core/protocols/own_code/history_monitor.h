@@ -10,6 +10,13 @@
 
 namespace netsplit::own_code {
 
+struct FaultCounts {
+  std::uint64_t partitions = 0;
+  std::uint64_t pauses = 0;
+  std::uint64_t restarts = 0;
+  std::uint64_t lost_messages = 0;
+};
+
 /// Collects the clients' calls, and judges one claim when they have finished. If they have not by the end of the run, it is unknown.
 class HistoryMonitor {
  public:
@@ -28,6 +35,7 @@ class HistoryMonitor {
 
   const Judgement& judgement() const { return judgement_; }
   Observed observed() const;
+  const FaultCounts& faults() const { return faults_; }
 
  private:
   const Label* claim_;
@@ -37,7 +45,7 @@ class HistoryMonitor {
   CowVector<Value> calls_;
   std::uint64_t messages_ = 0;
   std::vector<Downtime> downtimes_;
-  bool has_lost_messages_ = false;
+  FaultCounts faults_;
   bool has_finished_ = false;
   Judgement judgement_{checkers::Answer::unknown, "the run ended before the clients had finished"};
 };

@@ -15,7 +15,10 @@
 #include "core/checkers/store_watch.h"
 #include "core/protocols/own_code/claims.h"
 #include "core/protocols/own_code/history_monitor.h"
+#include "core/protocols/own_code/nemesis/nemesis.h"
 #include "core/protocols/own_code/node.h"
+#include "core/protocols/own_code/progress.h"
+#include "core/protocols/own_code/raft/judge.h"
 #include "core/protocols/own_code/recording.h"
 #include "core/protocols/own_code/services.h"
 #include "core/text/json_text.h"
@@ -161,12 +164,25 @@ std::vector<std::pair<const Label*, Judge>> history_claims(const WorkloadConfig&
     claims = {{&kNothingLost, once_healed(&judge_convergence)}};
   else if (config.workload == Workload::txn_register || config.workload == Workload::txn_list)
     claims = {{&kIsolated, &judge_isolation}};
+  if (config.harness >= 2 && config.workload >= Workload::broadcast && config.workload <= Workload::pn_counter)
+    claims.emplace_back(&kValidReads, &judge_early_reads);
   claims.emplace_back(&kRequestsServed, once_healed(&judge_service));
   if (demands.availability.ppb > 0)
     claims.emplace_back(demands.availability == Ratio::one() ? &kAlwaysAvailable : &kAvailable, &judge_availability);
   if (demands.messages_per_operation > 0 || demands.median_latency + demands.longest_latency > Duration{})
     claims.emplace_back(&kEfficient, &judge_efficiency);
   return claims;
+}
+
+bool has_aimed_faults(const WorkloadConfig& config) { return !words_in(config.aimed_faults, ", ").empty(); }
+
+/// Like its own claims, this is taken from the program's text.
+bool calls_report_raft(const script::SourceFile& file) {
+  for (std::string_view rest = file.text; !rest.empty();)
+    if (const std::string_view line = trimmed(take_line(rest));
+        !line.starts_with("//") && (line.find("reportRaft(") != line.npos || line.find("reportRaft)(") != line.npos))
+      return true;
+  return false;
 }
 
 void watch_workload(WorldSpec& spec, Cluster& cluster, const WorkloadConfig& config, const script::Program& files,
@@ -181,11 +197,24 @@ void watch_workload(WorldSpec& spec, Cluster& cluster, const WorkloadConfig& con
     spec.monitors.push_back(Monitor::of(HistoryMonitor(*claim, judge, shared, until)));
     taken.insert(claim->name);
   }
+  cluster.has_raft_log = config.workload == Workload::lin_kv;
+  cluster.has_raft_judge = (cluster.has_raft_log || config.workload == Workload::election) &&
+                           std::any_of(files.begin(), files.end(), &calls_report_raft);
+  std::vector<const Label*> shared_claims;  // A program may state these too, since they are the paper's names.
+  const auto watch = [&](Monitor monitor) {
+    for (const Label* claim : monitor.claims())
+      if (taken.insert(claim->name).second) shared_claims.push_back(claim);
+    spec.monitors.push_back(std::move(monitor));
+  };
+  if (config.demands.progress_after > Duration{}) watch(Monitor::of(ProgressMonitor(shared)));
+  if (has_aimed_faults(config)) watch(Monitor::of(AimedNemesis(shared)));
+  if (cluster.has_raft_judge) watch(Monitor::of(RaftJudge(cluster.nodes, cluster.has_raft_log)));
   for (const script::SourceFile& file : files)
     for (const std::string_view name : claim_names_in(file.text))
       if (cluster.own_claims.size() < kMostOwnClaims && taken.insert(name).second)
         cluster.own_claims.push_back(&json_message_type(name).label);
   claims.insert(claims.end(), cluster.own_claims.begin(), cluster.own_claims.end());
+  cluster.own_claims.insert(cluster.own_claims.end(), shared_claims.begin(), shared_claims.end());
   spec.monitors.push_back(Monitor::of(EventMonitor(std::move(claims))));
 }
 
@@ -203,6 +232,8 @@ void install(WorldSpec& spec, const OwnProgram* program, Time drawn_until, Time 
   config.cluster.value = cluster;
   if (config.workload == Workload::broadcast) cluster->topology = topology_json(config.topology, cluster->nodes.size());
   cluster->faults_end = std::max(drawn_until, spec.script.empty() ? Time{} : spec.script.back().at);
+  if (has_aimed_faults(config)) cluster->faults_end = std::max(cluster->faults_end, config.stop);
+  cluster->harness = config.harness;
   if (program->files.empty())
     read_recording(*cluster, program->recording);
   else

@@ -48,6 +48,11 @@ std::string Body::value(std::string_view name) const {
   return field ? canonical_json(*field) : "";
 }
 
+std::vector<Json> Body::fields() const {
+  const auto* tree = std::get_if<JsonTree>(&parsed_);
+  return tree ? children_of(tree->root()) : std::vector<Json>{};
+}
+
 bool is_kind(const std::optional<Json>& json, Json::Kind kind) { return json && json->is(kind); }
 
 std::optional<std::int64_t> integer_in(const std::optional<Json>& json) {

@@ -20,6 +20,7 @@ class Body {
   std::string_view string(std::string_view name) const;
   /// canonical_json of the field; empty if it is missing.
   std::string value(std::string_view name) const;
+  std::vector<Json> fields() const;
   const InputError* error() const { return std::get_if<InputError>(&parsed_); }
 
  private:

@@ -22,14 +22,6 @@ constexpr std::size_t kFewestForStatistics = 20;
 constexpr std::size_t kMostForLatencies = 20'000;
 constexpr const char* kTooFewRequests = "there were too few requests for an average";
 
-std::string failure_words(const Call& call) {
-  const std::string request =
-      fmt::format("the {}{} sent at {}", call.is_final ? "final " : "", call.type, duration_text(call.began));
-  return call.reply.empty()
-             ? fmt::format("{} did not answer {}", node_name(call.node), request)
-             : fmt::format("{} answered {} with {}", node_name(call.node), request, one_line(call.reply, 160));
-}
-
 /// Nobody expects an answer of a node that is down or paused.
 bool is_excused(const Call& call, const Observed& seen) {
   const auto overlaps = [&](const Downtime& down) {
@@ -51,15 +43,6 @@ Judgement judge_silence(const Observed& seen) {
     if (calls.back()->began >= calls.front()->ended)
       return {Answer::broken, failure_words(*calls.front()) + ", nor any request after it, though there was no fault"};
   return {};
-}
-
-bool reads_a_value(const Call* transaction) {
-  const Body reply(transaction->is_served ? transaction->reply : "{}");
-  const std::vector<Json> steps = children_of(reply["txn"]);
-  return std::any_of(steps.begin(), steps.end(), [](Json step) {
-    const std::vector<Json> parts = children_of(step);
-    return parts[0].text() == "r" && !is_one_of(compact_json(parts[2]), "null []");
-  });
 }
 
 /// For each value: from when it was first acknowledged or read, to the start of the last read that lacks it.
@@ -91,11 +74,17 @@ std::vector<Duration> broadcast_latencies(const Observed& seen) {
 
 }  // namespace
 
+std::string failure_words(const Call& call) {
+  const std::string request =
+      fmt::format("the {}{} sent at {}", call.is_final ? "final " : "", call.type, duration_text(call.began));
+  return call.reply.empty()
+             ? fmt::format("{} did not answer {}", node_name(call.node), request)
+             : fmt::format("{} answered {} with {}", node_name(call.node), request, one_line(call.reply, 160));
+}
+
 WorkloadFigures figures_of(const Observed& seen) {
   WorkloadFigures figures{.operations = seen.calls.size(), .messages = seen.messages};
   for (const Call* call : seen.calls) figures.served += call->is_served;
-  figures.reads_nothing = figures.served >= kFewestForStatistics && seen.calls.front()->type == "txn" &&
-                          std::none_of(seen.calls.begin(), seen.calls.end(), &reads_a_value);
   if (seen.config.workload != Workload::broadcast || seen.calls.size() > kMostForLatencies) return figures;
   if (const std::vector<Duration> latencies = broadcast_latencies(seen); !latencies.empty()) {
     figures.median_latency = latencies[latencies.size() / 2];

@@ -34,6 +34,9 @@ struct Judgement {
 
 using Judge = Judgement (*)(const Observed&);
 
+/// "n0 did not answer the read sent at 3 s"
+std::string failure_words(const Call& call);
+
 Judgement judge_service(const Observed& seen);
 Judgement judge_availability(const Observed& seen);
 Judgement judge_efficiency(const Observed& seen);
@@ -42,6 +45,7 @@ WorkloadFigures figures_of(const Observed& seen);
 
 // These hand the calls to core/checkers.
 Judgement judge_convergence(const Observed& seen);
+Judgement judge_early_reads(const Observed& seen);
 Judgement judge_log(const Observed& seen);
 Judgement judge_log_delivery(const Observed& seen);
 Judgement judge_isolation(const Observed& seen);

@@ -53,7 +53,8 @@ class Handling {
     node_.started = out_.elapsed();
     if (cluster_.program) {
       node_.machine = {cluster_.program, std::min(kMemoryOfAllNodes / cluster_.nodes.size(), kMemoryOfAllNodes / 3)};
-      const auto pid = static_cast<std::uint32_t>(1000 * (1 + out_.pick(4000)) + number_);
+      const auto pid =
+          static_cast<std::uint32_t>(1000 * (1 + (cluster_.harness >= 2 ? draw() % 4000 : out_.pick(4000))) + number_);
       run({Input::Kind::start, std::exchange(node_.disk.json, {}), pid});
     } else {
       while (next_recorded() && next_recorded()->at < node_.started) ++node_.replayed;
@@ -68,8 +69,8 @@ class Handling {
 
   void deliver(const JsonMessage& message) {
     ++usage_.inputs;
-    std::string line =
-        fmt::format(R"({{"id":0,"src":"{}","dest":"{}","body":{}}})", message.source, name_, message.body);
+    std::string line = fmt::format(R"({{"id":{},"src":"{}","dest":"{}","body":{}}})", envelope_id(), message.source,
+                                   name_, message.body);
     cluster_.program ? run({Input::Kind::line, std::move(line)}) : out_.emit(ProcessInput{std::move(line)});
   }
 
@@ -93,11 +94,47 @@ class Handling {
     if (output.inputs != usage_.inputs) return fail(nullptr, kOnlyRecorded, {});
     if (output.has_ended) return fail(&kNoErrors, one_line(output.text, 200), {});
     const Phase before = node_.phase;
+    if (cluster_.harness >= 2) draw();
     write(output.text, {});
     go_on_with_set_up(before);
   }
 
+  /// Asks the script for its Raft state, now that it has handled an event. Before `init_ok` it may not have read its disk.
+  void collect_report(const Value& handled = {}) {
+    if (!node_.reports_from || node_.phase != Phase::ready) return;
+    handled_ = handled;
+    run({Input::Kind::synced});
+  }
+
  private:
+  /// Chance goes by the time, so a run that has lost one event keeps its later timeouts and delays.
+  std::uint64_t draw() {
+    const std::int64_t now = out_.elapsed() / ms(1);
+    if (std::exchange(usage_.millisecond, now) != now) usage_.draws = 0;
+    return out_.draw_by_key(hash_of(std::pair(now, usage_.draws++)));
+  }
+
+  /// Unique across nodes, and across restarts for a node that gets no flood.
+  std::uint64_t envelope_id() const {
+    if (cluster_.harness < 2) return 0;
+    const std::uint64_t earlier = static_cast<std::uint64_t>(node_.started / ms(1)) * (kMostOutputsASecond / 1000);
+    return (earlier + usage_.inputs) * cluster_.nodes.size() + number_;
+  }
+
+  /// The first is empty, and says that reportRaft() was called.
+  void take_report(const Output& output) {
+    if (!cluster_.has_raft_judge) return;
+    if (!node_.reports_from) node_.reports_from = output.site;
+    if (output.text.empty()) return;
+    auto read = read_raft_report(Body(output.text), node_.raft, cluster_);
+    if (const auto* flaw = std::get_if<std::string>(&read)) return fail(&kNoErrors, *flaw, *node_.reports_from);
+    auto& report = std::get<RaftReport>(read);
+    report.message = handled_;
+    node_.raft = report.state;
+    node_.standing = kRaftRoles[static_cast<std::size_t>(report.state.role)];
+    out_.emit(std::move(report));
+  }
+
   /// Ends the run. Without a claim, its verdict is unknown.
   void fail(const Label* claim, std::string_view what, const script::CallSite& site) {
     if (std::exchange(node_.phase, Phase::failed) == Phase::failed) return;
@@ -130,7 +167,7 @@ class Handling {
     if (node_.phase == Phase::failed) return;
     input.wall = out_.now();
     input.elapsed = out_.elapsed();
-    input.seed = hash_of(std::pair(out_.pick(std::uint64_t{1} << 63), name_));
+    input.seed = hash_of(std::pair(cluster_.harness >= 2 ? draw() : out_.pick(std::uint64_t{1} << 63), name_));
     script::EventResult result = node_.machine.handle(input);
     for (const std::string& file : result.loaded_files) out_.emit(FileLoaded{file});
     result.ticks += static_cast<std::int64_t>(input.text.size() / 4);
@@ -190,9 +227,11 @@ class Handling {
       case Output::Kind::arm: return out_.arm({kScriptTimer, output.id}, output.after);
       case Output::Kind::cancel: return out_.cancel({kScriptTimer, output.id});
       case Output::Kind::sync: return out_.sync(ProgramNode::Disk{output.text}, {kScriptSync, output.id});
-      case Output::Kind::claim: return state_claim(Body(output.text), output.site);
+      case Output::Kind::claim:
+        return output.id == 1 ? take_report(output) : state_claim(Body(output.text), output.site);
       case Output::Kind::standing: node_.standing = one_line(output.text, 24); return;
       case Output::Kind::log:
+        out_.emit(LogLine{output.text});
         if (usage_.log.size() == kLogLines) usage_.log.erase(usage_.log.begin());
         usage_.log.emplace_back(out_.elapsed(), output.text.substr(0, 400));
     }
@@ -276,6 +315,7 @@ class Handling {
   Outbox& out_;
   std::size_t number_;
   std::string name_;
+  Value handled_;
 };
 
 }  // namespace
@@ -283,7 +323,10 @@ class Handling {
 void ProgramNode::Disk::describe(Describer& d) const { JsonMessage{{}, {}, json}.describe(d); }
 
 void ProgramNode::start(Outbox& out) {
-  if (config.cluster.value) Handling(*this, out).start();
+  if (!config.cluster.value) return;
+  Handling handling(*this, out);
+  handling.start();
+  handling.collect_report();
 }
 
 bool ProgramNode::receive(NodeId from, const Value& message, Outbox& out) {
@@ -293,14 +336,22 @@ bool ProgramNode::receive(NodeId from, const Value& message, Outbox& out) {
   }
   // A node that was just created can be sent a message before it has started.
   const auto* json = usage.value.inputs > 0 ? message.as_named<JsonMessage>() : nullptr;
-  if (json && phase < Phase::ready && from == config.cluster->clients)
+  if (!json) return false;
+  if (phase < Phase::ready && from == config.cluster->clients) {
     held.push_back(message);
-  else if (json)
-    Handling(*this, out).deliver(*json);
-  return json != nullptr;
+    return true;
+  }
+  Handling handling(*this, out);
+  handling.deliver(*json);
+  handling.collect_report(message);
+  return true;
 }
 
-void ProgramNode::timeout(Timer timer, Outbox& out) { Handling(*this, out).timeout(timer); }
+void ProgramNode::timeout(Timer timer, Outbox& out) {
+  Handling handling(*this, out);
+  handling.timeout(timer);
+  handling.collect_report();
+}
 
 void ProgramNode::describe(Describer& d) const {
   const bool leads = standing == "leader";
@@ -311,7 +362,8 @@ void ProgramNode::describe(Describer& d) const {
                : phase == Phase::ready ? "running"
                                        : "starting",
                leads ? Tone::good : Tone::plain);
-  d.post("leader", leads);
+  d.post("leader", leads, raft ? raft->term : 0);
+  if (raft && config.cluster->has_raft_log && !d.fields_only()) raft->describe(d);
   for (const script::Variable& variable : machine.variables()) {
     const auto number = parse_integer(variable.value);
     number ? d.number(variable.name, *number) : d.text(variable.name, variable.value);

@@ -1,5 +1,6 @@
 #pragma once
 #include <cstdint>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <utility>
@@ -8,6 +9,7 @@
 #include "core/base/derived.h"
 #include "core/base/options.h"
 #include "core/protocols/own_code/cluster.h"
+#include "core/protocols/own_code/raft/report.h"
 #include "core/script/machine.h"
 
 namespace netsplit::own_code {
@@ -37,7 +39,9 @@ struct ProgramNode {
     std::vector<const Label*> types;                ///< Of its messages.
     std::uint64_t inputs = 0;
     std::int64_t charged = 0;
-    Time second{};  ///< The following count from this moment.
+    std::int64_t millisecond = 0;
+    std::uint64_t draws = 0;  ///< In that millisecond.
+    Time second{};            ///< The following count from this moment.
     std::uint64_t outputs = 0;
     std::uint64_t bytes = 0;
     std::int64_t ticks = 0;
@@ -50,6 +54,8 @@ struct ProgramNode {
   Time started{};
   std::vector<Value> held;  ///< Requests of clients wait until the node is ready.
   std::string standing;
+  std::optional<script::CallSite> reports_from;  ///< Where it has called reportRaft().
+  std::optional<RaftState> raft;
   std::uint64_t replayed = 0;  ///< Lines of the recording.
   Derived<Usage> usage;
 

@@ -136,4 +136,13 @@ std::string flaw_in_reply(Workload workload, const Body& request, const Body& re
   return rpc->type == "txn" ? flaw_in_steps(workload, request, reply) : "";
 }
 
+std::string extra_field_in_reply(Workload workload, const Body& request, const Body& reply) {
+  const std::span<const Field> known = find_rpc(workload, request)->reply;
+  for (const Json field : reply.fields())
+    if (!is_one_of(field.key(), "type msg_id in_reply_to") &&
+        std::none_of(known.begin(), known.end(), [&](const Field& f) { return f.name == field.key(); }))
+      return std::string(field.key());
+  return {};
+}
+
 }  // namespace netsplit::own_code

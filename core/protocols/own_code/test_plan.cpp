@@ -39,12 +39,14 @@ std::string test_scenario(const TestPlan& plan) {
   const auto names = workload_names();
   const auto workload =
       static_cast<own_code::Workload>(std::find(names.begin(), names.end(), plan.workload) - names.begin());
-  const Duration settle = seconds{own_code::needs_final_reads(workload) ? 10 : 0};
+  // After faults, each node is asked again. A store may first have to elect a leader.
+  const int after_faults = plan.faults.empty() ? 0 : workload < own_code::Workload::lin_kv ? 1 : 10;
+  const Duration settle = seconds{own_code::needs_final_reads(workload) ? 10 : after_faults};
   const Duration timeout =
       workload == own_code::Workload::lin_kv ? std::max<Duration>(seconds{1}, 10 * plan.latency) : seconds{5};
   const std::string nodes = plan.nodes == 1 ? "n0" : fmt::format("n0..n{}", plan.nodes - 1);
   const std::string stop = format_duration(plan.time_limit);
-  std::string config = fmt::format(R"("workload": {}, "stop": "{}", "settle": "{}", "timeout": "{}")",
+  std::string config = fmt::format(R"("harness": 2, "workload": {}, "stop": "{}", "settle": "{}", "timeout": "{}")",
                                    quoted_json(plan.workload), stop, format_duration(settle), format_duration(timeout));
   for (const Setting& option : plan.client_options) config += fmt::format(R"(, "{}": {})", option.path, option.value);
   std::string nemesis;
@@ -53,8 +55,12 @@ std::string test_scenario(const TestPlan& plan) {
         ",\n"
         R"(  "nemesis": {{"faults": ["{}"], "nodes": "{}", "interval": "{}", "until": "{}"}})",
         fmt::join(plan.faults, "\", \""), nodes, format_duration(plan.fault_interval), stop);
-  // A log is read to its end in several polls.
-  const Duration last_answers = (workload == own_code::Workload::log ? 24 : 1) * timeout + seconds{1};
+  // A log is read to its end in several polls, and a store in several reads.
+  const Duration last_answers = (workload == own_code::Workload::log ? 24
+                                 : after_faults > 0                  ? 5
+                                                                     : 1) *
+                                    timeout +
+                                seconds{1};
   return fmt::format(R"({{
   "version": 1,
   "title": {},

@@ -58,9 +58,13 @@ class RequestGenerator {
   }
 
   std::string register_write() {
-    const Key key = next_write();
+    Key key = next_write();
+    // Every other key gets 0 to 4 with repeats, as in Jepsen.
+    const bool repeats = config_.harness >= 2 && key.name % 2 == 1;
+    if (repeats) key.writes = as_number(rng_.below(5));
     if (rng_.below(2) == 0) return fmt::format(R"({{"type":"write","key":{},"value":{}}})", key.name, key.writes);
-    const std::int64_t from = std::max<std::int64_t>(0, key.writes - (rng_.below(3) == 0 ? 2 : 1));
+    const std::int64_t from =
+        repeats ? as_number(rng_.below(5)) : std::max<std::int64_t>(0, key.writes - (rng_.below(3) == 0 ? 2 : 1));
     return fmt::format(R"({{"type":"cas","key":{},"from":{},"to":{}}})", key.name, from, key.writes);
   }
 
@@ -128,7 +132,7 @@ bool needs_final_reads(Workload workload) {
 
 void Request::options(Options& o) {
   o.duration("at", at, {}, std::chrono::hours{1},
-             "When it is sent. It is left out if its client still waits for an answer.");
+             "When it is sent. If its client is busy, a free one takes it; with `harness` 1 it is left out.");
   o.integer("client", client, 1, WorkloadConfig::kMostClients, "The number of the client.");
   o.node("to", to, "The node that is asked.");
   o.text("body", body, 2'000, "The request as JSON, without `msg_id`.");
@@ -157,6 +161,16 @@ void WorkloadConfig::options(Options& o) {
   o.duration("median_latency", demands.median_latency, {}, kHour,
              "How soon all nodes must have half of the broadcast values. 0 is no limit.");
   o.duration("longest_latency", demands.longest_latency, {}, kHour, "The same for every value.");
+  o.flag("lists_commits", demands.lists_commits,
+         "A log must list an offset for each key whose commit it acknowledged a second before.");
+  o.duration("progress_after", demands.progress_after, {}, kHour,
+             "A majority that has been running and connected for so long must serve requests. 0 demands nothing.");
+  o.text(kAimedFaultsOption, aimed_faults, 400,
+         "Schedules of faults that are aimed at the leader and its voters, with spaces between them, such as "
+         "`stop-each reorder`.");
+  o.integer(
+      "harness", harness, 1, 2,
+      "Use 2, as `netsplit test` does: it is closer to Maelstrom, and shrinks better. 1 replays earlier saved runs.");
   o.list("requests", requests, 2'000,
          "Requests in addition to those that `rate` draws. A shrunk run lists its own here.");
 }
@@ -164,7 +178,7 @@ void WorkloadConfig::options(Options& o) {
 std::vector<Request> plan_requests(const WorkloadConfig& config, Rng rng) {
   std::vector<Request> plan = config.requests;
   const std::vector<NodeId>& nodes = config.cluster->nodes;
-  const auto clients = config.concurrency > 0 ? static_cast<std::uint64_t>(config.concurrency) : nodes.size();
+  const std::size_t clients = config.client_count();
   RequestGenerator generator(config, rng);
   for (Time at{}; config.rate > 0;) {
     at += us(1 + as_number(rng.below(2'000'000 * Ratio::kOne / config.rate.per_second.ppb)));
@@ -176,12 +190,15 @@ std::vector<Request> plan_requests(const WorkloadConfig& config, Rng rng) {
   return plan;
 }
 
-std::vector<std::string> final_requests(Workload workload, std::span<const Request> plan) {
+std::vector<std::string> final_requests(const WorkloadConfig& config, std::span<const Request> plan) {
+  const Workload workload = config.workload;
   constexpr std::size_t kKeysRead = 4;
   if (workload == Workload::election) return {R"({"type":"leader"})"};
   if (workload == Workload::log) return final_polls(plan);
   if (needs_final_reads(workload)) return {R"({"type":"read"})"};
   std::vector<std::string> reads;
+  // So a request follows even a restart at the very end.
+  if (workload < Workload::lin_kv && config.harness >= 2 && !plan.empty()) reads.push_back(plan.back().body);
   if (workload < Workload::lin_kv) return reads;
   for (const std::string& key : last_keys(plan, kKeysRead))
     reads.push_back(workload == Workload::lin_kv ? fmt::format(R"({{"type":"read","key":{}}})", key)

@@ -45,6 +45,8 @@ struct WorkloadConfig {
     std::int64_t messages_per_operation = 0;
     Duration median_latency{};
     Duration longest_latency{};
+    Duration progress_after{};
+    bool lists_commits = false;
     std::string consistency_models = "strict-serializable";
     bool operator==(const Demands&) const = default;
   };
@@ -61,10 +63,15 @@ struct WorkloadConfig {
   std::int64_t key_count = 4;
   std::int64_t max_txn_length = 4;
   std::int64_t max_writes_per_key = 16;
+  std::int64_t harness = 1;
+  std::string aimed_faults;
   Demands demands;
   std::vector<Request> requests;
   Constant<Cluster> cluster;
 
+  std::size_t client_count() const {
+    return concurrency > 0 ? static_cast<std::size_t>(concurrency) : cluster->nodes.size();
+  }
   void options(Options& o);
   bool operator==(const WorkloadConfig&) const = default;
 };
@@ -72,11 +79,14 @@ struct WorkloadConfig {
 /// The listed requests and the drawn ones, in order of time. They do not depend on any answer, so a shrunk run can list them.
 std::vector<Request> plan_requests(const WorkloadConfig& config, Rng rng);
 /// The bodies that each node is asked in the end, one after the other.
-std::vector<std::string> final_requests(Workload workload, std::span<const Request> plan);
+std::vector<std::string> final_requests(const WorkloadConfig& config, std::span<const Request> plan);
 
 /// Each returns what was expected instead, or an empty text if the body is well formed.
 std::string flaw_in_request(Workload workload, const Body& request);
 /// REQUIRES: the request is well formed.
 std::string flaw_in_reply(Workload workload, const Body& request, const Body& reply);
+
+/// The name of a field that the reply's schema lacks; empty if there is none. REQUIRES: both are well formed.
+std::string extra_field_in_reply(Workload workload, const Body& request, const Body& reply);
 
 }  // namespace netsplit::own_code

@@ -5,6 +5,7 @@
 #include <vector>
 
 #include "core/base/append_log.h"
+#include "core/protocols/parts/raft/claims.h"
 #include "core/protocols/parts/raft/core.h"
 #include "core/sim/monitor.h"
 
@@ -12,22 +13,6 @@ namespace netsplit::raft {
 
 struct Server;
 
-inline constexpr Label kElectionSafety{"Election Safety", "Two leaders in one term",
-                                       told_as("At most one leader is elected in a term (Raft paper, 5.2).")};
-inline constexpr Label kLeaderAppendOnly{
-    "Leader Append-Only", "A leader changed its own log",
-    told_as("A leader only ever adds entries to its log; it never changes or removes any (Raft paper, 5.3).")};
-inline constexpr Label kLogMatching{
-    "Log Matching", "Logs differ where they must not",
-    told_as("If two logs have an entry with the same index and term, they are the same up to and "
-            "including that entry (Raft paper, 5.3).")};
-inline constexpr Label kLeaderCompleteness{
-    "Leader Completeness", "A new leader lacks a committed entry",
-    told_as("An entry that was committed in one term is in the log of every leader of a "
-            "later term (Raft paper, 5.4).")};
-inline constexpr Label kStateMachineSafety{
-    "State Machine Safety", "Servers applied different entries",
-    told_as("No two servers ever apply different commands at the same index of the log (Raft paper, 5.4.3).")};
 inline constexpr Label kFreshReads{
     "Fresh Reads", "A stale read",
     told_as("A read sees every write that had been committed before the read began (Raft paper, section 8).")};

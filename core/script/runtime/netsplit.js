@@ -73,6 +73,7 @@ function sync() {
 }
 
 host.synced = (id) => {
+  if (id === 0) return host.report?.();
   pendingSyncs.get(id)?.();
   pendingSyncs.delete(id);
 };
@@ -89,6 +90,9 @@ function agree(name, key, value) {
 
 /** @param {string} word */
 const show = (word) => host.output(host.STANDING, String(word));
+
+/** @param {() => any} state */
+const reportRaft = (state) => require("./raft_report").start(state);
 
 /** @param {Message} request */
 async function initialize(request) {
@@ -123,4 +127,4 @@ host.receive ??= (line) => {
 };
 if (host.unread.length > 0) setTimeout(() => host.unread.splice(0).forEach((line) => host.receive?.(line)), 0);
 
-module.exports = { node, on, send, reply, rpc, RpcError, sleep, disk, sync, claim, agree, show };
+module.exports = { node, on, send, reply, rpc, RpcError, sleep, disk, sync, claim, agree, show, reportRaft };

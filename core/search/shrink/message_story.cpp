@@ -3,6 +3,7 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
+#include <algorithm>
 #include <map>
 #include <set>
 #include <string>
@@ -10,12 +11,15 @@
 #include <vector>
 
 #include "core/base/sort_stably.h"
+#include "core/contracts/kv.h"
 #include "core/protocols/json_message.h"
+#include "core/protocols/own_program.h"
 #include "core/text/plain_text.h"
 
 namespace netsplit::search {
 namespace {
 
+constexpr std::size_t kMostProgramSteps = 25;
 constexpr std::size_t kMostToldMessages = 20;
 constexpr std::size_t kMostToldVariables = 3;
 
@@ -34,7 +38,7 @@ std::string changed_variables(const StoryReplay& replay, RecordId delivered) {
   std::vector<std::string> changes;
   for (const Difference& d : handled->second.changes)
     if (d.path.find_first_of(": ") == std::string::npos && !d.right.empty() && changes.size() < kMostToldVariables)
-      changes.push_back(fmt::format("{} = {}", d.path, one_line(d.right, 60)));
+      changes.push_back(fmt::format("{} = {}", d.path, differing_part(d.right, d.left)));
   return changes.empty() ? ""
                          : fmt::format("; after handling it, {} has {}", replay.name(handled->second.node),
                                        fmt::join(changes, ", "));
@@ -52,9 +56,35 @@ std::string message_words(const Recorder& recorder, const ToldMessage& told) {
   return words;
 }
 
-}  // namespace
+/// Weighs the messages that led to this record, back to a timer.
+void weigh_causes(const Recorder& recorder, RecordId record, RecordId before, int weight,
+                  std::map<RecordId, ToldMessage>& all) {
+  for (const Record* r = recorder.find(record); r && r->kind != RecordKind::fired; r = recorder.find(r->cause))
+    if (all.contains(r->cause) && r->cause < before) all[r->cause].weight = std::max(all[r->cause].weight, weight);
+}
 
-void add_program_messages(Story& story, const StoryReplay& replay, RecordId broken) {
+/// The requests that contradict one another, and what led to their answers. False if the claim is another.
+bool weigh_witness(const StoryReplay& replay, std::string_view claim, std::map<RecordId, ToldMessage>& all) {
+  const checkers::Witness* witness = replay.trial().store().broken();
+  if (!witness || claim != checkers::kLinearizability.name) return false;
+  for (const Operation& op : replay.recorder().operations()) {
+    const auto is_it = [&](const checkers::Call& call) { return call.origin == op.id; };
+    if (std::none_of(witness->calls.begin(), witness->calls.end(), is_it)) continue;
+    const auto* asked = op.operation.as<kv::Op>();
+    weigh_causes(replay.recorder(), op.completed_record, kNoRecord, asked && asked->kind == kv::OpKind::get ? 3 : 5,
+                 all);
+    if (const auto request = all.upper_bound(op.invoked_record); request != all.end()) request->second.weight = 6;
+  }
+  return true;
+}
+
+bool makes_a_leader(const StoryReplay& replay, RecordId delivered) {
+  const auto handled = replay.handled_events().find(delivered);
+  return handled != replay.handled_events().end() && handled->second.standing == "leader";
+}
+
+void add_program_messages(Story& story, const StoryReplay& replay, const Broken& claim) {
+  const RecordId broken = claim.record;
   const Recorder& recorder = replay.recorder();
   std::map<RecordId, ToldMessage> all;
   NodeId clients = kNobody;
@@ -71,8 +101,8 @@ void add_program_messages(Story& story, const StoryReplay& replay, RecordId brok
     return true;
   });
   // What led to the broken claim weighs most. Then come the clients' messages, lost ones, and those that changed something.
-  for (const Record* r = recorder.find(broken); r && r->kind != RecordKind::fired; r = recorder.find(r->cause))
-    if (all.contains(r->cause) && r->cause < final_reads) all[r->cause].weight = 4;
+  const bool has_witness = weigh_witness(replay, claim.claim, all);
+  if (!has_witness) weigh_causes(recorder, broken, final_reads, 4, all);
 
   std::vector<ToldMessage> told;
   std::map<std::string, std::size_t> first_with;
@@ -82,6 +112,11 @@ void add_program_messages(Story& story, const StoryReplay& replay, RecordId brok
     const bool of_clients = sent.node == clients || sent.peer == clients;
     const std::string changes = sent.peer == clients ? "" : changed_variables(replay, message.fate);
     message.words = message_words(recorder, message) + changes;
+    if (makes_a_leader(replay, message.fate)) {
+      message.words = message_words(recorder, message) + ", which becomes the leader";
+      message.weight = 6;
+    }
+    if (has_witness && message.weight == 0 && all.size() > kMostToldMessages) continue;
     const std::string payload = payload_text(*recorder.message_of(id)->as_named<JsonMessage>());
     const std::string key =
         of_clients ? fmt::format("{} {} {}", id > final_reads ? sent.time.count() : id, sent.label->name, payload)
@@ -92,7 +127,7 @@ void add_program_messages(Story& story, const StoryReplay& replay, RecordId brok
     const bool repeats = !is_new && !of_clients && message.weight == 0 && changes.empty();
     if (repeats) ++told[first->second].repeats;
     if (repeats || (!is_new && of_clients)) continue;
-    if (id > final_reads && sent.peer != clients)
+    if (id > final_reads && sent.peer != clients && !has_witness)
       message.weight = -1;
     else if (of_clients)
       message.weight += payload.empty() ? 2 : 3;
@@ -103,14 +138,46 @@ void add_program_messages(Story& story, const StoryReplay& replay, RecordId brok
   if (told.size() > kMostToldMessages) {
     sort_stably(told, [](const ToldMessage& a, const ToldMessage& b) { return a.weight < b.weight; });
     told.erase(told.begin(), told.end() - kMostToldMessages);
-    story.setting.push_back(fmt::format("Of its {} messages, {} are shown", all.size(), kMostToldMessages));
   }
+  if (all.size() > kMostToldMessages)
+    story.setting.push_back(fmt::format("Of its {} messages, only the main ones are shown", all.size()));
   for (ToldMessage& message : told) {
     if (!message.also_at.empty()) message.words += fmt::format("; likewise {}", fmt::join(message.also_at, ", "));
     if (message.repeats > 0) message.words += fmt::format("; this happens {} times", message.repeats + 1);
     story.steps.push_back({recorder.find(message.sent)->time, message.sent, std::move(message.words),
-                           recorder.message_of(message.sent)->as_named<JsonMessage>()->site.at});
+                           recorder.message_of(message.sent)->as_named<JsonMessage>()->site.at, message.weight});
   }
+}
+
+}  // namespace
+
+void add_program_steps(Story& story, const StoryReplay& replay, const Broken& broken) {
+  const std::vector<KeyEvent> changes = reported_changes(replay.world(), broken.claim);
+  for (const std::vector<KeyEvent>& events : {aimed_faults(replay.world()), changes})
+    for (const KeyEvent& event : events)
+      if (event.at <= broken.at) story.steps.push_back({event.at, kNoRecord, event.what, event.source, event.weight});
+  if (changes.empty()) add_program_messages(story, replay, broken);
+}
+
+void keep_heaviest_steps(Story& story) {
+  std::vector<StoryStep>& steps = story.steps;
+  if (steps.size() <= kMostProgramSteps) return;
+  story.setting.push_back(fmt::format("{} lesser steps are left out", steps.size() - kMostProgramSteps));
+  while (steps.size() > kMostProgramSteps)
+    steps.erase(std::min_element(steps.begin(), steps.end() - 1,
+                                 [](const StoryStep& a, const StoryStep& b) { return a.weight < b.weight; }));
+}
+
+std::string differing_part(const std::string& value, const std::string& other) {
+  constexpr std::size_t kLongestValue = 60;
+  if (value.size() <= kLongestValue) return value;
+  const auto differs = std::mismatch(value.begin(), value.end(), other.begin(), other.end()).first;
+  const std::size_t from = value.rfind(' ', static_cast<std::size_t>(differs - value.begin()));
+  if (from != std::string::npos) return "..." + one_line(value.substr(from), kLongestValue);
+  // They differ in the first word, which for a collection is its size. Its first items are likely the same.
+  const std::size_t rest = std::min(value.find(' '), value.size());
+  const bool is_rest_alike = other.find(value.substr(rest, kLongestValue / 2)) != std::string::npos;
+  return is_rest_alike ? one_line(value.substr(0, rest), kLongestValue) + " ..." : one_line(value, kLongestValue);
 }
 
 }  // namespace netsplit::search

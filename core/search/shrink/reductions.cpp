@@ -159,6 +159,7 @@ std::vector<std::unique_ptr<Reduction>> reductions() {
 
 std::vector<std::unique_ptr<Reduction>> program_reductions() {
   std::vector<std::unique_ptr<Reduction>> all = manual_step_reductions();
+  all.push_back(one_aimed_fault());
   all.push_back(fewer_requests());
   all.push_back(std::make_unique<Faults>());
   all.push_back(std::make_unique<Nodes>());

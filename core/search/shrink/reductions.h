@@ -57,6 +57,7 @@ std::unique_ptr<Reduction> with_nearest_message(std::unique_ptr<Reduction> inner
 std::vector<std::unique_ptr<Reduction>> reductions();
 /// The same for a scenario with a user's program, whose runs cost more and whose settings are the test.
 std::vector<std::unique_ptr<Reduction>> program_reductions();
+std::unique_ptr<Reduction> one_aimed_fault();
 std::unique_ptr<Reduction> fewer_requests();
 std::unique_ptr<Reduction> other_nodes();
 std::unique_ptr<Reduction> shorter_gaps();

@@ -16,6 +16,7 @@
 #include "core/search/shrink/chunks.h"
 #include "core/search/shrink/reductions.h"
 #include "core/text/json_edit.h"
+#include "core/text/json_text.h"
 
 namespace netsplit::search {
 namespace {
@@ -71,6 +72,41 @@ class Requests final : public Reduction {
   Chunks chunks_;
 };
 
+/// Keeps only the schedule of faults under which the claim broke, and looks for a seed with which it does so sooner.
+class AimedFault final : public Reduction {
+ public:
+  std::string_view name() const override { return "aimed faults"; }
+
+  void begin(const BestRun& best) override {
+    if (std::exchange(has_begun_, true)) return;  // Later on, the requests that are left fit only their own seed.
+    const WorldSpec spec = std::get<Scenario>(load_scenario(best.draft.text, {})).spec;
+    const std::string option =
+        fmt::format("/nodes/{}/config/{}", index_of(drawn_requests(spec).clients), kAimedFaultsOption);
+    if (json_at(best.draft.text, option).empty()) return;
+    World world(spec);
+    world.run_until(best.until);
+    text_ = with_json(best.draft.text, option, quoted_json(last_aimed_fault(world)));
+  }
+
+  std::optional<Draft> next(const BestRun& best) override {
+    if (text_.empty() || tried_ == kMostSeeds || broke_ == kEnoughFailures) return std::nullopt;
+    return best.with_text(with_seed(text_, tried_ + 1));
+  }
+
+  void tried(bool broke, bool) override {
+    ++tried_;
+    broke_ += broke;
+  }
+
+ private:
+  static constexpr std::uint64_t kMostSeeds = 12;
+  static constexpr std::uint64_t kEnoughFailures = 4;
+  bool has_begun_ = false;
+  std::string text_;
+  std::uint64_t tried_ = 0;
+  std::uint64_t broke_ = 0;
+};
+
 /// Removing a node changes who is whose neighbour, so the same bug may need its requests and faults elsewhere.
 class Variants final : public Reduction {
  public:
@@ -113,6 +149,7 @@ class Gaps final : public Reduction {
 
 }  // namespace
 
+std::unique_ptr<Reduction> one_aimed_fault() { return std::make_unique<AimedFault>(); }
 std::unique_ptr<Reduction> fewer_requests() { return std::make_unique<Requests>(); }
 std::unique_ptr<Reduction> other_nodes() { return std::make_unique<Variants>(); }
 std::unique_ptr<Reduction> shorter_gaps() { return std::make_unique<Gaps>(); }

@@ -11,6 +11,7 @@
 #include "core/contracts/kv.h"
 #include "core/protocols/catalog.h"
 #include "core/protocols/family.h"
+#include "core/protocols/own_program.h"
 #include "core/search/command_words.h"
 #include "core/search/record_words.h"
 #include "core/search/shrink/message_story.h"
@@ -39,10 +40,11 @@ class StoryWriter {
 
   Story tell() {
     if (failing_.scenario.program)
-      add_program_messages(story_, replay_, failing_.broken.record);
+      add_program_steps(story_, replay_, failing_.broken);
     else
       follow_back();
-    find_forgotten();
+    if (!failing_.scenario.program || reported_changes(replay_.world(), failing_.broken.claim).empty())
+      find_forgotten();
     find_choices();
     add_commands();
     for (const RecordId hop : hops_) add(hop, step_words(hop));
@@ -52,6 +54,7 @@ class StoryWriter {
     std::stable_sort(story_.steps.begin(), story_.steps.end(), [](const StoryStep& a, const StoryStep& b) {
       return std::pair(a.at, a.record + 1) < std::pair(b.at, b.record + 1);  // commands, without one, come first
     });
+    if (failing_.scenario.program) keep_heaviest_steps(story_);
     const std::vector<std::string> lines = setting();
     story_.setting.insert(story_.setting.begin(), lines.begin(), lines.end());
     return std::move(story_);
@@ -223,8 +226,9 @@ class StoryWriter {
   static std::string forgotten_words(const std::vector<Difference>& lost) {
     std::string words;
     for (const Difference& d : lost)
-      words += fmt::format("{} {} {}", words.empty() ? "; forgotten:" : ",", d.path, value_of(d.left)) +
-               (value_of(d.right) == kNothing ? "" : fmt::format(" (back to {})", d.right));
+      words += fmt::format("{} {} {}", words.empty() ? "; forgotten:" : ",", d.path,
+                           value_of(differing_part(d.left, d.right))) +
+               (value_of(d.right) == kNothing ? "" : fmt::format(" (back to {})", differing_part(d.right, d.left)));
     return words;
   }
 

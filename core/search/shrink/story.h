@@ -13,6 +13,7 @@ struct StoryStep {
   RecordId record = kNoRecord;  ///< kNoRecord: a command that made none
   std::string what;             ///< one sentence with its subject
   FileLocation source = {};     ///< the line of a user's program that it is about
+  int weight = 5;               ///< from 0 to 9; the long story of a program loses its lightest steps
 };
 
 /// How a claim was broken, for a reader who has not seen the run.

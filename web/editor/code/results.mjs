@@ -17,12 +17,27 @@ export function headline({ seeds, reports, failure, story, state }) {
   return state === "done" ? trf("All {} seeds pass.", seeds.length) : trf("Stopped after {} of {} seeds.", reports.length, seeds.length);
 }
 
+/** As coverage_sentences in core/search/seed_result.cpp. @type {(reports: SeedReport[]) => string[]} */
+function coverage(reports) {
+  const kinds = new Set(reports.flatMap(({ result }) => Object.keys(result.reached)));
+  const total = (/** @type {string} */ kind) => reports.reduce((sum, { result }) => sum + (result.reached[kind] ?? 0), 0);
+  const missed = [...kinds].filter((kind) => total(kind) === 0);
+  const warnings = reports.flatMap(({ result }) => result.warnings);
+  const isCommon = (/** @type {string} */ warning) => 2 * warnings.filter((other) => other === warning).length >= reports.length;
+  return [
+    ...[...new Set(warnings)].filter(isCommon).map((warning) => trf("Warning: {}", warning)),
+    trf("Reached: {}.", [...kinds].filter(total).map((kind) => `${kind} (${total(kind)})`).join(", ")),
+    ...missed.length > 0 ? [trf("Not tested: {}.", missed.join(", "))] : [],
+  ];
+}
+
 /** @type {(test: CodeTest, show: (step: StoryStep) => void) => HTMLElement[]} */
 export function resultParts({ reports, failure, story }, show) {
   const report = failure ?? reports[0];
   if (!report) return [];
   if (!story)
-    return [make("p", { className: failure ? "bad" : "" }, trf("Seed {}: {}.", report.result.seed, report.sentence)),
+    return [...failure ? [] : coverage(reports).map((sentence) => make("p", {}, sentence)),
+      make("p", { className: failure ? "bad" : "" }, trf("Seed {}: {}.", report.result.seed, report.sentence)),
       ...report.result.line ? [] : [make("p", {}, report.figures + ".")]];
   const row = (/** @type {StoryStep} */ step) => {
     const told = button("", () => show(step));

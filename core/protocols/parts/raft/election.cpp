@@ -1,5 +1,6 @@
 #include <algorithm>
 
+#include "core/protocols/parts/raft/claims.h"
 #include "core/protocols/parts/raft/core.h"
 
 // Paper, sections 5.2 and 5.4.1; dissertation, 4.2.3 (disruptive servers), 6.2 (a leader without a quorum steps down)
@@ -109,7 +110,7 @@ void Core::hear_leader(NodeId from, Effects& fx) {
 bool Core::up_to_date(Index last_index, Term last_term) const {
   if (config.mutation == Mutation::no_log_check) return true;
   const Log& log = disk.log;
-  return last_term > log.last_term() || (last_term == log.last_term() && last_index >= log.last_index());
+  return !(LogEnd{last_term, last_index} < LogEnd{log.last_term(), log.last_index()});
 }
 
 /// Until a server knows that its removal is committed, the others may need it to make progress (dissertation, 4.2.2).

@@ -1,4 +1,4 @@
-const { node, on, reply, send, show } = require("netsplit");
+const { node, on, reply, send, reportRaft } = require("netsplit");
 
 let term = 0;
 let votedFor = null;
@@ -7,12 +7,9 @@ let leader = null; // of this term, if we know it
 let votes = new Set();
 let timer;
 
-const isMajority = (count) => count > node.ids.length / 2;
+reportRaft(() => ({ term, votedFor, role }));
 
-function become(newRole) {
-  role = newRole;
-  show(role);
-}
+const isMajority = (count) => count > node.ids.length / 2;
 
 function resetTimer() {
   clearTimeout(timer);
@@ -25,14 +22,14 @@ function observe(newTerm) {
   term = newTerm;
   votedFor = null;
   leader = null;
-  become("follower");
+  role = "follower";
 }
 
 function campaign() {
   resetTimer();
   if (role === "leader") return;
   observe(term + 1);
-  become("candidate");
+  role = "candidate";
   votedFor = node.id;
   votes = new Set();
   const request = { type: "request_vote", term };
@@ -56,7 +53,7 @@ on("vote", ({ src, body }) => {
 function countVote(voter) {
   votes.add(voter);
   if (role !== "candidate" || !isMajority(votes.size)) return;
-  become("leader");
+  role = "leader";
   leader = node.id;
   heartbeat();
 }
@@ -69,7 +66,7 @@ function heartbeat() {
 on("append", ({ src, body }) => {
   observe(body.term);
   if (body.term !== term) return;
-  become("follower");
+  role = "follower";
   leader = src;
   resetTimer();
 });
@@ -77,7 +74,6 @@ on("append", ({ src, body }) => {
 on("leader", (message) => reply(message, { term, leader }));
 
 on("init", () => {
-  become("follower");
   resetTimer();
   setInterval(heartbeat, 200);
 });

@@ -1,4 +1,4 @@
-const { node, on, reply, rpc, send, show } = require("netsplit");
+const { node, on, reply, rpc, send, reportRaft } = require("netsplit");
 
 let term = 0;
 let votedFor = null;
@@ -13,12 +13,9 @@ const next = {}; // by peer: the first index to send
 let matched = {}; // by node: the last index that it is known to have
 const waiting = new Map(); // by index: the request to answer
 
-const isMajority = (count) => count > node.ids.length / 2;
+reportRaft(() => ({ term, votedFor, role, commitIndex: committed, log }));
 
-function become(newRole) {
-  role = newRole;
-  show(role);
-}
+const isMajority = (count) => count > node.ids.length / 2;
 
 function resetTimer() {
   clearTimeout(timer);
@@ -32,14 +29,14 @@ function observe(newTerm) {
   votedFor = null;
   leader = null;
   waiting.clear();
-  become("follower");
+  role = "follower";
 }
 
 function campaign() {
   resetTimer();
   if (role === "leader") return;
   observe(term + 1);
-  become("candidate");
+  role = "candidate";
   votedFor = node.id;
   votes = new Set();
   const last = { index: log.length - 1, term: log.at(-1).term };
@@ -67,7 +64,7 @@ on("vote", ({ src, body }) => {
 function countVote(voter) {
   votes.add(voter);
   if (role !== "candidate" || !isMajority(votes.size)) return;
-  become("leader");
+  role = "leader";
   leader = node.id;
   matched = {};
   for (const peer of node.peers) next[peer] = log.length;
@@ -89,7 +86,7 @@ on("append", ({ src, body }) => {
   observe(body.term);
   const refusal = { type: "refused", term, committed };
   if (body.term < term) return send(src, refusal);
-  become("follower");
+  role = "follower";
   leader = src;
   resetTimer();
   let index = body.prev.index;
@@ -165,7 +162,6 @@ function serve(message) {
 for (const type of ["read", "write", "cas"]) on(type, serve);
 
 on("init", () => {
-  become("follower");
   resetTimer();
   setInterval(heartbeat, 200);
 });

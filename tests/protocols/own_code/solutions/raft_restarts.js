@@ -1,4 +1,4 @@
-const { node, on, reply, rpc, send, show, disk, sync } =
+const { node, on, reply, rpc, send, reportRaft, disk, sync } =
   require("netsplit");
 
 let term = 0;
@@ -15,6 +15,8 @@ const next = {}; // by peer: the first index to send
 let matched = {}; // by node: the last index that it is known to have
 const waiting = new Map(); // by index: the request to answer
 
+reportRaft(() => ({ term, votedFor, role, commitIndex: committed, log }));
+
 const isMajority = (count) => count > node.ids.length / 2;
 
 // Other handlers run during a sync, so the term may have changed after it.
@@ -22,11 +24,6 @@ function save() {
   Object.assign(disk, { term, votedFor, log });
   saved = sync();
   return saved;
-}
-
-function become(newRole) {
-  role = newRole;
-  show(role);
 }
 
 function resetTimer() {
@@ -41,14 +38,14 @@ function observe(newTerm) {
   votedFor = null;
   leader = null;
   waiting.clear();
-  become("follower");
+  role = "follower";
 }
 
 async function campaign() {
   resetTimer();
   if (role === "leader") return;
   observe(term + 1);
-  become("candidate");
+  role = "candidate";
   votedFor = node.id;
   votes = new Set();
   const last = { index: log.length - 1, term: log.at(-1).term };
@@ -79,7 +76,7 @@ on("vote", ({ src, body }) => {
 function countVote(voter) {
   votes.add(voter);
   if (role !== "candidate" || !isMajority(votes.size)) return;
-  become("leader");
+  role = "leader";
   leader = node.id;
   matched = {};
   for (const peer of node.peers) next[peer] = log.length;
@@ -101,7 +98,7 @@ on("append", async ({ src, body }) => {
   observe(body.term);
   const refusal = { type: "refused", term, committed };
   if (body.term < term) return send(src, refusal);
-  become("follower");
+  role = "follower";
   leader = src;
   resetTimer();
   let index = body.prev.index;
@@ -182,7 +179,6 @@ for (const type of ["read", "write", "cas"]) on(type, serve);
 
 on("init", () => {
   if (disk.log) ({ term, votedFor, log } = disk);
-  become("follower");
   resetTimer();
   setInterval(heartbeat, 200);
 });

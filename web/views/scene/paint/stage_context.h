@@ -31,7 +31,7 @@ struct StageContext {
   Tone badge_tone = Tone::plain;
   std::string* asked = nullptr;   ///< takes the console's line about what was clicked; may be null
   bool hides_violations = false;  ///< a lesson has still to ask about them
-  bool shows_logs = false;        ///< the lesson's step is about the servers' logs
+  bool shows_logs = false;        ///< the lesson's step, or the user's Raft, is about the servers' logs
   bool paused = false;
   bool in_lesson = false;
   std::shared_ptr<const LessonPicture> picture = {};  ///< of the lesson's step; may be null

@@ -1,0 +1,47 @@
+#pragma once
+#include <cstdint>
+#include <map>
+#include <memory>
+#include <span>
+#include <utility>
+#include <vector>
+
+#include "core/protocols/own_code/clients.h"
+
+namespace netsplit::own_code {
+
+inline constexpr Label kProgress{
+    "Progress", "A connected majority does not serve",
+    told_as("Once a majority has been running and connected for a while, each of its nodes serves requests.")};
+
+/// The numbers of a majority that runs at full speed on sound links, and that no other running node can reach. Empty if there is
+/// none: in a partial partition, even a right Raft may elect for ever.
+std::vector<std::size_t> connected_majority(const World& world, const Cluster& cluster);
+/// Whether the call was served. An answer about the leader must name one of these nodes.
+bool is_progress(const Call& call, const std::vector<std::size_t>& majority);
+
+class ProgressMonitor {
+ public:
+  explicit ProgressMonitor(std::shared_ptr<const WorkloadConfig> config) : config_(std::move(config)) {}
+
+  static std::span<const Label* const> claims();
+  void observe(NodeId, const Role&, Emitted events, Time, std::vector<Finding>& findings);
+  static bool listens() { return true; }
+  void hear(const Record& record, Outcome);
+  Time poll(World& world, std::vector<Finding>&);
+  void hash_into(Hasher&) const {}
+
+ private:
+  struct Tally {
+    std::uint64_t asked = 0;
+    std::uint64_t failed = 0;
+  };
+
+  std::shared_ptr<const WorkloadConfig> config_;
+  Time last_fault_{};  ///< Or the end of one.
+  bool is_outdated_ = true;
+  std::vector<std::size_t> majority_;
+  std::map<std::size_t, Tally> tallies_;  ///< Of the requests that had to be served, by node.
+};
+
+}  // namespace netsplit::own_code

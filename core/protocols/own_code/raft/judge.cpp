@@ -1,0 +1,275 @@
+#include "core/protocols/own_code/raft/judge.h"
+
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
+#include <algorithm>
+#include <array>
+#include <utility>
+
+#include "core/protocols/own_code/claims.h"
+#include "core/text/plain_text.h"
+
+namespace netsplit::own_code {
+namespace {
+
+std::string entry_words(std::size_t index, std::uint64_t term) {
+  return fmt::format("entry {} of term {}", index, term);
+}
+
+std::string log_end_words(raft::LogEnd end) {
+  return end.index == 0 ? "is empty" : "ends with " + entry_words(static_cast<std::size_t>(end.index), end.term);
+}
+
+}  // namespace
+
+std::span<const Label* const> RaftJudge::claims() const {
+  static constexpr std::array kClaims{&raft::kElectionSafety,
+                                      &kMajorityVotes,
+                                      &kGrowingTerms,
+                                      &kTrueReports,
+                                      &raft::kLeaderAppendOnly,
+                                      &raft::kLogMatching,
+                                      &raft::kLeaderCompleteness,
+                                      &raft::kStateMachineSafety,
+                                      &kElectionRestriction,
+                                      &kSafeCommits};
+  constexpr std::size_t kOfElections = 4;
+  return std::span(kClaims).first(has_log_ ? kClaims.size() : kOfElections);
+}
+
+void RaftJudge::observe(NodeId changed, const Role&, Emitted events, Time now, std::vector<Finding>& findings) {
+  for (const Value& event : events) {
+    if (focus_.claim) return;
+    if (const auto* call = event.as<Call>()) check_answer(*call);
+    if (const auto* report = event.as<RaftReport>()) {
+      const auto node = static_cast<std::size_t>(std::find(nodes_.begin(), nodes_.end(), changed) - nodes_.begin());
+      history_.push_back({now, node, event});
+      take(node, *report, now);
+    }
+    if (focus_.claim) findings.push_back(literal_finding(focus_.claim, why_));
+  }
+}
+
+void RaftJudge::take(std::size_t node, const RaftReport& report, Time now) {
+  const RaftState& state = report.state;
+  const RaftState before = std::exchange(states_[node], state).value_or(RaftState{});
+  check_terms(node, before, report);
+  check_election(node, before);
+  if (!has_log_) return;
+  const std::size_t kept = entries_kept(before, report);
+  if (!report.is_first) overwritten_ += before.log.size() - kept;
+  if (kept < before.log.size() && before.leads(state.term) && state.leads(state.term))
+    breach({&raft::kLeaderAppendOnly, before.term_at(kept + 1), kept + 1},
+           fmt::format("{}, the leader of term {}, has removed or changed {}", node_name(node), state.term,
+                       entry_words(kept + 1, before.term_at(kept + 1))));
+  for (std::size_t index = report.unchanged + 1; index <= state.log.size() && !focus_.claim; ++index)
+    check_entry(node, index, now);
+  check_committed(node, std::min(kept, before.commit_index) + 1);
+  if (state.leads(state.term) && !before.leads(state.term)) check_completeness(node);
+  check_who_could_win();
+}
+
+void RaftJudge::check_terms(std::size_t node, const RaftState& before, const RaftReport& report) {
+  const RaftState& state = report.state;
+  if (state.term < before.term && !report.is_first)
+    breach({&kGrowingTerms, state.term},
+           fmt::format("{} went back from term {} to term {}", node_name(node), before.term, state.term));
+  if (state.term < state.log_end().term)
+    breach(
+        {&kGrowingTerms, state.term, state.log.size()},
+        fmt::format("{} is in term {}, but its log {}", node_name(node), state.term, log_end_words(state.log_end())));
+}
+
+void RaftJudge::check_election(std::size_t node, const RaftState& before) {
+  const RaftState& state = *states_[node];
+  if (state.term == before.term && state.vote == before.vote && state.role == before.role) return;
+  auto& elections = elections_.write();
+  Election& election = elections[state.term];
+  if (state.role == RaftRole::candidate) election.candidates[node] = state.log_end();
+  if (state.role == RaftRole::leader) {
+    if (election.leader.value_or(node) != node)
+      return breach({&raft::kElectionSafety, state.term},
+                    fmt::format("{} and {} have both become the leader of term {}", node_name(*election.leader),
+                                node_name(node), state.term));
+    election.leader = node;
+  }
+  if (state.vote && std::exchange(election.votes[node], state.vote) != state.vote) check_vote(node, election);
+  // A restart can take a node back by several terms.
+  for (auto later = elections.find(state.term); later != elections.end(); ++later) {
+    auto& [term, held] = *later;
+    if (term > std::max(state.term, before.term)) break;
+    if ((term > state.term || !state.vote) && held.votes.contains(node)) held.votes[node].reset();
+    check_majority(term);
+  }
+}
+
+/// A vote that comes after its election is decided does no harm.
+void RaftJudge::check_vote(std::size_t node, const Election& election) {
+  const RaftState& voter = *states_[node];
+  const auto candidate = election.candidates.find(*voter.vote);
+  if (!has_log_ || election.leader || candidate == election.candidates.end() || !(candidate->second < voter.log_end()))
+    return;
+  breach({&kElectionRestriction, candidate->second.term, voter.log.size()},
+         fmt::format("{} votes in term {} for {}, whose log {}. Its own log is more up to date: it {}", node_name(node),
+                     voter.term, node_name(candidate->first), log_end_words(candidate->second),
+                     log_end_words(voter.log_end())));
+}
+
+/// A voter may crash before its vote is saved and sent. That is right as long as the leader has not needed this vote.
+void RaftJudge::check_majority(std::uint64_t term) {
+  const Election& election = elections_->at(term);
+  if (!election.leader) return;
+  std::vector<std::string> others;
+  for (std::size_t node = 0; node < nodes_.size(); ++node) {
+    const auto vote = election.votes.find(node);
+    if (vote == election.votes.end()) {
+      // A node can vote and move on to a later term within one event, which no report shows.
+      if (states_[node] && states_[node]->term <= term) others.push_back(node_name(node) + " has not voted");
+    } else if (vote->second != election.leader) {
+      others.push_back(node_name(node) +
+                       (vote->second ? " votes for " + node_name(*vote->second) : " has forgotten its vote"));
+    }
+  }
+  if (2 * others.size() >= nodes_.size())
+    breach({&kMajorityVotes, term},
+           fmt::format("{} became the leader of term {}, but no majority holds a vote for it in that term: {}",
+                       node_name(*election.leader), term, fmt::join(others, ", ")));
+}
+
+void RaftJudge::check_entry(std::size_t node, std::size_t index, Time now) {
+  constexpr std::size_t kNearby = 200;
+  const RaftState& state = *states_[node];
+  const RaftEntry& entry = state.log[index - 1];
+  const std::uint64_t previous_term = state.term_at(index - 1);
+  const Created* created = find_created(index, entry.term);
+  const auto differs = [&](Focus focus, std::string_view how) {
+    focus.claim = &raft::kLogMatching;
+    breach(focus, fmt::format("{} has {}, {}", node_name(node), entry_words(index, entry.term), how));
+  };
+  if (!created) {
+    if (leader_of(entry.term) != node && have_all_reported())
+      return differs({.term = entry.term, .index = index},
+                     "but no leader of that term has made an entry at that index");
+    if (created_.size() < index) created_.push_back({});
+    created_.write(index - 1).push_back({entry, previous_term, now});
+  } else if (created->previous_term != previous_term) {
+    differs({.term = std::min(previous_term, created->previous_term), .index = index - 1},
+            fmt::format("and before it one of term {}. In its leader's log, entry {} is of term {}", previous_term,
+                        index - 1, created->previous_term));
+  } else if (created->entry.hash != entry.hash) {
+    // Nodes may keep fields of their own in an entry. So other content is wrong only if it is that of another index.
+    for (std::size_t other = index - std::min(index - 1, kNearby); other < index + kNearby; ++other)
+      if (const Created* moved = find_created(other, entry.term); moved && moved->entry.hash == entry.hash)
+        return differs({.term = entry.term, .index = index},
+                       fmt::format("but its leader put {} at index {}", entry.text, other));
+  }
+}
+
+/// A commit index beyond the end of the log is harmless until a wrong entry stands there.
+void RaftJudge::check_committed(std::size_t node, std::size_t first) {
+  const RaftState& state = *states_[node];
+  for (std::size_t index = first; index <= std::min(state.commit_index, state.log.size()) && !focus_.claim; ++index) {
+    const std::uint64_t term = state.term_at(index);
+    if (committed_.size() < index) committed_.push_back({term, state.term, node});
+    if (const Committed& known = committed_[index - 1]; known.term != term)
+      breach({&raft::kStateMachineSafety, std::min(term, known.term), index},
+             fmt::format("{} counts {} as committed, but {} has committed one of term {} at that index",
+                         node_name(node), entry_words(index, term), node_name(known.by), known.term));
+  }
+}
+
+/// Late votes can elect a leader after a later term has committed entries, which it need not have.
+void RaftJudge::check_completeness(std::size_t leader) {
+  const RaftState& state = *states_[leader];
+  std::size_t index = committed_.size();
+  while (index > 0 && committed_[index - 1].in_term >= state.term) --index;
+  if (index == 0 || state.term_at(index) == committed_[index - 1].term) return;
+  const Committed& lacked = committed_[index - 1];
+  breach({&raft::kLeaderCompleteness, lacked.term, index},
+         fmt::format("{} is the leader of term {} without {}, which {} has committed", node_name(leader), state.term,
+                     entry_words(index, lacked.term), node_name(lacked.by)));
+}
+
+/// By Log Matching, a log with the last committed entry has all of them.
+void RaftJudge::check_who_could_win() {
+  if (committed_.empty()) return;
+  const Committed& last = committed_.back();
+  for (std::size_t candidate = 0; candidate < nodes_.size(); ++candidate) {
+    if (!states_[candidate] || states_[candidate]->term_at(committed_.size()) == last.term) continue;
+    const raft::LogEnd end = states_[candidate]->log_end();
+    std::vector<std::string> voters;
+    for (std::size_t voter = 0; voter < nodes_.size(); ++voter)
+      if (states_[voter] && !(end < states_[voter]->log_end())) voters.push_back(node_name(voter));
+    if (2 * voters.size() > nodes_.size())
+      return breach({&kSafeCommits, last.term, committed_.size()},
+                    fmt::format("{} committed {} while in term {}. But {} lacks it, and could win an election with the "
+                                "votes of {}: its log {}",
+                                node_name(last.by), entry_words(committed_.size(), last.term), last.in_term,
+                                node_name(candidate), fmt::join(voters, ", "), log_end_words(end)));
+  }
+}
+
+void RaftJudge::check_answer(const Call& call) {
+  if (call.outcome != Outcome::ok || call.type == "read" || !have_all_reported()) return;
+  if (!has_log_) {
+    const Body reply(call.reply);
+    const auto term = static_cast<std::uint64_t>(*integer_in(reply["term"]));
+    const std::string_view named = reply.string("leader");
+    if (!named.empty() && (!leader_of(term) || named != node_name(*leader_of(term))))
+      breach({&kTrueReports, term},
+             fmt::format("{0} names {1} as the leader of term {2}, but {1} has never reported that role in that term",
+                         node_name(call.node), one_line(named, 40), term));
+    return;
+  }
+  const Created* newest = committed_.empty() ? nullptr : find_created(committed_.size(), committed_.back().term);
+  if (!newest || newest->at < call.began)
+    breach({&kTrueReports, newest ? newest->entry.term : 0, committed_.size() + 1},
+           fmt::format("{} has acknowledged {}, which was sent at {}. But no node reports a committed entry that was "
+                       "made since then",
+                       node_name(call.node), call.request, duration_text(call.began)));
+}
+
+const RaftJudge::Created* RaftJudge::find_created(std::size_t index, std::uint64_t term) const {
+  if (index > created_.size()) return nullptr;
+  for (const Created& created : created_[index - 1])
+    if (created.entry.term == term) return &created;
+  return nullptr;
+}
+
+std::optional<std::size_t> RaftJudge::leader_of(std::uint64_t term) const {
+  const auto election = elections_->find(term);
+  return election == elections_->end() ? std::nullopt : election->second.leader;
+}
+
+void RaftJudge::breach(const Focus& focus, std::string why) {
+  if (focus_.claim) return;
+  focus_ = focus;
+  why_ = std::move(why);
+}
+
+bool RaftJudge::have_all_reported() const {
+  return std::all_of(states_.begin(), states_.end(), [](const auto& state) { return state.has_value(); });
+}
+
+std::vector<Reached> RaftJudge::reached() const {
+  Reached won{"elections"};
+  for (const auto& [term, election] : *elections_) won.times += election.leader.has_value();
+  if (!has_log_) return {won};
+  return {won, {"committed entries", committed_.size()}, {"overwritten entries", overwritten_}};
+}
+
+/// Without the history, whose order would keep equal states apart in `explore`.
+void RaftJudge::hash_into(Hasher& h) const {
+  netsplit::hash_into(h, states_);
+  netsplit::hash_into(h, *elections_);
+  netsplit::hash_into(h, committed_);
+  created_.for_each([&](const std::vector<Created>& entries) { netsplit::hash_into(h, entries); });
+}
+
+}  // namespace netsplit::own_code
+
+bool netsplit::reports_logs(const World& world) {
+  const auto* judge = own_code::find_monitor<own_code::RaftJudge>(world);
+  return judge && judge->has_log();
+}
