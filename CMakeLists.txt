@@ -44,6 +44,7 @@ set(interpreter "${PROJECT_SOURCE_DIR}/core/script/interpreter.cpp")
 # Searched last: on a disk that ignores case, QuickJS's file VERSION would pass for <version>. Its macros are C99.
 set_source_files_properties("${interpreter}" PROPERTIES COMPILE_OPTIONS "-idirafter${quickjs_dir};-Wno-pedantic")
 netsplit_embed_modules(dep_quickjs)
+include(typescript)
 
 netsplit_library(netsplit_core SOURCES ${core_sources} USES dep_fmt dep_zlib dep_yaml netsplit_scenarios
   ALONE "${yaml_reader}" "${interpreter}" "${PROJECT_SOURCE_DIR}/core/aws/iam/other_actions.cpp")

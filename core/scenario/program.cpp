@@ -38,7 +38,7 @@ void source_file_fields(Fields& f, script::Program& files) {
   script::SourceFile file{"node.js", {}};
   f.text("name", file.name, 60, "Its path, by which other files `require` or `import` it.");
   f.required("text");
-  f.text("text", file.text, script::kLongestFile, "Its JavaScript.");
+  f.text("text", file.text, script::kLongestFile, "Its JavaScript, or TypeScript if the name ends in `.ts`.");
   const auto is_namesake = [&](const script::SourceFile& other) { return other.name == file.name; };
   f.check_that(!file.name.empty() && file.name.find_first_of(":<") == std::string::npos &&
                    std::none_of(files.begin(), files.end(), is_namesake),

@@ -67,6 +67,14 @@ struct EventResult {
 struct Variable {
   std::string name;
   std::string value;  ///< Shortened, as a debugger shows it.
+  bool has_members = false;
+  bool operator==(const Variable&) const = default;
+};
+
+/// Of an array, an object, a Map or a Set.
+struct Members {
+  std::uint32_t total = 0;
+  std::vector<Variable> selected;
 };
 
 }  // namespace netsplit::script

@@ -25,7 +25,6 @@ namespace {
 constexpr std::int64_t kTicksBetweenChecks = 2'000;
 constexpr std::int64_t kEpochMs = 1'735'689'600'000;  ///< Runs begin on 2025-01-01.
 constexpr std::uintptr_t kStackBytes = 400 << 10;
-constexpr std::time_t kWatchdogSeconds = 3;
 
 /// Only the watchdog reads it. That ends an event whose ticks understate its work, and gives no verdict.
 std::time_t processor_seconds() {
@@ -60,8 +59,9 @@ FileLocation location_in(std::string_view stack, const Program& program) {
 /// A Failure is thrown straight through QuickJS, so no script can catch it.
 class Interpreter::Engine : QjsHost {
  public:
-  Engine(std::shared_ptr<const Program> program, std::size_t limit)
-      : QjsHost{}, arena(limit), program_(std::move(program)) {
+  Engine(std::shared_ptr<const Program> program, std::size_t limit, EventBudget budget)
+      : QjsHost{}, arena(limit), program_(std::move(program)), budget_(budget) {
+    charges_built_ins = budget.charges_built_ins;
     check_budget = [](QjsHost* host) { static_cast<Engine*>(host)->check_ticks(); };
     too_deep = [](QjsHost* host) {
       static_cast<Engine*>(host)->exceed(fmt::format("calls or data are nested more than {} deep", kDeepestCalls));
@@ -128,8 +128,8 @@ class Interpreter::Engine : QjsHost {
     const FileLocation at = call_site().at;
     if (at.line != 0) result_.busy_at = at;
     next_check = ticks + kTicksBetweenChecks + (at.line == 0 ? ticks % 7 : 0);
-    if (!watchdog_) watchdog_ = processor_seconds() + kWatchdogSeconds;
-    if (ticks > kMostTicks || processor_seconds() > *watchdog_)
+    if (!watchdog_) watchdog_ = processor_seconds() + budget_.watchdog_seconds;
+    if (ticks > budget_.ticks || processor_seconds() > *watchdog_)
       exceed("one event runs for too long, as in an endless loop. Time passes only between events");
   }
 
@@ -337,6 +337,7 @@ class Interpreter::Engine : QjsHost {
   }
 
   std::shared_ptr<const Program> program_;
+  EventBudget budget_;
   // Of the event that is being handled:
   EventResult result_;
   Time elapsed_{};
@@ -345,8 +346,8 @@ class Interpreter::Engine : QjsHost {
   std::vector<JSValue> rejected_;  ///< Promises without a handler so far.
 };
 
-Interpreter::Interpreter(std::shared_ptr<const Program> program, std::size_t memory_limit)
-    : engine_(std::make_unique<Engine>(std::move(program), memory_limit)) {}
+Interpreter::Interpreter(std::shared_ptr<const Program> program, std::size_t memory_limit, EventBudget budget)
+    : engine_(std::make_unique<Engine>(std::move(program), memory_limit, budget)) {}
 
 Interpreter::~Interpreter() = default;
 
@@ -356,13 +357,14 @@ void Interpreter::watch_variables() {
   qjs_watch_variables(engine_->context, engine_->entry_points, engine_->variables);
 }
 
-std::vector<Variable> Interpreter::variables() const {
-  std::vector<Variable> all;
-  const auto add = [](void* list, const char* name, const char* value) {
-    static_cast<std::vector<Variable>*>(list)->push_back({name, value});
+Members Interpreter::members(std::span<const std::uint32_t> path, std::uint32_t first, std::uint32_t end) const {
+  Members found;
+  const auto add = [](void* list, const char* name, const char* value, int has_members) {
+    static_cast<Members*>(list)->selected.push_back({name, value, has_members != 0});
   };
-  qjs_show_variables(engine_->context, engine_->variables, add, &all);
-  return all;
+  const QjsSelection selection{path.data(), path.size(), first, end, add, &found};
+  found.total = qjs_show_variables(engine_->context, engine_->variables, &selection);
+  return found;
 }
 
 std::uint64_t Interpreter::heap_hash() const { return qjs_hash_heap(engine_->context, engine_->entry_points); }

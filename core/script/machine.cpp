@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "core/script/interpreter.h"
+#include "core/script/typescript.h"
 
 namespace netsplit::script {
 
@@ -27,7 +28,7 @@ struct Machine::Slot : Interpreter {
 };
 
 Machine::Machine(std::shared_ptr<const Program> program, std::size_t memory_limit)
-    : slot_(std::make_shared<Slot>(std::move(program), memory_limit)), heap_(std::make_shared<Heap>()) {
+    : slot_(std::make_shared<Slot>(as_javascript(std::move(program)), memory_limit)), heap_(std::make_shared<Heap>()) {
   slot_->occupant = heap_;
 }
 
@@ -61,9 +62,15 @@ std::span<const Variable> Machine::variables() const {
   if (!heap_) return {};
   if (!heap_->variables) {
     move_in();
-    heap_->variables = slot_->variables();
+    heap_->variables = slot_->members({}, 0, UINT32_MAX).selected;
   }
   return *heap_->variables;
+}
+
+Members Machine::members(std::span<const std::uint32_t> path, std::uint32_t first, std::uint32_t end) const {
+  if (!heap_) return {};
+  move_in();
+  return slot_->members(path, first, end);
 }
 
 std::uint64_t Machine::hash() const {

@@ -23,6 +23,9 @@ class Machine {
   EventResult handle(const Input& input);
   /// Those that the program has set up by the time that it has handled its first line.
   std::span<const Variable> variables() const;
+  /// The members of a value from position `first` to before `end`. The path has the position of a variable, then of one of its
+  /// members, and so on; if it leads to nothing, there are none. Takes time in proportion to the sizes of the values on the path.
+  Members members(std::span<const std::uint32_t> path, std::uint32_t first, std::uint32_t end) const;
 
   void hash_into(Hasher& h) const { h.add(hash()); }
   std::size_t footprint() const;

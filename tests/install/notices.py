@@ -11,7 +11,9 @@ import zipfile
 from pathlib import Path
 
 ROOT = Path(__file__).resolve().parents[2]
-NOT_SHIPPED = ("wqy microhei", "catch2", "valijson", "esbuild", "@esbuild/")
+# Only Sucrase's own command line and its hook for Node.js use these.
+SUCRASE_TOOLS = ("any-promise", "commander", "fdir", "mz", "object-assign", "picomatch", "pirates", "thenify", "tinyglobby")
+NOT_SHIPPED = ("wqy microhei", "catch2", "valijson", "esbuild", "@esbuild/", *SUCRASE_TOOLS)
 TITLES = {"fmt": "{fmt}"}
 
 

@@ -2,6 +2,7 @@
 #include <memory>
 #include <string>
 #include <utility>
+#include <vector>
 
 #include "core/script/machine.h"
 
@@ -148,6 +149,32 @@ TEST_CASE("a script's variables are shown by name, without running its code", "[
   for (const Variable& variable : machine.variables()) shown += variable.name + '=' + variable.value + ';';
   CHECK(shown == R"(term=1;seen=Set(1) {["é", 1.5]};state.role="é";leaked=null;)");
   CHECK(before.variables().front().value == "0");
+}
+
+TEST_CASE("the members of a variable are read by their path, in any snapshot", "[script]") {
+  Machine machine =
+      Started(on_line("const all = [{ a: 1, get bad() { for (;;); }, b: [] }, new Map([['k', new Set('xyz')]]),"
+                      "Object.assign([], { 7: 1 }), new Proxy({ a: 1 }, {})];",
+                      "all[1].get('k').delete(line);"))
+          .machine;
+  const Machine before = machine;
+  feed(machine, "x");
+  const auto listed = [](const Machine& of, const std::vector<std::uint32_t>& path, std::uint32_t first = 0,
+                         std::uint32_t end = 9) {
+    const Members members = of.members(path, first, end);
+    std::string text = std::to_string(members.total) + ':';
+    for (const Variable& member : members.selected)
+      text += member.name + '=' + (member.has_members ? "+" : member.value) + ';';
+    return text;
+  };
+  CHECK(listed(machine, {0}) == "4:0=+;1=+;2=+;3=Object;");
+  CHECK(listed(machine, {0, 0}) == "2:a=1;b=[];");
+  CHECK(listed(machine, {0, 1}) == R"(1:"k"=+;)");
+  CHECK(listed(machine, {0, 1, 0}) == R"(2:0="y";1="z";)");
+  CHECK(listed(before, {0, 1, 0}, 1, 2) == R"(3:1="y";)");
+  CHECK(listed(machine, {0, 2}) == "1:7=1;");
+  CHECK(listed(machine, {0, 3}) == "0:");
+  CHECK(listed(machine, {0, 4, 0}) == "0:");
 }
 
 }  // namespace netsplit::script::machine_test

@@ -31,15 +31,17 @@
     };
   }
 
-  // The request for this file in lend.js is synchronous, and such a request does not reach the service worker.
-  async function takeKeptAwsActions() {
+  // The requests for these files are synchronous, and such a request does not reach the service worker.
+  async function takeKeptFiles() {
     const kept = await caches.match("aws-actions.json");
     window.netsplitAwsActions ??= await kept?.json();
+    const stripper = await caches.match("strip-types.js");
+    window.netsplitTypeStripper ??= await stripper?.text();
   }
 
   async function start() {
     const workers = navigator.serviceWorker;
-    if (workers.controller) takeKeptAwsActions().catch(() => {});
+    if (workers.controller) takeKeptFiles().catch(() => {});
     workers.addEventListener("controllerchange", () => { if (agreed) location.reload(); });
     const registration = await workers.register("sw.js", { updateViaCache: "none" });
     const watch = (/** @type {ServiceWorker | null} */ worker) => worker?.addEventListener("statechange", () => {

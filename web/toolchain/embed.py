@@ -4,6 +4,7 @@
     embed.py scenarios OUT.cpp ROOT FILE...      every scenarios/<topic>/<lesson>.json
     embed.py archive OUT.cpp ROOT FILE...        every core/scenario/archive/<topic>/<lesson>.json
     embed.py modules OUT.c FILE...               every core/script/runtime/<name>.js
+    embed.py text OUT.c FUNCTION FILE            a file as the string that a C function returns
     embed.py shaders OUT.h FILE...               every shaders/<name>.glsl
     embed.py bytes OUT.cpp HEADER NAMESPACE NAME=FILE...   binary files as arrays
     embed.py icons OUT.h NAMES.txt LUCIDE_CODEPOINTS.json OUT_CODEPOINTS.txt
@@ -74,6 +75,12 @@ def modules(out: str, files: list[str]) -> None:
     write(out, f"#include <string.h>\nconst char* netsplit_built_in_module(const char* name) {{\n{cases}  return 0;\n}}\n")
 
 
+def text_function(out: str, function: str, path: str) -> None:
+    numbers = ",".join(map(str, text_of(path).encode() + b"\0"))
+    write(out, f"static const unsigned char text[] = {{{numbers}}};\n"
+               f"const char* {function}(void) {{ return (const char*)text; }}\n")
+
+
 def shaders(out: str, files: list[str]) -> None:
     rows = []
     for path in sorted(files):
@@ -142,6 +149,8 @@ def main(arguments: list[str]) -> None:
         archive(rest[0], rest[1], rest[2:])
     elif what == "modules":
         modules(rest[0], rest[1:])
+    elif what == "text":
+        text_function(*rest)
     elif what == "shaders":
         shaders(rest[0], rest[1:])
     elif what == "bytes":

@@ -47,7 +47,7 @@ def aws_actions(checkout: str) -> bytes:
 def main(page: str, checkout: str, program: str, esbuild: str) -> None:
     shell = os.path.join(checkout, "web", "page")
     files = {name: read(os.path.join(program, name)) for name in ("netsplit.js", "netsplit.wasm")}
-    for name in ("editor.js", "schema.json"):  # The empty page of the figures has neither.
+    for name in ("editor.js", "schema.json", "strip-types.js"):  # The empty page of the figures has none.
         if os.path.exists(os.path.join(program, name)):
             files[name] = read(os.path.join(program, name))
     for built in Path(program).glob("manual/**/*.*"):  # manual.py puts it there.

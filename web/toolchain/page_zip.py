@@ -5,6 +5,7 @@ The same page gives the same bytes. In the zip is one folder, netsplit/, with a 
 as a script too, because a page that was opened as a file may load nothing else.
 """
 import base64
+import json
 import os
 import sys
 import zipfile
@@ -30,6 +31,7 @@ def main(page: str, out: str) -> None:
                 files[os.path.relpath(path, page).replace(os.sep, "/")] = source.read()
     files["netsplit-wasm.js"] = b'window.netsplitWasm = "%s";\nwindow.netsplitAwsActions = %s;\n' % (
         base64.b64encode(files["netsplit.wasm"]), files["aws-actions.json"])
+    files["netsplit-wasm.js"] += f"window.netsplitTypeStripper = {json.dumps(files['strip-types.js'].decode())};\n".encode()
     with zipfile.ZipFile(out + ".new", "w", zipfile.ZIP_DEFLATED, compresslevel=9) as packed:
         for name in sorted(files):
             entry = zipfile.ZipInfo("netsplit/" + name, (2000, 1, 1, 0, 0, 0))

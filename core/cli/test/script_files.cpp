@@ -27,6 +27,14 @@ std::vector<std::string> relative_imports(std::string_view source) {
   return names;
 }
 
+/// In the order in which `resolve` of core/script/runtime/boot.js tries them.
+std::vector<std::string> files_meant_by(const std::string& name) {
+  std::vector<std::string> files;
+  for (const char* ending : {"", ".js", ".json", "/index.js", ".ts", "/index.ts"}) files.push_back(name + ending);
+  if (name.ends_with("js")) files.push_back(name.substr(0, name.size() - 2) + "ts");
+  return files;
+}
+
 Expected<std::string> read_source_file(const std::string& path) {
   auto text = read_user_file(path);
   const auto* source = std::get_if<std::string>(&text);
@@ -49,9 +57,9 @@ script::Program ScriptFiles::only(const std::set<std::string>& loaded) const {
 
 ScriptFiles read_script(const std::string& path) {
   using Path = std::filesystem::path;
-  constexpr std::string_view kEndings[] = {".js", ".mjs", ".cjs", ".json"};
-  if (constexpr std::string_view kOthers[] = {".ts", ".mts", ".py", ".go", ".rb", ".rs"}; has_ending(path, kOthers))
-    refuse(path, "found another language, expected JavaScript; compile it to that, or run it with --bin");
+  constexpr std::string_view kEndings[] = {".js", ".mjs", ".cjs", ".json", ".ts", ".mts", ".cts"};
+  if (constexpr std::string_view kOthers[] = {".py", ".go", ".rb", ".rs"}; has_ending(path, kOthers))
+    refuse(path, "found another language, expected JavaScript or TypeScript; run it with --bin");
   const Path folder = Path(path).parent_path();
   script::Program files{{Path(path).filename().string(), {}}};
   std::map<std::string, std::string> errors;
@@ -64,9 +72,8 @@ ScriptFiles read_script(const std::string& path) {
     }
     files[i].text = std::get<std::string>(std::move(text));
     for (const std::string& wanted : relative_imports(files[i].text))
-      for (const char* ending : {"", ".js", ".json", "/index.js"}) {
-        const std::string name =
-            (Path(files[i].name).parent_path() / (wanted + ending)).lexically_normal().generic_string();
+      for (const std::string& meant : files_meant_by(wanted)) {
+        const std::string name = (Path(files[i].name).parent_path() / meant).lexically_normal().generic_string();
         if (!has_ending(name, kEndings) || !path_exists((folder / name).string())) continue;
         if (std::none_of(files.begin(), files.end(), [&](const script::SourceFile& file) { return file.name == name; }))
           files.push_back({name, {}});

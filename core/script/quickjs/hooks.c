@@ -1,6 +1,9 @@
 // QuickJS, as web/toolchain/patch_quickjs.py leaves it, with the hooks that it calls.
 #include "core/script/quickjs/internals.h"
 
+// The address sanitizer checks our own code only. It would enlarge QuickJS's frames, and so lower the limit on nesting.
+#pragma clang attribute push(__attribute__((no_sanitize("address"))), apply_to = function)
+
 static _Thread_local struct QjsHost* current_host;
 
 static inline void hook_charge(int64_t ticks) {
@@ -29,6 +32,8 @@ static void walk_value(JSValue value);
 
 #include <quickjs_patched.c>
 
+#pragma clang attribute pop
+
 static int64_t hook_size(JSValue value) {
   if (JS_VALUE_GET_TAG(value) == JS_TAG_STRING) return JS_VALUE_GET_STRING(value)->len / 8;
   if (JS_VALUE_GET_TAG(value) == JS_TAG_STRING_ROPE) return JS_VALUE_GET_STRING_ROPE(value)->len / 8;
@@ -44,7 +49,7 @@ static void hook_charge_builtin(JSValue function, JSValue self, int argc, JSValu
       js_string_charAt, js_string_charCodeAt, js_string_codePointAt, js_object_hasOwnProperty,
       js_object_hasOwn};
   const int64_t ticks = (hook_size(self) + (argc > 0 ? hook_size(argv[0]) : 0)) / 16;
-  if (ticks == 0) return;
+  if (ticks == 0 || !current_host->charges_built_ins) return;
   for (size_t i = 0; i < countof(kConstantTime); ++i)
     if (kConstantTime[i] == JS_VALUE_GET_OBJ(function)->u.cfunc.c_function.generic) return;
   hook_charge(ticks);

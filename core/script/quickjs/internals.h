@@ -11,6 +11,7 @@ extern "C" {
 struct QjsHost {
   int64_t ticks;       ///< Calls, jumps, and the work of built-in functions.
   int64_t next_check;  ///< `check_budget` is called when `ticks` passes this.
+  int charges_built_ins;
   int depth_left;
   uintptr_t stack_limit;
   int64_t wall_ms;
@@ -41,9 +42,19 @@ struct QjsVariables;
 struct QjsVariables* qjs_new_variables(JSContext* ctx);
 /// Adds the variables that the user's functions keep alive now.
 void qjs_watch_variables(JSContext* ctx, JSValue root, struct QjsVariables* variables);
-/// Calls `show` with a short text for each. Runs no code of the user's, and does not change the heap.
-void qjs_show_variables(JSContext* ctx, const struct QjsVariables* variables,
-                        void (*show)(void* reader, const char* name, const char* value), void* reader);
+
+/// Some members of a value, as for Machine::members. Without a path, some of the variables.
+struct QjsSelection {
+  const uint32_t* path;
+  size_t depth;
+  uint32_t first;
+  uint32_t end;
+  void (*show)(void* reader, const char* name, const char* value, int has_members);
+  void* reader;
+};
+/// Calls `show` with a short text for each, and returns how many there are, selected or not. Runs no code of the user's, and does
+/// not change the heap.
+uint32_t qjs_show_variables(JSContext* ctx, const struct QjsVariables* variables, const struct QjsSelection* selection);
 
 #ifdef __cplusplus
 }

@@ -189,41 +189,105 @@ static void preview_value(Preview* preview, JSValue value, int depth) {
   }
 }
 
+/// Null unless the value is an array, a Map, a Set or an object of the user's, with something in it.
+static const JSObject* container(JSContext* ctx, JSValue value) {
+  if (!JS_IsObject(value)) return NULL;
+  const JSObject* object = JS_VALUE_GET_OBJ(value);
+  const int kind = object->class_id;
+  if (kind == JS_CLASS_MAP || kind == JS_CLASS_SET) return object->u.map_state->record_count > 0 ? object : NULL;
+  if (kind == JS_CLASS_ARRAY && object->fast_array) return object->u.array.count > 0 ? object : NULL;
+  if (kind != JS_CLASS_ARRAY && !plain_object(ctx, value)) return NULL;
+  for (int i = 0; i < object->shape->prop_count; ++i)
+    if (is_data_field(ctx, object, i)) return object;
+  return NULL;
+}
+
+/// A variable, or a member of a value.
+typedef struct {
+  JSValue value;
+  JSAtom owner;
+  JSAtom name;
+  JSValue key;  ///< In place of a name: an index, or a key of a Map.
+} Member;
+
+static void show_member(JSContext* ctx, const struct QjsSelection* to, Member member) {
+  Preview name = {ctx};
+  if (member.owner != JS_ATOM_NULL) {
+    preview_atom(&name, member.owner);
+    preview_text(&name, ".");
+  }
+  member.name != JS_ATOM_NULL ? preview_atom(&name, member.name) : preview_value(&name, member.key, 1);
+  Preview preview = {ctx};
+  preview_value(&preview, member.value, 0);
+  if (is_full(&preview)) pstrcat(preview.text, sizeof preview.text, "…");
+  to->show(to->reader, name.text, preview.text, container(ctx, member.value) != NULL);
+}
+
+/// A pass over one level of a selection's path.
 typedef struct {
   JSContext* ctx;
-  void (*show)(void* reader, const char* name, const char* value);
-  void* reader;
-} Shown;
+  const struct QjsSelection* selection;
+  size_t level;
+  uint32_t count;
+  const JSObject* next;  ///< What the path leads to from this level.
+} Listing;
 
-static void show_variable(const Shown* to, JSAtom owner, JSAtom name, JSValue value) {
-  Preview path = {to->ctx};
-  if (owner != JS_ATOM_NULL) {
-    preview_atom(&path, owner);
-    preview_text(&path, ".");
+static void list_member(Listing* list, Member member) {
+  const struct QjsSelection* selection = list->selection;
+  const uint32_t position = list->count++;
+  if (list->level < selection->depth) {
+    if (position == selection->path[list->level]) list->next = container(list->ctx, member.value);
+  } else if (position >= selection->first && position < selection->end) {
+    show_member(list->ctx, selection, member);
   }
-  preview_atom(&path, name);
-  Preview preview = {to->ctx};
-  preview_value(&preview, value, 0);
-  if (is_full(&preview)) pstrcat(preview.text, sizeof preview.text, "…");
-  to->show(to->reader, path.text, preview.text);
 }
 
-static void show_fields(const Shown* to, JSAtom owner, const JSObject* object, int first) {
-  for (int i = first; i < min_int(object->shape->prop_count, first + kMostFields); ++i)
-    if (is_data_field(to->ctx, object, i))
-      show_variable(to, owner, get_shape_prop(object->shape)[i].atom, object->prop[i].u.value);
+static void list_fields(Listing* list, JSAtom owner, const JSObject* object, int first, int end) {
+  for (int i = first; i < min_int(object->shape->prop_count, end); ++i)
+    if (is_data_field(list->ctx, object, i))
+      list_member(list, (Member){object->prop[i].u.value, owner, get_shape_prop(object->shape)[i].atom});
 }
 
-void qjs_show_variables(JSContext* ctx, const struct QjsVariables* variables,
-                        void (*show)(void* reader, const char* name, const char* value), void* reader) {
-  const Shown to = {ctx, show, reader};
+static void list_collection(Listing* list, const JSObject* collection) {
+  struct list_head* link;
+  list_for_each(link, &collection->u.map_state->records) {
+    const JSMapRecord* record = list_entry(link, JSMapRecord, link);
+    if (record->empty) continue;
+    if (collection->class_id == JS_CLASS_MAP)
+      list_member(list, (Member){record->value, .key = record->key});
+    else
+      list_member(list, (Member){record->key, .key = JS_NewUint32(list->ctx, list->count)});
+  }
+}
+
+static void list_container(Listing* list, const JSObject* object) {
+  if (object->class_id == JS_CLASS_MAP || object->class_id == JS_CLASS_SET) return list_collection(list, object);
+  if (!object->fast_array) return list_fields(list, JS_ATOM_NULL, object, 0, object->shape->prop_count);
+  for (uint32_t i = 0; i < object->u.array.count; ++i)
+    list_member(list, (Member){object->u.array.u.values[i], .key = JS_NewUint32(list->ctx, i)});
+}
+
+static void list_variables(Listing* list, const struct QjsVariables* variables) {
   for (int i = 0; i < variables->count; ++i) {
     const Watched* watched = &variables->watched[i];
-    const JSObject* object = plain_object(ctx, *watched->variable->pvalue);
+    const JSObject* object = plain_object(list->ctx, *watched->variable->pvalue);
     if (watched->by_field && object && object->shape->prop_count <= kMostFields)
-      show_fields(&to, watched->name, object, 0);
+      list_fields(list, watched->name, object, 0, kMostFields);
     else
-      show_variable(&to, JS_ATOM_NULL, watched->name, *watched->variable->pvalue);
+      list_member(list, (Member){*watched->variable->pvalue, .name = watched->name});
   }
-  show_fields(&to, JS_ATOM_NULL, JS_VALUE_GET_OBJ(ctx->global_obj), variables->first_global);
+  list_fields(list, JS_ATOM_NULL, JS_VALUE_GET_OBJ(list->ctx->global_obj), variables->first_global,
+              variables->first_global + kMostFields);
+}
+
+uint32_t qjs_show_variables(JSContext* ctx, const struct QjsVariables* variables,
+                            const struct QjsSelection* selection) {
+  Listing list = {ctx, selection};
+  list_variables(&list, variables);
+  while (list.next) {
+    const JSObject* object = list.next;
+    list = (Listing){ctx, selection, list.level + 1};
+    list_container(&list, object);
+  }
+  return list.level == selection->depth ? list.count : 0;
 }

@@ -20,9 +20,15 @@ function resolve(from, name) {
     if (part === ".." && parts.length > 0 && parts.at(-1) !== "..") parts.pop();
     else if (part !== "." && part !== "") parts.push(part);
   }
-  const file = ["", ".js", ".json", "/index.js"].map((ending) => parts.join("/") + ending).find((path) => host.source(path) !== null);
+  const file = ["", ".js", ".json", "/index.js"].map((ending) => parts.join("/") + ending).find((path) => host.source(path) !== null) ??
+    typeScriptFile(parts.join("/"));
   if (!file) throw new Error(`Cannot find the file "${name}"`);
   return file;
+}
+
+/** TypeScript also names a file by the JavaScript that it would become. @param {string} path */
+function typeScriptFile(path) {
+  return [path + ".ts", path + "/index.ts", path.replace(/js$/, "ts")].find((file) => host.source(file) !== null);
 }
 
 /** @param {string} file */

@@ -74,6 +74,11 @@ add_custom_command(OUTPUT "${page_program}/editor.js"
     --log-level=warning "--outfile=${page_program}/editor.js"
   DEPENDS ${editor_files} VERBATIM)
 
+# Loaded when the first TypeScript is run. Building the program has made it.
+add_custom_command(OUTPUT "${page_program}/strip-types.js"
+  COMMAND "${CMAKE_COMMAND}" -E copy "${type_stripper}" "${page_program}/strip-types.js"
+  DEPENDS netsplit-page "${type_stripper}" VERBATIM)
+
 # The manual. manual.py names the same sources.
 netsplit_sources(manual_files IN web/manual/* core/protocols/*.md scenarios/fields.md core/link/UPGRADING.md tests/bench/README.md)
 add_custom_command(OUTPUT "${page_program}/manual/index.html"
@@ -91,7 +96,7 @@ add_custom_command(OUTPUT "${NETSPLIT_PAGE_DIR}/index.html" "${NETSPLIT_PAGE_DIR
   DEPENDS netsplit-page "${page_program}/schema.json" "${page_program}/editor.js" "${page_program}/manual/index.html" ${licences}
     "${PROJECT_SOURCE_DIR}/web/toolchain/page.py" "${PROJECT_SOURCE_DIR}/web/toolchain/lesson_pages.py"
     "${PROJECT_SOURCE_DIR}/web/toolchain/lesson_picture.py" "${PROJECT_SOURCE_DIR}/web/toolchain/article.py"
-    "${page_program}/stills.done" ${page_files} ${scenario_files} VERBATIM)
+    "${page_program}/stills.done" "${page_program}/strip-types.js" ${page_files} ${scenario_files} VERBATIM)
 add_custom_target(page ALL DEPENDS "${NETSPLIT_PAGE_DIR}/index.html")
 
 # The package for npm: the page, the command line program for node, and what others import.

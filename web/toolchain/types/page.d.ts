@@ -406,5 +406,7 @@ interface Window {
   netsplitEarly: MessageEvent[] | null;
   /** The program in base64, where the page was opened as a file. */
   netsplitWasm: string;
+  /** The text of strip-types.js, for web/platform/worker/type_stripper.cpp. */
+  netsplitTypeStripper?: string;
   netsplitAwsActions?: Record<string, string>;
 }
