@@ -10,6 +10,7 @@
 #include "core/scenario/listing.h"
 #include "core/scenario/outline.h"
 #include "core/script/program.h"
+#include "core/script/typescript.h"
 #include "core/text/json_edit.h"
 #include "core/text/json_tree.h"
 #include "web/base/built_in.h"
@@ -176,10 +177,13 @@ void Notebook::collect_code() {
     const auto files = JsonTree::parse(platform_.kept("code/" + work.scenario));
     std::optional<Json> main;
     if (const auto* tree = std::get_if<JsonTree>(&files))
-      tree->root().for_each([&](Json file) { main = main ? main : json_field(file, "text"); });
-    if (main && storage_works_ &&
-        std::exchange(work.code, main->text().substr(0, script::kLongestFile)) != main->text())
-      work.passes = false;
+      tree->root().for_each([&](Json file) { main = main ? main : file; });
+    const auto text = json_field(main, "text");
+    if (!text || !storage_works_) continue;
+    const auto name = json_field(main, "name");
+    const std::string code =
+        script::text_with_language({std::string(name ? name->text() : ""), std::string(text->text())});
+    if (std::exchange(work.code, code.substr(0, script::kLongestFile)) != code) work.passes = false;
   }
 }
 

@@ -7,7 +7,7 @@
 // For a drill it is told { drill: { files } } once, and then { drill: { lines, task, report } }: the results that it lacks, the run to do
 // or -1 for none, and whether to send { report } first. It answers with { task, line, tasks, activity }, or with { failed }.
 //
-// The editor of lessons sends { lesson: text, fields }, and that of code { code: text, seed, shrinks }. Both hear { report }.
+// The editor of lessons sends { lesson: text, fields }, and that of code { code: text, seed, shrinks } or { check: text }. Both hear { report }.
 // A drawing sends { design: job }, and hears several (web/model/draw/design_job.h).
 //
 // The npm package asks for one run instead: { run: [what, seed, until, mutation, settings] }, and hears { report } or { failed }.
@@ -73,7 +73,7 @@ function drill(program, { files = [], lines, task = -1, report }) {
 
 /**
  * @type {(program: Program, task: { header: string, from: number } | { run: string[] } | { drill: DrillRequest } |
- *   { lesson: string, fields: boolean } | { code: string, seed: number, shrinks: string } | { design: string }) => void}
+ *   { lesson: string, fields: boolean } | { code: string, seed: number, shrinks: string } | { check: string } | { design: string }) => void}
  */
 function begin(program, task) {
   if ("drill" in task) return drill(program, task.drill);
@@ -90,6 +90,11 @@ function begin(program, task) {
     const texts = [task.code, task.shrinks].map((text) => copyIn(program, text));
     postMessage({ report: JSON.parse(program.UTF8ToString(program._netsplit_code_report?.(...texts, task.seed))) });
     return texts.forEach((text) => program._free(text));
+  }
+  if ("check" in task) {
+    const text = copyIn(program, task.check);
+    postMessage({ report: JSON.parse(program.UTF8ToString(program._netsplit_code_check?.(text))) });
+    return program._free(text);
   }
   if ("run" in task) {
     const answer = program.UTF8ToString(program._netsplit_run_to_end(...task.run.map((text) => copyIn(program, text))));

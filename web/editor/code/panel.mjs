@@ -2,6 +2,7 @@
 import { shadowRootOf } from "../common.mjs";
 import { button, make } from "../controls.mjs";
 import css from "./code.css";
+import { hasTypeScriptName, isTypeScript, looksTyped, nameInLanguage, textToHandIn } from "./language.mjs";
 import { isOneRun, runningFiles, runningScenario, sameFiles, savedFiles, saveFiles, scenarioToEdit, Tester, textWith } from "./program.mjs";
 import { headline, resultParts } from "./results.mjs";
 import { Source } from "./source.mjs";
@@ -21,6 +22,8 @@ export class CodeEditor {
   results = make("div", {}, make("p", {}, tr("Run plays one seed on the stage. Test tries many, and shows the smallest run that fails.")));
   pane = make("section", { className: "pane", tabIndex: 0 });
   tabs = make("nav");
+  languageList = make("select", { ariaLabel: tr("Language"), onchange: () => this.setLanguage(this.languageList.value === "TypeScript") },
+    make("option", {}, "JavaScript"), make("option", {}, "TypeScript"));
   testButton = Object.assign(button(tr("Test"), () => this.toggleTest()), { className: "first", title: "Ctrl+Shift+Enter" });
 
   /** @param {HTMLElement} host @param {CodeScenario} scenario @param {string} version @param {() => void} closed */
@@ -29,12 +32,13 @@ export class CodeEditor {
     this.seed = scenario.seed;
     this.closed = closed;
     this.tester = new Tester(version);
+    this.checker = new Tester(version);
     this.root = shadowRootOf(host, css);
     const key = (/** @type {string} */ name, /** @type {() => void} */ act) => ({ key: name, run: () => (act(), true), preventDefault: true });
     const keys = [key("Mod-Enter", () => this.run()), key("Mod-s", () => this.run()), key("Mod-Shift-Enter", () => this.toggleTest())];
     this.source = new Source(this.root, savedFiles(scenario.key) ?? scenario.files, keys, () => this.edited());
-    this.fileList = make("select", { ariaLabel: tr("File"), hidden: this.source.names.length === 1, onchange: () => this.source.showFile(this.fileList.selectedIndex) },
-      ...this.source.names.map((name) => make("option", {}, name)));
+    this.fileList = make("select", { ariaLabel: tr("File"), hidden: this.source.names.length === 1, onchange: () => this.source.showFile(this.fileList.selectedIndex) });
+    this.showNames();
     this.panes = new Map([[tr("Task"), taskParts(scenario)], [tr("Results"), [this.results]], [tr("Library"), libraryParts()], [tr("More"), this.moreParts()]]);
     for (const name of this.panes.keys()) this.tabs.append(button(name, () => this.showPane(this.pane.ariaLabel === name ? "" : name)));
     this.root.replaceChildren(
@@ -48,6 +52,7 @@ export class CodeEditor {
         : tr("This code came with a link. Your own solutions are kept apart from it."));
     addEventListener("storage", this.followOtherTab);
     if (!isEdited) return;
+    this.detectLanguage();
     this.handIn(false);
     if (sameFiles(this.staged, scenario.files)) this.stage(this.source.files);
   }
@@ -66,11 +71,36 @@ export class CodeEditor {
     return list;
   }
 
+  showNames() {
+    const { names, shown } = this.source;
+    this.fileList.replaceChildren(...names.map((name, i) => make("option", { selected: i === shown }, name)));
+    this.languageList.value = names.some(hasTypeScriptName) ? "TypeScript" : "JavaScript";
+  }
+
+  /** Changes the endings of the files' names, except where another file has that name. */
+  setLanguage(/** @type {boolean} */ isTyped) {
+    this.source.replace(this.source.files.map(({ name, text }) => {
+      const wanted = nameInLanguage(name, isTyped);
+      return { name: this.source.names.includes(wanted) ? name : wanted, text };
+    }));
+    this.showNames();
+  }
+
+  /** The error with which the program fails at its start, if any. @returns {CodePlace} */
+  check() {
+    return JSON.parse(netsplitPage.text("netsplit_code_check", textWith(this.scenario, this.source.files)));
+  }
+
+  /** Code with types becomes TypeScript. Code that works as JavaScript never does. */
+  detectLanguage() {
+    if (this.source.files.some(looksTyped) && this.check().why) this.setLanguage(true);
+  }
+
   moreParts() {
     const { link, files, is_homework: isHomework } = this.scenario;
     const save = () => {
       const { name, text } = this.source.files[this.source.shown];
-      netsplitPage.download(name.replace(/.*\//, ""), "text/javascript", new TextEncoder().encode(text));
+      netsplitPage.download(name.replace(/.*\//, ""), hasTypeScriptName(name) ? "application/typescript" : "text/javascript", new TextEncoder().encode(text));
     };
     const reset = () => {
       if (!confirm(tr("Replace your code? Ctrl+Z brings it back only until you leave this exercise."))) return;
@@ -80,7 +110,7 @@ export class CodeEditor {
     const copy = () => navigator.clipboard.writeText(netsplitPage.baseUrl() + link).then(
       () => this.say(tr("The link is copied. It has the task, and none of your code.")), () => this.say(netsplitPage.baseUrl() + link));
     return [
-      make("div", { className: "row" }, button(tr("Save as a file"), save), button(tr("Back to the starter code"), reset),
+      make("div", { className: "row" }, this.languageList, button(tr("Save as a file"), save), button(tr("Back to the starter code"), reset),
         button(tr("Save all my work in one file"), () => netsplitPage.mine?.saveAll()),
         button(tr("Copy a link without my code"), copy, link !== ""), ...isHomework ? [button(tr("Your homework list"), () => netsplitPage.ask("homework"))] : []),
       make("p", {}, tr("Share, at the top of the page, makes a link to the run on the stage. That one has your code.")),
@@ -99,21 +129,31 @@ export class CodeEditor {
   }
 
   handIn(/** @type {boolean} */ passes) {
-    call("netsplit_code_hand_in", this.scenario.key, this.source.files[0].text, Number(passes));
+    call("netsplit_code_hand_in", this.scenario.key, textToHandIn(this.source.files[0]), Number(passes));
   }
 
   edited() {
+    queueMicrotask(() => this.showNames()); // Source.replace shows each file in turn.
     const isSaved = saveFiles(this.scenario, this.source.files);
     this.handIn(false);
     if (this.scenario.name !== "link") netsplitPage.setHash(""); // A reload must not bring back the code that was shared.
     clearTimeout(this.timer);
-    this.timer = setTimeout(() => {
-      /** @type {CodePlace} */
-      const error = JSON.parse(netsplitPage.text("netsplit_code_check", textWith(this.scenario, this.source.files)));
-      this.source.markError(error);
-      const trouble = isSaved ? error.why : tr("This browser does not store your code. Save it as a file, under More.");
-      if (trouble || this.test?.state !== "running") this.say(trouble ?? tr("Saved. Press Run or Test."), trouble ? "bad" : "");
-    }, checkAfterMs);
+    this.timer = setTimeout(() => this.checkEdit(isSaved), checkAfterMs);
+  }
+
+  /** Stripping types would hold up the typing, so a worker checks TypeScript. */
+  async checkEdit(/** @type {boolean} */ isSaved) {
+    this.detectLanguage();
+    clearTimeout(this.timer); // A new name is an edit, which this check covers.
+    this.checker.cancel();
+    const { test, source: { files } } = this;
+    const isTyped = files.some(isTypeScript);
+    const error = isTyped ? await this.checker.check(textWith(this.scenario, files)) : this.check();
+    if (test !== this.test || !sameFiles(files, this.source.files)) return;
+    this.source.markError(error);
+    const saved = isTyped ? tr("Saved as TypeScript. Press Run or Test.") : tr("Saved. Press Run or Test.");
+    const trouble = isSaved ? error.why : tr("This browser does not store your code. Save it as a file, under More.");
+    if (trouble || this.test?.state !== "running") this.say(trouble ?? saved, trouble ? "bad" : "");
   }
 
   /** Plays the files on the stage. */
@@ -124,6 +164,7 @@ export class CodeEditor {
 
   /** Keeps the seed and the settings that the reader chose on the stage. Test does not. */
   run() {
+    this.detectLanguage();
     const running = runningScenario();
     const scenario = running?.title === this.scenario.title ? running : this.scenario;
     if (scenario === running) this.seed = running.seed;
@@ -132,7 +173,10 @@ export class CodeEditor {
   }
 
   toggleTest() {
-    if (this.test?.state !== "running" || this.test.seeds.length === 1) return this.begin(Array.from({ length: this.scenario.seeds }, (_, i) => i + 1));
+    if (this.test?.state !== "running" || this.test.seeds.length === 1) {
+      this.detectLanguage();
+      return this.begin(Array.from({ length: this.scenario.seeds }, (_, i) => i + 1));
+    }
     this.tester.cancel();
     return this.report(Object.assign(this.test, { state: "stopped" }));
   }
@@ -224,6 +268,7 @@ export class CodeEditor {
     clearTimeout(this.timer);
     removeEventListener("storage", this.followOtherTab);
     this.tester.close();
+    this.checker.close();
     this.source.view.destroy();
     this.root.replaceChildren();
     this.closed();

@@ -60,8 +60,18 @@ export class Tester {
     this.version = version;
   }
 
-  /** Never settles once it is cancelled. @type {(text: string, seed: number, shrinks?: string) => Promise<any>} */
-  async ask(text, seed, shrinks = "") {
+  /** @type {(text: string, seed: number, shrinks?: string) => Promise<any>} */
+  ask(text, seed, shrinks = "") {
+    return this.#work({ code: text, seed, shrinks });
+  }
+
+  /** The error with which the program fails at its start, if any. @type {(text: string) => Promise<CodePlace>} */
+  check(text) {
+    return this.#work({ check: text }).catch((error) => ({ why: error.message }));
+  }
+
+  /** Never settles once it is cancelled. @type {(task: object) => Promise<any>} */
+  async #work(task) {
     const round = this.#round;
     const program = await window.netsplitProgram;
     return new Promise((resolve, reject) => {
@@ -78,7 +88,7 @@ export class Tester {
         this.#idle.push(worker);
         return resolve(data.report);
       };
-      worker.postMessage({ script: `netsplit.js?v=${this.version}`, program, code: text, seed, shrinks });
+      worker.postMessage({ script: `netsplit.js?v=${this.version}`, program, ...task });
     });
   }
 

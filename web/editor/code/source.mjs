@@ -3,12 +3,16 @@ import { autocompletion, completeFromList } from "@codemirror/autocomplete";
 import { history, indentWithTab } from "@codemirror/commands";
 import { javascript, javascriptLanguage } from "@codemirror/lang-javascript";
 import { setDiagnostics } from "@codemirror/lint";
-import { EditorState } from "@codemirror/state";
+import { Compartment, EditorState } from "@codemirror/state";
 import { EditorView, keymap } from "@codemirror/view";
 import { commonExtensions, commonKeys } from "../common.mjs";
+import { isTypeScript } from "./language.mjs";
 import { library } from "./task.mjs";
 
 /** @import { KeyBinding } from "@codemirror/view" */
+
+const language = new Compartment();
+const languageOf = (/** @type {SourceFile} */ file) => javascript({ typescript: isTypeScript(file) });
 
 export class Source {
   shown = 0;
@@ -17,13 +21,13 @@ export class Source {
   constructor(root, files, keys, edited) {
     const calls = library().map(([call, info]) => ({ label: call.replace(/\W.*/, ""), detail: call.replace(/^\w+/, ""), info: info.replaceAll("`", "") }));
     const extensions = [
-      commonExtensions(), history(), javascript(), autocompletion(), javascriptLanguage.data.of({ autocomplete: completeFromList(calls) }),
+      commonExtensions(), history(), autocompletion(), javascriptLanguage.data.of({ autocomplete: completeFromList(calls) }),
       EditorView.contentAttributes.of({ "aria-label": netsplitPage.tr("Your code. Press Escape and then Tab to leave it") }),
-      EditorView.updateListener.of((update) => update.docChanged && edited()),
+      EditorView.updateListener.of((update) => (update.docChanged || update.transactions.some((change) => change.isUserEvent("rename"))) && edited()),
       keymap.of([...keys, ...commonKeys, indentWithTab]),
     ];
     this.names = files.map(({ name }) => name);
-    this.states = files.map(({ text }) => EditorState.create({ doc: text, extensions }));
+    this.states = files.map((file) => EditorState.create({ doc: file.text, extensions: [language.of(languageOf(file)), extensions] }));
     this.view = new EditorView({ root, state: this.states[0] });
   }
 
@@ -38,13 +42,16 @@ export class Source {
     this.view.setState(this.states[this.shown = index]);
   }
 
-  /** Undo brings the old text back. */
+  /** Takes the names too. Undo brings the old text back. */
   replace(/** @type {SourceFile[]} */ files) {
     const { shown } = this;
-    this.files.forEach(({ text }, i) => {
-      if (!files[i] || files[i].text === text) return;
+    this.files.forEach(({ name, text }, i) => {
+      const file = files[i];
+      if (!file || (file.name === name && file.text === text)) return;
       this.showFile(i);
-      this.view.dispatch({ changes: { from: 0, to: text.length, insert: files[i].text } });
+      this.names[i] = file.name;
+      const change = file.text === text ? { userEvent: "rename" } : { changes: { from: 0, to: text.length, insert: file.text } };
+      this.view.dispatch({ ...change, effects: language.reconfigure(languageOf(file)) });
     });
     this.showFile(shown);
   }

@@ -34,6 +34,7 @@ export const taskParts = ({ task, hints }) => [
 
 export const libraryParts = () => [
   ...paragraphs(tr("These come from `require(\"netsplit\")`. A Node.js program that reads standard input runs as it is, too.")),
+  ...paragraphs(tr("You can also write TypeScript. Its types are removed, and not checked. The language is under More.")),
   make("dl", {}, ...library().flatMap(([call, words]) => [make("dt", {}, make("code", {}, call)), make("dd", {}, ...withCode(words))])),
   make("a", { href: "manual/reference/own-code.html", target: "_blank" }, tr("Workloads, services and limits in the manual")),
 ];
