@@ -14,6 +14,7 @@
 #include "web/model/nodes/gauges.h"
 #include "web/model/nodes/shown_node.h"
 #include "web/views/common/glossary.h"
+#include "web/views/panels/inspector_variables.h"
 #include "web/views/panels/inspector_widgets.h"
 
 namespace netsplit {
@@ -235,7 +236,8 @@ void Inspector::draw_node(const PanelContext& context, NodeId id) {
   heading(context.ui, state);
   context.ui.log.add("inspector.heading." + state, ImGui::GetItemRectMin(), ImGui::GetItemRectMax());
   ImGui::PushStyleVar(ImGuiStyleVar_ItemSpacing, ImVec2(8, 0));
-  for (const Described& item : shown_.role.children) draw_item(context, item);
+  for (const Described& item : shown_.role.children)
+    if (!draw_unfolding_variable(context, id, item)) draw_item(context, item);
   heading(context.ui, tr("Machine"));
   for (const Described& item : shown_.machine.children) draw_item(context, item);
   ImGui::PopStyleVar();
