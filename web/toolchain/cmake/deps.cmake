@@ -129,6 +129,10 @@ target_compile_definitions(dep_quickjs PRIVATE _GNU_SOURCE NDEBUG "CONFIG_VERSIO
 target_compile_options(dep_quickjs PRIVATE -w -fwrapv -fno-strict-aliasing -fno-sanitize=all
   "$<IF:$<BOOL:${EMSCRIPTEN}>,-Os,-O1;-funwind-tables>" -include "${PROJECT_SOURCE_DIR}/web/toolchain/musl_math.h")
 target_link_libraries(dep_quickjs PRIVATE dep_math)
+if(NETSPLIT_FUZZ)
+  set_source_files_properties("${quickjs_hooks}" PROPERTIES COMPILE_OPTIONS
+    "-fsanitize=address;-fsanitize-coverage=inline-8bit-counters,pc-table")
+endif()
 
 if(NOT PROJECT_IS_TOP_LEVEL)
   return()
