@@ -2,7 +2,7 @@
 #include <cstdint>
 #include <string_view>
 
-// Lessons as they were released, before their corrections. Only links, homework and progress of those
+// Lessons and exercises as they were released, before their corrections. Only links, homework and progress of those
 // releases read them. A correction keeps each step, question, choice and goal in its place.
 namespace netsplit {
 

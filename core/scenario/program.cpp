@@ -5,6 +5,7 @@
 #include <memory>
 #include <utility>
 
+#include "core/scenario/archive.h"
 #include "core/scenario/fields/fields.h"
 #include "core/text/json_edit.h"
 #include "core/text/json_text.h"
@@ -46,19 +47,24 @@ void source_file_fields(Fields& f, script::Program& files) {
   if (f.reading()) files.push_back(std::move(file));
 }
 
+std::string text_in(std::string_view scenario, std::string_view place) {
+  return std::string(std::get<JsonTree>(JsonTree::parse(json_at(scenario, place))).root().text());
+}
+
 bool is_starter(const script::Program& files) {
   const std::vector<BuiltInExercise>& all = built_in_exercises();
-  return files.size() == 1 &&
-         std::any_of(all.begin(), all.end(), [&](const BuiltInExercise& e) { return e.starter == files[0].text; });
+  const auto has_it = [&](const BuiltInExercise& e) {
+    const std::string_view released = archived_text(e.name);
+    return e.starter == files[0].text || (!released.empty() && text_in(released, "/program/0/text") == files[0].text);
+  };
+  return files.size() == 1 && std::any_of(all.begin(), all.end(), has_it);
 }
 
 std::vector<BuiltInExercise> find_exercises() {
   std::multimap<std::int64_t, BuiltInExercise> by_order;
   for (const EmbeddedScenario& scenario : embedded_scenarios()) {
     if (!scenario.name.starts_with(kExercises)) continue;
-    const auto text_at = [&](std::string_view place) {
-      return std::string(std::get<JsonTree>(JsonTree::parse(json_at(scenario.text, place))).root().text());
-    };
+    const auto text_at = [&](std::string_view place) { return text_in(scenario.text, place); };
     by_order.emplace(*parse_integer(text_at("/exercise/order")),
                      BuiltInExercise{std::string(scenario.name), text_at("/title"), text_at("/program/0/text")});
   }

@@ -24,6 +24,7 @@ struct Input {
     line,    ///< text: a line of standard input
     timer,   ///< id
     synced,  ///< id
+    report,  ///< asks for the state that reportRaft() was given
   };
   Kind kind = Kind::start;
   std::string text = {};
@@ -41,7 +42,7 @@ struct CallSite {
 };
 
 struct Output {
-  enum class Kind : std::uint8_t { line, log, arm, cancel, sync, claim, standing };
+  enum class Kind : std::uint8_t { line, log, arm, cancel, sync, claim, standing, report };
   Kind kind = Kind::line;
   std::string text;
   std::uint32_t id = 0;

@@ -260,7 +260,7 @@ class Interpreter::Engine : QjsHost {
     define<&Engine::host_caller>(host, "caller");
     define<&Engine::host_fail>(host, "fail");
     JS_SetPropertyStr(context, host, "main", string_of(program_->front().name));
-    for (int kind = 0; const char* name : {"LINE", "LOG", "ARM", "CANCEL", "STORE", "CLAIM", "STANDING"})
+    for (int kind = 0; const char* name : {"LINE", "LOG", "ARM", "CANCEL", "STORE", "CLAIM", "STANDING", "REPORT"})
       JS_SetPropertyStr(context, host, name, JS_NewInt32(context, kind++));
     return host;
   }

@@ -23,6 +23,12 @@ constexpr EventBudget kBudgetToStrip{.ticks = 20'000'000, .watchdog_seconds = 10
 constexpr std::size_t kTranslationsKept = 4;
 constexpr std::string_view kLanguageMarker = "//# language=TypeScript";
 
+#ifdef __EMSCRIPTEN__
+constexpr const char* kNoStripper = "TypeScript needs a download, which failed. Check the connection, and run it again";
+#else
+constexpr const char* kNoStripper = "TypeScript needs a build with the CMake option NETSPLIT_TYPESCRIPT";
+#endif
+
 struct Translation {
   Program source;
   std::shared_ptr<const Program> javascript;
@@ -71,9 +77,7 @@ std::shared_ptr<const Program> as_javascript(std::shared_ptr<const Program> prog
     if (known.source == *program) return known.javascript;
 
   const char* stripper = netsplit_type_stripper();
-  if (!stripper)
-    return with_stripped(*program, {},
-                         "TypeScript needs a download, which failed. Check the connection, and run it again");
+  if (!stripper) return with_stripped(*program, {}, kNoStripper);
   auto javascript = with_stripped(*program, strip_types(*program, stripper),
                                   "The TypeScript is too long or too deeply nested. Compile it to JavaScript first");
   if (recent.size() == kTranslationsKept) recent.erase(recent.begin());

@@ -8,6 +8,7 @@
 
 #include "core/protocols/own_code/claims.h"
 #include "core/protocols/own_code/json.h"
+#include "core/protocols/own_code/variables.h"
 #include "core/text/json_text.h"
 #include "core/text/plain_text.h"
 #include "core/text/words.h"
@@ -103,7 +104,7 @@ class Handling {
   void collect_report(const Value& handled = {}) {
     if (!node_.reports_from || node_.phase != Phase::ready) return;
     handled_ = handled;
-    run({Input::Kind::synced});
+    run({Input::Kind::report});
   }
 
  private:
@@ -201,7 +202,8 @@ class Handling {
     }
     for (const Output& output : result.outputs) {
       if (output.kind == Output::Kind::log || output.kind == Output::Kind::cancel) continue;
-      usage_.outputs += output.kind != Output::Kind::claim && output.kind != Output::Kind::standing;
+      usage_.outputs += output.kind != Output::Kind::claim && output.kind != Output::Kind::standing &&
+                        output.kind != Output::Kind::report;
       if (usage_.outputs > kMostOutputsASecond)
         return fail(nullptr,
                     fmt::format("a flood of more than {} messages and timers in one second{}", kMostOutputsASecond,
@@ -227,8 +229,8 @@ class Handling {
       case Output::Kind::arm: return out_.arm({kScriptTimer, output.id}, output.after);
       case Output::Kind::cancel: return out_.cancel({kScriptTimer, output.id});
       case Output::Kind::sync: return out_.sync(ProgramNode::Disk{output.text}, {kScriptSync, output.id});
-      case Output::Kind::claim:
-        return output.id == 1 ? take_report(output) : state_claim(Body(output.text), output.site);
+      case Output::Kind::report: return take_report(output);
+      case Output::Kind::claim: return state_claim(Body(output.text), output.site);
       case Output::Kind::standing: node_.standing = one_line(output.text, 24); return;
       case Output::Kind::log:
         out_.emit(LogLine{output.text});
@@ -364,10 +366,7 @@ void ProgramNode::describe(Describer& d) const {
                leads ? Tone::good : Tone::plain);
   d.post("leader", leads, raft ? raft->term : 0);
   if (raft && config.cluster->has_raft_log && !d.fields_only()) raft->describe(d);
-  for (const script::Variable& variable : machine.variables()) {
-    const auto number = parse_integer(variable.value);
-    number ? d.number(variable.name, *number) : d.text(variable.name, variable.value);
-  }
+  describe_variables(machine, d);
   if (d.fields_only() || usage.value.log.empty()) return;
   static constexpr std::array<std::string_view, 2> kColumns{"at", "printed"};
   d.table("console output", kColumns);

@@ -50,26 +50,47 @@ std::span<const Label* const> ProgressMonitor::claims() {
   return kClaims;
 }
 
-void ProgressMonitor::observe(NodeId, const Role&, Emitted events, Time, std::vector<Finding>& findings) {
+void ProgressMonitor::observe(NodeId, const Role&, Emitted events, Time now, std::vector<Finding>& findings) {
+  if (is_outdated_ || majority_.empty()) return;
+  for (const Value& event : events) {
+    if (const auto* call = event.as<Call>()) take_call(*call, findings);
+    if (const auto* report = event.as<RaftReport>()) take_report(report->state, now, findings);
+  }
+}
+
+void ProgressMonitor::take_call(const Call& call, std::vector<Finding>& findings) {
   constexpr std::uint64_t kFewestFailures = 4;
   constexpr std::uint64_t kOneIn = 5;
-  for (const Value& event : events) {
-    const auto* call = event.as<Call>();
-    if (!call || is_outdated_ || call->began < last_fault_ + config_->demands.progress_after ||
-        std::count(majority_.begin(), majority_.end(), call->node) == 0)
-      continue;
-    Tally& tally = tallies_[call->node];
-    ++tally.asked;
-    if (is_progress(*call, majority_) || ++tally.failed < kFewestFailures || tally.failed * kOneIn < tally.asked)
-      continue;
-    findings.push_back(literal_finding(
-        &kProgress,
-        fmt::format("{} have been running and connected since {}, but {} of the last {} requests to {} {}. "
-                    "For example, {}",
-                    node_names(majority_), last_fault_ == Time{} ? "the start" : duration_text(last_fault_),
-                    tally.failed, tally.asked, node_name(call->node),
-                    call->type == "leader" ? "got none of them as the leader" : "failed", failure_words(*call))));
-  }
+  if (call.began < last_fault_ + config_->demands.progress_after ||
+      std::count(majority_.begin(), majority_.end(), call.node) == 0)
+    return;
+  Tally& tally = tallies_[call.node];
+  ++tally.asked;
+  if (is_progress(call, majority_) || ++tally.failed < kFewestFailures || tally.failed * kOneIn < tally.asked) return;
+  const bool names_another = call.is_served;
+  findings.push_back(literal_finding(
+      &kProgress,
+      names_another ? fmt::format("{}, but {} names none of them as the leader: it answers {}", connected_words(),
+                                  node_name(call.node), one_line(call.reply, 160))
+                    : fmt::format("{}, but {} of the last {} requests to {} failed. For example, {}", connected_words(),
+                                  tally.failed, tally.asked, node_name(call.node), failure_words(call))));
+}
+
+/// Requests may be served between elections, but a leader that nothing disturbs must stay.
+void ProgressMonitor::take_report(const RaftState& state, Time now, std::vector<Finding>& findings) {
+  constexpr std::uint64_t kTooManyElections = 6;
+  if (!state.leads(state.term) || state.term <= last_won_term_) return;
+  last_won_term_ = state.term;
+  if (now < last_fault_ + config_->demands.progress_after / 3 || ++needless_elections_ != kTooManyElections) return;
+  findings.push_back(
+      {&kProgress, fmt::format("{}, but no leader stays: they have elected {} or more since. A leader must send "
+                               "heartbeats, and these must reset the election timers",
+                               connected_words(), kTooManyElections)});
+}
+
+std::string ProgressMonitor::connected_words() const {
+  return fmt::format("{} have been running and connected since {}", node_names(majority_),
+                     last_fault_ == Time{} ? "the start" : duration_text(last_fault_));
 }
 
 void ProgressMonitor::hear(const Record& record, Outcome) {
@@ -80,11 +101,12 @@ void ProgressMonitor::hear(const Record& record, Outcome) {
   last_fault_ = record.time;
   is_outdated_ = true;
   tallies_.clear();
+  needless_elections_ = 0;
 }
 
 Time ProgressMonitor::poll(World& world, std::vector<Finding>&) {
   if (std::exchange(is_outdated_, false)) majority_ = connected_majority(world, *config_->cluster.value);
-  return world.now() < config_->stop ? world.now() + ms(500) : kForever;
+  return world.now() < config_->stop + config_->settle ? world.now() + ms(500) : kForever;
 }
 
 }  // namespace netsplit::own_code

@@ -133,6 +133,7 @@ const events = [
   (line) => (host.receive ? host.receive(line) : host.unread.push(line)),
   (_, id) => timers.get(id)?.fire(),
   (_, id) => host.synced?.(id),
+  () => host.report?.(),
 ];
 host.unread = [];
 host.unsupported = (text) => Object.assign(new Error(text), { name: "Not supported", unsupported: true });

@@ -73,7 +73,6 @@ function sync() {
 }
 
 host.synced = (id) => {
-  if (id === 0) return host.report?.();
   pendingSyncs.get(id)?.();
   pendingSyncs.delete(id);
 };

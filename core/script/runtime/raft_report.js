@@ -34,7 +34,7 @@ function report(state) {
   known.length = kept;
   for (const entry of entries ?? []) known.push({ entry, term: entry?.term, text: JSON.stringify(entry) });
   const vote = "votedFor" in Object(state) ? votedFor ?? null : undefined;
-  host.output(host.CLAIM, JSON.stringify({ term, votedFor: vote, role, commitIndex, kept, entries }), 1);
+  host.output(host.REPORT, JSON.stringify({ term, votedFor: vote, role, commitIndex, kept, entries }));
 }
 
 /** @param {() => any} state */
@@ -42,5 +42,5 @@ exports.start = (state) => {
   if (typeof state !== "function")
     throw new TypeError("reportRaft() needs a function, as in reportRaft(() => ({ term, votedFor, role, commitIndex, log }))");
   host.report = () => report(state());
-  host.output(host.CLAIM, "", 1);
+  host.output(host.REPORT, "");
 };

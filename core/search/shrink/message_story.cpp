@@ -32,12 +32,14 @@ struct ToldMessage {
   int weight = 0;
 };
 
-std::string changed_variables(const StoryReplay& replay, RecordId delivered) {
+/// Leaves out values that are longer than `longest`.
+std::string changed_variables(const StoryReplay& replay, RecordId delivered, std::size_t longest) {
   const auto handled = replay.handled_events().find(delivered);
   if (handled == replay.handled_events().end()) return {};
   std::vector<std::string> changes;
   for (const Difference& d : handled->second.changes)
-    if (d.path.find_first_of(": ") == std::string::npos && !d.right.empty() && changes.size() < kMostToldVariables)
+    if (d.path.find_first_of(": ") == std::string::npos && !d.right.empty() && d.right.size() <= longest &&
+        changes.size() < kMostToldVariables)
       changes.push_back(fmt::format("{} = {}", d.path, differing_part(d.right, d.left)));
   return changes.empty() ? ""
                          : fmt::format("; after handling it, {} has {}", replay.name(handled->second.node),
@@ -104,13 +106,14 @@ void add_program_messages(Story& story, const StoryReplay& replay, const Broken&
   const bool has_witness = weigh_witness(replay, claim.claim, all);
   if (!has_witness) weigh_causes(recorder, broken, final_reads, 4, all);
 
+  const std::size_t longest_value = has_witness && all.size() > kMostToldMessages ? 24 : std::string::npos;
   std::vector<ToldMessage> told;
   std::map<std::string, std::size_t> first_with;
   for (auto& [id, message] : all) {
     const Record& sent = *recorder.find(id);
     const Record* fate = recorder.find(message.fate);
     const bool of_clients = sent.node == clients || sent.peer == clients;
-    const std::string changes = sent.peer == clients ? "" : changed_variables(replay, message.fate);
+    const std::string changes = sent.peer == clients ? "" : changed_variables(replay, message.fate, longest_value);
     message.words = message_words(recorder, message) + changes;
     if (makes_a_leader(replay, message.fate)) {
       message.words = message_words(recorder, message) + ", which becomes the leader";

@@ -1,5 +1,13 @@
 # Sucrase and core/script/strip_types.mjs as one script for QuickJS. It is an object of its own in dep_quickjs, so the linker
 # leaves it out of the page, which defines the function itself.
+option(NETSPLIT_TYPESCRIPT "Let scripts be TypeScript; the build then needs npm" ${PROJECT_IS_TOP_LEVEL})
+if(NOT NETSPLIT_TYPESCRIPT)
+  set(no_type_stripper "${NETSPLIT_GENERATED}/quickjs/no_type_stripper.c")
+  file(CONFIGURE OUTPUT "${no_type_stripper}" CONTENT "const char* netsplit_type_stripper(void) { return 0; }\n")
+  target_sources(dep_quickjs PRIVATE "${no_type_stripper}")
+  return()
+endif()
+
 netsplit_setup(npm_dir npm)
 set(type_stripper "${NETSPLIT_GENERATED}/quickjs/strip-types.js")
 set(type_stripper_entry "${PROJECT_SOURCE_DIR}/core/script/strip_types.mjs")

@@ -26,7 +26,7 @@ interface CodeScenario {
 
 /** web/platform/worker/code.cpp */
 interface SeedReport {
-  result: CodePlace & { seed: number; status: "holds" | "unknown" | "violated"; claim: string };
+  result: CodePlace & { seed: number; status: "holds" | "unknown" | "violated"; claim: string; reached: Record<string, number>; warnings: string[] };
   sentence: string;
   figures: string;
   can_shrink: boolean;

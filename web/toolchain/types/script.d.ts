@@ -2,7 +2,7 @@
 
 declare const host: {
   /** The kinds of script::Output. */
-  readonly [kind in "LINE" | "LOG" | "ARM" | "CANCEL" | "STORE" | "CLAIM" | "STANDING"]: number;
+  readonly [kind in "LINE" | "LOG" | "ARM" | "CANCEL" | "STORE" | "CLAIM" | "STANDING" | "REPORT"]: number;
 } & {
   readonly main: string;
   output(kind: number, text: string, id?: number, afterMs?: number): void;
@@ -26,6 +26,7 @@ declare const host: {
   receive?(line: string): unknown;
   write?(text: string): unknown;
   synced?(id: number): void;
+  report?(): void;
 };
 
 declare const exports: any;

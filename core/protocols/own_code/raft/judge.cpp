@@ -198,15 +198,15 @@ void RaftJudge::check_who_could_win() {
   for (std::size_t candidate = 0; candidate < nodes_.size(); ++candidate) {
     if (!states_[candidate] || states_[candidate]->term_at(committed_.size()) == last.term) continue;
     const raft::LogEnd end = states_[candidate]->log_end();
-    std::vector<std::string> voters;
+    std::vector<std::size_t> voters;
     for (std::size_t voter = 0; voter < nodes_.size(); ++voter)
-      if (states_[voter] && !(end < states_[voter]->log_end())) voters.push_back(node_name(voter));
+      if (states_[voter] && !(end < states_[voter]->log_end())) voters.push_back(voter);
     if (2 * voters.size() > nodes_.size())
       return breach({&kSafeCommits, last.term, committed_.size()},
                     fmt::format("{} committed {} while in term {}. But {} lacks it, and could win an election with the "
                                 "votes of {}: its log {}",
                                 node_name(last.by), entry_words(committed_.size(), last.term), last.in_term,
-                                node_name(candidate), fmt::join(voters, ", "), log_end_words(end)));
+                                node_name(candidate), node_names(voters), log_end_words(end)));
   }
 }
 
@@ -255,8 +255,9 @@ bool RaftJudge::have_all_reported() const {
 std::vector<Reached> RaftJudge::reached() const {
   Reached won{"elections"};
   for (const auto& [term, election] : *elections_) won.times += election.leader.has_value();
-  if (!has_log_) return {won};
-  return {won, {"committed entries", committed_.size()}, {"overwritten entries", overwritten_}};
+  const Reached checked{"checked Raft states", history_.size()};
+  if (!has_log_) return {checked, won};
+  return {checked, won, {"committed entries", committed_.size()}, {"overwritten entries", overwritten_}};
 }
 
 /// Without the history, whose order would keep equal states apart in `explore`.
