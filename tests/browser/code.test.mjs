@@ -3,7 +3,7 @@ import { test } from "node:test";
 import assert from "node:assert/strict";
 import { readFile } from "node:fs/promises";
 import { deflateRawSync, inflateRawSync } from "node:zlib";
-import { open, ready } from "./harness.mjs";
+import { open, ready, screenshot } from "./harness.mjs";
 import { click, drop, press as pressAt, probe, seen, state, textFile, until, widget } from "./hands.mjs";
 
 const solution = (name) => readFile(new URL(`../protocols/own_code/solutions/${name}.js`, import.meta.url), "utf8");
@@ -42,7 +42,7 @@ test("a failure opens shrunk, its messages lead to their lines, and a solution p
   await press("Test");
   await says("but it is lost");
   await until(page, (s) => /lacks/.test(s.verdict), "the failure");
-  assert.deepEqual(Object.keys(await probe(page, "nodes")), ["n0", "n1", "clients"]);
+  assert.deepEqual(Object.keys(await probe(page, "nodes")), ["n0", "n1", "n2", "n3", "n4", "clients"]);
   await editor.getByText("but it is lost").first().click();
   assert.match(await editor.locator(".cm-activeLine").innerText(), /send\(/);
   await says(/of 100 tested seeds did not pass/);
@@ -61,6 +61,26 @@ test("a failure opens shrunk, its messages lead to their lines, and a solution p
   await ready(page, errors);
   await says("// my own");
   assert.match(await page.evaluate(() => netsplitPage.text("netsplit_code_scenario", "")), /my own/);
+  assert.deepEqual(errors, []);
+});
+
+test("a Raft's bug opens with its votes and appends, beside the nodes' logs", async (t) => {
+  const { page, errors } = await open(t, { reduced: true });
+  const { editor, press, says, type } = editorOf(page);
+  await click(page, "top.menu");
+  await click(page, "menu.code");
+  await editor.getByLabel("Exercise").selectOption("exercises/raft_replication");
+  await until(page, (s) => s.scenario === "exercises/raft_replication", "the exercise");
+  const right = await solution("raft_replication");
+  await type(right);
+  await press("Run");
+  await says(/^Reached: checked Raft states .*elections .*overwritten entries/);
+  await type(right.replace("isMajority(copies)", "copies > 0"));
+  await press("Test");
+  await says(/and becomes the leader of term/);
+  await until(page, (s) => /could win an election/.test(s.verdict), "the failure");
+  await widget(page, "stage/logs");
+  await screenshot(page, "code_raft_story");
   assert.deepEqual(errors, []);
 });
 

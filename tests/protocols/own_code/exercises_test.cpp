@@ -32,9 +32,7 @@ TEST_CASE_METHOD(CodeAllowed, "each exercise fails its starter, passes a solutio
         const std::vector<Json> texts = children_of(edit);
         source.replace(source.find(texts[0].text()), texts[0].text().size(), texts[1].text());
       }
-      const std::int64_t seed = *integer_in(json_field(mistake, "seed"));
-      CHECK(seed <= seeds);
-      CHECK(verdict_of(with_source(starter.text, source), seed) == json_field(mistake, "claim")->text());
+      CHECK(first_failure(with_source(starter.text, source)).claim == json_field(mistake, "claim")->text());
     }
   }
 }

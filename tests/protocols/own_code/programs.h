@@ -42,6 +42,14 @@ inline std::string verdict_of(const Scenario& scenario, std::uint64_t seed = 1) 
   return result.status == search::Status::holds ? "holds" : result.claim.empty() ? "unknown" : result.claim;
 }
 
+/// The result of the first seed of the exercise's test that does not pass, or else of its last.
+inline search::SeedResult first_failure(const Scenario& exercise) {
+  search::SeedResult result = search::test_seed(exercise, 1);
+  while (result.status == search::Status::holds && as_number(result.seed) < exercise.program->exercise->seeds)
+    result = search::test_seed(exercise, result.seed + 1);
+  return result;
+}
+
 inline std::string solution_file(std::string_view exercise, std::string_view ending = ".js") {
   const std::string path = fmt::format("{}/tests/protocols/own_code/solutions/{}{}", NETSPLIT_SOURCE_DIR,
                                        exercise.substr(kExercises.size()), ending);

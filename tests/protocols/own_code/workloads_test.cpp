@@ -130,7 +130,8 @@ TEST_CASE_METHOD(CodeAllowed, "a node that falls silent is found, and one that i
   CHECK(verdict_of(small_test("echo", answering("true"), {"kill"}, {{"rate", "40"}, {"availability", "1"}})) ==
         "holds");
   CHECK(search::test_seed(small_test("txn-rw-register", "on('txn', (m) => reply(m, { txn: m.body.txn }));"), 1)
-            .figures.reads_nothing);
+            .figures.warnings.at(0)
+            .starts_with("No read ever"));
 }
 
 }  // namespace netsplit::own_code::test

@@ -1,0 +1,154 @@
+#include <algorithm>
+#include <array>
+#include <catch2/catch_test_macros.hpp>
+#include <catch2/matchers/catch_matchers_string.hpp>
+#include <map>
+#include <string>
+
+#include "core/link/link.h"
+#include "core/search/shrink/story.h"
+#include "core/text/json_edit.h"
+#include "core/timeline/timeline.h"
+#include "tests/protocols/own_code/programs.h"
+#include "tests/thorough.h"
+
+namespace netsplit::own_code::test {
+namespace {
+
+using Catch::Matchers::ContainsSubstring;
+
+std::string raft_file(const std::string& name) {
+  return kept_table((NETSPLIT_SOURCE_DIR "/tests/protocols/own_code/rafts/" + name + ".js").c_str());
+}
+
+std::string edited_source(std::string source, std::string_view from, std::string_view to) {
+  return source.replace(source.find(from), from.size(), to);
+}
+
+std::string raft_with_bug(const std::string& bug) {
+  return edited_source(raft_file("planted_bugs"), "BUG = \"", "BUG = \"" + bug);
+}
+
+Scenario raft_stage(const std::string& stage, std::string source) {
+  return with_source(std::get<Scenario>(load_builtin("exercises/raft_" + stage)).text, std::move(source));
+}
+
+/// Checks what holds for every story.
+std::string story_of_first_failure(Scenario scenario) {
+  const search::SeedResult failure = first_failure(scenario);
+  scenario.reseed(failure.seed);
+  search::Shrinker shrinker(scenario, {}, scenario.until, failure.claim, 1'000'000);
+  while (!shrinker.advance(100'000)) {}
+  REQUIRE(shrinker.best());
+  CHECK(shrinker.best()->size.nodes == scenario.spec.hosts.size());
+  const auto opened = std::get<OpenedLink>(decode_link(std::get<std::string>(search::link_to(*shrinker.best()))));
+  CHECK(verdict_of(opened.scenario, opened.scenario.seed) == failure.claim);
+  const search::Story story = search::tell_story(*shrinker.best());
+  CHECK(story.steps.size() <= 25);
+  return search::to_text(story);
+}
+
+}  // namespace
+
+TEST_CASE_METHOD(CodeAllowed, "each planted bug of a Raft fails its exercise alone", "[own_code]") {
+  const std::array<const char*, 3> bugs[] = {
+      {"election", "stale_vote", "Majority Votes"},
+      {"election", "vote_counted_twice", "Majority Votes, Election Safety"},
+      {"replication", "no_prev_term", "Log Matching, State Machine Safety"},
+      {"replication", "longer_log_wins", "Election Restriction"},
+      {"replication", "commit_old_term", "Safe Commits"},
+      {"replication", "always_truncate", "Safe Commits"},
+      {"replication", "match_is_log_end", "Safe Commits"},
+      {"replication", "local_read", "Linearizability"},
+      {"replication", "index_reused", "Valid Messages, True Reports, Linearizability"},
+      {"restarts", "vote_not_saved", "Majority Votes"},
+      {"restarts", "ack_before_sync", "Safe Commits"},
+      {"restarts", "stale_reply", "Safe Commits"}};
+  for (const auto& [stage, bug, claims] : bugs) {
+    INFO(bug);
+    const search::SeedResult result = first_failure(raft_stage(stage, raft_with_bug(bug)));
+    CHECK(result.status == search::Status::violated);
+    CHECK_THAT(claims, ContainsSubstring(result.claim));
+  }
+}
+
+TEST_CASE_METHOD(CodeAllowed, "right Rafts of different designs pass, and reach the hard cases", "[own_code]") {
+  for (const char* name : {"planted_bugs", "pre_vote", "ready_loop"}) {
+    std::map<std::string_view, std::uint64_t> reached;
+    for (const char* stage : {"election", "replication", "restarts"})
+      for (std::uint64_t seed = 1; seed <= thorough<std::uint64_t>(20, 1); ++seed) {
+        const search::SeedResult result = search::test_seed(raft_stage(stage, raft_file(name)), seed);
+        CAPTURE(name, stage, seed, result.why);
+        CHECK(result.status == search::Status::holds);
+        for (const Reached& r : result.figures.reached) reached[r.what] += r.times;
+      }
+    for (const char* what : {"elections", "overwritten entries", "restarts", "partitions"}) CHECK(reached[what] > 0);
+  }
+}
+
+TEST_CASE_METHOD(CodeAllowed, "a single server fails, whichever node it is and whatever it reports", "[own_code]") {
+  const std::string server = raft_file("one_server");
+  for (const char* node : {"'n0'", "'n1'", "'n2'"}) {
+    const std::string moved = edited_source(edited_source(server, "\"n1\"", node), "\"n1\"", node);
+    CHECK(first_failure(raft_stage("replication", moved)).claim == "Progress");
+  }
+  CHECK(first_failure(raft_stage("restarts", server)).claim == "Progress");
+  CHECK(verdict_of(raft_stage("replication", server + R"(require("netsplit").reportRaft(() =>
+    ({ term: 0, votedFor: null, role: "follower" }));)")) == "True Reports");
+}
+
+TEST_CASE_METHOD(CodeAllowed, "a Raft without reports passes with a warning, and a malformed report names its field",
+                 "[own_code]") {
+  const std::string right = raft_with_bug("");
+  const search::SeedResult silent =
+      search::test_seed(raft_stage("election", edited_source(right, "reportRaft(", "// ")), 1);
+  CHECK(silent.status == search::Status::holds);
+  CHECK_THAT(silent.figures.warnings.at(0), ContainsSubstring("not the terms, votes, logs and commits"));
+  for (const std::string field : {"term", "votedFor", "role", "commitIndex", "log"}) {
+    const auto result =
+        search::test_seed(raft_stage("restarts", edited_source(right, "log }))", "log, " + field + ": -1 }))")), 1);
+    CHECK(result.claim == "No Errors");
+    CHECK_THAT(result.why, ContainsSubstring("node.js:9") && ContainsSubstring(field));
+  }
+}
+
+TEST_CASE_METHOD(CodeAllowed, "the story of a failed Raft keeps its nodes and its cause", "[own_code]") {
+  const std::string early_ack = raft_with_bug("ack_before_sync");
+  CHECK_THAT(story_of_first_failure(raft_stage("restarts", early_ack)),
+             ContainsSubstring("votes for") && ContainsSubstring("appends entr") &&
+                 ContainsSubstring("commits up to") && ContainsSubstring("before the crash it had"));
+  CHECK_THAT(
+      story_of_first_failure(raft_stage("restarts", edited_source(early_ack, "reportRaft(", "// "))),
+      ContainsSubstring("sends appended") && ContainsSubstring("crash") && ContainsSubstring("becomes the leader"));
+  CHECK_THAT(story_of_first_failure(raft_stage("election", raft_file("three_votes"))),
+             ContainsSubstring("becomes the leader") && (ContainsSubstring("cut off") || ContainsSubstring("paused")));
+}
+
+TEST_CASE_METHOD(CodeAllowed, "aimed faults are the same after a rewind, and bad ones are refused", "[own_code]") {
+  const Scenario scenario = raft_stage("restarts", raft_with_bug(""));
+  Timeline timeline(scenario.spec, {scenario.limits(scenario.until)});
+  timeline.seek(ms(12'000));
+  const std::uint64_t hash = timeline.hash();
+  CHECK(aimed_faults(timeline.world()).size() > 3);
+  timeline.seek(ms(3000));
+  timeline.seek(ms(12'000));
+  CHECK(timeline.hash() == hash);
+  CHECK_FALSE(timeline.recorder().divergence());
+  const auto misspelt = load_scenario(with_json(scenario.text, "/nodes/1/config/aimed_faults", "\"reordr\""), "test");
+  CHECK_THAT(std::get<InputError>(misspelt).message, ContainsSubstring("reordr") && ContainsSubstring("reorder"));
+}
+
+TEST_CASE_METHOD(CodeAllowed, "other requests leave a script's later random numbers as they are", "[own_code]") {
+  const auto drawn = [](const std::string& rate, std::uint64_t seed) {
+    return search::test_seed(
+               small_test("echo", R"(on("echo", (m) => reply(m, { echo: Math.random() + 1 && m.body.echo }));
+      setTimeout(() => claim("Drawn", false, Math.random()), 2500);)",
+                          {}, {{"rate", rate}}),
+               seed)
+        .why;
+  };
+  CHECK(drawn("40", 1) == drawn("20", 1));
+  CHECK(drawn("40", 1) != drawn("40", 2));
+}
+
+}  // namespace netsplit::own_code::test
