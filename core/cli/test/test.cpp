@@ -5,7 +5,6 @@
 
 #include <algorithm>
 #include <filesystem>
-#include <map>
 #include <set>
 #include <string_view>
 #include <system_error>
@@ -18,10 +17,11 @@
 #include "core/cli/program.h"
 #include "core/cli/progress.h"
 #include "core/cli/stop.h"
+#include "core/cli/test/process_seeds.h"
 #include "core/cli/test/script_files.h"
+#include "core/cli/test/test_report.h"
 #include "core/scenario/program.h"
 #include "core/search/parallel.h"
-#include "core/search/shrink/story.h"
 #include "core/text/json_edit.h"
 #include "core/text/plain_text.h"
 #include "core/text/refusal.h"
@@ -32,8 +32,6 @@ namespace {
 using search::SeedResult;
 using search::Status;
 
-constexpr std::uint64_t kDefaultSeeds = 10;
-constexpr std::uint64_t kShrinkBudget = 8'000'000;
 constexpr std::string_view kSavedTitle = "Test run, ";
 constexpr const char* kDefaultRunFile = "test-run.json";
 constexpr const char* kLatestRunFile = "test-run-latest.json";  ///< Used while the default file holds a failure.
@@ -42,26 +40,6 @@ constexpr OutputKind kSavedRun{"a run that netsplit test saved", [](std::string_
                                  return start.empty() ||
                                         start.find(fmt::format("\"{}", kSavedTitle)) != std::string_view::npos;
                                }};
-
-struct TestReport {
-  std::vector<SeedResult> results;  ///< In the order of their seeds.
-  std::optional<search::FailingRun> smallest;
-  std::string run;  ///< The scenario that is worth saving.
-  std::string log;
-  std::optional<Duration> lag;
-  std::vector<std::string> files;  ///< Those of the script that `run` and `smallest` hold.
-
-  const SeedResult& worst() const {
-    return *std::max_element(results.begin(), results.end(),
-                             [](const SeedResult& a, const SeedResult& b) { return a.status < b.status; });
-  }
-};
-
-template <class T>
-T accepted(Expected<T> expected) {
-  if (const auto* error = std::get_if<InputError>(&expected)) throw Refusal{*error};
-  return std::get<T>(std::move(expected));
-}
 
 /// Without a program. That of a scenario file is only read, and never run.
 std::string test_text(const TestRequest& request) {
@@ -114,14 +92,6 @@ std::vector<SeedResult> test_seeds(const Scenario& scenario, const TestRequest& 
   return results;
 }
 
-std::optional<search::FailingRun> smallest_failure(const Scenario& scenario, const std::string& claim) {
-  search::Shrinker shrinker(scenario, {}, scenario.until, claim, kShrinkBudget);
-  Progress progress;
-  while (!stop_when_asked() && !shrinker.advance(kEventsBetweenLooks))
-    progress.show(shrinker.spent(), shrinker.budget(), "shrinking");
-  return shrinker.best() ? std::optional(*shrinker.best()) : std::nullopt;
-}
-
 std::set<std::string> files_loaded_in(const search::FailingRun& run) {
   ScenarioRun replay(run.scenario, run.commands, run.until);
   while (!replay.advance(kEventsBetweenLooks)) {}
@@ -150,75 +120,16 @@ TestReport test_script(const TestRequest& request, const std::string& text) {
   return report;
 }
 
-std::string start_hint(const std::string& binary, const std::system_error& error) {
-  if (!path_exists(binary) || is_folder(binary)) return "expected the path of a program; its arguments go after --";
-  return error.code() == std::errc::permission_denied ? "make it executable with chmod +x"
-                                                      : "does its #! line name an interpreter that is installed?";
+/// Beside the saved run, unless that goes to a device.
+std::string log_parent(const TestRequest& request, const std::string& out) {
+  if (!request.log_folder.empty()) return request.log_folder;
+  if (std::error_code unknown; out.starts_with("/dev/") || std::filesystem::is_other(out, unknown)) return {};
+  return std::filesystem::path(out).replace_extension().string() + "-logs";
 }
 
-/// Stops at the first seed that does not pass.
-TestReport test_processes(const TestRequest& request, const std::string& text) {
-  LiveOptions options = request.live;
-  const bool is_here =
-      request.binary.find('/') == std::string::npos && path_exists(request.binary) && !is_folder(request.binary);
-  options.command.insert(options.command.begin(), (is_here ? "./" : "") + request.binary);
-  const std::string empty = with_json(without_json(text, "/exercise"), "/recording", quoted_json(pack_recording({})));
-  TestReport report;
-  try {
-    do {
-      const std::uint64_t seed = request.first_seed + report.results.size();
-      LiveResult result = run_live(load_test(request, with_json(empty, "/seed", std::to_string(seed))), options);
-      report.results.push_back(std::move(result.verdict));
-      report.run = std::move(result.recording);
-      report.log = std::move(result.log);
-      report.lag = std::max(report.lag.value_or(Duration{}), result.lag);
-    } while (report.results.size() < request.seeds.value_or(1) && report.worst().status == Status::holds);
-  } catch (const std::system_error& error) {
-    refuse("--bin", fmt::format("cannot start {}: {}; {}", one_line(request.binary, 200), error.code().message(),
-                                start_hint(request.binary, error)));
-  }
-  return report;
-}
-
-void say_test_report(const TestReport& report) {
-  constexpr std::size_t kNamedSeeds = 8;
-  std::map<std::pair<Status, std::string>, std::vector<const SeedResult*>, std::greater<>> failures;
-  for (const SeedResult& result : report.results)
-    if (result.status != Status::holds) failures[{result.status, result.claim}].push_back(&result);
-  const auto passed = std::count_if(report.results.begin(), report.results.end(),
-                                    [](const SeedResult& r) { return r.status == Status::holds; });
-  say("{}: {} of {} seed{} passed.\n",
-      failures.empty()                            ? "PASS"
-      : report.worst().status == Status::violated ? "FAIL"
-                                                  : "UNKNOWN",
-      passed, report.results.size(), report.results.size() == 1 ? "" : "s");
-  for (const auto& [kind, results] : failures) {
-    say_wrapped("  ", fmt::format("Seed {}: {}", results.front()->seed, results.front()->sentence()));
-    std::vector<std::uint64_t> others;
-    for (std::size_t i = 1; i < std::min(results.size(), kNamedSeeds); ++i) others.push_back(results[i]->seed);
-    if (!others.empty())
-      say("    and {} more: {}{}\n", results.size() - 1, fmt::format("{}", fmt::join(others, ", ")),
-          results.size() > kNamedSeeds ? " ..." : "");
-  }
-  say_lines(report.log);
-  if (report.worst().figures.operations > 0)
-    say("With seed {}: {}.\n", report.worst().seed, report.worst().figures_text());
-  if (report.lag && report.worst().figures.operations > 0)
-    say("The simulation was at most {} behind the clock.\n", duration_text(*report.lag));
-  if (report.smallest)
-    say_lines("\nThe smallest failing run that was found:\n" + search::to_text(search::tell_story(*report.smallest)));
-}
-
-std::string test_report_json(const TestReport& report, const std::string& saved) {
-  JsonText json;
-  json.object().put("worst", report.worst().json()).array("seeds");
-  for (const SeedResult& result : report.results) json.break_line().put({}, result.json());
-  json.end().array("files");
-  for (const std::string& file : report.files) json.put({}, file);
-  json.end().put("saved", saved).put("log", report.log);
-  if (report.lag) json.put("lag_ns", report.lag->count());
-  if (report.smallest) json.put("smallest", search::story_json(*report.smallest));
-  return std::move(json.end()).take() + '\n';
+TestReport test_binary(const TestRequest& request, const std::string& text, const std::string& out) {
+  const Scenario test = load_test(request, with_json(text, "/recording", quoted_json(pack_recording({}))));
+  return test_processes(request, test, log_parent(request, out));
 }
 
 /// The file's text if it is a recording. Refuses one of a newer release, so that it is not replaced.
@@ -274,13 +185,11 @@ SavedRun save_run(const TestRequest& request, const TestReport& report, std::str
 int test_and_report(const TestRequest& request) {
   if (request.script.empty() && request.binary.empty())
     refuse("", "found no program, expected --script FILE or --bin PROGRAM");
-  if (request.plan.workload.empty() && request.exercise.empty())
-    refuse("", "found no workload, expected one such as -w broadcast, or --exercise");
   script::allow_code();
   const std::string text = test_text(request);
   const std::string out = request.out.empty() && request.script.empty() ? kDefaultRunFile : request.out;
   if (!out.empty()) check_run_file(out);
-  const TestReport report = request.script.empty() ? test_processes(request, text) : test_script(request, text);
+  const TestReport report = request.script.empty() ? test_binary(request, text, out) : test_script(request, text);
 
   const SavedRun saved = out.empty() ? SavedRun{} : save_run(request, report, out);
   if (request.format == "json") {

@@ -4,17 +4,22 @@
 #include <cstdint>
 #include <optional>
 #include <string>
+#include <vector>
 
-#include "core/cli/test/live_run.h"
+#include "core/protocols/own_program.h"
 
 namespace netsplit::cli {
 
 struct TestRequest {
-  TestPlan plan;
+  TestPlan plan{.workload = "lin-kv"};
   std::string exercise;  ///< In place of the plan.
   std::string script;
   std::string binary;
-  LiveOptions live;  ///< Its command has only the arguments.
+  std::vector<std::string> arguments;
+  bool wants_virtual_time = false;
+  bool prints_logs = false;
+  bool prints_messages = false;
+  std::string log_folder;
   std::uint64_t first_seed = 1;
   std::optional<std::uint64_t> seeds;
   unsigned jobs = 0;

@@ -68,7 +68,7 @@ struct PlanOptions {
 void describe_plan(const PlanOptions& options) {
   static constexpr std::string_view kDistributions[] = {"constant", "uniform", "exponential"};
   TestPlan& plan = options.plan;
-  options.add("-w,--workload", fmt::format("One of {}", fmt::join(workload_names(), ", ")),
+  options.add("-w,--workload", fmt::format("One of {}; lin-kv by default", fmt::join(workload_names(), ", ")),
               [&](const std::string& typed) { plan.workload = known_word("--workload", typed, workload_names()); });
   add_number<std::int64_t>(options.app, "--node-count", plan.nodes, "How many nodes; 5 by default", 1, 100)
       ->excludes(options.exercise);
@@ -106,19 +106,23 @@ void describe_test(CLI::App& app, TestRequest& request) {
   CLI::Option* binary =
       app.add_option("--bin", request.binary, "A program in any language, which runs as real processes")
           ->excludes(script);
-  app.add_option("arguments", request.live.command, "The program's arguments, after --")->needs(binary);
+  app.add_option("arguments", request.arguments, "The program's arguments, after --")->needs(binary);
+  app.add_flag("--virtual-time", request.wants_virtual_time,
+               "Run the processes in virtual time, so that seeds repeat and failures shrink")
+      ->needs(binary);
   describe_plan(
       {app, request.plan,
        app.add_option("--exercise", request.exercise, "Take the test from a built-in exercise or a scenario file")});
-  add_seed_count(app,
-                 "How many seeds, or which: 1..100. By default 10 for a script, those of an exercise, and 1 for --bin",
+  add_seed_count(app, "How many seeds, or which: 1..100. By default 10 or those of an exercise, but 1 in real time",
                  kMostSeeds, [&](std::uint64_t count, std::optional<std::uint64_t> first) {
                    request.seeds = count;
                    request.first_seed = first.value_or(1);
                  });
   add_number<std::uint64_t>(app, "--test-count", request.seeds, "The same as --seeds with a number", 1, kMostSeeds);
-  app.add_flag("--log-stderr", request.live.prints_logs, "Print what the processes write on standard error");
-  app.add_flag("--log-net-recv,--log-net-send", request.live.prints_messages, "Print each message that a process gets");
+  app.add_flag("--log-stderr", request.prints_logs, "Print what the processes write on standard error");
+  app.add_option("--log-dir", request.log_folder, "Where to keep each process's log; beside the saved run by default")
+      ->needs(binary);
+  app.add_flag("--log-net-recv,--log-net-send", request.prints_messages, "Print each message that a process gets");
   app.add_flag("--no-shrink", request.skips_shrinking, "Do not look for the smallest run that fails");
   app.add_option("--out", request.out, "Where to save the run, as a scenario; test-run.json by default for --bin");
   add_jobs(app, request.jobs);

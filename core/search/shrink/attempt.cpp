@@ -53,9 +53,9 @@ Attempt::Attempt(const Scenario& scenario, std::vector<PlacedCommand> commands, 
   start(until);
 }
 
-Attempt::Attempt(Draft draft, std::string_view claim, Time horizon) : claim_(claim), draft_(std::move(draft)) {
+Attempt::Attempt(Draft draft, Expected<Scenario> loaded, std::string_view claim, Time horizon)
+    : claim_(claim), draft_(std::move(draft)) {
   for (std::size_t i = 0; i < draft_.decisions.size(); ++i) decided_.emplace(draft_.decisions[i].message, i);
-  auto loaded = load_scenario(draft_.text, "shrunk");
   if (auto* scenario = std::get_if<Scenario>(&loaded)) scenario_ = std::move(*scenario);
   if (scenario_) start(horizon);
 }

@@ -18,7 +18,7 @@ class Attempt final : public RecordSink {
   /// The original run.
   Attempt(const Scenario& scenario, std::vector<PlacedCommand> commands, Time until, std::string_view claim);
   /// A draft, played up to `horizon`, which is a little past its end. A draft that fails to load breaks no claim.
-  Attempt(Draft draft, std::string_view claim, Time horizon);
+  Attempt(Draft draft, Expected<Scenario> loaded, std::string_view claim, Time horizon);
 
   /// Plays a slice of events. Returns true once it is known whether the claim is broken.
   bool advance();

@@ -11,6 +11,8 @@
 #include "core/search/shrink/attempt.h"
 #include "core/search/shrink/kept_cause.h"
 #include "core/search/shrink/reductions.h"
+#include "core/text/json_edit.h"
+#include "core/text/json_text.h"
 #include "core/text/plain_text.h"
 #include "core/timeline/description.h"
 
@@ -88,6 +90,7 @@ Draft draft_of_run(const Scenario& scenario, const std::vector<PlacedCommand>& c
       lines.push_back(placed);
   }
   draft.text = spell_out(scenario, claim, lines);
+  if (scenario.is_recording()) draft.text = with_json(draft.text, "/recording", quoted_json(pack_recording({})));
   return draft;
 }
 
@@ -106,12 +109,13 @@ std::string size_text(const Size& size) {
 }
 
 Shrinker::Shrinker(const Scenario& scenario, std::vector<PlacedCommand> commands, Time until, std::string claim,
-                   std::uint64_t budget)
+                   std::uint64_t budget, RecordCandidate record)
     : scenario_(scenario),
       commands_(std::move(commands)),
       until_(until),
       claim_(std::move(claim)),
       budget_(budget),
+      record_(std::move(record)),
       attempt_(std::make_unique<Attempt>(scenario_, commands_, until_, claim_)),
       best_run_(std::make_unique<BestRun>()),
       reductions_(scenario.program ? program_reductions() : reductions()) {
@@ -200,12 +204,23 @@ void Shrinker::take_original() {
   const Size size = size_of(*attempt_, until_);
   before_ = size;
   best_ = FailingRun{scenario_, commands_, until_, *attempt_->broken(), size};
-  stage_ = scenario_.is_recording() || is_statistical(claim_) ? Stage::done : Stage::spelled_out;
+  stage_ = (scenario_.is_recording() && !record_) || is_statistical(claim_) ? Stage::done : Stage::spelled_out;
   if (stage_ != Stage::done && KeptCause::applies_to(scenario_, claim_)) {
     cause_ = std::make_unique<KeptCause>(scenario_, commands_, until_, claim_);
     stage_ = Stage::cause;
   }
-  attempt_ = std::make_unique<Attempt>(best_run_->draft, claim_, until_);
+  begin_attempt(best_run_->draft, until_);
+}
+
+void Shrinker::begin_attempt(Draft draft, Time horizon) {
+  auto loaded = load_scenario(draft.text, "shrunk");
+  if (const auto* candidate = std::get_if<Scenario>(&loaded); candidate && record_) {
+    const RecordedCandidate recorded = record_(*candidate, horizon);
+    spent_ += recorded.cost;
+    horizon = recorded.until;
+    loaded = load_scenario(recorded.text, "shrunk");
+  }
+  attempt_ = std::make_unique<Attempt>(std::move(draft), std::move(loaded), claim_, horizon);
 }
 
 /// False when there is nothing more to try.
@@ -217,7 +232,7 @@ bool Shrinker::begin_candidate() {
         continue;
       }
       const Time horizon = best_->until + best_->until / 4 + ms(10);
-      attempt_ = std::make_unique<Attempt>(std::move(*draft), claim_, horizon);
+      begin_attempt(std::move(*draft), horizon);
       return true;
     }
     if (!next_reduction()) return false;
@@ -268,7 +283,9 @@ void Shrinker::keep(Size size) {
   best_run_->hosts = attempt_->hosts();
   best_run_->until = attempt_->until();
   const std::string title = kShrunkTitlePrefix + claim_ + " broken";
-  auto loaded = load_scenario(condensed(best_run_->draft.text, title), "shrunk");
+  std::string text = condensed(best_run_->draft.text, title);
+  if (record_) text = with_json(text, "/recording", quoted_json(attempt_->scenario().program->recording));
+  auto loaded = load_scenario(text, "shrunk");
   if (auto* scenario = std::get_if<Scenario>(&loaded))
     best_ = FailingRun{std::move(*scenario), best_run_->placed, attempt_->until(), *attempt_->broken(), size};
 }

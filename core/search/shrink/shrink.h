@@ -1,5 +1,6 @@
 #pragma once
 #include <cstdint>
+#include <functional>
 #include <memory>
 #include <optional>
 #include <set>
@@ -52,6 +53,15 @@ struct ShrinkPass {
   std::uint64_t events = 0;  ///< simulated for it
 };
 
+/// What real processes did in one candidate run.
+struct RecordedCandidate {
+  std::string text;        ///< The candidate with its recording. Empty if it is of no use.
+  Time until{};            ///< Where the recording ends.
+  std::uint64_t cost = 0;  ///< in events
+};
+/// Runs the processes of a candidate, whose recording is empty, up to a horizon.
+using RecordCandidate = std::function<RecordedCandidate(const Scenario& candidate, Time horizon)>;
+
 class Attempt;
 class KeptCause;
 class Reduction;
@@ -67,9 +77,9 @@ struct BestRun;
 class Shrinker {
  public:
   /// REQUIRES: in the run of `scenario` with `commands`, played until `until`, `claim` is broken; else nothing is found.
-  /// Stops when about `budget` events have been simulated.
+  /// Stops when about `budget` events have been simulated. A recording is shrunk only if `record` is given.
   Shrinker(const Scenario& scenario, std::vector<PlacedCommand> commands, Time until, std::string claim,
-           std::uint64_t budget = 20'000'000);
+           std::uint64_t budget = 20'000'000, RecordCandidate record = {});
   ~Shrinker();
   Shrinker(const Shrinker&) = delete;
   Shrinker& operator=(const Shrinker&) = delete;
@@ -98,6 +108,7 @@ class Shrinker {
   bool has_same_cause();
   void take_original();
   bool begin_candidate();
+  void begin_attempt(Draft draft, Time horizon);
   bool next_reduction();
   Size size_of(const Attempt& attempt, Time until) const;
   void keep(Size size);
@@ -107,6 +118,7 @@ class Shrinker {
   Time until_;
   std::string claim_;
   std::uint64_t budget_;
+  RecordCandidate record_;
   std::uint64_t spent_ = 0;
   Stage stage_ = Stage::original;
   std::unique_ptr<Attempt> attempt_;

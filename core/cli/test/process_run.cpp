@@ -1,0 +1,205 @@
+#include "core/cli/test/process_run.h"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <functional>
+#include <span>
+#include <string_view>
+#include <utility>
+
+#include "core/cli/output.h"
+#include "core/cli/stop.h"
+#include "core/search/command_words.h"
+#include "core/text/json_edit.h"
+#include "core/text/plain_text.h"
+#include "core/text/words.h"
+#include "core/timeline/recorder.h"
+
+namespace netsplit::cli {
+namespace {
+
+constexpr std::size_t kKeptLogBytes = 8'000;
+constexpr std::size_t kShownLogLines = 10;
+constexpr std::size_t kMostOutputBytes = std::size_t{256} << 20;
+
+/// Passes on what the nodes emit for their processes.
+struct InputTap {
+  std::function<void(NodeId, const std::string&)> deliver;
+
+  static std::span<const Label* const> claims() { return {}; }
+  void observe(NodeId node, const Role&, Emitted events, Time, std::vector<Finding>&) const {
+    for (const Value& event : events)
+      if (const auto* input = event.as<ProcessInput>()) deliver(node, input->line);
+  }
+  void hash_into(Hasher&) const {}
+};
+
+}  // namespace
+
+ProcessRun::ProcessRun(const Scenario& scenario, Time until, const ProcessOptions& options)
+    : options_(options),
+      is_interrupted_(stop_when_asked()),
+      scenario_(tapped(scenario)),
+      trial_(scenario_, {}, until, this) {}
+
+Scenario ProcessRun::tapped(Scenario scenario) {
+  scenario.spec.monitors.push_back(
+      Monitor::of(InputTap{[this](NodeId node, const std::string& line) { deliver(node, line); }}));
+  return scenario;
+}
+
+/// A node's first line, which is `init`, starts its process.
+void ProcessRun::deliver(NodeId node, const std::string& line) {
+  Child& child = children_[node];
+  if (!child.process) {
+    child = {.process = start_process(node)};
+    if (options_.logs && !log_files_.contains(node))
+      log_files_.emplace(node, options_.logs->open(options_.run_name, name_of(node)));
+  }
+  ++child.inputs;
+  child.process->send_line(line);
+  if (options_.prints_messages) complain(one_line(line, 2'000) + '\n');
+}
+
+void ProcessRun::record(RecordId, const Record& r) {
+  const auto found = children_.find(r.node);
+  if (found == children_.end() || !found->second.process) return;
+  Child& child = found->second;
+  if (r.kind == RecordKind::crashed || r.kind == RecordKind::removed) {
+    read_output(r.node);
+    child.process.reset();
+  } else if (r.kind == RecordKind::paused || r.kind == RecordKind::resumed) {
+    child.is_paused = r.kind == RecordKind::paused;
+    child.process->pause(child.is_paused);
+  }
+}
+
+bool ProcessRun::is_over() const {
+  const std::vector<Monitor>& monitors = trial_.world().monitors();
+  const auto still_waits = [](const Monitor& monitor) { return monitor.waits() && monitor.deadline() != kForever; };
+  return is_interrupted_ || now_ >= trial_.run().until() || !why_stopped_.empty() || trial_.run().stopped_because() ||
+         std::none_of(monitors.begin(), monitors.end(), still_waits);
+}
+
+void ProcessRun::advance_to(Time moment) {
+  while (!trial_.advance_to(moment, kEventsBetweenLooks)) {}
+  now_ = moment;
+}
+
+void ProcessRun::show_progress() const {
+  if (options_.progress && options_.progress->due())
+    options_.progress->show_text(
+        fmt::format("seed {}: {} s, {} requests", seed(), now_ / ms(1000), trial_.world().operations()));
+}
+
+void ProcessRun::read_output(NodeId node) {
+  Child& child = children_.at(node);
+  const std::string text = child.process->read_output();
+  if (text.empty()) return;
+  child.log += text;
+  if (child.log.size() > 2 * kKeptLogBytes) child.log.erase(0, child.log.size() - kKeptLogBytes);
+  if (options_.logs) log_files_.at(node).append(text);
+  if (options_.prints_logs)
+    for (const std::string_view line : words_in(text, "\n"))
+      complain(fmt::format("{}: {}\n", name_of(node), one_line(line, 2'000)));
+}
+
+/// Each output gets a nanosecond without any other event, so that the replay has them in the same order.
+void ProcessRun::advance_to_free_moment() {
+  do advance_to(now_ + Duration{1});
+  while (trial_.world().now() == now_);
+}
+
+const ProcessOutput* ProcessRun::tell_next_output(NodeId node) {
+  const Child& child = children_.at(node);
+  const auto has_output = [&] {
+    return child.runs() && (child.process->has_line() || child.process->ending()) && !is_over();
+  };
+  if (!has_output()) return nullptr;
+  advance_to_free_moment();
+  if (!has_output()) return nullptr;  // A fault came first.
+  const bool has_ended = !child.process->has_line();
+  tell(node, has_ended, has_ended ? "the process " + *child.process->ending() : child.process->take_line());
+  return &outputs_.back();
+}
+
+void ProcessRun::tell_failure(NodeId node, std::string what) {
+  advance_to_free_moment();
+  if (!is_over() && children_.at(node).runs()) tell(node, true, std::move(what));
+}
+
+void ProcessRun::tell(NodeId node, bool has_ended, std::string text) {
+  children_[node].last_output = now_;
+  output_bytes_ += sizeof(ProcessOutput) + text.size();
+  outputs_.push_back({now_, node, children_[node].inputs, has_ended, std::move(text)});
+  trial_.place(command::Tell{node, Value::of(outputs_.back())}, now_);
+  advance_to(now_);
+  if (output_bytes_ > kMostOutputBytes)
+    stop(fmt::format("a flood: the processes printed more than {} MB", kMostOutputBytes >> 20));
+}
+
+/// The node that broke a claim, or else the one that has been silent for longest.
+NodeId ProcessRun::suspect() const {
+  for (const Violation& violation : trial_.world().violations())
+    if (children_.contains(violation.node)) return violation.node;
+  if (trial_.world().stop() && !outputs_.empty()) return outputs_.back().node;
+  return std::min_element(children_.begin(), children_.end(),
+                          [](const auto& a, const auto& b) { return a.second.last_output < b.second.last_output; })
+      ->first;
+}
+
+std::string ProcessRun::log_of(NodeId node) const {
+  const std::vector<std::string_view> lines = words_in(children_.at(node).log, "\n");
+  const std::string& name = name_of(node);
+  std::string text =
+      lines.empty() ? name + " wrote nothing on standard error.\n" : fmt::format("The end of {}'s log:\n", name);
+  for (const std::string_view line : std::span(lines).last(std::min(lines.size(), kShownLogLines)))
+    text += fmt::format("  {}\n", one_line(line, 200));
+  return text;
+}
+
+std::string ProcessRun::fault_lines() const {
+  const Recorder no_messages;
+  std::vector<std::string> lines;
+  for (const ScriptedCommand& line : scenario_.spec.script)
+    if (const std::vector nodes{node_of(line.command)}; line.at <= now_ && line.command.posts.empty())
+      lines.push_back(fmt::format("  {}: {}\n", duration_text(line.at),
+                                  search::words_for(line.command, nodes, trial_.world(), no_messages)));
+  std::string text = lines.empty() ? "" : "The last faults:\n";
+  for (const std::string& line : std::span(lines).last(std::min(lines.size(), kShownLogLines))) text += line;
+  return text;
+}
+
+ProcessResult ProcessRun::finish() {
+  const Time end = std::min(std::max(now_, trial_.world().now()) + us(1), trial_.run().until());
+  trial_.end_at(end);
+  while (!trial_.advance(kEventsBetweenLooks)) {}
+  for (auto& [node, child] : children_) {
+    if (child.process) read_output(node);
+    child.process.reset();
+  }
+  ProcessResult result{
+      .verdict = search::seed_result(trial_), .end = end, .has_node_failed = trial_.world().stop() != nullptr};
+  search::SeedResult& verdict = result.verdict;
+  if (is_interrupted_) stop("the test was interrupted");
+  if (verdict.status != search::Status::violated && !why_unjudged(trial_.world()).empty()) {
+    verdict.status = search::Status::unknown;
+    if (!why_stopped_.empty()) verdict.why = why_stopped_;
+    if (verdict.why.empty()) verdict.why = why_unjudged(trial_.world());
+  }
+  const bool has_failed =
+      trial_.world().stop() || (scenario_.spec.script.empty() && verdict.figures.served < verdict.figures.operations);
+  if (verdict.status != search::Status::holds && has_failed && !children_.empty()) result.log = log_of(suspect());
+  if (verdict.status != search::Status::holds) result.log += fault_lines();
+  if (output_bytes_ <= kMostOutputBytes / 4) result.outputs = std::move(outputs_);
+  return result;
+}
+
+std::string ProcessResult::recording(std::string_view scenario) const {
+  if (!outputs) return {};
+  return with_json(with_json(scenario, "/until", quoted_json(format_duration(end))), "/recording",
+                   quoted_json(pack_recording(*outputs)));
+}
+
+}  // namespace netsplit::cli
