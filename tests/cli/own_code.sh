@@ -4,11 +4,14 @@ set -u
 . "$(dirname "${BASH_SOURCE[0]}")/expect.bash"
 
 cat >"$work/node.py" <<'PYTHON'
-import json, os, subprocess, sys, time
+import json, os, signal, subprocess, sys, time
 how, count = sys.argv[1], 0
 child = subprocess.Popen(["sleep", "100"])
+daemon = subprocess.Popen(["sleep", "100"], start_new_session=True)
 with open(sys.argv[2], "a") as pids:
-    print(os.getpid(), child.pid, file=pids)
+    print(os.getpid(), child.pid, daemon.pid, file=pids)
+# The two nodes of each of three seeds wait for one another.
+while how == "meet" and len(open(sys.argv[2]).readlines()) < 6: time.sleep(0.01)
 for line in sys.stdin:
     message = json.loads(line)
     count += 1
@@ -16,7 +19,14 @@ for line in sys.stdin:
     if count == 2 and how == "crash": sys.exit(7)
     if count == 2 and how == "chatter": print("hello", flush=True)
     if count == 2 and how == "hang": time.sleep(100)
-    body = {"type": message["body"]["type"] + "_ok", "in_reply_to": message["body"]["msg_id"], "id": [how == "right" and os.getpid(), count]}
+    if count == 2 and how == "overload" and message["dest"] == "n0" and not os.path.exists(sys.argv[2] + ".once"):
+        open(sys.argv[2] + ".once", "x").close()
+        os.kill(os.getppid(), signal.SIGSTOP)
+        time.sleep(0.6)
+        os.kill(os.getppid(), signal.SIGCONT)
+        time.sleep(0.2)
+        sys.exit(7)
+    body = {"type": message["body"]["type"] + "_ok", "in_reply_to": message["body"]["msg_id"], "id": [how != "wrong" and os.getpid(), count]}
     print(json.dumps({"src": message["dest"], "dest": message["src"], "body": body}), flush=True)
 PYTHON
 flags=(test -w unique-ids --node-count 2 --concurrency 2n --topology tree4 --rate 50 --out "$work/run.json" --bin python3)
@@ -31,7 +41,7 @@ none_left() {
 # processes STATUS HOW FLAG...
 processes() {
   local want="$1" how="$2"; shift 2
-  status "$want" "$NETSPLIT" "${flags[@]}" --time-limit 1 "$@" -- "$work/node.py" "$how" "$work/pids"
+  status "$want" "$NETSPLIT" "${flags[@]}" --time-limit "${seconds:-1}" "$@" -- "$work/node.py" "$how" "$work/pids"
   none_left "$how"
 }
 
@@ -39,6 +49,20 @@ processes 1 crash
 says out 'the process exited with status 7'
 says out 'got number 2'
 if grep -q $'\x1b' "$work/out"; then fail "a log steers the terminal"; fi
+if grep -q 'got number' "$work/run.json"; then fail "a log is in the saved run"; fi
+mkdir "$work/logs"
+echo mine >"$work/logs/1"
+processes 0 meet --seeds 3 --jobs 3 --log-dir "$work/logs"
+says out 'PASS: 3 of 3'
+says out "logs are in $work/logs/2"
+says logs/1 mine
+for log in logs/2/seed-{1..3}/n{0,1}.log run-logs/1/seed-1/n0.log; do says "$log" 'got number 1'; done
+status 2 "$NETSPLIT" "${flags[@]}" --log-dir "$work/logs/1"
+one_error_line
+says err '--log-dir'
+seconds=3 processes 1 overload
+says out 'At first: No Errors is broken'
+says out 'Alone: All claims hold'
 processes 1 chatter
 says out 'Logs belong on standard error'
 processes 1 hang
@@ -65,6 +89,8 @@ status 2 "$NETSPLIT" test -w echo --bin true --out "$work/node.py"
 one_error_line
 status 2 "$NETSPLIT" test -w broadcats --bin true
 says err 'did you mean "broadcast"'
+status 1 "$NETSPLIT" test --bin true --out "$work/default.json"
+says default.json '"workload": "lin-kv"'
 
 mkdir "$work/lib"
 cp tests/protocols/own_code/solutions/echo.js "$work/lib/echo.js"

@@ -3,6 +3,7 @@
 // Netsplit gives this text to `node --eval`, so the arguments begin with the module's path.
 import { createHash } from "node:crypto";
 import { readFileSync, readSync, writeSync } from "node:fs";
+import { setFlagsFromString } from "node:v8";
 
 const Errno = { success: 0, again: 6, badDescriptor: 8, notImplemented: 52 };
 const EventType = { clock: 0, read: 1, write: 2 };
@@ -212,6 +213,8 @@ const calls = {
 
 /** Returns the module's entry point. */
 function instantiate() {
+  // Most runs are short. By default V8 spends more time on optimising Go's runtime than on running it.
+  setFlagsFromString("--wasm-tiering-budget=100000000");
   try {
     const module = new WebAssembly.Module(readFileSync(programArguments[0]));
     for (const { name } of WebAssembly.Module.imports(module)) calls[name] ??= () => Errno.notImplemented;

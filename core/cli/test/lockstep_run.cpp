@@ -20,7 +20,7 @@ constexpr std::uint64_t kMostEventsASecond = 30'000;
 constexpr std::size_t kMostBytesASecond = std::size_t{32} << 20;
 constexpr std::uint64_t kMostTurns = 3'000'000;
 // In events of the simulation. They are counted and not measured, so that shrinking repeats too.
-constexpr std::uint64_t kCostOfStart = 15'000;
+constexpr std::uint64_t kCostOfStart = 20'000;
 constexpr std::uint64_t kCostOfTurn = 10;
 constexpr std::uint64_t kCostOfHang = 3'000'000;
 

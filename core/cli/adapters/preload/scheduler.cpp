@@ -14,6 +14,8 @@ namespace netsplit::preload {
 namespace {
 
 constexpr int kSpinsBeforeSleep = 500;
+/// A loop that is known to be busy gets fewer, or it would be no faster than in real time.
+constexpr int kSpinsBetweenSleeps = 20;
 /// Linux's default. It bounds the number of turns that a loop of tiny sleeps takes.
 constexpr Nanoseconds kTimerSlack = 50 * kMicrosecond;
 
@@ -164,14 +166,17 @@ std::uint64_t process_seed() { return seed; }
 RandomStream& thread_random() { return self->random; }
 
 bool block(WaitFor what) {
-  if (what.deadline > local_time())
-    what.deadline = std::max(what.deadline, local_time() + kTimerSlack);
+  const bool is_due = what.deadline <= local_time();
+  const bool is_busy_loop = is_due && ++self->spins >= kSpinsBeforeSleep;
+  if (is_busy_loop)
+    what.deadline = local_time() + kMillisecond;
   else
-    what.deadline = ++self->spins < kSpinsBeforeSleep ? turn_time() : local_time() + kMillisecond;
+    what.deadline = is_due ? turn_time() : std::max(what.deadline, local_time() + kTimerSlack);
   self->waits_for = what;
   self->is_awake = false;
   switch_threads();
   self->waits_for = {};
+  if (is_busy_loop) self->spins = kSpinsBeforeSleep - kSpinsBetweenSleeps;
   return std::exchange(self->is_awake, true);
 }
 
