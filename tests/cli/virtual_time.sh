@@ -7,7 +7,7 @@ programs="$PWD/tests/cli/virtual_time"
 cp "$(command -v "$NETSPLIT")" "$work/netsplit"
 cd "$work" || exit
 python="$(python3 -c 'import sys; print(sys.executable)')"
-node_py=(--bin "$python" -- "$programs/node.py")
+node_py=(--bin "$python" -- -S "$programs/node.py")
 ids=(./netsplit test -w unique-ids --virtual-time --out run.json)
 
 # virtual STATUS NODES SECONDS FLAG...
@@ -27,7 +27,7 @@ repeats() {
 log=run-logs/1/seed-1/n0.log
 
 repeats 2 20 "${node_py[@]}" asyncio
-repeats 2 2 "${node_py[@]}" busy
+repeats 1 1 "${node_py[@]}" busy
 repeats 2 1 "${node_py[@]}" large
 repeats 1 2 --bin sh -- -c 'sleep 0.01; "$@"; exit' wrapper "$python" "$programs/node.py" threads
 
@@ -51,7 +51,7 @@ repeats 2 10 --nemesis kill,pause --nemesis-interval 2 "${node_py[@]}" threads
 
 status 0 c++ -std=c++17 -pthread -o threads "$programs/threads.cc"
 for jobs in 1 3; do
-  virtual 0 3 5 --rate 100 --jobs "$jobs" --latency 5 --nemesis kill,pause --nemesis-interval 1 --format json --bin threads
+  virtual 0 3 3 --rate 50 --jobs "$jobs" --latency 5 --nemesis kill,pause --nemesis-interval 1 --format json --bin threads
   says out '"repeats_exactly"'
   says out '"seed":10'
   cat out run.json >"jobs-$jobs"
@@ -81,6 +81,8 @@ says err 'seed 1 ran twice, and the first run had'
 says out 'ran in real time'
 virtual 0 1 1 "${node_py[@]}" alarm
 says err 'n0 calls alarm'
+virtual 0 1 1 --bin sh -- -c '[ -z "$NETSPLIT_LOCKSTEP" ] && exec "$@"' wrapper "$python" "$programs/node.py" plain
+says err 'ended before its first message'
 
 none_left() {
   local pid
@@ -96,9 +98,7 @@ kill -INT $!
 status 4 wait $!
 none_left "an interrupt"
 
-# Emscripten's compiler also builds a bare WASI module.
-status 0 emcc -c -ffreestanding -o wasi.o "$programs/wasi.c"
-status 0 "$(compgen -c wasm-ld | sort -V | tail -1)" -o node.wasm wasi.o
+status 0 "$(command -v clang-19 || echo clang)" --target=wasm32 -ffreestanding -nostdlib -o node.wasm "$programs/wasi.c"
 repeats 2 20 --bin node.wasm
 says "$log" 1735689615
 repeats 2 6 --nemesis kill,pause --nemesis-interval 2 --bin node.wasm

@@ -78,7 +78,8 @@ function endTurn(deadline) {
 /** Counts a call that a busy loop would make. Time must pass for such a loop to end. */
 function countSpin() {
   if (++spins < SPINS_BEFORE_SLEEP) return;
-  if (++sleepsWithoutPoll > MOST_SLEEPS_WITHOUT_POLL) giveUp("is in a busy loop that never waits for input");
+  if (++sleepsWithoutPoll > MOST_SLEEPS_WITHOUT_POLL)
+    giveUp("is in a busy loop that never waits for input, as Go's os/signal is under WASI");
   endTurn(now + MILLISECOND);
 }
 
@@ -214,7 +215,7 @@ const calls = {
 /** Returns the module's entry point. */
 function instantiate() {
   // Most runs are short. By default V8 spends more time on optimising Go's runtime than on running it.
-  setFlagsFromString("--wasm-tiering-budget=100000000");
+  setFlagsFromString("--no-wasm-tier-up --no-wasm-dynamic-tiering");
   try {
     const module = new WebAssembly.Module(readFileSync(programArguments[0]));
     for (const { name } of WebAssembly.Module.imports(module)) calls[name] ??= () => Errno.notImplemented;

@@ -36,6 +36,10 @@ bool was_overloaded(const LiveResult& result) {
   return result.lag > kTolerableLag || load > core_count();
 }
 
+bool ended_at_once(const ProcessResult& result) {
+  return result.outputs && !result.outputs->empty() && result.outputs->front().has_ended;
+}
+
 std::string start_hint(const std::string& binary, const std::system_error& error) {
   if (error.code() == std::errc::too_many_files_open || error.code() == std::errc::resource_unavailable_try_again)
     return "try fewer --jobs";
@@ -146,6 +150,9 @@ class ProcessTest {
     const Launch& launch = adapter.launch();
     LockstepResult first = run_virtual_seed(launch, request_.first_seed, 0);
     if (!first.obstacle.empty()) return first.obstacle;
+    // A program may refuse the preloaded library, as one with AddressSanitizer does. Real time shows whose fault it is.
+    if (ended_at_once(first) && !is_webassembly(plain_.command.front()))
+      return "a process ended before its first message";
     if (!first.is_cut_short) {
       const LockstepResult second =
           run_lockstep(scenario_of(request_.first_seed), test_.until, {.launch = launch, .progress = &progress_});

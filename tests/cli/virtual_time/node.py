@@ -1,5 +1,4 @@
 """A node for unique-ids. Its argument chooses how it waits, or what it does wrong."""
-import asyncio
 import itertools
 import json
 import os
@@ -10,7 +9,6 @@ import subprocess
 import sys
 import threading
 import time
-import uuid
 
 HOW = sys.argv[1]
 counter = itertools.count()
@@ -26,7 +24,7 @@ def new_id():
     if HOW == "real_pid":
         return [os.readlink("/proc/self"), next(counter)]
     with open("/dev/urandom", "rb", buffering=0) as device:
-        return [str(uuid.uuid4()), time.time_ns(), os.getpid(), hash("text"), device.read(4).hex()]
+        return [os.urandom(8).hex(), time.time_ns(), os.getpid(), hash("text"), device.read(4).hex()]
 
 
 def answer(message):
@@ -70,6 +68,8 @@ def handle(message):
 
 
 if HOW == "asyncio":
+    import asyncio  # It takes longer to import than most of these runs take.
+
     asyncio.run(serve_with_asyncio())
 if HOW == "threads":
     threading.Thread(target=tick).start()
