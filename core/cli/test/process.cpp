@@ -108,7 +108,7 @@ void read_into(std::string& text, int& descriptor) {
 Process::Process(const Launch& launch, std::optional<LockstepStart> lockstep) {
   // A child of another thread must not inherit a pipe that is not yet marked close-on-exec.
   static std::mutex starting;
-  const std::lock_guard lock(starting);
+  std::unique_lock lock(starting);
   std::array<Pipe, 4> pipes;
   std::optional<Pipe> control;
   Launch own = launch;
@@ -123,6 +123,7 @@ Process::Process(const Launch& launch, std::optional<LockstepStart> lockstep) {
   if (pid_ < 0) throw_errno(errno);
   if (pid_ == 0) become(arguments.data(), environment.data(), pipes, control);
   close_descriptor(pipes[3].ends[1]);
+  lock.unlock();
   if (int error = 0; ::read(pipes[3].ends[0], &error, sizeof error) > 0) {
     waitpid(pid_, nullptr, 0);
     throw_errno(error);

@@ -93,11 +93,15 @@ INTERPOSE ssize_t getdelim(char** line, size_t* size, int delimiter, FILE* strea
   return REAL(getdelim)(line, size, delimiter, stream);
 }
 
-INTERPOSE ssize_t getline(char** line, size_t* size, FILE* stream) { return getdelim(line, size, '\n', stream); }
+INTERPOSE ssize_t getline(char** line, size_t* size, FILE* stream) {
+  before_read(stream);
+  return REAL(getline)(line, size, stream);
+}
 
 /// What getline() becomes in an optimised program.
 INTERPOSE ssize_t __getdelim(char** line, size_t* size, int delimiter, FILE* stream) {
-  return getdelim(line, size, delimiter, stream);
+  before_read(stream);
+  return REAL(__getdelim)(line, size, delimiter, stream);
 }
 
 INTERPOSE int poll(pollfd* descriptors, nfds_t count, int timeout_ms) {
