@@ -113,4 +113,8 @@ status 0 "$NETSPLIT" open "$link" --allow-code
 status 0 "$NETSPLIT" sweep "$work/script.json" --seeds 1..4 --allow-code
 status 0 "$NETSPLIT" explore "$work/script.json" --depth 3 --allow-code
 says out 'Held fixed'
+echo 'console.log("has begun");' >>"$work/main.js"
+status 0 "$NETSPLIT" test -w echo --rate 0.5 --script "$work/main.js" --seeds 1 --log-stderr
+says err 'n4: has begun'
+says out 'Not tested: partitions, pauses, restarts'
 exit "$failures"

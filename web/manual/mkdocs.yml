@@ -35,6 +35,7 @@ nav:
   - reference/histories.md
   - reference/sessions.md
   - reference/own-code.md
+  - reference/raft-judge.md
   - reference/real-programs.md
   - reference/mesh.md
   - reference/promql.md

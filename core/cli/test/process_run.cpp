@@ -166,6 +166,8 @@ std::string ProcessRun::fault_lines() const {
     if (const std::vector nodes{node_of(line.command)}; line.at <= now_ && line.command.posts.empty())
       lines.push_back(fmt::format("  {}: {}\n", duration_text(line.at),
                                   search::words_for(line.command, nodes, trial_.world(), no_messages)));
+  for (const KeyEvent& fault : aimed_faults(trial_.world()))
+    lines.push_back(fmt::format("  {}: {}\n", duration_text(fault.at), fault.what));
   std::string text = lines.empty() ? "" : "The last faults:\n";
   for (const std::string& line : std::span(lines).last(std::min(lines.size(), kShownLogLines))) text += line;
   return text;

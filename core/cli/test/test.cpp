@@ -98,11 +98,30 @@ std::set<std::string> files_loaded_in(const search::FailingRun& run) {
   return loaded_files(replay.world());
 }
 
+struct LogPrinter {
+  const std::vector<HostSpec>* hosts = nullptr;
+
+  static std::span<const Label* const> claims() { return {}; }
+  void observe(NodeId node, const Role&, Emitted events, Time, std::vector<Finding>&) const {
+    for (const Value& event : events)
+      if (const auto* line = event.as<LogLine>())
+        complain(fmt::format("{}: {}\n", (*hosts)[index_of(node)].name, one_line(line->text, 2'000)));
+  }
+  void hash_into(Hasher&) const {}
+};
+
+/// Plays the seed again, since the logs of seeds that run side by side would be mixed.
+void print_script_logs(Scenario scenario) {
+  scenario.spec.monitors.push_back(Monitor::of(LogPrinter{&scenario.spec.hosts}));
+  search::test_seed(scenario, scenario.seed, &stop_when_asked());
+}
+
 TestReport test_script(const TestRequest& request, const std::string& text) {
   const ScriptFiles files = read_script(request.script);
   Scenario scenario = load_test(request, with_program(text, files.candidates));
   TestReport report{test_seeds(scenario, request)};
   scenario.reseed(report.worst().seed);
+  if (request.prints_logs) print_script_logs(scenario);
   if (report.worst().status == Status::violated && !request.skips_shrinking && !is_statistical(report.worst().claim))
     report.smallest = smallest_failure(scenario, report.worst().claim);
 
@@ -185,6 +204,9 @@ SavedRun save_run(const TestRequest& request, const TestReport& report, std::str
 int test_and_report(const TestRequest& request) {
   if (request.script.empty() && request.binary.empty())
     refuse("", "found no program, expected --script FILE or --bin PROGRAM");
+  if (request.binary.empty() && !request.arguments.empty())
+    refuse("", fmt::format("found the argument {}, expected only options; a script takes no arguments",
+                           in_quotes(request.arguments.front())));
   script::allow_code();
   const std::string text = test_text(request);
   const std::string out = request.out.empty() && request.script.empty() ? kDefaultRunFile : request.out;

@@ -102,11 +102,11 @@ void describe_plan(const PlanOptions& options) {
 void describe_test(CLI::App& app, TestRequest& request) {
   constexpr std::uint64_t kMostSeeds = 100'000;
   CLI::Option* script =
-      app.add_option("--script", request.script, "A JavaScript file, which runs inside the simulation");
+      app.add_option("--script", request.script, "A JavaScript or TypeScript file, which runs inside the simulation");
   CLI::Option* binary =
       app.add_option("--bin", request.binary, "A program in any language, which runs as real processes")
           ->excludes(script);
-  app.add_option("arguments", request.arguments, "The program's arguments, after --")->needs(binary);
+  app.add_option("arguments", request.arguments, "The program's arguments, after --");
   app.add_flag("--virtual-time", request.wants_virtual_time,
                "Run the processes in virtual time, so that seeds repeat and failures shrink")
       ->needs(binary);
@@ -119,7 +119,7 @@ void describe_test(CLI::App& app, TestRequest& request) {
                    request.first_seed = first.value_or(1);
                  });
   add_number<std::uint64_t>(app, "--test-count", request.seeds, "The same as --seeds with a number", 1, kMostSeeds);
-  app.add_flag("--log-stderr", request.prints_logs, "Print what the processes write on standard error");
+  app.add_flag("--log-stderr", request.prints_logs, "Print the nodes' logs");
   app.add_option("--log-dir", request.log_folder, "Where to keep each process's log; beside the saved run by default")
       ->needs(binary);
   app.add_flag("--log-net-recv,--log-net-send", request.prints_messages, "Print each message that a process gets");

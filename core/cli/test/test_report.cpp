@@ -48,6 +48,8 @@ void say_test_report(const TestReport& report) {
     if (first.status == search::Status::violated && alone.status == search::Status::holds)
       say("  The failure counts, since it may be a race. With --virtual-time, load has no effect.\n");
   }
+  if (failures.empty())
+    for (const std::string& sentence : search::coverage_sentences(report.results)) say_wrapped("", sentence);
   say_lines(report.log);
   if (report.worst().figures.operations > 0)
     say("With seed {}: {}.\n", report.worst().seed, report.worst().figures_text());

@@ -258,7 +258,8 @@ class Handling {
   }
 
   /// What is expected of a line that is no message; empty if it is one.
-  std::string flaw_of(const Body& line) const {
+  std::string flaw_of(const Body& line, std::string_view text) const {
+    if (line.error() && text.starts_with('{')) return fmt::format("a message in JSON ({})", line.error()->message);
     if (line.error()) return "a message in JSON. Logs belong on standard error";
     if (!is_kind(line["body"], Json::Kind::object)) return "an object with src, dest and body";
     for (const char* end : {"src", "dest"})
@@ -273,7 +274,7 @@ class Handling {
     if (trimmed(text).empty()) return;
     const Body line(text);
     if (text.size() > kLongestScenario) return fail(nullptr, "a message is longer than 2 MB", site);
-    if (const std::string flaw = flaw_of(line); !flaw.empty())
+    if (const std::string flaw = flaw_of(line, text); !flaw.empty())
       return fail(&kValidMessages, fmt::format("found the output `{}`, expected {}", one_line(text, 120), flaw), site);
     const Json body = *line["body"];
     const auto field = json_field(body, "type");

@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "core/edit/reduction.h"
+#include "core/protocols/own_program.h"
 #include "core/search/shrink/chunks.h"
 
 namespace netsplit::search {
@@ -157,14 +158,15 @@ std::vector<std::unique_ptr<Reduction>> reductions() {
   return all;
 }
 
-std::vector<std::unique_ptr<Reduction>> program_reductions() {
+std::vector<std::unique_ptr<Reduction>> program_reductions(const Scenario& original) {
+  const bool keeps_nodes = original.program->exercise.has_value();  // Code may rely on the nodes of its task.
   std::vector<std::unique_ptr<Reduction>> all = manual_step_reductions();
-  all.push_back(one_aimed_fault());
+  all.push_back(one_aimed_fault(original));
   all.push_back(fewer_requests());
   all.push_back(std::make_unique<Faults>());
-  all.push_back(std::make_unique<Nodes>());
+  if (!keeps_nodes) all.push_back(std::make_unique<Nodes>());
   all.push_back(std::make_unique<Edits>("latencies", constant_latencies));
-  all.push_back(other_nodes());
+  if (!keeps_nodes) all.push_back(other_nodes());
   all.push_back(shorter_gaps());
   return all;
 }

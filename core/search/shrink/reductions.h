@@ -6,6 +6,7 @@
 #include <utility>
 #include <vector>
 
+#include "core/scenario/scenario.h"
 #include "core/search/shrink/decision.h"
 #include "core/search/shrink/message_log.h"
 #include "core/sim/command.h"
@@ -55,9 +56,9 @@ std::vector<std::unique_ptr<Reduction>> manual_step_reductions();
 std::unique_ptr<Reduction> with_nearest_message(std::unique_ptr<Reduction> inner);
 /// All reductions, most promising first.
 std::vector<std::unique_ptr<Reduction>> reductions();
-/// The same for a scenario with a user's program, whose runs cost more and whose settings are the test.
-std::vector<std::unique_ptr<Reduction>> program_reductions();
-std::unique_ptr<Reduction> one_aimed_fault();
+/// The same for a scenario with a user's program, whose runs cost more and whose settings are the test. `original` outlives them.
+std::vector<std::unique_ptr<Reduction>> program_reductions(const Scenario& original);
+std::unique_ptr<Reduction> one_aimed_fault(const Scenario& original);
 std::unique_ptr<Reduction> fewer_requests();
 std::unique_ptr<Reduction> other_nodes();
 std::unique_ptr<Reduction> shorter_gaps();

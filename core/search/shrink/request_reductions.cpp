@@ -75,15 +75,15 @@ class Requests final : public Reduction {
 /// Keeps only the schedule of faults under which the claim broke, and looks for a seed with which it does so sooner.
 class AimedFault final : public Reduction {
  public:
+  explicit AimedFault(const WorldSpec& original) : original_(original) {}
   std::string_view name() const override { return "aimed faults"; }
 
   void begin(const BestRun& best) override {
     if (std::exchange(has_begun_, true)) return;  // Later on, the requests that are left fit only their own seed.
-    const WorldSpec spec = std::get<Scenario>(load_scenario(best.draft.text, {})).spec;
     const std::string option =
-        fmt::format("/nodes/{}/config/{}", index_of(drawn_requests(spec).clients), kAimedFaultsOption);
+        fmt::format("/nodes/{}/config/{}", index_of(drawn_requests(original_).clients), kAimedFaultsOption);
     if (json_at(best.draft.text, option).empty()) return;
-    World world(spec);
+    World world(original_);
     world.run_until(best.until);
     text_ = with_json(best.draft.text, option, quoted_json(last_aimed_fault(world)));
   }
@@ -101,6 +101,7 @@ class AimedFault final : public Reduction {
  private:
   static constexpr std::uint64_t kMostSeeds = 12;
   static constexpr std::uint64_t kEnoughFailures = 4;
+  const WorldSpec& original_;
   bool has_begun_ = false;
   std::string text_;
   std::uint64_t tried_ = 0;
@@ -149,7 +150,9 @@ class Gaps final : public Reduction {
 
 }  // namespace
 
-std::unique_ptr<Reduction> one_aimed_fault() { return std::make_unique<AimedFault>(); }
+std::unique_ptr<Reduction> one_aimed_fault(const Scenario& original) {
+  return std::make_unique<AimedFault>(original.spec);
+}
 std::unique_ptr<Reduction> fewer_requests() { return std::make_unique<Requests>(); }
 std::unique_ptr<Reduction> other_nodes() { return std::make_unique<Variants>(); }
 std::unique_ptr<Reduction> shorter_gaps() { return std::make_unique<Gaps>(); }

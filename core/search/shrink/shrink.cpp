@@ -118,7 +118,7 @@ Shrinker::Shrinker(const Scenario& scenario, std::vector<PlacedCommand> commands
       record_(std::move(record)),
       attempt_(std::make_unique<Attempt>(scenario_, commands_, until_, claim_)),
       best_run_(std::make_unique<BestRun>()),
-      reductions_(scenario.program ? program_reductions() : reductions()) {
+      reductions_(scenario.program ? program_reductions(scenario_) : reductions()) {
   for (const auto& reduction : reductions_) tried_.push_back({reduction->name(), 0, 0, 0});
 }
 
