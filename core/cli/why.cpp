@@ -55,8 +55,9 @@ void say_inquiry(const search::Inquiry& inquiry, bool verbose) {
   }
   say_missed_pages(trial, has_episodes);
   say("\n");
-  say_wrapped({},
-              fmt::format("{}`netsplit cure` compares the remedies.", has_more ? "--verbose adds the evidence. " : ""));
+  say_wrapped({}, fmt::format("{}{}", has_more ? "--verbose adds the evidence. " : "",
+                              trial.scenario().program ? "`netsplit shrink` tells the story step by step."
+                                                       : "`netsplit cure` compares the remedies."));
 }
 
 }  // namespace

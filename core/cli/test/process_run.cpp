@@ -139,13 +139,16 @@ void ProcessRun::tell(NodeId node, bool has_ended, std::string text) {
     stop(fmt::format("a flood: the processes printed more than {} MB", kMostOutputBytes >> 20));
 }
 
-/// The node that broke a claim, or else the one that has been silent for longest.
+/// The node that broke a claim, or else the running one that has been silent for longest.
 NodeId ProcessRun::suspect() const {
   for (const Violation& violation : trial_.world().violations())
     if (children_.contains(violation.node)) return violation.node;
   if (trial_.world().stop() && !outputs_.empty()) return outputs_.back().node;
   return std::min_element(children_.begin(), children_.end(),
-                          [](const auto& a, const auto& b) { return a.second.last_output < b.second.last_output; })
+                          [](const auto& a, const auto& b) {
+                            return std::pair(!a.second.runs(), a.second.last_output) <
+                                   std::pair(!b.second.runs(), b.second.last_output);
+                          })
       ->first;
 }
 

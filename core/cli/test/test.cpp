@@ -194,7 +194,8 @@ SavedRun save_run(const TestRequest& request, const TestReport& report, std::str
     path = kLatestRunFile;
     check_run_file(path);
   }
-  const std::string title = fmt::format("\"{}seed {}\"", kSavedTitle, report.worst().seed);
+  const std::string title =
+      fmt::format("\"{}{}seed {}\"", kSavedTitle, report.smallest ? "shrunk from " : "", report.worst().seed);
   if (const auto error = write_output(path, kSavedRun, with_json(report.run, "/title", title)))
     return {.note = fmt::format("The run was not saved: {}: {}.\n", one_line(path, 200), error->message),
             .has_failed = true};

@@ -260,7 +260,8 @@ void Grader::begin_check() {
 
 void Grader::end_check(const search::SeedResult& result) {
   check_.reset();
-  if (result.status == search::Status::holds) return mark(Mark::right);
+  if (result.status == search::Status::holds)
+    return mark(Mark::right, result.figures.warnings.empty() ? "" : result.figures.warnings.front());
   mark(result.status == search::Status::violated ? Mark::wrong : Mark::unchecked,
        fmt::format("seed {}: {}", result.seed, one_line(result.sentence(), 400)));
 }
@@ -303,8 +304,9 @@ void Grader::mark(Mark mark, std::string_view why) {
     student.notes.push_back(fmt::format("{} ({}): {}.",
                                         mark == Mark::false_claim ? "False claim"
                                         : mark == Mark::wrong     ? "Fails"
+                                        : mark == Mark::right     ? "Passes with a warning"
                                                                   : "Cannot check",
-                                        grades_.tasks[task_].place, why));
+                                        grades_.tasks[task_].place, why.substr(0, why.size() - why.ends_with('.'))));
   student.marks.push_back(mark);
   ++task_;
 }

@@ -105,7 +105,8 @@ class StoryWriter {
         if (second_time != kNoRecord || again.contains(d.path)) tell_first_time(recovery, d.path);
       }
       std::string words = lost.empty() ? std::string() : forgotten_words(lost);
-      if (!recovery.standing_before.empty() && recovery.standing_before != recovery.standing)
+      if (!failing_.scenario.program && !recovery.standing_before.empty() &&
+          recovery.standing_before != recovery.standing)
         words += fmt::format("; it was {}, and is {} now", recovery.standing_before, recovery.standing);
       if (!words.empty()) forgotten_[recovery.restarted] = std::move(words);
     }

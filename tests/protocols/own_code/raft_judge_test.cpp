@@ -59,7 +59,7 @@ TEST_CASE_METHOD(CodeAllowed, "each planted bug of a Raft fails its exercise alo
       {"replication", "commit_old_term", "Safe Commits"},
       {"replication", "always_truncate", "Safe Commits"},
       {"replication", "match_is_log_end", "Safe Commits"},
-      {"replication", "local_read", "Linearizability"},
+      {"replication", "local_read", "Linearizability, No Stale Answers"},
       {"replication", "index_reused", "Valid Messages, True Reports, Linearizability"},
       {"restarts", "vote_not_saved", "Majority Votes"},
       {"restarts", "ack_before_sync", "Safe Commits"},

@@ -15,8 +15,9 @@
 namespace netsplit::own_code {
 namespace {
 
-/// A message that is faster than this may escape a fault.
-constexpr Duration kPollInterval = ms(10);
+/// A message that is faster than this may escape a fault. The odd nanosecond keeps a fault from sharing its moment with the event that it
+/// is aimed at, so times alone order a story.
+constexpr Duration kPollInterval = ms(10) + Duration{1};
 constexpr Duration kGuessInterval = ms(500);
 
 /// The last seconds are for the requests that show the lack of progress.

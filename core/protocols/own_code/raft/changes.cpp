@@ -64,6 +64,10 @@ class ChangeWords {
     if (state_words(now_) != state_words(before_))
       add(before_.term >= focus_.term ? 7 : 0,
           fmt::format("begins with {}; before the crash it had {}", state_words(now_), state_words(before_)));
+    if (const std::size_t kept = entries_kept(before_, report_); kept < std::min(before_.log.size(), now_.log.size()))
+      add(8, fmt::format("{} read entry {} of term {} from its disk, where it had one of term {}",
+                         clauses_.empty() ? "has" : "and it has", kept + 1, now_.term_at(kept + 1),
+                         before_.term_at(kept + 1)));
   }
 
   void tell_election(bool is_won) {
@@ -117,7 +121,7 @@ std::vector<KeyEvent> changes_before_breach(const RaftJudge& judge) {
   for (const RaftJudge::Seen& seen : judge.history()) {
     const RaftState& state = seen.report.as<RaftReport>()->state;
     KeyEvent event = ChangeWords(judge.focus(), seen, states[seen.node]).tell(is_won[state.term]);
-    if (&seen == &judge.history().back()) event.weight = 9;
+    if (&seen == &judge.history().back() && judge.focus().claim != &kNoStaleAnswers) event.weight = 9;
     if (event.weight > 0 && !event.what.empty()) events.push_back(std::move(event));
     states[seen.node] = state;
   }

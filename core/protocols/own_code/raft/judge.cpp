@@ -33,7 +33,8 @@ std::span<const Label* const> RaftJudge::claims() const {
                                       &raft::kLeaderCompleteness,
                                       &raft::kStateMachineSafety,
                                       &kElectionRestriction,
-                                      &kSafeCommits};
+                                      &kSafeCommits,
+                                      &kNoStaleAnswers};
   constexpr std::size_t kOfElections = 4;
   return std::span(kClaims).first(has_log_ ? kClaims.size() : kOfElections);
 }
@@ -41,7 +42,10 @@ std::span<const Label* const> RaftJudge::claims() const {
 void RaftJudge::observe(NodeId changed, const Role&, Emitted events, Time now, std::vector<Finding>& findings) {
   for (const Value& event : events) {
     if (focus_.claim) return;
-    if (const auto* call = event.as<Call>()) check_answer(*call);
+    if (const auto* call = event.as<Call>()) {
+      check_answer(*call);
+      check_freshness(*call);
+    }
     if (const auto* report = event.as<RaftReport>()) {
       const auto node = static_cast<std::size_t>(std::find(nodes_.begin(), nodes_.end(), changed) - nodes_.begin());
       history_.push_back({now, node, event});
@@ -65,7 +69,7 @@ void RaftJudge::take(std::size_t node, const RaftReport& report, Time now) {
                        entry_words(kept + 1, before.term_at(kept + 1))));
   for (std::size_t index = report.unchanged + 1; index <= state.log.size() && !focus_.claim; ++index)
     check_entry(node, index, now);
-  check_committed(node, std::min(kept, before.commit_index) + 1);
+  check_committed(node, std::min(kept, before.commit_index) + 1, now);
   if (state.leads(state.term) && !before.leads(state.term)) check_completeness(node);
   check_who_could_win();
 }
@@ -167,11 +171,11 @@ void RaftJudge::check_entry(std::size_t node, std::size_t index, Time now) {
 }
 
 /// A commit index beyond the end of the log is harmless until a wrong entry stands there.
-void RaftJudge::check_committed(std::size_t node, std::size_t first) {
+void RaftJudge::check_committed(std::size_t node, std::size_t first, Time now) {
   const RaftState& state = *states_[node];
   for (std::size_t index = first; index <= std::min(state.commit_index, state.log.size()) && !focus_.claim; ++index) {
     const std::uint64_t term = state.term_at(index);
-    if (committed_.size() < index) committed_.push_back({term, state.term, node});
+    if (committed_.size() < index) committed_.push_back({term, state.term, node, now});
     if (const Committed& known = committed_[index - 1]; known.term != term)
       breach({&raft::kStateMachineSafety, std::min(term, known.term), index},
              fmt::format("{} counts {} as committed, but {} has committed one of term {} at that index",
@@ -208,6 +212,23 @@ void RaftJudge::check_who_could_win() {
                                 node_name(last.by), entry_words(committed_.size(), last.term), last.in_term,
                                 node_name(candidate), node_names(voters), log_end_words(end)));
   }
+}
+
+/// Such a leader can neither commit nor confirm that it leads. The clients' history often cannot show this, since any write that has
+/// timed out might explain the answer.
+void RaftJudge::check_freshness(const Call& call) {
+  const std::optional<RaftState>& state = states_[call.node];
+  if (!call.is_served || !state || state->role != RaftRole::leader) return;
+  const Committed* newer = std::partition_point(committed_.begin(), committed_.end(),
+                                                [&](const Committed& entry) { return entry.term <= state->term; });
+  if (newer == committed_.end() || newer->at >= call.began) return;
+  breach(
+      {&kNoStaleAnswers, state->term, static_cast<std::size_t>(newer - committed_.begin()) + 1},
+      fmt::format(
+          "{} has answered {} with {} as the leader of term {}. But {} had committed an entry of term {} before that "
+          "request was sent",
+          node_name(call.node), call.request, one_line(call.reply, 100), state->term, node_name(newer->by),
+          newer->term));
 }
 
 void RaftJudge::check_answer(const Call& call) {

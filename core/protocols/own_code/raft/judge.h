@@ -25,6 +25,10 @@ inline constexpr Label kSafeCommits{
 inline constexpr Label kGrowingTerms{
     "Growing Terms", "A term went back",
     told_as("A node's term never decreases while it runs, and is never below that of its last entry.")};
+inline constexpr Label kNoStaleAnswers{
+    "No Stale Answers", "A replaced leader answered",
+    told_as(
+        "A leader serves no request that was sent after a later term had committed an entry (Raft paper, section 8).")};
 inline constexpr Label kTrueReports{
     "True Reports", "The reports do not fit the answers",
     told_as("A write is acknowledged only after a new entry is committed, and only an elected leader is named.")};
@@ -75,6 +79,7 @@ class RaftJudge {
     std::uint64_t term = 0;
     std::uint64_t in_term = 0;
     std::size_t by = 0;
+    Time at{};
   };
 
   void take(std::size_t node, const RaftReport& report, Time now);
@@ -83,9 +88,10 @@ class RaftJudge {
   void check_vote(std::size_t node, const Election& election);
   void check_majority(std::uint64_t term);
   void check_entry(std::size_t node, std::size_t index, Time now);
-  void check_committed(std::size_t node, std::size_t first);
+  void check_committed(std::size_t node, std::size_t first, Time now);
   void check_completeness(std::size_t leader);
   void check_who_could_win();
+  void check_freshness(const Call& call);
   void check_answer(const Call& call);
   const Created* find_created(std::size_t index, std::uint64_t term) const;
   std::optional<std::size_t> leader_of(std::uint64_t term) const;
