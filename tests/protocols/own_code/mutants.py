@@ -50,7 +50,8 @@ def first_failing_seed(netsplit, exercise, source, seeds):
         script.write(source)
         script.flush()
         for seed in range(1, seeds + 1):
-            command = [netsplit, "test", "--exercise", exercise, "--script", script.name, "--no-shrink", "--seeds", f"{seed}..{seed}"]
+            command = [netsplit, "test", "--exercise", exercise, "--script", script.name, "--no-shrink"]
+            command += ["--seeds", f"{seed}..{seed}"]
             done = subprocess.run(command, capture_output=True, text=True, check=False)
             assert done.returncode in (0, 1, 3) and "SyntaxError" not in done.stdout, done
             if done.returncode != 0:

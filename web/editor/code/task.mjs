@@ -13,7 +13,7 @@ export const library = () => [
   ["sleep(ms)", tr("Use it with `await`. There are also `setTimeout`, `setInterval`, `Date.now` and `Math.random`.")],
   ["disk, sync()", tr("An object for JSON data. What it held at `await sync()` is there after a restart.")],
   ["claim(name, condition, why)", tr("A claim of your own, which is broken if the condition is false.")],
-  ["reportRaft(() => ({ term, votedFor, role, commitIndex, log }))", tr("Call it once. The test then checks the invariants of Raft after each event.")],
+  ["reportRaft(() => ({ term, votedFor, role, commitIndex, log }))", tr("Call it once. The test then checks the paper's invariants after each event.")],
   ["agree(name, key, value)", tr("A claim that is broken if any node ever gives this key another value.")],
   ["show(word)", tr("Writes a word such as `leader` under the node. Click a node for its variables and its `console.log`.")],
 ];

@@ -207,7 +207,7 @@ class Raft {
     return {};
   }
 
-  async serve(op, mayForward) {
+  serve(op, mayForward) {
     if (this.role !== "leader") {
       if (!mayForward || !this.leader) return error(11, "no leader");
       return rpc(this.leader, { type: "forward", op }, { timeout: 900 })

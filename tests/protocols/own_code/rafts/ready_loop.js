@@ -4,7 +4,8 @@ const TICK = 20, HEARTBEAT = 150, ELECTION = 600;
 
 let term = 0, votedFor = null, log = [{ term: 0 }]; // persistent
 let role = "follower", leader = null, commitIndex = 0, lastApplied = 0;
-let votes = new Set(), nextIndex = {}, matchIndex = {};
+let votes = new Set();
+const nextIndex = {}, matchIndex = {};
 let electionDeadline = 0, heartbeatDeadline = 0;
 let dirty = false, running = false;
 const store = new Map(), inbox = [], outbox = [];
