@@ -349,7 +349,7 @@ void Workbench::draw_stage(const PanelContext& context, Rect rect, const Frame& 
                              .badge_tone = verdict.tone,
                              .asked = &asked,
                              .hides_violations = withheld,
-                             .shows_logs = shows_logs_ || reports_logs(context.world()),
+                             .shows_logs = shows_logs_ || (!context.phone && reports_logs(context.world())),
                              .paused = !context.playback.playing(),
                              .in_lesson = context.lesson.active(),
                              .picture = stage_picture(context),
