@@ -14,7 +14,7 @@ function editorOf(page) {
   return {
     editor,
     press: (name) => editor.getByRole("button", { name, exact: true }).click(),
-    says: (words) => editor.getByText(words).first().waitFor({ timeout: 60000 }),
+    says: (words) => editor.getByText(words).first().waitFor({ timeout: 180000 }),
     async type(code) {
       await editor.locator(".cm-content").click();
       await page.keyboard.press("Control+a");

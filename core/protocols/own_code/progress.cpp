@@ -66,7 +66,9 @@ void ProgressMonitor::take_call(const Call& call, std::vector<Finding>& findings
     return;
   Tally& tally = tallies_[call.node];
   ++tally.asked;
-  if (is_progress(call, majority_) || ++tally.failed < kFewestFailures || tally.failed * kOneIn < tally.asked) return;
+  if (is_progress(call, majority_)) return;
+  ++tally.failed;
+  if (tally.failed < kFewestFailures || tally.failed * kOneIn < tally.asked) return;
   const bool names_another = call.is_served;
   findings.push_back(literal_finding(
       &kProgress,
