@@ -91,17 +91,16 @@ class LockstepRun final : ProcessRun {
   }
 
   void await_end_of_turn(NodeId node, Process& process) {
-    using Clock = std::chrono::steady_clock;
     if (++turns_ > kMostTurns) return stop(fmt::format("the processes have used their budget of {} turns", kMostTurns));
     for (Duration waited{}; waited < kLongestTurn;) {
-      const Clock::time_point began = Clock::now();
+      const auto began = std::chrono::steady_clock::now();
       const std::optional<std::string> reply = process.receive_control();
       read_output(node);
       if (reply) return take_reply(node, *reply);
       if (process.unread_bytes() > kMostBytesASecond) return stop_for_bytes(node);
       if (process.ending() || is_over()) return;
       // After a long gap, it is Netsplit that was suspended.
-      waited += std::min<Duration>(Clock::now() - began, ms(100));
+      waited += std::min<Duration>(std::chrono::steady_clock::now() - began, ms(100));
     }
     cost_ += kCostOfHang;
     give_up(
