@@ -123,4 +123,6 @@ Expected<File> open_journal(const std::string& path) {
   return file;
 }
 
+File create_log(const std::string& path) { return {std::fopen(path.c_str(), "wbxe"), &std::fclose}; }
+
 }  // namespace netsplit::cli

@@ -32,4 +32,7 @@ std::optional<InputError> write_output(const std::string& path, const OutputKind
 /// Opens or creates a file that grows line by line, without changing it. The caller reads it before appending.
 Expected<File> open_journal(const std::string& path);
 
+/// Creates a file that others can read while it grows. Null, with `errno` set, if it exists or cannot be made.
+File create_log(const std::string& path);
+
 }  // namespace netsplit::cli

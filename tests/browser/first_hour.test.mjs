@@ -141,10 +141,12 @@ async function firstHour(t, name, options, handsOn) {
   await (await handsOn(tomorrow.page, context)).open(called);
   await until(tomorrow.page, (s) => s.scenario === called && s.sheet === 0, "one's own system");
   assert.ok("jobs" in (await probe(tomorrow.page, "nodes")));
+  assert.deepEqual([...errors, ...stranger.errors, ...tomorrow.errors], []);
   await tomorrow.page.reload();
   await ready(tomorrow.page);
   assert.equal((await state(tomorrow.page)).scenario, called);
-  assert.deepEqual([...errors, ...stranger.errors, ...tomorrow.errors], []);
+  // A reload cancels the downloads that are under way, such as a worker's script.
+  assert.deepEqual(tomorrow.errors.filter((error) => !error.endsWith("net::ERR_ABORTED")), []);
 }
 
 test("with a mouse", (t) => firstHour(t, "mouse", {}, mouse));

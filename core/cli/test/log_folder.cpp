@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <cerrno>
 
+#include "core/cli/output_file.h"
 #include "core/text/plain_text.h"
 
 namespace netsplit::cli {
@@ -45,7 +46,7 @@ LogFile LogFolder::open(const std::string& run, const std::string& node) {
   std::replace(name.begin(), name.end(), '/', '_');  // A scenario file names the nodes.
   std::error_code error;
   std::filesystem::create_directory(path_ / run, error);
-  log.file.reset(std::fopen((path_ / run / name).c_str(), "wbxe"));
+  log.file = create_log((path_ / run / name).string());
   if (!log.file) note_error(error ? error : std::error_code(errno, std::generic_category()));
   return log;
 }
