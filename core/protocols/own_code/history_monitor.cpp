@@ -27,6 +27,10 @@ void HistoryMonitor::hear(const Record& record, Outcome) {
   faults_.partitions += record.kind == RecordKind::command && record.label == &label_of(command::Cut{});
   if (record.kind == RecordKind::sent) {
     messages_ += !has_finished_ && record.node != cluster.clients && record.peer != cluster.clients;
+  } else if (record.kind == RecordKind::delivered && config_->workload == Workload::election) {
+    for (Downtime& down : downtimes_)
+      if (down.to == kForever && down.node == cluster.number_of(record.peer))
+        down.late_deliveries.emplace_back(cluster.number_of(record.node), record.time);
   } else if (record.kind == RecordKind::crashed || record.kind == RecordKind::paused) {
     downtimes_.push_back({cluster.number_of(record.node), record.time});
   } else if (record.kind == RecordKind::restarted || record.kind == RecordKind::resumed) {

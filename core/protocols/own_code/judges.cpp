@@ -167,9 +167,14 @@ Judgement judge_leader(const Observed& seen) {
     const auto was_down = [&](const Downtime& down) {
       return down.node == call->node && down.to > since && down.from <= call->ended;
     };
+    // A delayed heartbeat looks like one of a leader that still runs.
+    const auto was_heard = [&](const std::pair<std::size_t, Time>& delivery) {
+      return delivery.first == call->node && delivery.second > since && delivery.second <= call->ended;
+    };
     for (const Downtime& down : seen.downtimes)
       if (node_name(down.node) == leader && down.from < since && down.to > call->ended &&
-          std::none_of(seen.downtimes.begin(), seen.downtimes.end(), was_down))
+          std::none_of(seen.downtimes.begin(), seen.downtimes.end(), was_down) &&
+          std::none_of(down.late_deliveries.begin(), down.late_deliveries.end(), was_heard))
         return {Answer::broken, fmt::format("at {}, {} still names {} as the leader, which stopped at {}",
                                             duration_text(call->began), node, leader, duration_text(down.from))};
     if (!call->is_final) continue;

@@ -16,6 +16,8 @@ struct Downtime {
   std::size_t node = 0;
   Time from{};
   Time to = kForever;
+  std::vector<std::pair<std::size_t, Time>> late_deliveries =
+      {};  ///< Who got one of its earlier messages meanwhile, and when.
 };
 
 /// All that the clients saw.

@@ -72,6 +72,12 @@ TEST_CASE_METHOD(CodeAllowed, "each planted bug of a Raft fails its exercise alo
   }
 }
 
+TEST_CASE_METHOD(CodeAllowed, "a node may name a paused leader whose heartbeats arrive late", "[own_code]") {
+  const search::SeedResult result = search::test_seed(raft_stage("election", raft_file("pre_vote")), 3205);
+  INFO(result.why);
+  CHECK(result.status == search::Status::holds);
+}
+
 TEST_CASE_METHOD(CodeAllowed, "right Rafts of different designs pass, and reach the hard cases", "[own_code]") {
   for (const char* name : {"planted_bugs", "pre_vote", "ready_loop"}) {
     std::map<std::string_view, std::uint64_t> reached;
