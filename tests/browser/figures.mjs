@@ -1,5 +1,5 @@
 // How large, how early and how quick the page is, each figure beside its target: tests/run figures, or
-//   node tests/browser/figures.mjs [size] [network] [first] [seek] [frame] [course] [text] [services] [cluster] [dashboard] [turn] [cures] [design] [code] [spacetime] [idle] [memory]
+//   node tests/browser/figures.mjs [size] [network] [first] [seek] [frame] [course] [text] [services] [cluster] [dashboard] [turn] [cures] [design] [code] [raft] [article] [spacetime] [idle] [memory]
 // after `cmake --build --preset web-browser`. A person reads this on a machine with nothing else to do; nothing here is a
 // test. Rendering is by software, which costs what a real graphics card would not.
 import { readFileSync, writeFileSync } from "node:fs";
@@ -547,6 +547,24 @@ const figures = {
       report("  JavaScript heap and WebAssembly memory of the page", heap + wasm, "MiB");
       report("  of these history and keyframes: what came since the page opened", heap + wasm - heapBefore - wasmBefore, "MiB", 256);
     });
+  },
+
+  async raft() {
+    const source = readFileSync(join(root, "tests/protocols/own_code/solutions/raft_replication.js"), "utf8");
+    const lines = source.split("\n");
+    const comparisons = lines.flatMap((line, i) => line.includes(" === ") ? [i] : []);
+    const times = [];
+    for (const changed of comparisons.slice(0, 5))
+      await withPage({ query: "scenario=exercises/raft_replication" }, async (page) => {
+        for (const key of ["Control+a", "Backspace"]) await page.locator(".cm-content").press(key);
+        await page.keyboard.insertText(lines.with(changed, lines[changed].replace(" === ", " !== ")).join("\n"));
+        const began = performance.now();
+        await page.keyboard.press("Control+Shift+Enter");
+        await page.locator("#editor").getByText(/^Seed \d+: /).first().waitFor({ timeout: 60000 });
+        times.push((performance.now() - began) / 1000);
+      });
+    report("a Raft with one wrong comparison: from Test to its failure, median of 5", median(times), "s", 10);
+    report("  the slowest", Math.max(...times), "s");
   },
 
   async code() {

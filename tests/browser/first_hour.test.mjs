@@ -49,7 +49,8 @@ function finger(page, devtools) {
     askForCure: () => on("why.cure"),
     openCure: () => on("why.open.0"),
     share: async () => { await on("top.share"); await on("share.copy"); },
-    open: (name) => on(`gallery.mine/${name}`),
+    // The cards are drawn only once their heading is near.
+    open: async (name) => { await scrollTo(page, "gallery.manage"); await on(`gallery.mine/${name}`); },
   };
 }
 
@@ -141,12 +142,12 @@ async function firstHour(t, name, options, handsOn) {
   await (await handsOn(tomorrow.page, context)).open(called);
   await until(tomorrow.page, (s) => s.scenario === called && s.sheet === 0, "one's own system");
   assert.ok("jobs" in (await probe(tomorrow.page, "nodes")));
-  assert.deepEqual([...errors, ...stranger.errors, ...tomorrow.errors], []);
   await tomorrow.page.reload();
   await ready(tomorrow.page);
   assert.equal((await state(tomorrow.page)).scenario, called);
-  // A reload cancels the downloads that are under way, such as a worker's script.
-  assert.deepEqual(tomorrow.errors.filter((error) => !error.endsWith("net::ERR_ABORTED")), []);
+  // An edit ends the worker that simulates the earlier drawing, which may still be loading the program.
+  const isOfEndedWorker = (error) => /\/netsplit\.js\S* net::ERR_ABORTED$/.test(error);
+  assert.deepEqual([...errors, ...stranger.errors, ...tomorrow.errors].filter((error) => !isOfEndedWorker(error)), []);
 }
 
 test("with a mouse", (t) => firstHour(t, "mouse", {}, mouse));

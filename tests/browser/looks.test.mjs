@@ -116,7 +116,8 @@ const rests = async (page, what) => {
 
 for (const [name, screen] of Object.entries(screens)) {
   test(`every view and every sheet looks as it did: ${name}`, { timeout: 240000 }, async (t) => {
-    const { page, errors } = await open(t, { ...screen, hash: linkTo("stage") });
+    // Without reduced motion, the figure of the home page never rests.
+    const { page, errors } = await open(t, { ...screen, reduced: true, hash: linkTo("stage") });
     const blank = await page.context().newPage();
     const changes = [];
     for (const view of views.filter((one) => screen.shown.includes(one))) {
