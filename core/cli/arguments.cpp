@@ -2,7 +2,7 @@
 
 #include <map>
 
-#include "core/checkers/model.h"
+#include "core/checkers/models/model.h"
 #include "core/cli/help.h"
 #include "core/cli/mesh/access_log.h"
 #include "core/edit/load.h"

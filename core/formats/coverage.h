@@ -2,8 +2,8 @@
 #include <span>
 #include <string>
 
-#include "core/checkers/history.h"
-#include "core/checkers/transactions.h"
+#include "core/checkers/history/history.h"
+#include "core/checkers/transactions/transactions.h"
 
 // A history tests nothing if a store that ignores every update could have given the same answers.
 namespace netsplit {

@@ -6,7 +6,7 @@
 #include <span>
 #include <utility>
 
-#include "core/checkers/etcd_model.h"
+#include "core/checkers/models/etcd_model.h"
 #include "core/formats/jepsen/edn.h"
 #include "core/formats/json_sequence.h"
 #include "core/formats/other_checkers.h"

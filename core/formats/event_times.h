@@ -4,7 +4,7 @@
 #include <string_view>
 #include <vector>
 
-#include "core/checkers/history.h"
+#include "core/checkers/history/history.h"
 #include "core/formats/timestamp.h"
 
 namespace netsplit {

@@ -6,7 +6,7 @@
 #include <string_view>
 #include <vector>
 
-#include "core/checkers/history.h"
+#include "core/checkers/history/history.h"
 #include "core/scenario/scenario.h"
 
 namespace netsplit {

@@ -1,6 +1,6 @@
 #include <algorithm>
 
-#include "core/checkers/kv_calls.h"
+#include "core/checkers/history/kv_calls.h"
 #include "core/contracts/database.h"
 #include "core/formats/formats.h"
 #include "core/formats/transaction_history.h"

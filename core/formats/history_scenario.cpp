@@ -7,7 +7,7 @@
 #include <optional>
 #include <vector>
 
-#include "core/checkers/lost_append.h"
+#include "core/checkers/transactions/lost_append.h"
 #include "core/contracts/recorded_calls.h"
 #include "core/formats/jepsen/edn.h"
 #include "core/formats/prepared_history.h"

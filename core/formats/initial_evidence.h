@@ -4,8 +4,8 @@
 #include <span>
 #include <vector>
 
-#include "core/checkers/history.h"
-#include "core/checkers/transactions.h"
+#include "core/checkers/history/history.h"
+#include "core/checkers/transactions/transactions.h"
 
 namespace netsplit {
 

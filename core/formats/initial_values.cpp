@@ -9,7 +9,7 @@
 #include <utility>
 #include <vector>
 
-#include "core/checkers/list_text.h"
+#include "core/checkers/history/list_text.h"
 #include "core/formats/initial_evidence.h"
 #include "core/formats/jepsen/jepsen_events.h"
 #include "core/text/plain_text.h"

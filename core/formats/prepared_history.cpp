@@ -6,9 +6,9 @@
 #include <set>
 #include <utility>
 
-#include "core/checkers/bank_model.h"
-#include "core/checkers/eventual.h"
-#include "core/checkers/transaction_model.h"
+#include "core/checkers/consistency/eventual.h"
+#include "core/checkers/models/bank_model.h"
+#include "core/checkers/transactions/transaction_model.h"
 #include "core/contracts/kv.h"
 #include "core/formats/coverage.h"
 #include "core/formats/initial_values.h"

@@ -4,7 +4,7 @@
 #include <string>
 #include <vector>
 
-#include "core/checkers/levels.h"
+#include "core/checkers/consistency/levels.h"
 #include "core/formats/read_history.h"
 
 // The step between reading a history and checking it, shared by the command line and the page. A file leaves things open: first

@@ -6,9 +6,9 @@
 #include <variant>
 #include <vector>
 
-#include "core/checkers/history.h"
-#include "core/checkers/stream_history.h"
-#include "core/checkers/transactions.h"
+#include "core/checkers/history/history.h"
+#include "core/checkers/streams/stream_history.h"
+#include "core/checkers/transactions/transactions.h"
 #include "core/formats/event_times.h"
 #include "core/scenario/scenario.h"
 

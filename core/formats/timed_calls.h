@@ -4,7 +4,7 @@
 #include <span>
 #include <vector>
 
-#include "core/checkers/history.h"
+#include "core/checkers/history/history.h"
 #include "core/formats/read_history.h"
 #include "core/formats/timestamp.h"
 

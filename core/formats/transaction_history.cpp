@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <tuple>
 
-#include "core/checkers/transaction_watch.h"
+#include "core/checkers/transactions/transaction_watch.h"
 #include "core/text/json_text.h"
 
 namespace netsplit {

@@ -1,27 +1,17 @@
 #include "core/protocols/exhibit.h"
+#include "core/protocols/family.h"
 
 namespace netsplit {
-
-#define EXHIBITS(name)                                                       \
-  namespace name {                                                           \
-  void add_exhibits(const ExhibitSource& source, std::vector<Exhibit>& all); \
-  }
-#include "core/protocols/exhibits.def"
-#undef EXHIBITS
 
 std::vector<Exhibit> exhibits_of(const ExhibitSource& source) {
   constexpr std::size_t kMostNodes = 16;
   constexpr std::size_t kMostExhibits = 3;
-#define EXHIBITS(name) &name::add_exhibits,
-  static constexpr void (*kAdders[])(const ExhibitSource&, std::vector<Exhibit>&) = {
-#include "core/protocols/exhibits.def"
-  };
-#undef EXHIBITS
   if (source.world.nodes() > kMostNodes) return {};
   std::vector<Exhibit> all;
-  for (const auto add : kAdders) {
+  for (const Family* family : families()) {
+    if (!family->exhibits) continue;
     const std::size_t before = all.size();
-    add(source, all);
+    family->exhibits(source, all);
     if (all.size() > kMostExhibits || (before > 0 && all.size() > before)) return {};
   }
   return all;

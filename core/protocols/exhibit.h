@@ -8,7 +8,7 @@
 #include "core/sim/world.h"
 
 // The data that a run is about, as small tables that the stage shows beside the nodes. A row may have a bar on an axis that all
-// rows share. A family that has such data defines `add_exhibits` and is listed in exhibits.def. Looking changes nothing.
+// rows share. A family that has such data sets Family::exhibits. Looking changes nothing.
 namespace netsplit {
 
 struct Exhibit {

@@ -61,6 +61,8 @@ struct Console;
 struct Contender;
 struct DrawingTable;
 struct Drill;
+struct Exhibit;
+struct ExhibitSource;
 struct Importer;
 struct MetricsStore;
 struct NodeProblem;
@@ -108,6 +110,8 @@ struct Family {
   const MetricsStore* metrics_store = nullptr;
   /// Its ordinary faults, and what in the user's files lets them hurt (drill.h).
   const Drill* drill = nullptr;
+  /// Adds the tables that the stage shows beside its nodes (exhibit.h).
+  void (*exhibits)(const ExhibitSource& source, std::vector<Exhibit>& all) = nullptr;
   /// What people change when it goes wrong, and what calls for that (parts/advice/rule.h).
   std::vector<const advice::Rule*> (*rules)() = nullptr;
   /// The products that its roles can be `like` (preset.h).

@@ -7,6 +7,7 @@
 #include <variant>
 #include <vector>
 
+#include <memory>
 #include "core/contracts/input_caveat.h"
 #include "core/protocols/assumptions.h"
 #include "core/text/json_tree.h"
@@ -19,6 +20,7 @@ namespace netsplit {
 class Options;
 class Role;
 class RoleDraft;
+struct ApplicationModel;
 
 /// A file as the user wrote it.
 struct UserFile {
@@ -34,6 +36,8 @@ struct Imported {
   std::vector<Assumption> assumed = {};
   std::vector<std::string> notes = {};  ///< sentences that only report what was done
   std::vector<Override> overrides = {};
+  /// Null unless the files describe an application (application.h).
+  std::shared_ptr<const ApplicationModel> application = {};
 
   /// Adds an assumption, once. If it has a value and is `stated`, the caller must use that. The result is valid until the next call.
   /// REQUIRES: a table has this id.

@@ -4,7 +4,7 @@
 
 #include <algorithm>
 
-#include "core/checkers/audit.h"
+#include "core/checkers/audits/audit.h"
 
 namespace netsplit {
 namespace {

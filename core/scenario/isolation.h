@@ -1,7 +1,7 @@
 #pragma once
 #include <vector>
 
-#include "core/checkers/transaction_claims.h"
+#include "core/checkers/transactions/transaction_claims.h"
 #include "core/scenario/scenario.h"
 
 namespace netsplit {

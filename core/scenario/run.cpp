@@ -6,7 +6,7 @@
 #include <charconv>
 #include <utility>
 
-#include "core/checkers/level_claims.h"
+#include "core/checkers/consistency/level_claims.h"
 #include "core/protocols/corrections.h"
 #include "core/scenario/isolation.h"
 #include "core/scenario/json_describer.h"

@@ -6,8 +6,8 @@
 #include <string>
 #include <vector>
 
-#include "core/checkers/linearizability.h"
-#include "core/checkers/store_watch.h"
+#include "core/checkers/linearizability/linearizability.h"
+#include "core/checkers/linearizability/store_watch.h"
 #include "core/scenario/scenario.h"
 
 namespace netsplit {

@@ -7,7 +7,7 @@
 #include <vector>
 
 #include "core/base/append_log.h"
-#include "core/checkers/availability.h"
+#include "core/checkers/audits/availability.h"
 #include "core/protocols/catalog.h"
 #include "core/sim/host.h"
 #include "core/sim/record.h"

@@ -4,9 +4,9 @@
 
 #include <algorithm>
 
-#include "core/checkers/level_claims.h"
-#include "core/checkers/store_watch.h"
-#include "core/checkers/transaction_claims.h"
+#include "core/checkers/consistency/level_claims.h"
+#include "core/checkers/linearizability/store_watch.h"
+#include "core/checkers/transactions/transaction_claims.h"
 #include "core/protocols/family.h"
 #include "core/scenario/fields/lesson_fields.h"
 #include "core/scenario/fields/measure_fields.h"

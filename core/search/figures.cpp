@@ -4,8 +4,8 @@
 #include <string_view>
 #include <utility>
 
-#include "core/checkers/level_claims.h"
-#include "core/checkers/staleness.h"
+#include "core/checkers/consistency/level_claims.h"
+#include "core/checkers/consistency/staleness.h"
 #include "core/contracts/database.h"
 #include "core/protocols/catalog.h"
 #include "core/protocols/trace_store.h"

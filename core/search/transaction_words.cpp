@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "core/checkers/transaction_claims.h"
+#include "core/checkers/transactions/transaction_claims.h"
 #include "core/text/plain_text.h"
 #include "core/timeline/description.h"
 

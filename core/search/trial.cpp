@@ -4,7 +4,7 @@
 #include <cassert>
 #include <utility>
 
-#include "core/checkers/allowed_anomalies.h"
+#include "core/checkers/transactions/allowed_anomalies.h"
 #include "core/search/assessment.h"
 #include "core/search/deadlock.h"
 #include "core/timeline/health_report.h"

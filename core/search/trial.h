@@ -5,7 +5,7 @@
 #include <string>
 #include <vector>
 
-#include "core/checkers/store_watch.h"
+#include "core/checkers/linearizability/store_watch.h"
 #include "core/scenario/run.h"
 #include "core/scenario/service_log.h"
 #include "core/timeline/health_watch.h"

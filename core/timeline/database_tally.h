@@ -6,7 +6,7 @@
 #include <utility>
 #include <vector>
 
-#include "core/checkers/transaction_watch.h"
+#include "core/checkers/transactions/transaction_watch.h"
 
 // A database's row in the table of a comparison.
 namespace netsplit {

@@ -6,7 +6,7 @@
 #include <utility>
 
 #include "core/base/sort_stably.h"
-#include "core/checkers/allowed_anomalies.h"
+#include "core/checkers/transactions/allowed_anomalies.h"
 #include "core/contracts/blocked_requests.h"
 #include "core/contracts/database.h"
 #include "core/contracts/health_probe.h"

@@ -6,7 +6,7 @@
 #include <cassert>
 #include <utility>
 
-#include "core/checkers/transaction_claims.h"
+#include "core/checkers/transactions/transaction_claims.h"
 #include "core/contracts/kv.h"
 #include "core/scenario/reading.h"
 #include "core/timeline/brief.h"

@@ -4,7 +4,7 @@
 #include <optional>
 #include <vector>
 
-#include "core/checkers/store_watch.h"
+#include "core/checkers/linearizability/store_watch.h"
 #include "core/scenario/amount_text.h"
 #include "core/scenario/lesson.h"
 #include "core/scenario/measure.h"

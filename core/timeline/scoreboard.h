@@ -5,7 +5,7 @@
 #include <string>
 #include <vector>
 
-#include "core/checkers/store_watch.h"
+#include "core/checkers/linearizability/store_watch.h"
 #include "core/scenario/compare/side_by_side.h"
 #include "core/scenario/service_log.h"
 #include "core/timeline/database_tally.h"

@@ -1,19 +1,19 @@
 #include <algorithm>
 
-#include "core/checkers/causal.h"
-#include "core/checkers/levels.h"
-#include "core/checkers/linearizability.h"
-#include "core/checkers/sequential.h"
-#include "core/checkers/staleness.h"
-#include "core/checkers/streams.h"
-#include "core/checkers/transactions.h"
+#include "core/checkers/consistency/causal.h"
+#include "core/checkers/consistency/levels.h"
+#include "core/checkers/consistency/sequential.h"
+#include "core/checkers/consistency/staleness.h"
+#include "core/checkers/linearizability/linearizability.h"
+#include "core/checkers/streams/streams.h"
+#include "core/checkers/transactions/transactions.h"
 #include "core/formats/read_history.h"
 #include "core/scenario/run.h"
 #include "tests/bench/bench.h"
+#include "tests/checkers/consistency/weak_history.h"
 #include "tests/checkers/random_history.h"
-#include "tests/checkers/random_streams.h"
-#include "tests/checkers/random_transactions.h"
-#include "tests/checkers/weak_history.h"
+#include "tests/checkers/streams/random_streams.h"
+#include "tests/checkers/transactions/random_transactions.h"
 
 // Linearizability of histories like those that Porcupine, the fastest public checker, was measured with on such a machine;
 // the targets are a third of its times. Then weaker levels, transactions, and sends and polls.

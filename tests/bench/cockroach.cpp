@@ -1,6 +1,6 @@
 #include <string>
 
-#include "core/checkers/store_watch.h"
+#include "core/checkers/linearizability/store_watch.h"
 #include "core/scenario/run.h"
 #include "tests/bench/bench.h"
 

@@ -5,8 +5,8 @@
 #include <utility>
 #include <vector>
 
-#include "core/checkers/history.h"
-#include "core/checkers/list_text.h"
+#include "core/checkers/history/history.h"
+#include "core/checkers/history/list_text.h"
 
 /// The models once more, as plainly as can be: what the checkers' answers are compared with.
 namespace netsplit::checkers {

@@ -3,7 +3,7 @@
 #include <vector>
 
 #include "core/base/rng.h"
-#include "core/checkers/model.h"
+#include "core/checkers/models/model.h"
 #include "tests/checkers/plain_spec.h"
 
 namespace netsplit::checkers {

@@ -3,7 +3,7 @@
 #include <string>
 #include <utility>
 
-#include "core/checkers/linearizability.h"
+#include "core/checkers/linearizability/linearizability.h"
 
 namespace netsplit::checkers {
 

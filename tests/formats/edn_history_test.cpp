@@ -5,7 +5,7 @@
 #include <catch2/catch_test_macros.hpp>
 #include <string>
 
-#include "core/checkers/linearizability.h"
+#include "core/checkers/linearizability/linearizability.h"
 #include "core/formats/prepared_history.h"
 
 namespace netsplit::edn_history_test {

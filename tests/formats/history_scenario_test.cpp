@@ -6,8 +6,8 @@
 #include <fstream>
 #include <sstream>
 
-#include "core/checkers/linearizability.h"
-#include "core/checkers/store_watch.h"
+#include "core/checkers/linearizability/linearizability.h"
+#include "core/checkers/linearizability/store_watch.h"
 #include "core/contracts/recorded_calls.h"
 #include "core/formats/prepared_history.h"
 #include "core/scenario/run.h"

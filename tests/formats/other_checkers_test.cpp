@@ -3,9 +3,9 @@
 #include <catch2/catch_test_macros.hpp>
 #include <string>
 
-#include "core/checkers/linearizability.h"
-#include "core/checkers/model.h"
-#include "core/checkers/transactions.h"
+#include "core/checkers/linearizability/linearizability.h"
+#include "core/checkers/models/model.h"
+#include "core/checkers/transactions/transactions.h"
 
 namespace netsplit::other_checkers_test {
 using checkers::Isolation;

@@ -6,8 +6,8 @@
 #include <catch2/catch_test_macros.hpp>
 #include <string>
 
-#include "core/checkers/eventual.h"
-#include "core/checkers/list_text.h"
+#include "core/checkers/consistency/eventual.h"
+#include "core/checkers/history/list_text.h"
 
 namespace netsplit::prepared_history_test {
 using checkers::Answer;

@@ -1,7 +1,7 @@
 #include <catch2/catch_test_macros.hpp>
 #include <string>
 
-#include "core/checkers/linearizability.h"
+#include "core/checkers/linearizability/linearizability.h"
 #include "core/formats/formats.h"
 #include "core/formats/read_history.h"
 #include "core/scenario/scenario.h"

@@ -5,8 +5,8 @@
 #include <catch2/catch_test_macros.hpp>
 #include <string>
 
-#include "core/checkers/linearizability.h"
-#include "core/checkers/list_text.h"
+#include "core/checkers/history/list_text.h"
+#include "core/checkers/linearizability/linearizability.h"
 #include "tests/formats/format_samples.h"
 
 namespace netsplit::read_history_test {

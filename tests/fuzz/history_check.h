@@ -2,8 +2,8 @@
 #include <cstdlib>
 #include <string>
 
-#include "core/checkers/linearizability.h"
-#include "core/checkers/streams.h"
+#include "core/checkers/linearizability/linearizability.h"
+#include "core/checkers/streams/streams.h"
 #include "core/formats/prepared_history.h"
 
 namespace netsplit {

@@ -6,8 +6,8 @@
 #include <cstdlib>
 #include <utility>
 
-#include "core/checkers/level_claims.h"
-#include "core/checkers/model.h"
+#include "core/checkers/consistency/level_claims.h"
+#include "core/checkers/models/model.h"
 #include "core/scenario/run.h"
 #include "tests/protocols/random_runs.h"
 

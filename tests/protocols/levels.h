@@ -6,7 +6,7 @@
 #include <string_view>
 #include <vector>
 
-#include "core/checkers/levels.h"
+#include "core/checkers/consistency/levels.h"
 #include "tests/protocols/levels_table.h"
 
 // Which level of consistency a store keeps, at each setting: the same clients, faults and checkers for all of them. The table of each

@@ -6,7 +6,7 @@
 #include <catch2/catch_test_macros.hpp>
 #include <vector>
 
-#include "core/checkers/transaction_claims.h"
+#include "core/checkers/transactions/transaction_claims.h"
 #include "core/protocols/catalog.h"
 #include "core/scenario/run.h"
 #include "scenarios_embedded.h"

@@ -4,8 +4,8 @@
 #include <string_view>
 #include <vector>
 
-#include "core/checkers/levels.h"
-#include "core/checkers/transactions.h"
+#include "core/checkers/consistency/levels.h"
+#include "core/checkers/transactions/transactions.h"
 #include "core/cli/program.h"
 #include "core/formats/prepared_history.h"
 #include "core/text/json_text.h"

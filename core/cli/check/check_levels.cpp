@@ -3,7 +3,7 @@
 
 #include <algorithm>
 
-#include "core/checkers/eventual.h"
+#include "core/checkers/consistency/eventual.h"
 #include "core/cli/check/check.h"
 #include "core/cli/output.h"
 #include "core/text/plain_text.h"

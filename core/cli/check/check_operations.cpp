@@ -2,9 +2,9 @@
 
 #include <algorithm>
 
-#include "core/checkers/bank_model.h"
-#include "core/checkers/eventual.h"
-#include "core/checkers/linearizability.h"
+#include "core/checkers/consistency/eventual.h"
+#include "core/checkers/linearizability/linearizability.h"
+#include "core/checkers/models/bank_model.h"
 #include "core/cli/check/check.h"
 #include "core/cli/output.h"
 #include "core/text/json_text.h"

@@ -4,7 +4,7 @@
 #include <algorithm>
 #include <span>
 
-#include "core/checkers/streams.h"
+#include "core/checkers/streams/streams.h"
 #include "core/cli/check/check.h"
 #include "core/cli/output.h"
 

@@ -5,7 +5,7 @@
 #include <array>
 #include <optional>
 
-#include "core/checkers/lost_append.h"
+#include "core/checkers/transactions/lost_append.h"
 #include "core/cli/check/check.h"
 #include "core/cli/output.h"
 #include "core/text/json_text.h"

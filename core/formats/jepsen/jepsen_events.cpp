@@ -11,7 +11,7 @@
 #include <span>
 #include <utility>
 
-#include "core/checkers/list_text.h"
+#include "core/checkers/history/list_text.h"
 #include "core/formats/ignored_fields.h"
 #include "core/formats/jepsen/stream_events.h"
 #include "core/text/plain_text.h"

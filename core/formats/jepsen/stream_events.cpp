@@ -5,7 +5,7 @@
 #include <limits>
 #include <utility>
 
-#include "core/checkers/flat_table.h"
+#include "core/checkers/history/flat_table.h"
 #include "core/text/plain_text.h"
 
 namespace netsplit {

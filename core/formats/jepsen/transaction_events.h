@@ -5,8 +5,8 @@
 #include <string>
 #include <vector>
 
-#include "core/checkers/flat_table.h"
-#include "core/checkers/transactions.h"
+#include "core/checkers/history/flat_table.h"
+#include "core/checkers/transactions/transactions.h"
 #include "core/formats/history_events.h"
 
 namespace netsplit {

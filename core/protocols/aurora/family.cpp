@@ -7,6 +7,7 @@
 
 #include "core/contracts/contender.h"
 #include "core/protocols/aurora/control.h"
+#include "core/protocols/aurora/exhibit.h"
 #include "core/protocols/aurora/health.h"
 #include "core/protocols/aurora/instance.h"
 #include "core/protocols/aurora/mutations.h"
@@ -109,6 +110,7 @@ const Family& family() {
                                   .contenders = [] { return std::span<const Contender>(kContenders); },
                                   .complete_roles = &complete_instances,
                                   .health_probe = &health_probe,
+                                  .exhibits = &add_exhibits,
                                   .rules = &rule_table,
                                   .transport = Transport::tcp};
   return kFamily;

@@ -4,6 +4,7 @@
 #include "core/protocols/cdn/claims.h"
 #include "core/protocols/cdn/drawing.h"
 #include "core/protocols/cdn/edge.h"
+#include "core/protocols/cdn/exhibit.h"
 #include "core/protocols/cdn/health.h"
 #include "core/protocols/cdn/mutations.h"
 #include "core/protocols/cdn/origin.h"
@@ -88,6 +89,7 @@ const Family& family() {
                                   .drawing = &kDrawing,
                                   .synonyms = kSynonyms,
                                   .health_probe = &health_probe,
+                                  .exhibits = &add_exhibits,
                                   .rules = &rule_table,
                                   .transport = Transport::tcp};
   return kFamily;

@@ -2,6 +2,7 @@
 #include <array>
 
 #include "core/contracts/pending_request.h"
+#include "core/protocols/cells/exhibit.h"
 #include "core/protocols/cells/health.h"
 #include "core/protocols/cells/mutations.h"
 #include "core/protocols/cells/problems.h"
@@ -69,6 +70,7 @@ const Family& family() {
       .roles = kRoles,
       .terms = kTerms,
       .health_probe = &health_probe,
+      .exhibits = &add_exhibits,
       .rules = &rule_table,
       .transport = Transport::tcp};
   return kFamily;

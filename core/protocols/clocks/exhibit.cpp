@@ -1,3 +1,5 @@
+#include "core/protocols/clocks/exhibit.h"
+
 #include "core/protocols/clocks/time_store.h"
 #include "core/protocols/parts/clock_exhibit.h"
 

@@ -2,6 +2,7 @@
 #include <array>
 
 #include "core/contracts/convergence.h"
+#include "core/protocols/clocks/exhibit.h"
 #include "core/protocols/clocks/mutations.h"
 #include "core/protocols/clocks/pending_requests.h"
 #include "core/protocols/clocks/problems.h"
@@ -87,6 +88,7 @@ const Family& family() {
                                       "hybrid clocks, or as in Spanner",
                                   .roles = kRoles,
                                   .terms = kTerms,
+                                  .exhibits = &add_exhibits,
                                   .rules = &rule_table};
   return kFamily;
 }

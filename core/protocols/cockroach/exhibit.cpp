@@ -1,4 +1,4 @@
-#include "core/protocols/exhibit.h"
+#include "core/protocols/cockroach/exhibit.h"
 
 #include <fmt/format.h>
 

@@ -5,6 +5,7 @@
 #include "core/contracts/database.h"
 #include "core/protocols/cockroach/context.h"
 #include "core/protocols/cockroach/drawing.h"
+#include "core/protocols/cockroach/exhibit.h"
 #include "core/protocols/cockroach/health.h"
 #include "core/protocols/cockroach/mutations.h"
 #include "core/protocols/cockroach/range_claims.h"
@@ -111,6 +112,7 @@ const Family& family() {
       .contenders = [] { return std::span<const Contender>(kContenders); },
       .synonyms = kSynonyms,
       .health_probe = &health_probe,
+      .exhibits = &add_exhibits,
       .rules = &rule_table,
       .transport = Transport::tcp};
   return kFamily;

@@ -7,6 +7,7 @@
 #include "core/protocols/database/claims.h"
 #include "core/protocols/database/client.h"
 #include "core/protocols/database/drawing.h"
+#include "core/protocols/database/exhibit.h"
 #include "core/protocols/database/health.h"
 #include "core/protocols/database/metrics.h"
 #include "core/protocols/database/pool/pool.h"
@@ -85,6 +86,7 @@ const Family& family() {
                                   .health_probe = &health_probe,
                                   .drivers = kDrivers,
                                   .exporters = kExporters,
+                                  .exhibits = &add_exhibits,
                                   .rules = &rule_table,
                                   .transport = Transport::tcp};
   return kFamily;

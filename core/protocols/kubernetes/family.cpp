@@ -7,6 +7,7 @@
 #include "core/protocols/kubernetes/cluster_autoscaler/cluster_autoscaler.h"
 #include "core/protocols/kubernetes/controllers/controller_manager.h"
 #include "core/protocols/kubernetes/drill/drill.h"
+#include "core/protocols/kubernetes/etcd/exhibit.h"
 #include "core/protocols/kubernetes/health/probe.h"
 #include "core/protocols/kubernetes/kubectl/console.h"
 #include "core/protocols/kubernetes/kubectl/kubectl.h"
@@ -225,6 +226,7 @@ const Family& family() {
                                   .health_probe = &make_health_probe,
                                   .exporters = kExporters,
                                   .drill = &drills::kDrill,
+                                  .exhibits = &add_exhibits,
                                   .rules = &rule_table,
                                   .transport = Transport::tcp};
   return kFamily;

@@ -12,11 +12,11 @@
 #include <utility>
 #include <vector>
 
-#include "core/checkers/eventual.h"
-#include "core/checkers/list_text.h"
-#include "core/checkers/read_atomic.h"
-#include "core/checkers/streams.h"
-#include "core/checkers/transactions.h"
+#include "core/checkers/consistency/eventual.h"
+#include "core/checkers/history/list_text.h"
+#include "core/checkers/streams/streams.h"
+#include "core/checkers/transactions/read_atomic.h"
+#include "core/checkers/transactions/transactions.h"
 #include "core/protocols/own_code/judges.h"
 #include "core/text/plain_text.h"
 #include "core/text/words.h"

@@ -12,7 +12,7 @@
 #include <utility>
 #include <vector>
 
-#include "core/checkers/store_watch.h"
+#include "core/checkers/linearizability/store_watch.h"
 #include "core/protocols/own_code/claims.h"
 #include "core/protocols/own_code/history_monitor.h"
 #include "core/protocols/own_code/nemesis/nemesis.h"

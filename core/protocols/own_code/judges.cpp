@@ -7,7 +7,7 @@
 #include <map>
 #include <optional>
 
-#include "core/checkers/audit.h"
+#include "core/checkers/audits/audit.h"
 #include "core/text/plain_text.h"
 #include "core/text/words.h"
 

@@ -6,7 +6,7 @@
 #include <string_view>
 #include <vector>
 
-#include "core/checkers/linearizability.h"
+#include "core/checkers/linearizability/linearizability.h"
 #include "core/protocols/own_code/clients.h"
 
 namespace netsplit::own_code {

@@ -1,3 +1,5 @@
+#include "core/protocols/spanner/exhibit.h"
+
 #include "core/protocols/parts/clock_exhibit.h"
 #include "core/protocols/spanner/server.h"
 

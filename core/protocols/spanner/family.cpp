@@ -5,6 +5,7 @@
 #include "core/protocols/family.h"
 #include "core/protocols/parts/advice/family_tables.h"
 #include "core/protocols/spanner/claims.h"
+#include "core/protocols/spanner/exhibit.h"
 #include "core/protocols/spanner/health.h"
 #include "core/protocols/spanner/mutations.h"
 #include "core/protocols/spanner/problems.h"
@@ -86,6 +87,7 @@ const Family& family() {
       .terms = kTerms,
       .contenders = [] { return std::span<const Contender>(kContenders); },
       .health_probe = &health_probe,
+      .exhibits = &add_exhibits,
       .rules = &rule_table,
       .transport = Transport::tcp};
   return kFamily;

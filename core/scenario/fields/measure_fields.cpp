@@ -6,8 +6,8 @@
 #include <array>
 #include <utility>
 
-#include "core/checkers/store_watch.h"
-#include "core/checkers/transaction_claims.h"
+#include "core/checkers/linearizability/store_watch.h"
+#include "core/checkers/transactions/transaction_claims.h"
 #include "core/text/json_tree.h"
 #include "core/text/plain_text.h"
 

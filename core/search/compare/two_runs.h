@@ -5,7 +5,7 @@
 #include <string>
 #include <vector>
 
-#include "core/checkers/linearizability.h"
+#include "core/checkers/linearizability/linearizability.h"
 #include "core/search/compare/side_run.h"
 #include "core/timeline/first_difference.h"
 

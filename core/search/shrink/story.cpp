@@ -7,7 +7,7 @@
 #include <set>
 #include <utility>
 
-#include "core/checkers/transaction_claims.h"
+#include "core/checkers/transactions/transaction_claims.h"
 #include "core/contracts/kv.h"
 #include "core/protocols/catalog.h"
 #include "core/protocols/family.h"

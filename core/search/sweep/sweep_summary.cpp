@@ -6,8 +6,8 @@
 #include <array>
 #include <utility>
 
-#include "core/checkers/audit.h"
-#include "core/checkers/store_watch.h"
+#include "core/checkers/audits/audit.h"
+#include "core/checkers/linearizability/store_watch.h"
 #include "core/link/link.h"
 #include "core/scenario/amount_text.h"
 #include "core/script/program.h"

@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <array>
 
-#include "core/checkers/transaction_claims.h"
+#include "core/checkers/transactions/transaction_claims.h"
 #include "core/contracts/kv.h"
 #include "core/contracts/standard_names.h"
 #include "core/scenario/amount_text.h"

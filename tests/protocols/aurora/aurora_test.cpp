@@ -1,7 +1,7 @@
 #include <catch2/catch_test_macros.hpp>
 #include <cstdlib>
 
-#include "core/checkers/store_watch.h"
+#include "core/checkers/linearizability/store_watch.h"
 #include "core/protocols/aurora/control.h"
 #include "core/protocols/aurora/instance.h"
 #include "core/protocols/aurora/storage.h"

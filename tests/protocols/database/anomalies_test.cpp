@@ -1,4 +1,4 @@
-#include "core/checkers/transaction_claims.h"
+#include "core/checkers/transactions/transaction_claims.h"
 #include "tests/protocols/database/trials.h"
 #include "tests/protocols/sql/random_runs.h"
 

@@ -9,7 +9,7 @@
 #include <string>
 #include <vector>
 
-#include "core/checkers/transaction_claims.h"
+#include "core/checkers/transactions/transaction_claims.h"
 #include "core/scenario/run.h"
 #include "tests/kept_table.h"
 #include "tests/thorough.h"

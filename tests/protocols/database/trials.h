@@ -7,7 +7,7 @@
 #include <string_view>
 #include <vector>
 
-#include "core/checkers/allowed_anomalies.h"
+#include "core/checkers/transactions/allowed_anomalies.h"
 #include "core/protocols/database/client.h"
 #include "core/protocols/family.h"
 #include "core/protocols/parts/advice/remedies.h"

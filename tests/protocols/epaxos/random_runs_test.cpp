@@ -1,7 +1,7 @@
 // EPaxos in random runs: it keeps its claims, is linearizable, and finishes all that it has begun.
 #include <array>
 
-#include "core/checkers/store_watch.h"
+#include "core/checkers/linearizability/store_watch.h"
 #include "core/protocols/kv/kv_client.h"
 #include "core/scenario/run.h"
 #include "tests/protocols/epaxos/adversary.h"

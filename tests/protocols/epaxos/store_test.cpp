@@ -3,7 +3,7 @@
 #include <catch2/matchers/catch_matchers_string.hpp>
 #include <map>
 
-#include "core/checkers/store_watch.h"
+#include "core/checkers/linearizability/store_watch.h"
 #include "core/protocols/kv/kv_client.h"
 #include "core/scenario/run.h"
 #include "tests/protocols/epaxos/by_hand.h"

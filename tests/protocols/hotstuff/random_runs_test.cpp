@@ -3,7 +3,7 @@
 
 #include <catch2/catch_test_macros.hpp>
 
-#include "core/checkers/store_watch.h"
+#include "core/checkers/linearizability/store_watch.h"
 #include "core/protocols/hotstuff/server.h"
 #include "core/protocols/kv/kv_client.h"
 #include "core/scenario/run.h"

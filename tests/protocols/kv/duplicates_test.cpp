@@ -6,8 +6,8 @@
 #include <catch2/generators/catch_generators.hpp>
 #include <catch2/generators/catch_generators_range.hpp>
 
-#include "core/checkers/level_claims.h"
-#include "core/checkers/model.h"
+#include "core/checkers/consistency/level_claims.h"
+#include "core/checkers/models/model.h"
 #include "core/protocols/kv/kv_client.h"
 #include "core/protocols/kv/probe.h"
 #include "core/sim/duplicates.h"

@@ -4,7 +4,7 @@
 #include <catch2/catch_test_macros.hpp>
 #include <set>
 
-#include "core/checkers/store_watch.h"
+#include "core/checkers/linearizability/store_watch.h"
 #include "core/scenario/scenario.h"
 #include "core/sim/world.h"
 

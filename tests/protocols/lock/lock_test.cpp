@@ -2,7 +2,7 @@
 // without.
 #include "core/protocols/catalog.h"
 #include "core/protocols/lock/claims.h"
-#include "tests/checkers/fencing.h"
+#include "tests/checkers/audits/fencing.h"
 #include "tests/protocols/clocks/lab.h"
 #include "tests/protocols/lock/random_runs.h"
 #include "tests/thorough.h"

@@ -8,7 +8,7 @@
 #include <string>
 #include <string_view>
 
-#include "core/checkers/store_watch.h"
+#include "core/checkers/linearizability/store_watch.h"
 #include "core/protocols/kv/kv_client.h"
 #include "core/protocols/pbft/claims.h"
 #include "core/scenario/run.h"

@@ -9,8 +9,8 @@
 #include "core/protocols/queue/broker.h"
 #include "core/protocols/queue/deliveries.h"
 #include "core/protocols/queue/producer.h"
-#include "tests/checkers/delivery.h"
-#include "tests/checkers/ledger.h"
+#include "tests/checkers/audits/delivery.h"
+#include "tests/checkers/audits/ledger.h"
 
 namespace netsplit::queue::random_queue_test {
 namespace {

@@ -1,7 +1,7 @@
 // Consumers whose work is steps: the way from a request through a queue to a store, and what its failures come to.
 #include <fmt/format.h>
 
-#include "core/checkers/store_watch.h"
+#include "core/checkers/linearizability/store_watch.h"
 #include "core/protocols/queue/broker.h"
 #include "core/protocols/queue/consumer.h"
 #include "core/protocols/queue/deliveries.h"

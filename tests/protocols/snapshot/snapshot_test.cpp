@@ -3,7 +3,7 @@
 #include "core/protocols/catalog.h"
 #include "core/protocols/snapshot/claims.h"
 #include "core/search/explore/explorer.h"
-#include "tests/checkers/ledger.h"
+#include "tests/checkers/audits/ledger.h"
 #include "tests/protocols/clocks/lab.h"
 #include "tests/protocols/snapshot/random_runs.h"
 #include "tests/search/explore/systems.h"

@@ -7,7 +7,7 @@
 #include <string_view>
 #include <vector>
 
-#include "core/checkers/store_watch.h"
+#include "core/checkers/linearizability/store_watch.h"
 #include "core/protocols/zab/server.h"
 #include "core/scenario/run.h"
 

@@ -5,7 +5,7 @@
 #include <algorithm>
 #include <utility>
 
-#include "core/checkers/audit.h"
+#include "core/checkers/audits/audit.h"
 #include "core/scenario/per_cent.h"
 #include "core/timeline/bill.h"
 #include "web/base/built_in.h"

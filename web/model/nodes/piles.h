@@ -3,7 +3,7 @@
 #include <string>
 #include <vector>
 
-#include "core/checkers/flat_table.h"
+#include "core/checkers/history/flat_table.h"
 #include "core/contracts/pending_request.h"
 #include "core/sim/world.h"
 

@@ -4,9 +4,9 @@
 #include <string>
 #include <vector>
 
-#include "core/checkers/allowed_anomalies.h"
-#include "core/checkers/store_watch.h"
-#include "core/checkers/transaction_claims.h"
+#include "core/checkers/linearizability/store_watch.h"
+#include "core/checkers/transactions/allowed_anomalies.h"
+#include "core/checkers/transactions/transaction_claims.h"
 #include "core/scenario/run.h"
 #include "core/timeline/recorder.h"
 #include "web/model/run/run_index.h"

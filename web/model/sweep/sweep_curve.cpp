@@ -5,7 +5,7 @@
 #include <algorithm>
 #include <cassert>
 
-#include "core/checkers/audit.h"
+#include "core/checkers/audits/audit.h"
 #include "core/search/statistics.h"
 #include "core/timeline/bill.h"
 #include "web/base/format.h"

@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "core/checkers/key_model.h"
+#include "core/checkers/models/key_model.h"
 
 namespace netsplit {
 namespace {

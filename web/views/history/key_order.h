@@ -6,7 +6,7 @@
 #include <string>
 #include <vector>
 
-#include "core/checkers/order_search.h"
+#include "core/checkers/linearizability/order_search.h"
 #include "web/model/run/run_index.h"
 #include "web/model/run/store_judge.h"
 

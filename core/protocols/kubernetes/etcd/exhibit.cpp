@@ -1,4 +1,4 @@
-#include "core/protocols/exhibit.h"
+#include "core/protocols/kubernetes/etcd/exhibit.h"
 
 #include <fmt/format.h>
 

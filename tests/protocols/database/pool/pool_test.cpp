@@ -1,4 +1,4 @@
-#include "core/checkers/transaction_watch.h"
+#include "core/checkers/transactions/transaction_watch.h"
 #include "tests/protocols/database/pool/pool_trials.h"
 #include "tests/protocols/probed_run.h"
 

@@ -1,7 +1,7 @@
 // Requests on their way to pods, and what pods do for them.
 #include <catch2/matchers/catch_matchers_string.hpp>
 
-#include "core/checkers/store_watch.h"
+#include "core/checkers/linearizability/store_watch.h"
 #include "core/protocols/kubernetes/network/ingress.h"
 #include "core/protocols/kubernetes/node/worker_node.h"
 #include "core/protocols/queue/broker.h"

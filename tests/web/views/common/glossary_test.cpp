@@ -5,8 +5,8 @@
 #include <set>
 #include <string>
 
-#include "core/checkers/level_claims.h"
-#include "core/checkers/transaction_claims.h"
+#include "core/checkers/consistency/level_claims.h"
+#include "core/checkers/transactions/transaction_claims.h"
 #include "core/protocols/catalog.h"
 #include "core/scenario/scenario.h"
 #include "core/timeline/description.h"
