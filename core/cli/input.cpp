@@ -16,6 +16,7 @@
 #include "core/protocols/importer.h"
 #include "core/protocols/monitoring.h"
 #include "core/protocols/own_program.h"
+#include "core/search/drill/risks.h"
 #include "core/search/drill/systems.h"
 #include "core/text/json_edit.h"
 #include "core/text/plain_text.h"
@@ -101,16 +102,19 @@ class InputBuilder {
     if (input_.arguments.empty())
       throw BadArgument{"netsplit", {"", "say what to run: a file, a folder, a link, or a name from `netsplit list`"}};
     if (arguments.monitored) kustomize();
+    const std::vector<Override> typed = all_.overrides;
     const bool is_drilled = arguments.may_drill && is_application();
     if (!trace_files_.empty()) import_traces();
+    if (!is_drilled) add_stated_kinds();
     if (is_drilled) return std::move(*this).for_drill();
     if (!has_scenario()) refuse_rules_alone();
     if (!imports_.empty() || arguments.monitored || !all_.overrides.empty()) import_all(arguments.monitored);
-    refuse_override(unused_override(all_.overrides, all_.assumed));
+    refuse_override(unused_override(typed, all_.assumed));
     for (const std::string& line : all_.taken) note("taken", line);
     for (const Assumption& assumption : all_.assumed) note("assumed", assumption.line());
     for (const std::string& line : all_.notes) note("note", line);
-    input_.review = {advice::check_files(imported_files()), std::move(all_.assumed)};
+    input_.review = {all_.application ? all_.application->advice : std::vector<advice::Finding>(),
+                     std::move(all_.assumed)};
     for (const std::string& line : advice::summary_lines(input_.review.findings)) note("advice", line);
     input_.arguments += assume_arguments(arguments.assumptions);
     return std::move(input_);
@@ -135,6 +139,16 @@ class InputBuilder {
     std::vector<UserFile> files;
     for (const Import& file : imports_) files.push_back({file.path, text_of(file.path)});
     return files;
+  }
+
+  /// What the user has told the drill about the workloads also holds for `why` and `cure`.
+  void add_stated_kinds() {
+    const auto is_manifest = [](const Import& file) { return file.importer->name == "manifests"; };
+    if (std::none_of(imports_.begin(), imports_.end(), is_manifest) || !path_exists(drill::kRisksFile)) return;
+    const auto read = drill::read_accepted_risks(text_of(drill::kRisksFile));
+    if (const auto* error = std::get_if<InputError>(&read)) throw BadArgument{drill::kRisksFile, *error};
+    const std::vector<Override>& stated = std::get<drill::AcceptedRisks>(read).statements;
+    all_.overrides.insert(all_.overrides.begin(), stated.begin(), stated.end());
   }
 
   /// Rules and monitors select by namespace.

@@ -39,9 +39,13 @@ void Application::merge(const Application& other) {
   }
   for (std::size_t i = known; i < workloads.size(); ++i)
     for (std::size_t& callee : workloads[i].calls) callee = places[callee];
-  for (const Service& service : other.services)
-    if (std::none_of(services.begin(), services.end(), [&](const Service& own) { return own.name == service.name; }))
-      for (std::size_t& workload : services.emplace_back(service).workloads) workload = places[workload];
+  const auto add_new = [&](auto& all, const auto& more) {
+    for (const auto& each : more)
+      if (std::none_of(all.begin(), all.end(), [&](const auto& own) { return own.name == each.name; }))
+        for (std::size_t& workload : all.emplace_back(each).workloads) workload = places[workload];
+  };
+  add_new(services, other.services);
+  add_new(volumes, other.volumes);
 }
 
 }  // namespace netsplit

@@ -4,8 +4,25 @@
 #include <string>
 #include <string_view>
 #include <vector>
+#include "core/text/finding.h"
 
 namespace netsplit {
+
+/// How a fact is known.
+enum class Basis : std::uint8_t {
+  guessed,  ///< from a name or a word that may mean something else
+  read,     ///< from what the files say, or from the table of well-known programs
+  stated,   ///< by the user
+};
+constexpr std::string_view basis_name(Basis basis) {
+  return basis == Basis::guessed ? "guessed" : basis == Basis::read ? "read" : "stated";
+}
+
+/// The value by which a finding may be lowered, or a patch allowed. A guess does neither: it counts as `cautious`.
+template <class T>
+constexpr T relied_on(T value, Basis basis, T cautious) {
+  return basis == Basis::guessed ? cautious : value;
+}
 
 enum class WorkloadKind : std::uint8_t {
   unknown,
@@ -37,7 +54,10 @@ struct Application {
     std::string evidence = {};            ///< For its kind, as a clause.
     std::int64_t replicas = 1;            ///< The fewest that it runs; 0 for one on each node.
     std::vector<std::size_t> calls = {};  ///< Indexes into `workloads`.
+    Basis basis = Basis::read;            ///< Of its kind.
+    Basis calls_basis = Basis::guessed;
 
+    WorkloadKind relied_kind() const { return relied_on(kind, basis, WorkloadKind::unknown); }
     bool keeps_data() const { return kind >= WorkloadKind::quorum_member && kind <= WorkloadKind::store; }
     std::string_view kind_name() const { return kWorkloadKinds[static_cast<std::size_t>(kind)]; }
   };
@@ -46,18 +66,33 @@ struct Application {
     ServicePurpose purpose = ServicePurpose::internal;
     std::string evidence = {};
     std::vector<std::size_t> workloads = {};
+    Basis basis = Basis::read;
 
+    ServicePurpose relied_purpose() const { return relied_on(purpose, basis, ServicePurpose::internal); }
     std::string_view purpose_name() const { return kServicePurposes[static_cast<std::size_t>(purpose)]; }
-    bool takes_requests() const { return purpose <= ServicePurpose::internal; }
+    bool takes_requests() const { return relied_purpose() <= ServicePurpose::internal; }
+  };
+  struct Volume {
+    std::string name;          ///< "persistentvolumeclaim/data"
+    bool is_exclusive = true;  ///< One node at a time can mount it.
+    Basis basis = Basis::read;
+    std::vector<std::size_t> workloads = {};
   };
 
   std::vector<Workload> workloads;
   std::vector<Service> services;
+  std::vector<Volume> volumes;  ///< Without those of which each pod has its own.
 
-  /// Adds the workloads and Services with names that are new.
+  /// Adds the workloads, Services and volumes with names that are new.
   void merge(const Application& other);
   /// The names of the entries whose requests reach this workload or Service, directly or through calls.
   std::vector<std::string> entries_that_need(std::string_view name) const;
+};
+
+/// What an importer has read of an application. A family derives its own from this.
+struct ApplicationModel {
+  Application application;
+  std::vector<advice::Finding> advice;  ///< What the rules' checks find in the files.
 };
 
 }  // namespace netsplit

@@ -7,8 +7,11 @@
 #include <string_view>
 #include <vector>
 
+#include <functional>
+#include <optional>
 #include "core/contracts/health_probe.h"
 #include "core/protocols/application.h"
+#include "core/protocols/fault_step.h"
 #include "core/protocols/importer.h"
 #include "core/text/finding.h"
 #include "core/text/json_edit.h"
@@ -40,13 +43,22 @@ struct Weakness : advice::Finding {
   std::string title = {};      ///< of its rule, if findings of that rule share a row: "One replica"
   std::string trigger = {};    ///< the fault, for a finding that is read from the files and has no run
   std::string statement = {};  ///< the workload whose kind the user has to state before it gets a patch
+  std::string former_id = {};  ///< under which a release has reported it; accepted risks and baselines may have that
   bool loses_data = false;
-  bool allows_cures = true;  ///< false where a change that helps in the model may be unsafe for the real program
+  bool prevents_start = false;  ///< so no fault was tried on its victim
+  bool allows_cures = true;     ///< false where a change that helps in the model may be unsafe for the real program
 };
 
-/// A family may derive its own from this.
-struct DrillModel {
-  Application application;
+/// Where the answer depends on a guess about a program, and the value at which it changes.
+struct Threshold {
+  enum class Quantity : std::uint8_t { start_time, stop_time, memory };
+  enum class Effect : std::uint8_t { rollout_outage, killed_at_start, upgrade_outage, killed_at_stop, out_of_memory };
+
+  std::string subject;
+  Quantity quantity = Quantity::start_time;
+  Effect effect = Effect::rollout_outage;
+  std::int64_t above = 0;  ///< In seconds, or in MiB.
+  FileLocation place = {};
 };
 
 /// A part of a system that no fault in another part reaches.
@@ -71,34 +83,21 @@ struct DrillSetup {
   /// A safer setting than the real default, which the drill assumed. It follows "but only if" in the summary of a clean result.
   std::string caveat = {};
 
-  std::shared_ptr<const DrillModel> model = {};
+  std::shared_ptr<const ApplicationModel> model = {};
   std::vector<Weakness> findings = {};               ///< those that need no run
   std::map<std::string, std::string> unjudged = {};  ///< like `unknown`, by the name of what each clause is about
   std::string recorded = {};                         ///< a scenario that was made from traces of the same application
   std::span<const std::string> untraced = {};        ///< the first node of each database and third party in it
+  std::vector<Threshold> thresholds = {};
+  std::span<const UserFile> written =
+      {};                     ///< `files` before they were modernised or given a namespace; patches are for these
+  bool is_partial = false;    ///< some of the user's files were not read, or are in another system
+  bool tests_alerts = false;  ///< as in DrillSubject
+  /// `split` sets this if the system is too large to be monitored in each run. It gives a workload together with its callers.
+  std::function<DrillSlice(const std::string& workload)> slice_for_pages = {};
   bool has_alerts = false;
   bool has_settings = false;  ///< the user has changed the scenario with --set
   int scope = 0;              ///< as in DrillSlice
-};
-
-/// One step of a fault.
-struct FaultStep {
-  Duration after{};    ///< since the system has settled
-  std::string fields;  ///< of an entry in a scenario's `faults`, without `at` and the braces
-  Duration lasts{};    ///< if it ends by itself
-  std::string_view length_in_request =
-      {};  ///< the place of `lasts`, if a request to a role has it and not the entry's `for`
-
-  void set(std::string_view field, std::string_view json) {
-    const std::string object = with_json('{' + fields + '}', field, json);
-    fields = object.substr(1, object.size() - 2);
-  }
-  /// Lets it outlast the run. A request has to say how long it lasts.
-  void hold() {
-    if (!length_in_request.empty()) return set(length_in_request, R"("24h")");
-    const std::string object = without_json('{' + fields + '}', "/for");
-    fields = object.substr(1, object.size() - 2);
-  }
 };
 
 struct Harm;
@@ -120,6 +119,7 @@ struct DrillFault {
   std::string name_if_held = {};  ///< if `name` says how long it lasts
   /// Whether no request has met it, so that the run says nothing about it. May be null.
   bool (*met_no_request)(const World& end) = nullptr;
+  std::vector<std::string> hits = {};  ///< the workloads on its targets with the first seed, each once for each pod
 };
 
 /// An alarm of health, or a broken claim, in one run of the drill.
@@ -149,18 +149,13 @@ struct DrillSubject {
   const World& settled;
   std::span<const Override> overrides = {};
   std::span<const Assumption> assumed = {};
-  const DrillModel* model = nullptr;
+  const ApplicationModel* model = nullptr;
   int scope = 0;
   bool tests_alerts = false;  ///< so it also wants outages that no manifest could prevent
 };
 
+/// The hooks, in the order of their calls (core/search/drill/README.md). Those with a default may be null.
 struct Drill {
-  /// Whether this family lists the faults for the nodes of a role.
-  bool (*owns)(std::string_view role);
-  /// The next two are called only for a scenario that has such nodes.
-  void (*prepare)(const WorldSpec& spec, DrillSetup& setup);
-  void (*list_faults)(const DrillSubject& subject, std::vector<DrillFault>& faults);
-
   /// What a family makes of a harm.
   enum class Judgement : std::uint8_t {
     unexplained,  ///< it is a finding, for which the drill tries the cures of `netsplit cure`
@@ -168,23 +163,27 @@ struct Drill {
     explained,    ///< `weaknesses` has got its causes
     unknown,      ///< it may follow from what was assumed; the `problem` of one weakness says so
   };
-  /// After a fix, it is asked again with the patched files, so it may offer one remedy after the other.
-  Judgement (*judge)(const DrillSubject& subject, const Harm& harm, std::vector<Weakness>& weaknesses);
-  /// Decides what the files leave open about the system itself, so that `prepare` sees the result. May be null.
-  void (*assume)(const WorldSpec& spec, DrillSetup& setup) = nullptr;
 
-  // The rest come first, see the whole system, and may be null.
-
-  /// Sets `model` and `findings`, and deals with each caveat that has a reason.
-  void (*review)(const WorldSpec& spec, std::span<const InputCaveat> caveats, DrillSetup& setup) = nullptr;
-  /// Only for a system that was made from files. A family that has it also takes in `recorded`.
-  std::vector<DrillSlice> (*split)(const WorldSpec& spec, DrillSetup& setup) = nullptr;
-  /// Turns a setting with which the scenario does not load into a finding, and corrects it. False if it knows no such error.
-  bool (*repair)(const InputError& error, DrillSetup& setup) = nullptr;
   /// What a file of another importer has for this family's first one. All other lines are blank. Empty if it has nothing.
   std::string (*extract)(std::string_view file) = nullptr;
   /// Rewrites what would make the importer refuse a whole file for one outdated object, and reports that. Lines keep their numbers.
   void (*modernise)(UserFile& file, std::map<std::string, std::string>& unjudged) = nullptr;
+  /// What its first importer would refuse in this file by itself.
+  std::optional<InputError> (*error_in)(const UserFile& file) = nullptr;
+  /// Turns a setting with which the scenario does not load into a finding, and corrects it. False if it knows no such error.
+  bool (*repair)(const InputError& error, DrillSetup& setup) = nullptr;
+  /// Whether this family lists the faults for the nodes of a role. The rest are called only for a scenario that has such nodes.
+  bool (*owns)(std::string_view role);
+  /// Sets `model` and `findings`, and deals with each caveat that has a reason.
+  void (*review)(const WorldSpec& spec, std::span<const InputCaveat> caveats, DrillSetup& setup) = nullptr;
+  /// Only for a system that was made from files. A family that has it also takes in `recorded`. The rest see one slice.
+  std::vector<DrillSlice> (*split)(const WorldSpec& spec, DrillSetup& setup) = nullptr;
+  /// Decides what the files leave open about the system itself, so that `prepare` sees the result.
+  void (*assume)(const WorldSpec& spec, DrillSetup& setup) = nullptr;
+  void (*prepare)(const WorldSpec& spec, DrillSetup& setup);
+  void (*list_faults)(const DrillSubject& subject, std::vector<DrillFault>& faults);
+  /// After a fix, it is asked again with the patched files, so it may offer one remedy after the other.
+  Judgement (*judge)(const DrillSubject& subject, const Harm& harm, std::vector<Weakness>& weaknesses);
 };
 
 }  // namespace netsplit

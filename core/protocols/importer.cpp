@@ -61,6 +61,7 @@ void Imported::note(std::string sentence) {
 
 void Imported::append(Imported later) {
   scenario = std::move(later.scenario);
+  if (later.application) application = std::move(later.application);
   changes.insert(changes.end(), later.changes.begin(), later.changes.end());
   taken.insert(taken.end(), later.taken.begin(), later.taken.end());
   for (const Assumption& each : later.assumed) assume(each.id(), each.arguments, each.subject) = each;

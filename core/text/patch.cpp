@@ -12,6 +12,7 @@
 #include "core/text/json_text.h"
 #include "core/text/json_tree.h"
 #include "core/text/line_edit.h"
+#include "core/text/words.h"
 #include "core/text/yaml.h"
 
 namespace netsplit {
@@ -165,6 +166,38 @@ void add_differences(const Yaml& before, const Yaml& after, const std::string& p
       patch.push_back({path + pointer_step(field.key), {}});
 }
 
+/// Flow style with one value on each line, as in KYAML.
+void write_flow(const Yaml& value, const std::string& indent, std::string& text) {
+  if (value.items.empty()) {
+    text += json_of(value);
+    return;
+  }
+  const bool is_map = value.shape == Yaml::Shape::map;
+  text += is_map ? '{' : '[';
+  for (const Yaml& item : value.items) {
+    text += fmt::format("{}\n{}  ", &item == value.items.data() ? "" : ",", indent);
+    if (is_map)
+      text += (item.key.find_first_of(",?[]{}") == std::string::npos ? yaml_scalar(item.key) : quoted_json(item.key)) +
+              ": ";
+    write_flow(item, indent + "  ", text);
+  }
+  text += fmt::format("\n{}{}", indent, is_map ? '}' : ']');
+}
+
+/// Writes a document again that is one map in flow style. Nothing if it is none, or may have a comment or an anchor.
+std::optional<std::string> rewritten_flow(std::string_view document, const Yaml& goal) {
+  const std::size_t open = document.find_first_not_of("- \r\n"), close = document.rfind('}');
+  if (open == document.npos || document[open] != '{' || close == document.npos) return std::nullopt;
+  const std::string_view map = document.substr(open, close - open);
+  if (contains_any(map, {" #", "\n#", "\t#", " &"}) || trimmed(document.substr(0, open)) == "-") return std::nullopt;
+  std::string text(document.substr(0, open));
+  if (map.find('\n') == map.npos)
+    text += json_of(goal);
+  else
+    write_flow(goal, {}, text);
+  return text.append(document.substr(close + 1));
+}
+
 std::optional<std::string> with_change(std::string_view document, const Setting& change) {
   const std::string& pointer = change.path;
   if (is_valid_json(document))
@@ -191,7 +224,7 @@ std::optional<std::string> with_change(std::string_view document, const Setting&
     const std::optional<Yaml> plain = read ? only_document(json_of(*read)) : std::nullopt;
     if (plain && have_same_content(*plain, *goal)) return text;
   }
-  return std::nullopt;
+  return rewritten_flow(document, *goal);
 }
 
 }  // namespace

@@ -68,7 +68,7 @@ test("Online Boutique's drill finds its single replicas", { skip: !existsSync(bo
   await state(page);
   await drop(page, { files: [textFile("online-boutique.yaml", readFileSync(boutique, "utf8"))] });
   await finished(page, 600_000);
-  assert.match(await page.textContent("#drill-summary"), /^12 findings \(1 note\) in/);
+  assert.match(await page.textContent("#drill-summary"), /^12 findings \(and 1 note\) in/);
   assert.equal(await page.locator("#drill article").count(), 2);
   assert.match(await page.textContent("#drill"), /Advice on your files.*online-boutique\.yaml:\d+.*identical-probes/);
   await screenshot(page, "drill_boutique");

@@ -33,7 +33,7 @@ drill app.yaml --format json >baseline.json
 status 0 drill app.yaml --baseline baseline.json
 single a b >app.yaml
 status 1 drill app.yaml --baseline baseline.json
-says out '1 finding (1 in the baseline)'
+says out '1 finding (and 1 in the baseline)'
 status 2 drill app.yaml --baseline app.yaml
 one_error_line
 

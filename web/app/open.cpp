@@ -9,6 +9,7 @@
 #include "core/formats/input_kind.h"
 #include "core/formats/traces/trace_import.h"
 #include "core/link/corrected_files.h"
+#include "core/protocols/application.h"
 #include "core/protocols/console_of.h"
 #include "core/protocols/importer.h"
 #include "core/protocols/monitoring.h"
@@ -388,8 +389,9 @@ bool App::open_imported(const Importer& importer, std::string_view text, std::st
   } else if (!options_.plays_by_itself()) {
     run_.seek(run_.scenario().until);  // At the start there is nothing to see yet.
   }
-  const UserFile files[] = {{std::string(name), std::string(text)}};
-  run_.note_import(imported.lines(), advice::summary_lines(advice::check_files(files)), here);
+  run_.note_import(
+      imported.lines(),
+      imported.application ? advice::summary_lines(imported.application->advice) : std::vector<std::string>(), here);
   notifier_.tell(notice_of(importer, imported, futures_.latest().scenario), Notifier::kLong);
   return true;
 }

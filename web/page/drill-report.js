@@ -4,9 +4,6 @@
 (() => {
   const { tr, trf } = netsplitPage;
   const kinds = ["unknown", "stateless", "singleton", "leader-elected", "quorum-member", "primary-with-replicas", "store", "tool"];
-  /** @type {ResizeObserver | null} */
-  let observer = null;
-
   /** @type {Make} */
   const make = (tag, properties = {}, ...children) => {
     const element = Object.assign(document.createElement(tag), properties);
@@ -56,66 +53,51 @@
       ...fixes, make("a", { href: `manual/reference/rules.html#${encodeURIComponent(worst.rule)}`, target: "_blank" }, tr("About this rule")));
   }
 
-  /**
-   * The callers of the entries, the entries, what they call, and so on. Workloads that no entry reaches come last.
-   * @type {(workloads: DrillWorkload[], entries: Set<string>) => DrillWorkload[][]}
-   */
-  function layersOf(workloads, entries) {
-    const called = new Set(workloads.flatMap(({ calls }) => calls));
-    const above = workloads.filter(({ name, calls }) => !entries.has(name) && !called.has(name) && calls.some((callee) => entries.has(callee)));
-    const layers = above.length ? [above] : [];
-    let rest = workloads.filter((each) => !above.includes(each));
-    let next = entries.size ? entries : new Set(workloads.filter(({ name, calls }) => calls.length && !called.has(name)).map(({ name }) => name));
-    for (;;) {
-      const layer = rest.filter(({ name }) => next.has(name));
-      if (!layer.length) return rest.length ? [...layers, rest] : layers;
-      layers.push(layer);
-      rest = rest.filter((each) => !layer.includes(each));
-      next = new Set(layer.flatMap(({ calls }) => calls));
-    }
-  }
-
-  /** @type {(lines: SVGElement, workloads: DrillWorkload[], cards: Map<string, HTMLElement>, chosen?: string) => void} */
-  function drawCalls(lines, workloads, cards, chosen) {
-    lines.replaceChildren(...workloads.flatMap(({ name, calls }) => calls.flatMap((callee) => {
-      const [from, to] = [cards.get(name), cards.get(callee)];
-      if (!from || !to) return [];
-      const [x1, x2] = [from, to].map((card) => card.offsetLeft + card.offsetWidth / 2);
-      const [y1, y2] = [from.offsetTop + from.offsetHeight, to.offsetTop - 2];
-      const path = document.createElementNS("http://www.w3.org/2000/svg", "path");
-      path.setAttribute("d", `M${x1} ${y1}C${x1} ${y1 + 30} ${x2} ${y2 - 30} ${x2} ${y2}m-4 -6l4 6l4 -6`);
-      path.classList.toggle("chosen", chosen === name || chosen === callee);
-      return [path];
-    })));
+  /** @type {(curve: number[]) => SVGElement} */
+  function arrowOf(curve) {
+    const [x0, y0, x, y] = curve.slice(4);
+    const barb = (/** @type {number} */ turn) => {
+      const angle = Math.atan2(y0 - y, x0 - x) + turn;
+      return `${x + 9 * Math.cos(angle)} ${y + 9 * Math.sin(angle)}`;
+    };
+    const path = document.createElementNS("http://www.w3.org/2000/svg", "path");
+    path.setAttribute("d", `M${curve.slice(0, 2)}C${curve.slice(2)}M${barb(0.5)}L${x} ${y}L${barb(-0.5)}`);
+    return path;
   }
 
   /** @type {(report: DrillReport, actions: DrillActions) => HTMLElement[]} */
-  function pictureOf({ application: { workloads, services }, findings }, actions) {
-    observer?.disconnect();
+  function pictureOf({ application: { workloads, services, volumes }, layout, findings }, actions) {
     if (!workloads.length) return [];
     const entries = new Set(services.filter(({ purpose }) => purpose === "entry").flatMap((service) => service.workloads));
+    const arrows = layout.calls.map(({ curve }) => arrowOf(curve));
     const lines = document.createElementNS("http://www.w3.org/2000/svg", "svg");
     lines.ariaHidden = "true";
-    /** @type {Map<string, HTMLElement>} */
-    const cards = new Map();
-    const cardOf = (/** @type {DrillWorkload} */ { name, kind, evidence, replicas, calls }) => {
+    lines.append(...arrows);
+    const cards = workloads.map(({ name, kind, basis, evidence, replicas, calls }, index) => {
       const worst = findings.find(({ victim }) => victim === name);
       const select = make("select", { id: `drill-kind-${name}`, ariaLabel: trf("Kind of {}", name), title: evidence },
-        ...kinds.map((each) => make("option", { selected: each === kind }, each)));
+        ...basis === "guessed" ? [make("option", { selected: true, disabled: true }, trf("{} (a guess)", kind))] : [],
+        ...kinds.map((each) => make("option", { selected: each === kind && basis !== "guessed" }, each)));
       select.addEventListener("change", () => actions.setKind(name, select.value));
-      const facts = [entries.has(name) && tr("Entry"), replicas ? `\u00d7${replicas}` : tr("On every node"), worst && standingWord(worst)];
+      const facts = [entries.has(name) && tr("Entry"), replicas ? `\u00d7${replicas}` : tr("On every node"),
+        volumes.some((volume) => volume.workloads.includes(name)) && tr("Volume"), worst && standingWord(worst)];
       const isUnique = workloads.every((other) => other.name === name || shortName(other.name) !== shortName(name));
-      const card = make("div", { className: `drill-card ${worst ? standing(worst) : ""}`, role: "group", ariaLabel: calls.length ? trf("{}, which calls {}", name, calls.join(", ")) : name },
-        make("strong", {}, isUnique ? shortName(name) : name), ...small(facts.filter(Boolean).join(" \u00b7 ")), select);
-      for (const event of ["pointerenter", "focusin"]) card.addEventListener(event, () => drawCalls(lines, workloads, cards, name));
-      cards.set(name, card);
+      const card = make("div", { className: `drill-card ${worst ? standing(worst) : ""}`, role: "group", title: name,
+        ariaLabel: calls.length ? trf("{}, which calls {}", name, calls.join(", ")) : name },
+      make("strong", {}, isUnique ? shortName(name) : name), ...small(facts.filter(Boolean).join(" \u00b7 ")), select);
+      const [left, top, right, bottom] = layout.boxes[index];
+      Object.assign(card.style, { left: `${left}px`, top: `${top}px`, width: `${right - left}px`, minHeight: `${bottom - top}px` });
+      const choose = () => layout.calls.forEach(({ from, to }, i) => arrows[i].classList.toggle("chosen", from === index || to === index));
+      for (const event of ["pointerenter", "focusin"]) card.addEventListener(event, choose);
       return card;
-    };
-    const graph = make("div", { id: "drill-graph" }, lines, ...layersOf(workloads, entries).map((layer) => make("div", { className: "drill-layer" }, ...layer.map(cardOf))));
-    observer = new ResizeObserver(() => drawCalls(lines, workloads, cards));
-    observer.observe(graph);
-    return [make("section", { id: "drill-picture" }, make("h3", {}, tr("Your workloads")),
-      ...small(tr("Arrows are calls, from traces or guessed from settings. Correct a kind, and the drill runs again.")), graph)];
+    });
+    const graph = make("div", { id: "drill-graph" }, lines, ...cards);
+    Object.assign(graph.style, { width: `${layout.size[0]}px`, height: `${layout.size[1]}px` });
+    const picture = make("section", { id: "drill-picture" }, make("h3", {}, tr("Your workloads")),
+      ...small(tr("Arrows are calls, from traces or guessed from settings. Correct a kind, and the drill runs again.")),
+      make("div", { id: "drill-graph-frame" }, graph));
+    picture.style.flexBasis = `${Math.max(440, layout.size[0])}px`;
+    return [picture];
   }
 
   /** @type {DrillView["report"]} */
@@ -129,7 +111,8 @@
     return [make("section", { id: "drill-findings" }, tools,
       ...shown.causes.map((cause) => causeOf(cause.map((i) => shown.findings[i]), actions)),
       ...gaps.length ? [make("article", { className: "warning" }, make("h3", {}, tr("Could change the answer")), make("ul", { className: "drill-lines" }, ...gaps))] : [],
-      ...section(tr("Warnings"), shown.warnings, true), ...section(tr("Advice on your files"), shown.advice),
+      ...section(tr("Warnings"), shown.warnings, true), ...section(tr("Depends on your programs"), shown.thresholds.map(({ text }) => text), shown.complete && !shown.findings.length),
+      ...section(tr("Advice on your files"), shown.advice),
       ...section(tr("Faults in this drill"), shown.tried.flatMap(({ faults }) => faults)),
       ...section(tr("Assumed"), shown.assumed, shown.complete && !shown.findings.length), ...section(tr("Files"), files)), ...pictureOf(shown, actions)];
   }

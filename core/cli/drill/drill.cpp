@@ -10,6 +10,7 @@
 
 #include "core/base/label.h"
 #include "core/cli/drill/drill_formats.h"
+#include "core/cli/drill/repository.h"
 #include "core/cli/options.h"
 #include "core/cli/output.h"
 #include "core/cli/output_file.h"
@@ -208,7 +209,7 @@ void warn_of_paths(const drill::Sources& given, const drill::Sources& patched, b
   const auto check = [&](const UserFile& before, const UserFile& after) {
     const std::filesystem::path path = before.name;
     std::error_code unknown;
-    if (wants_diff && before.text != after.text && given.sets.contains(before.name))
+    if (wants_diff && before.text != after.text && before.name.ends_with(kRenderedSuffix))
       warnings.push_back(fmt::format(
           "{} is the output of a command, so carry its patches over to your values or overlays by hand.", before.name));
     else if (wants_diff && before.text != after.text &&
@@ -284,6 +285,18 @@ void describe_drill(CLI::App& command, DrillRequest& request) {
   command.add_option("--baseline", request.baseline, "An earlier report in JSON; only what is new or worse fails")
       ->type_name("FILE");
   command.add_flag("--render", request.render, "Run helm or kustomize for each chart and overlay in the folders");
+  command
+      .add_option("--exclude", request.excludes,
+                  "Leave out files and folders that match, such as examples or '*-test.yaml'")
+      ->type_name("PATTERN")
+      ->allow_extra_args(false);
+  command.add_option("-n,--namespace", request.space, "The namespace of objects that name none, as for kubectl apply")
+      ->type_name("NAME")
+      ->check([](const std::string& name) -> std::string {
+        const bool is_valid = !name.empty() && name.size() < 64 &&
+                              name.find_first_not_of("abcdefghijklmnopqrstuvwxyz0123456789-") == std::string::npos;
+        return is_valid ? "" : fmt::format("found {}, expected lower-case letters, digits and dashes", in_quotes(name));
+      });
   command.add_flag("--verbose", request.verbose, "Show each finding with its link, and all faults and assumptions");
   const auto take_time = [&request](const std::string& typed) {
     request.time = parse_duration(typed);

@@ -31,7 +31,9 @@ struct DrillRequest {
   std::optional<std::uint64_t> first_seed;  ///< the scenario's unless given
   unsigned jobs = 0;
   std::string fail_on = "error";
-  std::string baseline;  ///< an earlier report
+  std::vector<std::string> excludes;  ///< patterns of paths
+  std::string space;                  ///< the namespace of objects that name none
+  std::string baseline;               ///< an earlier report
   std::optional<Duration> time;
   bool init = false;
   bool render = false;

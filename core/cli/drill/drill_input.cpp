@@ -6,6 +6,7 @@
 #include <filesystem>
 #include <set>
 
+#include <fnmatch.h>
 #include "core/cli/drill/drill.h"
 #include "core/cli/drill/repository.h"
 #include "core/cli/folder_file.h"
@@ -16,6 +17,7 @@
 #include "core/search/drill/plan.h"
 #include "core/text/plain_text.h"
 #include "core/text/text_encoding.h"
+#include "core/text/words.h"
 #include "core/text/yaml.h"
 
 namespace netsplit::cli {
@@ -56,14 +58,36 @@ bool is_surely_input(const std::string& path) {
                       !has_ending(path, std::span(kOtherEndings).first(3)));
 }
 
+/// A pattern stands for a path from any folder on.
+bool is_excluded(const std::string& path, std::span<const std::string> patterns) {
+  const std::string normal = '/' + std::filesystem::path(path).lexically_normal().generic_string();
+  return std::any_of(patterns.begin(), patterns.end(), [&](const std::string& typed) {
+    std::string pattern = std::filesystem::path(typed).lexically_normal().generic_string();
+    if (pattern.ends_with('/')) pattern.pop_back();
+    return fnmatch(("*/" + pattern).c_str(), normal.c_str(), 0) == 0;
+  });
+}
+
+/// The tool that has encrypted the file, or null.
+const char* encrypted_by(const std::string& path) {
+  const std::string bytes = peek_file(path, kLongestYaml).value_or("");
+  if (bytes.starts_with(std::string_view("\0GITCRYPT", 9))) return "git-crypt";
+  if (bytes.starts_with("$ANSIBLE_VAULT;")) return "Ansible Vault";
+  if (bytes.starts_with("age-encryption.org/") || bytes.starts_with("-----BEGIN AGE ENCRYPTED")) return "age";
+  return contains_any(bytes, {"\nsops:", "\"sops\":"}) && contains_any(bytes, {"ENC["}) ? "SOPS" : nullptr;
+}
+
 /// A folder's own files come before those of the folders in it.
-void list_files(const std::string& folder, int depth, std::vector<std::string>& paths) {
+void list_files(const std::string& folder, int depth, std::span<const std::string> excludes,
+                std::vector<std::string>& paths) {
   const FolderListing listing = list_folder(folder, kAnyEnding);
   for (const std::string& path : listing.files)
-    paths.push_back(std::filesystem::path(path).lexically_normal().generic_string());
+    if (!is_excluded(path, excludes)) paths.push_back(std::filesystem::path(path).lexically_normal().generic_string());
   if (!listing.folders.empty() && depth == kDeepestFolder)
     throw BadDrillInput{folder, {"", fmt::format("found folders more than {} deep, expected fewer", kDeepestFolder)}};
-  for (const std::string& inner : listing.folders) list_files(inner, depth + 1, paths);
+  for (const std::string& inner : listing.folders)
+    if (!is_excluded(inner, excludes) && !inner.ends_with("/node_modules"))
+      list_files(inner, depth + 1, excludes, paths);
 }
 
 class SourceReader {
@@ -72,6 +96,7 @@ class SourceReader {
 
   drill::Sources sources;
   std::vector<std::string> left_out;
+  std::vector<std::string> encrypted;
   std::vector<std::string> notes;
   std::optional<BadDrillInput> unsupported;  ///< The first file that was left out and is of a well-known kind.
 
@@ -99,8 +124,11 @@ class SourceReader {
  private:
   void add_folder(const std::string& folder) {
     std::vector<std::string> paths;
-    list_files(folder, 0, paths);
-    const Repository repository = find_deployable_sets(paths);
+    list_files(folder, 0, request_.excludes, paths);
+    const Repository repository = find_deployable_sets(paths, request_.render);
+    for (const auto& [path, target] : repository.namespaces) sources.namespaces[name_in_reports(path)] = target;
+    const bool is_repository = path_exists(folder + "/.git") || !list_folder(folder, {}).folders.empty();
+    const std::size_t earlier = sources.files.size();
     if (!request_.render && repository.sets.size() == 1 && path_exists(folder + "/Chart.yaml"))
       throw BadDrillInput{folder,
                           {"", "found a template of Helm, expected rendered manifests; add --render, which runs: " +
@@ -108,11 +136,31 @@ class SourceReader {
     for (const std::string& path : paths) {
       if (repository.parts.contains(path) || is_option_file(path)) continue;
       if (has_ending(path, kDrillEndings) || (has_ending(path, kOtherEndings) && is_surely_input(path)))
-        add_file(path, true);
+        add_found_file(path, is_repository);
       else
         leave_out(name_in_reports(path), unsupported_file(path, {}));
     }
+    sources.sets.merge(find_environments(std::span(sources.files).subspan(earlier), sources.namespaces));
     for (const DeployableSet& set : repository.sets) add_set(set);
+  }
+
+  /// A repository also has templates, examples and other tools' files. None of them may hide the findings of the rest.
+  void add_found_file(const std::string& path, bool is_repository) {
+    const std::string name = name_in_reports(path);
+    if (const char* tool = encrypted_by(path)) {
+      encrypted.push_back(fmt::format("{} ({})", name, tool));
+      if (contains_any(peek_file(path, kLongestYaml).value_or(""), {" containers:"}))
+        sources.unjudged.emplace(name, name + " has a workload and is encrypted; decrypt it first");
+      return;
+    }
+    if (!is_repository) return add_file(path, true);
+    try {
+      add_file(path, true);
+      sources.found_files.insert(name);
+    } catch (const BadDrillInput& bad) {
+      if (files_.size() > kMostDrillFiles) throw;
+      sources.unjudged.emplace(name, name + ": " + bad.error.line());
+    }
   }
 
   bool is_option_file(const std::string& path) const {
@@ -194,6 +242,9 @@ std::optional<drill::Sources> read_drill_sources(const DrillRequest& request, st
   reader.sources.overrides = std::get<std::vector<Override>>(std::move(overrides));
   for (const std::string& word : request.words) reader.add(word);
   reader.add_traces();
+  if (!request.space.empty())
+    for (const UserFile& file : reader.sources.files)
+      reader.sources.namespaces.emplace(file.name, k8s::TargetNamespace{request.space});
   if (reader.sources.files.empty() && reader.sources.scenario.text.empty() && reader.sources.unjudged.empty())
     throw reader.unsupported.value_or(BadDrillInput{
         request.words[0], {"", "found nothing to drill, expected manifests, settings, traces or a scenario"}});
@@ -206,9 +257,14 @@ std::optional<drill::Sources> read_drill_sources(const DrillRequest& request, st
   reader.sources.seeds = request.seeds;
 
   notes = std::move(reader.notes);
+  if (!reader.encrypted.empty())
+    warnings.push_back(one_line(fmt::format("These files are encrypted, and are taken to hold only Secrets: {}.",
+                                            fmt::join(reader.encrypted, ", ")),
+                                600));
   if (!reader.left_out.empty())
     warnings.push_back(one_line(
-        fmt::format("These files are of another kind, and are left out: {}.", fmt::join(reader.left_out, ", ")), 600));
+        fmt::format("These files are of another kind, and are left out: {}.", fmt::join(reader.left_out, ", ")),
+        request.verbose ? 20'000 : 200));
   if (reader.unsupported)
     warnings.push_back(one_line(reader.unsupported->name + ": " + reader.unsupported->error.message, 600));
   return std::move(reader.sources);

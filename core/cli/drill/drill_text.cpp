@@ -57,12 +57,13 @@ struct Section {
 std::vector<Section> sections_of(const drill::Report& report, bool verbose) {
   std::vector<Section> sections{{"Could change the answer", report.unknown},
                                 {"Warnings", report.warnings},
+                                {"Depends on your programs", report.threshold_lines(verbose)},
                                 {"Advice on your files", advice::summary_lines(report.input.findings)},
                                 {"Tried", verbose ? tried_lines(report) : std::vector<std::string>()},
                                 {"Assumed", report.assumed(verbose ? ReportLevel::info : ReportLevel::warning)}};
   std::erase_if(sections, [](const Section& section) { return section.lines.empty(); });
   for (Section& section : sections)
-    if (const std::size_t count = section.lines.size(), most = section.heading == "Assumed" ? 5 : 20;
+    if (const std::size_t count = section.lines.size(), most = section.heading == "Assumed" ? 5 : 10;
         !verbose && count > most + 1) {
       section.lines.resize(most);
       section.lines.push_back(fmt::format("and {} more", count - most));

@@ -10,6 +10,7 @@
 #include <utility>
 
 #include "core/cli/files.h"
+#include "core/k8s/workloads.h"
 #include "core/text/document.h"
 #include "core/text/plain_text.h"
 #include "core/text/words.h"
@@ -75,27 +76,114 @@ void add_charts(const std::vector<std::string>& files, Repository& found) {
   }
 }
 
-/// A kustomization is deployable unless another one builds on it.
-void add_kustomizations(const std::vector<std::string>& files, Repository& found) {
-  std::set<std::string> named;
-  std::vector<std::string> candidates;
-  bool are_plain = true;
+/// Whether it changes nothing but namespaces, tags and metadata. What it generates is taken to exist, like any other ConfigMap or Secret.
+bool keeps_workloads(const Cursor& kustomization) {
+  constexpr std::string_view kHarmless =
+      "apiVersion kind metadata resources bases namespace images labels commonAnnotations configMapGenerator "
+      "secretGenerator generatorOptions";
+  const auto any = [](const Cursor& list, const auto& test) {
+    const std::vector<Cursor> items = list.items();
+    return std::any_of(items.begin(), items.end(), test);
+  };
+  const auto merges = [](const Cursor& generator) {
+    return generator["behavior"] && !generator["behavior"].is("create");
+  };
+  const auto program = [](const Cursor& name) { return name.text().substr(name.text().rfind('/') + 1); };
+  return !any(kustomization, [&](const Cursor& field) { return field && !is_one_of(field.key(), kHarmless); }) &&
+         !any(kustomization["labels"],
+              [](const Cursor& each) {
+                return each["includeSelectors"].is("true") || each["includeTemplates"].is("true");
+              }) &&
+         !any(kustomization["images"],
+              [&](const Cursor& each) {
+                return each["newName"] && program(each["newName"]) != program(each["name"]);
+              }) &&
+         !any(kustomization["configMapGenerator"], merges) && !any(kustomization["secretGenerator"], merges);
+}
+
+class Kustomizations {
+ public:
+  Kustomizations(const std::vector<std::string>& files, Repository& found) : files_(files), found_(found) {
+    for (const std::string& file : files)
+      if (is_one_of(FilePath(file).filename().string(), "kustomization.yaml kustomization.yml Kustomization") &&
+          found.parts.insert(file).second)
+        for (Yaml& document : documents_in(file)) {
+          add_named_paths(document, folder_of(file), named_);
+          by_folder_[folder_of(file)] = {file, std::move(document)};
+        }
+  }
+
+  /// A kustomization is deployable unless another one builds on it.
+  void add_sets(bool renders) {
+    if (const auto only = by_folder_.begin();
+        by_folder_.size() == 1 && only_lists_files(Cursor(only->second.document), only->first, files_))
+      return;
+    found_.parts.insert(named_.begin(), named_.end());
+    for (const auto& [folder, each] : by_folder_)
+      if (!named_.contains(folder) && !Cursor(each.document)["kind"].is("Component"))
+        renders ? add_set(folder) : read(folder, {});
+  }
+
+ private:
+  struct Entry {
+    std::string file;
+    Yaml document;
+  };
+
+  void add_set(const std::string& folder) {
+    found_.sets.push_back(
+        {folder, by_folder_.at(folder).file,
+         (is_installed("kustomize") ? "kustomize build " : "kubectl kustomize ") + folder_argument(folder)});
+  }
+
+  /// `space`: that of an outer kustomization, which wins.
+  void read(const std::string& folder, std::string space) {
+    if (!visited_.insert(folder).second) return;
+    const Cursor kustomization(by_folder_.at(folder).document);
+    if (!keeps_workloads(kustomization)) return add_set(folder);
+    if (space.empty()) space = kustomization["namespace"].text();
+    bool lacks_some = false;
+    for (const char* list : {"resources", "bases"})
+      for (const std::string& name : kustomization[list].texts()) {
+        const std::string path = normal_path(FilePath(folder) / name);
+        if (by_folder_.contains(path)) {
+          read(path, space);
+        } else if (std::count(files_.begin(), files_.end(), path) > 0) {
+          found_.parts.erase(path);
+          if (!space.empty()) found_.namespaces[path] = {space, true};
+        } else {
+          lacks_some = true;
+        }
+      }
+    if (lacks_some) add_set(folder);
+  }
+
+  const std::vector<std::string>& files_;
+  Repository& found_;
+  std::map<std::string, Entry> by_folder_;
+  std::set<std::string> named_;
+  std::set<std::string> visited_;
+};
+
+/// Argo CD and Flux name a folder from the root of the repository, and a namespace for what is in it. The innermost folder wins.
+void add_destinations(const std::vector<std::string>& files, Repository& found) {
+  constexpr std::string_view kEndings[] = {".yaml", ".yml"};
+  std::map<std::string, k8s::TargetNamespace, std::greater<>> targets;
   for (const std::string& file : files) {
-    if (!is_one_of(FilePath(file).filename().string(), "kustomization.yaml kustomization.yml Kustomization") ||
-        !found.parts.insert(file).second)
+    if (!has_ending(file, kEndings) ||
+        !contains_any(peek_file(file, kLongestYaml).value_or(""), {"argoproj.io/v", "targetNamespace"}))
       continue;
     for (const Yaml& document : documents_in(file)) {
-      add_named_paths(document, folder_of(file), named);
-      are_plain = are_plain && only_lists_files(Cursor(document), folder_of(file), files);
-      if (!Cursor(document)["kind"].is("Component")) candidates.push_back(file);
+      const Cursor spec = Cursor(document)["spec"];
+      const Cursor space = spec["destination"]["namespace"].or_else(spec["targetNamespace"]);
+      for (const Cursor& source : spec["sources"].or_else(spec["source"]).or_else(spec).each())
+        if (source["path"] && !space.text().empty() && !contains_any(space.text(), {"{"}))
+          targets['/' + normal_path(source["path"].text()) + '/'] = {std::string(space.text()), !spec["destination"]};
     }
   }
-  if (are_plain && candidates.size() == 1) return;
-  found.parts.insert(named.begin(), named.end());
-  const std::string command = is_installed("kustomize") ? "kustomize build " : "kubectl kustomize ";
-  for (const std::string& file : candidates)
-    if (const std::string folder = folder_of(file); !named.contains(folder))
-      found.sets.push_back({folder, file, command + folder_argument(folder)});
+  for (const auto& [folder, target] : targets)
+    for (const std::string& file : files)
+      if (contains_any('/' + file, {folder})) found.namespaces.emplace(file, target);
 }
 
 /// Flux's HelmReleases. A source's address may have a password, so the command only says where it stands.
@@ -123,12 +211,43 @@ void add_releases(const std::vector<std::string>& files, Repository& found) {
 
 }  // namespace
 
-Repository find_deployable_sets(const std::vector<std::string>& files) {
+Repository find_deployable_sets(const std::vector<std::string>& files, bool renders) {
   Repository found;
   add_charts(files, found);
-  add_kustomizations(files, found);
+  Kustomizations(files, found).add_sets(renders);
+  add_destinations(files, found);
   add_releases(files, found);
   return found;
+}
+
+std::map<std::string, std::string> find_environments(std::span<const UserFile> files,
+                                                     const std::map<std::string, k8s::TargetNamespace>& namespaces) {
+  std::map<std::string, std::vector<std::string_view>> definitions;
+  std::set<std::string> folders;
+  const auto separate = [&](std::string_view a, std::string_view b) {
+    const auto same = static_cast<std::size_t>(std::mismatch(a.begin(), a.end(), b.begin(), b.end()).first - a.begin());
+    for (const std::string_view path : {a, b})
+      if (const std::size_t end = path.find('/', same); end != path.npos) folders.emplace(path.substr(0, end));
+  };
+  for (const UserFile& file : files) {
+    if (!contains_any(file.text, {"containers"})) continue;
+    const auto target = namespaces.find(file.name);
+    for (const Yaml& value : k8s::objects_in(file.text)) {
+      const Cursor object(value);
+      if (!k8s::is_workload_kind(object["kind"].text())) continue;
+      std::string_view space = object["metadata"]["namespace"].text();
+      if (target != namespaces.end() && (space.empty() || target->second.overrides)) space = target->second.name;
+      auto& earlier = definitions[fmt::format("{} {} {}", object["kind"].text(), space.empty() ? "default" : space,
+                                              object["metadata"]["name"].text())];
+      for (const std::string_view other : earlier) separate(other, file.name);
+      earlier.push_back(file.name);
+    }
+  }
+  std::map<std::string, std::string> environments;
+  for (const std::string& folder : folders)
+    for (const UserFile& file : files)
+      if (is_inside(file.name, folder)) environments[file.name] = folder;
+  return environments;
 }
 
 #ifdef __EMSCRIPTEN__

@@ -1,9 +1,12 @@
 #pragma once
+#include <map>
 #include <optional>
 #include <set>
 #include <string>
 #include <string_view>
 #include <vector>
+#include "core/k8s/rewrite.h"
+#include "core/protocols/importer.h"
 
 namespace netsplit::cli {
 
@@ -21,10 +24,15 @@ struct DeployableSet {
 struct Repository {
   std::vector<DeployableSet> sets;
   std::set<std::string> parts;  ///< The files that belong to a set, or are of no use without one.
+  std::map<std::string, k8s::TargetNamespace> namespaces;  ///< By file: what Kustomize, Argo CD or Flux gives it.
 };
 
-/// `files`: all in the folders that the user has named, in normal form.
-Repository find_deployable_sets(const std::vector<std::string>& files);
+/// `files`: all in the folders that the user has named, in normal form. Unless `renders`, a kustomization that only joins files and
+/// gives them a namespace is no set, since its files can be read as they are.
+Repository find_deployable_sets(const std::vector<std::string>& files, bool renders);
+/// Folders that define the same workload are environments, such as staging and production. Returns the environment of each file in one.
+std::map<std::string, std::string> find_environments(std::span<const UserFile> files,
+                                                     const std::map<std::string, k8s::TargetNamespace>& namespaces);
 
 /// The output of the set's command; nothing if that fails. Its errors go to standard error.
 std::optional<std::string> render(const DeployableSet& set);

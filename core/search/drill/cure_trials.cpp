@@ -126,9 +126,7 @@ DrillFault aimed_at_first(DrillFault fault, const Scenario& cured) {
   const auto first =
       std::find_if(hosts.begin(), hosts.end(), [&](const HostSpec& host) { return group_of(host) == fault.part; });
   for (FaultStep& step : fault.steps)
-    for (const char* field : {"/node", "/from"})
-      if (first != hosts.end() && json_at('{' + step.fields + '}', field) == quoted_json(fault.part))
-        step.set(field, quoted_json(first->name));
+    if (first != hosts.end() && step.nodes == std::vector{fault.part}) step.nodes = {first->name};
   return fault;
 }
 

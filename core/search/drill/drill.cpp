@@ -12,6 +12,7 @@
 #include "core/link/link.h"
 #include "core/search/drill/diff.h"
 #include "core/search/drill/edits.h"
+#include "core/search/drill/page_trials.h"
 #include "core/search/drill/pass.h"
 #include "core/text/words.h"
 
@@ -139,7 +140,6 @@ Expected<std::unique_ptr<DrillSearch>> DrillSearch::begin(Sources sources, Accep
   std::unique_ptr<DrillSearch> search(new DrillSearch(std::move(risks)));
   const std::vector<Override>& stated = search->risks_.statements;
   sources.overrides.insert(sources.overrides.begin(), stated.begin(), stated.end());
-  search->file_findings_ = advice::check_files(sources.files);
   if (auto error = search->add_pass(std::move(sources))) return *std::move(error);
   search->end_finished_rounds();
   return search;
@@ -158,7 +158,7 @@ const Round* DrillSearch::round() const {
   switch (stage_) {
     case Stage::faults: return &passes_.back()->round;
     case Stage::cures: return &cures_->round();
-    case Stage::pages: return &page_round_;
+    case Stage::pages: return &pages_->round();
     default: return nullptr;
   }
 }
@@ -180,7 +180,7 @@ void DrillSearch::take(RunResult result) {
   else if (stage_ == Stage::cures)
     cures_->take(task, result);
   else
-    pages_.push_back(result.unknown.empty() ? std::move(result.page) : "not known: " + result.unknown.front().clause);
+    pages_->take(result);
   end_finished_rounds();
 }
 
@@ -219,7 +219,8 @@ void DrillSearch::end_round() {
   stage_ = Stage::faults;
   if (passes_.size() > 1 && !passes_.back()->deferred.empty()) return passes_.back()->resume();
   stage_ = Stage::pages;
-  page_round_ = round_for_pages(*passes_[0]);
+  pages_ = std::make_unique<PageTrials>(*passes_[0]);
+  warnings_.insert(warnings_.end(), pages_->warnings().begin(), pages_->warnings().end());
 }
 
 /// Goes back to the user's files if some patches have not helped, so that the others are tested, and delivered, without them.
@@ -340,12 +341,7 @@ void DrillSearch::add_run(const Finding& finding, Row& row) const {
   std::string& link = links_[{run.script, run.fault, run.seed}];
   if (link.empty()) link = link_to(finding);
   row.link = link;
-  for (std::size_t task = 0; task < pages_.size(); ++task) {
-    if (page_round_.tasks[task] != run) continue;
-    const DrillFault& fault = page_round_.scripts[run.script].faults[run.fault];
-    row.page = pages_[task] +
-               (fault.ends_on_recovery ? fmt::format(" (with a fault of {} min)", fault.steps[0].lasts / 1min) : "");
-  }
+  if (pages_) row.page = pages_->page_for(finding);
 }
 
 Report DrillSearch::report() const {
@@ -356,7 +352,7 @@ Report DrillSearch::report() const {
   Report report{.tried = tried_in(first.plan),
                 .seeds = first.deferred.empty() ? first.plan.seeds : 1,
                 .runs = runs_,
-                .input = {file_findings_, first.plan.assumptions},
+                .input = {{}, first.plan.assumptions},
                 .notes = first.plan.notes,
                 .caveat = first.plan.caveat,
                 .warnings = warnings_,
@@ -365,7 +361,12 @@ Report DrillSearch::report() const {
                 .complete = stage_ == Stage::done,
                 .runs_left = first.over ? 0 : first.round.tasks.size() - taken_};
   for (const System& system : first.plan.systems)
-    if (system.model) report.application.merge(system.model->application);
+    if (system.model) {
+      report.application.merge(system.model->application);
+      report.input.findings.insert(report.input.findings.end(), system.model->advice.begin(),
+                                   system.model->advice.end());
+    }
+  report.thresholds = first.plan.thresholds;
   for (const Unknown& each : first.unknown()) add_gap(each, risks_, report);
   for (const std::string& name : diff.unpatchable)
     report.warnings.push_back(fmt::format(
@@ -378,8 +379,11 @@ Report DrillSearch::report() const {
     Row row = row_of(finding);
     add_fix(finding, row);
     if (finding.has_run()) add_run(finding, row);
-    row.in_baseline = risks_.is_in_baseline(row.id, {row.level, row.length});
-    row.fails = !row.accepted && risks_.fails(row.id, {row.level, row.length});
+    row.in_baseline = risks_.is_in_baseline(row.id, {row.level, row.length}) ||
+                      risks_.is_in_baseline(finding.weakness.former_id, {row.level, row.length});
+    if (finding.weakness.prevents_start && (row.accepted || row.in_baseline))
+      report.warnings.push_back(fmt::format("Because of {}, no fault was tried on {}.", row.id, row.victim));
+    row.fails = !row.accepted && !row.in_baseline && risks_.fails(row.id, {row.level, row.length});
     std::erase_if(report.input.findings, [&](const advice::Finding& each) { return each.id() == row.id; });
     report.rows.push_back(std::move(row));
   }

@@ -12,6 +12,7 @@
 
 namespace netsplit::drill {
 
+class PageTrials;
 struct Pass;
 
 /// Tries every ordinary fault on the user's system, patches the files against what it finds, and drills them again. The work comes
@@ -52,12 +53,10 @@ class DrillSearch {
   std::string link_to(const Finding& finding) const;
 
   AcceptedRisks risks_;
-  std::vector<advice::Finding> file_findings_;
   std::vector<std::unique_ptr<Pass>> passes_;  ///< the first has the user's files; each other has more patches
   std::vector<Row> withdrawn_;                 ///< findings whose patches did not help
   std::optional<CureTrials> cures_;
-  Round page_round_;
-  std::vector<std::string> pages_;  ///< by task of `page_round_`
+  std::unique_ptr<PageTrials> pages_;
   std::vector<std::string> warnings_;
   mutable std::map<std::tuple<std::size_t, std::size_t, std::uint64_t>, std::string>
       links_;  ///< by script, fault and seed

@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <tuple>
 
+#include <set>
 #include "core/base/sort_stably.h"
 #include "core/search/drill/lists.h"
 #include "core/search/drill/parts.h"
@@ -42,11 +43,12 @@ bool is_entry(const std::string& name, const Application& application) {
   return false;
 }
 
-/// Lost data comes first, and then what the users of most entries lose.
+/// What does not start comes first, then lost data, and then what the users of most entries lose.
 bool ranks_before(const Finding& a, const Finding& b) {
   const auto rank = [](const Finding& f) {
-    return std::tuple(!f.accepted, -static_cast<int>(f.weakness.level), f.weakness.loses_data || !f.claims.empty(),
-                      f.entries.size(), f.hits_entry, f.worst.of_clients && f.worst.severity == Severity::down);
+    return std::tuple(!f.accepted, -static_cast<int>(f.weakness.level), f.weakness.prevents_start,
+                      f.weakness.loses_data || !f.claims.empty(), f.entries.size(), f.hits_entry,
+                      f.worst.of_clients && f.worst.severity == Severity::down);
   };
   return rank(a) != rank(b) ? rank(a) > rank(b) : is_worse(a.worst, b.worst);
 }
@@ -88,7 +90,10 @@ Survey::Survey(const Plan& plan, const Sources& sources, const AcceptedRisks& ri
     : plan_(plan), sources_(sources), risks_(risks) {}
 
 void Survey::qualify(Weakness& weakness, std::size_t system) const {
-  if (const std::string& set = plan_.systems[system].set; !set.empty()) weakness.subject += '@' + set;
+  const std::string& set = plan_.systems[system].set;
+  if (set.empty()) return;
+  weakness.subject += '@' + set;
+  if (!weakness.former_id.empty()) weakness.former_id += '@' + set;
 }
 
 /// Without a family's knowledge, harms count as having one cause if they break one claim, or follow the fault of one part.
@@ -193,14 +198,22 @@ void Survey::add(Weakness weakness, const Harm& harm, Task task, const RunResult
 
 std::vector<Finding> Survey::findings() const {
   std::vector<Finding> sorted = findings_;
+  std::map<std::string, std::size_t> places = by_id_;
+  std::set<std::string> replaced;
   for (const Plan::FileFinding& read : plan_.findings) {
     Finding finding{.weakness = read.weakness,
                     .worst = {.severity = Severity::degraded},
                     .system = read.system,
                     .fault = read.weakness.trigger};
     qualify(finding.weakness, read.system);
-    if (!by_id_.contains(finding.weakness.id())) sorted.push_back(std::move(finding));
+    replaced.insert(finding.weakness.former_id);
+    const auto [place, is_new] = places.emplace(finding.weakness.id(), sorted.size());
+    if (is_new)
+      sorted.push_back(std::move(finding));
+    else if (finding.weakness.level < sorted[place->second].weakness.level)
+      sorted[place->second] = std::move(finding);
   }
+  std::erase_if(sorted, [&](const Finding& finding) { return replaced.contains(finding.weakness.id()); });
   for (Finding& finding : sorted) {
     if (const auto& model = plan_.systems[finding.system].model) {
       finding.entries = model->application.entries_that_need(finding.weakness.victim);
@@ -208,7 +221,8 @@ std::vector<Finding> Survey::findings() const {
     }
     const Harm& harm = finding.worst;
     for (const AcceptedRisks::Risk& risk : risks_.risks)
-      if (risk.names(finding.weakness.id()) && (!risk.up_to || (!finding.may_last && ends_within(harm, *risk.up_to))))
+      if ((risk.names(finding.weakness.id()) || risk.names(finding.weakness.former_id)) &&
+          (!risk.up_to || (!finding.may_last && ends_within(harm, *risk.up_to))))
         finding.accepted = &risk;
   }
   sort_stably(sorted, &ranks_before);

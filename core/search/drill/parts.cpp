@@ -86,14 +86,11 @@ void list_zone_faults(const World& world, std::span<const HostSpec* const> parts
   std::map<std::string, std::vector<std::string>> zones;
   for (const HostSpec& host : world.hosts())
     if (!host.zone.empty() && !host.absent && !is_client(*find_role(host.role_name)) && !is_monitoring(host))
-      zones[host.zone].push_back(quoted_json(host.name));
+      zones[host.zone].push_back(host.name);
   for (const auto& [zone, names] : zones) {
     DrillFault fault{.kind = kLostZone,
                      .name = fmt::format("zone {} fails for {} s", zone, kFaultLasts / 1s),
-                     .steps = {{{},
-                                fmt::format(R"("do": "crash", "node": [{}], "for": "{}")", fmt::join(names, ", "),
-                                            format_duration(kFaultLasts)),
-                                kFaultLasts}},
+                     .steps = {{FaultStep::Action::crash, names, kFaultLasts}},
                      .watched = kFaultLasts + kRecovery,
                      .part = "zone " + zone,
                      .ends_on_recovery = true,
@@ -142,16 +139,16 @@ void add_probing_clients(const Scenario& scenario, DrillSetup& setup) {
     // The servers of a store are one system, however many entries they have.
     const bool is_one_system = !client->has_call_policy;
     if (is_one_system && std::count(probed.begin(), probed.end(), first.role_name) > 0) continue;
-    std::string servers;
+    std::vector<std::string> servers;
     for (std::size_t i = 0; i < scenario.spec.hosts.size(); ++i)
       if (const HostSpec& host = scenario.spec.hosts[i];
           is_one_system ? host.role_name == first.role_name : i - entry.first < entry.count)
-        servers += (servers.empty() ? "" : ", ") + quoted_json(host.name);
+        servers.push_back(host.name);
     const std::string name = fmt::format("{}client{}", kDrillNodePrefix, probed.size() + 1);
-    std::string text =
-        with_json(setup.scenario.scenario, "/nodes/-",
-                  fmt::format(R"({{"name": "{}", "role": "{}", "config": {{"servers": [{}], "start": "{}"}}}})", name,
-                              client->name, servers, format_duration(setup.settled - kSettling / 2)));
+    const Literal config =
+        Literal::map({{"servers", Literal::list(servers)}, {"start", setup.settled - kSettling / 2}});
+    std::string text = with_json(setup.scenario.scenario, "/nodes/-",
+                                 Literal::map({{"name", name}, {"role", client->name}, {"config", config}}).json());
     if (std::holds_alternative<InputError>(load_scenario(text, {}))) continue;
     setup.scenario.scenario = std::move(text);
     probed.push_back(first.role_name);
@@ -189,27 +186,27 @@ void list_part_faults(const Scenario& scenario, const World& world, std::span<co
   struct Sort {
     const char* kind;
     const char* happens;
-    const char* command;
-    const char* second = nullptr;
+    std::vector<FaultStep> steps;
   };
-  constexpr Sort kSorts[] = {
-      {"crash a part", "crashes", R"("do": "crash", "node")"},
-      {"pause a part", "pauses", R"("do": "pause", "node")"},
-      {kSlowPart, "is slow", R"("do": "slow", "factor": 10, "node")", R"("do": "degrade", "delay": "100ms", "from")"},
-      {"cut off a part", "is cut off", R"("do": "cut", "from")"}};
-  const std::string lasts = format_duration(kFaultLasts);
-  for (const Sort& sort : kSorts)
+  using Action = FaultStep::Action;
+  const Sort sorts[] = {
+      {"crash a part", "crashes", {{.action = Action::crash}}},
+      {"pause a part", "pauses", {{.action = Action::pause}}},
+      {kSlowPart, "is slow", {{.action = Action::slow, .factor = 10}, {.action = Action::degrade, .delay = 100ms}}},
+      {"cut off a part", "is cut off", {{.action = Action::cut}}}};
+  for (const Sort& sort : sorts)
     for (const HostSpec* host : parts) {
       DrillFault fault{.kind = sort.kind,
                        .name = fmt::format("{} {} for {} s", host->name, sort.happens, kFaultLasts / 1s),
+                       .steps = sort.steps,
                        .watched = kFaultLasts + kRecovery,
                        .part = group_of(*host),
                        .ends_on_recovery = true,
                        .name_if_held = fmt::format("{} {}", host->name, sort.happens)};
-      for (const char* command : {sort.command, sort.second})
-        if (command)
-          fault.steps.push_back(
-              {{}, fmt::format(R"({}: {}, "for": "{}")", command, quoted_json(host->name), lasts), kFaultLasts});
+      for (FaultStep& step : fault.steps) {
+        step.nodes = {host->name};
+        step.lasts = kFaultLasts;
+      }
       faults.push_back(std::move(fault));
     }
   list_zone_faults(world, all, faults);

@@ -5,35 +5,12 @@
 #include <string_view>
 
 #include "core/base/time.h"
-#include "core/promql/format.h"
-#include "core/protocols/monitoring.h"
 #include "core/search/drill/lists.h"
 #include "core/search/drill/parts.h"
 #include "core/sim/world.h"
-#include "core/text/document.h"
-#include "core/text/json_text.h"
 
 namespace netsplit::drill {
 namespace {
-
-constexpr Duration kLongestPendingTime = 30min;
-
-Duration longest_pending_time(const Yaml& value) {
-  Duration longest = value.key == "for" ? 1ms * std::min<std::int64_t>(promql::parse_millis(value.text).value_or(0),
-                                                                       kLongestPendingTime / 1ms)
-                                        : Duration{};
-  for (const Yaml& item : value.items) longest = std::max(longest, longest_pending_time(item));
-  return longest;
-}
-
-/// With time for a scrape, a rate's window and the grouping of alerts.
-Duration time_to_page(const System& system) {
-  Duration longest{};
-  for (std::size_t i = 0; i < system.files.size(); ++i)
-    if (is_for_monitoring(system.importers[i]))
-      longest = std::max(longest, longest_pending_time({.items = Document::lenient_yaml(system.files[i].text).values}));
-  return longest + 4min;
-}
 
 /// Whether its faults take more than a million events with one seed, which is a second or so.
 bool is_busy(const Slice& slice) {
@@ -99,24 +76,6 @@ std::vector<Unknown> Pass::unknown() const {
   for (const std::string& clause : plan.unknown) all.push_back({clause});
   all.insert(all.end(), survey.unknown().begin(), survey.unknown().end());
   return all;
-}
-
-Round round_for_pages(const Pass& pass) {
-  Round round{pass.round.scripts, {}, true};
-  for (const Finding& finding : pass.findings) {
-    const Task& task = finding.task;
-    if (!finding.has_run() || is_among(round.tasks, task) ||
-        metrics_stores(*pass.plan.slices[task.script].settled).empty())
-      continue;
-    round.tasks.push_back(task);
-    Script& script = round.scripts[task.script];
-    DrillFault& fault = script.faults[task.fault];
-    if (!fault.ends_on_recovery) continue;
-    const Duration held = time_to_page(pass.plan.systems[finding.system]);
-    for (FaultStep& step : fault.steps) step.set("/for", quoted_json(format_duration(step.lasts = held)));
-    fault.changes = {{"/until", format_duration(script.settled + held + kFaultLasts)}};
-  }
-  return round;
 }
 
 }  // namespace netsplit::drill

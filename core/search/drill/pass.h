@@ -40,7 +40,4 @@ struct Pass {
   std::set<std::pair<std::uint64_t, std::string>> worst_runs_;
 };
 
-/// Asks when an alert pages for these findings. A part stays down until the slowest of the user's rules has had its chance.
-Round round_for_pages(const Pass& pass);
-
 }  // namespace netsplit::drill

@@ -26,6 +26,25 @@ InputError in_file(const std::string& name, const InputError& error) {
   return {name + (error.path.empty() ? "" : ": " + error.path), error.message};
 }
 
+/// The step as an entry of a scenario's `faults`.
+Literal fault_entry(const FaultStep& step, Time settled) {
+  using Action = FaultStep::Action;
+  constexpr const char* kActions[] = {"crash", "pause", "slow", "create", "tell", "cut", "degrade"};
+  const bool is_on_links = step.action == Action::cut || step.action == Action::degrade;
+  Literal entry = Literal::map({{"at", settled + step.after}, {"do", kActions[static_cast<std::size_t>(step.action)]}});
+  entry.add(is_on_links ? "from" : "node", step.nodes.size() == 1 ? Literal(step.nodes[0]) : Literal::list(step.nodes));
+  if (!step.to.empty()) entry.add("to", Literal::list(step.to));
+  if (step.one_way) entry.add("one_way", true);
+  if (step.action == Action::slow) entry.add("factor", step.factor);
+  if (step.action == Action::degrade) entry.add("delay", step.delay);
+  const bool ends = step.lasts > Duration{};
+  if (step.action != Action::tell) return ends && !step.is_held ? entry.add("for", step.lasts) : entry;
+  Literal arguments = step.arguments;
+  // A request has to say how long it lasts.
+  if (ends) arguments.add("for", step.is_held ? Duration{24h} : step.lasts);
+  return entry.add("request", Literal::map({{step.request, arguments}}));
+}
+
 /// Imports either the files for monitoring, or all others.
 std::optional<InputError> import_into(DrillSetup& setup, const System& system, bool monitoring) {
   Imported& into = setup.scenario;
@@ -81,6 +100,8 @@ Expected<DrillSetup> setup_of(const System& system, const Sources& sources, bool
   setup.files = system.files;
   setup.recorded = system.recorded;
   setup.untraced = sources.untraced;
+  setup.tests_alerts = sources.monitored;
+  setup.is_partial = !sources.unjudged.empty() || !system.set.empty();
   setup.has_alerts =
       sources.monitored || std::any_of(system.importers.begin(), system.importers.end(), &is_for_monitoring);
   Imported& into = setup.scenario;
@@ -172,12 +193,16 @@ class SystemPlanner {
       : sources_(sources), index_(index), system_(plan.systems[index]), earlier_(earlier), plan_(plan) {}
 
   std::optional<InputError> add() {
-    for (const Family* family : families())
-      for (UserFile& file : system_.files)
-        if (family->drill && family->drill->modernise) family->drill->modernise(file, plan_.unjudged);
+    const std::vector<UserFile> written = system_.files;
+    const std::string implied = deploy_files();
     auto made = setup_of(system_, sources_, index_ == 0);
+    while (std::holds_alternative<InputError>(made) && leave_out_unreadable(std::get<InputError>(made)))
+      made = setup_of(system_, sources_, index_ == 0);
     if (const auto* error = std::get_if<InputError>(&made)) return *error;
     DrillSetup& setup = std::get<DrillSetup>(made);
+    setup.written = written;
+    setup.is_partial = setup.is_partial || system_.files.size() < written.size();
+    if (!implied.empty()) setup.scenario.assume("one-namespace", {implied});
     for (const Family* family : families())
       while (!system_.is_given && family->drill && family->drill->repair && !load(setup) &&
              family->drill->repair(std::get<InputError>(loaded_), setup)) {}
@@ -189,11 +214,13 @@ class SystemPlanner {
     system_.model = setup.model;
     for (Weakness& weakness : setup.findings) plan_.findings.push_back({index_, std::move(weakness)});
     plan_.unjudged.merge(setup.unjudged);
+    plan_.thresholds.insert(plan_.thresholds.end(), setup.thresholds.begin(), setup.thresholds.end());
     if (system_.is_given || families_.empty() || !families_[0]->split) return add_slice({}, std::move(setup));
 
     add_caveats(whole.doubts, setup);
     const std::vector<DrillSlice> slices = families_[0]->split(whole.spec, setup);
     plan_.add(remarks_of(setup));
+    system_.slice_for_pages = setup.slice_for_pages;
     for (const DrillSlice& source : slices) {
       if (copy_unchanged(source)) continue;
       if (auto error = add_slice(source, {.scenario = {.scenario = source.scenario, .overrides = sources_.overrides},
@@ -207,7 +234,65 @@ class SystemPlanner {
     return std::nullopt;
   }
 
+  std::optional<InputError> add_for_pages(const std::string& workload) {
+    const DrillSlice source = system_.slice_for_pages(workload);
+    DrillSetup setup{.scenario = {.scenario = source.scenario, .overrides = sources_.overrides},
+                     .files = system_.files,
+                     .model = system_.model,
+                     .has_alerts = true,
+                     .scope = source.scope};
+    if (!load(setup)) return load_error();
+    families_ = owners_in(load(setup)->spec);
+    return add_slice(source, std::move(setup));
+  }
+
  private:
+  /// Rewrites the files as a cluster would get them. Returns the namespace that they imply, if any.
+  std::string deploy_files() {
+    std::vector<UserFile*> manifests;
+    std::vector<std::string_view> texts;
+    for (std::size_t i = 0; i < system_.files.size(); ++i) {
+      UserFile& file = system_.files[i];
+      if (system_.importers[i]->form != Importer::Form::documents && !is_for_monitoring(system_.importers[i])) continue;
+      for (const Family* family : families())
+        if (family->drill && family->drill->modernise) family->drill->modernise(file, plan_.unjudged);
+      if (const auto target = sources_.namespaces.find(file.name); target != sources_.namespaces.end())
+        k8s::move_to_namespace(target->second, file.text);
+      manifests.push_back(&file);
+      if (!is_for_monitoring(system_.importers[i])) texts.push_back(file.text);
+    }
+    std::string implied = k8s::implied_namespace(texts);
+    if (!implied.empty() && stated_value(sources_.overrides, "one-namespace") != "no")
+      for (UserFile* file : manifests) k8s::move_to_namespace({implied}, file->text);
+    return implied;
+  }
+
+  /// Takes the files out that a search has found, and that cannot be imported. Returns whether there were any.
+  bool leave_out_unreadable(const InputError& first) {
+    const std::size_t before = system_.files.size();
+    for (std::size_t i = before; i-- > 0;) {
+      const UserFile& file = system_.files[i];
+      if (!sources_.found_files.contains(file.name)) continue;
+      const auto checks_it = [&](const Family* family) {
+        return family->drill && family->drill->error_in && family->importers.front() == system_.importers[i];
+      };
+      const auto family = std::find_if(families().begin(), families().end(), checks_it);
+      std::optional<InputError> error;
+      if (family == families().end()) {
+        if (first.path.starts_with(file.name + ':')) error = first;
+      } else if (const auto own = has_checked_files_ ? std::nullopt : (*family)->drill->error_in(file)) {
+        error = in_file(file.name, *own);
+      }
+      if (!error) continue;
+      plan_.unjudged.emplace(file.name, error->line());
+      system_.files.erase(system_.files.begin() + static_cast<std::ptrdiff_t>(i));
+      system_.importers.erase(system_.importers.begin() + static_cast<std::ptrdiff_t>(i));
+    }
+    has_checked_files_ = true;
+    return system_.files.size() < before &&
+           !std::all_of(system_.importers.begin(), system_.importers.end(), &is_for_monitoring);
+  }
+
   /// Null if the scenario has an error. The result is valid until the scenario changes.
   const Scenario* load(const DrillSetup& setup) {
     if (loaded_text_ != setup.scenario.scenario) loaded_ = load_scenario(loaded_text_ = setup.scenario.scenario, {});
@@ -260,16 +345,15 @@ class SystemPlanner {
   std::vector<const Drill*> families_;
   Expected<Scenario> loaded_ = InputError{};
   std::string loaded_text_;
+  bool has_checked_files_ = false;
 };
 
 }  // namespace
 
 std::string scenario_with(const Script& script, const DrillFault& fault) {
-  std::string steps;
-  for (const FaultStep& step : fault.steps)
-    steps += fmt::format(R"({}{{"at": "{}", {}}})", steps.empty() ? "" : ", ",
-                         format_duration(script.settled + step.after), step.fields);
-  return with_json(with_json(script.scenario, "/faults", '[' + steps + ']'), "/title",
+  Literal steps = Literal::list({});
+  for (const FaultStep& step : fault.steps) steps.add({}, fault_entry(step, script.settled));
+  return with_json(with_json(script.scenario, "/faults", steps.json()), "/title",
                    quoted_json(one_line("Drill: " + fault.name, 77)));
 }
 
@@ -305,10 +389,21 @@ Expected<Plan> plan_drill(const Sources& sources, const Plan* earlier) {
     plan.add(slice.remarks);
     plan.seeds = std::max(plan.seeds, slice.seeds);
   }
-  const auto has_faults = [](const Slice& slice) { return slice.script.faults.size() > 1; };
+  // Workloads that do not start get no faults, and have findings of their own.
+  const auto has_faults = [&](const Slice& slice) {
+    const auto& model = plan.systems[slice.system].model;
+    return slice.script.faults.size() > 1 || (model && !model->application.workloads.empty());
+  };
   if (!plan.slices.empty() && std::none_of(plan.slices.begin(), plan.slices.end(), has_faults))
     plan.unknown.emplace_back("the system has no part that the drill could break");
   return plan;
+}
+
+Expected<Slice> plan_pages(const Sources& sources, const System& system, const std::string& workload) {
+  Plan plan;
+  plan.systems = {system};
+  if (auto error = SystemPlanner(sources, 0, nullptr, plan).add_for_pages(workload)) return *std::move(error);
+  return std::move(plan.slices[0]);
 }
 
 }  // namespace netsplit::drill

@@ -55,11 +55,15 @@ struct Plan : Remarks {
   std::vector<System> systems;
   std::vector<Slice> slices;
   std::vector<FileFinding> findings;
+  std::vector<Threshold> thresholds;
   std::map<std::string, std::string> unjudged;  ///< as in DrillSetup
   int seeds = 1;
 };
 
 /// The error's path begins with the name of the file at fault. Slices that have not changed are copied from `earlier`.
 Expected<Plan> plan_drill(const Sources& sources, const Plan* earlier = nullptr);
+
+/// The workload and its callers, with monitoring. REQUIRES: the system has `slice_for_pages`.
+Expected<Slice> plan_pages(const Sources& sources, const System& system, const std::string& workload);
 
 }  // namespace netsplit::drill

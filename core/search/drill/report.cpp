@@ -42,6 +42,32 @@ void put_row(JsonText& json, const Row& row) {
   json.put("link", row.link).end();
 }
 
+/// By Threshold::Effect: its released name, and its sentence.
+constexpr std::pair<const char*, const char*> kEffects[] = {
+    {"rollout-outage", "every rollout of {} is an outage if the program needs more than {} s to start"},
+    {"killed-at-start", "a probe can kill {} before it listens if the program needs more than {} s to start"},
+    {"upgrade-outage", "an upgrade of the nodes can take {} down if the program needs more than {} s to start"},
+    {"killed-at-stop", "{} is killed if the program needs more than {} s to shut down"},
+    {"out-of-memory", "{} is killed if the program needs more than {} MiB"}};
+
+std::string threshold_text(const Threshold& threshold) {
+  return fmt::format(fmt::runtime(kEffects[static_cast<std::size_t>(threshold.effect)].second), threshold.subject,
+                     threshold.above);
+}
+
+void put_thresholds(JsonText& json, std::span<const Threshold> thresholds) {
+  json.array("thresholds");
+  for (const Threshold& each : thresholds) {
+    json.break_line()
+        .object()
+        .put("subject", each.subject)
+        .put("effect", kEffects[static_cast<std::size_t>(each.effect)].first);
+    json.put("above", each.above).put("unit", each.quantity == Threshold::Quantity::memory ? "MiB" : "s");
+    json.put("file", each.place.file).put("line", each.place.line).put("text", threshold_text(each)).end();
+  }
+  json.end();
+}
+
 void put_application(JsonText& json, const Application& application) {
   const auto put_workloads = [&](std::string_view name, const std::vector<std::size_t>& indexes) {
     json.array(name);
@@ -55,7 +81,9 @@ void put_application(JsonText& json, const Application& application) {
         .put("name", each.name)
         .put("kind", each.kind_name())
         .put("evidence", each.evidence)
-        .put("replicas", each.replicas);
+        .put("basis", basis_name(each.basis))
+        .put("replicas", each.replicas)
+        .put("calls_basis", basis_name(each.calls_basis));
     put_workloads("calls", each.calls);
   }
   json.end().array("services");
@@ -64,7 +92,17 @@ void put_application(JsonText& json, const Application& application) {
         .object()
         .put("name", each.name)
         .put("purpose", each.purpose_name())
-        .put("evidence", each.evidence);
+        .put("evidence", each.evidence)
+        .put("basis", basis_name(each.basis));
+    put_workloads("workloads", each.workloads);
+  }
+  json.end().array("volumes");
+  for (const Application::Volume& each : application.volumes) {
+    json.break_line()
+        .object()
+        .put("name", each.name)
+        .put("one_node", each.is_exclusive)
+        .put("basis", basis_name(each.basis));
     put_workloads("workloads", each.workloads);
   }
   json.end().end();
@@ -115,7 +153,20 @@ std::vector<std::string> Report::assumed(ReportLevel least) const {
   for (const Assumption& assumption : input.assumptions)
     if (assumption.level() <= least) lines.push_back(assumption.line());
   if (least == ReportLevel::info) lines.insert(lines.end(), notes.begin(), notes.end());
-  lines.insert(lines.end(), left_out.begin(), left_out.end());
+  lines.insert(lines.begin(), left_out.begin(), left_out.end());
+  return lines;
+}
+
+std::vector<std::string> Report::threshold_lines(bool all) const {
+  std::vector<Threshold> sorted = thresholds;
+  std::stable_sort(sorted.begin(), sorted.end(), [](const Threshold& a, const Threshold& b) {
+    return std::pair(a.effect, a.above) < std::pair(b.effect, b.above);
+  });
+  std::vector<std::string> lines;
+  for (std::size_t i = 0; i < sorted.size(); ++i)
+    if (all ||
+        (sorted[i].quantity == Threshold::Quantity::start_time && (i == 0 || sorted[i - 1].effect != sorted[i].effect)))
+      lines.push_back(fmt::format("{}: {}", advice::place_text(sorted[i].place), threshold_text(sorted[i])));
   return lines;
 }
 
@@ -135,12 +186,15 @@ std::string Report::summary() const {
     counts.push_back(word == "note" || word == "warning" ? counted(count, word) : fmt::format("{} {}", count, word));
   if (gaps.size() > unknown.size())
     counts.push_back(fmt::format("{} unknown and accepted", gaps.size() - unknown.size()));
-  const std::string besides = counts.empty() ? "" : fmt::format(" ({})", fmt::join(counts, ", "));
+  const std::string besides =
+      counts.empty() ? "" : fmt::format(" ({}{})", findings() > 0 ? "and " : "", fmt::join(counts, ", "));
   if (out_of_time)
     return fmt::format("Partial answer: {}{}. The time ran out {}", counted(findings(), "finding"), besides,
                        runs_left > 0 ? fmt::format("with {} left, so more may be wrong", counted(runs_left, "run"))
                                      : "before all fixes were tested");
   if (!complete) return fmt::format("Not finished: {} so far{}", counted(findings(), "finding"), besides);
+  if (faults == 0 && findings() > 0)
+    return fmt::format("{}{}; no fault was tried on what does not start", counted(findings(), "finding"), besides);
   if (runs == 0) return (unknown.empty() ? "Nothing was drilled" : "Unknown: nothing was drilled") + besides;
   if (verdict() == search::Status::unknown)
     return fmt::format("Unknown: no finding{} in {}, but not everything could be checked", besides, scope);
@@ -149,7 +203,7 @@ std::string Report::summary() const {
                      caveat.empty() ? "" : ", but only if " + caveat);
 }
 
-std::string report_json(const Report& report, ShownDiff shown) {
+std::string report_json(const Report& report, ShownDiff shown, const JsonText* layout) {
   constexpr std::string_view kVerdicts[] = {"clean", "unknown", "findings"};
   JsonText json;
   json.object().put("version", 1).put("verdict", kVerdicts[static_cast<std::size_t>(report.verdict())]);
@@ -166,6 +220,8 @@ std::string report_json(const Report& report, ShownDiff shown) {
   for (const Report::Gap& gap : report.gaps)
     json.break_line().object().put("id", gap.id).put("text", gap.clause).put("accepted", gap.accepted).end();
   put_application(json.end(), report.application);
+  put_thresholds(json, report.thresholds);
+  if (layout) json.put("layout", *layout);
   json.array("tried");
   for (const Report::Tried& sort : report.tried) {
     put_texts(json.object().put("kind", sort.kind), "faults", sort.faults);

@@ -87,6 +87,7 @@ struct Report {
   std::vector<Gap> gaps = {};
   std::vector<std::string> left_out = {};  ///< sentences about files that were not read
   Application application = {};
+  std::vector<Threshold> thresholds = {};
 
   /// How many rows make the drill fail.
   std::size_t findings() const;
@@ -96,12 +97,15 @@ struct Report {
   search::Status verdict() const { return assessment().status(); }
   /// The assumptions of at least this level, and then the notes.
   std::vector<std::string> assumed(ReportLevel least = ReportLevel::info) const;
+  /// For each effect of a slow start the lowest threshold, or with `all` every threshold.
+  std::vector<std::string> threshold_lines(bool all) const;
   /// "2 findings in 41 faults with 3 seeds each"
   std::string summary() const;
 };
 
 /// The full diff is only for a user who has asked for the patches.
 enum class ShownDiff : bool { redacted, full };
-std::string report_json(const Report& report, ShownDiff shown = ShownDiff::redacted);
+/// `layout` is the page's own field, and may be null.
+std::string report_json(const Report& report, ShownDiff shown = ShownDiff::redacted, const JsonText* layout = nullptr);
 
 }  // namespace netsplit::drill

@@ -101,7 +101,7 @@ bool AcceptedRisks::Risk::names(std::string_view finding) const {
 }
 
 bool AcceptedRisks::is_in_baseline(const std::string& id, Gravity now) const {
-  const auto known = baseline.find(id);
+  const auto known = baseline.find(baseline.contains(id) ? id : id.substr(0, id.find('@')));
   return known != baseline.end() && known->second.level <= now.level &&
          now.length <= std::max<Duration>(2 * known->second.length, known->second.length + 1min);
 }
@@ -112,16 +112,21 @@ ReportLevel level_named(std::string_view word) {
 
 std::string with_application(std::string file, const Application& application) {
   const std::vector<Override> stated = std::get<AcceptedRisks>(read_accepted_risks(file)).statements;
-  const auto line = [&](const std::string& name, std::string_view value, const std::string& evidence) {
+  const auto line = [&](const std::string& name, std::string_view value, const std::string& evidence, Basis basis) {
     const bool is_listed =
         std::any_of(stated.begin(), stated.end(), [&](const Override& each) { return each.subject == name; });
+    // A guess becomes a statement only when the user confirms it.
+    if (const std::string comment = fmt::format("  # {}: ", name); basis == Basis::guessed && !is_listed)
+      return file.find(comment) != std::string::npos
+                 ? ""
+                 : fmt::format("{}{}  # a guess: {}\n", comment, value, one_line(evidence, 200));
     return is_listed ? "" : fmt::format("  {}: {}  # {}\n", name, value, one_line(evidence, 200));
   };
   std::string workloads, services;
   for (const Application::Workload& each : application.workloads)
-    workloads += line(each.name, each.kind_name(), each.evidence);
+    workloads += line(each.name, each.kind_name(), each.evidence, each.basis);
   for (const Application::Service& each : application.services)
-    services += line(each.name, each.purpose_name(), each.evidence);
+    services += line(each.name, each.purpose_name(), each.evidence, each.basis);
   if (!file.empty() && !file.ends_with('\n')) file += '\n';
   if (std::string versioned = "version: 2\n" + file;
       std::holds_alternative<AcceptedRisks>(read_accepted_risks(versioned)))

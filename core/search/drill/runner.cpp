@@ -154,7 +154,8 @@ std::string page_words(const search::AlertResult& alerts, Time fault) {
                          health_time_text(std::max(outage.paged - fault, Duration{})));
   if (alerts.report.outages.empty()) return "not known: there is no outage that an alert could see";
   const OutageTimeline& first = alerts.report.outages.front();
-  return (first.verdict == OutageTimeline::Verdict::missed ? "nobody is paged: " : "not known: ") + first.reason;
+  const char* missed = alerts.report.unjudged.empty() ? "nobody is paged: " : "no judged rule pages: ";
+  return (first.verdict == OutageTimeline::Verdict::missed ? missed : "not known: ") + first.reason;
 }
 
 RunResult wait_for_page(const Scenario& scenario, Time fault, bool (*stop)()) {

@@ -5,6 +5,8 @@
 #include <string_view>
 #include <vector>
 
+#include <set>
+#include "core/k8s/rewrite.h"
 #include "core/protocols/drill.h"
 
 namespace netsplit::drill {
@@ -27,12 +29,15 @@ struct Sources {
   std::vector<Assumption> assumed = {};    ///< in making the scenario from traces
   bool scenario_is_recorded = false;       ///< it was made from traces
   std::vector<std::string> untraced = {};  ///< as in ImportedTraces
-  /// By the name of a file, the deployable set that it was rendered from. Each set is a system of its own.
+  /// By the name of a file, the deployable set or the environment that it belongs to. Each set is a system of its own.
   std::map<std::string, std::string> sets = {};
   std::map<std::string, std::string> unjudged = {};  ///< as in DrillSetup
   /// Files for monitoring whose kind the user has stated. One of `files` may be here as well.
   std::vector<std::pair<UserFile, const Importer*>> monitoring = {};
   bool monitored = false;  ///< it is a test of alerts, and gets monitoring even without such files
+  std::map<std::string, k8s::TargetNamespace> namespaces = {};  ///< by the name of a file
+  /// Files that a search of a repository has found. One that cannot be read is named as not judged, and the rest are drilled.
+  std::set<std::string> found_files = {};
 };
 
 /// Those of the user's files that go into one scenario.
@@ -43,7 +48,8 @@ struct System {
   std::vector<UserFile> files = {};
   std::vector<const Importer*> importers = {};  ///< by file
   std::string recorded = {};                    ///< as in DrillSetup
-  std::shared_ptr<const DrillModel> model = {};
+  std::shared_ptr<const ApplicationModel> model = {};
+  std::function<DrillSlice(const std::string&)> slice_for_pages = {};  ///< as in DrillSetup
 };
 
 /// The system of the user's scenario comes first. Each has all files for monitoring.

@@ -11,6 +11,7 @@
 #include "core/scenario/calls.h"
 #include "core/text/json_text.h"
 #include "core/text/text_encoding.h"
+#include "web/model/draw/application_layout.h"
 
 namespace netsplit::drill {
 namespace {
@@ -86,7 +87,9 @@ EMSCRIPTEN_KEEPALIVE const char* netsplit_drill_run(int task) {
 }
 
 EMSCRIPTEN_KEEPALIVE const char* netsplit_drill_report() {
-  return (reply = report_json(under_way->report(), ShownDiff::full)).c_str();
+  const Report report = under_way->report();
+  const JsonText layout = ApplicationLayout(report.application).json();
+  return (reply = report_json(report, ShownDiff::full, &layout)).c_str();
 }
 }
 

@@ -135,6 +135,7 @@ interface HostState {
 interface DrillWorkload {
   name: string;
   kind: string;
+  basis: string;
   evidence: string;
   replicas: number;
   calls: string[];
@@ -180,7 +181,9 @@ interface DrillReport {
   findings: DrillFinding[];
   causes: number[][];
   not_judged: { id: string; text: string; accepted: boolean }[];
-  application: { workloads: DrillWorkload[]; services: { purpose: string; workloads: string[] }[] };
+  application: { workloads: DrillWorkload[]; services: { purpose: string; workloads: string[] }[]; volumes: { workloads: string[] }[] };
+  layout: { size: number[]; boxes: number[][]; calls: { from: number; to: number; curve: number[] }[] };
+  thresholds: { text: string }[];
   tried: { kind: string; faults: string[] }[];
   assumed: string[];
   advice: string[];

@@ -222,14 +222,14 @@ void prepare_kafka(const WorldSpec& spec, DrillSetup& setup) {
 }  // namespace
 
 constinit const Drill kKafkaDrill{
+    .extract = &manifests_with_settings,
+    .repair = &repair_internal_topic,
     .owns = [](std::string_view role) { return role.starts_with("kafka.") && role != "kafka.shop"; },
+    .review = &note_missing_rack,
+    .assume = &assume_safe_brokers,
     .prepare = &prepare_kafka,
     .list_faults = &list_drill_faults,
     .judge = &judge_kafka,
-    .assume = &assume_safe_brokers,
-    .review = &note_missing_rack,
-    .repair = &repair_internal_topic,
-    .extract = &manifests_with_settings,
 };
 
 }  // namespace netsplit::kafka

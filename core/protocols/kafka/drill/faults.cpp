@@ -23,24 +23,25 @@ constexpr Duration kConsumerAway = 90s;
 constexpr Duration kProcessAway = 30s;
 constexpr Duration kRecovery = 25s;
 
-/// `node` and `to` are JSON.
-FaultStep fault_step(Duration after, std::string_view command, std::string_view node, Duration length) {
-  return {after, fmt::format(R"("do": "{}", "node": {}, "for": "{}")", command, node, format_duration(length)), length};
+FaultStep crash_step(Duration after, const std::string& node, Duration length) {
+  return {FaultStep::Action::crash, {node}, length, after};
 }
-FaultStep stop_step(Duration after, std::string_view node, std::string_view signal, Duration length) {
-  return {after,
-          fmt::format(R"("do": "tell", "node": {}, "request": {{"stop": {{"signal": "{}", "for": "{}"}}}})", node,
-                      signal, format_duration(length)),
-          length, "/request/stop/for"};
+FaultStep stop_step(Duration after, const std::string& node, std::string_view signal, Duration length) {
+  return {.action = FaultStep::Action::tell,
+          .nodes = {node},
+          .lasts = length,
+          .after = after,
+          .request = "stop",
+          .arguments = Literal::map({{"signal", signal}})};
 }
-FaultStep cut_step(std::string_view node, std::string_view to, Duration length) {
-  return {{}, fmt::format(R"("do": "cut", "from": {}, {}"for": "{}")", node, to, format_duration(length)), length};
+FaultStep cut_step(const std::string& node, std::vector<std::string> to, Duration length, bool one_way = false) {
+  return {.action = FaultStep::Action::cut, .nodes = {node}, .lasts = length, .to = std::move(to), .one_way = one_way};
 }
 
-std::string list_of_nodes(const World& world, const std::vector<NodeId>& nodes) {
+std::vector<std::string> list_of_nodes(const World& world, const std::vector<NodeId>& nodes) {
   std::vector<std::string> names;
-  for (const NodeId node : nodes) names.push_back(quoted_json(world.host(node).name));
-  return fmt::format("[{}]", fmt::join(names, ", "));
+  for (const NodeId node : nodes) names.push_back(world.host(node).name);
+  return names;
 }
 
 class KafkaFaults {
@@ -59,8 +60,8 @@ class KafkaFaults {
     const bool has_one_topic = std::all_of(cluster_.writers.begin(), cluster_.writers.end(),
                                            [&](const TopicWriter& writer) { return writer.topic.name == topic; });
     const std::string leader = has_one_topic ? post : "the leader of each topic's partition 0";
-    single_faults(leader, quoted_json(post));
-    compound_faults(leader, quoted_json(post));
+    single_faults(leader, post);
+    compound_faults(leader, post);
     coordinators();
     whole_cluster();
     for (const NodeId reader : cluster_.readers) consumer_faults(reader);
@@ -74,10 +75,10 @@ class KafkaFaults {
 
   void single_faults(const std::string& leader, const std::string& node) {
     add("kill a leader", leader + " is killed", {stop_step({}, node, "kill", kProcessAway)}, kProcessAway);
-    add("cut a leader's power", leader + " loses power", {fault_step({}, "crash", node, kBrokerAway)}, kBrokerAway);
-    add("cut off a leader", leader + " is cut off", {cut_step(node, "", kBrokerAway)}, kBrokerAway);
-    std::vector<FaultStep> steps{fault_step({}, "crash", "\"the controller\"", kBrokerAway)};
-    if (combined_) steps.push_back(fault_step({}, "crash", node, kBrokerAway));
+    add("cut a leader's power", leader + " loses power", {crash_step({}, node, kBrokerAway)}, kBrokerAway);
+    add("cut off a leader", leader + " is cut off", {cut_step(node, {}, kBrokerAway)}, kBrokerAway);
+    std::vector<FaultStep> steps{crash_step({}, "the controller", kBrokerAway)};
+    if (combined_) steps.push_back(crash_step({}, node, kBrokerAway));
     add(kLostController,
         combined_ ? leader + ", also the controller, loses power" : "the active controller loses power",
         std::move(steps), kBrokerAway);
@@ -90,17 +91,14 @@ class KafkaFaults {
       if (!has(writers, writer.node)) writers.push_back(writer.node);
     // The kill makes the producers retry, however long their timeouts are.
     add(kLostAnswers, leader + " is killed after its answers got lost",
-        {cut_step(node, fmt::format(R"("to": {}, "one_way": true, )", list_of_nodes(world_, writers)), 4s),
-         stop_step(3s, node, "kill", 10s)},
-        20s);
+        {cut_step(node, list_of_nodes(world_, writers), 4s, true), stop_step(3s, node, "kill", 10s)}, 20s);
     if (cluster_.brokers->members.size() < 2) return;
     // A leader looks for lagging followers twice in replica.lag.time.max.ms.
     const Duration alone = std::min(cluster_.brokers->replica_lag_time_max, kLongestDrillWait) * 3 / 2 + 5s;
-    const FaultStep cut =
-        cut_step(node, fmt::format(R"("to": {}, )", list_of_nodes(world_, cluster_.brokers->members)), alone + 1s);
+    const FaultStep cut = cut_step(node, list_of_nodes(world_, cluster_.brokers->members), alone + 1s);
     add(kAloneAndKilled, leader + " is alone, and then killed", {cut, stop_step(alone, node, "kill", 15s)},
         alone + 20s);
-    add(kAloneWithoutPower, leader + " is alone, and then loses power", {cut, fault_step(alone, "crash", node, 15s)},
+    add(kAloneWithoutPower, leader + " is alone, and then loses power", {cut, crash_step(alone, node, 15s)},
         alone + 20s);
   }
 
@@ -108,8 +106,7 @@ class KafkaFaults {
     const auto kill = [&](const std::string& id) {
       const std::string post = "the coordinator of " + id;
       if (!id.empty())
-        add("kill a coordinator", post + " is killed", {stop_step({}, quoted_json(post), "kill", kProcessAway)},
-            kProcessAway);
+        add("kill a coordinator", post + " is killed", {stop_step({}, post, "kill", kProcessAway)}, kProcessAway);
     };
     for (const NodeId reader : cluster_.readers) kill(world_.role(reader).as<Consumer>()->config.consumer.group);
     const auto transacts = std::find_if(cluster_.writers.begin(), cluster_.writers.end(),
@@ -118,14 +115,14 @@ class KafkaFaults {
     kill(for_node(transacts->settings.transactional_id, transacts->node));
     const std::string& name = world_.host(transacts->node).name;
     add("crash a producer in a transaction", fmt::format("the producer {} crashes", name),
-        {fault_step(500ms, "crash", quoted_json(name), 10s)}, 10s);
+        {crash_step(500ms, name, 10s)}, 10s);
   }
 
   void whole_cluster() {
     std::vector<FaultStep> steps;
     Duration at{};
     for (const NodeId broker : cluster_.brokers->members)
-      steps.push_back(stop_step(std::exchange(at, at + 25s), quoted_json(world_.host(broker).name), "term", 15s));
+      steps.push_back(stop_step(std::exchange(at, at + 25s), world_.host(broker).name, "term", 15s));
     add("restart the brokers in turn", "the brokers restart one after the other", std::move(steps), at - 10s);
     const std::vector<std::string> zones = zones_of_brokers(cluster_, world_);
     for (std::size_t i = 0; zones.size() > 1 && i < zones.size(); ++i) {
@@ -134,7 +131,7 @@ class KafkaFaults {
         for (const NodeId node : *servers)
           if (world_.host(node).zone == zones[i]) lost.push_back(node);
       add(kLostZone, fmt::format("the brokers and controllers in zone {} lose power", zones[i]),
-          {fault_step({}, "crash", list_of_nodes(world_, lost), kBrokerAway)}, kBrokerAway);
+          {{FaultStep::Action::crash, list_of_nodes(world_, lost), kBrokerAway}}, kBrokerAway);
     }
   }
 
@@ -143,7 +140,7 @@ class KafkaFaults {
     const std::string& name = world_.host(reader).name;
     for (const bool crashes : {true, false})
       add(kLostConsumer, fmt::format("the consumer {} {}", name, crashes ? "crashes" : "stalls"),
-          {fault_step({}, crashes ? "crash" : "pause", quoted_json(name), kConsumerAway)}, kConsumerAway);
+          {{crashes ? FaultStep::Action::crash : FaultStep::Action::pause, {name}, kConsumerAway}}, kConsumerAway);
     const std::int64_t polled = config.consumer.max_poll_records;
     if (!stated_time_ && poll_overrun(config, polled).empty()) return;
     // The first poll may get only a part of them, and the second is full.
@@ -152,9 +149,10 @@ class KafkaFaults {
     for (const TopicWriter& writer : cluster_.writers)
       if (world_.role(writer.node).as<Producer>() && has(split_list(config.consumer.topics), writer.topic.name))
         add(kRecordBurst, fmt::format("{} records for {} arrive at once", records, name),
-            {{{},
-              fmt::format(R"("do": "tell", "node": {}, "request": {{"send": {{"count": {}, "key": 0}}}})",
-                          quoted_json(world_.host(writer.node).name), records)}},
+            {{.action = FaultStep::Action::tell,
+              .nodes = {world_.host(writer.node).name},
+              .request = "send",
+              .arguments = Literal::map({{"count", records}, {"key", 0}})}},
             2 * poll + 30s);
   }
 

@@ -86,7 +86,14 @@ bool WorkQueue::on_answer(const Client::Answer& answer, Context& c) {
   work.written = std::max(work.written, answer.response.revision);
   if (answer.ok() && !done.write.reason.empty()) c.record(done.key, false, done.write.reason, done.write.message);
   if (!answer.ok() && !moot && !done.write.failure.empty())
-    c.record(done.key, true, done.write.failure, done.write.failure_prefix + answer.response.message);
+    c.events.record({c.now(),
+                     done.key,
+                     true,
+                     done.write.failure,
+                     done.write.failure_prefix + answer.response.message,
+                     std::string(c.source),
+                     {},
+                     answer.response.message});
   advance(done.key, c);
   return true;
 }

@@ -16,6 +16,16 @@ Ref Examiner::budget_of(const Workload& workload) const {
   return {};
 }
 
+bool Examiner::is_waiting_for_a_start() const {
+  return std::any_of(cluster_.inventory.workloads.begin(), cluster_.inventory.workloads.end(),
+                     [&](const Workload& workload) {
+                       const Ref budget = budget_of(workload);
+                       return budget && harm_.reason == health::full_name(budget->key) &&
+                              budget->status.as<BudgetStatus>().allowed > 0 &&
+                              (!harm_.ongoing || harm_.length <= workload.usual_start);
+                     });
+}
+
 void Examiner::blame_budget() {
   for (const auto& [key, budget] : cluster_.store->all(Kind::disruption_budget)) {
     const auto& status = budget->status.as<BudgetStatus>();
@@ -31,8 +41,7 @@ void Examiner::blame_budget() {
     }
     const Object& blocking = *budget;
     const auto needs_every_pod = [&](const Workload& workload) {
-      const WorkloadFacts& facts = model_.facts_of(workload.name);
-      return covers(blocking, *workload.object) && (facts.data_loss || facts.has_host_path || facts.voters == 2);
+      return covers(blocking, *workload.object) && model_.summary_of(workload.name).is_unsafe_to_evict;
     };
     if (std::any_of(cluster_.inventory.workloads.begin(), cluster_.inventory.workloads.end(), needs_every_pod)) {
       writer_.last().change = "an eviction would lose its data or its quorum: mend that first, and then allow one";

@@ -7,19 +7,23 @@
 #include "core/protocols/kubernetes/etcd/etcd.h"
 #include "core/protocols/kubernetes/kubectl/kubectl.h"
 #include "core/protocols/kubernetes/manifests/cross_checks.h"
+#include "core/protocols/kubernetes/manifests/importer.h"
 #include "core/text/json_edit.h"
 #include "core/text/json_text.h"
 
 namespace netsplit::kubernetes::drills {
 
-constinit const Drill kDrill{.owns = [](std::string_view role) { return role.starts_with("kubernetes."); },
-                             .prepare = &prepare,
-                             .list_faults = &list_faults,
-                             .judge = &judge,
-                             .assume = &assume_programs,
-                             .review = &review,
-                             .split = &split,
-                             .modernise = &modernise};
+constinit const Drill kDrill{
+    .modernise = &modernise,
+    .error_in = &error_in_manifests,
+    .owns = [](std::string_view role) { return role.starts_with("kubernetes."); },
+    .review = &review,
+    .split = &split,
+    .assume = &assume_programs,
+    .prepare = &prepare,
+    .list_faults = &list_faults,
+    .judge = &judge,
+};
 
 Snapshot::Snapshot(const World& world) {
   for (std::size_t i = 0; i < world.nodes(); ++i) {
@@ -58,10 +62,10 @@ bool has_deep_probe(const PodSpec& pod) {
   return is_deep(pod.containers[0].readiness) || is_deep(pod.containers[0].liveness);
 }
 
-std::string ingress_entry(const std::string& name, const Key& service) {
-  return fmt::format(
-      R"({{"name": "{}", "role": "kubernetes.ingress", "config": {{"service": "{}", "namespace": "{}"}}}})", name,
-      service.name, service.space);
+Literal ingress_entry(const std::string& name, const Key& service) {
+  return Literal::map({{"name", name},
+                       {"role", "kubernetes.ingress"},
+                       {"config", Literal::map({{"service", service.name}, {"namespace", service.space}})}});
 }
 
 }  // namespace netsplit::kubernetes::drills

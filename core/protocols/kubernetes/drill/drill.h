@@ -3,6 +3,7 @@
 
 #include "core/protocols/drill.h"
 #include "core/protocols/kubernetes/health/inventory.h"
+#include "core/protocols/kubernetes/manifests/cross_checks.h"
 
 // The faults that a cluster's workloads meet in ordinary operation. The manual lists them, and what counts as a finding.
 namespace netsplit::kubernetes::drills {
@@ -18,12 +19,15 @@ inline constexpr std::string_view kFailingPod = "a pod answers with errors";
 inline constexpr std::string_view kLoseControlPlane = "lose the mesh's control plane";
 inline constexpr std::string_view kRollout = "roll out a workload";
 inline constexpr std::string_view kRestart = "restart a pod";
+inline constexpr std::string_view kRestartAll = "restart all pods";
+inline constexpr std::string_view kScaleToZero = "scale a workload to zero";
 inline constexpr std::string_view kSlowDependency = "a slow dependency";
 inline constexpr std::string_view kMoreLoad = "three times the load";
 /// Of the names of the clients that bring that load.
 inline constexpr std::string_view kMoreClientsPrefix = "drill-load";
 
 inline constexpr Duration kSlowFor = 1min;
+inline constexpr Duration kUpgradePause = 1min;
 /// What a container without a readiness probe is taken to need until it listens.
 inline constexpr Duration kUnprobedStart = 15s;
 /// Spring Boot's endpoint that asks every dependency.
@@ -41,7 +45,7 @@ enum SliceScope : std::uint8_t {
   kCallsOnly,  ///< All workloads, for the faults that spread along calls.
 };
 
-struct ClusterModel;
+struct ReviewedModel;
 
 /// The objects of a cluster at one moment.
 struct Snapshot {
@@ -63,21 +67,24 @@ std::string entry_with_role(std::string_view scenario, std::string_view role);
 
 /// Whether its first container has a probe of kDeepProbePath.
 bool has_deep_probe(const PodSpec& pod);
-/// A node of a scenario that sends requests on to a Service, as JSON.
-std::string ingress_entry(const std::string& name, const Key& service);
+/// A node of a scenario that sends requests on to a Service.
+Literal ingress_entry(const std::string& name, const Key& service);
 
-// review.cpp
+// outdated.cpp
 void modernise(UserFile& file, std::map<std::string, std::string>& unjudged);
+// thresholds.cpp
+std::vector<Threshold> thresholds_of(const ManifestObjects& objects, const ReviewedModel& model);
+// review.cpp
 void review(const WorldSpec& spec, std::span<const InputCaveat> caveats, DrillSetup& setup);
 // slices.cpp
 std::vector<DrillSlice> split(const WorldSpec& spec, DrillSetup& setup);
 // mesh.cpp
 /// Empty if the scenario has no mesh.
 std::string mesh_control_plane(std::span<const HostSpec> hosts);
-void review_mesh(const WorldSpec& spec, std::span<const InputCaveat> caveats, DrillSetup& setup, ClusterModel& model);
+void review_mesh(const WorldSpec& spec, std::span<const InputCaveat> caveats, DrillSetup& setup, ReviewedModel& model);
 // traces.cpp
 /// Replaces the guessed calls of the workloads that the traces show, and marks the Services at which they begin as entries.
-void add_recorded_calls(const DrillSetup& setup, ClusterModel& model);
+void add_recorded_calls(const DrillSetup& setup, ReviewedModel& model);
 /// Gives the workloads their recorded routes, and adds the nodes that no manifest has. Requests begin at `start`.
 void add_recorded_traffic(Time start, DrillSetup& setup);
 // setup.cpp

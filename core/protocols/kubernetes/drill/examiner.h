@@ -32,6 +32,7 @@ class Examiner {
   // judge.cpp
   const Workload* workload_named(std::string_view name) const;
   bool has_in_run(std::string_view kind) const;
+  Drill::Judgement judge_restart_of_all(const Workload* workload);
   Drill::Judgement judge_clients();
   Drill::Judgement judge_service(const health::SelectingService& service);
   Drill::Judgement judge_workload(const Workload& workload);
@@ -52,7 +53,6 @@ class Examiner {
 
   // rollouts.cpp
   bool is_guessed(std::string_view id) const;
-  void blame_strategy(const Workload& workload);
   void blame_handover(const Workload& workload);
   void blame_deep_probe(const Workload& workload);
   void blame_stuck_rollout(const Workload& workload);
@@ -60,6 +60,8 @@ class Examiner {
   // budgets.cpp
   /// Empty if the workload has none.
   Ref budget_of(const Workload& workload) const;
+  /// Whether the budget that holds a drain only paces it, for a pod that starts slowly.
+  bool is_waiting_for_a_start() const;
   void blame_budget();
   void blame_two_budgets();
   void blame_unpaced_drains(const Workload& workload);
@@ -72,13 +74,14 @@ class Examiner {
   void blame_control_plane();
 
   const DrillSubject& subject_;
-  const ClusterModel& model_;
+  const ReviewedModel& model_;
   const Harm& harm_;
   Snapshot cluster_;
   WeaknessWriter writer_;
   remedies::Setup setup_;
 };
 
+void blame_strategy(const Ref& workload, WeaknessWriter& writer);
 void blame_replicas_beside_autoscaler(const Ref& workload, WeaknessWriter& writer);
 
 void blame_loose_budget(const Ref& workload, const Ref& budget, WeaknessWriter& writer);

@@ -4,7 +4,7 @@
 #include <algorithm>
 
 #include "core/protocols/kubernetes/drill/drill.h"
-#include "core/protocols/kubernetes/drill/model.h"
+#include "core/protocols/kubernetes/drill/reviewed_model.h"
 #include "core/protocols/kubernetes/node/worker_node.h"
 #include "core/text/json_edit.h"
 #include "core/text/json_text.h"
@@ -18,7 +18,6 @@ constexpr Duration kNoticed = 75s;
 /// Until the pods of a lost node have been replaced, which may push others out.
 constexpr Duration kReplaced = 7min;
 
-constexpr Duration kUpgradePause = 1min;
 constexpr Duration kMeshFaultLasts = 1min;
 
 /// The workloads with a pod on these nodes, each as often as it has one.
@@ -83,6 +82,9 @@ class FaultLister {
     const auto ends = [&](const health::Workload& each) { return !model_.indexes.contains(each.name); };
     if (!cluster_.store || (scope == kPodsOnly && !model_.facts.empty() && std::all_of(all.begin(), all.end(), ends)))
       return;
+    if (!all.empty() &&
+        std::all_of(all.begin(), all.end(), [&](const health::Workload& each) { return never_started(each); }))
+      return;
     if (scope != kCallsOnly) list_losses();
     if (scope == kPacked) return;
     if (scope != kCallsOnly && cluster_.kubectl != kNobody) list_commands();
@@ -92,9 +94,16 @@ class FaultLister {
     if (model_.has_proxies || subject_.tests_alerts) list_failing_pods();
     if (model_.has_proxies) list_lost_control_plane();
     if (subject_.tests_alerts) list_total_loss();
+    if (subject_.tests_alerts && cluster_.kubectl != kNobody) list_scaling_to_zero();
   }
 
  private:
+  bool never_started(const health::Workload& workload) const {
+    return model_.indexes.contains(workload.name) &&
+           std::none_of(workload.pods.begin(), workload.pods.end(),
+                        [](const health::PlacedPod& pod) { return is_healthy(*pod.object); });
+  }
+
   std::vector<std::string> machines_in(const std::string& zone) const {
     std::vector<std::string> names;
     for (const NodeId id : cluster_.machines)
@@ -108,6 +117,7 @@ class FaultLister {
     const bool has_equal_nodes = subject_.scope >= kPodsOnly && !model_.has_own_nodes;
     if (subject_.scope != kOwnScenario)
       fault.is_needless = has_equal_nodes && nodes.size() == 1 ? &repeats_other_node : &hits_no_pod;
+    fault.hits = workloads_on(nodes, cluster_);
     fault.targets = std::move(nodes);
     if (subject_.scope == kPacked) fault.name = "with the worst placement, " + fault.name;
   }
@@ -122,7 +132,7 @@ class FaultLister {
       faults_.push_back(
           {std::string(kLoseNode),
            fmt::format("node {} dies{}", host.name, is_alone ? fmt::format(" (all of zone {})", host.zone) : ""),
-           {{{}, R"("do": "crash", "node": )" + quoted_json(host.name)}},
+           {crash_of({host.name})},
            watched});
       aim_last_fault({host.name});
       if (!host.zone.empty() && !is_alone && std::count(zones.begin(), zones.end(), host.zone) == 0)
@@ -138,10 +148,11 @@ class FaultLister {
       }
   }
 
-  FaultStep kubectl(std::string_view request, const std::string& fields) const {
-    return {{},
-            fmt::format(R"("do": "tell", "node": {}, "request": {{"{}": {{{}}}}})",
-                        quoted_json(world_.host(cluster_.kubectl).name), request, fields)};
+  FaultStep kubectl(std::string_view request, Literal arguments) const {
+    return {.action = FaultStep::Action::tell,
+            .nodes = {world_.host(cluster_.kubectl).name},
+            .request = request,
+            .arguments = std::move(arguments)};
   }
 
   void list_commands() {
@@ -151,18 +162,20 @@ class FaultLister {
     for (const NodeId id : cluster_.machines) {
       faults_.push_back({std::string(kDrain),
                          fmt::format("node {} is drained", world_.host(id).name),
-                         {kubectl("drain", "\"object\": " + quoted_json(world_.host(id).name))},
+                         {kubectl("drain", Literal::map({{"object", world_.host(id).name}}))},
                          longest_start + 10s});
       aim_last_fault({world_.host(id).name});
     }
     list_upgrade(longest_start);
     list_apply();
+    list_restart_of_all(longest_start);
     for (const std::string_view kind : {kRollout, kRestart})
       for (const health::Workload& workload : cluster_.inventory.workloads) {
         const Key& key = workload.object->key;
         const bool rolls =
             key.kind == Kind::deployment || key.kind == Kind::stateful_set || key.kind == Kind::daemon_set;
         if (workload.pods.empty() || !(rolls || (kind == kRestart && key.kind == Kind::replica_set))) continue;
+        if (never_started(workload) || (kind == kRollout && model_.waits_for_promotion(key))) continue;
         faults_.push_back(kind == kRollout ? rollout_of(workload) : restart_of(workload));
         faults_.back().part = workload.name;
       }
@@ -178,8 +191,37 @@ class FaultLister {
     faults_.push_back(
         {std::string(kUpgrade),
          "the nodes are upgraded, one a minute",
-         {kubectl("upgrade_nodes", fmt::format(R"("pause": "{}")", format_duration(kUpgradePause)))},
+         {kubectl("upgrade_nodes", Literal::map({{"pause", kUpgradePause}}))},
          std::min<Duration>((std::ssize(cluster_.machines) - 1) * (kUpgradePause + 20s) + longest_start, 8min)});
+  }
+
+  /// For a single pod, its own restart shows as much.
+  void list_restart_of_all(Duration longest_start) {
+    std::set<std::string> spaces;
+    std::size_t pods = 0;
+    for (const health::Workload& workload : cluster_.inventory.workloads)
+      if (!workload.is_batch() && !workload.pods.empty()) {
+        spaces.insert(workload.object->key.space);
+        pods += workload.pods.size();
+      }
+    if (pods < 2) return;
+    faults_.push_back({std::string(kRestartAll), "all pods restart at once", {}, longest_start});
+    for (const std::string& space : spaces)
+      faults_.back().steps.push_back(kubectl("delete", Literal::map({{"object", "pods"}, {"namespace", space}})));
+  }
+
+  /// Its targets vanish, and with them the series that most rules read.
+  void list_scaling_to_zero() {
+    constexpr std::size_t kMostScaled = 3;
+    std::size_t scaled = 0;
+    for (const health::Workload& workload : cluster_.inventory.workloads) {
+      if (!serves_requests(workload) || ++scaled > kMostScaled) continue;
+      const Key& key = workload.object->key;
+      const FaultStep step =
+          kubectl("scale", Literal::map({{"object", key.text()}, {"namespace", key.space}, {"replicas", 0}}));
+      faults_.push_back(
+          {std::string(kScaleToZero), workload.name + " is scaled to zero", {step}, kNoticed, {}, workload.name});
+    }
   }
 
   void list_apply() {
@@ -188,7 +230,7 @@ class FaultLister {
           written > 0 && written < workload.object->replicas)
         return faults_.push_back({.kind = std::string(kApply),
                                   .name = "the manifests are applied again",
-                                  .steps = {kubectl("apply", {})},
+                                  .steps = {kubectl("apply", Literal::map({}))},
                                   .watched = 30s,
                                   .compare = &find_removed_pods});
   }
@@ -202,9 +244,7 @@ class FaultLister {
     faults_.push_back({std::string(kLoseNode), "all nodes die", {crash_of(names)}, kNoticed});
   }
 
-  static FaultStep crash_of(const std::vector<std::string>& nodes) {
-    return {{}, fmt::format(R"("do": "crash", "node": ["{}"])", fmt::join(nodes, R"(", ")"))};
-  }
+  static FaultStep crash_of(const std::vector<std::string>& nodes) { return {FaultStep::Action::crash, nodes}; }
 
   bool serves_requests(const health::Workload& workload) const {
     return model_.facts_of(workload.name).takes_requests && is_scalable(workload.object->key.kind);
@@ -212,17 +252,19 @@ class FaultLister {
 
   void list_failing_pods() {
     constexpr std::size_t kMostFailingPods = 10;
-    const std::string lasts = format_duration(kMeshFaultLasts);
     std::size_t failing = 0;
     for (const health::Workload& workload : cluster_.inventory.workloads) {
       if (!serves_requests(workload)) continue;
       if (workload.pods.size() < 2 || !model_.may_scale(workload.name) || ++failing > kMostFailingPods) continue;
-      const std::string fields = fmt::format(
-          R"("do": "tell", "node": "the host of {0}", "request": {{"fail_pod": {{"workload": "{0}", "for": "{1}"}}}})",
-          workload.object->key.name, lasts);
+      const std::string& name = workload.object->key.name;
+      const FaultStep step{.action = FaultStep::Action::tell,
+                           .nodes = {"the host of " + name},
+                           .lasts = kMeshFaultLasts,
+                           .request = "fail_pod",
+                           .arguments = Literal::map({{"workload", name}})};
       faults_.push_back({std::string(kFailingPod),
                          fmt::format("a pod of {} answers with errors", workload.name),
-                         {{{}, fields, kMeshFaultLasts, "/request/fail_pod/for"}},
+                         {step},
                          kMeshFaultLasts + 10s,
                          {},
                          workload.name});
@@ -235,11 +277,7 @@ class FaultLister {
     const auto first =
         std::find_if(all.begin(), all.end(), [&](const health::Workload& each) { return serves_requests(each); });
     if (first == all.end() || cluster_.kubectl == kNobody) return;
-    const std::string lasts = format_duration(kMeshFaultLasts);
-    const FaultStep crash{
-        {},
-        fmt::format(R"("do": "crash", "node": "{}", "for": "{}")", mesh_control_plane(world_.hosts()), lasts),
-        kMeshFaultLasts};
+    const FaultStep crash{FaultStep::Action::crash, {mesh_control_plane(world_.hosts())}, kMeshFaultLasts};
     faults_.push_back({std::string(kLoseControlPlane),
                        fmt::format("the mesh's control plane is lost while a pod of {} restarts", first->name),
                        {crash, restart_of(*first).steps[0]},
@@ -253,7 +291,7 @@ class FaultLister {
     const Key& key = workload.object->key;
     return {std::string(kRollout),
             workload.name + " is rolled out",
-            {kubectl("rollout_restart", fmt::format(R"("object": "{}", "namespace": "{}")", key.text(), key.space))},
+            {kubectl("rollout_restart", Literal::map({{"object", key.text()}, {"namespace", key.space}}))},
             std::min<Duration>(workload.usual_start + workload.spec().termination_grace + 10s, 10min)};
   }
 
@@ -266,8 +304,9 @@ class FaultLister {
     const Key& key = workload.object->key;
     return {std::string(kRestart),
             fmt::format("a pod of {} restarts", workload.name),
-            {kubectl("delete", fmt::format(R"("object": "pod/{}*", "namespace": "{}", "selector": {})",
-                                           key.name.substr(0, 40), key.space, quoted_json(selector)))},
+            {kubectl("delete", Literal::map({{"object", "pod/" + key.name.substr(0, 40) + '*'},
+                                             {"namespace", key.space},
+                                             {"selector", selector}}))},
             std::min<Duration>(workload.usual_start, 10min)};
   }
 
@@ -276,7 +315,7 @@ class FaultLister {
     const std::string& image = workload.spec().containers[0].image;
     const std::string path = entry_with_role(subject_.scenario, "kubernetes.kubectl") + "/config/images";
     const std::string node = fmt::format("{}delay", kDrillNodePrefix);
-    const std::string step = fmt::format(R"({{"do": "call", "to": "{}", "timeout": "10s"}})", node);
+    const std::string step = Literal::map({{"do", "call"}, {"to", node}, {"timeout", "10s"}}).json();
     std::string images(json_at(subject_.scenario, path));
     std::size_t entry = 0;
     const std::size_t entries = json_size(subject_.scenario, path);
@@ -291,16 +330,13 @@ class FaultLister {
     images = json_at(images, steps).empty() ? with_json(images, steps, '[' + step + ']')
                                             : with_json(images, steps + "/-", step);
     const std::string nodes = with_json(with_json(subject_.scenario, path, images), "/nodes/-",
-                                        fmt::format(R"({{"name": "{}", "role": "service"}})", node));
-    faults_.push_back(
-        {std::string(kSlowDependency),
-         fmt::format("{} answers 2 s later for 1 min", workload.name),
-         {{{},
-           fmt::format(R"("do": "degrade", "from": "{}", "delay": "1s", "for": "{}")", node, format_duration(kSlowFor)),
-           kSlowFor}},
-         kSlowFor + 30s,
-         {{"/nodes", std::string(json_at(nodes, "/nodes"))}},
-         workload.name});
+                                        Literal::map({{"name", node}, {"role", "service"}}).json());
+    faults_.push_back({std::string(kSlowDependency),
+                       fmt::format("{} answers 2 s later for 1 min", workload.name),
+                       {{.action = FaultStep::Action::degrade, .nodes = {node}, .lasts = kSlowFor, .delay = 1s}},
+                       kSlowFor + 30s,
+                       {{"/nodes", std::string(json_at(nodes, "/nodes"))}},
+                       workload.name});
     faults_.back().name_if_held = workload.name + " answers 2 s later";
   }
 
@@ -331,15 +367,15 @@ class FaultLister {
   void list_more_load() {
     std::vector<std::string> clients;
     for (const HostSpec& host : world_.hosts())
-      if (host.absent && host.name.starts_with(kMoreClientsPrefix)) clients.push_back(quoted_json(host.name));
+      if (host.absent && host.name.starts_with(kMoreClientsPrefix)) clients.push_back(host.name);
     if (clients.empty()) return;
-    const FaultStep step{{}, fmt::format(R"("do": "create", "node": [{}])", fmt::join(clients, ", "))};
+    const FaultStep step{FaultStep::Action::create, clients};
     faults_.push_back({std::string(kMoreLoad), "the load triples", {step}, 1min});
   }
 
   const DrillSubject& subject_;
   const World& world_;
-  const ClusterModel& model_;
+  const ReviewedModel& model_;
   Snapshot cluster_;
   std::vector<DrillFault>& faults_;
 };

@@ -46,6 +46,7 @@ Judgement Examiner::judge() {
       judge_workload(*workload);
     return Judgement::explained;
   }
+  if (is(kRestartAll)) return judge_restart_of_all(workload);
   if (is(kFailingPod) || is(kLoseControlPlane)) {
     is(kFailingPod) ? blame_failing_pod() : blame_control_plane();
     return Judgement::explained;
@@ -54,6 +55,7 @@ Judgement Examiner::judge() {
   if (workload) return judge_workload(*workload);
   for (const health::SelectingService& service : cluster_.inventory.services)
     if (service.name == harm_.subject) return judge_service(service);
+  if (harm_.kind == "command does not end" && drains() && is_waiting_for_a_start()) return Judgement::ordinary;
   if (harm_.kind == "command does not end" && drains())
     blame_budget();
   else if (harm_.kind == "command failed" && drains())
@@ -71,6 +73,16 @@ const Workload* Examiner::workload_named(std::string_view name) const {
 
 bool Examiner::has_in_run(std::string_view kind) const {
   return std::any_of(harm_.run->begin(), harm_.run->end(), [&](const Harm& other) { return other.kind == kind; });
+}
+
+/// No manifest prevents this outage. What counts is that it ends.
+Judgement Examiner::judge_restart_of_all(const Workload* workload) {
+  if (!workload || !harm_.ongoing || harm_.severity != Severity::down || harm_.kind == health::kDataLost)
+    return Judgement::explained;
+  writer_.blame(workload->object, "no-recovery", "/spec", {"{}", harm_.cause}).harm =
+      workload->name + " does not come back";
+  writer_.fix("no-recovery");
+  return Judgement::explained;
 }
 
 Judgement Examiner::judge_clients() {
@@ -156,10 +168,11 @@ void Examiner::explain_outage(const Workload& workload) {
   const UpdateStrategy& strategy = workload_spec(object).strategy;
   const std::int64_t pods = cluster_.fewest_pods(object);
   const bool replaces_pods = is(kRollout) || is(kRestart);
-  const WorkloadKind kind = model_.workload(workload.name).kind;
+  const WorkloadKind kind = model_.workload(workload.name).relied_kind();
   // Such a workload has a second pod during a rollout, so its one replica is not to blame then.
-  const bool surges = kind <= WorkloadKind::leader_elected && kind != WorkloadKind::singleton &&
-                      object.key.kind == Kind::deployment && strategy.type == UpdateStrategy::Type::rolling_update &&
+  const bool surges = kind <= WorkloadKind::leader_elected && !model_.workload(workload.name).keeps_data() &&
+                      kind != WorkloadKind::singleton && object.key.kind == Kind::deployment &&
+                      strategy.type == UpdateStrategy::Type::rolling_update &&
                       strategy.max_unavailable.down(pods) < pods;
   if (object.key.kind == Kind::pod) {
     writer_.blame(workload.object, "bare-pod", "/kind", "it is a bare Pod, which nothing replaces");
@@ -172,7 +185,7 @@ void Examiner::explain_outage(const Workload& workload) {
     blame_single_replica(workload);
   } else if (is(kRollout) && object.key.kind == Kind::deployment &&
              (strategy.type == UpdateStrategy::Type::recreate || strategy.max_unavailable.down(pods) >= pods)) {
-    blame_strategy(workload);
+    blame_strategy(workload.object, writer_);
   } else if (replaces_pods) {
     blame_handover(workload);
   } else if (is(kUpgrade)) {

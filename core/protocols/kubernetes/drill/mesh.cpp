@@ -66,7 +66,7 @@ std::string pointer_of(const mesh::Origin& origin) {
   return fmt::format("/{}", fmt::join(words_in(origin.field, ".[]"), "/"));
 }
 
-void add_mesh_finding(const mesh::Finding& found, const mesh::Demonstration& shown, const ClusterModel& model,
+void add_mesh_finding(const mesh::Finding& found, const mesh::Demonstration& shown, const ReviewedModel& model,
                       WeaknessWriter& writer) {
   using Shown = mesh::Demonstration::Kind;
   const mesh::Origin& origin = found.origin;
@@ -86,7 +86,7 @@ void add_mesh_finding(const mesh::Finding& found, const mesh::Demonstration& sho
   } else if (shown.kind == Shown::multiplied_retries) {
     weakness.trigger = service + " answers with errors";
     weakness.harm = "retries multiply its load";
-    if (origin.kind == "VirtualService") writer.patch.set(pointer + "/retries", R"({"attempts": 0})");
+    if (origin.kind == "VirtualService") writer.patch.put(pointer + "/retries", Literal::map({{"attempts", 0}}));
     writer.fix(found.rule);
     weakness.change = "retry only in the last hop";
   } else {
@@ -98,7 +98,7 @@ void add_mesh_finding(const mesh::Finding& found, const mesh::Demonstration& sho
 }
 
 /// Returns false if the finding is of another kind. Test requests do show a DestinationRule's wrong TLS mode.
-bool add_static_finding(const mesh::Finding& found, const ClusterModel& model, WeaknessWriter& writer) {
+bool add_static_finding(const mesh::Finding& found, const ReviewedModel& model, WeaknessWriter& writer) {
   const mesh::Origin& origin = found.origin;
   const auto* kind = std::find_if(std::begin(kStaticFindings), std::end(kStaticFindings),
                                   [&](const StaticFinding& each) { return each.rule == found.rule; });
@@ -118,7 +118,7 @@ bool add_static_finding(const mesh::Finding& found, const ClusterModel& model, W
 }
 
 /// Its subject is the first backend, as health names it.
-void add_injected_abort(const mesh::Route& route, const ClusterModel& model, WeaknessWriter& writer) {
+void add_injected_abort(const mesh::Route& route, const ReviewedModel& model, WeaknessWriter& writer) {
   if (route.fault.aborted.ppb == 0 || route.fault.abort_status < 400 || route.backends.empty()) return;
   const mesh::Origin& origin = route.origin;
   const mesh::ServiceName& to = route.backends[0].service;
@@ -135,7 +135,7 @@ void add_injected_abort(const mesh::Route& route, const ClusterModel& model, Wea
 }
 
 /// Returns the sentences of the findings that need be no caveats any more.
-std::set<std::string> add_mesh_findings(const mesh::Mesh& objects, ClusterModel& model) {
+std::set<std::string> add_mesh_findings(const mesh::Mesh& objects, ReviewedModel& model) {
   WeaknessWriter writer(model, model.mesh_findings);
   std::set<std::string> reported;
   for (const mesh::Finding& found : mesh::analyze(objects).findings) {
@@ -151,7 +151,7 @@ std::set<std::string> add_mesh_findings(const mesh::Mesh& objects, ClusterModel&
   return reported;
 }
 
-void add_guarded_services(const mesh::Mesh& rules, ClusterModel& model) {
+void add_guarded_services(const mesh::Mesh& rules, ReviewedModel& model) {
   for (const auto& [name, service] : rules.objects().services)
     for (const mesh::Pods* pods : rules.objects().pods_of(name)) {
       const mesh::ServicePort port = mesh::port_in(*pods, &service, 0);
@@ -170,7 +170,7 @@ std::string mesh_control_plane(std::span<const HostSpec> hosts) {
   return found == hosts.end() ? "" : found->name;
 }
 
-void review_mesh(const WorldSpec& spec, std::span<const InputCaveat> caveats, DrillSetup& setup, ClusterModel& model) {
+void review_mesh(const WorldSpec& spec, std::span<const InputCaveat> caveats, DrillSetup& setup, ReviewedModel& model) {
   if (mesh_control_plane(spec.hosts).empty()) return;
   std::vector<std::string> texts;
   for (const UserFile& file : setup.files)

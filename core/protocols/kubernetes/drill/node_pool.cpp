@@ -10,6 +10,7 @@
 #include "core/protocols/kubernetes/node/machine.h"
 #include "core/protocols/kubernetes/objects/workloads.h"
 #include "core/text/json_text.h"
+#include "core/text/literal.h"
 
 namespace netsplit::kubernetes::drills {
 namespace {
@@ -30,8 +31,17 @@ std::int64_t node_count_for(const ManifestObjects& objects) {
   return std::min(count, kMostAssumedNodes);
 }
 
-/// Empty if the default node will do.
-std::string node_config_for(const ManifestObjects& objects, std::int64_t count) {
+/// The values of this label that any of the workloads requires.
+std::vector<std::string> required_values(const ManifestObjects& objects, std::string_view label) {
+  std::set<std::string> values;
+  for (const Object* workload : objects.workloads)
+    for (const std::string& value : allowed_values(*pod_spec_in(*workload), label)) values.insert(value);
+  return {values.begin(), values.end()};
+}
+
+/// Nothing if the default node will do.
+std::optional<Literal> node_config_for(const ManifestObjects& objects, std::int64_t count,
+                                       const std::map<std::string, std::string>& own_labels) {
   Resources share;  // of each node, with half of the nodes gone
   std::int64_t pods = 0;
   for (const Object* workload : objects.workloads) {
@@ -45,17 +55,33 @@ std::string node_config_for(const ManifestObjects& objects, std::int64_t count) 
   Resources size = usual.allocatable;
   while (!share.fits_in(size) && size.cpu < 512'000) size = size + size;
   std::string labels;
-  for (const auto& [key, value] : required_node_labels(objects))
-    labels += fmt::format("{}{}={}", labels.empty() ? "" : ",", key, value);
+  for (const auto& [key, value] : own_labels) labels += fmt::format("{}{}={}", labels.empty() ? "" : ",", key, value);
   if (size == usual.allocatable && objects.workloads.size() == 1 && pods <= usual.most_pods && labels.empty())
     return {};
-  return fmt::format(
-      R"(, "config": {{"cpu": "{}", "memory": "{}", "pods": {}, "labels": {}, "serializeImagePulls": false}})",
-      cpu_text(size.cpu), memory_text(size.memory), std::clamp<std::int64_t>(pods, usual.most_pods, 10'000),
-      quoted_json(labels));
+  return Literal::map({{"cpu", cpu_text(size.cpu)},
+                       {"memory", memory_text(size.memory)},
+                       {"pods", std::clamp<std::int64_t>(pods, usual.most_pods, 10'000)},
+                       {"labels", labels},
+                       {"serializeImagePulls", false}});
 }
 
 }  // namespace
+
+std::set<std::string> allowed_values(const PodSpec& pod, std::string_view label) {
+  std::set<std::string> values;
+  const auto add = [&](const Selector& selector) {
+    const auto found = std::find_if(selector.begin(), selector.end(), [&](const Requirement& each) {
+      return each.key == label && each.op == Requirement::Operator::in;
+    });
+    if (found != selector.end()) values.insert(found->values.begin(), found->values.end());
+    return found != selector.end();
+  };
+  const Placement& placement = pod.placement;
+  if (!add(placement.node_selector) &&
+      !std::all_of(placement.required_nodes.begin(), placement.required_nodes.end(), add))
+    values.clear();
+  return values;
+}
 
 bool needs_node_for_each_pod(const Object& workload) {
   const PodSpec& pod = *pod_spec_in(workload);
@@ -90,13 +116,27 @@ std::vector<std::string> node_pool_for(const ManifestObjects& objects, std::span
   };
   const std::int64_t count = stated("nodes", std::max(node_count_for(objects), stated("node-zones", 3)));
   const std::int64_t zones = std::min(count, stated("node-zones", 3));
-  const std::string config = node_config_for(objects, count);
+  // The assumed nodes get the names of the zones and the nodes that the manifests ask for.
+  const std::vector<std::string> zone_names = required_values(objects, kZoneLabel),
+                                 host_names = required_values(objects, kHostnameLabel);
   std::vector<std::string> entries;
+  const auto add = [&](std::int64_t zone, std::int64_t first, std::int64_t last) {
+    std::map<std::string, std::string> labels = required_node_labels(objects);
+    if (!zone_names.empty()) labels.emplace(kZoneLabel, zone_names[static_cast<std::size_t>(zone) % zone_names.size()]);
+    if (first <= std::ssize(host_names))
+      labels.emplace(kHostnameLabel, host_names[static_cast<std::size_t>(first - 1)]);
+    Literal entry =
+        Literal::map({{"name", first == last ? fmt::format("n{}", first) : fmt::format("n{}..n{}", first, last)},
+                      {"role", "kubernetes.node"},
+                      {"zone", std::string(1, static_cast<char>('a' + zone))}});
+    if (const std::optional<Literal> config = node_config_for(objects, count, labels)) entry.add("config", *config);
+    entries.push_back(entry.json());
+  };
   for (std::int64_t zone = 0; zone < zones; ++zone) {
-    const std::int64_t first = zone * count / zones + 1, last = (zone + 1) * count / zones;
-    entries.push_back(fmt::format(R"({{"name": "n{}{}", "role": "kubernetes.node", "zone": "{}"{}}})", first,
-                                  first == last ? "" : fmt::format("..n{}", last), static_cast<char>('a' + zone),
-                                  config));
+    std::int64_t first = zone * count / zones + 1;
+    const std::int64_t last = (zone + 1) * count / zones;
+    for (; first < last && first <= std::ssize(host_names); ++first) add(zone, first, first);
+    add(zone, first, last);
   }
   return entries;
 }

@@ -4,11 +4,14 @@
 #include <string>
 #include <vector>
 
+#include <set>
 #include "core/protocols/importer.h"
 #include "core/protocols/kubernetes/manifests/cross_checks.h"
 
 namespace netsplit::kubernetes::drills {
 
+/// The values that this label of the pod's node can have; empty if it can have any.
+std::set<std::string> allowed_values(const PodSpec& pod, std::string_view label);
 /// Whether no two pods of the workload can share a node.
 bool needs_node_for_each_pod(const Object& workload);
 

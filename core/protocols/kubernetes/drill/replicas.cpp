@@ -50,14 +50,17 @@ void Examiner::blame_single_replica(const Workload& workload) {
   const bool keeps_data = row.keeps_data();
   const bool is_needed_at_once = facts.takes_requests || keeps_data;
 
-  if (row.kind == WorkloadKind::tool ||
-      (!is_needed_at_once && (facts.scales_to_zero || row.kind == WorkloadKind::singleton))) {
+  if (row.relied_kind() == WorkloadKind::tool ||
+      (!is_needed_at_once && (facts.scales_to_zero || row.relied_kind() == WorkloadKind::singleton))) {
     weakness.level = ReportLevel::info;
     weakness.change = row.kind == WorkloadKind::tool ? "none: it is a tool" : "none, if its work can wait so long";
   } else if (facts.scales_to_zero) {
     weakness.change = "set minReplicaCount: 2, unless it is meant to sleep";
   } else if (model_.may_scale(workload.name)) {
     add_second_replica(workload);
+  } else if (facts.program && facts.program->kind == KnownImage::Kind::cache) {
+    weakness.level = ReportLevel::warning;
+    writer_.fix("more-caches");
   } else if (row.kind == WorkloadKind::unknown || row.kind == WorkloadKind::singleton) {
     writer_.fix(row.kind == WorkloadKind::unknown ? "unknown-kind" : "singleton");
     weakness.statement = workload.name;
@@ -172,13 +175,15 @@ void Examiner::spread_over(const Workload& workload, bool zones) {
     writer_.patch.set(fmt::format("{}/{}/whenUnsatisfiable", list, i), "DoNotSchedule");
     return;
   }
-  std::string selector(writer_.patch.manifest->at("/spec/selector"));
-  if (json_at(selector, "/matchLabels").empty() && json_at(selector, "/matchExpressions").empty())
-    selector = fmt::format(R"({{"matchLabels": {}}})", selector.empty() ? "{}" : selector);
+  // A ReplicationController has only the labels.
+  const Yaml written = writer_.patch.manifest->value("/spec/selector");
+  const bool is_full = Cursor(written)["matchLabels"] || Cursor(written)["matchExpressions"];
   writer_.patch.append(list,
-                       fmt::format(R"({{"maxSkew": 1, "topologyKey": "{}", "whenUnsatisfiable": "DoNotSchedule", )"
-                                   R"("nodeTaintsPolicy": "Honor", "labelSelector": {}}})",
-                                   key, selector));
+                       Literal::map({{"maxSkew", 1},
+                                     {"topologyKey", key},
+                                     {"whenUnsatisfiable", "DoNotSchedule"},
+                                     {"nodeTaintsPolicy", "Honor"},
+                                     {"labelSelector", is_full ? written : Literal::map({{"matchLabels", written}})}}));
 }
 
 void Examiner::blame_placement(const Workload& workload) {
@@ -196,8 +201,7 @@ void Examiner::blame_placement(const Workload& workload) {
                                                               : "nodeSelector";
     writer_.blame(workload.object, "one-node", fmt::format("/spec/template/spec/{}", field),
                   {"its {} allows only one node", field});
-    if (!pod.node_name.empty() && !model_.facts_of(workload.name).has_volume)
-      writer_.patch.remove("/spec/template/spec/nodeName");
+    writer_.patch.remove("/spec/template/spec/nodeName");
     writer_.fix("pinned-pods");
     return;
   }

@@ -19,6 +19,7 @@
 #include "core/protocols/kubernetes/drill/drill.h"
 #include "core/protocols/kubernetes/drill/examiner.h"
 #include "core/protocols/kubernetes/drill/weakness_writer.h"
+#include "core/protocols/kubernetes/drill/wiring.h"
 #include "core/protocols/kubernetes/manifests/loading.h"
 #include "core/protocols/kubernetes/manifests/manifest_notes.h"
 #include "core/protocols/review.h"
@@ -34,7 +35,28 @@ constexpr std::string_view kSupportingGroups =
     "networking.gke.io monitoring.googleapis.com azmonitoring.coreos.com elbv2.k8s.aws route.openshift.io "
     "security.openshift.io traefik.io "
     "traefik.containo.us projectcontour.io externaldns.k8s.io flowcontrol.apiserver.k8s.io "
-    "admissionregistration.k8s.io snapshot.storage.k8s.io source.toolkit.fluxcd.io autoscaling.k8s.io";
+    "admissionregistration.k8s.io snapshot.storage.k8s.io source.toolkit.fluxcd.io autoscaling.k8s.io "
+    "cert-manager.io trust.cert-manager.io notification.toolkit.fluxcd.io image.toolkit.fluxcd.io metallb.io "
+    "grafana.integreatly.org "
+    "generators.external-secrets.io onepassword.com secrets.infisical.com velero.io volsync.backube k8up.io "
+    "sloth.slok.dev pyrra.dev";
+
+bool is_supporting(const Cursor& object, std::string_view group) {
+  return is_one_of(group, kSupportingGroups) || (group == "argoproj.io" && object["kind"].is("AppProject")) ||
+         (group == "monitoring.coreos.com" &&
+          is_one_of(object["kind"].text(), "Probe AlertmanagerConfig ScrapeConfig"));
+}
+
+/// Whether it is an Application of Argo CD, or a Kustomization of Flux, that names a folder and changes nothing in it.
+bool only_names_a_folder(const Cursor& object, std::string_view group) {
+  const Cursor spec = object["spec"];
+  if (group == "kustomize.toolkit.fluxcd.io") return !spec["patches"];
+  const std::vector<Cursor> sources = spec["sources"].or_else(spec["source"]).each();
+  return group == "argoproj.io" && object["kind"].is("Application") &&
+         std::all_of(sources.begin(), sources.end(), [](const Cursor& source) {
+           return source["path"] && !source["helm"] && !source["kustomize"] && !source["plugin"];
+         });
+}
 
 std::string short_list(const std::set<std::string>& names) {
   constexpr std::size_t kMostListed = 5;
@@ -47,7 +69,7 @@ std::string short_list(const std::set<std::string>& names) {
 /// By the id of an assumption, what it is about.
 using EverydayThings = std::map<std::string, std::set<std::string>>;
 
-void name_other_resources(const InputCaveat& caveat, const ClusterModel& model, EverydayThings& everyday,
+void name_other_resources(const InputCaveat& caveat, const ReviewedModel& model, EverydayThings& everyday,
                           DrillSetup& setup) {
   bool is_named = false;
   for (const Cursor& object : model.documents.all()) {
@@ -57,7 +79,9 @@ void name_other_resources(const InputCaveat& caveat, const ClusterModel& model, 
     is_named = true;
     const std::string name =
         one_line(fmt::format("{}/{}", lower_case(caveat.subject), object["metadata"]["name"].text()), 200);
-    if (is_one_of(group, kSupportingGroups))
+    if (only_names_a_folder(object, group))
+      everyday["deploys-these-files"].insert(name);
+    else if (is_supporting(object, group))
       everyday["without-effect"].insert(caveat.subject);
     else if (group != "kafka.strimzi.io")  // The drill of the brokers reads these.
       setup.unjudged.emplace(
@@ -66,12 +90,13 @@ void name_other_resources(const InputCaveat& caveat, const ClusterModel& model, 
   if (!is_named) setup.unknown.push_back(caveat.text);
 }
 
-void sort_caveats(std::span<const InputCaveat> caveats, const ClusterModel& model, DrillSetup& setup) {
-  EverydayThings everyday;
+void sort_caveats(std::span<const InputCaveat> caveats, const ReviewedModel& model, EverydayThings everyday,
+                  DrillSetup& setup) {
   for (const InputCaveat& caveat : caveats)
-    if (caveat.reason == kUnknownKind)
-      name_other_resources(caveat, model, everyday, setup);
-    else if (!caveat.reason.empty() && caveat.reason != kShownByFaults && caveat.reason != mesh::kAnalysisWarning &&
+    if (caveat.reason == kMiswired && !model.miswired.contains(caveat.subject))
+      setup.unknown.push_back(caveat.text);
+    else if (!caveat.reason.empty() && caveat.reason != kMiswired && caveat.reason != kUnknownKind &&
+             caveat.reason != kShownByFaults && caveat.reason != mesh::kAnalysisWarning &&
              caveat.reason != kBlockedRequests)
       everyday[caveat.reason].insert(caveat.subject);
   for (std::size_t i = 0; i < model.facts.size(); ++i) {
@@ -93,7 +118,8 @@ void sort_caveats(std::span<const InputCaveat> caveats, const ClusterModel& mode
     else if (keeps_data || row.kind == WorkloadKind::unknown)
       everyday["replicas-take-over"].insert(row.name);
   }
-  for (const auto& [id, subjects] : everyday) setup.scenario.assume(id, {short_list(subjects)});
+  for (const auto& [id, subjects] : everyday)
+    if (!subjects.empty()) setup.scenario.assume(id, {short_list(subjects)});
 }
 
 void describe_without_run(Weakness& weakness, ReportLevel level, std::string trigger, std::string harm) {
@@ -138,11 +164,14 @@ void check_scratch_data(const Application::Workload& row, const WorkloadFacts& f
     writer.fix("lost-data");
   };
   const ReportLevel level = facts.program ? facts.program->data_loss : ReportLevel::warning;
-  if (facts.program && facts.misses_volume)
+  if (facts.program && facts.misses_volume) {
     add(level, " loses its data",
         {"no volume is mounted where the program keeps it, which is {} unless a setting moves it",
          facts.program->data_folder});
-  else if (!row.keeps_data())
+    if (facts.sets_data_folder)
+      writer.last().problem = "a setting puts its data into a folder that is outside its volumes";
+    writer.point_at("/spec/template/spec/containers/0/volumeMounts");
+  } else if (!row.keeps_data())
     add(ReportLevel::info, " loses whatever it keeps on disk", {"{} is an emptyDir", facts.scratch_data});
   else if (row.replicas > 1 && level != ReportLevel::info)
     add(level, " loses what its peers cannot copy back in time", "it mounts no lasting volume");
@@ -162,7 +191,7 @@ void check_quorum_budgets(const ManifestObjects& objects, const Application::Wor
 }
 
 /// A readiness probe usually asks the database. A path whose name says otherwise is taken at its word.
-void check_probes_of_database_users(const ClusterModel& model, std::span<const advice::Finding> advised,
+void check_probes_of_database_users(const ReviewedModel& model, std::span<const advice::Finding> advised,
                                     WeaknessWriter& writer) {
   for (const advice::Finding& found : advised) {
     if (found.rule != "identical-probes" || !model.facts_of(found.subject).uses_database) continue;
@@ -182,27 +211,29 @@ void check_probes_of_database_users(const ClusterModel& model, std::span<const a
 
 }  // namespace
 
-void modernise(UserFile& file, std::map<std::string, std::string>& unjudged) {
-  constexpr std::string_view kSuccessors[][3] = {
-      {"PodDisruptionBudget", "policy/v1beta1", "policy/v1"},
-      {"CronJob", "batch/v1beta1", "batch/v1"},
-      {"Role", "rbac.authorization.k8s.io/v1beta1", "rbac.authorization.k8s.io/v1"},
-      {"HorizontalPodAutoscaler", "autoscaling/v2beta2", "autoscaling/v2"}};
-  for (const auto& [kind, removed, served] : kSuccessors) {
-    const std::string line = fmt::format("apiVersion: {}", removed);
-    for (std::size_t at = 0; (at = file.text.find(line, at)) != std::string::npos;) {
-      file.text.replace(at, line.size(), fmt::format("apiVersion: {}", served));
-      unjudged.emplace(removed, fmt::format("{0} has {1}, which Kubernetes no longer serves, and was drilled as {2}; "
-                                            "for Helm, try --api-versions {2}/{3}",
-                                            file.name, removed, served, kind));
-    }
-  }
-}
-
 void review(const WorldSpec& spec, std::span<const InputCaveat> caveats, DrillSetup& setup) {
-  const auto model = std::make_shared<ClusterModel>(read_model(spec, setup));
+  const auto model =
+      std::make_shared<ReviewedModel>(ReviewedModel{application::model_of(spec, setup.scenario, setup.has_settings)});
   setup.model = model;
-  sort_caveats(caveats, *model, setup);
+  for (const UserFile& file : setup.written) model->documents.set_text(file);
+  if (!setup.recorded.empty()) add_recorded_calls(setup, *model);
+  setup.scenario.retract("kind");
+  application::assume_kinds(model->application, setup.scenario);
+  application::assume_purposes(model->application, setup.scenario);
+
+  EverydayThings everyday;
+  for (const InputCaveat& caveat : caveats)
+    if (caveat.reason == kUnknownKind) name_other_resources(caveat, *model, everyday, setup);
+  model->is_partial = setup.is_partial || !setup.unjudged.empty();
+  // A test of alerts shows no findings, so there the caveats have to stay.
+  if (setup.scenario.application && !setup.tests_alerts) {
+    const std::vector<const ManifestFile*> files = manifest_files_of(spec.roles);
+    Wiring wiring(files, *model, setup);
+    wiring.check();
+    everyday["made-elsewhere"] = std::move(wiring.made_elsewhere);
+    everyday["ports-listen"] = std::move(wiring.undeclared_ports);
+  }
+  sort_caveats(caveats, *model, std::move(everyday), setup);
   if (!model->documents.conflict().empty()) setup.unknown.push_back(model->documents.conflict());
   setup.scenario.retract("scenario-cluster");
   for (const char* id : {"control-plane-works", "one-pod-serves", "detection-is-ordinary"}) setup.scenario.assume(id);
@@ -217,13 +248,14 @@ void review(const WorldSpec& spec, std::span<const InputCaveat> caveats, DrillSe
   WeaknessWriter writer(*model, setup.findings);
   check_autoscaled_replicas(objects, writer);
   check_unused_budgets(objects, writer);
+  setup.thresholds = thresholds_of(objects, *model);
   for (std::size_t i = 0; i < model->facts.size(); ++i) {
     check_scratch_data(model->application.workloads[i], model->facts[i], writer);
     check_quorum_budgets(objects, model->application.workloads[i], model->facts[i], writer);
   }
   if (std::any_of(model->facts.begin(), model->facts.end(),
                   [](const WorkloadFacts& facts) { return facts.uses_database; }))
-    check_probes_of_database_users(*model, advice::check_files(setup.files), writer);
+    check_probes_of_database_users(*model, model->advice, writer);
   for (const auto& [name, label] : model->runtime_labels) {
     Weakness& weakness = writer.blame(model->services[model->indexes.at(name)], "no-endpoints", "/spec/selector",
                                       {"no template has the label {}", label});

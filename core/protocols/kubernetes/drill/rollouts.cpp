@@ -13,16 +13,19 @@
 
 namespace netsplit::kubernetes::drills {
 
-void Examiner::blame_strategy(const Workload& workload) {
-  const bool recreates = workload_spec(*workload.object).strategy.type == UpdateStrategy::Type::recreate;
-  writer_.blame(
-      workload.object, "rollout-stops-all", "/spec/strategy",
-      recreates ? "its strategy Recreate stops all pods first" : "its maxUnavailable lets a rollout stop all pods");
-  if (model_.facts_of(workload.name).has_volume || !model_.may_scale(workload.name)) return;
-  writer_.patch.set("/spec/strategy",
-                    R"({"type": "RollingUpdate", "rollingUpdate": {"maxUnavailable": 0, "maxSurge": 1}})");
-  if (needs_node_for_each_pod(*workload.object)) writer_.patch.set("/spec/strategy/rollingUpdate/maxUnavailable", "1");
-  writer_.fix("rollout-stops-all");
+void blame_strategy(const Ref& workload, WeaknessWriter& writer) {
+  const bool recreates = workload_spec(*workload).strategy.type == UpdateStrategy::Type::recreate;
+  const std::string name = writer
+                               .blame(workload, "rollout-stops-all", "/spec/strategy",
+                                      recreates ? "its strategy Recreate stops all pods first"
+                                                : "its maxUnavailable lets a rollout stop all pods")
+                               .subject;
+  writer.patch.set("/spec/strategy/type", "RollingUpdate");
+  writer.patch.put("/spec/strategy/rollingUpdate",
+                   Literal::map({{"maxUnavailable", needs_node_for_each_pod(*workload) ? 1 : 0}, {"maxSurge", 1}}));
+  if (remedies::safety_of(writer.patch.fields, writer.model().summary_of(name)) == remedies::Safety::safe)
+    return writer.fix("rollout-stops-all");
+  writer.last().change = "roll it out one pod at a time, but only if two versions can use its data at once";
 }
 
 /// A guess justifies no patch.
@@ -59,6 +62,9 @@ void Examiner::blame_handover(const Workload& workload) {
   if (const WorkloadFacts& facts = model_.facts_of(workload.name); !facts.takes_requests && facts.voters == 0) {
     writer_.last().level = ReportLevel::info;
     writer_.last().problem = "it has no readiness probe, but serves only metrics or its peers";
+  } else if (model_.waits_for_promotion(workload.object->key)) {
+    writer_.last().level = ReportLevel::warning;
+    writer_.last().problem = "it has no readiness probe, so a pod that is replaced gets requests before it listens";
   }
   std::int64_t port = 0;
   for (const health::SelectingService& service : cluster_.inventory.services)
@@ -67,9 +73,7 @@ void Examiner::blame_handover(const Workload& workload) {
         port = target.number;
   for (const Port& declared : workload.spec().ports.all)
     if (port == 0 && declared.protocol == Protocol::tcp) port = declared.number;
-  if (port != 0 && !is_assumed)
-    writer_.patch.set(pointer + "/readinessProbe",
-                      fmt::format(R"({{"tcpSocket": {{"port": {}}}, "periodSeconds": 2}})", port));
+  if (port != 0 && !is_assumed) writer_.patch.put(pointer + "/readinessProbe", remedies::tcp_probe(port));
   writer_.fix("no-readiness-probe");
 }
 
@@ -98,7 +102,7 @@ void Examiner::blame_stuck_rollout(const Workload& workload) {
       "the rollout never ends";
   if (workload.object->key.kind != Kind::deployment) return;
   if (harm_.reason == health::kVolumeAttachedReason) {
-    writer_.patch.set("/spec/strategy", R"({"type": "Recreate"})");
+    writer_.patch.put("/spec/strategy", Literal::map({{"type", "Recreate"}}));
     return writer_.fix("recreate");
   }
   if (!knows_nodes() && needs_node_for_each_pod(*workload.object)) {
@@ -114,7 +118,7 @@ void Examiner::blame_stuck_rollout(const Workload& workload) {
 void blame_replicas_beside_autoscaler(const Ref& workload, WeaknessWriter& writer) {
   writer.blame(workload, "autoscaler-replicas", "/spec/replicas",
                "its manifest sets replicas, which each apply forces on its autoscaler");
-  if (writer.model().may_scale(writer.last().subject)) writer.patch.remove("/spec/replicas");
+  writer.patch.remove("/spec/replicas");
   writer.fix("autoscaler-replicas");
   writer.last().costs =
       "the apply that removes the field scales to one pod once, unless you first remove it with kubectl apply "

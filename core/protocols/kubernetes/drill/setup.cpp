@@ -7,7 +7,7 @@
 
 #include "core/contracts/spec_roles.h"
 #include "core/protocols/kubernetes/drill/drill.h"
-#include "core/protocols/kubernetes/drill/model.h"
+#include "core/protocols/kubernetes/drill/reviewed_model.h"
 #include "core/protocols/kubernetes/health/census.h"
 #include "core/protocols/kubernetes/manifests/cross_checks.h"
 #include "core/protocols/kubernetes/manifests/guessed_calls.h"
@@ -29,7 +29,7 @@ constexpr std::size_t kMostImages = 90;
 constexpr std::size_t kMostCalls = 40;  ///< for one request, in all
 constexpr std::size_t kMostSteps = 18;
 constexpr std::size_t kDeepestCall = 8;
-constexpr Duration kLongestSettling = 15min;
+constexpr Duration kLongestSettling = 1h;
 
 bool is_long_running(const Object& workload) {
   return workload.key.kind != Kind::job && workload.key.kind != Kind::cron_job && workload.replicas != 0;
@@ -56,7 +56,7 @@ class CallGraph {
   std::vector<Program> programs;
   std::vector<const Object*> entries;  ///< The Services that get probing clients.
 
-  CallGraph(const WorldSpec& spec, const ClusterModel& model, int scope)
+  CallGraph(const WorldSpec& spec, const ReviewedModel& model, int scope)
       : model_(model),
         guesses_(scope == kPodsOnly || scope == kPacked ? std::vector<GuessedCall>()
                                                         : guessed_calls(manifest_files_of(spec.roles))),
@@ -154,7 +154,7 @@ class CallGraph {
     }
   }
 
-  const ClusterModel& model_;
+  const ReviewedModel& model_;
   std::vector<GuessedCall> guesses_;
   NetworkPolicies policies_;
   std::size_t calls_left_ = 0;
@@ -185,15 +185,16 @@ void describe_program(const CallGraph& graph, const CallGraph::Program& program,
   }
   if (!with_calls || program.calls.empty()) return;
   const std::string timeout = into.assume("call-timeout").stated.value_or("5s");
-  std::vector<std::string> steps;
+  std::vector<Literal> steps;
   for (const Object* service : program.calls)
     if (const std::string name = service->key.name + '.' + service->key.space; name.size() <= 60)
-      steps.push_back(fmt::format(R"({{"do": "call", "name": "{}", "timeout": "{}", "together": {}}})", name, timeout,
-                                  !steps.empty()));
-  set_image_field(images, container.image, "steps", fmt::format("[{}]", fmt::join(steps, ", ")));
+      steps.push_back(
+          Literal::map({{"do", "call"}, {"name", name}, {"timeout", timeout}, {"together", !steps.empty()}}));
+  set_image_field(images, container.image, "steps", Literal::list(steps).json());
   if (has_deep_probe(*pod_spec_in(*program.workload)) &&
       into.assume("deep-probes", {std::string(kDeepProbePath)}).stated != "no")
-    set_image_field(images, container.image, "deep_probes", fmt::format(R"([{{"path": "{}"}}])", kDeepProbePath));
+    set_image_field(images, container.image, "deep_probes",
+                    Literal::list({Literal::map({{"path", kDeepProbePath}})}).json());
 }
 
 /// Whether every workload has its pods, and no idle autoscaler is still to remove some.
@@ -222,12 +223,12 @@ void add_probing_clients(const CallGraph& graph, Time start, DrillSetup& setup) 
     std::string name = service->key.name;
     while (name.size() > kLongestName) name.erase(0, std::min(name.find('-'), name.size() - kLongestName / 2) + 1);
     while (!names.insert(name).second) name += 'x';
-    text = with_json(text, "/nodes/-", ingress_entry("to-" + name, service->key));
-    text = with_json(
-        text, "/nodes/-",
-        fmt::format(
-            R"({{"name": "users-of-{0}", "role": "service.client", "config": {{"servers": "to-{0}", "gaps": "{1}", "timeout": "10s", "start": "{2}"}}}})",
-            name, format_duration(gap), format_duration(start)));
+    text = with_json(text, "/nodes/-", ingress_entry("to-" + name, service->key).json());
+    const Literal config =
+        Literal::map({{"servers", "to-" + name}, {"gaps", gap}, {"timeout", "10s"}, {"start", start}});
+    text =
+        with_json(text, "/nodes/-",
+                  Literal::map({{"name", "users-of-" + name}, {"role", "service.client"}, {"config", config}}).json());
     setup.scenario.assume("load");
   }
 }
@@ -269,16 +270,20 @@ bool knows_capacity(const WorldSpec& spec, const DrillSetup& setup) {
   });
 }
 
-void add_stores(const Snapshot& cluster, const ClusterModel& model, Imported& into) {
-  std::set<std::string> stores;
+void add_stores(const Snapshot& cluster, const ReviewedModel& model, Imported& into) {
+  std::map<std::string, Literal> stores;
   for (const health::Workload& workload : cluster.inventory.workloads) {
     const WorkloadFacts& facts = model.facts_of(workload.name);
-    if (!facts.quorum.empty()) stores.insert(fmt::format(R"({{"workloads": "{}", "quorum": true}})", facts.quorum));
-    if (facts.data_loss) stores.insert(fmt::format(R"({{"workloads": "{}", "ephemeral": true}})", workload.name));
+    if (!facts.quorum.empty())
+      stores.emplace(facts.quorum, Literal::map({{"workloads", facts.quorum}, {"quorum", true}}));
+    if (facts.data_loss)
+      stores.emplace(workload.name, Literal::map({{"workloads", workload.name}, {"ephemeral", true}}));
   }
   const std::string path = entry_with_role(into.scenario, "kubernetes.kubectl") + "/config/stores";
+  Literal list = Literal::list({});
+  for (const auto& [name, store] : stores) list.add({}, store);
   if (!stores.empty() && json_at(into.scenario, path).empty())
-    into.scenario = with_json(into.scenario, path, fmt::format("[{}]", fmt::join(stores, ", ")));
+    into.scenario = with_json(into.scenario, path, list.json());
 }
 
 }  // namespace
@@ -313,7 +318,7 @@ void prepare(const WorldSpec& spec, DrillSetup& setup) {
     if (!world.run_until(moment, kMostEvents) || has_settled(world, Snapshot(world))) break;
   // With another seed, a pod may miss one round of its probe.
   const Time start = world.now() / 1s * 1s + 15s;
-  const ClusterModel& model = cluster_model(setup.model.get());
+  const ReviewedModel& model = cluster_model(setup.model.get());
   if (!setup.recorded.empty() && setup.scope != kPacked)
     add_recorded_traffic(start, setup);
   else if (!has_own_clients(spec))
@@ -325,6 +330,10 @@ void prepare(const WorldSpec& spec, DrillSetup& setup) {
 
   const Snapshot cluster(world);
   for (const health::Workload& workload : cluster.inventory.workloads) {
+    // A rollout or an upgrade replaces pods that start slowly one after the other.
+    setup.longest = std::clamp<Duration>(
+        2 * std::min<std::int64_t>(std::ssize(workload.pods), 20) * std::min(workload.usual_start, kLongestSettling),
+        setup.longest, std::max<Duration>(setup.longest, 2h));
     if (workload.object->key.kind != Kind::cron_job) continue;
     setup.ignored_subjects.push_back(workload.name);
     setup.scenario.note("CronJobs are not drilled, unless they happen to run.");

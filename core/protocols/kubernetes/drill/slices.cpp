@@ -14,8 +14,8 @@
 #include <vector>
 
 #include "core/protocols/kubernetes/drill/drill.h"
-#include "core/protocols/kubernetes/drill/model.h"
 #include "core/protocols/kubernetes/drill/node_pool.h"
+#include "core/protocols/kubernetes/drill/reviewed_model.h"
 #include "core/protocols/kubernetes/manifests/loading.h"
 #include "core/protocols/kubernetes/manifests/manifest_objects.h"
 #include "core/text/document.h"
@@ -68,16 +68,18 @@ bool acts_on(const Object& object, const Object& workload) {
   }
 }
 
-Groups groups_of(std::span<const Ref> all, const ManifestObjects& objects, const ClusterModel& model) {
+Groups groups_of(std::span<const Ref> all, const ManifestObjects& objects, const ReviewedModel& model) {
   Groups groups;
   for (const Ref& object : all) {
     const bool is_service = object->key.kind == Kind::service;
     const ServicePurpose purpose =
         is_service ? model.purpose_of(health::full_name(object->key)) : ServicePurpose::internal;
-    if (purpose == ServicePurpose::peers || purpose == ServicePurpose::one_pod) continue;
+    if (purpose == ServicePurpose::peers || purpose == ServicePurpose::one_pod ||
+        (model.left_out.contains(object->key) && !pod_spec_in(*object)))
+      continue;
     bool acts = false;
     for (const Object* workload : objects.workloads)
-      if (acts_on(*object, *workload)) {
+      if (acts_on(*object, *workload) && !model.strays.contains({object->key, workload->key})) {
         groups.join(object->key, workload->key);
         acts = true;
       }
@@ -105,28 +107,54 @@ void collect_texts(const Yaml& value, std::set<std::string>& texts) {
 class Splitter {
  public:
   Splitter(const WorldSpec& spec, const DrillSetup& setup)
-      : setup_(setup),
+      : setup_{.scenario = {.overrides = setup.scenario.overrides},
+               .model = setup.model,
+               .has_settings = setup.has_settings},
         model_(cluster_model(setup.model.get())),
-        files_(manifest_files_of(spec.roles)),
+        roles_(spec.roles),
+        files_(manifest_files_of(roles_)),
         objects_(ManifestObjects::in(files_)) {
     const std::string& text = setup.scenario.scenario;
     documents_ = Document::lenient_yaml(json_at(text, manifests_path(text))).values;
     frame_ = with_json(text, manifests_path(text), "[]");
+    frame_ = without_json(frame_, entry_with_role(frame_, "kubernetes.kubectl") + "/config/workloads");
   }
 
   const ManifestObjects& objects() const { return objects_; }
 
   DrillSlice whole(SliceScope scope) const {
     Part all{objects_};
-    for (std::size_t i = 0; i < documents_.size(); ++i) all.documents.insert(i);
+    for (std::size_t i = 0; i < documents_.size(); ++i)
+      if (!acts_on_nothing(Cursor(documents_[i]))) all.documents.insert(i);
     return slice_of(all, scope);
+  }
+
+  /// The workload, and all that call it directly or through others.
+  DrillSlice with_callers(const std::string& name) const {
+    const std::vector<Application::Workload>& rows = model_.application.workloads;
+    std::set<std::string> needed{name};
+    for (std::size_t before = 0; std::exchange(before, needed.size()) < needed.size();)
+      for (const Application::Workload& row : rows)
+        for (const std::size_t callee : row.calls)
+          if (needed.contains(rows[callee].name)) needed.insert(row.name);
+    Part all;
+    for (const auto& [root, part] : parts()) {
+      const ManifestObjects& own = part.objects;
+      if (std::none_of(own.workloads.begin(), own.workloads.end(),
+                       [&](const Object* each) { return needed.contains(health::full_name(each->key)); }))
+        continue;
+      all.objects.workloads.insert(all.objects.workloads.end(), own.workloads.begin(), own.workloads.end());
+      all.objects.autoscalers.insert(all.objects.autoscalers.end(), own.autoscalers.begin(), own.autoscalers.end());
+      all.documents.insert(part.documents.begin(), part.documents.end());
+    }
+    return {slice_of(all, kPodsOnly).scenario, kWholeApplication};
   }
 
   /// Adds a slice of each scope for each group of workloads.
   void add_parts(std::initializer_list<SliceScope> scopes, std::vector<DrillSlice>& slices) const {
     for (const auto& [root, part] : parts())
       for (const SliceScope scope : scopes)
-        if (scope != kPacked || can_be_packed(part.objects)) slices.push_back(slice_of(part, scope));
+        if (starts(part) && (scope != kPacked || can_be_packed(part.objects))) slices.push_back(slice_of(part, scope));
   }
 
   bool can_be_packed(const ManifestObjects& objects) const {
@@ -142,13 +170,33 @@ class Splitter {
     std::set<std::size_t> documents = {};
   };
 
+  bool starts(const Part& part) const {
+    return !std::all_of(part.objects.workloads.begin(), part.objects.workloads.end(),
+                        [&](const Object* each) { return model_.left_out.contains(each->key); });
+  }
+
+  bool acts_on_nothing(const Cursor& object) const {
+    const Kind kind = kind_named(object["kind"].text()).value_or(Kind::pod);
+    return (kind == Kind::service || kind == Kind::autoscaler) &&
+           model_.left_out.contains({kind, namespace_of(object), std::string(object["metadata"]["name"].text())});
+  }
+
+  Literal summaries_of(const Part& part) const {
+    Literal own = Literal::list({});
+    for (const Object* workload : part.objects.workloads)
+      if (const std::string name = health::full_name(workload->key); model_.is_workload(name))
+        own.add({}, application::summary_entry(model_.summary_of(name)));
+    return own;
+  }
+
   std::map<Key, Part> parts() const {
     const Groups groups = groups_of(*files_[0]->objects, objects_, model_);
     std::map<Key, Part> parts;
     for (const Object* workload : objects_.workloads)
       parts[groups.root_of(workload->key)].objects.workloads.push_back(workload);
     for (const Object* autoscaler : objects_.autoscalers)
-      parts.at(groups.root_of(autoscaler->key)).objects.autoscalers.push_back(autoscaler);
+      if (!model_.left_out.contains(autoscaler->key))
+        parts.at(groups.root_of(autoscaler->key)).objects.autoscalers.push_back(autoscaler);
     std::multimap<std::string, std::size_t> by_name;
     std::vector<std::size_t> shared;
     for (std::size_t i = 0; i < documents_.size(); ++i) {
@@ -183,9 +231,11 @@ class Splitter {
     std::vector<std::string> manifests;
     for (const std::string& name : classes)
       if (!name.empty() && !name.starts_with("system-") && !model_.documents.find("PriorityClass", {}, name))
-        manifests.push_back(fmt::format(
-            R"({{"apiVersion": "scheduling.k8s.io/v1", "kind": "PriorityClass", "metadata": {{"name": {}}}, "value": 0}})",
-            quoted_json(name)));
+        manifests.push_back(Literal::map({{"apiVersion", "scheduling.k8s.io/v1"},
+                                          {"kind", "PriorityClass"},
+                                          {"metadata", Literal::map({{"name", name}})},
+                                          {"value", 0}})
+                                .json());
     for (const std::size_t i : part.documents) manifests.push_back(json_of(documents_[i]));
     return fmt::format("[\n      {}]", fmt::join(manifests, ",\n      "));
   }
@@ -205,6 +255,7 @@ class Splitter {
         if (!keeps_nodes)
           for (std::string& machine : node_pool_for(part.objects, setup_.scenario.overrides))
             entries.push_back(std::move(machine));
+        entry = with_json(entry, "/config/workloads", summaries_of(part).json());
         entry = with_json(entry, "/config/manifests", manifests_of(part));
       }
       entries.push_back(std::move(entry));
@@ -212,8 +263,9 @@ class Splitter {
     return {with_json(frame_, "/nodes", fmt::format("[\n    {}\n  ]", fmt::join(entries, ",\n    "))), scope};
   }
 
-  const DrillSetup& setup_;
-  const ClusterModel& model_;
+  const DrillSetup setup_;
+  const ReviewedModel& model_;
+  const std::vector<Role> roles_;
   std::vector<const ManifestFile*> files_;
   ManifestObjects objects_;
   std::vector<Yaml> documents_;
@@ -221,7 +273,7 @@ class Splitter {
 };
 
 /// Without a mesh, a failing callee does more than fail its callers only through their probes.
-bool has_probed_calls(const ClusterModel& model) {
+bool has_probed_calls(const ReviewedModel& model) {
   for (std::size_t i = 0; i < model.facts.size(); ++i)
     if (has_deep_probe(*pod_spec_in(*model.facts[i].object)) && !model.application.workloads[i].calls.empty())
       return true;
@@ -231,8 +283,9 @@ bool has_probed_calls(const ClusterModel& model) {
 }  // namespace
 
 std::vector<DrillSlice> split(const WorldSpec& spec, DrillSetup& setup) {
-  const ClusterModel& model = cluster_model(setup.model.get());
-  const Splitter splitter(spec, setup);
+  const ReviewedModel& model = cluster_model(setup.model.get());
+  const auto shared = std::make_shared<const Splitter>(spec, setup);
+  const Splitter& splitter = *shared;
   std::vector<DrillSlice> slices;
   if (model.has_own_nodes || setup.has_settings || splitter.objects().workloads.empty()) {
     slices.push_back(splitter.whole(kWholeApplication));
@@ -245,12 +298,16 @@ std::vector<DrillSlice> split(const WorldSpec& spec, DrillSetup& setup) {
   for (const auto& [key, value] : required_node_labels(splitter.objects()))
     labels.push_back(fmt::format("{}={}", key, value));
   if (!labels.empty()) report.assume("node-labels", {fmt::to_string(fmt::join(labels, ", "))});
-  if (setup.has_alerts || !setup.recorded.empty()) {
+  constexpr std::size_t kMostMonitoredAlways = 4;
+  const bool is_large = model.facts.size() > kMostMonitoredAlways || !model.left_out.empty() || setup.is_partial;
+  if (setup.tests_alerts || (setup.has_alerts && !is_large) || !setup.recorded.empty()) {
     slices.push_back(splitter.whole(kWholeApplication));
     splitter.add_parts({kPacked}, slices);
     return slices;
   }
   report.assume("enough-nodes");
+  if (std::exchange(setup.has_alerts, false))
+    setup.slice_for_pages = [shared](const std::string& workload) { return shared->with_callers(workload); };
   splitter.add_parts({kPodsOnly, kPacked}, slices);
   if (!mesh_control_plane(spec.hosts).empty() || has_probed_calls(model)) slices.push_back(splitter.whole(kCallsOnly));
   return slices;

@@ -12,7 +12,7 @@
 
 #include "core/base/ascii.h"
 #include "core/protocols/kubernetes/drill/drill.h"
-#include "core/protocols/kubernetes/drill/model.h"
+#include "core/protocols/kubernetes/drill/reviewed_model.h"
 #include "core/text/document.h"
 #include "core/text/json_edit.h"
 #include "core/text/json_text.h"
@@ -26,7 +26,7 @@ constexpr std::string_view kRackPrefix = "rack=";
 constexpr std::int64_t kHighestRate = 5;
 
 /// The names that OpenTelemetry's SDKs and its operator give a pod's spans.
-bool is_traced_as(std::string_view name, const Object& workload, const ClusterModel& model) {
+bool is_traced_as(std::string_view name, const Object& workload, const ReviewedModel& model) {
   for (const Cursor& container : model.written_pod(workload.key)["containers"].items())
     for (const Cursor& variable : container["env"].items())
       if (variable["name"].is("OTEL_SERVICE_NAME") && variable["value"])
@@ -41,7 +41,7 @@ bool is_traced_as(std::string_view name, const Object& workload, const ClusterMo
 
 /// A scenario that was made from traces, and the Services that its nodes stand for.
 struct Recording {
-  Recording(const std::string& text, const ClusterModel& model) : scenario(Document::yaml(text).values.at(0)) {
+  Recording(const std::string& text, const ReviewedModel& model) : scenario(Document::yaml(text).values.at(0)) {
     for (const Cursor& node : Cursor(scenario)["nodes"].items())
       for (std::size_t i = 0; node["role"].is("service") && i < model.services.size(); ++i) {
         const Application::Service& service = model.application.services[i];
@@ -63,7 +63,7 @@ struct Recording {
 };
 
 /// Pods call each other through their Services. Recorded time is no CPU time, which a limit would stretch.
-std::string routes_in_pod(Yaml routes, const Recording& recording, const ClusterModel& model) {
+std::string routes_in_pod(Yaml routes, const Recording& recording, const ReviewedModel& model) {
   for (Yaml& route : routes.items)
     for (Yaml& step : value_at(route, "/steps")->items) {
       if (!Cursor(step)["do"]) apply_change(step, {"/do", "wait"});
@@ -87,13 +87,14 @@ void add_routes(const std::string& routes, std::string& all) {
 
 }  // namespace
 
-void add_recorded_calls(const DrillSetup& setup, ClusterModel& model) {
+void add_recorded_calls(const DrillSetup& setup, ReviewedModel& model) {
   const Recording recording(setup.recorded, model);
   std::vector<Application::Service>& services = model.application.services;
   for (const Cursor& node : Cursor(recording.scenario)["nodes"].items()) {
     if (const std::size_t* entry = recording.service_of(node["config"]["servers"].text())) {
       services[*entry].purpose = ServicePurpose::entry;
       services[*entry].evidence = "traces begin there";
+      services[*entry].basis = Basis::read;
     }
     const std::size_t* own = recording.service_of(node["rack"].text());
     if (!own) continue;
@@ -108,6 +109,7 @@ void add_recorded_calls(const DrillSetup& setup, ClusterModel& model) {
     for (const std::size_t workload : services[*own].workloads) {
       Application::Workload& row = model.application.workloads[workload];
       row.calls.assign(callees.begin(), callees.end());
+      row.calls_basis = Basis::read;
       if (!may_be_database || row.kind != WorkloadKind::stateless || row.replicas != 1 ||
           model.facts[workload].is_stated)
         continue;
@@ -118,7 +120,7 @@ void add_recorded_calls(const DrillSetup& setup, ClusterModel& model) {
 }
 
 void add_recorded_traffic(Time start, DrillSetup& setup) {
-  const ClusterModel& model = cluster_model(setup.model.get());
+  const ReviewedModel& model = cluster_model(setup.model.get());
   Recording recording(setup.recorded, model);
   Imported& into = setup.scenario;
   const std::string path = entry_with_role(into.scenario, "kubernetes.kubectl") + "/config/images";
@@ -147,9 +149,9 @@ void add_recorded_traffic(Time start, DrillSetup& setup) {
       if (capacity) set_image_field(images, image, "concurrency", *capacity);
     }
     // Callers outside the cluster find this by the same label.
-    const std::string entry = ingress_entry(
-        fmt::format("to-{}-{}", name.substr(0, 22), json_size(into.scenario, "/nodes")), model.services[*service]->key);
-    into.scenario = with_json(into.scenario, "/nodes/-", with_json(entry, "/rack", quoted_json(name)));
+    Literal entry = ingress_entry(fmt::format("to-{}-{}", name.substr(0, 22), json_size(into.scenario, "/nodes")),
+                                  model.services[*service]->key);
+    into.scenario = with_json(into.scenario, "/nodes/-", entry.add("rack", name).json());
   }
   for (const auto& [image, json] : routes) set_image_field(images, image, "routes", json);
   if (!images.empty() && !into.set(path, images))

@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "core/protocols/kubernetes/health/inventory.h"
+#include "core/protocols/kubernetes/remedies/safety.h"
 #include "core/protocols/parts/advice/family_tables.h"
 #include "core/protocols/parts/advice/rule.h"
 #include "core/text/words.h"
@@ -30,6 +31,19 @@ constexpr std::pair<std::string_view, std::string_view> kFindingTitles[] = {
     {"two-budgets", "Two budgets for one pod"},
     {"unused-budget", "A budget that selects nothing"},
     {"does-not-run", "A workload that does not start"},
+    {"wide-selector", "A Service that selects too much"},
+    {"target-port", "A Service that leads to no port"},
+    {"service-port", "A port that the Service lacks"},
+    {"probe-port", "A probe of the wrong port"},
+    {"missing-key", "A key that does not exist"},
+    {"missing-object", "A name that leads nowhere"},
+    {"broken-container", "A container that cannot run"},
+    {"scale-target", "An autoscaler without a target"},
+    {"autoscaler-requests", "An autoscaler that cannot measure"},
+    {"unused-spread", "A spread rule without effect"},
+    {"unused-volume", "A volume that is not mounted"},
+    {"short-grace", "No time to shut down"},
+    {"no-recovery", "Pods that wait for each other"},
     {"no-endpoints", "A Service without pods"},
     {"autoscaler-replicas", "Replicas set beside an autoscaler"},
     {"impossible-ejection", "A failing pod that cannot be ejected"},
@@ -66,7 +80,7 @@ Weakness& WeaknessWriter::blame(const Ref& object, const char* rule, std::string
 }
 
 bool WeaknessWriter::move_to(const UserDocuments::Entry* entry, std::string_view pointer, const Ref& object) {
-  source_ = UserDocuments::manifest_of(entry, object);
+  source_ = model_.documents.manifest_of(entry, object);
   is_in_list_ = entry && entry->item;
   stand_in_ = {"{}", object};
   patch = {source_ ? &source_->manifest : &stand_in_};
@@ -85,14 +99,17 @@ void WeaknessWriter::fix(std::string_view id) {
   Weakness& weakness = last();
   weakness.change = {rule.change, "its manifest"};
   weakness.costs = rule.costs;
-  const auto starts_rollout = [](const Setting& field) { return field.path.starts_with("/spec/template"); };
-  if (std::any_of(patch.fields.begin(), patch.fields.end(), starts_rollout) &&
-      model_.is_unsafe_to_roll(weakness.victim) && weakness.rule != "does-not-run") {
-    weakness.costs = "the change replaces its pods, and their data goes with them";
-    return;
-  }
-  if (!patch.fields.empty() && (!source_ || !fits_manifest(patch) || !source_->add_edits(patch, weakness.edits)))
-    weakness.edits.clear();
+  if (patch.fields.empty()) return;
+  using remedies::Safety;
+  // A pod that does not start has no data to lose.
+  const bool is_running = model_.is_workload(weakness.victim) && weakness.rule != "does-not-run";
+  const Safety safety =
+      is_running ? remedies::safety_of(patch.fields, model_.summary_of(weakness.victim)) : Safety::safe;
+  if (safety == Safety::erases_data) weakness.costs = "the change replaces its pods, and their data goes with them";
+  if (safety != Safety::safe) return;
+  const auto edits = source_ && fits_manifest(patch) ? source_->edits_for(patch) : std::nullopt;
+  if (!source_ || !edits) return weakness.edits.clear();
+  for (const LineEdit& edit : *edits) weakness.edits.push_back({source_->file, edit});
 }
 
 void WeaknessWriter::add_document(std::string_view yaml) {

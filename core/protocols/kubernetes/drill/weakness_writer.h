@@ -4,14 +4,14 @@
 #include <string_view>
 #include <vector>
 
-#include "core/protocols/kubernetes/drill/model.h"
+#include "core/protocols/kubernetes/drill/reviewed_model.h"
 
 namespace netsplit::kubernetes::drills {
 
 /// Writes weaknesses with their places in the user's files, and their patches.
 class WeaknessWriter {
  public:
-  WeaknessWriter(const ClusterModel& model, std::vector<Weakness>& weaknesses)
+  WeaknessWriter(const ReviewedModel& model, std::vector<Weakness>& weaknesses)
       : model_(model), weaknesses_(weaknesses) {}
   WeaknessWriter(const WeaknessWriter&) = delete;
   WeaknessWriter& operator=(const WeaknessWriter&) = delete;
@@ -28,7 +28,7 @@ class WeaknessWriter {
   /// Adds a document after the blamed one, unless that is JSON or in a List.
   void add_document(std::string_view yaml);
 
-  const ClusterModel& model() const { return model_; }
+  const ReviewedModel& model() const { return model_; }
   bool empty() const { return weaknesses_.empty(); }
   bool has_file() const { return source_.has_value(); }
   Weakness& last() { return weaknesses_.back(); }
@@ -36,7 +36,7 @@ class WeaknessWriter {
   remedies::ManifestPatch patch;
 
  private:
-  const ClusterModel& model_;
+  const ReviewedModel& model_;
   std::vector<Weakness>& weaknesses_;
   std::optional<UserManifest> source_;
   bool is_in_list_ = false;

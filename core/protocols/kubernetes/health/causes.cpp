@@ -107,10 +107,7 @@ std::string why_not_created(const Cluster& cluster, const Workload& workload) {
                         [&](const Ref& child) { return child->key == event.about; }));
   });
   if (!last || !last->warning) return {};
-  // The controller puts its own words before the answer of the API server: "Error creating: ".
-  const std::size_t colon = last->message.find(": ");
-  return fmt::format("the API server refuses the pods of {}: {}", workload.name,
-                     last->message.substr(colon == std::string::npos ? 0 : colon + 2));
+  return fmt::format("the API server refuses the pods of {}: {}", workload.name, last->refusal);
 }
 
 std::string why_preempted(const Cluster& cluster, const Workload& workload) {

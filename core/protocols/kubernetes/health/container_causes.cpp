@@ -23,14 +23,15 @@ struct Suspect {
   std::string name;  ///< "container app of deployment/web"
 };
 
-/// The latest event of the pod's kubelet about it that has this reason and holds these words, or null.
-const Event* kubelet_event(const Suspect& s, std::string_view reason, std::string_view words) {
+/// The container's latest failed probe that passes the test, or null.
+const ProbeFailure* latest_failure(const Suspect& s, bool (*test)(const ProbeFailure&)) {
   const WorkerNode* node = running_host(s.cluster.world, s.pod);
   if (!node) return nullptr;
   for (std::size_t i = node->events.latest.size(); i-- > 0;) {
     const Event& event = node->events.latest[i];
-    if (event.reason == reason && event.about == s.pod.object->key && event.message.find(words) != std::string::npos)
-      return &event;
+    const std::optional<ProbeFailure>& failure = event.failed_probe;
+    if (failure && event.about == s.pod.object->key && failure->container == s.container.name && test(*failure))
+      return &*failure;
   }
   return nullptr;
 }
@@ -56,10 +57,10 @@ std::string why_out_of_memory(const Suspect& s) {
   return cause + " and " + limit;
 }
 
-std::string why_probe_fails(const Suspect& s, const Probe& probe, std::string_view field, const Event* failure) {
+std::string why_probe_fails(const Suspect& s, const Probe& probe, std::string_view field, ProbeFailure::Result result) {
   std::string fails = fmt::format("{} fails its {}", s.name, field);
-  if (!failure) return fails;
-  if (failure->message.ends_with("connection refused")) {
+
+  if (result == ProbeFailure::Result::refused) {
     const Duration start = long_start(s.container, s.image);
     return fmt::format(
         "{} is killed before it listens: it needs {} to start{}, and its {} allows at most {} "
@@ -74,7 +75,7 @@ std::string why_probe_fails(const Suspect& s, const Probe& probe, std::string_vi
   const std::string timeout = fmt::format("timeoutSeconds ({})", time_words(probe.timeout));
   if (std::count(s.image.deep_probes.begin(), s.image.deep_probes.end(), Image::DeepPath{probe.path}) > 0)
     return fmt::format("{}: {} does all the steps of a request, and these {}", fails, probe.path,
-                       failure->message.ends_with("exceeded") ? "take longer than " + timeout : "fail");
+                       result == ProbeFailure::Result::timed_out ? "take longer than " + timeout : "fail");
   if (s.image.hangs_after > Duration::zero())
     return fmt::format("{}: it hangs {} after its start", fails, time_words(s.image.hangs_after));
   return fmt::format("{}: the probe waits for longer than {} behind requests{}", fails, timeout,
@@ -84,19 +85,11 @@ std::string why_probe_fails(const Suspect& s, const Probe& probe, std::string_vi
 }
 
 std::string why_stopped_by_probe(const Suspect& s) {
-  const Event* killing = kubelet_event(s, "Killing", "Container " + s.container.name + " failed ");
-  if (!killing) return {};
-  const bool startup = killing->message.find("failed startup") != std::string::npos;
+  const ProbeFailure* failure = latest_failure(s, [](const ProbeFailure& each) { return each.stops_container; });
+  if (!failure) return {};
+  const bool startup = failure->probe == ProbeFailure::Probe::startup;
   const std::optional<Probe>& probe = startup ? s.container.startup : s.container.liveness;
-  if (!probe) return {};
-  // The failure that made the kubelet stop it is the last one before that.
-  const Event* failure = nullptr;
-  for (const Event& event : running_host(s.cluster.world, s.pod)->events.latest) {
-    if (&event == killing) break;
-    if (event.about == killing->about && event.message.starts_with(startup ? "Startup probe" : "Liveness probe"))
-      failure = &event;
-  }
-  return why_probe_fails(s, *probe, startup ? "startupProbe" : "livenessProbe", failure);
+  return probe ? why_probe_fails(s, *probe, startup ? "startupProbe" : "livenessProbe", failure->result) : "";
 }
 
 /// `run` is null if the pod has ended.
@@ -124,9 +117,10 @@ std::string why_it_fails(const Suspect& s, const ContainerStatus& status, const 
     return fmt::format("{} counts as ready before it listens: it needs {} to start, and has no readinessProbe", s.name,
                        time_words(run->listens - run->began));
   if (run && run->answers() && !status.ready && s.container.readiness)
-    if (const Event* failure = kubelet_event(s, "Unhealthy", "Readiness probe");
-        failure && !failure->message.ends_with("connection refused"))
-      return why_probe_fails(s, *s.container.readiness, "readinessProbe", failure);
+    if (const ProbeFailure* failure =
+            latest_failure(s, [](const ProbeFailure& each) { return each.probe == ProbeFailure::Probe::readiness; });
+        failure && failure->result != ProbeFailure::Result::refused)
+      return why_probe_fails(s, *s.container.readiness, "readinessProbe", failure->result);
   return {};
 }
 

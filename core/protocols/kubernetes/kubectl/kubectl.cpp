@@ -33,6 +33,14 @@ void StoreConfig::options(Options& o) {
   o.flag("ephemeral", ephemeral, "Whether the data of each pod is lost with that pod, as in an emptyDir.");
 }
 
+void WorkloadSummary::options(Options& o) {
+  o.text("name", name, 400, "The workload, such as shop/deployment/web.");
+  o.one_of("second_pod", second_pod, kSecondPodNames, "Whether two of its pods can run at once.");
+  o.flag("volume", has_volume, "Whether it writes to a volume that outlives its pods.");
+  o.flag("unsafe_to_roll", is_unsafe_to_roll, "Whether a rollout may erase its data.");
+  o.flag("unsafe_to_evict", is_unsafe_to_evict, "Whether an eviction loses its data or its quorum.");
+}
+
 void Kubectl::Config::options(Options& o) {
   o.nodes("servers", api.servers, "The API servers; all of them when left out.");
   o.duration("timeout", api.timeout, 100ms, 1h, "How long it waits for an answer.");
@@ -40,6 +48,7 @@ void Kubectl::Config::options(Options& o) {
   o.list("files", files, 50, "Further manifests, which a request can apply or delete.");
   o.list("images", images, 100, "What the containers do, by the name of their image.");
   o.list("stores", stores, 1000, "Workloads that keep data. Health reports a lost quorum and lost data for them.");
+  o.list("workloads", workloads, 10'000, "What an import has read of each workload. No cure goes against it.");
   o.text("rerouted", rerouted, 65536,
          "The Services that need no pods, because a mesh sends their requests elsewhere: `shop/web shop/api`.");
 }

@@ -21,6 +21,21 @@ struct StoreConfig {
   bool operator==(const StoreConfig&) const = default;
 };
 
+/// What an import has read of a workload from values that a scenario does not keep. It decides which cures are safe.
+struct WorkloadSummary {
+  enum class SecondPod : std::uint8_t { unknown, safe, unsafe };
+
+  std::string name;
+  SecondPod second_pod = SecondPod::unknown;
+  bool has_volume = false;
+  bool is_unsafe_to_roll = false;
+  bool is_unsafe_to_evict = false;
+
+  void options(Options& o);
+  bool operator==(const WorkloadSummary&) const = default;
+};
+inline constexpr std::array<std::string_view, 3> kSecondPodNames{"unknown", "safe", "unsafe"};
+
 struct Kubectl {
   struct Config {
     ConnectionConfig api;
@@ -28,6 +43,7 @@ struct Kubectl {
     std::vector<ManifestFile> files;
     std::vector<Image> images;
     std::vector<StoreConfig> stores;
+    std::vector<WorkloadSummary> workloads;
     std::string rerouted;
     void options(Options& o);
     bool operator==(const Config&) const = default;

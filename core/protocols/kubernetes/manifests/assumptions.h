@@ -39,8 +39,16 @@ inline constexpr AssumptionKind kClusterAssumptions[] = {
     {"namespaces-exist", "These namespaces exist already: {}."},
     {"scaled-to-zero", "{} is meant to have 0 replicas.", nullptr, ReportLevel::warning},
     {"calls", "{} probably calls {}."},
-    // The drill's.
     {"kind", "The kinds of the workloads are {}.", &check_workload_kind},
+    {"guess",
+     "{} may be of the type {}, since {}. A guess lowers no finding and allows no patch; state its {} to settle it."},
+    // The drill's.
+    {"one-namespace", "Objects without a namespace are applied to {}, since they work together with objects there.",
+     &check_yes_or_no, ReportLevel::warning},
+    {"deploys-these-files", "These only deploy manifests, and all of those are among your files: {}.", nullptr,
+     ReportLevel::warning},
+    {"made-elsewhere", "An operator, or files that were not read, supply what these lead to: {}.", nullptr,
+     ReportLevel::warning},
     {"purpose", "The purposes of the Services are {}.", &check_service_purpose},
     {"objects-exist", "Your cluster has what the manifests use and lack: {}.", nullptr, ReportLevel::warning},
     {"ports-listen", "These ports are used and not declared. They work, or are not needed: {}.", nullptr,

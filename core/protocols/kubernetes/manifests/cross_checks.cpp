@@ -39,7 +39,10 @@ void check_references(std::span<const ManifestFile* const> files, std::vector<In
         std::string text = fmt::format("{} uses the {} \"{}\", {}", r.user, r.object.kind, r.object.name, why);
         InputCaveat caveat =
             r.object.kind == "Service" ? caveat_about_requests(std::move(text)) : caveat_about_pods(std::move(text));
-        if (is_everyday) set_reason(caveat, "objects-exist", r.object.kind + ' ' + r.object.name);
+        if (is_everyday)
+          set_reason(caveat, "objects-exist", r.object.kind + ' ' + r.object.name);
+        else
+          set_reason(caveat, kMiswired, wiring_subject(r.object.space, r.user, r.object.name));
         // A volume refers to its object once for each of its items.
         if (caveats.empty() || caveats.back() != caveat) caveats.push_back(std::move(caveat));
       };
@@ -80,6 +83,7 @@ void check_target_ports(const Object& service, const Object& workload, std::vect
                                             service.key.name, port, workload.key.text(), why)));
     };
     if (pod.ports.has(target)) continue;
+    const std::size_t earlier = caveats.size();
 
     if (const Port* port = port_like(pod, target))
       caveats.push_back(caveat_about_requests(fmt::format(
@@ -89,6 +93,9 @@ void check_target_ports(const Object& service, const Object& workload, std::vect
       add('"' + target.name + '"', "requests to that port fail");
     else if (target.number != 0 && !pod.ports.all.empty())  // One that an import has left out has no number.
       add(std::to_string(target.number), "requests fail unless a container listens there anyway");
+    if (caveats.size() > earlier)
+      set_reason(caveats.back(), kMiswired,
+                 wiring_subject(service.key.space, fmt::format("Service \"{}\"", service.key.name), workload.key.name));
     // After a first port that works, this is usually an optional one.
     if (target.number != 0 && target.name.empty() && !port_like(pod, target) && pod.ports.has(spec.targets[0]))
       set_reason(caveats.back(), "ports-listen", fmt::format("{} of {}", target.number, workload.key.text()));

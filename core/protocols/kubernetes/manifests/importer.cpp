@@ -11,6 +11,7 @@
 #include "core/mesh/documents.h"
 #include "core/promql/rules/file_kind.h"
 #include "core/protocols/kubernetes/kubectl/kubectl.h"
+#include "core/protocols/kubernetes/manifests/application/model.h"
 #include "core/protocols/kubernetes/manifests/assumptions.h"
 #include "core/protocols/kubernetes/manifests/budget_caveats.h"
 #include "core/protocols/kubernetes/manifests/cross_checks.h"
@@ -32,6 +33,7 @@
 #include "core/text/document.h"
 #include "core/text/json_edit.h"
 #include "core/text/json_text.h"
+#include "core/text/literal.h"
 #include "core/text/plain_text.h"
 #include "core/text/refusal.h"
 #include "core/text/yaml.h"
@@ -95,14 +97,17 @@ class ManifestImport {
   explicit ManifestImport(Imported& into) : into_(into), takes_nodes_(is_default_cluster(into.scenario)) {}
 
   std::map<std::string, FileLocation> places;  ///< Where each assumption is first needed, by its id.
+  application::UserDocuments user_documents;
 
   /// Sets `at` to the file that it is working on. May refuse.
   void add(std::span<const UserFile> files, std::size_t& at) {
     std::vector<Yaml> stored = manifests_at(into_.scenario, manifests_path(into_.scenario));
     for (Yaml& document : stored) note_service(document);
+    for (const Yaml& document : stored)
+      if (!Cursor(document)["metadata"]["name"].is("netsplit-sample")) user_documents.add({document}, nullptr);
     if (const auto problem = merge_.keep(std::move(stored))) refuse_file(*problem);
     std::vector<std::vector<Yaml>> parsed;
-    for (at = 0; at < files.size(); ++at) parsed.push_back(parse(files[at].text, at));
+    for (at = 0; at < files.size(); ++at) parsed.push_back(parse(files[at], at));
     use_built_in_equivalents(parsed, into_);
     for (const Override& given : into_.overrides)
       if (given.kind->id == "program") merge_.programs[given.subject] = given.value;
@@ -149,8 +154,8 @@ class ManifestImport {
     documents = std::move(kept);
   }
 
-  std::vector<Yaml> parse(std::string_view file, std::size_t index) {
-    Document parsed = parse_manifests(file, into_.notes);
+  std::vector<Yaml> parse(const UserFile& file, std::size_t index) {
+    Document parsed = parse_manifests(file.text, into_.notes);
     if (parsed.error) refuse_file(*parsed.error);
     std::vector<Yaml> added = std::move(parsed.values);
     if (added.empty()) refuse("line 1", "found no objects, expected manifests in YAML or JSON");
@@ -158,7 +163,8 @@ class ManifestImport {
       if (is_kustomization(document))
         document.items = {{Yaml::Shape::text, "apiVersion", "kustomize.config.k8s.io/v1beta1"},
                           {Yaml::Shape::text, "kind", "Kustomization"}};
-    if (has_rule_objects(file))
+    user_documents.add(added, &file);
+    if (has_rule_objects(file.text))
       into_.note(
           "PrometheusRule objects are not taken from among manifests. To take their rules, put them in a file of their "
           "own, or give this file with --rules as well.");
@@ -249,7 +255,8 @@ std::optional<ImportError> add_manifest_files(std::span<const UserFile> files, I
   add_assumptions(all, reader.places, into);
   const ManifestFile* const merged[] = {&all};
   const ManifestObjects objects = ManifestObjects::in(merged);
-  if (!grow_cluster(objects, into) || !assume_images(all, objects, into))
+  if (!grow_cluster(objects, into) || !assume_images(all, objects, into) ||
+      !application::import_application(all, std::move(reader.user_documents), into))
     return ImportError{0, {"line 1", "found more than a scenario has room for, expected fewer objects"}};
   if (replaces_sample) aim_sample_fault(all, objects, into);
   // Once there is a mesh, its test traffic has to follow the workloads.
@@ -346,6 +353,16 @@ IgnoredInput ignored_in_manifests(std::string_view scenario, std::span<const Rol
 }
 
 }  // namespace
+
+std::optional<InputError> error_in_manifests(const UserFile& file) try {
+  const Literal kubectl = Literal::map({{"role", kKubectlRoleName}});
+  Imported empty{Literal::map({{"nodes", Literal::list({kubectl})}}).json()};
+  std::size_t at = 0;
+  ManifestImport(empty).add({&file, 1}, at);
+  return std::nullopt;
+} catch (const Refusal& refusal) {
+  return refusal.error;
+}
 
 constinit const Importer kManifestImporter{
     .name = "manifests",

@@ -8,4 +8,7 @@ namespace netsplit::kubernetes {
 /// that they refer to. Files that leave the scenario without a pod are refused.
 extern const Importer kManifestImporter;
 
+/// What an import would refuse in this file, whichever files come with it.
+std::optional<InputError> error_in_manifests(const UserFile& file);
+
 }  // namespace netsplit::kubernetes

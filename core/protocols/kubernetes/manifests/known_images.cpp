@@ -10,8 +10,50 @@ namespace {
 
 using ImageKind = KnownImage::Kind;
 
-constexpr std::string_view kSearchMasters = "node-roles=+master node-roles=+cluster-manager node-master=true";
-constexpr std::string_view kSearchClients = "node-data=false node-roles=$ node-roles=ingest$";
+constexpr SettingSign kSearchMasters[] = {{.has = "node-roles=", .also = "master"},
+                                          {.has = "node-roles=", .also = "cluster-manager"},
+                                          {.has = "node-master=true"}};
+constexpr SettingSign kSearchClients[] = {
+    {.has = "node-data=false"}, {.ends = "node-roles="}, {.ends = "node-roles=ingest"}};
+constexpr SettingSign kRedisQuorum[] = {{.has = "redis-sentinel"}};
+constexpr SettingSign kValkeyQuorum[] = {{.has = "valkey-sentinel"}, {.has = "redis-sentinel"}};
+constexpr SettingSign kMongoQuorum[] = {{.has = "--replset"}, {.has = "replica-set-name="}};
+constexpr SettingSign kMongoWithoutData[] = {{.has = "mongos", .also = "--configdb"}};
+constexpr SettingSign kMongoFolders[] = {{.begins = "--dbpath=/"}};
+constexpr SettingSign kPostgresFolders[] = {{.begins = "pgdata=/"}};
+constexpr SettingSign kMariadbQuorum[] = {{.has = "gcomm://"}};
+constexpr SettingSign kAlways[] = {{}};
+constexpr SettingSign kCockroachQuorum[] = {{.has = "--join"}};
+constexpr SettingSign kCockroachPeerChecks[] = {{.has = "ready=1"}};
+constexpr SettingSign kQdrantQuorum[] = {{.has = "--bootstrap"}};
+constexpr SettingSign kEtcdWithoutData[] = {{.has = "grpc-proxy"}};
+constexpr SettingSign kEtcdFolders[] = {{.begins = "etcd-data-dir=/"}, {.begins = "--data-dir=/"}};
+constexpr SettingSign kEtcdPeerChecks[] = {{.is = "/health"}, {.is = "/readyz"}, {.has = "etcdctl", .also = "health"}};
+constexpr SettingSign kZookeeperFolders[] = {{.begins = "zoo-data-dir=/"},
+                                             {.begins = "datadir=/"},
+                                             {.begins = "datalogdir=/"},
+                                             {.begins = "zookeeper-data-dir=/"}};
+constexpr SettingSign kKafkaQuorum[] = {{.has = "process-roles=", .also = "controller"}};
+constexpr SettingSign kKafkaFolders[] = {
+    {.begins = "kafka-log-dirs=/"}, {.begins = "kafka-cfg-log-dirs=/"}, {.begins = "log-dirs=/"}};
+constexpr SettingSign kRabbitmqQuorum[] = {{.has = "cluster-formation"}};
+constexpr SettingSign kRabbitmqFolders[] = {{.begins = "rabbitmq-mnesia-base=/"}, {.begins = "rabbitmq-mnesia-dir=/"}};
+constexpr SettingSign kRabbitmqPeerChecks[] = {{.has = "check-running"}, {.has = "check-local-alarms"},
+                                               {.has = "check-port"},    {.has = "node-health-check"},
+                                               {.has = "/api/health"},   {.is = "tcp=5672"}};
+constexpr SettingSign kNatsQuorum[] = {{.has = "jetstream"}};
+constexpr SettingSign kConsulQuorum[] = {{.has = "bootstrap-expect"}};
+constexpr SettingSign kVaultQuorum[] = {{.has = "storage", .also = "raft"}};
+constexpr SettingSign kVaultWithoutData[] = {{.is = "agent"},
+                                             {.has = "storage", .also = "consul"},
+                                             {.has = "storage", .also = "s3"},
+                                             {.has = "storage", .also = "gcs"},
+                                             {.has = "storage", .also = "dynamodb"},
+                                             {.has = "storage", .also = "postgresql"}};
+constexpr SettingSign kPrometheusWithoutData[] = {{.has = "--agent"}, {.has = "feature=agent"}};
+constexpr SettingSign kPrometheusFolders[] = {{.begins = "--storage-tsdb-path=/"}};
+constexpr SettingSign kGrafanaWithoutData[] = {
+    {.has = "type=postgres"}, {.has = "type=mysql"}, {.has = "gf-database-url"}};
 
 /// A source is a repository on GitHub and a path in it.
 constexpr KnownImage kKnownImages[] = {
@@ -26,30 +68,32 @@ constexpr KnownImage kKnownImages[] = {
      .port = 6379,
      .source = "docker-library/docs: redis",
      .has_official_defaults = true,
-     .quorum_if = "redis-sentinel",
+     .quorum_if = kRedisQuorum,
      .data_folder = "/var/lib/redis",
      .data_loss = ReportLevel::info},
     {.names = "valkey",
      .kind = ImageKind::store,
      .port = 6379,
      .source = "valkey-io/valkey-container: Dockerfile.template",
-     .quorum_if = "valkey-sentinel redis-sentinel",
+     .quorum_if = kValkeyQuorum,
      .data_loss = ReportLevel::info},
     {.names = "mongo mongodb",
      .kind = ImageKind::store,
      .port = 27017,
      .source = "docker-library/docs: mongo",
      .has_official_defaults = true,
-     .quorum_if = "--replset replica-set-name=",
-     .no_data_if = "mongos+--configdb",
-     .data_folder = "/data/db"},
+     .quorum_if = kMongoQuorum,
+     .no_data_if = kMongoWithoutData,
+     .data_folder = "/data/db",
+     .data_settings = kMongoFolders},
     {.names = "postgres postgresql",
      .kind = ImageKind::store,
      .port = 5432,
      .source = "docker-library/docs: postgres",
      .has_official_defaults = true,
      .passwords = "POSTGRES_PASSWORD POSTGRES_HOST_AUTH_METHOD",
-     .data_folder = "/var/lib/postgresql"},
+     .data_folder = "/var/lib/postgresql",
+     .data_settings = kPostgresFolders},
     {.names = "mysql",
      .kind = ImageKind::store,
      .port = 3306,
@@ -64,13 +108,13 @@ constexpr KnownImage kKnownImages[] = {
      .has_official_defaults = true,
      .passwords = "MYSQL_ROOT_PASSWORD MYSQL_ALLOW_EMPTY MYSQL_RANDOM_ROOT MARIADB_ROOT_PASSWORD MARIADB_ALLOW_EMPTY "
                   "MARIADB_RANDOM_ROOT",
-     .quorum_if = "gcomm://",
+     .quorum_if = kMariadbQuorum,
      .data_folder = "/var/lib/mysql"},
     {.names = "mariadb-galera",
      .kind = ImageKind::store,
      .port = 3306,
      .source = "bitnami/containers: bitnami/mariadb-galera/README.md",
-     .quorum_if = "*"},
+     .quorum_if = kAlways},
     {"mssql/server", ImageKind::store, 1433, "microsoft/mssql-docker: README.md"},
     {"database/free database/express database/enterprise", ImageKind::store, 1521,
      "oracle/docker-images: OracleDatabase/SingleInstance"},
@@ -78,8 +122,9 @@ constexpr KnownImage kKnownImages[] = {
      .kind = ImageKind::store,
      .port = 26257,
      .source = "cockroachdb/cockroach: build/deploy/Dockerfile",
-     .quorum_if = "--join",
-     .data_folder = "/cockroach/cockroach-data"},
+     .quorum_if = kCockroachQuorum,
+     .data_folder = "/cockroach/cockroach-data",
+     .needs_peers_if = kCockroachPeerChecks},
     {.names = "cassandra",
      .kind = ImageKind::store,
      .port = 9042,
@@ -109,56 +154,63 @@ constexpr KnownImage kKnownImages[] = {
     {.names = "qdrant",
      .kind = ImageKind::store,
      .source = "qdrant/qdrant-helm: charts/qdrant/templates/configmap.yaml",
-     .quorum_if = "--bootstrap"},
+     .quorum_if = kQdrantQuorum},
     {"minio", ImageKind::store, 0, "minio/minio: Dockerfile.release"},
     {.names = "etcd",
      .kind = ImageKind::store,
      .port = 2379,
      .source = "etcd-io/etcd: README.md",
-     .quorum_if = "*",
-     .no_data_if = "grpc-proxy"},
+     .quorum_if = kAlways,
+     .no_data_if = kEtcdWithoutData,
+     .data_settings = kEtcdFolders,
+     .needs_peers_if = kEtcdPeerChecks},
     {.names = "zookeeper cp-zookeeper",
      .kind = ImageKind::store,
      .port = 2181,
      .source = "docker-library/docs: zookeeper",
-     .quorum_if = "*"},
+     .quorum_if = kAlways,
+     .data_settings = kZookeeperFolders},
     {.names = "kafka cp-kafka cp-server",
      .kind = ImageKind::store,
      .port = 9092,
      .source = "apache/kafka: docker/jvm/Dockerfile",
-     .quorum_if = "process-roles=+controller"},
+     .quorum_if = kKafkaQuorum,
+     .data_settings = kKafkaFolders},
     {.names = "rabbitmq",
      .kind = ImageKind::store,
      .port = 5672,
      .source = "docker-library/docs: rabbitmq",
-     .quorum_if = "cluster-formation",
+     .quorum_if = kRabbitmqQuorum,
      .data_folder = "/var/lib/rabbitmq",
-     .data_loss = ReportLevel::warning},
+     .data_loss = ReportLevel::warning,
+     .data_settings = kRabbitmqFolders,
+     .needs_peers_if = kRabbitmqPeerChecks},
     {.names = "nats",
      .kind = ImageKind::store,
      .port = 4222,
      .source = "docker-library/docs: nats",
-     .quorum_if = "jetstream",
+     .quorum_if = kNatsQuorum,
      .data_loss = ReportLevel::info},
     {.names = "consul",
      .kind = ImageKind::store,
      .source = "docker-library/docs: consul",
-     .quorum_if = "bootstrap-expect",
+     .quorum_if = kConsulQuorum,
      .data_loss = ReportLevel::info},
     {.names = "hashicorp/vault",
      .kind = ImageKind::store,
      .source = "hashicorp/vault-helm: values.yaml",
-     .quorum_if = "storage+raft",
-     .no_data_if = "^agent$ storage+consul storage+s3 storage+gcs storage+dynamodb storage+postgresql"},
+     .quorum_if = kVaultQuorum,
+     .no_data_if = kVaultWithoutData},
     {.names = "prometheus",
      .kind = ImageKind::store,
      .source = "prometheus/prometheus: docs/storage.md",
-     .no_data_if = "--agent feature=agent",
-     .data_loss = ReportLevel::warning},
+     .no_data_if = kPrometheusWithoutData,
+     .data_loss = ReportLevel::warning,
+     .data_settings = kPrometheusFolders},
     {.names = "grafana",
      .kind = ImageKind::store,
      .source = "grafana/grafana: docs/sources/setup-grafana/set-up-for-high-availability.md",
-     .no_data_if = "type=postgres type=mysql gf-database-url",
+     .no_data_if = kGrafanaWithoutData,
      .data_loss = ReportLevel::info},
     {"jaegertracing/all-in-one jaegertracing/jaeger", ImageKind::single, 0,
      "jaegertracing/jaeger: cmd/jaeger/internal/all-in-one.yaml"},
@@ -172,6 +224,9 @@ constexpr KnownImage kKnownImages[] = {
     {"cert-manager-webhook", ImageKind::server, 0, "cert-manager/cert-manager: deploy/charts/cert-manager/values.yaml"},
     {"ingress-nginx/controller", ImageKind::server, 0, "kubernetes/ingress-nginx: charts/ingress-nginx/values.yaml"},
     {"haproxy", ImageKind::server, 0, "docker-library/docs: haproxy"},
+    {"pgpool", ImageKind::server, 0, "bitnami/containers: bitnami/pgpool/README.md"},
+    {"pgbouncer", ImageKind::server, 0, "pgbouncer/pgbouncer: README.md"},
+    {"cloud-sql-proxy gce-proxy", ImageKind::server, 0, "GoogleCloudPlatform/cloud-sql-proxy: README.md"},
     {"nginx-unprivileged", ImageKind::server, 0, "nginx/docker-nginx-unprivileged: README.md"},
     {"coredns", ImageKind::server, 0, "coredns/helm: charts/coredns/values.yaml"},
     {"metrics-server", ImageKind::server, 0, "kubernetes-sigs/metrics-server: README.md"},
@@ -214,11 +269,17 @@ const KnownImage* official_image(std::string_view image) {
   return known && known->has_official_defaults ? known : nullptr;
 }
 
-bool is_store(const Images& images, std::string_view image) {
-  const Image& stated = image_named(images, image);
+bool may_keep_data(const PodSpec& pod, const Images& images) {
+  const std::string& name = pod.containers[0].image;
+  const Image& stated = image_named(images, name);
   if (stated.keeps_data != Image::KeepsData::as_its_program) return stated.keeps_data == Image::KeepsData::yes;
-  const KnownImage* known = known_image(stated.program.empty() ? image : stated.program);
-  return known && known->kind == ImageKind::store;
+  const KnownImage* own = known_image(stated.program.empty() ? name : stated.program);
+  const std::vector<Port>& ports = pod.ports.all;
+  return std::any_of(known_images().begin(), known_images().end(), [&](const KnownImage& image) {
+    const auto is_its = [&](const Port& port) { return port.number == image.port; };
+    return image.keeps_data() &&
+           (&image == own || (image.port != 0 && std::any_of(ports.begin(), ports.end(), is_its)));
+  });
 }
 
 std::string check_program(std::string_view value) {

@@ -5,9 +5,21 @@
 
 #include "core/base/file_location.h"
 #include "core/protocols/kubernetes/objects/image.h"
+#include "core/protocols/kubernetes/objects/pod.h"
 
 // What is known about well-known container images, whichever registry serves them.
 namespace netsplit::kubernetes {
+
+/// A test of one setting, in the spelling of application/settings.h. All of its parts have to hold.
+struct SettingSign {
+  std::string_view has = {};
+  std::string_view also = {};
+  std::string_view begins = {};
+  std::string_view ends = {};
+  std::string_view is = {};
+};
+/// Alternatives.
+using SettingSigns = std::span<const SettingSign>;
 
 struct KnownImage {
   enum class Kind : std::uint8_t {
@@ -28,11 +40,12 @@ struct KnownImage {
   bool has_official_defaults = false;
   std::string_view passwords = {};  ///< The official image needs a variable that begins with one of these.
 
-  // Patterns for a workload's settings, as drill/settings.h matches them.
-  std::string_view quorum_if = {};             ///< Several pods form a quorum.
-  std::string_view no_data_if = {};            ///< Its data is elsewhere, or it has none.
+  SettingSigns quorum_if = {};                 ///< Several pods form a quorum.
+  SettingSigns no_data_if = {};                ///< Its data is elsewhere, or it has none.
   std::string_view data_folder = {};           ///< A path that only this program has.
   ReportLevel data_loss = ReportLevel::error;  ///< Lower if its data can often be done without.
+  SettingSigns data_settings = {};             ///< Their value is the data folder.
+  SettingSigns needs_peers_if = {};  ///< Tests of a readiness probe, which then fails until the other members run.
 
   bool keeps_data() const { return kind == Kind::cache || kind == Kind::store; }
 };
@@ -43,8 +56,8 @@ const KnownImage* known_image(std::string_view image);
 /// The same, but null unless it is Docker's official image and its defaults are known. Other builds have other defaults.
 const KnownImage* official_image(std::string_view image);
 
-/// Whether each pod of the image has its own data. What `images` states wins over the table.
-bool is_store(const Images& images, std::string_view image);
+/// By the user's word, by its image, or by a port that is typical of such an image.
+bool may_keep_data(const PodSpec& pod, const Images& images);
 
 // For AssumptionKind::check.
 std::string check_program(std::string_view value);

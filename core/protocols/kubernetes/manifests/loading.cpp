@@ -23,29 +23,6 @@ constexpr std::pair<std::string_view, std::string_view> kDeprecatedNodeLabels[] 
     {kZoneLabel, "failure-domain.beta.kubernetes.io/zone"},
     {kRegionLabel, "failure-domain.beta.kubernetes.io/region"}};
 
-/// Tells the pods what their claims are, which only all files together show.
-void bind_claims(Kubectl::Config& config) {
-  std::vector<ManifestFile*> files{&config.first};
-  for (ManifestFile& file : config.files) files.push_back(&file);
-  const std::vector<const ManifestFile*> all(files.begin(), files.end());
-  ClaimFindings findings;
-  for (ManifestFile* file : files) {
-    std::vector<Ref> objects = *file->objects;
-    for (Ref& object : objects) {
-      std::vector<VolumeClaim> claims = claims_of(*object, all, findings);
-      if (!pod_spec_in(*object) || claims == pod_spec_in(*object)->claims.value) continue;
-      PodSpec pod = *pod_spec_in(*object);
-      pod.claims.value = std::move(claims);
-      Object bound = *object;
-      WorkloadSpec workload = workload_spec(bound);
-      workload.pod.spec = Stanza::of(std::move(pod));
-      bound.spec = bound.key.kind == Kind::pod ? workload.pod.spec : Stanza::of(workload);
-      object = Ref(std::move(bound));
-    }
-    file->objects = Frozen(std::move(objects));
-  }
-}
-
 void police_ingress(const NetworkPolicies& policies, const HostSpec& host, Role& role) {
   Ingress ingress = *role.as<Ingress>();
   const auto at = policies.backends.find({Kind::service, ingress.config.space, ingress.config.service});
@@ -62,7 +39,9 @@ std::optional<NodeProblem> read_files(Kubectl::Config& config) {
     if (auto problem = read_manifest_file(config.files[i]))
       return NodeProblem{
           .path = "files/" + std::to_string(i) + "/manifests", .message = problem->message, .quotes_file = true};
-  bind_claims(config);
+  std::vector<ManifestFile*> files{&config.first};
+  for (ManifestFile& file : config.files) files.push_back(&file);
+  bind_claims(files);
   return std::nullopt;
 }
 
@@ -153,6 +132,26 @@ std::optional<NodeProblem> complete_roles(std::span<Role> roles, std::span<const
     roles[i] = Role::of(std::move(node));
   }
   return complete_node_groups(roles, hosts);
+}
+
+void bind_claims(const std::vector<ManifestFile*>& files) {
+  const std::vector<const ManifestFile*> all(files.begin(), files.end());
+  ClaimFindings findings;
+  for (ManifestFile* file : files) {
+    std::vector<Ref> objects = *file->objects;
+    for (Ref& object : objects) {
+      std::vector<VolumeClaim> claims = claims_of(*object, all, findings);
+      if (!pod_spec_in(*object) || claims == pod_spec_in(*object)->claims.value) continue;
+      PodSpec pod = *pod_spec_in(*object);
+      pod.claims.value = std::move(claims);
+      Object bound = *object;
+      WorkloadSpec workload = workload_spec(bound);
+      workload.pod.spec = Stanza::of(std::move(pod));
+      bound.spec = bound.key.kind == Kind::pod ? workload.pod.spec : Stanza::of(workload);
+      object = Ref(std::move(bound));
+    }
+    file->objects = Frozen(std::move(objects));
+  }
 }
 
 }  // namespace netsplit::kubernetes

@@ -24,4 +24,7 @@ std::vector<std::string> ignored_by(std::span<const Role> roles);
 /// Adds the labels that a kubelet and the cloud give to every node.
 void add_standard_labels(const HostSpec& host, Labels& labels);
 
+/// Tells the pods what their claims are, which only all files together show.
+void bind_claims(const std::vector<ManifestFile*>& files);
+
 }  // namespace netsplit::kubernetes

@@ -69,6 +69,17 @@ struct StorageObject {
   bool operator==(const StorageObject&) const = default;
 };
 
+/// A field with which a container is not expected to run.
+struct BrokenContainer {
+  std::string user;  ///< `Deployment "web"`
+  std::string space;
+  std::string container;
+  std::string field;
+  std::string problem;  ///< Continues "its container web ...".
+  bool is_certain = true;
+  bool operator==(const BrokenContainer&) const = default;
+};
+
 struct ManifestNotes {
   std::vector<std::string> rejected;  ///< The API server's error for each object that it does not take.
   std::vector<std::string> warnings;
@@ -83,12 +94,19 @@ struct ManifestNotes {
   std::vector<NamedService> named;
   std::vector<StorageObject> storage;
   std::vector<NetworkPolicy> policies;
+  std::vector<BrokenContainer> broken;
   bool operator==(const ManifestNotes&) const = default;
 };
 
 // Values of InputCaveat::reason. Any other is the id of the assumption that the drill makes in its place.
 inline constexpr const char* kShownByFaults = "shown-by-faults";
+inline constexpr const char* kMiswired = "miswired";         ///< The subject is a wiring_subject.
 inline constexpr const char* kUnknownKind = "unknown-kind";  ///< The subject is the kind.
+
+/// `user` is as in ObjectReference, and `what` is the name, the port or the field that it gets wrong.
+inline std::string wiring_subject(std::string_view space, std::string_view user, std::string_view what) {
+  return std::string(space).append(" ").append(user).append(" ").append(what);
+}
 
 inline void set_reason(InputCaveat& caveat, std::string reason, std::string subject = {}) {
   caveat.reason = std::move(reason);
@@ -99,5 +117,11 @@ inline void set_reason(InputCaveat& caveat, std::string reason, std::string subj
 InputCaveat caveat_about_pods(std::string text);
 /// A caveat about where requests go.
 InputCaveat caveat_about_requests(std::string text);
+
+/// Says that the last caveat is about this.
+inline void note_broken(ManifestNotes& notes, BrokenContainer broken) {
+  set_reason(notes.caveats.back(), kMiswired, wiring_subject(broken.space, broken.user, broken.field));
+  notes.broken.push_back(std::move(broken));
+}
 
 }  // namespace netsplit::kubernetes

@@ -295,7 +295,9 @@ void check_probe_ports(const ManifestField& container, const ContainerPorts& of_
       const auto has_name = [&](const ManifestField& p) { return p["name"].scalar() == port.scalar(); };
       if (port.value().shape == Yaml::Shape::text) {
         if (std::none_of(ports.begin(), ports.end(), has_name))
-          port.add_caveat("names no port of its container: such a probe never succeeds, but here it does");
+          port.add_everyday_caveat("names no port of its container: such a probe never succeeds, but here it does",
+                                   kMiswired,
+                                   wiring_subject(port.reading().space, port.reading().subject, port.scalar()));
       } else if (!ports.empty() && !of_pod.has({{}, port.whole(0)})) {
         port.reading().notes.caveats.push_back(caveat_about_pods(
             port.reading().subject + ": a probe asks TCP port " + std::string(port.scalar()) +

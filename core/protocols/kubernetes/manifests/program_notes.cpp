@@ -21,29 +21,41 @@ constexpr std::string_view kNames = "names";
 constexpr std::string_view kUnknownUser = "unknown user";
 constexpr std::string_view kStartHook = "start hook";
 
-/// Each continues "Container web of Pod "web" ...". Stored scenarios may have other notes, which mean nothing.
-constexpr std::pair<std::string_view, std::string_view> kNoteCaveats[] = {
+struct NoteCaveat {
+  std::string_view note;
+  std::string_view problem;     ///< Continues "Container web of Pod "web" ...".
+  std::string_view field = {};  ///< Set if the problem is likely enough to be a finding.
+  bool is_certain = true;
+};
+
+/// Stored scenarios may have other notes, which mean nothing.
+constexpr NoteCaveat kNoteCaveats[] = {
     {"root image",
      "has runAsNonRoot and no runAsUser, and its image names no numeric user other than 0: a kubelet does not start it "
-     "(CreateContainerConfigError)"},
+     "(CreateContainerConfigError)",
+     "securityContext"},
     {"no program",
      "has no command, and its image only starts a shell: it would end at once and be restarted again and again "
-     "(CrashLoopBackOff)"},
+     "(CrashLoopBackOff)",
+     "image"},
     {"no password",
      "has none of the variables that give its database a password, such as POSTGRES_PASSWORD or MYSQL_ROOT_PASSWORD: "
      "with an empty volume it ends at once (CrashLoopBackOff)"},
     {"other port", "does not declare the port on which its image listens unless it is configured"},
-    {"no page", "has a probe of a path that its image does not serve unless it is configured: the answer is 404"},
+    {"no page", "has a probe of a path that its image does not serve unless it is configured: the answer is 404",
+     "readinessProbe", false},
     {"cannot write",
      "runs nginx as another user or on a read-only file system, without a volume for /var/cache/nginx: it ends at once "
-     "(CrashLoopBackOff)"},
+     "(CrashLoopBackOff)",
+     "securityContext"},
     {"never pulls", "has imagePullPolicy Never: it starts only on a node that has its image (ErrImageNeverPull)"},
     {"failing hook",
      "has a postStart hook that may fail: the container would be killed, but here the hook does not run"},
     {"small limit",
      "has a memory limit that only a very small program keeps: it may be OOMKilled; say what it uses with memory_mi "
      "in `images`"},
-    {"above limit", "may take more memory (-Xmx, --vm-bytes) than its limit allows: it would be OOMKilled"},
+    {"above limit", "may take more memory (-Xmx, --vm-bytes) than its limit allows: it would be OOMKilled", "resources",
+     false},
 };
 
 std::string_view text_of_member(Yaml* map, std::string_view name) {
@@ -261,10 +273,14 @@ void report_program_notes(const ManifestField& spec) {
     }
     if (note == kStartHook) reading.notes.assumed.emplace("hooks-succeed", spec.value().line);
     if (note == kUnknownUser) reading.notes.assumed.emplace("non-root-images", spec.value().line);
-    for (const auto& caveat : kNoteCaveats)
-      if (caveat.first == note)
-        reading.notes.caveats.push_back(
-            caveat_about_pods(fmt::format("{} {}{}{}", container, caveat.second, value.empty() ? "" : ": ", value)));
+    for (const NoteCaveat& caveat : kNoteCaveats) {
+      if (caveat.note != note) continue;
+      const std::string problem = fmt::format("{}{}{}", caveat.problem, value.empty() ? "" : ": ", value);
+      reading.notes.caveats.push_back(caveat_about_pods(fmt::format("{} {}", container, problem)));
+      if (!caveat.field.empty())
+        note_broken(reading.notes, {reading.subject, reading.space, std::string(entry["container"].scalar()),
+                                    std::string(caveat.field), problem, caveat.is_certain});
+    }
   }
 }
 

@@ -61,6 +61,12 @@ void StartChecks::report(const ManifestField& spec, const PodSpec& pod) const {
     root_context_->items = {{Shape::boolean, "runAsNonRoot", "true"}, {Shape::number, "runAsUser", "0"}};
     spec.add_caveat(
         "has runAsNonRoot with runAsUser 0: a kubelet starts no such container (CreateContainerConfigError)");
+    ManifestReading& reading = spec.reading();
+    note_broken(reading.notes, {reading.subject,
+                                reading.space,
+                                {},
+                                "securityContext",
+                                "has runAsNonRoot with runAsUser 0, so the kubelet refuses it"});
   }
   for (const auto* containers : {&pod.init_containers, &pod.containers})
     for (const Container& container : *containers)

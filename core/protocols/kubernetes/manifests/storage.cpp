@@ -15,7 +15,18 @@ constexpr std::string_view kTemplateKind = "volumeClaimTemplate";
 /// The classes that managed clusters come with.
 constexpr std::string_view kUsualClasses =
     "default standard standard-rwo premium-rwo gp2 gp3 managed-csi managed-csi-premium managed-premium "
-    "do-block-storage hcloud-volumes local-path longhorn";
+    "do-block-storage hcloud-volumes";
+
+/// The provisioner of a class that a distribution installs under this very name. Any other name is the user's, and means nothing.
+std::string_view preinstalled_driver(std::string_view name) {
+  constexpr std::pair<std::string_view, std::string_view> kDrivers[] = {{"local-path", "rancher.io/local-path"},
+                                                                        {"microk8s-hostpath", "microk8s.io/hostpath"},
+                                                                        {"longhorn", "driver.longhorn.io"},
+                                                                        {"azurefile-csi", "file.csi.azure.com"}};
+  for (const auto& [known, driver] : kDrivers)
+    if (known == name) return driver;
+  return {};
+}
 
 bool mentions(std::string_view text, std::string_view words) {
   const std::vector<std::string_view> all = words_in(words);
@@ -145,7 +156,7 @@ class ClaimBinder {
   void provision(const StorageObject& note, bool is_for_many, VolumeClaim& claim) {
     const StorageObject* kind = class_of(note);
     const std::string name = note.storage_class.value_or("default");
-    const std::string driver = kind ? kind->driver : name;
+    const std::string driver = kind ? kind->driver : std::string(preinstalled_driver(name));
     set_kind_of_volume(driver, claim);
     if (kind) claim.nodes = kind->nodes;
     const Placement& placement = pod_spec_in(workload_)->placement;
@@ -156,7 +167,7 @@ class ClaimBinder {
     else if (!note.partner.empty() && find("PersistentVolume", note.partner))
       add_caveat(note,
                  "whose PersistentVolume has another class, size, access mode or claim: its pods can stay Pending");
-    else if (!kind && !is_one_of(name, kUsualClasses) && note.partner.empty())
+    else if (!kind && !is_one_of(name, kUsualClasses) && driver.empty() && note.partner.empty())
       add_caveat(note,
                  "whose StorageClass \"" + name +
                      "\" is not in the manifests: unless the cluster has it, its pods "

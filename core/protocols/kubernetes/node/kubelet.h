@@ -5,6 +5,7 @@
 #include <vector>
 
 #include "core/protocols/kubernetes/node/applications.h"
+#include "core/protocols/kubernetes/objects/events.h"
 #include "core/protocols/kubernetes/objects/pod.h"
 #include "core/protocols/parts/deadlines.h"
 #include "core/protocols/parts/token_bucket.h"
@@ -22,7 +23,7 @@ constexpr Time tick_from(Time origin, Duration period, Time at) {
 
 /// One probe of one container (pkg/kubelet/prober/worker.go).
 struct Prober {
-  enum class Type : std::uint8_t { startup, readiness, liveness };
+  using Type = ProbeFailure::Probe;
   Type type = Type::startup;
   bool deep = false;
   bool asleep = false;  ///< Probes are skipped, because their result cannot change until the process does.

@@ -53,13 +53,13 @@ void WorkerNode::run_probes(PodWorker& w, std::size_t i, Outbox& out) {
   for (Prober& p : c.probers) {
     const Probe& probe = *probe_of(w.container(i), p.type);
     if (std::exchange(p.asleep, false)) p.next = tick_from(p.next, period_of_probe(probe), now);
-    if (p.expires <= now) count_probe(w, i, p, "context deadline exceeded", out);
+    if (p.expires <= now) count_probe(w, i, p, ProbeFailure::Result::timed_out, out);
     if (!is_probing(c, p) || p.expires != kForever || p.next > now) continue;
     p.next = tick_from(p.next, period_of_probe(probe), now + Duration{1});
     if (c.stage != ContainerRun::Stage::listening) {
-      count_probe(w, i, p, "connection refused", out);
+      count_probe(w, i, p, ProbeFailure::Result::refused, out);
     } else if (!c.hung && !p.deep && !is_starved(w, i, p)) {
-      count_probe(w, i, p, nullptr, out);
+      count_probe(w, i, p, std::nullopt, out);
     } else {
       p.expires = now + probe.timeout;
       if (c.hung || !p.deep) continue;
@@ -102,25 +102,32 @@ void WorkerNode::on_probe_result(const Applications::ProbeResult& probed, Outbox
   PodWorker& w = pods.at(id.pod);
   for (Prober& p : w.containers[id.index].probers)
     if (p.ticket == probed.ticket)
-      count_probe(w, id.index, p, probed.ok ? nullptr : "HTTP probe failed with statuscode: 503", out);
+      count_probe(w, id.index, p, probed.ok ? std::nullopt : std::optional(ProbeFailure::Result::error), out);
   sync_pod(id.pod, out);
 }
 
-/// `failure` is null if the probe succeeded.
-void WorkerNode::count_probe(PodWorker& w, std::size_t i, Prober& p, const char* failure, Outbox& out) {
+/// `failure` is empty if the probe succeeded.
+void WorkerNode::count_probe(PodWorker& w, std::size_t i, Prober& p, std::optional<ProbeFailure::Result> failure,
+                             Outbox& out) {
   static constexpr std::array<const char*, 3> kFailed{
       "Startup probe failed: ", "Readiness probe failed: ", "Liveness probe failed: "};
+  static constexpr std::array<const char*, 3> kResults{"connection refused", "context deadline exceeded",
+                                                       "HTTP probe failed with statuscode: 503"};
   ContainerRun& c = w.containers[i];
   const Container& spec = w.container(i);
   const Probe& probe = *probe_of(spec, p.type);
-  const bool ok = failure == nullptr;
+  const bool ok = !failure;
   kubelet.probing.erase(std::exchange(p.ticket, 0));
   p.expires = kForever;
   if (!is_probing(c, p)) return;
   p.run = std::exchange(p.last, ok) == ok ? p.run + 1 : 1;
-  if (!ok) {
+  if (failure) {
     ++counts.failed_probes;
-    record(w.pod->key, true, "Unhealthy", std::string(kFailed[static_cast<std::size_t>(p.type)]) + failure, out);
+    const bool stops = p.type != Prober::Type::readiness && p.run >= probe.failure_threshold;
+    events.record(
+        {out.now(), w.pod->key, true, "Unhealthy",
+         std::string(kFailed[static_cast<std::size_t>(p.type)]) + kResults[static_cast<std::size_t>(*failure)],
+         "kubelet", ProbeFailure{spec.name, p.type, *failure, stops}});
   }
   if (p.run < (ok ? probe.success_threshold : probe.failure_threshold)) return;
   if (p.type == Prober::Type::readiness) {

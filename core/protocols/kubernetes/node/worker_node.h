@@ -137,7 +137,7 @@ struct WorkerNode {
   bool is_starved(const PodWorker& w, std::size_t i, const Prober& p) const;
   bool has_to_wake_a_prober(const PodWorker& w, std::size_t i) const;
   void on_probe_result(const Applications::ProbeResult& probed, Outbox& out);
-  void count_probe(PodWorker& w, std::size_t i, Prober& p, const char* failure, Outbox& out);
+  void count_probe(PodWorker& w, std::size_t i, Prober& p, std::optional<ProbeFailure::Result> failure, Outbox& out);
   // kubelet_resources.cpp
   std::int64_t memory_of(const PodWorker& w, std::size_t i, Time at) const;
   std::int64_t memory_of(const PodWorker& w, Time at) const;

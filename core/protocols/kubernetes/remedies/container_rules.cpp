@@ -48,12 +48,12 @@ const Manifest* service_of(const Setup& setup, const ManifestPatch& patch) {
 }
 
 /// A port on which the container probably listens, as JSON.
-std::string port_of(const Setup& setup, const ManifestPatch& patch, const ContainerSite& site) {
-  std::string_view port = patch.manifest->at(site.pointer + "/ports/0/containerPort");
+Literal port_of(const Setup& setup, const ManifestPatch& patch, const ContainerSite& site) {
+  Yaml port = patch.manifest->value(site.pointer + "/ports/0/containerPort");
   if (const Manifest* service = service_of(setup, patch))
     for (const char* pointer : {"/spec/ports/0/targetPort", "/spec/ports/0/port"})
-      if (port.empty()) port = service->at(pointer);
-  return std::string(port.empty() ? "80" : port);
+      if (port.text.empty()) port = service->value(pointer);
+  return port.text.empty() ? Literal(80) : Literal(port);
 }
 
 /// A limit without a request is the request, too. This keeps the request as it is when the limit changes.
@@ -175,10 +175,11 @@ std::int64_t generous_start(const ContainerSite& site) {
 }
 
 /// The liveness probe's handler as a field of a JSON object. Empty for a command, which an import does not keep.
-std::string liveness_handler(const ManifestPatch& patch, const ContainerSite& site) {
+std::optional<Literal> liveness_handler(const ManifestPatch& patch, const ContainerSite& site) {
   for (const char* handler : {"httpGet", "tcpSocket"})
-    if (const std::string_view json = patch.manifest->at(site.pointer + "/livenessProbe/" + handler); !json.empty())
-      return fmt::format("\"{}\": {}", handler, json);
+    if (const Yaml request = patch.manifest->value(site.pointer + "/livenessProbe/" + handler);
+        request.shape != Yaml::Shape::null)
+      return Literal::map({{handler, request}});
   return {};
 }
 
@@ -186,9 +187,9 @@ void add_startup_probe(const Setup& setup, ManifestPatch& patch) {
   for (const ContainerSite& site : containers_of(setup, patch)) {
     const Container& container = site.container;
     if (container.startup || !container.liveness || !is_too_early(site, *container.liveness)) continue;
-    if (const std::string handler = liveness_handler(patch, site); !handler.empty())
-      patch.set(site.pointer + "/startupProbe", fmt::format(R"({{{}, "periodSeconds": 5, "failureThreshold": {}}})",
-                                                            handler, generous_start(site) / 5 + 2));
+    if (std::optional<Literal> probe = liveness_handler(patch, site))
+      patch.put(site.pointer + "/startupProbe",
+                probe->add("periodSeconds", 5).add("failureThreshold", generous_start(site) / 5 + 2));
   }
 }
 
@@ -199,7 +200,7 @@ void allow_longer_start(const Setup& setup, ManifestPatch& patch) {
       patch.set(site.pointer + "/startupProbe/failureThreshold",
                 std::to_string(generous_start(site) * 1s / container.startup->period + 2));
     else if (!container.startup && container.liveness && is_too_early(site, *container.liveness) &&
-             liveness_handler(patch, site).empty())
+             !liveness_handler(patch, site))
       patch.set(site.pointer + "/livenessProbe/initialDelaySeconds", std::to_string(generous_start(site)));
   }
 }
@@ -208,19 +209,17 @@ void add_readiness_probe(const Setup& setup, ManifestPatch& patch) {
   if (!service_of(setup, patch)) return;
   for (const ContainerSite& site : containers_of(setup, patch))
     if (!site.init && !site.container.readiness)
-      patch.set(site.pointer + "/readinessProbe",
-                fmt::format(R"({{"tcpSocket": {{"port": {}}}, "periodSeconds": 2}})", port_of(setup, patch, site)));
+      patch.put(site.pointer + "/readinessProbe", tcp_probe(port_of(setup, patch, site)));
 }
 
 void add_liveness_probe(const Setup& setup, ManifestPatch& patch) {
   for (const ContainerSite& site : containers_of(setup, patch))
     if (!site.init && !site.container.liveness && site.image.hangs_after > Duration::zero() &&
         pod_spec_in(*patch.manifest->object)->restart == PodSpec::Restart::always)
-      patch.set(
-          site.pointer + "/livenessProbe",
-          fmt::format(
-              R"({{"httpGet": {{"path": "/healthz", "port": {}}}, "initialDelaySeconds": {}, "periodSeconds": 2}})",
-              port_of(setup, patch, site), generous_start(site)));
+      patch.put(site.pointer + "/livenessProbe",
+                Literal::map({{"httpGet", Literal::map({{"path", "/healthz"}, {"port", port_of(setup, patch, site)}})},
+                              {"initialDelaySeconds", generous_start(site)},
+                              {"periodSeconds", 2}}));
 }
 
 void probe_the_pod_alone(const Setup& setup, ManifestPatch& patch) {

@@ -65,9 +65,9 @@ void keep_replicas_apart(const Setup& setup, ManifestPatch& patch) {
     return;
   for (const PodAffinityTerm& term : pod_spec_in(object)->placement.affinities)
     if (term.anti && term.weight == 0) return;
-  patch.append(pod_spec_pointer(object) + "/affinity/podAntiAffinity/requiredDuringSchedulingIgnoredDuringExecution",
-               fmt::format(R"({{"labelSelector": {}, "topologyKey": "{}"}})", patch.manifest->at("/spec/selector"),
-                           kHostnameLabel));
+  patch.append(
+      pod_spec_pointer(object) + "/affinity/podAntiAffinity/requiredDuringSchedulingIgnoredDuringExecution",
+      Literal::map({{"labelSelector", patch.manifest->value("/spec/selector")}, {"topologyKey", kHostnameLabel}}));
   // With a pod on every node, a rolling update would otherwise wait for ever.
   if (object.replicas == std::ssize(setup.machines)) allow_one_unavailable(setup, patch);
 }
@@ -78,20 +78,9 @@ bool is_single(const Setup& setup, const Object& object) {
   return is_scalable(object.key.kind) && replicas_of(object) == 1 && !is_autoscaled(setup, object);
 }
 
-/// A second pod would be another, empty store, or write to the same files. An autoscaler stands for its target.
-bool runs_a_store(const Setup& setup, const Object& object) {
-  return any_object(setup, [&](const Object& workload) {
-    const PodSpec* pod = pod_spec_in(workload);
-    if (!pod || (workload.key != object.key && !scales(object, workload))) return false;
-    if (setup.image_of(pod->containers[0]).keeps_data == Image::KeepsData::no) return false;
-    return workload.key.kind == Kind::stateful_set || !pod->claims.value.empty() ||
-           may_keep_data(*pod, setup.machines[0]->images);
-  });
-}
-
 void add_second_replica(const Setup& setup, ManifestPatch& patch) {
   const Object& object = *patch.manifest->object;
-  if (!is_single(setup, object) || runs_a_store(setup, object)) return;
+  if (!is_single(setup, object) || setup.refuses_second_pod(object.key)) return;
   if (object.key.kind != Kind::autoscaler) return patch.set("/spec/replicas", "2");
   patch.set("/spec/minReplicas", "2");
   if (object.spec.as<AutoscalerSpec>().max_replicas < 2) patch.set("/spec/maxReplicas", "2");
@@ -147,8 +136,9 @@ void resume_rollout(const Setup&, ManifestPatch& patch) {
 }
 
 void survive_a_lost_node(const Setup& setup, ManifestPatch& patch) {
-  if (!any_object(setup,
-                  [&](const Object& object) { return is_single(setup, object) && !runs_a_store(setup, object); }))
+  if (!any_object(setup, [&](const Object& object) {
+        return is_single(setup, object) && !setup.refuses_second_pod(object.key);
+      }))
     return;
   add_second_replica(setup, patch);
   replace_pods_sooner(setup, patch);
@@ -182,12 +172,12 @@ void remove_host_ports(const Setup& setup, ManifestPatch& patch) {
 void only_prefer_anti_affinity(const Setup& setup, ManifestPatch& patch) {
   const std::string affinity = pod_spec_pointer(*patch.manifest->object) + "/affinity/podAntiAffinity";
   const std::string required = affinity + "/requiredDuringSchedulingIgnoredDuringExecution";
-  std::string terms;
-  for (std::size_t i = 0, count = json_size(patch.manifest->json, required); i < count; ++i)
-    terms += fmt::format(R"({}{{"weight": 100, "podAffinityTerm": {}}})", i == 0 ? "" : ", ",
-                         patch.manifest->at(path_to(required, i)));
-  if (terms.empty()) return;
-  patch.append(affinity + "/preferredDuringSchedulingIgnoredDuringExecution", terms);
+  const std::string preferred = affinity + "/preferredDuringSchedulingIgnoredDuringExecution";
+  if (json_size(patch.manifest->json, required) == 0) return;
+  Literal terms = Literal::list(patch.manifest->value(preferred).items);
+  for (const Yaml& term : patch.manifest->value(required).items)
+    terms.add({}, Literal::map({{"weight", 100}, {"podAffinityTerm", term}}));
+  patch.put(preferred, terms);
   patch.remove(required);
   replace_pods_sooner(setup, patch);
 }
@@ -233,7 +223,7 @@ void limit_job_time(const Setup& setup, ManifestPatch& patch) {
 }
 
 /// Sets a resolver option of pods that call by name, in a cluster with a name server.
-void add_dns_option(const Setup& setup, ManifestPatch& patch, std::string_view option) {
+void add_dns_option(const Setup& setup, ManifestPatch& patch, const Literal& option) {
   const Object& object = *patch.manifest->object;
   const std::vector<Image>& images = *setup.machines[0]->images;
   if (std::none_of(images.begin(), images.end(), [](const Image& image) { return image.serves_dns; })) return;
@@ -244,12 +234,12 @@ void add_dns_option(const Setup& setup, ManifestPatch& patch, std::string_view o
 
 void query_one_by_one(const Setup& setup, ManifestPatch& patch) {
   if (const PodSpec* pod = pod_spec_in(*patch.manifest->object); pod && !pod->single_request)
-    add_dns_option(setup, patch, R"({"name": "single-request-reopen"})");
+    add_dns_option(setup, patch, Literal::map({{"name", "single-request-reopen"}}));
 }
 
 void lower_ndots(const Setup& setup, ManifestPatch& patch) {
   if (const PodSpec* pod = pod_spec_in(*patch.manifest->object); pod && pod->ndots == PodSpec{}.ndots)
-    add_dns_option(setup, patch, R"({"name": "ndots", "value": "2"})");
+    add_dns_option(setup, patch, Literal::map({{"name", "ndots"}, {"value", "2"}}));
 }
 
 void move_service(const Setup& setup, ManifestPatch& patch) {
@@ -317,9 +307,9 @@ void exempt_webhook_namespace(const Setup&, ManifestPatch& patch) {
     const Webhook& hook = webhooks[i];
     if (hook.fails_closed && !hook.service.name.empty() &&
         matches(hook.namespace_selector, {{std::string(kLabel), hook.service.space}}))
-      patch.append(fmt::format("/webhooks/{}/namespaceSelector/matchExpressions", i),
-                   fmt::format(R"({{"key": "{}", "operator": "NotIn", "values": [{}]}})", kLabel,
-                               quoted_json(hook.service.space)));
+      patch.append(
+          fmt::format("/webhooks/{}/namespaceSelector/matchExpressions", i),
+          Literal::map({{"key", kLabel}, {"operator", "NotIn"}, {"values", Literal::list({hook.service.space})}}));
   }
 }
 
@@ -435,19 +425,6 @@ constexpr ManifestRule kObjectRules[] = {
 
 std::span<const ManifestRule> object_rules() { return kObjectRules; }
 
-bool may_keep_data(const PodSpec& pod, const Images& images) {
-  const std::string& name = pod.containers[0].image;
-  const Image& stated = image_named(images, name);
-  if (stated.keeps_data != Image::KeepsData::as_its_program) return stated.keeps_data == Image::KeepsData::yes;
-  const KnownImage* own = known_image(stated.program.empty() ? name : stated.program);
-  const std::vector<Port>& ports = pod.ports.all;
-  return std::any_of(known_images().begin(), known_images().end(), [&](const KnownImage& image) {
-    const auto is_its = [&](const Port& port) { return port.number == image.port; };
-    return image.keeps_data() &&
-           (&image == own || (image.port != 0 && std::any_of(ports.begin(), ports.end(), is_its)));
-  });
-}
-
 bool has_exclusive_claim(const PodSpec& pod) {
   return std::any_of(pod.claims.value.begin(), pod.claims.value.end(),
                      [](const VolumeClaim& claim) { return claim.attaches; });
@@ -459,17 +436,22 @@ void replace_pods_sooner(const Setup& setup, ManifestPatch& patch) {
   if (object.key.kind != Kind::deployment && object.key.kind != Kind::replica_set) return;
   const std::string list = pod_spec_pointer(object) + "/tolerations";
   const std::vector<Toleration>& tolerations = pod_spec_in(object)->placement.tolerations;
-  std::string kept;
+  Literal kept = Literal::list({});
   for (std::size_t i = 0; i < tolerations.size(); ++i) {
     const Toleration& toleration = tolerations[i];
     if (toleration.key != kUnreachableTaint)
-      kept += fmt::format("{}, ", patch.manifest->at(path_to(list, i)));
+      kept.add({}, patch.manifest->value(path_to(list, i)));
     else if (toleration.lasts && *toleration.lasts <= kShortToleration)
       return;
   }
-  patch.set(list,
-            fmt::format(R"([{}{{"key": "{}", "operator": "Exists", "effect": "NoExecute", "tolerationSeconds": {}}}])",
-                        kept, kUnreachableTaint, kShortToleration / 1s));
+  patch.put(list, kept.add({}, short_toleration()));
+}
+
+Literal short_toleration() {
+  return Literal::map({{"key", kUnreachableTaint},
+                       {"operator", "Exists"},
+                       {"effect", "NoExecute"},
+                       {"tolerationSeconds", kShortToleration / 1s}});
 }
 
 std::string pod_spec_pointer(const Object& object) {

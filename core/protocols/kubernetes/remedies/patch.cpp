@@ -93,6 +93,12 @@ void write_fields(const ManifestPatch& patch, std::vector<std::string>& lines) {
 
 std::string_view Manifest::at(std::string_view pointer) const { return json_at(json, pointer); }
 
+Yaml Manifest::value(std::string_view pointer) const {
+  std::vector<Yaml> documents = Document::lenient_yaml(json).values;
+  const Yaml* found = documents.empty() ? nullptr : value_at(documents[0], pointer);
+  return found ? *found : Yaml{};
+}
+
 Manifests Manifests::in(std::string_view scenario) {
   Manifests manifests;
   for (std::size_t i = 0, nodes = json_size(scenario, "/nodes"); i < nodes; ++i) {
@@ -111,11 +117,8 @@ void ManifestPatch::remove(std::string pointer) {
   if (!manifest->at(pointer).empty()) set(std::move(pointer), {});
 }
 
-void ManifestPatch::append(const std::string& pointer, std::string_view entry) {
-  const std::string_view list = manifest->at(pointer);
-  set(pointer, json_size(manifest->json, pointer) == 0
-                   ? fmt::format("[{}]", entry)
-                   : fmt::format("{}, {}]", list.substr(0, list.size() - 1), entry));
+void ManifestPatch::append(const std::string& pointer, const Literal& entry) {
+  put(pointer, Literal::list(manifest->value(pointer).items).add({}, entry));
 }
 
 void write_patches(const Manifests& manifests, std::span<const ManifestPatch> patches, advice::Remedy& remedy) {
@@ -133,6 +136,11 @@ void write_patches(const Manifests& manifests, std::span<const ManifestPatch> pa
     if (patch.fields[0].path == kNamespacePointer) {
       remedy.lines.push_back(fmt::format("# set metadata.namespace of {} to {}, and apply it again",
                                          manifest.object->key.text(), plain_name(patch.fields[0].value)));
+      continue;
+    }
+    if (!patch.needs_kind_of.empty()) {
+      remedy.lines.push_back(fmt::format("# only if two pods can run; for the patch, add --assume kind:{}=stateless",
+                                         patch.needs_kind_of));
       continue;
     }
     write_header(manifest, remedy.lines);

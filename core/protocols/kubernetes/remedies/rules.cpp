@@ -7,6 +7,7 @@
 
 #include "core/protocols/kubernetes/controllers/controller.h"
 #include "core/protocols/kubernetes/health/inventory.h"
+#include "core/protocols/kubernetes/manifests/application/model.h"
 #include "core/protocols/kubernetes/manifests/cross_checks.h"
 #include "core/protocols/kubernetes/manifests/loading.h"
 #include "core/protocols/kubernetes/network/stop_delay.h"
@@ -27,6 +28,35 @@ std::string patched_objects(std::span<const ManifestPatch> patches) {
   return fmt::format("{} and {}", names[0], names.size() == 2 ? names[1] : fmt::format("{} more", names.size() - 1));
 }
 
+std::multimap<Key, WorkloadSummary> summaries_in(const advice::Remedies& r) {
+  const ManifestObjects objects = ManifestObjects::in(manifest_files_of(r.spec.roles));
+  std::map<std::string, WorkloadSummary> imported;
+  for_each_of<Kubectl>(r.spec, [&](NodeId, const Kubectl& kubectl) {
+    for (const WorkloadSummary& each : kubectl.config.workloads) imported[each.name] = each;
+  });
+  std::optional<application::ClusterModel> written;
+  const auto summary_of = [&](const Object& workload) -> WorkloadSummary {
+    using SecondPod = WorkloadSummary::SecondPod;
+    const std::string name = health::full_name(workload.key);
+    if (const auto known = imported.find(name); known != imported.end()) return known->second;
+    // A scenario that was written by hand says all that its programs do, and need not give them volumes.
+    if (!written) written = application::model_of(r.spec, {std::string(r.text)}, false);
+    const bool has_state = written->summary_of(name).second_pod == SecondPod::unsafe ||
+                           (!written->may_scale(name) && !pod_spec_in(workload)->claims.value.empty());
+    return {name, has_state ? SecondPod::unsafe : SecondPod::safe};
+  };
+  std::multimap<Key, WorkloadSummary> all;
+  for (const Object* workload : objects.workloads) {
+    const WorkloadSummary summary = summary_of(*workload);
+    all.emplace(workload->key, summary);
+    for (const Object* autoscaler : objects.autoscalers)
+      if (scales(*autoscaler, *workload)) all.emplace(autoscaler->key, summary);
+    for (const Object* budget : objects.budgets)
+      if (covers(*budget, *workload)) all.emplace(budget->key, summary);
+  }
+  return all;
+}
+
 /// It has no manifests if the scenario has no worker node.
 struct ScenarioManifests {
   explicit ScenarioManifests(const advice::Remedies& r) {
@@ -35,6 +65,7 @@ struct ScenarioManifests {
     if (setup.machines.empty()) return;
     manifests = Manifests::in(r.text);
     setup.manifests = manifests.all;
+    setup.summaries = summaries_in(r);
     setup.pre_stop = StopDelay(r.spec).sufficient_sleep();
     for (const Object* workload : ManifestObjects::in(manifest_files_of(r.spec.roles)).workloads)
       if (const PodSpec& pod = *pod_spec_in(*workload);
@@ -52,7 +83,11 @@ std::vector<ManifestPatch> patches_of(std::span<const ManifestRule> rules, advic
   for (const Manifest& manifest : setup.manifests) {
     ManifestPatch patch{&manifest};
     for (const ManifestRule& rule : rules) rule.apply(setup, patch);
-    if (!patch.fields.empty()) patches.push_back(std::move(patch));
+    if (patch.fields.empty()) continue;
+    const auto [safety, workload] = setup.safety(manifest.object->key, patch.fields);
+    if (safety == Safety::needs_kind) patch.needs_kind_of = workload;
+    // A pod that does not start has no data to lose.
+    if (safety < Safety::unsafe || rules[0].helps_start) patches.push_back(std::move(patch));
   }
   return patches;
 }
@@ -140,20 +175,22 @@ void add_controllers(advice::Remedies& r) {
   for (const Manifest& manifest : manifests.all) {
     const Object& pod = *manifest.object;
     const Manifests::File& file = manifests.files[manifest.file];
-    if (pod.key.kind != Kind::pod || pod_spec(pod).restart != PodSpec::Restart::always || !file.as_objects.empty())
+    if (pod.key.kind != Kind::pod || pod_spec(pod).restart != PodSpec::Restart::always || !file.as_objects.empty() ||
+        r.shared<ScenarioManifests>().setup.refuses_second_pod(pod.key))
       continue;
-    const std::string labels = pod.labels->empty() ? fmt::format(R"({{"app": "{}"}})", pod.key.name)
-                                                   : std::string(manifest.at("/metadata/labels"));
-    const std::string tolerations =
-        fmt::format(R"([{{"key": "{}", "operator": "Exists", "effect": "NoExecute", "tolerationSeconds": 20}}])",
-                    kUnreachableTaint);
+    const Literal labels =
+        pod.labels->empty() ? Literal::map({{"app", pod.key.name}}) : manifest.value("/metadata/labels");
+    const std::string tolerations = Literal::list({short_toleration()}).json();
     const std::string path = fmt::format("{}/{}", file.path, manifest.index);
-    remedy.patch.push_back(
-        {path,
-         fmt::format(
-             R"({{"apiVersion": "apps/v1", "kind": "Deployment", "metadata": {0}, "spec": {{"replicas": 2, )"
-             R"("selector": {{"matchLabels": {1}}}, "template": {{"metadata": {{"labels": {1}}}, "spec": {2}}}}}}})",
-             manifest.at("/metadata"), labels, manifest.at("/spec"))});
+    const Literal pod_template =
+        Literal::map({{"metadata", Literal::map({{"labels", labels}})}, {"spec", manifest.value("/spec")}});
+    const Literal spec = Literal::map(
+        {{"replicas", 2}, {"selector", Literal::map({{"matchLabels", labels}})}, {"template", pod_template}});
+    remedy.patch.push_back({path, Literal::map({{"apiVersion", "apps/v1"},
+                                                {"kind", "Deployment"},
+                                                {"metadata", manifest.value("/metadata")},
+                                                {"spec", spec}})
+                                      .json()});
     pods.push_back(path);
     if (manifest.at("/spec/tolerations").empty())
       remedy.patch.push_back({path + "/spec/template/spec/tolerations", tolerations});
@@ -229,10 +266,29 @@ constexpr advice::Rule kApplicationRules[] = {
      "compare its selector with the labels of its pods; if a controller adds those at run time, accept this finding"},
     {"no-room-to-move",
      "an evicted pod's replacement does not become ready: check its affinity, and the room on the other nodes"},
+    {"more-caches",
+     "add cache servers and give the clients all their addresses, unless they can do without it for so long"},
+    {"wide-selector", "add a label to its selector that only the serving pods have"},
+    {"service-port", "name a port that the Service has"},
+    {"probe-port", "give the probe a port of its container"},
+    {"missing-key", "add the key, correct its name, or mark the reference as optional"},
+    {"missing-object", "correct the name or the namespace, or add the object"},
+    {"broken-container", "correct this field"},
+    {"unused-spread", "give the rule the labels of its own pods, and a label that nodes have"},
+    {"unused-volume", "mount it where the program keeps its data, or remove it"},
+    {"short-grace", "make terminationGracePeriodSeconds longer than the preStop hook and the shutdown together"},
+    {"no-recovery", "let each pod start without the others"},
     {"two-budgets", "let only one budget select these pods"},
 };
 
 }  // namespace
+
+std::pair<Safety, std::string> Setup::safety(const Key& object, const Patch& fields) const {
+  std::pair<Safety, std::string> worst;
+  for (auto [at, end] = summaries.equal_range(object); at != end; ++at)
+    worst = std::max(worst, std::pair(safety_of(fields, at->second), at->second.name));
+  return worst;
+}
 
 void patch_manifests(advice::Remedies& r) {
   const std::vector<ManifestPatch> patches = patches_of({static_cast<const ManifestRule*>(r.draft.rule), 1}, r);

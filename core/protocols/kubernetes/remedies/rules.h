@@ -2,9 +2,11 @@
 #include <span>
 #include <vector>
 
+#include <map>
 #include "core/protocols/kubernetes/node/machine.h"
 #include "core/protocols/kubernetes/objects/workloads.h"
 #include "core/protocols/kubernetes/remedies/patch.h"
+#include "core/protocols/kubernetes/remedies/safety.h"
 
 // The usual changes to manifests. A rule says only where a change makes sense; `cure` finds out whether it helps.
 namespace netsplit::kubernetes::remedies {
@@ -19,6 +21,14 @@ struct Setup {
   Duration pre_stop{};                   ///< Long enough for a pod to get no more requests.
   /// Workloads that must not be evicted sooner: a new pod would start without the data, or on the files of one that still runs.
   std::vector<Key> unsafe_to_move;
+  /// By the key of a workload, and of each autoscaler and budget that acts on it.
+  std::multimap<Key, WorkloadSummary> summaries;
+
+  /// Of a patch to this object, with the name of the workload that decides it.
+  std::pair<Safety, std::string> safety(const Key& object, const Patch& fields) const;
+  bool refuses_second_pod(const Key& object) const {
+    return safety(object, {{"/spec/replicas", "2"}}).first >= Safety::unsafe;
+  }
 
   const Image& image_of(const Container& container) const { return image_named(machines[0]->images, container.image); }
 };
@@ -48,12 +58,14 @@ std::span<const advice::Rule> cluster_rules();
 
 /// Of those that the scenario describes.
 bool any_image(const WorldSpec& spec, bool (*test)(const Image&));
-/// By the user's word, by its image, or by a port that is typical of such an image.
-bool may_keep_data(const PodSpec& pod, const Images& images);
 /// Whether it has a volume that follows it, and that only one node can use at a time.
 bool has_exclusive_claim(const PodSpec& pod);
 /// Shortens the time for which pods tolerate an unreachable node.
 void replace_pods_sooner(const Setup& setup, ManifestPatch& patch);
+Literal short_toleration();
+inline Literal tcp_probe(const Literal& port) {
+  return Literal::map({{"tcpSocket", Literal::map({{"port", port}})}, {"periodSeconds", 2}});
+}
 /// Where a manifest that makes pods has their spec.
 std::string pod_spec_pointer(const Object& object);
 

@@ -84,7 +84,7 @@ TEST_CASE("the drill lists the ordinary faults of a cluster") {
   Ids kinds;
   for (const Report::Tried& sort : report.tried) kinds.push_back(sort.kind + ' ' + std::to_string(sort.faults.size()));
   CHECK(kinds == Ids{"lose a node 6", "lose a zone 1", "drain a node 3", "upgrade the node pool 1",
-                     "roll out a workload 2", "restart a pod 2", "a slow dependency 1"});
+                     "restart all pods 1", "roll out a workload 2", "restart a pod 2", "a slow dependency 1"});
   CHECK(report.unknown.empty());
 }
 
@@ -279,7 +279,7 @@ TEST_CASE("a drain that waits for a replacement which cannot start is one findin
 TEST_CASE("a pod that fits none of the assumed nodes makes the drill unknown") {
   const Report report =
       drill_of(replaced(well_made("web"),
-                        "      containers:", "      nodeSelector: {kubernetes.io/hostname: own}\n      containers:"))
+                        "      containers:", "      nodeSelector: {example.org/zone: own}\n      containers:"))
           .report;
   CHECK(report.rows.empty());
   REQUIRE_FALSE(report.unknown.empty());

@@ -38,8 +38,8 @@ TEST_CASE("Services for peers, for one pod and for metrics fail no drill", "[dri
   CHECK(outline_of(store + peers).empty());
   CHECK(outline_of(store + service("selector: {app: a, statefulset.kubernetes.io/pod-name: a-1}")).empty());
   CHECK(outline_of(store + service("selector: {app: a, role: leader}")) == "note no-endpoints:service/s");
-  CHECK(outline_of(App{.replicas = 2, .probe = "", .service = "ports: [{name: metrics, port: 8080}]"}.text()) ==
-        "note no-readiness-probe:deployment/a");
+  CHECK(outline_of(App{.replicas = 2, .probe = "", .service = "ports: [{name: metrics, port: 8080}]"}.text(),
+                   "services: {service/a: metrics}") == "note no-readiness-probe:deployment/a");
 }
 
 TEST_CASE("everyday things are assumptions, and another operator's resource is an unknown that can be accepted",
@@ -160,8 +160,9 @@ TEST_CASE("single replicas share a row, in the order of what the entry loses, an
                                .service = "type: LoadBalancer, ports: [{port: 8080}]"}
                                .text();
   const drill::Report report = report_on(text, "workloads: {deployment/a: stateless}");
-  REQUIRE(outline_of(report) == "error one-replica:deployment/b; error one-replica:deployment/a, fixed");
-  CHECK(report.causes().size() == 1);
+  REQUIRE(outline_of(report) ==
+          "error one-replica:deployment/b; error one-replica:deployment/a, fixed; note no-prestop:deployment/c");
+  CHECK(report.causes().at(0).size() == 2);
   CHECK(report.rows[0].entries == std::vector<std::string>{"service/c"});
   CHECK(report.rows[0].statement == "deployment/b");
 }

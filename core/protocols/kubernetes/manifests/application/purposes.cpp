@@ -11,13 +11,13 @@
 #include <vector>
 
 #include "core/contracts/spec_roles.h"
-#include "core/protocols/kubernetes/drill/model.h"
 #include "core/protocols/kubernetes/health/inventory.h"
+#include "core/protocols/kubernetes/manifests/application/model.h"
 #include "core/protocols/kubernetes/network/ingress.h"
 #include "core/protocols/kubernetes/objects/cluster_objects.h"
 #include "core/text/words.h"
 
-namespace netsplit::kubernetes::drills {
+namespace netsplit::kubernetes::application {
 namespace {
 
 /// By the name of a Service, the kind of an object that sends it requests from outside.
@@ -73,8 +73,12 @@ bool selects_by_later_label(const Object& object, Application::Service& service,
   return false;
 }
 
-bool serves_only_metrics(const Object& object, const Application::Service& service, const ClusterModel& model) {
+bool is_of_known_controller(const Application::Service& service, const ClusterModel& model) {
   const KnownImage* program = service.workloads.size() == 1 ? model.facts[service.workloads[0]].program : nullptr;
+  return program && (program->kind == KnownImage::Kind::lone_controller || program->kind == KnownImage::Kind::elects);
+}
+
+bool is_named_for_metrics(const Object& object, const Application::Service& service, const ClusterModel& model) {
   const std::vector<Cursor> ports = model.documents.written(object.key)["spec"]["ports"].items();
   // Some charts give this name to the one port that has their API, too. Then somebody calls it.
   const auto calls_it = [&](const Application::Workload& caller) {
@@ -85,10 +89,13 @@ bool serves_only_metrics(const Object& object, const Application::Service& servi
     return &other != &service && other.workloads == service.workloads;
   };
   const Application& all = model.application;
-  if (program && program->kind == KnownImage::Kind::lone_controller) return true;
+
   return !ports.empty() &&
          std::all_of(ports.begin(), ports.end(),
-                     [](const Cursor& port) { return contains_any(port["name"].text(), {"metrics"}); }) &&
+                     [](const Cursor& port) {
+                       const std::vector<std::string_view> words = words_in(port["name"].text(), "-");
+                       return std::count(words.begin(), words.end(), "metrics") > 0;
+                     }) &&
          (std::none_of(all.workloads.begin(), all.workloads.end(), calls_it) ||
           std::any_of(all.services.begin(), all.services.end(), shares_pods));
 }
@@ -105,25 +112,26 @@ std::pair<ServicePurpose, std::string> purpose_in_manifests(std::size_t index, c
   if (is_one_of(spec.type, "LoadBalancer NodePort")) return {ServicePurpose::entry, "its type is " + spec.type};
   if (spec.headless && spec.publish_not_ready)
     return {ServicePurpose::peers, "it is headless, and lists pods that are not ready"};
-  if (serves_only_metrics(object, service, model)) return {ServicePurpose::metrics, "it has only ports for metrics"};
+  if (is_of_known_controller(service, model)) return {ServicePurpose::metrics, "its program serves nothing else"};
   for (std::size_t other = 0; spec.headless && !service.workloads.empty() && other < model.services.size(); ++other)
     if (const std::vector<std::size_t>& pods = model.application.services[other].workloads;
         !model.services[other]->spec.as<ServiceSpec>().headless &&
-        std::count(pods.begin(), pods.end(), service.workloads[0]) > 0 &&
-        !serves_only_metrics(*model.services[other], model.application.services[other], model))
+        std::count(pods.begin(), pods.end(), service.workloads[0]) > 0)
       return {ServicePurpose::peers, "it is headless, and its pods have another Service"};
+  if (is_named_for_metrics(object, service, model)) {
+    service.basis = Basis::guessed;
+    return {ServicePurpose::metrics, "its ports are named after metrics"};
+  }
   return {ServicePurpose::internal, "nothing outside the cluster leads to it"};
 }
 
 }  // namespace
 
-void read_purposes(const WorldSpec& spec, std::span<const Override> overrides, ClusterModel& model) {
+void read_purposes(std::span<const Key> ingress_targets, std::span<const Override> overrides, ClusterModel& model) {
   EntryKinds entries;
   for (const Cursor& object : model.documents.all())
     if (brings_requests(object)) add_backends(object["spec"].or_else(object["webhooks"]), object, entries);
-  for_each_of<Ingress>(spec, [&](NodeId, const Ingress& ingress) {
-    entries.emplace(health::full_name({Kind::service, ingress.config.space, ingress.config.service}), "Ingress");
-  });
+  for (const Key& service : ingress_targets) entries.emplace(health::full_name(service), "Ingress");
   for (std::size_t i = 0; i < model.services.size(); ++i) {
     Application::Service& service = model.application.services[i];
     std::tie(service.purpose, service.evidence) = purpose_in_manifests(i, entries, model);
@@ -133,9 +141,10 @@ void read_purposes(const WorldSpec& spec, std::span<const Override> overrides, C
           std::find(kServicePurposes.begin(), kServicePurposes.end(), *stated) - kServicePurposes.begin());
       service.evidence = "you say so";
     }
+    if (stated_value(overrides, "purpose", service.name)) service.basis = Basis::stated;
     for (const std::size_t workload : service.workloads)
       model.facts[workload].takes_requests |= service.takes_requests();
   }
 }
 
-}  // namespace netsplit::kubernetes::drills
+}  // namespace netsplit::kubernetes::application

@@ -1,4 +1,4 @@
-#include "core/protocols/kubernetes/drill/user_manifest.h"
+#include "core/protocols/kubernetes/manifests/application/user_manifest.h"
 
 #include <fmt/format.h>
 
@@ -12,13 +12,13 @@
 #include "core/text/plain_text.h"
 #include "core/text/yaml.h"
 
-namespace netsplit::kubernetes::drills {
+namespace netsplit::kubernetes::application {
 namespace {
 
 /// Narrows the text of a List in block style to the lines of one of its items.
 void narrow_to_item(const Yaml& object, std::size_t index, UserManifest& found) {
   const std::vector<std::string_view> lines = lines_of_file(found.text);
-  const std::size_t first = std::max<std::size_t>(object.line, 1) - 1;
+  const std::size_t first = std::max<std::size_t>(object.line, found.first_line) - found.first_line;
   const std::size_t dash = first < lines.size() ? lines[first].find_first_not_of(' ') : std::string_view::npos;
   if (dash == std::string_view::npos || lines[first][dash] != '-') {
     found.prefix = fmt::format("/items/{}", index);
@@ -38,25 +38,19 @@ std::string namespace_of(const Cursor& object) {
   return std::string(space.empty() ? "default" : space);
 }
 
-UserDocuments::UserDocuments(std::span<const UserFile> files, std::string_view scenario) {
-  for (const remedies::Manifest& manifest : remedies::Manifests::in(scenario).all)
-    for (Yaml& object : Document::lenient_yaml(manifest.json).values) add({std::move(object), {}});
-  for (const UserFile& file : files) {
-    std::size_t line = 1;
-    for (std::string_view rest = file.text; !rest.empty();) {
-      const std::string_view text = rest.substr(0, std::min(rest.find("\n---"), rest.size() - 1) + 1);
-      std::vector<Yaml> documents = Document::lenient_yaml(text).values;
-      const auto kept = documents.size() == 1 ? std::make_shared<const std::string>(text) : nullptr;
-      for (Yaml& document : documents) {
-        Yaml* items = value_at(document, "/items");
-        for (std::size_t i = 0; items && i < items->items.size(); ++i)
-          add({std::move(items->items[i]), file.name, line, kept, i});
-        if (!items) add({std::move(document), file.name, line, kept});
-      }
-      line += static_cast<std::size_t>(std::count(text.begin(), text.end(), '\n'));
-      rest.remove_prefix(text.size());
-    }
+void UserDocuments::add(const std::vector<Yaml>& documents, const UserFile* file) {
+  if (file) set_text(*file);
+  const std::optional<std::string> name = file ? std::optional(file->name) : std::nullopt;
+  for (const Yaml& document : documents) {
+    const Cursor object(document);
+    const std::vector<Cursor> items = object["items"].items();
+    for (std::size_t i = 0; i < items.size(); ++i) add({*items[i].yaml(), name, i});
+    if (items.empty() && !object["kind"].is("CustomResourceDefinition")) add({document, name});
   }
+}
+
+void UserDocuments::set_text(const UserFile& file) {
+  texts_[file.name] = std::make_shared<const std::string>(file.text);
 }
 
 void UserDocuments::add(Entry entry) {
@@ -64,20 +58,20 @@ void UserDocuments::add(Entry entry) {
   if (!object["metadata"]["name"]) return;
   const std::string name =
       fmt::format("{} {}/{}", object["kind"].text(), namespace_of(object), object["metadata"]["name"].text());
-  Entry& earlier = entries_[name];
-  const Cursor earlier_spec = Cursor(earlier.object)["spec"];
-  if (conflict_.empty() && !earlier.file.empty() && earlier.file != entry.file && earlier_spec && object["spec"] &&
-      json_of(*earlier_spec.yaml()) != json_of(*object["spec"].yaml()))
+  std::shared_ptr<const Entry>& earlier = entries_[name];
+  const Cursor earlier_spec = earlier ? Cursor(earlier->object)["spec"] : Cursor();
+  if (conflict_.empty() && earlier && earlier->file && entry.file && earlier->file != entry.file && earlier_spec &&
+      object["spec"] && json_of(*earlier_spec.yaml()) != json_of(*object["spec"].yaml()))
     conflict_ = fmt::format(
         "{} is defined in {} and, differently, in {}; only the latter was tried, so name the files of one environment",
-        one_line(name, 120), one_line(earlier.file, 120), one_line(entry.file, 120));
-  earlier = std::move(entry);
+        one_line(name, 120), one_line(*earlier->file, 120), one_line(*entry.file, 120));
+  earlier = std::make_shared<const Entry>(std::move(entry));
 }
 
 const UserDocuments::Entry* UserDocuments::find(std::string_view kind, std::string_view space,
                                                 std::string_view name) const {
   const auto found = entries_.find(fmt::format("{} {}/{}", kind, space.empty() ? "default" : space, name));
-  return found == entries_.end() ? nullptr : &found->second;
+  return found == entries_.end() ? nullptr : found->second.get();
 }
 
 const UserDocuments::Entry* UserDocuments::find(const Key& key) const {
@@ -90,6 +84,10 @@ const UserDocuments::Entry* UserDocuments::find(const Key& key) const {
   return original ? original : find(names_of(key.kind).kind, key.space, key.name);
 }
 
+const UserDocuments::Entry* UserDocuments::entry_of(const Cursor& object) const {
+  return find(object["kind"].text(), namespace_of(object), object["metadata"]["name"].text());
+}
+
 Cursor UserDocuments::written(const Key& key) const {
   const Entry* entry = find(key);
   return entry ? Cursor(entry->object) : Cursor();
@@ -97,22 +95,37 @@ Cursor UserDocuments::written(const Key& key) const {
 
 std::vector<Cursor> UserDocuments::all() const {
   std::vector<Cursor> objects;
-  for (const auto& [name, entry] : entries_) objects.emplace_back(entry.object);
+  for (const auto& [name, entry] : entries_) objects.emplace_back(entry->object);
   return objects;
 }
 
-std::optional<UserManifest> UserDocuments::manifest_of(const Entry* entry, const Ref& object) {
-  if (!entry || !entry->text) return std::nullopt;
-  UserManifest found{entry->file, entry->first_line, *entry->text, {}, {json_of(entry->object), object}};
+std::optional<UserManifest> UserDocuments::manifest_of(const Entry* entry, const Ref& object) const {
+  if (!entry || !entry->file) return std::nullopt;
+  UserManifest found{*entry->file, 1, {}, {}, {json_of(entry->object), object}};
+  for (std::string_view rest = *texts_.at(found.file); found.text.empty() && !rest.empty();) {
+    const std::string_view document = rest.substr(0, std::min(rest.find("\n---"), rest.size() - 1) + 1);
+    const std::size_t next =
+        found.first_line + static_cast<std::size_t>(std::count(document.begin(), document.end(), '\n'));
+    rest.remove_prefix(document.size());
+    if (entry->object.line < next || rest.empty())
+      found.text = document;
+    else
+      found.first_line = next;
+  }
   if (std::holds_alternative<InputError>(JsonTree::parse(found.manifest.json))) return std::nullopt;
   if (entry->item) narrow_to_item(entry->object, *entry->item, found);
   return found;
 }
 
-bool UserDocuments::has_host_path_volume() const {
+bool UserDocuments::is_on_host_path(std::string_view space, std::string_view claim) const {
+  const Entry* entry = find("PersistentVolumeClaim", space, claim);
+  const Cursor wanted = entry ? Cursor(entry->object)["spec"] : Cursor();
   const std::vector<Cursor> objects = all();
-  return std::any_of(objects.begin(), objects.end(), [](const Cursor& object) {
-    return object["kind"].is("PersistentVolume") && object["spec"]["hostPath"];
+  return std::any_of(objects.begin(), objects.end(), [&](const Cursor& object) {
+    if (!object["kind"].is("PersistentVolume") || !object["spec"]["hostPath"]) return false;
+    if (wanted["volumeName"]) return object["metadata"]["name"].is(wanted["volumeName"].text());
+    return !wanted["storageClassName"] ||
+           wanted["storageClassName"].text() == object["spec"]["storageClassName"].text();
   });
 }
 
@@ -120,13 +133,12 @@ std::size_t UserManifest::line_of(std::string_view pointer) const {
   return first_line - 1 + yaml_line(text, prefix + std::string(pointer));
 }
 
-bool UserManifest::add_edits(const remedies::ManifestPatch& patch, std::vector<FileEdit>& edits) const {
+std::optional<std::vector<LineEdit>> UserManifest::edits_for(const remedies::ManifestPatch& patch) const {
   Patch in_text = patch.fields;
   for (Setting& change : in_text) change.path.insert(0, prefix);
   const std::optional<std::string> changed = patched_text(text, in_text);
-  if (!changed) return false;
-  for (LineEdit& edit : edits_between(text, *changed, first_line)) edits.push_back({file, std::move(edit)});
-  return true;
+  if (!changed) return std::nullopt;
+  return edits_between(text, *changed, first_line);
 }
 
-}  // namespace netsplit::kubernetes::drills
+}  // namespace netsplit::kubernetes::application

@@ -5,11 +5,12 @@
 #include <span>
 #include <string>
 
-#include "core/protocols/drill.h"
+#include "core/protocols/importer.h"
 #include "core/protocols/kubernetes/remedies/patch.h"
 #include "core/text/cursor.h"
+#include "core/text/line_edit.h"
 
-namespace netsplit::kubernetes::drills {
+namespace netsplit::kubernetes::application {
 
 /// An object as the user wrote it, in one of the user's files.
 struct UserManifest {
@@ -21,8 +22,8 @@ struct UserManifest {
 
   /// In the file: of this field, or else of the nearest one on the way to it.
   std::size_t line_of(std::string_view pointer) const;
-  /// Adds the edits for a patch. Adds none, and returns false, if the text cannot be changed without losing something.
-  bool add_edits(const remedies::ManifestPatch& patch, std::vector<FileEdit>& edits) const;
+  /// Nothing if the text cannot be changed without losing something.
+  std::optional<std::vector<LineEdit>> edits_for(const remedies::ManifestPatch& patch) const;
 };
 
 /// The objects of the user's files with all their values, parsed once.
@@ -30,15 +31,14 @@ class UserDocuments {
  public:
   struct Entry {
     Yaml object;
-    std::string file;  ///< Empty if only the scenario has it.
-    std::size_t first_line = 1;
-    std::shared_ptr<const std::string> text = {};  ///< Of its document; null if that cannot be patched.
-    std::optional<std::size_t> item = {};          ///< Its index in a List.
+    std::optional<std::string> file;       ///< Nothing if only the scenario has it.
+    std::optional<std::size_t> item = {};  ///< Its index in a List.
   };
 
-  UserDocuments() = default;
-  /// An object of the files replaces one of the scenario.
-  UserDocuments(std::span<const UserFile> files, std::string_view scenario);
+  /// Takes the parsed documents of a file, or without one of a scenario. A later object replaces an earlier one.
+  void add(const std::vector<Yaml>& documents, const UserFile* file);
+  /// Patches are made for this text, which must have each object on the line that it was parsed from.
+  void set_text(const UserFile& file);
 
   /// Null if there is none.
   const Entry* find(std::string_view kind, std::string_view space, std::string_view name) const;
@@ -47,22 +47,25 @@ class UserDocuments {
   /// An empty cursor if there is none.
   Cursor written(const Key& key) const;
   std::vector<Cursor> all() const;
+  /// REQUIRES: the object is one of `all`.
+  const Entry* entry_of(const Cursor& object) const;
   /// Nothing unless a file has the entry, which may be null.
-  static std::optional<UserManifest> manifest_of(const Entry* entry, const Ref& object);
+  std::optional<UserManifest> manifest_of(const Entry* entry, const Ref& object) const;
 
-  /// Whether a PersistentVolume is a folder on a node.
-  bool has_host_path_volume() const;
+  /// Whether the claim may be bound to a PersistentVolume that is a folder on a node.
+  bool is_on_host_path(std::string_view space, std::string_view claim) const;
   /// A clause about the first object that two files define differently; empty if there is none.
   const std::string& conflict() const { return conflict_; }
 
  private:
   void add(Entry entry);
 
-  std::map<std::string, Entry> entries_;
+  std::map<std::string, std::shared_ptr<const Entry>> entries_;
+  std::map<std::string, std::shared_ptr<const std::string>> texts_;  ///< By file.
   std::string conflict_;
 };
 
 /// "default" if it names none.
 std::string namespace_of(const Cursor& object);
 
-}  // namespace netsplit::kubernetes::drills
+}  // namespace netsplit::kubernetes::application

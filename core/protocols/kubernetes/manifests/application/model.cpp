@@ -1,20 +1,22 @@
-#include "core/protocols/kubernetes/drill/model.h"
+#include "core/protocols/kubernetes/manifests/application/model.h"
 
 #include <fmt/format.h>
 
 #include <algorithm>
 #include <utility>
 
+#include "core/contracts/spec_roles.h"
 #include "core/k8s/workloads.h"
-#include "core/protocols/kubernetes/drill/drill.h"
 #include "core/protocols/kubernetes/health/inventory.h"
 #include "core/protocols/kubernetes/manifests/guessed_calls.h"
 #include "core/protocols/kubernetes/manifests/loading.h"
+#include "core/protocols/kubernetes/network/ingress.h"
 #include "core/sim/world.h"
+#include "core/text/document.h"
 #include "core/text/json_edit.h"
 #include "core/text/words.h"
 
-namespace netsplit::kubernetes::drills {
+namespace netsplit::kubernetes::application {
 namespace {
 
 void list_workloads_and_services(const ManifestObjects& objects, ClusterModel& model) {
@@ -50,6 +52,25 @@ void add_guessed_calls(std::span<const GuessedCall> guesses, ClusterModel& model
   }
 }
 
+void list_volumes(ClusterModel& model) {
+  std::map<std::string, Application::Volume> volumes;
+  for (std::size_t i = 0; i < model.facts.size(); ++i) {
+    const Object& workload = *model.facts[i].object;
+    for (const VolumeClaim& claim : pod_spec_in(workload)->claims.value) {
+      if (claim.per_pod) continue;
+      const Key key{Kind::claim, workload.key.space, claim.name};
+      const bool has_class =
+          model.documents.find("StorageClass", {}, model.documents.written(key)["spec"]["storageClassName"].text()) !=
+          nullptr;
+      const Application::Volume volume{health::full_name(key), claim.attaches || claim.one_pod,
+                                       claim.attaches && !has_class ? Basis::guessed : Basis::read};
+      std::vector<std::size_t>& users = volumes.try_emplace(volume.name, volume).first->second.workloads;
+      if (users.empty() || users.back() != i) users.push_back(i);
+    }
+  }
+  for (auto& [name, volume] : volumes) model.application.volumes.push_back(std::move(volume));
+}
+
 /// "3 stateless, 1 store"
 template <class Part>
 void assume_classes(std::string_view id, const std::vector<Part>& parts, std::string_view (Part::*name)() const,
@@ -62,9 +83,17 @@ void assume_classes(std::string_view id, const std::vector<Part>& parts, std::st
   Assumption& assumption = into.assume(id, {text});
   assumption.stated.reset();  // A value for all applies only where nothing else tells.
   for (const Part& part : parts) assumption.covers.push_back(part.name);
+  for (const Part& part : parts)
+    if (part.basis == Basis::guessed)
+      into.assume("guess", {part.name, std::string((part.*name)()), part.evidence, std::string(id)}, part.name);
 }
 
 }  // namespace
+
+bool ClusterModel::is_workload(std::string_view name) const {
+  const auto found = indexes.find(name);
+  return found != indexes.end() && found->second < facts.size() && application.workloads[found->second].name == name;
+}
 
 const WorkloadFacts& ClusterModel::facts_of(std::string_view name) const {
   static const WorkloadFacts kNone{};
@@ -80,11 +109,11 @@ const Application::Workload& ClusterModel::workload(std::string_view name) const
 
 ServicePurpose ClusterModel::purpose_of(std::string_view service) const {
   const auto found = indexes.find(service);
-  return found == indexes.end() ? ServicePurpose::internal : application.services.at(found->second).purpose;
+  return found == indexes.end() ? ServicePurpose::internal : application.services.at(found->second).relied_purpose();
 }
 
 bool ClusterModel::may_scale(std::string_view name) const {
-  const WorkloadKind kind = workload(name).kind;
+  const WorkloadKind kind = workload(name).relied_kind();
   if (kind != WorkloadKind::stateless && kind != WorkloadKind::leader_elected) return false;
   const std::vector<VolumeClaim>& claims = pod_spec_in(*facts_of(name).object)->claims.value;
   return std::none_of(claims.begin(), claims.end(),
@@ -105,22 +134,57 @@ Cursor ClusterModel::written_pod(const Key& key) const {
   return k8s::pod_template(object, object["kind"].text())["spec"];
 }
 
-ClusterModel read_model(const WorldSpec& spec, DrillSetup& setup) {
-  Imported& into = setup.scenario;
-  const std::vector<const ManifestFile*> files = manifest_files_of(spec.roles);
+WorkloadSummary ClusterModel::summary_of(const std::string& name) const {
+  using SecondPod = WorkloadSummary::SecondPod;
+  const WorkloadFacts& own = facts_of(name);
+  const bool is_open = workload(name).kind == WorkloadKind::unknown && !own.shows_state;
+  return {name,
+          may_scale(name) ? SecondPod::safe
+          : is_open       ? SecondPod::unknown
+                          : SecondPod::unsafe,
+          own.has_volume, is_unsafe_to_roll(name), own.data_loss || own.has_host_path || own.voters == 2};
+}
+
+ClusterModel read_model(std::span<const ManifestFile* const> files, const Images& images,
+                        std::span<const Key> ingress_targets, UserDocuments documents,
+                        std::span<const Override> overrides) {
   const ManifestObjects objects = ManifestObjects::in(files);
   ClusterModel model;
-  model.documents = UserDocuments(setup.files, into.scenario);
+  model.documents = std::move(documents);
+  for (const ManifestFile* file : files) model.objects += file->objects->size();
   for (const Cursor& object : model.documents.all())
     model.has_own_nodes = model.has_own_nodes || (object["kind"].is("Node") && object["status"]["allocatable"]);
   list_workloads_and_services(objects, model);
+  list_volumes(model);
   add_guessed_calls(guessed_calls(files), model);
-  read_kinds(objects, images_of(spec.roles), into.overrides, model);
-  read_purposes(spec, into.overrides, model);
-  if (!setup.recorded.empty()) add_recorded_calls(setup, model);
-  assume_classes("kind", model.application.workloads, &Application::Workload::kind_name, into);
-  assume_classes("purpose", model.application.services, &Application::Service::purpose_name, into);
+  read_kinds(objects, images, overrides, model);
+  read_purposes(ingress_targets, overrides, model);
   return model;
 }
 
-}  // namespace netsplit::kubernetes::drills
+ClusterModel model_of(const WorldSpec& spec, const Imported& imported, bool is_changed) {
+  const auto* known = static_cast<const ClusterModel*>(imported.application.get());
+  const std::vector<const ManifestFile*> files = manifest_files_of(spec.roles);
+  std::vector<Key> targets;
+  for_each_of<Ingress>(spec, [&](NodeId, const Ingress& ingress) {
+    targets.push_back({Kind::service, ingress.config.space, ingress.config.service});
+  });
+  if (known && !is_changed && targets.empty() && files.size() == 1 && files[0]->objects->size() == known->objects)
+    return *known;
+  UserDocuments documents = known ? known->documents : UserDocuments();
+  for (const remedies::Manifest& manifest : remedies::Manifests::in(imported.scenario).all)
+    if (!documents.find(manifest.object->key)) documents.add(Document::lenient_yaml(manifest.json).values, nullptr);
+  ClusterModel model = read_model(files, images_of(spec.roles), targets, std::move(documents), imported.overrides);
+  if (known) model.advice = known->advice;
+  return model;
+}
+
+void assume_kinds(const Application& application, Imported& into) {
+  assume_classes("kind", application.workloads, &Application::Workload::kind_name, into);
+}
+
+void assume_purposes(const Application& application, Imported& into) {
+  assume_classes("purpose", application.services, &Application::Service::purpose_name, into);
+}
+
+}  // namespace netsplit::kubernetes::application

@@ -11,40 +11,59 @@
 #include <utility>
 #include <vector>
 
-#include "core/protocols/kubernetes/drill/model.h"
-#include "core/protocols/kubernetes/drill/settings.h"
+#include "core/protocols/kubernetes/manifests/application/model.h"
+#include "core/protocols/kubernetes/manifests/application/settings.h"
 #include "core/protocols/kubernetes/manifests/equivalents.h"
 #include "core/protocols/kubernetes/objects/policies.h"
 #include "core/protocols/kubernetes/objects/workloads.h"
-#include "core/protocols/kubernetes/remedies/rules.h"
 #include "core/text/words.h"
 
-namespace netsplit::kubernetes::drills {
+namespace netsplit::kubernetes::application {
 namespace {
 
 using Program = KnownImage::Kind;
 
-// Patterns of PodSettings.
-constexpr std::string_view kVotes = "initial-cluster= bootstrap-expect raft-peers raft-join";
-constexpr std::string_view kReplicates =
-    "replication-mode=master replication-mode=primary replication-mode=slave replication-mode=replica --replicaof "
-    "--slaveof ^patroni- ^repmgr-";
-constexpr std::string_view kElects =
-    "leader-elect$ leader-elect=true$ leader-election$ leader-election=true$ leader-election-enabled=true$";
-constexpr std::string_view kCouldElect = "leader-elect= leader-election= leader-election-enabled= disable-leader-elect";
-constexpr std::string_view kRefusesElection = "disable-leader-election$ disable-leader-election=true no-leader-elect";
-constexpr std::string_view kKeepsStateInside = "=memory$ =in-memory$ =inmemory$ jdbc:h2:";
-constexpr std::string_view kUsesSqlite = "=sqlite ^sqlite- jdbc:sqlite:";
-constexpr std::string_view kListsZooKeepers = "^server-1=+:2888";
-constexpr std::string_view kNamesDatabase = "postgres:// postgresql:// mysql:// mongodb:// jdbc:";
-
-bool is_below(std::string_view path, std::string_view folder) {
-  return !folder.empty() && path.starts_with(folder) && (path.size() == folder.size() || path[folder.size()] == '/');
-}
+constexpr SettingSign kOnlyWaits[] = {{.is = "sleep"},
+                                      {.begins = "sleep", .ends = "infinity"},
+                                      {.begins = "tail", .ends = "/dev/null"},
+                                      {.is = "/dev/null"}};
+constexpr SettingSign kVotes[] = {
+    {.has = "initial-cluster="}, {.has = "bootstrap-expect"}, {.has = "raft-peers"}, {.has = "raft-join"}};
+constexpr SettingSign kReplicates[] = {{.has = "replication-mode=master"},
+                                       {.has = "replication-mode=primary"},
+                                       {.has = "replication-mode=slave"},
+                                       {.has = "replication-mode=replica"},
+                                       {.has = "--replicaof"},
+                                       {.has = "--slaveof"},
+                                       {.begins = "patroni-"},
+                                       {.begins = "repmgr-"}};
+constexpr SettingSign kElects[] = {{.ends = "leader-elect"},
+                                   {.ends = "leader-elect=true"},
+                                   {.ends = "leader-election"},
+                                   {.ends = "leader-election=true"},
+                                   {.ends = "leader-election-enabled=true"}};
+constexpr SettingSign kCouldElect[] = {{.has = "leader-elect="},
+                                       {.has = "leader-election="},
+                                       {.has = "leader-election-enabled="},
+                                       {.has = "disable-leader-elect"}};
+constexpr SettingSign kRefusesElection[] = {
+    {.ends = "disable-leader-election"}, {.has = "disable-leader-election=true"}, {.has = "no-leader-elect"}};
+constexpr SettingSign kKeepsStateInside[] = {
+    {.ends = "=memory"}, {.ends = "=in-memory"}, {.ends = "=inmemory"}, {.has = "jdbc:h2:"}};
+constexpr SettingSign kUsesSqlite[] = {{.has = "=sqlite"},
+                                       {.begins = "sqlite-d"},
+                                       {.has = "=/", .begins = "sqlite-"},
+                                       {.begins = "sqlite-", .ends = "-db"},
+                                       {.begins = "sqlite-", .ends = "=true"},
+                                       {.has = "jdbc:sqlite:"}};
+constexpr SettingSign kListsZooKeepers[] = {{.has = ":2888", .begins = "server-1="}};
+constexpr SettingSign kNamesDatabase[] = {
+    {.has = "postgres://"}, {.has = "postgresql://"}, {.has = "mysql://"}, {.has = "mongodb://"}, {.has = "jdbc:"}};
 
 struct Classified {
   WorkloadKind kind = WorkloadKind::unknown;
   std::string evidence;
+  Basis basis = Basis::read;
 };
 
 /// Reads one workload.
@@ -88,9 +107,12 @@ class KindReader {
       const auto kind = static_cast<WorkloadKind>(std::find(kWorkloadKinds.begin(), kWorkloadKinds.end(), *stated) -
                                                   kWorkloadKinds.begin());
       if (kind != found.kind) found = {kind, "you say so"};
+      found.basis = Basis::stated;
       facts_.is_stated = is_named;
     }
     row_.kind = found.kind;
+    row_.basis = found.basis;
+    facts_.shows_state = may_keep_state();
     row_.evidence = std::move(found.evidence);
     facts_.uses_database = settings_.match_directly(kNamesDatabase);
     find_data_loss();
@@ -142,8 +164,10 @@ class KindReader {
                             });
     facts_.has_volume = facts_.has_volume || !is_scratch;
     if (!is_scratch) lasting_paths_.push_back(path.substr(0, path.find_last_not_of('/') + 1));
-    facts_.has_host_path = facts_.has_host_path || volume["hostPath"] ||
-                           (volume["persistentVolumeClaim"] && model_.documents.has_host_path_volume());
+    facts_.has_host_path =
+        facts_.has_host_path || volume["hostPath"] ||
+        (volume["persistentVolumeClaim"] &&
+         model_.documents.is_on_host_path(object_.key.space, volume["persistentVolumeClaim"]["claimName"].text()));
     const bool is_for_data = is_below(path, "/data") || is_below(path, "/var/lib") || is_below(path, "/bitnami") ||
                              is_one_of(path.substr(path.rfind('/') + 1), "data storage db") || path.ends_with("-data");
     if (is_scratch && is_for_data && facts_.scratch_data.empty()) facts_.scratch_data = path;
@@ -151,7 +175,7 @@ class KindReader {
 
   bool may_keep_state() const {
     return object_.key.kind == Kind::stateful_set || !facts_.scratch_data.empty() ||
-           remedies::may_keep_data(pod_, images_);
+           (!is(Program::server) && may_keep_data(pod_, images_));
   }
 
   bool has_own_data() const { return is(Program::store) && !settings_.match(facts_.program->no_data_if); }
@@ -165,9 +189,30 @@ class KindReader {
     return fmt::format("it has the data folder of {}", names[0]);
   }
 
+  /// The scheme of a database by which another workload calls this one, unless it passes such calls on. Empty if there is none.
+  std::string_view database_scheme() const {
+    if (facts_.program || most_pods_ > 1 || !row_.calls.empty() || settings_.match_directly(kNamesDatabase)) return {};
+    const Application& all = model_.application;
+    const std::size_t own = model_.indexes.at(row_.name);
+    const auto has_it = [&](const std::vector<std::size_t>& list) {
+      return std::count(list.begin(), list.end(), own) > 0;
+    };
+    for (std::size_t caller = 0; caller < all.workloads.size(); ++caller) {
+      if (!has_it(all.workloads[caller].calls)) continue;
+      const Key& key = model_.facts[caller].object->key;
+      const PodSettings settings(model_.written_pod(key), key.space, model_.documents);
+      for (std::size_t i = 0; i < all.services.size(); ++i)
+        for (const SettingSign& scheme : kNamesDatabase)
+          if (has_it(all.services[i].workloads) && settings.have_url(scheme.has, model_.services[i]->key.name))
+            return scheme.has;
+    }
+    return {};
+  }
+
   Classified classify() const {
     const Image::KeepsData stated = image_named(images_, pod_.containers[0].image).keeps_data;
-    if (stated == Image::KeepsData::no) return {WorkloadKind::stateless, "you say that its image keeps no data"};
+    if (stated == Image::KeepsData::no)
+      return {WorkloadKind::stateless, "you say that its image keeps no data", Basis::stated};
     if (object_.key.kind == Kind::daemon_set) return {WorkloadKind::stateless, "it runs on every node"};
     if ((settings_.match_directly(kVotes) || settings_.match(kListsZooKeepers)) &&
         object_.key.kind == Kind::stateful_set)
@@ -175,20 +220,24 @@ class KindReader {
     if (is(Program::store) && settings_.match(facts_.program->quorum_if) &&
         (object_.key.kind == Kind::stateful_set || row_.replicas == 1))
       return {WorkloadKind::quorum_member, runs_program()};
-    if (settings_.match_directly(kReplicates))
-      return {WorkloadKind::primary_with_replicas, "its settings turn on replication"};
-    if (stated == Image::KeepsData::yes) return {WorkloadKind::store, "you say that its image keeps data"};
+    if (!is(Program::server) && settings_.match_directly(kReplicates))
+      return {WorkloadKind::primary_with_replicas, "its settings turn on replication",
+              is(Program::store) ? Basis::read : Basis::guessed};
+    if (stated == Image::KeepsData::yes)
+      return {WorkloadKind::store, "you say that its image keeps data", Basis::stated};
     if (has_own_data() || is(Program::cache)) return {WorkloadKind::store, runs_program()};
     if (facts_.has_volume && (most_pods_ == 1 || object_.key.kind == Kind::stateful_set))
       return {WorkloadKind::store, "it writes to a volume"};
-    if (settings_.match_directly(kUsesSqlite)) return {WorkloadKind::store, "a setting keeps its data in SQLite"};
+    if (settings_.match_directly(kUsesSqlite))
+      return {WorkloadKind::store, "a setting keeps its data in SQLite", Basis::guessed};
+    if (const std::string_view scheme = database_scheme(); !scheme.empty())
+      return {WorkloadKind::store, fmt::format("it is called by {}", scheme), Basis::guessed};
     return classify_without_data();
   }
 
   Classified classify_without_data() const {
     if (!has_service_ && is(Program::tool)) return {WorkloadKind::tool, runs_program()};
-    if (!has_service_ && pod_.ports.all.empty() &&
-        settings_.match_directly("^sleep$ ^sleep+infinity$ ^tail+/dev/null$ ^/dev/null$"))
+    if (!has_service_ && pod_.ports.all.empty() && settings_.match_directly(kOnlyWaits))
       return {WorkloadKind::tool, "its command only waits"};
     const bool elects = settings_.match_directly(kElects) && !settings_.match_directly(kRefusesElection);
     if (most_pods_ == 1) {
@@ -197,7 +246,7 @@ class KindReader {
       if (!elects && settings_.match_directly(kCouldElect))
         return {WorkloadKind::singleton, "its leader election is not turned on"};
       if (settings_.match_directly(kKeepsStateInside))
-        return {WorkloadKind::singleton, "a setting keeps its state in memory or in a local file"};
+        return {WorkloadKind::singleton, "a setting keeps its state in memory or in a local file", Basis::guessed};
       if (has_autoscaler_) return {WorkloadKind::singleton, "its autoscaler allows only one replica"};
       if (is(Program::single) || is(Program::lone_controller)) return {WorkloadKind::singleton, runs_program()};
     }
@@ -222,18 +271,22 @@ class KindReader {
   bool writes_beside_its_volumes() const {
     const std::string& image = pod_.containers[0].image;
     const KnownImage* known = known_image(image);
+    if (known && !lasting_paths_.empty())
+      if (const auto is_outside = settings_.name_folder_outside(known->data_settings, lasting_paths_))
+        return *is_outside;
     if (!known || known->data_folder.empty() || known->data_loss == ReportLevel::info || lasting_paths_.empty() ||
         (known->has_official_defaults && !official_image(image)))
       return false;
-    const bool is_moved = settings_.match_directly("^pgdata=/");
+
     return std::none_of(lasting_paths_.begin(), lasting_paths_.end(), [&](std::string_view path) {
       const bool is_usual = is_below(path, known->data_folder) || is_below(known->data_folder, path);
-      return (is_usual && !is_moved) || is_below(path, "/bitnami") || settings_.mention_path(path);
+      return is_usual || is_below(path, "/bitnami") || settings_.mention_path(path);
     });
   }
 
   void find_data_loss() {
     facts_.misses_volume = row_.keeps_data() && writes_beside_its_volumes();
+    facts_.sets_data_folder = facts_.program && settings_.match(facts_.program->data_settings);
     const bool is_replicated =
         row_.kind == WorkloadKind::quorum_member || row_.kind == WorkloadKind::primary_with_replicas;
     const bool may_cluster = facts_.program && !facts_.program->quorum_if.empty();
@@ -241,7 +294,7 @@ class KindReader {
                                                   : row_.kind == WorkloadKind::store && !may_cluster;
     const UserDocuments::Entry* source = model_.documents.find(object_.key);
     // The manifests in a scenario leave out what its run does not need, such as volumes.
-    if (has_only_copy && !facts_.has_volume && !is(Program::cache) && source && !source->file.empty())
+    if (has_only_copy && !facts_.has_volume && !is(Program::cache) && source && source->file)
       facts_.data_loss = is(Program::store) ? facts_.program->data_loss : ReportLevel::error;
   }
 
@@ -264,9 +317,10 @@ bool are_peers(std::size_t a, std::size_t b, const ClusterModel& model) {
   const auto names = [&](std::size_t from, std::size_t to) {
     const Key& key = model.facts[from].object->key;
     const std::vector<std::size_t>& calls = model.application.workloads[from].calls;
+    const std::string first_pod = '=' + model.facts[to].object->key.name + "-0-";
+    const SettingSign sign{.has = first_pod};
     return std::count(calls.begin(), calls.end(), to) > 0 ||
-           PodSettings(model.written_pod(key), key.space, model.documents)
-               .match('=' + model.facts[to].object->key.name + "-0-");
+           PodSettings(model.written_pod(key), key.space, model.documents).match({&sign, 1});
   };
   return a != b && model.application.workloads[a].kind == model.application.workloads[b].kind &&
          pod_spec_in(*model.facts[a].object)->containers[0].image ==
@@ -308,4 +362,4 @@ void read_kinds(const ManifestObjects& objects, const Images& images, std::span<
   join_replicas(model);
 }
 
-}  // namespace netsplit::kubernetes::drills
+}  // namespace netsplit::kubernetes::application

@@ -1,0 +1,287 @@
+// What one workload's own manifest gets wrong.
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
+#include <algorithm>
+
+#include "core/k8s/workloads.h"
+#include "core/protocols/kubernetes/drill/examiner.h"
+#include "core/protocols/kubernetes/drill/node_pool.h"
+#include "core/protocols/kubernetes/drill/wiring.h"
+#include "core/text/words.h"
+
+namespace netsplit::kubernetes::drills {
+
+std::vector<Wiring::Field> Wiring::Field::items() const {
+  std::vector<Field> all;
+  for (const Cursor& item : value.items())
+    all.push_back({item, value.is_list() ? path_to(pointer, all.size()) : path_to(pointer, item.key())});
+  return all;
+}
+
+void Wiring::Field::collect(std::string_view key, std::vector<Field>& found) const {
+  for (const Field& item : items())
+    item.value.key() == key&& item.value.is_map() ? found.push_back(item) : item.collect(key, found);
+}
+
+Wiring::Field Wiring::pod_of(const Object& workload) const {
+  return {model_.written_pod(workload.key), remedies::pod_spec_pointer(workload)};
+}
+
+std::vector<Wiring::Field> Wiring::containers_of(const Object& workload) const {
+  std::vector<Field> all = pod_of(workload)["containers"].items();
+  for (const Field& container : pod_of(workload)["initContainers"].items())
+    if (container.value["restartPolicy"]) all.push_back(container);
+  return all;
+}
+
+application::PodSettings Wiring::settings_of(const Object& workload) const {
+  return {model_.written_pod(workload.key), workload.key.space, model_.documents};
+}
+
+std::string Wiring::user_name(const Key& key) { return fmt::format("{} \"{}\"", names_of(key.kind).kind, key.name); }
+
+Weakness& Wiring::report(const Object& object, const Problem& problem) {
+  writer_.blame(Ref(object), problem.rule, problem.pointer, problem.cause);
+  return describe(problem);
+}
+
+Weakness& Wiring::report(const Cursor& object, const Problem& problem) {
+  const std::string space = namespace_of(object);
+  writer_.begin(problem.rule,
+                fmt::format("{}{}/{}", space == "default" ? "" : space + '/', lower_case(object["kind"].text()),
+                            object["metadata"]["name"].text()),
+                problem.cause);
+  writer_.move_to(model_.documents.entry_of(object), problem.pointer);
+  return describe(problem);
+}
+
+Weakness& Wiring::describe(const Problem& problem) {
+  writer_.fix(problem.rule);
+  Weakness& weakness = writer_.last();
+  weakness.level = problem.level;
+  weakness.trigger = problem.trigger;
+  weakness.harm = fmt::format(fmt::runtime(problem.harm), weakness.subject);
+  if (weakness.costs == "nothing") weakness.costs.clear();
+  return weakness;
+}
+
+void Wiring::block(const Object& workload) {
+  writer_.last().prevents_start = true;
+  model_.left_out.insert(workload.key);
+}
+
+void Wiring::check_containers(const Object& workload) {
+  for (const Field& container : containers_of(workload)) check_probe_ports(workload, container);
+  for (const BrokenContainer& broken : files_[0]->notes->broken) {
+    if (broken.space != workload.key.space || broken.user != user_name(workload.key)) continue;
+    // OpenShift gives each pod a user of its own.
+    const std::vector<Cursor> all = model_.documents.all();
+    if (broken.field == "securityContext" && std::any_of(all.begin(), all.end(), [](const Cursor& object) {
+          return contains_any(object["apiVersion"].text(), {".openshift.io/"});
+        }))
+      continue;
+    Field place = pod_of(workload)[broken.field];
+    for (const char* list : {"initContainers", "containers"})
+      for (const Field& container : pod_of(workload)[list].items())
+        if ((broken.container.empty() || container.value["name"].is(broken.container)) &&
+            (container.value[broken.field] || !place.value))
+          place = container[broken.field];
+    report(workload,
+           {"broken-container",
+            broken.is_certain ? ReportLevel::error : ReportLevel::warning,
+            place.pointer,
+            {"{} {}", broken.container.empty() ? "a container" : "its container " + broken.container, broken.problem},
+            broken.is_certain ? "{} does not start" : "{} may not keep running"});
+    if (broken.is_certain) block(workload);
+    model_.miswired.insert(wiring_subject(broken.space, broken.user, broken.field));
+  }
+}
+
+/// A program may listen on a port that nothing declares. A number is in doubt only if no other line has it.
+void Wiring::check_probe_ports(const Object& workload, const Field& container) {
+  const k8s::Container read = k8s::read_container(container.value, false);
+  std::vector<std::pair<std::string_view, Field>> ports;
+  for (const char* probe : {"startupProbe", "readinessProbe", "livenessProbe"})
+    for (const char* handler : {"httpGet", "tcpSocket", "grpc"})
+      if (const Field port = container[probe][handler]["port"]; port.value) ports.emplace_back(probe, port);
+  for (const auto& [probe, port] : ports) {
+    const std::int64_t number = read.port_number(port.value);
+    const auto is_target = [&](const Object* service) {
+      const std::vector<Port>& targets = service->spec.as<ServiceSpec>().targets;
+      return selects(*service, workload) &&
+             std::any_of(targets.begin(), targets.end(), [&](const Port& each) { return each.number == number; });
+    };
+    if (number == 0) {
+      // The kubelet ignores the result of a probe that it cannot make.
+      const bool blocks = probe != "livenessProbe";
+      report(workload,
+             {"probe-port",
+              blocks ? ReportLevel::error : ReportLevel::warning,
+              port.pointer,
+              {"its {} asks the port \"{}\", and the container has none of that name", probe, port.value.text()},
+              blocks ? "{} never becomes ready" : "{} is not restarted when it hangs"});
+      if (blocks) block(workload);
+      model_.miswired.insert(wiring_subject(workload.key.space, user_name(workload.key), port.value.text()));
+    } else if (!read.ports.empty() && !pod_spec_in(workload)->ports.has({{}, number}) &&
+               std::count_if(ports.begin(), ports.end(),
+                             [&](const auto& each) { return each.second.value.integer() == number; }) == 1 &&
+               std::none_of(objects_.services.begin(), objects_.services.end(), is_target) &&
+               !settings_of(workload).mention_port(number)) {
+      report(workload, {"probe-port",
+                        ReportLevel::warning,
+                        port.pointer,
+                        {"its {} asks the port {}, which no other line mentions; the container declares {}", probe,
+                         number, read.ports[0].number},
+                        "{} fails its probe, unless it listens there anyway"});
+    }
+  }
+}
+
+void Wiring::check_shutdown(const Object& workload) {
+  const PodSpec& pod = *pod_spec_in(workload);
+  const Field grace = pod_of(workload)["terminationGracePeriodSeconds"];
+  const std::vector<Field> containers = containers_of(workload);
+  for (std::size_t i = 0; i < std::min(pod.containers.size(), containers.size()); ++i)
+    if (const Duration hook = pod.containers[i].pre_stop; hook > Duration{} && hook >= pod.termination_grace)
+      report(workload,
+             {"short-grace",
+              ReportLevel::warning,
+              (grace.value ? grace : containers[i]["lifecycle"]).pointer,
+              {"its preStop hook takes {} s of a grace period of {} s", hook / 1s, pod.termination_grace / 1s},
+              "{} is killed before it can finish its work",
+              "a pod stops"});
+  const std::string name = health::full_name(workload.key);
+  const auto is_its_entry = [&](const Object* service) {
+    return selects(*service, workload) && model_.purpose_of(health::full_name(service->key)) == ServicePurpose::entry;
+  };
+  const auto has_hook = [](const Field& container) {
+    return static_cast<bool>(container.value["lifecycle"]["preStop"]);
+  };
+  if (model_.workload(name).replicas > 1 && model_.may_scale(name) && !containers.empty() &&
+      std::none_of(containers.begin(), containers.end(), has_hook) &&
+      std::any_of(objects_.services.begin(), objects_.services.end(), is_its_entry))
+    report(workload, {"no-prestop", ReportLevel::info, containers[0]["lifecycle"].pointer,
+                      "it has no preStop hook, and its entry sends requests for a moment after SIGTERM",
+                      "some requests to {} fail, unless the program delays its own shutdown", "a pod stops"});
+}
+
+/// However quickly the program starts, there is a time without any pod.
+void Wiring::check_strategy(const Object& workload) {
+  const UpdateStrategy& strategy = workload_spec(workload).strategy;
+  const std::string name = health::full_name(workload.key);
+  const std::int64_t pods = model_.workload(name).replicas;
+  if (workload.key.kind != Kind::deployment || pods < 2 || !model_.facts_of(name).takes_requests ||
+      (strategy.type != UpdateStrategy::Type::recreate && strategy.max_unavailable.down(pods) < pods))
+    return;
+  blame_strategy(Ref(workload), writer_);
+  writer_.last().trigger = name + " is rolled out";
+  writer_.last().harm = name + " is down for as long as its program needs to start";
+}
+
+void Wiring::check_recovery(const Object& workload) {
+  const WorkloadFacts& facts = model_.facts_of(health::full_name(workload.key));
+  const std::vector<Field> containers = containers_of(workload);
+  if (workload.key.kind != Kind::stateful_set || facts.voters < 2 || containers.empty()) return;
+  const Cursor service_name = model_.documents.written(workload.key)["spec"]["serviceName"];
+  const Cursor service =
+      model_.documents.written({Kind::service, workload.key.space, std::string(service_name.text())});
+  const auto headless = std::find_if(objects_.services.begin(), objects_.services.end(), [&](const Object* each) {
+    return selects(*each, workload) && each->spec.as<ServiceSpec>().headless;
+  });
+  if (service_name && !service && headless != objects_.services.end())
+    report(workload,
+           {"missing-object",
+            ReportLevel::warning,
+            "/spec/serviceName",
+            {"its serviceName is {}, but its headless Service is {}", service_name.text(), (*headless)->key.name},
+            "the members of {} cannot find each other by name"});
+  if (!facts.program ||
+      !application::probe_matches(containers[0].value, "readinessProbe", facts.program->needs_peers_if))
+    return;
+  const auto warn = [&](const char* pointer, const char* cause, const char* change) {
+    report(workload,
+           {"no-recovery", ReportLevel::warning, pointer, cause, "{} may not come back", "all pods restart at once"})
+        .change = change;
+  };
+  if (!workload_spec(workload).parallel)
+    warn(
+        "/spec/podManagementPolicy",
+        "its first pod is not ready without its peers, which OrderedReady starts only after it",
+        "set podManagementPolicy: Parallel; for that, delete the StatefulSet with --cascade=orphan and apply it again");
+  else if (service && !service["spec"]["publishNotReadyAddresses"].is("true"))
+    warn("/spec/serviceName", "no pod is ready without its peers, whose names resolve only once they are ready",
+         "set publishNotReadyAddresses: true in its headless Service");
+}
+
+void Wiring::check_spread(const Object& workload) {
+  if (model_.workload(health::full_name(workload.key)).replicas < 2) return;
+  const PodSpec& pod = *pod_spec_in(workload);
+  const Labels& labels = pod_labels_in(workload);
+  const auto warn = [&](const Field& place, const advice::Message& cause) {
+    report(workload, {"unused-spread", ReportLevel::warning, place.pointer, cause, "{} may lose all its pods",
+                      "a node or a zone is lost"});
+  };
+  // Clusters define further labels under the usual prefix, such as one for racks.
+  const auto check_rule = [&](const Field& rule, const Selector& selector, const std::string& key) {
+    constexpr std::string_view kUsualKeys[] = {kHostnameLabel, kZoneLabel, kRegionLabel};
+    const auto is_selected = [&](const Object* other) { return matches(selector, pod_labels_in(*other)); };
+    if (std::none_of(objects_.workloads.begin(), objects_.workloads.end(), is_selected))
+      warn(rule["labelSelector"], "the rule that should keep its pods apart selects labels that no pod has");
+    else if (const std::string_view meant = nearest_name(key, kUsualKeys);
+             !meant.empty() && meant != key &&
+             (!key.starts_with("topology.kubernetes.io/") ||
+              key.substr(0, meant.size() - 2) == meant.substr(0, meant.size() - 2)))
+      warn(rule["topologyKey"], {"nodes have the label {}, and not {}", meant, key});
+  };
+  const std::vector<Field> rules = pod_of(workload)["topologySpreadConstraints"].items();
+  for (std::size_t i = 0; i < std::min(rules.size(), pod.placement.spread.size()); ++i)
+    check_rule(rules[i], pod.placement.spread[i].selector, pod.placement.spread[i].topology_key);
+  // Beside a rule for its own pods, another may well be for a workload that is deployed separately.
+  const std::vector<PodAffinityTerm>& terms = pod.placement.affinities;
+  const bool has_own = std::any_of(terms.begin(), terms.end(), [&](const PodAffinityTerm& term) {
+    return term.anti && matches(term.selector, labels);
+  });
+  for (const PodAffinityTerm& term : terms)
+    if (term.anti && term.spaces.empty() && has_own == matches(term.selector, labels))
+      check_rule(pod_of(workload)["affinity"]["podAntiAffinity"], term.selector, term.topology_key);
+
+  const std::set<std::string> zones = allowed_values(pod, kZoneLabel);
+  // One workload for each zone, behind one Service, is a usual design.
+  const auto has_twin = [&](const Application::Service& service) {
+    return service.workloads.size() > 1 && std::count(service.workloads.begin(), service.workloads.end(),
+                                                      model_.indexes.at(health::full_name(workload.key))) > 0;
+  };
+  if (zones.size() != 1 || model_.has_own_nodes || stated_value(setup_.scenario.overrides, "node-zones") == "1" ||
+      std::any_of(model_.application.services.begin(), model_.application.services.end(), has_twin))
+    return;
+  const char* field = pod_of(workload).value["nodeSelector"][kZoneLabel] ? "nodeSelector" : "affinity";
+  report(workload, {"one-zone",
+                    ReportLevel::error,
+                    pod_of(workload)[field].pointer,
+                    {"its {} allows only the zone {}", field, *zones.begin()},
+                    "{} is down for as long as that lasts",
+                    "its zone fails"});
+}
+
+void Wiring::check() {
+  check_references();
+  for (const Application::Volume& volume : model_.application.volumes) check_shared(volume);
+  for (const Object* service : objects_.services) check_service(*service);
+  for (const Object* autoscaler : objects_.autoscalers) check_autoscaler(*autoscaler);
+  for (const Cursor& object : model_.documents.all())
+    if (object["kind"].is("Ingress")) check_ingress(object);
+  check_calls();
+  for (const Object* workload : objects_.workloads) {
+    if (workload->replicas == 0) continue;
+    check_containers(*workload);
+    if (!model_.is_workload(health::full_name(workload->key))) continue;
+    check_mounts(*workload);
+    check_shutdown(*workload);
+    check_strategy(*workload);
+    check_recovery(*workload);
+    check_spread(*workload);
+  }
+}
+
+}  // namespace netsplit::kubernetes::drills

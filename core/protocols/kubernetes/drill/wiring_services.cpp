@@ -1,0 +1,187 @@
+// The way of a request: from an Ingress or a caller to a Service, and from there to a pod's port.
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
+#include <algorithm>
+
+#include "core/k8s/workloads.h"
+#include "core/protocols/kubernetes/drill/examiner.h"
+#include "core/protocols/kubernetes/drill/node_pool.h"
+#include "core/protocols/kubernetes/drill/wiring.h"
+#include "core/protocols/kubernetes/manifests/guessed_calls.h"
+#include "core/text/words.h"
+
+namespace netsplit::kubernetes::drills {
+
+bool Wiring::probes_port(const Object& workload, std::int64_t port) const {
+  for (const Field& container : containers_of(workload))
+    for (const char* probe : {"startupProbe", "readinessProbe", "livenessProbe"})
+      for (const Cursor& handler : container.value[probe].items())
+        if (handler["port"] && k8s::read_container(container.value, false).port_number(handler["port"]) == port)
+          return true;
+  return false;
+}
+
+/// Kubernetes skips a pod that lacks a named port, but sends to any number.
+void Wiring::check_strays(const Object& service, std::vector<const Object*>& selected) {
+  const Port& target = service.spec.as<ServiceSpec>().targets[0];
+  const auto listens = [&](const Object* each) {
+    return pod_spec_in(*each)->ports.has(target) || (target.name.empty() && probes_port(*each, target.number));
+  };
+  const auto found = std::find_if(selected.begin(), selected.end(), listens);
+  if (found == selected.end()) return;
+  const Object& server = **found;
+  const auto program_of = [&](const Object& workload) {
+    const std::vector<Field> containers = containers_of(workload);
+    const Cursor first = containers.empty() ? Cursor() : containers[0].value;
+    return std::tuple(repository_of(first["image"].text()), first["command"].texts(), first["args"].texts());
+  };
+  std::erase_if(selected, [&](const Object* other) {
+    if (listens(other) || (program_of(*other) == program_of(server) && pod_spec_in(*other)->ports.all.empty()))
+      return false;
+    model_.miswired.insert(wiring_subject(service.key.space, user_name(service.key), other->key.name));
+    if (!target.name.empty()) return true;
+    const std::string name = health::full_name(other->key);
+    const bool is_certain = model_.is_workload(name) && program_of(*other) != program_of(server);
+    report(service, {"wide-selector",
+                     is_certain ? ReportLevel::error : ReportLevel::warning,
+                     "/spec/selector",
+                     {"besides {}, it selects {}, which does not declare the port {}", health::full_name(server.key),
+                      name, target.number},
+                     "some requests to {} fail"});
+    model_.strays.emplace(service.key, other->key);
+    return true;
+  });
+}
+
+void Wiring::check_targets(const Object& service, const Object& workload) {
+  const auto& spec = service.spec.as<ServiceSpec>();
+  const PodSpec& pod = *pod_spec_in(workload);
+  const std::vector<Port>& declared = pod.ports.all;
+  // Without any port the Service has no endpoints, which the run shows and patches.
+  if (!has_target_port(spec, pod)) return;
+  model_.miswired.insert(wiring_subject(service.key.space, user_name(service.key), workload.key.name));
+  const bool some_work =
+      std::any_of(spec.targets.begin(), spec.targets.end(), [&](const Port& each) { return pod.ports.has(each); });
+  const std::string name = health::full_name(workload.key);
+  for (std::size_t i = 0; i < spec.targets.size(); ++i) {
+    const Port& target = spec.targets[i];
+    if (pod.ports.has(target) || (declared.empty() && target.name.empty())) continue;
+    const std::string pointer = fmt::format("/spec/ports/{}/targetPort", i);
+    const bool is_probed = probes_port(workload, target.number);
+    if (!target.name.empty()) {
+      report(service, {"target-port",
+                       i == 0 ? ReportLevel::error : ReportLevel::warning,
+                       pointer,
+                       {"{} has no port called \"{}\" for this protocol", name, target.name},
+                       "requests to one port of {} fail"});
+    } else if (!some_work && target.protocol != Protocol::tcp && pod.ports.has({{}, target.number})) {
+      report(service, {"target-port",
+                       is_probed ? ReportLevel::error : ReportLevel::warning,
+                       fmt::format("/spec/ports/{}/protocol", i),
+                       {"{} declares the port {} for TCP, and this is another protocol", name, target.number},
+                       "requests to {} fail"});
+    } else if (some_work || is_probed || settings_of(workload).mention_port(target.number)) {
+      undeclared_ports.insert(fmt::format("{} of {}", target.number, workload.key.text()));
+    } else {
+      // A probe shows that the declaration is no mere comment.
+      const bool is_certain = probes_port(workload, declared[0].number);
+      report(service, {"target-port",
+                       is_certain ? ReportLevel::error : ReportLevel::warning,
+                       pointer,
+                       {"it sends to the port {}, but {} declares {}", target.number, name, declared[0].number},
+                       "requests to {} fail, unless the program listens on both ports"});
+    }
+  }
+}
+
+void Wiring::check_service(const Object& service) {
+  const auto& spec = service.spec.as<ServiceSpec>();
+  if (spec.selector.empty() || spec.type == "ExternalName") return;
+  std::vector<const Object*> selected = objects_.workloads;
+  std::erase_if(selected, [&](const Object* workload) { return !selects(service, *workload); });
+  const auto is_meant = [&](const Object* workload) {
+    return health::is_meant_for(service, workload->key, pod_labels_in(*workload));
+  };
+  // A cluster comes with the pods of kube-system.
+  if (selected.empty() && (model_.is_partial || service.key.space == "kube-system") &&
+      std::none_of(objects_.workloads.begin(), objects_.workloads.end(), is_meant)) {
+    made_elsewhere.insert(health::full_name(service.key));
+    model_.left_out.insert(service.key);
+  }
+  if (!selected.empty() &&
+      std::erase_if(selected, [](const Object* workload) { return workload->replicas == 0; }) > 0 && selected.empty() &&
+      model_.is_partial)
+    model_.left_out.insert(service.key);
+  if (spec.headless || spec.targets.empty()) return;
+  check_strays(service, selected);
+  for (const Object* workload : selected) check_targets(service, *workload);
+}
+
+void Wiring::check_ingress(const Cursor& ingress) {
+  const std::string space = namespace_of(ingress);
+  std::vector<Field> backends;
+  Field{ingress, {}}["spec"].collect("service", backends);
+  std::vector<std::string_view> names;
+  for (const Object* service : objects_.services)
+    if (service->key.space == space) names.push_back(service->key.name);
+  for (const Field& backend : backends) {
+    const std::string name(backend.value["name"].text());
+    const Cursor port = backend.value["port"];
+    const Cursor service = model_.documents.written({Kind::service, space, name});
+    const std::vector<Cursor> ports = service["spec"]["ports"].items();
+    const auto is_wanted = [&](const Cursor& each) {
+      return port["name"] ? each["name"].is(port["name"].text()) : each["port"].integer() == port["number"].integer();
+    };
+    const std::string hint = service ? "" : did_you_mean(name, names);
+    if (port["name"].is("use-annotation") || (!service && model_.is_partial && hint.empty())) {
+      // The first is how the AWS Load Balancer Controller names an action.
+      made_elsewhere.insert(fmt::format("ingress/{}", ingress["metadata"]["name"].text()));
+    } else if (!service && !hint.empty()) {
+      report(ingress, {"missing-object",
+                       model_.is_partial ? ReportLevel::warning : ReportLevel::error,
+                       backend["name"].pointer,
+                       {"no file has the Service {}{}", name, hint},
+                       "requests through {} fail"});
+    } else if (!service) {
+      continue;
+    } else if (!service["spec"]["type"].is("ExternalName") && !ports.empty() &&
+               std::none_of(ports.begin(), ports.end(), is_wanted)) {
+      // ingress-nginx also takes the targetPort.
+      const bool is_target = std::any_of(ports.begin(), ports.end(), [&](const Cursor& each) {
+        return each["targetPort"].is(port["name"].or_else(port["number"]).text());
+      });
+      report(ingress, {"service-port",
+                       is_target ? ReportLevel::warning : ReportLevel::error,
+                       backend["port"][port["name"] ? "name" : "number"].pointer,
+                       {"the Service {} has no port {}; its first is {}", name,
+                        port["name"].or_else(port["number"]).text(), ports[0]["port"].text()},
+                       is_target ? "requests through {} fail with most controllers" : "requests through {} fail"});
+    }
+    model_.miswired.insert(
+        wiring_subject(space, fmt::format("Ingress \"{}\"", ingress["metadata"]["name"].text()), name));
+  }
+}
+
+/// The call is a guess, so this is no error.
+void Wiring::check_calls() {
+  for (const GuessedCall& call : guessed_calls(files_)) {
+    const auto& spec = call.service->spec.as<ServiceSpec>();
+    if (call.port == 0 || spec.headless || spec.ports.empty() || spec.type == "ExternalName" ||
+        std::count(spec.ports.begin(), spec.ports.end(), call.port) > 0)
+      continue;
+    Field place = pod_of(*call.caller)["containers"];
+    for (const Field& container : containers_of(*call.caller))
+      for (const Field& variable : container["env"].items())
+        if (variable.value["name"].is(call.setting)) place = variable["value"];
+    report(*call.caller,
+           {"service-port",
+            ReportLevel::warning,
+            place.pointer,
+            {"{} names the port {} of {}, which has only {}", call.setting.empty() ? "its command" : call.setting,
+             call.port, health::full_name(call.service->key), fmt::to_string(fmt::join(spec.ports, ", "))},
+            "calls from {} fail, if it uses this address"});
+  }
+}
+
+}  // namespace netsplit::kubernetes::drills

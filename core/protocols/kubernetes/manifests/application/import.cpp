@@ -1,0 +1,81 @@
+// The application's model as a result of an import.
+#include <algorithm>
+#include <map>
+#include <tuple>
+
+#include "core/protocols/kubernetes/manifests/application/model.h"
+#include "core/protocols/kubernetes/manifests/loading.h"
+#include "core/protocols/kubernetes/manifests/manifest_objects.h"
+#include "core/protocols/parts/advice/rule.h"
+#include "core/protocols/review.h"
+#include "core/text/document.h"
+#include "core/text/json_edit.h"
+#include "core/text/literal.h"
+
+namespace netsplit::kubernetes::application {
+namespace {
+
+/// As much of a scenario's `images` as decides a kind. The loader has not read the scenario yet.
+Images stated_images(std::string_view json) {
+  std::vector<Image> images;
+  for (const Yaml& value : Document::lenient_yaml(json).values) {
+    const Cursor entry(value);
+    Image& image = images.emplace_back();
+    image.name = entry["name"].text();
+    image.program = entry["program"].text();
+    if (entry["keeps_data"].is("yes")) image.keeps_data = Image::KeepsData::yes;
+    if (entry["keeps_data"].is("no")) image.keeps_data = Image::KeepsData::no;
+    image.service.steps.resize(std::min<std::size_t>(entry["steps"].size(), 1));
+  }
+  return Images(std::move(images));
+}
+
+std::vector<advice::Finding> advice_on(const UserDocuments& documents) {
+  std::vector<advice::Finding> findings;
+  for (const advice::Rule* rule : advice::family_rules())
+    for (const Cursor& object : rule->check.look ? documents.all() : std::vector<Cursor>())
+      if (const auto& file = documents.entry_of(object)->file) {
+        advice::FileCheck check{object.in_file(*file), *rule, findings};
+        rule->check.look(check);
+      }
+  std::stable_sort(findings.begin(), findings.end(), [](const advice::Finding& a, const advice::Finding& b) {
+    return std::tie(a.place.file, a.place.line) < std::tie(b.place.file, b.place.line);
+  });
+  return findings;
+}
+
+}  // namespace
+
+Literal summary_entry(const WorkloadSummary& summary) {
+  Literal entry = Literal::map(
+      {{"name", summary.name}, {"second_pod", kSecondPodNames[static_cast<std::size_t>(summary.second_pod)]}});
+  if (summary.has_volume) entry.add("volume", true);
+  if (summary.is_unsafe_to_roll) entry.add("unsafe_to_roll", true);
+  if (summary.is_unsafe_to_evict) entry.add("unsafe_to_evict", true);
+  return entry;
+}
+
+bool import_application(ManifestFile all, UserDocuments documents, Imported& into) {
+  std::string config = manifests_path(into.scenario);
+  config.resize(config.rfind('/'));
+  bind_claims({&all});
+  const ManifestFile* const files[] = {&all};
+  const auto model = std::make_shared<ClusterModel>(read_model(
+      files, stated_images(json_at(into.scenario, config + "/images")), {}, std::move(documents), into.overrides));
+  model->advice = advice_on(model->documents);
+  into.application = model;
+  assume_kinds(model->application, into);
+
+  // Of a workload that an earlier import has added, only that import has seen all values.
+  std::map<std::string, Literal> summaries;
+  for (const Yaml& earlier : Document::lenient_yaml(json_at(into.scenario, config + "/workloads")).values)
+    summaries.emplace(Cursor(earlier)["name"].text(), earlier);
+  for (const Application::Workload& row : model->application.workloads)
+    if (const auto* entry = model->documents.find(model->facts_of(row.name).object->key); entry && entry->file)
+      summaries.insert_or_assign(row.name, summary_entry(model->summary_of(row.name)));
+  Literal list = Literal::list({});
+  for (const auto& [name, summary] : summaries) list.add({}, summary);
+  return summaries.empty() || into.set(config + "/workloads", list.json());
+}
+
+}  // namespace netsplit::kubernetes::application

@@ -1,0 +1,48 @@
+#!/usr/bin/env bash
+# netsplit drill on a whole repository: excludes, namespaces, encrypted and unreadable files, environments and alert rules.
+set -u
+. "$(dirname "${BASH_SOURCE[0]}")/expect.bash"
+sound="$PWD/tests/protocols/kubernetes/drill/well_made/web.yaml"
+mkdir -p "$work"/repo/{web,examples,argo} && cd "$work" || exit
+drill() { "$NETSPLIT" drill --seeds 1 "$@"; }
+single() { sed "s/replicas: 3/replicas: 1/; s/minAvailable: 2/maxUnavailable: 1/; s/web/${1:-web}/g" "$sound"; }
+
+cp "$sound" repo/web
+printf '\0GITCRYPT\0' >repo/web/secret.yaml
+printf 'apiVersion: v1\nkind: Secret\nmetadata: {name: s}\ndata: {a: "ENC[AES256_GCM,data:x]"}\nsops: {version: 3}\n' >repo/web/sops.yaml
+status 0 drill repo
+says out 'repo/web/secret.yaml (git-crypt), repo/web/sops.yaml (SOPS)'
+
+sed 's/replicas: 3/replicas: COUNT/; s/web/sample/g' "$sound" >repo/examples/app.yaml
+status 3 drill repo
+says out 'unknown:repo/examples/app.yaml'
+status 0 drill repo --exclude examples/
+status 0 drill repo --exclude 'a*.yaml'
+single >repo/examples/app.yaml
+status 1 drill repo
+says out 'one-replica:deployment/web@repo/examples'
+
+mv repo/examples/app.yaml repo/web/web.yaml
+status 1 drill repo --namespace shop
+says out 'one-replica:shop/deployment/web'
+status 2 drill repo --namespace 'no such'
+printf 'apiVersion: argoproj.io/v1alpha1\nkind: Application\nmetadata: {name: web}\nspec: {source: {path: web}, destination: {namespace: live}}\n' >repo/argo/web.yaml
+status 1 drill repo
+says out 'one-replica:live/deployment/web'
+printf 'namespace: own\nresources: [web.yaml]\n' >repo/web/kustomization.yaml
+status 1 drill repo --fix drill.diff
+says out 'one-replica:own/deployment/web'
+patch -s -p1 <drill.diff
+status 0 drill repo
+
+for name in a b c d e f; do single "$name" >"repo/$name.yaml"; done
+printf 'groups:\n- name: g\n  rules:\n  - {alert: NoPod, expr: kube_deployment_status_replicas_available == 0, for: 2m}\n' >repo/rules.yaml
+status 1 drill repo
+says out 'NoPod pages after'
+says out 'the worst 5 of 6 outages'
+
+echo 'workloads: {deployment/a: singleton}' >.netsplit-drill.yaml
+"$NETSPLIT" cure repo/a.yaml --seeds 1..2 >out 2>err
+says out 'tolerationSeconds'
+! grep -q 'replicas: 2' out || fail "cure scales what the user has called a singleton"
+exit "$failures"
