@@ -43,6 +43,8 @@ struct AlertTotals {
   std::map<OutageVerdict, std::size_t> outages;
   std::map<std::string, std::size_t> false_pages;  ///< By alert, with the remark.
   std::vector<UnjudgedRule> unjudged;              ///< Of the run that has the most.
+  std::vector<FlawedRule> flawed;
+  MetricNames trusted;
   std::size_t rules = 0;
   std::set<std::uint64_t> seeds;
   bool complete = false;
@@ -60,6 +62,8 @@ struct AlertTotals {
       ++false_pages[page.alert + (page.remark.empty() ? "" : ": " + page.remark)];
     if (report.unjudged.size() > unjudged.size()) unjudged = report.unjudged;
     report.unjudged = {};
+    if (!report.flawed.empty()) flawed = std::exchange(report.flawed, {});
+    trusted.merge(std::exchange(report.trusted, {}));
     rules = std::max(rules, report.rules);
     can_judge = can_judge && report.can_judge;
     seeds.insert(result.seed);
@@ -143,14 +147,14 @@ void print_alert_run(const AlertResult& run, Time end) {
   if (pages.size() > kMostShown) say("  and {} more\n", pages.size() - kMostShown);
 }
 
-std::string first_names(const std::vector<std::string>& names) {
-  constexpr std::size_t kMost = 3;
-  return fmt::format("{}{}", fmt::join(std::span(names).first(std::min(names.size(), kMost)), ", "),
-                     names.size() > kMost ? fmt::format(" and {} more", names.size() - kMost) : "");
+std::string first_names(const std::vector<std::string>& names, bool all = false) {
+  const std::size_t most = all ? names.size() : 3;
+  return fmt::format("{}{}", fmt::join(std::span(names).first(std::min(names.size(), most)), ", "),
+                     names.size() > most ? fmt::format(" and {} more", names.size() - most) : "");
 }
 
 /// One line for each exporter whose metrics are missing, and for each other reason.
-void print_unjudged(const std::vector<UnjudgedRule>& rules) {
+void print_unjudged(const std::vector<UnjudgedRule>& rules, bool verbose) {
   std::map<std::string, std::vector<std::string>> groups;
   const auto group_of = [&](const UnjudgedRule& rule) -> auto& {
     return groups[rule.exporter.empty() ? rule.reason : rule.exporter];
@@ -159,10 +163,12 @@ void print_unjudged(const std::vector<UnjudgedRule>& rules) {
   for (const UnjudgedRule& rule : rules) {
     const std::vector<std::string> names = std::exchange(group_of(rule), {});
     if (names.size() > 1 && !rule.exporter.empty())
-      say("  {}, {} rules on metrics that the run lacks: {}\n", rule.exporter, names.size(), first_names(names));
+      say("  {}, {} rules on metrics that the run lacks: {}\n", rule.exporter, names.size(),
+          first_names(names, verbose));
     else if (!names.empty())
-      say("  {}: {}\n", first_names(names), rule.reason);
+      say("  {}: {}\n", first_names(names, verbose), rule.reason);
   }
+  if (!rules.empty()) say("  To see when they would fire, give the rule file alone.\n");
 }
 
 /// The worst that each of the drill's faults came to. Faults with the same result share a line.
@@ -193,7 +199,7 @@ std::string why_alerts_undecided(const AlertTotals& totals) {
   const auto blocking = std::find_if(totals.unjudged.begin(), totals.unjudged.end(),
                                      [](const UnjudgedRule& rule) { return rule.could_page; });
   const bool has_unknown = totals.count(OutageVerdict::unknown) > 0;
-  if (blocking != totals.unjudged.end() && (has_unknown || totals.outages.empty()))
+  if (blocking != totals.unjudged.end() && (!totals.can_judge || totals.outages.empty()))
     return fmt::format("{} cannot be judged: {}", blocking->name, one_line(blocking->reason, 200));
   if (has_unknown) return "The run below says what is left open";
   return totals.outages.empty() ? "No alert was put to the test" : "Something in the input could change the answer";
@@ -207,7 +213,8 @@ void print_alert_verdict(const AlertTotals& totals, int status) {
       all == 0 ? "the runs had no outage"
                : fmt::format("somebody was paged for {} of {}", totals.count(OutageVerdict::paged), outages);
   if (status == kClaimViolated)
-    say("Missed: nobody was paged for {} of {}.\n", totals.count(OutageVerdict::missed), outages);
+    say("Missed: {} paged for {} of {}.\n", totals.unjudged.empty() ? "nobody was" : "no judged rule",
+        totals.count(OutageVerdict::missed), outages);
   else if (status == kUndecided)
     say("Unknown: {}. {}.\n", paged, why_alerts_undecided(totals));
   else
@@ -216,6 +223,14 @@ void print_alert_verdict(const AlertTotals& totals, int status) {
     say("A failing pod got no request, so the rules on its errors were not tested.\n");
   if (const AlertResult& calm = totals.runs.front(); !calm.fault.empty() && !calm.report.outages.empty())
     say("Even {}, {}. Correct that first.\n", calm.fault, calm.report.outages.front().symptom);
+}
+
+void print_rule_doubts(const AlertTotals& totals, bool verbose) {
+  constexpr std::size_t kMostTrusted = 6;
+  if (!totals.trusted.empty())
+    say_wrapped("", fmt::format("Names taken on trust: {}. Compare them with your real /metrics.",
+                                metric_names_text(totals.trusted, verbose ? SIZE_MAX : kMostTrusted)));
+  for (const FlawedRule& rule : totals.flawed) say_wrapped("WARNING: ", rule.name + ": " + rule.flaw.text());
 }
 
 /// Unless all are asked for, only the assumptions about the monitoring, and those that are warnings.
@@ -243,7 +258,7 @@ void print_alert_remarks(const AlertsRequest& request, const drill::Remarks& rem
   for (const std::string& line : lines) complain(line + '\n');
 }
 
-void print_alert_totals(const AlertTotals& totals, Time end) {
+void print_alert_totals(const AlertTotals& totals, Time end, bool verbose) {
   const AlertResult* shown = totals.first_with(OutageVerdict::missed);
   if (!shown) shown = totals.first_with(OutageVerdict::unknown);
   if (!shown) shown = totals.first_with(OutageVerdict::paged);
@@ -253,7 +268,7 @@ void print_alert_totals(const AlertTotals& totals, Time end) {
     say("there before any fault, and not counted as an outage\n  {}\n", first_names(standing));
   if (!totals.unjudged.empty())
     say("rules that cannot be judged in this run: {} of {}\n", totals.unjudged.size(), totals.rules);
-  print_unjudged(totals.unjudged);
+  print_unjudged(totals.unjudged, verbose);
   say("over {}\n", counted_noun(totals.seeds.size(), "seed"));
   say("  outages: {} paged, {} missed, {} unknown\n", totals.count(OutageVerdict::paged),
       totals.count(OutageVerdict::missed), totals.count(OutageVerdict::unknown));
@@ -312,6 +327,15 @@ std::string alert_totals_json(const AlertTotals& totals, const Scenario& scenari
   json.end().array("unjudged");
   for (const UnjudgedRule& rule : totals.unjudged)
     json.break_line().object().put("name", rule.name).put("reason", rule.reason).put("exporter", rule.exporter).end();
+  json.end().array("flaws");
+  for (const FlawedRule& rule : totals.flawed)
+    put_flaw(json.break_line().object().put("rule", rule.name), rule.flaw).end();
+  json.end().array("trusted_names");
+  for (const auto& [metric, labels] : totals.trusted) {
+    json.object().put("metric", metric).array("labels");
+    for (const std::string& label : labels) json.put({}, label);
+    json.end().end();
+  }
   json.end().array("runs");
   for (const AlertResult& run : totals.runs) put_alert_run(json, run);
   return std::move(json.end().end()).take() + '\n';
@@ -416,6 +440,9 @@ AlertTotals run_alert_seeds(const AlertsRequest& request, const drill::Script& s
 }  // namespace
 
 int alerts(const AlertsRequest& request) {
+  if (request.what.lone_rules) return explain_alerts(request);
+  if (!request.export_tests.empty())
+    return bad_input("--export-tests", {"", "found a system to run, expected only rule files"});
   drill::Script script;
   drill::Remarks remarks;
   remarks.assumptions = request.what.review.assumptions;
@@ -437,10 +464,11 @@ int alerts(const AlertsRequest& request) {
     print(alert_totals_json(totals, scenario));
   } else if (!totals.runs.empty()) {
     if (totals.complete) print_alert_verdict(totals, status);
+    print_rule_doubts(totals, request.verbose);
     for (const std::string& warning : input_warnings(scenario)) say("WARNING: {}\n", warning);
     print_caveats(scenario);
     say("{}: {}\n", scenario.name, scenario.title);
-    print_alert_totals(totals, is_drilled ? kForever : request.until.value_or(scenario.until));
+    print_alert_totals(totals, is_drilled ? kForever : request.until.value_or(scenario.until), request.verbose);
   }
   print_alert_remarks(request, remarks);
   if (!totals.complete) {

@@ -229,10 +229,16 @@ void describe_alerts(CLI::App& app, Arguments& a) {
   add_number<std::uint64_t>(*alerts, "--seed", a.seed, "Only this seed");
   add_mutation(*alerts, a);
   alerts->add_option("--until", a.until, "Stop there; otherwise a run goes on while an outage may still be paged");
-  alerts->add_flag("--verbose", a.alerts.verbose, "Show all assumptions");
+  alerts
+      ->add_option("--export-tests", a.alerts.export_tests,
+                   "For rule files alone: write their cases as tests for promtool")
+      ->type_name("FILE");
+  alerts->add_flag("--verbose", a.alerts.verbose, "Show all assumptions, rules and names");
   add_jobs(*alerts, a.alerts.jobs);
   add_format(*alerts, a.format);
-  alerts->footer("Exit status: 0 no outage was missed; 1 one was; 2 bad input; 3 unknown; 4 stopped.");
+  alerts->footer(
+      "Rule files alone are explained one by one.\nExit status: 0 no outage was missed; 1 one was, or a rule alone has "
+      "an error; 2 bad input; 3 unknown; 4 stopped.");
 }
 
 void describe_cure(CLI::App& app, Arguments& a) {

@@ -118,4 +118,23 @@ FolderListing list_folder(const std::string& folder, std::span<const std::string
   return listing;
 }
 
+Expected<std::vector<std::string>> files_in_subfolders(const std::string& folder,
+                                                       std::span<const std::string_view> endings,
+                                                       bool (*skips)(const std::string& folder)) {
+  constexpr std::size_t kMostFiles = 5'000;
+  std::vector<std::string> files, folders = list_folder(folder, endings).folders;
+  for (std::size_t i = 0; i < folders.size(); ++i) {
+    const std::filesystem::path path(folders[i]);
+    std::error_code unknown;
+    if (path.filename() == "node_modules" || std::filesystem::is_symlink(path, unknown) || (skips && skips(folders[i])))
+      continue;
+    const FolderListing inner = list_folder(folders[i], endings);
+    files.insert(files.end(), inner.files.begin(), inner.files.end());
+    folders.insert(folders.end(), inner.folders.begin(), inner.folders.end());
+    if (files.size() > kMostFiles)
+      return InputError{"", "found more than 5,000 files to read, expected fewer; name the folders that matter"};
+  }
+  return files;
+}
+
 }  // namespace netsplit::cli

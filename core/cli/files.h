@@ -42,6 +42,11 @@ struct FolderListing {
 };
 /// The files with one of these endings, in any letter case, and the folders that are directly in this folder.
 FolderListing list_folder(const std::string& folder, std::span<const std::string_view> endings);
+/// Such files in all folders below this one, level by level. Links to folders and `node_modules` are not entered, and neither are
+/// the folders that `skips` names. The error is for more than 5,000 files.
+Expected<std::vector<std::string>> files_in_subfolders(const std::string& folder,
+                                                       std::span<const std::string_view> endings,
+                                                       bool (*skips)(const std::string& folder) = nullptr);
 bool has_ending(std::string_view path, std::span<const std::string_view> endings);
 
 }  // namespace netsplit::cli

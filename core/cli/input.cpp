@@ -19,6 +19,8 @@
 #include "core/search/drill/systems.h"
 #include "core/text/json_edit.h"
 #include "core/text/plain_text.h"
+#include "core/text/text_encoding.h"
+#include "core/text/words.h"
 #include "scenarios_embedded.h"
 
 namespace netsplit::cli {
@@ -82,6 +84,11 @@ BadArgument not_for_a_run(const std::string& path, std::string_view found) {
                            shell_word(path))}};
 }
 
+/// Grafana's provisioning files have an `apiVersion`, too, but no `kind`.
+bool has_objects(std::string_view text) {
+  return contains_any(text, {"kind:", "\"kind\"", "resources:"}) && drill::group_of_file(text) == "application";
+}
+
 /// The texts that were read, by path.
 using FileTexts = std::map<std::string, std::string>;
 
@@ -94,6 +101,7 @@ class InputBuilder {
     auto overrides = parse_overrides(arguments.assumptions);
     if (const auto* error = std::get_if<InputError>(&overrides)) refuse_override(*error);
     all_.overrides = std::get<std::vector<Override>>(std::move(overrides));
+    reads_subfolders_ = arguments.tests_alerts;
     for (const std::string& word : arguments.words) add_argument(word, nullptr);
     for (const Importer* importer : importers())
       if (const auto given = arguments.imports.find(importer->name); given != arguments.imports.end())
@@ -104,6 +112,7 @@ class InputBuilder {
     const bool is_drilled = arguments.may_drill && is_application();
     if (!trace_files_.empty()) import_traces();
     if (is_drilled) return std::move(*this).for_drill();
+    if (arguments.tests_alerts && !has_scenario() && take_lone_rules()) return std::move(input_);
     if (!has_scenario()) refuse_rules_alone();
     if (!imports_.empty() || arguments.monitored || !all_.overrides.empty()) import_all(arguments.monitored);
     refuse_override(unused_override(all_.overrides, all_.assumed));
@@ -203,6 +212,33 @@ class InputBuilder {
     if (error) throw BadArgument{kAssumeOption, {"", error->message}};
   }
 
+  /// False unless there are rules, and nothing but files for monitoring.
+  bool take_lone_rules() {
+    LoneRules lone;
+    std::vector<std::string> unused;
+    for (const Import& file : imports_) {
+      if (!drill::is_for_monitoring(file.importer)) return false;
+      const std::string& text = text_of(file.path);
+      if (file.importer->name != "rules")
+        unused.push_back(file.path);
+      else if (promql::rules::kind_of_file(text) == promql::rules::FileKind::other &&
+               file.importer->recognise(text) == Importer::Match::certain)
+        lone.server_configs.push_back({file.path, text});
+      else if (std::none_of(lone.files.begin(), lone.files.end(), [&](const UserFile& f) { return f.text == text; }))
+        lone.files.push_back({file.path, text});
+    }
+    if (lone.files.empty()) return false;
+    for (const UserFile& config : lone.server_configs)
+      if (const auto read = import_file(*find_importer("rules"), R"({"nodes": []})", config.text, config.name);
+          std::holds_alternative<InputError>(read))
+        throw BadArgument{config.name, std::get<InputError>(read)};
+    if (!unused.empty()) note("skipped", "files that need a system to run: " + file_names_of(unused));
+    lone.scrape_interval = parse_duration(all_.assume("scrape-interval", {""}).stated.value_or(""));
+    refuse_override(unused_override(all_.overrides, all_.assumed));
+    input_.lone_rules = std::move(lone);
+    return true;
+  }
+
   /// Rules say nothing about the system that they watch.
   void refuse_rules_alone() {
     const auto are_rules = [](const Import& file) { return file.importer->name == "rules"; };
@@ -224,7 +260,28 @@ class InputBuilder {
     input_.files.push_back({"", path});
   }
 
-  /// Reads the files that are directly in the folder, and leaves out those of other tools.
+  /// Takes manifests and files for monitoring. A repository has much else, so other files are only named. False if it took none.
+  bool add_subfolders(const std::string& folder, const Importer* flag) {
+    const auto paths = files_in_subfolders(folder, kFolderEndings);
+    if (const auto* error = std::get_if<InputError>(&paths)) throw BadArgument{folder, *error};
+    const std::size_t before = imports_.size();
+    std::vector<std::string> left_out;
+    for (const std::string& path : std::get<std::vector<std::string>>(paths)) {
+      const auto decoded = decode_text(peek_file(path, kLongestYaml).value_or(""));
+      const auto* text = std::get_if<std::string>(&decoded);
+      const RecognisedFile file = text ? recognise_file(path, *text) : RecognisedFile{};
+      if (file.importer && !file.unsupported &&
+          (flag ? file.importer == flag : drill::is_for_monitoring(file.importer) || has_objects(*text)))
+        add_file(path, file, flag, true);
+      else
+        left_out.push_back(path);
+    }
+    if (!left_out.empty())
+      note("skipped", fmt::format("files of another kind below {}: {}", folder, file_names_of(left_out)));
+    return imports_.size() > before;
+  }
+
+  /// Reads a folder's files, and leaves out those of other tools.
   void add_folder(const std::string& folder, const Importer* flag) {
     const FolderListing listing = list_folder(folder, kFolderEndings);
     if (listing.files.size() > kMostFilesInFolder)
@@ -244,9 +301,11 @@ class InputBuilder {
     }
     if (left_out.size() == listing.files.size() && !flag && has_trace_files(folder))
       return trace_files_.push_back({folder});
-    if (left_out.size() == listing.files.size() && unsupported) throw BadArgument(*unsupported);
-    const std::string folders = file_names_of(listing.folders);
-    if (left_out.size() == listing.files.size())
+    const bool descends = reads_subfolders_ && (flag || !has_scenario());
+    const bool is_empty = !(descends && add_subfolders(folder, flag)) && left_out.size() == listing.files.size();
+    if (is_empty && unsupported) throw BadArgument(*unsupported);
+    const std::string folders = descends ? "" : file_names_of(listing.folders);
+    if (is_empty)
       throw BadArgument{
           folder,
           {"", fmt::format("this folder has no {}{}",
@@ -417,6 +476,7 @@ class InputBuilder {
   Input input_;
   Imported all_;               ///< by all importers so far
   std::string scenario_word_;  ///< the argument or file that is the scenario; empty while there is none
+  bool reads_subfolders_ = false;
   std::vector<Import> imports_;
   std::vector<TraceFile> trace_files_;
   std::vector<std::string> untraced_;  ///< as in ImportedTraces

@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "core/link/source.h"
+#include "core/protocols/importer.h"
 #include "core/protocols/review.h"
 
 namespace netsplit::drill {
@@ -22,11 +23,18 @@ struct InputArguments {
   std::map<std::string_view, std::vector<std::string>> imports;  ///< the values of importers' flags, by importer
   bool monitored = false;                                        ///< a scenario that stores no metrics gets monitoring
   std::vector<std::string> assumptions = {};                     ///< ID[:SUBJECT]=VALUE
-  bool may_drill = false;  ///< manifests and traces without a scenario become Input::drilled
+  bool may_drill = false;     ///< manifests and traces without a scenario become Input::drilled
+  bool tests_alerts = false;  ///< subfolders are read, and rules without a system become Input::lone_rules
 };
 
 /// The values of --assume as arguments for a shell, each after a space.
 std::string assume_arguments(const std::vector<std::string>& assumptions);
+
+struct LoneRules {
+  std::vector<UserFile> files;
+  std::vector<UserFile> server_configs;
+  std::optional<Duration> scrape_interval;  ///< From --assume.
+};
 
 /// One scenario with the user's files imported into it, before seed, mutation and settings are applied.
 struct Input {
@@ -45,6 +53,7 @@ struct Input {
   std::vector<std::string> notes;   ///< lines that say what was taken from the files, and what was assumed
   InputReview review;
   std::shared_ptr<const drill::Sources> drilled = {};  ///< if set, there is no scenario yet
+  std::optional<LoneRules> lone_rules = {};            ///< if set, there is none at all
 };
 
 /// Reads the files and imports them. Reports bad input, and then returns nothing.

@@ -131,6 +131,7 @@ int query_with(const CLI::App& command, Arguments& a) {
 }
 
 int alerts_with(const CLI::App& command, Arguments& a) {
+  a.input.tests_alerts = true;
   a.input.monitored = true;
   if (!load_options(command, a, a.alerts.load)) return kBadInput;
   const auto is_own_story = [](const Setting& setting) {

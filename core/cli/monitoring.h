@@ -5,6 +5,8 @@
 
 #include "core/cli/program.h"
 #include "core/formats/openmetrics.h"
+#include "core/promql/rules/flaws.h"
+#include "core/text/json_text.h"
 
 // The commands that read a run's monitoring. Their Input was read with InputArguments::monitored.
 namespace netsplit::cli {
@@ -17,9 +19,14 @@ struct AlertsRequest {
   unsigned jobs = 0;
   bool json = false;
   bool verbose = false;
+  std::string export_tests;  ///< A path, or empty.
 };
 /// Says whether the alerts paged for the outages of a run, how late, and how often for nothing.
 int alerts(const AlertsRequest& request);
+/// Says when each rule fires. REQUIRES: the input has `lone_rules`.
+int explain_alerts(const AlertsRequest& request);
+/// Adds a flaw's fields to the open object.
+JsonText& put_flaw(JsonText& json, const promql::rules::Flaw& flaw);
 
 struct QueryRequest {
   Input what;

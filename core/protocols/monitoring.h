@@ -70,13 +70,15 @@ struct StoreView {
   Time steady_from{};               ///< When it began to measure.
   Duration past{};  ///< How far rules can read back before `alerts_from`; kForever for as far as they ask.
   std::span<const std::string> jobs_elsewhere = {};  ///< Jobs of the user's with targets that are not in the run.
-  /// A job whose monitor surely finds no target, in a real system too.
+  /// A job that surely finds no target or drops a metric, in a real system too.
   struct BrokenJob {
     std::string name;
-    std::string problem;          ///< A clause.
-    bool is_only_source = false;  ///< No other job scrapes an application.
+    std::string problem;                    ///< A clause.
+    bool is_only_source = false;            ///< No other job scrapes an application.
+    std::vector<std::string> dropped = {};  ///< Empty if it has no target; otherwise the metrics that it drops.
   };
   std::span<const BrokenJob> broken_jobs = {};
+  bool follows_rules = false;  ///< Its series got the names that the rules ask for.
 };
 
 using TrueSamples = std::vector<std::pair<promql::Labels, promql::SampleValue>>;

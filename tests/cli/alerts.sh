@@ -41,8 +41,8 @@ judge 0 flapping.json "$down}"
 says out 'outages: 2 paged, 0 missed, 0 unknown'
 
 # Alerts that fire whatever happens page for no outage.
-judge 3 early.json "{alert: Watchdog, expr: vector(1)}, {alert: One, expr: vector(1)}, $lacking, $quiet"
-says out 'Gone could have paged'
+judge 1 early.json "{alert: Watchdog, expr: vector(1)}, {alert: One, expr: vector(1)}, $lacking, $quiet"
+says out 'not judged: Gone'
 says out '2 of One: it fires whatever happens'
 says out 'rename_jobs'
 says out 'false pages: 2'

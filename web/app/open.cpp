@@ -390,6 +390,7 @@ bool App::open_imported(const Importer& importer, std::string_view text, std::st
   }
   const UserFile files[] = {{std::string(name), std::string(text)}};
   run_.note_import(imported.lines(), advice::summary_lines(advice::check_files(files)), here);
+  if (drill::is_for_monitoring(&importer) && workbench_.explain_rules(text, run_.scenario(), !here)) return true;
   notifier_.tell(notice_of(importer, imported, futures_.latest().scenario), Notifier::kLong);
   return true;
 }

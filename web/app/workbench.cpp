@@ -162,7 +162,25 @@ void Workbench::open_aws_files() {
   if (!choice_.reading) choice_.large = true;
 }
 
-bool Workbench::shows_only_files() const { return shown_view() == kAwsView && aws_view().shows_files(); }
+DashboardView& Workbench::dashboard_view() const {
+  const auto is_it = [](const NamedView& view) { return view.id == kDashboardView; };
+  return static_cast<DashboardView&>(*std::find_if(views_.begin(), views_.end(), is_it)->view);
+}
+
+bool Workbench::explain_rules(std::string_view text, const Scenario& scenario, bool is_alone) {
+  auto answers = dashboard::RuleAnswers::of(text);
+  if (!answers) return false;
+  dashboard_view().take_rules(std::move(*answers), scenario, is_alone);
+  if (!dashboard_view().shows_rules()) return false;
+  open_view(kDashboardView);
+  if (!choice_.reading) choice_.large = true;
+  return true;
+}
+
+bool Workbench::shows_only_files() const {
+  return shown_view() == kAwsView ? aws_view().shows_files()
+                                  : shown_view() == kDashboardView && dashboard_view().shows_rules();
+}
 
 void Workbench::begin_run(const Scenario& scenario) {
   show_parts(scenario.view.layout == "parts" || !json_at(scenario.text, "/nodes/0/position").empty());
@@ -290,7 +308,9 @@ void Workbench::draw(const PanelContext& context, Panes panes, const Frame& fram
   part(tr("The lower panel"), panes.step_view, [&] { draw_step_view(context, panes.step_view); });
   if (notice) draw_notice(context, *notice, place);
   // The run's verdict would be taken for one on the reader's files.
-  const char* other_subject = shows_only_files() ? tr("Your AWS files") : "";
+  const char* other_subject = !shows_only_files()        ? ""
+                              : shown_view() == kAwsView ? tr("Your AWS files")
+                                                         : tr("Your alert rules");
   part(tr("The top bar"), panes.top, [&] { draw_top_bar(context, panes.top, other_subject); });
   part(tr("The lesson"), panes.lesson, [&] { draw_side(context, "lesson", panes.lesson); });
   part(tr("The inspector"), panes.inspector, [&] { draw_side(context, "inspector", panes.inspector); });

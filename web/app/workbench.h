@@ -20,6 +20,7 @@
 namespace netsplit {
 
 class AwsView;
+class DashboardView;
 
 // What can be shown besides the views.
 inline constexpr std::string_view kStageView = "stage";
@@ -82,6 +83,8 @@ class Workbench {
   AwsView& aws_view() const;
   /// Shows that view in place of the stage, since the files have nothing to do with the run.
   void open_aws_files();
+  /// Gives the dashboard a file's alerting rules to explain, if it has any. True if they now stand in place of the stage.
+  bool explain_rules(std::string_view text, const Scenario& scenario, bool is_alone);
   /// Null when the phone's tab shows something other than a view.
   View* chosen_view() const;
   std::string_view chosen_name() const { return chosen_view() ? views_[static_cast<std::size_t>(tab_)].name : "Stage"; }
@@ -128,6 +131,7 @@ class Workbench {
   bool is_view(std::string_view id) const;
   void choose(std::string_view id);
   bool shows_map() const;
+  DashboardView& dashboard_view() const;
   bool shows_only_files() const;
   Rect make_room_for_notice(const PanelContext& context, const Notice& notice, bool large, Panes& panes);
   const ChainMark* chain_mark(const PanelContext& context) const;

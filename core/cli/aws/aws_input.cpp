@@ -26,6 +26,27 @@ aws::network::InputFile read_aws_file(const std::string& path, bool in_folder, s
   return {name, std::get<std::string>(std::move(text)), in_folder};
 }
 
+bool is_cdk_asset(const std::string& folder) { return folder.find("/asset.") != std::string::npos; }
+
+/// A repository has much else, so only files that look like AWS's are taken. CDK's assets are programs.
+std::vector<aws::network::InputFile> aws_files_below(const std::string& folder,
+                                                     std::span<const std::string_view> endings, std::size_t most) {
+  const auto paths = files_in_subfolders(folder, endings, &is_cdk_asset);
+  if (const auto* error = std::get_if<InputError>(&paths)) refuse_file(folder, *error);
+  std::vector<aws::network::InputFile> files;
+  std::vector<std::string> others;
+  for (const std::string& path : std::get<std::vector<std::string>>(paths)) {
+    const auto decoded = decode_text(peek_file(path, most).value_or(""));
+    if (const auto* text = std::get_if<std::string>(&decoded); text && aws::kind_of_file(*text) != aws::FileKind::other)
+      files.push_back(read_aws_file(path, true, most));
+    else
+      others.push_back(path);
+  }
+  if (!files.empty() && !others.empty())
+    complain(one_line(fmt::format("skipped: files of another kind: {}", fmt::join(others, ", ")), 500) + '\n');
+  return files;
+}
+
 /// The scenario is loaded only afterwards, since it may name roles that only the files have.
 Input with_imports(const std::string& word, Input input, const std::vector<std::string>& paths) {
   if (!input.text || std::holds_alternative<InputError>(JsonTree::parse(*input.text))) {
@@ -61,7 +82,7 @@ std::shared_ptr<const aws::Cloud> cloud_of_scenario(const std::string& word, Inp
 }  // namespace
 
 std::vector<aws::network::InputFile> read_aws_files(const std::string& path, std::span<const std::string_view> endings,
-                                                    std::size_t most) {
+                                                    std::size_t most, bool with_subfolders) {
   if (!is_folder(path)) return {read_aws_file(path, false, most)};
   FolderListing listing = list_folder(path, endings);
   // CDK marks its output with this file, and keeps assets and reports beside the templates.
@@ -69,11 +90,14 @@ std::vector<aws::network::InputFile> read_aws_files(const std::string& path, std
     std::erase_if(listing.files, [](const std::string& file) {
       return !file.ends_with(".template.json") && !file.ends_with("/manifest.json");
     });
-    std::erase_if(listing.folders,
-                  [](const std::string& folder) { return folder.find("/asset.") != std::string::npos; });
   }
-  if (listing.files.empty())
-    refuse(path, fmt::format("this folder has no {} file{}", fmt::join(endings, " or "),
+  std::vector<aws::network::InputFile> below;
+  if (with_subfolders) {
+    below = aws_files_below(path, endings, most);
+    listing.folders.clear();
+  }
+  if (listing.files.empty() && below.empty())
+    refuse(path, fmt::format("this folder has no {} file about AWS{}", fmt::join(endings, " or "),
                              listing.folders.empty() ? "" : "; the folders in it are read only if you name them"));
   std::vector<aws::network::InputFile> files;
   for (const std::string& name : listing.files) {
@@ -81,13 +105,15 @@ std::vector<aws::network::InputFile> read_aws_files(const std::string& path, std
     const UnsupportedFile* kind = unsupported_file(name, file.text);
     if (!kind || !kind->is_unmistakable || aws::kind_of_file(file.text) != aws::FileKind::other)
       files.push_back(std::move(file));
-    else if (files.empty() && name == listing.files.back())
+    else if (files.empty() && below.empty() && name == listing.files.back())
       refuse_file(name, kind->error());
     else
       complain(one_line(fmt::format("skipped: {}: {}", name, kind->message), 500) + '\n');
   }
+  for (aws::network::InputFile& file : below) files.push_back(std::move(file));
   for (const std::string& folder : listing.folders)
-    complain(one_line("skipped: " + folder + ": a folder is read only if you name it", 500) + '\n');
+    if (!is_cdk_asset(folder))
+      complain(one_line("skipped: " + folder + ": a folder is read only if you name it", 500) + '\n');
   return files;
 }
 
@@ -100,7 +126,7 @@ AwsInput read_aws_input(const std::vector<std::string>& words, const std::vector
     if (!is_path) {
       input.cloud = cloud_of_scenario(word, {.named = word}, imports);
     } else {
-      for (aws::network::InputFile& file : read_aws_files(word, endings, most)) {
+      for (aws::network::InputFile& file : read_aws_files(word, endings, most, true)) {
         const RecognisedFile found = file.in_folder ? RecognisedFile{} : recognise_file(file.name, file.text);
         if (found.unsupported) refuse_file(file.name, found.unsupported->error());
         if (found.is_scenario())

@@ -22,7 +22,7 @@ inline constexpr std::string_view kNetworkEndings[] = {".json", ".yaml", ".yml",
 
 /// Takes the files with these endings from folders. A file may have `most` bytes.
 std::vector<aws::network::InputFile> read_aws_files(const std::string& path, std::span<const std::string_view> endings,
-                                                    std::size_t most);
+                                                    std::size_t most, bool with_subfolders = false);
 /// `imports` are the files of `--aws`, which go into the scenario.
 AwsInput read_aws_input(const std::vector<std::string>& words, const std::vector<std::string>& imports,
                         std::span<const std::string_view> endings, std::size_t most);

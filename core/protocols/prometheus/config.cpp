@@ -85,12 +85,33 @@ std::optional<ConfigProblem> complete(ServerConfig& config, NodeId self, std::sp
     for (std::size_t i = 0; i < hosts.size(); ++i)
       if (takes_alerts(hosts[i])) config.alertmanagers.push_back(node_id(i));
   if (auto problem = read_label_pairs("external_labels", config.external_labels, setup.external_labels)) return problem;
+  for (const LabelOption& label : config.external_label_list)
+    setup.external_labels.emplace_back(label.name, label.value);
   if (config.steady_until > Time{} && config.steady_until < config.steady_from + kShortestBaseline)
     return ConfigProblem{"steady_until", "found less than 2s after steady_from, expected a later moment, or 0s"};
   if (config.follows_rules) setup.wanted = names_wanted_by(setup);
   if (auto problem = list_targets(config, self, roles, hosts, setup)) return problem;
   config.setup.pointer = std::make_shared<const Setup>(std::move(setup));
   return std::nullopt;
+}
+
+promql::Labels with_target_labels(const promql::Labels& exposed, const Target& target) {
+  if (target.kind == Target::Kind::pods) return exposed;
+  const promql::Labels labels =
+      with_missing_labels(exposed.get("job").empty() ? exposed.with("job", target.job) : exposed, target.labels);
+  return labels.get("instance").empty() ? labels.with("instance", target.instance) : labels;
+}
+
+/// Empty if the series is dropped. What Prometheus itself writes about a scrape is never relabelled.
+promql::Labels relabeled_series(const promql::Labels& exposed, const Target& target) {
+  promql::Labels labels = with_target_labels(exposed, target);
+  if (target.metric_relabeler.empty() || labels.name() == "up" || labels.name().starts_with("scrape_")) return labels;
+  TargetLabels changed;
+  for (const promql::LabelPair& pair : labels) changed.emplace(pair.name, pair.value);
+  std::vector<promql::LabelPair> pairs;
+  if (target.metric_relabeler.apply(changed))
+    for (const auto& [name, value] : changed) pairs.push_back({name, value});
+  return promql::Labels(std::move(pairs));
 }
 
 }  // namespace
@@ -106,16 +127,16 @@ std::vector<std::string_view> list_items(std::string_view text) {
 }
 
 promql::Labels Setup::stored_labels(const promql::Labels& exposed, const Target& target) const {
-  if (target.kind == Target::Kind::pods) return renaming.apply(exposed);
-  const promql::Labels labels =
-      with_missing_labels(exposed.get("job").empty() ? exposed.with("job", target.job) : exposed, target.labels);
-  return renaming.apply(labels.get("instance").empty() ? labels.with("instance", target.instance) : labels);
+  return renaming.apply(relabeled_series(exposed, target));
 }
 
 std::vector<Sample> Setup::translated(std::vector<Sample> samples, const Target& target) const {
   const auto is_request = [](const Sample& sample) { return sample.labels.name().starts_with("http_"); };
   if (!wanted.empty()) wanted.translate(samples, target.job);
   if (target.hides_requests) std::erase_if(samples, is_request);
+  if (!target.metric_relabeler.empty())
+    std::erase_if(samples,
+                  [&](const Sample& sample) { return relabeled_series(sample.labels, target).name().empty(); });
   return samples;
 }
 
@@ -123,6 +144,16 @@ void BlackboxProbe::options(Options& o) {
   o.nodes("nodes", nodes, "The services that it probes; all when left out. The first probe of each counts.");
   o.text("path", path, 200, "The path that it probes.");
   o.text("headers", headers, 1000, "The probe's headers, as `name: value`, one a line.");
+}
+
+void LabelOption::options(Options& o) {
+  o.text("name", name, 1000, "The label's name.");
+  o.text("value", value, kLongestText, "Its value, which may be any text.");
+}
+
+void UnreadSetting::options(Options& o) {
+  o.text("owner", owner, 400, "The job, the object or the file that has it.");
+  o.text("field", field, 400, "Its name.");
 }
 
 void ScrapeJob::options(Options& o) {
@@ -134,7 +165,10 @@ void ScrapeJob::options(Options& o) {
          "The job here of an exporter, such as `node`, to scrape on those nodes, or wherever it runs.");
   o.text("workload", workload, 400, "`NAMESPACE/NAME`: each pod of this workload is a target, ready or not.");
   o.flag("through_service", through_service, "Whether a pod stops being a target as soon as it terminates.");
+  o.flag("static", is_static, "Whether its address stays a target, with `up` at 0, while the workload has no pod.");
   o.text("labels", labels, 4000, "The targets' labels: `env=prod, pod={pod}`.");
+  o.list("label_list", label_list, 1000, "The same one by one, for values with spaces or commas.");
+  o.list("metric_relabelings", metric_relabelings, 1000, "Its `metric_relabel_configs`.");
   o.text("problem", problem, 1000, "Why its monitor finds no target. If the job has a name, rules on it cannot fire.");
 }
 
@@ -159,6 +193,9 @@ void ServerConfig::options(Options& o) {
              "After a shorter downtime, it restores each `for` of 10 minutes or more. Importing rules sets Prometheus' "
              "default, 1h.");
   o.text("external_labels", external_labels, 4000, "Labels for every alert that lacks them: `env=prod`.");
+  o.list("external_label_list", external_label_list, 1000, "The same one by one, for values with spaces or commas.");
+  o.list("unread_settings", unread_settings, 1000,
+         "Imported settings that are not applied. They leave every page unknown.");
   o.duration("scrape_interval", scrape_interval, 100ms, 1h, "How often it scrapes each target.");
   o.duration("scrape_timeout", scrape_timeout, 1ms, 1h, "How long it waits for a target, but at most one interval.");
   o.duration("evaluation_interval", evaluation_interval, 100ms, 1h,

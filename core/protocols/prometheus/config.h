@@ -9,6 +9,7 @@
 #include "core/contracts/node_problem.h"
 #include "core/protocols/monitoring.h"
 #include "core/protocols/prometheus/metric_names.h"
+#include "core/protocols/prometheus/relabeling.h"
 #include "core/protocols/prometheus/renaming.h"
 #include "core/protocols/prometheus/request_metrics.h"
 
@@ -20,6 +21,22 @@ inline constexpr std::size_t kLongestRules = 1024 * 1024;
 /// In a label of a job's pods, it stands for the name of each.
 inline constexpr std::string_view kPodName = "{pod}";
 
+/// An entry of a map of labels.
+struct LabelOption {
+  std::string name;
+  std::string value;
+  void options(Options& o);
+  bool operator==(const LabelOption&) const = default;
+};
+
+/// A field of the user's files that is not applied, and could keep an alert from firing.
+struct UnreadSetting {
+  std::string owner;
+  std::string field;
+  void options(Options& o);
+  bool operator==(const UnreadSetting&) const = default;
+};
+
 /// One entry of `scrape_configs`, a ServiceMonitor or a PodMonitor, for one workload or group of nodes.
 struct ScrapeJob {
   std::string name;
@@ -28,7 +45,10 @@ struct ScrapeJob {
   std::string exporter;
   std::string workload;
   bool through_service = false;
+  bool is_static = false;
   std::string labels;
+  std::vector<LabelOption> label_list;
+  std::vector<RelabelStep> metric_relabelings;
   std::string problem;
   void options(Options& o);
   bool operator==(const ScrapeJob&) const = default;
@@ -63,6 +83,8 @@ struct Target {
   bool hides_requests = false;  ///< Those that pass through it are not an application's own.
   Renaming::Pairs labels = {};
   service::RequestHead head = {};  ///< Of a probe.
+  bool is_static = false;          ///< As in ScrapeJob.
+  Relabeler metric_relabeler = {};
   bool operator==(const Target&) const = default;
 };
 
@@ -79,7 +101,7 @@ struct Setup {
   std::vector<std::string> jobs_elsewhere;  ///< As in StoreView.
   std::vector<StoreView::BrokenJob> broken_jobs;
 
-  /// The samples of a scrape, under the names that the rules want.
+  /// The samples of a scrape, under the names that the rules want, without those that its job drops.
   std::vector<Sample> translated(std::vector<Sample> samples, const Target& target) const;
   /// A series of a target as it is stored: with `job` and `instance`, unless it has its own, and renamed.
   promql::Labels stored_labels(const promql::Labels& exposed, const Target& target) const;
@@ -104,6 +126,8 @@ struct ServerConfig {
   Time steady_until{};
   Duration for_outage_tolerance{};
   std::string external_labels;
+  std::vector<LabelOption> external_label_list;
+  std::vector<UnreadSetting> unread_settings;
   Duration scrape_interval = 1min;
   Duration scrape_timeout = 10s;
   Duration evaluation_interval = 1min;

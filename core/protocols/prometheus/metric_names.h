@@ -52,6 +52,7 @@ class WantedNames {
   WantedNames(const promql::rules::RuleFile& rules, std::span<const std::string> provided);
 
   bool empty() const { return metrics_.empty(); }
+  const std::set<std::string, std::less<>>& metrics() const { return metrics_; }
   bool has(std::string_view metric) const { return metrics_.contains(metric); }
   /// Whether they read a metric of the exporter with this job, or name that job.
   bool reads(std::string_view job) const;

@@ -81,6 +81,18 @@ bool is_port_of(const Cursor& wanted, bool of_service, TargetLabels& labels) {
   return !port || port.is(name) || port.is(labels[meta_label("pod_container_port_number")]);
 }
 
+/// A clause if the operator rejects the whole monitor, as it does for one endpoint whose timeout is above its interval.
+std::string rejection_of(const Cursor& monitor, const Cursor& endpoints, Duration usual_interval) {
+  for (const Cursor& endpoint : endpoints.items())
+    if (const Duration timeout = interval_in(endpoint["scrapeTimeout"]),
+        interval = interval_in(endpoint["interval"], usual_interval);
+        timeout > interval)
+      return fmt::format(
+          "{} scrapes nothing, because the operator rejects a scrapeTimeout of {} with an interval of {}",
+          object_title(monitor), format_duration(timeout), format_duration(interval));
+  return {};
+}
+
 }  // namespace
 
 Duration interval_in(const Cursor& field, Duration usual) {
@@ -99,6 +111,10 @@ void PodDiscovery::add_object(const Cursor& object) {
   const std::string_view kind = object["kind"].text();
   if (kind.ends_with("List"))
     for (const Cursor& item : object["items"].items()) add_object(item);
+  else if (kind == "Prometheus")
+    server_ = object;
+  else if (kind == "ConfigMap")
+    put_object(object, config_maps_);
   else if (kind == "Service")
     put_object(object, services_);
   else if (is_one_of(kind, "ServiceMonitor PodMonitor") && object["spec"]["selector"])
@@ -152,20 +168,23 @@ void PodDiscovery::add_endpoints(const Cursor& workload) {
   }
 }
 
-void PodDiscovery::add_monitor(const Cursor& monitor, std::vector<FoundJob>& jobs) const {
+void PodDiscovery::add_monitor(const Cursor& monitor, Duration usual_interval, std::vector<FoundJob>& jobs) const {
   const bool of_service = monitor["kind"].is("ServiceMonitor");
   const Cursor spec = monitor["spec"];
+  const Cursor wanted_endpoints = spec[of_service ? "endpoints" : "podMetricsEndpoints"];
   for (const Endpoint& endpoint : endpoints_) {
     const std::string& space = endpoint.job.labels.at(meta_label("namespace"));
     const Cursor selected = (of_service ? endpoint.service["metadata"] : endpoint.pod)["labels"];
     if (endpoint.job.through_service != of_service || !monitor_looks_in(monitor, space) ||
         !monitor_selects(monitor, selected))
       continue;
-    for (const Cursor& wanted : spec[of_service ? "endpoints" : "podMetricsEndpoints"].items()) {
+    for (const Cursor& wanted : wanted_endpoints.items()) {
       FoundJob job = endpoint.job;
       TargetLabels& labels = job.labels;
       if (!is_port_of(wanted, of_service, labels)) continue;
-      job.interval = interval_in(wanted["interval"]);
+      job.interval = interval_in(wanted["interval"], usual_interval);
+      job.problem = rejection_of(monitor, wanted_endpoints, usual_interval);
+      if (job.problem.empty()) job.metric_relabelings = read_relabel_steps(wanted["metricRelabelings"]);
       copy_meta_labels(labels, {{"namespace", "namespace"},
                                 {"pod", "pod_name"},
                                 {"container", "pod_container_name"},

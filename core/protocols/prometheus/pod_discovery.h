@@ -17,6 +17,8 @@ struct FoundJob {
   std::vector<std::string> nodes = {};
   std::string exporter = {};
   std::string problem = {};
+  bool is_static = false;
+  std::vector<RelabelStep> metric_relabelings = {};
 };
 
 /// `usual` if the field is missing. Throws a FileError unless it is from 100 ms to 1 h.
@@ -30,7 +32,11 @@ class PodDiscovery {
   bool has_workloads() const { return !workloads_.empty(); }
   /// The ServiceMonitors and PodMonitors.
   std::span<const Cursor> monitors() const { return monitors_; }
-  void add_monitor(const Cursor& monitor, std::vector<FoundJob>& jobs) const;
+  /// The operator's Prometheus object; may be missing.
+  const Cursor& server() const { return server_; }
+  std::span<const Cursor> config_maps() const { return config_maps_; }
+  /// `usual_interval`: for an endpoint that has none.
+  void add_monitor(const Cursor& monitor, Duration usual_interval, std::vector<FoundJob>& jobs) const;
   /// For a monitor that finds no target. The job has a name only if no missing file could be the reason.
   FoundJob broken_job(const Cursor& monitor) const;
   /// Pods and Services with `prometheus.io/scrape`, as the community's Helm chart scrapes them.
@@ -53,6 +59,8 @@ class PodDiscovery {
   std::vector<Cursor> workloads_;
   std::vector<Cursor> services_;
   std::vector<Cursor> monitors_;
+  std::vector<Cursor> config_maps_;
+  Cursor server_;
   std::vector<Endpoint> endpoints_;
 };
 

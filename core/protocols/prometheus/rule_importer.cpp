@@ -165,11 +165,19 @@ std::optional<ImportError> add_rule_files(std::span<const UserFile> files, Impor
 
 IgnoredInput jobs_without_targets(std::string_view, std::span<const Role> roles) {
   std::set<std::string> lines, elsewhere;
+  IgnoredInput ignored;
   for (const Role& role : roles) {
     const auto* server = role.as<Server>();
     if (!server) continue;
     for (const ScrapeJob& job : server->config.jobs)
       if (!job.problem.empty()) lines.insert(one_line(job.problem, 1000) + '.');
+    for (const UnreadSetting& setting : server->config.unread_settings) {
+      const std::string text =
+          one_line(fmt::format("the field {} of {} is not understood, and could keep an alert from firing",
+                               setting.field, setting.owner),
+                   1000);
+      if (lines.insert(text).second) ignored.caveats.push_back({text, {std::string(alerting::kPaged.name)}});
+    }
     elsewhere.insert(server->config.setup->jobs_elsewhere.begin(), server->config.setup->jobs_elsewhere.end());
   }
   if (!elsewhere.empty())
@@ -177,7 +185,6 @@ IgnoredInput jobs_without_targets(std::string_view, std::span<const Role> roles)
         fmt::format("These jobs have targets that are not in the run, so rules on them cannot be judged: {}. "
                     "Add what they scrape, or leave them out.",
                     one_line(fmt::to_string(fmt::join(elsewhere, ", ")), 300)));
-  IgnoredInput ignored;
   ignored.lines.assign(lines.begin(), lines.end());
   ignored.warnings = ignored.lines;
   JsonText json;

@@ -12,6 +12,7 @@
 #include "core/protocols/parts/written_config.h"
 #include "core/protocols/prometheus/config.h"
 #include "core/protocols/prometheus/pod_discovery.h"
+#include "core/protocols/prometheus/scrape_fields.h"
 #include "core/protocols/prometheus/steady_past.h"
 #include "core/text/document.h"
 #include "core/text/json_edit.h"
@@ -26,15 +27,43 @@ constexpr char kNoRoomForScrapes[] = "found more than a scenario has room for, e
 
 std::string duration_json(Duration duration) { return quoted_json(format_duration(duration)); }
 
-/// As an option's text. A label that such a text cannot hold is left out, so a rule on it is unjudged.
-std::string label_pairs_text(const TargetLabels& labels) {
-  std::vector<std::string> pairs;
+std::string_view stored_value(std::string_view label, std::string_view value) {
+  return promql::is_secret_label(label, value) ? alerting::kRedacted : value;
+}
+
+/// Names that begin with two underscores exist only during relabelling.
+JsonText label_list_json(const TargetLabels& labels) {
+  JsonText json;
+  json.array();
   for (const auto& [name, value] : labels)
-    if (!name.starts_with("__") && name != "le" && promql::is_plain_name(name) && !value.empty() &&
-        value.find_first_of(", \t\r\n") == std::string::npos && value.size() <= 200)
-      pairs.push_back(fmt::format(
-          "{}={}", name, promql::is_secret_label(name, value) ? alerting::kRedacted : std::string_view(value)));
-  return fmt::to_string(fmt::join(pairs, ", "));
+    if (!name.starts_with("__") && !value.empty())
+      json.object().put("name", name).put("value", stored_value(name, value)).end();
+  return std::move(json.end());
+}
+
+JsonText relabel_steps_json(const std::vector<RelabelStep>& steps) {
+  JsonText json;
+  json.array();
+  for (const RelabelStep& step : steps) {
+    const auto is_secret = [](const RelabelStep::Source& source) { return promql::names_credential(source.name); };
+    json.object()
+        .put("action", step.action_name())
+        .put("separator", step.separator)
+        .put("target_label", step.target_label);
+    json.put("regex", std::any_of(step.source_labels.begin(), step.source_labels.end(), is_secret) ||
+                              promql::may_hold_credentials(step.regex)
+                          ? alerting::kRedacted
+                          : std::string_view(step.regex));
+    json.put("replacement", stored_value(step.target_label, step.replacement)).array("source_labels");
+    for (const RelabelStep::Source& source : step.source_labels) json.object().put("name", source.name).end();
+    json.end().end();
+  }
+  return std::move(json.end());
+}
+
+/// Prometheus does not start with a timeout above the interval.
+void check_scrape_timeout(const Cursor& timeout, Duration interval) {
+  if (interval_in(timeout) > interval) timeout.expected("at most the scrape interval, " + format_duration(interval));
 }
 
 std::string job_json(FoundJob job) {
@@ -54,7 +83,9 @@ std::string job_json(FoundJob job) {
     for (const std::string& node : job.nodes) json.put({}, node);
     json.end();
   }
-  return std::move(json.put("labels", label_pairs_text(job.labels)).end()).take();
+  if (job.is_static) json.put("static", true);
+  if (!job.metric_relabelings.empty()) json.put("metric_relabelings", relabel_steps_json(job.metric_relabelings));
+  return std::move(json.put("label_list", label_list_json(job.labels)).end()).take();
 }
 
 /// The node with a host's name, or else the entries of the scenario that have it with a number.
@@ -76,12 +107,23 @@ std::vector<std::string> nodes_called(std::string_view scenario, std::string_vie
   return nodes;
 }
 
+bool has_server_option(const Imported& into, std::string_view name) {
+  bool found = false;
+  parts::for_each_config(into.scenario, kServerRole, [&](const std::string&, const std::optional<Json>& config) {
+    found = found || json_field(config, name);
+  });
+  return found;
+}
+
 class ScrapeImport {
  public:
   ScrapeImport(std::span<const Cursor> manifests, Imported& into) : pods_(manifests), into_(into) {}
 
   void add_server_config(const Cursor& root) {
     const Cursor global = root["global"];
+    note_unread("prometheus.yml", unread_in_server_config(root));
+    const Duration usual_interval = interval_in(global["scrape_interval"], 1min);
+    check_scrape_timeout(global["scrape_timeout"], usual_interval);
     const auto stated = stated_value(into_.overrides, "scrape-interval");
     if (!stated) {
       into_.retract("scrape-interval");
@@ -89,25 +131,56 @@ class ScrapeImport {
         set(name, duration_json(interval_in(global[name], 1min)));
     }
     set("scrape_timeout", duration_json(interval_in(global["scrape_timeout"], 10s)));
-    set("external_labels", quoted_json(label_pairs_text(global["external_labels"].labels())));
+    set("external_label_list", label_list_json(global["external_labels"].labels()).take());
     if (root["rule_files"].size() > 0)
       into_.note("The rule_files of prometheus.yml are not opened. Give them as arguments.");
     for (const Cursor& config : root["scrape_configs"].list()) {
       if (config["job_name"].text().empty()) config.refuse("found a scrape config without job_name, expected one");
       if (discovers_.empty()) discovers_ = "nothing";
+      check_scrape_timeout(config["scrape_timeout"], interval_in(config["scrape_interval"], usual_interval));
+      const std::size_t before = jobs_.size();
+      const std::vector<Cursor> unread = unread_in_scrape_config(config);
       add_scrape_config(config);
+      for (FoundJob& job : std::span(jobs_).subspan(before)) {
+        job.metric_relabelings = read_relabel_steps(config["metric_relabel_configs"]);
+        if (!job.workload.empty() || !job.nodes.empty() || !job.exporter.empty())
+          note_unread("the job " + promql::without_credentials(config["job_name"].text()), unread);
+      }
     }
+  }
+
+  /// A prometheus.yml in a ConfigMap may be a template, so one that cannot be read is no reason to refuse the manifests.
+  void add_embedded_configs() {
+    for (const Cursor& map : pods_.config_maps())
+      for (const Cursor& entry : map["data"].items()) {
+        if (!is_server_config(entry.text())) continue;
+        const std::string owner = fmt::format("ConfigMap {}", map["metadata"]["name"].text());
+        try {
+          const Document document = Document::lenient_yaml(entry.text());
+          for (const Cursor& root : document.roots()) add_server_config(root);
+          into_.note(fmt::format("Prometheus scrapes as {} of {} says.", entry.key(), owner));
+        } catch (const FileError& error) {
+          into_.note(fmt::format("{} of {} cannot be read: {}", entry.key(), owner, error.message));
+          note_unread(owner, {entry});
+        }
+      }
   }
 
   /// False if the scenario has no room.
   bool finish() {
     if (discovers_.empty()) pods_.add_annotated(jobs_);
+    const Duration usual_interval = add_server_object();
     for (const Cursor& monitor : pods_.monitors()) {
       const std::size_t before = jobs_.size();
-      pods_.add_monitor(monitor, jobs_);
-      if (jobs_.size() == before) jobs_.push_back(pods_.broken_job(monitor));
-      into_.taken.push_back(fmt::format("{} {}", monitor["kind"].text(), monitor["metadata"]["name"].text()));
+      const std::string title = fmt::format("{} {}", monitor["kind"].text(), monitor["metadata"]["name"].text());
+      pods_.add_monitor(monitor, usual_interval, jobs_);
+      if (jobs_.size() == before)
+        jobs_.push_back(pods_.broken_job(monitor));
+      else
+        note_unread(title, unread_in_monitor(monitor));
+      into_.taken.push_back(title);
     }
+    store_unread();
     if (discovers_.empty() && jobs_.empty() && pods_.monitors().empty()) return fits_;
     std::set<std::string> entries;
     for (const FoundJob& job : jobs_) entries.insert(job_json(job));
@@ -120,7 +193,7 @@ class ScrapeImport {
   std::set<std::string> scraped_pods() const {
     std::set<std::string> jobs;
     for (const FoundJob& job : jobs_)
-      if (!job.workload.empty() && job.labels.contains("job"))
+      if (!job.workload.empty() && job.problem.empty() && job.labels.contains("job"))
         jobs.insert(job.labels.at("job") +
                     (job.interval > Duration{} ? " every " + format_duration(job.interval) : ""));
     return jobs;
@@ -131,10 +204,38 @@ class ScrapeImport {
     fits_ = set_server_option(into_, option, json) && fits_;
   }
 
+  void note_unread(const std::string& owner, const std::vector<Cursor>& fields) {
+    for (const Cursor& field : fields) unread_.emplace(one_line(owner, 200), one_line(field.key(), 200));
+  }
+
+  void store_unread() {
+    JsonText json;
+    json.array();
+    for (const auto& [owner, field] : unread_) json.object().put("owner", owner).put("field", field).end();
+    if (!unread_.empty() || has_server_option(into_, "unread_settings"))
+      set("unread_settings", std::move(json.end()).take());
+  }
+
+  /// Returns the interval of monitors that name none.
+  Duration add_server_object() {
+    constexpr Duration kOperatorInterval = 30s;
+    const Cursor spec = pods_.server()["spec"];
+    note_unread("the Prometheus object", unread_in_server_object(pods_.server()));
+    if (spec["externalLabels"]) set("external_label_list", label_list_json(spec["externalLabels"].labels()).take());
+    if (const auto stated = parse_duration(stated_value(into_.overrides, "scrape-interval").value_or("")))
+      return *stated;
+    const Duration interval = interval_in(spec["scrapeInterval"], kOperatorInterval);
+    if (spec) {
+      into_.retract("scrape-interval");
+      set("scrape_interval", duration_json(interval));
+      set("evaluation_interval", duration_json(interval_in(spec["evaluationInterval"], kOperatorInterval)));
+    }
+    return interval;
+  }
+
   void add_scrape_config(const Cursor& config) {
     FoundJob job{{{"job", std::string(config["job_name"].text())}}, interval_in(config["scrape_interval"])};
     if (config["metrics_path"].is("/probe")) job.exporter = kBlackboxJob;
-    if (config["metric_relabel_configs"]) into_.note("metric_relabel_configs are not applied.");
     for (const Cursor& field : config.items()) {
       if (field.key() == "static_configs") {
         for (const Cursor& group : field.list())
@@ -177,23 +278,21 @@ class ScrapeImport {
     if (workloads.empty() && job.nodes.empty()) workloads = pods_.behind(name);
     if (workloads.empty() && job.nodes.empty()) job.nodes = nodes_called(into_.scenario, name);
     if (workloads.empty()) jobs_.push_back(job);
-    for (const std::string& workload : workloads) jobs_.push_back({job.labels, job.interval, workload, true});
+    for (const std::string& workload : workloads)
+      jobs_.push_back({.labels = job.labels,
+                       .interval = job.interval,
+                       .workload = workload,
+                       .through_service = true,
+                       .is_static = !host.empty()});
   }
 
   PodDiscovery pods_;
   Imported& into_;
   std::vector<FoundJob> jobs_;
-  std::string_view discovers_;  ///< Empty without `scrape_configs`.
+  std::set<std::pair<std::string, std::string>> unread_;  ///< Owners and fields.
+  std::string_view discovers_;                            ///< Empty without `scrape_configs`.
   bool fits_ = true;
 };
-
-bool has_server_option(const Imported& into, std::string_view name) {
-  bool found = false;
-  parts::for_each_config(into.scenario, kServerRole, [&](const std::string&, const std::optional<Json>& config) {
-    found = found || json_field(config, name);
-  });
-  return found;
-}
 
 /// A probe asks what a client asks first. Any other request may have no route.
 std::string probes_json(std::string_view scenario) {
@@ -234,6 +333,8 @@ bool is_server_config(std::string_view text) {
   const auto has_key = [&](const std::string& key) {
     return text.starts_with(key) || text.find('\n' + key) != std::string_view::npos;
   };
+  // Promtail has `scrape_configs`, too.
+  if (has_key("clients:") || has_key("positions:")) return false;
   return has_key("scrape_configs:") || (has_key("global:") && !has_key("route:") &&
                                         contains_any(text, {"\n  scrape_interval:", "\n  evaluation_interval:"}));
 }
@@ -264,6 +365,7 @@ std::optional<ImportError> import_scrapes(std::span<const UserFile> files, Impor
                            });
   ScrapeImport reader(manifests, into);
   for (const Cursor& config : configs) reader.add_server_config(config);
+  if (configs.empty()) reader.add_embedded_configs();
   if (!reader.finish()) return ImportError{0, {"", kNoRoomForScrapes}};
   if (const auto jobs = reader.scraped_pods(); configs.empty() && !jobs.empty())
     into.note(fmt::format("Only the pods of these jobs are scraped: {}.", fmt::join(jobs, ", ")));

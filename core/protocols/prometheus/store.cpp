@@ -35,7 +35,8 @@ bool view_of_server(const Role& role, StoreView& view) {
           .steady_from = config.steady_from,
           .past = server->disk.past.length,
           .jobs_elsewhere = config.setup->jobs_elsewhere,
-          .broken_jobs = config.setup->broken_jobs};
+          .broken_jobs = config.setup->broken_jobs,
+          .follows_rules = config.follows_rules};
   return true;
 }
 

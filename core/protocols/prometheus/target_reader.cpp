@@ -73,6 +73,11 @@ std::vector<Sample> read_pods(const World& world, NodeId server, const Target& t
     for (Sample& sample : own)
       samples.push_back({with_missing_labels(sample.labels.without(guest_labels), labels), std::move(sample.value)});
   }
+  if (samples.empty() && target.is_static)
+    samples.push_back(
+        {with_missing_labels({{promql::kNameLabel, "up"}, {"job", target.job}, {"instance", target.instance}},
+                             target.labels),
+         0.0});
   return samples;
 }
 

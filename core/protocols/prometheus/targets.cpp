@@ -131,18 +131,28 @@ class TargetLister {
             (config_.discovers == Discovers::cluster && is_in_cluster(hosts_[index_of(candidate.node)])));
   }
 
+  void note_if_broken(const ScrapeJob& job, const Relabeler& relabeler) {
+    const auto scrapes_application = [&](const ScrapeJob& other) {
+      return other.problem.empty() && other.exporter.empty() && other.name != job.name;
+    };
+    StoreView::BrokenJob broken{job.name, job.problem,
+                                std::none_of(config_.jobs.begin(), config_.jobs.end(), scrapes_application)};
+    for (const std::string& metric : setup_.wanted.metrics())
+      if (metric != "up" && relabeler.drops_metric(metric)) broken.dropped.push_back(metric);
+    if (!broken.dropped.empty())
+      broken.problem = fmt::format("the metric relabelings of the job {} drop what it reads", job.name);
+    if (!job.name.empty() && !broken.problem.empty()) setup_.broken_jobs.push_back(std::move(broken));
+  }
+
   std::optional<ConfigProblem> add_job(const ScrapeJob& job, const std::string& path) {
     Renaming::Pairs labels;
     if (auto problem = read_label_pairs(path + "labels", job.labels, labels)) return problem;
-    if (!job.problem.empty()) {
-      const auto scrapes_application = [](const ScrapeJob& other) {
-        return other.problem.empty() && other.exporter.empty();
-      };
-      if (!job.name.empty())
-        setup_.broken_jobs.push_back(
-            {job.name, job.problem, std::none_of(config_.jobs.begin(), config_.jobs.end(), scrapes_application)});
-      return std::nullopt;
-    }
+    for (const LabelOption& label : job.label_list) labels.emplace_back(label.name, label.value);
+    const std::optional<Relabeler> relabeler = Relabeler::compile(job.metric_relabelings);
+    if (!relabeler)
+      return ConfigProblem{path + "metric_relabelings", "found a regex that is not valid, expected RE2's syntax"};
+    note_if_broken(job, *relabeler);
+    if (!job.problem.empty()) return std::nullopt;
     if (job.name.empty()) return ConfigProblem{path + "name", "found none, expected the job's name"};
     if (job.interval > Duration{} && job.interval < 100ms)
       return ConfigProblem{path + "interval", "found less than 100ms, expected more, or 0s"};
@@ -154,7 +164,9 @@ class TargetLister {
                                 .interval = job.interval,
                                 .workload = job.workload,
                                 .through_service = job.through_service,
-                                .labels = labels});
+                                .labels = labels,
+                                .is_static = job.is_static,
+                                .metric_relabeler = *relabeler});
       return std::nullopt;
     }
     bool found = false;
@@ -163,6 +175,7 @@ class TargetLister {
       found = true;
       target.job = job.name;
       target.interval = job.interval;
+      target.metric_relabeler = *relabeler;
       target.labels.insert(target.labels.begin(), labels.begin(), labels.end());
       add(target);
     }

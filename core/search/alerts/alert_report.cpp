@@ -16,6 +16,7 @@
 #include "core/search/alerts/outages.h"
 #include "core/search/alerts/rule_survey.h"
 #include "core/search/alerts/store_trouble.h"
+#include "core/search/alerts/vanished_targets.h"
 #include "core/text/plain_text.h"
 
 // The manual states these rules for users.
@@ -56,8 +57,12 @@ class AlertJudge {
   bool may_still_page(const AttributedAlert& a) const {
     const Activation& alert = *a.alert;
     if (alert.paged != kForever || (a.rule && !a.rule->pages && alert.firing != kForever)) return false;
+    // With $value in a label, new alerts keep becoming pending for as long as the outage lasts.
+    const Time since = a.rule && a.rule->has_flaw(promql::rules::Flaw::Kind::value_label)
+                           ? outages_[a.outage].timeline.began
+                           : alert.pending;
     if (alert.firing == kForever)
-      return alert.inactive == kForever && now_ <= alert.pending + a.pending_for() + attribution_.patience();
+      return alert.inactive == kForever && now_ <= since + a.pending_for() + attribution_.patience();
     if (alert.muted && outages_[a.outage].timeline.ended != kForever) return false;
     return now_ < std::min(alert.firing + kLongestDelivery, alert.inactive + kLastDelivery);
   }
@@ -201,10 +206,9 @@ class AlertJudge {
     if (const std::string blind = blind_rule_text(); !blind.empty()) outage.reason = blind + "; " + outage.reason;
     if (outage.open)
       outage.reason = "it is too early to tell: so far, " + outage.reason;
-    else if (const std::string rules = rules_that_could_page(); !rules.empty())
-      outage.reason = fmt::format("{} could have paged, but cannot be judged; {}", rules, outage.reason);
     else
       outage.verdict = OutageVerdict::missed;
+    if (const std::string rules = rules_that_could_page(); !rules.empty()) outage.reason += "; not judged: " + rules;
   }
 
   /// A clause about the first rule that a broken monitor keeps silent; empty if there is none.
@@ -234,6 +238,9 @@ class AlertJudge {
     if (alert.firing == kForever) {
       const std::string waited = health_time_text(std::min(alert.inactive, now_) - alert.pending);
       if (!a.rule) return fmt::format("{} was pending for {}, and did not fire", alert.name(), waited);
+      if (a.rule->has_flaw(promql::rules::Flaw::Kind::value_label))
+        return fmt::format("{} has $value in its label {}, so `for` starts again whenever the value changes",
+                           alert.name(), a.rule->flaw->subject);
       if (alert.inactive != kForever && alert.inactive - alert.pending >= a.pending_for())
         return fmt::format("{} was pending, but its condition had ended when `for: {}` was over", alert.name(),
                            promql::format_millis(a.rule->rule->pending_for));
@@ -275,6 +282,10 @@ class AlertJudge {
         outage.scraped <= outage.began + survey_.interval())
       reason += "; the outage fell between two samples";
     const Time last = std::min({now_, outage.began + attribution_.patience(), outage.ended + survey_.delay()});
+    if (const auto gone = find_vanished_job(world_, survey_, outage.began, std::min(last, outage.ended)))
+      return fmt::format(
+          "{}; the job {} had no target left, so the series that {} reads vanished; add a rule on absent(up{{job={}}})",
+          reason, gone->job, gone->rule, promql::go_quoted(gone->job));
     const std::string nearest = outage.open ? "" : nearest_rule_text(world_, survey_, outage.began, last);
     return nearest.empty() ? reason : reason + "; " + nearest;
   }
@@ -291,6 +302,15 @@ class AlertJudge {
 };
 
 }  // namespace
+
+std::string metric_names_text(const MetricNames& names, std::size_t most) {
+  std::vector<std::string> texts;
+  for (const auto& [metric, labels] : names)
+    if (texts.size() < most)
+      texts.push_back(labels.empty() ? metric : fmt::format("{}{{{}}}", metric, fmt::join(labels, ", ")));
+  return fmt::format("{}{}", fmt::join(texts, ", "),
+                     names.size() > most ? fmt::format(" and {} more", names.size() - most) : "");
+}
 
 AlertReport alert_report(const World& world, const RunHealth& health, const AlertScope& scope) {
   return AlertJudge(world, health, scope).judge();

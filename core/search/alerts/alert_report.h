@@ -1,13 +1,19 @@
 #pragma once
 #include <cstdint>
+#include <map>
+#include <set>
 #include <string>
 #include <vector>
 
+#include "core/promql/rules/flaws.h"
 #include "core/sim/world.h"
 #include "core/timeline/health.h"
 
 // Whether alerts told of a run's outages: what health says happened, beside what the monitoring made of it.
 namespace netsplit {
+
+/// Metrics, each with the labels that are read of it.
+using MetricNames = std::map<std::string, std::set<std::string>>;
 
 /// A moment that has not come is kForever.
 struct OutageTimeline {
@@ -64,17 +70,28 @@ struct UnjudgedRule {
   std::string name;
   std::string reason;         ///< A clause: "the run has no metric node_filesystem_avail_bytes".
   std::string exporter = {};  ///< The one whose metric the run lacks, if that is the reason.
-  bool could_page = true;     ///< It stands in the way of calling an outage missed.
+  bool could_page = true;     ///< In a real system, it might page for an outage that is missed here.
   bool is_waiting = false;    ///< It lacks nothing but time: it is pending without an outage.
+};
+
+struct FlawedRule {
+  std::string name;
+  promql::rules::Flaw flaw;
 };
 
 struct AlertReport {
   std::vector<OutageTimeline> outages;
   std::vector<FalsePage> false_pages;
   std::vector<UnjudgedRule> unjudged;
+  std::vector<FlawedRule> flawed;
+  /// What the judged rules read. The run has these names, but nothing shows that the real programs do.
+  MetricNames trusted;
   std::size_t rules = 0;  ///< Alerting ones, judged or not.
   bool can_judge = true;  ///< False if there is no store, or no rule that looks at anything that the run has.
 };
+
+/// "a{code}, b and 3 more"
+std::string metric_names_text(const MetricNames& names, std::size_t most);
 
 /// For a run that goes on past the end of its scenario, only to see what becomes of its alerts.
 struct AlertScope {

@@ -17,7 +17,11 @@ void add_false_pages(const AlertAttribution& attribution, const RuleSurvey& surv
   std::vector<FalsePage>& pages = report.false_pages;
   for (const AttributedAlert& a : attribution.alerts()) {
     const Activation& alert = *a.alert;
-    if (a.outage != kNoOutage || alert.paged == kForever) continue;
+    if (alert.paged == kForever) continue;
+    if (a.rule && a.rule->has_flaw(promql::rules::Flaw::Kind::self_ratio) && a.outage != kNoOutage &&
+        attribution.outages()[a.outage].timeline.extent == OutageTimeline::Extent::few_errors)
+      pages.push_back({std::string(alert.name()), alert.paged, "few requests failed, but its ratio is always 1"});
+    if (a.outage != kNoOutage) continue;
     const bool reads_rates = !a.rule || a.rule->reach > Duration{};
     if (reads_rates && alert.firing > scope.clients_stop + survey.delay()) continue;
     if (alert.pending > std::max(scope.end, scope.clients_stop)) continue;

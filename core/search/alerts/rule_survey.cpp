@@ -7,6 +7,7 @@
 
 #include "core/promql/format.h"
 #include "core/promql/functions.h"
+#include "core/promql/rules/recordings.h"
 #include "core/protocols/parts/rule_health.h"
 #include "core/text/plain_text.h"
 #include "core/text/words.h"
@@ -114,6 +115,9 @@ void note_missing(const MissingInput& missing, const std::vector<std::string>& k
 
 /// Whether the selector would get its series from this job alone.
 bool depends_on_job(const promql::Expr& selector, const StoreView::BrokenJob& job) {
+  if (!job.dropped.empty() &&
+      std::count(job.dropped.begin(), job.dropped.end(), promql::rules::metric_of(selector)) == 0)
+    return false;
   bool reads_requests = false;
   for (const promql::Matcher& matcher : selector.matchers) {
     if (matcher.name == "job") return matcher.value == job.name && matcher.matches(job.name);
@@ -134,7 +138,7 @@ void blame_broken_job(const StoreView& view, RuleSurvey::Entry& entry) {
   for (const StoreView::BrokenJob& job : view.broken_jobs) {
     const promql::Matcher scraped[] = {promql::Matcher::equal_to(std::string(promql::kNameLabel), "up"),
                                        promql::Matcher::equal_to("job", job.name)};
-    if (selectors.empty() || !view.storage->select(scraped).empty() ||
+    if (selectors.empty() || (job.dropped.empty() && !view.storage->select(scraped).empty()) ||
         !std::all_of(selectors.begin(), selectors.end(),
                      [&](const promql::Expr* each) { return depends_on_job(*each, job); }))
       continue;
@@ -144,6 +148,30 @@ void blame_broken_job(const StoreView& view, RuleSurvey::Entry& entry) {
     entry.is_blind = !entry.could_fire;
     return;
   }
+}
+
+/// Of one store's judged rules and the recording rules behind them, without the series that Prometheus writes itself.
+void add_trusted_names(std::span<const RuleSurvey::Entry> entries, const StoreView& view, const InputCheck& check,
+                       MetricNames& names) {
+  std::vector<const Rule*> rules;
+  std::vector<std::string> read{"up"};  // An empty list would stand for all metrics.
+  for (const RuleSurvey::Entry& entry : entries) {
+    if (!entry.pages || !entry.unjudged.empty()) continue;
+    rules.push_back(entry.rule);
+    for (std::string& metric : entry.rule->query.metric_names()) read.push_back(std::move(metric));
+  }
+  std::sort(read.begin(), read.end());
+  for (const Rule* rule : promql::rules::recordings_behind(view.groups, read)) rules.push_back(rule);
+  for (const Rule* rule : rules)
+    for (const promql::Expr* selector : rule->query.selectors()) {
+      const std::string metric(promql::rules::metric_of(*selector));
+      if (metric.empty() || is_one_of(metric, "up ALERTS") || metric.starts_with("scrape_") ||
+          check.is_recorded(metric))
+        continue;
+      std::set<std::string>& labels = names[metric];
+      for (const promql::Matcher& matcher : selector->matchers)
+        if (matcher.name != promql::kNameLabel) labels.insert(matcher.name);
+    }
 }
 
 }  // namespace
@@ -201,6 +229,7 @@ void RuleSurvey::add_store(NodeId store) {
   const promql::Millis history = world_.now() / 1ms + view.past / 1ms;
   const InputCheck check(*view.storage, known, view.groups, history);
   const InputCheck both_sides(*view.storage, known, view.groups, history, InputCheck::Sides::both);
+  const std::size_t first_entry = entries_.size();
   const std::vector<std::string> scraped = view.storage->label_values("instance");
   for (const GroupEvaluator& evaluator : view.groups) {
     const promql::rules::RuleGroup& group = evaluator.group();
@@ -242,9 +271,11 @@ void RuleSurvey::add_store(NodeId store) {
         delay_ = std::max(delay_, std::max(view.alert_delay, view.interval + own) + view.interval +
                                       (entry.reads_recorded ? view.alert_delay : Duration{}));
       }
+      entry.flaw = promql::rules::find_flaw(rule);
       entries_.push_back(std::move(entry));
     }
   }
+  if (view.follows_rules) add_trusted_names(entries().subspan(first_entry), view, check, trusted_);
 }
 
 bool RuleSurvey::describe_monitors(const RunHealth& health, AlertReport& report) const {
@@ -261,11 +292,13 @@ bool RuleSurvey::describe_monitors(const RunHealth& health, AlertReport& report)
 
 void RuleSurvey::describe(const RunHealth& health, AlertReport& report) const {
   bool any_judged = false;
+  report.trusted = trusted_;
   for (const Entry& entry : entries_) {
     // A replica has the same rules.
     const auto same = [&](const Entry& other) { return other.store != entry.store && *other.rule == *entry.rule; };
     if (entry.store != entries_.front().store && std::any_of(entries_.data(), &entry, same)) continue;
     ++report.rules;
+    if (entry.flaw) report.flawed.push_back({entry.rule->name, *entry.flaw});
     if (!entry.unjudged.empty())
       report.unjudged.push_back({entry.rule->name, entry.unjudged, entry.exporter, entry.pages && entry.could_fire});
     if (!entry.missing_side.empty())

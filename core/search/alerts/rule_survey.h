@@ -28,10 +28,13 @@ class RuleSurvey {
     bool could_fire = true;  ///< False if what keeps it from being judged would keep it silent in a real system, too.
     std::string exporter = {};  ///< As in UnjudgedRule.
     bool is_blind = false;      ///< A broken monitor keeps it silent.
+    std::optional<promql::rules::Flaw> flaw = {};
+
+    bool has_flaw(promql::rules::Flaw::Kind kind) const { return flaw && flaw->kind == kind; }
   };
   explicit RuleSurvey(const World& world);
 
-  /// Fills in `rules`, `unjudged` and `can_judge`.
+  /// Fills in all but `outages` and `false_pages`.
   void describe(const RunHealth& health, AlertReport& report) const;
   std::span<const Entry> entries() const { return entries_; }
   /// Null for a monitor that is no rule.
@@ -71,6 +74,7 @@ class RuleSurvey {
 
   const World& world_;
   std::vector<Entry> entries_;
+  MetricNames trusted_;
   std::vector<NodeId> monitor_stores_;  ///< They have no rule groups, so their alerts are known by their events alone.
   Duration interval_{};
   Duration delay_{};

@@ -115,6 +115,16 @@ std::string false_page_words(const FalsePage& page) {
          (page.remark.empty() ? "" : "; " + page.remark);
 }
 
+std::vector<std::string> rule_doubt_words(const AlertReport& report) {
+  constexpr std::size_t kMostTrusted = 6;
+  std::vector<std::string> lines;
+  if (!report.trusted.empty())
+    lines.push_back(trf("Names taken on trust: {}. Compare them with your real /metrics.",
+                        metric_names_text(report.trusted, kMostTrusted)));
+  for (const FlawedRule& rule : report.flawed) lines.push_back(rule.name + ": " + rule.flaw.text());
+  return lines;
+}
+
 std::string alert_summary(const AlertWatch& watch) {
   const AlertReport& report = watch.report();
   const auto count = [&](OutageTimeline::Verdict verdict) {
@@ -148,6 +158,7 @@ std::vector<std::string> alert_lines(const AlertWatch& watch) {
     for (const AlertMoment& moment : moments_of(outage)) line += "; " + moment_words(outage, moment);
   }
   for (const FalsePage& page : watch.report().false_pages) lines.push_back(false_page_words(page));
+  for (std::string& line : rule_doubt_words(watch.report())) lines.push_back(std::move(line));
   for (const UnjudgedRule& rule : watch.report().unjudged)
     lines.push_back(trf("{} cannot be judged: {}", rule.name, rule.reason));
   return lines;

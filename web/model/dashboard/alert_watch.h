@@ -65,6 +65,8 @@ std::string moment_words(const OutageTimeline& outage, const AlertMoment& moment
 /// The verdict, the symptom and the reason.
 std::string outage_words(const OutageTimeline& outage);
 std::string false_page_words(const FalsePage& page);
+/// The names taken on trust, and the flaws of rules.
+std::vector<std::string> rule_doubt_words(const AlertReport& report);
 /// The counts of outages, false pages and rules.
 std::string alert_summary(const AlertWatch& watch);
 /// All of it, for screen readers.

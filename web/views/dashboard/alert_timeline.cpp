@@ -88,6 +88,8 @@ void draw_alert_timeline(const PanelContext& context, const AlertWatch& watch, T
   paragraph(context.ui, context.fonts().semibold12, context.colours().text, trf("Alerts. {}", alert_summary(watch)));
   draw_lanes(context, watch, window);
   for (std::size_t i = 0; i < listed(report.outages.size()); ++i) draw_outage(context, report.outages[i], i);
+  for (const std::string& line : rule_doubt_words(report))
+    paragraph(context.ui, context.fonts().regular12, context.colours().muted, line);
   for (std::size_t i = 0; i < listed(report.unjudged.size()); ++i)
     paragraph(context.ui, context.fonts().regular12, context.ui.theme.tone(Tone::waiting),
               trf("{} cannot be judged: {}", report.unjudged[i].name, report.unjudged[i].reason));

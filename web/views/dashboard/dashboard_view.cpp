@@ -65,6 +65,7 @@ std::string query_of_alert(const World& world, std::string_view alert) {
 
 void DashboardView::choose(std::string_view what) {
   if (what == kImported) dashboard_.choose(Source::imported);
+  shows_rules_ = shows_rules_ && what == kAlerts;
   to_alerts_ = what == kAlerts;
   to_top_ = !to_alerts_;
   to_panel_ = what;
@@ -142,6 +143,8 @@ void DashboardView::draw_alerts(const PanelContext& context) {
   if (std::exchange(to_alerts_, false))
     ImGui::SetScrollFromPosY(ImGui::GetCursorScreenPos().y - ImGui::GetWindowPos().y, 0);
   dashboard::draw_alert_timeline(context, alerts_, window_, all_alerts_);
+  if (rules_ && button(context.ui, "dashboard.rules", {.label = tr("Explain each rule by itself")}))
+    shows_rules_ = to_top_ = true;
 }
 
 void DashboardView::write_lines(const World& world) {
@@ -183,6 +186,11 @@ void DashboardView::draw(const PanelContext& context) {
     query_ = {};
     truth_before_.reset();
   }
+  if (rules_scenario_ != scenario.title) {
+    rules_.reset();
+    shows_rules_ = false;
+  }
+  if (shows_rules_) return draw_rules(context);
   const Duration span =
       scenario.until <= kLongestWhole ? std::max(scenario.until, ms(50)) : shown_span(context.timeline, scenario);
   window_.follow(span, context.world().now());
@@ -220,7 +228,7 @@ void DashboardView::draw(const PanelContext& context) {
 }
 
 void DashboardView::draw_tools(const PanelContext& context, float right, float y) {
-  if (dashboard_.store() != kNobody) draw_zoom_tools(context, window_, "dashboard", right, y);
+  if (dashboard_.store() != kNobody && !shows_rules_) draw_zoom_tools(context, window_, "dashboard", right, y);
 }
 
 std::string DashboardView::probe() const {

@@ -6,6 +6,7 @@
 #include "web/base/time_window.h"
 #include "web/model/dashboard/alert_watch.h"
 #include "web/model/dashboard/panel_reading.h"
+#include "web/model/dashboard/rule_answers.h"
 #include "web/views/common/view.h"
 #include "web/views/dashboard/query_line.h"
 
@@ -26,9 +27,13 @@ class DashboardView final : public View {
   std::vector<std::string> lines() const override { return lines_; }
   std::span<const Box> taken() const override { return {&bar_, 1}; }
   std::string probe() const override;
+  /// Keeps them for as long as this scenario is open. `in_front`: they are shown in place of the run's monitoring.
+  void take_rules(dashboard::RuleAnswers answers, const Scenario& scenario, bool in_front);
+  bool shows_rules() const { return shows_rules_; }
 
  private:
   void draw_without_monitoring(const PanelContext& context);
+  void draw_rules(const PanelContext& context);
   void draw_bar(const PanelContext& context);
   void draw_variables(const PanelContext& context);
   void draw_with_controls(const PanelContext& context);
@@ -40,6 +45,9 @@ class DashboardView final : public View {
   dashboard::LiveDashboard dashboard_;
   dashboard::AlertWatch alerts_;
   dashboard::QueryLine query_;
+  std::optional<dashboard::RuleAnswers> rules_;
+  std::string rules_scenario_;
+  bool shows_rules_ = false;  ///< Only while there are `rules_`.
   TimeWindow window_;
   std::string scenario_;
   Box bar_{};                         ///< The query and the switches, which a notice should not cover.

@@ -241,6 +241,19 @@ TEST_CASE("a dropped rule file gives a timeline whose moments can be visited", "
   CHECK(before < 300s);
 }
 
+TEST_CASE("a rule that the run cannot judge is explained by itself, and saved as tests", "[dashboard]") {
+  Watcher desk(shop(), {1280, 1400});
+  REQUIRE(desk.app->open_anything(kRules, "rules.yml"));
+  desk.text();
+  desk.click("dashboard.rules");
+  CHECK_THAT(desk.text(), ContainsSubstring("Explained 2 of 2") && ContainsSubstring("jobs_waiting goes from 5 to 10"));
+  desk.click("dashboard.rules.export");
+  CHECK_THAT(desk.page.saved["alerts_test.yaml"], ContainsSubstring("QueueLong: burst"));
+  CHECK_THAT(desk.page.saved["alerts_test.rules.yaml"], ContainsSubstring("jobs_waiting > 5"));
+  desk.click("dashboard.rules.run");
+  CHECK_THAT(desk.text(), ContainsSubstring("Paged by ApiDown"));
+}
+
 TEST_CASE("a rule is named if one side of its `or` cannot be judged, and the other side still pages", "[dashboard]") {
   Watcher desk(shop());
   REQUIRE(desk.app->open_anything(

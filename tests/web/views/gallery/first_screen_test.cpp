@@ -307,9 +307,11 @@ TEST_CASE("a sample's notice answers its question as the run does, and leaves th
   CHECK((notice.max.y <= row.min.y || notice.min.x >= (row.min.x + row.max.x) / 2));
 }
 
-TEST_CASE("rules that are dropped on the first screen go to a run with an outage", "[gallery]") {
+TEST_CASE("rules that are dropped on the first screen are explained, in front of a run with an outage", "[gallery]") {
   Visit desk;
   REQUIRE(desk.app->open_anything("groups:\n- name: a\n  rules:\n  - {alert: Down, expr: up == 0}\n", "rules.yml"));
+  desk.rest();
+  CHECK_THAT(desk.read("view", "/text"), ContainsSubstring("Suppose up goes from 1 to 0"));
   CHECK(desk.state("scenario") == "store_outage");
 }
 
