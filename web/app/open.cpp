@@ -392,6 +392,7 @@ bool App::open_imported(const Importer& importer, std::string_view text, std::st
   run_.note_import(
       imported.lines(),
       imported.application ? advice::summary_lines(imported.application->advice) : std::vector<std::string>(), here);
+  if (drill::is_for_monitoring(&importer) && workbench_.explain_rules(text, run_.scenario(), !here)) return true;
   notifier_.tell(notice_of(importer, imported, futures_.latest().scenario), Notifier::kLong);
   return true;
 }

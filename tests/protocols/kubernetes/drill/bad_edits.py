@@ -37,7 +37,7 @@ spec:
         resources: {requests: {cpu: 100m}, limits: {memory: 256Mi}}
         readinessProbe: {httpGet: {path: /ready, port: $named}}
         livenessProbe: {tcpSocket: {port: $port}, failureThreshold: 6}
-        lifecycle: {preStop: {sleep: {seconds: 10}}}
+        lifecycle: {preStop: {exec: {command: [sleep, "10"]}}}
         env:
         - {name: JAVA_OPTS, value: -Xmx128m}
         - {name: MODE, valueFrom: {configMapKeyRef: {name: $app-settings, key: mode}}}
