@@ -16,7 +16,7 @@ counts = collections.Counter(each["rule"] for each in failing)
 print(sum(each["rule"] == "one-replica" and each["fix"]["result"] != "untested" for each in failing), *(f"{rule}={counts[rule]}" for rule in sorted(counts)))')
   [ "$found" = "$scaled${rules:+ $rules}" ] || fail "$folder: found $found, expected $scaled $rules"
 done <<'ROWS'
-argocd-ha 1 0 one-replica=3
+argocd-ha 1 0 one-replica=4
 bank-of-anthos 1 0 lost-data=2 one-replica=9
 cert-manager 1 3 one-replica=3
 cert-manager-ha 0 0

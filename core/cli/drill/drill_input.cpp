@@ -137,8 +137,8 @@ class SourceReader {
       if (repository.parts.contains(path) || is_option_file(path)) continue;
       if (has_ending(path, kDrillEndings) || (has_ending(path, kOtherEndings) && is_surely_input(path)))
         add_found_file(path, is_repository);
-      else
-        leave_out(name_in_reports(path), unsupported_file(path, {}));
+      else if (const UnsupportedFile* kind = unsupported_file(path, {}); kind || !is_repository)
+        leave_out(name_in_reports(path), kind);
     }
     sources.sets.merge(find_environments(std::span(sources.files).subspan(earlier), sources.namespaces));
     for (const DeployableSet& set : repository.sets) add_set(set);
@@ -159,7 +159,11 @@ class SourceReader {
       sources.found_files.insert(name);
     } catch (const BadDrillInput& bad) {
       if (files_.size() > kMostDrillFiles) throw;
-      sources.unjudged.emplace(name, name + ": " + bad.error.line());
+      const std::string text = peek_file(path, kLongestYaml).value_or("");
+      if (contains_any(text, {"apiVersion", "\nmetadata:"}) || failed_render(path, text))
+        sources.unjudged.emplace(name, name + ": " + bad.error.line());
+      else
+        left_out.push_back(name);
     }
   }
 
@@ -260,7 +264,7 @@ std::optional<drill::Sources> read_drill_sources(const DrillRequest& request, st
   if (!reader.encrypted.empty())
     warnings.push_back(one_line(fmt::format("These files are encrypted, and are taken to hold only Secrets: {}.",
                                             fmt::join(reader.encrypted, ", ")),
-                                600));
+                                request.verbose ? 20'000 : 300));
   if (!reader.left_out.empty())
     warnings.push_back(one_line(
         fmt::format("These files are of another kind, and are left out: {}.", fmt::join(reader.left_out, ", ")),

@@ -9,6 +9,7 @@
 #include <utility>
 #include <vector>
 
+#include <map>
 #include "core/cli/drill/drill_formats.h"
 #include "core/text/plain_text.h"
 
@@ -49,13 +50,35 @@ std::vector<std::string> tried_lines(const drill::Report& report) {
   return lines;
 }
 
+/// Many ids that begin alike get one line, after the others.
+std::vector<std::string> grouped_unknowns(const drill::Report& report) {
+  constexpr std::size_t kMostAlike = 3;
+  std::map<std::string, std::vector<const drill::Report::Gap*>> groups;
+  const auto group_of = [](const std::string& id) {
+    return id.substr(0, id.find('.') == std::string::npos ? id.find('/') : id.size());
+  };
+  for (const drill::Report::Gap& gap : report.gaps)
+    if (!gap.accepted) groups[group_of(gap.id)].push_back(&gap);
+  std::vector<std::string> lines;
+  // A file that cannot be read is the one to look at first.
+  for (const bool of_file : {true, false})
+    for (const drill::Report::Gap& gap : report.gaps)
+      if (!gap.accepted && (gap.id.ends_with(".yaml") || gap.id.ends_with(".yml")) == of_file &&
+          groups[group_of(gap.id)].size() <= kMostAlike)
+        lines.push_back(fmt::format("{} [{}]", gap.clause, gap.id));
+  for (const auto& [prefix, gaps] : groups)
+    if (gaps.size() > kMostAlike)
+      lines.push_back(fmt::format("{}; and {} more [{}/*]", gaps[0]->clause, gaps.size() - 1, prefix));
+  return lines;
+}
+
 struct Section {
   std::string_view heading;
   std::vector<std::string> lines;
 };
 
 std::vector<Section> sections_of(const drill::Report& report, bool verbose) {
-  std::vector<Section> sections{{"Could change the answer", report.unknown},
+  std::vector<Section> sections{{"Could change the answer", verbose ? report.unknown : grouped_unknowns(report)},
                                 {"Warnings", report.warnings},
                                 {"Depends on your programs", report.threshold_lines(verbose)},
                                 {"Advice on your files", advice::summary_lines(report.input.findings)},
@@ -107,7 +130,7 @@ std::string users_of(const Row& row) {
 
 RowDetails details_of_cause(const Rows& rows) {
   const Row& worst = *rows[0];
-  RowDetails details{{"where", worst.place()}, {"users", users_of(worst)}, {"alert", worst.page}};
+  RowDetails details{{"where", worst.place()}, {"users", users_of(worst)}, {"alert", one_line(worst.page, 300)}};
   for (const auto& [row, subjects] : subjects_by_fix(rows)) {
     if (rows.size() > 1) details.emplace_back("for", first_few(subjects, kMostListed));
     details.emplace_back("fix", row->fix_sentence());

@@ -43,11 +43,11 @@ bool is_entry(const std::string& name, const Application& application) {
   return false;
 }
 
-/// What does not start comes first, then lost data, and then what the users of most entries lose.
+/// What does not start comes first, then lost data, then mistakes in the files, and then what the users of most entries lose.
 bool ranks_before(const Finding& a, const Finding& b) {
   const auto rank = [](const Finding& f) {
     return std::tuple(!f.accepted, -static_cast<int>(f.weakness.level), f.weakness.prevents_start,
-                      f.weakness.loses_data || !f.claims.empty(), f.entries.size(), f.hits_entry,
+                      f.weakness.loses_data || !f.claims.empty(), !f.has_run(), f.entries.size(), f.hits_entry,
                       f.worst.of_clients && f.worst.severity == Severity::down);
   };
   return rank(a) != rank(b) ? rank(a) > rank(b) : is_worse(a.worst, b.worst);

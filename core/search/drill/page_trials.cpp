@@ -48,7 +48,7 @@ PageTrials::PageTrials(const Pass& pass) : round_{pass.round.scripts, {}, true} 
       continue;
     }
     const std::vector<Application::Workload>& workloads = system.model->application.workloads;
-    const bool is_outage = finding.weakness.level == ReportLevel::error && !finding.weakness.loses_data &&
+    const bool is_outage = finding.weakness.level == ReportLevel::error && finding.worst.length >= 1min &&
                            std::any_of(workloads.begin(), workloads.end(),
                                        [&](const auto& each) { return each.name == finding.weakness.victim; });
     if (is_outage && ++wanted <= kMostMonitoredRuns && !add_monitored_run(pass, finding)) return;

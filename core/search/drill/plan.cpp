@@ -9,6 +9,7 @@
 #include "core/link/source.h"
 #include "core/protocols/family.h"
 #include "core/protocols/monitoring.h"
+#include "core/protocols/parts/alerting.h"
 #include "core/protocols/parts/written_steps.h"
 #include "core/scenario/settings.h"
 #include "core/search/drill/lists.h"
@@ -150,7 +151,7 @@ std::vector<InputCaveat> caveats_of(const Script& script, const Scenario& withou
 
 void add_caveats(std::span<const InputCaveat> caveats, DrillSetup& setup) {
   for (const InputCaveat& caveat : caveats)
-    if (caveat.reason.empty()) setup.unknown.push_back(caveat.text);
+    if (caveat.reason.empty() && !is_only_about_pages(caveat)) setup.unknown.push_back(caveat.text);
 }
 
 void list_faults(const Scenario& scenario, DrillSetup& setup, bool tests_alerts, Slice& slice) {
@@ -355,6 +356,10 @@ std::string scenario_with(const Script& script, const DrillFault& fault) {
   for (const FaultStep& step : fault.steps) steps.add({}, fault_entry(step, script.settled));
   return with_json(with_json(script.scenario, "/faults", steps.json()), "/title",
                    quoted_json(one_line("Drill: " + fault.name, 77)));
+}
+
+bool is_only_about_pages(const InputCaveat& caveat) {
+  return !caveat.health && caveat.claims.size() == 1 && caveat.claims[0] == alerting::kPaged.name;
 }
 
 LoadOptions options_for(const DrillFault& fault, std::uint64_t seed) {

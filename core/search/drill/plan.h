@@ -23,6 +23,7 @@ struct Script {
 
 /// The scenario in which a fault of the script happens.
 std::string scenario_with(const Script& script, const DrillFault& fault);
+bool is_only_about_pages(const InputCaveat& caveat);
 LoadOptions options_for(const DrillFault& fault, std::uint64_t seed);
 
 /// What the preparation of a drill has to tell the user.

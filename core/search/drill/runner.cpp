@@ -66,9 +66,11 @@ bool has_recovered(const RunHealth& health) {
 }
 
 /// Caveats are reported once for the whole drill, so they must not make each run unknown.
-Expected<Scenario> load_for_run(std::string_view text, const LoadOptions& options) {
+Expected<Scenario> load_for_run(std::string_view text, const LoadOptions& options, bool for_pages = false) {
   auto loaded = load_scenario(text, {}, options);
-  if (auto* scenario = std::get_if<Scenario>(&loaded)) scenario->doubts.clear();
+  if (auto* scenario = std::get_if<Scenario>(&loaded))
+    std::erase_if(scenario->doubts,
+                  [&](const InputCaveat& caveat) { return !for_pages || !is_only_about_pages(caveat); });
   return loaded;
 }
 
@@ -210,7 +212,7 @@ RunResult Runner::run(std::size_t number, bool (*stop)()) {
   const Script& script = round_.scripts[script_];
   const DrillFault& fault = script.faults[task.fault];
   if (!round_.asks_for_pages && fault.changes.empty()) return from_snapshot(task, stop);
-  const auto loaded = load_for_run(scenario_with(script, fault), options_for(fault, task.seed));
+  const auto loaded = load_for_run(scenario_with(script, fault), options_for(fault, task.seed), round_.asks_for_pages);
   if (const auto* error = std::get_if<InputError>(&loaded)) return not_tried(fault, *error);
   const auto& scenario = std::get<Scenario>(loaded);
   if (round_.asks_for_pages) return wait_for_page(scenario, script.settled, stop);

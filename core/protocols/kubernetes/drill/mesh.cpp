@@ -187,6 +187,12 @@ void review_mesh(const WorldSpec& spec, std::span<const InputCaveat> caveats, Dr
   const auto* objects = std::get_if<mesh::Mesh>(&read);
   if (objects) add_guarded_services(*objects, model);
   const std::set<std::string> reported = objects ? add_mesh_findings(*objects, model) : std::set<std::string>();
+  if (model.skips_routes() && !setup.tests_alerts) {
+    setup.unjudged.emplace("routes",
+                           "the gateways' routes got no test requests, since parts of the system are missing; netsplit "
+                           "mesh analyze checks them");
+    return;
+  }
   for (const InputCaveat& caveat : caveats)
     if ((caveat.reason == mesh::kAnalysisWarning || caveat.reason == kBlockedRequests) &&
         !reported.contains(caveat.text))

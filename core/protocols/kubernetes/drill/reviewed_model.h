@@ -22,6 +22,8 @@ struct ReviewedModel : application::ClusterModel {
   std::set<std::pair<Key, Key>> strays;  ///< A Service, and a workload that it selects by mistake.
   std::set<std::string> miswired;        ///< The subjects of the caveats that a finding or an assumption stands for.
 
+  /// Test requests through a gateway would fail wherever a part of the files is missing.
+  bool skips_routes() const { return is_partial && !has_proxies; }
   /// Whether it is an Argo Rollout whose old pods serve until somebody promotes the new ones.
   bool waits_for_promotion(const Key& key) const {
     return documents.written(key)["spec"]["strategy"]["blueGreen"]["autoPromotionEnabled"].is("false");

@@ -309,7 +309,8 @@ std::vector<DrillSlice> split(const WorldSpec& spec, DrillSetup& setup) {
   if (std::exchange(setup.has_alerts, false))
     setup.slice_for_pages = [shared](const std::string& workload) { return shared->with_callers(workload); };
   splitter.add_parts({kPodsOnly, kPacked}, slices);
-  if (!mesh_control_plane(spec.hosts).empty() || has_probed_calls(model)) slices.push_back(splitter.whole(kCallsOnly));
+  if ((!mesh_control_plane(spec.hosts).empty() && !model.skips_routes()) || has_probed_calls(model))
+    slices.push_back(splitter.whole(kCallsOnly));
   return slices;
 }
 

@@ -153,7 +153,8 @@ void Wiring::check_shutdown(const Object& workload) {
               "a pod stops"});
   const std::string name = health::full_name(workload.key);
   const auto is_its_entry = [&](const Object* service) {
-    return selects(*service, workload) && model_.purpose_of(health::full_name(service->key)) == ServicePurpose::entry;
+    return selects(*service, workload) && !model_.strays.contains({service->key, workload.key}) &&
+           model_.purpose_of(health::full_name(service->key)) == ServicePurpose::entry;
   };
   const auto has_hook = [](const Field& container) {
     return static_cast<bool>(container.value["lifecycle"]["preStop"]);
@@ -164,6 +165,22 @@ void Wiring::check_shutdown(const Object& workload) {
     report(workload, {"no-prestop", ReportLevel::info, containers[0]["lifecycle"].pointer,
                       "it has no preStop hook, and its entry sends requests for a moment after SIGTERM",
                       "some requests to {} fail, unless the program delays its own shutdown", "a pod stops"});
+}
+
+/// A run makes this an error if the assumed start is long enough for an outage.
+void Wiring::check_readiness(const Object& workload) {
+  const std::string name = health::full_name(workload.key);
+  const std::vector<Container>& containers = pod_spec_in(workload)->containers;
+  const bool overlaps = model_.workload(name).replicas > 1 ||
+                        workload_spec(workload).strategy.type == UpdateStrategy::Type::rolling_update;
+  if (workload.key.kind != Kind::deployment || !overlaps || !model_.facts_of(name).takes_requests ||
+      model_.workload(name).keeps_data() ||
+      std::any_of(containers.begin(), containers.end(),
+                  [](const Container& each) { return each.readiness || each.startup; }))
+    return;
+  report(workload, {"no-readiness-probe", ReportLevel::warning, "/spec/template/spec/containers/0",
+                    "it has no readiness probe, so a new pod gets requests before it listens",
+                    "requests to {} fail while its program starts", "a pod is replaced"});
 }
 
 /// However quickly the program starts, there is a time without any pod.
@@ -270,7 +287,10 @@ void Wiring::check() {
   for (const Object* service : objects_.services) check_service(*service);
   for (const Object* autoscaler : objects_.autoscalers) check_autoscaler(*autoscaler);
   for (const Cursor& object : model_.documents.all())
-    if (object["kind"].is("Ingress")) check_ingress(object);
+    if (object["kind"].is("Ingress"))
+      check_ingress(object);
+    else if (model_.is_partial)
+      check_route(object);
   check_calls();
   for (const Object* workload : objects_.workloads) {
     if (workload->replicas == 0) continue;
@@ -278,6 +298,7 @@ void Wiring::check() {
     if (!model_.is_workload(health::full_name(workload->key))) continue;
     check_mounts(*workload);
     check_shutdown(*workload);
+    check_readiness(*workload);
     check_strategy(*workload);
     check_recovery(*workload);
     check_spread(*workload);

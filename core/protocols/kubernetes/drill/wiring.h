@@ -66,6 +66,7 @@ class Wiring {
   void check_containers(const Object& workload);
   void check_probe_ports(const Object& workload, const Field& container);
   void check_shutdown(const Object& workload);
+  void check_readiness(const Object& workload);
   void check_strategy(const Object& workload);
   void check_recovery(const Object& workload);
   void check_spread(const Object& workload);
@@ -85,6 +86,7 @@ class Wiring {
   void check_strays(const Object& service, std::vector<const Object*>& selected);
   void check_targets(const Object& service, const Object& workload);
   void check_ingress(const Cursor& ingress);
+  void check_route(const Cursor& route);
   void check_calls();
 
   std::span<const ManifestFile* const> files_;

@@ -50,6 +50,11 @@ void Wiring::check_strays(const Object& service, std::vector<const Object*>& sel
                       name, target.number},
                      "some requests to {} fail"});
     model_.strays.emplace(service.key, other->key);
+    if (model_.is_workload(name))
+      model_.facts[model_.indexes.at(name)].takes_requests &=
+          std::any_of(objects_.services.begin(), objects_.services.end(), [&](const Object* each) {
+            return selects(*each, *other) && !model_.strays.contains({each->key, other->key});
+          });
     return true;
   });
 }
@@ -163,24 +168,44 @@ void Wiring::check_ingress(const Cursor& ingress) {
   }
 }
 
+/// Where all files are there, test requests through the gateway show this.
+void Wiring::check_route(const Cursor& route) {
+  for (const Field& rule : Field{route, {}}["spec"]["rules"].items())
+    for (const Field& backend : rule["backendRefs"].items()) {
+      const Cursor to = backend.value;
+      const Key key{Kind::service, to["namespace"] ? std::string(to["namespace"].text()) : namespace_of(route),
+                    std::string(to["name"].text())};
+      const std::vector<Cursor> ports = model_.documents.written(key)["spec"]["ports"].items();
+      if ((to["kind"] && !to["kind"].is("Service")) || ports.empty() ||
+          std::any_of(ports.begin(), ports.end(),
+                      [&](const Cursor& each) { return each["port"].integer() == to["port"].integer(); }))
+        continue;
+      report(route,
+             {"service-port",
+              ReportLevel::error,
+              backend["port"].pointer,
+              {"the Service {} has no port {}; its first is {}", key.name, to["port"].text(), ports[0]["port"].text()},
+              "requests through {} fail"});
+    }
+}
+
 /// The call is a guess, so this is no error.
 void Wiring::check_calls() {
   for (const GuessedCall& call : guessed_calls(files_)) {
     const auto& spec = call.service->spec.as<ServiceSpec>();
-    if (call.port == 0 || spec.headless || spec.ports.empty() || spec.type == "ExternalName" ||
+    if (call.port == 0 || call.setting.empty() || spec.headless || spec.ports.empty() || spec.type == "ExternalName" ||
         std::count(spec.ports.begin(), spec.ports.end(), call.port) > 0)
       continue;
     Field place = pod_of(*call.caller)["containers"];
     for (const Field& container : containers_of(*call.caller))
       for (const Field& variable : container["env"].items())
         if (variable.value["name"].is(call.setting)) place = variable["value"];
-    report(*call.caller,
-           {"service-port",
-            ReportLevel::warning,
-            place.pointer,
-            {"{} names the port {} of {}, which has only {}", call.setting.empty() ? "its command" : call.setting,
-             call.port, health::full_name(call.service->key), fmt::to_string(fmt::join(spec.ports, ", "))},
-            "calls from {} fail, if it uses this address"});
+    report(*call.caller, {"service-port",
+                          ReportLevel::warning,
+                          place.pointer,
+                          {"{} names the port {} of {}, which has only {}", call.setting, call.port,
+                           health::full_name(call.service->key), fmt::to_string(fmt::join(spec.ports, ", "))},
+                          "calls from {} fail, if it uses this address"});
   }
 }
 

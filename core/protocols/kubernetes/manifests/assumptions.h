@@ -41,7 +41,8 @@ inline constexpr AssumptionKind kClusterAssumptions[] = {
     {"calls", "{} probably calls {}."},
     {"kind", "The kinds of the workloads are {}.", &check_workload_kind},
     {"guess",
-     "{} may be of the type {}, since {}. A guess lowers no finding and allows no patch; state its {} to settle it."},
+     "{} is guessed to be \"{}\", since {}. That lowers no finding and allows no patch until you state its {}.",
+     nullptr, ReportLevel::warning},
     // The drill's.
     {"one-namespace", "Objects without a namespace are applied to {}, since they work together with objects there.",
      &check_yes_or_no, ReportLevel::warning},

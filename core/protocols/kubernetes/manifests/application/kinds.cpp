@@ -94,6 +94,9 @@ class KindReader {
 
   void read(std::span<const Override> overrides) {
     find_program();
+    // Kafka's images have ZooKeeper, too.
+    if (object_.key.kind == Kind::stateful_set && settings_.match(kListsZooKeepers))
+      facts_.program = known_image("zookeeper");
     read_mounts();
     Classified found = classify();
     const auto names_it = [&](const Override& given) {
@@ -271,8 +274,8 @@ class KindReader {
   bool writes_beside_its_volumes() const {
     const std::string& image = pod_.containers[0].image;
     const KnownImage* known = known_image(image);
-    if (known && !lasting_paths_.empty())
-      if (const auto is_outside = settings_.name_folder_outside(known->data_settings, lasting_paths_))
+    if (facts_.program && !lasting_paths_.empty())
+      if (const auto is_outside = settings_.name_folder_outside(facts_.program->data_settings, lasting_paths_))
         return *is_outside;
     if (!known || known->data_folder.empty() || known->data_loss == ReportLevel::info || lasting_paths_.empty() ||
         (known->has_official_defaults && !official_image(image)))
