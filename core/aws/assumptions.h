@@ -26,6 +26,7 @@ inline constexpr AssumptionKind kAssumptions[] = {
     {"templates-are-whole", "nothing outside the templates adds policies or tags to what they create"},
     {"resource-region", "the request goes to the region in the resource's ARN"},
     {"uses-tls", "the request uses TLS, so aws:SecureTransport is true"},
+    {"default-key", "the object is encrypted with its bucket's default key"},
     {"role-tags", "the session has the role's tags, and none of its own"},
     {"absent-keys", "the request lacks {}"},
     {"plain-variables", "${...} is plain text in {}, which lacks Version 2012-10-17"},

@@ -23,7 +23,11 @@ struct Evaluation {
   std::vector<Step> steps;
   std::vector<std::string> not_given;  ///< As in RequestPlan.
   std::vector<Assumption> assumptions;
-  Context context;  ///< What the conditions were compared with.
+  Context context;           ///< What the conditions were compared with.
+  std::string key_of = {};   ///< For a request to KMS that a call brings about: the encrypted resource's logical id.
+  bool starts_task = false;  ///< ECS makes it for a task's execution role.
+
+  bool is_dependency() const { return starts_task || !key_of.empty(); }
 };
 
 Evaluation evaluate(const Organization& organization, const Caller& caller, const Request& request);

@@ -4,6 +4,7 @@
 
 #include "core/aws/iam/arn.h"
 #include "core/aws/iam/compared_values.h"
+#include "core/aws/iam/dependencies.h"
 #include "core/aws/iam/policy_document.h"
 #include "core/aws/iam/questions.h"
 #include "core/base/ascii.h"
@@ -89,6 +90,21 @@ void add_compared_values(Evaluation& evaluation) {
   if (evaluation.deciding) evaluation.deciding->compared = compared_values(*evaluation.deciding, evaluation.context);
 }
 
+/// The reason of a further request says what that request is for, since it may become the answer's.
+void add_evaluation(Evaluation evaluation, MayAnswer& answer) {
+  const Truth& allowed = evaluation.allowed;
+  std::string& reason = evaluation.reason;
+  if (!evaluation.key_of.empty())
+    reason =
+        fmt::format("the call also needs {} on the key of {}, and {}", evaluation.action, evaluation.key_of, reason);
+  if (evaluation.starts_task)
+    reason = fmt::format("{}ECS fetches this with the execution role, and {}",
+                         allowed.is_false() ? "the task cannot start: " : "", reason);
+  answer.allowed &= allowed;
+  if (!answer.allowed.is_true()) add_compared_values(evaluation);
+  answer.evaluations.push_back(std::move(evaluation));
+}
+
 }  // namespace
 
 std::optional<InputError> check_request(const Organization& organization, const Request& request) {
@@ -132,24 +148,37 @@ Request request_to_assume(const Caller& caller, const std::string& role_arn, con
 }
 
 const Evaluation& MayAnswer::decisive() const {
-  const auto doubtful =
-      std::find_if(evaluations.begin(), evaluations.end(), [](const Evaluation& e) { return e.allowed.is_unknown(); });
-  return allowed.is_unknown() ? *doubtful : evaluations.back();
+  const Evaluation* chosen = &evaluations.front();
+  // A task that cannot start matters more than what its code may do.
+  if (allowed.is_false() && evaluations.back().allowed.is_false()) return evaluations.back();
+  for (const Evaluation& each : evaluations) {
+    if (allowed.is_unknown() ? each.allowed.is_unknown() : each.allowed.is_false()) return each;
+    if (!each.is_dependency()) chosen = &each;
+  }
+  return *chosen;
 }
 
 Expected<MayAnswer> may(const Organization& organization, const std::string& principal,
                         const std::vector<std::string>& roles, const Request& request) {
   if (auto error = check_request(organization, request)) return *std::move(error);
-  const auto found = find_chain(organization, principal, roles, request);
+  const StackResource* const task = roles.empty() ? task_fetching(organization, principal, request) : nullptr;
+  const bool has_own_role = !task || !task->principal.empty();
+  const auto found = has_own_role ? find_chain(organization, principal, roles, request) : std::vector<Caller>();
   if (const auto* error = std::get_if<InputError>(&found)) return *error;
   const auto& chain = std::get<std::vector<Caller>>(found);
   MayAnswer answer{{}, true};
   for (std::size_t i = 0; i < chain.size() && !answer.allowed.is_false(); ++i) {
-    answer.evaluations.push_back(roles.empty() ? evaluate(organization, chain[i], request)
-                                               : evaluate(organization, chain[i], request_in_chain(chain, i, request)));
-    answer.allowed &= answer.evaluations.back().allowed;
-    if (!answer.allowed.is_true()) add_compared_values(answer.evaluations.back());
+    const Request step = request_in_chain(chain, i, request);
+    add_evaluation(evaluate(organization, chain[i], step), answer);
+    if (answer.allowed.is_false()) break;
+    for (Evaluation& key : evaluate_key_use(organization, chain[i], step)) add_evaluation(std::move(key), answer);
   }
+  if (!task) return answer;
+  // Without this, the usual setup, in which only the execution role reads a secret, would look broken.
+  if (answer.allowed.is_false())
+    answer.evaluations.back().reason +=
+        " (for the task's own code; ECS fetches it with the execution role, as shown below)";
+  for (Evaluation& start : evaluate_task_start(organization, *task, request)) add_evaluation(std::move(start), answer);
   return answer;
 }
 

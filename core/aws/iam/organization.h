@@ -55,6 +55,14 @@ struct PublicAccessBlock {
   Truth blocks_acls;
 };
 
+/// A KMS key that encrypts a resource's data.
+struct EncryptionKey {
+  enum class State : std::uint8_t { customer_managed, disabled, aws_managed, unknown };
+  State state = State::unknown;
+  std::string arn = {};  ///< Empty for an AWS managed key. For an unknown one, its alias or placeholder.
+  Truth applies = true;
+};
+
 struct OwnedResource {
   std::string account;
   SharedPolicy policy;
@@ -63,6 +71,19 @@ struct OwnedResource {
   bool tags_are_known = true;
   PublicAccessBlock public_access = {};
   std::string logical_id = {};  ///< Set if a template declares it.
+  std::vector<EncryptionKey> keys = {};
+};
+
+/// What ECS fetches with a task's execution role before the containers start.
+struct TaskStart {
+  struct Fetch {
+    std::string action;
+    std::string arn;
+    Truth happens;
+  };
+  bool has_role = false;
+  std::string role;  ///< Its ARN; empty if that is not known.
+  std::vector<Fetch> fetches;
 };
 
 struct StackResource {
@@ -71,6 +92,7 @@ struct StackResource {
   std::string principal;  ///< The ARN of the user or role that it is, or runs as; may be empty.
   std::string
       untrusted_service;  ///< Set if that role does not trust the service that would assume it for this resource.
+  TaskStart start = {};
 };
 
 /// What CloudFormation templates add beside identities and resources.

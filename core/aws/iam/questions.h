@@ -9,7 +9,8 @@
 // The two questions that people ask, with their input checked. An error's path names the part at fault, such as "resource".
 namespace netsplit::aws {
 
-/// An evaluation for each role that is assumed on the way, and last the request's own. It ends early at a denial.
+/// An evaluation for each role that is assumed on the way, the request's own, and those for its key. These end early at a
+/// denial. Last come those of an ECS task's execution role.
 struct MayAnswer {
   std::vector<Evaluation> evaluations;
   Truth allowed;

@@ -56,9 +56,13 @@ std::string step_text(const Step& step) {
 
 std::vector<std::string> all_assumptions(const MayAnswer& answer, std::string (Assumption::*render)() const) {
   std::vector<std::string> all;
+  const bool has_chain = std::count_if(answer.evaluations.begin(), answer.evaluations.end(),
+                                       [](const Evaluation& each) { return !each.is_dependency(); }) > 1;
   for (const Evaluation& evaluation : answer.evaluations)
-    for (const Assumption& each : assumed(evaluation.not_given, evaluation.assumptions))
-      all.push_back((answer.evaluations.size() > 1 ? "for " + evaluation.principal + ": " : "") + (each.*render)());
+    for (const Assumption& each : assumed(evaluation.not_given, evaluation.assumptions)) {
+      std::string line = (has_chain ? "for " + evaluation.principal + ": " : "") + (each.*render)();
+      if (std::find(all.begin(), all.end(), line) == all.end()) all.push_back(std::move(line));
+    }
   return all;
 }
 
@@ -126,8 +130,9 @@ std::string may_text(const MayAnswer& answer) {
   std::string text = fmt::format("{}: {}\n", verdict_word(answer.allowed), shown(decisive.reason));
   if (decisive.deciding) text += "decided by " + statement_text(*decisive.deciding) + '\n';
   for (const Evaluation& evaluation : answer.evaluations) {
-    text += fmt::format("\n{} asks for {} on {}: {}\n", shown(evaluation.principal), shown(evaluation.action),
-                        shown(evaluation.resource), verdict_word(evaluation.allowed));
+    text += fmt::format("\n{}{} asks for {} on {}: {}\n", evaluation.starts_task ? "to start the task, " : "",
+                        shown(evaluation.principal), shown(evaluation.action), shown(evaluation.resource),
+                        verdict_word(evaluation.allowed));
     for (const Step& step : evaluation.steps) text += step_text(step);
   }
   return text + titled_list("could change the answer", doubt_texts(answer.allowed)) +
@@ -149,6 +154,8 @@ std::string may_json(const MayAnswer& answer) {
         .put("principal", evaluation.principal)
         .put("action", evaluation.action)
         .put("resource", evaluation.resource);
+    if (!evaluation.key_of.empty()) json.put("key_of", evaluation.key_of);
+    if (evaluation.starts_task) json.put("starts_task", true);
     put_decision(json, evaluation);
     json.array("steps");
     for (const Step& step : evaluation.steps) {

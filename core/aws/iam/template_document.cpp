@@ -2,6 +2,10 @@
 
 #include <fmt/format.h>
 
+#include <utility>
+
+#include "core/text/words.h"
+
 namespace netsplit::aws {
 namespace {
 
@@ -99,6 +103,21 @@ std::vector<PossibleEntry> possible_entries(const TemplateValue& list, const Tru
       entries.push_back(std::move(entry));
   return entries;
 }
+
+std::vector<PossibleEntry> entries_at(const network::Declared& d, std::string_view paths) {
+  std::vector<PossibleEntry> all;
+  for (const std::string_view path : words_in(paths)) {
+    std::vector<PossibleEntry> found{{&d.properties, unless_in_doubt(d.doubt)}};
+    for (const std::string_view step : words_in(path, "."))
+      for (const PossibleEntry& outer : std::exchange(found, {}))
+        for (PossibleEntry& inner : possible_entries((*outer.value)[step], outer.exists))
+          found.push_back(std::move(inner));
+    all.insert(all.end(), found.begin(), found.end());
+  }
+  return all;
+}
+
+bool is_unresolved(const network::Node& value) { return value.deployed_text().find('<') != std::string::npos; }
 
 void add_unknown_statements(const Truth& why, std::uint32_t line, std::uint32_t& last_id, Policy& policy) {
   for (const bool denies : {false, true})

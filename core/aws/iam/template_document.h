@@ -1,6 +1,6 @@
 #pragma once
 #include "core/aws/iam/policy_document.h"
-#include "core/aws/network/node.h"
+#include "core/aws/network/templates.h"
 
 // Policy documents in CloudFormation templates, of which any part may be unknown.
 namespace netsplit::aws {
@@ -14,6 +14,10 @@ struct PossibleEntry {
 };
 /// The entries of a list, with those of both branches of an unknown condition. Any other value is a list of itself.
 std::vector<PossibleEntry> possible_entries(const network::Node& list, const Truth& exists = true);
+/// The values at any of these paths, through lists and unknown conditions. The path "." gives the properties themselves.
+std::vector<PossibleEntry> entries_at(const network::Declared& d, std::string_view paths);
+/// Whether its deployed text has a placeholder.
+bool is_unresolved(const network::Node& value);
 
 /// Appends statements that may allow or deny anything.
 void add_unknown_statements(const Truth& why, std::uint32_t line, std::uint32_t& last_id, Policy& policy);

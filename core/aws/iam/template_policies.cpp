@@ -6,6 +6,7 @@
 
 #include "core/aws/iam/arn.h"
 #include "core/aws/iam/service_rules.h"
+#include "core/aws/iam/template_dependencies.h"
 #include "core/aws/iam/template_document.h"
 #include "core/aws/network/templates.h"
 #include "core/aws/stack_names.h"
@@ -70,22 +71,6 @@ constexpr std::string_view kIdentityPolicyTypes =
     "IAM::Policy IAM::ManagedPolicy IAM::RolePolicy IAM::UserPolicy IAM::GroupPolicy";
 constexpr std::pair<std::string_view, std::string_view> kPolicyHolders[] = {
     {"role", "Roles RoleName"}, {"user", "Users UserName"}, {"group", "Groups GroupName"}};
-
-/// The values at any of these paths, through lists and unknown conditions.
-std::vector<PossibleEntry> entries_at(const network::Declared& d, std::string_view paths) {
-  std::vector<PossibleEntry> all;
-  for (const std::string_view path : words_in(paths)) {
-    std::vector<PossibleEntry> found{{&d.properties, unless_in_doubt(d.doubt)}};
-    for (const std::string_view step : words_in(path, "."))
-      for (const PossibleEntry& outer : std::exchange(found, {}))
-        for (PossibleEntry& inner : possible_entries((*outer.value)[step], outer.exists))
-          found.push_back(std::move(inner));
-    all.insert(all.end(), found.begin(), found.end());
-  }
-  return all;
-}
-
-bool is_unresolved(const network::Node& value) { return value.deployed_text().find('<') != std::string::npos; }
 
 /// Returns whether all of them are known.
 bool read_template_tags(const network::Declared& d, TagMap& tags) {
@@ -155,7 +140,10 @@ class TemplatePolicies {
     for (const Declared& d : all) {
       add_memberships(d);
       add_resource_policies(d);
-      organization_.stacks.resources.push_back({d.id, arns_[d.id], principal_of(d), untrusted_service_of(d)});
+      organization_.stacks.resources.push_back(
+          {d.id, arns_[d.id], principal_of(d), untrusted_service_of(d), task_start_of(d, all)});
+      if (const auto owned = organization_.resources.find(arns_[d.id]); owned != organization_.resources.end())
+        owned->second.keys = encryption_keys_of(d, all);
     }
     for (const Declared& d : all) {
       const std::string place = network::format_source(d.fields().source());

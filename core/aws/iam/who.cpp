@@ -5,6 +5,7 @@
 #include <map>
 
 #include "core/aws/iam/arn.h"
+#include "core/aws/iam/dependencies.h"
 #include "core/aws/iam/questions.h"
 #include "core/base/ascii.h"
 #include "core/text/plain_text.h"
@@ -33,6 +34,7 @@ class WhoSearch {
     const bool to_assume = is_trust_action(lower_case(request_.action));
     for (const Caller& caller : candidates(resource_policy(organization_, request_).policies, true, to_assume)) {
       Evaluation evaluation = evaluate_open(caller, request_);
+      if (!evaluation.allowed.is_false()) require_key(caller, evaluation);
       for (const std::string& noun : evaluation.not_given) add_once(answer_.not_given, noun);
       // What is assumed of a stranger who is not listed would read as if it were.
       if (caller.kind == Caller::Kind::stranger && evaluation.allowed.is_false()) continue;
@@ -153,6 +155,19 @@ class WhoSearch {
     if (with_tls.allowed.is_false()) return evaluation;
     assume_once(answer_.assumptions, assumption("uses-tls"));
     return with_tls;
+  }
+
+  void require_key(Caller caller, Evaluation& call) const {
+    caller.policies_are_unknown = true;
+    for (const Evaluation& key : evaluate_key_use(organization_, caller, request_)) {
+      // A bucket's default key must not hide who can reach the objects that have another, or none.
+      const bool may_do_without = key.allowed.is_false() && lower_case(service_of(request_.action)) == "s3";
+      call.allowed &=
+          may_do_without
+              ? Truth::unknown("it is denied the bucket's default key, but an object may have another, or none")
+              : key.allowed;
+      for (const Assumption& each : key.assumptions) assume_once(call.assumptions, each);
+    }
   }
 
   /// Keeps the entry if it says more than the one that is there.

@@ -168,7 +168,9 @@ std::string Stack::deployed_attribute(const Node& definition, std::string_view a
       return arn_of(definition);
     const bool is_own_id = !type->id_prefix.empty() && attribute.ends_with("Id") &&
                            lower_case(type->type).ends_with(lower_case(attribute.substr(0, attribute.size() - 2)));
-    if (attribute.empty() || attribute == type->name_property || is_own_id) return deployed_name(definition);
+    if (attribute.empty() || attribute == type->name_property || is_own_id ||
+        (type->service == "kms" && attribute == "KeyId"))
+      return deployed_name(definition);
     if (attribute == "StreamArn") return arn_of(definition) + "/stream/~label";
   }
   return fmt::format("<{}{}{}>", definition.key, attribute.empty() ? "" : ".", attribute);
