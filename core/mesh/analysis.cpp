@@ -16,14 +16,34 @@
 namespace netsplit::mesh {
 namespace {
 
+/// A text with which all that it matches begin.
+std::string_view common_start(const TextMatch& match) {
+  using Form = TextMatch::Form;
+  std::string_view text = match.value;
+  if (match.form == Form::prefix || match.form == Form::segments) return text;
+  if (match.form != Form::regex || text.find('|') != std::string_view::npos) return {};
+  if (text.starts_with('^')) text.remove_prefix(1);
+  const std::size_t end = text.find_first_of("\\.[()^$+*?{");
+  const bool last_is_optional = end != std::string_view::npos && end > 0 && text.find_first_of("*?{") == end;
+  return text.substr(0, last_is_optional ? end - 1 : end);
+}
+
+/// Whether a text that it matches still does with anything appended.
+bool is_open_ended(const TextMatch& match) {
+  std::string_view text = match.value;
+  if (match.form != TextMatch::Form::regex) return match.form == TextMatch::Form::prefix;
+  if (text.ends_with('$')) text.remove_suffix(1);
+  return text.ends_with(".*") && text.find_first_of("\\|$") == std::string_view::npos;
+}
+
 bool includes_texts(const TextMatch& wide, const TextMatch& narrow) {
   using Form = TextMatch::Form;
   if (wide.form == Form::any) return true;
   if (wide.form == Form::hidden || (narrow.ignores_case && !wide.ignores_case)) return false;
   if (wide.form == narrow.form && wide.value == narrow.value) return true;
-  const bool is_start = narrow.form == Form::prefix || narrow.form == Form::segments;
-  return (narrow.form == Form::exact || (is_start && wide.form == Form::prefix)) &&
-         wide.test(narrow.value) == Truth::yes;
+  if (wide.form == Form::regex && narrow.ignores_case) return false;
+  if (narrow.form == Form::exact) return wide.test(narrow.value) == Truth::yes;
+  return is_open_ended(wide) && wide.test(common_start(narrow)) == Truth::yes;
 }
 
 bool is_of_istio(const Objects& objects, const Origin& origin) {
@@ -49,6 +69,20 @@ bool mentions_namespace(const Objects& objects, std::string_view space) {
                      [&](const Pods& pods) { return space.empty() || pods.workload.space == space; }) ||
          std::any_of(objects.documents.begin(), objects.documents.end(),
                      [&](const Document& document) { return document.origin.space == space; });
+}
+
+/// Leaves out the rules of which a warning already says that they get no request.
+void list_untested(Report& report) {
+  const std::vector<Finding>& findings = report.analysis.findings;
+  for (const Remark& rule : test_traffic(report.mesh).untested_rules) {
+    const auto explains = [&](const Finding& finding) {
+      return finding.level != Level::info && is_one_of(finding.rule, "IST0130 not-attached unreachable-rule") &&
+             finding.origin.kind == rule.origin.kind && finding.origin.space == rule.origin.space &&
+             finding.origin.name == rule.origin.name && finding.origin.field.starts_with(rule.origin.field);
+    };
+    if (std::none_of(findings.begin(), findings.end(), explains))
+      report.skip(fmt::format("whether a request reaches {}: {}", rule.origin.text(), rule.text));
+  }
 }
 
 }  // namespace
@@ -178,23 +212,21 @@ Analysis analyze(const Mesh& mesh) {
       report.skip(fmt::format("earlier versions of {}: the last in the files replaces them", document.origin.text()));
   if (mesh.product() == Product::istio) {
     check_virtual_services(report);
+    check_unreachable(report);
     check_istio_settings(report);
   } else {
     check_linkerd(report);
   }
   check_gateway_api(report);
   check_gateways(report);
+  check_redirect_loops(report);
   check_policy_values(report);
   check_access(report);
   check_proxies(report);
   check_endpoints(report);
   check_visibility(report);
   check_failure_handling(report);
-  if (!objects.pods.empty())
-    for (std::string& sentence : test_traffic(mesh).untested) {
-      sentence.pop_back();
-      report.skip(std::move(sentence));
-    }
+  if (!objects.pods.empty()) list_untested(report);
 
   Analysis analysis = std::move(report.analysis);
   const auto is_unmarked = [&](const Pods& pods) { return mesh.is_unmarked(pods.workload); };

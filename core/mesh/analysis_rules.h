@@ -60,6 +60,7 @@ inline constexpr AnalysisRule kAnalysisRules[] = {
     {"not-granted", "No ReferenceGrant allows a reference to another namespace."},
     {"probe-refused", "The proxy refuses a probe of the kubelet."},
     {"profile-overrides", "A ServiceProfile makes Linkerd ignore a route."},
+    {"redirect-loop", "A request is redirected for ever."},
     {"refused", "A cluster refuses the object."},
     {"selects-nothing", "A selector matches nothing."},
     {"timeout-below-retries", "A timeout ends before the retries do."},
@@ -69,7 +70,7 @@ inline constexpr AnalysisRule kAnalysisRules[] = {
     {"unknown-host", "No Service has the host of these rules."},
     {"unknown-principal", "No caller has an identity that a policy names."},
     {"unprotected", "A policy selects a workload that has no proxy."},
-    {"unreachable-rule", "Another rule has the same match."},
+    {"unreachable-rule", "Another rule takes all its requests, or none fits its match."},
 };
 
 // Reasons by which the drill knows what a simulated mesh reports.

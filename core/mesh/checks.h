@@ -52,6 +52,9 @@ void check_istio_settings(Report& report);
 void check_gateway_api(Report& report);
 /// Selectors, classes and certificates of Gateways.
 void check_gateways(Report& report);
+/// Matches of VirtualServices that no request fits, or whose requests another VirtualService takes at a gateway.
+void check_unreachable(Report& report);
+void check_redirect_loops(Report& report);
 void check_linkerd(Report& report);
 /// Whether a workload runs as the service account that a policy names.
 void check_account(Report& report, const Node& where, const std::string& space, const std::string& account);

@@ -197,6 +197,7 @@ std::variant<std::vector<Yaml>, ReadError> documents_to_keep(std::span<const std
   std::vector<Yaml> kept;
   for (Document& document : load_documents(files, false, refusals)) {
     if (document.kind == Kind::manifest && !is_service_or_namespace(document)) continue;
+    remove_redirect_targets(document.yaml);
     kept.push_back(std::move(document.yaml));
   }
   return kept;

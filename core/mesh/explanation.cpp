@@ -54,6 +54,8 @@ class Explainer {
     find_route();
     if (const Route* const route = result_.match.route) {
       used_.push_back(route->origin);
+      if (route->direct_status != 0 && (!result_.gateway_verdict || result_.gateway_verdict->allowed))
+        result_.redirects = follow_redirects(mesh_, {&in_.caller, in_.gateway}, in_.to, in_.port, in_.request);
       spaces_.insert(route->origin.space);
       for (const Backend& backend : result_.match.is_default ? std::vector<Backend>{{in_.to, ""}} : route->backends)
         result_.destinations.push_back(destination_of(backend));
@@ -195,6 +197,22 @@ class Explainer {
     return request;
   }
 
+  bool is_opaque(const Backend& backend, const Verdict& verdict) const {
+    for (const Server& server : objects_.servers)
+      if (server.is_opaque && server.document->origin == verdict.origin) return true;
+    const Service* const service = objects_.service(backend.service);
+    return service && service->port(backend.port) && service->port(backend.port)->is_opaque;
+  }
+
+  /// A caller's proxy that reads no HTTP has no status to give, and closes the connection.
+  int status_from_proxy(int status) const { return result_.match.route == &objects_.opaque_route ? 0 : status; }
+
+  int status_of_refusal(const Receiver& receiver) const {
+    if (receiver.reads_http) return receiver.verdict->status;
+    // Linkerd's sidecar learns from the server's side that a port is opaque.
+    return objects_.product == Product::linkerd && in_.gateway.empty() ? 0 : status_from_proxy(503);
+  }
+
   void judge(const Destination& to, Receiver& receiver) {
     const Workload& server = receiver.workload;
     const ServiceName& service = to.backend.service;
@@ -215,6 +233,7 @@ class Explainer {
     const auto ask = [&](Enforcer enforcer, const Workload* peer) {
       receiver.verdict = mesh_.authorize(enforcer, server, service, port, {peer}, forwarded());
       note_undecided(receiver.verdict->undecided);
+      receiver.reads_http = enforcer != Enforcer::ztunnel && !is_opaque(to.backend, *receiver.verdict);
     };
     const Workload* peer = receiver.is_encrypted ? &in_.caller : nullptr;
     const Workload waypoint{.space = in_.to.space, .service_account = std::string(objects_.waypoint_of(in_.to))};
@@ -223,6 +242,7 @@ class Explainer {
       const Verdict verdict = mesh_.authorize(Enforcer::waypoint, server, in_.to, port, {&in_.caller}, in_.request);
       note_undecided(verdict.undecided);
       receiver.verdict = verdict;
+      receiver.reads_http = !is_opaque(to.backend, verdict);
       if (!verdict.allowed) return;
       allowed_at_waypoint = verdict.allowed_by;
       peer = &waypoint;
@@ -246,13 +266,13 @@ class Explainer {
     if (route->fault.aborted.ppb > 0) statuses.insert(route->fault.abort_status);
     for (const Destination& to : result_.destinations) {
       if (route->fault.aborted == Ratio::one()) break;
-      if (to.status != 0) statuses.insert(to.status);
+      if (to.status != 0) statuses.insert(status_from_proxy(to.status));
       if (to.status == 0 && to.receivers.empty()) play();
       for (const Receiver& receiver : to.receivers) {
         if (!receiver.connects)
-          statuses.insert(in_.plane == DataPlane::none ? 0 : 503);
+          statuses.insert(status_from_proxy(503));
         else if (receiver.verdict && !receiver.verdict->allowed)
-          statuses.insert(receiver.verdict->status);
+          statuses.insert(status_of_refusal(receiver));
         else
           play();
       }

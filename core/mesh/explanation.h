@@ -5,6 +5,7 @@
 
 #include "core/mesh/assumptions.h"
 #include "core/mesh/objects.h"
+#include "core/mesh/redirects.h"
 
 // The way of one request, for `netsplit mesh route`.
 namespace netsplit::mesh {
@@ -52,13 +53,14 @@ struct Receiver {
   bool is_encrypted = false;
   bool connects = true;
   std::optional<Verdict> verdict = {};
+  bool reads_http = true;  ///< If the proxy that gave the verdict does not, it refuses by closing the connection.
 };
 
 struct Destination {
   Backend backend;
   std::optional<TrafficPolicy> policy = {};
   std::vector<Receiver> receivers = {};
-  int status = 0;  ///< If not 0, no request reaches it.
+  int status = 0;  ///< If not 0, no request reaches it. Only a proxy that reads HTTP answers with this.
   std::string why = {};
 };
 
@@ -66,6 +68,7 @@ struct Explanation {
   Entrance entrance;
   std::optional<Verdict> gateway_verdict;
   RouteMatch match;
+  RedirectChain redirects;
   std::vector<Destination> destinations;
   std::vector<int> statuses;  ///< All that the caller may get, in ascending order. 0 is a reset connection.
   std::int64_t attempts = 0;  ///< The most that reach a backend.

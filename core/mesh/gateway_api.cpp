@@ -61,6 +61,16 @@ Backend read_backend_reference(Objects& objects, const Node& reference) {
   return backend;
 }
 
+Redirect read_request_redirect(const Node& node) {
+  Redirect redirect{node["scheme"].text(), lower_case(node["hostname"].text()), node["port"].number()};
+  redirect.uses_default_port = !redirect.scheme.empty();
+  if (const Node prefix = node["path"]["replacePrefixMatch"])
+    redirect.path = {Rewrite::Form::prefix, prefix.text()};
+  else if (node["path"])
+    redirect.path = {Rewrite::Form::whole, node["path"]["replaceFullPath"].text(kNotKept)};
+  return redirect;
+}
+
 void read_filter(Objects& objects, const Node& filter, Rule& rule) {
   Route& route = rule.route;
   const Node headers = filter["requestHeaderModifier"];
@@ -70,8 +80,10 @@ void read_filter(Objects& objects, const Node& filter, Rule& rule) {
       (name == "host" ? route.rewritten_host : route.set_headers[name]) = header["value"].text();
     }
   for (const std::string& name : headers["remove"].texts()) route.removed_headers.push_back(lower_case(name));
-  if (const Node redirect = filter["requestRedirect"])
+  if (const Node redirect = filter["requestRedirect"]) {
     route.direct_status = static_cast<int>(redirect["statusCode"].number(302) % 1000);
+    rule.redirect = read_request_redirect(redirect);
+  }
   if (const Node mirror = filter["requestMirror"]) {
     const Node fraction = mirror["fraction"];
     const auto whole = static_cast<std::uint64_t>(std::max<std::int64_t>(fraction["denominator"].number(100), 1));

@@ -12,6 +12,7 @@
 //   :b  true or false    :q  a number or a text    :d  a duration of at least 1 ms    :D  any duration    :g  a Gateway API one
 // Marks follow the name of a field:
 //   !  required    ?  not modelled: a caveat    +  not simulated: a caveat in a run    ~  harmless    *  its value is not kept
+//   ^  its value is read, but a scenario does not keep it
 namespace netsplit::mesh {
 namespace {
 
@@ -37,8 +38,8 @@ constexpr std::pair<std::string_view, std::string_view> kNamedTypes[] = {
      "fault{abort{grpcStatus? http2Error httpStatus#200-599 percentage:Share} delay{exponentialDelay:d fixedDelay:d "
      "percent#0-100 percentage:Share}} headers:Headers match[:Match] mirror:To mirror_percent#0-100 "
      "mirrorPercent#0-100 "
-     "mirrorPercentage:Share mirrors[{destination!:To percentage:Share}] name redirect{authority* derivePort port:i "
-     "prefixRewrite* redirectCode#300-399 scheme uri*} retries{attempts#0-100000 backoff:d perTryTimeout:d "
+     "mirrorPercentage:Share mirrors[{destination!:To percentage:Share}] name redirect{authority^ derivePort port:i "
+     "prefixRewrite^ redirectCode#300-399 scheme uri^} retries{attempts#0-100000 backoff:d perTryTimeout:d "
      "retryIgnorePreviousHosts:b retryOn retryRemoteLocalities+:b} rewrite{authority uri uriRegexRewrite{match "
      "rewrite}} "
      "route[{destination!:To headers:Headers weight:i}] timeout:d}"},
@@ -84,7 +85,7 @@ constexpr std::pair<std::string_view, std::string_view> kNamedTypes[] = {
     {"NewPath", "{replaceFullPath replacePrefixMatch type!=ReplaceFullPath|ReplacePrefixMatch}"},
     {"Filter",
      "{cors~:x extensionRef?:Ref externalAuth?:x requestHeaderModifier:Modifier requestMirror{backendRef!:Backend "
-     "fraction{denominator#1-2147483647 numerator!:i} percent#0-100} requestRedirect{hostname* path*:NewPath port:p "
+     "fraction{denominator#1-2147483647 numerator!:i} percent#0-100} requestRedirect{hostname^ path^:NewPath port:p "
      "scheme=http|https statusCode#301-308} responseHeaderModifier~:Modifier "
      "type!=RequestHeaderModifier|ResponseHeaderModifier|RequestMirror|RequestRedirect|URLRewrite|ExtensionRef|CORS|"
      "ExternalAuth urlRewrite{hostname path:NewPath}}"},

@@ -14,7 +14,9 @@
 // The configuration of a service mesh, and the questions that a proxy asks of it. Nothing here runs a simulation.
 namespace netsplit::mesh {
 
+struct Match;
 struct Objects;
+struct Rule;
 
 struct ReadError {
   std::size_t file = 0;
@@ -49,6 +51,8 @@ struct RouteMatch {
   bool is_default = false;
   std::optional<std::string> rewritten_path = {};
   const Origin* undecided = nullptr;  ///< A rule that might match instead, by something that is not modelled.
+  const Rule* rule = nullptr;         ///< Null for a default, and for a Gateway's httpsRedirect.
+  const Match* match = nullptr;       ///< The match of `rule` that holds.
 };
 
 /// The other end of a connection, as the receiving proxy knows it.

@@ -74,10 +74,23 @@ struct Rewrite {
   std::optional<promql::Regex> regex = {};
 };
 
+/// The request's path and query after a rewrite.
+std::string rewritten(const Rewrite& rewrite, const TextMatch& matched, const HttpRequest& request);
+
+/// What it leaves empty stays as in the request. In a scenario, a host or path is kNotKept.
+struct Redirect {
+  std::string scheme;
+  std::string host = {};
+  std::int64_t port = 0;
+  std::optional<bool> uses_default_port = {};  ///< Without a `port`. If unset, only a change of scheme does so.
+  Rewrite path = {};
+};
+
 struct Rule {
   std::vector<Match> matches;  ///< One of them must hold.
   Route route;
   Rewrite rewrite;
+  std::optional<Redirect> redirect = {};
 };
 
 /// A VirtualService, a route of the Gateway API, a ServiceProfile or a TrafficSplit.

@@ -25,6 +25,8 @@ std::vector<Document> load_documents(std::span<const std::string> files, bool ke
                                      std::vector<Remark>& refusals);
 /// Removes from mesh objects, Namespaces and Services what may be a secret or decides nothing.
 void remove_secrets(std::vector<Document>& documents, bool keeps_secrets);
+/// No client in a run follows a redirect, so a scenario does without its host and path.
+void remove_redirect_targets(Yaml& value);
 /// Whether a header or a query parameter with this name usually carries a credential.
 bool is_secret_name(std::string_view name);
 bool is_service_or_namespace(const Document& document);

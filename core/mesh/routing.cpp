@@ -29,23 +29,8 @@ Rank rank_of(Product product, const Entry& entry, std::string_view path) {
   return {form, match.path.value.size(), method, headers, parameters};
 }
 
-std::string rewritten(const Rewrite& rewrite, const TextMatch& matched, const HttpRequest& request) {
-  const std::string_view path = path_of(request);
-  std::string result = rewrite.value;
-  if (rewrite.form == Rewrite::Form::regex) result = rewrite.regex->replace_all(path, rewrite.value);
-  if (rewrite.form == Rewrite::Form::prefix) {
-    using Form = TextMatch::Form;
-    if (matched.form == Form::segments && result.ends_with('/')) result.pop_back();
-    const std::size_t length = matched.form == Form::any     ? 1
-                               : matched.form == Form::regex ? path.size()
-                                                             : matched.value.size();
-    result += path.substr(std::min(length, path.size()));
-  }
-  return (result.empty() ? "/" : result) + request.path.substr(path.size());
-}
-
 RouteMatch take(const Rule& rule, const Match& match, const HttpRequest& request, const Origin* undecided) {
-  RouteMatch result{.route = &rule.route, .undecided = undecided};
+  RouteMatch result{.route = &rule.route, .undecided = undecided, .rule = &rule, .match = &match};
   if (rule.rewrite.form != Rewrite::Form::none) result.rewritten_path = rewritten(rule.rewrite, match.path, request);
   return result;
 }
@@ -190,6 +175,21 @@ RouteMatch route_at_gateway(const Objects& objects, std::string_view gateway, st
 }
 
 }  // namespace
+
+std::string rewritten(const Rewrite& rewrite, const TextMatch& matched, const HttpRequest& request) {
+  const std::string_view path = path_of(request);
+  std::string result = rewrite.value;
+  if (rewrite.form == Rewrite::Form::regex) result = rewrite.regex->replace_all(path, rewrite.value);
+  if (rewrite.form == Rewrite::Form::prefix) {
+    using Form = TextMatch::Form;
+    if (matched.form == Form::segments && result.ends_with('/')) result.pop_back();
+    const std::size_t length = matched.form == Form::any     ? 1
+                               : matched.form == Form::regex ? path.size()
+                                                             : matched.value.size();
+    result += path.substr(std::min(length, path.size()));
+  }
+  return (result.empty() ? "/" : result) + request.path.substr(path.size());
+}
 
 bool RetryPolicy::retries_status(int status) const {
   return std::any_of(on_status.begin(), on_status.end(),

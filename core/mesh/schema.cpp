@@ -23,8 +23,8 @@ std::vector<FieldType> fields_of(std::string_view list) {
     for (int depth = 0; end < list.size() && (depth > 0 || list[end] != ' '); ++end)
       depth += list[end] == '{' ? 1 : list[end] == '}' ? -1 : 0;
     const std::string_view field = list.substr(0, end);
-    const std::size_t marks = std::min(end, field.find_first_of("!?+~*{[<=#%:"));
-    const std::size_t type = std::min(end, field.find_first_not_of("!?+~*", marks));
+    const std::size_t marks = std::min(end, field.find_first_of("!?+~*^{[<=#%:"));
+    const std::size_t type = std::min(end, field.find_first_not_of("!?+~*^", marks));
     fields.push_back({field.substr(0, marks), field.substr(marks, type - marks), field.substr(type)});
     list.remove_prefix(std::min(list.size(), end + 1));
   }
@@ -155,6 +155,7 @@ class FieldChecker {
     if (value.shape == Yaml::Shape::null || (value.shape == Yaml::Shape::boolean && value.text == "false") ||
         (value.shape == Yaml::Shape::list && value.items.empty()))
       return erase(value);
+    if (field.has('^')) return;
     if (field.has('?')) document_.unmodelled.push_back(origin(value, path));
     if (field.has('+')) document_.unsimulated.push_back(origin(value, path));
     if (field.has('~')) document_.ignored.push_back(value.key);

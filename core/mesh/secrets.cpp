@@ -113,6 +113,8 @@ class SecretRemover {
         if (!decides || is_secret_name(name) || looks_generated(item)) hide(item);
       } else if (value.key == "tls" && is_one_of(item.key, "credentialName serverCertificate")) {
         number_certificate(item);
+      } else if (value.key == "redirect" && item.key == "authority") {
+        if (item.text.find_first_of("@/?") != std::string::npos) hide(item);
       } else if (value.key == "options") {
         if (item.key != kTerminateMode) hide(item);
       } else if (value.key == "when") {
@@ -121,7 +123,7 @@ class SecretRemover {
         if (is_header ? !keeps_secrets_ && (is_secret_name(key) || looks_generated(item))
                       : !key.starts_with("source.") && !key.ends_with(".port") && !key.ends_with(".ip"))
           hide(item);
-      } else if (!in_match && is_one_of(item.key, "uri rewrite replaceFullPath replacePrefixMatch") &&
+      } else if (!in_match && is_one_of(item.key, "uri rewrite prefixRewrite replaceFullPath replacePrefixMatch") &&
                  item.items.empty()) {
         remove_query(item);
         if (!keeps_secrets_) item.text = without_keys(item.text);
@@ -155,6 +157,15 @@ bool is_secret_name(std::string_view name) {
   return lower != ":authority" &&
          contains_any(lower, {"auth", "cookie", "token", "key", "secret", "pass", "pwd", "credential", "session", "sig",
                               "verif", "hmac", "jwt", "bearer"});
+}
+
+void remove_redirect_targets(Yaml& value) {
+  for (Yaml& item : value.items) {
+    if (is_one_of(value.key, "redirect requestRedirect") &&
+        is_one_of(item.key, "authority hostname path prefixRewrite uri"))
+      item = {.shape = Yaml::Shape::text, .key = item.key, .text = std::string(kNotKept), .line = item.line};
+    remove_redirect_targets(item);
+  }
 }
 
 void remove_secrets(std::vector<Document>& documents, bool keeps_secrets) {

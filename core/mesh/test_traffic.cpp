@@ -48,9 +48,11 @@ class TrafficMaker {
         if (!is_inbound(rule))
           failures_.emplace(key_of(rule.route.origin), "it is attached to no Service or gateway in the files");
     }
-    for (const auto& [rule, why] : failures_)
-      if (!tested_.contains(rule))
-        traffic_.untested.push_back(fmt::format("{} gets no request: {}.", rule.substr(rule.find(' ') + 1), why));
+    for (const auto& [key, why] : failures_) {
+      if (tested_.contains(key)) continue;
+      traffic_.untested_rules.push_back({origins_.at(key), why});
+      traffic_.untested.push_back(fmt::format("{} gets no request: {}.", origins_.at(key).text(), why));
+    }
     return std::move(traffic_);
   }
 
@@ -140,8 +142,8 @@ class TrafficMaker {
   }
 
   /// Sorts by place in the files.
-  static std::string key_of(const Origin& origin) {
-    return fmt::format("{:06}{:09} {}", origin.file, origin.line, origin.text());
+  std::string key_of(const Origin& origin) {
+    return origins_.emplace(fmt::format("{:06}{:09} {}", origin.file, origin.line, origin.text()), origin).first->first;
   }
 
   void try_rule(const Rule& rule, const Match& match, bool through_gateway, const ServiceName& to,
@@ -252,6 +254,7 @@ class TrafficMaker {
   std::vector<Workload> identities_;
   std::vector<HttpRequest> variants_;
   std::vector<Workload> callers_;
+  std::map<std::string, Origin> origins_;
   std::set<std::string> tested_;
   std::map<std::string, std::string> failures_;
   std::size_t attempts_ = 0;

@@ -3,6 +3,7 @@
 #include <vector>
 
 #include "core/mesh/mesh.h"
+#include "core/mesh/node.h"
 
 // Manifests do not say who calls whom. These requests exercise the rules instead.
 namespace netsplit::mesh {
@@ -17,7 +18,8 @@ struct TestRequest {
 struct TestTraffic {
   /// One for each rule of each route, and one for each Service with pods that has no route. At most 100, with at most 5 callers.
   std::vector<TestRequest> requests;
-  std::vector<std::string> untested;  ///< Sentences: the rules and Services for which no request was found, and why.
+  std::vector<std::string> untested;   ///< Sentences: the rules and Services for which no request was found, and why.
+  std::vector<Remark> untested_rules;  ///< The same by place, each with a clause that says why.
 };
 /// REQUIRES: the mesh was read together with the manifests of its Services and workloads.
 TestTraffic test_traffic(const Mesh& mesh);

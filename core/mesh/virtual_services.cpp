@@ -128,6 +128,19 @@ Rewrite read_rewrite(Objects& objects, const Node& rewrite) {
   return {Rewrite::Form::regex, replacement, std::get<promql::Regex>(std::move(compiled))};
 }
 
+Redirect read_istio_redirect(const Node& node) {
+  const std::string authority = lower_case(node["authority"].text());
+  const std::size_t colon = authority.rfind(':');
+  const auto port = colon == std::string::npos ? std::nullopt : whole_number(authority.substr(colon + 1));
+  Redirect redirect{lower_case(node["scheme"].text()), port ? authority.substr(0, colon) : authority,
+                    node["port"].number(port.value_or(0))};
+  if (node["derivePort"] || !authority.empty())
+    redirect.uses_default_port = !node["derivePort"].is("FROM_REQUEST_PORT");
+  if (!node["uri"].text().empty()) redirect.path = {Rewrite::Form::whole, node["uri"].text()};
+  if (!node["prefixRewrite"].text().empty()) redirect.path = {Rewrite::Form::prefix, node["prefixRewrite"].text()};
+  return redirect;
+}
+
 /// A rule of a delegate takes what it does not set from `root`.
 Rule read_istio_rule(Objects& objects, const Node& own, const Node& root) {
   const auto field = [&](std::string_view name) { return own[name] ? own[name] : root[name]; };
@@ -154,6 +167,7 @@ Rule read_istio_rule(Objects& objects, const Node& own, const Node& root) {
     route.direct_status = static_cast<int>(
         (own["redirect"] ? own["redirect"]["redirectCode"].number(301) : own["directResponse"]["status"].number(503)) %
         1000);
+  if (own["redirect"]) rule.redirect = read_istio_redirect(own["redirect"]);
   const auto add_mirror = [&](const Node& to, const Node& share, Ratio otherwise) {
     const Ratio ratio = share ? share["value"].percentage() : otherwise;
     if (to && ratio.ppb > 0) route.mirrors.emplace_back(read_destination(objects, to), ratio);

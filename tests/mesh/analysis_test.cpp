@@ -65,7 +65,7 @@ TEST_CASE("Each mistake has its code", "[mesh]") {
        ""},
       {edge + rules("a", "hosts: [b.example], gateways: [edge]", "host: a"), "IST0132"},
       {istio("VirtualService", "a",
-             "hosts: [a], http: [{match: [{uri: {prefix: /a}}], redirect: {}}, {match: [{uri: {exact: /ab}}], "
+             "hosts: [a], http: [{match: [{uri: {prefix: /a}}], redirect: {uri: /b}}, {match: [{uri: {exact: /ab}}], "
              "redirect: {}}]"),
        "IST0130"},
       {cart + policy_for("carts", ""), "IST0174"},

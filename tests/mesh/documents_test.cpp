@@ -88,6 +88,17 @@ TEST_CASE("Keys in paths and UUIDs are not kept", "[mesh]") {
   }
 }
 
+TEST_CASE("A scenario does not keep the targets of redirects", "[mesh]") {
+  const std::string json = kept(istio("VirtualService", "a",
+                                      "hosts: [a], http: [{redirect: {authority: hunter2, uri: /hunter2}}, {redirect: "
+                                      "{prefixRewrite: /hunter2}}]") +
+                                gateway_api("HTTPRoute", "a",
+                                            "rules: [{filters: [{type: RequestRedirect, requestRedirect: {hostname: "
+                                            "hunter2, path: {type: ReplaceFullPath, replaceFullPath: /hunter2}}}]}]"));
+  CHECK_FALSE(has(json, "hunter2"));
+  CHECK(read(json).objects().route_sets.size() == 2);
+}
+
 TEST_CASE("What is kept has no secrets, and has the same caveats", "[mesh]") {
   const std::string text =
       app("cart", 1, "hunter2") + service("web", ", annotations: {note: hunter2}, labels: {team: hunter2}") +

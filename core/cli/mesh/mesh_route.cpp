@@ -126,6 +126,8 @@ void say_destination(const MeshFiles& files, const mesh::Explanation& answer, co
   const std::string labels = to.policy ? mesh::labels_text(to.policy->subset_labels) : "";
   say_row("backend", fmt::format("{} to {}{}", percent_text(share_of(answer, to)), backend_text(to.backend),
                                  labels.empty() ? "" : " (" + labels + ')'));
+  if (to.status != 0 && answer.match.route == &files.mesh.objects().opaque_route)
+    return say_row("", "the connection fails: " + to.why);
   if (to.status != 0) return say_row("", fmt::format("answers {}: {}", to.status, to.why));
   if (to.policy) say_row("", "policy: " + policy_text(*to.policy));
   if (to.policy && !to.policy->origin.kind.empty()) say_row("", "  from " + files.describe(to.policy->origin));
@@ -141,7 +143,19 @@ void say_destination(const MeshFiles& files, const mesh::Explanation& answer, co
       say_row("", fmt::format("  the sidecar of each pod passes on {} at once, from all callers together",
                               most_at_once(*receiver.pool)));
     if (receiver.verdict) say_row("", "  " + verdict_text(files, *receiver.verdict));
+    if (receiver.verdict && receiver.verdict->by_deny_rule && !receiver.reads_http)
+      say_row("", "  its proxy reads no HTTP here, so a DENY rule applies whatever methods, paths or headers it names");
   }
+}
+
+void say_redirects(const MeshFiles& files, const mesh::RedirectChain& chain) {
+  constexpr std::size_t kMostOfLoop = 3;
+  for (std::size_t i = 0; i < chain.hops.size() && (i < kMostOfLoop || !chain.is_endless); ++i) {
+    const auto& [rule, target] = chain.hops[i];
+    say_row("redirect",
+            i == 0 ? "to " + target.text() : fmt::format("then to {}, by {}", target.text(), files.describe(rule)));
+  }
+  if (chain.is_endless) say_row("warning", "a client that follows this is redirected for ever");
 }
 
 void say_route(const mesh::Route& route, const mesh::RouteMatch& match) {
@@ -188,6 +202,7 @@ void say_explanation(const MeshFiles& files, const mesh::Explanation& answer) {
     say_row(route ? "warning" : "because", files.describe(why.origin) + ": " + why.text);
   for (const mesh::Destination& to : answer.destinations) say_destination(files, answer, to);
   if (route && route->direct_status == 0) say_route(*route, answer.match);
+  say_redirects(files, answer.redirects);
   std::vector<std::string> statuses;
   for (const int status : answer.statuses)
     statuses.push_back(in.is_closed  ? "none (no connection)"
@@ -280,6 +295,14 @@ std::string explanation_json(const MeshFiles& files, const mesh::Explanation& an
   if (answer.match.route) files.put(json, "rule", answer.match.route->origin);
   if (answer.match.route) put_route(json, *answer.match.route);
   if (answer.match.rewritten_path) json.put("rewritten_path", mesh::without_keys(*answer.match.rewritten_path));
+  if (!answer.redirects.hops.empty()) {
+    json.put("redirect_loop", answer.redirects.is_endless).array("redirects");
+    for (const auto& [rule, target] : answer.redirects.hops) {
+      files.put(json.object().put("location", target.text()), "rule", rule);
+      json.end();
+    }
+    json.end();
+  }
   json.array("unused_rules");
   for (const mesh::Remark& why : answer.entrance.unused_rules) {
     files.put(json.object().put("why", why.text), "rule", why.origin);
