@@ -161,6 +161,7 @@ std::string page_words(const search::AlertResult& alerts, Time fault) {
 }
 
 RunResult wait_for_page(const Scenario& scenario, Time fault, bool (*stop)()) {
+  if (!scenario.doubts.empty()) return {.unknown = {{scenario.doubts[0].text}}};
   search::AlertTrial trial(scenario, {}, std::nullopt);
   while (!trial.advance(kEventsBetweenStops))
     if (stop && stop()) return {};
