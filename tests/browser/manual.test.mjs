@@ -8,7 +8,7 @@ import { browser, pageFolder, paintForNobody, pretendGraphicsCard, ready, screen
 import { state } from "./hands.mjs";
 import { serve } from "../../web/toolchain/serve.mjs";
 
-const LINKED_FROM_THE_PAGE = ["index", "learn/index", "teach/embed", "model/draw", "check/drill", "reference/page", "reference/rules"];
+const LINKED_FROM_THE_PAGE = ["index", "learn/index", "teach/embed", "model/draw", "check/drill", "reference/page", "reference/rules", "reference/findings"];
 
 /** A tab and its own server. `errors` collects console errors and requests that leave the site. */
 async function visit(t, options = {}) {

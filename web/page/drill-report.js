@@ -50,7 +50,7 @@
     return make("article", { className: standing(worst) },
       make("h3", {}, make("span", { className: "drill-level" }, standingWord(worst)), " ", findings.length > 1 ? `${title} (${findings.length})` : title),
       make("p", {}, worst.text, ...small(worst.entries.length ? trf("The users of {} depend on it.", worst.entries.map(shortName).join(", ")) : "")),
-      ...fixes, make("a", { href: `manual/reference/rules.html#${encodeURIComponent(worst.rule)}`, target: "_blank" }, tr("About this rule")));
+      ...fixes, make("a", { href: `manual/reference/findings.html#${encodeURIComponent(worst.rule)}`, target: "_blank" }, tr("About this rule")));
   }
 
   /** @type {(curve: number[]) => SVGElement} */
