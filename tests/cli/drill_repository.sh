@@ -8,6 +8,7 @@ drill() { "$NETSPLIT" drill --seeds 1 "$@"; }
 single() { sed "s/replicas: 3/replicas: 1/; s/minAvailable: 2/maxUnavailable: 1/; s/web/${1:-web}/g" "$sound"; }
 
 cp "$sound" repo/web
+printf 'apiVersion: kind.x-k8s.io/v1alpha4\nkind: Cluster\n' >repo/kind.yaml
 printf '\0GITCRYPT\0' >repo/web/secret.yaml
 printf 'apiVersion: v1\nkind: Secret\nmetadata: {name: s}\ndata: {a: "ENC[AES256_GCM,data:x]"}\nsops: {version: 3}\n' >repo/web/sops.yaml
 status 0 drill repo
@@ -40,6 +41,21 @@ printf 'groups:\n- name: g\n  rules:\n  - {alert: NoPod, expr: kube_deployment_s
 status 1 drill repo
 says out 'NoPod pages after'
 says out 'the worst 5 of 6 outages'
+
+printf 'apiVersion: v1\nkind: ConfigMap\nmetadata: {name: rules}\ndata:\n  rules.yml: |\n' >map.yaml
+sed 's/^/    /' repo/rules.yaml >>map.yaml
+status 1 drill repo/a.yaml map.yaml
+says out 'NoPod pages after'
+printf 'scrape_configs:\n- {job_name: a, static_configs: [{targets: ["a:80"]}]}\n' >prometheus.yml
+status 1 drill repo/a.yaml prometheus.yml
+! grep -q 'pages after' out || fail "a rule pages that the user does not have"
+
+mkdir -p chart/templates bin
+printf 'apiVersion: v2\nname: chart\nversion: 1.0.0\n' >chart/Chart.yaml
+printf '#!/bin/sh\nsed "s/replicas: 1/replicas: -1/" repo/a.yaml\n' >bin/helm
+chmod +x bin/helm
+PATH="$PWD/bin:$PATH" status 1 drill chart --render
+says out 'invalid-object'
 
 echo 'workloads: {deployment/a: singleton}' >.netsplit-drill.yaml
 "$NETSPLIT" cure repo/a.yaml --seeds 1..2 >out 2>err

@@ -249,7 +249,7 @@ int print_drill_report(const DrillRequest& request, const drill::Report& report,
   else
     print(drill_text(report, request.page, request.verbose));
   std::fflush(stdout);  // In a log of both streams, the hint would otherwise split a link.
-  if (request.format == "text" && request.fix.empty() && !report.diff.empty())
+  if (request.format == "text" && request.fix.empty() && !request.render && !report.diff.empty())
     complain("To get the patches, add --fix drill.diff; then apply them with: patch -p1 < drill.diff\n");
   if (!report.complete && !report.out_of_time) return kStopped;
   return exit_status(report.verdict());

@@ -77,6 +77,25 @@ const char* encrypted_by(const std::string& path) {
   return contains_any(bytes, {"\nsops:", "\"sops\":"}) && contains_any(bytes, {"ENC["}) ? "SOPS" : nullptr;
 }
 
+/// Tools such as kind, Skaffold and eksctl write their settings in the style of manifests, but no cluster gets them.
+bool configures_a_tool(std::string_view text) {
+  constexpr std::string_view kGroups =
+      "skaffold kind.x-k8s.io kind.sigs.k8s.io k3d.io eksctl.io ctlptl.dev backstage.io kops.k8s.io kubeadm.k8s.io "
+      "audit.k8s.io deploy.cloud.google.com";
+  constexpr std::string_view kField = "apiVersion:";
+  bool has_any = false;
+  while (!text.empty()) {
+    const std::string_view line = take_line(text);
+    if (!line.starts_with(kField)) continue;
+    const std::vector<std::string_view> words = words_in(line.substr(kField.size()), " /\"'\r");
+    if (words.empty() ||
+        !(is_one_of(words[0], kGroups) || words[0].ends_with(".config.k8s.io") || parse_integer(words[0])))
+      return false;
+    has_any = true;
+  }
+  return has_any;
+}
+
 /// A folder's own files come before those of the folders in it.
 void list_files(const std::string& folder, int depth, std::span<const std::string> excludes,
                 std::vector<std::string>& paths) {
@@ -97,6 +116,7 @@ class SourceReader {
   drill::Sources sources;
   std::vector<std::string> left_out;
   std::vector<std::string> encrypted;
+  bool has_repository = false;
   std::vector<std::string> notes;
   std::optional<BadDrillInput> unsupported;  ///< The first file that was left out and is of a well-known kind.
 
@@ -154,6 +174,8 @@ class SourceReader {
       return;
     }
     if (!is_repository) return add_file(path, true);
+    has_repository = true;
+    if (configures_a_tool(peek_file(path, kLongestYaml).value_or(""))) return left_out.push_back(name);
     try {
       add_file(path, true);
       sources.found_files.insert(name);
@@ -269,7 +291,7 @@ std::optional<drill::Sources> read_drill_sources(const DrillRequest& request, st
     warnings.push_back(one_line(
         fmt::format("These files are of another kind, and are left out: {}.", fmt::join(reader.left_out, ", ")),
         request.verbose ? 20'000 : 200));
-  if (reader.unsupported)
+  if (reader.unsupported && (request.verbose || !reader.has_repository))
     warnings.push_back(one_line(reader.unsupported->name + ": " + reader.unsupported->error.message, 600));
   return std::move(reader.sources);
 } catch (const BadDrillInput& bad) {

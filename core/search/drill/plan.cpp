@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <utility>
 
+#include <fmt/ranges.h>
 #include "core/formats/input_kind.h"
 #include "core/link/source.h"
 #include "core/protocols/family.h"
@@ -17,6 +18,7 @@
 #include "core/text/json_edit.h"
 #include "core/text/json_text.h"
 #include "core/text/plain_text.h"
+#include "core/text/words.h"
 
 namespace netsplit::drill {
 namespace {
@@ -177,6 +179,36 @@ void list_faults(const Scenario& scenario, DrillSetup& setup, bool tests_alerts,
   if (setup.scope == 0) add_caveats(caveats_of(script, scenario), setup);
 }
 
+Weakness invalid_object(const std::string& file, const InputError& error) {
+  const auto line = static_cast<std::size_t>(parse_integer(error.path.substr(error.path.rfind(' ') + 1)).value_or(1));
+  Weakness weakness{{"invalid-object",
+                     {},
+                     {"{}", error.message},
+                     "correct the chart or the overlay that it comes from",
+                     {file, line}},
+                    "manifests"};
+  weakness.subject = weakness.victim;
+  weakness.title = "An object that the API server refuses";
+  weakness.trigger = "the manifests are applied";
+  weakness.harm = "the apply fails";
+  return weakness;
+}
+
+/// What remains of a repository beside its charts and overlays often runs nothing. Empty if the system has a workload.
+std::string stray_files(const System& system) {
+  std::vector<std::string_view> names;
+  for (std::size_t i = 0; i < system.files.size(); ++i) {
+    if (is_for_monitoring(system.importers[i])) continue;
+    if (system.importers[i]->form != Importer::Form::documents || contains_any(system.files[i].text, {"containers"}))
+      return {};
+    names.push_back(system.files[i].name);
+  }
+  return names.empty() ? ""
+                       : one_line(fmt::format("these files have no workload, and no chart or overlay lists them: {}",
+                                              fmt::join(names, ", ")),
+                                  400);
+}
+
 std::size_t size_of(const System& system) {
   std::size_t bytes = 0;
   for (const UserFile& file : system.files) bytes += file.text.size();
@@ -273,7 +305,8 @@ class SystemPlanner {
     const std::size_t before = system_.files.size();
     for (std::size_t i = before; i-- > 0;) {
       const UserFile& file = system_.files[i];
-      if (!sources_.found_files.contains(file.name)) continue;
+      const bool is_found = sources_.found_files.contains(file.name);
+      if (!is_found && !sources_.sets.contains(file.name)) continue;
       const auto checks_it = [&](const Family* family) {
         return family->drill && family->drill->error_in && family->importers.front() == system_.importers[i];
       };
@@ -283,6 +316,8 @@ class SystemPlanner {
         if (first.path.starts_with(file.name + ':')) error = first;
       } else if (const auto own = has_checked_files_ ? std::nullopt : (*family)->drill->error_in(file)) {
         error = in_file(file.name, *own);
+        // A file that was only found may be a template or a patch. What a tool has rendered is meant to be applied.
+        if (!is_found) plan_.findings.push_back({index_, invalid_object(file.name, *own)});
       }
       if (!error) continue;
       plan_.unjudged.emplace(file.name, error->line());
@@ -388,7 +423,10 @@ Expected<Plan> plan_drill(const Sources& sources, const Plan* earlier) {
     if (error->path.starts_with("--") || plan.systems[i].is_given ||
         (is_main && sources.sets.empty() && sources.unjudged.empty()))
       return *error;
-    plan.unjudged.emplace(plan.systems[i].set.empty() ? "files" : plan.systems[i].set, error->line());
+    const std::string stray = sources.found_files.empty() ? "" : stray_files(plan.systems[i]);
+    if (!plan.systems[i].files.empty())
+      plan.unjudged.emplace(plan.systems[i].set.empty() ? "files" : plan.systems[i].set,
+                            stray.empty() ? error->line() : stray);
   }
   for (const Slice& slice : plan.slices) {
     plan.add(slice.remarks);

@@ -6,10 +6,12 @@
 
 #include "core/formats/input_kind.h"
 #include "core/link/source.h"
+#include "core/promql/rules/rule_file.h"
 #include "core/protocols/family.h"
 #include "core/protocols/monitoring.h"
 #include "core/scenario/settings.h"
 #include "core/text/plain_text.h"
+#include "core/text/words.h"
 
 namespace netsplit::drill {
 namespace {
@@ -35,6 +37,31 @@ struct RecognisedSource {
   const UserFile* file = nullptr;
   const Importer* importer = nullptr;
 };
+
+bool has_alert_rules(const UserFile& file) {
+  return contains_any(file.text, {"alert:", "\"alert\""}) &&
+         std::holds_alternative<promql::rules::RuleFile>(promql::rules::parse_rule_file(file.text));
+}
+
+/// Rules may also stand among the manifests, in a PrometheusRule or a ConfigMap.
+void add_monitoring_files(std::span<const RecognisedSource> own, std::vector<RecognisedSource> monitoring,
+                          bool is_wanted, System& system) {
+  const Importer* const rules = find_importer("rules");
+  for (const RecognisedSource& each : own) {
+    const auto is_it = [&](const RecognisedSource& other) { return other.file->name == each.file->name; };
+    if (rules && std::none_of(monitoring.begin(), monitoring.end(), is_it) && has_alert_rules(*each.file))
+      monitoring.push_back({each.file, rules});
+  }
+  // Without the user's rules, the monitoring would get sample rules, and a finding would say that those page.
+  const auto has_rules = [&](const RecognisedSource& each) {
+    return each.importer == rules && contains_any(each.file->text, {"expr"});
+  };
+  if (!is_wanted && !system.is_given && std::none_of(monitoring.begin(), monitoring.end(), has_rules)) return;
+  for (const RecognisedSource& each : monitoring) {
+    system.files.push_back(*each.file);
+    system.importers.push_back(each.importer);
+  }
+}
 
 /// `given`: the user's scenario, which may be empty.
 std::vector<System> systems_of_set(std::span<const RecognisedSource> files, const std::string& given,
@@ -90,10 +117,7 @@ Expected<std::vector<System>> systems_in(const Sources& sources) {
          systems_of_set(files, name.empty() || sources.scenario_is_recorded ? sources.scenario.text : "",
                         sources.scenario_is_recorded)) {
       if (sets.size() > 1) system.set = name;
-      for (const RecognisedSource& each : monitoring) {
-        system.files.push_back(*each.file);
-        system.importers.push_back(each.importer);
-      }
+      add_monitoring_files(files, monitoring, sources.monitored, system);
       join_importers(system.importers, system.scenario);
       all.push_back(std::move(system));
     }

@@ -203,10 +203,10 @@ void Examiner::explain_outage(const Workload& workload) {
 /// The nodes are the drill's own unless the files have some, so they cannot show that a pod fits nowhere.
 Judgement Examiner::blame_start(const Workload& workload) {
   const bool has_nodes = model_.has_own_nodes || subject_.scope == kOwnScenario;
-  const bool fits_nowhere =
-      harm_.kind == "no node selected" || std::any_of(workload.pods.begin(), workload.pods.end(), [](const auto& pod) {
-        return pod.object->node.empty() && is_active(*pod.object);
-      });
+  const bool fits_nowhere = harm_.kind == "no node selected" || !workload.spec().node_name.empty() ||
+                            std::any_of(workload.pods.begin(), workload.pods.end(), [](const auto& pod) {
+                              return pod.object->node.empty() && is_active(*pod.object);
+                            });
   if (fits_nowhere && !has_nodes) {
     writer_.blame(workload.object, "does-not-run", "/spec",
                   {"{} does not run on the assumed nodes ({}); add the output of kubectl get nodes -o yaml",

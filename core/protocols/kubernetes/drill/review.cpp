@@ -177,6 +177,22 @@ void check_scratch_data(const Application::Workload& row, const WorkloadFacts& f
     add(level, " loses what its peers cannot copy back in time", "it mounts no lasting volume");
 }
 
+void check_host_path(const Application::Workload& row, const WorkloadFacts& facts, WeaknessWriter& writer) {
+  const PodSpec& pod = *pod_spec_in(*facts.object);
+  const bool is_pinned =
+      !pod.node_name.empty() || !pod.placement.node_selector.empty() || !pod.placement.required_nodes.empty() ||
+      std::any_of(pod.claims.value.begin(), pod.claims.value.end(),
+                  [](const VolumeClaim& claim) { return !claim.nodes.empty() || claim.attaches || claim.per_pod; });
+  if (!facts.has_host_path || is_pinned || !row.keeps_data() || !facts.program ||
+      facts.program->data_loss == ReportLevel::info)
+    return;
+  describe_without_run(writer.blame(facts.object, "lost-data", "/spec/template/spec/volumes",
+                                    "its volume is a hostPath, and nothing ties its pod to that node"),
+                       ReportLevel::warning, "its pod moves to another node", row.name + " starts without its data");
+  writer.last().loses_data = true;
+  writer.fix("host-path");
+}
+
 /// The drill drains one node at a time. Other tools drain several, as far as budgets allow.
 void check_quorum_budgets(const ManifestObjects& objects, const Application::Workload& row, const WorkloadFacts& facts,
                           WeaknessWriter& writer) {
@@ -251,6 +267,8 @@ void review(const WorldSpec& spec, std::span<const InputCaveat> caveats, DrillSe
   setup.thresholds = thresholds_of(objects, *model);
   for (std::size_t i = 0; i < model->facts.size(); ++i) {
     check_scratch_data(model->application.workloads[i], model->facts[i], writer);
+    if (stated_value(setup.scenario.overrides, "nodes") != "1")
+      check_host_path(model->application.workloads[i], model->facts[i], writer);
     check_quorum_budgets(objects, model->application.workloads[i], model->facts[i], writer);
   }
   if (std::any_of(model->facts.begin(), model->facts.end(),

@@ -61,7 +61,7 @@ void Examiner::blame_handover(const Workload& workload) {
 
   if (const WorkloadFacts& facts = model_.facts_of(workload.name); !facts.takes_requests && facts.voters == 0) {
     writer_.last().level = ReportLevel::info;
-    writer_.last().problem = "it has no readiness probe, but serves only metrics or its peers";
+    writer_.last().problem = "it has no readiness probe, but is not meant to take requests from users";
   } else if (model_.waits_for_promotion(workload.object->key)) {
     writer_.last().level = ReportLevel::warning;
     writer_.last().problem = "it has no readiness probe, so a pod that is replaced gets requests before it listens";

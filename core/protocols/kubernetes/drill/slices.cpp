@@ -298,9 +298,10 @@ std::vector<DrillSlice> split(const WorldSpec& spec, DrillSetup& setup) {
   for (const auto& [key, value] : required_node_labels(splitter.objects()))
     labels.push_back(fmt::format("{}={}", key, value));
   if (!labels.empty()) report.assume("node-labels", {fmt::to_string(fmt::join(labels, ", "))});
+  // Rules for a mesh read its proxies' metrics, which only the whole application has.
   constexpr std::size_t kMostMonitoredAlways = 4;
   const bool is_large = model.facts.size() > kMostMonitoredAlways || !model.left_out.empty() || setup.is_partial;
-  if (setup.tests_alerts || (setup.has_alerts && !is_large) || !setup.recorded.empty()) {
+  if (setup.tests_alerts || (setup.has_alerts && model.has_proxies && !is_large) || !setup.recorded.empty()) {
     slices.push_back(splitter.whole(kWholeApplication));
     splitter.add_parts({kPacked}, slices);
     return slices;

@@ -147,7 +147,7 @@ void Wiring::check_shared(const Application::Volume& volume) {
                   volume.basis == Basis::guessed ? " (if its class gives a disk; add your StorageClass)" : ""},
                  "only those on one node start (Multi-Attach error)",
                  "the pods get different nodes"})
-      .change = "keep them on one node with a required podAffinity, or use ReadWriteMany, or a volume for each pod";
+      .change = "use ReadWriteMany, or give each pod a volume of its own, or keep all of them on one node";
   for (const std::size_t i : volume.workloads) block(*model_.facts[i].object);
 }
 

@@ -255,7 +255,7 @@ spec: {accessModes: [ReadWriteOnce], storageClassName: manual, capacity: {storag
 )";
   const char* source = GENERATE("hostPath: {path: /data}", "persistentVolumeClaim: {claimName: data}");
   const Drilled result = drill_of(replaced(text, "SOURCE", source));
-  REQUIRE(result.ids() == Ids{"one-replica:deployment/db"});
+  REQUIRE(result.ids() == Ids{"one-replica:deployment/db", "lost-data:deployment/db"});
   CHECK_THAT(result.report.rows[0].fix_sentence(), ContainsSubstring("a hostPath stays on its node"));
   CHECK(result.report.diff.empty());
   const std::string doubled = replaced(replaced(text, "SOURCE", source), "spec:\n", "spec:\n  replicas: 2\n");
