@@ -264,11 +264,16 @@ void PodDiscovery::add_discovered(const Cursor& config, const Cursor& discovery,
   }
 }
 
-std::vector<std::string> PodDiscovery::behind(std::string_view host) const {
+std::vector<std::string> PodDiscovery::behind(std::string_view host, std::string_view port) const {
+  const auto passes_port = [&](const Cursor& spec) {
+    const std::vector<Cursor> ports = spec["ports"].items();
+    return port.empty() || spec["clusterIP"].is("None") ||
+           std::any_of(ports.begin(), ports.end(), [&](const Cursor& each) { return each["port"].is(port); });
+  };
   std::vector<std::string> found;
   for (const Endpoint& endpoint : endpoints_)
     if (const std::string_view name = endpoint.service["metadata"]["name"].text();
-        endpoint.service &&
+        endpoint.service && passes_port(endpoint.service["spec"]) &&
         (host == name ||
          fmt::format("{}.", host).starts_with(fmt::format("{}.{}.", name, space_of_object(endpoint.service)))))
       found.push_back(endpoint.job.workload);

@@ -43,8 +43,8 @@ class PodDiscovery {
   void add_annotated(std::vector<FoundJob>& jobs) const;
   /// One of the `kubernetes_sd_configs` of an entry of `scrape_configs`.
   void add_discovered(const Cursor& config, const Cursor& discovery, std::vector<FoundJob>& jobs) const;
-  /// The workloads behind a Service's DNS name.
-  std::vector<std::string> behind(std::string_view host) const;
+  /// The workloads behind a Service's DNS name. With a port, none unless the Service passes it on.
+  std::vector<std::string> behind(std::string_view host, std::string_view port = {}) const;
 
  private:
   /// A port of a workload's pods, by itself or as the endpoint of a Service.

@@ -271,6 +271,8 @@ class ScrapeImport {
     // Name servers are ordinary pods.
     if (exporter && exporter->job != kDnsJob && job.exporter.empty()) job.exporter = exporter->job;
     std::vector<std::string> workloads = pods_.behind(host);
+    if (!workloads.empty() && pods_.behind(host, port).empty())
+      unread_.emplace(fmt::format("the job {}, whose Service lacks the port,", name), "targets");
     if (workloads.empty()) job.nodes = nodes_called(into_.scenario, host);
     // Only one target can have the address as its instance.
     if (job.nodes.size() != 1 || job.nodes[0].find("..") != std::string::npos) job.labels.erase("instance");

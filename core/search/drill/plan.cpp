@@ -204,7 +204,7 @@ std::string stray_files(const System& system) {
     names.push_back(system.files[i].name);
   }
   return names.empty() ? ""
-                       : one_line(fmt::format("these files have no workload, and no chart or overlay lists them: {}",
+                       : one_line(fmt::format("these files are deployed with no workload, and were not checked: {}",
                                               fmt::join(names, ", ")),
                                   400);
 }

@@ -157,6 +157,8 @@ void Examiner::grade_placement(const Workload& workload) {
   const bool takes_care = is_protected || has_term(true) || !placement.spread.empty();
   Weakness& weakness = writer_.last();
   weakness.level = takes_care || is(kLoseZone) ? ReportLevel::info : ReportLevel::warning;
+  if (has_term(true) || !placement.spread.empty())
+    weakness.problem = {"its placement rules still let its pods share a {}", is(kLoseZone) ? "zone" : "node"};
   if (!is_protected && !is(kLoseZone)) weakness.problem = {"{}, and no budget protects them", weakness.problem.text()};
 }
 

@@ -106,7 +106,9 @@ void Wiring::check_service(const Object& service) {
   std::vector<const Object*> selected = objects_.workloads;
   std::erase_if(selected, [&](const Object* workload) { return !selects(service, *workload); });
   const auto is_meant = [&](const Object* workload) {
-    return health::is_meant_for(service, workload->key, pod_labels_in(*workload));
+    return health::is_meant_for(service, workload->key, pod_labels_in(*workload)) &&
+           std::none_of(objects_.services.begin(), objects_.services.end(),
+                        [&](const Object* other) { return selects(*other, *workload); });
   };
   // A cluster comes with the pods of kube-system.
   if (selected.empty() && (model_.is_partial || service.key.space == "kube-system") &&
@@ -139,8 +141,8 @@ void Wiring::check_ingress(const Cursor& ingress) {
       return port["name"] ? each["name"].is(port["name"].text()) : each["port"].integer() == port["number"].integer();
     };
     const std::string hint = service ? "" : did_you_mean(name, names);
-    if (port["name"].is("use-annotation") || (!service && model_.is_partial && hint.empty())) {
-      // The first is how the AWS Load Balancer Controller names an action.
+    if (port["name"].is("use-annotation")) {
+      // This is how the AWS Load Balancer Controller names an action.
       made_elsewhere.insert(fmt::format("ingress/{}", ingress["metadata"]["name"].text()));
     } else if (!service && !hint.empty()) {
       report(ingress, {"missing-object",

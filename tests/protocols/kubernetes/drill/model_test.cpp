@@ -34,6 +34,7 @@ TEST_CASE("a workload's kind comes from the user, from its manifest, or from its
   CHECK(kind_of({.kind = "StatefulSet", .has_disk = true}) == "store");
   CHECK(kind_of({.container = "env: [{name: SQLITE_DATABASE, value: own}]"}) == "store");
   CHECK(kind_of({.kind = "StatefulSet", .container = "args: ['server.1=a-0.a:2888:3888']"}) == "quorum-member");
+  CHECK(kind_of({.container = "env: [{name: STORAGE, value: /data/dev.sqlite}]"}) == "store");
   CHECK(kind_of({.kind = "StatefulSet", .image = "zookeeper"}) == "quorum-member");
   CHECK(kind_of({.kind = "StatefulSet", .replicas = 1, .image = "zookeeper"}) == "store");
   CHECK(kind_of(

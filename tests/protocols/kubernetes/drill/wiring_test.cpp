@@ -42,8 +42,8 @@ TEST_CASE("no fault is tried on a workload that does not start", "[drill]") {
 }
 
 TEST_CASE("what an operator may supply is no mistake", "[drill]") {
-  const std::string text = App{}.text() + App::object("v1", "Service", "reports",
-                                                      "selector: {cnpg.io/cluster: orders}, ports: [{port: 5432}]");
+  const std::string text =
+      App{}.text() + App::object("v1", "Service", "reports", "selector: {cnpg.io/cluster: a}, ports: [{port: 5432}]");
   CHECK(outline_of(text) == "error no-endpoints:service/reports");
   CHECK(outline_of(text + App::object("postgresql.cnpg.io/v1", "Cluster", "orders", "instances: 3")) ==
         "unknown:cluster/orders");

@@ -51,6 +51,8 @@ constexpr SettingSign kRefusesElection[] = {
 constexpr SettingSign kKeepsStateInside[] = {
     {.ends = "=memory"}, {.ends = "=in-memory"}, {.ends = "=inmemory"}, {.has = "jdbc:h2:"}};
 constexpr SettingSign kUsesSqlite[] = {{.has = "=sqlite"},
+                                       {.has = "=", .ends = "-sqlite"},
+                                       {.has = "=", .ends = "-sqlite3"},
                                        {.begins = "sqlite-d"},
                                        {.has = "=/", .begins = "sqlite-"},
                                        {.begins = "sqlite-", .ends = "-db"},
