@@ -65,7 +65,8 @@ class WritingFields final : public Fields {
     }
   }
   void config_change(std::string_view n, std::string& v, std::string_view) override {
-    const Document config = Document::parse(v, nullptr, false);
+    // A view, as in run.cpp: the whole parser is compiled again for each type of input.
+    const Document config = Document::parse(std::string_view(v), nullptr, false);
     complete = complete && config.is_object();
     put(n, config, false);
   }
