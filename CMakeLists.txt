@@ -1,5 +1,9 @@
 cmake_minimum_required(VERSION 3.25)
-project(netsplit VERSION 0.1.0 LANGUAGES C CXX)
+# The version is written only in package.json, since npm cannot read it from anywhere else.
+file(READ "${CMAKE_CURRENT_SOURCE_DIR}/package.json" package)
+string(JSON package_version GET "${package}" version)
+set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS package.json)
+project(netsplit VERSION ${package_version} LANGUAGES C CXX)
 
 set(CMAKE_CXX_STANDARD 20)
 set(CMAKE_CXX_STANDARD_REQUIRED ON)
@@ -19,6 +23,7 @@ include(deps)
 include(embed)
 include(adapters)
 include(unity)
+include(family)
 
 # Sources are found by folder, so that adding a file needs no edit here.
 function(netsplit_sources out)
@@ -31,6 +36,11 @@ function(netsplit_sources out)
   foreach(folder IN LISTS arg_EXCEPT)
     list(FILTER found EXCLUDE REGEX "^${PROJECT_SOURCE_DIR}/${folder}/")
   endforeach()
+  if(NETSPLIT_FAMILY)
+    set(unneeded ${found})
+    list(REMOVE_ITEM unneeded ${family_sources})
+    list(REMOVE_ITEM found ${unneeded})
+  endif()
   set(${out} "${found}" PARENT_SCOPE)
 endfunction()
 

@@ -7,7 +7,7 @@ if(FETCH)
   FetchContent_Declare(netsplit GIT_REPOSITORY "${NETSPLIT_REPOSITORY}" GIT_TAG HEAD ${FETCH_OPTIONS})
   FetchContent_MakeAvailable(netsplit)
 else()
-  find_package(netsplit 0.1 REQUIRED)
+  find_package(netsplit 0.1 REQUIRED) # Later versions satisfy this.
 endif()
 add_executable(example main.cpp)
 target_link_libraries(example PRIVATE netsplit::core)

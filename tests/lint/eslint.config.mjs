@@ -35,6 +35,7 @@ export default [
   { files: ["web/page/netsplit-worker.js"], languageOptions: { globals: { ...globals.worker, createNetsplit: "readonly" } } },
   { files: ["web/npm/browser.mjs", "web/manual/theme/*.js"], languageOptions: { globals: globals.browser } },
   { files: ["web/npm/index.mjs", "web/npm/program.mjs", "web/toolchain/*", "tests/**"], languageOptions: { globals: globals.nodeBuiltin } },
+  { files: ["web/toolchain/waiting/*.js"], languageOptions: { globals: globals.browser } },
   { files: ["core/cli/adapters/*.mjs"], languageOptions: { globals: globals.nodeBuiltin } },
   {
     files: ["core/script/runtime/*", "tests/protocols/own_code/**"],

@@ -157,6 +157,15 @@ class LeftOut(str):
     """Among a check's findings: what it did not look at. The check then counts as skipped, unless it fails."""
 
 
+def check_workflows(all_files: list[str]) -> Iterator[str]:
+    """Debian 12 has no package of actionlint, so setup.sh cannot install it."""
+    names = [name for name in all_files if name.startswith(".github/workflows/")]
+    if shutil.which("actionlint"):
+        yield from findings("actionlint", ["-oneline", *names], names)
+    else:
+        yield LeftOut("actionlint is not on the PATH")
+
+
 class CompileUnit(NamedTuple):
     file: str  # Sources that share it have no names in common.
     flags: list[str]  # macros and include paths

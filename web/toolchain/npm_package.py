@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Puts the npm package together: npm_package.py OUT CHECKOUT VERSION PAGE_FOLDER PROGRAM...
+"""Puts the npm package together: npm_package.py OUT CHECKOUT PAGE_FOLDER PROGRAM...
 
 PROGRAM... are the files of the command line program for node. OUT is laid out like web/, so scripts find each other in both.
 The manifest is the checkout's package.json, which serves installation from Git, less its build step and paths into build/.
@@ -10,7 +10,7 @@ import sys
 from pathlib import Path
 
 
-def main(out: Path, checkout: Path, version: str, page: Path, *programs: Path) -> None:
+def main(out: Path, checkout: Path, page: Path, *programs: Path) -> None:
     shutil.rmtree(out, ignore_errors=True)
     source = checkout / "web" / "npm"
     shutil.copytree(source, out / "npm", ignore=shutil.ignore_patterns("README.md"))
@@ -24,14 +24,12 @@ def main(out: Path, checkout: Path, version: str, page: Path, *programs: Path) -
     for name in ("LICENSE", "THIRD_PARTY_NOTICES.txt"):
         shutil.copyfile(checkout / name, out / name)
     package = json.loads((checkout / "package.json").read_text(encoding="utf-8").replace("build/npm/", ""))
-    if package["version"] != version:
-        sys.exit(f"package.json: found version {package['version']}, expected {version} as in CMakeLists.txt")
     del package["files"], package["scripts"]
     package["type"] = "module"
     (out / "package.json").write_text(json.dumps(package, indent=2) + "\n", encoding="utf-8")
 
 
 if __name__ == "__main__":
-    if len(sys.argv) < 6:
+    if len(sys.argv) < 5:
         sys.exit(__doc__)
-    main(Path(sys.argv[1]), Path(sys.argv[2]), sys.argv[3], *map(Path, sys.argv[4:]))
+    main(*map(Path, sys.argv[1:]))

@@ -1,10 +1,11 @@
 #!/usr/bin/env python3
-"""Builds with Ninja and shows how far it is and how long the rest will take: progress.py BUILD_FOLDER TARGET
+"""Builds with Ninja and shows how far it is and how long the rest will take: progress.py BUILD_PRESET [STATUS_FILE]
 
 Ninja counts steps, but a bundle of C++ takes hundreds of times as long as a small C file. So each step is weighed by its
-sources, and
-the time for what is left is estimated from this machine's pace so far. Messages of the compiler pass through.
+sources, and the time for what is left is estimated from this machine's pace so far. Messages of the compiler pass through.
+STATUS_FILE always holds the latest estimate, for others to show.
 """
+import json
 import os
 import queue
 import re
@@ -33,9 +34,22 @@ def cost_of(source: Path) -> float:
     return CPP_FILE + CPP_BYTE * sum((ROOT / part).stat().st_size for part in parts or [str(source)])
 
 
-def compile_steps(folder: Path, target: str) -> dict[str, float]:
-    """The cost of each object file that the target needs."""
-    commands = subprocess.run(["ninja", "-C", folder, "-t", "commands", target], capture_output=True, text=True, check=False)
+def folder_and_targets(preset: str) -> tuple[Path, list[str]]:
+    presets = json.loads((ROOT / "CMakePresets.json").read_bytes())
+    builds, configures = ({each["name"]: each for each in presets[kind]} for kind in ("buildPresets", "configurePresets"))
+    if preset not in builds:
+        sys.exit(f"found the build preset '{preset}', expected one of {', '.join(builds)}")
+    name = builds[preset]["configurePreset"]
+    configure = configures[name]
+    while "binaryDir" not in configure:
+        configure = configures[configure["inherits"]]
+    folder = configure["binaryDir"].replace("${sourceDir}", str(ROOT)).replace("${presetName}", name)
+    return Path(folder), builds[preset].get("targets", ["all"])
+
+
+def compile_steps(folder: Path, targets: list[str]) -> dict[str, float]:
+    """The cost of each object file that the targets need."""
+    commands = subprocess.run(["ninja", "-C", folder, "-t", "commands", *targets], capture_output=True, text=True, check=False)
     found = re.findall(r"(?m) -o (\S+\.o) -c (.+)$", commands.stdout)
     return {made: cost_of(folder / shlex.split(source)[0]) for made, source in found}
 
@@ -89,13 +103,14 @@ def with_pauses(lines: Iterable[str]) -> Iterator[str]:
             yield ""
 
 
-def main(folder: Path, target: str) -> int:
+def main(preset: str, status_file: str = os.devnull) -> int:
+    folder, targets = folder_and_targets(preset)
     jobs = len(os.sched_getaffinity(0)) if hasattr(os, "sched_getaffinity") else os.cpu_count() or 1
-    estimate = Estimate(compile_steps(folder, target), jobs)
+    estimate = Estimate(compile_steps(folder, targets), jobs)
     terminal = sys.stderr.isatty()
     clear = "\r\033[K" if terminal else ""
     began = told = time.monotonic()
-    with subprocess.Popen(["ninja", "-C", folder, f"-j{jobs}", target], env=os.environ | {"NINJA_STATUS": "[%f/%t] "},
+    with subprocess.Popen(["ninja", "-C", folder, f"-j{jobs}", *targets], env=os.environ | {"NINJA_STATUS": "[%f/%t] "},
                           stdout=subprocess.PIPE, text=True, errors="replace") as ninja:
         for line in with_pauses(ninja.stdout or []):
             now = time.monotonic()
@@ -103,20 +118,21 @@ def main(folder: Path, target: str) -> int:
                 estimate.finish(step[3], int(step[2]) - int(step[1]), now - began)
             elif line and not line.startswith(("ninja: Entering", "ninja: no work")):
                 print(clear + line, end="", file=sys.stderr)
+            words = estimate.words(now - began)
+            Path(status_file).write_text(f"building: {words}\n", encoding="utf-8")
             if terminal or now - told >= 20:  # A log gets a line now and then.
                 told = now
                 minutes, seconds = divmod(int(now - began), 60)
                 end = "" if terminal else "\n"
-                words = estimate.words(now - began)
                 print(f"{clear}netsplit: {minutes}:{seconds:02} {words}", end=end, file=sys.stderr, flush=True)
     print(clear, end="", file=sys.stderr)
     return ninja.returncode
 
 
 if __name__ == "__main__":
-    if len(sys.argv) != 3:
+    if len(sys.argv) not in (2, 3):
         sys.exit(__doc__)
     try:
-        sys.exit(main(Path(sys.argv[1]), sys.argv[2]))
+        sys.exit(main(*sys.argv[1:]))
     except KeyboardInterrupt:
         sys.exit(130)

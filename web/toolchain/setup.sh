@@ -96,9 +96,9 @@ setup_packages() {
   local group missing
   for group in "$@"; do
     case "$group" in
-      native|page|ci|all) ;;
+      native|page|ci|all|debian) ;;
       tests) set -- native page ci all ;;
-      *) die "packages: found '$group', expected native, page, ci, all or tests" ;;
+      *) die "packages: found '$group', expected native, page, ci, all, debian or tests" ;;
     esac
   done
   missing="$(missing_prerequisites "$@")"

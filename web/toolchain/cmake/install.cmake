@@ -28,7 +28,8 @@ install(FILES $<TARGET_FILE:netsplit_core> $<TARGET_FILE:netsplit_scenarios> $<T
 set(headers "${CMAKE_INSTALL_INCLUDEDIR}/netsplit")
 configure_package_config_file("${installing}/netsplit-config.cmake.in" "${PROJECT_BINARY_DIR}/netsplit-config.cmake"
   INSTALL_DESTINATION "${CMAKE_INSTALL_LIBDIR}/cmake/netsplit" PATH_VARS libraries headers)
-write_basic_package_version_file("${PROJECT_BINARY_DIR}/netsplit-config-version.cmake" COMPATIBILITY SameMinorVersion)
+# A project that asks for 0.1 must still find 1.0.
+write_basic_package_version_file("${PROJECT_BINARY_DIR}/netsplit-config-version.cmake" COMPATIBILITY AnyNewerVersion)
 install(FILES "${PROJECT_BINARY_DIR}/netsplit-config.cmake" "${PROJECT_BINARY_DIR}/netsplit-config-version.cmake"
   DESTINATION "${CMAKE_INSTALL_LIBDIR}/cmake/netsplit")
 

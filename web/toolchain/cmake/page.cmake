@@ -85,6 +85,8 @@ add_custom_command(OUTPUT "${page_program}/manual/index.html"
   COMMAND "${Python3_EXECUTABLE}" "${PROJECT_SOURCE_DIR}/web/toolchain/manual.py" "${page_program}/manual"
     "${PROJECT_SOURCE_DIR}" "${npm_dir}/.bin/esbuild"
   DEPENDS ${manual_files} "${PROJECT_SOURCE_DIR}/web/toolchain/manual.py" VERBATIM)
+# web/play serves it while the program compiles, so it must not depend on the program.
+add_custom_target(manual DEPENDS "${page_program}/manual/index.html")
 
 # Copies the shell and the scenarios beside the program and stamps a version into the addresses.
 netsplit_sources(page_files IN web/page/*)
@@ -104,7 +106,7 @@ set(npm_package "${PROJECT_SOURCE_DIR}/build/npm")
 netsplit_sources(npm_files IN web/npm/*)
 add_custom_command(OUTPUT "${npm_package}/package.json"
   COMMAND "${Python3_EXECUTABLE}" "${PROJECT_SOURCE_DIR}/web/toolchain/npm_package.py" "${npm_package}" "${PROJECT_SOURCE_DIR}"
-    "${PROJECT_VERSION}" "${NETSPLIT_PAGE_DIR}" "$<TARGET_FILE:netsplit>" "${PROJECT_BINARY_DIR}/netsplit.wasm"
+    "${NETSPLIT_PAGE_DIR}" "$<TARGET_FILE:netsplit>" "${PROJECT_BINARY_DIR}/netsplit.wasm"
   DEPENDS "${NETSPLIT_PAGE_DIR}/index.html" netsplit ${npm_files} "${PROJECT_SOURCE_DIR}/web/toolchain/npm_package.py"
     "${PROJECT_SOURCE_DIR}/web/toolchain/serve.mjs" "${PROJECT_SOURCE_DIR}/package.json" VERBATIM)
 add_custom_target(npm-package DEPENDS "${npm_package}/package.json"
