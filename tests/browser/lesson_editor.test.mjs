@@ -100,6 +100,27 @@ test("a lesson of three steps in Russian goes from the editor to a grade", async
   assert.deepEqual([...errors, ...student.errors], []);
 });
 
+test("a worker's answer that arrives while a button is pressed does not swallow the click", async (t) => {
+  const init = () => {
+    const { postMessage } = Worker.prototype;
+    Worker.prototype.postMessage = function (message) {
+      window.letWorkerAnswer = () => new Promise((done) => {
+        this.addEventListener("message", () => done());
+        postMessage.call(this, message);
+      });
+    };
+  };
+  const { page } = await open(t, { reduced: true, init });
+  await drop(page, { files: [textFile("raft.json", system)] });
+  await until(page, (s) => s.scenario === "raft", "the dropped system");
+  const { field } = await openEditor(page);
+  await page.getByRole("button", { name: "Add a step at this moment" }).hover();
+  await page.mouse.down();
+  await page.evaluate(() => window.letWorkerAnswer());
+  await page.mouse.up();
+  assert.equal(await field("Text").count(), 1);
+});
+
 test("the check reports a win on the stage, and the author lists it as a solution", async (t) => {
   const goal = { say: "Stop one.", when: [{ standing: { is: "down" }, is: 1 }] };
   const lesson = { steps: [{ text: "Three servers.", at: "1s", goal }] };

@@ -7,6 +7,7 @@ import { stepForm } from "./step.mjs";
 
 const { tr, trf } = netsplitPage;
 const typingPause = 600; // Milliseconds.
+const pressPause = 50;
 const mostSteps = 30;
 const focusable = "input, textarea, select, button";
 
@@ -97,17 +98,29 @@ class LessonEditor {
     return true;
   }
 
+  /**
+   * Holds a worker's answer back while something in the editor is pressed: a button that is replaced or moved then loses its click.
+   * @type {(take: (answer: any) => void) => (answer: any) => void}
+   */
+  afterPress(take) {
+    const attempt = (/** @type {unknown} */ answer) => {
+      if (this.root.querySelector(":active")) window.setTimeout(attempt, pressPause, answer);
+      else take(answer);
+    };
+    return attempt;
+  }
+
   listMeasures() {
-    this.lister.ask(true, (inventory) => {
+    this.lister.ask(true, this.afterPress((inventory) => {
       this.inventory = inventory;
       if (!document.activeElement?.matches("input, textarea, select")) this.draw();
-    }, (why) => this.say(why, "bad"));
+    }), (why) => this.say(why, "bad"));
   }
 
   check() {
     if (this.steps.length === 0) return this.say("");
     this.say(tr("Checking the lesson …"));
-    return this.checker.ask(false, (/** @type {LessonReport | null} */ report) => {
+    return this.checker.ask(false, this.afterPress((/** @type {LessonReport | null} */ report) => {
       if (this.timer || !report) return;
       this.report = report;
       this.say(report.passes ? tr("The lesson passes its check.") : tr("The check has found problems:"), report.passes ? "good" : "bad");
@@ -119,7 +132,7 @@ class LessonEditor {
       if (authoring().by_hand.length > 0 && !netsplitPage.probe("state").reading)
         this.status.append(button(tr("Your faults on the stage are not in the lesson. Add them"), () => this.save(true)));
       this.showAnswer();
-    }, (why) => this.say(trf("The lesson could not be checked: {}", why), "bad"));
+    }), (why) => this.say(trf("The lesson could not be checked: {}", why), "bad"));
   }
 
   /** @param {number} step @param {LessonPart} solution */
