@@ -86,6 +86,8 @@ def needs_of(name: str) -> set[str]:
     if name.endswith(".h"):
         needs.update(sources_of(name))
     families = [family_of(name)] if name.startswith("core/") else [*families_named_in(text)]
+    if family_of(name):  # The family that a contract is named after has its client library.
+        families += re.findall(r"= (\w+)::kContract\b", text)
     if name.startswith("tests/") and family_of(name):
         needs.update(scenarios_named_in(text))
     return needs.union(*(files_in(f"core/protocols/{family}") for family in families if family))

@@ -36,6 +36,9 @@ class PlanTest(unittest.TestCase):
     def test_a_family_can_define_what_the_engine_declares(self) -> None:
         self.assertIn("core/protocols/own_code/install.cpp", build.sources_of("core/protocols/own_program.h"))
 
+    def test_a_server_brings_the_client_library_of_its_contract(self) -> None:
+        self.assertIn("database", build.plan("cache")[0])
+
     def test_roles_and_scenarios_name_their_families(self) -> None:
         self.assertEqual(build.families_named_in('{"role": "postgres.server"} // a service'), {"sql"})
         self.assertEqual(build.families_named_in("- {name: web, role: service}"), {"service"})
