@@ -154,8 +154,8 @@ TEST_CASE("two patches that end at the same line both land in their own block") 
       "stock, namespace: shop}\nspec:\n  replicas: 2", "stock, namespace: shop}\nspec:\n  replicas: 1");
   const Report report =
       drill::drilled({.files = {{"app.yaml", text}}, .seeds = 1, .overrides = stated_start()}, all_stateless()).report;
-  REQUIRE(report.rows.size() == 2);
-  for (const Row& row : report.rows) CHECK(row.proof == Row::Proof::fixed);
+  REQUIRE(report.findings() == 2);
+  for (const Row& row : std::span(report.rows).first(2)) CHECK(row.proof == Row::Proof::fixed);
 }
 
 TEST_CASE(

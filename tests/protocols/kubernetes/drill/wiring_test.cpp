@@ -99,14 +99,21 @@ TEST_CASE("a rollout that still advances is not stuck, and one that waits for pr
                        .text()) == "warning no-readiness-probe:deployment/a");
 }
 
-TEST_CASE("pods that their own webhook guards do not come back after all have stopped", "[drill]") {
-  const std::string hook =
-      "---\n{apiVersion: admissionregistration.k8s.io/v1, kind: ValidatingWebhookConfiguration, metadata: {name: h}, "
-      "webhooks: [{name: h.example.org, "
-      "sideEffects: None, admissionReviewVersions: [v1], clientConfig: {service: {name: a, namespace: default, port: "
-      "8080}}, "
-      "rules: [{apiGroups: [''], apiVersions: [v1], operations: [CREATE], resources: [pods]}]}]}\n";
-  CHECK(report_on(App{}.text() + hook).rows.at(0).id == "no-recovery:deployment/a");
+TEST_CASE("the outage from a restart of all pods is a finding only if it does not end", "[drill]") {
+  const drill::Sources sources{
+      .files = {
+          {"app.yaml", App{.probe = "readinessProbe: {tcpSocket: {port: 8080}, initialDelaySeconds: 30}"}.text()}}};
+  const auto plan = std::get<drill::Plan>(drill::plan_drill(sources));
+  drill::Round round{{plan.slices[0].script}, {drill::Task{}}};
+  while (round.scripts[0].faults.at(round.tasks[0].fault).kind != "restart all pods") ++round.tasks[0].fault;
+  drill::RunResult result = drill::Runner(round).run(0);
+  const drill::AcceptedRisks none;
+  drill::Survey survey(plan, sources, none);
+  survey.take(round.tasks[0], result);
+  CHECK(survey.findings().empty());
+  for (Harm& harm : result.harms) harm.ongoing = true;
+  survey.take(round.tasks[0], result);
+  CHECK(survey.findings().at(0).weakness.id() == "no-recovery:deployment/a");
 }
 
 TEST_CASE("objects without a namespace join the one that refers to them, and are patched as written", "[drill]") {

@@ -124,7 +124,8 @@ bool ClusterModel::is_unsafe_to_roll(std::string_view name) const {
   const WorkloadFacts& own = facts_of(name);
   const bool is_cache = own.program && own.program->kind == KnownImage::Kind::cache;
   return !is_cache && !may_scale(name) &&
-         (own.misses_volume || (!own.has_volume && (workload(name).keeps_data() || !own.scratch_data.empty())));
+         (own.misses_volume || (own.has_host_path && workload(name).keeps_data()) ||
+          (!own.has_volume && (workload(name).keeps_data() || !own.scratch_data.empty())));
 }
 
 Cursor ClusterModel::written_pod(const Key& key) const {
