@@ -35,12 +35,12 @@ async function search(page, words) {
   return page.locator("#manual-results a").allTextContents();
 }
 
-/** Goes to the guide on embedding, by search. */
+/** Goes to the reference of embeds, by search. */
 async function findEmbedding(page) {
   await search(page, "postMessage");
   await page.keyboard.press("Enter");
-  await page.waitForURL(/manual\/teach\/embed\.html/);
-  assert.equal(await page.textContent("h1"), "Embed a run");
+  await page.waitForURL(/manual\/reference\/embeds\.html/);
+  assert.equal(await page.textContent("h1"), "Embeds and their messages");
 }
 
 test("the manual's search finds guides, commands and settings", async (t) => {
@@ -108,6 +108,19 @@ test("the guides' examples open in the playground", async (t) => {
     await ready(page);
     assert.equal((await state(page)).scenario, new URL(address).searchParams.get("scenario"));
   }
+  assert.deepEqual(errors, []);
+});
+
+test("a family's figure runs in its page and leaves the keyboard alone, and a guide's screenshots load", async (t) => {
+  const { base, page, errors } = await visit(t, { serviceWorkers: "block", deviceScaleFactor: 0.5, reducedMotion: "reduce" });
+  for (const [family, scenario] of [["raft", "tour/consensus"], ["token_ring", "correctness/one_at_a_time"]]) {
+    await page.goto(`${base}manual/reference/${family}/index.html`);
+    await ready(await (await page.$("figure iframe")).contentFrame());
+    assert.equal(await page.$eval("figcaption a", (link) => link.href), `${base}index.html?scenario=${scenario}`);
+    assert.equal(await page.evaluate(() => document.activeElement.tagName), "BODY");
+  }
+  await page.goto(`${base}manual/model/draw.html`);
+  assert.deepEqual(await page.$$eval("figure img", (all) => all.map((image) => image.naturalWidth === image.width)), [true, true]);
   assert.deepEqual(errors, []);
 });
 

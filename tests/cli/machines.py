@@ -213,7 +213,7 @@ class Versions(unittest.TestCase):
         self.assertEqual(run({**slow, "version": 1}).rests_on, ["patience"])
 
     def test_the_manual_has_the_table(self):
-        manual = (ROOT / "web/manual/model/machines.md").read_text()
+        manual = (ROOT / "web/manual/reference/machines.md").read_text()
         self.assertGreater(len(self.TABLE), 5)
         for role, option, old, new in self.TABLE:
             who = f"`{role}`" if role else "every node"

@@ -19,6 +19,7 @@ from pathlib import Path
 ROOT = Path(__file__).resolve().parents[2]
 MANUAL = ROOT / "web/manual"
 HOSTING = MANUAL / "teach/host.md"  # Its example is the release build.
+NPM = MANUAL / "reference/npm.md"  # tests/browser/manual_npm.test.mjs runs its examples, with the package.
 
 
 def written_files(page: Path) -> dict[str, str]:
@@ -68,5 +69,5 @@ def problems(page: Path, program: Path) -> Iterator[str]:
 
 
 if __name__ == "__main__":
-    pages = [ROOT / "README.md", *sorted(MANUAL.rglob("*.md"))]
+    pages = [ROOT / "README.md", *sorted(set(MANUAL.rglob("*.md")) - {NPM})]
     sys.exit("\n".join(problem for page in pages for problem in problems(page, Path(sys.argv[1]).resolve())) or 0)

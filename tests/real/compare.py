@@ -18,7 +18,7 @@ from figures import Request, figure_names, figures
 from scenarios import scenario
 
 HERE = Path(__file__).resolve().parent
-PAGE = HERE.parents[1] / "web/manual/model/presets.md"
+PAGE = HERE.parents[1] / "web/manual/reference/presets.md"
 COLUMNS = {"outage_s": "outage, s", "failed_percent": "failed, %", "median_ms": "median, ms", "p99_ms": "p99, ms",
            "delayed_percent": "delayed, %", "mean_ms": "mean, ms", "failed_fast_percent": "prompt failures, %",
            "lost_commits": "lost commits"}

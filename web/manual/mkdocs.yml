@@ -22,17 +22,35 @@ nav:
   - check/history.md
 - Reference:
   - reference/page.md
+  - reference/playing.md
+  - reference/drawings.md
+  - reference/challenges.md
+  - reference/embeds.md
+  - reference/lessons.md
+  - reference/pictures.md
+  - reference/homework.md
   - reference/commands.md
   - reference/command-line.md
   - reference/output.md
+  - reference/npm.md
+  - reference/cpp.md
   - reference/systems.md
   - reference/scenarios.md
   - Scenario fields: reference/fields.md
+  - reference/machines.md
+  - reference/presets.md
+  - reference/outages.md
+  - reference/why.md
+  - reference/capacity.md
+  - reference/sweeps.md
+  - reference/explore.md
   - reference/side-by-side.md
   - reference/health.md
   - reference/rules.md
   - reference/assumptions.md
   - reference/histories.md
+  - reference/traces.md
+  - reference/kafka-drill.md
   - reference/sessions.md
   - reference/own-code.md
   - reference/raft-judge.md

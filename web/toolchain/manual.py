@@ -2,12 +2,14 @@
 """Builds the manual with MkDocs: manual.py OUT_FOLDER CHECKOUT ESBUILD
 
 The sources link to one another by their places in the checkout, so that they can be read there, too. This gathers them in one
-folder, adjusts their links, and fails if a link or an anchor of the result leads nowhere.
+folder, adjusts their links, and fails if a link or an anchor of the result leads nowhere. A paragraph that is only a link to an
+embed of the playground becomes that embed, so figures cost the build nothing.
 """
 import json
 import posixpath
 import re
 import shutil
+import struct
 import subprocess
 import sys
 import tempfile
@@ -20,10 +22,13 @@ from page import minified
 
 MANUAL = "web/manual/"
 SITE = "web/page/"  # A link to a file there leads to that file of the site.
+PICTURES = MANUAL + "pictures/"
 # Pages that stay beside what generates or tests them. cmake/page.cmake depends on the same files.
 INCLUDED = {"scenarios/fields.md": "reference/fields.md", "core/link/UPGRADING.md": "reference/upgrading.md",
             "tests/bench/README.md": "reference/figures.md"}
-CODE_OR_LINK = re.compile(r"^```.*?^```$|`[^`]*`|\[(?P<text>(?:`[^`]*`|[^][`])+)\]\((?P<target>[^)\s]+)\)", re.M | re.S)
+CODE_OR_LINK = re.compile(
+    r"^```.*?^```$|`[^`]*`|(?P<image>!?)\[(?P<text>(?:`[^`]*`|[^][`])+)\]\((?P<target>[^)\s]+)\)", re.M | re.S)
+EMBED = re.compile(r'(?<=\n\n)<a href="(?P<address>[./]+index\.html\?embed=1&[^"]+)">(?P<title>[^<]+)</a>(?=\n\n|\n\Z)')
 
 
 def places(checkout: Path) -> dict[str, str]:
@@ -32,6 +37,21 @@ def places(checkout: Path) -> dict[str, str]:
     families = [f"{path.parent.name}/{path.name}" for path in checkout.glob("core/protocols/*/*.md")]
     return {**{MANUAL + name: name for name in own}, **INCLUDED,
             **{f"core/protocols/{name}": "reference/" + name.replace("README", "index") for name in families}}
+
+
+def screenshot(file: Path, address: str, description: str) -> str:
+    """A PNG whose size is known before it loads. It links to itself, so that a phone can enlarge it."""
+    width, height = struct.unpack_from(">II", file.read_bytes(), 16)
+    image = f'<img src="{address}" alt="{escape(" ".join(description.split()))}" width="{width}" height="{height}">'
+    return f'<figure><a href="{address}">{image}</a></figure>'
+
+
+def live_figure(link: re.Match[str]) -> str:
+    """The frame for a match of EMBED, with a link to the same scenario on a whole screen."""
+    title = escape(link["title"])
+    whole = re.sub(r"\?.*(scenario=[\w/]+).*", r"?\1", link["address"])
+    return (f'<figure><iframe src="{link["address"]}" title="{title}" loading="lazy"></iframe>'
+            f'<figcaption>This figure is live. Open it in Netsplit: <a href="{whole}">{title}</a></figcaption></figure>')
 
 
 def relinked(checkout: Path, source: str, pages: dict[str, str]) -> str:
@@ -44,6 +64,10 @@ def relinked(checkout: Path, source: str, pages: dict[str, str]) -> str:
         rest = found["target"][len(address.path):]
         if not (checkout / path).exists():
             sys.exit(f"{source}: links to {path}, which does not exist")
+        if found["image"]:
+            if not (path.startswith(PICTURES) and path.endswith(".png")):
+                sys.exit(f"{source}: shows {path}, expected a PNG in {PICTURES}")
+            return screenshot(checkout / path, "../" * pages[source].count("/") + path.removeprefix(MANUAL), found["text"])
         if path in pages:
             return f"[{found['text']}]({posixpath.relpath(pages[path], posixpath.dirname(pages[source]) or '.')}{rest})"
         path = path.replace(SITE + "course.md", SITE + "course.html")  # article.py makes one of the other.
@@ -54,7 +78,7 @@ def relinked(checkout: Path, source: str, pages: dict[str, str]) -> str:
             sys.exit(f"{source}: links to {path}, which is not part of the manual")
         return f"`{path}`" if path.endswith(found["text"].strip("`")) else f"{found['text']} (`{path}`)"
 
-    return CODE_OR_LINK.sub(replace, (checkout / source).read_text(encoding="utf-8"))
+    return EMBED.sub(live_figure, CODE_OR_LINK.sub(replace, (checkout / source).read_text(encoding="utf-8")))
 
 
 def broken_anchors(site: Path) -> Iterator[str]:
@@ -89,6 +113,8 @@ def main(out: Path, checkout: Path, esbuild: str) -> None:
         for source, place in pages.items():
             (stage / "docs" / place).parent.mkdir(parents=True, exist_ok=True)
             (stage / "docs" / place).write_text(relinked(checkout, source, pages), encoding="utf-8")
+        # Only the README shows the animation.
+        shutil.copytree(checkout / PICTURES, stage / "docs/pictures", ignore=shutil.ignore_patterns("*.gif"))
         shutil.copytree(checkout / MANUAL / "theme", stage / "theme")
         shutil.copy(checkout / MANUAL / "mkdocs.yml", stage)
         # Not --quiet, which would hide the warnings from --strict.

@@ -1,0 +1,199 @@
+// How each file of web/manual/pictures comes about. A scene has the options of `open` (../browser.mjs), and `play`.
+import { execFileSync } from "node:child_process";
+import { join } from "node:path";
+import { root } from "../browser.mjs";
+import { leader, paste } from "../hands.mjs";
+import { manualFiles } from "../manual_files.mjs";
+import { loadBreakFix } from "./animation.mjs";
+import { PATIENCE } from "./reader.mjs";
+
+/** @typedef {import("./reader.mjs").Reader} Reader */
+/** @typedef {{ play: (reader: Reader, page: import("playwright-core").Page) => Promise<unknown> }} Scene */
+
+/** The steps of model/draw.md, up to the overload. */
+async function drawOverload(/** @type {Reader} */ reader) {
+  await reader.click("top.menu", "menu.new", "new.empty", "draw.add.client", "draw.add.service");
+  await reader.ask("draw.add.postgres", ...Array(4).fill("draw.load.more"));
+  await reader.seek(10);
+  await reader.click("part.api");
+}
+
+/** @type {(guide: string, file: string, seconds: number) => Scene} */
+const explained = (guide, file, seconds) => ({
+  height: 660,
+  async play(reader) {
+    await reader.dropExample(guide, file);
+    await reader.ask("parts");
+    await reader.seek(seconds);
+    await reader.ask("view.why");
+    await reader.see("chain.tag.Cause");
+  },
+});
+
+/** @type {(guide: string, file: string) => Scene} */
+const drilled = (guide, file) => ({
+  async play(reader, page) {
+    await reader.dropExample(guide, file);
+    await page.waitForSelector("#drill:not([hidden]) #drill-cancel[hidden]", { state: "attached", ...PATIENCE });
+  },
+});
+
+/** @type {Record<string, Scene>} */
+export const scenes = {
+  load_break_fix: { height: 520, reduced: false, play: loadBreakFix },
+  home: { start: true, play: (reader) => reader.see("home.") },
+  lesson: {
+    query: "scenario=tour/consensus&step=2",
+    height: 640,
+    play: (reader) => reader.see("lesson.choice"),
+  },
+  break: {
+    async play(reader, page) {
+      for (const seconds of [2, 4, 6]) {
+        await reader.seek(seconds);
+        await reader.ask(`select.${await leader(page)}`, "crash");
+      }
+      await reader.seek(13);
+    },
+  },
+  on_call: { query: "scenario=on_call/cloudflare_2025", lesson: true, height: 680, play: (reader) => reader.see("incident.look") },
+  code: {
+    width: 1180,
+    height: 720,
+    async play(reader, page) {
+      await reader.ask("write_code");
+      const editor = page.locator("#editor");
+      await editor.getByLabel("Exercise").selectOption("exercises/broadcast_partitions");
+      await reader.read(/now the network splits/);
+      await editor.locator(".cm-content").click();
+      await page.keyboard.press("Control+a");
+      await page.keyboard.press("Backspace");
+      await page.keyboard.insertText(manualFiles("learn/code")["node.js"]);
+      await editor.getByRole("button", { name: "Test", exact: true }).click();
+      await reader.read(/of 100 tested seeds did not pass/);
+      await editor.getByText("but it is lost").first().click(PATIENCE);
+    },
+  },
+  sessions: {
+    width: 1180,
+    async play(reader, page) {
+      await paste(page, manualFiles("learn/sessions")["lost.txt"]);
+      await reader.read(/40001/);
+    },
+  },
+  homework: {
+    async play(reader, page) {
+      await reader.ask("homework");
+      await page.getByPlaceholder("Title, such as").fill("Week 3");
+      await page.getByPlaceholder("Find lessons").fill("Paxos");
+      await reader.click("homework.pick.course/paxos");
+    },
+  },
+  lesson_editor: {
+    height: 680,
+    async play(reader) {
+      await reader.dropExample("teach/lessons", "lesson.yaml");
+      await reader.ask("write_lesson");
+      await reader.read(/lesson passes/);
+    },
+  },
+  picture: { height: 480, play: (reader) => reader.dropExample("teach/pictures", "workers.yaml") },
+  draw: { height: 500, play: drawOverload },
+  draw_fixed: {
+    height: 500,
+    async play(reader) {
+      await drawOverload(reader);
+      await reader.click("draw.count.more");
+    },
+  },
+  challenge: {
+    query: "scenario=challenges/grow_a_service",
+    lesson: true,
+    async play(reader) {
+      await reader.click("level.start");
+      await reader.seek(10);
+      await reader.click("part.web", "draw.count.more", "level.test");
+      await reader.see("level.won.");
+    },
+  },
+  scenario: {
+    async play(reader) {
+      await reader.dropExample("model/scenario", "my.json");
+      await reader.seek(7);
+    },
+  },
+  outage: explained("model/outage", "outage.yaml", 60),
+  why: explained("model/why", "busy.yaml", 30),
+  machines: {
+    async play(reader) {
+      await reader.dropExample("model/machines", "lossy.yaml");
+      await reader.seek(120);
+      await reader.ask("view.plots", "pane.large");
+    },
+  },
+  presets: {
+    async play(reader) {
+      await reader.drop("web.yaml", manualFiles("model/presets")["web.yaml"].replace("like: nginx", "like: haproxy"));
+      await reader.ask("parts");
+      await reader.seek(14);
+    },
+  },
+  capacity: {
+    async play(reader) {
+      await reader.dropExample("model/capacity", "shop.yaml");
+      await reader.ask("parts");
+      await reader.seek(10);
+      await reader.read(/Limit, simulated/);
+    },
+  },
+  sweep: {
+    query: "scenario=raft/split_votes&view=sweep",
+    async play(reader, page) {
+      await reader.ask("pane.large");
+      await reader.click("sweep.seeds.100", "sweep.vary");
+      await page.keyboard.type("s2..s5/config/election_timeout_max=155ms,200ms");
+      await reader.click("sweep.begin");
+      await page.waitForFunction(() => netsplitPage.probe("view").runs === 200, null, PATIENCE);
+    },
+  },
+  explore: {
+    query: "scenario=raft/forgotten_vote&view=explore",
+    height: 660,
+    async play(reader, page) {
+      await reader.click("explore.take_over");
+      await page.waitForFunction(() => !netsplitPage.probe("view").thinking, null, PATIENCE);
+    },
+  },
+  history: {
+    async play(reader) {
+      await reader.dropExample("check/history", "history.csv");
+      await reader.read(/Not linearizable/);
+    },
+  },
+  traces: {
+    async play(reader, page) {
+      const program = process.env.NETSPLIT ?? join(root, "build/dev/netsplit");
+      const words = ["export", "templates/shop", "--until", "10s", "--format", "jaeger"];
+      await reader.drop("shop.json", execFileSync(program, words, { encoding: "utf8", maxBuffer: Infinity }));
+      await page.click("#drill-cancel");
+      await page.getByRole("button", { name: "Show the run" }).click();
+      await reader.seek(10);
+    },
+  },
+  kafka: drilled("check/kafka", "producer.properties"),
+  drill: drilled("check/drill", "app.yaml"),
+  ci: {
+    async play(reader, page) {
+      await scenes.drill.play(reader, page);
+      await page.getByRole("button", { name: "Accept risk: one-replica" }).click();
+      await reader.read(/1 accepted/);
+    },
+  },
+  kubernetes: {
+    async play(reader, page) {
+      await scenes.drill.play(reader, page);
+      await page.getByRole("button", { name: "Show the run" }).click();
+      await reader.seek(130);
+    },
+  },
+};
