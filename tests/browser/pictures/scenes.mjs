@@ -182,13 +182,6 @@ export const scenes = {
   },
   kafka: drilled("check/kafka", "producer.properties"),
   drill: drilled("check/drill", "app.yaml"),
-  ci: {
-    async play(reader, page) {
-      await scenes.drill.play(reader, page);
-      await page.getByRole("button", { name: "Accept risk: one-replica" }).click();
-      await reader.read(/1 accepted/);
-    },
-  },
   kubernetes: {
     async play(reader, page) {
       await scenes.drill.play(reader, page);
