@@ -25,7 +25,7 @@ def main(out: str) -> None:
     if len(images) == 1:
         strip.save(out, optimize=True)
         return
-    strip.putpalette(strip.getpalette()[:3 * COLOURS] + [255, 0, 255])
+    strip.putpalette([*strip.getpalette()[:3 * COLOURS], 255, 0, 255])
     whole = [strip.crop((0, top, width, top + height)) for top in range(0, strip.height, height)]
     whole[0].save(out, save_all=True, append_images=list(map(changed_pixels, whole, whole[1:])), loop=0, optimize=False,
                   duration=[frame["ms"] for frame in frames], transparency=COLOURS, disposal=1)
@@ -34,7 +34,7 @@ def main(out: str) -> None:
 def changed_pixels(before: Image.Image, after: Image.Image) -> Image.Image:
     """The later frame, transparent wherever it equals the earlier one."""
     changed = after.copy()
-    changed.frombytes(bytes(COLOURS if old == new else new for old, new in zip(before.tobytes(), after.tobytes())))
+    changed.frombytes(bytes(COLOURS if old == new else new for old, new in zip(before.tobytes(), after.tobytes(), strict=True)))
     return changed
 
 

@@ -1,7 +1,7 @@
 // What a reader of a guide does in the page. Each step waits until the page has followed.
 import assert from "node:assert/strict";
 import { picture } from "../browser.mjs";
-import { click, drop, probe, settle, state, textFile, until } from "../hands.mjs";
+import { click, drop, probe, seen, state, textFile, until } from "../hands.mjs";
 import { manualFiles } from "../manual_files.mjs";
 
 export const PATIENCE = { timeout: 120000, polling: 300 };
@@ -14,7 +14,7 @@ export class Reader {
   constructor(page) { this.page = page; }
 
   async rest() {
-    await settle(this.page);
+    await seen(this.page);
     await until(this.page, (now) => !now.seeking, "the run", PATIENCE.timeout);
   }
 
@@ -69,7 +69,8 @@ export class Reader {
 
   /** Adds the screen, without notices and tooltips, as a frame that lasts so long. */
   async record(/** @type {number} */ ms) {
-    if ("notice.close" in await probe(this.page, "widgets")) await this.click("notice.close");
+    const isCovered = await this.page.getByRole("button", { name: "Show the run", exact: true }).isVisible(); // By the drill's report.
+    if (!isCovered && "notice.close" in await probe(this.page, "widgets")) await this.click("notice.close");
     await this.page.mouse.move(1, 1);
     await this.rest();
     this.frames.push({ png: await picture(this.page), ms });

@@ -40,7 +40,7 @@ const drilled = (guide, file) => ({
 
 /** @type {Record<string, Scene>} */
 export const scenes = {
-  load_break_fix: { height: 520, reduced: false, play: loadBreakFix },
+  load_break_fix: { height: 500, play: loadBreakFix },
   home: { start: true, play: (reader) => reader.see("home.") },
   lesson: {
     query: "scenario=tour/consensus&step=2",
@@ -51,9 +51,13 @@ export const scenes = {
     async play(reader, page) {
       for (const seconds of [2, 4, 6]) {
         await reader.seek(seconds);
-        await reader.ask(`select.${await leader(page)}`, "crash");
+        await reader.ask(`select.${await leader(page)}`);
+        await page.locator("#canvas").press("c");
+        await reader.rest();
       }
       await reader.seek(13);
+      await reader.ask("pane.lower");
+      await reader.read(/Nobody/);
     },
   },
   on_call: { query: "scenario=on_call/cloudflare_2025", lesson: true, height: 680, play: (reader) => reader.see("incident.look") },
@@ -94,10 +98,17 @@ export const scenes = {
     async play(reader) {
       await reader.dropExample("teach/lessons", "lesson.yaml");
       await reader.ask("write_lesson");
-      await reader.read(/lesson passes/);
+      await reader.read(/Title of the lesson/);
     },
   },
-  picture: { height: 480, play: (reader) => reader.dropExample("teach/pictures", "workers.yaml") },
+  picture: {
+    async play(reader) {
+      await reader.dropExample("teach/pictures", "workers.yaml");
+      await reader.call("netsplit_learn", "begin", "");
+      await reader.call("netsplit_learn", "go.0", "");
+      await reader.seek(12);
+    },
+  },
   draw: { height: 500, play: drawOverload },
   draw_fixed: {
     height: 500,
@@ -122,7 +133,7 @@ export const scenes = {
       await reader.seek(7);
     },
   },
-  outage: explained("model/outage", "outage.yaml", 60),
+  outage: explained("model/outage", "outage.yaml", 25),
   why: explained("model/why", "busy.yaml", 30),
   machines: {
     async play(reader) {
@@ -142,8 +153,9 @@ export const scenes = {
     async play(reader) {
       await reader.dropExample("model/capacity", "shop.yaml");
       await reader.ask("parts");
+      await reader.click("parts.edit");
       await reader.seek(10);
-      await reader.read(/Limit, simulated/);
+      await reader.read(/the CPU of api/);
     },
   },
   sweep: {
@@ -180,7 +192,6 @@ export const scenes = {
       await reader.seek(10);
     },
   },
-  kafka: drilled("check/kafka", "producer.properties"),
   drill: drilled("check/drill", "app.yaml"),
   kubernetes: {
     async play(reader, page) {

@@ -13,7 +13,7 @@ async function take(/** @type {string} */ name) {
   const { play, ...options } = scenes[name];
   const cleanups = [];
   const { page } = await open({ after: (cleanup) => cleanups.push(cleanup) },
-    { width: WIDTH, height: 580, scale: 1, card: false, reduced: true, ...options });
+    { width: WIDTH, height: 580, scale: 1, reduced: true, ...options });
   const reader = new Reader(page);
   try {
     await play(reader, page);
