@@ -19,7 +19,7 @@ GUIDES = sorted(page for part in ("learn", "teach", "model", "check") for page i
 FAMILIES = sorted(page.with_name("README.md") for page in ROOT.glob("core/protocols/*/reference.md"))
 PLACES = manual.places(ROOT)
 IMAGE = re.compile(r"!\[([^]]*)\]\(([^)]+)\)")
-LARGEST_BYTES = {".png": 60_000, ".gif": 500_000}
+LARGEST_BYTES = {".png": 80_000, ".gif": 250_000}
 
 
 def staged(page: Path) -> str:

@@ -68,13 +68,12 @@ export const scenes = {
       await reader.ask("write_code");
       const editor = page.locator("#editor");
       await editor.getByLabel("Exercise").selectOption("exercises/broadcast_partitions");
-      await reader.read(/now the network splits/);
+      await editor.getByText("now the network splits").first().waitFor(PATIENCE);
       await editor.locator(".cm-content").click();
       await page.keyboard.press("Control+a");
       await page.keyboard.press("Backspace");
       await page.keyboard.insertText(manualFiles("learn/code")["node.js"]);
       await editor.getByRole("button", { name: "Test", exact: true }).click();
-      await reader.read(/of 100 tested seeds did not pass/);
       await editor.getByText("but it is lost").first().click(PATIENCE);
     },
   },
@@ -187,8 +186,8 @@ export const scenes = {
       const program = process.env.NETSPLIT ?? join(root, "build/dev/netsplit");
       const words = ["export", "templates/shop", "--until", "10s", "--format", "jaeger"];
       await reader.drop("shop.json", execFileSync(program, words, { encoding: "utf8", maxBuffer: Infinity }));
-      await page.click("#drill-cancel");
-      await page.getByRole("button", { name: "Show the run" }).click();
+      await page.locator("#drill").getByRole("button", { name: "Close" }).click();
+      await reader.ask("pane.lower");
       await reader.seek(10);
     },
   },
