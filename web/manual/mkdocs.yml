@@ -46,6 +46,9 @@ nav:
   - reference/explore.md
   - reference/side-by-side.md
   - reference/health.md
+  - reference/drill.md
+  - reference/findings.md
+  - reference/alerts.md
   - reference/rules.md
   - reference/assumptions.md
   - reference/histories.md
