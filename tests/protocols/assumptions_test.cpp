@@ -58,9 +58,11 @@ std::vector<Texts> samples() {
        object("v1", "Namespace", "other, labels: {pod-security.kubernetes.io/enforce: baseline}", "spec: {}"),
        R"({"version": 1, "nodes": [{"name": "s", "role": "service", "rack": "s", "region": "r"}, {"name": "t", "role": "service", "rack": "t", "region": "r", "zone": "z"}]})"},
       {workload("a", "env: [{name: STORE, value: memory}]") + service("a") + service("other") +
-object("networking.k8s.io/v1", "Ingress", "i, namespace: shop", "spec: {defaultBackend: {service: {name: a, port: {number: 80}}}}") +
-object("argoproj.io/v1alpha1", "Application", "a", "spec: {source: {path: a}}") + object("example.org/v1", "Database", "other", "spec: {}")},
-{"acks=1", "acks=all\ngroup.instance.id=one\ntransactional.id=null"},
+       object("networking.k8s.io/v1", "Ingress", "i, namespace: shop",
+              "spec: {defaultBackend: {service: {name: a, port: {number: 80}}}}") +
+       object("argoproj.io/v1alpha1", "Application", "a", "spec: {source: {path: a}}") +
+       object("example.org/v1", "Database", "other", "spec: {}")},
+      {"acks=1", "acks=all\ngroup.instance.id=one\ntransactional.id=null"},
       {"netsplit.kafka.version=3.6\nnetsplit.zones=3\nnetsplit.process.time=1ms\nbroker.rack=a\nzookeeper.connect=z:1"},
       {"acks=all\nqueue.buffering.max.ms=5\nmessage.timeout.ms=60000"},
       {"spring.kafka.producer.acks=${ACKS:all}",
@@ -123,7 +125,7 @@ void check_override(const Texts& sample, bool drilled, const Imported& plain, co
                                                                {"call-timeout", "1s"},     {"load", "3"},
                                                                {"deep-probes", "no"},      {"mesh-product", "linkerd"},
                                                                {"sidecars", "marked"},     {"scrape-interval", "7s"},
-                                                               {"steady-past", "no"}, {"one-namespace", "no"}};
+                                                               {"steady-past", "no"},      {"one-namespace", "no"}};
   const Texts typed{assumption.name() + '=' + (assumption.kind->check ? kValues.at(assumption.id()) : "no")};
   INFO(typed[0]);
   CHECK(assumption.text().ends_with('.'));

@@ -1,6 +1,7 @@
 // Opens the samples of the gallery's first screen, the way a user's own files are opened.
 #include "core/protocols/importer.h"
 #include "core/scenario/listing.h"
+#include "core/search/drill/systems.h"
 #include "web/app/app.h"
 #include "web/base/words.h"
 #include "web/model/aws/cloud_files.h"
@@ -25,6 +26,7 @@ void App::open_sample(std::string_view kind) {
     if (!(importer ? open_imported(*importer, text, sample.name, false) : open_anything(text, sample.name))) return;
     // Such a sample is written for its importer's own scenario, whose end has the answer.
     if (importer) run_.seek(run_.scenario().until);
+    if (importer && drill::is_for_monitoring(importer)) workbench_.tell_view(kDashboardView, "run");
     if (*sample.answer != '\0')
       notifier_.tell({.tone = Tone::active, .title = tr(sample.shows), .text = tr(sample.answer)});
   }

@@ -66,7 +66,7 @@ std::string query_of_alert(const World& world, std::string_view alert) {
 void DashboardView::choose(std::string_view what) {
   if (what == kImported) dashboard_.choose(Source::imported);
   shows_rules_ = shows_rules_ && what == kAlerts;
-  to_alerts_ = what == kAlerts;
+  to_alerts_ = what == kAlerts || what == "run";
   to_top_ = !to_alerts_;
   to_panel_ = what;
 }
