@@ -7,6 +7,7 @@
 #include "web/model/aws/cloud_files.h"
 #include "web/model/gallery/samples.h"
 #include "web/views/aws/aws_view.h"
+#include "web/views/dashboard/dashboard_view.h"
 
 namespace netsplit {
 
