@@ -46,8 +46,8 @@ std::string breach_text(const std::vector<Signal>& signals) {
 }
 
 std::string case_text(const RuleCase& played, bool is_approximate) {
-  const std::span<const Millis> changes(std::lower_bound(played.changes.begin(), played.changes.end(), played.event_at),
-                                        played.changes.end());
+  const std::vector<Millis> changes(std::lower_bound(played.changes.begin(), played.changes.end(), played.event_at),
+                                    played.changes.end());
   const auto span = [&](Millis time) {
     const Millis unit = time > 3'600'000 ? 600'000 : 1;
     return is_approximate ? "about " + format_millis((time + unit / 2) / unit * unit) : format_millis(time);
