@@ -39,13 +39,13 @@ constexpr KeyActions kKeyActions[] = {
 
 /// An answer that takes no policy. `refusal` is the reason if it is a denial.
 Evaluation decided_without_policies(std::string principal, const Request& request, const Truth& allowed,
-                                    std::string refusal) {
+                                    const std::string& refusal) {
   return {std::move(principal),
           request.action,
           request.resource,
           allowed.is_unknown() ? Decision::cannot_tell : Decision::implicit_deny,
           allowed,
-          allowed.is_unknown() ? allowed.doubts().begin()->text : std::move(refusal)};
+          allowed.is_unknown() ? allowed.doubts().begin()->text : refusal};
 }
 
 /// The denial of a request that may never be made decides nothing.

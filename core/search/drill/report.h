@@ -5,6 +5,7 @@
 #include <vector>
 
 #include "core/protocols/application.h"
+#include "core/protocols/drill.h"
 #include "core/search/assessment.h"
 #include "core/search/drill/risks.h"
 

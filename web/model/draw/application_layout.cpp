@@ -4,6 +4,39 @@
 #include <numeric>
 
 namespace netsplit {
+namespace {
+
+bool passes_behind(const Curve& curve, const Box& box) {
+  constexpr int kSamples = 40;
+  for (int i = 1; i < kSamples; ++i)
+    if (box.contains(curve.at(static_cast<float>(i) / kSamples))) return true;
+  return false;
+}
+
+/// An arrow behind a box would seem to begin there. Where a bend does not avoid that, it goes upright through a gap in the row.
+Curve route_call(std::span<const Box> boxes, const PartLine& call) {
+  constexpr float kHalfGap = 12;
+  const Box &from = boxes[call.from], &to = boxes[call.to];
+  const auto first_obstacle = [&](const Curve& curve) {
+    return std::find_if(boxes.begin(), boxes.end(),
+                        [&](const Box& box) { return &box != &from && &box != &to && passes_behind(curve, box); });
+  };
+  const Curve bent = route_line(boxes, call);
+  const auto obstacle = first_obstacle(bent);
+  if (obstacle == boxes.end()) return bent;
+  const bool is_down = from.min.y < to.min.y;
+  for (const float gap : {obstacle->min.x - kHalfGap, obstacle->max.x + kHalfGap}) {
+    const Point a{std::clamp(gap, from.min.x + kHalfGap, from.max.x - kHalfGap), is_down ? from.max.y : from.min.y};
+    const Point d{std::clamp(gap, to.min.x + kHalfGap, to.max.x - kHalfGap), is_down ? to.min.y : to.max.y};
+    // With these control points, the middle of the curve is at the gap, and vertical.
+    const float mean = (8 * gap - a.x - d.x) / 6, spread = (d.x - a.x) / 2;
+    const Curve curve{a, {mean + spread, lerp(a, d, 0.1f).y}, {mean - spread, lerp(a, d, 0.9f).y}, d};
+    if (first_obstacle(curve) == boxes.end()) return curve;
+  }
+  return bent;
+}
+
+}  // namespace
 
 ApplicationLayout::ApplicationLayout(const Application& application) {
   const std::size_t count = application.workloads.size();
@@ -30,7 +63,7 @@ ApplicationLayout::ApplicationLayout(const Application& application) {
   bounds = boxes[0];
   for (const Box& box : boxes) bounds = bounds.joined(box);
   for (const PartLine& call : calls) {
-    const Point middle = curves.emplace_back(route_line(boxes, call)).at(0.5f);
+    const Point middle = curves.emplace_back(route_call(boxes, call)).at(0.5f);
     bounds = bounds.joined({middle, middle});
   }
   bounds = bounds.grown(12);

@@ -40,6 +40,7 @@ Snapshot::Snapshot(const World& world) {
 }
 
 const Object* Snapshot::autoscaler_of(const Object& workload) const {
+  if (!store) return nullptr;
   for (const auto& [key, autoscaler] : store->all(Kind::autoscaler))
     if (scales(*autoscaler, workload)) return &*autoscaler;
   return nullptr;

@@ -126,6 +126,9 @@ Judgement Examiner::judge_service(const health::SelectingService& service) {
           other.kind != health::kDataLost)
         return Judgement::ordinary;
   if (!harm_.fault) {
+    // A gap during the first start harms nobody.
+    if (!harm_.ongoing && harm_.length > Duration{} && harm_.from + harm_.length < subject_.settled.now())
+      return Judgement::ordinary;
     blame_endpoints(service);
     if (purpose == ServicePurpose::metrics) writer_.last().level = ReportLevel::info;
     return Judgement::explained;

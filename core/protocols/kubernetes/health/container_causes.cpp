@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <map>
 
+#include <cassert>
 #include "core/protocols/kubernetes/health/causes.h"
 #include "core/protocols/kubernetes/health/words.h"
 
@@ -227,6 +228,7 @@ bool is_short_of_cpu(const World& world, const PlacedPod& pod) { return cpu_queu
 std::string why_short_of_cpu(const Cluster& cluster, const Workload& workload, const PlacedPod& pod) {
   const World& world = cluster.world;
   const CpuQueue queue = cpu_queue_of(world, pod);
+  assert(queue.group);
   const NodeCpu::Group& group = *queue.group;
   const Container& container = container_of(pod_spec(*pod.object), queue.container);
   const std::string name = fmt::format("container {} of {}", container.name, workload.name);

@@ -15,4 +15,13 @@ TEST_CASE("callers stand above those that they call, and no arrow runs behind a 
   CHECK(ApplicationLayout(Application{}).boxes.empty());
 }
 
+TEST_CASE("an arrow to a second row of callees passes between the boxes of the first") {
+  Application application{.workloads = std::vector<Application::Workload>(8)};
+  application.workloads[0].calls = {1, 2, 3, 4, 5, 6, 7};
+  const ApplicationLayout layout(application);
+  for (const Curve& curve : layout.curves)
+    for (const Box& box : layout.boxes)
+      for (const float t : {0.3f, 0.4f, 0.5f, 0.6f, 0.7f}) CHECK_FALSE(box.contains(curve.at(t)));
+}
+
 }  // namespace netsplit::application_layout_test

@@ -33,11 +33,12 @@ Images stated_images(std::string_view json) {
 std::vector<advice::Finding> advice_on(const UserDocuments& documents) {
   std::vector<advice::Finding> findings;
   for (const advice::Rule* rule : advice::family_rules())
-    for (const Cursor& object : rule->check.look ? documents.all() : std::vector<Cursor>())
-      if (const auto& file = documents.entry_of(object)->file) {
-        advice::FileCheck check{object.in_file(*file), *rule, findings};
-        rule->check.look(check);
-      }
+    if (const auto look = rule->check.look)
+      for (const Cursor& object : documents.all())
+        if (const auto& file = documents.entry_of(object)->file) {
+          advice::FileCheck check{object.in_file(*file), *rule, findings};
+          look(check);
+        }
   std::stable_sort(findings.begin(), findings.end(), [](const advice::Finding& a, const advice::Finding& b) {
     return std::tie(a.place.file, a.place.line) < std::tie(b.place.file, b.place.line);
   });
