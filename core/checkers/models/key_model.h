@@ -2,6 +2,7 @@
 #include <string>
 #include <vector>
 
+#include <map>
 #include "core/checkers/history/flat_table.h"
 #include "core/checkers/models/model.h"
 
