@@ -11,7 +11,6 @@ namespace {
 using checkers::Answer;
 using checkers::IsolationVerdict;
 using database::Content;
-using database::Item;
 using database::Promise;
 using database::Verb;
 using Step = database::Trace::Step;
