@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <set>
 
+#include "core/base/ascii.h"
 #include "core/k8s/workloads.h"
 #include "core/text/document.h"
 #include "core/text/json_text.h"
@@ -119,6 +120,17 @@ std::vector<Yaml> objects_in(std::string_view text) {
     else
       objects.push_back(std::move(document));
   return objects;
+}
+
+std::vector<std::string> object_names(std::string_view text) {
+  std::vector<std::string> names;
+  for (const Yaml& value : objects_in(text)) {
+    const Cursor object(value);
+    const std::string_view space = object["metadata"]["namespace"].text();
+    const std::string name = fmt::format("{}/{}", lower_case(object["kind"].text()), object["metadata"]["name"].text());
+    names.push_back(space.empty() || space == "default" ? name : fmt::format("{}/{}", space, name));
+  }
+  return names;
 }
 
 std::string on_same_lines(const std::vector<Yaml>& objects) { return SameLineWriter().write(objects); }

@@ -33,6 +33,18 @@ says out 'one-replica:live/deployment/web'
 printf 'namespace: own\nresources: [web.yaml]\n' >repo/web/kustomization.yaml
 status 1 drill repo --fix drill.diff
 says out 'one-replica:own/deployment/web'
+# What was stored under the name in the file still applies.
+drill repo/web/web.yaml --format json >baseline.json
+status 0 drill repo --baseline baseline.json
+for id in one-replica:deployment/web 'one-replica:deployment/*'; do
+  printf 'accept: [{id: "%s"}]\n' "$id" >accepted.yaml
+  status 0 drill repo --accept accepted.yaml
+  ! grep -q 'matches no finding' out err || fail "$id is called unused"
+done
+echo 'workloads: {deployment/web: singleton}' >accepted.yaml
+drill repo --accept accepted.yaml --fix singleton.diff >out 2>err
+! grep -q 'none of the files' out err || fail "a stated kind is not applied"
+! grep -qs 'replicas: 2' singleton.diff || fail "a singleton is scaled"
 patch -s -p1 <drill.diff
 status 0 drill repo
 

@@ -19,6 +19,7 @@
 #include "core/cli/stop.h"
 #include "core/cli/sweep/sweep_session.h"
 #include "core/search/drill/drill.h"
+#include "core/search/drill/namespaces.h"
 #include "core/search/sweep/in_order.h"
 #include "core/search/sweep/sweep_plan.h"
 #include "core/text/plain_text.h"
@@ -345,7 +346,8 @@ int run_drill(const DrillRequest& request, const DrillWork& work, bool quiet) {
   auto begun = DrillSearch::begin(*std::move(sources), *std::move(risks));
   if (const auto* error = std::get_if<InputError>(&begun)) return bad_input(error->path, {"", error->message});
   DrillSearch& search = *std::get<std::unique_ptr<DrillSearch>>(begun);
-  if (const auto error = unused_override(given.overrides, search.plan().assumptions))
+  if (const auto error = unused_override(drill::with_deployed_names(given.overrides, search.written_names()),
+                                         search.plan().assumptions))
     return bad_input(kAssumeOption, {"", error->message});
   if (request.init) return quiet ? kClaimsHold : write_model(request, risks_text, search.report());
   stop_when_asked();

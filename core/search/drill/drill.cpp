@@ -12,6 +12,7 @@
 #include "core/link/link.h"
 #include "core/search/drill/diff.h"
 #include "core/search/drill/edits.h"
+#include "core/search/drill/namespaces.h"
 #include "core/search/drill/page_trials.h"
 #include "core/search/drill/pass.h"
 #include "core/text/words.h"
@@ -106,9 +107,9 @@ void add_gap(const Unknown& unknown, const AcceptedRisks& risks, Report& report)
       !unknown.name.empty() ? unknown.name : fmt::format("{:08x}", fnv1a(without_measures(unknown.clause)) >> 32);
   const std::string id = std::string(kUnknownPrefix) + name;
   if (std::any_of(report.gaps.begin(), report.gaps.end(), [&](const Report::Gap& gap) { return gap.id == id; })) return;
-  const bool accepted =
-      risks.baseline.contains(id) || std::any_of(risks.risks.begin(), risks.risks.end(),
-                                                 [&](const AcceptedRisks::Risk& risk) { return risk.names(id); });
+  const bool accepted = risks.baseline.contains(id) || risks.baseline.contains(risks.as_written(id)) ||
+                        std::any_of(risks.risks.begin(), risks.risks.end(),
+                                    [&](const AcceptedRisks::Risk& risk) { return risks.is_about(risk, id); });
   report.gaps.push_back({id, unknown.clause, accepted});
   if (!accepted) report.unknown.push_back(fmt::format("{} [{}]", unknown.clause, id));
 }
@@ -116,9 +117,9 @@ void add_gap(const Unknown& unknown, const AcceptedRisks& risks, Report& report)
 void warn_of_unused_lines(const AcceptedRisks& risks, Report& report) {
   const auto any = [](const auto& list, const auto& test) { return std::any_of(list.begin(), list.end(), test); };
   for (const AcceptedRisks::Risk& risk : risks.risks)
-    if (const auto is_named = [&](const auto& each) { return risk.names(each.id); };
+    if (const auto is_named = [&](const auto& each) { return risks.is_about(risk, each.id); };
         !any(report.rows, is_named) && !any(report.gaps, is_named) &&
-        !any(report.input.findings, [&](const advice::Finding& each) { return risk.names(each.id()); }))
+        !any(report.input.findings, [&](const advice::Finding& each) { return risks.is_about(risk, each.id()); }))
       report.warnings.push_back(fmt::format("The accepted risk {} matches no finding.", risk.id));
   std::vector<std::string_view> missing;
   for (const Override& stated : risks.statements)
@@ -137,9 +138,12 @@ DrillSearch::DrillSearch(AcceptedRisks risks) : risks_(std::move(risks)) {}
 DrillSearch::~DrillSearch() = default;
 
 Expected<std::unique_ptr<DrillSearch>> DrillSearch::begin(Sources sources, AcceptedRisks risks) {
+  sources.overrides.insert(sources.overrides.begin(), risks.statements.begin(), risks.statements.end());
+  if (!risks.risks.empty() || !risks.baseline.empty() || !sources.overrides.empty())
+    risks.written_names = drill::written_names(sources);
+  risks.statements = with_deployed_names(risks.statements, risks.written_names);
+  sources.overrides = with_deployed_names(sources.overrides, risks.written_names);
   std::unique_ptr<DrillSearch> search(new DrillSearch(std::move(risks)));
-  const std::vector<Override>& stated = search->risks_.statements;
-  sources.overrides.insert(sources.overrides.begin(), stated.begin(), stated.end());
   if (auto error = search->add_pass(std::move(sources))) return *std::move(error);
   search->end_finished_rounds();
   return search;
@@ -401,7 +405,7 @@ Report DrillSearch::report() const {
       report.warnings.push_back("With the patches there is a new finding: " + row_of(late).sentence());
   warn_of_unused_lines(risks_, report);
   for (const AcceptedRisks::Risk& risk : risks_.risks)
-    std::erase_if(report.input.findings, [&](const advice::Finding& each) { return risk.names(each.id()); });
+    std::erase_if(report.input.findings, [&](const advice::Finding& each) { return risks_.is_about(risk, each.id()); });
   return report;
 }
 

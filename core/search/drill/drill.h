@@ -33,6 +33,7 @@ class DrillSearch {
 
   /// Of the user's files.
   const Plan& plan() const;
+  const std::map<std::string, std::string>& written_names() const { return risks_.written_names; }
   /// Of what is known so far.
   Report report() const;
   /// The files and the scenario with all patches that were tested.

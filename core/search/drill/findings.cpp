@@ -221,7 +221,7 @@ std::vector<Finding> Survey::findings() const {
     }
     const Harm& harm = finding.worst;
     for (const AcceptedRisks::Risk& risk : risks_.risks)
-      if ((risk.names(finding.weakness.id()) || risk.names(finding.weakness.former_id)) &&
+      if ((risks_.is_about(risk, finding.weakness.id()) || risks_.is_about(risk, finding.weakness.former_id)) &&
           (!risk.up_to || (!finding.may_last && ends_within(harm, *risk.up_to))))
         finding.accepted = &risk;
   }

@@ -14,6 +14,7 @@
 #include "core/protocols/parts/written_steps.h"
 #include "core/scenario/settings.h"
 #include "core/search/drill/lists.h"
+#include "core/search/drill/namespaces.h"
 #include "core/search/drill/parts.h"
 #include "core/text/json_edit.h"
 #include "core/text/json_text.h"
@@ -282,22 +283,11 @@ class SystemPlanner {
  private:
   /// Rewrites the files as a cluster would get them. Returns the namespace that they imply, if any.
   std::string deploy_files() {
-    std::vector<UserFile*> manifests;
-    std::vector<std::string_view> texts;
-    for (std::size_t i = 0; i < system_.files.size(); ++i) {
-      UserFile& file = system_.files[i];
-      if (system_.importers[i]->form != Importer::Form::documents && !is_for_monitoring(system_.importers[i])) continue;
+    for (std::size_t i = 0; i < system_.files.size(); ++i)
       for (const Family* family : families())
-        if (family->drill && family->drill->modernise) family->drill->modernise(file, plan_.unjudged);
-      if (const auto target = sources_.namespaces.find(file.name); target != sources_.namespaces.end())
-        k8s::move_to_namespace(target->second, file.text);
-      manifests.push_back(&file);
-      if (!is_for_monitoring(system_.importers[i])) texts.push_back(file.text);
-    }
-    std::string implied = k8s::implied_namespace(texts);
-    if (!implied.empty() && stated_value(sources_.overrides, "one-namespace") != "no")
-      for (UserFile* file : manifests) k8s::move_to_namespace({implied}, file->text);
-    return implied;
+        if (system_.has_manifests_in(i) && family->drill && family->drill->modernise)
+          family->drill->modernise(system_.files[i], plan_.unjudged);
+    return move_to_namespaces(sources_, system_);
   }
 
   /// Takes the files out that a search has found, and that cannot be imported. Returns whether there were any.

@@ -100,8 +100,16 @@ bool AcceptedRisks::Risk::names(std::string_view finding) const {
   return finding == id || finding.starts_with(id + '@');
 }
 
+std::string AcceptedRisks::as_written(const std::string& id) const {
+  const std::size_t begin = id.find(':') + 1, end = std::min(id.find('@', begin), id.size());
+  const auto written = written_names.find(id.substr(begin, end - begin));
+  return written == written_names.end() ? id : id.substr(0, begin) + written->second + id.substr(end);
+}
+
 bool AcceptedRisks::is_in_baseline(const std::string& id, Gravity now) const {
-  const auto known = baseline.find(baseline.contains(id) ? id : id.substr(0, id.find('@')));
+  auto known = baseline.end();
+  for (const std::string& name : {id, as_written(id)})
+    if (known == baseline.end()) known = baseline.find(baseline.contains(name) ? name : name.substr(0, name.find('@')));
   return known != baseline.end() && known->second.level <= now.level &&
          now.length <= std::max<Duration>(2 * known->second.length, known->second.length + 1min);
 }

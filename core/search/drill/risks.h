@@ -38,6 +38,12 @@ struct AcceptedRisks {
   ReportLevel fail_on = ReportLevel::error;
   std::map<std::string, Gravity> baseline = {};  ///< by id
 
+  /// From the files: an id may have the name on the right in place of that on the left. See written_names().
+  std::map<std::string, std::string> written_names = {};
+
+  /// The id with its object's name as the file has it.
+  std::string as_written(const std::string& id) const;
+  bool is_about(const Risk& risk, const std::string& id) const { return risk.names(id) || risk.names(as_written(id)); }
   /// False if its level has risen, or its harm has more than doubled and grown by a minute.
   bool is_in_baseline(const std::string& id, Gravity now) const;
   /// For a finding that is not accepted.

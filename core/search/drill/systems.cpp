@@ -96,6 +96,10 @@ bool is_for_monitoring(const Importer* importer) {
   });
 }
 
+bool System::has_manifests_in(std::size_t file) const {
+  return importers[file]->form == Importer::Form::documents || is_for_monitoring(importers[file]);
+}
+
 Expected<std::vector<System>> systems_in(const Sources& sources) {
   std::map<std::string, std::vector<RecognisedSource>> sets;
   std::vector<RecognisedSource> monitoring;

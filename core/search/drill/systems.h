@@ -1,11 +1,11 @@
 #pragma once
 #include <map>
 #include <memory>
+#include <set>
 #include <string>
 #include <string_view>
 #include <vector>
 
-#include <set>
 #include "core/k8s/rewrite.h"
 #include "core/protocols/drill.h"
 
@@ -50,6 +50,9 @@ struct System {
   std::string recorded = {};                    ///< as in DrillSetup
   std::shared_ptr<const ApplicationModel> model = {};
   std::function<DrillSlice(const std::string&)> slice_for_pages = {};  ///< as in DrillSetup
+
+  /// Whether this file may hold objects of Kubernetes.
+  bool has_manifests_in(std::size_t file) const;
 };
 
 /// The system of the user's scenario comes first. Each has all files for monitoring.
