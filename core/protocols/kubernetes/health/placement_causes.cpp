@@ -9,6 +9,7 @@
 #include "core/protocols/kubernetes/health/words.h"
 #include "core/protocols/kubernetes/kubectl/printers.h"
 #include "core/protocols/kubernetes/objects/volumes.h"
+#include "core/protocols/kubernetes/scheduler/attempt.h"
 
 namespace netsplit::kubernetes::health {
 namespace {
@@ -127,19 +128,20 @@ HealthCause why_unschedulable(const Cluster& cluster, const Workload& workload, 
   std::string_view message = pod_status(pod).message;
   message = message.substr(0, message.find(" preemption:"));
   if (message.ends_with('.')) message.remove_suffix(1);
-  const auto says = [&](std::string_view part) { return message.find(part) != std::string_view::npos; };
+  const auto is_refused_for = [&](Unfit reasons) { return (pod_status(pod).unfit.value & reasons) != 0; };
   std::string cause = fmt::format("{} is Pending ({})", workload.a_pod(), message);
-  if (says("Insufficient cpu")) cause += lack_of(cluster, workload, pod, {"cpu", &Resources::cpu, &cpu_text});
-  if (says("Insufficient memory"))
+  if (is_refused_for(unfit::kCpu)) cause += lack_of(cluster, workload, pod, {"cpu", &Resources::cpu, &cpu_text});
+  if (is_refused_for(unfit::kMemory))
     cause += lack_of(cluster, workload, pod, {"memory", &Resources::memory, &memory_text});
   for (const auto& [name, amount] : pod_spec(pod).extended.value)
-    if (says("Insufficient " + name)) cause += fmt::format("; it requests {} of {}", amount, name);
-  if (const std::vector<std::int64_t>& ports = pod_spec(pod).host_ports; says("free ports") && !ports.empty())
+    if (is_refused_for(unfit::kExtended)) cause += fmt::format("; it requests {} of {}", amount, name);
+  if (const std::vector<std::int64_t>& ports = pod_spec(pod).host_ports;
+      is_refused_for(unfit::kPorts) && !ports.empty())
     cause += fmt::format(
         "; only one pod on each node can have the node's port {} (a hostPort, or any containerPort with hostNetwork: "
         "true)",
         ports[0] % host_port_id(0, Protocol::udp));
-  if (says("volume node affinity")) cause += where_volumes_are(cluster.store, pod);
+  if (is_refused_for(unfit::kVolume)) cause += where_volumes_are(cluster.store, pod);
   const Placement& placement = pod_spec(pod).placement;
   if (const Selector unmet = unmet_requirements(cluster.store, placement.node_selector); !unmet.empty())
     return fmt::format("{}; no node has the label {} of its nodeSelector", cause, selector_words(unmet));
@@ -147,9 +149,10 @@ HealthCause why_unschedulable(const Cluster& cluster, const Workload& workload, 
     if (const Selector unmet = unmet_requirements(cluster.store, placement.required_nodes[0]); !unmet.empty())
       return fmt::format("{}; no node meets {} of its required nodeAffinity", cause, selector_text(unmet));
   for (const PodAffinityTerm& term : placement.affinities)
-    if (term.anti && term.weight == 0 && says("anti-affinity") && matches(term.selector, *pod.labels))
+    if (term.anti && term.weight == 0 && is_refused_for(unfit::kAntiAffinity | unfit::kOthersAntiAffinity) &&
+        matches(term.selector, *pod.labels))
       cause += "; its required podAntiAffinity allows one pod for each " + term.topology_key;
-  return {cause + why_old_pods_stay(workload), says("volume node affinity") ? kVolumeAffinityReason : ""};
+  return {cause + why_old_pods_stay(workload), is_refused_for(unfit::kVolume) ? kVolumeAffinityReason : ""};
 }
 
 std::string why_no_node_is_selected(const Cluster& cluster, const Workload& daemon_set) {

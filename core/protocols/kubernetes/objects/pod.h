@@ -3,6 +3,7 @@
 #include <string>
 #include <vector>
 
+#include "core/base/derived.h"
 #include "core/protocols/kubernetes/objects/object.h"
 #include "core/protocols/kubernetes/objects/placement.h"
 #include "core/protocols/kubernetes/objects/resources.h"
@@ -122,6 +123,7 @@ struct PodStatus {
   enum class Phase : std::uint8_t { pending, running, succeeded, failed };
   Phase phase = Phase::pending;
   bool ready = false;
+  Derived<std::uint16_t> unfit;  ///< The scheduler's reasons in `message`, as bits of Unfit.
   Time ready_changed{};
   Time started = kForever;  ///< When the kubelet admitted the pod.
   std::string reason;       ///< "Unschedulable", "Evicted", "OutOfcpu"

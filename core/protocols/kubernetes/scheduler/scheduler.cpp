@@ -274,9 +274,9 @@ void Scheduler::fail(Entry& entry, const scheduling::Preemption& preemption, Att
   nominate(entry, attempt.node);
   ++failed_attempts;
   record(attempt.pod, true, "FailedScheduling", attempt.message, out);
-  report(entry, attempt.message);
   entry.refused = attempt.examined.empty() ? unfit::kNodeAffinity : 0;
   for (const Attempt::Examined& row : attempt.examined) entry.refused |= row.unfit;
+  report(entry, attempt.message);
   back_off(entry, out);
   queue.move(entry, scheduling::Queue::Stage::unschedulable,
              std::max(entry.backed_off, out.elapsed() + config.max_unschedulable));
@@ -299,6 +299,7 @@ void Scheduler::report(const Entry& entry, const std::string& message) {
   PodStatus status = pod_status(*entry.pod);
   status.reason = "Unschedulable";
   status.message = message;
+  status.unfit.value = entry.refused;
   status.nominated_node = entry.nominated;
   if (status == pod_status(*entry.pod)) return;
   Object pod = *entry.pod;

@@ -25,7 +25,8 @@ struct Measured {
   }
   Measured& with(std::size_t index, bool ready, Time started = 0s, Time changed = 0s) {
     Object one = *pods[index];
-    one.status = Stanza::of(PodStatus{PodStatus::Phase::running, ready, changed, started});
+    one.status = Stanza::of(
+        PodStatus{.phase = PodStatus::Phase::running, .ready = ready, .ready_changed = changed, .started = started});
     pods[index] = Ref(one);
     return *this;
   }
