@@ -14,6 +14,13 @@
 #include "core/cli/files.h"
 #include "core/cli/program.h"
 
+#ifdef __EMSCRIPTEN__
+#include <emscripten.h>
+
+// Emscripten's isatty() takes every standard stream for a terminal.
+EM_JS(int, node_isatty, (int descriptor), { return require("tty").isatty(descriptor); })
+#endif
+
 namespace netsplit::cli {
 namespace {
 
@@ -36,7 +43,13 @@ std::size_t terminal_columns() {
 
 }  // namespace
 
-bool to_terminal() { return isatty(STDOUT_FILENO) == 1; }
+#ifdef __EMSCRIPTEN__
+bool is_terminal(int descriptor) { return node_isatty(descriptor) == 1; }
+#else
+bool is_terminal(int descriptor) { return isatty(descriptor) == 1; }
+#endif
+
+bool to_terminal() { return is_terminal(STDOUT_FILENO); }
 void print(std::string_view text) { to_terminal() ? write(printable(text)) : write(text); }
 void say_lines(std::string_view lines) { write(printable(lines)); }
 

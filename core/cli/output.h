@@ -17,6 +17,7 @@ struct CannotWrite {
   int error = 0;  ///< errno
 };
 
+bool is_terminal(int descriptor);
 /// Somebody reads standard output as it comes.
 bool to_terminal();
 

@@ -50,7 +50,7 @@ void announce_slow_run_after(unsigned seconds) {
 
 }  // namespace
 
-Progress::Progress() : terminal_(isatty(STDERR_FILENO) == 1), next_(began_ + (terminal_ ? kBeforeBar : kBeforeLine)) {}
+Progress::Progress() : terminal_(is_terminal(STDERR_FILENO)), next_(began_ + (terminal_ ? kBeforeBar : kBeforeLine)) {}
 
 Progress::~Progress() { clear(); }
 

@@ -51,6 +51,14 @@ done
 # The same words as those of the native program, but for the moment at which it ran.
 if [ -x "$root/build/native/netsplit" ]; then "$root/build/native/netsplit" run raft/leader_crash | diff - "$work/said"; fi
 
+# A log gets no progress bar, and a chart gets the command that renders it.
+bare npx netsplit sweep raft/leader_crash --seeds 1..300 >/dev/null 2>"$work/log" || true
+if grep -q $'\r' "$work/log"; then echo "a redirected standard error got a progress bar"; exit 1; fi
+mkdir -p chart/templates
+printf 'apiVersion: v2\nname: chart\nversion: 1.0.0\n' >chart/Chart.yaml
+bare npx netsplit drill chart --render >"$work/log" || true
+grep -q "npm package cannot do; drill the output of: helm template ./chart" "$work/log"
+
 cat >use.mjs <<'JS'
 import assert from "node:assert/strict";
 import { page, run, serve } from "netsplit";

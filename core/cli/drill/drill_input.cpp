@@ -200,6 +200,9 @@ class SourceReader {
     if (!set.is_local)
       return leave_unjudged(
           fmt::format(" in {} is a chart that Flux renders; drill the output of: {}", set.file, set.command));
+    if (!can_render())
+      return leave_unjudged(" has to be rendered, which the npm package cannot do; drill the output of: " +
+                            set.command);
     if (!request_.render) return leave_unjudged(" has to be rendered; add --render, which runs: " + set.command);
     complain(one_line("+ " + set.command, std::string::npos) + '\n');
     const auto decoded = decode_text(render(set).value_or(""));

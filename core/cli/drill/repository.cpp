@@ -251,8 +251,10 @@ std::map<std::string, std::string> find_environments(std::span<const UserFile> f
 }
 
 #ifdef __EMSCRIPTEN__
+bool can_render() { return false; }
 std::optional<std::string> render(const DeployableSet&) { return std::nullopt; }
 #else
+bool can_render() { return true; }
 std::optional<std::string> render(const DeployableSet& set) {
   // NOLINTNEXTLINE(bugprone-command-processor): the command is the one that is printed, and its only argument is quoted
   std::FILE* const pipe = popen((set.command + " </dev/null").c_str(), "r");

@@ -34,6 +34,8 @@ Repository find_deployable_sets(const std::vector<std::string>& files, bool rend
 std::map<std::string, std::string> find_environments(std::span<const UserFile> files,
                                                      const std::map<std::string, k8s::TargetNamespace>& namespaces);
 
+/// False in the npm package, which starts no programs.
+bool can_render();
 /// The output of the set's command; nothing if that fails. Its errors go to standard error.
 std::optional<std::string> render(const DeployableSet& set);
 
