@@ -24,7 +24,7 @@ void add_set(CLI::App& app, std::vector<std::string>& settings) {
 
 void add_assume(CLI::App& app, std::vector<std::string>& assumptions) {
   app.add_option("--assume", assumptions,
-                 "ID[:SUBJECT]=VALUE: overrides an assumption, by the id in brackets after it; =no denies one")
+                 "ID[:SUBJECT]=VALUE: change an assumption. Reports show its ID in brackets; ID=no denies it")
       ->allow_extra_args(false);
 }
 

@@ -45,8 +45,29 @@ echo 'workloads: {deployment/web: singleton}' >accepted.yaml
 drill repo --accept accepted.yaml --fix singleton.diff >out 2>err
 ! grep -q 'none of the files' out err || fail "a stated kind is not applied"
 ! grep -qs 'replicas: 2' singleton.diff || fail "a singleton is scaled"
+printf 'accept: [{id: "one-replica:*", up_to: 1min}]\n' >accepted.yaml
+status 1 drill repo --accept accepted.yaml --format sarif
+says err 'is not accepted: it lasts longer than up_to'
+says err 'it has one replica'
 patch -s -p1 <drill.diff
 status 0 drill repo
+
+# Kustomize deploys only what is listed.
+mkdir -p listed/app
+single >listed/app/web.yaml
+printf 'apiVersion: autoscaling/v1\nkind: HorizontalPodAutoscaler\nmetadata: {name: web}\nspec: {minReplicas: 3, maxReplicas: 5, scaleTargetRef: {apiVersion: apps/v1, kind: Deployment, name: web}}\n' >listed/app/hpa.yaml
+echo 'resources: [web.yaml]' >listed/app/kustomization.yaml
+status 1 drill listed
+says out 'one-replica:deployment/web'
+says out 'no kustomization lists them: listed/app/hpa.yaml'
+echo 'resources: [hpa.yaml]' >listed/app/kustomization.yaml
+status 3 drill listed
+says out 'listed/app/web.yaml has a workload, but the kustomization beside it does not list it'
+# The error is in the file that cannot be read, and not in those that need it.
+rm listed/app/kustomization.yaml
+sed -i 's/replicas: 1/replicas: one/' listed/app/web.yaml
+status 2 drill listed
+says err 'listed/app/web.yaml'
 
 for name in a b c d e f; do single "$name" >"repo/$name.yaml"; done
 printf 'groups:\n- name: g\n  rules:\n  - {alert: NoPod, expr: kube_deployment_status_replicas_available == 0, for: 2m}\n' >repo/rules.yaml

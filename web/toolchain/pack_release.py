@@ -63,12 +63,13 @@ def write_checksums(out: Path) -> None:
 
 
 def release_notes() -> str:
-    """This version's section of the changelog. Links become plain paths, since the notes are read outside the checkout."""
+    """This version's section of the changelog. Links name the manual's pages, since the notes are read outside the checkout."""
     changelog = (ROOT / "CHANGELOG.md").read_text(encoding="utf-8")
     section = re.search(rf"^## {re.escape(VERSION)}\n+(.*?)(?=\n## |\Z)", changelog, re.M | re.S)
     if not section:
         sys.exit(f"CHANGELOG.md: found no heading '## {VERSION}'")
-    return re.sub(r"\[([^]]+)\]\(([^):#]+)(?:#[^)]*)?\)", r"\1 (`\2`)", section[1])
+    notes = section[1].replace("(core/link/UPGRADING.md", "(web/manual/reference/upgrading.md")
+    return re.sub(r"\[([^]]+)\]\(web/(manual/[^)#]+)\.md(?:#[^)]*)?\)", r"\1 (`\2.html` in the site)", notes)
 
 
 def check_inputs(out: Path, program: Path, site: Path, npm: Path) -> None:

@@ -197,8 +197,8 @@ int write_model(const DrillRequest& request, const std::string& earlier, const d
   const auto unknown =
       std::count_if(application.workloads.begin(), application.workloads.end(),
                     [](const Application::Workload& each) { return each.kind == WorkloadKind::unknown; });
-  say("Wrote {}. Correct what is wrong there; the kind of {} of {} workloads is unknown.\n", written, unknown,
-      application.workloads.size());
+  say("Wrote {}. Check the kinds in that file, and correct them. Workloads of unknown kind: {} of {}.\n", written,
+      unknown, application.workloads.size());
   if (written != path)
     say("It has all lines of your file, too. To use it: mv {} {}\n", shell_word(written), shell_word(path));
   return kClaimsHold;
@@ -237,6 +237,9 @@ int print_drill_report(const DrillRequest& request, const drill::Report& report,
       request.fix == kStandardInput || request.format == "sarif" || request.format == "junit";
   if (output_lacks_warnings)
     for (const std::string& warning : report.warnings) complain(one_line(warning, std::string::npos) + '\n');
+  // The log of a failed job has to say why, although the report goes into a file.
+  if ((request.format == "sarif" || request.format == "junit") && exit_status(report.verdict()) != kClaimsHold)
+    complain(drill_failures(report));
   if (request.fix == kStandardInput)
     print(report.diff);
   else if (request.format == "json")

@@ -116,6 +116,7 @@ class SourceReader {
   drill::Sources sources;
   std::vector<std::string> left_out;
   std::vector<std::string> encrypted;
+  std::vector<std::string> unlisted;
   bool has_repository = false;
   std::vector<std::string> notes;
   std::optional<BadDrillInput> unsupported;  ///< The first file that was left out and is of a well-known kind.
@@ -162,6 +163,13 @@ class SourceReader {
     }
     sources.sets.merge(find_environments(std::span(sources.files).subspan(earlier), sources.namespaces));
     for (const DeployableSet& set : repository.sets) add_set(set);
+    for (const auto& [path, has_workload] : repository.unlisted)
+      if (const std::string name = name_in_reports(path); has_workload)
+        sources.unjudged.emplace(name, name +
+                                           " has a workload, but the kustomization beside it does not list it; "
+                                           "list it there, drill it by itself, or add --exclude");
+      else
+        unlisted.push_back(name);
   }
 
   /// A repository also has templates, examples and other tools' files. None of them may hide the findings of the rest.
@@ -289,6 +297,10 @@ std::optional<drill::Sources> read_drill_sources(const DrillRequest& request, st
   if (!reader.encrypted.empty())
     warnings.push_back(one_line(fmt::format("These files are encrypted, and are taken to hold only Secrets: {}.",
                                             fmt::join(reader.encrypted, ", ")),
+                                request.verbose ? 20'000 : 300));
+  if (!reader.unlisted.empty())
+    warnings.push_back(one_line(fmt::format("These files are left out, because no kustomization lists them: {}.",
+                                            fmt::join(reader.unlisted, ", ")),
                                 request.verbose ? 20'000 : 300));
   if (!reader.left_out.empty())
     warnings.push_back(one_line(

@@ -124,20 +124,18 @@ std::string statement_for(const Row& row) {
                            drill::kRisksFile, row.statement);
 }
 
-std::string users_of(const Row& row) {
-  return row.entries.empty() ? "" : "of " + first_few(row.entries, 3) + " depend on it";
-}
+std::string users_of(const Row& row) { return row.entries.empty() ? "" : "users of " + first_few(row.entries, 3); }
 
 RowDetails details_of_cause(const Rows& rows) {
   const Row& worst = *rows[0];
-  RowDetails details{{"where", worst.place()}, {"users", users_of(worst)}, {"alert", one_line(worst.page, 300)}};
+  RowDetails details{{"where", worst.place()}, {"affects", users_of(worst)}, {"alert", one_line(worst.page, 300)}};
   for (const auto& [row, subjects] : subjects_by_fix(rows)) {
     if (rows.size() > 1) details.emplace_back("for", first_few(subjects, kMostListed));
     details.emplace_back("fix", row->fix_sentence());
     if (!row->accepted && row->level != ReportLevel::info)
       details.insert(details.end(), {{"costs", row->costs}, {"kind", statement_for(*row)}});
   }
-  details.emplace_back("id", worst.id + (rows.size() > 1 ? ", and so on" : ""));
+  details.emplace_back("id", worst.id + (rows.size() > 1 ? "; --verbose has the others" : ""));
   std::erase_if(details, [](const auto& detail) { return detail.second.empty(); });
   return details;
 }
@@ -184,6 +182,14 @@ std::string drill_text(const drill::Report& report, std::string_view page, bool 
   if (!links.empty()) text += "\nLinks, for the page or for netsplit why\n";
   for (std::size_t i = 0; i < links.size(); ++i) text += fmt::format("  {}: {}{}\n", i + 1, line_of(page), links[i]);
   return verbose ? text : text + hint_of(report);
+}
+
+std::string drill_failures(const drill::Report& report) {
+  std::string text = line_of(report.summary()) + '\n';
+  for (const Row& row : report.rows)
+    if (row.fails) text += line_of(fmt::format("{} [{}] {}", row.sentence(), row.id, row.place())) + '\n';
+  for (const std::string& line : grouped_unknowns(report)) text += line_of(line) + '\n';
+  return text;
 }
 
 std::string drill_markdown(const drill::Report& report, std::string_view page, bool verbose) {

@@ -115,6 +115,7 @@ class Kustomizations {
 
   /// A kustomization is deployable unless another one builds on it.
   void add_sets(bool renders) {
+    find_unlisted_files();
     if (const auto only = by_folder_.begin();
         by_folder_.size() == 1 && only_lists_files(Cursor(only->second.document), only->first, files_))
       return;
@@ -129,6 +130,28 @@ class Kustomizations {
     std::string file;
     Yaml document;
   };
+
+  void find_unlisted_files() {
+    constexpr std::string_view kEndings[] = {".yaml", ".yml"};
+    for (const std::string& file : files_) {
+      const auto beside = by_folder_.find(folder_of(file));
+      if (beside == by_folder_.end() || named_.contains(file) || found_.parts.contains(file) ||
+          !has_ending(file, kEndings))
+        continue;
+      const std::vector<Yaml> documents = documents_in(file);
+      const auto any = [&](const auto& test) {
+        return std::any_of(documents.begin(), documents.end(), [&](const Yaml& each) { return test(Cursor(each)); });
+      };
+      // Flux's and Argo CD's own objects often lie beside the kustomization that they deploy.
+      const auto is_deployed = [](const Cursor& each) {
+        return each["apiVersion"] && !contains_any(each["apiVersion"].text(), {"fluxcd.io/"}) &&
+               !each["kind"].is("Application");
+      };
+      if (!any(is_deployed)) continue;
+      found_.parts.insert(file);
+      found_.unlisted[file] = any([](const Cursor& each) { return k8s::is_workload_kind(each["kind"].text()); });
+    }
+  }
 
   void add_set(const std::string& folder) {
     found_.sets.push_back(

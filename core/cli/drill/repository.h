@@ -25,6 +25,8 @@ struct Repository {
   std::vector<DeployableSet> sets;
   std::set<std::string> parts;  ///< The files that belong to a set, or are of no use without one.
   std::map<std::string, k8s::TargetNamespace> namespaces;  ///< By file: what Kustomize, Argo CD or Flux gives it.
+  /// Manifests beside a kustomization that none names, and whether each has a workload. They are among `parts`.
+  std::map<std::string, bool> unlisted;
 };
 
 /// `files`: all in the folders that the user has named, in normal form. Unless `renders`, a kustomization that only joins files and

@@ -114,6 +114,17 @@ void add_gap(const Unknown& unknown, const AcceptedRisks& risks, Report& report)
   if (!accepted) report.unknown.push_back(fmt::format("{} [{}]", unknown.clause, id));
 }
 
+void warn_of_exceeded_limit(const Finding& finding, const AcceptedRisks& risks, Report& report) {
+  const std::string id = finding.weakness.id();
+  for (const AcceptedRisks::Risk& risk : risks.risks)
+    if (risk.up_to && risks.is_about(risk, id))
+      return report.warnings.push_back(
+          finding.may_last
+              ? fmt::format("{} is not accepted: it lasts until the fault is repaired, so no up_to covers it.", id)
+              : fmt::format("{} is not accepted: it lasts longer than up_to, which is {}.", id,
+                            format_duration(*risk.up_to)));
+}
+
 void warn_of_unused_lines(const AcceptedRisks& risks, Report& report) {
   const auto any = [](const auto& list, const auto& test) { return std::any_of(list.begin(), list.end(), test); };
   for (const AcceptedRisks::Risk& risk : risks.risks)
@@ -388,6 +399,7 @@ Report DrillSearch::report() const {
     if (finding.weakness.prevents_start && (row.accepted || row.in_baseline))
       report.warnings.push_back(fmt::format("Because of {}, no fault was tried on {}.", row.id, row.victim));
     row.fails = !row.accepted && !row.in_baseline && risks_.fails(row.id, {row.level, row.length});
+    if (row.fails) warn_of_exceeded_limit(finding, risks_, report);
     std::erase_if(report.input.findings, [&](const advice::Finding& each) { return each.id() == row.id; });
     report.rows.push_back(std::move(row));
   }

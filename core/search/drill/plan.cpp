@@ -232,7 +232,7 @@ class SystemPlanner {
     auto made = setup_of(system_, sources_, index_ == 0);
     while (std::holds_alternative<InputError>(made) && leave_out_unreadable(std::get<InputError>(made)))
       made = setup_of(system_, sources_, index_ == 0);
-    if (const auto* error = std::get_if<InputError>(&made)) return *error;
+    if (const auto* error = std::get_if<InputError>(&made)) return first_unreadable_.value_or(*error);
     DrillSetup& setup = std::get<DrillSetup>(made);
     setup.written = written;
     setup.is_partial = setup.is_partial || system_.files.size() < written.size();
@@ -311,6 +311,7 @@ class SystemPlanner {
       }
       if (!error) continue;
       plan_.unjudged.emplace(file.name, error->line());
+      first_unreadable_ = error;
       system_.files.erase(system_.files.begin() + static_cast<std::ptrdiff_t>(i));
       system_.importers.erase(system_.importers.begin() + static_cast<std::ptrdiff_t>(i));
     }
@@ -372,6 +373,8 @@ class SystemPlanner {
   Expected<Scenario> loaded_ = InputError{};
   std::string loaded_text_;
   bool has_checked_files_ = false;
+  std::optional<InputError>
+      first_unreadable_;  ///< If the other files do not run without it, this is the error to report.
 };
 
 }  // namespace

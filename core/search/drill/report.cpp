@@ -184,8 +184,7 @@ std::string Report::summary() const {
   std::vector<std::string> counts;
   for (const auto& [word, count] : passing)
     counts.push_back(word == "note" || word == "warning" ? counted(count, word) : fmt::format("{} {}", count, word));
-  if (gaps.size() > unknown.size())
-    counts.push_back(fmt::format("{} unknown and accepted", gaps.size() - unknown.size()));
+  if (gaps.size() > unknown.size()) counts.push_back(counted(gaps.size() - unknown.size(), "accepted unknown"));
   const std::string besides =
       counts.empty() ? "" : fmt::format(" ({}{})", findings() > 0 ? "and " : "", fmt::join(counts, ", "));
   if (out_of_time)

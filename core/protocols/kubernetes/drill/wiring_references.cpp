@@ -59,6 +59,7 @@ void Wiring::check_keys(const Reference& reference, const Cursor& target) {
 }
 
 /// The cluster may have any object. It is a likely mistake only if the files have a similar one that nothing uses.
+/// An unused claim need not be similar: unlike a Secret, it is rarely there for anything but these pods.
 void Wiring::check_missing(const Reference& reference, std::span<const Reference> all) {
   const std::string_view name = reference.name.value.text();
   const std::string& space = reference.user->key.space;
@@ -71,8 +72,9 @@ void Wiring::check_missing(const Reference& reference, std::span<const Reference
     const auto uses_it = [&](const Reference& each) {
       return each.kind == reference.kind && each.name.value.is(other) && each.user->key.space == other_space;
     };
-    const bool is_similar =
-        other_space == space ? !nearest_name(name, std::span(&other, 1)).empty() : other == name && !model_.is_partial;
+    const bool any_name_counts = object["kind"].is("PersistentVolumeClaim") && !model_.is_partial;
+    const bool is_similar = other_space == space ? any_name_counts || !nearest_name(name, std::span(&other, 1)).empty()
+                                                 : other == name && !model_.is_partial;
     if (!is_similar || std::any_of(all.begin(), all.end(), uses_it)) continue;
     report(*reference.user, {"missing-object",
                              ReportLevel::warning,

@@ -258,8 +258,8 @@ constexpr advice::Rule kApplicationRules[] = {
     {"host-path",
      "a hostPath stays on its node, so a pod that moves starts without its data: use a network volume, or a replicated "
      "or managed store"},
-    {"one-node", "spread its pods over nodes", "a pod stays Pending where it would upset the balance"},
-    {"one-zone", "spread its pods over zones", "a pod stays Pending where it would upset the balance"},
+    {"one-node", "spread its pods over nodes", "a pod stays Pending if no node keeps the spread even"},
+    {"one-zone", "spread its pods over zones", "a pod stays Pending if no node keeps the spread even"},
     {"pinned-pods", "let its pods run on more nodes", "they may run on nodes that were not meant for them"},
     {"shared-volume", "give each pod a volume of its own, as a StatefulSet does, or use one that many nodes can mount"},
     {"no-endpoints",

@@ -168,6 +168,7 @@ EDITS = {SERVER: [
     ("missing-object", "$app-settings, key", "$app-setings, key"),
     ("missing-object", "$app-keys, namespace: $space", "$app-keys, namespace: elsewhere", "key: token"),
     ("missing-object", "claimName: $app-files", "claimName: $app-file"),
+    ("missing-object", "claimName: $app-files", "claimName: uploads"),
     ("missing-object", "  name: $app-in", "  name: ${app}in"),
     ("unused-volume", "volumeMounts:", "# volumeMounts:", "claimName"),
     ("shared-volume", "ReadWriteMany", "ReadWriteOnce", "claimName"),
