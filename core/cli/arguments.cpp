@@ -165,11 +165,10 @@ void describe_grade(CLI::App& app, GradeRequest& request) {
   grade->add_option_function<std::string>(
       "--homework", [&request](const std::string& link) { request.homework = link; },
       "The link that you handed out; results of other homework are refused");
-  add_seed_count(
-      *grade, "The seeds with which exercises are tested, such as 5001..5100; by default those that students test with",
-      1'000, [&request](std::uint64_t count, std::optional<std::uint64_t> first) {
-        request.seeds = {first.value_or(1), count};
-      });
+  add_seed_count(*grade, "Test exercises with other seeds than the students had: a seed", 1'000,
+                 [&request](std::uint64_t count, std::optional<std::uint64_t> first) {
+                   request.seeds = {first.value_or(1), count};
+                 });
   add_allow_code(*grade);
   add_format(*grade, request.format, {"csv"});
   grade->footer(

@@ -56,7 +56,7 @@ struct UnlistedWins {
 void report_wins(const CheckedStep& checked, StageVerb verb, const UnlistedWins& wins) {
   checked.report.add(checked.number, "unlisted-win",
                      {"the goal is also reached by: {}", one_line(fmt::format("{}", fmt::join(wins.tried, ", ")), 200)},
-                     "let the goal demand that users are served, or list this among its solutions", wins.level);
+                     "if that is a fair way to win, add it to the solutions; otherwise tighten the goal", wins.level);
   LessonFinding& finding = checked.report.findings.back();
   finding.verb = kStageVerbs[static_cast<std::size_t>(verb)];
   finding.nodes.assign(wins.nodes.begin(), wins.nodes.end());

@@ -23,8 +23,8 @@ std::string SeedResult::figures_text() const {
   std::string text = fmt::format("{} of {} requests served, {} messages per operation", figures.served,
                                  figures.operations, figures.messages_per_operation());
   if (figures.median_latency)
-    text += fmt::format("; reads lacked a value for {} ms (median), {} ms (longest)", *figures.median_latency / ms(1),
-                        *figures.longest_latency / ms(1));
+    text += fmt::format("; a new value typically took {} ms to appear in all reads, and at most {} ms",
+                        *figures.median_latency / ms(1), *figures.longest_latency / ms(1));
   return text;
 }
 

@@ -45,11 +45,12 @@ test("a failure opens shrunk, its messages lead to their lines, and a solution p
   assert.deepEqual(Object.keys(await probe(page, "nodes")), ["n0", "n1", "n2", "n3", "n4", "clients"]);
   await editor.getByText("but it is lost").first().click();
   assert.match(await editor.locator(".cm-activeLine").innerText(), /send\(/);
-  await says(/of 100 tested seeds did not pass/);
+  await says(/of 100 tested seeds failed/);
 
   await type("// my own\n" + await solution("broadcast_partitions"));
   await press("Test");
   await says("All 100 seeds pass.");
+  await says(/^Reached: partitions \(\d{3,}\)/);  // of all seeds, and not of the first
   await press("More");
   await press("Copy a link without my code");
   await says("The link is copied");

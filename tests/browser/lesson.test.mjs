@@ -60,7 +60,7 @@ test("a lesson is done with mouse and keys or only through the elements beside t
   await says(page, "Your choice: s1 takes its place again");
   await button("Watch it happen");
   await says(page, "(correct in this run)");
-  await page.waitForFunction(() => document.getElementById("status").textContent.startsWith("No. Your answer was"));
+  await page.waitForFunction(() => document.getElementById("status").textContent.startsWith("Not right. You answered"));
   await settle(page);
   await screenshot(page, "lesson_wrong_choice");
   // What was done is kept in this browser, and nothing of it in an embed.

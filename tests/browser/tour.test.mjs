@@ -35,7 +35,7 @@ async function takeTour({ page, frame, use, label }) {
       if (step.question) {
         await pressTask("lesson.choice0");
         await use(middle(await widget(frame, "lesson.watch")));
-        await says(frame, "(Yes\\. That is what happens|No\\. Your answer was)");
+        await says(frame, "(Yes\\. That is what happens|Not right\\. You answered)");
       }
       for (const [number, action] of (step.goal?.actions ?? []).entries()) {
         if (action.distractor) continue;

@@ -16,7 +16,7 @@ says out "is out of CPU"
 says out "x 500 ms need"
 lacks "idle"
 why three_crashes
-for words in "s1 crashed" "s2 froze" "s3 crashed" "It took these together"; do says out "$words"; done
+for words in "s1 crashed" "s2 froze" "s3 crashed" "All of these were needed"; do says out "$words"; done
 why disk_stalls
 says out "Degraded from 1 min 20 s to 1 min 49 s: 2 short disruptions took 5.56 s in all"
 says out "One sync in 201 takes 4 s instead of 5 ms"

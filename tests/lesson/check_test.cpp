@@ -45,6 +45,14 @@ TEST_CASE("the check finds a question without one right choice") {
             .starts_with("found no right answer"));
 }
 
+TEST_CASE("the check points out a counted label that never occurs") {
+  const auto counting = [](const std::string& label) {
+    return found_with("0/question/answer", R"({"count": {"record": "note", "from": "5s", "label": ")" + label + "\"}}");
+  };
+  CHECK(counting("became leader").empty());
+  CHECK(counting("elected") == "label-not-seen:step 1");
+}
+
 TEST_CASE("the check finds an answer that is already shown") {
   CHECK(found_with("0/to", R"("4s")") == "answer-shown:step 1");
   CHECK(found_with("0/question/answer/standing/at", R"("1s")") == "answer-shown:step 1");

@@ -35,7 +35,9 @@ std::vector<PlacedCommand> scriptable(std::vector<PlacedCommand> commands) {
 void App::edit_lesson() {
   if (!platform_.edit_lesson())
     return notifier_.tell(
-        {.tone = Tone::waiting, .title = tr("Only the web page has the lesson editor, and not in an embed")});
+        {.tone = Tone::waiting,
+         .title = tr("The lesson editor needs the full page on a web server"),
+         .text = tr("With the offline zip, run python3 -m http.server 8080 in its folder, and open localhost:8080.")});
   tutor_.end_first_steps();
   if (tutor_.lesson().active()) learn({request::Learn::What::leave, 0, {}});
   if (drawing_.on()) drawing_.end();

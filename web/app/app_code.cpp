@@ -45,8 +45,9 @@ void App::edit_code() {
   sheets_.close();
   if (!platform_.edit_code(true))
     notifier_.tell({.tone = Tone::waiting,
-                    .title = tr("Only the web page has the code editor, and not in an embed"),
-                    .text = tr("On the command line, netsplit test runs your own files.")});
+                    .title = tr("The code editor needs the full page on a web server"),
+                    .text = tr("With the offline zip, run python3 -m http.server 8080 in its folder, and open "
+                               "localhost:8080. On the command line, use netsplit test.")});
 }
 
 std::string App::code_scenario(const std::string& name) const {

@@ -14,11 +14,12 @@ NOTE = """Netsplit, a playground for distributed systems
 
 This folder is the whole program; it needs no internet. Open index.html in a browser. The manual is manual/index.html.
 
-Pages with embeds in them, such as course.html, need a web server, and so does a class that opens one copy. In this folder,
+You need a web server for the editors (Write code, Write a lesson), for the Introduction, and to share this copy with a class.
+To start one, run this in the same folder:
 
     python3 -m http.server 8080        (python on Windows)
 
-and open http://localhost:8080/ in a browser; others in the room open http://YOUR-ADDRESS:8080/. Licences are in licenses.txt.
+Then open http://localhost:8080/ in a browser; others in the room open http://YOUR-ADDRESS:8080/. Licences are in licenses.txt.
 """
 
 

@@ -204,8 +204,8 @@ void Grader::grade_task() {
                 "code is not sandboxed outside the browser. Grade it in the page, or add --allow-code");
   if (!scenario_ && task.scenario.starts_with(kOwnLesson))
     return mark(Mark::unchecked,
-                "the teacher's copy of this lesson is needed: give the homework's link with --homework, or open it in "
-                "this browser first");
+                "the teacher's copy of this lesson is needed: add --homework with the link that you sent to the class. "
+                "In the page, open that link first");
   if (!scenario_) return mark(Mark::unchecked, "this version of Netsplit does not have the lesson");
   if (work().empty()) return mark(Mark::missing);
   if (scenario_->challenge) return begin_judging(task.step);
@@ -231,9 +231,9 @@ void Grader::grade_answer(const Answer& answer, const Edition& edition) {
   const bool right = is_right_answer(question, answer.choice, answer.number, *measured);
   if (right == answer.right) return mark(right ? Mark::right : Mark::wrong);
   mark(Mark::unchecked,
-       fmt::format("the answer is {} here, but the result says otherwise. The student had another seed, setting or "
+       fmt::format("this answer is {}, but the student's file marks it {}. The student had another seed, setting or "
                    "version, or edited the file",
-                   right ? "right" : "wrong"));
+                   right ? "right" : "wrong", right ? "wrong" : "right"));
 }
 
 void Grader::begin_judging(std::size_t level) {

@@ -152,7 +152,7 @@ class EpisodeWriter {
                           : fmt::format(" It happened {} more times, the last at {}.", more, health_time_text(last));
       }
       if (triggers.size() > 1 && trigger == triggers.back())
-        text += " It took these together: the replay without any one of them goes better.";
+        text += " All of these were needed: if you remove any one, the run goes better.";
       else if (triggers.size() == 1 && trigger->without)
         text += !found_.later.empty()       ? " Without that, this does not happen."
                 : trigger->without->is_gone ? " Without that, the replay goes well."

@@ -234,7 +234,7 @@ TEST_CASE("after a win the other actions can be tried, and the win tells a first
     return desk.page.lesson;
   };
   press("lesson.action0");
-  CHECK(has(press("lesson.action1"), "You did it, at try 2"));
+  CHECK(has(press("lesson.action1"), "You did it on try 2"));
   CHECK(has(desk.page.lesson, "Done: Reverse the steps"));
   CHECK(has(press("lesson.action2"), "No, this does not reach the goal"));
   CHECK_FALSE(has(desk.page.lesson, "You did it"));

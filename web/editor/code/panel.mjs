@@ -211,7 +211,9 @@ export class CodeEditor {
     this.status.ariaBusy = String(isTesting);
     this.say(headline(test), test.failure ? "bad" : test.state === "done" ? "good" : "");
     this.testButton.textContent = isTesting ? tr("Stop") : tr("Test");
-    const news = test.story !== undefined ? test.story : test.failure ?? test.reports[0];
+    // What was reached is a sum over all seeds, so a pass is shown again at its end.
+    const passed = test.state === "running" ? test.reports[0] : test.reports;
+    const news = test.story !== undefined ? test.story : test.failure ?? passed;
     if (test.shown === news) return;
     test.shown = news;
     this.results.replaceChildren(...resultParts(test, (step) => this.showStep(test, step)));

@@ -13,7 +13,7 @@ export function headline({ seeds, reports, failure, story, state }) {
   if (state === "running")
     return trf("Tested {} of {} seeds; {} did not pass.", reports.length, seeds.length, failed) +
       (failure && story === undefined ? " " + tr("Looking for the smallest failing run.") : "");
-  if (failure) return trf("{} of {} tested seeds did not pass.", failed, reports.length);
+  if (failure) return trf("{} of {} tested seeds failed.", failed, reports.length);
   return state === "done" ? trf("All {} seeds pass.", seeds.length) : trf("Stopped after {} of {} seeds.", reports.length, seeds.length);
 }
 

@@ -17,7 +17,7 @@ std::string words_of_branch(const Timeline& timeline, const Timeline::Branch& br
   const auto [here, there] = std::mismatch(own.begin(), own.end(), branch.commands.begin(), branch.commands.end());
   if (here != own.end()) return trf("without: {}", tell(timeline, here->command, here->at));
   if (there != branch.commands.end()) return trf("with: {}", tell(timeline, there->command, there->at));
-  return trf("the future replaced at {}", short_duration(branch.cut_at));
+  return trf("earlier run, left at {}", short_duration(branch.cut_at));
 }
 
 }  // namespace

@@ -87,7 +87,7 @@ std::vector<Neighbour> neighbours_of(const Timeline& timeline, const Scenario& s
   const auto& branches = timeline.branches();
   for (std::size_t i = branches.size(); i > 0 && branches.size() - i < kMostBranches; --i)
     all.push_back({fmt::format("branch.{}", i - 1),
-                   trf("the future replaced at {}", short_duration(branches[i - 1].cut_at)), tr("this run")});
+                   trf("earlier run, left at {}", short_duration(branches[i - 1].cut_at)), tr("this run")});
   const auto& commands = timeline.commands();
   if (!was_taken_over(commands)) {
     const auto add_without = [&](std::string id, const Command& command, Time at) {

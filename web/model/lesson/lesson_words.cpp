@@ -178,7 +178,7 @@ std::string explanation_words(const LessonGuide& guide) {
 }
 
 std::string win_title(const LessonGuide& guide) {
-  return guide.wrong_tries() == 0 ? tr("You did it") : trf("You did it, at try {}", guide.wrong_tries() + 1);
+  return guide.wrong_tries() == 0 ? tr("You did it") : trf("You did it on try {}", guide.wrong_tries() + 1);
 }
 
 std::string win_words(const LessonGuide& guide) {
@@ -234,7 +234,7 @@ std::string outcome_words(const LessonGuide& guide) {
   if (question.choices.empty())
     return right ? trf("Yes. In this run it is {}.", measured) : trf("No. In this run it is {}.", measured);
   if (right) return question.is_marked() ? tr("Yes. That is right.") : tr("Yes. That is what happens in this run.");
-  return trf("No. Your answer was {}.", quoted_choice(question, guide.step_progress().choice));
+  return trf("Not right. You answered {}.", quoted_choice(question, guide.step_progress().choice));
 }
 
 std::string correction_words(const LessonGuide& guide) {

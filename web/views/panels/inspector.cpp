@@ -225,10 +225,10 @@ void Inspector::draw_node(const PanelContext& context, NodeId id) {
   const Badge s = badge_of(shown_, world.refuses(id));
   title(context, node_name(world, id), world.host(id).role_name);
   badge(context.ui, s.tone, s.icon, s.word);
+  node_actions(context, id);  // Above the line that comes and goes, so that the buttons stay in place.
   piles_.follow(world);
   const std::string waiting = waiting_words(piles_.of(id), gauges_of(world, id));
   if (!waiting.empty()) paragraph(context.ui, context.fonts().regular14, context.colours().text, waiting + ".");
-  node_actions(context, id);
   knobs_.draw_node(context, id);
   std::string state = tr("State");
   if (world.state(id) == HostState::down)

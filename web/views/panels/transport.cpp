@@ -32,7 +32,8 @@ TimeWords time_words(const PanelContext& context) {
     words.place = tr("going there \xe2\x80\xa6");
     words.tone = Tone::waiting;
   } else if (!timeline.at_live_edge()) {
-    words.place = timeline.furthest() < 1min ? tr("past; now is ") + short_duration(timeline.furthest()) : tr("past");
+    words.place =
+        timeline.furthest() < 1min ? tr("replay, up to ") + short_duration(timeline.furthest()) : tr("replay");
     words.tone = Tone::waiting;
   } else if (timeline.finished()) {
     words.place = timeline.fails()             ? tr("stopped: an event failed")

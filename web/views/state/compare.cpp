@@ -82,7 +82,7 @@ void StateView::draw_right_choices(const PanelContext& context) {
   }
   for (std::size_t i = 0; i < context.timeline.branches().size(); ++i) {
     const std::string label =
-        tr("itself in the future replaced at ") + format_moment(context.timeline.branches()[i].cut_at);
+        tr("itself in the earlier run, left at ") + format_moment(context.timeline.branches()[i].cut_at);
     const bool chosen = other_.kind == Other::Kind::future && other_.branch == i;
     if (choices.add(fmt::format("compare.future.{}", i), label, chosen)) other_ = {Other::Kind::future, left_, i};
   }

@@ -51,7 +51,7 @@ inline constexpr AssumptionKind kClusterAssumptions[] = {
     {"made-elsewhere", "An operator, or files that were not read, supply what these lead to: {}.", nullptr,
      ReportLevel::warning},
     {"purpose", "The purposes of the Services are {}.", &check_service_purpose},
-    {"objects-exist", "Your cluster has what the manifests use and lack: {}.", nullptr, ReportLevel::warning},
+    {"objects-exist", "These are not in the files, so your cluster must have them: {}.", nullptr, ReportLevel::warning},
     {"ports-listen", "These ports are used and not declared. They work, or are not needed: {}.", nullptr,
      ReportLevel::warning},
     {"node-labels", "Nodes in every zone have the labels that pods ask for: {}.", nullptr, ReportLevel::warning},

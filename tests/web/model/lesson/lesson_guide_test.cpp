@@ -58,7 +58,7 @@ TEST_CASE("an answer is judged by what was measured, and stays as it was given")
   CHECK(guide.step_progress().choice == 0);
   learner.watch();
   CHECK(outcome_words(guide) ==
-        "No. Your answer was \xe2\x80\x9c" + guide.step().question->choices[0].text + "\xe2\x80\x9d.");
+        "Not right. You answered \xe2\x80\x9c" + guide.step().question->choices[0].text + "\xe2\x80\x9d.");
   CHECK(guide.score() == std::pair{0, 3});
 }
 
@@ -225,7 +225,7 @@ TEST_CASE("the elements of a lesson say all that the panel shows") {
   learner.measure_all();
   learner.watch();
   json = lesson_json(guide);
-  CHECK(has(json, "No. Your answer was"));
+  CHECK(has(json, "Not right. You answered"));
   CHECK(has(json, "But one does."));
   CHECK(has(json, "s1 does."));
   CHECK(has(json, "one (correct in this run)"));

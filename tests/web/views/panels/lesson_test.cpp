@@ -107,7 +107,7 @@ TEST_CASE("somebody predicts, is wrong, watches it happen, and reaches a goal th
     learner.click("lesson.next");
     learner.says("Step 4 of 5");
     learner.reach("lesson.choice0");
-    learner.tells("No. Your answer was");
+    learner.tells("Not right. You answered");
     learner.says("The right answer is \xe2\x80\x9cs3, which was elected meanwhile");
     learner.says("It would like nothing better");
     learner.click("lesson.next");
@@ -172,7 +172,7 @@ TEST_CASE("without the picture the whole of a lesson can be read and answered") 
   learner.app->learn("choose.0", {});
   learner.says(R"("text":"Yes. At 5.19 s there is one leader","id":"","on":true)");  // the choice that was made
   learner.tells("No. At 5.19 s there are two leaders (correct in this run)");
-  CHECK(learner.page.status == "No. Your answer was \xe2\x80\x9cYes. At 5.19 s there is one leader\xe2\x80\x9d.");
+  CHECK(learner.page.status == "Not right. You answered \xe2\x80\x9cYes. At 5.19 s there is one leader\xe2\x80\x9d.");
   learner.app->learn("go.2", {});
   learner.says("Your answer");
   learner.app->learn("type", "0");
