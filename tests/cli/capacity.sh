@@ -41,13 +41,17 @@ echo 'prices: {node_hour: 0.1}' >>"$file"
 capacity 0 --json
 holds 'near(r["limit"]["load"], 145) and near(r["outages"][0]["load"], 97) and r["unlimited"] == ["lb"]'
 holds 'near(r["cost"]["dollars_a_month"], 4 * 0.1 * 730, 1e-9)'
+echo 'faults: [{at: 1s, do: crash, node: api1}]' >>"$file"
+capacity 0 --load 120
+says out "Its faults were left out."
+says out "That is less than the scenario's 120 requests/s."
 
 # The only database is in one of the zones.
 scenario 10s '' "$(users 'servers: api1..api2, rate: 5')" "$(service api1..api2 '{time: 50ms}, {do: read, to: db}' 'zones: [a, b]')" \
   'name: db, role: mysql.server, zone: b, cpu: {cores: 3}'
 echo 'prices: {source: A quote, date: "2030", sizes: [{name: big, cores: 4, hour: 1}, {name: small, cores: 1, hour: 0.1}]}' >>"$file"
 capacity 0
-line '^With the zone [ab] lost, after failover: none\.$'
+line '^If zone "[ab]" fails, the limit after failover is: none\.$'
 line '^  db +\$730  1 x big$'
 line '^  api1\.\.api2 +\$146  2 x small$'
 says out "Prices: A quote, 2030."

@@ -148,7 +148,7 @@ why
 line '^Degraded from '
 line '^Also +At 20 s, db was killed'
 line 'Down from 20 s to 28'
-never_says "the replay goes well"
+never_says "the trouble does not occur"
 
 # A burst of messages is measured while it comes.
 scenario 40s '{at: 8s, do: create, node: burst}' 'name: mail, role: queue.producer, config: {servers: jobs, rate: 10}' 'name: jobs, role: queue.broker' \

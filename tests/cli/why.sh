@@ -131,4 +131,20 @@ status 1 "$NETSPLIT" why "$work/promoted.yaml" --verbose
 says out "Shortly before that: the primary db1 is down, and nobody has promoted a standby."
 says out "In all, "
 
+# The database rolls back the crashed server's transaction ten seconds later. That is an effect, and not the cause.
+cat >"$work/late.yaml" <<'EOF'
+version: 2
+until: 25s
+nodes:
+- {name: users, role: service.client, like: http, config: {servers: lb, rate: 60, timeout: 2s}}
+- {name: lb, role: load_balancer, like: haproxy, config: {backends: api1..api2}}
+- {name: api1..api2, role: service, like: http, config: {steps: [{do: read, to: db}]}}
+- {name: db, role: postgres.server}
+network: {default: {latency: 30ms}}
+faults: [{at: 10s, do: crash, node: api1}]
+EOF
+status 1 "$NETSPLIT" why "$work/late.yaml" --require healthy
+says out "lb goes on calling api1, which is down."
+! grep -q 'silent in a transaction' "$work/out" || fail "a later effect is given as the cause"
+
 exit "$failures"

@@ -8,6 +8,7 @@
 
 #include "core/edit/load.h"
 #include "core/scenario/amount_text.h"
+#include "core/text/json_edit.h"
 #include "core/text/json_text.h"
 #include "core/text/plain_text.h"
 #include "core/timeline/health.h"
@@ -50,7 +51,7 @@ std::string limit_words(const Scenario& scenario, const Limit& limit) {
                          : fmt::format("about {} requests/s (an estimate)", amount_words(limit.load()));
   text += fmt::format(".\n  Simulated: at {}, p99 is {}.", amount_words(met.load), health_time_text(met.p99));
   if (limit.missed)
-    text += fmt::format(" At {}: {}.", amount_words(limit.missed->load), miss_words(scenario, *limit.missed));
+    text += fmt::format(" {} is too much: {}.", amount_words(limit.missed->load), miss_words(scenario, *limit.missed));
   return text + (limit.is_confirmed() || limit.load() > kMostLoad ? "\n" : " More --events would confirm it.\n");
 }
 
@@ -74,7 +75,7 @@ std::string bottleneck_lines(const Scenario& scenario, const Capacity& capacity)
                         resource::noun_of(demand.use, namer_for(scenario)),
                         amount_words(100 * demand.share_at(capacity.load)), amount_words(capacity.load));
   if (const std::vector<std::string> names = unlimited_parts(capacity); !names.empty())
-    text += fmt::format("  Nothing that is modelled grows with the load at {}.\n", fmt::join(names, ", "));
+    text += fmt::format("  These parts have no limit in this model: {}.\n", fmt::join(names, ", "));
   if (const auto absent = std::count(estimate.sample->is_there.begin(), estimate.sample->is_there.end(), false))
     text += fmt::format("  Machines that were not started, and count neither here nor in the cost: {}.\n", absent);
   return fmt::format("\nWhat runs out, extrapolated from {} requests/s:\n{}", amount_words(estimate.sample->load),
@@ -87,9 +88,10 @@ std::string cost_lines(const Capacity& capacity) {
   std::size_t width = 0;
   for (const PartCost& part : capacity.cost.parts) width = std::max(width, part.name.size());
   for (const PartCost& part : capacity.cost.parts)
-    text += fmt::format("  {:{}}  {:>8}  {}{}\n", part.name, width, dollar_words(part.for_machines + part.for_usage),
-                        machine_words(part),
-                        part.for_usage >= 0.5 ? fmt::format(", and {} for usage", dollar_words(part.for_usage)) : "");
+    text += fmt::format(
+        "  {:{}}  {:>8}  {}{}\n", part.name, width, dollar_words(part.for_machines + part.for_usage),
+        machine_words(part),
+        part.for_usage >= 0.5 ? fmt::format(", and {} for traffic and other usage", dollar_words(part.for_usage)) : "");
   const std::string source = source_words(capacity.prices);
   return text + fmt::format("  Prices: {}.\n", source.empty() ? "the scenario's" : source);
 }
@@ -123,6 +125,13 @@ void put_limit(JsonText& json, const Scenario& scenario, const Capacity& capacit
 
 std::string_view outage_noun(const Outage& outage) { return outage.of == Outage::Of::zone ? "zone" : "region"; }
 
+std::string outage_lines(const Scenario& scenario, const Capacity& capacity, const Limit& limit) {
+  const std::string text = fmt::format("\nIf {} {} fails, the limit after failover is: {}", outage_noun(limit.outage),
+                                       in_quotes(one_line(limit.outage.name, 80)), limit_words(scenario, limit));
+  if (!limit.estimate.sample || limit.load() >= capacity.load) return text;
+  return text + fmt::format("  That is less than the scenario's {} requests/s.\n", amount_words(capacity.load));
+}
+
 }  // namespace
 
 std::string dollar_words(double dollars) {
@@ -147,13 +156,13 @@ std::string capacity_text(const Scenario& scenario, const Capacity& capacity) {
                       status == search::Status::holds      ? "are within it"
                       : status == search::Status::violated ? "are too much"
                                                            : "were not simulated");
+  if (json_size(scenario.text, "/faults") > 0)
+    text += "  Its faults were left out. To see whether it survives them, use netsplit run.\n";
   text += capacity.objectives.empty()
-              ? "  It has no objectives for errors or latency, so a load only has to leave health good.\n"
+              ? "  You set no objective for errors or latency, so any load without an alarm passes.\n"
               : fmt::format("  Objectives: {}.\n", one_line(fmt::to_string(fmt::join(capacity.objectives, ", ")), 300));
   text += bottleneck_lines(scenario, capacity);
-  for (const Limit& limit : capacity.outages)
-    text += fmt::format("\nWith the {} {} lost, after failover: {}", outage_noun(limit.outage),
-                        one_line(limit.outage.name, 80), limit_words(scenario, limit));
+  for (const Limit& limit : capacity.outages) text += outage_lines(scenario, capacity, limit);
   return text + cost_lines(capacity);
 }
 

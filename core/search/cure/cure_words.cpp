@@ -142,7 +142,7 @@ std::vector<const Tried*> changes_in_order(const CureSearch& search) {
 
 std::string cure_in_full(const CureSearch& search, const Tried& t, const std::string& what, bool is_best) {
   std::string text =
-      fmt::format("{}: {}\n    It costs: {}.\n", change_name(t), saved_text(search, t), t.candidate.costs);
+      fmt::format("{}: {}\n    Drawbacks: {}.\n", change_name(t), saved_text(search, t), t.candidate.costs);
   if (const std::string measured = measured_costs(search, t); !measured.empty())
     text += "    With it, " + measured + ".\n";
   for (const InputCaveat& caveat : is_best&& t.unproven > 0 ? search.cured(t).doubts : std::vector<InputCaveat>())
@@ -274,10 +274,10 @@ std::string cures_text(const CureSearch& search, const std::string& what, std::s
     text += fmt::format("None of the known cures would have saved {} ({} tried).\n",
                         before.runs == 1 ? "it" : "most of them", search.candidates());
     for (const Tried* t : search.partial_cures())
-      text += fmt::format("\nA part of the cure: {}. Still broken: {}.\n    It costs: {}.\n{}", t->candidate.name,
+      text += fmt::format("\nA part of the cure: {}. Still broken: {}.\n    Drawbacks: {}.\n{}", t->candidate.name,
                           claims_broken(*t), t->candidate.costs, lines_text(t->candidate));
     for (const Tried* t : search.trade_offs())
-      text += fmt::format("\nA trade-off: {}. That removes the problem, but breaks {}.\n    It costs: {}.\n{}",
+      text += fmt::format("\nA trade-off: {}. That removes the problem, but breaks {}.\n    Drawbacks: {}.\n{}",
                           t->candidate.name, claims_broken(*t), t->candidate.costs, lines_text(t->candidate));
     return text;
   }

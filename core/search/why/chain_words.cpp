@@ -212,9 +212,13 @@ std::vector<std::string> path_words(const Evidence& e, const Chain& chain) {
                                   resource::amount_words(call.failed)));
       continue;
     }
+    const std::string to = callee == kNobody ? ""
+                           : call.servers.size() > 1
+                               ? fmt::format(" to {} servers, {} among them,", call.servers.size(), e.name(callee))
+                               : " to " + e.name(callee);
     lines.push_back(fmt::format("{} made {} calls{} in {} attempts; {} attempts timed out, and {} calls failed.",
-                                e.name(call.node), resource::amount_words(call.calls),
-                                callee == kNobody ? "" : " to " + e.name(callee), resource::amount_words(call.attempts),
+                                e.name(call.node), resource::amount_words(call.calls), to,
+                                resource::amount_words(call.attempts),
                                 resource::amount_words(std::min(call.timeouts, call.attempts)),
                                 resource::amount_words(std::min(call.failed, call.calls))));
   }

@@ -155,7 +155,7 @@ class EpisodeWriter {
         text += " All of these were needed: if you remove any one, the run goes better.";
       else if (triggers.size() == 1 && trigger->without)
         text += !found_.later.empty()       ? " Without that, this does not happen."
-                : trigger->without->is_gone ? " Without that, the replay goes well."
+                : trigger->without->is_gone ? " Without that, the trouble does not occur."
                                             : " Without that, the replay goes better.";
       Sentence& s = add(is_main || trigger == triggers.back() ? Rank::essential : Rank::link, EpisodePart::trigger,
                         std::move(text), fault.begin, fault.record);
@@ -224,7 +224,9 @@ class EpisodeWriter {
       // It tells how the trigger has led to the cause, or why a caller overloads one of several servers.
       const bool is_bridge = leads && (is_on_chain ? has_idle_peer() : is_at_trigger(p->node));
       if (leads && ((!is_on_chain && !is_bridge) || has_same_lead(as_sentence(e_, p->cause), measured))) continue;
-      const bool is_aside = leads || (!is_at_cause(p) && (defers || cause.is == Cause::Is::slow));
+      // What begins elsewhere, and only after the trouble, cannot have caused it.
+      const bool is_later = !measured.empty() && !is_on_chain && !is_at_trigger(p->node) && p->from > at + kNoticed;
+      const bool is_aside = leads || is_later || (!is_at_cause(p) && (defers || cause.is == Cause::Is::slow));
       add_cause(is_bridge                 ? (is_on_chain ? Rank::essential : Rank::link)
                 : is_aside                ? Rank::evidence
                 : has(EpisodePart::cause) ? Rank::further

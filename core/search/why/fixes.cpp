@@ -269,7 +269,7 @@ std::optional<SizedFix::Part> Fixer::avoid_server(const Scene& scene, const Caus
       set(part.patch, call.node, call.step, call.timeout_option, format_duration(timeout));
   }
   if (part.patch.size() == known) return std::nullopt;
-  part.words += fmt::format("let {} retry at another server and eject one that fails",
+  part.words += fmt::format("let {} retry on another server, and stop using servers that fail",
                             entry_of(cause.call->node) ? entry_of(cause.call->node)->name : "its callers");
   return part;
 }

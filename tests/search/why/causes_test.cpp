@@ -82,7 +82,7 @@ TEST_CASE("what monitoring misses is no cause of failed requests") {
     {"name": "prometheus", "role": "prometheus.server", "config": {"sample_limit": 1}}],
     "faults": [{"at": "20s", "do": "crash", "node": "api"}]})"));
   says(text, "api crashed");
-  says(text, "the replay goes well. users needs api, which is down");
+  says(text, "the trouble does not occur. users needs api, which is down");
 }
 
 TEST_CASE("a name that was looked up once is to blame when others have it now") {

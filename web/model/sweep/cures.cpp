@@ -133,8 +133,8 @@ std::vector<std::string> Cures::lines() const {
     const search::Tried& t = *found.cure;
     lines.push_back(
         search::only_improves(*search_, t)
-            ? trf("{}: improves {} of {} runs. It costs: {}.", t.candidate.name, t.saved, t.runs, t.candidate.costs)
-            : trf("{}: saves {} of {} runs. It costs: {}.", t.candidate.name, t.saved, t.runs, t.candidate.costs));
+            ? trf("{}: improves {} of {} runs. Drawbacks: {}.", t.candidate.name, t.saved, t.runs, t.candidate.costs)
+            : trf("{}: saves {} of {} runs. Drawbacks: {}.", t.candidate.name, t.saved, t.runs, t.candidate.costs));
   }
   return lines;
 }

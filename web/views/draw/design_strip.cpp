@@ -117,7 +117,7 @@ void draw_load_row(const PanelContext& context, Drawing& drawing, Design& design
   const float middle = (row.min.y + row.max.y) / 2;
   if (design.load() <= 0) {
     draw_text_cut(out, context.fonts().regular14, {row.min.x, middle - 9}, right - row.min.x, context.colours().muted,
-                  tr("There is no load: no clients ask at a rate."));
+                  tr("There is no load. Add clients, and give them a rate."));
     return;
   }
   const float left = row.min.x + text_width(context.fonts().semibold14, tr("Load")) + 6;
@@ -144,7 +144,7 @@ void paint_strip_figure(const PanelContext& context, const StripFigure& figure, 
   const float room = cell.width() - 8;
   const bool has_changed = !figure.before.empty() && figure.before != figure.value;
   draw_text_cut(out, context.fonts().regular12, {cell.min.x, cell.min.y + 2}, room, p.muted,
-                has_changed ? trf("{}, was {}", figure.label, figure.before) : figure.label);
+                has_changed ? trf("{} (was {})", figure.label, figure.before) : figure.label);
   const bool fits = text_width(context.fonts().semibold17, figure.value) <= room;
   draw_text_cut(out, fits ? context.fonts().semibold17 : context.fonts().semibold14,
                 {cell.min.x, cell.min.y + (fits ? 17.0f : 19.0f)}, room,

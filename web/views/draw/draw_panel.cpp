@@ -213,9 +213,9 @@ void DrawPanel::draw_kinds(const PanelContext& context) {
       drawing_.parts().empty()
           ? tr("Begin with clients. The next part that you add is connected to them. The keys 1 to 9 add parts, too.")
       : part == kNone ? tr("Click a part to change or crash it. Drag it to move it, or drag its arrow to another part.")
-      : drawing_.request()
-          ? trf("New lines are only for {}.", drawing_.request()->path)
-          : trf("The next part is connected to {}, or near it.", stem_of_part(drawing_.parts()[part].name));
+      : drawing_.request() ? trf("New lines are only for {}.", drawing_.request()->path)
+                           : trf("The next part connects to {}, or to the nearest part that fits.",
+                                 stem_of_part(drawing_.parts()[part].name));
   paragraph(context.ui, context.fonts().regular12, context.colours().muted, words);
 }
 

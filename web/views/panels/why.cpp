@@ -330,8 +330,8 @@ void WhyView::draw_cures(const PanelContext& context) {
     if (button(context.ui, fmt::format("why.open.{}", i), open)) context.ask(request::OpenCured{i});
     say(context.colours().text,
         search::only_improves(*cures.search(), t)
-            ? trf("It improves {} of {} runs. It costs: {}.", t.saved, t.runs, t.candidate.costs)
-            : trf("It saves {} of {} runs. It costs: {}.", t.saved, t.runs, t.candidate.costs));
+            ? trf("It improves {} of {} runs. Drawbacks: {}.", t.saved, t.runs, t.candidate.costs)
+            : trf("It saves {} of {} runs. Drawbacks: {}.", t.saved, t.runs, t.candidate.costs));
     if (!measured.empty()) say(context.colours().muted, trf("With it, {}.", measured));
   }
 }

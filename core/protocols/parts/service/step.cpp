@@ -46,7 +46,8 @@ void Step::options(Options& o) {
       "a store, a SQL "
       "database or a cache, publish to a queue or a topic, begin or commit a transaction, or lock or unlock the key.");
   o.distribution("time", time,
-                 "How long it works or waits. For `crash`: how long until a supervisor restarts the process, 1 s when "
+                 "How long the step works or waits. A `crash` step uses it for how long it takes until a supervisor "
+                 "restarts the process, 1 s when "
                  "left out; with `backoff: exponential` that doubles up to `backoff_cap`.");
   o.nodes("to", to,
           "The services to call, the queues, or the servers of one store, database, cache, cluster of brokers or lock "
