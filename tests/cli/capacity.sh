@@ -24,6 +24,7 @@ line '^Highest load: (4[5-9]|5[0-2]) requests/s\.$'
 says out "The scenario's 80 requests/s are too much."
 line '^ +[45][0-9]/s  the CPU of api, 1[56][0-9] % used at 80/s$'
 says out "Prices: AWS on demand in us-east-1"
+says out "Its faults were left out."
 
 # Without a budget, nothing is confirmed.
 capacity 3 --events 0 --load 45
@@ -41,9 +42,7 @@ echo 'prices: {node_hour: 0.1}' >>"$file"
 capacity 0 --json
 holds 'near(r["limit"]["load"], 145) and near(r["outages"][0]["load"], 97) and r["unlimited"] == ["lb"]'
 holds 'near(r["cost"]["dollars_a_month"], 4 * 0.1 * 730, 1e-9)'
-echo 'faults: [{at: 1s, do: crash, node: api1}]' >>"$file"
 capacity 0 --load 120
-says out "Its faults were left out."
 says out "That is less than the scenario's 120 requests/s."
 
 # The only database is in one of the zones.
@@ -88,6 +87,6 @@ capacity 0 --load 20
 scenario 10s '' "$(users 'servers: api, rate: 20')" "$(service api '{time: 10ms}, {do: write, to: db1..db2, chance: 0.1}')" \
   'name: db1..db2, role: mysql.server, zones: [a, b]'
 capacity 0
-says out "after failover: none"
+says out "after failover is: none"
 
 exit "$failures"
