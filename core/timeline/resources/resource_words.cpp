@@ -41,8 +41,9 @@ std::string out_of_words(const Use& use, const std::string& lead, std::string_vi
   const std::string size = amount_words(account.capacity) + (use.id.kind == Kind::cpu ? "" : option_words(use));
   if (account.admitted < 1) return fmt::format("{}: it has {}, and none became free", lead, size);
   const bool only_in_bursts = use.demand() * scale < 0.97 * account.capacity;
-  return fmt::format("{}: {}{}, and it has {}", lead, demand_words(use, arrivals, scale),
-                     only_in_bursts ? " on average, more in bursts" : "", size);
+  const bool looks_equal = amount_words(use.demand() * scale) == amount_words(account.capacity);
+  return fmt::format("{}: {}{}, and it has {}{}", lead, demand_words(use, arrivals, scale),
+                     only_in_bursts ? " on average, more in bursts" : "", looks_equal ? "no more than " : "", size);
 }
 
 }  // namespace
