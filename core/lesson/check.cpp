@@ -11,6 +11,7 @@
 #include "core/base/sort_stably.h"
 #include "core/lesson/answer_key.h"
 #include "core/lesson/check_parts.h"
+#include "core/lesson/inventory.h"
 #include "core/lesson/step_run.h"
 #include "core/text/json_text.h"
 #include "core/text/plain_text.h"
@@ -70,6 +71,21 @@ void check_texts(const CheckedStep& checked) {
   if (const auto words = std::count(step.text.begin(), step.text.end(), ' ') + 1; words > kMostWords)
     checked.report.add(checked.number, "long-step", {"the text has {} words", words},
                        "keep to one idea and about 60 words", ReportLevel::info);
+}
+
+/// A mistyped label also counts 0, which would make a wrong choice the right one.
+void check_counted_labels(const Scenario& scenario, const Bindings& bindings, LessonReport& report) {
+  for (std::size_t i = 0; i < report.answers.size(); ++i) {
+    const auto& question = scenario.lesson->steps[i].question;
+    if (!question || !report.answers[i] || report.answers[i]->number != 0) continue;
+    const Measure& measure = question->answer;
+    if (measure.kind != Measure::Kind::count || measure.name.empty() || bindings.found.contains(measure.name) ||
+        inventory_of(scenario, scenario.until).records.contains({measure.record, measure.name}))
+      continue;
+    report.add(i, "label-not-seen",
+               {"the answer is 0 because no run of the lesson has the label {}", in_quotes(measure.name)},
+               "if that is not intended, netsplit lesson fields lists the labels", ReportLevel::info);
+  }
 }
 
 /// The nodes and labels that the picture names outside its expressions.
@@ -208,6 +224,7 @@ LessonReport check(const Scenario& scenario, Depth depth) {
       report.add(step, "name-not-on-stage",
                  {"the picture or the goal names {}, which no run of the lesson has", in_quotes(name)},
                  "netsplit lesson fields lists what there is");
+  if (depth != Depth::tasks) check_counted_labels(scenario, bindings, report);
   if (depth == Depth::free_play && report.passes()) check_other_seeds(scenario, report);
   sort_stably(report.findings, [](const LessonFinding& a, const LessonFinding& b) { return a.step < b.step; });
   return report;

@@ -6,7 +6,6 @@
 
 #include "core/base/ascii.h"
 #include "core/lesson/check_parts.h"
-#include "core/lesson/inventory.h"
 #include "core/scenario/per_cent.h"
 #include "core/text/plain_text.h"
 
@@ -82,16 +81,6 @@ void check_choices(const CheckedStep& checked, const Amount& answer) {
                        "let only one be right");
 }
 
-/// A mistyped label also counts 0, which would make a wrong choice the right one.
-void check_counted_label(const CheckedStep& checked, const Amount& answer) {
-  const Measure& measure = checked.step().question->answer;
-  if (measure.kind != Measure::Kind::count || measure.name.empty() || answer.number != 0) return;
-  if (inventory_of(checked.run, checked.run.until).records.contains({measure.record, measure.name})) return;
-  checked.report.add(checked.number, "label-not-seen",
-                     {"the answer is 0 because no record of this run has the label {}", in_quotes(measure.name)},
-                     "if that is not intended, netsplit lesson fields lists the labels", ReportLevel::info);
-}
-
 }  // namespace
 
 void check_question(const CheckedStep& checked, const Rehearsal& asked) {
@@ -101,7 +90,6 @@ void check_question(const CheckedStep& checked, const Rehearsal& asked) {
     return checked.report.add(checked.number, "no-right-choice", "what the question measures never happens in this run",
                               "measure something else, or let the run last longer");
   check_choices(checked, *answer);
-  check_counted_label(checked, *answer);
   const Time now = asked.timeline().world().now();
   if (question.show && *question.show <= now)
     checked.report.add(

@@ -104,7 +104,9 @@ accept:
   REQUIRE(report.rows.size() == 2);
   CHECK_FALSE(report.rows[0].accepted);
   CHECK(report.rows[1].fix_sentence() == "accepted: callers retry");
-  CHECK(report.warnings == Ids{"The accepted risk gone matches no finding."});
+  CHECK(report.warnings ==
+        Ids{"depends-on:lb is not accepted: it lasts until the fault is repaired, so no up_to covers it.",
+            "The accepted risk gone matches no finding."});
 
   CHECK_THAT(error_in_risks("# x\ntolerat: 3s"),
              ContainsSubstring("line 2") && ContainsSubstring("did you mean \"tolerate\""));

@@ -126,7 +126,7 @@ TEST_CASE("a lost majority is the first thing that is said of an outage", "[why 
     INFO(role);
     const std::string text = why(group_of(role, 3, kTwoCrash));
     CHECK((text.starts_with("Health: down: c: ") && has(text, "\n\nDown from 3") &&
-           has(text, "goes well. Two of three servers are down, so there is no majority")));
+           has(text, "does not occur. Two of three servers are down, so there is no majority")));
   }
   for (const char* role : {"pbft.server", "hotstuff.server"})
     CHECK(has(why(group_of(role, 7, R"({"at": "3s", "do": "crash", "node": "s1..s3"})")),

@@ -293,8 +293,11 @@ TEST_CASE("on a phone all of the homework sheet fits the screen, and scrolling p
 
 TEST_CASE("grading takes several frames, and can be cancelled", "[homework]") {
   homework::Result result{"All", "Ada", {}};
+  // A frame grades for 12 ms by the wall clock. These lessons take seconds, so even a fast machine is not done before the click.
   for (const ListedScenario& scenario : builtin_listings())
-    if (result.work.size() < homework::kMostScenarios) result.work.push_back({std::string(scenario.name)});
+    if (result.work.size() < homework::kMostScenarios &&
+        (scenario.name.starts_with("course/") || scenario.name.starts_with("on_call/")))
+      result.work.push_back({std::string(scenario.name)});
   Desk desk;
   REQUIRE(desk.app->open_anything(homework::result_text(result), "ada.json"));
   desk.rest();
