@@ -41,8 +41,7 @@ std::string healthy_because(const RunHealth& health) {
   if (!failed_jobs.empty()) parts.push_back(fmt::format("a single job failed: {}", fmt::join(failed_jobs, ", ")));
   const auto shorter = [](const HealthPeriod& a, const HealthPeriod& b) { return a.length() < b.length(); };
   const auto longest = std::max_element(health.periods.begin(), health.periods.end(), shorter);
-  if (longest != health.periods.end())
-    parts.push_back("one disruption was too short to count as an outage: " + period_text(*longest));
+  if (longest != health.periods.end()) parts.push_back("too short for an alarm: " + period_text(*longest));
   return fmt::format("{}", fmt::join(parts, "; "));
 }
 

@@ -38,8 +38,7 @@ TEST_CASE("a range without a majority is an alarm, and a usual failover is none"
 TEST_CASE("clients that wait for the usual failover of one range raise no alarm", "[cockroach]") {
   const ProbedRun run(load_builtin("databases/clock_400ms_off"));
   CHECK(run.health().status == HealthStatus::healthy);
-  CHECK(mentions(health_line(run.health()),
-                 "one disruption was too short to count as an outage: app: no request succeeded"));
+  CHECK(mentions(health_line(run.health()), "too short for an alarm: app: no request succeeded"));
 }
 
 TEST_CASE("a long lease is named as the cause of a long failover", "[cockroach]") {
