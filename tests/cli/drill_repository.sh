@@ -89,6 +89,11 @@ printf '#!/bin/sh\nsed "s/replicas: 1/replicas: -1/" repo/a.yaml\n' >bin/helm
 chmod +x bin/helm
 PATH="$PWD/bin:$PATH" status 1 drill chart --render
 says out 'invalid-object'
+# A baseline in which nothing was drilled accepts nothing.
+mkdir -p unrendered && cp -r chart unrendered
+drill unrendered --format json >nothing.json
+status 3 drill unrendered --baseline nothing.json
+says out 'add --render'
 
 echo 'workloads: {deployment/a: singleton}' >.netsplit-drill.yaml
 "$NETSPLIT" cure repo/a.yaml --seeds 1..2 >out 2>err

@@ -147,4 +147,23 @@ status 1 "$NETSPLIT" why "$work/late.yaml" --require healthy
 says out "lb goes on calling api1, which is down."
 ! grep -q 'silent in a transaction' "$work/out" || fail "a later effect is given as the cause"
 
+# More cores end the overload that follows the failover, but not the errors before it.
+cat >"$work/two.yaml" <<'EOF'
+version: 2
+until: 60s
+nodes:
+  - {name: users, role: service.client, like: http, config: {servers: lb, rate: 55, timeout: 1s}}
+  - {name: lb, role: load_balancer, like: haproxy, config: {backends: tickets1..tickets2}}
+  - name: tickets1..tickets2
+    role: service
+    like: http
+    zones: [a, b]
+    config: {steps: [{time: 25ms}, {do: read, to: db}]}
+  - {name: db, role: mysql.server, config: {statement_cost: 3ms}}
+network: {default: {latency: 1ms}}
+faults: [{at: 15s, do: crash, node: tickets1, for: 25s}]
+EOF
+status 1 "$NETSPLIT" why "$work/two.yaml" --require healthy
+says out "Replayed, for this period only: no request fails."
+
 exit "$failures"

@@ -159,7 +159,7 @@ std::string capacity_text(const Scenario& scenario, const Capacity& capacity) {
   if (json_size(scenario.text, "/faults") > 0)
     text += "  Its faults were left out. To see whether it survives them, use netsplit run.\n";
   text += capacity.objectives.empty()
-              ? "  You set no objective for errors or latency, so any load without an alarm passes.\n"
+              ? "  You set no objective for errors or latency, so a load passes unless the run is degraded or down.\n"
               : fmt::format("  Objectives: {}.\n", one_line(fmt::to_string(fmt::join(capacity.objectives, ", ")), 300));
   text += bottleneck_lines(scenario, capacity);
   for (const Limit& limit : capacity.outages) text += outage_lines(scenario, capacity, limit);

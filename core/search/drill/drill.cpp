@@ -102,14 +102,16 @@ std::vector<Report::Tried> tried_in(const Plan& plan) {
   return tried;
 }
 
-void add_gap(const Unknown& unknown, const AcceptedRisks& risks, Report& report) {
+/// A baseline of a drill that checked nothing would let every change pass, so it counts only if something `is_drilled`.
+void add_gap(const Unknown& unknown, const AcceptedRisks& risks, bool is_drilled, Report& report) {
   const std::string name =
       !unknown.name.empty() ? unknown.name : fmt::format("{:08x}", fnv1a(without_measures(unknown.clause)) >> 32);
   const std::string id = std::string(kUnknownPrefix) + name;
   if (std::any_of(report.gaps.begin(), report.gaps.end(), [&](const Report::Gap& gap) { return gap.id == id; })) return;
-  const bool accepted = risks.baseline.contains(id) || risks.baseline.contains(risks.as_written(id)) ||
-                        std::any_of(risks.risks.begin(), risks.risks.end(),
-                                    [&](const AcceptedRisks::Risk& risk) { return risks.is_about(risk, id); });
+  const bool accepted =
+      (is_drilled && (risks.baseline.contains(id) || risks.baseline.contains(risks.as_written(id)))) ||
+      std::any_of(risks.risks.begin(), risks.risks.end(),
+                  [&](const AcceptedRisks::Risk& risk) { return risks.is_about(risk, id); });
   report.gaps.push_back({id, unknown.clause, accepted});
   if (!accepted) report.unknown.push_back(fmt::format("{} [{}]", unknown.clause, id));
 }
@@ -382,7 +384,8 @@ Report DrillSearch::report() const {
                                    system.model->advice.end());
     }
   report.thresholds = first.plan.thresholds;
-  for (const Unknown& each : first.unknown()) add_gap(each, risks_, report);
+  for (const Unknown& each : first.unknown())
+    add_gap(each, risks_, !first.plan.slices.empty() || !first.plan.findings.empty(), report);
   for (const std::string& name : diff.unpatchable)
     report.warnings.push_back(fmt::format(
         "There can be no diff for {}, which is in UTF-16 or has CR as line ends. Save it as UTF-8 with LF or CRLF.",

@@ -112,8 +112,9 @@ class EpisodeWriter {
     return fmt::format("{} {}{}: {}.", state, times, is_only ? "" : " for " + period.subject, period.brief);
   }
 
-  /// A fix is not asked to help against later faults.
+  /// A fix is not asked to help against later faults, nor against earlier trouble.
   std::string replay_end() const {
+    if (found_.later.empty() && episode_.after > Time{}) return ", for this period only";
     return found_.later.empty() ? "" : " up to " + health_time_text(found_.later.front()->begin);
   }
 
