@@ -126,7 +126,7 @@ with open(sys.argv[1], "wb") as file:
     file.write(b"#v1." + base64.urlsafe_b64encode(zlib.compress(json.dumps(link).encode())[2:-4]).rstrip(b"="))
 PY
 status 0 "$NETSPLIT" cure "$work/by_hand.netsplit" --seeds 2 --jobs 1
-line '^ 1\. +2 of 2 +healthy .* let users retry at another server'
+line '^ 1\. +2 of 2 +healthy .* let users retry on another server'
 
 # Nobody is served while all threads wait, although the requests succeed in the end.
 scenario 40s '{at: 8s, do: pause, node: bank, for: 25s}' \
