@@ -15,10 +15,7 @@
 #include "core/cli/program.h"
 
 #ifdef __EMSCRIPTEN__
-#include <emscripten.h>
-
-// Emscripten's isatty() takes every standard stream for a terminal.
-EM_JS(int, node_isatty, (int descriptor), { return require("tty").isatty(descriptor); })
+extern "C" int node_isatty(int descriptor);  // In web/toolchain/node_library.js.
 #endif
 
 namespace netsplit::cli {

@@ -85,5 +85,6 @@ function(netsplit_node_program target)
   set_target_properties(${target} PROPERTIES EXCLUDE_FROM_ALL ON SUFFIX ".cjs")
   target_link_options(${target} PRIVATE -sENVIRONMENT=node -sNODERAWFS=1 -sEXIT_RUNTIME=1 -sALLOW_MEMORY_GROWTH=1
     -sINITIAL_MEMORY=67108864 -sMAXIMUM_MEMORY=2147483648 -sTOTAL_STACK=8388608 -O1
+    "--js-library=${PROJECT_SOURCE_DIR}/web/toolchain/node_library.js"
     -sWASM_ASYNC_COMPILATION=0) # Otherwise Emscripten 3.1.6 gives a path to fetch(), which takes only URLs.
 endfunction()
