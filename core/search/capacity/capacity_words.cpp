@@ -126,8 +126,8 @@ void put_limit(JsonText& json, const Scenario& scenario, const Capacity& capacit
 std::string_view outage_noun(const Outage& outage) { return outage.of == Outage::Of::zone ? "zone" : "region"; }
 
 std::string outage_lines(const Scenario& scenario, const Capacity& capacity, const Limit& limit) {
-  const std::string text = fmt::format("\nIf {} {} fails, the limit after failover is: {}", outage_noun(limit.outage),
-                                       in_quotes(one_line(limit.outage.name, 80)), limit_words(scenario, limit));
+  std::string text = fmt::format("\nIf {} {} fails, the limit after failover is: {}", outage_noun(limit.outage),
+                                 in_quotes(one_line(limit.outage.name, 80)), limit_words(scenario, limit));
   if (!limit.estimate.sample || limit.load() >= capacity.load) return text;
   return text + fmt::format("  That is less than the scenario's {} requests/s.\n", amount_words(capacity.load));
 }
