@@ -10,6 +10,7 @@
 #include "core/scenario/listing.h"
 #include "core/search/grading/grader.h"
 #include "tests/web/app/hands.h"
+#include "web/base/built_in.h"
 #include "web/model/gallery/paths.h"
 #include "web/model/lesson/lesson_guide.h"
 
@@ -293,11 +294,13 @@ TEST_CASE("on a phone all of the homework sheet fits the screen, and scrolling p
 
 TEST_CASE("grading takes several frames, and can be cancelled", "[homework]") {
   homework::Result result{"All", "Ada", {}};
-  // A frame grades for 12 ms by the wall clock. These lessons take seconds, so even a fast machine is not done before the click.
+  // A frame grades for 12 ms by the wall clock, so the work must outlast the click. Only a lesson that a student has opened, and
+  // which therefore has a fingerprint, is simulated for its answers. For these that takes many seconds.
   for (const ListedScenario& scenario : builtin_listings())
     if (result.work.size() < homework::kMostScenarios &&
         (scenario.name.starts_with("course/") || scenario.name.starts_with("on_call/")))
-      result.work.push_back({std::string(scenario.name)});
+      result.work.push_back(
+          {std::string(scenario.name), homework::tasks_fingerprint(find_embedded(scenario.name)->text)});
   Desk desk;
   REQUIRE(desk.app->open_anything(homework::result_text(result), "ada.json"));
   desk.rest();
