@@ -499,6 +499,19 @@ TEST_CASE("a link above 8 kB comes with a warning and is offered as a file") {
   CHECK(desk.page.saved["long.netsplit"] == desk.page.copied + "\n");
 }
 
+TEST_CASE("a link of the offline copy is said to work only on this computer") {
+  for (const bool offline : {false, true}) {
+    Desk desk;
+    if (offline) desk.page.address = "file:///netsplit/index.html";
+    REQUIRE(desk.app->open_anything(kSmall, "small.json"));
+    desk.rest();
+    desk.app->show("share");
+    desk.rest();
+    CHECK(desk.has_widget("share.copy"));
+    CHECK(desk.has_widget("share.local") == offline);
+  }
+}
+
 TEST_CASE("an embed shows the view that its address names, and the stage when there is none of that name") {
   Desk events({.embed = true, .view = "events"});
   REQUIRE(events.app->open_named("raft/steady_state"));

@@ -34,10 +34,10 @@ void copy_box(const PanelContext& context, const SharedRun& shared, const CopyBo
                 text);
   ImGui::SetCursorScreenPos({max.x + 8, min.y});
   if (button(context.ui, box.id, look)) context.ask(request::Copy{text, box.what});
-  if (text.starts_with("file:"))
-    paragraph(
-        context.ui, context.fonts().regular14, context.colours().muted,
-        tr("This address works only on your computer. Others can paste the link into their own copy of Netsplit."));
+  if (!text.starts_with("file:")) return;
+  paragraph(context.ui, context.fonts().regular14, context.colours().muted,
+            tr("This address works only on your computer. Others can paste the link into their own copy of Netsplit."));
+  context.ui.log.add("share.local", ImGui::GetItemRectMin(), ImGui::GetItemRectMax());
 }
 
 std::string scope_words(const SharedRun& shared) {
