@@ -270,6 +270,8 @@ void describe_challenge(CLI::App& app, Arguments& a) {
 
 void describe_capacity(CLI::App& app, Arguments& a) {
   auto* command = app.add_subcommand("capacity", "Find the highest load, what runs out first, and the cost of a month");
+  command->footer(
+      "Exit status: 0 the load meets the objectives; 1 it does not; 2 bad input; 3 it is too high to simulate.");
   add_input(*command, a.input, a.settings);
   add_number<std::uint64_t>(*command, "--load", a.capacity.rate,
                             "So many requests a second from all clients together, in place of the scenario's", 1,

@@ -27,6 +27,9 @@ struct WorldSpec;
 /// The names of the nodes that a drill adds begin with this.
 inline constexpr std::string_view kDrillNodePrefix = "drill-";
 
+/// Stands in the place of a fault's name where the harm needs no fault.
+inline constexpr const char* kWithoutFault = "without any fault";
+
 struct FileEdit {
   /// The name of one of the user's files, or of a new file for settings that none of them can hold.
   std::string file;

@@ -16,7 +16,7 @@ single() {
 
 single w{1..10} >ten.yaml
 status 1 drill ten.yaml
-says out 'error: One replica, 10 times'
+says out 'error: One replica (10 findings). The worst: '
 says out 'deployment/w10'
 says out 'workloads: {deployment/w1: stateless}'
 lacks out '#v1.'
@@ -31,9 +31,10 @@ says out 'Partial answer'
 single a >app.yaml
 drill app.yaml --format json >baseline.json
 status 0 drill app.yaml --baseline baseline.json
+says out 'No new finding (1 known from the baseline)'
 single a b >app.yaml
 status 1 drill app.yaml --baseline baseline.json
-says out '1 finding (and 1 in the baseline)'
+says out '1 finding (and 1 known from the baseline)'
 status 2 drill app.yaml --baseline app.yaml
 one_error_line
 

@@ -132,7 +132,7 @@ gateways walnut 443 ingressgateway
 analyze 1 "$variant"
 says out "[IST0138] Gateway shop/b"
 drill 0 "$variant"
-says out "warning: without any fault: browsers may get 404"
+says out "warning: even without any fault, browsers may get 404"
 says out "id      IST0138:shop/gateway/b"
 status 3 "$NETSPLIT" run "$variant" --require healthy
 says out "has the same certificate"

@@ -15,7 +15,7 @@ scenario 15s '' "$(users 'servers: api, gaps: 4545us, timeout: 1s, keys: 1000000
   "$(service api 'steps: [{time: 5ms}, {do: read, to: db, timeout: 400ms, attempts: 3, cache: cache}]')"
 why
 line '^Cause +api is out of CPU: 220 requests/s x 5 ms need 1.1 cores, and it has 1\.$'
-line '^Then +Requests hold their connections while they wait, so the pool of 10 at api fills up\.$'
+line '^Then +Requests hold their connections while they wait, so the connection pool at api \(size 10\) fills up\.$'
 line '^Fix +Give api 2 cores\. Replayed: no request fails\.$'
 never_says "cache"
 why 0 --set users/config/gaps=1ms
@@ -63,7 +63,7 @@ scenario 40s '{at: 5s, do: pause, node: files}' "$(users 'servers: lb, rate: 10,
 echo 'expect: {objectives: [{name: Few Errors, errors: {}, at_most: 10 %}]}' >>"$file"
 why 1
 line '^Cause +app needs files, which is frozen'
-line '^Then +Requests for /health hold their connections while they wait for files, so the pool of 5 at app fills up'
+line '^Then +Requests for /health hold their connections while they wait for files, so the connection pool at app \(size 5\) fills up'
 status 0 "$NETSPLIT" shrink "$file" --format json
 python3 - "$work/out" <<'PY' || fail "shrink lost the cause: $(cat "$work/out")"
 import json, sys

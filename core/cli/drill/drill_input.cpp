@@ -204,7 +204,9 @@ class SourceReader {
   }
 
   void add_set(const DeployableSet& set) {
-    const auto leave_unjudged = [&](const std::string& why) { sources.unjudged.emplace(set.name, set.name + why); };
+    const auto leave_unjudged = [&](const std::string& why) {
+      sources.unjudged.emplace(set.name, (set.name == "." ? "this folder" : set.name) + why);
+    };
     if (!set.is_local)
       return leave_unjudged(
           fmt::format(" in {} is a chart that Flux renders; drill the output of: {}", set.file, set.command));

@@ -142,7 +142,7 @@ RowDetails details_of_cause(const Rows& rows) {
 
 std::string heading_of(const Rows& rows) {
   return fmt::format("{}: {}{}", standing_of(*rows[0]),
-                     rows.size() == 1 ? "" : fmt::format("{}, {} times. Worst: ", rows[0]->title, rows.size()),
+                     rows.size() == 1 ? "" : fmt::format("{} ({} findings). The worst: ", rows[0]->title, rows.size()),
                      rows[0]->sentence());
 }
 

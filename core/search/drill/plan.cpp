@@ -162,7 +162,7 @@ void list_faults(const Scenario& scenario, DrillSetup& setup, bool tests_alerts,
   Script& script = slice.script;
   auto world = std::make_shared<World>(scenario.spec);
   world->run_until(script.settled, scenario.max_events);
-  script.faults = {{.kind = "no fault", .name = "without any fault", .watched = kWatchedWithoutFault}};
+  script.faults = {{.kind = "no fault", .name = kWithoutFault, .watched = kWatchedWithoutFault}};
   for (const Drill* family : slice.families)
     family->list_faults({setup.files,
                          script.scenario,

@@ -110,7 +110,10 @@ void put_application(JsonText& json, const Application& application) {
 
 }  // namespace
 
-std::string Row::sentence() const { return fmt::format("{}: {}{}{}", fault, harm, cause.empty() ? "" : "; ", cause); }
+std::string Row::sentence() const {
+  const std::string when = fault == kWithoutFault ? "even " + fault + ',' : fault + ':';
+  return fmt::format("{} {}{}{}", when, harm, cause.empty() ? "" : "; ", cause);
+}
 
 std::string Row::fix_sentence() const {
   if (accepted) return "accepted" + (accepted_because.empty() ? "" : ": " + accepted_because);
@@ -178,9 +181,10 @@ std::string Report::summary() const {
   for (const Tried& sort : tried) faults += sort.faults.size();
   const std::string scope =
       fmt::format("{}, each with {}", counted(faults, "fault"), counted(static_cast<std::size_t>(seeds), "seed"));
+  constexpr std::string_view kKnown = "known from the baseline";
   std::map<std::string_view, std::size_t> passing;
   for (const Row& row : rows)
-    if (!row.fails) ++passing[row.accepted ? "accepted" : row.in_baseline ? "in the baseline" : level_word(row.level)];
+    if (!row.fails) ++passing[row.accepted ? "accepted" : row.in_baseline ? kKnown : level_word(row.level)];
   std::vector<std::string> counts;
   for (const auto& [word, count] : passing)
     counts.push_back(word == "note" || word == "warning" ? counted(count, word) : fmt::format("{} {}", count, word));
@@ -198,7 +202,8 @@ std::string Report::summary() const {
   if (verdict() == search::Status::unknown)
     return fmt::format("Unknown: no finding{} in {}, but not everything could be checked", besides, scope);
   if (findings() > 0) return fmt::format("{}{} in {}", counted(findings(), "finding"), besides, scope);
-  return fmt::format("No {}{} in {}{}", passing.contains("warning") ? "error" : "finding", besides, scope,
+  return fmt::format("No {}{}{} in {}{}", passing.contains(kKnown) ? "new " : "",
+                     passing.contains("warning") ? "error" : "finding", besides, scope,
                      caveat.empty() ? "" : ", but only if " + caveat);
 }
 

@@ -132,8 +132,8 @@ class EpisodeWriter {
     else if (result.failed == 0)
       text = episode_.worst().kind == HealthPeriod::kSlow ? "no request fails, and no alarm" : "no request fails";
     else
-      text = fmt::format("no alarm, though {} {}", grouped(static_cast<std::int64_t>(result.failed)),
-                         result.failed == 1 ? "request fails" : "requests fail");
+      text = fmt::format("{} {}, which is not enough for an alarm", grouped(static_cast<std::int64_t>(result.failed)),
+                         result.failed == 1 ? "request still fails" : "requests still fail");
     return result.newly_broken.empty()
                ? text
                : fmt::format("{}, but {} breaks", text, fmt::join(result.newly_broken, " and "));

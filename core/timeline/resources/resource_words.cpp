@@ -95,8 +95,8 @@ std::string noun_of(const Use& use, const NodeNamer& name) {
     case Kind::connections:
       return fmt::format("the {}{} of {}", size == "1" ? "only" : size,
                          capacity_words(use.id.kind, use.account.capacity).substr(size.size()), node);
-    case Kind::bulkhead: return fmt::format("the bulkhead of {} at {}", size, node);
-    case Kind::pool: return fmt::format("the pool of {} at {}", size, node);
+    case Kind::bulkhead: return fmt::format("the bulkhead at {} (size {})", node, size);
+    case Kind::pool: return fmt::format("the connection pool at {} (size {})", node, size);
     case Kind::lock: return "a lock at " + node;
     case Kind::backlog: return "the queue " + node;
     case Kind::disk: return "the disk of " + node;

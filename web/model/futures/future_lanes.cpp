@@ -15,8 +15,8 @@ namespace {
 std::string words_of_branch(const Timeline& timeline, const Timeline::Branch& branch) {
   const auto& own = timeline.commands();
   const auto [here, there] = std::mismatch(own.begin(), own.end(), branch.commands.begin(), branch.commands.end());
-  if (here != own.end()) return trf("without: {}", tell(timeline, here->command, here->at));
-  if (there != branch.commands.end()) return trf("with: {}", tell(timeline, there->command, there->at));
+  if (here != own.end()) return trf("without \"{}\"", tell(timeline, here->command, here->at));
+  if (there != branch.commands.end()) return trf("with \"{}\"", tell(timeline, there->command, there->at));
   return trf("earlier run, left at {}", short_duration(branch.cut_at));
 }
 

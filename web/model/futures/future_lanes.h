@@ -10,7 +10,7 @@ namespace netsplit {
 /// Another future, drawn as a line that branches from the timeline at the first difference.
 struct FutureLane {
   std::string id;     ///< of the neighbour
-  std::string words;  ///< "attempts 4", "without: s1 crashes"
+  std::string words;  ///< Such as: attempts 4; without "s1 crashes"
   Time from{};
   Time to{};
   bool beside = false;  ///< it has a stage of its own

@@ -92,7 +92,7 @@ std::vector<Neighbour> neighbours_of(const Timeline& timeline, const Scenario& s
   if (!was_taken_over(commands)) {
     const auto add_without = [&](std::string id, const Command& command, Time at) {
       const std::string change = fmt::format("{} ({})", tell(timeline, command, at), short_duration(at));
-      all.push_back({std::move(id), trf("without: {}", change), trf("with: {}", change)});
+      all.push_back({std::move(id), trf("without \"{}\"", change), trf("with \"{}\"", change)});
     };
     for (std::size_t i = commands.size(); i > 0 && commands.size() - i < kMostByHand; --i)
       add_without(fmt::format("hand.{}", i - 1), commands[i - 1].command, commands[i - 1].at);

@@ -12,8 +12,8 @@ namespace netsplit {
 /// A run worth comparing with the one on the screen. Most differ from it by one decision.
 struct Neighbour {
   std::string id;         ///< "branch.0", "before", "hand.2", "script.1", "seed.8"
-  std::string words;      ///< "without: s1 crashes", "seed 8"
-  std::string own_words;  ///< of the run on the screen, to tell the two apart: "with: s1 crashes", "seed 7"
+  std::string words;      ///< Such as: without "s1 crashes"; seed 8
+  std::string own_words;  ///< of the run on the screen, to tell the two apart: with "s1 crashes"; seed 7
 };
 
 /// The replaced futures, the previously open run, this run without one of its commands, and this run with another seed.

@@ -165,7 +165,7 @@ bool repair_internal_topic(const InputError& error, DrillSetup& setup) {
                                                               settings.is_set(name) ? "" : "3 by default, ", brokers},
                                                              {"set {}={}", name.key, brokers}},
                                                             "every group"});
-  weakness.trigger = "without any fault";
+  weakness.trigger = kWithoutFault;
   weakness.harm = "no consumer group gets a coordinator";
 
   settings.point_at(name, weakness);

@@ -27,7 +27,7 @@ struct StaticFinding {
   const char* harm;  ///< `{}` stands for the object.
   const char* change;
   ReportLevel level = ReportLevel::error;
-  const char* trigger = "without any fault";
+  const char* trigger = kWithoutFault;
 };
 constexpr StaticFinding kStaticFindings[] = {
     {"tls-conflict", "A caller without a proxy", "calls of {} are refused",
@@ -131,7 +131,7 @@ void add_injected_abort(const mesh::Route& route, const ReviewedModel& model, We
   const std::string fault = pointer_of(origin) + "/fault";
   writer.move_to(model.documents.find(origin.kind, origin.space, origin.name), fault + "/abort");
   weakness.title = "A route that injects errors";
-  weakness.trigger = "without any fault";
+  weakness.trigger = kWithoutFault;
   weakness.harm = fmt::format("{} % of a route's requests to {} get {}", format_ratio({route.fault.aborted.ppb * 100}),
                               name, route.fault.abort_status);
   writer.patch.remove(route.fault.delayed.ppb > 0 ? fault + "/abort" : fault);

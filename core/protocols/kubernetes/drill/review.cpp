@@ -277,7 +277,7 @@ void review(const WorldSpec& spec, std::span<const InputCaveat> caveats, DrillSe
   for (const auto& [name, label] : model->runtime_labels) {
     Weakness& weakness = writer.blame(model->services[model->indexes.at(name)], "no-endpoints", "/spec/selector",
                                       {"no template has the label {}", label});
-    describe_without_run(weakness, ReportLevel::info, "without any fault",
+    describe_without_run(weakness, ReportLevel::info, kWithoutFault,
                          name + " has pods only if the program labels them itself");
     weakness.change = "none if it does, as programs with a leader do";
   }

@@ -51,13 +51,12 @@ void Examiner::blame_handover(const Workload& workload) {
   const bool is_assumed =
       is_guessed("unprobed-start") &&
       health::long_start(container, image_named(cluster_.images, container.image)) == kUnprobedStart;
-  writer_.blame(
-      workload.object, "no-readiness-probe", pointer,
-      advice::Message(
-          "it has no readiness probe, so an old pod stops before the new one listens{}",
-          is_assumed ? fmt::format(" (assumed to take {} s; for a patch, state it with --assume unprobed-start=TIME)",
-                                   kUnprobedStart / 1s)
-                     : ""));
+  writer_.blame(workload.object, "no-readiness-probe", pointer,
+                advice::Message("it has no readiness probe, so an old pod stops before the new one listens{}",
+                                is_assumed ? fmt::format(" (its start is assumed to take {} s; state the real time "
+                                                         "with --assume unprobed-start=TIME to get a patch)",
+                                                         kUnprobedStart / 1s)
+                                           : ""));
 
   if (const WorkloadFacts& facts = model_.facts_of(workload.name); !facts.takes_requests && facts.voters == 0) {
     writer_.last().level = ReportLevel::info;

@@ -42,7 +42,7 @@ class Wiring {
     std::string pointer;
     advice::Message cause;
     const char* harm;  ///< `{}` stands for the object.
-    const char* trigger = "without any fault";
+    const char* trigger = kWithoutFault;
   };
   struct Reference {
     const Object* user;

@@ -34,14 +34,16 @@ inline constexpr AssumptionKind kClusterAssumptions[] = {
      "Your cluster has a controller for each Ingress and its class. Only its Services are checked."},
     {"policies-enforced", "Your network enforces NetworkPolicies. Only calls that the manifests show are checked."},
     {"service-exists",
-     "{} uses the Service \"{}\", which is not in the manifests: the namespace {} has it, or it is not needed.",
+     "{} uses the Service \"{}\", which is not in the manifests. Either it already exists in the namespace {}, or it "
+     "is not needed.",
      nullptr, ReportLevel::warning},
     {"namespaces-exist", "These namespaces exist already: {}."},
     {"scaled-to-zero", "{} is meant to have 0 replicas.", nullptr, ReportLevel::warning},
     {"calls", "{} probably calls {}."},
     {"kind", "The kinds of the workloads are {}.", &check_workload_kind},
     {"guess",
-     "{} is guessed to be \"{}\", since {}. That lowers no finding and allows no patch until you state its {}.",
+     "{} is probably \"{}\", since {}. This is only a guess, so its findings keep their level and get no patch until "
+     "you state its {}.",
      nullptr, ReportLevel::warning},
     // The drill's.
     {"one-namespace", "Objects without a namespace are applied to {}, since they work together with objects there.",

@@ -237,7 +237,8 @@ TEST_CASE("a finding says that a start time was assumed, and has no patch") {
       replaced(well_made("two_tiers"),
                "        readinessProbe:\n          tcpSocket: {port: 8080}\n          initialDelaySeconds: 20\n", ""));
   REQUIRE_FALSE(unprobed.report.rows.empty());
-  CHECK_THAT(unprobed.report.rows[0].sentence(), ContainsSubstring("(assumed to take 15 s; for a patch,"));
+  CHECK_THAT(unprobed.report.rows[0].sentence(),
+             ContainsSubstring("(its start is assumed to take 15 s; state the real time"));
   CHECK(unprobed.report.diff.empty());
 }
 

@@ -50,7 +50,7 @@ TEST_CASE("a run that nobody has touched can be laid beside itself without a fau
   const Reader reader;
   CHECK(reader.ids() == std::vector<std::string>{"script.0", "script.1", "seed.8"});
   const auto told = neighbours_of(reader.timeline, reader.scenario, nullptr);
-  CHECK(told[1].words == "without: s1 crashes (5 s)");
+  CHECK(told[1].words == "without \"s1 crashes (5 s)\"");
   const search::TwoRuns both = reader.beside("script.1");
   REQUIRE(both.how == search::TwoRuns::How::parted);
   CHECK(both.first[0]->what == "s1 crashes");
