@@ -299,8 +299,9 @@ class KindReader {
                                                   : row_.kind == WorkloadKind::store && !may_cluster;
     const UserDocuments::Entry* source = model_.documents.find(object_.key);
     // The manifests in a scenario leave out what its run does not need, such as volumes.
-    if (has_only_copy && !facts_.has_volume && !is(Program::cache) && source && source->file)
-      facts_.data_loss = is(Program::store) ? facts_.program->data_loss : ReportLevel::error;
+    if (!has_only_copy || facts_.has_volume || is(Program::cache) || !source || !source->file) return;
+    const KnownImage* program = facts_.program;
+    facts_.data_loss = program && program->kind == Program::store ? program->data_loss : ReportLevel::error;
   }
 
   const ClusterModel& model_;
