@@ -502,7 +502,7 @@ TEST_CASE("a link above 8 kB comes with a warning and is offered as a file") {
 TEST_CASE("a link of the offline copy is said to work only on this computer") {
   for (const bool offline : {false, true}) {
     Desk desk;
-    if (offline) desk.page.address = "file:///netsplit/index.html";
+    if (offline) desk.page.site = "file:///netsplit/index.html";
     REQUIRE(desk.app->open_anything(kSmall, "small.json"));
     desk.rest();
     desk.app->show("share");

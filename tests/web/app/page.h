@@ -13,7 +13,7 @@ class Page : public Platform {
   void choose_file() override { ++choices; }
   void save_file(const std::string& name, const std::string& text) override { saved[name] = text; }
   void browse(const std::string& address) override { browsed = address; }
-  std::string base_address() const override { return address; }
+  std::string base_address() const override { return site; }
   void set_address_hash(const std::string& fragment) override { hash = fragment; }
   void set_title(const std::string& text) override { title = text; }
   void set_status(const std::string& text) override { status = text; }
@@ -22,7 +22,7 @@ class Page : public Platform {
   void keep(const std::string& name, const std::string& text) override { notes[name] = text; }
   std::string kept(const std::string& name) override { return notes[name]; }
 
-  std::string address = "http://localhost/";
+  std::string site = "http://localhost/";
   std::string copied, browsed, hash = "untouched", title, status, mirror, lesson;
   std::map<std::string, std::string> saved;
   std::map<std::string, std::string> notes;
