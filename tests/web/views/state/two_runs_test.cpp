@@ -115,7 +115,7 @@ TEST_CASE("by words alone: a comparison is asked for, read and gone to") {
   CHECK(t.page.mirror.find("compare.script.1") != std::string::npos);
   t.app->ask("compare.script.1");
   t.rest(200);
-  CHECK(t.page.mirror.find("Compared with another run, without \"s1 crashes (5 s)\": The first difference is at "
+  CHECK(t.page.mirror.find(R"x(Compared with another run, without \"s1 crashes (5 s)\": The first difference is at )x"
                            "5.000\u00a0000\u00a0s") != std::string::npos);
   t.app->ask("compare.go");
   t.arrive();
