@@ -1,7 +1,9 @@
 // The build asks the page's module for the still picture of each figure (web/toolchain/stills.mjs).
 #include <emscripten.h>
 
+#include <optional>
 #include <string>
+#include <utility>
 
 #include "web/platform/browser/page.h"
 #include "web/views/export/svg.h"
@@ -49,9 +51,12 @@ extern "C" EMSCRIPTEN_KEEPALIVE const char* netsplit_still(const char* scenario,
   using namespace netsplit;
   static Theme theme = theme_without_window();
   static std::string svg;
-  page::BrowserPlatform platform;
-  StandaloneFigure figure(platform, scenario, true);
+  // Both themes of a figure are asked for in a row, and share its run.
+  static page::BrowserPlatform platform;
+  static std::optional<StandaloneFigure> figure;
+  static std::string opened;
+  if (std::exchange(opened, scenario) != scenario) figure.emplace(platform, scenario, true);
   apply_palette(theme, dark != 0);
-  svg = still_of(figure, theme);
+  svg = still_of(*figure, theme);
   return svg.c_str();
 }
