@@ -10,8 +10,8 @@ namespace {
 
 using Field = FieldHistory::Field;
 
-/// Takes the numbers out of a description. Fields come in the same order nearly every time, so each is looked for where
-/// the last one was found.
+/// Takes the numbers out of a description. Fields come in the same order nearly every time, so the search for each
+/// starts behind the last one found.
 class NumberCollector final : public Describer {
  public:
   NumberCollector(std::vector<Field>& fields, std::size_t sample) : fields_(fields), sample_(sample) {}
@@ -47,17 +47,20 @@ class NumberCollector final : public Describer {
 
  private:
   bool is_at(std::size_t i, std::string_view name) const {
-    const std::string& path = fields_[i].path;
-    return path.size() == group_.size() + name.size() && path.compare(0, group_.size(), group_) == 0 &&
-           path.compare(group_.size(), name.size(), name) == 0;
+    const std::string_view path = fields_[i].path;
+    return path.size() == group_.size() + name.size() && path.ends_with(name) && path.starts_with(group_);
+  }
+  /// The number of fields, if it is new.
+  std::size_t place_of(std::string_view name) const {
+    for (std::size_t at = next_; at < fields_.size(); ++at)
+      if (is_at(at, name)) return at;
+    for (std::size_t at = 0; at < next_; ++at)
+      if (is_at(at, name)) return at;
+    return fields_.size();
   }
   void put(std::string_view name, std::int64_t value, FieldHistory::Unit kind, std::string_view unit) {
-    std::size_t at = next_;
-    if (at >= fields_.size() || !is_at(at, name)) {
-      at = 0;
-      while (at < fields_.size() && !is_at(at, name)) ++at;
-      if (at == fields_.size()) fields_.push_back({group_ + std::string(name), std::string(unit), kind, {}});
-    }
+    const std::size_t at = place_of(name);
+    if (at == fields_.size()) fields_.push_back({group_ + std::string(name), std::string(unit), kind, {}});
     next_ = at + 1;
     auto& values = fields_[at].values;
     if (values.size() > sample_) return;  // described twice: the first one counts
