@@ -98,11 +98,9 @@ test("in Firefox the leader is crashed by hand, the link gives the same hash on 
   await until(page, (s) => s.sheet === 0, "the sheet's end");
   await openAll(page);
   await page.goto((await address()) + "course.html");
-  for (const frame of page.frames().slice(1, 2)) {
-    await frame.evaluate(() => frameElement.scrollIntoView());
-    await frame.waitForFunction(() => document.documentElement.dataset.ready, { timeout: 90000 });
-  }
-  assert.ok(page.frames().length > 1);
+  // Watched from the outer page: a lazy frame starts with a blank document, and a wait inside it is lost when the figure replaces it.
+  await page.evaluate(() => document.querySelector("iframe").scrollIntoView());
+  await page.waitForFunction(() => document.querySelector("iframe").contentDocument.documentElement?.dataset.ready, { timeout: 90000 });
   assert.deepEqual(await violations(page), []);
   assert.deepEqual(errors, []);
 });
