@@ -121,19 +121,25 @@ async function asFastAsItGoes(page) {
   for (let i = 0; i < 24; i++) await page.keyboard.press("+");
 }
 
-// Longest times that the page's main thread was busy without a pause, as the browser saw them.
-const watchTasks = () => {
-  window.longTasks = [];
-  new PerformanceObserver((list) => { for (const entry of list.getEntries()) window.longTasks.push(Math.round(entry.duration)); })
-    .observe({ type: "longtask" });
-};
+// Starts a trace. The result ends it, and gives the processor time of the main thread's tasks in ms, longest first. Wall time would
+// also count what else the machine does.
+async function traceTasks(page) {
+  const browser = page.context().browser();
+  await browser.startTracing(page, { categories: ["disabled-by-default-devtools.timeline"] });
+  return async () => {
+    const { traceEvents } = JSON.parse(await browser.stopTracing());
+    const mains = new Set(traceEvents.filter((event) => event.args?.name === "CrRendererMain").map(({ pid, tid }) => `${pid} ${tid}`));
+    return traceEvents.filter(({ name, pid, tid, tdur }) => name === "RunTask" && tdur && mains.has(`${pid} ${tid}`))
+      .map(({ tdur }) => Math.round(tdur / 1000)).sort((a, b) => b - a);
+  };
+}
 
 test("a stranger's scenario that would run for ever stops with a plain notice, and the page stays alive meanwhile", { timeout: 120000 }, async (t) => {
-  const { page, errors } = await open(t, { init: watchTasks });
+  const { page, errors } = await open(t);
   for (const [name, text, why] of [["loop", loop, /100000 events/], ["explosion", explosion, /messages/]]) {
     await drop(page, { files: [textFile(`${name}.json`, text)] });
     await until(page, (s) => s.scenario === name && s.playing, "the scenario, playing by itself");
-    await page.evaluate(() => { window.longTasks.length = 0; });
+    const endTrace = await traceTasks(page);
     await asFastAsItGoes(page);
     const stopped = await until(page, (s) => s.stopped && s.notice, "the stop", 60000);
     assert.match(stopped.notice, /This run has reached a limit/);
@@ -142,10 +148,10 @@ test("a stranger's scenario that would run for ever stops with a plain notice, a
     await settle(page);
     await screenshot(page, `stopped_${name}`);
     assert.match(await page.textContent("#mirror"), /The run stopped at/);
-    const tasks = await page.evaluate(() => window.longTasks);
-    t.diagnostic(`${name}: longest tasks ${tasks.sort((a, b) => b - a).slice(0, 5).join(", ")} ms, of ${tasks.length} above 50 ms`);
-    // A machine that does other things stretches every task; ten times what is aimed at is no accident.
-    assert.ok(Math.max(0, ...tasks) < 1000, `${tasks}`);
+    const tasks = await endTrace();
+    const longest = `${name}: longest tasks ${tasks.slice(0, 5).join(", ")} ms, of ${tasks.length}`;
+    t.diagnostic(longest);
+    assert.ok(tasks[0] < 1000, longest);
   }
   assert.deepEqual(errors, []);
 });
