@@ -74,6 +74,7 @@ export const scenes = {
       await page.keyboard.press("Backspace");
       await page.keyboard.insertText(manualFiles("learn/code")["node.js"]);
       await editor.getByRole("button", { name: "Test", exact: true }).click();
+      await editor.getByText("tested seeds failed").waitFor(PATIENCE);
       await editor.getByText("but it is lost").first().click(PATIENCE);
     },
   },
@@ -97,7 +98,7 @@ export const scenes = {
     async play(reader) {
       await reader.dropExample("teach/lessons", "lesson.yaml");
       await reader.ask("write_lesson");
-      await reader.read(/Title of the lesson/);
+      await reader.read(/The lesson passes its check/);
     },
   },
   picture: {
@@ -114,6 +115,7 @@ export const scenes = {
     async play(reader) {
       await drawOverload(reader);
       await reader.click("draw.count.more");
+      await reader.read(/the CPU of api/);
     },
   },
   challenge: {
