@@ -11,7 +11,7 @@ namespace {
 using Field = FieldHistory::Field;
 
 /// Takes the numbers out of a description. Fields come in the same order nearly every time, so the search for each
-/// starts behind the last one found.
+/// starts after the last one found.
 class NumberCollector final : public Describer {
  public:
   NumberCollector(std::vector<Field>& fields, std::size_t sample) : fields_(fields), sample_(sample) {}
@@ -50,7 +50,7 @@ class NumberCollector final : public Describer {
     const std::string_view path = fields_[i].path;
     return path.size() == group_.size() + name.size() && path.ends_with(name) && path.starts_with(group_);
   }
-  /// The number of fields, if it is new.
+  /// The index of the field, or `fields_.size()` for a new one.
   std::size_t place_of(std::string_view name) const {
     for (std::size_t at = next_; at < fields_.size(); ++at)
       if (is_at(at, name)) return at;

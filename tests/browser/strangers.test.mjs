@@ -121,8 +121,8 @@ async function asFastAsItGoes(page) {
   for (let i = 0; i < 24; i++) await page.keyboard.press("+");
 }
 
-// Starts a trace. The result ends it, and gives the processor time of the main thread's tasks in ms, longest first. Wall time would
-// also count what else the machine does.
+// Starts a trace. The returned function ends it, and gives the processor time of each main-thread task in ms, longest first.
+// Wall time would also count what else the machine does.
 async function traceTasks(page) {
   const browser = page.context().browser();
   await browser.startTracing(page, { categories: ["disabled-by-default-devtools.timeline"] });
