@@ -5,6 +5,7 @@
 #include "core/cli/progress.h"
 #include "core/cli/stop.h"
 #include "core/search/challenge/judge.h"
+#include "core/search/challenge/rule_check.h"
 
 namespace netsplit::cli {
 namespace {
@@ -50,6 +51,7 @@ int judge_challenge(const ChallengeRequest& request) {
   if (!rules.challenge)
     return bad_input(request.what,
                      {"", R"(found no "challenge", expected a scenario such as challenges/grow_a_service)"});
+  if (const auto mistake = challenge::mistake_in_challenge(rules)) return bad_input(request.what, *mistake);
   const Expected<Source> drawn = request.design.empty() ? opened : open_design(request.design);
   if (const auto* error = std::get_if<InputError>(&drawn)) return bad_input(request.design, *error);
   const Scenario& design = std::get<Source>(drawn).scenario;

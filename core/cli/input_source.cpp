@@ -4,6 +4,8 @@
 #include "core/cli/input.h"
 #include "core/cli/output.h"
 #include "core/cli/program.h"
+#include "core/lesson/moves.h"
+#include "core/lesson/replay_moves.h"
 #include "core/protocols/own_program.h"
 #include "core/text/plain_text.h"
 #include "scenarios_embedded.h"
@@ -25,6 +27,7 @@ Expected<Source> open_source(const Input& input, const LoadOptions& options, Inp
   LoadOptions all = options;
   all.settings.insert(all.settings.begin(), input.changes.begin(), input.changes.end());
   auto source = input.text ? open_text(*input.text, input.scenario_name, all) : open_named(input.named, all);
+  if (auto* opened = std::get_if<Source>(&source)) source = lesson::with_moves_played(std::move(*opened));
   if (auto* opened = std::get_if<Source>(&source))
     opened->scenario.review = std::make_shared<InputReview>(input.review);
   if (notes == InputNotes::printed && std::holds_alternative<Source>(source))
@@ -34,7 +37,10 @@ Expected<Source> open_source(const Input& input, const LoadOptions& options, Inp
 
 Link link_of(const Input& input, const LoadOptions& options, const Source& source) {
   Link link = source.link.value_or(Link{});
-  if (!options.settings.empty() || !input.changes.empty() || (input.text && !source.link)) {
+  // The moves have become the source's settings and commands.
+  const bool had_moves = is_view_with_moves(link.view);
+  if (had_moves) link.view.clear();
+  if (had_moves || !options.settings.empty() || !input.changes.empty() || (input.text && !source.link)) {
     link.scenario_name.clear();
     link.scenario_text = source.scenario.text;
   } else if (!source.link) {

@@ -12,6 +12,8 @@
 #include "core/lesson/figure_run.h"
 #include "core/lesson/inventory.h"
 #include "core/scenario/amount_text.h"
+#include "core/scenario/challenge.h"
+#include "core/search/challenge/rule_check.h"
 #include "core/text/json_text.h"
 
 namespace netsplit::cli {
@@ -90,7 +92,9 @@ int check_lesson(const LessonRequest& request) {
   const Scenario& scenario = std::get<Source>(source).scenario;
   const auto figure = figure_of(scenario);
   const auto incident = incident_of(scenario);
-  if (!scenario.lesson && !figure && !incident) return bad_input(request.what, missing_lesson());
+  if (const auto mistake = scenario.challenge ? challenge::mistake_in_challenge(scenario) : std::nullopt)
+    return bad_input(request.what, *mistake);
+  if (!scenario.lesson && !figure && !incident && !scenario.challenge) return bad_input(request.what, missing_lesson());
   lesson::LessonReport report = scenario.lesson ? lesson::check(scenario) : lesson::LessonReport();
   const auto trials = figure ? lesson::check_figure(scenario, *figure, report) : std::vector<lesson::FigureTrial>();
   const auto best = incident ? lesson::check_incident(scenario, *incident, report) : std::nullopt;
@@ -100,6 +104,7 @@ int check_lesson(const LessonRequest& request) {
     for (std::size_t i = 0; i < report.answers.size(); ++i)
       if (report.answers[i]) say("The answer of step {} is {}.\n", i + 1, lesson::reading_of(*report.answers[i]).text);
     for (const lesson::FigureTrial& trial : trials) say_figure_trial(figure->controls[trial.control], trial);
+    if (scenario.challenge) say("All levels can be played. Whether they can be won is not checked.\n");
     if (best) say("The best known downtime is {}.\n", duration_text(*best));
     for (const auto& [step, finding, verb, nodes] : report.findings)
       say("{}{} [{}]\n", finding.level == ReportLevel::info ? "advice: " : "", finding.sentence(), finding.rule);

@@ -1,4 +1,6 @@
 #include "core/scenario/run.h"
+#include "core/lesson/moves.h"
+#include "core/lesson/replay_moves.h"
 #include "core/link/aws_ids.h"
 #include "core/link/corrected_files.h"
 
@@ -131,12 +133,15 @@ void print_levels(const Scenario& scenario, const std::vector<LevelVerdict>& lev
 void print_claims(const Scenario& scenario, const search::Trial& trial) {
   const World& world = trial.world();
   const std::vector<std::string> undecided = trial.undecided();
+  const std::vector<std::string_view> idle = objectives_without_requests(world);
   for (const Verdict& v : trial.verdicts()) {
     if (v.first)
       say("  VIOLATED  {}, at {}{}: {}{}\n", v.claim->name, duration_text(v.first->at), place_of(*v.first, world),
           with_names(v.first->why, world), scenario.expected.breaks(v.claim->name) ? kMeant : "");
     else if (scenario.is_in_doubt(v.claim->name))
       say("  unknown   {}: {}\n", v.claim->name, kInDoubt);
+    else if (std::find(idle.begin(), idle.end(), v.claim->name) != idle.end())
+      say("  unknown   {}: no request fell into its window\n", v.claim->name);
     else if (std::find(undecided.begin(), undecided.end(), v.claim->name) != undecided.end())
       say("  unknown   {}: a part of this run could not be judged\n", v.claim->name);
     else if (v.open)
@@ -281,6 +286,7 @@ std::string warn_of_released_file(const Scenario& scenario) {
 
 /// Where a link's replay ends. A link that has neither a moment nor a hash stands for the whole scenario.
 Time end_of(const Link& link, const Scenario& scenario) {
+  if (is_view_with_moves(link.view)) return std::max(link.at, link.reached);
   return link.reached > Time::zero() || link.has_hash() ? link.reached : scenario.until;
 }
 
@@ -353,12 +359,21 @@ int open_link(const std::string& what, bool json) {
   if (const auto* error = std::get_if<InputError>(&text)) return bad_input(what, *error);
   auto decoded = decode_link(std::get<std::string>(text));
   if (const auto* error = std::get_if<InputError>(&decoded)) return bad_input(is_file ? what : "netsplit", *error);
-  const auto& [link, scenario] = std::get<OpenedLink>(decoded);
+  auto& opened = std::get<OpenedLink>(decoded);
+  const auto played = lesson::with_moves_played({std::move(opened.scenario), std::move(opened.link)});
+  if (const auto* error = std::get_if<InputError>(&played)) return bad_input(is_file ? what : "netsplit", *error);
+  const Scenario& scenario = std::get<Source>(played).scenario;
+  const Link& link = std::get<Source>(played).link.value();
   const auto board = scoreboard_of(scenario);
   Timeouts timeouts(board.get());
   search::Trial trial(scenario, link.commands, end_of(link, scenario), &timeouts);
   play(trial);
-  const Verification verification = verify(link, scenario.spec, trial.world());
+  // A figure or a game may have been shared halfway.
+  std::optional<ScenarioRun> halfway;
+  if (link.has_hash() && link.reached < trial.run().until())
+    play(halfway.emplace(scenario, link.commands, link.reached));
+  const World& hashed = halfway ? halfway->world() : trial.world();
+  const Verification verification = verify(link, scenario.spec, hashed);
   const std::string warning = rules_warning(verification);
   if (json) {
     constexpr std::string_view kResults[] = {"same", "different", "unverified", "no_hash"};
@@ -366,8 +381,9 @@ int open_link(const std::string& what, bool json) {
                      quoted_json(kResults[static_cast<std::size_t>(verification.result)])));
   } else {
     print_report(scenario, trial, board.get(), timeouts);
+    if (is_view_with_moves(link.view)) say("The link's moves were played, up to {}.\n", duration_text(link.at));
     say("{} commands by hand\n", link.commands.size());
-    say("{}{}{}\n", verification_text(verification, link, trial.world()), warning.empty() ? "" : " ", warning);
+    say("{}{}{}\n", verification_text(verification, link, hashed), warning.empty() ? "" : " ", warning);
   }
   return verification.result == Verification::Result::different ? kClaimViolated
                                                                 : exit_status(search::assess(trial).status());
@@ -395,8 +411,12 @@ int print_link(const Input& what, const LoadOptions& load) {
   const Source& source = std::get<Source>(opened);
   const Scenario& scenario = source.scenario;
   warn_of_other_rules(source);
-  Link link = link_of(what, load, source);
+  // A renewed link to a figure or to an attempt still opens as one.
+  const bool keeps_moves = source.link && is_view_with_moves(source.link->view) && what.changes.empty() &&
+                           load.settings.empty() && !load.seed && !load.mutation;
+  Link link = keeps_moves ? *source.link : link_of(what, load, source);
   ScenarioRun run(scenario, link.commands, end_of(link, scenario));
+  if (keeps_moves) link.commands.clear();
   play(run);
   say_if_stopped(run);
   link.reached = run.world().now();

@@ -64,7 +64,7 @@ Expected<std::vector<Setting>> rename_settings(std::string_view text, const Draf
     // A fault of a single machine does not spread to the machines that are added later.
     const bool to_one = part.nodes.size() == 1 && (place.starts_with("/faults/") || names_one_node(text, place));
     const std::string after = renamed_reference(before, part.nodes, now, to_one ? now.front() : whole);
-    if (after != before) set_in(settings, place, '"' + after + '"');
+    if (after != before) set_in(settings, place, quoted_json(after));
   }
   return settings;
 }

@@ -94,6 +94,11 @@ class Reader {
   std::vector<std::string_view> names_;
 };
 
+std::uint32_t read_edition(Reader& in, Json root) {
+  if (!json_field(root, "edition")) return kEditionOfRelease10;
+  return static_cast<std::uint32_t>(in.number(root, "edition", kEditionOfRelease10, 1000));
+}
+
 Work read_work(Reader& in, Json lesson) {
   Work work{in.scenario(lesson, in.text(lesson, "lesson")), tidy_name(in.text(lesson, "tasks")), {}, {}};
   const auto step = [&](Json entry) { return static_cast<std::size_t>(in.number(entry, "step", 1, kMostSteps) - 1); };
@@ -172,7 +177,7 @@ Assignment assignment_of(std::string_view title, const std::vector<std::string>&
 
 std::string link_to(const Assignment& assignment) {
   JsonText json;
-  json.object().put("title", assignment.title).array("lessons");
+  json.object().put("title", assignment.title).put("edition", assignment.edition).array("lessons");
   for (const std::string& name : assignment.scenarios) json.put({}, name);
   if (!assignment.own.empty()) json.end().array("own");
   for (const auto& [name, text] : assignment.own) json.put({}, text);
@@ -190,7 +195,8 @@ Expected<Assignment> read_link(std::string_view text) {
   const auto refusal = [](std::string message) { return InputError{"homework link", std::move(message)}; };
   const std::string_view marked = from_mark(text);
   if (marked.empty()) return refusal(fmt::format("found {}, expected a link with \"#hw1.\"", in_quotes(text)));
-  if (!marked.starts_with(kMark)) return refusal("a newer version of Netsplit made this link; update this one");
+  constexpr const char* kTooNew = "a newer version of Netsplit made this link; update this one";
+  if (!marked.starts_with(kMark)) return refusal(kTooNew);
   std::string_view packed = marked.substr(kMark.size());
   packed = packed.substr(0, packed.find_first_of(" \t\r\n.,;:!?)]>\"'*"));
   const auto bytes = base64url_decode(packed);
@@ -209,7 +215,9 @@ Expected<Assignment> read_link(std::string_view text) {
       if (std::count(assignment.scenarios.begin(), assignment.scenarios.end(), name) > 0)
         assignment.own.emplace(name, own.text());
     }
+  assignment.edition = read_edition(in, tree->root());
   if (in.error) return refusal("the link is damaged: " + in.error->message);
+  if (assignment.edition > kEdition) return refusal(kTooNew);
   return assignment;
 }
 
@@ -226,14 +234,15 @@ const ReachedGoal* Work::goal_at(std::size_t step) const {
 }
 
 Assignment Result::assignment() const {
-  Assignment of{title, {}};
+  Assignment of{.title = title, .edition = edition};
   for (const Work& each : work) of.scenarios.push_back(each.scenario);
   return of;
 }
 
 std::string result_text(const Result& result) {
   JsonText json;
-  json.object().put(kVersionField, 1).put("title", result.title).put("student", result.student).array("lessons");
+  json.object().put(kVersionField, 1).put("title", result.title).put("student", result.student);
+  json.put("edition", result.edition).array("lessons");
   for (const Work& work : result.work) {
     json.break_line().object().put("lesson", work.scenario).put("tasks", work.tasks).array("answers");
     for (const Answer& answer : work.answers) {
@@ -244,7 +253,7 @@ std::string result_text(const Result& result) {
     json.end().array("goals");
     for (const ReachedGoal& goal : work.goals) {
       json.break_line().object().put("step", goal.step + 1).put("events", goal.events);
-      json.put("edition", goal.edition).put("link", goal.link).end();
+      json.put("edition", goal.text_hash).put("link", goal.link).end();
     }
     json.end();
     if (!work.designs.empty()) {
@@ -273,9 +282,10 @@ Expected<Result> read_result(std::string_view text) {
   if (const auto* error = std::get_if<InputError>(&parsed)) return *error;
   const Json root = std::get<JsonTree>(parsed).root();
   Reader in;
-  if (in.number(root, kVersionField, 1, 1000) > 1)
+  const std::uint32_t edition = read_edition(in, root);
+  if (in.number(root, kVersionField, 1, 1000) > 1 || edition > kEdition)
     return InputError{"", "a newer version of Netsplit saved this result; update this one"};
-  Result result{tidy_name(in.text(root, "title")), tidy_name(in.text(root, "student")), {}};
+  Result result{tidy_name(in.text(root, "title")), tidy_name(in.text(root, "student")), {}, edition};
   for (const Json lesson : in.list(root, "lessons", 1, kMostScenarios)) result.work.push_back(read_work(in, lesson));
   if (in.error) return *in.error;
   return result;
@@ -303,7 +313,7 @@ std::string tasks_fingerprint(std::string_view scenario_text) {
   return fmt::format("{:016x}", hash.value());
 }
 
-std::string edition_of(const Scenario& scenario) { return fmt::format("{:016x}", fnv1a(scenario.text)); }
+std::string text_hash_of(const Scenario& scenario) { return fmt::format("{:016x}", fnv1a(scenario.text)); }
 
 std::optional<OfferedRun> offered_run(const Scenario& lesson, std::size_t step, const Scenario& run) {
   if (run.seed != lesson.seed || !run.lesson || step >= run.lesson->steps.size() ||

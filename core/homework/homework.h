@@ -6,6 +6,7 @@
 #include <string_view>
 #include <vector>
 
+#include "core/scenario/editions.h"
 #include "core/scenario/lesson.h"
 #include "core/scenario/scenario.h"
 
@@ -24,6 +25,7 @@ struct Assignment {
   std::string title;
   std::vector<std::string> scenarios;  ///< Names, in order. A second part follows its first.
   OwnLessons own = {};                 ///< A link has them, and a result does not.
+  std::uint32_t edition = kEdition;    ///< Of the built-in ones. The whole class gets it, whenever they begin.
   bool operator==(const Assignment& other) const { return title == other.title && scenarios == other.scenarios; }
 };
 /// Of these lessons, each with its second part.
@@ -45,7 +47,7 @@ struct ReachedGoal {
   std::size_t step = 0;
   std::string link;          ///< An ordinary link, with the commands and the moment.
   std::uint64_t events = 0;  ///< World::steps at that moment
-  std::string edition;       ///< edition_of the scenario
+  std::string text_hash;     ///< text_hash_of the scenario. The file calls it "edition".
   bool operator==(const ReachedGoal&) const = default;
 };
 /// What a student did in one scenario.
@@ -68,7 +70,8 @@ struct Work {
 struct Result {
   std::string title;
   std::string student;
-  std::vector<Work> work;  ///< One for each scenario of the assignment.
+  std::vector<Work> work;            ///< One for each scenario of the assignment.
+  std::uint32_t edition = kEdition;  ///< That of the assignment.
   bool operator==(const Result&) const = default;
 
   Assignment assignment() const;
@@ -84,7 +87,7 @@ std::string tidy_name(std::string_view text);
 /// Changes when a lesson's questions, choices or goals change their place or meaning, but not with their wording.
 std::string tasks_fingerprint(std::string_view scenario_text);
 /// Changes with every edit of the scenario's text.
-std::string edition_of(const Scenario& scenario);
+std::string text_hash_of(const Scenario& scenario);
 /// A run that a step of a lesson offers.
 struct OfferedRun {
   Scenario scenario;       ///< Made from the lesson's own text.

@@ -25,6 +25,13 @@ const Incident::Action* action_of(const Incident& incident, IncidentMove move) {
 
 Duration cost_of(IncidentMove move) { return is_look(move) ? 2s : move == IncidentMove::wait ? 4s : kActionDelay + 4s; }
 
+std::vector<IncidentMove> moves_of(const std::vector<std::size_t>& numbers) {
+  std::vector<IncidentMove> moves;
+  moves.reserve(numbers.size());
+  for (const std::size_t number : numbers) moves.push_back(static_cast<IncidentMove>(number));
+  return moves;
+}
+
 std::vector<IncidentMove> best_moves(const Incident& incident) {
   std::vector<IncidentMove> moves(incident.best.size(), IncidentMove::wait);
   for (std::size_t i = 0; i < moves.size(); ++i)

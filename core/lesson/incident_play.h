@@ -22,6 +22,7 @@ inline IncidentMove action_move(std::size_t action) {
 const Incident::Action* action_of(const Incident& incident, IncidentMove move);
 /// The virtual time until the player's next turn.
 Duration cost_of(IncidentMove move);
+std::vector<IncidentMove> moves_of(const std::vector<std::size_t>& numbers);
 std::vector<IncidentMove> best_moves(const Incident& incident);
 
 /// The scenario in which the game is played: this one, with tracing.
@@ -103,6 +104,7 @@ class IncidentTrial {
   /// Does a slice of the work. True when the game is over.
   bool advance();
   const IncidentPlay& play() const { return play_; }
+  const Timeline& timeline() const { return timeline_; }
 
  private:
   const Scenario& run_;

@@ -9,7 +9,6 @@
 
 #include "core/edit/draft.h"
 #include "core/protocols/version_defaults.h"
-#include "core/scenario/archive.h"
 #include "core/scenario/fields/read_fields.h"
 #include "core/scenario/fields/write_command.h"
 #include "core/scenario/processes.h"
@@ -24,6 +23,7 @@ constexpr std::string_view kVersionMark = "v1.";
 constexpr std::string_view kWhere = "link";
 constexpr std::string_view kRulesKey = ";rules=";
 constexpr std::string_view kRecordsKey = ";records=";
+constexpr std::string_view kEditionKey = ";ed=";
 constexpr std::size_t kMostCommands = 10'000;
 constexpr std::size_t kLongestView = 8'000;
 constexpr std::uint64_t kMostSteps = (std::uint64_t{1} << 53) - 1;
@@ -46,12 +46,13 @@ struct LinkDraft {
   std::string hash;
 };
 
-/// "1;rules=2;records=0123456789abcdef". Released programs refuse a link with a field that they don't know, and call it another
+/// "1;rules=6;ed=3;records=0123456789abcdef". Released programs refuse a link with a field that they don't know, and call it another
 /// run when `hash` is not their state hash, but they accept any `engine` of up to 40 characters. So they replay such a link
 /// without verifying it.
 std::string engine_field(const Link& link) {
   std::string text(kEngineVersion);
   if (link.rules) text += fmt::format("{}{}", kRulesKey, *link.rules);
+  if (link.scenario_text.empty()) text += fmt::format("{}{}", kEditionKey, link.edition);
   if (link.records_hash != 0) text += fmt::format("{}{:016x}", kRecordsKey, link.records_hash);
   return text;
 }
@@ -70,13 +71,17 @@ bool read_link_number(std::string_view text, Number& number, int base) {
   return parsed.ec == std::errc{} && parsed.ptr == text.data() + text.size();
 }
 
-/// Reads the version of the rules and the hashes into the Link.
+/// Reads the version of the rules, the edition and the hashes into the Link.
 void read_identity(Fields& f, LinkDraft& d) {
   Link& link = d.opened.link;
   if (!d.engine.empty()) link.rules.reset();  // Without that field it was written by hand, for today's rules.
   if (const auto rules = engine_value(d.engine, kRulesKey))
     f.check_that(read_link_number(*rules, link.rules.emplace(), 10),
                  "the link is damaged: its version of the rules is not a number");
+  if (const std::uint32_t rules = link.rules.value_or(1); rules <= kRulesOfRelease10)
+    link.edition = rules == kRulesOfRelease10 ? kEditionOfRelease10 : kEditionOfRelease04;
+  if (const auto edition = engine_value(d.engine, kEditionKey))
+    f.check_that(read_link_number(*edition, link.edition, 10), "the link is damaged: its edition is not a number");
   const auto records = engine_value(d.engine, kRecordsKey);
   f.check_that((!records || read_link_number(*records, link.records_hash, 16)) &&
                    (d.hash.empty() || read_link_number(d.hash, link.hash, 16)),
@@ -92,19 +97,18 @@ void load_linked_scenario(LinkDraft& d) {
     refuse(std::string(kWhere),
            "nothing is drawn yet on this link's stage, so there is nothing to run; open it in the page");
   const LoadOptions options{link.seed, link.mutation};
+  std::string name = "link";
+  if (link.scenario_text.empty()) {
+    std::string text(text_in_edition(link.scenario_name, link.edition));
+    if (!text.empty() && link.rules.value_or(1) < kFirstRulesWithVersion2 && scenario_version(text) > 1)
+      text = as_version_1(text);
+    if (text != text_in_edition(link.scenario_name, kEdition)) {
+      link.scenario_text = std::move(text);
+      name = std::exchange(link.scenario_name, {});
+    }
+  }
   auto loaded = link.scenario_text.empty() ? load_builtin(link.scenario_name, options)
-                                           : load_stage(link.scenario_text, "link", options);
-  if (const auto archived = archived_text(link.scenario_name);
-      !archived.empty() && link.rules.value_or(1) <= kRulesOfArchive) {
-    link.scenario_text = archived;
-    loaded = load_scenario(archived, std::exchange(link.scenario_name, {}), options);
-  }
-  if (const auto* built_in = std::get_if<Scenario>(&loaded); built_in && link.scenario_text.empty() &&
-                                                             link.rules.value_or(1) < kFirstRulesWithVersion2 &&
-                                                             scenario_version(built_in->text) > 1) {
-    link.scenario_text = as_version_1(built_in->text);
-    loaded = load_scenario(link.scenario_text, std::exchange(link.scenario_name, {}), options);
-  }
+                                           : load_stage(link.scenario_text, name, options);
   if (const auto* error = std::get_if<InputError>(&loaded))
     refuse(fmt::format("link: scenario{}", error->path),
            error->message + (error->path == "/program" && !script::is_code_allowed()
@@ -222,6 +226,7 @@ Expected<std::string> unpack(std::string_view text) {
 
 void Link::identify(const World& world) {
   rules = kRulesVersion;
+  edition = kEdition;
   records_hash = world.records_hash();
   hash = 0;
 }

@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "core/protocols/corrections.h"
+#include "core/scenario/editions.h"
 #include "core/scenario/scenario.h"
 #include "core/sim/command.h"
 
@@ -13,6 +14,7 @@ namespace netsplit {
 
 /// Written into links and sweep results. Released programs refuse a sweep with another value; kRulesVersion is the one that moves.
 inline constexpr std::string_view kEngineVersion = "1";
+inline constexpr std::uint32_t kRulesOfRelease10 = 5;
 
 /// The content of a link: all that it takes to replay a run and to verify the replay.
 struct Link {
@@ -24,10 +26,11 @@ struct Link {
   Time at{};               ///< The moment that the author was looking at.
   std::uint64_t left = 0;  ///< How many events of that moment had not happened yet.
   Time reached{};          ///< How far the run had gone. The hashes are taken there.
-  std::string view;        ///< The page's panels and camera; opaque to core.
+  std::string view;        ///< The page's panels and camera, or the moves of a figure or a game (core/lesson/moves.h).
   StatedRules rules = kRulesVersion;
-  std::uint64_t records_hash = 0;  ///< World::records_hash; 0 when unknown.
-  std::uint64_t hash = 0;          ///< World::hash, which the first two releases wrote instead; 0 when absent.
+  std::uint32_t edition = kEdition;  ///< Of the named scenario. decode_link puts an archived text into `scenario_text`.
+  std::uint64_t records_hash = 0;    ///< World::records_hash; 0 when unknown.
+  std::uint64_t hash = 0;            ///< World::hash, which the first two releases wrote instead; 0 when absent.
 
   bool has_hash() const { return records_hash != 0 || hash != 0; }
   /// Makes this a link to `world` under today's rules, whatever it identified before.

@@ -10,7 +10,7 @@ Verification before_replay(const Link& link, const WorldSpec& spec) {
   return {.result = link.has_hash() ? Verification::Result::unverified : Verification::Result::no_hash,
           .corrections = corrections_since(link.rules, spec, link.commands),
           .predates_corrections = link.rules.has_value(),
-          .newer_rules = link.rules > kRulesVersion};
+          .newer_rules = link.rules > kRulesVersion || link.edition > kEdition};
 }
 
 Verification verify(const Link& link, const WorldSpec& spec, const World& replayed) {

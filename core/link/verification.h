@@ -19,7 +19,7 @@ struct Verification {
   /// Those that can make the replay differ from the author's run. Of the same run, only corrections of verdicts remain.
   Corrections corrections;
   bool predates_corrections = false;  ///< The link is known to be older than they are. Otherwise it may be newer.
-  bool newer_rules = false;           ///< The link was made under rules that this program does not have yet.
+  bool newer_rules = false;           ///< The link has rules or an edition that this program does not have yet.
 };
 
 /// All that is known without a replay. The result is `no_hash` or `unverified`.

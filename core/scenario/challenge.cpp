@@ -116,6 +116,14 @@ const Challenge::Offer* Challenge::offer(std::string_view role) const {
   return found == parts.end() ? nullptr : &*found;
 }
 
+std::uint64_t challenge_id(std::string_view scenario) {
+  std::string rules = without_json(without_json(json_at(scenario, "/challenge"), "/level"), "/name");
+  for (std::size_t i = 0; i < json_size(rules, "/levels"); ++i)
+    for (const char* wording : {"title", "brief", "hint"})
+      rules = without_json(rules, fmt::format("/levels/{}/{}", i, wording));
+  return fnv1a(normalised_scenario(rules));
+}
+
 void challenge_fields(Fields& f, Scenario& scenario) {
   Challenge c;
   std::int64_t level = 1;
@@ -136,7 +144,7 @@ void challenge_fields(Fields& f, Scenario& scenario) {
     f.check_that(each.mix.empty() == c.levels.front().mix.empty(),
                  R"(found a "mix" in some levels, expected one in all or in none)");
   c.level = static_cast<std::size_t>(level - 1);
-  c.id = fnv1a(normalised_scenario(without_json(json_at(scenario.text, "/challenge"), "/level")));
+  c.id = challenge_id(scenario.text);
   scenario.challenge = std::make_shared<const Challenge>(std::move(c));
 }
 

@@ -1,6 +1,7 @@
 #pragma once
 #include <cstdint>
 #include <string>
+#include <string_view>
 #include <vector>
 
 #include "core/base/time.h"
@@ -67,12 +68,15 @@ struct Challenge {
   std::vector<Offer> parts;
   std::vector<Request> requests;
   std::vector<Level> levels;  ///< At least one.
-  std::uint64_t id = 0;       ///< The same for all designs and levels of one challenge.
+  std::uint64_t id = 0;       ///< challenge_id
 
   /// Each is null if there is none.
   const Given* given_node(std::string_view node) const;
   const Offer* offer(std::string_view role) const;
 };
+
+/// The same for all designs and levels of one challenge, however it is worded. `scenario` is the text of one that loads.
+std::uint64_t challenge_id(std::string_view scenario);
 
 void challenge_fields(Fields& f, Scenario& scenario);
 

@@ -2,6 +2,7 @@
 
 #include <fmt/format.h>
 
+#include <algorithm>
 #include <memory>
 #include <optional>
 #include <utility>
@@ -74,6 +75,18 @@ std::string words_for_overdue(const std::vector<checkers::Served>& all, Ratio sh
       in_time, due, duration_text(limit), hanging, checkers::percent(share));
 }
 
+/// Whether a request counts for this measure. One that is under way counts for a gap, and otherwise once it is too slow.
+bool has_counted_request(const std::vector<checkers::Served>& all, const Objective& objective, Time now) {
+  const Measure& m = objective.measure;
+  const bool is_latency = m.kind == Measure::Kind::latency;
+  const bool is_gap = m.kind == Measure::Kind::gap || m.kind == Measure::Kind::unserved;
+  const std::optional<Amount>& most = objective.range.at_most;
+  const Duration too_slow = !is_latency ? m.limit : most ? Duration{most->number} : kForever;
+  return m.from <= now && std::any_of(all.begin(), all.end(), [&](const checkers::Served& s) {
+           return s.answered || is_gap || now - s.asked > too_slow;
+         });
+}
+
 class ObjectiveWatch {
  public:
   ObjectiveWatch(Objective objective, const std::vector<HostSpec>& hosts);
@@ -82,8 +95,10 @@ class ObjectiveWatch {
   void observe(NodeId, const Role&, Time now, std::vector<Finding>& findings);
   bool listens() const { return service_.has_value(); }
   void hear(const Record& r, Outcome ended);
-  Time deadline() const { return *objective_->measure.to; }
-  bool waits() const { return !judged_; }
+  /// To wait without a deadline is how a monitor says that its claim is unknown.
+  Time deadline() const { return saw_nothing_ ? kForever : *objective_->measure.to; }
+  bool waits() const { return !judged_ || saw_nothing_; }
+  bool saw_nothing() const { return saw_nothing_; }
   void judge(const World& world, std::vector<Finding>& findings);
 
  private:
@@ -101,6 +116,7 @@ class ObjectiveWatch {
   std::optional<checkers::ServiceLog> service_;
   Time until_{};  ///< the gap that is open will be too long after this
   bool judged_ = false;
+  bool saw_nothing_ = false;
 };
 
 ObjectiveWatch::ObjectiveWatch(Objective objective, const std::vector<HostSpec>& hosts)
@@ -140,7 +156,11 @@ void ObjectiveWatch::judge_service(Time now, std::vector<Finding>& findings) con
 void ObjectiveWatch::judge(const World& world, std::vector<Finding>& findings) {
   if (std::exchange(judged_, true)) return;
   const Measure& m = objective_->measure;
-  if (service_) return judge_service(world.now(), findings);
+  if (service_) {
+    saw_nothing_ = !has_counted_request(service_->all(), *objective_, std::min(world.now(), *m.to));
+    if (!saw_nothing_) judge_service(world.now(), findings);
+    return;
+  }
   auto amount = read_now(world, m);
   std::string what = words_for(m);
   if (!m.minus.empty()) {
@@ -158,6 +178,18 @@ void ObjectiveWatch::judge(const World& world, std::vector<Finding>& findings) {
 
 Monitor watch_objective(Objective objective, const std::vector<HostSpec>& hosts) {
   return Monitor::of(ObjectiveWatch(std::move(objective), hosts));
+}
+
+bool has_judged_nothing(const Monitor& monitor) {
+  const auto* watch = monitor.as<ObjectiveWatch>();
+  return watch && watch->saw_nothing();
+}
+
+std::vector<std::string_view> objectives_without_requests(const World& world) {
+  std::vector<std::string_view> claims;
+  for (const Monitor& monitor : world.monitors())
+    if (has_judged_nothing(monitor)) claims.push_back(monitor.claims().front()->name);
+  return claims;
 }
 
 }  // namespace netsplit

@@ -1,5 +1,6 @@
 #pragma once
 #include <string>
+#include <string_view>
 #include <vector>
 
 #include "core/scenario/measure.h"
@@ -19,5 +20,9 @@ struct Objective {
 /// Judges an objective right after its moment. That nobody is served for too long is noticed as soon as it is.
 /// REQUIRES: its measure has a moment.
 Monitor watch_objective(Objective objective, const std::vector<HostSpec>& hosts);
+/// Whether it watched an objective about clients, and no request fell into its window. Such a claim is unknown.
+bool has_judged_nothing(const Monitor& monitor);
+/// The claims of all such monitors.
+std::vector<std::string_view> objectives_without_requests(const World& world);
 
 }  // namespace netsplit

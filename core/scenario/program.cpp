@@ -5,7 +5,7 @@
 #include <memory>
 #include <utility>
 
-#include "core/scenario/archive.h"
+#include "core/scenario/editions.h"
 #include "core/scenario/fields/fields.h"
 #include "core/text/json_edit.h"
 #include "core/text/json_text.h"
@@ -54,8 +54,9 @@ std::string text_in(std::string_view scenario, std::string_view place) {
 bool is_starter(const script::Program& files) {
   const std::vector<BuiltInExercise>& all = built_in_exercises();
   const auto has_it = [&](const BuiltInExercise& e) {
-    const std::string_view released = archived_text(e.name);
-    return e.starter == files[0].text || (!released.empty() && text_in(released, "/program/0/text") == files[0].text);
+    const std::vector<std::string_view> texts = texts_of_all_editions(e.name);
+    return std::any_of(texts.begin(), texts.end(),
+                       [&](std::string_view text) { return text_in(text, "/program/0/text") == files[0].text; });
   };
   return files.size() == 1 && std::any_of(all.begin(), all.end(), has_it);
 }

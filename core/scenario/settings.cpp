@@ -194,11 +194,12 @@ class Rewriter {
     text_ += object ? '}' : ']';
   }
 
-  /// What was not there yet, with the objects on the way to it.
+  /// What was not there yet, with the objects and lists on the way to it.
   void add_new(std::size_t depth) {
-    for (std::size_t i = depth; i < steps_.size(); ++i) text_ += fmt::format("{{{}:", quoted_json(steps_[i]));
+    for (std::size_t i = depth; i < steps_.size(); ++i)
+      text_ += steps_[i] == "-" ? "[" : fmt::format("{{{}:", quoted_json(steps_[i]));
     text_ += *value_;
-    text_.append(steps_.size() - depth, '}');
+    for (std::size_t i = steps_.size(); i > depth; --i) text_ += steps_[i - 1] == "-" ? ']' : '}';
   }
 
   const Steps& steps_;

@@ -13,7 +13,7 @@
 // has one, by its "name": "nodes/s1..s5/config/heartbeat". A field that is not there yet is added, with the objects on the
 // way to it: "s1..s5/config/prevote", "limits/events". A value is JSON where it can be read as that, else a text; an empty one takes
 // the field out, and a mutation may be called none as well. An option that is set replaces its other spelling (Alias).
-// "-" adds an entry to a list: "/faults/-".
+// "-" adds an entry to a list, and the list too if it is missing: "/faults/-".
 namespace netsplit {
 
 /// The scenario with these fields set, one after the other; nothing else of it changes, numbers stay as they were written. The result is not yet

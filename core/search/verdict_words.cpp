@@ -20,8 +20,9 @@ namespace netsplit::search {
 std::vector<std::string> missed_faults(const Trial& trial) {
   std::vector<std::string> lines;
   const std::vector<ScriptedCommand>& script = trial.scenario().spec.script;
-  if (!script.empty() && script.front().at > trial.run().until())
-    lines.push_back(fmt::format("No fault happened: the first is due at {}, and this answer covers the run up to {}.",
+  if (!script.empty() && script.front().at >= trial.run().until())
+    lines.push_back(fmt::format("No fault {}: the first is due at {}, and this answer covers the run up to {}.",
+                                script.front().at > trial.run().until() ? "happened" : "had time to act",
                                 duration_text(script.front().at), duration_text(trial.run().until())));
   const Strikes& strikes = trial.world().strikes();
   const auto missed = [](const Strike& strike) { return strike.post.found.empty(); };
@@ -46,6 +47,10 @@ std::vector<std::string> verdict_lines(const Trial& trial, const std::vector<std
   const Assessment assessment = assess(trial);
   std::vector<std::string> unjudged = assessment.claims_with(Rule::claim_unknown);
   for (std::string& claim : assessment.claims_with(Rule::claim_open)) unjudged.push_back(std::move(claim));
+  for (const std::string_view claim : objectives_without_requests(trial.world())) {
+    std::erase(unjudged, claim);
+    lines.push_back(fmt::format("It is unknown whether {} holds: no request fell into its window.", in_quotes(claim)));
+  }
   if (!unjudged.empty())
     lines.push_back(fmt::format("It is unknown whether these claims hold: {}.", fmt::join(unjudged, ", ")));
 

@@ -25,7 +25,7 @@ done
 # Destroying the system wins nothing.
 status 1 "$NETSPLIT" lesson play course/retry_storm --step 3 --do 'crash db'
 status 1 "$NETSPLIT" lesson play course/load_balancing --step 3 --do 'crash balancer'
-status 1 "$NETSPLIT" lesson check core/scenario/archive/course/retry_storm.json
+status 1 "$NETSPLIT" lesson check core/scenario/archive/1/course/retry_storm.json
 says out 'the goal is also reached by: crash users'
 
 status 1 "$NETSPLIT" lesson play course/logs_and_metrics --step 3 --do 'pause users' --do 'resume users@35s'
@@ -60,26 +60,4 @@ status 0 "$NETSPLIT" lesson fields tour/cap --set 'ben/config/steps=[{"wait": "4
 grep -q 'without success = 1' "$work/out" && fail "the available store has refused a write"
 status 0 "$NETSPLIT" lesson fields course/two_phase_commit
 says out 'sent "prepare": 3 '
-
-# Released homework keeps its grades only while its tasks stay, in the lesson or in its archived copy.
-python3 - <<'PYTHON' || fail "a released lesson has other questions, goals or sliders"
-import json, os, tarfile
-
-WORDING = {"ask", "text", "reply", "hint", "explain", "show", "say", "done", "actions", "speed", "solutions"}
-def tasks(file):
-    scenario = json.load(file, object_hook=lambda part: {key: part[key] for key in part.keys() - WORDING})
-    return [[step.get(key) for key in ("question", "goal", "sliders", "set")] for step in scenario.get("lesson", {}).get("steps", [])]
-def places(steps):
-    return [(question and len(question.get("choices", [])), bool(goal)) for question, goal, *_ in steps]
-
-for release in ("third", "fourth"):
-    with tarfile.open(f"tests/promises/{release}_release/scenarios.tar.xz") as archive:
-        names = [name for name in archive.getnames() if name.endswith(".json")]
-        assert len(names) > 100
-        for name in names:
-            current, archived = (folder + "/".join(name.split("/")[-2:]) for folder in ("scenarios/", "core/scenario/archive/"))
-            released = tasks(archive.extractfile(name))
-            assert released == tasks(open(archived if os.path.exists(archived) else current, "rb")), name
-            assert places(released) == places(tasks(open(current, "rb"))), name
-PYTHON
 exit "$failures"

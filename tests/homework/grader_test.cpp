@@ -1,4 +1,5 @@
 #include "core/search/grading/grader.h"
+#include "core/text/json_edit.h"
 
 #include <algorithm>
 #include <catch2/catch_test_macros.hpp>
@@ -28,7 +29,7 @@ ReachedGoal goal_by(const std::string& crashed, Time until = 400ms, const LoadOp
   Link link = link_to_moment(timeline);
   link.scenario_name = kName;
   link.seed = options.seed;
-  return {2, encode_link(link, scenario), timeline.world().steps(), edition_of(scenario)};
+  return {2, encode_link(link, scenario), timeline.world().steps(), text_hash_of(scenario)};
 }
 
 Result result_of(const std::string& student, int choice, const ReachedGoal& goal) {
@@ -99,7 +100,7 @@ TEST_CASE("a goal from another run or version is right only if it is reached her
   CHECK(mark_of(of_other_rules(goal_by("a1"))) == Mark::right);
   CHECK(mark_of(of_other_rules(goal_by("a3"))) == Mark::unchecked);
   ReachedGoal reworded = goal_by("a3");
-  reworded.edition = "0";
+  reworded.text_hash = "0";
   CHECK(mark_of(reworded) == Mark::false_claim);  // The records show that it is the same run.
 }
 
@@ -150,7 +151,7 @@ TEST_CASE("a copy is pointed out, whatever was edited that the student did not d
   Result copy = honest("Eve");
   copy.work[0].answers[0].right = false;
   copy.work[0].answers.push_back({0, 0, "", false});
-  copy.work[0].goals[0].edition = copy.work[0].tasks = "0";
+  copy.work[0].goals[0].text_hash = copy.work[0].tasks = "0";
   ++copy.work[0].goals[0].events;
   const std::vector<std::string> notes = graded({honest(), copy}).students[1].notes;
   REQUIRE(notes.size() == 2);
@@ -186,6 +187,21 @@ TEST_CASE("no name becomes a formula or another field in the CSV", "[homework]")
   CHECK_FALSE(has(csv, "\"@"));
   CHECK(std::count(csv.begin(), csv.end(), '\n') == 6);
   CHECK(graded({honest("Zo\xc3\xab")}).csv().starts_with("\xef\xbb\xbfStudent,"));
+}
+
+TEST_CASE("homework keeps its edition, and is graded by it", "[homework]") {
+  CHECK(std::get<Assignment>(read_link(link_to({"Week 3", {kName}}))).edition == kEdition);
+  CHECK(std::holds_alternative<InputError>(read_link(link_to({"Week 3", {kName}, {}, kEdition + 1}))));
+  const std::string unmarked = without_json(result_text(honest()), "/edition");
+  CHECK(std::get<Result>(read_result(unmarked)).edition == kEditionOfRelease10);
+
+  const std::string name = "course/retry_storm";
+  const auto first = std::get<Scenario>(load_scenario(text_in_edition(name, 1), name));
+  const Result result{"Week 3", "Ada", {{name, tasks_fingerprint(first.text), {{1, 0, "", true}}}}};
+  const Grades grades = graded({result}, Assignment{"Week 3", {name}, {}, 1}, 1'000'000);
+  CHECK(grades.lessons.at(0).title == first.title);
+  CHECK(grades.students.at(0).marks.at(0) == Mark::right);
+  CHECK(has(grades.students.at(0).notes.at(0), "earlier version"));
 }
 
 }  // namespace netsplit::grader_test

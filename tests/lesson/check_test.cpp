@@ -6,7 +6,7 @@
 
 #include "core/lesson/answer_key.h"
 #include "core/lesson/check.h"
-#include "core/scenario/archive.h"
+#include "core/scenario/editions.h"
 #include "core/scenario/lesson.h"
 #include "core/scenario/listing.h"
 #include "core/text/json_edit.h"
@@ -150,9 +150,10 @@ TEST_CASE("each outage has a cause to name, a live goal, a downtime, and an end 
 }
 
 /// Stored progress has only the number of a choice.
-void check_same_choices_as_released(const Scenario& scenario, const LessonReport& report) {
-  if (archived_text(scenario.name).empty()) return;
-  const auto released = std::get<Scenario>(load_scenario(archived_text(scenario.name), scenario.name));
+void check_same_choices_as_released(const Scenario& scenario, std::string_view text, const LessonReport& report) {
+  if (text == scenario.text) return;
+  const auto released = std::get<Scenario>(load_scenario(text, scenario.name));
+  if (!released.lesson || !have_tasks_in_same_places(*released.lesson, *scenario.lesson)) return;
   AnswerKey key(released);
   while (!key.advance(1'000'000)) {}
   for (std::size_t step = 0; step < report.answers.size(); ++step) {
@@ -171,7 +172,8 @@ TEST_CASE("the lessons of the course pass the check, and have pictures, a predic
     const auto scenario = std::get<Scenario>(load_builtin(embedded.name));
     const LessonReport report = check(scenario, Depth::script);
     for (const LessonFinding& found : report.findings) FAIL_CHECK(found.finding.sentence());
-    check_same_choices_as_released(scenario, report);
+    for (const std::string_view text : texts_of_all_editions(embedded.name))
+      check_same_choices_as_released(scenario, text, report);
     const auto some_step = [&](auto has) {
       return std::any_of(scenario.lesson->steps.begin(), scenario.lesson->steps.end(), has);
     };

@@ -4,6 +4,7 @@
 
 #include "core/base/rng.h"
 #include "core/edit/draft.h"
+#include "core/link/verification.h"
 #include "core/protocols/parts/raft/config.h"
 #include "core/text/json_tree.h"
 #include "core/text/packing.h"
@@ -260,6 +261,26 @@ TEST_CASE("a link that nobody could open isn't made") {
   link = simple_link();
   link.commands.push_back({ms(5), 17, command::Crash{node_id(77), false}});
   CHECK(encode_link(link, five_servers()).empty());
+}
+
+TEST_CASE("a link that names a scenario opens the text of its edition") {
+  const auto text_for = [](std::string_view engine) {
+    return opened(packed(R"({"v": 1, "scenario": "course/saga", "engine": ")" + std::string(engine) + "\"}"))
+        .scenario.text;
+  };
+  const std::string_view first = text_in_edition("course/saga", 1);
+  const std::string_view today = text_in_edition("course/saga", kEdition);
+  REQUIRE(first != today);
+  CHECK(text_for("1") == first);
+  CHECK(text_for("1;rules=4") == first);
+  CHECK(text_for("1;rules=5") == text_in_edition("course/saga", 2));
+  CHECK(text_for("1;rules=6;ed=1") == first);
+  CHECK(text_for("") == today);
+  const Scenario saga = std::get<Scenario>(load_builtin("course/saga"));
+  const OpenedLink renewed = opened(encode_link({.scenario_name = saga.name}, saga));
+  CHECK((renewed.link.edition == kEdition && renewed.link.scenario_name == saga.name));
+  const OpenedLink newer = opened(encode_link({.scenario_name = saga.name, .edition = kEdition + 1}, saga));
+  CHECK(before_replay(newer.link, saga.spec).newer_rules);
 }
 
 }  // namespace netsplit::link_test

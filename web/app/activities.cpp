@@ -2,9 +2,9 @@
 
 #include <utility>
 
+#include "core/lesson/moves.h"
 #include "core/text/json_edit.h"
 #include "web/base/words.h"
-#include "web/model/figure/numbered_view.h"
 #include "web/model/incident/incident_words.h"
 #include "web/model/lesson/lesson_words.h"
 
@@ -16,11 +16,12 @@ bool Activities::refuse(const std::optional<InputError>& error) {
   return error.has_value();
 }
 
-bool Activities::begin(const Scenario& scenario, std::string_view view) {
-  const auto positions = numbers_of_view(kFigureView, view);
-  if (auto figure = positions ? figure_of(scenario) : std::nullopt) {
-    auto player = std::make_unique<FigurePlayer>(scenario, *std::move(figure), run_, rerun_);
-    if (refuse(player->begin(*positions, !options_.reduced_motion))) return false;
+bool Activities::begin(const Scenario& scenario, std::string_view view, const Link* promised) {
+  const std::optional<Link> link = promised ? std::optional(*promised) : std::nullopt;
+  const auto figure = numbers_of_view(kFigureView, view) ? figure_of(scenario) : std::nullopt;
+  if (figure) {
+    auto player = std::make_unique<FigurePlayer>(scenario, *figure, run_, rerun_);
+    if (refuse(player->begin(figure_moves(*figure, view).value(), !options_.reduced_motion, link))) return false;
     end();
     figure_ = std::move(player);
     return true;
@@ -33,7 +34,7 @@ bool Activities::begin(const Scenario& scenario, std::string_view view) {
   Scenario own = scenario;  // It may be that of the run which is replaced.
   end();
   rerun_(std::get<Scenario>(std::move(traced)));
-  incident_ = std::make_unique<IncidentGame>(std::move(own), *std::move(incident), run_, *moves);
+  incident_ = std::make_unique<IncidentGame>(std::move(own), *std::move(incident), run_, *moves, link);
   return true;
 }
 
@@ -72,11 +73,15 @@ std::optional<Request> Activities::request_for(std::string_view action, std::str
                    text.empty() ? 1 - figure_->position(number) : static_cast<std::size_t>(leading_number(text))};
 }
 
-void Activities::advance(double now) {
-  if (figure_ && figure_->advance(now)) notifier_.say(figure_->numbers_in_words());
-  if (!incident_ || !incident_->advance(options_.reduced_motion)) return;
+bool Activities::advance(double now) {
+  if (figure_ && figure_->advance(now)) {
+    notifier_.say(figure_->numbers_in_words());
+    return true;
+  }
+  if (!incident_ || !incident_->advance(options_.reduced_motion)) return false;
   notifier_.say(trf("Downtime: {}. {}", seconds_words(incident_->play().downtime()), status_words(*incident_)));
   keep_result();
+  return true;
 }
 
 void Activities::keep_result() {

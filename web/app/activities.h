@@ -21,8 +21,9 @@ class Activities {
              std::function<void(Scenario)> rerun)
       : platform_(platform), notifier_(notifier), run_(run), options_(options), rerun_(std::move(rerun)) {}
 
-  /// Begins what this view names (numbered_view.h). False if it names neither, or the scenario has none.
-  bool begin(const Scenario& scenario, std::string_view view);
+  /// Begins what this view names (core/lesson/moves.h). False if it names neither, or the scenario has none.
+  /// `promised`: a link with these moves, whose hash the run has to have; may be null.
+  bool begin(const Scenario& scenario, std::string_view view, const Link* promised);
   /// Leaves the run as it is.
   void end();
   /// The scenario from which the one under way began; null if none is.
@@ -36,7 +37,8 @@ class Activities {
   std::string elements_json(const LessonGuide& lesson, const std::vector<std::string>& picture) const;
   /// The request for the id of one of them.
   std::optional<Request> request_for(std::string_view action, std::string_view text) const;
-  void advance(double now);
+  /// True when a move has shown its result.
+  bool advance(double now);
   bool wants_frame(double now) const;
 
  private:

@@ -1,32 +1,25 @@
 // How the app enters and leaves a figure, or the game of an incident.
 #include <utility>
 
+#include "core/lesson/moves.h"
 #include "core/text/json_edit.h"
 #include "web/app/app.h"
 #include "web/base/built_in.h"
 #include "web/base/words.h"
-#include "web/model/figure/numbered_view.h"
 
 namespace netsplit {
-namespace {
-
-template <class... Kinds>
-bool is_one_of(const Request& asked) {
-  return (std::holds_alternative<Kinds>(asked) || ...);
-}
-
-}  // namespace
 
 void App::replace_run(Scenario scenario) {
   begin_run(std::move(scenario), LoadOptions(run_.how()));
   tutor_.take_up();
 }
 
-bool App::begin_activity(std::string_view view) {
-  if (!numbers_of_view(kFigureView, view) && !numbers_of_view(kIncidentView, view)) return false;
+bool App::begin_activity(std::string_view view, const Link* promised) {
+  if (!is_view_with_moves(view)) return false;
   const auto own = load_scenario(authored_text(), run_.scenario().name, run_.how());
   const bool parts = workbench_.choice().parts;
-  if (!std::holds_alternative<Scenario>(own) || !activities_.begin(std::get<Scenario>(own), view)) return false;
+  if (!std::holds_alternative<Scenario>(own) || !activities_.begin(std::get<Scenario>(own), view, promised))
+    return false;
   if (drawing_.on()) drawing_.end();
   workbench_.show_parts(parts);
   tutor_.end_first_steps();
@@ -105,7 +98,7 @@ void App::go_on_with_activities() {
   // New text may bring a scroll bar, and that changes the lines.
   constexpr int kFramesToSettle = 4;
   if (activities_.incident() && activities_.wants_frame(now_)) frames_.need(kFramesToSettle);
-  activities_.advance(now_);
+  if (activities_.advance(now_)) sharer_.follow_activity();
 }
 
 }  // namespace netsplit

@@ -5,22 +5,21 @@
 
 #include "core/base/leading_number.h"
 #include "core/edit/parts.h"
+#include "core/scenario/editions.h"
 #include "core/scenario/settings.h"
 #include "core/search/challenge/needs.h"
+#include "core/search/challenge/rule_check.h"
 #include "core/text/json_edit.h"
 #include "web/app/app.h"
 #include "web/base/built_in.h"
-#include "web/base/own_scenarios.h"
 #include "web/base/words.h"
+#include "web/model/draw/challenge_progress.h"
 #include "web/model/draw/design_job.h"
 #include "web/model/draw/templates.h"
 #include "web/views/panels/why.h"
 
 namespace netsplit {
 namespace {
-
-/// The storage key for the name of the player's latest design.
-std::string place_of_challenge(const Challenge& challenge) { return fmt::format("challenge/{:016x}", challenge.id); }
 
 std::string missing_work_words(const Scenario& design) {
   const auto unmet = challenge::first_unmet_need(design);
@@ -49,6 +48,7 @@ bool App::obeys_challenge(std::string& design, const request::Draw& asked) {
   const Scenario& open = run_.scenario();
   if (!open.challenge || !drawing_.on() || design == open.text) return true;
   follow_challenge();
+  if (!designing_.mistake.empty()) return true;  // Its author has to be able to repair it.
   const auto forbid = [&](const std::string& why) {
     notifier_.tell({.tone = Tone::waiting, .title = tr("The challenge does not allow this"), .text = why},
                    Notifier::kLong);
@@ -75,43 +75,62 @@ void App::follow_challenge() {
   if (open.challenge && !before.empty() && drawing_.shows(open.text) &&
       without_looks(before) == without_looks(open.text))
     return;
-  play_challenge({request::Draw::What::stop_test});
+  forget_test();
   drawing_.level = {};
   if (!open.challenge) return;
   if (!drawing_.on() || !drawing_.shows(open.text)) begin_drawing();
-  if (!designing_.rules || designing_.rules->challenge->id != open.challenge->id || open.expected.objectives.empty()) {
-    // A design carries the rules with it, but the original's prices and users count where it is at hand.
-    designing_.rules = std::make_unique<Scenario>(open);
-    std::vector<std::string> originals = built_in_challenges();
-    if (const homework::Result* result = notebook_.result())
-      for (const homework::Work& work : result->work) originals.push_back(work.scenario);
-    for (const std::string& name : originals)
-      if (const std::string text = notebook_.text_of(name); !text.empty() && !json_at(text, "/challenge").empty())
-        if (auto loaded = load_scenario(text, name); auto* original = std::get_if<Scenario>(&loaded))
-          if (original->challenge->id == open.challenge->id) *designing_.rules = std::move(*original);
-  }
+  const bool has_begun = !open.expected.objectives.empty();
+  if (!designing_.rules || designing_.rules->challenge->id != open.challenge->id || !has_begun ||
+      !designing_.mistake.empty())
+    find_rules();
+  const ChallengeProgress progress(platform_, *designing_.rules);
   drawing_.level.missing_work = missing_work_words(open);
-  const std::string place = place_of_challenge(*open.challenge);
-  if (const std::string own = std::string(kOwnScenarios) + open.name;
-      !open.expected.objectives.empty() && platform_.kept(own) == open.text)
-    platform_.keep(place, own);
-  drawing_.level.can_resume = !platform_.kept(place).empty() && !platform_.kept(platform_.kept(place)).empty();
+  drawing_.level.mistake = designing_.mistake;
+  drawing_.level.wins = progress.wins();
+  drawing_.level.can_resume = !has_begun && !progress.furthest_design().empty();
+}
+
+/// A design carries the rules with it, but the original's prices and users count where it is at hand.
+void App::find_rules() {
+  const Scenario& open = run_.scenario();
+  designing_.rules = std::make_unique<Scenario>(open);
+  const auto take_if_original = [&](std::string_view text, const std::string& name) {
+    if (text.empty() || json_at(text, "/challenge").empty() || challenge_id(text) != open.challenge->id) return false;
+    auto loaded = load_scenario(text, name);
+    auto* original = std::get_if<Scenario>(&loaded);
+    if (original) *designing_.rules = std::move(*original);
+    return original != nullptr;
+  };
+  bool is_built_in = false;
+  for (const std::string& name : built_in_challenges())
+    for (const std::string_view text : texts_of_all_editions(name))
+      is_built_in = is_built_in || take_if_original(text, name);
+  if (const homework::Result* result = notebook_.result())
+    for (const homework::Work& work : result->work) take_if_original(notebook_.text_of(work.scenario), work.scenario);
+  // The tests check the built-in ones.
+  const auto mistake = is_built_in ? std::nullopt : challenge::mistake_in_challenge(*designing_.rules);
+  designing_.mistake = mistake ? mistake->line() : "";
+}
+
+/// The design is about to change, so no verdict on it may stay or arrive.
+void App::forget_test() {
+  if (std::exchange(drawing_.level.percent, std::nullopt)) platform_.run_design_job({});
+  designing_.judge.reset();
+  drawing_.level.judgement.reset();
 }
 
 void App::play_challenge(const request::Draw& asked) {
   using What = request::Draw::What;
-  if (std::exchange(drawing_.level.percent, std::nullopt)) platform_.run_design_job({});
-  designing_.judge.reset();
+  forget_test();
   const Scenario& open = run_.scenario();
   if (asked.what == What::stop_test || !open.challenge) return;
   follow_challenge();
   if (asked.what == What::resume_challenge) {
-    const std::string own = platform_.kept(place_of_challenge(*open.challenge));
-    open_text(platform_.kept(own), own);
+    const std::string own = ChallengeProgress(platform_, *designing_.rules).furthest_design();
+    if (!own.empty()) open_text(platform_.kept(own), own);
   } else if (asked.what == What::test_level) {
     run_.playback().pause();
     drawing_.level.percent = 0;
-    drawing_.level.judgement.reset();
     if (!platform_.run_design_job(judge_job(designing_.rules->text, open.text, open.challenge->level)))
       design_reported("{}");
   } else {
@@ -147,7 +166,11 @@ void App::end_test(const challenge::Judgement& judgement) {
   using Result = challenge::Judgement::Result;
   const std::size_t level = run_.scenario().challenge->level;
   drawing_.level.percent.reset();
-  if (judgement.result == Result::won) notebook_.note_design(designing_.rules->name, level, run_.scenario().text);
+  if (judgement.result == Result::won) {
+    notebook_.note_design(designing_.rules->name, level, run_.scenario().text);
+    if (!options_.embed) ChallengeProgress(platform_, *designing_.rules).note_win(level);
+    drawing_.level.wins.insert(level);
+  }
   if (judgement.result == Result::failed &&
       make_change({std::get<std::string>(staged(run_.scenario().text, level, judgement.runs - 1)),
                    tr("The run that failed was opened."),

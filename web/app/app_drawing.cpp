@@ -10,6 +10,7 @@
 #include "core/scenario/compare/side_by_side.h"
 #include "core/search/cure/fault_script.h"
 #include "core/text/json_edit.h"
+#include "core/text/json_text.h"
 #include "web/app/app.h"
 #include "web/base/built_in.h"
 #include "web/base/words.h"
@@ -39,14 +40,14 @@ std::string own_text(std::string_view text, std::string_view title) {
     if (json_at(text, "/challenge").empty()) own = without_json(own, field);
   if (json_at(own, "/view").empty()) own = with_json(own, "/view", "{}");
   if (json_at(own, "/view/layout").empty()) own = with_json(own, "/view/layout", R"("parts")");
-  return with_json(own, "/title", '"' + std::string(title) + '"');
+  return with_json(own, "/title", quoted_json(title));
 }
 
 /// Just after the moment shown. A run that is nearly over has no room for a surge, so it comes earlier.
 Time surge_time(const OpenRun& run) {
   constexpr Duration kStep = 100ms;
   const Time until = run.scenario().until;
-  const Time at = run.world().now() < until * 9 / 10 ? run.world().now() : until / 3;
+  const Time at = run.aimed_at() < until * 9 / 10 ? run.aimed_at() : until / 3;
   return (at / kStep + 1) * kStep;
 }
 
@@ -145,8 +146,8 @@ bool App::redraw(const Drawing::Change& change) {
   const std::string title = embedded ? fresh_title(before.title) : std::string();
   const std::string name = embedded ? name_of(title) : before.name;
   const std::string text = embedded ? own_text(change.text, title) : change.text;
-  const bool begins = run_.world().nodes() == 0 || run_.timeline().finished();
-  const Time looked_at = run_.world().now();
+  const bool begins = run_.world().nodes() == 0 || (run_.timeline().finished() && !run_.seeking());
+  const Time looked_at = run_.aimed_at();
   const Playback playback = run_.playback();
   const auto* node = std::get_if<NodeId>(&run_.selection().what);
   const std::string chosen = !change.chosen.empty() ? change.chosen : node ? run_.world().host(*node).name : "";
@@ -160,7 +161,7 @@ bool App::redraw(const Drawing::Change& change) {
   for (std::size_t i = 0; i < run_.world().nodes(); ++i)
     if (run_.world().host(node_id(i)).name == chosen) run_.selection().node(node_id(i));
   if (!again.commands.empty()) {
-    again.at = again.reached = std::max(again.at, again.commands.back().at);
+    again.at = again.reached = std::max(looked_at, again.commands.back().at);
     run_.replay(again);
     return true;
   }
@@ -170,9 +171,18 @@ bool App::redraw(const Drawing::Change& change) {
   return true;
 }
 
-void App::undo() {
+/// False if no setting was waiting for its run.
+bool App::drop_pending_setting() {
+  const bool was_pending = futures_.is_ahead_of_run();
   futures_.stop_making();
-  if (!drawing_.on() || !drawing_.can_undo(run_.timeline().commands().size())) return run_.undo();
+  if (was_pending) keep_latest_text();
+  return was_pending;
+}
+
+void App::undo() {
+  // The drawing knows a setting only once its run has arrived, so the run's own undo step takes it back.
+  if (drop_pending_setting() || !drawing_.on() || !drawing_.can_undo(run_.timeline().commands().size()))
+    return run_.undo();
   take_up(drawing_.undo());
 }
 

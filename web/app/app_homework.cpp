@@ -3,6 +3,7 @@
 #include <chrono>
 #include <utility>
 
+#include "core/scenario/editions.h"
 #include "core/text/text_encoding.h"
 #include "core/text/words.h"
 #include "web/app/app.h"
@@ -39,8 +40,14 @@ bool App::open_homework(std::string_view link) {
     return false;
   }
   // If the open lesson has just become homework, it has to start afresh.
-  if (notebook_.take(std::get<homework::Assignment>(read)) && run_.is_open() && notebook_.includes(run_.scenario()))
-    start(run_.scenario(), LoadOptions(run_.how()));
+  if (notebook_.take(std::get<homework::Assignment>(read)) && run_.is_open() && notebook_.includes(run_.scenario())) {
+    const std::string name = run_.scenario().name;
+    const std::string assigned = notebook_.text_of(name);
+    if (is_archived_text(name, assigned))
+      open_text(assigned, name);
+    else
+      start(run_.scenario(), LoadOptions(run_.how()));
+  }
   if (grader_) start_grading();  // The link may bring a lesson that was missing.
   show_homework(HomeworkSheet::Tab::list);
   return true;

@@ -43,9 +43,10 @@ void App::turn(const request::Turn& asked) {
                            .text = error->message},
                           Notifier::kLong);
   if (!asked.held) notifier_.say(asked.name + " " + asked.to);
+  if (*text != latest.scenario.text) forget_test();
   if (!have_the_same_nodes(std::get<Scenario>(loaded), latest.scenario)) {
     // With different nodes this is a new run, not a variant: the reader's commands would hit the wrong nodes.
-    const Time looked_at = run_.world().now();
+    const Time looked_at = run_.aimed_at();
     const Playback playback = run_.playback();
     begin_run(std::get<Scenario>(std::move(loaded)), how);
     keep_if_own(platform_, run_.scenario());
@@ -55,7 +56,11 @@ void App::turn(const request::Turn& asked) {
   }
   futures_.turn({std::get<Scenario>(std::move(loaded)), std::move(how)},
                 {asked.name, asked.from, asked.to, asked.hold, asked.held});
+  if (!asked.held) keep_latest_text();
 }
+
+/// A setting is stored without waiting for its run, which the reader may not stay to see.
+void App::keep_latest_text() { keep_if_own(platform_, futures_.latest().scenario); }
 
 void App::go_on_with_futures() {
   futures_.advance();
@@ -63,7 +68,7 @@ void App::go_on_with_futures() {
   const Scenario& now = run_.scenario();
   // In a drawn system, a changed setting is recorded like any other edit.
   if (drawing_.on() && !drawing_.shows(now.text)) drawing_.made({now.text, tr("A setting was changed."), {}});
-  keep_if_own(platform_, now);
+  keep_latest_text();
   shrinking_.forget();
   sweeper_.follow(run_.scenario());
   cures_.follow(run_.scenario());

@@ -1,9 +1,9 @@
 // Handles the reader's requests between two frames.
+#include "core/lesson/moves.h"
 #include "core/search/why/postmortem.h"
 #include "web/app/app.h"
 #include "web/base/words.h"
 #include "web/model/aws/own_ids.h"
-#include "web/model/figure/numbered_view.h"
 
 namespace netsplit {
 namespace {
@@ -16,9 +16,20 @@ template <class... F>
 Overloaded(F...) -> Overloaded<F...>;
 
 bool needs_other_runs(const Request& asked) {
-  return std::holds_alternative<request::Shrink>(asked) || std::holds_alternative<request::Sweep>(asked) ||
-         std::holds_alternative<request::Cure>(asked) || std::holds_alternative<request::Turn>(asked) ||
-         std::holds_alternative<request::NewSeed>(asked) || std::holds_alternative<request::LayBeside>(asked);
+  using namespace request;
+  return is_one_of<Shrink, request::Sweep, request::Cure, Turn, NewSeed, LayBeside>(asked);
+}
+
+/// Whether the request neither reads nor changes the open scenario and its commands, or is itself about a setting.
+bool can_pass_pending_setting(const Request& asked) {
+  using namespace request;
+  if (const auto* show = std::get_if<Show>(&asked))
+    return show->sheet == Sheet::none || show->sheet == Sheet::gallery || show->sheet == Sheet::about ||
+           show->sheet == Sheet::palette || show->sheet == Sheet::fresh;
+  return is_one_of<PlayPause, Seek, SeekRecord, Step, ToStart, ToLiveEdge, ToFirstFault, Slider, Faster, Slower,
+                   SelectNode, FollowMessage, ChangeSetting, TogglePane, ShowView, Compare, ResizeLower, ToggleTheme,
+                   TextSize, TogglePresenting, DismissNotice, DismissFirstSteps, OpenManual, OpenTextView, Work, Copy,
+                   SaveText, Open, OpenFile, OpenSample, NewSystem, Turn, Undo>(asked);
 }
 
 }  // namespace
@@ -28,17 +39,26 @@ void App::show(std::string_view sheet) {
 }
 
 void App::handle() {
-  // A request may replace the run, so both lists are moved out first.
-  const std::vector<Command> commands = std::move(stage_commands_);
-  const std::vector<Request> requests = std::move(requests_);
-  stage_commands_.clear();
-  requests_.clear();
-  for (const Command& command : commands) do_guarded([&] { run_.act(command); });
-  for (const Request& request : requests)
-    do_guarded([&] {
-      if (passes_activity(request) && (!needs_other_runs(request) || !run_.refuses_other_runs())) handle(request);
-    });
-  if (!commands.empty() || !requests.empty()) frames_.need(2);
+  // A request may replace the run, so the lists are moved out first.
+  std::vector<Request> requests = futures_.is_ahead_of_run() ? std::vector<Request>() : std::exchange(postponed_, {});
+  for (Command& command : std::exchange(stage_commands_, {})) {
+    if (futures_.is_ahead_of_run())
+      postponed_.push_back(request::Act{std::move(command)});
+    else
+      do_guarded([&] { run_.act(command); });
+    frames_.need(2);
+  }
+  for (Request& request : std::exchange(requests_, {})) requests.push_back(std::move(request));
+  for (const Request& request : requests) {
+    // What the panels show is what is tested, shared and drawn on, so such a request waits for the setting's run.
+    if (futures_.is_ahead_of_run() && !can_pass_pending_setting(request))
+      postponed_.push_back(request);
+    else
+      do_guarded([&] {
+        if (passes_activity(request) && (!needs_other_runs(request) || !run_.refuses_other_runs())) handle(request);
+      });
+  }
+  if (!requests.empty() || !postponed_.empty()) frames_.need(2);
 }
 
 void App::handle(const Request& asked) {
@@ -141,7 +161,7 @@ void App::handle(const Request& asked) {
 }
 
 void App::rerun_lesson(Scenario scenario) {
-  const Time looked_at = run_.world().now();
+  const Time looked_at = run_.aimed_at();
   begin_run(std::move(scenario), LoadOptions(run_.how()));
   lesson_changed_run_ = run_.scenario().text != tutor_.own_text();
   run_.go_to(looked_at);

@@ -5,8 +5,8 @@
 #include <utility>
 
 #include "core/homework/goal_replay.h"
-#include "core/scenario/archive.h"
 #include "core/scenario/challenge.h"
+#include "core/scenario/editions.h"
 #include "core/scenario/listing.h"
 #include "core/scenario/outline.h"
 #include "core/script/program.h"
@@ -47,11 +47,13 @@ HomeworkList::Row row_of_work(const homework::Work& work, std::string_view text)
   return row;
 }
 
-/// A student who began before a lesson was corrected finishes it as it was, so that no work is lost.
-bool is_on_archived_lesson(const homework::Work& work) {
-  const std::string_view archived = archived_text(work.scenario);
-  return !work.empty() && !archived.empty() && work.tasks == homework::tasks_fingerprint(archived) &&
-         work.tasks != homework::tasks_fingerprint(find_embedded(work.scenario)->text);
+/// The text in the homework's edition. A student who began in another one finishes that, so that no work is lost.
+std::string_view text_for_work(const homework::Work& work, std::uint32_t edition) {
+  const std::string_view assigned = text_in_edition(work.scenario, edition);
+  if (work.empty() || work.tasks == homework::tasks_fingerprint(assigned)) return assigned;
+  for (const std::string_view text : texts_of_all_editions(work.scenario))
+    if (work.tasks == homework::tasks_fingerprint(text)) return text;
+  return assigned;
 }
 
 /// The first step whose question or goal is still to be done; the number of steps if there is none.
@@ -110,9 +112,8 @@ void Notebook::keep_own_lessons(const homework::Assignment& assignment) {
 
 std::string Notebook::text_of(const std::string& scenario) const {
   if (const EmbeddedScenario* embedded = find_embedded(scenario))
-    return std::string(has(scenario) && is_on_archived_lesson(result_->work[index_of(scenario)])
-                           ? archived_text(scenario)
-                           : embedded->text);
+    return std::string(has(scenario) ? text_for_work(result_->work[index_of(scenario)], result_->edition)
+                                     : embedded->text);
   if (!scenario.starts_with(homework::kOwnLesson)) return {};
   const auto own = own_.find(scenario);
   return own != own_.end() ? own->second : platform_.kept(fmt::format("{}/{}", kCurrentHomework, scenario));
@@ -122,7 +123,7 @@ bool Notebook::take(const homework::Assignment& assignment) {
   keep_own_lessons(assignment);
   const bool is_new = !result_ || result_->assignment() != assignment;
   if (is_new) {
-    result_ = homework::Result{assignment.title, {}, {}};
+    result_ = homework::Result{assignment.title, {}, {}, assignment.edition};
     std::string identity = assignment.title;
     for (const std::string& scenario : assignment.scenarios) {
       result_->work.push_back({scenario, {}, {}, {}});
@@ -254,7 +255,8 @@ void Notebook::follow(const LessonGuide& guide, const OpenRun& run) {
                    guide.progress().steps[step].reached};
     const Seen before = std::exchange(seen_[step], now);
     if (now.marked && !before.marked) note_answer(guide, run, step);
-    if (now.reached && !before.reached) note_goal(run, step);
+    // A goal that another tab has reached was noted there, with its own run.
+    if (now.reached && !before.reached && guide.just_reached()) note_goal(run, step);
   }
 }
 
@@ -287,7 +289,7 @@ void Notebook::note_goal(const OpenRun& run, std::size_t step) {
          .title = tr("This does not count for your homework"),
          .text = tr("A goal counts only in the lesson's own run, with its seed and settings. Open the "
                     "lesson again from Homework in the menu, and reach the goal there.")});
-  work->goals.push_back({step, text, run.world().steps(), homework::edition_of(own)});
+  work->goals.push_back({step, text, run.world().steps(), homework::text_hash_of(own)});
   store();
 }
 

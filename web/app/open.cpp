@@ -8,14 +8,15 @@
 #include "core/formats/history_scenario.h"
 #include "core/formats/input_kind.h"
 #include "core/formats/traces/trace_import.h"
+#include "core/lesson/moves.h"
 #include "core/link/corrected_files.h"
 #include "core/protocols/application.h"
 #include "core/protocols/console_of.h"
 #include "core/protocols/importer.h"
 #include "core/protocols/monitoring.h"
 #include "core/protocols/review.h"
-#include "core/scenario/archive.h"
 #include "core/scenario/compare/side_by_side.h"
+#include "core/scenario/editions.h"
 #include "core/scenario/listing.h"
 #include "core/scenario/yaml_scenario.h"
 #include "core/search/drill/systems.h"
@@ -30,7 +31,6 @@
 #include "web/base/format.h"
 #include "web/base/own_scenarios.h"
 #include "web/base/words.h"
-#include "web/model/figure/numbered_view.h"
 #include "web/model/mesh_lanes.h"
 #include "web/views/aws/aws_view.h"
 #include "web/views/mesh/mesh_view.h"
@@ -192,6 +192,13 @@ bool App::open_named(std::string_view name) {
   return false;
 }
 
+/// Only release 1.0 put the positions of a figure's controls beside its name, so they mean the controls of its edition.
+bool App::open_for_address(std::string_view name) {
+  const std::string_view released = text_in_edition(name, kEditionOfRelease10);
+  const auto positions = numbers_of_view(kFigureView, options_.view);
+  return positions && !positions->empty() && !released.empty() ? open_text(released, name) : open_named(name);
+}
+
 /// True if the address names a figure or an incident, and that is under way.
 bool App::begin_view_of_address() {
   if (activities_.scenario() || begin_activity(options_.view)) return true;
@@ -202,7 +209,7 @@ bool App::begin_view_of_address() {
 }
 
 void App::open_lesson(std::string_view name, std::optional<int> step) {
-  if (!open_named(name) || step == 0 || begin_view_of_address()) return;
+  if (!open_for_address(name) || step == 0 || begin_view_of_address()) return;
   if (step)
     tutor_.begin_at(*step - 1);
   else if (!options_.embed && options_.view.empty() && tutor_.lesson().is_offered())
@@ -210,7 +217,7 @@ void App::open_lesson(std::string_view name, std::optional<int> step) {
 }
 
 void App::open_address(std::string_view name) {
-  if (!open_named(name) || begin_view_of_address()) return;
+  if (!open_for_address(name) || begin_view_of_address()) return;
   tutor_.come_back();
   if (!options_.embed && options_.view.empty() && tutor_.lesson().progress().step < 0) begin_activity(kIncidentView);
 }
@@ -441,12 +448,14 @@ bool App::open_link(std::string_view link) {
   // The way back to a scenario of one's own, which is open: it is still that one.
   if (run_.is_open() && opened.scenario.text == run_.scenario().text) opened.scenario.name = run_.scenario().name;
   // A link to a step holds no run of its own, so it leads to the corrected lesson.
-  if (Sharer::step_of(opened.link) && opened.scenario.text == archived_text(opened.scenario.name))
+  if (Sharer::step_of(opened.link) && is_archived_text(opened.scenario.name, opened.scenario.text))
     if (auto corrected = load_builtin(opened.scenario.name, {opened.link.seed, opened.link.mutation});
         std::holds_alternative<Scenario>(corrected))
       opened.scenario = std::get<Scenario>(std::move(corrected));
   start(std::move(opened.scenario), {opened.link.seed, opened.link.mutation});
-  if (begin_activity(opened.link.view) || (options_.embed && begin_view_of_address())) return true;
+  if (begin_activity(opened.link.view, has_hash_of_moves(opened.link) ? &opened.link : nullptr) ||
+      (options_.embed && begin_view_of_address()))
+    return true;
   if (const auto step = Sharer::step_of(opened.link); step && tutor_.lesson().lesson()) {
     notifier_.dismiss();
     run_.begin_warm();

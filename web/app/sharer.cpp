@@ -3,11 +3,11 @@
 
 #include <utility>
 #include "core/base/leading_number.h"
+#include "core/lesson/moves.h"
 #include "core/text/json_text.h"
 #include "web/base/built_in.h"
 #include "web/base/words.h"
 #include "web/model/aws/own_ids.h"
-#include "web/model/figure/numbered_view.h"
 #include "web/model/run/story.h"
 #include "web/views/aws/aws_view.h"
 
@@ -41,8 +41,15 @@ Link Sharer::link_to_step() const {
 
 /// To the one under way, or else to the scenario's figure.
 Link Sharer::link_to_activity() const {
-  if (const IncidentGame* game = activities_.incident()) return link_to(game->scenario().text, game->view());
-  if (const FigurePlayer* figure = activities_.figure()) return link_to(figure->scenario().text, figure->view());
+  const auto link_with_moves = [&](const auto& activity) {
+    Link link = link_to(activity.scenario().text, activity.view());
+    const OpenRun::Checkpoint checkpoint = activity.checkpoint().value_or(OpenRun::Checkpoint{});
+    link.reached = checkpoint.at;
+    link.records_hash = checkpoint.records_hash;
+    return link;
+  };
+  if (const IncidentGame* game = activities_.incident()) return link_with_moves(*game);
+  if (const FigurePlayer* figure = activities_.figure()) return link_with_moves(*figure);
   return link_to(
       find_embedded(run_.scenario().name) || tutor_.lesson().active() ? tutor_.own_text() : run_.scenario().text,
       std::string(kFigureView));
@@ -53,15 +60,19 @@ void Sharer::follow_activity() {
     platform_.set_address_hash(plain_fragment());
 }
 
-/// A built-in figure is named in the query, where the page finds its still picture before the program has loaded.
+/// A built-in figure is named in the query, where the page finds its still picture before the program has loaded. Without moves
+/// the name is enough, so that an embed shows the figure of the latest edition.
 void Sharer::word_activity() {
   const Link link = link_to_activity();
-  const bool by_name = !activities_.incident() && !link.scenario_name.empty() && !link.seed && !link.mutation;
+  const bool is_named = !activities_.incident() && !link.scenario_name.empty() && !link.seed && !link.mutation;
+  const bool name_is_enough = is_named && link.view == kFigureView;
   const std::string base = platform_.base_address();
-  const std::string rest = by_name ? "&scenario=" + link.scenario_name : encode_link(link, run_.scenario());
+  const std::string query = fmt::format("view={}{}", activities_.incident() ? kIncidentView : kFigureView,
+                                        is_named ? "&scenario=" + link.scenario_name : "");
+  const std::string fragment = name_is_enough && !link.has_hash() ? "" : encode_link(link, run_.scenario());
   shared_.copied.clear();
-  shared_.link = rest.empty() ? "" : base + (by_name ? "?view=" + link.view : "") + rest;
-  shared_.embed = embed_code(base + "?embed=1&view=" + link.view + rest, {}, run_.scenario().title);
+  shared_.link = is_named ? base + '?' + query + fragment : fragment.empty() ? "" : base + fragment;
+  shared_.embed = embed_code(base + "?embed=1&" + query + (name_is_enough ? "" : fragment), {}, run_.scenario().title);
 }
 
 void Sharer::follow_step() {

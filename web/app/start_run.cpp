@@ -18,7 +18,10 @@ void App::run_again(std::optional<std::uint64_t> seed) {
 }
 
 void App::start(Scenario scenario, const LoadOptions& options) {
-  if (!run_.is_open() || scenario.name != run_.scenario().name) imported_files_.clear();
+  if (!run_.is_open() || scenario.name != run_.scenario().name) {
+    imported_files_.clear();
+    postponed_.clear();
+  }
   activities_.end();
   was_at_verdict_ = false;
   // What was said, or waits to be said, is about another run.

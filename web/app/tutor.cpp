@@ -40,7 +40,8 @@ void Tutor::open() {
   std::erase_if(in_embed_, [&](const auto& part) {
     return other.empty() || (part.first != other && part.first != scenario.name);
   });
-  lesson_.open(scenario, scenario.lesson ? kept(scenario.name) : "", other.empty() ? "" : kept(other));
+  stored_progress_ = scenario.lesson ? kept(scenario.name) : "";
+  lesson_.open(scenario, stored_progress_, other.empty() ? "" : kept(other));
   if (options_.embed || options_.view == "lesson") lesson_.offer();  // The author of the address has chosen it.
 }
 
@@ -82,7 +83,10 @@ void Tutor::keep(std::string_view scenario, std::string progress) {
 
 void Tutor::keep() {
   if (!lesson_.lesson()) return;
-  keep(run_.scenario().name, lesson_.progress().to_text(*lesson_.lesson()));
+  const std::string& name = run_.scenario().name;
+  if (const std::string stored = kept(name); stored != stored_progress_) lesson_.merge_progress(stored);
+  keep(name, lesson_.progress().to_text(*lesson_.lesson()));
+  stored_progress_ = kept(name);
   if (options_.embed) return;
   platform_.keep(Gallery::kLastLesson, run_.scenario().name);
   platform_.keep(kOpenLesson, lesson_.active() ? run_.scenario().name : std::string());
@@ -146,6 +150,7 @@ void Tutor::handle(const request::Learn& asked) {
     }
     case What::again:
       lesson_.start_again();
+      stored_progress_ = kept(run_.scenario().name);
       if (lesson_.steps_after() > 0) keep(second_part_of(run_.scenario().name), {});
       enter_step();
       break;

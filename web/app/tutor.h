@@ -104,8 +104,9 @@ class Tutor {
   LessonGuide lesson_;
   /// An embed stores nothing, but has to remember both parts of its lesson: each scenario's name and progress.
   std::vector<std::pair<std::string, std::string>> in_embed_;
-  std::string own_text_;       ///< the scenario's text before a slider was moved
-  RunIndex::Edition edition_;  ///< of the run that the lesson follows
+  std::string own_text_;         ///< the scenario's text before a slider was moved
+  std::string stored_progress_;  ///< what was last seen in the store; another tab may change it
+  RunIndex::Edition edition_;    ///< of the run that the lesson follows
   FirstSteps first_steps_;
   bool measuring_ = false;
   /// An action of the goal that waits for the run to arrive at its moment.

@@ -6,13 +6,13 @@
 #include <charconv>
 #include <cmath>
 
+#include "core/lesson/moves.h"
 #include "core/protocols/own_program.h"
 #include "core/text/json_edit.h"
 #include "core/text/plain_text.h"
 #include "icons.h"
 #include "web/base/words.h"
 #include "web/model/draw/design_words.h"
-#include "web/model/figure/numbered_view.h"
 #include "web/model/run/chain_mark.h"
 #include "web/views/aws/aws_view.h"
 #include "web/views/common/fault_boundary.h"
@@ -62,8 +62,7 @@ Workbench::Workbench(const AppOptions& options, Drawing& drawing)
 
 std::string Workbench::complaint() const {
   if (!options_.embed) return {};
-  if (!options_.view.empty() && !is_view(options_.view) && !numbers_of_view(kFigureView, options_.view) &&
-      !numbers_of_view(kIncidentView, options_.view))
+  if (!options_.view.empty() && !is_view(options_.view) && !is_view_with_moves(options_.view))
     return trf("There is no view \"{}\", so this is the stage", one_line(options_.view, 30));
   if (!options_.controls.empty() && !controls_called(options_.controls))
     return trf("Controls can be none, min or full, not \"{}\"", one_line(options_.controls, 30));

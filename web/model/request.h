@@ -236,4 +236,9 @@ class Request : public AnyRequest {
   NETSPLIT_DECLARE_COPIES(Request);
 };
 
+template <class... Kinds>
+bool is_one_of(const Request& asked) {
+  return (std::holds_alternative<Kinds>(asked) || ...);
+}
+
 }  // namespace netsplit

@@ -2,7 +2,7 @@
 """Writes files into C++ sources.
 
     embed.py scenarios OUT.cpp ROOT FILE...      every scenarios/<topic>/<lesson>.json
-    embed.py archive OUT.cpp ROOT FILE...        every core/scenario/archive/<topic>/<lesson>.json
+    embed.py archive OUT.cpp ROOT FILE...        every core/scenario/archive/<edition>/<topic>/<lesson>.json
     embed.py modules OUT.c FILE...               every core/script/runtime/<name>.js
     embed.py text OUT.c FUNCTION FILE            a file as the string that a C function returns
     embed.py shaders OUT.h FILE...               every shaders/<name>.glsl
@@ -63,10 +63,14 @@ def scenarios(out: str, root: str, files: list[str]) -> None:
 
 
 def archive(out: str, root: str, files: list[str]) -> None:
-    cases = "".join(f'  if (scenario == "{name}") return\n{text_literal(text, name)};\n'
-                    for name, text in named_scenarios(root, files).items())
-    write(out, "// Generated from core/scenario/archive/; do not edit.\n#include <string_view>\n\nnamespace netsplit {\n"
-               f"std::string_view archived_text(std::string_view scenario) {{\n{cases}  return {{}};\n}}\n}}\n")
+    entries = sorted((int(path.partition("/")[0]), path.partition("/")[2], text) for path, text in named_scenarios(root, files).items())
+    defined = "".join(f"constexpr char text_{number}[] =\n{text_literal(text, name)};\n"
+                      for number, (_, name, text) in enumerate(entries))
+    rows = "".join(f'    {{"{name}", {edition}, {{text_{number}, sizeof text_{number} - 1}}}},\n'
+                   for number, (edition, name, _) in enumerate(entries))
+    write(out, '// Generated from core/scenario/archive/; do not edit.\n#include "core/scenario/editions.h"\n\n'
+               f"namespace netsplit {{\nnamespace {{\n{defined}constexpr ArchivedScenario all[] = {{\n{rows}}};\n}} // namespace\n\n"
+               "std::span<const ArchivedScenario> archived_scenarios() { return all; }\n} // namespace netsplit\n")
 
 
 def modules(out: str, files: list[str]) -> None:

@@ -275,9 +275,10 @@ std::string SideWriter::wired_value(const Wire& wire) const {
     for (std::int64_t i = 0; i < kind.count; ++i)
       if (place_of(i) == &place) names.push_back(quoted_json(kind.one(i)));
     if (names.empty()) continue;
-    places.push_back(wire.value == kWiredZones ? fmt::format(R"({{"servers": [{}]}})", fmt::join(names, ", "))
-                                               : fmt::format(R"({{"nodes": [{}], "region": "{}", "zone": "{}"}})",
-                                                             fmt::join(names, ", "), place.region, place.zone));
+    places.push_back(wire.value == kWiredZones
+                         ? fmt::format(R"({{"servers": [{}]}})", fmt::join(names, ", "))
+                         : fmt::format(R"({{"nodes": [{}], "region": {}, "zone": {}}})", fmt::join(names, ", "),
+                                       quoted_json(place.region), quoted_json(place.zone)));
   }
   return places.empty() ? std::string() : fmt::format("[{}]", fmt::join(places, ", "));
 }
@@ -285,8 +286,8 @@ std::string SideWriter::wired_value(const Wire& wire) const {
 std::string SideWriter::node(const std::string& name, std::string_view role, const std::string& config,
                              const Place* place) const {
   std::string labels;
-  if (place && !place->region.empty()) labels += fmt::format(R"("region": "{}", )", place->region);
-  if (place && !place->zone.empty()) labels += fmt::format(R"("zone": "{}", )", place->zone);
+  if (place && !place->region.empty()) labels += fmt::format(R"("region": {}, )", quoted_json(place->region));
+  if (place && !place->zone.empty()) labels += fmt::format(R"("zone": {}, )", quoted_json(place->zone));
   return fmt::format(R"({{"name": "{}", "role": "{}", {}"{}": "{}", "config": {}}})", name, role, labels,
                      place ? "rack" : "region", side_.name, config);
 }

@@ -89,10 +89,14 @@ double Limit::load() const {
 
 search::Status Capacity::status() const {
   using search::Status;
-  const std::optional<LoadResult>& missed = limit.missed ? limit.missed : limit.estimate.missed;
-  if (limit.met && limit.met->load >= load) return Status::holds;
-  return missed && missed->miss != LoadResult::Miss::budget && missed->load <= load ? Status::violated
-                                                                                    : Status::unknown;
+  const auto is_met = [&](const std::optional<LoadResult>& run) { return run && run->load >= load; };
+  const auto is_missed = [&](const std::optional<LoadResult>& run) {
+    return run && run->miss != LoadResult::Miss::budget && run->load <= load;
+  };
+  // The confirming runs are longer than the estimate's samples, so they decide first.
+  if (is_met(limit.met)) return Status::holds;
+  if (is_missed(limit.missed) || is_missed(limit.estimate.missed)) return Status::violated;
+  return is_met(limit.estimate.sample) ? Status::holds : Status::unknown;
 }
 
 std::optional<Limit> find_limit(const Scenario& scenario, std::uint64_t events, const Observer& observer) {

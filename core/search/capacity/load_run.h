@@ -35,7 +35,7 @@ struct LoadResult {
     objective,  ///< The one that is called `what`.
     health,     ///< `what` is the symptom, or why health is unknown.
     backlog,    ///< A resource has less than is asked of it, so that requests would suffer in a longer run.
-    budget,     ///< The run was stopped, for the reason `what`.
+    budget,     ///< The run was stopped, or could not be judged, for the reason `what`.
   };
   double load = 0;
   double arrived = 0;  ///< The requests a second that came by chance while `uses` was measured.

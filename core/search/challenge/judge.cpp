@@ -11,6 +11,7 @@
 #include "core/search/capacity/capacity_words.h"
 #include "core/search/challenge/needs.h"
 #include "core/search/challenge/path_errors.h"
+#include "core/search/challenge/rule_check.h"
 #include "core/search/trial.h"
 #include "core/text/json_edit.h"
 #include "core/text/json_text.h"
@@ -95,6 +96,10 @@ struct Judge::Run {
 
 Judge::Judge(const Scenario& rules, std::string_view design, std::size_t level, std::size_t seeds)
     : level_(rules.challenge->levels[level]) {
+  if (const auto mistake = mistake_in_level(rules, level)) {
+    decide(Result::unknown, "The challenge itself has a mistake: " + mistake->line() + '.');
+    return;
+  }
   auto staged = StagedLevel::of(rules, design, level);
   if (const auto* error = std::get_if<InputError>(&staged)) {
     decide(Result::against_rules,
@@ -187,6 +192,8 @@ void Judge::end_run() {
                             path->ended, one_line(path->path, 60)),
                 path->last_failure);
   if (fails_by_claim(false)) return;
+  for (const std::string_view claim : objectives_without_requests(run_->trial.world()))
+    decide(Result::unknown, fmt::format("No request fell into the window of {}.", in_quotes(claim)));
   for (const Monitor& monitor : run_->trial.world().monitors())
     if (monitor.waits()) return decide(Result::unknown, "The run ended before all objectives were judged.");
   if (const auto jobs = std::llround(run_->backlog()); jobs > level_.max_backlog)
@@ -194,6 +201,8 @@ void Judge::end_run() {
                 run_->scenario.until);
   check_budget(run_->mean_dollars + run_->dollars(run_->usage.monthly(run_->prices)) - run_->dollars());
   if (is_final_) return;
+  if (level_.outage.of != Challenge::Outage::Of::none && staged_.outage_name(0).empty())
+    return decide(Result::unknown, "This level tests an outage, and the design has no machine that it could crash.");
   if (judgement_.runs < runs_) return begin_run();
   decide(Result::won, fmt::format("All objectives were met in {} {}, for {} a month.", runs_,
                                   runs_ == 1 ? "run" : "runs", capacity::dollar_words(judgement_.dollars)));

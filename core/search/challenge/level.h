@@ -18,6 +18,7 @@ class StagedLevel {
   std::size_t runs(std::size_t seeds) const { return std::max(seeds, outages_.size()); }
   /// A scenario that is itself a design for this level.
   std::string text(std::size_t run = 0) const;
+  const std::string& text_without_outage() const { return text_; }
   /// "zone a"; empty if nothing fails.
   std::string outage_name(std::size_t run) const;
 

@@ -7,7 +7,7 @@
 
 #include "core/base/ascii.h"
 #include "core/base/sort_stably.h"
-#include "core/scenario/archive.h"
+#include "core/scenario/editions.h"
 #include "core/scenario/listing.h"
 #include "core/scenario/program.h"
 #include "core/text/plain_text.h"
@@ -22,7 +22,8 @@ Assignment most_common_assignment(const std::vector<HandedIn>& files) {
   Assignment common;
   std::ptrdiff_t most = 0;
   for (const Assignment& each : all) {
-    const std::ptrdiff_t count = each == common ? 0 : std::count(all.begin(), all.end(), each);
+    const auto is_same = [&](const Assignment& other) { return other == each && other.edition == each.edition; };
+    const std::ptrdiff_t count = is_same(common) ? 0 : std::count_if(all.begin(), all.end(), is_same);
     if (count <= most) continue;
     most = count;
     common = each;
@@ -43,6 +44,11 @@ bool is_same_work(const Work& a, const Work& b) {
     });
   };
   return a.code == b.code && a.designs == b.designs && all_in(a, b) && all_in(b, a);
+}
+
+Expected<Scenario> load_part(const Assignment& assignment, const std::string& name) {
+  const auto own = assignment.own.find(name);
+  return load_scenario(own == assignment.own.end() ? text_in_edition(name, assignment.edition) : own->second, name);
 }
 
 std::string without_markup(std::string text) {
@@ -150,13 +156,12 @@ void Grader::open_part() {
   scenario_.reset();
   editions_.clear();
   measured_ = 0;
-  const auto own = grades_.assignment.own.find(name);
-  auto loaded = own == grades_.assignment.own.end() ? load_builtin(name) : load_scenario(own->second, name);
+  auto loaded = load_part(grades_.assignment, name);
   if (auto* found = std::get_if<Scenario>(&loaded);
       found && (found->lesson || found->is_exercise() || found->challenge))
     scenario_ = std::make_unique<Scenario>(std::move(*found));
   // The student saw one lesson with the first part's title, and steps that were numbered through both parts.
-  const auto before = first_part_of(name).empty() ? InputError{} : load_builtin(first_part_of(name));
+  const auto before = load_part(grades_.assignment, std::string(first_part_of(name)));
   const auto* first = std::get_if<Scenario>(&before);
   const std::size_t steps_before = first && first->lesson ? first->lesson->steps.size() : 0;
   const std::string& title = first ? first->title : scenario_ ? scenario_->title : name;
@@ -184,8 +189,12 @@ void Grader::open_part() {
     if (steps[step].goal) add(step, true, steps[step].goal->say);
   }
   add_edition(*scenario_);
-  if (const auto archived = archived_text(name); !archived.empty())
-    add_edition(std::get<Scenario>(load_scenario(archived, name)));
+  // A student may have begun in an earlier edition, or with another link to the same homework.
+  for (const std::string_view text : texts_of_all_editions(name)) {
+    if (text == scenario_->text) continue;
+    Scenario other = std::get<Scenario>(load_scenario(text, name));
+    if (other.lesson && have_tasks_in_same_places(*other.lesson, *scenario_->lesson)) add_edition(std::move(other));
+  }
 }
 
 void Grader::add_edition(Scenario scenario) {
@@ -208,20 +217,27 @@ void Grader::grade_task() {
                 "In the page, open that link first");
   if (!scenario_) return mark(Mark::unchecked, "this version of Netsplit does not have the lesson");
   if (work().empty()) return mark(Mark::missing);
-  if (scenario_->challenge) return begin_judging(task.step);
-  if (scenario_->is_exercise()) return work().code.empty() ? mark(Mark::missing) : begin_check();
+  if (scenario_->challenge || scenario_->is_exercise()) {
+    note_if_archived(*scenario_);
+    if (scenario_->challenge) return begin_judging(task.step);
+    return work().code.empty() ? mark(Mark::missing) : begin_check();
+  }
   const auto edition =
       std::find_if(editions_.begin(), editions_.end(), [&](const Edition& e) { return e.tasks == work().tasks; });
   if (edition == editions_.end())
     return mark(Mark::unchecked,
                 task_ == first_task_ ? "the student had another version of this whole lesson, or edited the file" : "");
-  if (task_ == first_task_ && edition->scenario.text != scenario_->text)
-    grades_.students[student_].notes.push_back(
-        fmt::format("Graded by an earlier version of the lesson, which has since been corrected: {}.",
-                    grades_.lessons.back().title));
+  note_if_archived(edition->scenario);
   if (const ReachedGoal* goal = work().goal_at(task.step); goal && task.goal) return begin_replay(*goal);
   if (const Answer* answer = work().answer_at(task.step); answer && !task.goal) return grade_answer(*answer, *edition);
   mark(Mark::missing);
+}
+
+void Grader::note_if_archived(const Scenario& graded_by) {
+  if (task_ == first_task_ && is_archived_text(graded_by.name, graded_by.text))
+    grades_.students[student_].notes.push_back(
+        fmt::format("Graded by an earlier version of the lesson, which has since been corrected: {}.",
+                    grades_.lessons.back().title));
 }
 
 void Grader::grade_answer(const Answer& answer, const Edition& edition) {
@@ -275,7 +291,7 @@ void Grader::begin_replay(const ReachedGoal& goal) {
   for (const Edition& edition : editions_) {
     if (offered || edition.tasks != work().tasks) continue;
     offered = offered_run(edition.scenario, goal.step, run.scenario);
-    same_version_ = run.link.rules == kRulesVersion && goal.edition == edition_of(edition.scenario);
+    same_version_ = run.link.rules == kRulesVersion && goal.text_hash == text_hash_of(edition.scenario);
   }
   if (!offered) return mark(Mark::unchecked, "the student had another seed, setting or scenario, or edited the file");
   if (goal.events > kMostEventsOfGoal || replayed_[student_] + goal.events > kMostEventsOfResult ||

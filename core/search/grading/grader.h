@@ -55,6 +55,7 @@ class Grader {
   void point_out_twins();
   void open_part();
   void grade_task();
+  void note_if_archived(const Scenario& graded_by);
   void grade_answer(const Answer& answer, const Edition& edition);
   void begin_judging(std::size_t level);
   void end_judging();
@@ -72,7 +73,7 @@ class Grader {
   std::size_t first_task_ = 0;
   bool opened_ = false;
   std::unique_ptr<Scenario> scenario_;  ///< null if this program lacks the lesson
-  std::vector<Edition> editions_;       ///< those whose tasks some student had, the current one first
+  std::vector<Edition> editions_;       ///< those whose tasks some student had, the assignment's first
   std::size_t measured_ = 0;            ///< so many of them have their answers
   std::unique_ptr<GoalReplay> replay_;
   GradingSeeds seeds_;

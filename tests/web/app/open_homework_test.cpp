@@ -6,7 +6,7 @@
 #include <string>
 
 #include "core/homework/goal_replay.h"
-#include "core/scenario/archive.h"
+#include "core/scenario/editions.h"
 #include "core/scenario/listing.h"
 #include "core/search/grading/grader.h"
 #include "tests/web/app/hands.h"
@@ -90,7 +90,7 @@ TEST_CASE("homework that was begun before a lesson's correction is finished and 
   const std::string link = homework::link_to({"Week 4", {name}});
   REQUIRE(desk.app->open_link(link));
   const std::string place = desk.page.kept("homework");
-  const homework::Work begun{name, homework::tasks_fingerprint(archived_text(name)), {{1, 0, "", true}}, {}};
+  const homework::Work begun{name, homework::tasks_fingerprint(text_in_edition(name, 1)), {{1, 0, "", true}}, {}};
   desk.page.keep(place, homework::result_text({"Week 4", "Ada", {begun}}));
   REQUIRE(desk.app->open_link(link));
   desk.rest();
@@ -108,7 +108,7 @@ TEST_CASE("homework that was begun before a lesson's correction is finished and 
 }
 
 TEST_CASE("progress from before a lesson's correction is kept") {
-  const auto before = std::get<Scenario>(load_scenario(archived_text("course/gossip"), "course/gossip"));
+  const auto before = std::get<Scenario>(load_scenario(text_in_edition("course/gossip", 1), "course/gossip"));
   const auto now = std::get<Scenario>(load_builtin("course/gossip"));
   const LessonProgress progress{2, 3, {{}, {2, ""}, {-1, "", true}, {}}};
   CHECK(LessonProgress::from_text(progress.to_text(*before.lesson), *now.lesson, now.name) == progress);

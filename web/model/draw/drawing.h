@@ -1,6 +1,7 @@
 #pragma once
 #include <cstddef>
 #include <optional>
+#include <set>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -86,7 +87,9 @@ class Drawing {
   /// How the level of a challenge stands.
   struct Level {
     bool can_resume = false;
-    std::string missing_work;                       ///< A sentence; empty if the design does all the work.
+    std::set<std::size_t> wins;  ///< The levels that the player has ever won, from 0.
+    std::string mistake;         ///< Of the challenge's author, with its place. With one, no level can be played.
+    std::string missing_work;    ///< A sentence; empty if the design does all the work.
     std::optional<std::size_t> percent;             ///< While it is tested.
     std::optional<challenge::Judgement> judgement;  ///< Of the design as it is now.
   } level;

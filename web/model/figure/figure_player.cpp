@@ -5,7 +5,6 @@
 #include <utility>
 
 #include "web/base/words.h"
-#include "web/model/figure/numbered_view.h"
 
 namespace netsplit {
 namespace {
@@ -42,15 +41,15 @@ bool FigurePlayer::at_end() const {
          (run_.timeline().finished() && run_.timeline().at_live_edge());
 }
 
-std::optional<InputError> FigurePlayer::begin(const lesson::FigurePositions& positions, bool plays) {
-  for (std::size_t i = 0; i < std::min(positions.size(), positions_.size()); ++i)
-    if (positions[i] < figure_.controls[i].positions.size()) positions_[i] = positions[i];
+std::optional<InputError> FigurePlayer::begin(FigureMoves moves, bool plays, std::optional<Link> promised) {
+  positions_ = std::move(moves.positions);
+  changes_ = std::move(moves.changes);
   playing_ = plays;
-  plan_crashes();
-  return run_again(plays ? figure_.from : kForever);
+  if (changes_.empty()) plan_crashes();
+  return run_again(plays ? figure_.from : kForever, std::move(promised));
 }
 
-std::optional<InputError> FigurePlayer::run_again(Time shown) {
+std::optional<InputError> FigurePlayer::run_again(Time shown, std::optional<Link> promised) {
   auto loaded = lesson::figure_run(scenario_, figure_, positions_);
   if (const auto* error = std::get_if<InputError>(&loaded)) return *error;
   rerun_(std::get<Scenario>(std::move(loaded)));
@@ -61,6 +60,9 @@ std::optional<InputError> FigurePlayer::run_again(Time shown) {
   applied_ = 0;
   target_ = std::min(shown, end);
   ended_at_.reset();
+  checkpoint_.reset();
+  promised_ = std::move(promised);
+  seeks_promised_ = false;
   catch_up();
   return std::nullopt;
 }
@@ -68,9 +70,7 @@ std::optional<InputError> FigurePlayer::run_again(Time shown) {
 /// A figure that stands at its end has them halfway, so that its numbers still show the time before.
 void FigurePlayer::plan_crashes() {
   const Time at = playing_ ? figure_.from : (figure_.from + figure_.to.value_or(scenario_.until)) / 2;
-  changes_.clear();
-  for (std::size_t i = 0; i < positions_.size(); ++i)
-    if (is_crash(i) && positions_[i] == 1) changes_.push_back({at, i, true});
+  changes_ = crashes_at(figure_, positions_, at);
 }
 
 std::optional<InputError> FigurePlayer::set(std::size_t control, std::size_t position) {
@@ -120,9 +120,17 @@ bool FigurePlayer::catch_up() {
   for (; applied_ < changes_.size(); ++applied_) {
     const NodeChange& change = changes_[applied_];
     if (is_ahead(change.at)) return true;
-    const NodeId node = run_.world().find(figure_.controls[change.control].label);
-    run_.act(change.down ? Command{command::Crash{node}} : Command{command::Restart{node}});
+    run_.act(command_for(figure_, change, run_.world()));
   }
+  if (promised_) {
+    if (!std::exchange(seeks_promised_, true))
+      run_.go_to(std::min(promised_->reached, lesson::end_of_loop(figure_, run_.scenario())));
+    if (run_.seeking()) return true;
+    run_.warn_unless_run_of(*promised_);
+    promised_.reset();
+  }
+  if (const auto here = run_.checkpoint(); here && !run_.seeking() && run_.timeline().at_live_edge())
+    checkpoint_ = here;
   if (target_ && is_ahead(*target_)) return true;
   if (target_ && *target_ < now()) run_.go_to(*target_);
   target_.reset();
@@ -170,11 +178,6 @@ std::string FigurePlayer::numbers_in_words() const {
   for (const lesson::ShownCard::Row& row : numbers_)
     words += fmt::format("{}{}: {}.", words.empty() ? "" : " ", row.label, row.cells.front().text);
   return words;
-}
-
-std::string FigurePlayer::view() const {
-  return numbered_view(kFigureView,
-                       positions_ == lesson::first_positions(figure_) ? lesson::FigurePositions() : positions_);
 }
 
 void FigurePlayer::add_elements(TextElements& out) const {

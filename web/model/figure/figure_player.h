@@ -5,7 +5,7 @@
 #include <string>
 #include <vector>
 
-#include "core/lesson/figure_run.h"
+#include "core/lesson/moves.h"
 #include "web/model/lesson/text_elements.h"
 #include "web/model/run/open_run.h"
 
@@ -18,8 +18,9 @@ class FigurePlayer {
   /// `rerun` opens a scenario in `run`.
   FigurePlayer(Scenario scenario, LiveFigure figure, OpenRun& run, std::function<void(Scenario)> rerun);
 
-  /// Must succeed before anything else is called. Positions that the figure lacks are ignored. Without motion it stands at its end.
-  std::optional<InputError> begin(const lesson::FigurePositions& positions, bool plays);
+  /// Must succeed before anything else is called. Without motion it stands at its end.
+  /// `promised`: a link with these moves. The reader is told if the run does not have its hash.
+  std::optional<InputError> begin(FigureMoves moves, bool plays, std::optional<Link> promised = {});
   /// A refused position changes nothing.
   std::optional<InputError> set(std::size_t control, std::size_t position);
   void set_playing(bool playing);
@@ -43,18 +44,16 @@ class FigurePlayer {
   const std::vector<lesson::ShownCard::Row>& numbers() const { return numbers_; }
   std::string numbers_in_words() const;
   /// For addresses and links.
-  std::string view() const;
+  std::string view() const { return figure_view(figure_, {positions_, changes_}); }
+  /// Of the run with the moves of that view. Nothing until it has come to the last of them.
+  const std::optional<OpenRun::Checkpoint>& checkpoint() const { return checkpoint_; }
   void add_elements(TextElements& out) const;
 
  private:
-  struct NodeChange {
-    Time at{};
-    std::size_t control = 0;
-    bool down = false;
-  };
+  using NodeChange = FigureMoves::NodeChange;
   bool is_crash(std::size_t control) const;
   bool at_end() const;
-  std::optional<InputError> run_again(Time shown);
+  std::optional<InputError> run_again(Time shown, std::optional<Link> promised = {});
   void plan_crashes();
   void loop();
   bool catch_up();
@@ -71,6 +70,9 @@ class FigurePlayer {
   std::size_t applied_ = 0;          ///< So many of them are in the open run.
   std::optional<Time> target_;       ///< The moment to show, until a new run has reached it.
   std::optional<double> ended_at_;   ///< In real seconds.
+  std::optional<OpenRun::Checkpoint> checkpoint_;
+  std::optional<Link> promised_;  ///< Until the run has been compared with it.
+  bool seeks_promised_ = false;
   bool playing_ = false;
   bool has_news_ = false;
 };

@@ -63,7 +63,10 @@ void Futures::turn(OpenedScenario next, Turn turn) {
     return;
   }
   const bool goes_on = turn.hold == turn_.hold && changes_ == run_.changes();
-  if (!goes_on) run_.interrupt();
+  if (!goes_on) {
+    if (run_.seeking()) run_.go_to(run_.aimed_at());  // A replay would go to its end first.
+    run_.interrupt();
+  }
   if (goes_on) turn.from = turn_.from;
   const std::string what = trf("{}: {} instead of {}", turn.name, turn.to, turn.from);
   goes_on ? run_.remember_as(what) : run_.remember(what);
@@ -79,7 +82,9 @@ void Futures::turn(OpenedScenario next, Turn turn) {
 /// Starts a background run that will replace the open one.
 std::unique_ptr<Futures::Making> Futures::making(std::shared_ptr<const OpenedScenario> of,
                                                  BackgroundRun::ByHand by_hand) {
-  const Time until = std::max(run_.timeline().furthest(), run_.world().now());
+  // The open run may still be on its way to the moment shown, and to the commands of a link.
+  const Time last_command = by_hand.commands.empty() ? Time{} : by_hand.commands.back().at;
+  const Time until = std::max({run_.timeline().furthest(), run_.aimed_at(), last_command});
   Neighbour told{{}, tr("the previous run"), tr("this run")};
   if (turn_.hold) told = {{}, named(turn_.name, turn_.from), named(turn_.name, turn_.to)};
   return std::unique_ptr<Making>(new Making{BackgroundRun(std::move(of), std::move(by_hand), until),

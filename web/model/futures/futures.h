@@ -31,6 +31,8 @@ class Futures {
   };
   /// The scenario with all changes so far, even if its run is still being simulated.
   const OpenedScenario& latest() const { return *latest_origin(); }
+  /// The panels show a setting that the open run does not have yet.
+  bool is_ahead_of_run() const { return latest_origin() != run_.origin(); }
   void turn(OpenedScenario next, Turn turn);
   /// The settings of that scenario that can be changed.
   const std::vector<KnobGroup>& knobs() const;

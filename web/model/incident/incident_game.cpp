@@ -1,31 +1,25 @@
 #include "web/model/incident/incident_game.h"
+#include "core/lesson/moves.h"
 
 #include <utility>
-
-#include "web/model/figure/numbered_view.h"
 
 namespace netsplit {
 namespace {
 
 using GameState = lesson::IncidentPlay::State;
 
-std::vector<lesson::IncidentMove> moves_of(const std::vector<std::size_t>& numbers) {
-  std::vector<lesson::IncidentMove> moves;
-  moves.reserve(numbers.size());
-  for (const std::size_t number : numbers) moves.push_back(static_cast<lesson::IncidentMove>(number));
-  return moves;
-}
-
 }  // namespace
 
-IncidentGame::IncidentGame(Scenario scenario, Incident incident, OpenRun& run, const std::vector<std::size_t>& moves)
+IncidentGame::IncidentGame(Scenario scenario, Incident incident, OpenRun& run, const std::vector<std::size_t>& moves,
+                           std::optional<Link> promised)
     : scenario_(std::move(scenario)),
       incident_(std::move(incident)),
       run_(run),
       traced_(run.scenario()),
-      play_(incident_, traced_.until, moves_of(moves)),
+      play_(incident_, traced_.until, lesson::moves_of(moves)),
       best_(traced_, incident_, lesson::best_moves(incident_)),
-      replayed_(moves.size()) {
+      replayed_(moves.size()),
+      promised_(std::move(promised)) {
   LessonPicture picture = incident_.dashboards ? *incident_.dashboards : LessonPicture();
   for (const HostSpec& host : traced_.spec.hosts)
     if (is_tracing(host)) picture.hidden.push_back(host.name);
@@ -53,13 +47,24 @@ void IncidentGame::read_traces() {
   if (look() == lesson::IncidentMove::traces) traces_ = sample_traces(run_.world(), incident_.untraced);
 }
 
+void IncidentGame::arrive() {
+  std::vector<Command> commands = play_.arrive(run_.scenario(), run_.timeline());
+  if (promised_ && (run_.world().now() >= promised_->reached || play_.state() != GameState::running)) {
+    run_.warn_unless_run_of(*promised_);
+    promised_.reset();
+  }
+  // A replay up to this moment would include the commands and their first effects.
+  if (const auto here = run_.checkpoint(); here && commands.empty()) checkpoint_ = here;
+  for (Command& command : commands) run_.act(std::move(command));
+}
+
 bool IncidentGame::advance(bool reduced_motion) {
   constexpr double kSpeed = 2.5;
   constexpr double kSpeedWhileCalm = 10;
   if (play_.is_over()) best_.advance();
   if (play_.state() != GameState::running || run_.seeking()) return false;
   if (run_.world().now() >= play_.next_stop() || run_.timeline().finished()) {
-    for (Command& command : play_.arrive(run_.scenario(), run_.timeline())) run_.act(std::move(command));
+    arrive();
     if (play_.state() != GameState::running) {
       read_traces();
       return true;

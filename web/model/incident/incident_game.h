@@ -23,7 +23,9 @@ inline std::optional<int> kept_downtime(const std::string& kept) {
 class IncidentGame {
  public:
   /// REQUIRES: `run` has just opened the incident_run of `scenario`. `moves` are replayed at once.
-  IncidentGame(Scenario scenario, Incident incident, OpenRun& run, const std::vector<std::size_t>& moves);
+  /// `promised`: a link with these moves. The reader is told if the run does not have its hash.
+  IncidentGame(Scenario scenario, Incident incident, OpenRun& run, const std::vector<std::size_t>& moves,
+               std::optional<Link> promised = {});
   IncidentGame(const IncidentGame&) = delete;
   IncidentGame& operator=(const IncidentGame&) = delete;
 
@@ -54,8 +56,11 @@ class IncidentGame {
   std::optional<Duration> best_downtime() const;
   /// For links.
   std::string view() const;
+  /// Of the run with the moves of that view, at its latest stop.
+  const std::optional<OpenRun::Checkpoint>& checkpoint() const { return checkpoint_; }
 
  private:
+  void arrive();
   void read_traces();
 
   Scenario scenario_;
@@ -69,6 +74,8 @@ class IncidentGame {
   std::shared_ptr<const LessonPicture> dashboards_;
   std::optional<lesson::IncidentMove> look_;
   std::vector<SampleTrace> traces_;
+  std::optional<OpenRun::Checkpoint> checkpoint_;
+  std::optional<Link> promised_;  ///< Until the run has been compared with it.
 };
 
 }  // namespace netsplit

@@ -3,59 +3,16 @@
 #include <fmt/format.h>
 
 #include <algorithm>
-#include <charconv>
 #include <chrono>
 #include <utility>
 
-#include "core/base/label.h"
 #include "core/lesson/stage_action.h"
-#include "core/scenario/archive.h"
+#include "core/scenario/editions.h"
 #include "core/scenario/listing.h"
-#include "core/scenario/outline.h"
 #include "core/scenario/per_cent.h"
-#include "web/base/built_in.h"
 
 namespace netsplit {
 namespace {
-
-constexpr std::string_view kFormat = "2";
-/// The fingerprint of this format covered the wording, which has since been edited. Its answers are still valid.
-constexpr std::string_view kFirstFormat = "1";
-
-/// Changes whenever stored answers no longer fit the questions: when the right answers change, but not the wording.
-std::uint64_t fingerprint(const Lesson& lesson) {
-  Hasher h;
-  for (const LessonStep& step : lesson.steps) {
-    h.add(step.goal ? 1 : 0);
-    h.add(step.question ? step.question->choices.size() + 1 : 0);
-    if (!step.question) continue;
-    h.add(fnv1a(stored_unit(*step.question)));
-    for (const LessonQuestion::Choice& choice : step.question->choices) netsplit::hash_into(h, choice.right_if);
-  }
-  return h.value();
-}
-
-/// Whether it is the fingerprint of this lesson before or after its correction.
-bool is_of_either_edition(std::uint64_t stored, std::string_view scenario) {
-  const std::string_view archived = archived_text(scenario);
-  const auto fits = [&](std::string_view text) {
-    return fingerprint(*std::get<Scenario>(load_outline(text, scenario)).lesson) == stored;
-  };
-  return !archived.empty() && (fits(archived) || fits(find_embedded(scenario)->text));
-}
-
-std::string_view word(std::string_view& text, char end) {
-  const std::string_view first = text.substr(0, text.find(end));
-  text.remove_prefix(std::min(text.size(), first.size() + 1));
-  return first;
-}
-
-template <class Number>
-bool read(std::string_view digits, Number& number, int base = 10) {
-  const char* end = digits.data() + digits.size();
-  const auto result = std::from_chars(digits.data(), end, number, base);
-  return result.ec == std::errc{} && result.ptr == end;
-}
 
 /// By the scenario's first measure of that kind; -1 without one.
 int seconds_of_downtime(const Scenario& scenario, const Timeline& timeline) {
@@ -76,40 +33,6 @@ const LessonGuide::Told* find(const std::vector<LessonGuide::Told>& all, std::st
 }
 
 }  // namespace
-
-std::string LessonProgress::to_text(const Lesson& lesson) const {
-  std::string text = fmt::format("{} {:x} {} {}", kFormat, fingerprint(lesson), step, furthest);
-  for (const Step& s : steps) {
-    text += fmt::format(" {};{};{}", s.choice, s.reached ? 1 : 0, s.typed);
-    if (s.downtime >= 0) text += fmt::format(";{}", s.downtime);
-  }
-  return text;
-}
-
-LessonProgress LessonProgress::from_text(std::string_view text, const Lesson& lesson, std::string_view scenario) {
-  const int last = static_cast<int>(lesson.steps.size());
-  LessonProgress none;
-  none.steps.resize(lesson.steps.size());
-  LessonProgress kept = none;
-  std::uint64_t of = 0;
-  const std::string_view format = word(text, ' ');
-  if ((format != kFormat && format != kFirstFormat) || !read(word(text, ' '), of, 16)) return none;
-  if (format == kFormat && of != fingerprint(lesson) && !is_of_either_edition(of, scenario)) return none;
-  if (!read(word(text, ' '), kept.step) || !read(word(text, ' '), kept.furthest)) return none;
-  if (kept.step < kNotBegun || kept.step > last || kept.furthest < kept.step || kept.furthest > last) return none;
-  for (std::size_t i = 0; i < kept.steps.size(); ++i) {
-    std::string_view line = word(text, ' ');
-    Step& s = kept.steps[i];
-    int reached = 0;
-    if (!read(word(line, ';'), s.choice) || !read(word(line, ';'), reached)) return none;
-    const auto& question = lesson.steps[i].question;
-    if (s.choice < -1 || s.choice >= static_cast<int>(question ? question->choices.size() : 0)) return none;
-    s.reached = reached == 1;
-    s.typed = tidy_number(word(line, ';'));
-    if (!read(line, s.downtime)) s.downtime = -1;
-  }
-  return kept;
-}
 
 std::string_view other_part_of(std::string_view scenario) {
   const std::string_view first = first_part_of(scenario);
@@ -139,7 +62,7 @@ void LessonGuide::open(const Scenario& scenario, std::string_view kept, std::str
   LessonGuide left = std::exchange(*this, LessonGuide());
   read_progress(scenario, kept);
   const Listing listing = listing_of(scenario.name);
-  const bool archived = lesson_ && scenario.text == archived_text(scenario.name);
+  const bool archived = lesson_ && is_archived_text(scenario.name, scenario.text);
   offered_ = listing.quiz && !archived;
   better_lesson_ = archived ? scenario.name : listing.superseded_by;
   const std::string_view name = other_part_of(scenario.name);

@@ -10,29 +10,9 @@
 #include "core/lesson/answer_key.h"
 #include "core/lesson/goal_watch.h"
 #include "core/timeline/measure.h"
+#include "web/model/lesson/lesson_progress.h"
 
 namespace netsplit {
-
-/// The reader's position and answers in a lesson. This is all that is stored between visits.
-struct LessonProgress {
-  static constexpr int kNotBegun = -1;
-  struct Step {
-    int choice = -1;       ///< of the question; -1: none was made
-    std::string typed;     ///< the number, as it was typed
-    bool reached = false;  ///< the goal
-    int downtime = -1;     ///< seconds in the reader's run when a live goal was reached; -1: none
-    bool operator==(const Step&) const = default;
-  };
-  int step = kNotBegun;  ///< one past the last: the verdict
-  int furthest = kNotBegun;
-  std::vector<Step> steps;
-  bool operator==(const LessonProgress&) const = default;
-
-  /// The stored form, one line. If the lesson has changed since it was stored, reading it gives no progress.
-  std::string to_text(const Lesson& lesson) const;
-  /// With the name of a built-in scenario, progress from before its correction counts too.
-  static LessonProgress from_text(std::string_view text, const Lesson& lesson, std::string_view scenario = {});
-};
 
 /// The scenario with the rest of this one's lesson; empty if it has a single part.
 std::string_view other_part_of(std::string_view scenario);
@@ -62,6 +42,10 @@ class LessonGuide {
   /// The built-in lesson that corrects or supersedes this one; empty if there is none.
   const std::string& better_lesson() const { return better_lesson_; }
   const LessonProgress& progress() const { return progress_; }
+  /// Takes in what another tab has stored for this lesson. The step that is shown stays.
+  void merge_progress(std::string_view kept) {
+    progress_.merge(LessonProgress::from_text(kept, *lesson_, scenario_->name));
+  }
   /// The reader is at one of the steps, or at the verdict. Stored progress alone does not make a lesson active.
   bool active() const { return active_; }
   bool at_verdict() const { return active_ && progress_.step >= steps(); }

@@ -1,4 +1,4 @@
-// The run that is open, and to and fro in its time; open_run_deeds.cpp has what is done to it.
+// The run that is open, and to and fro in its time; open_run_undo.cpp has what is done to it.
 #include "web/model/run/open_run.h"
 
 #include <algorithm>
@@ -84,6 +84,16 @@ void OpenRun::replay(const Link& link, Notice arrived) {
   seeking_ = std::max(link.reached, link.at);
   replay_ = Replay{link, std::move(arrived)};
   notifier_.tell({.tone = Tone::active, .title = tr("Replaying the run from this link"), .progress = 0});
+}
+
+void OpenRun::warn_unless_run_of(const Link& link) {
+  const Notice notice = replay_notice({.link = link}, scenario().spec, world());
+  if (notice.tone != Tone::good) notifier_.tell(notice, notice.lasts);
+}
+
+std::optional<OpenRun::Checkpoint> OpenRun::checkpoint() const {
+  if (world().next_event() <= world().now()) return std::nullopt;
+  return Checkpoint{world().now(), world().records_hash()};
 }
 
 Link OpenRun::plain_link() const {

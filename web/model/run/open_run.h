@@ -35,6 +35,8 @@ class OpenRun {
   /// What the link promises is simulated in the next frames. REQUIRES: its scenario was opened.
   /// `arrived`: said at the end unless it is another run than the link promises.
   void replay(const Link& link, Notice arrived = {});
+  /// Says so if the run, where it stands, does not have this link's hash.
+  void warn_unless_run_of(const Link& link);
   /// A link to the run, without the view.
   Link link();
   /// The same without the parts that need simulating: the hash, and the number of pending events at the moment shown.
@@ -106,6 +108,8 @@ class OpenRun {
 
   // Movement without the reader.
   bool seeking() const { return seeking_.has_value(); }
+  /// The moment shown; or the one that will be, when a seek or a replay has arrived.
+  Time aimed_at() const { return replay_ ? replay_->link.at : seeking_.value_or(world().now()); }
   void go_to(Time at) { seeking_ = at; }
   void stay() { seeking_.reset(); }
   /// Playing stops at this moment.
@@ -116,6 +120,13 @@ class OpenRun {
     std::uint64_t steps = 0;
     bool operator==(const Moment&) const = default;
   };
+  /// What identifies the run up to a moment.
+  struct Checkpoint {
+    Time at{};
+    std::uint64_t records_hash = 0;
+  };
+  /// Nothing between two events of one moment, where a replay does not stop.
+  std::optional<Checkpoint> checkpoint() const;
   Moment moment() const { return {world().now(), world().steps()}; }
   void stand_at(const Moment& there);
 

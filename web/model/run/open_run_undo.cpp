@@ -83,9 +83,9 @@ void OpenRun::switch_branch(std::size_t branch) {
   const auto& there = timeline().branches()[branch];
   const Time cut_at = there.cut_at;
   const Time reached = there.reached;
+  const Time looked_at = aimed_at();
   interrupt();
   playback_.pause();
-  const Time looked_at = world().now();
   remember(tr("Switch to the other future"));
   line().switch_to(branch);
   another_run();
@@ -110,7 +110,7 @@ void OpenRun::redo() {
 
 void OpenRun::take_back(std::optional<UndoStack::Entry> change, std::string_view how, std::string_view otherwise) {
   if (!change) return notifier_.tell({Tone::waiting, std::string(otherwise), {}, {}}, Notifier::kShort);
-  const Time looked_at = world().now();
+  const Time looked_at = aimed_at();
   const std::string said = fmt::format("{}: {}", how, change->what);
   interrupt();
   if (change->of != run_->of) {
@@ -119,7 +119,7 @@ void OpenRun::take_back(std::optional<UndoStack::Entry> change, std::string_view
     line().follow(std::move(change->commands));
     ++changes_;
     another_run();
-    if (world().now() != looked_at) seeking_ = looked_at;
+    if (seeking_ || world().now() != looked_at) seeking_ = looked_at;
   }
   notifier_.say(said);
   notifier_.tell({Tone::active, said, {}, {}}, Notifier::kShort);

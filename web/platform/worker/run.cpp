@@ -5,6 +5,7 @@
 #include <string>
 #include <string_view>
 
+#include "core/lesson/replay_moves.h"
 #include "core/link/source.h"
 #include "core/scenario/settings.h"
 #include "core/search/trial.h"
@@ -52,7 +53,8 @@ Expected<std::string> play(const Request& request) {
   const bool json = request.what.find_first_not_of(" \t\r\n") == request.what.find('{') &&
                     request.what.find('{') != std::string::npos;
   const bool text = json || is_scenario_text(request.what);
-  const auto opened = text ? open_text(request.what, "scenario", request.load) : open_named(request.what, request.load);
+  auto opened = text ? open_text(request.what, "scenario", request.load) : open_named(request.what, request.load);
+  if (auto* source = std::get_if<Source>(&opened)) opened = lesson::with_moves_played(std::move(*source));
   if (const auto* error = std::get_if<InputError>(&opened)) return *error;
   const auto& [scenario, link] = std::get<Source>(opened);
   Trial trial(scenario, link ? link->commands : std::vector<PlacedCommand>{}, request.until.value_or(scenario.until));

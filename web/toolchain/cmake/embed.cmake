@@ -31,11 +31,13 @@ std::span<const EmbeddedScenario> embedded_scenarios();
     DEPENDS "${NETSPLIT_EMBED}" "${folder}/files.txt" ${files} VERBATIM)
   set(archive "${PROJECT_SOURCE_DIR}/core/scenario/archive")
   file(GLOB_RECURSE archived CONFIGURE_DEPENDS "${archive}/*.json")
+  string(JOIN "\n" list ${archived})
+  file(CONFIGURE OUTPUT "${folder}/archived.txt" CONTENT "${list}\n" @ONLY)
   add_custom_command(OUTPUT "${folder}/archive.cpp"
     COMMAND "${Python3_EXECUTABLE}" "${NETSPLIT_EMBED}" archive "${folder}/archive.cpp" "${archive}" ${archived}
-    DEPENDS "${NETSPLIT_EMBED}" ${archived} VERBATIM)
+    DEPENDS "${NETSPLIT_EMBED}" "${folder}/archived.txt" ${archived} VERBATIM)
   add_library(${target} STATIC "${folder}/scenarios.cpp" "${folder}/archive.cpp")
-  target_include_directories(${target} PUBLIC "${folder}")
+  target_include_directories(${target} PUBLIC "${folder}" PRIVATE "${PROJECT_SOURCE_DIR}")
 endfunction()
 
 # The built-in modules of scripts, added to this target. core/script/interpreter.cpp declares the function.

@@ -16,6 +16,12 @@ void draw_level_panel(const PanelContext& context, const Drawing& drawing, std::
   const auto say = [&](std::string_view words) {
     paragraph(context.ui, context.fonts().regular14, context.colours().text, words);
   };
+  if (!drawing.level.mistake.empty()) {
+    badge(context.ui, Tone::waiting, Theme::tone_icon(Tone::waiting), tr("This challenge has a mistake"));
+    context.ui.log.add("level.mistake." + drawing.level.mistake, ImGui::GetItemRectMin(), ImGui::GetItemRectMax());
+    say(tr("It cannot be played until its author repairs this:"));
+    return say(drawing.level.mistake);
+  }
   if (const auto& judged = drawing.level.judgement) {
     const Tone tone = judged->result == Result::won       ? Tone::good
                       : judged->result == Result::unknown ? Tone::waiting
@@ -33,6 +39,12 @@ void draw_level_panel(const PanelContext& context, const Drawing& drawing, std::
   heading(context.ui, trf("Level {} of {}", challenge.level + 1, challenge.levels.size()));
   paragraph(context.ui, context.fonts().semibold17, context.colours().text, level.title);
   say(level.brief);
+  std::string wins;
+  for (const std::size_t won : drawing.level.wins) wins += (wins.empty() ? "" : ", ") + std::to_string(won + 1);
+  if (!wins.empty()) {
+    small_print(context, trf("Levels that you have won: {}.", wins));
+    context.ui.log.add("level.wins." + wins, ImGui::GetItemRectMin(), ImGui::GetItemRectMax());
+  }
   heading(context.ui, tr("To win"));
   for (const std::string& line : objective_words(context.scenario)) say(line);
   small_print(context, trf("The largest machine has {} cores.", challenge.most_cores));

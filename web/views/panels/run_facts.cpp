@@ -119,7 +119,9 @@ void draw_claims(const PanelContext& context) {
       }
       if (!violation && monitor.waits() && monitor.deadline() == kForever) {
         open_row(context, claim->name,
-                 tr("A part of this run could not be judged, so it is unknown whether this holds."));
+                 has_judged_nothing(monitor)
+                     ? tr("No request fell into its window, so it is unknown whether this holds.")
+                     : tr("A part of this run could not be judged, so it is unknown whether this holds."));
         continue;
       }
       if (!violation && monitor.waits()) {

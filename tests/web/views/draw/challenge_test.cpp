@@ -7,8 +7,31 @@ namespace {
 
 constexpr char kGrow[] = "challenges/grow_a_service";
 
+/// Keeps the reader's own scenarios, as web/base/own_scenarios.h describes.
+struct PageWithScenarios : Page {
+  PageWithScenarios() { notes["mine/"] = "yes"; }
+  void keep(const std::string& name, const std::string& text) override {
+    Page::keep(name, text);
+    if (!name.starts_with("mine/")) return;
+    notes["place"] = name;
+    if (const std::string line = name.substr(5) + "\t\n"; ('\n' + notes["mine"]).find('\n' + line) == std::string::npos)
+      notes["mine"].insert(0, line);
+  }
+};
+
 struct Player : Designer {
-  Player() : Designer(kSmallService, {1400, 1300}) {}
+  explicit Player(Page* store = nullptr) : Designer(kSmallService, {1400, 1300}, store) {}
+  /// Ends in the frame in which the click is handled, so that what it begins is still under way.
+  void click_without_waiting(const std::string& id) {
+    move(middle(widget(id)));
+    for (const bool down : {true, false}) {
+      ImGui::GetIO().AddMouseButtonEvent(0, down);
+      frame();
+    }
+  }
+  void wait_for_verdict() {
+    for (int i = 0; i < 100'000 && shown("level.won").empty() && shown("level.lost").empty(); ++i) frame();
+  }
   void open(const char* way_in = "level.start", const char* name = kGrow) {
     REQUIRE(app->open_named(name));
     rest();
@@ -49,6 +72,100 @@ TEST_CASE("a loss opens at its moment with Why, and a winning design goes on to 
   CHECK(desk.test().find("with web down") != std::string::npos);
   desk.clicks({"part.web", "draw.add.balancer", "part.web", "draw.count.more"});
   CHECK(desk.test().empty());
+}
+
+TEST_CASE("a challenge remembers its wins, and Continue leads to the furthest level", "[design][challenge]") {
+  PageWithScenarios store;
+  std::string first_design;
+  {
+    Player desk(&store);
+    desk.open();
+    desk.write("/nodes/1/cpu/cores", "2");
+    REQUIRE(desk.test().empty());
+    first_design = store.notes["place"];
+  }
+  Player desk(&store);
+  REQUIRE(desk.app->open_named(first_design));
+  desk.rest();
+  CHECK(desk.shown("level.wins") == "1");
+  desk.clicks({"level.next"});
+  // The stored design has the wording of an earlier release.
+  store.notes[first_design] = with_json(store.notes[first_design], "/challenge/levels/0/brief", R"("Other words")");
+  desk.open("level.start");
+  CHECK(desk.json("/challenge/level") == "1");
+  desk.open("level.resume");
+  CHECK(desk.json("/challenge/level") == "2");
+  CHECK(desk.json("/nodes/1/cpu/cores") == "2");
+  CHECK(desk.shown("level.wins") == "1");
+}
+
+TEST_CASE("a setting whose run is still being made is kept, tested and drawn on", "[design][challenge]") {
+  PageWithScenarios store;
+  Player desk(&store);
+  desk.open();
+  desk.go_to(19s);
+  desk.clicks({"part.web", "knob./nodes/1/cpu/cores"});
+  const std::string before = desk.text();
+  desk.click_without_waiting("knob.more");
+  REQUIRE(desk.text() == before);
+  const auto stored_cores = [&] { return json_at(store.notes[store.notes["place"]], "/nodes/1/cpu/cores"); };
+  CHECK(stored_cores() == "2");
+  SECTION("a test") {
+    desk.app->ask("level.test");
+    desk.wait_for_verdict();
+    CHECK(desk.shown("level.lost").empty());
+    CHECK(desk.json("/nodes/1/cpu/cores") == "2");
+  }
+  SECTION("a fault") {
+    desk.app->ask("crash.db");
+    for (int i = 0; i < 100'000 && desk.text() == before; ++i) desk.frame();
+    desk.rest();
+    CHECK(desk.standing("db") == "down");
+  }
+  SECTION("undo") {
+    desk.app->ask("undo");
+    desk.arrive();
+    desk.rest();
+    CHECK(desk.text() == before);
+    CHECK(store.notes[store.notes["place"]] == before);
+  }
+}
+
+TEST_CASE("a second change that comes while the run is replayed returns to the same moment", "[design]") {
+  Player desk;
+  desk.open();
+  desk.go_to(19s);
+  desk.click("part.web");
+  desk.click_without_waiting("draw.count.more");
+  REQUIRE(desk.time() < 19'000'000'000);
+  desk.app->write(with_value_at(desk.text(), "/nodes/1/cpu/cores", "2").value());
+  desk.arrive();
+  CHECK(desk.time() == 19'000'000'000);
+}
+
+TEST_CASE("a challenge with a mistake in a later level says so at once, and can be repaired", "[design][challenge]") {
+  Player desk;
+  const std::string place = "/challenge/levels/2/run/expect/objectives/0/errors/client";
+  REQUIRE(desk.app->open_text(with_json(text_in_edition(kGrow, kEdition), place, R"("user")"), "own"));
+  desk.rest();
+  CHECK(desk.shown("level.mistake").starts_with(place));
+  CHECK_FALSE(desk.has_widget("level.start"));
+  desk.write(place, R"("users")");
+  CHECK(desk.has_widget("level.start"));
+}
+
+TEST_CASE("a scenario can be drawn on, whatever its title", "[design]") {
+  Player desk;
+  REQUIRE(desk.app->open_named("course/prometheus_alerts"));
+  REQUIRE(json_at(desk.text(), "/title").find("\\\"") != std::string::npos);
+  const std::string title = desk.json("/title");
+  const std::size_t parts = json_size(desk.text(), "/nodes");
+  desk.app->ask("draw.begin");
+  desk.rest();
+  desk.app->ask("draw.add.service");
+  desk.rest();
+  CHECK(json_size(desk.text(), "/nodes") == parts + 1);
+  CHECK(desk.json("/title") == title);
 }
 
 TEST_CASE("a player cannot change the load, the prices, the budget or the work", "[design][challenge]") {

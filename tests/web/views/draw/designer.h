@@ -27,7 +27,8 @@ struct DrawingDesk : Desk {
 };
 
 struct Designer : DrawingDesk {
-  explicit Designer(const char* text = kSmallService, ImVec2 size = {1280, 800}) : DrawingDesk({}, nullptr, size) {
+  explicit Designer(const char* text = kSmallService, ImVec2 size = {1280, 800}, Page* store = nullptr)
+      : DrawingDesk({}, store, size) {
     REQUIRE(app->open_text(text, "design"));
     app->ask("draw.begin");
     rest();

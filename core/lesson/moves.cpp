@@ -1,0 +1,88 @@
+#include "core/lesson/moves.h"
+
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
+#include <algorithm>
+#include <charconv>
+
+#include "core/base/leading_number.h"
+
+namespace netsplit {
+namespace {
+
+bool is_crash_control(const LiveFigure& figure, std::size_t control) {
+  return control < figure.controls.size() && figure.controls[control].kind == LiveFigure::Control::Kind::crash;
+}
+
+/// Reads "1x7000000000" from the start of the text.
+std::optional<FigureMoves::NodeChange> read_node_change(std::string_view text) {
+  FigureMoves::NodeChange change;
+  std::int64_t at = 0;
+  const char* const end = text.data() + text.size();
+  const auto [kind, error] = std::from_chars(text.data(), end, change.control);
+  if (error != std::errc{} || kind == end || (*kind != 'x' && *kind != 'r')) return std::nullopt;
+  if (std::from_chars(kind + 1, end, at).ec != std::errc{}) return std::nullopt;
+  change.at = Time{at};
+  change.down = *kind == 'x';
+  return change;
+}
+
+}  // namespace
+
+std::string numbered_view(std::string_view name, const std::vector<std::size_t>& numbers) {
+  return numbers.empty() ? std::string(name) : fmt::format("{}/{}", name, fmt::join(numbers, "."));
+}
+
+std::optional<std::vector<std::size_t>> numbers_of_view(std::string_view name, std::string_view view) {
+  if (view.substr(0, view.find('/')) != name) return std::nullopt;
+  std::vector<std::size_t> numbers;
+  for (std::size_t at = view.find('/'); at != std::string_view::npos; at = view.find('.', at + 1))
+    numbers.push_back(static_cast<std::size_t>(std::max(0, leading_number(view.substr(at + 1, 2)))));
+  return numbers;
+}
+
+bool is_view_with_moves(std::string_view view) {
+  return numbers_of_view(kFigureView, view) || numbers_of_view(kIncidentView, view);
+}
+
+bool has_hash_of_moves(const Link& link) { return link.records_hash != 0 && link.rules > kRulesOfRelease10; }
+
+std::optional<FigureMoves> figure_moves(const LiveFigure& figure, std::string_view view) {
+  const auto numbers = numbers_of_view(kFigureView, view);
+  if (!numbers) return std::nullopt;
+  FigureMoves moves{lesson::first_positions(figure), {}};
+  for (std::size_t i = 0; i < std::min(numbers->size(), moves.positions.size()); ++i)
+    if ((*numbers)[i] < figure.controls[i].positions.size()) moves.positions[i] = (*numbers)[i];
+  for (std::size_t at = view.find('~'); at != std::string_view::npos; at = view.find('~', at + 1)) {
+    const auto change = read_node_change(view.substr(at + 1));
+    const Time earliest = moves.changes.empty() ? Time{} : moves.changes.back().at;
+    if (change && is_crash_control(figure, change->control) && change->at >= earliest &&
+        change->at <= figure.to.value_or(kLongest))
+      moves.changes.push_back(*change);
+  }
+  return moves;
+}
+
+std::string figure_view(const LiveFigure& figure, const FigureMoves& moves) {
+  if (moves.changes.empty() && moves.positions == lesson::first_positions(figure)) return std::string(kFigureView);
+  std::string view = numbered_view(kFigureView, moves.positions);
+  for (const FigureMoves::NodeChange& change : moves.changes)
+    view += fmt::format("~{}{}{}", change.control, change.down ? 'x' : 'r', change.at.count());
+  return view;
+}
+
+std::vector<FigureMoves::NodeChange> crashes_at(const LiveFigure& figure, const lesson::FigurePositions& positions,
+                                                Time at) {
+  std::vector<FigureMoves::NodeChange> changes;
+  for (std::size_t i = 0; i < positions.size(); ++i)
+    if (is_crash_control(figure, i) && positions[i] == 1) changes.push_back({at, i, true});
+  return changes;
+}
+
+Command command_for(const LiveFigure& figure, const FigureMoves::NodeChange& change, const World& world) {
+  const NodeId node = world.find(figure.controls[change.control].label);
+  return change.down ? Command{command::Crash{node}} : Command{command::Restart{node}};
+}
+
+}  // namespace netsplit

@@ -1,0 +1,70 @@
+#include "web/model/draw/challenge_progress.h"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <variant>
+
+#include "core/base/leading_number.h"
+#include "core/scenario/challenge.h"
+#include "core/scenario/editions.h"
+#include "core/text/json_edit.h"
+#include "core/text/json_tree.h"
+#include "web/base/own_scenarios.h"
+
+namespace netsplit {
+namespace {
+
+constexpr std::string_view kWinsFormat = "1 ";
+
+/// From 1. It is 0 for a text that is no design of a level that has begun.
+int level_of_design(const std::string& text) {
+  if (text.find("\"challenge\"") == std::string::npos || !std::holds_alternative<JsonTree>(JsonTree::parse(text)))
+    return 0;
+  if (!json_at(text, "/challenge").starts_with('{') || json_size(text, "/expect/objectives") == 0) return 0;
+  return std::max(1, leading_number(json_at(text, "/challenge/level")));
+}
+
+}  // namespace
+
+ChallengeProgress::ChallengeProgress(Platform& platform, const Scenario& rules)
+    : platform_(platform), place_(fmt::format("wins/{:016x}", rules.challenge->id)), ids_{rules.challenge->id} {
+  const std::vector<std::string_view> editions = texts_of_all_editions(rules.name);
+  if (std::find(editions.begin(), editions.end(), rules.text) == editions.end()) return;
+  place_ = "wins/" + rules.name;
+  for (const std::string_view text : editions) ids_.push_back(challenge_id(text));
+}
+
+std::set<std::size_t> ChallengeProgress::wins() const {
+  const std::string kept = platform_.kept(place_);
+  std::set<std::size_t> levels;
+  if (!kept.starts_with(kWinsFormat)) return levels;
+  for (std::size_t at = kept.find(' '); at != std::string::npos; at = kept.find(' ', at + 1))
+    if (const int level = leading_number(kept.substr(at + 1, 2)); level > 0)
+      levels.insert(static_cast<std::size_t>(level - 1));
+  return levels;
+}
+
+void ChallengeProgress::note_win(std::size_t level) {
+  const std::string kept = platform_.kept(place_);
+  const bool is_newer_format = !kept.empty() && !kept.starts_with(kWinsFormat);
+  if (!is_newer_format && !wins().contains(level))
+    platform_.keep(place_, fmt::format("{}{}", kept.empty() ? std::string(kWinsFormat) : kept + ' ', level + 1));
+}
+
+std::string ChallengeProgress::furthest_design() const {
+  const std::string list = platform_.kept(std::string(kOwnTopic));
+  std::string furthest;
+  int highest = 0;
+  for (std::size_t line = 0; line < list.size(); line = std::min(list.find('\n', line), list.size()) + 1) {
+    const std::string place = std::string(kOwnScenarios) + list.substr(line, list.find('\t', line) - line);
+    const std::string text = platform_.kept(place);
+    const int level = level_of_design(text);
+    if (level <= highest || std::find(ids_.begin(), ids_.end(), challenge_id(text)) == ids_.end()) continue;
+    highest = level;
+    furthest = place;
+  }
+  return furthest;
+}
+
+}  // namespace netsplit

@@ -1,0 +1,32 @@
+#pragma once
+#include <cstddef>
+#include <cstdint>
+#include <set>
+#include <string>
+#include <vector>
+
+#include "core/scenario/scenario.h"
+#include "web/base/platform.h"
+
+namespace netsplit {
+
+/// How far a player is in one challenge, in any of its editions. It reads the store each time, since another tab may play too.
+/// The wins are stored under "wins/" as "1 LEVEL LEVEL ...", where 1 is the version of the format and levels count from 1.
+class ChallengeProgress {
+ public:
+  /// `rules`: the challenge's original if it is at hand, or else a design.
+  ChallengeProgress(Platform& platform, const Scenario& rules);
+
+  /// Levels, from 0.
+  std::set<std::size_t> wins() const;
+  void note_win(std::size_t level);
+  /// The place of the player's design for the highest level, and of several the latest. Empty if no level was begun.
+  std::string furthest_design() const;
+
+ private:
+  Platform& platform_;
+  std::string place_;
+  std::vector<std::uint64_t> ids_;  ///< Of all editions.
+};
+
+}  // namespace netsplit

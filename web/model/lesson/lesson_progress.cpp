@@ -1,0 +1,163 @@
+#include "web/model/lesson/lesson_progress.h"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <cassert>
+#include <charconv>
+#include <optional>
+
+#include "core/base/hash.h"
+#include "core/base/label.h"
+#include "core/scenario/editions.h"
+#include "core/scenario/outline.h"
+#include "core/scenario/per_cent.h"
+
+namespace netsplit {
+namespace {
+
+constexpr std::string_view kFormat = "2";
+/// The fingerprint of this format covered the wording, which has since been edited. Its answers are still valid.
+constexpr std::string_view kFirstFormat = "1";
+
+void add_right_answers(Hasher& h, const LessonQuestion& question) {
+  h.add(fnv1a(stored_unit(question)));
+  for (const LessonQuestion::Choice& choice : question.choices) netsplit::hash_into(h, choice.right_if);
+}
+
+/// Changes whenever stored answers no longer fit the questions: when the right answers change, but not the wording.
+std::uint64_t fingerprint(const Lesson& lesson) {
+  Hasher h;
+  for (const LessonStep& step : lesson.steps) {
+    h.add(step.goal ? 1 : 0);
+    h.add(step.question ? step.question->choices.size() + 1 : 0);
+    if (step.question) add_right_answers(h, *step.question);
+  }
+  return h.value();
+}
+
+bool is_same_question(const LessonQuestion& a, const LessonQuestion& b) {
+  const auto meaning = [](const LessonQuestion& question) {
+    Hasher h;
+    add_right_answers(h, question);
+    return h.value();
+  };
+  return meaning(a) == meaning(b) && a.answer.kind == b.answer.kind && a.answer.name == b.answer.name;
+}
+
+std::string_view word(std::string_view& text, char end) {
+  const std::string_view first = text.substr(0, text.find(end));
+  text.remove_prefix(std::min(text.size(), first.size() + 1));
+  return first;
+}
+
+template <class Number>
+bool read(std::string_view digits, Number& number, int base = 10) {
+  const char* end = digits.data() + digits.size();
+  const auto result = std::from_chars(digits.data(), end, number, base);
+  return result.ec == std::errc{} && result.ptr == end;
+}
+
+LessonProgress no_progress(const Lesson& lesson) {
+  LessonProgress none;
+  none.steps.resize(lesson.steps.size());
+  return none;
+}
+
+/// What follows the format and the fingerprint.
+std::optional<LessonProgress> read_steps(std::string_view text, const Lesson& lesson) {
+  const int last = static_cast<int>(lesson.steps.size());
+  LessonProgress kept = no_progress(lesson);
+  if (!read(word(text, ' '), kept.step) || !read(word(text, ' '), kept.furthest)) return std::nullopt;
+  if (kept.step < LessonProgress::kNotBegun || kept.furthest < kept.step || kept.furthest > last) return std::nullopt;
+  for (std::size_t i = 0; i < kept.steps.size(); ++i) {
+    std::string_view line = word(text, ' ');
+    LessonProgress::Step& s = kept.steps[i];
+    int reached = 0;
+    if (!read(word(line, ';'), s.choice) || !read(word(line, ';'), reached)) return std::nullopt;
+    const auto& question = lesson.steps[i].question;
+    if (s.choice < -1 || s.choice >= static_cast<int>(question ? question->choices.size() : 0)) return std::nullopt;
+    s.reached = reached == 1;
+    s.typed = tidy_number(word(line, ';'));
+    if (!read(line, s.downtime)) s.downtime = -1;
+  }
+  return kept;
+}
+
+}  // namespace
+
+std::string LessonProgress::to_text(const Lesson& lesson) const {
+  std::string text = fmt::format("{} {:x} {} {}", kFormat, fingerprint(lesson), step, furthest);
+  for (const Step& s : steps) {
+    text += fmt::format(" {};{};{}", s.choice, s.reached ? 1 : 0, s.typed);
+    if (s.downtime >= 0) text += fmt::format(";{}", s.downtime);
+  }
+  return text;
+}
+
+LessonProgress LessonProgress::from_text(std::string_view text, const Lesson& lesson, std::string_view scenario) {
+  std::uint64_t stored = 0;
+  const std::string_view format = word(text, ' ');
+  if ((format != kFormat && format != kFirstFormat) || !read(word(text, ' '), stored, 16)) return no_progress(lesson);
+  if (format == kFormat && stored == fingerprint(lesson)) return read_steps(text, lesson).value_or(no_progress(lesson));
+  std::vector<std::string_view> editions = texts_of_all_editions(scenario);
+  if (format == kFirstFormat && editions.size() < 2) return read_steps(text, lesson).value_or(no_progress(lesson));
+  if (format == kFirstFormat) editions = {editions.back()};
+  for (const std::string_view edition : editions) {
+    const auto before = std::get<Scenario>(load_outline(edition, scenario)).lesson;
+    if (!before || (format == kFormat && stored != fingerprint(*before))) continue;
+    if (const auto kept = read_steps(text, *before)) return kept->carried_over(*before, lesson);
+  }
+  return no_progress(lesson);
+}
+
+LessonProgress LessonProgress::carried_over(const Lesson& before, const Lesson& now) const {
+  assert(steps.size() == before.steps.size());
+  // Such an edition keeps the right choice in its place, which tests/lesson/check_test.cpp checks.
+  if (have_tasks_in_same_places(before, now)) return *this;
+  LessonProgress carried = no_progress(now);
+  const int last = static_cast<int>(now.steps.size());
+  const auto moved = [&](int place) { return place == std::ssize(steps) ? last : std::min(place, last - 1); };
+  carried.step = moved(step);
+  carried.furthest = moved(furthest);
+  // Both kinds of task are taken in order, so that each is carried over once.
+  auto question = now.steps.begin();
+  auto goal = now.steps.begin();
+  const auto progress_at = [&](auto place) -> Step& {
+    return carried.steps[static_cast<std::size_t>(place - now.steps.begin())];
+  };
+  for (std::size_t i = 0; i < steps.size(); ++i) {
+    const LessonStep& old = before.steps[i];
+    const auto same = std::find_if(question, now.steps.end(), [&](const LessonStep& other) {
+      return old.question && other.question && is_same_question(*old.question, *other.question);
+    });
+    if (same != now.steps.end()) {
+      progress_at(same).choice = steps[i].choice;
+      progress_at(same).typed = steps[i].typed;
+      question = same + 1;
+    }
+    goal = std::find_if(goal, now.steps.end(), [](const LessonStep& other) { return other.goal.has_value(); });
+    if (!old.goal || goal == now.steps.end()) continue;
+    progress_at(goal).reached = steps[i].reached;
+    progress_at(goal++).downtime = steps[i].downtime;
+  }
+  return carried;
+}
+
+void LessonProgress::merge(const LessonProgress& other) {
+  assert(steps.size() == other.steps.size());
+  furthest = std::max(furthest, other.furthest);
+  for (std::size_t i = 0; i < steps.size(); ++i) {
+    Step& own = steps[i];
+    const Step& theirs = other.steps[i];
+    if (own.choice < 0 && own.typed.empty()) {
+      own.choice = theirs.choice;
+      own.typed = theirs.typed;
+    }
+    if (own.reached) continue;
+    own.reached = theirs.reached;
+    own.downtime = theirs.downtime;
+  }
+}
+
+}  // namespace netsplit

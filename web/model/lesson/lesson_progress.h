@@ -1,0 +1,35 @@
+#pragma once
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "core/scenario/lesson.h"
+
+namespace netsplit {
+
+/// The reader's position and answers in a lesson. This is all that is stored between visits.
+struct LessonProgress {
+  static constexpr int kNotBegun = -1;
+  struct Step {
+    int choice = -1;       ///< of the question; -1: none was made
+    std::string typed;     ///< the number, as it was typed
+    bool reached = false;  ///< the goal
+    int downtime = -1;     ///< seconds in the reader's run when a live goal was reached; -1: none
+    bool operator==(const Step&) const = default;
+  };
+  int step = kNotBegun;  ///< one past the last: the verdict
+  int furthest = kNotBegun;
+  std::vector<Step> steps;
+  bool operator==(const LessonProgress&) const = default;
+
+  /// The stored form, one line. If the lesson's tasks have changed since it was stored, reading it gives no progress.
+  std::string to_text(const Lesson& lesson) const;
+  /// With the name of a built-in scenario, progress in any of its editions is carried over.
+  static LessonProgress from_text(std::string_view text, const Lesson& lesson, std::string_view scenario = {});
+  /// This progress in `before`, as progress in `now`. A finished lesson stays finished, and the same questions keep their answers.
+  LessonProgress carried_over(const Lesson& before, const Lesson& now) const;
+  /// Adds the answers and goals that only `other` has. REQUIRES: both are of one lesson.
+  void merge(const LessonProgress& other);
+};
+
+}  // namespace netsplit
