@@ -25,7 +25,8 @@ struct ExplainedFiles {
   std::vector<Explanation> rules = {};
   std::vector<std::string> file_of_rule = {};
   std::vector<std::string> plain_files = {};                ///< promtool can read these.
-  std::vector<promql::rules::RuleGroup> other_groups = {};  ///< Those of manifests and pipes.
+  std::vector<promql::rules::RuleGroup> other_groups = {};  ///< Those of manifests, pipes and redacted files.
+  std::vector<std::string> redacted_files = {};             ///< Their queries would not select the tests' series.
 };
 
 /// The user's word, or else the shortest of any job, so that no window is called too short without reason.
@@ -48,11 +49,13 @@ promql::Millis lone_scrape_interval(const LoneRules& input) {
 std::optional<InputError> explain_file(const UserFile& file, ExplainedFiles& all) {
   const auto parsed = promql::rules::parse_rule_file(file.text);
   if (const auto* error = std::get_if<FileError>(&parsed)) return error->with_line();
+  const auto& rules = std::get<promql::rules::RuleFile>(parsed);
+  if (rules.has_redacted_queries) all.redacted_files.push_back(file.name);
   std::error_code unknown;
   const bool is_plain = promql::rules::kind_of_file(file.text) == promql::rules::FileKind::rules &&
-                        std::filesystem::is_regular_file(file.name, unknown);
+                        std::filesystem::is_regular_file(file.name, unknown) && !rules.has_redacted_queries;
   if (is_plain) all.plain_files.push_back(file.name);
-  for (const promql::rules::RuleGroup& group : std::get<promql::rules::RuleFile>(parsed).groups) {
+  for (const promql::rules::RuleGroup& group : rules.groups) {
     all.groups.push_back(group);
     if (!is_plain) all.other_groups.push_back(group);
     for (const promql::rules::Rule& rule : group.rules)
@@ -135,6 +138,9 @@ bool write_rule_tests(const std::string& path, const ExplainedFiles& all) {
   }
   if (!write(path, exported.text) || (!all.other_groups.empty() && !write(copy, export_rules(all.other_groups))))
     return false;
+  for (const std::string& file : all.redacted_files)
+    complain(fmt::format("note: a query in {} may hold a secret, so the tests read a copy without it.\n",
+                         one_line(file, 200)));
   complain(fmt::format("Wrote {} tests{}. Run them with: promtool test rules {}\n", exported.tests,
                        all.other_groups.empty() ? "" : ", and a plain copy of the rules in " + shell_word(copy),
                        shell_word(path)));

@@ -96,7 +96,7 @@ std::vector<rules::RuleGroup> load_rule_files(const rules::UnitTestFile& tests, 
       for (const std::string& path : paths) {
         if (!loaded.insert(std::filesystem::path(path).lexically_normal()).second) continue;
         subject = path;
-        rules::RuleFile file = value_or_throw(rules::parse_rule_file(read_test_input(path)));
+        rules::RuleFile file = value_or_throw(rules::parse_rule_file(read_test_input(path), promql::Secrets::kept));
         for (rules::RuleGroup& group : file.groups) groups.push_back(std::move(group));
       }
     } catch (rules::FileError& error) {

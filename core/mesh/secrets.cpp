@@ -6,7 +6,7 @@
 #include "core/base/ascii.h"
 #include "core/mesh/documents.h"
 #include "core/mesh/reading.h"
-#include "core/promql/credentials.h"
+#include "core/text/credentials.h"
 
 namespace netsplit::mesh {
 namespace {
@@ -31,7 +31,7 @@ void hide(Yaml& value) {
     if (!is_one_of(item.key, "name type key")) hide(item);
 }
 
-bool has_key(std::string_view text) { return promql::has_generated_key(text, 16); }
+bool has_key(std::string_view text) { return has_generated_key(text, 16); }
 
 bool looks_generated(const Yaml& value) {
   return has_key(value.text) || std::any_of(value.items.begin(), value.items.end(), looks_generated);

@@ -12,6 +12,7 @@
 #include "core/promql/functions.h"
 #include "core/promql/scanner.h"
 #include "core/promql/type_check.h"
+#include "core/text/credentials.h"
 #include "core/text/plain_text.h"
 
 namespace netsplit::promql {
@@ -332,6 +333,9 @@ class QueryParser {
     else if (!in_.accept("="))
       in_.expected(R"("=", "!=", "=~" or "!~")");
     const std::uint32_t begin = in_.start();
+    // The usual message would repeat the value.
+    if (!in_.at_string() && !in_.at_end() && in_.peek() != '$' && names_credential(name))
+      fail({begin, begin}, fmt::format("found a value of {} without quotation marks, expected a string", name));
     if (op == MatchOp::equal) return Matcher::equal_to(std::move(name), in_.take_string());
     Matcher made{.name = std::move(name), .op = op, .value = in_.take_string()};
     if (op == MatchOp::not_equal) return made;

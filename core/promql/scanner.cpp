@@ -166,8 +166,10 @@ void Scanner::expected(std::string_view what) {
   std::size_t length = std::max(peek_name(true).size(), at_number() ? number_length(ahead) : 1);
   if (at_string()) length = std::min(ahead.find(ahead[0], 1), ahead.size() - 1) + 1;
   while (length < ahead.size() && (ahead[length] & 0xc0) == 0x80) ++length;
-  const std::string token =
-      at_string() ? "the string " + one_line(ahead.substr(0, length), 60) : in_quotes(ahead.substr(0, length));
+  // A string may be a secret, and so may the word before an @.
+  const std::string token = at_string()                      ? "a string"
+                            : ahead.substr(length, 1) == "@" ? "a word"
+                                                             : in_quotes(ahead.substr(0, length));
   fail({at_, at_ + static_cast<std::uint32_t>(length)},
        fmt::format("found {}, expected {}{}", token, what,
                    ahead[0] == '$' ? "; replace a dashboard's variable by its value" : ""));

@@ -6,10 +6,12 @@
 
 #include "core/base/ascii.h"
 #include "core/promql/classic_conversion.h"
+#include "core/promql/credentials.h"
 #include "core/promql/format.h"
 #include "core/promql/functions.h"
 #include "core/promql/scanner.h"
 #include "core/promql/test_case.h"
+#include "core/text/credentials.h"
 #include "core/text/plain_text.h"
 
 namespace netsplit::promql {
@@ -258,8 +260,9 @@ class TestFileRunner {
     for (const Point& point : series.points) {
       const Appended outcome = storage_.append(id, point.time, point.value);
       if (outcome == Appended::stored || outcome == Appended::repeated) continue;
-      const std::string message = fmt::format("{} already has a sample at {} or later; put clear before this load",
-                                              to_selector(series.labels), format_millis(point.time));
+      const std::string message =
+          fmt::format("{} already has a sample at {} or later; put clear before this load",
+                      series_without_secrets(to_selector(series.labels)), format_millis(point.time));
       return report_.failed.push_back({line, one_line(message, kLongestFinding)});
     }
   }
@@ -283,7 +286,9 @@ class TestFileRunner {
     if (why.empty())
       ++report_.passed;
     else
-      report_.failed.push_back({line, one_line(one_line(test.query, 120) + ": " + why, kLongestFinding)});
+      report_.failed.push_back(
+          {line, one_line(one_line(query_without_secrets(test.query), 120) + ": " + without_credentials(why),
+                          kLongestFinding)});
   }
 
   /// Whether one of the functions that would use start timestamps reads a series that was given some.

@@ -8,6 +8,7 @@
 #include <charconv>
 
 #include "core/base/ascii.h"
+#include "core/text/credentials.h"
 #include "core/text/plain_text.h"
 #include "core/text/refusal.h"
 #include "core/text/words.h"
@@ -170,7 +171,10 @@ void Cursor::refuse(std::string reason) const {
 
 void Cursor::expected(std::string_view what) const {
   if (json_) refuse(fmt::format("{}, expected {}", found(*json_), what));
-  const std::string value = is_map() ? "a map" : is_list() ? "a list" : *this ? in_quotes(text()) : "nothing";
+  const std::string value = is_map()    ? "a map"
+                            : is_list() ? "a list"
+                            : *this     ? quoted_value_of_file(text())
+                                        : "nothing";
   refuse(fmt::format("{}{}found {}, expected {}", one_line(key(), 60), key().empty() ? "" : ": ", value, what));
 }
 

@@ -4,6 +4,7 @@
 
 #include <utility>
 
+#include "core/text/credentials.h"
 #include "core/text/plain_text.h"
 
 namespace netsplit {
@@ -12,7 +13,7 @@ void refuse(std::string path, std::string message) { throw Refusal{{std::move(pa
 
 std::string found(Json json) {
   switch (json.kind()) {
-    case Json::Kind::string: return "found " + in_quotes(json.text());
+    case Json::Kind::string: return "found " + quoted_value_of_file(json.text());
     case Json::Kind::array: return fmt::format("found an array of {}", json.size());
     case Json::Kind::object: return "found an object";
     case Json::Kind::integer:

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "core/base/label.h"
+#include "core/text/credentials.h"
 #include "core/traces/json_stream.h"
 #include "core/traces/operation_names.h"
 
@@ -47,14 +48,15 @@ bool is_grpc_failure(std::string_view code) {
   return std::find(std::begin(kCodes), std::end(kCodes), code) != std::end(kCodes);
 }
 
-/// Some tracers name a peer or a topic by its URL, whose user and query may be secret.
+/// Some tracers name a service, a peer or a topic by its URL, whose user and query may be secret.
 std::uint32_t number_without_secrets(std::string_view name, Names& names) {
+  if (name.find_first_of("=@?") == std::string_view::npos) return names.number(name);
   const std::size_t scheme = name.find("://");
-  if (scheme == std::string_view::npos) return names.number(name);
+  if (scheme == std::string_view::npos) return names.number(without_credentials(name));
   std::string_view rest = name.substr(scheme + 3);
   rest = rest.substr(0, rest.find('?'));
   rest.remove_prefix(rest.rfind('@') + 1);
-  return names.number(std::string(name.substr(0, scheme + 3)).append(rest));
+  return names.number(without_credentials(std::string(name.substr(0, scheme + 3)).append(rest)));
 }
 
 }  // namespace
@@ -110,7 +112,7 @@ void SpanDraft::take_target(std::string_view text) {
 
 void SpanDraft::take_attribute(std::uint64_t key, std::string_view value, Names& names) {
   switch (key) {
-    case field_key("service.name"): span.service = names.number(value); break;
+    case field_key("service.name"): span.service = number_without_secrets(value, names); break;
     case field_key("span.kind"): take_kind(value); break;
     case field_key("netsplit.kind"): span.is_event = true; break;
 
@@ -158,7 +160,7 @@ void SpanDraft::take_attribute(std::uint64_t key, std::string_view value, Names&
 
     case field_key("db.system"):
     case field_key("db.system.name"):
-    case field_key("db.type"): span.database = names.number(value); break;
+    case field_key("db.type"): span.database = number_without_secrets(value, names); break;
     case field_key("db.statement"):
     case field_key("db.query.text"):
     case field_key("sql.query"):
@@ -167,7 +169,7 @@ void SpanDraft::take_attribute(std::uint64_t key, std::string_view value, Names&
       take_target(value);
       break;
     case field_key("http.path"): take_target(value); break;
-    case field_key("http.route"): span.route = names.number(value); break;
+    case field_key("http.route"): span.route = number_without_secrets(value, names); break;
 
     case field_key("messaging.destination.name"):
     case field_key("messaging.destination"):

@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "core/base/label.h"
+#include "core/text/credentials.h"
 #include "core/traces/attributes.h"
 
 namespace netsplit::traces {
@@ -211,7 +212,9 @@ class SpanReader {
       case field_key("shared"): draft.span.shared = json_.scalar() == "true"; return;
 
       case field_key("operationName"): object.format = SpanSet::jaeger; [[fallthrough]];
-      case field_key("name"): draft.span.name = set_.names.number(json_.scalar().substr(0, 1'000)); return;
+      case field_key("name"):
+        draft.span.name = set_.names.number(without_credentials(json_.scalar().substr(0, 1'000)));
+        return;
       case field_key("kind"): return draft.take_kind(json_.scalar());
       case field_key("status"): return read_status(draft.span);
       case field_key("attributes"):

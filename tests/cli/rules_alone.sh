@@ -107,4 +107,36 @@ for refused in '--export-tests shop.yaml' 'shop.yaml --export-tests t.yaml' '--u
   one_error_line
 done
 
+# Redaction changes no answer.
+while IFS=';' read -r expr words; do
+  rule "$expr"
+  exports 0 r.yaml
+  says out "$words"
+  grep -qi walnut out tests/t.yaml && fail "$expr: a secret is shown"
+done <<'RULES'
+up{token="walnut1", token!="walnut2"} == 0;0 errors and 0 warnings
+up{db=~"postgres://.*", db="postgres://app:walnut@db"} == 0;postgres://app:redacted@db
+RULES
+rule 'a > 5' 'for: 1m, labels: {wiki: "https://example.org/?v={{ $value }}"}'
+explain 0 r.yaml
+says out 'Its label wiki holds $value'
+rule 'up{token="walnut1", token="walnut2"} == 0'
+explain 1 r.yaml
+says out 'no value of the label token satisfies all its matchers'
+# A URL without a secret stays, so its tests read the user's own file.
+rule 'probe_success{instance="https://example.org/health"} == 0' 'labels: {routing_key: walnut}'
+exports 0 r.yaml
+says out 'https://example.org/health'
+grep -q '/r.yaml' tests/t.yaml || fail "the tests do not read the rule file"
+
+# Unit tests compare the real values, and show none.
+rule 'up == 0' 'labels: {routing_key: walnut1}'
+for case in 0:walnut1 1:walnut2; do
+  echo "{rule_files: [r.yaml], tests: [{input_series: [{series: up, values: '0'}],
+    alert_rule_test: [{eval_time: 0, alertname: R, exp_alerts: [{exp_labels: {routing_key: ${case#*:}}}]}]}]}" >t.yaml
+  status "${case%:*}" "$NETSPLIT" promql test t.yaml
+  grep -q walnut out && fail "a unit test shows a secret"
+done
+says out 'the difference is in a redacted value'
+
 exit "$failures"

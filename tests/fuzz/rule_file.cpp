@@ -36,7 +36,8 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
 
   rules::kind_of_file(text);
   require_one_line<rules::FileError>(rules::parse_unit_test_file(text));
-  const auto as_rules = rules::parse_rule_file(text);
+  require_one_line<rules::FileError>(rules::parse_rule_file(text));
+  const auto as_rules = rules::parse_rule_file(text, Secrets::kept);
   require_one_line<rules::FileError>(as_rules);
   if (const auto* file = std::get_if<rules::RuleFile>(&as_rules)) {
     for (const rules::RuleGroup& group : file->groups) {

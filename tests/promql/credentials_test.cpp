@@ -5,19 +5,36 @@
 namespace netsplit::promql::credentials_test {
 
 TEST_CASE("Credentials leave a query", "[promql]") {
-  CHECK(without_credentials("up{dsn='app:p@ss@tcp(db:3306)/'} == 0") == "up{dsn='app:redacted@tcp(db:3306)/'} == 0");
-  CHECK(without_credentials("up{dsn='host=db Password=walnut;port=1'}") ==
+  CHECK(query_without_secrets("up{dsn='app:p@ss@tcp(db:3306)/'} == 0") == "up{dsn='app:redacted@tcp(db:3306)/'} == 0");
+  CHECK(query_without_secrets("up{dsn='host=db Password=walnut;port=1'}") ==
         "up{dsn='host=db Password=redacted;port=1'}");
-  CHECK(without_credentials(R"(up{API_KEY =~ "wal\"nut", job="a"})") == R"(up{API_KEY =~ "redacted", job="a"})");
-  CHECK(without_credentials("scott/tiger@db") == "scott/redacted@db");
+  CHECK(query_without_secrets(R"(up{API_KEY =~ "wal\"nut", job="a"})") == R"(up{API_KEY =~ "redacted", job="a"})");
+  CHECK(query_without_secrets("up{a='#'} # walnut\n> 0") == "up{a='#'} \n> 0");
+  CHECK(query_without_secrets("up{a='https://b.org/v1/health/Walnut?sig=walnut'}") ==
+        "up{a='https://b.org/v1/health/redacted?sig=redacted'}");
+}
+
+TEST_CASE("Each string of a query is treated like a matcher's value", "[promql]") {
+  CHECK(query_without_secrets("label_replace(up{a='b', c='d'}, 'dsn', 'app:walnut@db', '', '')") ==
+        "label_replace(up{a='b', c='d'}, 'dsn', 'app:redacted@db', '', '')");
+  CHECK(query_without_secrets("label_replace(max by (a, b) (up), 'token', 'walnut', 'api_key', 'walnut')") ==
+        "label_replace(max by (a, b) (up), 'token', 'redacted', 'api_key', 'redacted')");
+}
+
+TEST_CASE("A query without its secrets is valid, and tells the same strings apart", "[promql]") {
+  CHECK(query_without_secrets("up{a=~'(b|token=walnut)'}") == "up{a=~'redacted'}");
+  const std::string kept = query_without_secrets("a{token='x'} unless b{token='y'} or c{token='x'}");
+  CHECK(kept == "a{token='redacted'} unless b{token='redacted2'} or c{token='redacted'}");
+  CHECK(query_without_secrets(kept) == kept);
 }
 
 TEST_CASE("What only resembles a credential stays in a query", "[promql]") {
   for (const char* query :
        {R"(up{token="", job="a"})", R"(up{secret=~".+", job="a"})", R"(up{secret="$name"})", "token==1",
         "sum(job:up:sum@100)", "job:up[5m:1m]@end()", R"(kube_node_spec_taint{key="node.kubernetes.io/unreachable"})",
-        R"(up{owner="ops@example.org"})", R"(up{bypass="true", author="ann", result="pass"})"})
-    CHECK(without_credentials(query) == query);
+        R"(up{owner="ops@example.org"})", "up{a=~'https?://(.*)/health'}", "label_join(up, 'a', ',', 'token', 'job')",
+        R"(up{bypass="true", author="ann", result="pass"})"})
+    CHECK(query_without_secrets(query) == query);
 }
 
 TEST_CASE("A label is secret by its name or by a generated value", "[promql]") {

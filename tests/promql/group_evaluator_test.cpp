@@ -11,7 +11,8 @@ constexpr Millis kMinute = 60'000;
 /// A server with one group, which evaluates once a minute.
 struct Server {
   explicit Server(const std::string& group)
-      : evaluator(std::get<RuleFile>(parse_rule_file("groups: [{name: g, " + group + "}]")).groups.at(0)) {}
+      : evaluator(
+            std::get<RuleFile>(parse_rule_file("groups: [{name: g, " + group + "}]", Secrets::kept)).groups.at(0)) {}
 
   /// Gives `up` one series for each value, and evaluates.
   void step(std::initializer_list<double> values, const EvaluationOptions& options = {}) {

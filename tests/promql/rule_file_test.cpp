@@ -60,6 +60,23 @@ TEST_CASE("A rule file is read with all its fields", "[promql][rules]") {
   CHECK(loaded("# nothing yet\n").groups.empty());
 }
 
+TEST_CASE("A rule file loses its secrets unless the caller asks for them", "[promql][rules]") {
+  const std::string text = R"(groups: [{name: g, rules: [{alert: A, expr: 'up{token="walnut"}',
+    labels: {routing_key: walnut, team: db}, annotations: {a: walnut}}]}])";
+  const RuleFile file = loaded(text);
+  const Rule& rule = file.groups.at(0).rules.at(0);
+  CHECK(rule.query.text() == R"(up{token="redacted"})");
+  CHECK(rule.query.root().matchers.back().value == "redacted");
+  CHECK(rule.labels.at("routing_key").text() == "redacted");
+  CHECK(rule.labels.at("team").text() == "db");
+  CHECK(rule.annotations.empty());
+  CHECK(file.has_redacted_queries);
+  const Rule kept = std::get<RuleFile>(parse_rule_file(text, Secrets::kept)).groups.at(0).rules.at(0);
+  CHECK(kept.query.text() == R"(up{token="walnut"})");
+  CHECK(kept.labels.at("routing_key").text() == "walnut");
+  CHECK(kept.annotations.size() == 1);
+}
+
 TEST_CASE("Rules are read from PrometheusRule objects, and only from the first document of a plain file",
           "[promql][rules]") {
   const std::string spec = "spec: {groups: [{name: g, partial_response_strategy: warn, rules: [{alert: A, expr: 1}]}]}";

@@ -20,7 +20,8 @@ T accepted(OrFileError<T> result) {
 }
 
 UnitTestReport report_of(const std::string& tests, std::string_view rule_file = kDown) {
-  return accepted(run_unit_tests(accepted(parse_unit_test_file(tests)), accepted(parse_rule_file(rule_file)).groups));
+  return accepted(run_unit_tests(accepted(parse_unit_test_file(tests)),
+                                 accepted(parse_rule_file(rule_file, Secrets::kept)).groups));
 }
 
 std::string refusal_of(const std::string& tests) {
@@ -34,7 +35,7 @@ std::size_t passed_in(const std::string& folder, const std::string& name) {
   const UnitTestFile file = accepted(parse_unit_test_file(kept_table((folder + name).c_str())));
   std::vector<RuleGroup> groups;
   for (const TextInFile& path : file.rule_files)
-    for (RuleGroup& group : accepted(parse_rule_file(kept_table((folder + path.text).c_str()))).groups)
+    for (RuleGroup& group : accepted(parse_rule_file(kept_table((folder + path.text).c_str()), Secrets::kept)).groups)
       groups.push_back(std::move(group));
   const UnitTestReport report = accepted(run_unit_tests(file, std::move(groups)));
   for (const auto& failure : report.failed) {

@@ -18,6 +18,8 @@ std::optional<double> number_in(const Cursor& field);
 
 /// The text with the word URL in the place of each URL, which may hold a secret, and without credentials.
 std::string without_secrets(std::string_view text);
+/// The same for PromQL, which also loses its comments.
+std::string query_in(const Cursor& field);
 /// Appends a line that the list does not have yet.
 void add_once(std::vector<std::string>& lines, std::string line);
 

@@ -2,6 +2,7 @@
 
 #include <fmt/format.h>
 
+#include "core/promql/credentials.h"
 #include "core/promql/dashboards/panel_style.h"
 #include "core/promql/format.h"
 #include "core/text/plain_text.h"
@@ -86,12 +87,12 @@ void read_target(const Cursor& json, const PanelParts& parts, const DataSources&
     plugin = std::move(common);
   if (plugin == "__expr__") return add_once(panel.not_drawn, name + ", which is an expression of Grafana's");
   if (!DataSources::answers_promql(plugin)) return add_once(panel.not_drawn, name + " of the data source " + plugin);
-  const std::string_view written = trimmed(body["expr"].text());
+  const std::string written(trimmed(without_comments(body["expr"].text())));
   if (written.empty()) return add_once(panel.not_drawn, name + ", which has no PromQL");
 
-  Target target{.query = without_secrets(written),
+  Target target{.query = query_in(body["expr"]),
                 .legend = label_of(body["legendFormat"]),
-                .true_query = without_secrets(body["trueExpr"].text()),
+                .true_query = query_in(body["trueExpr"]),
                 .instant = body["instant"].is("true") && !body["range"].is("true"),
                 .column = label_of(body["columnTitle"]),
                 .unit = label_of(body["columnUnit"]),

@@ -6,8 +6,8 @@
 #include <set>
 
 #include "core/base/ascii.h"
-#include "core/promql/credentials.h"
 #include "core/promql/dashboards/variables.h"
+#include "core/text/credentials.h"
 #include "core/text/plain_text.h"
 
 namespace netsplit::promql::dashboards {
@@ -88,11 +88,15 @@ std::string read_variable_query(const Cursor& body, const DataSources& sources, 
   const std::string plugin = query["spec"] ? plugin_of_resource(query) : sources.plugin_of(body["datasource"]);
   if (!DataSources::answers_promql(plugin)) return "it asks the data source " + plugin;
   const Cursor text = query["spec"]["query"].or_else(query["spec"]["__legacyStringValue"]).or_else(query["query"]);
-  const std::string_view written = text.or_else(query).text();
-  variable.query = without_secrets(trimmed(written.empty() ? body["definition"].text() : written));
+  const Cursor written = text.or_else(query);
+  variable.query = query_in(written.text().empty() ? body["definition"] : written);
   if (variable.query.empty()) return "it has no query";
   variable.regex = without_secrets(body["regex"].text());
   return {};
+}
+
+Variable hidden_constant(const std::string& name, std::string_view value) {
+  return {.name = name, .options = {std::string(value)}, .chosen = std::string(value), .hidden = true};
 }
 
 DeclaredVariable read_variable(const Cursor& json, const DataSources& sources) {
@@ -107,9 +111,9 @@ DeclaredVariable read_variable(const Cursor& json, const DataSources& sources) {
   variable.hidden = body["hide"].text() == "2" || body["hide"].text() == "hideVariable" || type == "constant";
   read_choice(body, variable);
   if (declared.picks_source) {
-    variable = {.name = variable.name, .options = {"default"}, .chosen = "default", .hidden = true};
+    variable = hidden_constant(variable.name, "default");
   } else if (type != "query" && names_credential(variable.name)) {
-    variable = {.name = variable.name, .options = {"redacted"}, .chosen = "redacted", .hidden = true};
+    variable = hidden_constant(variable.name, kRedacted);
   } else if (type == "query") {
     declared.problem = read_variable_query(body, sources, variable);
     if (!declared.problem.empty()) set_options(variable, {});
@@ -190,8 +194,9 @@ void read_variables(const Cursor& inputs, std::span<const Cursor> variables, con
   std::vector<DeclaredVariable> declared;
   for (const Cursor& input : inputs.items()) {
     if (input["type"].text() != "constant") continue;
+    const std::string name = label_of(input["name"]);
     const std::string value = saved_value(input["value"]);
-    declared.push_back({{.name = label_of(input["name"]), .options = {value}, .chosen = value, .hidden = true}});
+    declared.push_back({hidden_constant(name, names_credential(name) ? kRedacted : std::string_view(value))});
   }
   if (const std::size_t count = declared.size() + variables.size(); count > kMaxVariables)
     throw FileError(fmt::format("found {} variables, expected at most {}", count, kMaxVariables));

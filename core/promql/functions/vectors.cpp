@@ -6,8 +6,10 @@
 #include <vector>
 
 #include "core/base/sort_stably.h"
+#include "core/promql/credentials.h"
 #include "core/promql/format.h"
 #include "core/promql/functions/groups.h"
+#include "core/text/credentials.h"
 
 namespace netsplit::promql::functions {
 namespace {
@@ -40,8 +42,11 @@ void set_destination(const FunctionCall& call, RowHead& head, const std::string&
 void prepare_label_replace(Expr& call) {
   const Expr& pattern = call.args[4];
   auto compiled = Regex::compile(pattern.text);
-  if (const auto* why = std::get_if<std::string>(&compiled))
-    fail(pattern.place, "invalid regular expression in label_replace(): " + *why);
+  if (const auto* why = std::get_if<std::string>(&compiled)) {
+    // The reason quotes the expression.
+    const bool is_secret = names_credential(call.args[3].text) || may_hold_credentials(pattern.text);
+    fail(pattern.place, "invalid regular expression in label_replace()" + (is_secret ? "" : ": " + *why));
+  }
   call.regex = std::get<Regex>(std::move(compiled));
   check_label_name(call, 1, "destination");
 }

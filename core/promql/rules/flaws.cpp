@@ -7,6 +7,7 @@
 
 #include "core/promql/functions.h"
 #include "core/promql/rules/missing_metrics.h"
+#include "core/text/credentials.h"
 #include "core/text/words.h"
 
 namespace netsplit::promql::rules {
@@ -39,7 +40,9 @@ bool groups_by(const Expr& expr, const std::string& label) {
 
 bool rules_out(const std::vector<Matcher>& matchers, const Matcher& wanted) {
   return wanted.op == MatchOp::equal && std::any_of(matchers.begin(), matchers.end(), [&](const Matcher& other) {
-           return other.name == wanted.name && !other.matches(wanted.value);
+           // Whether a pattern matches a secret is not known.
+           const bool is_open = other.regex && contains_any(other.value + ' ' + wanted.value, {kRedacted});
+           return other.name == wanted.name && !is_open && !other.matches(wanted.value);
          });
 }
 
@@ -211,17 +214,6 @@ struct FactFinder {
   }
 };
 
-/// A template that only sorts values into a few classes does not.
-bool follows_value(const Template& label) {
-  if (!contains_any(label.text(), {"$value", ".Value"})) return false;
-  const Storage none;
-  std::set<std::string> texts;
-  for (const double value : {61.0, 62.0, 63.0, 64.0})
-    if (const auto text = label.expand({.storage = none, .value = value}); std::holds_alternative<std::string>(text))
-      texts.insert(std::get<std::string>(text));
-  return texts.size() == 4;
-}
-
 /// `age < N` with a longer `for`. That an uptime is an age is only a convention, so the text says "if".
 std::optional<Flaw> passing_age(const Rule& rule) {
   const Expr& root = rule.query.root();
@@ -251,6 +243,16 @@ std::string_view metric_of(const Expr& expr) {
   for (const Matcher& matcher : expr.matchers)
     if (matcher.name == kNameLabel && matcher.op == MatchOp::equal) return matcher.value;
   return {};
+}
+
+bool follows_value(const Template& label) {
+  if (!contains_any(label.text(), {"$value", ".Value"})) return false;
+  const Storage none;
+  std::set<std::string> texts;
+  for (const double value : {61.0, 62.0, 63.0, 64.0})
+    if (const auto text = label.expand({.storage = none, .value = value}); std::holds_alternative<std::string>(text))
+      texts.insert(std::get<std::string>(text));
+  return texts.size() == 4;
 }
 
 std::optional<Flaw> find_flaw(const Rule& rule, Millis scrape_interval) {

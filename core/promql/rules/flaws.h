@@ -39,6 +39,8 @@ struct Flaw {
 /// The gravest one. A `scrape_interval` of 0 leaves windows unchecked.
 std::optional<Flaw> find_flaw(const Rule& rule, Millis scrape_interval = 0);
 
+/// Whether the label differs for each value of its alert. A template that only sorts values into a few classes does not.
+bool follows_value(const Template& label);
 /// Whether it calls one of these functions, which are separated by spaces.
 bool is_call_of(const Expr& expr, std::string_view functions);
 /// Empty unless it is a selector of one metric.

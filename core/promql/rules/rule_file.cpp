@@ -7,7 +7,9 @@
 
 #include "core/promql/rules/embedded_files.h"
 #include "core/promql/rules/file_kind.h"
+#include "core/promql/rules/flaws.h"
 #include "core/promql/rules/yaml_fields.h"
+#include "core/text/credentials.h"
 #include "core/text/plain_text.h"
 #include "core/text/words.h"
 
@@ -133,6 +135,31 @@ bool follows_empty_document(std::string_view text, const Cursor& first) {
   return markers > 1;
 }
 
+/// A label that changes with the value restarts `for`, so it goes on doing that.
+Template redacted_template(const Template& label) {
+  if (!follows_value(label)) return Template(std::string(kRedacted));
+  return std::get<Template>(Template::parse(std::string(kRedacted) + " {{ $value }}"));
+}
+
+void remove_secrets(Rule& rule, RuleFile& file) {
+  if (const std::string text = query_without_secrets(rule.query.text()); text != rule.query.text()) {
+    file.has_redacted_queries = file.has_redacted_queries || text != without_comments(rule.query.text());
+    OrError<Query> query = parse_query(text);
+    if (std::holds_alternative<QueryError>(query))
+      refuse_at(rule.line, fmt::format("expr of {}: found a string that is not valid without its secret, expected a "
+                                       "simpler one",
+                                       in_quotes(rule.name)));
+    rule.query = std::get<Query>(std::move(query));
+  }
+  for (auto& [name, value] : rule.labels) {
+    if (!is_secret_label(name, value.text())) continue;
+    value = redacted_template(value);
+    file.lacks_values = true;
+  }
+  file.lacks_values = file.lacks_values || file.has_redacted_queries || !rule.annotations.empty();
+  rule.annotations.clear();
+}
+
 }  // namespace
 
 std::size_t RuleFile::count(Rule::Kind kind) const {
@@ -142,7 +169,7 @@ std::size_t RuleFile::count(Rule::Kind kind) const {
   return total;
 }
 
-OrFileError<RuleFile> parse_rule_file(std::string_view text) try {
+OrFileError<RuleFile> parse_rule_file(std::string_view text, Secrets secrets) try {
   if (has_prometheus1_alert(text))
     return FileError{
         "found rules in the syntax of Prometheus 1 (ALERT ... IF ...), expected YAML with groups; give each rule "
@@ -172,6 +199,9 @@ OrFileError<RuleFile> parse_rule_file(std::string_view text) try {
     for (const std::string& embedded : embedded_files(documents, "groups", "a rule file or a PrometheusRule"))
       if (const std::vector<Yaml> inner = read_documents(embedded); !inner.empty())
         add_groups(Cursor(inner.front()), false, file);
+  if (secrets == Secrets::removed)
+    for (RuleGroup& group : file.groups)
+      for (Rule& rule : group.rules) remove_secrets(rule, file);
   return file;
 } catch (const FileError& error) {
   return error;

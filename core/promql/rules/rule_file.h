@@ -7,6 +7,7 @@
 #include <string_view>
 #include <vector>
 
+#include "core/promql/credentials.h"
 #include "core/promql/parser.h"
 #include "core/promql/rules/file_error.h"
 #include "core/promql/rules/template.h"
@@ -38,10 +39,13 @@ struct RuleGroup {
 
 struct RuleFile {
   std::vector<RuleGroup> groups;
+  bool has_redacted_queries = false;  ///< Then they select other series than those of the file.
+  bool lacks_values = false;          ///< A secret or an annotation was left out.
   std::size_t count(Rule::Kind kind) const;
 };
 
-/// Reads Prometheus' rule format, or Kubernetes manifests of which at least one is a PrometheusRule.
-OrFileError<RuleFile> parse_rule_file(std::string_view text);
+/// Reads Prometheus' rule format, or Kubernetes manifests of which at least one is a PrometheusRule. Unless secrets are kept, the
+/// result has no annotations, no comments, and "redacted" for the secrets in queries and labels.
+OrFileError<RuleFile> parse_rule_file(std::string_view text, Secrets secrets = Secrets::removed);
 
 }  // namespace netsplit::promql::rules

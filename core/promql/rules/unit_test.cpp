@@ -12,6 +12,7 @@
 #include "core/promql/notation.h"
 #include "core/promql/rules/group_evaluator.h"
 #include "core/promql/rules/yaml_fields.h"
+#include "core/text/credentials.h"
 #include "core/text/plain_text.h"
 
 namespace netsplit::promql::rules {
@@ -22,6 +23,8 @@ using Finding = UnitTestReport::Finding;
 std::string at_line(std::uint32_t line, std::string_view message) {
   return line == 0 ? std::string(message) : fmt::format("line {}: {}", line, message);
 }
+
+std::string shown_series(const Labels& labels) { return one_line(series_without_secrets(to_selector(labels)), 200); }
 
 std::string describe_map(const std::map<std::string, std::string>& map) {
   std::string text;
@@ -163,9 +166,9 @@ class UnitTestRun {
       if (const std::size_t number = seen.add(series.labels); number == feeds_.size()) {
         feeds_.push_back(std::move(feed));
       } else {
-        report_.warnings.push_back(at_line(
-            series.values.line,
-            fmt::format("these values replace the earlier ones of {}", one_line(to_selector(series.labels), 200))));
+        report_.warnings.push_back(
+            at_line(series.values.line,
+                    fmt::format("these values replace the earlier ones of {}", shown_series(series.labels))));
         feeds_[number] = std::move(feed);
       }
     }
@@ -181,8 +184,7 @@ class UnitTestRun {
         if (noted.omitted) continue;
         const Appended appended = storage_.append(feed.labels, time, noted.value);
         if (appended == Appended::conflicting || appended == Appended::out_of_order)
-          stopped_ =
-              fmt::format("a rule has already written the input series {}", one_line(to_selector(feed.labels), 200));
+          stopped_ = fmt::format("a rule has already written the input series {}", shown_series(feed.labels));
       }
     }
     for (GroupEvaluator& group : groups_) {
@@ -190,7 +192,7 @@ class UnitTestRun {
       for (std::size_t i = 0; i < group.group().rules.size() && stopped_.empty(); ++i)
         if (const std::string& error = group.state(i).error; !error.empty())
           stopped_ = fmt::format("the rule {} failed at {}: {}", in_quotes(group.group().rules[i].name),
-                                 format_millis(elapsed), one_line(error, 1000));
+                                 format_millis(elapsed), one_line(without_credentials(error), 1000));
     }
     if (storage_.sample_count() > kMaxUnitTestSamples)
       refuse_at(test_.line, fmt::format("this test stores more than {} samples, expected fewer", kMaxUnitTestSamples));
@@ -201,8 +203,13 @@ class UnitTestRun {
     const std::string test = test_.name.empty() ? "" : fmt::format(" in the test {}", in_quotes(test_.name));
     return {.line = line, .message = fmt::format("{} at {}{}: ", subject, format_millis(eval_time), test)};
   }
+  /// The checks compare the real values, so this is where secrets leave.
   void fail_check(Finding failure, std::string_view reason) {
     failure.message += reason;
+    const bool differed = failure.expected != failure.got;
+    for (std::vector<std::string>* side : {&failure.expected, &failure.got})
+      for (std::string& series : *side) series = series_without_secrets(series);
+    if (differed && failure.expected == failure.got) failure.message += "; the difference is in a redacted value";
     report_.failed.push_back(std::move(failure));
   }
 
@@ -248,7 +255,8 @@ class UnitTestRun {
   }
 
   void check_expression(const ExpressionCheck& check) {
-    Finding result = finding(check.line, "expression " + in_quotes(check.expr), check.eval_time);
+    Finding result =
+        finding(check.line, "expression " + quoted_value_of_file(query_without_secrets(check.expr)), check.eval_time);
     if (!stopped_.empty()) return fail_check(std::move(result), stopped_);
     const OrError<Query> query = parse_query(check.expr);
     const auto* unparsed = std::get_if<QueryError>(&query);
@@ -256,7 +264,7 @@ class UnitTestRun {
         unparsed ? OrError<QueryResult>(*unparsed)
                  : instant_query(storage_, std::get<Query>(query), test_.start + check.eval_time, options_.query);
     if (const auto* error = std::get_if<QueryError>(&answer)) {
-      result.message += one_line(error->line(check.expr), 1000);
+      result.message += one_line(without_credentials(error->line(check.expr)), 1000);
       result.feature = error->feature;
       (error->feature.empty() ? report_.failed : report_.skipped).push_back(std::move(result));
       return;

@@ -4,6 +4,7 @@
 #include <string_view>
 #include <variant>
 
+#include "core/promql/credentials.h"
 #include "core/protocols/alertmanager/routing.h"
 #include "core/text/file_error.h"
 
@@ -13,8 +14,10 @@ namespace netsplit::alertmanager {
 inline constexpr std::string_view kFileOption = "alertmanager";
 inline constexpr std::size_t kLongestConfigFile = 1024 * 1024;
 
-/// Reads alertmanager.yml. The string is the error: "line 3: found ..., expected ...". It quotes no setting of a receiver.
-std::variant<Routing, FileError> read_config_file(std::string_view text);
+/// Reads alertmanager.yml. The string is the error: "line 3: found ..., expected ...". Neither it nor the result has a
+/// setting of a receiver. `secrets` is about the values of matchers.
+std::variant<Routing, FileError> read_config_file(std::string_view text,
+                                                  promql::Secrets secrets = promql::Secrets::removed);
 
 /// The value for kFileOption, in JSON, that is read as this routing.
 std::string write_config_file(const Routing& routing);

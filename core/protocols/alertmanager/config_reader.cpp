@@ -110,6 +110,8 @@ void read_group_by(const Cursor& fields, RouteOptions& options) {
 
 class ConfigReader {
  public:
+  explicit ConfigReader(promql::Secrets secrets) : secrets_(secrets) {}
+
   Routing read(const Cursor& document) && {
     expect_shape(document, Yaml::Shape::map, "the file", "the fields route and receivers");
     const Cursor fields = document.allow_only({"global", "route", "receivers", "inhibit_rules", "templates",
@@ -168,6 +170,7 @@ class ConfigReader {
       if (const auto problem = matchers.parse(item.text()))
         item.refuse(fmt::format("{}matchers: {}", prefix, *problem));
     }
+    if (secrets_ == promql::Secrets::removed) matchers.remove_secrets();
     return matchers;
   }
 
@@ -229,6 +232,7 @@ class ConfigReader {
         {read_matchers(fields, "source_"), read_matchers(fields, "target_"), read_names(fields, "equal")});
   }
 
+  promql::Secrets secrets_;
   Routing routing_;
   std::map<std::string, std::size_t> receivers_;
   std::set<std::string> intervals_;
@@ -237,7 +241,7 @@ class ConfigReader {
 
 }  // namespace
 
-std::variant<Routing, FileError> read_config_file(std::string_view text) {
+std::variant<Routing, FileError> read_config_file(std::string_view text, promql::Secrets secrets) {
   try {
     if (text.size() > kLongestConfigFile)
       refuse_at(1, fmt::format("found more than {} KiB, expected a shorter file", kLongestConfigFile / 1024));
@@ -246,7 +250,7 @@ std::variant<Routing, FileError> read_config_file(std::string_view text) {
       refuse_at(documents.empty() ? 1 : documents[1].line,
                 fmt::format("found {}, expected one map with the fields route and receivers",
                             documents.empty() ? "nothing" : "a list or a second document"));
-    return ConfigReader().read(Cursor(documents[0]));
+    return ConfigReader(secrets).read(Cursor(documents[0]));
   } catch (const FileError& error) {
     return error;
   }

@@ -1,11 +1,9 @@
 #include <set>
 #include <utility>
 
-#include "core/promql/credentials.h"
 #include "core/promql/format.h"
 #include "core/protocols/alertmanager/config_file.h"
 #include "core/protocols/alertmanager/setting_values.h"
-#include "core/protocols/parts/alerting.h"
 #include "core/text/json_text.h"
 
 namespace netsplit::alertmanager {
@@ -21,24 +19,12 @@ void put_if_any(JsonText& json, std::string_view name, const std::vector<std::st
   if (!texts.empty()) put_texts(json, name, texts);
 }
 
-/// A value that may be a secret is replaced, as it is in imported rules.
-void put_matchers(JsonText& json, std::string_view name, std::vector<std::string> matchers) {
-  for (std::string& matcher : matchers) {
-    const std::size_t name_end = matcher.find_first_of("=!");
-    const std::size_t value = matcher.find_first_not_of("=!~", name_end);
-    // The operator stays with the value, since it marks where a connection string may begin.
-    if (value != std::string::npos && promql::is_secret_label(matcher.substr(0, name_end), matcher.substr(name_end)))
-      matcher.replace(value, std::string::npos, quoted_json(alerting::kRedacted));
-  }
-  put_if_any(json, name, matchers);
-}
-
 /// Leaves out what the route inherits.
 void put_route(JsonText& json, const Routing& routing, std::size_t index, const RouteOptions& parent) {
   const Route& route = routing.routes[index];
   const RouteOptions& own = route.options;
   json.object(index == 0 ? "route" : "");
-  put_matchers(json, "matchers", route.matchers.texts());
+  put_if_any(json, "matchers", route.matchers.texts());
   if (index == 0 || own.receiver != parent.receiver) json.put("receiver", routing.receiver_of(index).name);
   if (own.group_by != parent.group_by || own.group_by_all != parent.group_by_all)
     put_texts(json, "group_by", own.group_by_all ? std::vector<std::string>{"..."} : own.group_by);
@@ -106,8 +92,8 @@ std::string write_config_file(const Routing& routing) {
     json.break_line().array("inhibit_rules");
     for (const InhibitRule& rule : routing.inhibit_rules) {
       json.break_line().object();
-      put_matchers(json, "source_matchers", rule.source.texts());
-      put_matchers(json, "target_matchers", rule.target.texts());
+      put_if_any(json, "source_matchers", rule.source.texts());
+      put_if_any(json, "target_matchers", rule.target.texts());
       put_if_any(json, "equal", rule.equal);
       json.end();
     }

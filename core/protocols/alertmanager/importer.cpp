@@ -14,6 +14,7 @@
 #include "core/protocols/alertmanager/server.h"
 #include "core/protocols/parts/monitoring_import.h"
 #include "core/protocols/parts/written_config.h"
+#include "core/text/credentials.h"
 #include "core/text/document.h"
 #include "core/text/json_edit.h"
 #include "core/text/json_text.h"
@@ -117,7 +118,7 @@ std::optional<ImportError> add_config_files(std::span<const UserFile> files, Imp
 void add_redaction_caveats(std::string_view scenario, const Matchers& matchers, std::set<std::string>& caveats) {
   for (const std::string& matcher : matchers.texts()) {
     const std::string label = matcher.substr(0, matcher.find_first_of("=!"));
-    if (matcher.ends_with('~' + quoted_json(alerting::kRedacted)) ||
+    if (matcher.ends_with('~' + quoted_json(kRedacted)) ||
         scenario.find(parts::redacted_label(label)) != std::string_view::npos)
       caveats.insert(fmt::format("Alertmanager matches on the label {}, whose value was left out as a possible secret",
                                  in_quotes(label)));

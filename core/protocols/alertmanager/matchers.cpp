@@ -7,7 +7,9 @@
 #include <array>
 #include <utility>
 
+#include "core/promql/credentials.h"
 #include "core/promql/format.h"
+#include "core/text/credentials.h"
 #include "core/text/plain_text.h"
 #include "core/text/words.h"
 
@@ -61,7 +63,7 @@ std::string quoted_value(std::string_view value) {
 std::optional<std::string> add_matcher(std::string_view text, Matchers& matchers) {
   const auto malformed = [&] {
     return fmt::format(R"(found {}, expected a matcher such as severity="page", with =, !=, =~ or !~)",
-                       in_quotes(text));
+                       quoted_value_of_file(text));
   };
   const std::size_t at = find_unquoted(text, "=!");
   std::size_t op = kOperators.size();
@@ -101,11 +103,21 @@ std::optional<std::string> Matchers::add(std::string name, promql::MatchOp op, s
     // Unlike in PromQL, `.` does not match a line end.
     auto compiled = promql::Regex::compile_unanchored("^(?:" + value + ")$");
     if (const auto* why = std::get_if<std::string>(&compiled))
-      return fmt::format("found {}, expected a regular expression: {}", in_quotes(value), one_line(*why, 120));
+      return promql::is_secret_label(name, value)
+                 ? fmt::format("found a value of {} that is not valid, expected a regular expression", in_quotes(name))
+                 : fmt::format("found {}, expected a regular expression: {}", in_quotes(value), one_line(*why, 120));
     regex = std::get<promql::Regex>(std::move(compiled));
   }
   matchers_.push_back({std::move(name), op, std::move(value), std::move(regex)});
   return std::nullopt;
+}
+
+void Matchers::remove_secrets() {
+  for (promql::Matcher& matcher : matchers_) {
+    if (!promql::is_secret_label(matcher.name, matcher.value)) continue;
+    matcher.value = kRedacted;
+    if (matcher.regex) matcher.regex = std::get<promql::Regex>(promql::Regex::compile(kRedacted));
+  }
 }
 
 bool Matchers::match(const promql::Labels& labels) const {

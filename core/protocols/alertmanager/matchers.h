@@ -16,6 +16,8 @@ class Matchers {
   [[nodiscard]] std::optional<std::string> parse(std::string_view text);
   /// Returns the error if a regular expression is invalid.
   [[nodiscard]] std::optional<std::string> add(std::string name, promql::MatchOp op, std::string value);
+  /// Replaces the values that the parser of rules replaces in labels, so that routes and alerts still match.
+  void remove_secrets();
 
   bool empty() const { return matchers_.empty(); }
   bool match(const promql::Labels& labels) const;

@@ -50,7 +50,7 @@ std::optional<ConfigProblem> route_by_file(ServerConfig& config) {
                                                                          : nullptr;
   if (unused)
     return ConfigProblem{unused, "found it beside a file, where it has no effect, expected it in the file's route"};
-  auto read = read_config_file(config.file);
+  auto read = read_config_file(config.file, promql::Secrets::kept);
   if (auto* error = std::get_if<FileError>(&read)) return ConfigProblem{std::string(kFileOption), error->message};
   config.routing = SharedRouting(std::get<Routing>(std::move(read)));
   return std::nullopt;

@@ -50,7 +50,7 @@ WantedNames names_wanted_by(const Setup& setup) {
 
 std::optional<ConfigProblem> read_queries(const ServerConfig& config, Setup& setup) {
   if (!config.rules.empty()) {
-    auto file = promql::rules::parse_rule_file(config.rules);
+    auto file = promql::rules::parse_rule_file(config.rules, promql::Secrets::kept);
     if (const auto* error = std::get_if<promql::rules::FileError>(&file)) return ConfigProblem{"rules", error->message};
     setup.rules = std::get<promql::rules::RuleFile>(std::move(file));
   }

@@ -8,7 +8,6 @@
 #include <utility>
 
 #include "core/base/label.h"
-#include "core/promql/credentials.h"
 #include "core/promql/format.h"
 #include "core/promql/rules/file_kind.h"
 #include "core/promql/rules/rule_file.h"
@@ -49,8 +48,8 @@ std::string yaml_scalar(std::string_view text) {
   return quoted + '\'';
 }
 
-/// A query on one line, without comments. A string that holds a URL becomes "URL": no series of a run has either value.
-/// REQUIRES: the query can be parsed.
+/// A query on one line. A string that holds a URL has no effect, and becomes "URL": no series of a run has either value.
+/// REQUIRES: the query can be parsed, and has no comments.
 std::string bare_query(std::string_view query) {
   std::string bare;
   for (std::size_t at = 0; at < query.size();) {
@@ -60,8 +59,7 @@ std::string bare_query(std::string_view query) {
       while (end < query.size() && query[end] != c) end += c != '`' && query[end] == '\\' ? 2U : 1U;
       const std::string_view string = query.substr(at, ++end - at);
       bare += string.find(kUrlMark) == std::string_view::npos ? string : "\"URL\"";
-    } else if (c == '#' || c == ' ' || c == '\t' || c == '\r' || c == '\n') {
-      if (c == '#') end = query.find_first_of("\r\n", at);
+    } else if (c == ' ' || c == '\t' || c == '\r' || c == '\n') {
       if (!bare.empty() && bare.back() != ' ') bare += ' ';
     } else {
       bare += c;
@@ -75,6 +73,16 @@ std::string bare_query(std::string_view query) {
 /// Writes groups as the lines of one rule file, in a JSON array.
 class RuleLines {
  public:
+  void add(const RuleFile& file) {
+    dropped_ = dropped_ || file.lacks_values;
+    for (const RuleGroup& group : file.groups) add(group);
+  }
+  std::string json() const { return json_ + ']'; }
+  bool dropped_something() const { return dropped_; }
+
+ private:
+  void line(const std::string& text) { json_ += ",\n      " + quoted_json(text); }
+
   void add(const RuleGroup& group) {
     // Two files may use one name, but one file may not.
     std::string name = group.name;
@@ -87,28 +95,16 @@ class RuleLines {
     if (!group.rules.empty()) line("  rules:");
     for (const Rule& rule : group.rules) add(rule);
   }
-  std::string json() const { return json_ + ']'; }
-  bool dropped_something() const { return dropped_; }
-
- private:
-  void line(const std::string& text) { json_ += ",\n      " + quoted_json(text); }
 
   void add(const Rule& rule) {
     line((rule.kind == Rule::Kind::alerting ? "  - alert: " : "  - record: ") + yaml_scalar(rule.name));
-    const std::string query = bare_query(rule.query.text());
-    const std::string redacted = promql::without_credentials(query);
-    line("    expr: " + yaml_scalar(redacted));
-    dropped_ = dropped_ || redacted != query || rule.query.text().find(kUrlMark) != std::string::npos;
+    line("    expr: " + yaml_scalar(bare_query(rule.query.text())));
+    dropped_ = dropped_ || rule.query.text().find(kUrlMark) != std::string::npos;
     if (rule.pending_for != 0) line("    for: " + promql::format_millis(rule.pending_for));
     if (rule.keep_firing_for != 0) line("    keep_firing_for: " + promql::format_millis(rule.keep_firing_for));
-    dropped_ = dropped_ || !rule.annotations.empty();
     std::string labels;
-    for (const auto& [name, value] : rule.labels) {
-      const bool is_redacted = promql::is_secret_label(name, value.text());
-      dropped_ = dropped_ || is_redacted;
-      labels += fmt::format("{}{}: {}", labels.empty() ? "" : ", ", yaml_scalar(name),
-                            yaml_scalar(is_redacted ? alerting::kRedacted : value.text()));
-    }
+    for (const auto& [name, value] : rule.labels)
+      labels += fmt::format("{}{}: {}", labels.empty() ? "" : ", ", yaml_scalar(name), yaml_scalar(value.text()));
     if (!labels.empty()) line(fmt::format("    labels: {{{}}}", labels));
   }
 
@@ -147,7 +143,7 @@ std::optional<ImportError> add_rule_files(std::span<const UserFile> files, Impor
     const auto parsed = promql::rules::parse_rule_file(files[i].text);
     if (const auto* error = std::get_if<promql::rules::FileError>(&parsed)) return ImportError{i, error->with_line()};
     const RuleFile& file = std::get<RuleFile>(parsed);
-    for (const RuleGroup& group : file.groups) lines.add(group);
+    lines.add(file);
     alerts += file.count(Rule::Kind::alerting);
     recordings += file.count(Rule::Kind::recording);
     if (kind == FileKind::rule_manifests && !promql::rules::has_only_rule_objects(files[i].text))

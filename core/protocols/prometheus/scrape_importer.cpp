@@ -8,12 +8,12 @@
 
 #include "core/promql/credentials.h"
 #include "core/promql/format.h"
-#include "core/protocols/parts/alerting.h"
 #include "core/protocols/parts/written_config.h"
 #include "core/protocols/prometheus/config.h"
 #include "core/protocols/prometheus/pod_discovery.h"
 #include "core/protocols/prometheus/scrape_fields.h"
 #include "core/protocols/prometheus/steady_past.h"
+#include "core/text/credentials.h"
 #include "core/text/document.h"
 #include "core/text/json_edit.h"
 #include "core/text/json_text.h"
@@ -28,7 +28,7 @@ constexpr char kNoRoomForScrapes[] = "found more than a scenario has room for, e
 std::string duration_json(Duration duration) { return quoted_json(format_duration(duration)); }
 
 std::string_view stored_value(std::string_view label, std::string_view value) {
-  return promql::is_secret_label(label, value) ? alerting::kRedacted : value;
+  return promql::is_secret_label(label, value) ? kRedacted : value;
 }
 
 /// Names that begin with two underscores exist only during relabelling.
@@ -45,14 +45,14 @@ JsonText relabel_steps_json(const std::vector<RelabelStep>& steps) {
   JsonText json;
   json.array();
   for (const RelabelStep& step : steps) {
-    const auto is_secret = [](const RelabelStep::Source& source) { return promql::names_credential(source.name); };
+    const auto is_secret = [](const RelabelStep::Source& source) { return names_credential(source.name); };
     json.object()
         .put("action", step.action_name())
         .put("separator", step.separator)
         .put("target_label", step.target_label);
     json.put("regex", std::any_of(step.source_labels.begin(), step.source_labels.end(), is_secret) ||
                               promql::may_hold_credentials(step.regex)
-                          ? alerting::kRedacted
+                          ? kRedacted
                           : std::string_view(step.regex));
     json.put("replacement", stored_value(step.target_label, step.replacement)).array("source_labels");
     for (const RelabelStep::Source& source : step.source_labels) json.object().put("name", source.name).end();
@@ -73,7 +73,7 @@ std::string job_json(FoundJob job) {
     if (const std::size_t at = label.second.find(pod); at != std::string::npos)
       label.second.replace(at, pod.size(), kPodName);
   JsonText json;
-  json.object().put("name", promql::without_credentials(std::exchange(job.labels["job"], {})));
+  json.object().put("name", std::exchange(job.labels["job"], {}));
   if (job.interval > Duration{}) json.put("interval", format_duration(job.interval));
   if (!job.exporter.empty()) json.put("exporter", job.exporter);
   if (!job.problem.empty()) json.put("problem", job.problem);
@@ -144,7 +144,7 @@ class ScrapeImport {
       for (FoundJob& job : std::span(jobs_).subspan(before)) {
         job.metric_relabelings = read_relabel_steps(config["metric_relabel_configs"]);
         if (!job.workload.empty() || !job.nodes.empty() || !job.exporter.empty())
-          note_unread("the job " + promql::without_credentials(config["job_name"].text()), unread);
+          note_unread(fmt::format("the job {}", config["job_name"].text()), unread);
       }
     }
   }
@@ -183,7 +183,12 @@ class ScrapeImport {
     store_unread();
     if (discovers_.empty() && jobs_.empty() && pods_.monitors().empty()) return fits_;
     std::set<std::string> entries;
-    for (const FoundJob& job : jobs_) entries.insert(job_json(job));
+    for (FoundJob& job : jobs_) {
+      // Relabelling has read the real name.
+      if (const auto name = job.labels.find("job"); name != job.labels.end())
+        name->second = without_credentials(name->second);
+      entries.insert(job_json(job));
+    }
     set("jobs", fmt::format("[{}]", fmt::join(entries, ",\n      ")));
     set("discovers", quoted_json(discovers_.empty() ? "nodes" : discovers_));
     return fits_;
@@ -205,7 +210,8 @@ class ScrapeImport {
   }
 
   void note_unread(const std::string& owner, const std::vector<Cursor>& fields) {
-    for (const Cursor& field : fields) unread_.emplace(one_line(owner, 200), one_line(field.key(), 200));
+    for (const Cursor& field : fields)
+      unread_.emplace(one_line(without_credentials(owner), 200), one_line(field.key(), 200));
   }
 
   void store_unread() {
@@ -272,7 +278,7 @@ class ScrapeImport {
     if (exporter && exporter->job != kDnsJob && job.exporter.empty()) job.exporter = exporter->job;
     std::vector<std::string> workloads = pods_.behind(host);
     if (!workloads.empty() && pods_.behind(host, port).empty())
-      unread_.emplace(fmt::format("the job {}, whose Service lacks the port,", name), "targets");
+      unread_.emplace(fmt::format("the job {}, whose Service lacks the port,", without_credentials(name)), "targets");
     if (workloads.empty()) job.nodes = nodes_called(into_.scenario, host);
     // Only one target can have the address as its instance.
     if (job.nodes.size() != 1 || job.nodes[0].find("..") != std::string::npos) job.labels.erase("instance");

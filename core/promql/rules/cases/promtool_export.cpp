@@ -8,6 +8,7 @@
 
 #include "core/promql/format.h"
 #include "core/promql/rules/unit_test.h"
+#include "core/text/credentials.h"
 #include "core/text/json_text.h"
 
 namespace netsplit::promql::rules {
@@ -28,11 +29,13 @@ std::string exported_values(const MadeSeries& series) {
   return fmt::to_string(fmt::join(parts, " "));
 }
 
-/// Asking ALERTS, unlike `alert_rule_test`, keeps a test valid when annotations are reworded.
+/// Asking ALERTS, unlike `alert_rule_test`, keeps a test valid when annotations are reworded. The user's file has the real
+/// value of a redacted label, so no test asks for that.
 std::string firing_selector(const Rule& rule) {
   Labels labels;
   for (const auto& [name, value] : rule.labels)
-    if (value.text().find("{{") == std::string::npos) labels = labels.with(name, value.text());
+    if (value.text().find("{{") == std::string::npos && value.text() != kRedacted)
+      labels = labels.with(name, value.text());
   return to_selector(labels.with(kNameLabel, "ALERTS").with("alertname", rule.name).with("alertstate", "firing"));
 }
 
@@ -77,7 +80,6 @@ std::vector<RuleGroup> rules_that_meet(const Rule& tested, std::span<const RuleG
           std::find_first_of(metrics.begin(), metrics.end(), inputs.begin(), inputs.end()) == metrics.end())
         continue;
       found.push_back({std::to_string(found.size()), 0, group.query_offset, group.limit, {rule}});
-      found.back().rules[0].annotations.clear();
     }
   return found;
 }
