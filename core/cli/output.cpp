@@ -13,6 +13,7 @@
 
 #include "core/cli/files.h"
 #include "core/cli/program.h"
+#include "core/text/credentials.h"
 
 #ifdef __EMSCRIPTEN__
 extern "C" int node_isatty(int descriptor);  // In web/toolchain/node_library.js.
@@ -69,7 +70,9 @@ void say_wrapped(std::string_view lead, std::string_view text) {
   write(fmt::format("{}{}\n", indent, rest));
 }
 
-void complain(std::string_view text) {
+void complain(std::string_view lines) { steer_terminal(printable(lines)); }
+
+void steer_terminal(std::string_view text) {
   std::fwrite(text.data(), 1, text.size(), stderr);
   std::fflush(stderr);
 }
@@ -80,7 +83,7 @@ int bad_input(std::string_view what, const InputError& found) {
   constexpr std::size_t kLongestName = 200;
   const std::string place = error.path.empty() ? "" : error.path + ": ";
   complain(fmt::format("{}: {}\n", one_line(what == kStandardInput ? "standard input" : what, kLongestName),
-                       one_line(place + error.message, std::string_view::npos)));
+                       one_line(without_credentials(place + error.message), std::string_view::npos)));
   return kBadInput;
 }
 

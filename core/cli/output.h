@@ -46,8 +46,10 @@ void say_lines(std::string_view lines);
 /// Writes `lead` and the text. At a terminal, the text is wrapped to its width and indented like its first line.
 void say_wrapped(std::string_view lead, std::string_view text);
 
-/// Writes to standard error, where there is one.
-void complain(std::string_view text);
+/// Writes lines to standard error, where there is one, without what would steer a terminal.
+void complain(std::string_view lines);
+/// Writes the program's own control characters there.
+void steer_terminal(std::string_view text);
 
 /// Runs the program's work and returns its exit status. That is kBadInput, with one line, if the output could not be written or the
 /// memory ran out. If the reader closed the pipe, as `head` does, there is no line.

@@ -61,7 +61,7 @@ void Progress::expect_whole_runs() {
 
 void Progress::clear() {
   if (std::exchange(awaits_first_run_, false)) announce_slow_run_after(0);
-  if (std::exchange(bar_shown_, false)) complain("\r\x1b[K");
+  if (std::exchange(bar_shown_, false)) steer_terminal("\r\x1b[K");
 }
 
 bool Progress::due() {
@@ -81,7 +81,7 @@ bool Progress::due() {
 void Progress::show_text(std::string_view text) {
   bar_shown_ = terminal_;
   const std::string line = one_line(text, 200);
-  complain(terminal_ ? fmt::format("\r{}\x1b[K", line) : fmt::format("progress: {}\n", line));
+  steer_terminal(terminal_ ? fmt::format("\r{}\x1b[K", line) : fmt::format("progress: {}\n", line));
 }
 
 void Progress::show_share(std::uint64_t permille, std::string_view text) {

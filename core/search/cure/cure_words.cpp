@@ -20,6 +20,9 @@ constexpr std::size_t kMostTold = 8;
 constexpr std::size_t kMostLinesOfACure = 40;
 constexpr std::uint64_t kRunsAgainstLuck = 10;
 
+/// Names of objectives, nodes and objects come from the user, and may have line breaks.
+std::string on_one_line(std::string_view text) { return one_line(text, std::string_view::npos); }
+
 struct Costs {
   std::int64_t failed = 0;  ///< requests that came to nothing, and all
   std::int64_t ended = 0;
@@ -52,7 +55,7 @@ std::string claims_broken(const Tried& tried) {
     for (const auto& b : r.broken)
       if (std::find(known.begin(), known.end(), b.claim) == known.end()) known.push_back(b.claim);
   for (const std::string& claim : known) claims += (claims.empty() ? "" : ", ") + claim;
-  return claims;
+  return on_one_line(claims);
 }
 
 bool is_bad(HealthStatus status) { return status == HealthStatus::degraded || status == HealthStatus::down; }
@@ -117,14 +120,14 @@ std::string lines_text(const Candidate& candidate, bool whole = false) {
   const std::vector<std::string>& lines = candidate.lines;
   const std::size_t shown = whole || lines.size() <= kMostLinesOfACure + 1 ? lines.size() : kMostLinesOfACure;
   std::string text = "    The change:\n";
-  for (std::size_t i = 0; i < shown; ++i) text += "      " + lines[i] + "\n";
+  for (std::size_t i = 0; i < shown; ++i) text += "      " + on_one_line(lines[i]) + "\n";
   if (shown < lines.size())
     text += fmt::format("      and {} more lines; --format json has all\n", lines.size() - shown);
   return text;
 }
 
 std::string change_name(const Tried& tried) {
-  return tried.candidate.name + (edits_faults(tried.candidate) ? " (by operators)" : "");
+  return on_one_line(tried.candidate.name) + (edits_faults(tried.candidate) ? " (by operators)" : "");
 }
 
 /// The rows of the table. What operators can do comes first only if it is enough, and no change to the system is.
@@ -141,14 +144,15 @@ std::vector<const Tried*> changes_in_order(const CureSearch& search) {
 }
 
 std::string cure_in_full(const CureSearch& search, const Tried& t, const std::string& what, bool is_best) {
-  std::string text =
-      fmt::format("{}: {}\n    Drawbacks: {}.\n", change_name(t), saved_text(search, t), t.candidate.costs);
+  std::string text = fmt::format("{}: {}\n    Drawbacks: {}.\n", change_name(t), saved_text(search, t),
+                                 on_one_line(t.candidate.costs));
   if (const std::string measured = measured_costs(search, t); !measured.empty())
     text += "    With it, " + measured + ".\n";
   for (const InputCaveat& caveat : is_best&& t.unproven > 0 ? search.cured(t).doubts : std::vector<InputCaveat>())
-    text += "    With it, this could still change the answer: " + caveat.text + '\n';
+    text += "    With it, this could still change the answer: " + on_one_line(caveat.text) + '\n';
   text += lines_text(t.candidate, is_best);
-  return text + fmt::format("    netsplit run {} --seed {}{}\n", what, search.scenario().seed, t.candidate.command());
+  return text + fmt::format("    netsplit run {} --seed {}{}\n", what, search.scenario().seed,
+                            on_one_line(t.candidate.command()));
 }
 
 /// The health that most of its runs have; the worse one of two that are as common.
@@ -182,9 +186,10 @@ std::string table_of(const CureSearch& search, std::span<const Tried* const> cha
 
 std::string cause_lines(const Blame& blame) {
   std::string text;
-  if (!blame.sentences.empty()) text += fmt::format("The cause: {}\n", fmt::join(blame.sentences, " "));
+  if (!blame.sentences.empty())
+    text += fmt::format("The cause: {}\n", on_one_line(fmt::to_string(fmt::join(blame.sentences, " "))));
   if (!blame.rollout.empty())
-    text += fmt::format("\n{} The cures that were tried leave the change in place.\n\n", blame.rollout);
+    text += fmt::format("\n{} The cures that were tried leave the change in place.\n\n", on_one_line(blame.rollout));
   return text;
 }
 
@@ -274,11 +279,13 @@ std::string cures_text(const CureSearch& search, const std::string& what, std::s
     text += fmt::format("None of the known cures would have saved {} ({} tried).\n",
                         before.runs == 1 ? "it" : "most of them", search.candidates());
     for (const Tried* t : search.partial_cures())
-      text += fmt::format("\nA part of the cure: {}. Still broken: {}.\n    Drawbacks: {}.\n{}", t->candidate.name,
-                          claims_broken(*t), t->candidate.costs, lines_text(t->candidate));
+      text += fmt::format("\nA part of the cure: {}. Still broken: {}.\n    Drawbacks: {}.\n{}",
+                          on_one_line(t->candidate.name), claims_broken(*t), on_one_line(t->candidate.costs),
+                          lines_text(t->candidate));
     for (const Tried* t : search.trade_offs())
       text += fmt::format("\nA trade-off: {}. That removes the problem, but breaks {}.\n    Drawbacks: {}.\n{}",
-                          t->candidate.name, claims_broken(*t), t->candidate.costs, lines_text(t->candidate));
+                          on_one_line(t->candidate.name), claims_broken(*t), on_one_line(t->candidate.costs),
+                          lines_text(t->candidate));
     return text;
   }
   text += fmt::format("{}:\n\n{}", table_heading(search, best), table_of(search, best));
