@@ -4,9 +4,11 @@
 #include <fmt/ranges.h>
 
 #include <algorithm>
+#include <cassert>
 #include <memory>
 
 #include "core/cli/input.h"
+#include "core/formats/input_kind.h"
 #include "core/text/plain_text.h"
 
 namespace netsplit::cli {
@@ -78,6 +80,13 @@ CLI::App& command_of(const CLI::App& app, const CommandHelp& help) {
   return help.subcommand.empty() ? command : *command.get_subcommand(std::string(help.subcommand));
 }
 
+[[maybe_unused]] std::size_t count_commands(const CLI::App& app) {
+  std::size_t count = 0;
+  for (const CLI::App* command : app.get_subcommands({}))
+    if (!command->get_name().empty()) count += std::max<std::size_t>(count_commands(*command), 1);
+  return count;
+}
+
 class TaskFormatter final : public CLI::Formatter {
  public:
   std::string make_subcommands(const CLI::App* app, CLI::AppFormatMode /*mode*/) const override {
@@ -89,13 +98,15 @@ class TaskFormatter final : public CLI::Formatter {
       text += fmt::format("  {:14}{}\n  {:14}$ {}\n", full_name(help), command_of(*app, help).get_description(), "",
                           example_of(help));
     }
-    return text;
+    return text + fmt::format("\nKinds of files: {}\n", fmt::join(input_kind_names(), ", "));
   }
 };
 
 }  // namespace
 
 void add_tasks_and_examples(CLI::App& app) {
+  // Users and tests know only the commands that the help lists.
+  assert(count_commands(app) == std::size(kCommandHelp));
   for (const CommandHelp& help : kCommandHelp) {
     CLI::App& command = command_of(app, help);
     const std::string rest = command.get_footer();

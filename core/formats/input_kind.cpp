@@ -2,6 +2,8 @@
 
 #include <fmt/format.h>
 
+#include <set>
+
 #include "core/aws/file_kind.h"
 #include "core/formats/history_scenario.h"
 #include "core/homework/homework.h"
@@ -14,6 +16,39 @@
 #include "core/traces/reader.h"
 
 namespace netsplit {
+namespace {
+
+/// Empty if no command reads it, or if its importer names it.
+std::string_view name_of_kind(InputKind kind) {
+  switch (kind) {
+    case InputKind::traces: return "traces";
+    case InputKind::homework_result: return "homework-result";
+    case InputKind::homework_link: return "homework-link";
+    case InputKind::aws: return "aws";
+    case InputKind::yaml_scenario: return "yaml-scenario";
+    case InputKind::promql_tests: return "promql-tests";
+    case InputKind::session_script: return "session-script";
+    case InputKind::link: return "link";
+    case InputKind::history: return "history";
+    case InputKind::json_scenario: return "json-scenario";
+    case InputKind::unsupported:
+    case InputKind::imported:
+    case InputKind::imported_by_name:
+    case InputKind::unknown: break;
+  }
+  return {};
+}
+
+}  // namespace
+
+std::vector<std::string_view> input_kind_names() {
+  std::set<std::string_view> names;
+  for (int kind = 0; kind < static_cast<int>(InputKind::unknown); ++kind)
+    names.insert(name_of_kind(static_cast<InputKind>(kind)));
+  for (const Importer* importer : importers()) names.insert(importer->name);
+  names.erase("");
+  return {names.begin(), names.end()};
+}
 
 /// The first kind that fits counts. Those with a sure mark come before those that other files may quote.
 RecognisedFile recognise_file(std::string_view path, std::string_view text) {

@@ -2,6 +2,7 @@
 #include <cstdint>
 #include <optional>
 #include <string_view>
+#include <vector>
 
 #include "core/link/unsupported_file.h"
 
@@ -24,7 +25,7 @@ enum class InputKind : std::uint8_t {
   link,  ///< A saved run.
   history,
   json_scenario,
-  unknown,
+  unknown,  ///< Stays the last.
 };
 
 struct RecognisedFile {
@@ -38,6 +39,10 @@ struct RecognisedFile {
   bool is_known_limit() const { return unsupported || kind == InputKind::aws; }
   bool is_scenario() const { return kind == InputKind::yaml_scenario || kind == InputKind::json_scenario; }
 };
+
+/// A name for each kind of file that a command reads, and for each importer. The help lists them, and the test of planted secrets
+/// needs a sample of each.
+std::vector<std::string_view> input_kind_names();
 
 /// `text` is decoded, and `path` may be empty. A file with mistakes keeps its kind, so that its own reader reports them.
 RecognisedFile recognise_file(std::string_view path, std::string_view text);

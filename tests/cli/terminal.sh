@@ -40,6 +40,9 @@ for asked in "run F" "run F --format transcript" "sweep F --seeds 1..3" "compare
   grep -q '^VIOLATED' "$work/steered" && fail "$asked: a text passes for a verdict"
 done
 
+# The same for every command and every kind of file.
+tests/cli/forged_lines.py "$NETSPLIT" || fail "a text of a file steers the terminal, or passes for a line"
+
 # Links as they come out of mails, and files as the page writes them.
 status 0 "$NETSPLIT" link raft/leader_crash
 link="$(cat "$work/out")"
