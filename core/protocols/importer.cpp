@@ -7,6 +7,7 @@
 #include <utility>
 
 #include "core/protocols/family.h"
+#include "core/text/credentials.h"
 #include "core/text/json_edit.h"
 #include "core/text/line_edit.h"
 #include "core/text/plain_text.h"
@@ -127,7 +128,10 @@ std::variant<Imported, ImportError> import_files(const Importer& importer, std::
                        {"/nodes", fmt::format("found a scenario without {}, expected one such as {}", importer.needs,
                                               importer.scenario)}};
   Imported imported{.scenario = std::string(scenario), .overrides = {overrides.begin(), overrides.end()}};
-  if (auto error = importer.add(files, imported)) return std::move(*error);
+  if (auto error = importer.add(files, imported)) {
+    error->error.message = without_credentials(error->error.message);
+    return std::move(*error);
+  }
   return imported;
 }
 

@@ -20,9 +20,6 @@ inline constexpr std::string_view kContract = "alerts";
 inline constexpr Label kPaged{"Paged", "Nobody was paged in time",
                               told_as("By a deadline, a page has reached the person on call.")};
 
-/// What importers write in place of the value of a label that may be a secret, in rules and in routes alike.
-inline constexpr std::string_view kRedacted = "redacted";
-
 /// Times are on the sender's wall clock.
 struct PostedAlert {
   promql::Labels labels;  ///< With `alertname`.

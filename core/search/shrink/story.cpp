@@ -17,6 +17,7 @@
 #include "core/search/shrink/message_story.h"
 #include "core/search/shrink/story_replay.h"
 #include "core/search/transaction_words.h"
+#include "core/text/plain_text.h"
 #include "core/timeline/causality.h"
 #include "core/timeline/comparison.h"
 
@@ -397,11 +398,13 @@ Story tell_story(const FailingRun& failing) {
 
 std::string to_text(const Story& story) {
   std::string text;
-  for (const std::string& line : story.setting) text += line + (line.ends_with('.') ? "\n" : ".\n");
+  for (const std::string& line : story.setting)
+    text += one_line(line, std::string::npos) + (line.ends_with('.') ? "\n" : ".\n");
   std::size_t widest = 0;
   for (const StoryStep& step : story.steps) widest = std::max(widest, duration_text(step.at).size());
   for (std::size_t i = 0; i < story.steps.size(); ++i)
-    text += fmt::format("{:3}. {:>{}}  {}\n", i + 1, duration_text(story.steps[i].at), widest, story.steps[i].what);
+    text += fmt::format("{:3}. {:>{}}  {}\n", i + 1, duration_text(story.steps[i].at), widest,
+                        one_line(story.steps[i].what, std::string::npos));
   return text;
 }
 

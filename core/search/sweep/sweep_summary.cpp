@@ -217,14 +217,15 @@ void SweepSummary::write_claims(std::size_t index, const std::string& what, std:
   const Variant& variant = variants_[index];
   std::string held;
   for (const Claim& c : variant.claims)
-    if (c.seeds.empty() && c.undecided == 0) held += (held.empty() ? "" : ", ") + c.name;
+    if (c.seeds.empty() && c.undecided == 0) held += (held.empty() ? "" : ", ") + one_line(c.name, std::string::npos);
   if (!held.empty())
     out += fmt::format("  held      {}: each broken in 0 of {}, {}\n", held, runs_text(variant.runs),
                        share_text(0, variant.runs));
   for (const Claim& c : variant.claims) {
-    if (c.undecided > 0) out += fmt::format("  unknown   {} in {}\n", c.name, runs_text(c.undecided));
+    const std::string name = one_line(c.name, std::string::npos);
+    if (c.undecided > 0) out += fmt::format("  unknown   {} in {}\n", name, runs_text(c.undecided));
     if (c.seeds.empty()) continue;
-    out += fmt::format("  VIOLATED  {} in {} of {}, {}{}\n", c.name, c.seeds.size(), runs_text(variant.runs),
+    out += fmt::format("  VIOLATED  {} in {} of {}, {}{}\n", name, c.seeds.size(), runs_text(variant.runs),
                        share_text(c.seeds.size(), variant.runs), c.meant ? " (this scenario means to show that)" : "");
     out += fmt::format("            {}\n", seeds_text(c.seeds));
     out += fmt::format("            {}\n", command_for(index, c.seeds.front(), what));
@@ -285,8 +286,9 @@ void SweepSummary::write_figures(const Variant& variant, std::string& out) const
     const Values sorted = sorted_values(variant.values[i]);
     if (sorted.empty()) continue;
     const auto at = [&](std::uint64_t ppm) { return quantile_text(figure, sorted, ppm); };
-    table.add({figure.name, fmt::format("{}", sorted.size()), value_text(figure, sorted.front()), at(500'000),
-               at(900'000), at(990'000), value_text(figure, sorted.back())});
+    table.add({one_line(figure.name, std::string::npos), fmt::format("{}", sorted.size()),
+               value_text(figure, sorted.front()), at(500'000), at(900'000), at(990'000),
+               value_text(figure, sorted.back())});
   }
   if (!table.empty()) table.write(out);
 }
@@ -322,8 +324,8 @@ void SweepSummary::write_comparison(std::size_t variant, std::string& out) const
     const auto share = [&](std::uint64_t count) {
       return percent(static_cast<double>(count) / static_cast<double>(c->seeds));
     };
-    table.add({figure.name, fmt::format("{}", c->seeds), difference_text(figure, *c), share(c->less), share(c->equal),
-               share(c->more), chance_text(c->p)});
+    table.add({one_line(figure.name, std::string::npos), fmt::format("{}", c->seeds), difference_text(figure, *c),
+               share(c->less), share(c->equal), share(c->more), chance_text(c->p)});
   }
   if (!table.empty()) table.write(out);
 }
@@ -341,7 +343,7 @@ std::string SweepSummary::text(const std::string& what) const {
     if (!label.empty()) out += fmt::format("\n{}: {}\n", label, runs_text(variant.runs));
     if (variant.runs == 0) continue;
     for (const InputCaveat& caveat : variant.caveats)
-      out += fmt::format("  COULD CHANGE THE ANSWER  {}\n", caveat.text);
+      out += fmt::format("  COULD CHANGE THE ANSWER  {}\n", one_line(caveat.text, std::string::npos));
     write_claims(i, what, out);
     write_health(i, what, out);
     if (variant.expected.starts) out += fmt::format("            {}\n", kProgramsNotRun);
