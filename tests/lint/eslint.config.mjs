@@ -6,6 +6,8 @@ const { configs } = packages("@eslint/js");
 const globals = packages("globals");
 
 const inPage = { ...globals.browser, netsplitPage: "readonly" };
+const stores = ["localStorage", "indexedDB"];
+const useStore = "Use netsplitPage.store, which keeps other tabs' work and reports failures.";
 
 export default [
   configs.recommended,
@@ -29,6 +31,14 @@ export default [
     },
   },
   { files: ["web/page/*", "web/editor/**"], languageOptions: { globals: inPage } },
+  {
+    files: ["web/**"],
+    ignores: ["web/page/store.js"],
+    rules: {
+      "no-restricted-globals": ["error", ...stores.map((name) => ({ name, message: useStore }))],
+      "no-restricted-properties": ["error", ...stores.map((property) => ({ property, message: useStore }))],
+    },
+  },
   { files: ["web/page/*.js"], languageOptions: { sourceType: "script" } },
   { files: ["web/page/page.js"], languageOptions: { globals: { netsplitPage: "off", createNetsplit: "readonly" } } },
   { files: ["web/page/sw.js"], languageOptions: { globals: globals.serviceworker } },

@@ -22,13 +22,12 @@ import { placeComplaint } from "./places.mjs";
  * @property {string} text
  * @property {Schema} schema
  * @property {(text: string) => string} check a line of complaint, or ""
- * @property {(text: string) => unknown} run
+ * @property {(text: string) => boolean} run true when the text was opened
  * @property {(text: string) => boolean} write true when the text is that of the system that is drawn, which runs it at once
  * @property {() => void} undo of what was drawn
  * @property {() => void} redo
  * @property {(text: string) => void} save as a file
- * @property {() => string} kept the draft, or ""
- * @property {(text: string) => void} keep it as the draft; "" drops the one that there is
+ * @property {(changed: () => void) => TrackedText} trackDraft
  * @property {() => void} closed
  */
 
@@ -66,9 +65,19 @@ export function openEditor(host, of) {
   const typed = new Compartment();
   /** @type {string | null} */
   let drawn = null; // The text that runs, where that is so at once.
+  /** @type {string | null} */
+  let followed = null; // The draft as another tab has typed it. That tab runs it.
+  const stored = of.trackDraft(() => followDraft());
+  let isOfDraft = stored.latest() === of.text; // Opened with the draft itself, which then stays when all typing is undone.
+  if (isOfDraft) stored.take();
+  const dropDraft = (/** @type {string} */ text) => {
+    of.text = text;
+    isOfDraft = false;
+    stored.write("");
+  };
   const settle = (/** @type {string} */ text) => {
-    drawn = of.text = text;
-    of.keep("");
+    drawn = text;
+    dropDraft(text);
     view.dispatch({ effects: typed.reconfigure([]) });
     view.dispatch({ effects: typed.reconfigure(history()) });
   };
@@ -82,7 +91,7 @@ export function openEditor(host, of) {
   const complaint = linter((view) => {
     const text = view.state.doc.toString();
     const line = of.check(text);
-    if (!line && text !== drawn && of.write(text)) settle(text);
+    if (!line && text !== drawn && text !== followed && of.write(text)) settle(text);
     run.disabled = line !== "";
     status.classList.toggle("bad", line !== "");
     status.textContent = line || (text === drawn ? "This is what runs." : "Ready to run.");
@@ -93,17 +102,23 @@ export function openEditor(host, of) {
 
   const text = () => view.state.doc.toString();
   const start = () => {
-    if (of.check(text()) === "") of.run(text());
-    else forceLinting(view);
+    if (of.check(text()) !== "") forceLinting(view);
+    else if (of.run(text())) dropDraft(text());
     return true;
   };
   const leave = () => {
+    stored.close();
     view.destroy();
     root.replaceChildren();
     of.closed();
     return true;
   };
-  const keeping = EditorView.updateListener.of((update) => { if (update.docChanged) of.keep(text() === of.text ? "" : text()); });
+  const keeping = EditorView.updateListener.of((update) => {
+    if (!update.docChanged || text() === followed) return;
+    followed = null;
+    stored.write(text() === of.text && !isOfDraft ? "" : text());
+    if (stored.base) draft.replaceChildren();
+  });
 
   const view = new EditorView({
     root,
@@ -125,28 +140,40 @@ export function openEditor(host, of) {
     }),
   });
 
-  const put = (/** @type {string} */ words) => view.dispatch({ changes: { from: 0, to: view.state.doc.length, insert: words } });
-  const earlier = of.kept();
-  if (earlier && earlier !== of.text) {
-    const go = element("button", "Continue with it", { type: "button" });
-    const drop = element("button", "Discard it", { type: "button" });
-    draft.append("There is a draft of this scenario from an earlier visit. ", go, " ", drop);
-    go.addEventListener("click", () => { put(earlier); draft.replaceChildren(); view.focus(); });
-    drop.addEventListener("click", () => { of.keep(""); draft.replaceChildren(); view.focus(); });
-  }
-  run.addEventListener("click", start);
-  save.addEventListener("click", () => of.save(text()));
-  close.addEventListener("click", leave);
   // Only what differs is replaced: the cursor and the scroll bar stay where they are.
-  const follow = (/** @type {string} */ name, /** @type {string} */ words) => {
-    title.textContent = name;
+  const put = (/** @type {string} */ words) => {
     const before = text();
-    if (words === before) return;
     let from = 0;
     while (from < before.length && before[from] === words[from]) from++;
     let end = 0;
     while (end < Math.min(before.length, words.length) - from && before.at(-1 - end) === words.at(-1 - end)) end++;
     view.dispatch({ changes: { from, to: before.length - end, insert: words.slice(from, words.length - end) } });
+  };
+  const offerDraft = (/** @type {string} */ words) => {
+    draft.replaceChildren();
+    if (!stored.latest() || stored.latest() === text()) return;
+    const go = element("button", "Continue with it", { type: "button" });
+    const drop = element("button", "Discard it", { type: "button" });
+    draft.append(words, " ", go, " ", drop);
+    go.addEventListener("click", () => { put(stored.take() || of.text); draft.replaceChildren(); view.focus(); });
+    drop.addEventListener("click", () => { stored.take(); stored.write(""); draft.replaceChildren(); view.focus(); });
+  };
+  // An editor that shows the draft goes on showing it. Any other offers it.
+  const followDraft = () => {
+    if (!stored.base) return offerDraft("Another tab has a draft of this scenario.");
+    followed = stored.take() || text();
+    put(followed);
+  };
+  offerDraft("There is a draft of this scenario from an earlier visit.");
+  run.addEventListener("click", start);
+  save.addEventListener("click", () => of.save(text()));
+  close.addEventListener("click", leave);
+  const follow = (/** @type {string} */ name, /** @type {string} */ words) => {
+    title.textContent = name;
+    if (words === text() && words !== followed) return;
+    followed = words; // It is no draft.
+    put(words);
+    followed = null;
     settle(words);
   };
   // Another run has begun, such as one with a cure: what is written here isn't that. Where nothing is lost by it, the picture gets
@@ -157,5 +184,5 @@ export function openEditor(host, of) {
     status.textContent = "Ready to run.";
   };
   view.focus();
-  return { close: leave, text, follow, runs };
+  return { close: leave, text, follow, runs, hasChanges: () => stored.base !== "" };
 }

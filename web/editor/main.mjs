@@ -29,8 +29,7 @@ export async function edit(page, host, { version }) {
     undo: () => page.ask("undo"),
     redo: () => page.ask("redo"),
     save: (/** @type {string} */ words) => page.download(file, "application/json", new TextEncoder().encode(words)),
-    kept: () => page.kept(`draft/${name}`),
-    keep: (/** @type {string} */ words) => page.keep(`draft/${name}`, words),
+    trackDraft: (/** @type {() => void} */ changed) => page.store.track(`draft/${name}`, changed),
     closed: () => hide(page, host),
   });
   page.editor = open;

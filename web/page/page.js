@@ -71,26 +71,6 @@
     for (const element of document.querySelectorAll("[aria-label]")) element.ariaLabel = tr(/** @type {string} */ (element.ariaLabel));
   }
 
-  // ---- versions of what is stored ----
-
-  // The formats under "netsplit/code/" and "netsplit/faults/". "netsplit/version/KIND" says which one is stored; without it, that is 1.
-  // A page from the offline cache, or in an old tab, may meet a newer one. It then neither reads nor writes that kind.
-  /** @type {Record<string, number>} */
-  const formats = { code: 1, faults: 1 };
-  const refusedKinds = new Set();
-  const kindOf = (/** @type {string} */ name) => Object.keys(formats).find((kind) => name.startsWith(`${kind}/`));
-
-  /** Whether a newer release stored this kind. The reader is told once. */
-  function refusesStored(/** @type {string | undefined} */ kind) {
-    if (!kind || netsplitPage.storedVersion(kind) <= formats[kind]) return false;
-    if (!refusedKinds.has(kind))
-      netsplitPage.mine?.tell(kind === "code"
-        ? tr("A newer Netsplit saved your code, so this page does not open it or save changes. Reload the page to update it.")
-        : tr("A newer Netsplit saved your faults, so this page does not open them or save changes. Reload the page to update it."));
-    refusedKinds.add(kind);
-    return true;
-  }
-
   // ---- calls into the program ----
 
   function place(/** @type {Uint8Array} */ bytes) {
@@ -192,7 +172,7 @@
 
   // ---- what the program may ask for ----
 
-  /** @type {Omit<NetsplitPage, keyof Lent | keyof Shown>} */
+  /** @type {Omit<NetsplitPage, keyof Lent | keyof Shown | "store">} */
   const ofPage = {
     words: "", // The table as text; empty in English.
     tr,
@@ -212,31 +192,17 @@
     setGallery() {},
     // Names, files and the bin of one's own scenarios. False where none are kept.
     manageOwn: () => netsplitPage.mine?.manage() ?? false,
-    // What is to be remembered until the next visit. Where there is no storage, nothing is. The scenario that is open, and those of
-    // one's own, have places of their own (web/base/own_scenarios.h).
+    // What the program remembers until the next visit. The scenario that is open, one's own and their faults have places of their
+    // own (web/base/own_scenarios.h). The program merges all else itself, so it must read what is stored now.
     keep(name, text) {
-      if (/^(place$|mine\/)/.test(name)) {
-        if (drawn) netsplitPage.step?.(name, text); // What the page opens with has its address already.
-        return;
-      }
-      const kind = kindOf(name);
-      if (refusesStored(kind)) return;
-      try {
-        localStorage.setItem("netsplit/" + name, text);
-        if (kind && text) localStorage.setItem(`netsplit/version/${kind}`, String(formats[kind]));
-      } catch { /* Storage is off or full: the lesson goes on without it. */ }
+      if (/^(place$|mine\/)/.test(name)) netsplitPage.step?.(name, text);
+      else if (!netsplitPage.openOwn?.keepFaults(name, text)) netsplitPage.store.set(name, text);
     },
     kept(name) {
       if (/^(place|mine)(\/|$)/.test(name)) return netsplitPage.keptHere?.(name) ?? "";
-      if (refusesStored(kindOf(name))) return "";
-      try {
-        return localStorage.getItem("netsplit/" + name) || "";
-      } catch {
-        return "";
-      }
+      netsplitPage.openOwn?.noteRead(name);
+      return netsplitPage.store.read(name);
     },
-    formats,
-    storedVersion: (kind) => Number(netsplitPage.kept(`version/${kind}`)) || 1,
     setTitle(text) {
       netsplitPage.title = text;
       if (!netsplitPage.gallery) document.title = text;
@@ -334,10 +300,12 @@
 
   // ---- start ----
 
-  function load(/** @type {string} */ address) {
+  /** Scripts that are loaded `inOrder` run in the order in which they were asked for. */
+  function load(/** @type {string} */ address, inOrder = false) {
     return new Promise((done, failure) => {
       const script = document.createElement("script");
       script.src = address;
+      script.async = !inOrder;
       script.onload = done;
       script.onerror = () => failure(new Error(trf("{} could not be loaded", address)));
       document.head.append(script);
@@ -348,8 +316,9 @@
 
   async function loadScripts() {
     const names = ["netsplit.js", "lend.js", "frames.js", "keys.js", "pointer.js", "text.js", "fields.js", "lesson.js", "mirror.js",
-      ...isEmbed ? [] : ["gallery.js", "places.js", "mine.js"]];
-    await Promise.all(names.map(netsplitPage.load));
+      ...isEmbed ? [] : ["gallery.js"]];
+    const inOrder = ["store.js", ...isEmbed ? [] : ["notices.js", "places.js", "mine.js", "open-own.js"]];
+    await Promise.all([...names.map(netsplitPage.load), ...inOrder.map((name) => load(`${name}?v=${version}`, true))]);
     await netsplitPage.mine?.ready;
   }
 

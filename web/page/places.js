@@ -22,10 +22,9 @@
     return location.pathname + (fields.length ? "?" + fields.join("&") : "");
   }
   function leave(drawing = false) {
-    left.set(entry, { run: netsplitPage.run, moment: (netsplitPage.scene?.time_ns ?? 0) / 1e6, drawing });
+    left.set(entry, { run: netsplitPage.run, moment: (netsplitPage.scene?.time_ns ?? 0) / 1e6, drawing, version: netsplitPage.openOwn.version() });
   }
   function stepTo(/** @type {string} */ address) {
-    leave();
     entry = ++last;
     try {
       netsplitPage.goTo(address, { entry });
@@ -37,13 +36,39 @@
   // The program opens a scenario: a built-in one by its name, or one's own, "mine/shop", with its text.
   let place = named();
   netsplitPage.step = (name, text) => {
-    place = name === "place" ? text : led ? name : netsplitPage.mine?.keep(name.slice("mine/".length), text) ?? name;
-    if (!led && (!netsplitPage.isOpen(place) || location.hash)) stepTo(addressOf(place));
+    const isStep = netsplitPage.isRunning() && !led; // What the page opens with has its address already.
+    const id = name.slice("mine/".length);
+    if (name === "place") {
+      if (netsplitPage.isRunning()) place = text;
+      if (isStep) leave();
+      netsplitPage.openOwn.close();
+    } else if (isStep) {
+      leave();
+      place = `mine/${netsplitPage.openOwn.keep(id, text)}`;
+      if (place !== name) queueMicrotask(keepProgramsName);
+    } else {
+      place = name;
+      netsplitPage.openOwn.opened(id);
+    }
+    if (isStep && (!netsplitPage.isOpen(place) || location.hash)) stepTo(addressOf(place));
+  };
+  // After a move to a copy the program may go on with the former name, and it keeps settings and faults only while that is the place.
+  function keepProgramsName() {
+    const { scenario, commands, reading } = netsplitPage.probe("state");
+    if (place === `mine/${scenario}` || !netsplitPage.openOwn.isCalled(scenario)) return;
+    place = `mine/${scenario}`;
+    if (!reading) netsplitPage.keep(`faults/${place}`, commands > 0 ? netsplitPage.run : "");
+  }
+  netsplitPage.moveTo = (name) => {
+    try {
+      history.replaceState(history.state, "", addressOf(name) + location.hash);
+    } catch { /* A page that was opened as a file has one address. */ }
   };
   netsplitPage.keptHere = (name) => (name === "place" ? place : netsplitPage.mine?.kept(name) ?? "");
   // A link that was pasted or dropped is followed like one that was clicked. False when the text is something else.
   netsplitPage.follow = (text) => {
     const link = /^\s*\S*#((?:v|hw)1\.[\w-]+)\s*$/.exec(text)?.[1];
+    if (link) leave();
     if (link && call("netsplit_hash", link)) stepTo(`${addressOf("")}#${link}`);
     return Boolean(link);
   };
@@ -53,7 +78,8 @@
   addEventListener("pagehide", () => {
     if (!netsplitPage.isRunning()) return;
     const { commands, reading, drawing, time_ns } = netsplitPage.probe("state");
-    const note = { address: location.href, run: commands > 0 && !reading ? netsplitPage.run : "", moment: time_ns / 1e6, drawing };
+    const note = { address: location.href, run: commands > 0 && !reading ? netsplitPage.run : "", moment: time_ns / 1e6, drawing,
+      version: netsplitPage.openOwn.version() };
     try {
       sessionStorage.setItem(reloadPlace, JSON.stringify(note));
     } catch { /* Storage is off or full. */ }
@@ -68,7 +94,7 @@
     }
     const [visit] = /** @type {PerformanceNavigationTiming[]} */ (performance.getEntriesByType("navigation"));
     if (note.address !== location.href || visit?.type !== "reload") return;
-    if (note.run && call("netsplit_hash", note.run)) call("netsplit_seek", note.moment);
+    if (note.run && !netsplitPage.openOwn.isNewerThan(note.version) && call("netsplit_hash", note.run)) call("netsplit_seek", note.moment);
     if (note.drawing) netsplitPage.ask("draw.begin");
   };
 
@@ -83,7 +109,7 @@
     if (!named()) {
       call("netsplit_start");
     } else if (call("netsplit_named", named()) && before?.run) {
-      call("netsplit_hash", before.run);
+      if (!netsplitPage.openOwn.isNewerThan(before.version)) call("netsplit_hash", before.run);
       call("netsplit_seek", before.moment);
       if (before.drawing) netsplitPage.ask("draw.begin");
     }

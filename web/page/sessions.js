@@ -98,10 +98,17 @@
     showHiddenColumns();
   }
 
+  // A script that was pasted stays, whatever another tab writes.
+  const stored = netsplitPage.store.track("sessions", () => {
+    if (script.value !== (stored.base || offered.example)) return;
+    script.value = stored.take() || offered.example;
+    if (dialog.open) play();
+  });
+
   let timer = 0;
   dialog.addEventListener("input", (event) => {
     if (event.target === script) {
-      netsplitPage.keep("sessions", script.value);
+      stored.write(script.value);
       numberLines();
     }
     clearTimeout(timer);
@@ -122,7 +129,8 @@
   script.addEventListener("paste", (event) => event.stopPropagation());
 
   netsplitPage.showSessions = (text) => {
-    script.value = text || script.value || netsplitPage.kept("sessions") || offered.example;
+    script.value = text || script.value || stored.latest() || offered.example;
+    if (script.value === stored.latest()) stored.take();
     play();
     if (!dialog.open) dialog.showModal();
   };

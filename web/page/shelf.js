@@ -1,9 +1,8 @@
-// The list of one's own scenarios, to be renamed, saved as files, removed and put back. mine.js keeps them.
+// The list of one's own scenarios, to be renamed, saved as files, removed and put back; also drafts, and copies of other work.
 "use strict";
 
 (() => {
-  const { call, tr, trf, mine } = netsplitPage;
-  const drafts = "netsplit/draft/";
+  const { call, tr, trf, mine, store } = netsplitPage;
   const sheet = Object.assign(document.createElement("link"), { rel: "stylesheet", href: "shelf.css" });
   document.head.append(sheet);
 
@@ -35,11 +34,11 @@
 
   function row(/** @type {OwnScenario} */ one) {
     const name = make("input", { value: one.name, maxLength: 80, ariaLabel: trf("Name of “{}”", one.name) });
-    name.addEventListener("change", async () => {
+    name.addEventListener("change", () => {
       const wanted = name.value.trim();
-      if (wanted && wanted !== one.name) await mine.rename(one, wanted);
-      if (netsplitPage.isOpen(`mine/${one.id}`)) call("netsplit_named", `mine/${one.id}`); // Its title stands at the top.
-      draw();
+      const written = wanted && wanted !== one.name ? mine.rename(one, wanted) : Promise.resolve();
+      netsplitPage.openOwn.follow(one.id); // Its title stands at the top.
+      written.then(draw);
     });
     return line(name, trf("changed {}", day(one.changed)),
       button(tr("Open"), () => open(`mine/${one.id}`), trf("Open “{}”", one.name)),
@@ -56,19 +55,42 @@
     return line(make("b", { textContent: one.name }), trf("removed {}", day(one.removed)), back);
   }
   // What was typed into the editor and never run.
-  function draft(/** @type {string} */ place) {
-    const name = place.slice(drafts.length);
+  function draft(/** @type {StoredText} */ { name: place, text }) {
+    const name = place.slice("draft/".length);
     return line(make("b", { textContent: name }), "", button(tr("Continue editing"), () => {
       dialog.close();
-      netsplitPage.edit(name, localStorage.getItem(place) ?? "");
-    }, trf("Continue editing “{}”", name)));
+      netsplitPage.edit(name, store.read(place));
+    }, trf("Continue editing “{}”", name)), discard(netsplitPage.describeStored(place), () => store.replace(place, "", text)));
   }
-  function draftPlaces() {
-    try {
-      return Object.keys(localStorage).filter((place) => place.startsWith(drafts) && localStorage.getItem(place));
-    } catch {
-      return []; // Storage is off.
-    }
+  /** @type {(what: string, act: () => void) => HTMLButtonElement} */
+  const discard = (what, act) => button(tr("Discard"), () => {
+    if (confirm(trf("Discard {}? This cannot be undone.", what))) act();
+    draw();
+  }, trf("Discard {}", what));
+
+  // A copy of faults is a link. Any other copy changes places with the current version.
+  function openCopy(/** @type {StoredCopy} */ copy) {
+    const { name, text } = copy;
+    const kind = store.kindOf(name);
+    const of = name.slice(kind.length + 1);
+    dialog.close();
+    if (kind === "faults") return void netsplitPage.follow?.(`#${text}`);
+    const current = store.read(name);
+    if ((current && current !== text && !store.keepCopy(name, current)) || !store.replace(name, text, current)) return;
+    store.dropCopy(copy);
+    if (kind === "sessions") netsplitPage.openSessions(text);
+    if (kind === "draft") netsplitPage.edit(of, text);
+    if (kind !== "code" && kind !== "lesson_draft") return;
+    const place = store.scenario(of) ? `mine/${of}` : of;
+    if (!place.includes("/")) return netsplitPage.tell(tr("The copy is the current version now. You see it when you open its scenario or link."));
+    if (!netsplitPage.isOpen(place)) call("netsplit_named", place);
+    if (kind === "code") netsplitPage.editCode(true);
+    else netsplitPage.ask("write_lesson");
+  }
+  function copyRow(/** @type {StoredCopy} */ copy) {
+    const what = netsplitPage.describeStored(copy.name);
+    return line(make("b", { textContent: what[0].toUpperCase() + what.slice(1) }), trf("copied {}", day(copy.made)),
+      button(tr("Open"), () => openCopy(copy), trf("Open the copy of {}", what)), discard(trf("the copy of {}", what), () => store.dropCopy(copy)));
   }
   /** @type {(title: string, items: HTMLLIElement[]) => HTMLElement[]} */
   const part = (title, items) => items.length ? [make("h3", { textContent: title }), make("ul", {}, ...items)] : [];
@@ -81,9 +103,19 @@
     const foot = make("footer", {}, saveAll, button(tr("Open a file …"), () => { dialog.close(); netsplitPage.openFile(); }));
     saveAll.disabled = !all.length && !mine.writtenCode().length;
     dialog.replaceChildren(head, all.length ? make("ul", {}, ...all.map(row)) : make("p", { textContent: nothing }),
-      ...part(tr("Drafts that were never run"), draftPlaces().map(draft)),
-      ...part(tr("Removed in the last 30 days"), mine.removed().map(removed)), foot);
+      ...part(tr("Drafts that were never run"), store.list("draft/").map(draft)),
+      ...part(tr("Other versions of your work"), store.copies().reverse().map(copyRow)),
+      ...part(tr("Removed in the last 30 days"), mine.removed().map(removed)), foot, ...dialog.querySelectorAll("#told"));
+    shown = listed();
   }
+
+  // The list follows other tabs, but not while a name is typed or a button is pressed: that would be lost with its element.
+  let shown = "";
+  const listed = () => JSON.stringify([store.scenarios().map(({ id, name, changed, removed: when }) => [id, name, changed, when]),
+    [...store.list("draft/"), ...store.list("copy/")].map(({ name }) => name)]);
+  store.listen(() => {
+    if (dialog.open && !dialog.querySelector("input:focus, button:active") && listed() !== shown) draw();
+  });
 
   dialog.addEventListener("close", () => {
     document.getElementById("canvas").focus({ preventScroll: true });

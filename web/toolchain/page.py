@@ -24,7 +24,7 @@ def read(path: str) -> bytes:
 
 
 MINIFIED = ("loading.js", "netsplit.js", "page.js", "lend.js", "places.js", "mine.js", "fields.js", "gallery.js", "lesson.js",
-            "mirror.js", "offline.js", "page.css", "drill.js", "drill-report.js",
+            "store.js", "notices.js", "open-own.js", "mirror.js", "offline.js", "page.css", "drill.js", "drill-report.js",
             "drill.css", "sessions.js", "sessions.css", "export.js",
             "shelf.js", "shelf.css", "sweep.js", "files.js", "frames.js", "keys.js", "pointer.js", "text.js", "still.js")
 

@@ -3,7 +3,7 @@ import { shadowRootOf } from "../common.mjs";
 import { button, make } from "../controls.mjs";
 import css from "./code.css";
 import { hasTypeScriptName, isTypeScript, looksTyped, nameInLanguage, textToHandIn } from "./language.mjs";
-import { isOneRun, runningFiles, runningScenario, sameFiles, savedFiles, saveFiles, scenarioToEdit, Tester, textWith } from "./program.mjs";
+import { filesOf, isOneRun, runningFiles, runningScenario, sameFiles, scenarioToEdit, Tester, textWith, trackFiles } from "./program.mjs";
 import { headline, resultParts } from "./results.mjs";
 import { Source } from "./source.mjs";
 import { libraryParts, taskParts } from "./task.mjs";
@@ -18,6 +18,7 @@ export class CodeEditor {
   staged = runningFiles();
   stagedLink = "";
   timer = 0;
+  isFollowing = false;
   status = make("p", { role: "status", className: "status" });
   results = make("div", {}, make("p", {}, tr("Run plays one seed on the stage. Test tries many, and shows the smallest run that fails.")));
   pane = make("section", { className: "pane", tabIndex: 0 });
@@ -36,7 +37,8 @@ export class CodeEditor {
     this.root = shadowRootOf(host, css);
     const key = (/** @type {string} */ name, /** @type {() => void} */ act) => ({ key: name, run: () => (act(), true), preventDefault: true });
     const keys = [key("Mod-Enter", () => this.run()), key("Mod-s", () => this.run()), key("Mod-Shift-Enter", () => this.toggleTest())];
-    this.source = new Source(this.root, savedFiles(scenario.key) ?? scenario.files, keys, () => this.edited());
+    this.stored = trackFiles(scenario, () => this.followOtherTab());
+    this.source = new Source(this.root, filesOf(this.stored.take()) ?? scenario.files, keys, () => this.edited());
     this.fileList = make("select", { ariaLabel: tr("File"), hidden: this.source.names.length === 1, onchange: () => this.source.showFile(this.fileList.selectedIndex) });
     this.showNames();
     this.panes = new Map([[tr("Task"), taskParts(scenario)], [tr("Results"), [this.results]], [tr("Library"), libraryParts()], [tr("More"), this.moreParts()]]);
@@ -50,16 +52,26 @@ export class CodeEditor {
     this.say(scenario.name !== "link" ? tr("Your code is saved in this browser as you type.")
       : isEdited ? tr("These are your changes to the code of a link. Its own code is under More.")
         : tr("This code came with a link. Your own solutions are kept apart from it."));
-    addEventListener("storage", this.followOtherTab);
     if (!isEdited) return;
     this.detectLanguage();
     this.handIn(false);
     if (sameFiles(this.staged, scenario.files)) this.stage(this.source.files);
   }
 
-  followOtherTab = (/** @type {StorageEvent} */ { key }) => {
-    if (key === `netsplit/code/${this.scenario.key}`) this.source.replace(savedFiles(this.scenario.key) ?? []);
-  };
+  followOtherTab() {
+    const files = filesOf(this.stored.take());
+    if (!files || sameFiles(files, this.source.files)) return;
+    clearTimeout(this.timer);
+    this.isFollowing = true;
+    this.source.replace(files);
+    this.isFollowing = false;
+    this.source.markError({});
+  }
+
+  /** The code of one's own scenario is stored under a hash of its text, so it would be out of reach after a change to that. */
+  hasChanges() {
+    return !sameFiles(this.source.files, this.scenario.files);
+  }
 
   exerciseList() {
     const { key, title, exercises, workloads } = this.scenario;
@@ -134,7 +146,8 @@ export class CodeEditor {
 
   edited() {
     queueMicrotask(() => this.showNames()); // Source.replace shows each file in turn.
-    const isSaved = saveFiles(this.scenario, this.source.files);
+    if (this.isFollowing) return;
+    const isSaved = this.stored.write(JSON.stringify(this.source.files));
     this.handIn(false);
     if (this.scenario.name !== "link") netsplitPage.setHash(""); // A reload must not bring back the code that was shared.
     clearTimeout(this.timer);
@@ -268,7 +281,7 @@ export class CodeEditor {
 
   close() {
     clearTimeout(this.timer);
-    removeEventListener("storage", this.followOtherTab);
+    this.stored.close();
     this.tester.close();
     this.checker.close();
     this.source.view.destroy();

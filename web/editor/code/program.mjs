@@ -14,21 +14,20 @@ export const isOneRun = (/** @type {CodeScenario} */ { text }) => JSON.parse(tex
 /** Null if no program runs on the stage. */
 export const runningFiles = () => scenarioNamed("")?.files ?? null;
 
-/** @type {(key: string) => SourceFile[] | null} */
-export function savedFiles(key) {
+/** Null unless the stored text holds files. @type {(text: string) => SourceFile[] | null} */
+export function filesOf(text) {
   try {
-    const files = JSON.parse(netsplitPage.kept(`code/${key}`));
+    const files = JSON.parse(text);
     return typeof files[0].text === "string" ? files : null;
   } catch {
     return null;
   }
 }
 
-/** False if the browser did not store them. @type {(scenario: CodeScenario, files: SourceFile[]) => boolean} */
-export function saveFiles(scenario, files) {
-  netsplitPage.keep(`code/${scenario.key}`, JSON.stringify(files));
-  return sameFiles(savedFiles(scenario.key), files);
-}
+/** @type {(scenario: CodeScenario, changed: () => void) => TrackedText} */
+export const trackFiles = ({ key }, changed) => netsplitPage.store.track(`code/${key}`, changed);
+
+const savedFiles = (/** @type {string} */ key) => filesOf(netsplitPage.store.read(`code/${key}`));
 
 /**
  * The scenario whose code is edited. Code that comes in a link is kept apart from the reader's own solution, unless it is that.

@@ -13,6 +13,7 @@ const focusable = "input, textarea, select, button";
 
 class LessonEditor {
   name = authoring().name;
+  stored = this.trackDraft();
   /** @type {LessonPart} */
   draft = this.load();
   selected = 0;
@@ -44,18 +45,36 @@ class LessonEditor {
     this.body.addEventListener("input", () => this.edited());
     this.draw();
     this.listMeasures();
-    if (netsplitPage.kept(this.draftPlace)) this.say(tr("This is your draft, which is not saved in the scenario yet."));
+    if (this.stored.base) this.say(tr("This is your draft, which is not saved in the scenario yet."));
     else this.check();
   }
 
-  get draftPlace() { return `lesson_draft/${this.name}`; }
+  /** @returns {TrackedText} */
+  trackDraft() {
+    return netsplitPage.store.track(`lesson_draft/${this.name}`, () => this.reload());
+  }
 
   /** @type {LessonPart[]} */
   get steps() { return this.draft.lesson.steps; }
 
   load() {
-    const { title = "", lesson = { steps: [] } } = JSON.parse(netsplitPage.kept(this.draftPlace) || authoring().text);
+    const { title = "", lesson = { steps: [] } } = JSON.parse(this.stored.take() || authoring().text);
     return { title, lesson };
+  }
+
+  /** Takes what another tab has made of the draft or of the scenario, unless an edit is about to be saved here. */
+  reload() {
+    if (this.timer || authoring().name !== this.name) return;
+    const draft = this.load();
+    if (JSON.stringify(draft) === JSON.stringify(this.draft)) return;
+    this.draft = draft;
+    this.earlier = [];
+    this.say(tr("The lesson was changed elsewhere. This is its latest version."));
+    this.draw();
+  }
+
+  hasChanges() {
+    return this.timer !== 0 || this.stored.base !== "";
   }
 
   say(/** @type {string} */ words, className = "") {
@@ -63,7 +82,7 @@ class LessonEditor {
   }
 
   edited() {
-    netsplitPage.keep(this.draftPlace, JSON.stringify(this.draft));
+    this.stored.write(JSON.stringify(this.draft));
     clearTimeout(this.timer);
     this.timer = window.setTimeout(() => this.save(), typingPause);
     this.say(tr("Saving …"));
@@ -91,8 +110,10 @@ class LessonEditor {
       this.say(trf("Kept as a draft only. {}", error), "bad");
       return false;
     }
-    netsplitPage.keep(this.draftPlace, "");
+    this.stored.write("");
+    this.stored.close();
     this.name = authoring().name;
+    this.stored = this.trackDraft();
     this.check();
     if (scriptsFaults) this.listMeasures();
     return true;
@@ -222,11 +243,13 @@ class LessonEditor {
   }
 
   follow() {
+    this.reload();
     this.runs();
   }
 
   close() {
     if (this.timer) this.save();
+    this.stored.close();
     this.checker.stop();
     this.lister.stop();
     this.root.remove();

@@ -87,7 +87,7 @@ interface PictureField {
   offers: boolean;
 }
 
-/** One of the reader's own scenarios, as mine.js keeps it. Times are milliseconds since 1970; `removed` is 0 while it is there. */
+/** One of the reader's own scenarios, as store.js keeps it. Times are milliseconds since 1970; `removed` is 0 while it is there. */
 interface OwnScenario {
   id: string;
   name: string;
@@ -96,17 +96,108 @@ interface OwnScenario {
   removed: number;
 }
 
+/** A write of a scenario that is under way, or has failed. Without a base the scenario is new. */
+interface ScenarioWrite {
+  base?: OwnScenario;
+  next: OwnScenario;
+  /** The last version that a transaction has put. It may not have been committed. */
+  sent?: OwnScenario;
+  failed?: boolean;
+}
+
+/** Goes on within a transaction when its request is answered. */
+type AfterRequest = <Result>(request: IDBRequest<Result>, take: (result: Result) => void) => void;
+
+interface StoredText { name: string; text: string }
+/** Another version of the text `name`. It is stored under `key`. */
+interface StoredCopy extends StoredText { key: string; made: number }
+
+/** A text that is being edited. */
+interface TrackedText {
+  /** The version that the next write is based on: what was last taken or written. At first it is empty. */
+  base: string;
+  latest(): string;
+  /** The latest version, which becomes the base. */
+  take(): string;
+  /** False if it is only held in memory. An empty text drops the base, and no other version. */
+  write(text: string): boolean;
+  close(): void;
+}
+
+type StoreEvent =
+  | { is: "texts" } // Another tab, or `replace`, has changed one.
+  | { is: "copied"; name: string }
+  | { is: "textFailed"; name: string; full: boolean }
+  | { is: "newer"; kind: string }
+  | { is: "scenarios" } // Any of them may have changed.
+  | { is: "moved"; from: OwnScenario; to: OwnScenario; isCopy: boolean } // No copy: the id of a new one was taken.
+  | { is: "notRemoved"; scenario: OwnScenario }
+  | { is: "scenarioFailed"; scenario: OwnScenario; full: boolean; why: string };
+
+/** store.js */
+interface Store {
+  listen(listener: (event: StoreEvent) => void): void;
+  /** The version in which this page stores "code" and "faults". */
+  formats: Record<string, number>;
+  storedVersion(kind: string): number;
+  /** The kind of work that a name stands for; empty for progress and settings. */
+  kindOf(name: string): string;
+  read(name: string): string;
+  /** Replaces whatever is stored, and holds nothing in memory: for settings, and for what the program merges itself. */
+  set(name: string, text: string): boolean;
+  /** All whose names begin so, also in a newer format. */
+  list(start: string): StoredText[];
+  /** `changed` is called when somebody else has written it. */
+  track(name: string, changed: () => void): TrackedText;
+  /** One write that is based on `known`, from outside an editor. False if it is only held in memory. */
+  replace(name: string, text: string, known: string): boolean;
+  copies(): StoredCopy[];
+  keepCopy(name: string, text: string): boolean;
+  dropCopy(copy: StoredCopy): void;
+  /** False where the browser has no database for the page. */
+  openScenarios(): Promise<boolean>;
+  scenario(id: string): OwnScenario | undefined;
+  scenarios(): OwnScenario[];
+  freeId(name: string): string;
+  /** `scenario` gives it at once. If `base` is not what is stored, it moves to another id, at once or in its transaction. */
+  writeScenario(next: OwnScenario, base?: OwnScenario): Promise<unknown>;
+  eraseScenario(base: OwnScenario): Promise<unknown>;
+}
+
+/** `faults` is null if they could not be stored. */
+interface OpenVersion { id: string; changed: number; faults: string | null }
+
+/** open-own.js */
+interface OpenOwn {
+  /** The program has opened this one as it is stored. */
+  opened(id: string): void;
+  /** Keeps the text that runs from now on, and returns its id. */
+  keep(name: string, text: string): string;
+  close(): void;
+  isCalled(name: string): boolean;
+  /** False unless `name` is that of the open scenario's faults. */
+  keepFaults(name: string, link: string): boolean;
+  noteRead(name: string): void;
+  /** Shows the latest version, if the tab is free to. `renamed` is an id that the reader has just renamed here. */
+  follow(renamed?: string): void;
+  /** Null if none of one's own is open. */
+  version(): OpenVersion | null;
+  /** Whether a run that was left in that version would hide later work. */
+  isNewerThan(earlier?: OpenVersion | null): boolean;
+}
+
 /** What mine.js does with them. */
 interface Mine {
-  keep(name: string, text: string): string;
+  /** A new scenario, or the one that has this text. */
+  add(name: string, text: string): OwnScenario;
+  withText(one: OwnScenario, text: string): OwnScenario;
   takeAll(bytes: Uint8Array): boolean;
-  tell(text: string, ...buttons: [string, () => void][]): void;
   save(one: OwnScenario): void;
   there(): OwnScenario[];
   kept(place: string): string;
-  rename(one: OwnScenario, name: string): Promise<void>;
-  remove(one: OwnScenario): Promise<void>;
-  putBack(one: OwnScenario): Promise<void>;
+  rename(one: OwnScenario, name: string): Promise<unknown>;
+  remove(one: OwnScenario): Promise<unknown>;
+  putBack(one: OwnScenario): Promise<unknown>;
   removed(): OwnScenario[];
   writtenCode(): string[][];
   saveAll(): void;
@@ -202,6 +293,8 @@ interface SweepShare {
 interface SideEditor {
   close(): void;
   showLine?(place: CodePlace): void;
+  /** It has work that the scenario lacks, so the tab must not follow another. */
+  hasChanges(): boolean;
   follow(name: string, text: string): void;
   runs(text: string): void;
 }
@@ -210,6 +303,7 @@ interface SideEditor {
 interface OpenEditor {
   close(): boolean;
   text(): string;
+  hasChanges(): boolean;
   follow(name: string, text: string): void;
   runs(text: string): void;
 }
@@ -280,9 +374,7 @@ interface NetsplitPage extends Lent, Shown {
   manageOwn(): boolean;
   keep(name: string, text: string): void;
   kept(name: string): string;
-  /** The version in which this page stores "code" and "faults". */
-  formats: Record<string, number>;
-  storedVersion(kind: string): number;
+  store: Store;
   setTitle(text: string): void;
   ready(): void;
   /** The program has drawn its first frame, and has not failed. */
@@ -327,6 +419,10 @@ interface NetsplitPage extends Lent, Shown {
   beginDrill?(files: DrillFile[]): Promise<void>; // drill.js
   showSessions?(script: string): void; // sessions.js
   mine?: Mine; // mine.js
+  openOwn?: OpenOwn; // open-own.js
+  tell?(text: string, ...buttons: [string, () => void][]): void; // notices.js
+  /** What a name of the store stands for, as the object of a sentence. */
+  describeStored?(name: string): string;
   film?: {
     begin(name: string): void;
     frame(share: number, x: number, y: number, width: number, height: number): void;
@@ -344,10 +440,13 @@ interface NetsplitPage extends Lent, Shown {
   keptHere?(name: string): string;
   isOpen?(place: string): boolean;
   addressOf?(name: string): string;
+  /** Another address for what is open, without a step in the history. */
+  moveTo?(name: string): void;
 }
 
 /** What a script finds that is loaded later than page.js. An embed has neither places.js nor mine.js, nor what needs them. */
-declare const netsplitPage: NetsplitPage & Required<Pick<NetsplitPage, "probe" | "mine" | "isOpen" | "addressOf">>;
+declare const netsplitPage: NetsplitPage &
+  Required<Pick<NetsplitPage, "probe" | "mine" | "openOwn" | "tell" | "describeStored" | "isOpen" | "addressOf" | "moveTo">>;
 
 /** Makes an element with these properties. */
 type Make = <K extends keyof HTMLElementTagNameMap>(
