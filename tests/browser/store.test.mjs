@@ -310,6 +310,10 @@ test("a fault that a full storage cannot take is reported once, and lasts for th
   assert.equal(await page.locator("#told").count(), 0);
   for (const name of ["raft/steady_state", `mine/${scenario}`]) await page.evaluate((place) => netsplitPage.call("netsplit_named", place), name);
   await until(page, (s) => s.scenario === scenario && s.commands === commands, "the faults");
+  // The count of titles is not stored either, so a new system has the name of the open one.
+  for (const id of ["top.menu", "menu.new", "new.empty"]) await click(page, id);
+  assert.equal(address(page), `?scenario=mine/${scenario} 2`);
+  assert.match(await page.evaluate((id) => netsplitPage.kept(`mine/${id}`), scenario), /"api"/);
   // The program finds out by reading back that its homework was not stored.
   assert.equal(await page.evaluate(() => (netsplitPage.keep("homework/1", "x".repeat(99)), netsplitPage.kept("homework/1"))), "");
   assert.deepEqual(errors, []);

@@ -1,4 +1,4 @@
-// The line at the foot of the page, and the words for what store.js reports.
+// A line over the page, with what can be done about it, and the words for what store.js reports.
 "use strict";
 
 (() => {

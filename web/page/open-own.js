@@ -16,6 +16,8 @@
   let timer = 0;
   /** The program reads a scenario's faults just before it opens that with them. */
   let faultsRead = "";
+  /** It reads how often a title was used just before it begins a new system. If that count was not stored, the name may be the open one's. */
+  let isNewSystem = false;
   /**
    * The run's count of changes once it was opened with its faults; null until that is known. The program then writes those faults back
    * in other bytes, which is no change.
@@ -40,6 +42,7 @@
       queueMicrotask(() => changesAtOpening = changes());
     }
     faultsRead = "";
+    isNewSystem = false;
     return version.id;
   }
 
@@ -48,7 +51,8 @@
   function keep(name, text) {
     const named = store.scenario(name);
     if (named?.text === text && !named.removed) return show(named);
-    if (!open?.names.has(name) || netsplitPage.arrives || !netsplitPage.isOpen(`mine/${open.version.id}`)) return show(mine.add(name, text));
+    if (isNewSystem || netsplitPage.arrives || !open?.names.has(name) || !netsplitPage.isOpen(`mine/${open.version.id}`))
+      return show(mine.add(name, text));
     if (isFollowing || text === open.version.text) return open.version.id;
     const latest = store.scenario(open.version.id);
     if (!latest || latest.removed) return show(mine.add(name, text));
@@ -128,6 +132,7 @@
     },
     noteRead(name) {
       if (name.startsWith(faultsOf(""))) faultsRead = name;
+      if (name.startsWith("drawn/")) isNewSystem = true;
     },
     keepFaults(name, link) {
       if (!open || ![...open.names].some((id) => faultsOf(id) === name)) return false;

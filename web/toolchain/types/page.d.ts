@@ -177,6 +177,7 @@ interface OpenOwn {
   isCalled(name: string): boolean;
   /** False unless `name` is that of the open scenario's faults. */
   keepFaults(name: string, link: string): boolean;
+  /** What the program reads shows what it is about to open. */
   noteRead(name: string): void;
   /** Shows the latest version, if the tab is free to. `renamed` is an id that the reader has just renamed here. */
   follow(renamed?: string): void;
