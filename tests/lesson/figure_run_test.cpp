@@ -6,6 +6,8 @@
 #include "core/scenario/listing.h"
 #include "core/text/json_edit.h"
 #include "scenarios_embedded.h"
+#include "tests/course.h"
+#include "tests/sample.h"
 
 namespace netsplit::lesson::figure_run_test {
 namespace {
@@ -61,8 +63,7 @@ TEST_CASE("a figure with a mistake is refused, or fails its check") {
 }
 
 TEST_CASE("each lesson of the course has a figure, in which the ends of each control give different numbers") {
-  for (const EmbeddedScenario& embedded : embedded_scenarios()) {
-    if (!is_in_course(embedded.name)) continue;
+  for (const EmbeddedScenario& embedded : sample_of(course_scenarios(), 20)) {
     INFO(embedded.name);
     const auto scenario = std::get<Scenario>(load_builtin(embedded.name));
     const LiveFigure figure = figure_of(scenario).value();

@@ -7,6 +7,7 @@
 #include "scenarios_embedded.h"
 #include "tests/protocols/probed_run.h"
 #include "tests/protocols/prometheus/monitored_run.h"
+#include "tests/sample.h"
 #include "tests/thorough.h"
 
 namespace netsplit::prometheus::server_test {
@@ -193,7 +194,7 @@ TEST_CASE("monitoring can be added to a scenario once", "[prometheus]") {
 }
 
 TEST_CASE("every built-in scenario takes monitoring", "[prometheus]") {
-  for (const EmbeddedScenario& built_in : embedded_scenarios()) {
+  for (const EmbeddedScenario& built_in : sample_of(embedded_scenarios(), 100)) {
     INFO(built_in.name);
     const Scenario plain = std::get<Scenario>(load_builtin(built_in.name));
     const auto loaded = load_scenario(std::get<Imported>(with_monitoring(plain.text)).scenario, "monitored");

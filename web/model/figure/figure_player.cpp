@@ -1,6 +1,7 @@
 #include "web/model/figure/figure_player.h"
 
 #include <algorithm>
+#include <cassert>
 #include <chrono>
 #include <utility>
 
@@ -42,6 +43,7 @@ bool FigurePlayer::at_end() const {
 }
 
 std::optional<InputError> FigurePlayer::begin(FigureMoves moves, bool plays, std::optional<Link> promised) {
+  assert(moves.positions.size() == figure_.controls.size());
   positions_ = std::move(moves.positions);
   changes_ = std::move(moves.changes);
   playing_ = plays;

@@ -11,7 +11,7 @@ StandaloneFigure::StandaloneFigure(Platform& platform, std::string_view scenario
     : notifier_(platform, frames_) {
   const auto loaded = std::get<Scenario>(load_builtin(scenario));
   player_.emplace(loaded, figure_of(loaded).value(), run_, [this](Scenario run) { run_.open(std::move(run), {}); });
-  player_->begin({}, plays);
+  player_->begin({lesson::first_positions(player_->figure()), {}}, plays);
 }
 
 void StandaloneFigure::draw_stage(const Ui& ui, Rect rect) {
