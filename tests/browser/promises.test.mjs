@@ -5,14 +5,18 @@ import { cpSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:f
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import test from "node:test";
+import { setTimeout as pass } from "node:timers/promises";
+import { inflateRawSync } from "node:zlib";
 import { serve } from "../../web/toolchain/serve.mjs";
 import { open, pageFolder, ready, root } from "./harness.mjs";
-import { click, drop, textFile, until, widget } from "./hands.mjs";
+import { click, drop, probe, state, textFile, until, widget } from "./hands.mjs";
 
 const first = join(root, "tests/promises/first_release");
 const second = join(root, "tests/promises/second_release");
 const third = join(root, "tests/promises/third_release");
 const fourth = join(root, "tests/promises/fourth_release");
+const fifth = join(root, "tests/promises/fifth_release");
+const ofFifth = (name) => readFileSync(join(fifth, name), "utf8");
 const ofFourth = (name) => readFileSync(join(fourth, name), "utf8");
 const codeAndFaults = JSON.parse(ofFourth("browser_storage.json"));
 const myScenarios = readFileSync(join(second, "my-scenarios.json"), "utf8");
@@ -26,9 +30,9 @@ async function shelfNames(page) {
   return shelf.getByRole("textbox").evaluateAll((all) => all.map((one) => one.value));
 }
 
-/** Opens the page in a browser that has these scenarios in its database, and these items in localStorage. */
-async function openWithStored(t, scenario, scenarios, items = {}) {
-  const { page, base, errors } = await open(t, { address: false });
+/** Opens a scenario, or else the home screen, in a browser that has these scenarios in its database and these items in localStorage. */
+async function openWithStored(t, scenario, scenarios, items = {}, options = {}) {
+  const { page, base, errors } = await open(t, { ...options, address: false });
   // An empty page of the same origin, so that the database is at version 1 before today's page sees it.
   await page.route(`${base}empty`, (route) => route.fulfill({ contentType: "text/html", body: '<link rel="icon" href="data:,">' }));
   await page.goto(`${base}empty`);
@@ -44,7 +48,7 @@ async function openWithStored(t, scenario, scenarios, items = {}) {
     };
   }), scenarios);
   await page.evaluate((stored) => Object.entries(stored).forEach(([key, text]) => localStorage.setItem(key, text)), items);
-  await page.goto(`${base}?scenario=${scenario}`);
+  await page.goto(`${base}${scenario ? `?scenario=${scenario}` : ""}`);
   await ready(page, errors);
   return { page, errors };
 }
@@ -172,38 +176,193 @@ test("whoever left a lesson in the first release goes on where they were", async
   }
 });
 
-test("a course page with the script of the first release speaks with an embed of today", async (t) => {
+test("a course page with the script of the first or the fifth release speaks with an embed of today", async (t) => {
   const folder = mkdtempSync(join(tmpdir(), "netsplit-promises-"));
   t.after(() => rmSync(folder, { recursive: true }));
   cpSync(pageFolder, join(folder, "netsplit"), { recursive: true });
-  cpSync(join(first, "netsplit-embed.mjs"), join(folder, "netsplit-embed.mjs"));
+  for (const [name, release] of Object.entries({ first, fifth })) cpSync(join(release, "netsplit-embed.mjs"), join(folder, `${name}.mjs`));
   writeFileSync(join(folder, "index.html"),
     `<!doctype html><title>A course</title><iframe width="800" height="500" src="netsplit/index.html?embed=1&scenario=raft/leader_crash"></iframe>`);
   const { port, close } = await serve(folder);
   t.after(close);
   const { page, errors } = await open(t, { address: false });
   await page.goto(`http://localhost:${port}/`);
-  const seen = await page.evaluate(async () => {
-    const { embed } = await import("./netsplit-embed.mjs");
-    const sim = await embed(document.querySelector("iframe"), { autoHeight: true });
-    const events = [];
-    for (const name of ["ready", "time", "verdict", "changed", "size"]) sim.on(name, () => events.push(name));
-    const sought = await sim.seek(1500);
-    await sim.play();
-    const paused = await sim.pause();
-    const { link, hash, records_hash } = await sim.state();
-    const other = await sim.load({ scenario: "queues/duplicate_mail" });
-    const back = await sim.load({ link });
-    const refused = await sim.load({ scenario: "no/such" }).catch((error) => error.message);
-    return { sought, paused, hash, records_hash, other, back, refused, events };
+  for (const script of ["./first.mjs", "./fifth.mjs"]) {
+    const seen = await page.evaluate(async (name) => {
+      const { embed } = await import(name);
+      const sim = await embed(document.querySelector("iframe"), { autoHeight: true });
+      const events = [];
+      for (const event of ["ready", "time", "verdict", "changed", "size"]) sim.on(event, () => events.push(event));
+      const sought = await sim.seek(1500);
+      await sim.play();
+      const paused = await sim.pause();
+      const { link, hash, records_hash } = await sim.state();
+      const other = await sim.load({ scenario: "queues/duplicate_mail" });
+      const back = await sim.load({ link });
+      const refused = await sim.load({ scenario: "no/such" }).catch((error) => error.message);
+      sim.close();
+      return { sought, paused, hash, records_hash, other, back, refused, events };
+    }, script);
+    assert.equal(seen.sought.time_ms, 1500);
+    assert.equal(seen.paused.playing, false);
+    assert.match(seen.hash, /^[0-9a-f]{16}$/);
+    assert.match(seen.records_hash, /^[0-9a-f]{16}$/);
+    assert.equal(seen.other.scenario, "queues/duplicate_mail");
+    assert.equal(seen.back.scenario, "raft/leader_crash");
+    assert.ok(seen.refused.includes("no/such"));
+    assert.ok(seen.events.includes("changed") && seen.events.includes("time"));
+  }
+  assert.deepEqual(errors, []);
+});
+
+// The fifth release has samples of every built-in figure, incident, challenge and lesson of the course. Their words and pictures may
+// change, so these tests compare only what was reached, marked and simulated.
+
+const thorough = process.env.NETSPLIT_THOROUGH === "1";
+/** Evenly spaced, and always with the last one, which is the user's own if there is any. */
+const spread = (all, count) => Array.from({ length: count }, (_, i) => all[Math.ceil((i + 1) * all.length / count) - 1]);
+const sample = (all, count) => (thorough ? all : spread(all, count));
+const rowsOfFifth = (name) => ofFifth(name).trim().split("\n").map((line) => JSON.parse(line));
+const still = { reduced: true };
+
+/** Waits until each field that `look` returns has the value that the sample has. */
+async function showsAsStored(page, look, stored) {
+  for (const end = Date.now() + 60000; ; await pass(100)) {
+    const shown = await look(page);
+    try {
+      return assert.deepEqual(shown, Object.fromEntries(Object.keys(shown).map((key) => [key, stored[key]])));
+    } catch (error) {
+      if (Date.now() > end) throw new Error(`${stored.scenario}: ${error.message}`, { cause: error });
+    }
+  }
+}
+
+const numberIn = (text, pattern) => Number(pattern.exec(text)?.[1] ?? 0);
+const panelText = (page) => page.locator("#lesson").textContent();
+const openNamed = (page, name) => page.evaluate((place) => netsplitPage.call("netsplit_named", place), name);
+const learn = (page, action) => page.evaluate((id) => netsplitPage.call("netsplit_learn", id, ""), action);
+const answersOf = async (page) => (await probe(page, "host")).answers.map(({ step, right }) => ({ step, right }));
+
+/** The open scenario, from the link to its run. Empty for a built-in one, whose link holds only its name. */
+async function scenarioOf(page) {
+  const link = await page.evaluate(() => netsplitPage.run);
+  return link ? JSON.parse(JSON.parse(inflateRawSync(Buffer.from(link.split(".")[1], "base64url"))).text ?? "{}") : {};
+}
+
+const figureOf = async (page) => ({
+  records_hash: (await state(page)).records_hash,
+  positions: await page.locator('#lesson :is(input, [role="switch"])[data-id^="figure."]')
+    .evaluateAll((all) => all.map((one) => Number(one.type === "range" ? one.value : one.ariaChecked === "true"))),
+});
+
+const downtimeOf = async (page) => ({
+  downtime: numberIn(await panelText(page), /downtime\D*(\d+) s/i),
+  over: await page.locator('#lesson [data-id="incident.share"]').count() > 0,
+});
+const attemptOf = async (page) => ({ downtime: (await downtimeOf(page)).downtime, records_hash: (await state(page)).records_hash });
+
+/** Steps count from 1 and the buttons' ids from 0, so the button for the next step has the number of this one. */
+async function stepOf(page) {
+  const { scenario, reading } = await state(page);
+  const ids = await page.locator('#lesson [data-id^="go."]').evaluateAll((all) => all.map((one) => Number(one.dataset.id.slice(3))));
+  return { scenario, step: reading ? Math.max(...ids) : 0 };
+}
+
+const designOf = async (page) => ({
+  level: (await scenarioOf(page)).challenge?.level ?? 1,
+  nodes: Object.keys(await probe(page, "nodes")),
+});
+
+for (const [kind, look] of Object.entries({ figures: figureOf, attempts: attemptOf, steps: stepOf, designs: designOf }))
+  test(`${kind} that the fifth release shared show what they did`, async (t) => {
+    const { page, base, errors } = await open(t, { ...still, address: false });
+    const visit = async (address, stored) => {
+      await page.goto(address.replace("https://example.org/", base));
+      await ready(page, errors);
+      await showsAsStored(page, look, stored);
+    };
+    const rows = rowsOfFifth(`${kind}.jsonl`);
+    for (const row of sample(rows, 2)) await visit(row.link, row);
+    for (const row of rows.filter(({ embed }) => embed).slice(0, thorough ? Infinity : 1))
+      await visit(/src="([^"]+)"/.exec(row.embed)[1].replaceAll("&amp;", "&"), row);
+    assert.deepEqual(errors, []);
   });
-  assert.equal(seen.sought.time_ms, 1500);
-  assert.equal(seen.paused.playing, false);
-  assert.match(seen.hash, /^[0-9a-f]{16}$/);
-  assert.match(seen.records_hash, /^[0-9a-f]{16}$/);
-  assert.equal(seen.other.scenario, "queues/duplicate_mail");
-  assert.equal(seen.back.scenario, "raft/leader_crash");
-  assert.ok(seen.refused.includes("no/such"));
-  assert.ok(seen.events.includes("changed") && seen.events.includes("time"));
+
+test("an attempt of the fifth release replays its moves in an embed", async (t) => {
+  const { page, errors } = await open(t, { ...still, query: "embed=1&view=incident", hash: ofFifth("attempt.netsplit").trim().split("#").at(-1) });
+  await showsAsStored(page, downtimeOf, { scenario: "attempt.netsplit", downtime: 9, over: true });
+  assert.deepEqual(errors, []);
+});
+
+/** What the home screen says beside each scenario's title, by the scenario's name. */
+async function cardsOf(page) {
+  await page.waitForFunction(() => netsplitPage.gallery?.startsWith("{"));
+  const { sections } = await page.evaluate(() => JSON.parse(netsplitPage.gallery));
+  return Object.fromEntries(sections.flatMap(({ links }) => links).map(({ name, words }) => [name, words]));
+}
+
+test("lessons that were half done in the fifth release go on at their step, with their answers", async (t) => {
+  const { items, lessons } = JSON.parse(ofFifth("half_done.json"));
+  const { page, errors } = await openWithStored(t, "", [], items, still);
+  const cards = await cardsOf(page);
+  for (const { scenario } of lessons) assert.match(cards[scenario], /\bStarted\b/, scenario);
+  for (const lesson of sample(lessons, 2)) {
+    await openNamed(page, lesson.scenario);
+    await learn(page, "resume");
+    await showsAsStored(page, async () => ({ ...await stepOf(page), answers: await answersOf(page) }), lesson);
+  }
+  assert.deepEqual(errors, []);
+});
+
+test("lessons that were finished in the fifth release stay finished, with their answers and goals", async (t) => {
+  const { items, lessons } = JSON.parse(ofFifth("finished.json"));
+  const { page, errors } = await openWithStored(t, "", [], items, still);
+  const cards = await cardsOf(page);
+  for (const { scenario } of lessons) assert.match(cards[scenario], /\bDone\b/, scenario);
+  for (const lesson of sample(lessons, 2)) {
+    await openNamed(page, lesson.scenario);
+    await learn(page, "go.99");
+    await showsAsStored(page, async () => ({
+      scenario: (await state(page)).scenario,
+      answers: await answersOf(page),
+      goals: numberIn(await panelText(page), /goals\D*(\d+) of \d/i),
+    }), lesson);
+  }
+  assert.deepEqual(errors, []);
+});
+
+test("a browser of the fifth release keeps its best downtimes, its designs and its drawing", async (t) => {
+  const { scenarios, items, attempts } = JSON.parse(ofFifth("browser_storage.json"));
+  const { page, errors } = await openWithStored(t, "", scenarios, items, still);
+  const isBuiltIn = ({ scenario }) => scenario.includes("/");
+  const cards = await cardsOf(page);
+  for (const { scenario, downtime } of attempts) assert.equal(numberIn(cards[scenario], /downtime\D*(\d+) s/i), downtime, scenario);
+  const designs = rowsOfFifth("designs.jsonl");
+  for (const design of thorough ? designs.filter(isBuiltIn) : designs.slice(0, 1)) {
+    await openNamed(page, design.scenario);
+    await click(page, "level.resume");
+    await widget(page, "level.test");
+    await showsAsStored(page, designOf, design);
+  }
+  for (const { id, text } of scenarios.filter((one) => thorough || one.id === "own")) {
+    await openNamed(page, `mine/${id}`);
+    await showsAsStored(page, async () => ({ content: await scenarioOf(page) }), { scenario: id, content: JSON.parse(text) });
+  }
+  assert.deepEqual(errors, []);
+});
+
+test("homework that was done in the fifth release is still in its browser, and keeps its points", async (t) => {
+  const { scenarios, items } = JSON.parse(ofFifth("homework_storage.json"));
+  const { page, errors } = await openWithStored(t, "", scenarios, items, still);
+  const saved = async (button) => {
+    await widget(page, button, 90000);
+    const [file] = await Promise.all([page.waitForEvent("download"), click(page, button)]);
+    return readFileSync(await file.path(), "utf8");
+  };
+  await page.evaluate((link) => { location.hash = link.split("#")[1]; }, ofFifth("homework.txt").trim());
+  const today = await saved("homework.save");
+  await drop(page, { files: [textFile("old.json", ofFifth("homework_result.json")), textFile("today.json", today)] });
+  const table = await saved("homework.csv");
+  for (const file of ["old", "today"]) assert.match(table, new RegExp(`^"Ada","${file}.json",2,1,1,1,1,6,15,0,0,`, "m"));
   assert.deepEqual(errors, []);
 });

@@ -1,30 +1,39 @@
 #!/usr/bin/env python3
 """Tries what earlier releases made with today's program: play.py NETSPLIT. See README.md.
 
-Only the links of short runs are replayed, unless NETSPLIT_THOROUGH=1.
+Of the built-in scenarios' links, files and homework it takes a sample, unless NETSPLIT_THOROUGH=1.
 """
+import base64
 import hashlib
 import json
 import os
+import random
 import re
 import shutil
 import subprocess
 import sys
 import tarfile
 import tempfile
+import zlib
+from collections import defaultdict
 from collections.abc import Callable, Iterator
 from concurrent.futures import ThreadPoolExecutor
 from dataclasses import dataclass
 from functools import partial
 from pathlib import Path
+from typing import Any, TypeVar
 
 HERE = Path(__file__).resolve().parent
-RELEASES = FIRST, SECOND, THIRD, FOURTH = [HERE / f"{which}_release" for which in ("first", "second", "third", "fourth")]
-COMMITS = ["15911c6", "670d35ce", "4ba03376", "0830e520"]
-LINK_COUNTS = [169, 270, 317, 387]
+RELEASES = [HERE / f"{which}_release" for which in ("first", "second", "third", "fourth", "fifth")]
+FIRST, SECOND, THIRD, FOURTH, FIFTH = RELEASES
+COMMITS = ["15911c6", "670d35ce", "4ba03376", "0830e520", "519525e5"]
+LINK_COUNTS = [169, 270, 317, 387, 396]
 NETSPLIT = Path(sys.argv[1]).resolve()
 THOROUGH = os.environ.get("NETSPLIT_THOROUGH") == "1"
-SHORT_RUN = 3000  # records
+SHORT_RUN = 3000  # Records. To replay such a run costs little more than to start the program.
+LONGEST_IN_SAMPLE = 50_000  # records
+# The fields of a scenario that say how it is shown and taught. They have no effect on its run.
+PRESENTATION = {"title", "summary", "topic", "hint", "view", "gallery", "lesson", "figure", "incident"}
 # For each built-in scenario that a correction has changed, the last release that ran it differently.
 CORRECTED = dict(line.split() for line in (HERE / "corrected.txt").read_text().splitlines())
 # The second release's files that give another run today, although their links do not: today's files set what was the default.
@@ -33,10 +42,11 @@ CHANGED_DEFAULTS = {"agreement/zookeeper_lock", "kubernetes/dns_outage", "kubern
                     "kubernetes/rollout_loses_requests"}
 # The fields of outputs.jsonl whose values scripts rely on. All others must keep their types.
 STABLE_FIELDS = {"id", "ruleId", "partialFingerprints", "verdict", "accepted", "file", "line", "marks", "points", "version",
-                 "fails"}
+                 "fails", "dollars", "for_machines"}
 
 Problems = Iterator[str]
 Check = Callable[[], Problems]
+Item = TypeVar("Item")
 
 
 @dataclass
@@ -59,6 +69,18 @@ def rows(file: Path) -> list[list[str]]:
     return [line.split() for line in file.read_text().splitlines()]
 
 
+def json_lines(file: Path) -> list[dict[str, Any]]:
+    return [json.loads(line) for line in file.read_text().splitlines()]
+
+
+def sample(items: list[Item], count: int) -> list[Item]:
+    return items if THOROUGH else random.Random(1).sample(items, min(count, len(items)))
+
+
+def since(release: Path) -> list[Path]:
+    return RELEASES[RELEASES.index(release):]
+
+
 def corrected_after(release: Path) -> set[str]:
     return {name for name, last in CORRECTED.items() if COMMITS.index(last) >= RELEASES.index(release)}
 
@@ -69,28 +91,77 @@ def opens_calmly(answer: Answer) -> bool:
         re.search(r"^(The same run|The run could not be verified)", answer.out, re.M) is not None
 
 
-def check_link(name: str, link: str, records_hash: str) -> Problems:
-    answer = netsplit("open", link)
-    if not opens_calmly(answer):
-        yield f"{name}: its link ends with {answer}"
-    elif f"records hash {records_hash}," not in answer.out:
-        yield f"{name}: its link gives other records than {records_hash}"
+def unpacked(link: str) -> dict[str, Any]:
+    fields: dict[str, Any] = json.loads(zlib.decompress(base64.urlsafe_b64decode(link.partition("#v1.")[2] + "==="), wbits=-15))
+    return fields
+
+
+def packed(fields: dict[str, Any]) -> str:
+    deflated = zlib.compress(json.dumps(fields).encode())[2:-4]  # without the header and the checksum
+    return "#v1." + base64.urlsafe_b64encode(deflated).decode().rstrip("=")
+
+
+def run_inputs(scenario: str) -> str:
+    return json.dumps({key: value for key, value in json.loads(scenario).items() if key not in PRESENTATION})
+
+
+@dataclass
+class Link:
+    """A link that holds only the name of a built-in scenario. The program chooses a text for it, by the link's rules."""
+    where: str
+    link: str
+
+    def inputs(self) -> str | None:
+        """Has the program renew the link's first moment. With `--set`, the new link holds the text that the program chose."""
+        fields = unpacked(self.link)
+        start = fields | {"reached": "1us", "engine": fields["engine"].partition(";records=")[0]}
+        answer = netsplit("link", packed(start), "--set=/title=Renewed", "--allow-code")
+        if answer.status != 0 or "corrected run" in answer.err:
+            return None
+        renewed = unpacked(answer.out.strip())
+        return None if renewed.keys() & {"seed", "mutation", "commands"} else run_inputs(renewed["text"])
+
+    def replay(self, records_hash: str) -> Problems:
+        answer = netsplit("open", self.link)
+        if not opens_calmly(answer):
+            yield f"{self.where}: its link ends with {answer}"
+        elif f"records hash {records_hash}," not in answer.out:
+            yield f"{self.where}: its link gives other records than {records_hash}"
+
+
+@dataclass
+class File:
+    """A built-in scenario, as a file that somebody copied."""
+    path: Path
+
+    def inputs(self) -> str | None:
+        answer = netsplit("run", self.path, "--until=1us")
+        return run_inputs(self.path.read_text()) if answer.status != 2 and "gives another run" not in answer.err else None
+
+    def replay(self, records_hash: str) -> Problems:
+        answer = netsplit("run", self.path, "--format=json")
+        if answer.status not in (0, 1):
+            yield f"{self.path}: it ends with {answer}"
+        elif json.loads(answer.out)["records_hash"] != records_hash:
+            yield f"{self.path}: it gives other records than {records_hash}"
+        elif "gives another run" in answer.err:
+            yield f"{self.path}: it gives the same run, but says: {answer.err}"
+
+
+def check_run(records_hash: str, records: int, sources: list[Link | File]) -> Problems:
+    """Equal inputs give equal runs, so a long run is replayed only for inputs that are new, or that are in doubt (None)."""
+    replayed = set()
+    for source in sources:
+        inputs = source.inputs() if records > SHORT_RUN else None
+        if inputs is None or inputs not in replayed:
+            replayed.add(inputs)
+            yield from source.replay(records_hash)
 
 
 def check_corrected_link(name: str, link: str) -> Problems:
     answer = netsplit("open", link)
     if answer.status != 1 or not re.search(r"^ANOTHER RUN.*Rules were corrected after this link was made", answer.out, re.M):
         yield f"{name}: a correction changes its link, which ends with {answer}"
-
-
-def check_scenario_file(name: str, file: Path, records_hash: str) -> Problems:
-    answer = netsplit("run", file, "--format=json")
-    if answer.status not in (0, 1):
-        yield f"{name}: its file ends with {answer}"
-    elif json.loads(answer.out)["records_hash"] != records_hash:
-        yield f"{file}: it gives other records than {records_hash}"
-    elif "gives another run" in answer.err:
-        yield f"{file}: it gives the same run, but says: {answer.err}"
 
 
 def check_corrected_file(file: Path) -> Problems:
@@ -100,49 +171,65 @@ def check_corrected_file(file: Path) -> Problems:
         yield f"{file}: a correction changes its run, which ends with {answer}"
 
 
-def file_checks(folder: Path) -> Iterator[Check]:
-    """The built-in scenarios, as files that somebody copied. A file that several releases had is run once."""
-    seen = set()
-    for release in RELEASES:
-        with tarfile.open(next(release.glob("scenarios.tar.*"))) as packed:
-            packed.extractall(folder / release.name)
-        names = {row[0] for row in rows(release / "links.txt")}
-        corrected = corrected_after(release) | (CHANGED_DEFAULTS if release == SECOND else set())
-        for name, records_hash, records, _ in rows((SECOND if release == FIRST else release) / "links.txt"):
-            file = folder / release.name / f"{name}.json"
-            if name not in names or (promise := (file.read_bytes(), records_hash, name in corrected)) in seen:
-                continue
-            seen.add(promise)
-            if name in corrected:
+def released_links(release: Path) -> list[list[str]]:
+    """The first release stored no hash of the records. Unless it was corrected, its run is that of the second."""
+    links = rows(release / "links.txt")
+    if len(links) != LINK_COUNTS[RELEASES.index(release)]:
+        sys.exit(f"{release}/links.txt is incomplete")
+    if release != FIRST:
+        return links
+    runs = {name: run for name, *run, _ in rows(SECOND / "links.txt")}
+    return [[name, *runs[name], link] for name, link in links]
+
+
+def built_in_checks(folder: Path) -> Iterator[Check]:
+    if not set(CORRECTED) <= {name for name, *_ in released_links(RELEASES[-1])}:
+        sys.exit("corrected.txt names a scenario that was not released")
+    runs: dict[tuple[str, int], dict[str, Link | File]] = defaultdict(dict)  # Sources by content, since releases share many.
+    for release in reversed(RELEASES):
+        with tarfile.open(next(release.glob("scenarios.tar.*"))) as archive:
+            archive.extractall(folder / release.name)
+        corrected = corrected_after(release)
+        for name, records_hash, records, link in released_links(release):
+            sources, file = runs[records_hash, int(records)], folder / release.name / f"{name}.json"
+            if name not in corrected:
+                sources.setdefault(link, Link(f"{release.name}: {name}", link))
+            elif THOROUGH or int(records) <= LONGEST_IN_SAMPLE:
+                yield partial(check_corrected_link, name, link)
+            if name in corrected or (release == SECOND and name in CHANGED_DEFAULTS):
                 yield partial(check_corrected_file, file)
-            elif THOROUGH or int(records) <= SHORT_RUN:
-                yield partial(check_scenario_file, name, file, records_hash)
+            else:
+                sources.setdefault(file.read_text(), File(file))
+    for run in sample([run for run, sources in runs.items() if sources and (THOROUGH or run[1] <= LONGEST_IN_SAMPLE)], 60):
+        yield partial(check_run, *run, list(runs[run].values()))
 
 
-def link_check(release: Path, name: str, link: str, records_hash: str) -> Check:
-    if name in corrected_after(release):
-        return partial(check_corrected_link, name, link)
-    return partial(check_link, name, link, records_hash)
+def check_is_accepted(scenario: str, link: str) -> Problems:
+    """promises.test.mjs checks what such a link shows."""
+    answer = netsplit("open", link)
+    if answer.status not in (0, 1, 3) or "ANOTHER RUN" in answer.out:
+        yield f"{scenario}: the link that the page made ends with {answer}"
 
 
-def link_checks() -> Iterator[Check]:
-    links = {release: rows(release / "links.txt") for release in RELEASES}
-    if [len(each) for each in links.values()] != LINK_COUNTS or not set(CORRECTED) <= {row[0] for row in links[FOURTH]}:
-        sys.exit("links.txt or corrected.txt is incomplete")
-    first = dict(links[FIRST])
-    for name, records_hash, records, link in links[SECOND]:
-        if THOROUGH or int(records) <= SHORT_RUN:
-            yield link_check(SECOND, name, link, records_hash)
-            if name in first and (first[name] != link or name in CORRECTED):
-                yield link_check(FIRST, name, first[name], records_hash)
-    # Later links of one run differ only in the version of their rules.
-    seen = set()
-    for release in (THIRD, FOURTH):
-        for name, records_hash, records, link in links[release]:
-            is_new = (name, records_hash) not in seen
-            seen.add((name, records_hash))
-            if THOROUGH or (is_new and (int(records) <= SHORT_RUN or name in corrected_after(release))):
-                yield link_check(release, name, link, records_hash)
+def check_marks(work: dict[str, Any], marks: list[str], folder: Path) -> Problems:
+    """`work`: one lesson of a homework's result."""
+    file = folder / f"{work['lesson'].replace('/', '-')}.json"
+    file.write_text(json.dumps({"netsplit_homework": 1, "title": "One lesson", "student": "Grace", "lessons": [work]}))
+    answer = netsplit("grade", file, "--format=json")
+    if answer.status != 0 or json.loads(answer.out)["students"][0]["marks"] != marks:
+        yield f"{work['lesson']}: its homework had the marks {marks}, and grading ends with {answer}"
+
+
+def page_checks(release: Path, folder: Path) -> Iterator[Check]:
+    """What the page made, given to the command line."""
+    for design in json_lines(release / "designs.jsonl"):
+        yield partial(Link(design["scenario"], design["link"]).replay, design["records_hash"])
+    for name in ("figures.jsonl", "attempts.jsonl", "steps.jsonl"):
+        links = [row for row in json_lines(release / name) if "#v1." in row["link"]]
+        yield from (partial(check_is_accepted, row["scenario"], row["link"]) for row in sample(links, 3))
+    marks = {name: each for name, *each in rows(release / "course_marks.txt")}
+    for work in sample(json.loads((release / "course_result.json").read_text())["lessons"], 4):
+        yield partial(check_marks, work, marks[work["lesson"]], folder)
 
 
 def check_saved_run(file: Path, transcript_digest: str) -> Problems:
@@ -224,16 +311,18 @@ def all_checks(folder: Path) -> Iterator[Check]:
     for release in RELEASES:
         yield from (partial(check_command, *row) for row in rows(release / "commands.txt"))
         yield partial(check_report, release)
-    for release in (SECOND, THIRD, FOURTH):
+    for release in since(SECOND):
         yield from (partial(check_saved_run, HERE / file, digest) for digest, file in rows(release / "transcripts.txt"))
-    for release in (THIRD, FOURTH):
-        yield from (partial(check_output, **json.loads(line)) for line in (release / "outputs.jsonl").read_text().splitlines())
+    for release in since(THIRD):
+        yield from (partial(check_output, **line) for line in json_lines(release / "outputs.jsonl"))
         yield partial(check_sweep, release, folder, "raft/split_votes", "--seeds=1..6")
-    yield from (partial(check_flags, *line.split(":")) for line in (FOURTH / "flags.txt").read_text().splitlines())
+    for release in since(FOURTH):
+        yield from (partial(check_flags, *line.split(":")) for line in (release / "flags.txt").read_text().splitlines())
+    for release in since(FIFTH):
+        yield from page_checks(release, folder)
     yield partial(check_sweep, FIRST, folder, "raft/split_votes", "--seeds=1..22")
     yield partial(check_sweep, SECOND, folder, "sharding/stale_router", "--seeds=1..4", "--vary=until=8s,9s")
-    yield from link_checks()
-    yield from file_checks(folder)
+    yield from built_in_checks(folder)
 
 
 def main() -> None:
