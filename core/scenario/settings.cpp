@@ -151,6 +151,11 @@ class Rewriter {
     return std::move(text_);
   }
 
+  std::string copy(Json root) {
+    write(root, 0, false);
+    return std::move(text_);
+  }
+
  private:
   void write(Json json, std::size_t depth, bool on_the_way) {
     if (on_the_way && depth == steps_.size()) {
@@ -331,9 +336,9 @@ std::vector<std::string> split_values(std::string_view typed) {
 }
 
 std::string normalised_scenario(std::string_view text) {
-  const Setting unchanged{"/version", "1"};
-  auto plain = with_settings(text, {&unchanged, 1});
-  return std::holds_alternative<std::string>(plain) ? std::get<std::string>(std::move(plain)) : std::string(text);
+  const auto parsed = JsonTree::parse(text);
+  const auto* tree = std::get_if<JsonTree>(&parsed);
+  return tree ? Rewriter({}, std::nullopt).copy(tree->root()) : std::string(text);
 }
 
 }  // namespace netsplit

@@ -26,8 +26,8 @@ line '^ +[45][0-9]/s  the CPU of api, 1[56][0-9] % used at 80/s$'
 says out "Prices: AWS on demand in us-east-1"
 says out "Its faults were left out."
 
-# Without a budget, nothing is confirmed.
-capacity 3 --events 0 --load 45
+# Without a budget, the limit is not confirmed. The estimate's first run has tried the scenario's load.
+capacity 0 --events 0 --load 45
 line '^Highest load: about [45][0-9] requests/s \(an estimate\)\.$'
 
 # An objective is broken before anything runs out.
@@ -61,7 +61,7 @@ says err "found two sizes with 4 cores"
 scenario 10s '' "$(users 'servers: api, rate: 40, start: 3s, keys: 10000')" "$(service api '{do: publish, to: broker, with_key: true}')" \
   'name: broker, role: kafka.broker, config: {offsets.topic.replication.factor: 1, topics: [{name: orders, partitions: 2}]}' 'name: kraft, role: kafka.controller' \
   'name: worker1..worker2, role: kafka.consumer, config: {group.id: mail, auto.offset.reset: earliest, processing: 20ms}'
-capacity 3 --json --events 0 --load 70
+capacity 0 --json --events 0 --load 70
 holds 'near(r["limit"]["estimate"], 100, 0.15) and r["limit"]["bottlenecks"][0]["kind"] == "workers"'
 
 # A system that fails at any load has no limit to extrapolate.

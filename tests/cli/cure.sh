@@ -136,7 +136,7 @@ says out "Set the \`retry_budget\` of users"
 while read -r name remedy; do
   cure "$name"
   among 3 "$remedy"
-done <<'TABLE'
+done < <(tests/sample.py 3 <<'TABLE'
 autoscaler_limit the maximum number of machines
 cold_cache one load for all requests
 deep_health_check only ask whether the process answers
@@ -151,4 +151,5 @@ retry_storm a limit on the queue
 slow_lease times the .?timeout
 workers_flood_database ten times cheaper in runner
 TABLE
+)
 exit "$failures"

@@ -9,7 +9,7 @@ version=2
 users() { echo "name: users, role: service.client, like: http, config: {start: 1s, $1}"; }
 service() { echo "name: $1, role: service, like: http, config: {$2}"; }
 mysql() { echo "name: $1, role: mysql.server, config: {members: $1, ${2:-statement_cost: 10ms}}"; }
-estimate() { status 3 "$NETSPLIT" capacity "$file" --events 0 --json; }
+estimate() { status 0 "$NETSPLIT" capacity "$file" --events 0 --json; }
 
 # Reads of 10 ms on three replicas allow 300 a second. With all replicas down, the source takes them.
 scenario 20s '{at: 5s, do: crash, node: db2..db4}' "$(users 'servers: api, rate: 50, timeout: 5s')" "$(mysql db1..db4)" \

@@ -24,6 +24,9 @@ says out "No fault had time to act"
 status 0 "$NETSPLIT" capacity "$work/previews.yaml" --events 0
 says out "4 requests/s are within it"
 status 1 "$NETSPLIT" capacity "$work/previews.yaml" --events 0 --set users/config/rate=200
+# No sample is above 2,000 requests a second.
+status 3 "$NETSPLIT" capacity "$work/previews.yaml" --events 0 --load 3000 --set web/config/steps/0/time=10us
+says out "were not simulated"
 
 cat "$work/previews.yaml" - >"$work/challenge.yaml" <<'YAML'
 challenge:

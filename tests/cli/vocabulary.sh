@@ -73,7 +73,8 @@ says err "put \`run\` before it"
 "$NETSPLIT" --help | sed -n 's/^ *\$ netsplit //p' >"$work/examples"
 [ "$(wc -l <"$work/examples")" -gt 25 ] || fail "--help has too few examples"
 while read -r example; do
-  (cd "$work" && xargs "$(cd "$OLDPWD" && realpath "$NETSPLIT")" <<<"${example/services\/retry_storm/my.yaml}") >"$work/out" 2>"$work/err"
+  # Options are refused at once, so there is no need to wait for a long run.
+  (cd "$work" && xargs timeout 2 "$(cd "$OLDPWD" && realpath "$NETSPLIT")" <<<"${example/services\/retry_storm/my.yaml}") >"$work/out" 2>"$work/err"
   grep -q "Run with --help" "$work/err" && fail "the example '$example': $(cat "$work/err")"
 done <"$work/examples"
 

@@ -1,10 +1,12 @@
 #!/usr/bin/env python3
 """Runs `lesson check` on a sample of the course. With NETSPLIT_THOROUGH, on all of it, and on each example that shows a quiz."""
 import json
-import os
 import subprocess
 import sys
 from pathlib import Path
+
+sys.path.append(str(Path(__file__).resolve().parents[1]))
+from sample import THOROUGH, sample
 
 COURSE = ("course", "tour", "on_call")
 
@@ -12,9 +14,9 @@ COURSE = ("course", "tour", "on_call")
 def main(program):
     scenarios = {path: json.loads(path.read_bytes()) for path in sorted(Path("scenarios").glob("*/*.json"))}
     paths = [path for path, s in scenarios.items() if "lesson" in s and s.get("gallery", {}).get("quiz", True)]
-    if not os.environ.get("NETSPLIT_THOROUGH"):
-        paths = [path for path in paths if path.parent.name in COURSE][::4]
-    assert len(paths) > 15
+    assert len(paths) > 60
+    if not THOROUGH:
+        paths = sample([path for path in paths if path.parent.name in COURSE], 8)
     failed = 0
     for path in paths:
         checked = subprocess.run([program, "lesson", "check", path], capture_output=True, text=True, check=False)

@@ -1,7 +1,7 @@
 #!/usr/bin/env python3
 """compare.py NETSPLIT: simulates the recorded experiments, and prints the figures that miss.
 
-Fails if the manual's tables differ. NETSPLIT_RECORD=1 writes them instead.
+Fails if the manual's tables differ. NETSPLIT_RECORD=1 writes them instead. Without that or NETSPLIT_THOROUGH=1, it takes a sample.
 """
 
 import gc
@@ -16,6 +16,9 @@ from statistics import median
 from experiments import EXPERIMENTS, RUNS, Experiment
 from figures import Request, figure_names, figures
 from scenarios import scenario
+
+sys.path.append(str(Path(__file__).resolve().parents[1]))
+from sample import THOROUGH, sample
 
 HERE = Path(__file__).resolve().parent
 PAGE = HERE.parents[1] / "web/manual/reference/presets.md"
@@ -84,14 +87,18 @@ def main() -> None:
     gc.disable()  # The exports have no cycles, and searching them for some is slow.
     tables: dict[str, str] = {}  # the rows under each header
     agreeing = 0
-    for experiment in EXPERIMENTS:
+    for experiment in sample(EXPERIMENTS, 8):
         row, misses = compare(sys.argv[1], experiment)
+        if not THOROUGH and row not in PAGE.read_text():
+            sys.exit(f"{PAGE.name} is out of date; NETSPLIT_RECORD=1 writes this:\n{row}")
         columns = ["experiment", *(COLUMNS[name] for name in figure_names(experiment))]
         header = table_row(columns) + table_row(["---"] * len(columns))
         tables[header] = tables.get(header, "") + row
         agreeing += not misses
         if misses:
             print(experiment.name, *misses)
+    if not THOROUGH:
+        return
     parts = {re.escape(header) + r"(?:\|.*\n)*": header + rows for header, rows in tables.items()}
     parts[r"In \d+ of \d+ experiments"] = f"In {agreeing} of {len(EXPERIMENTS)} experiments"
     for pattern, text in parts.items():

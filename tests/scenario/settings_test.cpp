@@ -122,4 +122,13 @@ TEST_CASE("a setting that names no field suggests the one that the scenario has"
   CHECK(has(refusal("atempts"), R"(did you mean "attempts"?)"));
 }
 
+TEST_CASE("a normalised scenario keeps its version") {
+  CHECK(normalised_scenario(R"({ "version": 2,  "until": "1s" })") == R"({"version":2,"until":"1s"})");
+}
+
+TEST_CASE("a setting begins a list that is missing") {
+  const Setting first{"/expect/holds/-", "Safe"};
+  CHECK(std::get<std::string>(with_settings("{}", {&first, 1})) == R"({"expect":{"holds":["Safe"]}})");
+}
+
 }  // namespace netsplit::settings_test

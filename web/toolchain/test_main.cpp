@@ -6,7 +6,6 @@
 #include <catch2/reporters/catch_reporter_registrars.hpp>
 #include <cstdio>
 #include <ctime>
-#include <cstdio>
 
 namespace {
 

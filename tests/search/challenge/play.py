@@ -3,15 +3,18 @@
 
     play.py NETSPLIT [WORD]     only the cases with this word in their name
 
-Each design gets one seed and all its outages; with NETSPLIT_THOROUGH, the challenge's own seeds.
+The quick pass takes all cheats and a sample of the rest, with one seed; NETSPLIT_THOROUGH takes all, with the challenge's own seeds.
 """
 import json
-import os
 import subprocess
 import sys
 import tempfile
+from pathlib import Path
 
 from designs import FOLDER, WINNERS, design, node, steps_of
+
+sys.path.append(str(Path(__file__).resolve().parents[2]))
+from sample import THOROUGH, sample
 
 GROW = "grow_a_service"
 
@@ -20,7 +23,7 @@ def judge(challenge, level, nodes):
     with tempfile.NamedTemporaryFile("w", suffix=".json") as file:
         json.dump({"version": 2, "nodes": nodes, "prices": {"node_hour": 0}, "until": "1s"}, file)
         file.flush()
-        seeds = [] if os.environ.get("NETSPLIT_THOROUGH") else ["--seeds", "1"]
+        seeds = [] if THOROUGH else ["--seeds", "1"]
         run = subprocess.run([sys.argv[1], "challenge", FOLDER / f"{challenge}.json", "--design", file.name,
                               "--level", str(level), "--format", "json", *seeds], capture_output=True, text=True, check=False)
     found = json.loads(run.stdout) if run.stdout else {"result": "error", "claim": "", "why": run.stderr}
@@ -98,7 +101,8 @@ def cheats():
 
 def main():
     failures = 0
-    for name, challenge, level, nodes, expected in (*levels(), *side_effects(), *cheats()):
+    honest = [*levels(), *side_effects()]
+    for name, challenge, level, nodes, expected in (*(honest if sys.argv[2:] else sample(honest, 16)), *cheats()):
         title = f"{challenge} {level}, {name}"
         if sys.argv[2:] and sys.argv[2] not in title:
             continue

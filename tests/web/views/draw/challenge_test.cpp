@@ -157,6 +157,7 @@ TEST_CASE("a challenge with a mistake in a later level says so at once, and can 
 TEST_CASE("a scenario can be drawn on, whatever its title", "[design]") {
   Player desk;
   REQUIRE(desk.app->open_named("course/prometheus_alerts"));
+  desk.rest();
   REQUIRE(json_at(desk.text(), "/title").find("\\\"") != std::string::npos);
   const std::string title = desk.json("/title");
   const std::size_t parts = json_size(desk.text(), "/nodes");

@@ -6,6 +6,7 @@
 #include "core/scenario/listing.h"
 #include "imgui_internal.h"
 #include "scenarios_embedded.h"
+#include "tests/sample.h"
 #include "tests/thorough.h"
 #include "tests/web/app/hands.h"
 #include "web/base/widgets/text_fields.h"
@@ -316,11 +317,12 @@ TEST_CASE("a value that cannot be is refused in a line, and the slider stays whe
 
 TEST_CASE("every built-in lesson can be walked through from its offer to its verdict") {
   int lessons = 0;
-  for (const EmbeddedScenario& scenario : embedded_scenarios()) {
+  for (const EmbeddedScenario& scenario : sample_of(embedded_scenarios(), 30)) {
     const auto loaded = load_scenario(scenario.text, scenario.name);
     REQUIRE(std::holds_alternative<Scenario>(loaded));
     const auto& lesson = std::get<Scenario>(loaded).lesson;
-    if (!lesson || ++lessons % thorough(1, 4) != 0) continue;
+    if (!lesson) continue;
+    ++lessons;
     INFO("the lesson of " << scenario.name);
     Learner learner(std::string(scenario.name).c_str());
     CHECK(learner.has_widget("lesson.begin") == listing_of(scenario.name).quiz);
