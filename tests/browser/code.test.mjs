@@ -3,7 +3,7 @@ import { test } from "node:test";
 import assert from "node:assert/strict";
 import { readFile } from "node:fs/promises";
 import { deflateRawSync, inflateRawSync } from "node:zlib";
-import { open, ready, screenshot } from "./harness.mjs";
+import { longPassOnly, open, ready, screenshot } from "./harness.mjs";
 import { click, drop, press as pressAt, probe, seen, state, textFile, until, widget } from "./hands.mjs";
 
 const solution = (name) => readFile(new URL(`../protocols/own_code/solutions/${name}.js`, import.meta.url), "utf8");
@@ -65,7 +65,7 @@ test("a failure opens shrunk, its messages lead to their lines, and a solution p
   assert.deepEqual(errors, []);
 });
 
-test("a Raft's bug opens with its votes and appends, beside the nodes' logs", async (t) => {
+test("a Raft's bug opens with its votes and appends, beside the nodes' logs", longPassOnly, async (t) => {
   const { page, errors } = await open(t, { reduced: true });
   const { editor, press, says, type } = editorOf(page);
   await click(page, "top.menu");

@@ -3,7 +3,7 @@
 import { test } from "node:test";
 import assert from "node:assert/strict";
 import { click, drag, middle, probe, seen, settle, state, until, widget } from "./hands.mjs";
-import { browser, open, ready, screenshot } from "./harness.mjs";
+import { browser, longPassOnly, open, ready, screenshot } from "./harness.mjs";
 
 const parts = ["client", "service", "queue", "worker", "store"];
 const editorText = (page) => page.evaluate(() =>
@@ -77,7 +77,7 @@ test("a part that is added while the editor loads stays", async (t) => {
   assert.deepEqual(errors, []);
 });
 
-test("the shop, from an empty stage in at most 25 clicks", async (t) => {
+test("the shop, from an empty stage in at most 25 clicks", longPassOnly, async (t) => {
   const { page, errors } = await open(t, { query: "scenario=raft/leader_crash", scale: 1 });
   const text = () => page.evaluate(() => netsplitPage.edited.text);
   let clicks = 0;

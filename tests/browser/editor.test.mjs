@@ -3,7 +3,7 @@
 import { test } from "node:test";
 import assert from "node:assert/strict";
 import { click, pause, settle, state, until } from "./hands.mjs";
-import { open, screenshot } from "./harness.mjs";
+import { longPassOnly, open, screenshot } from "./harness.mjs";
 
 const text = (page) => page.evaluate(() =>
   [...document.getElementById("editor").shadowRoot.querySelectorAll(".cm-line")].map((line) => line.textContent).join("\n"));
@@ -51,7 +51,7 @@ test("a mistake is shown where it is, with the words of the program, and what is
   assert.deepEqual(errors, []);
 });
 
-test("the shop runs on version 2, and stays up when it loses one packet in a hundred", async (t) => {
+test("the shop runs on version 2, and stays up when it loses one packet in a hundred", longPassOnly, async (t) => {
   const { page, errors } = await editing(t, { query: "scenario=templates/shop" });
   const shop = JSON.parse(await page.evaluate(() => netsplitPage.edited.text));
   assert.equal(shop.version, 2);

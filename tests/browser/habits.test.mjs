@@ -1,7 +1,7 @@
 // The page keeps the browser's habits: its keys, selecting and finding text, any script, scrolling past an embed, and resting.
 import { test } from "node:test";
 import assert from "node:assert/strict";
-import { browser, open, picture, ready } from "./harness.mjs";
+import { browser, longPassOnly, open, picture, ready } from "./harness.mjs";
 import { click, drag, drop, idles, middle, pause, probe, seen, settle, state, textFile, until, widget } from "./hands.mjs";
 
 const question = { query: "scenario=tour/cap&step=2", reduced: true };
@@ -80,7 +80,7 @@ for (const card of [true, false]) {
   });
 }
 
-test("an input method composes in a field, and its Enter is its own", async (t) => {
+test("an input method composes in a field, and its Enter is its own", longPassOnly, async (t) => {
   const { page, context } = await open(t, { start: true, reduced: true });
   await click(page, "gallery.shop");
   await page.getByPlaceholder("Title").click();

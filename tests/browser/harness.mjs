@@ -14,3 +14,11 @@ import { close } from "./browser.mjs";
 
 export * from "./browser.mjs";
 after(close);
+
+/** Whether this is the long pass, as in tests/thorough.h. */
+export const thorough = Boolean(process.env.NETSPLIT_THOROUGH);
+/** The options of a slow test whose subject another test of the quick pass covers in part. */
+export const longPassOnly = { skip: !thorough && "only with NETSPLIT_THOROUGH=1" };
+
+/** All of them in the long pass, and otherwise `few` that are evenly spaced, with the last one. */
+export const sample = (all, few) => (thorough ? all : Array.from({ length: few }, (_, i) => all[Math.ceil((i + 1) * all.length / few) - 1]));

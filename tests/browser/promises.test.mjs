@@ -8,7 +8,7 @@ import test from "node:test";
 import { setTimeout as pass } from "node:timers/promises";
 import { inflateRawSync } from "node:zlib";
 import { serve } from "../../web/toolchain/serve.mjs";
-import { open, pageFolder, ready, root } from "./harness.mjs";
+import { open, pageFolder, ready, root, sample, thorough } from "./harness.mjs";
 import { click, drop, probe, state, textFile, until, widget } from "./hands.mjs";
 
 const first = join(root, "tests/promises/first_release");
@@ -218,10 +218,7 @@ test("a course page with the script of the first or the fifth release speaks wit
 // The fifth release has samples of every built-in figure, incident, challenge and lesson of the course. Their words and pictures may
 // change, so these tests compare only what was reached, marked and simulated.
 
-const thorough = process.env.NETSPLIT_THOROUGH === "1";
-/** Evenly spaced, and always with the last one, which is the user's own if there is any. */
-const spread = (all, count) => Array.from({ length: count }, (_, i) => all[Math.ceil((i + 1) * all.length / count) - 1]);
-const sample = (all, count) => (thorough ? all : spread(all, count));
+// A sample has the last row, which is the user's own if there is any.
 const rowsOfFifth = (name) => ofFifth(name).trim().split("\n").map((line) => JSON.parse(line));
 const still = { reduced: true };
 

@@ -2,10 +2,9 @@
 import { test } from "node:test";
 import assert from "node:assert/strict";
 import { randomOf } from "../web/page/store.test.mjs";
-import { open, ready, screenshot } from "./harness.mjs";
+import { open, ready, screenshot, thorough } from "./harness.mjs";
 import { click, drop, probe, seen, state, textFile, until, widget } from "./hands.mjs";
 
-const thorough = Boolean(process.env.NETSPLIT_THOROUGH);
 const address = (page) => decodeURI(new URL(page.url()).search);
 const told = (page, words) => page.locator("#told", { hasText: words }).waitFor();
 const has = (page, node) => page.waitForFunction((name) => name in netsplitPage.probe("nodes"), node);

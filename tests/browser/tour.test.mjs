@@ -1,10 +1,10 @@
-// The whole tour in a real browser, from the first screen to the last verdict, with nothing but what the page offers. Goals play in
-// real time, so the three readers take it side by side.
+// The tour in a real browser, from the first screen to the last verdict, with nothing but what the page offers. Goals play in
+// real time, so the three readers take it side by side. In the quick pass each takes the first lesson and two of the others.
 import { test } from "node:test";
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
-import { browser, open, ready, root, screenshot } from "./harness.mjs";
+import { browser, open, ready, root, sample, screenshot, thorough } from "./harness.mjs";
 import { click, middle, press, probe, seen, settle, state, until, widget } from "./hands.mjs";
 
 const FIRST = "tour/one_server";
@@ -14,8 +14,8 @@ const says = (frame, pattern) =>
     .catch(async () => assert.fail(`${(await state(frame)).scenario} does not say ${pattern}, but: ${await frame.textContent("#lesson")}`));
 const rests = (frame) => until(frame, (s) => !s.playing && !s.seeking, "a run that stands still", 90000);
 
-// `use` presses a point of the frame. Only what is in sight is pressed.
-async function takeTour({ page, frame, use, label }) {
+// `use` presses a point of the frame. Only what is in sight is pressed. `offset` gives each reader another sample.
+async function takeTour({ page, frame, use, label, offset }) {
   const pressTask = async (id) => {
     const task = await widget(frame, "lesson.story");
     for (let pages = 0; pages < 6 && middle(await widget(frame, id)).y > task[3] - 22 && (await probe(frame, "widgets"))["lesson.more"]; pages++)
@@ -24,8 +24,15 @@ async function takeTour({ page, frame, use, label }) {
     assert.ok(middle(box).y > task[1] && middle(box).y < task[3], `${id} at ${box} is not within ${task}`);
     await use(middle(box));
   };
-  let lessons = 0;
-  for (let name = FIRST; name.startsWith("tour/"); name = lessonOf(name).next, lessons++) {
+  const tour = [];
+  for (let name = FIRST; name.startsWith("tour/"); name = lessonOf(name).next) tour.push(name);
+  assert.equal(tour.length, 12);
+  const taken = [FIRST, ...sample(tour.slice(1, thorough ? undefined : tour.length - offset), 2)];
+  for (const name of taken) {
+    if (!thorough && name !== FIRST) await frame.evaluate((place) => {
+      netsplitPage.call("netsplit_named", place);
+      netsplitPage.call("netsplit_learn", "go.0", "");
+    }, name);
     assert.equal((await state(frame)).scenario, name);
     const { steps } = lessonOf(name);
     for (const [index, step] of steps.entries()) {
@@ -47,14 +54,15 @@ async function takeTour({ page, frame, use, label }) {
     }
     await says(frame, "Goals reached: (\\d) of \\1");
     await use(middle(await widget(frame, "lesson.on")));
+    const { next } = lessonOf(name);
+    await until(frame, (s) => s.scenario === next, `the lesson after ${name}`);
   }
-  assert.equal(lessons, 12);
 }
 
 async function byMouse(t) {
   const { page, errors } = await open(t, { start: true, reduced: true });
   await click(page, "gallery.tour");
-  await takeTour({ page, frame: page, use: (at) => press(page, at), label: "mouse" });
+  await takeTour({ page, frame: page, use: (at) => press(page, at), label: "mouse", offset: 0 });
   assert.deepEqual(errors, []);
 }
 
@@ -72,7 +80,7 @@ async function byTouch(t) {
     await settle(page);
   };
   await use(middle(await widget(page, "gallery.tour")));
-  await takeTour({ page, frame: page, use, label: "touch" });
+  await takeTour({ page, frame: page, use, label: "touch", offset: 2 });
   assert.deepEqual(errors, []);
 }
 
@@ -86,7 +94,7 @@ async function inEmbed(t) {
   await ready(frame, errors);
   const use = (at) => press(page, at, frame);
   await use(middle(await widget(frame, "lesson.begin")));
-  await takeTour({ page, frame, use, label: "embed" });
+  await takeTour({ page, frame, use, label: "embed", offset: 4 });
   assert.deepEqual(errors, []);
 }
 

@@ -28,8 +28,8 @@ KEPT_DAYS = 30
 
 CLANG_TIDY = "clang-tidy-22"
 CLANG_TIDY_NOISE = r"(?!\S+:\d+: (warning|error): )"
-# Seconds of processor time. With the batches that are under way when it is spent, that is about six minutes on two cores.
-CLANG_TIDY_BUDGET = 600
+# Seconds of processor time. With the batches that are under way when it is spent, that is about three minutes on two cores.
+CLANG_TIDY_BUDGET = 300
 LEFT_OUT_LIST = "build/not-linted.txt"
 # Most of clang-tidy's time goes into the headers that sources share, so it reads up to this many together.
 BATCH = 10
