@@ -92,8 +92,9 @@ int check_lesson(const LessonRequest& request) {
   const Scenario& scenario = std::get<Source>(source).scenario;
   const auto figure = figure_of(scenario);
   const auto incident = incident_of(scenario);
-  if (const auto mistake = scenario.challenge ? challenge::mistake_in_challenge(scenario) : std::nullopt)
-    return bad_input(request.what, *mistake);
+  for (const auto check : {&challenge::mistake_in_challenge, &challenge::mistake_in_first_design})
+    if (const auto mistake = scenario.challenge ? check(scenario) : std::nullopt)
+      return bad_input(request.what, *mistake);
   if (!scenario.lesson && !figure && !incident && !scenario.challenge) return bad_input(request.what, missing_lesson());
   lesson::LessonReport report = scenario.lesson ? lesson::check(scenario) : lesson::LessonReport();
   const auto trials = figure ? lesson::check_figure(scenario, *figure, report) : std::vector<lesson::FigureTrial>();

@@ -133,15 +133,17 @@ void print_levels(const Scenario& scenario, const std::vector<LevelVerdict>& lev
 void print_claims(const Scenario& scenario, const search::Trial& trial) {
   const World& world = trial.world();
   const std::vector<std::string> undecided = trial.undecided();
-  const std::vector<std::string_view> idle = objectives_without_requests(world);
+  const std::vector<UnjudgedObjective> unjudged = unjudged_objectives(world);
   for (const Verdict& v : trial.verdicts()) {
+    const auto objective =
+        std::find_if(unjudged.begin(), unjudged.end(), [&](const auto& o) { return o.claim == v.claim->name; });
     if (v.first)
       say("  VIOLATED  {}, at {}{}: {}{}\n", v.claim->name, duration_text(v.first->at), place_of(*v.first, world),
           with_names(v.first->why, world), scenario.expected.breaks(v.claim->name) ? kMeant : "");
     else if (scenario.is_in_doubt(v.claim->name))
       say("  unknown   {}: {}\n", v.claim->name, kInDoubt);
-    else if (std::find(idle.begin(), idle.end(), v.claim->name) != idle.end())
-      say("  unknown   {}: no request fell into its window\n", v.claim->name);
+    else if (objective != unjudged.end())
+      say("  unknown   {}: {}\n", v.claim->name, objective->reason());
     else if (std::find(undecided.begin(), undecided.end(), v.claim->name) != undecided.end())
       say("  unknown   {}: a part of this run could not be judged\n", v.claim->name);
     else if (v.open)

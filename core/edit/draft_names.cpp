@@ -14,6 +14,7 @@
 #include "core/edit/references.h"
 #include "core/text/json_edit.h"
 #include "core/text/json_text.h"
+#include "core/text/json_tree.h"
 #include "core/text/patch.h"
 #include "core/text/plain_text.h"
 

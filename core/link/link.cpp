@@ -15,6 +15,7 @@
 #include "core/script/program.h"
 #include "core/text/packing.h"
 #include "core/text/plain_text.h"
+#include "core/text/words.h"
 
 namespace netsplit {
 namespace {
@@ -203,8 +204,31 @@ Expected<std::string> unpack_exactly(std::string_view part) {
   }
 }
 
+/// Empty if the query has no such field. Of the escapes, only that of a slash occurs in names and views.
+std::string query_field(std::string_view address, std::string_view name) {
+  const std::size_t query = address.find('?');
+  if (query == std::string_view::npos) return {};
+  for (const std::string_view field : words_in(address.substr(query + 1), "&#\r\n")) {
+    if (field.substr(0, field.find('=')) != name || field.size() == name.size()) continue;
+    std::string value(field.substr(name.size() + 1));
+    for (auto at = value.find("%2F"); at != std::string::npos; at = value.find("%2F", at)) value.replace(at, 3, "/");
+    return value;
+  }
+  return {};
+}
+
+/// Only release 1.0 wrote the positions of the controls into such an address.
+std::string link_json_of_figure(std::string_view address) {
+  const std::string view = query_field(address, "view");
+  nlohmann::ordered_json json{{"v", 1}, {"scenario", query_field(address, "scenario")}, {"view", view}};
+  if (view.find('/') != std::string::npos)
+    json["engine"] = engine_field({.rules = kRulesOfRelease10, .edition = kEditionOfRelease10});
+  return json.dump(-1, ' ', false, nlohmann::json::error_handler_t::replace);
+}
+
 /// Tolerates what happens to a pasted link: punctuation and more words after it, or line breaks and quoting marks from a mail.
 Expected<std::string> unpack(std::string_view text) {
+  if (is_figure_address(text)) return link_json_of_figure(text);
   const auto found = packed_part(text);
   if (const auto* error = std::get_if<InputError>(&found)) return *error;
   const std::string_view part = std::get<std::string_view>(found);
@@ -223,6 +247,13 @@ Expected<std::string> unpack(std::string_view text) {
 }
 
 }  // namespace
+
+bool is_figure_address(std::string_view text) {
+  constexpr std::size_t kLongestAddress = 2000;
+  return text.size() <= kLongestAddress && words_in(text, " \t\r\n").size() == 1 &&
+         text.find("#v") == std::string_view::npos && text.find("%23v") == std::string_view::npos &&
+         query_field(text, "view").starts_with("figure") && !query_field(text, "scenario").empty();
+}
 
 void Link::identify(const World& world) {
   rules = kRulesVersion;

@@ -48,7 +48,9 @@ struct OpenedLink {
   Link link;
   Scenario scenario;  ///< Loaded with the link's seed and mutation. The link's commands refer to its nodes.
 };
-/// Reads a fragment, with or without the URL before it. Inflates at most 256 KiB. Never throws, whatever the text.
+/// Whether this is an address that names a built-in figure and has no fragment: "?view=figure&scenario=course/saga".
+bool is_figure_address(std::string_view text);
+/// Reads such an address, or a fragment with or without the URL before it. Inflates at most 256 KiB. Never throws, whatever the text.
 Expected<OpenedLink> decode_link(std::string_view text, LinkTo to = LinkTo::run);
 
 }  // namespace netsplit

@@ -111,7 +111,7 @@ bool is_link(std::string_view what) {
   for (const std::string_view mark : {"#v", "%23v"})
     for (auto at = what.find(mark); at != std::string_view::npos; at = what.find(mark, at + 1))
       if (const auto version = what.substr(at + mark.size(), 1); version >= "0" && version <= "9") return true;
-  return what.starts_with("v1.");
+  return what.starts_with("v1.") || is_figure_address(what);
 }
 
 Expected<Source> open_named(const std::string& what, const LoadOptions& options) {

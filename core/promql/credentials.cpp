@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <functional>
 #include <map>
+#include <utility>
 #include <vector>
 
 #include "core/base/ascii.h"
@@ -67,6 +68,34 @@ std::string with_edited_strings(std::string_view query, const StringEdit& edit) 
   return edited;
 }
 
+/// A value that the word before it calls a secret: `--password x`, `"password": "x"`, `Authorization: Bearer x`. A message of ours
+/// has that form too ("token: found ..."), so without_credentials leaves it.
+std::string without_announced_values(std::string_view text) {
+  std::string kept;
+  std::size_t copied = 0;
+  const bool has_header = contains_any(lower_case(text), {"authorization"});
+  std::string_view before;
+  for (const std::string_view word : words_in(text, " \t\r\n\"'`\\:")) {
+    const std::string_view name = std::exchange(before, word);
+    if (name.empty() || name.data() < text.data() + copied) continue;
+    const bool is_scheme = is_one_of(lower_case(name), has_header ? "bearer basic token" : "bearer");
+    if (!is_scheme && !names_credential(name)) continue;
+    const std::string_view between(name.data() + name.size(), word.data());
+    // Without a space or a quotation mark, the colon is that of a host and its port.
+    const bool is_announced =
+        is_scheme || name.starts_with('-') || (between.size() > 1 && between.find(':') != std::string_view::npos);
+    if (!is_announced || !is_literal_value(word) || word.starts_with('-') ||
+        is_one_of(lower_case(word), "bearer basic token"))
+      continue;
+    const auto begin = static_cast<std::size_t>(word.data() - text.data());
+    const bool is_quoted = between.back() == '"' || between.back() == '\'';
+    const std::string ends = is_quoted ? std::string{between.back(), '\\'} : " \t\r\n\"'`\\";
+    kept.append(text.substr(copied, begin - copied)).append(kRedacted);
+    copied = std::min(text.find_first_of(ends, begin), text.size());
+  }
+  return kept.append(text.substr(copied));
+}
+
 /// "health" and "v1" are; the key in the path of a webhook is not.
 bool is_short_word(std::string_view part) {
   constexpr std::size_t kLongestWord = 10;
@@ -103,7 +132,7 @@ bool has_same_syntax(std::string_view a, std::string_view b) {
 
 std::string string_without_secrets(std::string_view label, std::string_view written) {
   if (names_credential(label) && is_literal_value(written)) return std::string(kRedacted);
-  const std::string kept = without_url_details(without_credentials(written));
+  const std::string kept = without_url_details(without_announced_values(without_credentials(written)));
   return has_same_syntax(kept, written) ? kept : std::string(kRedacted);
 }
 
@@ -136,7 +165,7 @@ std::string series_without_secrets(std::string_view series) {
 }
 
 bool may_hold_credentials(std::string_view text) {
-  return text.find("://") != std::string_view::npos || without_credentials(text) != text;
+  return text.find("://") != std::string_view::npos || without_announced_values(without_credentials(text)) != text;
 }
 
 bool is_secret_label(std::string_view name, std::string_view value) {

@@ -98,8 +98,9 @@ void level_fields(Fields& f, Challenge::Level& level) {
   f.config_change("run", level.run,
                   "The scenario's `until`, `faults` and `expect` in this level. They name only given nodes.");
   if (!f.reading()) return;
-  f.check_that(json_size(level.run, "/expect/objectives") > 0 && !json_at(level.run, "/until").empty(),
-               R"(found a "run" without "until" or without objectives in "expect", expected both)");
+  f.check_that(!json_at(level.run, "/until").empty(), R"(found a "run" without "until", expected the level's length)");
+  f.check_that(json_size(level.run, "/expect/objectives") > 0,
+               R"(found a "run" without "objectives" in its "expect", expected at least one)");
   f.check_that(json_size(without_json(level.run, "/faults"), "") == 2,
                R"(found another field in "run", expected only "until", "faults" and "expect")");
 }

@@ -75,16 +75,12 @@ std::string words_for_overdue(const std::vector<checkers::Served>& all, Ratio sh
       in_time, due, duration_text(limit), hanging, checkers::percent(share));
 }
 
-/// Whether a request counts for this measure. One that is under way counts for a gap, and otherwise once it is too slow.
-bool has_counted_request(const std::vector<checkers::Served>& all, const Objective& objective, Time now) {
-  const Measure& m = objective.measure;
-  const bool is_latency = m.kind == Measure::Kind::latency;
-  const bool is_gap = m.kind == Measure::Kind::gap || m.kind == Measure::Kind::unserved;
-  const std::optional<Amount>& most = objective.range.at_most;
-  const Duration too_slow = !is_latency ? m.limit : most ? Duration{most->number} : kForever;
-  return m.from <= now && std::any_of(all.begin(), all.end(), [&](const checkers::Served& s) {
-           return s.answered || is_gap || now - s.asked > too_slow;
-         });
+/// From this age on, a request that is under way hangs: it has taken much longer than any that succeeded.
+Duration hanging_age(const std::vector<checkers::Served>& all) {
+  Duration age = std::chrono::milliseconds{250};
+  for (const checkers::Served& s : all)
+    if (s.answered && s.success) age = std::max(age, 2 * (*s.answered - s.asked));
+  return age;
 }
 
 class ObjectiveWatch {
@@ -96,9 +92,9 @@ class ObjectiveWatch {
   bool listens() const { return service_.has_value(); }
   void hear(const Record& r, Outcome ended);
   /// To wait without a deadline is how a monitor says that its claim is unknown.
-  Time deadline() const { return saw_nothing_ ? kForever : *objective_->measure.to; }
-  bool waits() const { return !judged_ || saw_nothing_; }
-  bool saw_nothing() const { return saw_nothing_; }
+  Time deadline() const { return unjudged_ ? kForever : *objective_->measure.to; }
+  bool waits() const { return !judged_ || unjudged_; }
+  const std::optional<UnjudgedObjective>& unjudged() const { return unjudged_; }
   void judge(const World& world, std::vector<Finding>& findings);
 
  private:
@@ -110,19 +106,27 @@ class ObjectiveWatch {
     const Label* claim;
   };
   void judge_service(Time now, std::vector<Finding>& findings) const;
+  void close_window(Time now, std::vector<Finding>& findings);
 
   std::shared_ptr<const Objective> objective_;
   std::shared_ptr<const Name> name_;
   std::optional<checkers::ServiceLog> service_;
   Time until_{};  ///< the gap that is open will be too long after this
   bool judged_ = false;
-  bool saw_nothing_ = false;
+  std::uint64_t long_polls_ = 0;  ///< Clients whose one request may rightly wait for ever.
+  std::optional<UnjudgedObjective> unjudged_;
 };
 
 ObjectiveWatch::ObjectiveWatch(Objective objective, const std::vector<HostSpec>& hosts)
     : objective_(std::make_shared<const Objective>(std::move(objective))),
       name_(std::make_shared<const Name>(objective_->claim)) {
-  if (is_service(objective_->measure)) service_ = log_for(objective_->measure, checkers::client_kinds(hosts));
+  const Measure& m = objective_->measure;
+  if (!is_service(m)) return;
+  const checkers::ClientKinds kinds = checkers::client_kinds(hosts);
+  service_ = log_for(m, kinds);
+  for (std::size_t i = 0; i < kinds->size(); ++i)
+    if (const Exchange* exchange = (*kinds)[i].exchange; exchange && exchange->may_wait)
+      long_polls_ += m.node == kNobody || m.node == node_id(i);
 }
 
 void ObjectiveWatch::hear(const Record& r, Outcome ended) {
@@ -153,14 +157,40 @@ void ObjectiveWatch::judge_service(Time now, std::vector<Finding>& findings) con
   }
 }
 
+/// Errors and latencies are taken from requests that have ended, so they say nothing of a window whose requests hang.
+void ObjectiveWatch::close_window(Time now, std::vector<Finding>& findings) {
+  const Measure& m = objective_->measure;
+  const Time end = std::min(now, *m.to);
+  const std::vector<checkers::Served> all = service_->all();
+  if (m.from > end || all.empty()) {
+    unjudged_ = {name_->text, 0};
+    return;
+  }
+  const std::size_t earlier = findings.size();
+  judge_service(now, findings);
+  if (findings.size() > earlier || m.kind == Measure::Kind::gap || m.kind == Measure::Kind::unserved) return;
+  const auto under_way = [&](Duration longer_than) {
+    return static_cast<std::uint64_t>(std::count_if(
+        all.begin(), all.end(), [&](const checkers::Served& s) { return !s.answered && end - s.asked > longer_than; }));
+  };
+  if (const std::uint64_t open = under_way(Duration{-1}); open == all.size()) {
+    unjudged_ = {name_->text, open};
+    return;
+  }
+  // judge_service has counted the overdue requests of a latency.
+  if (m.kind == Measure::Kind::latency) return;
+  Measure strict = m;
+  strict.limit = std::min(m.limit, hanging_age(all));
+  const std::uint64_t hanging = under_way(strict.limit);
+  const auto if_they_fail = read_service(*service_, strict, now);
+  if (hanging > long_polls_ && if_they_fail && !contains(objective_->range, *if_they_fail))
+    unjudged_ = {name_->text, hanging};
+}
+
 void ObjectiveWatch::judge(const World& world, std::vector<Finding>& findings) {
   if (std::exchange(judged_, true)) return;
   const Measure& m = objective_->measure;
-  if (service_) {
-    saw_nothing_ = !has_counted_request(service_->all(), *objective_, std::min(world.now(), *m.to));
-    if (!saw_nothing_) judge_service(world.now(), findings);
-    return;
-  }
+  if (service_) return close_window(world.now(), findings);
   auto amount = read_now(world, m);
   std::string what = words_for(m);
   if (!m.minus.empty()) {
@@ -180,16 +210,21 @@ Monitor watch_objective(Objective objective, const std::vector<HostSpec>& hosts)
   return Monitor::of(ObjectiveWatch(std::move(objective), hosts));
 }
 
-bool has_judged_nothing(const Monitor& monitor) {
-  const auto* watch = monitor.as<ObjectiveWatch>();
-  return watch && watch->saw_nothing();
+std::string UnjudgedObjective::reason() const {
+  if (hanging == 0) return "no request fell into its window";
+  return fmt::format("{} {} still had no answer when its window ended", hanging, hanging == 1 ? "request" : "requests");
 }
 
-std::vector<std::string_view> objectives_without_requests(const World& world) {
-  std::vector<std::string_view> claims;
+std::optional<UnjudgedObjective> unjudged_objective(const Monitor& monitor) {
+  const auto* watch = monitor.as<ObjectiveWatch>();
+  return watch ? watch->unjudged() : std::nullopt;
+}
+
+std::vector<UnjudgedObjective> unjudged_objectives(const World& world) {
+  std::vector<UnjudgedObjective> all;
   for (const Monitor& monitor : world.monitors())
-    if (has_judged_nothing(monitor)) claims.push_back(monitor.claims().front()->name);
-  return claims;
+    if (const auto unjudged = unjudged_objective(monitor)) all.push_back(*unjudged);
+  return all;
 }
 
 }  // namespace netsplit

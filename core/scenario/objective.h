@@ -1,4 +1,6 @@
 #pragma once
+#include <cstdint>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -20,9 +22,16 @@ struct Objective {
 /// Judges an objective right after its moment. That nobody is served for too long is noticed as soon as it is.
 /// REQUIRES: its measure has a moment.
 Monitor watch_objective(Objective objective, const std::vector<HostSpec>& hosts);
-/// Whether it watched an objective about clients, and no request fell into its window. Such a claim is unknown.
-bool has_judged_nothing(const Monitor& monitor);
-/// The claims of all such monitors.
-std::vector<std::string_view> objectives_without_requests(const World& world);
+
+/// An objective about clients that is neither met nor missed.
+struct UnjudgedObjective {
+  std::string_view claim;
+  std::uint64_t hanging = 0;  ///< Requests that would break it if they failed. 0: its window has no request.
+
+  /// A clause.
+  std::string reason() const;
+};
+std::optional<UnjudgedObjective> unjudged_objective(const Monitor& monitor);
+std::vector<UnjudgedObjective> unjudged_objectives(const World& world);
 
 }  // namespace netsplit

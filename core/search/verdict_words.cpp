@@ -47,9 +47,9 @@ std::vector<std::string> verdict_lines(const Trial& trial, const std::vector<std
   const Assessment assessment = assess(trial);
   std::vector<std::string> unjudged = assessment.claims_with(Rule::claim_unknown);
   for (std::string& claim : assessment.claims_with(Rule::claim_open)) unjudged.push_back(std::move(claim));
-  for (const std::string_view claim : objectives_without_requests(trial.world())) {
-    std::erase(unjudged, claim);
-    lines.push_back(fmt::format("It is unknown whether {} holds: no request fell into its window.", in_quotes(claim)));
+  for (const UnjudgedObjective& objective : unjudged_objectives(trial.world())) {
+    std::erase(unjudged, objective.claim);
+    lines.push_back(fmt::format("It is unknown whether {} holds: {}.", in_quotes(objective.claim), objective.reason()));
   }
   if (!unjudged.empty())
     lines.push_back(fmt::format("It is unknown whether these claims hold: {}.", fmt::join(unjudged, ", ")));

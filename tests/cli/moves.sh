@@ -26,4 +26,7 @@ python3 -c 'import json, sys; sys.exit(json.load(sys.stdin)["health"]["status"] 
 status 0 "$NETSPLIT" open "$(link course/paxos figure/0.1)"
 says out "1 commands by hand"
 grep -q '^  ben  *down' "$work/out" || fail "the figure's crash is missing"
+status 0 "$NETSPLIT" open 'https://example.org/?view=figure/0.1&scenario=course/paxos'
+says out "1 commands by hand"
+status 0 "$NETSPLIT" link 'https://example.org/?view=figure&scenario=course/paxos'
 exit "$failures"

@@ -19,6 +19,8 @@ status 3 "$NETSPLIT" sweep "$work/previews.yaml" --set "$late" --seeds 1..2
 # A setting begins a list that is missing.
 status 0 "$NETSPLIT" why "$work/previews.yaml" --set '/faults/-={"at": "4s", "do": "crash", "node": "web"}'
 says out "No fault had time to act"
+status 0 "$NETSPLIT" sweep "$work/previews.yaml" --seeds 1..2 --set '/faults/-={"at": "9s", "do": "crash", "node": "web"}'
+says out "No fault had time to act"
 
 # The estimate's first sample is at the scenario's own load.
 status 0 "$NETSPLIT" capacity "$work/previews.yaml" --events 0

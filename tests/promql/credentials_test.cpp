@@ -44,4 +44,15 @@ TEST_CASE("A label is secret by its name or by a generated value", "[promql]") {
   CHECK_FALSE(is_secret_label("service", "paymentgatewayv2"));
 }
 
+TEST_CASE("A value that a flag, a key or a header calls a secret leaves a query", "[promql]") {
+  CHECK(query_without_secrets("up{a='run --password wal:nut --port 1'}") == "up{a='run --password redacted --port 1'}");
+  CHECK(query_without_secrets(R"(up{a='{"password":"wal nut","b":"c"}'})") ==
+        R"(up{a='{"password":"redacted","b":"c"}'})");
+  CHECK(query_without_secrets("up{a='Authorization: Bearer walnut'}") == "up{a='Authorization: Bearer redacted'}");
+  CHECK(query_without_secrets("up{a='Authorization: Basic walnut'}") == "up{a='Authorization: Basic redacted'}");
+  for (const char* query :
+       {"up{instance='vault-secret:8200'}", "up{a='token expired'}", "up{a=~'--password .*'}", "up{a='basic plan'}"})
+    CHECK(query_without_secrets(query) == query);
+}
+
 }  // namespace netsplit::promql::credentials_test

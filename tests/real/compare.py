@@ -1,7 +1,8 @@
 #!/usr/bin/env python3
 """compare.py NETSPLIT: simulates the recorded experiments, and prints the figures that miss.
 
-Fails if the manual's tables differ. NETSPLIT_RECORD=1 writes them instead. Without that or NETSPLIT_THOROUGH=1, it takes a sample.
+Fails if the manual's tables differ. NETSPLIT_RECORD=1 writes them instead.
+Without that or NETSPLIT_THOROUGH=1, it takes a sample.
 """
 
 import gc

@@ -13,17 +13,17 @@ using search::Status;
 
 /// The users ask until 4 s, and the run ends at 10 s.
 Status status_of(std::string_view measure, std::string_view window, std::string_view limit,
-                 std::string_view faults = "") {
+                 std::string_view faults = "", std::string_view timeout = "1s") {
   const auto scenario = std::get<Scenario>(load_scenario(fmt::format(R"({{"version": 2, "until": "10s", "nodes": [
-      {{"name": "users", "role": "service.client", "config": {{"servers": "web", "rate": 20, "stop": "4s"}}}},
+      {{"name": "users", "role": "service.client", "config": {{"servers": "web", "rate": 20, "stop": "4s", "timeout": "{}"}}}},
       {{"name": "web", "role": "service", "config": {{"steps": [{{"time": "5ms"}}]}}}}], "faults": [{}],
       "expect": {{"objectives": [{{"name": "Goal", "{}": {{{}}}, {}}}]}}}})",
-                                                                     faults, measure, window, limit),
+                                                                     timeout, faults, measure, window, limit),
                                                          "window"));
   search::Trial trial(scenario, {}, scenario.until);
   while (!trial.advance(100'000)) {}
   const Status status = search::assess(trial).status();
-  CHECK(objectives_without_requests(trial.world()).size() == (status == Status::unknown ? 1u : 0u));
+  CHECK(unjudged_objectives(trial.world()).size() == (status == Status::unknown ? 1u : 0u));
   return status;
 }
 
@@ -46,6 +46,17 @@ TEST_CASE("an objective whose window has no request is unknown, whatever it meas
     CHECK(status_of(measure, R"("from": "2s")", limit, R"({"at": "1s", "do": "crash", "node": "users"})") ==
           Status::unknown);
   }
+}
+
+TEST_CASE("an objective is not met while so many requests hang that their failure would break it", "[objective]") {
+  const std::string_view pause = R"({"at": "2s", "do": "pause", "node": "web"})";
+  CHECK(status_of("errors", "", R"("at_most": "1 %")", pause, "30s") == Status::unknown);
+  CHECK(status_of("downtime", "", R"("at_most": "1s")", pause, "30s") == Status::unknown);
+  CHECK(status_of("errors", R"("from": "3s")", R"("at_most": "1 %")", pause, "30s") == Status::unknown);
+  CHECK(status_of("errors", "", R"("at_most": "90 %")", pause, "30s") == Status::holds);
+  CHECK(status_of("latency", "", R"("at_most": "1s")", pause, "30s") == Status::violated);
+  // Requests are always under way, and those are not late.
+  CHECK(status_of("errors", R"("to": "3s")", R"("at_most": "0 %")", "", "30s") == Status::holds);
 }
 
 }  // namespace netsplit::empty_window_test

@@ -155,7 +155,6 @@ class App {
   std::string probe(std::string_view what) const;
 
  private:
-  bool open_for_address(std::string_view name);
   bool begin_view_of_address();
   bool open_chosen(const std::string& name);
   bool open_imported(const Importer& importer, std::string_view text, std::string_view name, bool into_open_run);
@@ -187,7 +186,6 @@ class App {
   void tell_of_cures();
   void open_cured(std::size_t cure);
   void turn(const request::Turn& asked);
-  void keep_latest_text();
   void go_on_with_futures();
   void open_trial(std::uint64_t trial);
   void run_again(std::optional<std::uint64_t> seed);
@@ -227,8 +225,6 @@ class App {
   // app_challenge.cpp
   void go_on_designing();
   void follow_challenge();
-  void find_rules();
-  void forget_test();
   void play_challenge(const request::Draw& asked);
   void end_test(const challenge::Judgement& judgement);
   Expected<std::string> staged(std::string_view design, std::size_t level, std::size_t run) const;
@@ -241,7 +237,6 @@ class App {
   bool make_change(const Drawing::Change& change);
   bool redraw(const Drawing::Change& change);
   void take_up(const Drawing::Change& version);
-  bool drop_pending_setting();
   void undo();
   void redo();
   void to_first_fault();

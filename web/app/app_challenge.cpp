@@ -5,17 +5,14 @@
 
 #include "core/base/leading_number.h"
 #include "core/edit/parts.h"
-#include "core/scenario/editions.h"
 #include "core/scenario/settings.h"
 #include "core/search/challenge/needs.h"
-#include "core/search/challenge/rule_check.h"
 #include "core/text/json_edit.h"
 #include "web/app/app.h"
 #include "web/base/built_in.h"
 #include "web/base/words.h"
 #include "web/model/draw/challenge_progress.h"
 #include "web/model/draw/design_job.h"
-#include "web/model/draw/templates.h"
 #include "web/views/panels/why.h"
 
 namespace netsplit {
@@ -75,14 +72,14 @@ void App::follow_challenge() {
   if (open.challenge && !before.empty() && drawing_.shows(open.text) &&
       without_looks(before) == without_looks(open.text))
     return;
-  forget_test();
+  designing_.forget_test(platform_, drawing_.level);
   drawing_.level = {};
   if (!open.challenge) return;
   if (!drawing_.on() || !drawing_.shows(open.text)) begin_drawing();
   const bool has_begun = !open.expected.objectives.empty();
   if (!designing_.rules || designing_.rules->challenge->id != open.challenge->id || !has_begun ||
       !designing_.mistake.empty())
-    find_rules();
+    designing_.find_rules(open, notebook_);
   const ChallengeProgress progress(platform_, *designing_.rules);
   drawing_.level.missing_work = missing_work_words(open);
   drawing_.level.mistake = designing_.mistake;
@@ -90,38 +87,9 @@ void App::follow_challenge() {
   drawing_.level.can_resume = !has_begun && !progress.furthest_design().empty();
 }
 
-/// A design carries the rules with it, but the original's prices and users count where it is at hand.
-void App::find_rules() {
-  const Scenario& open = run_.scenario();
-  designing_.rules = std::make_unique<Scenario>(open);
-  const auto take_if_original = [&](std::string_view text, const std::string& name) {
-    if (text.empty() || json_at(text, "/challenge").empty() || challenge_id(text) != open.challenge->id) return false;
-    auto loaded = load_scenario(text, name);
-    auto* original = std::get_if<Scenario>(&loaded);
-    if (original) *designing_.rules = std::move(*original);
-    return original != nullptr;
-  };
-  bool is_built_in = false;
-  for (const std::string& name : built_in_challenges())
-    for (const std::string_view text : texts_of_all_editions(name))
-      is_built_in = is_built_in || take_if_original(text, name);
-  if (const homework::Result* result = notebook_.result())
-    for (const homework::Work& work : result->work) take_if_original(notebook_.text_of(work.scenario), work.scenario);
-  // The tests check the built-in ones.
-  const auto mistake = is_built_in ? std::nullopt : challenge::mistake_in_challenge(*designing_.rules);
-  designing_.mistake = mistake ? mistake->line() : "";
-}
-
-/// The design is about to change, so no verdict on it may stay or arrive.
-void App::forget_test() {
-  if (std::exchange(drawing_.level.percent, std::nullopt)) platform_.run_design_job({});
-  designing_.judge.reset();
-  drawing_.level.judgement.reset();
-}
-
 void App::play_challenge(const request::Draw& asked) {
   using What = request::Draw::What;
-  forget_test();
+  designing_.forget_test(platform_, drawing_.level);
   const Scenario& open = run_.scenario();
   if (asked.what == What::stop_test || !open.challenge) return;
   follow_challenge();

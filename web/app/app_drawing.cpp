@@ -12,6 +12,7 @@
 #include "core/text/json_edit.h"
 #include "core/text/json_text.h"
 #include "web/app/app.h"
+#include "web/app/keep_if_own.h"
 #include "web/base/built_in.h"
 #include "web/base/words.h"
 #include "web/model/draw/templates.h"
@@ -171,17 +172,12 @@ bool App::redraw(const Drawing::Change& change) {
   return true;
 }
 
-/// False if no setting was waiting for its run.
-bool App::drop_pending_setting() {
-  const bool was_pending = futures_.is_ahead_of_run();
-  futures_.stop_making();
-  if (was_pending) keep_latest_text();
-  return was_pending;
-}
-
 void App::undo() {
   // The drawing knows a setting only once its run has arrived, so the run's own undo step takes it back.
-  if (drop_pending_setting() || !drawing_.on() || !drawing_.can_undo(run_.timeline().commands().size()))
+  const bool is_of_pending_setting = futures_.is_ahead_of_run();
+  futures_.stop_making();
+  if (is_of_pending_setting) keep_if_own(platform_, run_.scenario());
+  if (is_of_pending_setting || !drawing_.on() || !drawing_.can_undo(run_.timeline().commands().size()))
     return run_.undo();
   take_up(drawing_.undo());
 }

@@ -4,7 +4,7 @@
 
 #include "core/text/json_edit.h"
 #include "web/app/app.h"
-#include "web/base/own_scenarios.h"
+#include "web/app/keep_if_own.h"
 #include "web/base/words.h"
 
 namespace netsplit {
@@ -13,12 +13,6 @@ namespace {
 bool have_the_same_nodes(const Scenario& a, const Scenario& b) {
   return std::equal(a.spec.hosts.begin(), a.spec.hosts.end(), b.spec.hosts.begin(), b.spec.hosts.end(),
                     [](const HostSpec& x, const HostSpec& y) { return x.name == y.name; });
-}
-
-/// Stores the current text of a scenario if it is one of the reader's own.
-void keep_if_own(Platform& platform, const Scenario& scenario) {
-  const std::string own = std::string(kOwnScenarios) + scenario.name;
-  if (platform.kept(kPlace) == own) platform.keep(own, scenario.text);
 }
 
 }  // namespace
@@ -43,7 +37,7 @@ void App::turn(const request::Turn& asked) {
                            .text = error->message},
                           Notifier::kLong);
   if (!asked.held) notifier_.say(asked.name + " " + asked.to);
-  if (*text != latest.scenario.text) forget_test();
+  if (*text != latest.scenario.text) designing_.forget_test(platform_, drawing_.level);
   if (!have_the_same_nodes(std::get<Scenario>(loaded), latest.scenario)) {
     // With different nodes this is a new run, not a variant: the reader's commands would hit the wrong nodes.
     const Time looked_at = run_.aimed_at();
@@ -56,11 +50,9 @@ void App::turn(const request::Turn& asked) {
   }
   futures_.turn({std::get<Scenario>(std::move(loaded)), std::move(how)},
                 {asked.name, asked.from, asked.to, asked.hold, asked.held});
-  if (!asked.held) keep_latest_text();
+  // The reader may not stay to see the run.
+  if (!asked.held) keep_if_own(platform_, futures_.latest().scenario);
 }
-
-/// A setting is stored without waiting for its run, which the reader may not stay to see.
-void App::keep_latest_text() { keep_if_own(platform_, futures_.latest().scenario); }
 
 void App::go_on_with_futures() {
   futures_.advance();
@@ -68,7 +60,7 @@ void App::go_on_with_futures() {
   const Scenario& now = run_.scenario();
   // In a drawn system, a changed setting is recorded like any other edit.
   if (drawing_.on() && !drawing_.shows(now.text)) drawing_.made({now.text, tr("A setting was changed."), {}});
-  keep_latest_text();
+  keep_if_own(platform_, futures_.latest().scenario);
   shrinking_.forget();
   sweeper_.follow(run_.scenario());
   cures_.follow(run_.scenario());

@@ -123,6 +123,13 @@ Expected<OpenedTraces> scenario_of_traces(std::string_view text, std::string_vie
                trf("{}. Press Begin in the side panel to read the report.", traces::counts_line(analysis))}};
 }
 
+/// Only release 1.0 put the positions of a figure's controls beside its name, so they mean the controls of its edition.
+bool open_for_view(App& app, std::string_view name, std::string_view view) {
+  const std::string_view released = text_in_edition(name, kEditionOfRelease10);
+  const auto positions = numbers_of_view(kFigureView, view);
+  return positions && !positions->empty() && !released.empty() ? app.open_text(released, name) : app.open_named(name);
+}
+
 }  // namespace
 
 /// Gives what is about to run its address, and keeps it when it isn't built in. Returns the name that it has from now on.
@@ -192,13 +199,6 @@ bool App::open_named(std::string_view name) {
   return false;
 }
 
-/// Only release 1.0 put the positions of a figure's controls beside its name, so they mean the controls of its edition.
-bool App::open_for_address(std::string_view name) {
-  const std::string_view released = text_in_edition(name, kEditionOfRelease10);
-  const auto positions = numbers_of_view(kFigureView, options_.view);
-  return positions && !positions->empty() && !released.empty() ? open_text(released, name) : open_named(name);
-}
-
 /// True if the address names a figure or an incident, and that is under way.
 bool App::begin_view_of_address() {
   if (activities_.scenario() || begin_activity(options_.view)) return true;
@@ -209,7 +209,7 @@ bool App::begin_view_of_address() {
 }
 
 void App::open_lesson(std::string_view name, std::optional<int> step) {
-  if (!open_for_address(name) || step == 0 || begin_view_of_address()) return;
+  if (!open_for_view(*this, name, options_.view) || step == 0 || begin_view_of_address()) return;
   if (step)
     tutor_.begin_at(*step - 1);
   else if (!options_.embed && options_.view.empty() && tutor_.lesson().is_offered())
@@ -217,7 +217,7 @@ void App::open_lesson(std::string_view name, std::optional<int> step) {
 }
 
 void App::open_address(std::string_view name) {
-  if (!open_for_address(name) || begin_view_of_address()) return;
+  if (!open_for_view(*this, name, options_.view) || begin_view_of_address()) return;
   tutor_.come_back();
   if (!options_.embed && options_.view.empty() && tutor_.lesson().progress().step < 0) begin_activity(kIncidentView);
 }

@@ -63,13 +63,15 @@ def scenarios(out: str, root: str, files: list[str]) -> None:
 
 
 def archive(out: str, root: str, files: list[str]) -> None:
-    entries = sorted((int(path.partition("/")[0]), path.partition("/")[2], text) for path, text in named_scenarios(root, files).items())
+    entries = sorted((int(path.partition("/")[0]), path.partition("/")[2], text)
+                     for path, text in named_scenarios(root, files).items())
     defined = "".join(f"constexpr char text_{number}[] =\n{text_literal(text, name)};\n"
                       for number, (_, name, text) in enumerate(entries))
     rows = "".join(f'    {{"{name}", {edition}, {{text_{number}, sizeof text_{number} - 1}}}},\n'
                    for number, (edition, name, _) in enumerate(entries))
     write(out, '// Generated from core/scenario/archive/; do not edit.\n#include "core/scenario/editions.h"\n\n'
-               f"namespace netsplit {{\nnamespace {{\n{defined}constexpr ArchivedScenario all[] = {{\n{rows}}};\n}} // namespace\n\n"
+               f"namespace netsplit {{\nnamespace {{\n{defined}"
+               f"constexpr ArchivedScenario all[] = {{\n{rows}}};\n}} // namespace\n\n"
                "std::span<const ArchivedScenario> archived_scenarios() { return all; }\n} // namespace netsplit\n")
 
 

@@ -6,6 +6,7 @@
 #include <set>
 
 #include "core/base/ascii.h"
+#include "core/promql/credentials.h"
 #include "core/promql/dashboards/variables.h"
 #include "core/text/credentials.h"
 #include "core/text/plain_text.h"
@@ -135,6 +136,40 @@ void note_references(std::string_view text, NameSet& names) {
     if (const auto reference = reference_at(text, at)) names.emplace(reference->name);
 }
 
+/// Adds the variables that stand where a written value would be removed as a secret, as in `up{api_key="$account"}`.
+void note_secret_references(std::string_view query, NameSet& names) {
+  NameSet referenced;
+  note_references(query, referenced);
+  if (referenced.size() > kMaxVariables) return names.merge(referenced);
+  for (const std::string& name : referenced) {
+    constexpr std::string_view kProbe = "probeword";
+    std::string filled;
+    for (std::size_t at = 0; at < query.size();) {
+      const auto reference = reference_at(query, at);
+      filled += !reference ? query.substr(at, 1) : reference->name == name ? kProbe : "x";
+      at = reference ? reference->end : at + 1;
+    }
+    const auto probes_in = [&](std::string_view text) {
+      std::size_t count = 0;
+      for (auto at = text.find(kProbe); at != std::string_view::npos; at = text.find(kProbe, at + 1)) ++count;
+      return count;
+    };
+    if (probes_in(query_without_secrets(filled)) < probes_in(without_comments(filled))) names.insert(name);
+  }
+}
+
+void redact_secret_variables(std::span<const Panel> panels, std::span<DeclaredVariable> declared) {
+  NameSet secret;
+  for (const Panel& panel : panels)
+    for (const Target& target : panel.targets)
+      for (const std::string* query : {&target.query, &target.true_query}) note_secret_references(*query, secret);
+  for (const DeclaredVariable& each : declared) note_secret_references(each.variable.query, secret);
+  for (DeclaredVariable& each : declared)
+    if (each.variable.query.empty() && !each.picks_source && each.problem.empty() &&
+        secret.contains(each.variable.name))
+      each.variable = hidden_constant(each.variable.name, kRedacted);
+}
+
 NameSet used_names(std::span<const Panel> panels, std::span<const DeclaredVariable> declared) {
   NameSet used;
   for (const Panel& panel : panels) {
@@ -202,6 +237,7 @@ void read_variables(const Cursor& inputs, std::span<const Cursor> variables, con
     throw FileError(fmt::format("found {} variables, expected at most {}", count, kMaxVariables));
   for (const Cursor& variable : variables) declared.push_back(read_variable(variable, sources));
 
+  redact_secret_variables(into.panels, declared);
   NameSet used = used_names(into.panels, declared);
   for (DeclaredVariable& each : declared) {
     const bool is_used = used.erase(each.variable.name) > 0;  // Of two with one name, the first counts.

@@ -190,8 +190,11 @@ void LoadRun::judge() {
   for (const Objective& objective : objectives_)
     for (const Violation& violation : world.violations())
       if (violation.claim->name == objective.claim) miss(Miss::objective, objective.claim);
-  for (const std::string_view claim : objectives_without_requests(world))
-    miss(Miss::budget, fmt::format("no request fell into the window of {}", in_quotes(claim)));
+  for (const UnjudgedObjective& unjudged : unjudged_objectives(world))
+    if (unjudged.hanging > 0)
+      miss(Miss::objective, std::string(unjudged.claim));
+    else
+      miss(Miss::budget, fmt::format("{} is unknown: {}", in_quotes(unjudged.claim), unjudged.reason()));
   const RunHealth health = trial.health_so_far();
   // An outage raises alarms of its own, such as for a lost replica. Here only what users get counts.
   for (const HealthPeriod& period : health.periods)

@@ -192,8 +192,14 @@ void Judge::end_run() {
                             path->ended, one_line(path->path, 60)),
                 path->last_failure);
   if (fails_by_claim(false)) return;
-  for (const std::string_view claim : objectives_without_requests(run_->trial.world()))
-    decide(Result::unknown, fmt::format("No request fell into the window of {}.", in_quotes(claim)));
+  if (const auto all = unjudged_objectives(run_->trial.world()); !all.empty()) {
+    const UnjudgedObjective& unjudged = all.front();
+    const std::string name = in_quotes(unjudged.claim);
+    if (unjudged.hanging == 0)
+      return decide(Result::unknown, fmt::format("{} is unknown: {}.", name, unjudged.reason()));
+    return fail(std::string(unjudged.claim), fmt::format("{} is not met: {}", name, unjudged.reason()),
+                run_->scenario.until);
+  }
   for (const Monitor& monitor : run_->trial.world().monitors())
     if (monitor.waits()) return decide(Result::unknown, "The run ended before all objectives were judged.");
   if (const auto jobs = std::llround(run_->backlog()); jobs > level_.max_backlog)

@@ -6,6 +6,7 @@
 #include <set>
 
 #include "core/edit/draft.h"
+#include "core/edit/parts.h"
 #include "core/edit/references.h"
 #include "core/edit/requests.h"
 #include "core/protocols/catalog.h"
@@ -65,7 +66,8 @@ void check_offers(const Scenario& rules) {
   }
 }
 
-void check_requests(const Challenge& challenge, std::size_t level, const std::vector<NamedRequest>& made) {
+void check_requests(const Challenge& challenge, std::size_t level, const std::vector<NamedRequest>& made,
+                    bool has_database) {
   constexpr std::string_view kPath = "a path of the users' \"mix\"";
   std::vector<std::string_view> paths;
   std::vector<std::string_view> given;
@@ -75,9 +77,13 @@ void check_requests(const Challenge& challenge, std::size_t level, const std::ve
     const Challenge::Request& request = challenge.requests[i];
     const std::string path = path_to("/challenge/requests", i);
     require_among(path + "/path", request.path, paths, kPath);
-    for (std::size_t k = 0; k < request.needs.size(); ++k)
-      if (!request.needs[k].to.empty())
-        require_among(path_to(path + "/needs", k) + "/to", request.needs[k].to, given, "a given node");
+    for (std::size_t k = 0; k < request.needs.size(); ++k) {
+      const Challenge::Need& need = request.needs[k];
+      if (!need.to.empty()) require_among(path_to(path + "/needs", k) + "/to", need.to, given, "a given node");
+      if ((need.kind == Challenge::Need::Kind::read || need.kind == Challenge::Need::Kind::write) && !has_database)
+        refuse(path_to(path + "/needs", k) + "/do",
+               R"(found a statement, expected a SQL database among "parts" or "given")");
+    }
   }
   const std::vector<Challenge::Weight>& mix = challenge.levels[level].mix;
   const std::string path = path_to("/challenge/levels", level) + "/mix";
@@ -92,31 +98,33 @@ bool is_in_run(const std::string& path) {
   return !steps.empty() && (steps[0] == "until" || steps[0] == "faults" || steps[0] == "expect");
 }
 
-void require_before(const std::string& path, Time found, Time end, std::string_view end_name) {
-  if (found >= end)
-    refuse(path, fmt::format("found {}, expected a moment before {}, {}", format_duration(found), end_name,
-                             format_duration(end)));
-}
-
 /// A window, fault or outage that lies after the last judged moment would test nothing.
-void check_moments(const Scenario& staged, const Challenge::Level& level, const std::string& path) {
-  constexpr std::string_view kLastJudged = "the end of the last objective";
+void check_objectives_and_faults(const Scenario& staged, const Challenge::Level& level, const std::string& path) {
   Time judged_until{};
+  const auto require_time_to_act = [&](const std::string& place, Time at) {
+    if (at + 1s > judged_until)
+      refuse(place, fmt::format("found {}, expected a moment at least 1s before the last objective ends, at {}",
+                                format_duration(at), format_duration(judged_until)));
+  };
   for (std::size_t i = 0; i < staged.expected.objectives.size(); ++i) {
     const Measure& measure = staged.expected.objectives[i].measure;
     const Time end = measure.to.value_or(staged.until);
     judged_until = std::max(judged_until, end);
     const std::string objective = path_to("/expect/objectives", i);
-    for (const char* kind : {"/errors", "/latency", "/gap", "/unserved", "/downtime"})
-      if (!json_at(staged.text, objective + kind).empty())
-        require_before(fmt::format("{}/run{}{}/from", path, objective, kind), measure.from, end,
-                       "the end of its window");
+    for (const char* kind : {"/errors", "/latency", "/gap", "/unserved", "/downtime"}) {
+      if (json_at(staged.text, objective + kind).empty()) continue;
+      if (measure.from >= end)
+        refuse(fmt::format("{}/run{}{}/from", path, objective, kind),
+               fmt::format("found {}, expected a moment before the end of its window, {}",
+                           format_duration(measure.from), format_duration(end)));
+      if (const AmountRange& range = staged.expected.objectives[i].range; range.at_least && !range.at_most)
+        refuse(fmt::format("{}/run{}/at_least", path, objective),
+               R"(found a limit that only a worse design meets, expected "at_most")");
+    }
   }
-  if (level.outage.of != Challenge::Outage::Of::none)
-    require_before(path + "/outage/at", level.outage.at, judged_until, kLastJudged);
+  if (level.outage.of != Challenge::Outage::Of::none) require_time_to_act(path + "/outage/at", level.outage.at);
   for (const ScriptPlace& fault : script_places(staged.text))
-    if (fault.place == 0)
-      require_before(path_to(path + "/run/faults", fault.line) + "/at", fault.at, staged.until, "the end of the run");
+    if (fault.place == 0) require_time_to_act(path_to(path + "/run/faults", fault.line) + "/at", fault.at);
 }
 
 /// A player may rename or remove all other parts.
@@ -131,14 +139,18 @@ void check_only_given_are_named(const Scenario& staged, const std::string& path)
   for (const std::string& place : std::get<References>(references).mentions)
     if (const std::string name = plain_json(json_at(staged.text, place)); is_in_run(place) && others.contains(name))
       refuse(path + "/run" + place,
-             fmt::format("found {}, expected a given node; \"outage\" crashes the player's own", in_quotes(name)));
+             fmt::format("found {}, expected a given node, since a player may rename or remove all others",
+                         in_quotes(name)));
 }
 
 void check_level(const Scenario& rules, std::size_t number, const std::vector<DraftPart>& parts) {
   const Challenge& challenge = *rules.challenge;
   const Challenge::Level& level = challenge.levels[number];
   const std::string path = path_to("/challenge/levels", number);
-  check_requests(challenge, number, named_requests(rules.text, parts));
+  const auto is_database = [](const auto& part) { return contract_of_role(part.role) == "database"; };
+  check_requests(challenge, number, named_requests(rules.text, parts),
+                 std::any_of(challenge.parts.begin(), challenge.parts.end(), is_database) ||
+                     std::any_of(parts.begin(), parts.end(), is_database));
   if (!level.outage.role.empty() && !challenge.offer(level.outage.role))
     refuse(path + "/outage/role",
            fmt::format("found {}, expected the role of a part on offer", in_quotes(level.outage.role)));
@@ -149,7 +161,7 @@ void check_level(const Scenario& rules, std::size_t number, const std::vector<Dr
     return;  // The design is against the rules, and it may be a player's.
   }
   const auto loaded = load_scenario(std::get<StagedLevel>(staged).text_without_outage(), rules.name);
-  check_moments(std::get<Scenario>(loaded), level, path);
+  check_objectives_and_faults(std::get<Scenario>(loaded), level, path);
   check_only_given_are_named(std::get<Scenario>(loaded), path);
 }
 
@@ -171,6 +183,13 @@ std::optional<InputError> first_mistake(const Scenario& rules, std::size_t first
 
 std::optional<InputError> mistake_in_level(const Scenario& rules, std::size_t level) {
   return first_mistake(rules, level, level + 1);
+}
+
+std::optional<InputError> mistake_in_first_design(const Scenario& rules) {
+  const auto staged = StagedLevel::of(rules, rules.text, 0);
+  const auto* error = std::get_if<InputError>(&staged);
+  if (!error) return std::nullopt;
+  return InputError{error->path.empty() ? "/nodes" : error->path, error->message};
 }
 
 std::optional<InputError> mistake_in_challenge(const Scenario& rules) {

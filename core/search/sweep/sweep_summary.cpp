@@ -142,6 +142,8 @@ SweepSummary::SweepSummary(const SweepHeader& header) : header_(header) {
     Variant& variant = variants_.emplace_back();
     variant.expected = scenario.expected;
     variant.caveats = scenario.doubts;
+    if (const auto& script = scenario.spec.script; !script.empty() && script.front().at >= scenario.until)
+      variant.late_fault = script.front().at;
     variant.values.resize(header.figures.size());
     for (const Monitor& monitor : scenario.spec.monitors)
       for (const Label* claim : monitor.made()) claim_of(variant, std::string(claim->name));
@@ -344,6 +346,9 @@ std::string SweepSummary::text(const std::string& what) const {
     if (variant.runs == 0) continue;
     for (const InputCaveat& caveat : variant.caveats)
       out += fmt::format("  COULD CHANGE THE ANSWER  {}\n", one_line(caveat.text, std::string::npos));
+    if (variant.late_fault)
+      out += fmt::format("  No fault had time to act: the first is due at {}, when the runs are over.\n",
+                         duration_text(*variant.late_fault));
     write_claims(i, what, out);
     write_health(i, what, out);
     if (variant.expected.starts) out += fmt::format("            {}\n", kProgramsNotRun);

@@ -52,6 +52,7 @@ class SweepSummary {
   struct Variant {
     Scenario::Expectations expected;
     std::vector<InputCaveat> caveats;
+    std::optional<Time> late_fault;  ///< the first of the script, if the runs end before it can act
     Health health;
     std::uint64_t runs = 0;
     std::vector<Claim> claims;

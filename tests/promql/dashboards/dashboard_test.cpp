@@ -231,4 +231,13 @@ TEST_CASE("The time of one panel over 1,000 series", "[.dashboard-time]") {
 }
 
 }  // namespace
+TEST_CASE("A variable that stands for a secret in a query loses its value, whatever its name", "[promql]") {
+  const Dashboard dashboard =
+      read(R"({"templating": {"list": [{"name": "account", "type": "textbox", "query": "walnut"},
+      {"name": "app", "type": "textbox", "query": "shop"}]},
+    "panels": [{"type": "timeseries", "targets": [{"expr": "up{api_key=\"$account\", job=\"$app\"}"}]}]})");
+  CHECK(dashboard.variables.at(0).chosen == "redacted");
+  CHECK(dashboard.variables.at(1).chosen == "shop");
+}
+
 }  // namespace netsplit::promql::dashboards::dashboard_test

@@ -53,6 +53,9 @@ TEST_CASE("each mistake of a challenge's author is found at its place, and nobod
            {objective + "/errors/client", R"("web")", ""},
            {level + "/outage", R"({"of": "machine"})", "/at"},
            {level + "/outage", R"({"of": "machine", "at": "1s", "role": "raft.server"})", "/role"},
+           {level + "/outage", R"({"of": "machine", "at": "3500ms"})", "/at"},
+           {objective, R"({"name": "Served", "errors": {}, "at_least": "99 %"})", "/at_least"},
+           {"/challenge/requests/0/needs/0", R"({"do": "read"})", "/do"},
            {level + "/run/until", R"("soon")", ""},
            {level + "/run/faults", R"([{"at": "4s", "do": "pause", "node": "users"}])", "/0/at"},
            {level + "/run/faults", R"([{"at": "1s", "do": "crash", "node": "web"}])", "/0/node"},
@@ -76,7 +79,14 @@ TEST_CASE("each mistake of a challenge's author is found at its place, and nobod
 TEST_CASE("a design that is against the rules is the player's mistake, even if it carries the rules", "[challenge]") {
   const Scenario giant = previews("/nodes/1/cpu/cores", "64");
   CHECK_FALSE(challenge::mistake_in_challenge(giant));
+  CHECK(challenge::mistake_in_first_design(giant));
   CHECK(judged(giant, giant.text, 0) == Result::against_rules);
+}
+
+TEST_CASE("a long timeout does not hide an outage", "[challenge]") {
+  const std::string text = with_json(previews("/challenge/levels/0/outage", R"({"of": "machine", "at": "2s"})").text,
+                                     "/nodes/0/config/timeout", R"("30s")");
+  CHECK(judged(std::get<Scenario>(load_scenario(text, "patient")), text, 0) == Result::failed);
 }
 
 TEST_CASE("a level whose outage crashes nothing is not won", "[challenge]") {

@@ -150,7 +150,7 @@ void LessonProgress::merge(const LessonProgress& other) {
   for (std::size_t i = 0; i < steps.size(); ++i) {
     Step& own = steps[i];
     const Step& theirs = other.steps[i];
-    if (own.choice < 0 && own.typed.empty()) {
+    if (theirs.choice >= 0 || !theirs.typed.empty()) {
       own.choice = theirs.choice;
       own.typed = theirs.typed;
     }

@@ -28,7 +28,7 @@ struct LessonProgress {
   static LessonProgress from_text(std::string_view text, const Lesson& lesson, std::string_view scenario = {});
   /// This progress in `before`, as progress in `now`. A finished lesson stays finished, and the same questions keep their answers.
   LessonProgress carried_over(const Lesson& before, const Lesson& now) const;
-  /// Adds the answers and goals that only `other` has. REQUIRES: both are of one lesson.
+  /// Adds the goals of `other`, and takes its answers, which were given first. REQUIRES: both are of one lesson.
   void merge(const LessonProgress& other);
 };
 

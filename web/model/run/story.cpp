@@ -221,8 +221,12 @@ std::string why_unknown(const search::RunFinding& finding, const Timeline& timel
     return trf("No claim is broken, but the run was stopped early: {}.", timeline.stopped_because().value_or(""));
   for (const checkers::IsolationVerdict& level : store.isolation())
     if (level.claim == finding.claim) return finding.claim + ": " + level.why;
-  for (const std::string_view claim : objectives_without_requests(timeline.world()))
-    if (claim == finding.claim) return trf("No claim is broken, but no request fell into the window of {}.", claim);
+  for (const UnjudgedObjective& unjudged : unjudged_objectives(timeline.world()))
+    if (unjudged.claim == finding.claim)
+      return unjudged.hanging == 0
+                 ? trf("No claim is broken, but no request fell into the window of {}.", finding.claim)
+                 : trf("No claim is broken, but {} is unknown. Requests without an answer: {}.", finding.claim,
+                       unjudged.hanging);
   if (finding.claim != checkers::kLinearizability.name)
     return trf("No claim is broken, but {} could not be judged for a part of this run.", finding.claim);
   return is_history(scenario)

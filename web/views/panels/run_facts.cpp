@@ -118,10 +118,12 @@ void draw_claims(const PanelContext& context) {
         listed.push_back(claim);
       }
       if (!violation && monitor.waits() && monitor.deadline() == kForever) {
+        const auto unjudged = unjudged_objective(monitor);
         open_row(context, claim->name,
-                 has_judged_nothing(monitor)
-                     ? tr("No request fell into its window, so it is unknown whether this holds.")
-                     : tr("A part of this run could not be judged, so it is unknown whether this holds."));
+                 !unjudged ? tr("A part of this run could not be judged, so it is unknown whether this holds.")
+                 : unjudged->hanging == 0 ? tr("No request fell into its window, so it is unknown whether this holds.")
+                                          : tr("Too many requests still had no answer when its window ended, so it is "
+                                               "unknown whether this holds."));
         continue;
       }
       if (!violation && monitor.waits()) {

@@ -68,11 +68,11 @@ TEST_CASE("an answer that another tab has stored is not overwritten", "[lesson]"
   const std::string name = "course/gossip";
   const Lesson lesson = lesson_in(text_in_edition(name, kEdition));
   Desk desk;
-  desk.app->open_lesson(name, 1);
+  desk.app->open_lesson(name, 2);
   desk.rest();
   const std::string place = Gallery::place_of_lesson(name);
   desk.page.keep(place, all_done(lesson).to_text(lesson));
-  desk.app->learn("go.1", {});
+  desk.app->learn("choose.0", {});
   desk.rest();
   LessonProgress expected = all_done(lesson);
   expected.step = 1;
