@@ -80,7 +80,8 @@ std::string without_announced_values(std::string_view text) {
     if (name.empty() || name.data() < text.data() + copied) continue;
     const bool is_scheme = is_one_of(lower_case(name), has_header ? "bearer basic token" : "bearer");
     if (!is_scheme && !names_credential(name)) continue;
-    const std::string_view between(name.data() + name.size(), word.data());
+    const char* const name_end = name.data() + name.size();
+    const std::string_view between(name_end, static_cast<std::size_t>(word.data() - name_end));
     // Without a space or a quotation mark, the colon is that of a host and its port.
     const bool is_announced =
         is_scheme || name.starts_with('-') || (between.size() > 1 && between.find(':') != std::string_view::npos);

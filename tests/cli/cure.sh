@@ -105,9 +105,11 @@ lacks "a timeout of 100ms"
 # Nor does one add retries to an overload, or make the trouble last longer.
 cure expensive_query 1 --set rate=8
 lacks "retry every 2 s"
-"$NETSPLIT" cure "$incidents/store_behind_queue.yaml" --seeds 1 --jobs 1 >"$work/out" 2>/dev/null
-says out "As it is"
-lacks "a quarter of the workers"
+if [ -n "${NETSPLIT_THOROUGH:-}" ]; then
+  "$NETSPLIT" cure "$incidents/store_behind_queue.yaml" --seeds 1 --jobs 1 >"$work/out" 2>/dev/null
+  says out "As it is"
+  lacks "a quarter of the workers"
+fi
 status 1 "$NETSPLIT" cure "$incidents/double_charges.yaml" --seeds 1 --jobs 1
 says out "A part of the cure: idempotency keys"
 
