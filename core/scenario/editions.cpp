@@ -18,7 +18,7 @@ std::string_view text_in_edition(std::string_view scenario, std::uint32_t editio
 std::vector<std::string_view> texts_of_all_editions(std::string_view scenario) {
   std::vector<std::string_view> texts;
   for (const ArchivedScenario& archived : archived_scenarios())
-    if (archived.name == scenario) texts.push_back(archived.text);
+    if (archived.name == scenario && !archived.text.empty()) texts.push_back(archived.text);
   if (const std::string_view current = text_in_edition(scenario, kEdition); !current.empty()) texts.push_back(current);
   std::reverse(texts.begin(), texts.end());
   return texts;
@@ -26,7 +26,7 @@ std::vector<std::string_view> texts_of_all_editions(std::string_view scenario) {
 
 bool is_archived_text(std::string_view scenario, std::string_view text) {
   const auto all = archived_scenarios();
-  return std::any_of(all.begin(), all.end(), [&](const ArchivedScenario& archived) {
+  return !text.empty() && std::any_of(all.begin(), all.end(), [&](const ArchivedScenario& archived) {
     return archived.name == scenario && archived.text == text;
   });
 }

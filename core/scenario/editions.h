@@ -24,9 +24,10 @@ struct ArchivedScenario {
 /// The oldest edition first.
 std::span<const ArchivedScenario> archived_scenarios();
 
-/// Today's text, unless the archive has one for this edition. Empty if there is no such scenario.
+/// Today's text, unless the archive has one for this edition. Empty if there is no such scenario, or if that text has not been
+/// supplied (built_in.h).
 std::string_view text_in_edition(std::string_view scenario, std::uint32_t edition);
-/// Today's text, and then the archived ones from the newest to the oldest.
+/// Today's text, and then the archived ones from the newest to the oldest. Those that have not been supplied are left out.
 std::vector<std::string_view> texts_of_all_editions(std::string_view scenario);
 bool is_archived_text(std::string_view scenario, std::string_view text);
 

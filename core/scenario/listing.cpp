@@ -2,9 +2,8 @@
 
 #include <utility>
 
+#include "core/scenario/built_in.h"
 #include "core/scenario/fields/read_fields.h"
-#include "core/text/json_edit.h"
-#include "scenarios_embedded.h"
 
 namespace netsplit {
 namespace {
@@ -28,10 +27,9 @@ void search_words_fields(Fields& f, Listing& listing) {
   if (f.reading()) listing.search.push_back(std::move(search));
 }
 
-Listing listing_in(std::string_view text) {
+Listing listing_in(std::string_view gallery) {
   Listing listing;
-  // The page reads all listings when it starts, so the rest of each scenario is only skipped.
-  const auto parsed = JsonTree::parse(json_at(text, "/gallery"));
+  const auto parsed = JsonTree::parse(gallery);
   const auto* tree = std::get_if<JsonTree>(&parsed);
   if (!tree) return listing;
   try {
@@ -46,9 +44,8 @@ Listing listing_in(std::string_view text) {
 constexpr std::string_view kSecondPart = "_cured";
 
 std::string_view built_in_name(std::string_view name) {
-  for (const EmbeddedScenario& embedded : embedded_scenarios())
-    if (embedded.name == name) return embedded.name;
-  return {};
+  const ScenarioSummary* summary = find_summary(name);
+  return summary ? summary->name : std::string_view();
 }
 
 }  // namespace
@@ -78,17 +75,15 @@ void listing_fields(Fields& f, Listing& listing) {
 std::span<const ListedScenario> builtin_listings() {
   static const std::vector<ListedScenario> kAll = [] {
     std::vector<ListedScenario> all;
-    for (const EmbeddedScenario& embedded : embedded_scenarios())
-      all.push_back({embedded.name, listing_in(embedded.text)});
+    for (const ScenarioSummary& summary : scenario_index()) all.push_back({summary.name, listing_in(summary.gallery)});
     return all;
   }();
   return kAll;
 }
 
 Listing listing_of(std::string_view scenario) {
-  for (const EmbeddedScenario& embedded : embedded_scenarios())
-    if (embedded.name == scenario) return listing_in(embedded.text);
-  return {};
+  const ScenarioSummary* summary = find_summary(scenario);
+  return summary ? listing_in(summary->gallery) : Listing();
 }
 
 std::string_view default_scenario() {

@@ -1,8 +1,9 @@
 #!/usr/bin/env python3
 """Writes files into C++ sources.
 
-    embed.py scenarios OUT.cpp ROOT FILE...      every scenarios/<topic>/<lesson>.json
-    embed.py archive OUT.cpp ROOT FILE...        every core/scenario/archive/<edition>/<topic>/<lesson>.json
+    embed.py scenarios OUT.cpp FOLDER ARCHIVE    the names, the index and the texts of FOLDER/<topic>/<lesson>.json
+                                                 and ARCHIVE/<edition>/<topic>/<lesson>.json
+    embed.py index OUT.cpp FOLDER ARCHIVE        the same without the texts
     embed.py modules OUT.c FILE...               every core/script/runtime/<name>.js
     embed.py text OUT.c FUNCTION FILE            a file as the string that a C function returns
     embed.py shaders OUT.h FILE...               every shaders/<name>.glsl
@@ -15,6 +16,11 @@ import json
 import os
 import re
 import sys
+from pathlib import Path
+from typing import Any
+
+END_OF_INDEX_FIELD = "\x1f"
+DEFAULT_MINUTES = 5  # as Lesson::minutes
 
 
 def write(path: str, text: str) -> None:
@@ -45,34 +51,55 @@ def text_literal(text: str, path: str) -> str:
     return "\n".join(f'R"{delimiter}({piece}){delimiter}"' for piece in pieces)
 
 
-def named_scenarios(root: str, files: list[str]) -> dict[str, str]:
+def named_scenarios(root: str) -> dict[str, str]:
     """Texts by name, such as "raft/leader_crash", in the order of their files' names."""
-    paths = sorted(os.path.relpath(path, root) for path in files)
-    return {os.path.splitext(path)[0].replace(os.sep, "/"): text_of(os.path.join(root, path)) for path in paths}
+    paths = sorted(path.relative_to(root).as_posix() for path in Path(root).rglob("*.json"))
+    return {path.removesuffix(".json"): text_of(os.path.join(root, path)) for path in paths}
 
 
-def scenarios(out: str, root: str, files: list[str]) -> None:
-    texts = named_scenarios(root, files)
-    defined = "".join(f"constexpr char text_{number}[] =\n{text_literal(text, name)};\n"
-                      for number, (name, text) in enumerate(texts.items()))
-    rows = "".join(f'    {{"{name}", {{text_{number}, sizeof text_{number} - 1}}}},\n' for number, name in enumerate(texts))
-    write(out, '// Generated from scenarios/; do not edit.\n#include "scenarios_embedded.h"\n#include <array>\n\n'
-               f"namespace netsplit {{\nnamespace {{\n{defined}"
-               f"constexpr std::array<EmbeddedScenario, {len(texts)}> all{{{{\n{rows}}}}};\n}} // namespace\n\n"
-               "std::span<const EmbeddedScenario> embedded_scenarios() { return all; }\n} // namespace netsplit\n")
+def summary_fields(scenario: dict[str, Any], name: str) -> list[Any]:
+    """Those of a ScenarioSummary (core/scenario/built_in.h) after its name, with the loader's defaults."""
+    lesson = scenario.get("lesson", {})
+    steps = lesson.get("steps", [])
+    return [scenario.get("title", name), scenario.get("summary", ""),
+            json.dumps(scenario["gallery"], ensure_ascii=False, separators=(",", ":")) if "gallery" in scenario else "",
+            lesson.get("next", ""), lesson.get("minutes", DEFAULT_MINUTES) if steps else 0, len(steps),
+            sum("question" in step for step in steps), int(bool(scenario.get("expect", {}).get("broken"))),
+            int("challenge" in scenario or ("exercise" in scenario and "program" in scenario))]
 
 
-def archive(out: str, root: str, files: list[str]) -> None:
-    entries = sorted((int(path.partition("/")[0]), path.partition("/")[2], text)
-                     for path, text in named_scenarios(root, files).items())
-    defined = "".join(f"constexpr char text_{number}[] =\n{text_literal(text, name)};\n"
-                      for number, (_, name, text) in enumerate(entries))
-    rows = "".join(f'    {{"{name}", {edition}, {{text_{number}, sizeof text_{number} - 1}}}},\n'
-                   for number, (edition, name, _) in enumerate(entries))
-    write(out, '// Generated from core/scenario/archive/; do not edit.\n#include "core/scenario/editions.h"\n\n'
-               f"namespace netsplit {{\nnamespace {{\n{defined}"
-               f"constexpr ArchivedScenario all[] = {{\n{rows}}};\n}} // namespace\n\n"
-               "std::span<const ArchivedScenario> archived_scenarios() { return all; }\n} // namespace netsplit\n")
+def index_row(root: str, name: str, text: str) -> str:
+    try:
+        fields = [str(field) for field in summary_fields(json.loads(text), name)]
+    except (ValueError, AttributeError, TypeError) as error:
+        sys.exit(f"{root}/{name}.json: is no scenario ({error}); `netsplit run` on the file says more")
+    return "".join(field.replace(END_OF_INDEX_FIELD, " ") + END_OF_INDEX_FIELD for field in fields)
+
+
+def scenarios(out: str, root: str, archive: str, with_texts: bool) -> None:
+    """Defines built_in_tables() of core/scenario/built_in_texts.h."""
+    constants: list[str] = []
+
+    def view_of(text: str, name: str) -> str:
+        constant = f"text_{len(constants)}"
+        constants.append(f"constexpr char {constant}[] =\n{text_literal(text, name)};\n")
+        return f"{{{constant}, sizeof {constant} - 1}}"
+
+    texts = named_scenarios(root)
+    editions = sorted((int(path.partition("/")[0]), path.partition("/")[2], text)
+                      for path, text in named_scenarios(archive).items())
+    index = view_of("".join(index_row(root, name, text) for name, text in texts.items()), root)
+    current = "".join(f'    {{"{name}", {view_of(text, name) if with_texts else "{}"}}},\n' for name, text in texts.items())
+    archived = "".join(f'    {{"{name}", {edition}, {view_of(text, name) if with_texts else "{}"}}},\n'
+                       for edition, name, text in editions)
+    write(out, '// Generated from scenarios/ and its archive; do not edit.\n#include "core/scenario/built_in_texts.h"\n\n'
+               f"namespace netsplit {{\nnamespace {{\n{''.join(constants)}"
+               f"constinit EmbeddedScenario current[] = {{\n{current}}};\n"
+               f"constinit ArchivedScenario archived[] = {{\n{archived}}};\n}} // namespace\n\n"
+               "std::span<const EmbeddedScenario> embedded_scenarios() { return current; }\n"
+               "std::span<const ArchivedScenario> archived_scenarios() { return archived; }\n"
+               f"BuiltInTables built_in_tables() {{ return {{current, archived, {index}, {json.dumps(with_texts)}}}; }}\n"
+               "} // namespace netsplit\n")
 
 
 def modules(out: str, files: list[str]) -> None:
@@ -149,10 +176,8 @@ def ranges(out: str, header: str, codepoints_file: str) -> None:
 
 def main(arguments: list[str]) -> None:
     what, rest = arguments[0], arguments[1:]
-    if what == "scenarios":
-        scenarios(rest[0], rest[1], rest[2:])
-    elif what == "archive":
-        archive(rest[0], rest[1], rest[2:])
+    if what in ("scenarios", "index"):
+        scenarios(rest[0], rest[1], rest[2], with_texts=what == "scenarios")
     elif what == "modules":
         modules(rest[0], rest[1:])
     elif what == "text":

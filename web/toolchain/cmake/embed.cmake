@@ -4,9 +4,9 @@ find_package(Python3 3.9 REQUIRED COMPONENTS Interpreter)
 set(NETSPLIT_EMBED "${PROJECT_SOURCE_DIR}/web/toolchain/embed.py")
 set(NETSPLIT_GENERATED "${PROJECT_BINARY_DIR}/generated")
 
-# Scenarios: #include "scenarios_embedded.h".
-function(netsplit_embed_scenarios target)
-  file(GLOB_RECURSE files CONFIGURE_DEPENDS "${PROJECT_SOURCE_DIR}/scenarios/*.json")
+# Scenarios: #include "scenarios_embedded.h". A library uses netsplit_scenarios_header. A program links netsplit_scenarios, which has
+# all texts, or netsplit_scenario_index, to which they are supplied singly (core/scenario/built_in.h).
+function(netsplit_embed_scenarios)
   set(folder "${NETSPLIT_GENERATED}/scenarios")
   file(CONFIGURE OUTPUT "${folder}/scenarios_embedded.h" CONTENT [=[
 // The scenarios of scenarios/, as they were when this program was built.
@@ -17,27 +17,29 @@ function(netsplit_embed_scenarios target)
 namespace netsplit {
 struct EmbeddedScenario {
     std::string_view name; // "raft/steady_state"
-    std::string_view text; // the JSON
+    std::string_view text; // the JSON; with netsplit_scenario_index, empty until it has been supplied
 };
 std::span<const EmbeddedScenario> embedded_scenarios();
 } // namespace netsplit
 ]=] @ONLY)
+  add_library(netsplit_scenarios_header INTERFACE)
+  target_include_directories(netsplit_scenarios_header INTERFACE "${folder}")
+
+  set(current "${PROJECT_SOURCE_DIR}/scenarios")
+  set(archive "${PROJECT_SOURCE_DIR}/core/scenario/archive")
+  file(GLOB_RECURSE files CONFIGURE_DEPENDS "${current}/*.json" "${archive}/*.json")
   # The list is a file, so that a scenario removed also rebuilds this.
   string(JOIN "\n" list ${files})
   file(CONFIGURE OUTPUT "${folder}/files.txt" CONTENT "${list}\n" @ONLY)
-  add_custom_command(OUTPUT "${folder}/scenarios.cpp"
-    COMMAND "${Python3_EXECUTABLE}" "${NETSPLIT_EMBED}" scenarios "${folder}/scenarios.cpp" "${PROJECT_SOURCE_DIR}/scenarios"
-      ${files}
-    DEPENDS "${NETSPLIT_EMBED}" "${folder}/files.txt" ${files} VERBATIM)
-  set(archive "${PROJECT_SOURCE_DIR}/core/scenario/archive")
-  file(GLOB_RECURSE archived CONFIGURE_DEPENDS "${archive}/*.json")
-  string(JOIN "\n" list ${archived})
-  file(CONFIGURE OUTPUT "${folder}/archived.txt" CONTENT "${list}\n" @ONLY)
-  add_custom_command(OUTPUT "${folder}/archive.cpp"
-    COMMAND "${Python3_EXECUTABLE}" "${NETSPLIT_EMBED}" archive "${folder}/archive.cpp" "${archive}" ${archived}
-    DEPENDS "${NETSPLIT_EMBED}" "${folder}/archived.txt" ${archived} VERBATIM)
-  add_library(${target} STATIC "${folder}/scenarios.cpp" "${folder}/archive.cpp")
-  target_include_directories(${target} PUBLIC "${folder}" PRIVATE "${PROJECT_SOURCE_DIR}")
+  set(targets netsplit_scenarios netsplit_scenario_index)
+  set(modes scenarios index)
+  foreach(target mode IN ZIP_LISTS targets modes)
+    add_custom_command(OUTPUT "${folder}/${mode}.cpp"
+      COMMAND "${Python3_EXECUTABLE}" "${NETSPLIT_EMBED}" ${mode} "${folder}/${mode}.cpp" "${current}" "${archive}"
+      DEPENDS "${NETSPLIT_EMBED}" "${folder}/files.txt" ${files} VERBATIM)
+    add_library(${target} STATIC "${folder}/${mode}.cpp")
+    target_include_directories(${target} PUBLIC "${folder}" PRIVATE "${PROJECT_SOURCE_DIR}")
+  endforeach()
 endfunction()
 
 # The built-in modules of scripts, added to this target. core/script/interpreter.cpp declares the function.
