@@ -12,7 +12,7 @@
 
 namespace netsplit {
 
-/// `few` of the items in the quick pass, and `many` in the long pass, in their order. The name of the test seeds the choice, so
+/// `many` of the items in the long pass, and otherwise `few`, in their order. The name of the test seeds the choice, so
 /// that different tests cover different items. NETSPLIT_SAMPLE_SEED draws others.
 template <class Items>
 auto sample_of(const Items& items, std::size_t few, std::size_t many = SIZE_MAX) {

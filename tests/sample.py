@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Chooses the cases of the quick pass, as sample.h does for C++. As a program: sample.py FEW keeps so many lines of its input."""
+"""Chooses a sample of cases, as sample.h does for C++. As a program: sample.py FEW keeps so many lines of its input."""
 import os
 import random
 import sys

@@ -5,7 +5,7 @@
 namespace netsplit {
 
 /// How much a test that tries many cases takes on: `many` in the long pass (NETSPLIT_THOROUGH=1, which `tests/run long` sets), and
-/// `few` of the same sequence in the quick pass, under sanitizers and in WebAssembly.
+/// `few` of the same sequence everywhere else.
 template <class T>
 T thorough(T many, T few) {
   static const bool is_long = std::getenv("NETSPLIT_THOROUGH") != nullptr || std::getenv("NETSPLIT_RECORD") != nullptr;

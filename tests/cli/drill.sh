@@ -1,9 +1,8 @@
 #!/usr/bin/env bash
-# netsplit drill: files and folders, exit statuses, formats, patches, accepted risks, shards and MPI.
+# netsplit drill: files and folders, exit statuses, formats, patches, accepted risks and shards.
 set -u
 . "$(dirname "${BASH_SOURCE[0]}")/expect.bash"
 good="$PWD/tests/protocols/kubernetes/drill/well_made"
-mpi_program="$(dirname "$NETSPLIT")/netsplit-sweep-mpi"
 cd "$work" || exit
 drill() { "$NETSPLIT" drill --seeds 1 --verbose "$@"; }
 
@@ -56,9 +55,6 @@ same whole.txt out "the shard of an earlier release"
 sed -E '1s/rules [0-9]+/rules 999/' part2 >newer
 status 2 drill app --from newer
 says err 'a newer Netsplit made them'
-export OMPI_ALLOW_RUN_AS_ROOT=1 OMPI_ALLOW_RUN_AS_ROOT_CONFIRM=1 OMPI_MCA_btl=self,vader OMPI_MCA_mpi_yield_when_idle=1
-status 1 timeout 120 mpirun -n 2 --oversubscribe "$mpi_program" drill --seeds 1 --verbose app
-same whole.txt out "MPI"
 
 cat >rules.yaml <<'YAML'
 groups:

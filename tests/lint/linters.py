@@ -35,6 +35,7 @@ LEFT_OUT_LIST = "build/not-linted.txt"
 BATCH = 10
 # Its rules for using-declarations, namespace aliases and conditions look only at the main file.
 NEEDS_OWN_RUN = re.compile(r"^(using \w*::|\s*namespace \w+ =|#\s*if)", re.M)
+NEEDS_MPI = re.compile(r"^#include <mpi\.h>", re.M)
 
 # Rules of shellcheck that are off:
 # SC2016  a variable in single quotes: here that is a script for another shell
@@ -243,6 +244,8 @@ def check_cpp(all_files: list[str], since: str | None = None, everything: bool =
         yield f"tests/tidy:1: {CLANG_TIDY} is missing, or does not find a null pointer that is followed"
         return
     units = compile_units() if changed else {}
+    # Without MPI, CMake leaves out the source that needs its header.
+    changed = [name for name in changed if name in units or not NEEDS_MPI.search((ROOT / name).read_text())]
 
     @functools.cache
     def flags_of(name: str) -> list[str]:

@@ -4,7 +4,7 @@ from collections.abc import Iterator
 from pathlib import Path, PurePosixPath
 
 ROOT = Path(__file__).resolve().parents[2]
-FLOORS = ("base", "model", "views", "app", "platform")
+FLOORS = ("base", "model", "views", "app", "workbench", "platform")
 INCLUDE = re.compile(r'\s*#\s*include\s+"(web/[^"]+)"')
 
 # For each folder: the folders that it includes, each with the first `file:line` that does.
@@ -29,7 +29,7 @@ def route(graph: Graph, start: str, goal: str) -> list[str]:
 
 
 def check_web_floors(all_files: list[str]) -> Iterator[str]:
-    """base < model < views < app < platform, and no cycle between folders."""
+    """base < model < views < app < workbench < platform, and no cycle between folders."""
     order = " < ".join(FLOORS)
     graph: Graph = {}
     for name in all_files:

@@ -50,7 +50,7 @@ constexpr std::array kCallees{
     Callee{"zab.server", R"({"name": "z1..z3", "role": "zab.server"})", "z1..z3", kLocked, "read write lock"},
 };
 
-/// Calls f for all pairs in the long pass. The quick pass takes one in `stride`, with each callee and each caller at least once.
+/// Calls f for all pairs in the long pass. Any other takes one in `stride`, with each callee and each caller at least once.
 template <class F>
 void for_each_pair(std::size_t stride, const F& f) {
   for (std::size_t i = 0; i < kCallers.size(); ++i)

@@ -4,7 +4,7 @@
 #include <set>
 
 #include "core/scenario/scenario.h"
-#include "scenarios_embedded.h"
+#include "tests/runnable.h"
 #include "tests/thorough.h"
 
 namespace netsplit::late_timers_test {
@@ -34,7 +34,7 @@ std::uint64_t ends_twice_after(World world, const Packet& packet) {
 }  // namespace
 
 TEST_CASE("every role takes an answer, and then the timeout that it no longer waits for") {
-  for (const EmbeddedScenario& embedded : embedded_scenarios()) {
+  for (const EmbeddedScenario& embedded : runnable_scenarios()) {
     World world(std::get<Scenario>(load_scenario(embedded.text, embedded.name)).spec);
     // Once for each kind of message and of receiver.
     std::set<std::pair<std::string_view, std::string>> tried;

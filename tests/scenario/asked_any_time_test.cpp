@@ -4,7 +4,7 @@
 
 #include "core/protocols/catalog.h"
 #include "core/scenario/scenario.h"
-#include "scenarios_embedded.h"
+#include "tests/runnable.h"
 #include "tests/scenario/ask_everything.h"
 
 namespace netsplit::asked_any_time_test {
@@ -86,7 +86,7 @@ TEST_CASE("every role can be asked how it is before its first event, whatever is
 
 TEST_CASE(
     "every node of every scenario can be asked how it is before the first event, soon after, and while it is gone") {
-  for (const EmbeddedScenario& embedded : embedded_scenarios()) {
+  for (const EmbeddedScenario& embedded : runnable_scenarios()) {
     INFO(embedded.name);
     const auto loaded = load_scenario(embedded.text, embedded.name);
     REQUIRE(std::holds_alternative<Scenario>(loaded));
@@ -101,7 +101,7 @@ TEST_CASE(
 }
 
 TEST_CASE("everybody can be told what an operator may say, also before their first event") {
-  for (const EmbeddedScenario& embedded : embedded_scenarios()) {
+  for (const EmbeddedScenario& embedded : runnable_scenarios()) {
     INFO(embedded.name);
     const auto loaded = load_scenario(embedded.text, embedded.name);
     REQUIRE(std::holds_alternative<Scenario>(loaded));

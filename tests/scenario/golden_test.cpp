@@ -1,5 +1,6 @@
 #include <fmt/format.h>
 
+#include <algorithm>
 #include <catch2/catch_test_macros.hpp>
 #include <cstdlib>
 #include <fstream>
@@ -7,8 +8,10 @@
 #include <set>
 #include <sstream>
 
+#include "core/scenario/listing.h"
 #include "core/scenario/run.h"
 #include "scenarios_embedded.h"
+#include "tests/runnable.h"
 #include "tests/scenario/ask_everything.h"
 #include "tests/scenario/recorded_run.h"
 
@@ -46,9 +49,10 @@ Scenario scenario_of(const EmbeddedScenario& embedded) {
 
 TEST_CASE("every scenario comes to its golden hash and breaks exactly the claims that it means to break", "[records]") {
   const bool record = std::getenv("NETSPLIT_RECORD") != nullptr;
+  REQUIRE((has_all_families() || !record));
   const auto golden = read_golden();
   std::map<std::string_view, std::string> recorded;  ///< by topic
-  for (const EmbeddedScenario& embedded : embedded_scenarios()) {
+  for (const EmbeddedScenario& embedded : runnable_scenarios()) {
     INFO(embedded.name);
     const Scenario scenario = scenario_of(embedded);
     checkers::StoreWatch store;
@@ -81,9 +85,19 @@ TEST_CASE("every scenario comes to its golden hash and breaks exactly the claims
   CHECK((record || golden.size() == embedded_scenarios().size()));
 }
 
+TEST_CASE("the first scenario and the first lessons of the tour can be run, also in the quick pass") {
+  const std::string_view first[] = {default_scenario(), "tour/one_server", "tour/fallacies", "tour/partial_failure",
+                                    "tour/clocks",      "tour/consensus",  "tour/cap"};
+  for (const std::string_view name : first) {
+    INFO(name);
+    CHECK(std::any_of(runnable_scenarios().begin(), runnable_scenarios().end(),
+                      [&](const EmbeddedScenario& embedded) { return embedded.name == name; }));
+  }
+}
+
 TEST_CASE("every scenario tells people what it is") {
-  REQUIRE(embedded_scenarios().size() >= 10);
-  for (const EmbeddedScenario& embedded : embedded_scenarios()) {
+  REQUIRE(runnable_scenarios().size() >= 10);
+  for (const EmbeddedScenario& embedded : runnable_scenarios()) {
     INFO(embedded.name);
     const Scenario scenario = scenario_of(embedded);
     CHECK(scenario.title != scenario.name);
@@ -95,7 +109,7 @@ TEST_CASE("every scenario tells people what it is") {
 
 TEST_CASE("each deliberately broken scenario holds all its claims once the mutation is switched off") {
   int broken_by_mutation = 0;
-  for (const EmbeddedScenario& embedded : embedded_scenarios()) {
+  for (const EmbeddedScenario& embedded : runnable_scenarios()) {
     if (scenario_of(embedded).mutation.empty()) continue;
     ++broken_by_mutation;
     INFO(embedded.name);

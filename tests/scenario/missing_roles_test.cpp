@@ -15,7 +15,7 @@ namespace {
 
 using Document = nlohmann::ordered_json;
 
-/// All built-in scenarios in the long pass. In the quick pass, the shortest one for each role.
+/// All built-in scenarios in the long pass. Otherwise the shortest one for each role.
 std::vector<EmbeddedScenario> scenarios_to_try() {
   const auto all = embedded_scenarios();
   if (thorough(true, false)) return {all.begin(), all.end()};

@@ -8,7 +8,7 @@
 
 #include "core/base/rng.h"
 #include "core/scenario/scenario.h"
-#include "scenarios_embedded.h"
+#include "tests/runnable.h"
 #include "tests/thorough.h"
 
 // The loader and the JSON Schema come from the same declarations, but read them differently. Here both judge the same
@@ -217,7 +217,7 @@ std::vector<Document::json_pointer> places_in(const Document& d) {
 
 TEST_CASE("the schema and the loader accept every scenario, and the one with every field") {
   Judge judge;
-  for (const EmbeddedScenario& s : embedded_scenarios()) {
+  for (const EmbeddedScenario& s : runnable_scenarios()) {
     INFO(s.name);
     CHECK(judge.schema_accepts(Document::parse(s.text)));
     CHECK(loader_refusal(Document::parse(s.text)).empty());

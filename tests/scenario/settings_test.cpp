@@ -4,7 +4,7 @@
 
 #include "core/scenario/scenario.h"
 #include "core/text/json_edit.h"
-#include "scenarios_embedded.h"
+#include "tests/runnable.h"
 
 namespace netsplit::settings_test {
 namespace {
@@ -91,7 +91,7 @@ TEST_CASE("settings come before the scenario is read, which then judges them") {
 }
 
 TEST_CASE("setting a field to what it is gives the same run, for every scenario") {
-  for (const EmbeddedScenario& embedded : embedded_scenarios()) {
+  for (const EmbeddedScenario& embedded : runnable_scenarios()) {
     INFO(embedded.name);
     const auto plain = load_scenario(embedded.text, embedded.name);
     const auto set = load_scenario(embedded.text, embedded.name,

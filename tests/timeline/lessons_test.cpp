@@ -13,7 +13,7 @@
 #include "core/text/json_edit.h"
 #include "core/text/plain_text.h"
 #include "core/timeline/measure.h"
-#include "scenarios_embedded.h"
+#include "tests/runnable.h"
 #include "tests/thorough.h"
 
 namespace netsplit::lessons_test {
@@ -115,7 +115,7 @@ class Reader {
 
 std::vector<Scenario> lessons() {
   std::vector<Scenario> found;
-  for (const EmbeddedScenario& embedded : embedded_scenarios()) {
+  for (const EmbeddedScenario& embedded : runnable_scenarios()) {
     auto loaded = load_scenario(embedded.text, embedded.name);
     if (auto* scenario = std::get_if<Scenario>(&loaded); scenario && scenario->lesson) found.push_back(*scenario);
   }
@@ -364,8 +364,8 @@ TEST_CASE(
   const auto is_template = [](const EmbeddedScenario& s) {
     return s.name.starts_with("templates/") || s.name.starts_with("exercises/") || s.name.starts_with("challenges/");
   };
-  const auto templates = std::count_if(embedded_scenarios().begin(), embedded_scenarios().end(), is_template);
-  CHECK(lessons().size() + static_cast<std::size_t>(templates) == embedded_scenarios().size());
+  const auto templates = std::count_if(runnable_scenarios().begin(), runnable_scenarios().end(), is_template);
+  CHECK(lessons().size() + static_cast<std::size_t>(templates) == runnable_scenarios().size());
   for (const Scenario& scenario : played_lessons()) {
     INFO(scenario.name);
     const Lesson& lesson = *scenario.lesson;

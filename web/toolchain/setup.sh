@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # Puts in place what Netsplit is built from. Sourced by web/play and tests/run; CMake calls it too.
 #
-#   setup.sh packages [GROUP...]   check the prerequisites of native, page, ci or all; with apt, install the missing ones
+#   setup.sh packages [GROUP...]   check the prerequisites of native, page, ci, all or mpi; with apt, install the missing ones
 #   setup.sh sources NAME...       fetch pinned sources into the cache and print where each one is
 #   setup.sh npm [tests|lint]      install the pinned npm packages of the page, of its tests or of the linters into the cache
 #                                  and print where
@@ -96,9 +96,9 @@ setup_packages() {
   local group missing
   for group in "$@"; do
     case "$group" in
-      native|page|ci|all|debian) ;;
-      tests) set -- native page ci all ;;
-      *) die "packages: found '$group', expected native, page, ci, all, debian or tests" ;;
+      native|page|ci|all|mpi|debian) ;;
+      tests) set -- native page ci all mpi ;;
+      *) die "packages: found '$group', expected native, page, ci, all, mpi, debian or tests" ;;
     esac
   done
   missing="$(missing_prerequisites "$@")"

@@ -2,10 +2,13 @@
 #include <unistd.h>
 #include <catch2/catch_session.hpp>
 #include <catch2/catch_test_case_info.hpp>
+#include <catch2/interfaces/catch_interfaces_registry_hub.hpp>
+#include <catch2/interfaces/catch_interfaces_testcase.hpp>
 #include <catch2/reporters/catch_reporter_event_listener.hpp>
 #include <catch2/reporters/catch_reporter_registrars.hpp>
 #include <cstdio>
 #include <ctime>
+#include <string_view>
 
 namespace {
 
@@ -24,6 +27,16 @@ class SlowTestListener final : public Catch::EventListenerBase {
   std::clock_t began_ = 0;
 };
 
+/// Each test case gets its file and the folders above that as tags: [tests], [tests/sim] and [tests/sim/world_test.cpp].
+void tag_by_path() {
+  for (const auto& test : Catch::getRegistryHub().getTestCaseRegistry().getAllInfos()) {
+    std::string_view path = test->lineInfo.file;
+    if (const std::size_t slash = path.rfind("/tests/"); slash != std::string_view::npos) path.remove_prefix(slash + 1);
+    for (std::size_t end = 0; end <= path.size(); ++end)
+      if (end == path.size() || path[end] == '/') test->tags.emplace_back(Catch::StringRef(path.data(), end));
+  }
+}
+
 }  // namespace
 
 CATCH_REGISTER_LISTENER(SlowTestListener)
@@ -33,5 +46,7 @@ int main(int argc, char** argv) {
     std::perror("tests: cannot enter " NETSPLIT_CHECKOUT);
     return 2;
   }
-  return Catch::Session().run(argc, argv);
+  Catch::Session session;
+  tag_by_path();
+  return session.run(argc, argv);
 }

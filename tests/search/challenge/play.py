@@ -3,7 +3,7 @@
 
     play.py NETSPLIT [WORD]     only the cases with this word in their name
 
-The quick pass takes all cheats and a sample of the rest, with one seed.
+Outside the long pass it takes all cheats and a sample of the rest, with one seed.
 NETSPLIT_THOROUGH takes all, with the challenge's own seeds.
 """
 import json

@@ -1,8 +1,9 @@
 #!/usr/bin/env bash
 # netsplit-sweep-mpi: the bytes of netsplit sweep with any number of ranks; when a rank is killed, the job ends with a
 # whole beginning of the results, mpirun says which rank it was, and the same command goes on from there.
+# The drill has the same report as on one machine.
 set -u
-. "$(dirname "${BASH_SOURCE[0]}")/expect.bash"
+. "$(dirname "${BASH_SOURCE[0]}")/../expect.bash"
 program="$(dirname "$NETSPLIT")/netsplit-sweep-mpi"
 if [ ! -x "$program" ]; then echo "FAILED: $program was not built: is Open MPI installed?"; exit 1; fi
 
@@ -57,5 +58,15 @@ says err 'did you mean "raft/split_votes"?'
 [ "$(grep -c 'did you mean' "$work/err")" = 1 ] || fail "a mistake is told $(grep -c 'did you mean' "$work/err") times"
 got=0; mpi 2 raft/split_votes >"$work/out" 2>"$work/err" </dev/null || got=$?
 [ "$got" = 2 ] || fail "no seeds: status $got, expected 2"
+
+sed '0,/replicas: 2/s//replicas: 1/' tests/protocols/kubernetes/drill/well_made/two_tiers.yaml >"$work/app.yaml"
+cd "$work" || exit
+echo 'workloads: {"*": stateless}' >.netsplit-drill.yaml
+drill=(drill --seeds 1 --verbose app.yaml)
+status 1 "$NETSPLIT" "${drill[@]}"
+says out 'tested: the finding is gone'
+cp out drill.txt
+status 1 mpi 2 "${drill[@]}"
+same drill.txt out "the drill"
 
 exit "$failures"
