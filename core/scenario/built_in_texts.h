@@ -14,7 +14,8 @@ namespace netsplit {
 struct BuiltInTables {
   std::span<EmbeddedScenario> current;
   std::span<ArchivedScenario> archived;
-  std::string_view index;  ///< For each row of `current`, the fields of its ScenarioSummary. Each ends with kEndOfIndexField.
+  std::string_view
+      index;  ///< For each row of `current`, the fields of its ScenarioSummary. Each ends with kEndOfIndexField.
   bool has_texts = false;
 };
 inline constexpr char kEndOfIndexField = '\x1f';

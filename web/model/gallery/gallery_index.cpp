@@ -3,7 +3,6 @@
 #include <algorithm>
 #include <utility>
 
-#include "core/protocols/family.h"
 #include "web/base/format.h"
 #include "web/base/words.h"
 #include "web/model/gallery/search.h"
@@ -37,12 +36,11 @@ LessonPlace place_to_continue(const GalleryEntry& entry) {
 }
 
 std::string topic_title(std::string_view topic) {
-  const auto is_capital_of = [](char letter, char capital) { return letter - 'a' == capital - 'A'; };
-  for (const Family* family : families()) {
-    const std::string_view word = family->title.substr(0, family->title.find(' '));
-    if (std::equal(topic.begin(), topic.end(), word.begin(), word.end(), is_capital_of)) return std::string(word);
-  }
-  return title_case(topic);
+  constexpr std::size_t kLongestAbbreviation = 3;
+  if (topic.size() > kLongestAbbreviation) return title_case(topic);
+  std::string capitals;
+  for (const char c : topic) capitals += c >= 'a' && c <= 'z' ? static_cast<char>(c - 'a' + 'A') : c;
+  return capitals;
 }
 
 std::vector<GallerySection> find_entries(std::span<const GalleryEntry> entries, std::string_view query) {

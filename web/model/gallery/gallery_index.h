@@ -33,6 +33,7 @@ struct GalleryEntry {
   bool is_exercise = false;    ///< Code to write, or a challenge to win.
   bool is_example = false;     ///< Built in, but no part of the course.
   bool is_superseded = false;  ///< Neither the map nor the search has it.
+  bool has_words = false;      ///< `words`, and what it teaches, have been read from its text.
 
   std::optional<int> downtime = {};  ///< The reader's best in its incident, in seconds.
 
@@ -59,7 +60,7 @@ struct LessonPlace {
 };
 LessonPlace place_to_continue(const GalleryEntry& entry);
 
-/// A topic as a heading. It is in capitals where a family has that abbreviation as its title.
+/// A topic as a heading. One of up to three letters is an abbreviation, and is written in capitals.
 std::string topic_title(std::string_view topic);
 
 /// What is shown under one heading: indices of entries.

@@ -28,7 +28,7 @@ std::vector<GalleryOffer> gallery_offers(const std::string& outage) {
       tr("Write broadcast, a counter or a log in JavaScript, and get the smallest run that breaks it."),
       request::WriteCode{});
   add("file", ICON_FOLDER_OPEN, tr("Choose"), tr("Open your own files, or a saved scenario."), request::OpenFile{});
-  for (const SampleFile& sample : sample_kinds())
+  for (const SampleKind& sample : sample_kinds())
     add("sample." + std::string(sample.kind), nullptr, tr(sample.label), tr(sample.shows),
         request::OpenSample{std::string(sample.kind)});
   add("homework", ICON_SCROLL_TEXT, tr("Homework"), tr("Set lessons as homework, or hand in your results."),

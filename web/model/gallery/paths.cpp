@@ -1,10 +1,10 @@
 #include "web/model/gallery/paths.h"
 
 #include <algorithm>
-#include <map>
 #include <memory>
 
 #include "core/base/sort_stably.h"
+#include "core/scenario/built_in.h"
 #include "core/scenario/lesson.h"
 #include "core/scenario/listing.h"
 #include "web/base/words.h"
@@ -85,14 +85,9 @@ void lead_along(const LearningPath* path, Scenario& scenario) {
   scenario.lesson = std::move(lesson);
 }
 
-const std::string& title_of(const std::string& scenario) {
-  static std::map<std::string, std::string> known;
-  const auto [title, is_new] = known.emplace(scenario, scenario);
-  if (!is_new) return title->second;
-  const auto loaded = load_builtin(scenario);
-  const auto* found = std::get_if<Scenario>(&loaded);
-  if (found && !found->title.empty()) title->second = found->title;
-  return title->second;
+std::string title_of(std::string_view scenario) {
+  const ScenarioSummary* found = find_summary(scenario);
+  return std::string(found && !found->title.empty() ? found->title : scenario);
 }
 
 std::vector<GallerySection> sections_of(const LearningPath& path, std::span<const GalleryEntry> entries) {

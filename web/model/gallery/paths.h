@@ -39,7 +39,7 @@ std::string_view next_on(const LearningPath& path, std::string_view lesson);
 /// own, but the map decides what follows a second part, and no lesson leads into the middle of another. `path` may be null.
 void lead_along(const LearningPath* path, Scenario& scenario);
 /// The title of a built-in scenario; the name itself when there is no such scenario.
-const std::string& title_of(const std::string& scenario);
+std::string title_of(std::string_view scenario);
 
 /// Its chapters, as the gallery shows them.
 std::vector<GallerySection> sections_of(const LearningPath& path, std::span<const GalleryEntry> entries);

@@ -1,19 +1,17 @@
 #pragma once
 #include <span>
-#include <string>
 #include <string_view>
 
 namespace netsplit {
 
-/// A small file of a kind that users can bring.
-struct SampleFile {
+/// A kind of file that users can bring. web/model/samples has a sample of each.
+struct SampleKind {
   std::string_view kind;  ///< as in request::OpenSample
   const char* label;      ///< this and the next are in English, for tr()
   const char* shows;
-  std::string_view name;
-  std::string (*text)();    ///< null for policies, which the AWS view has
-  const char* answer = "";  ///< to the question in `shows`, unless a view gives it; in English
 };
-std::span<const SampleFile> sample_kinds();
+std::span<const SampleKind> sample_kinds();
+/// Null if there is none of this name.
+const SampleKind* find_sample_kind(std::string_view kind);
 
 }  // namespace netsplit

@@ -64,6 +64,9 @@ LessonProgress no_progress(const Lesson& lesson) {
   return none;
 }
 
+/// A position in a lesson that had `before` steps and has `now`. The verdict stays the verdict.
+int moved_position(int position, int before, int now) { return position == before ? now : std::min(position, now - 1); }
+
 /// What follows the format and the fingerprint.
 std::optional<LessonProgress> read_steps(std::string_view text, const Lesson& lesson) {
   const int last = static_cast<int>(lesson.steps.size());
@@ -104,11 +107,25 @@ LessonProgress LessonProgress::from_text(std::string_view text, const Lesson& le
   if (format == kFirstFormat && editions.size() < 2) return read_steps(text, lesson).value_or(no_progress(lesson));
   if (format == kFirstFormat) editions = {editions.back()};
   for (const std::string_view edition : editions) {
-    const auto before = std::get<Scenario>(load_outline(edition, scenario)).lesson;
+    const auto outline = load_outline(edition, scenario);
+    const auto* loaded = std::get_if<Scenario>(&outline);
+    const Lesson* before = loaded ? loaded->lesson.get() : nullptr;
     if (!before || (format == kFormat && stored != fingerprint(*before))) continue;
     if (const auto kept = read_steps(text, *before)) return kept->carried_over(*before, lesson);
   }
   return no_progress(lesson);
+}
+
+LessonProgress LessonProgress::position_in(std::string_view text, int steps) {
+  const std::string_view format = word(text, ' ');
+  std::uint64_t stored = 0;
+  LessonProgress kept;
+  if ((format != kFormat && format != kFirstFormat) || !read(word(text, ' '), stored, 16) ||
+      !read(word(text, ' '), kept.step) || !read(word(text, ' '), kept.furthest) || text.empty())
+    return {};
+  const int before = 1 + static_cast<int>(std::count(text.begin(), text.end(), ' '));
+  if (steps == 0 || kept.step < kNotBegun || kept.furthest < kept.step || kept.furthest > before) return {};
+  return {moved_position(kept.step, before, steps), moved_position(kept.furthest, before, steps), {}};
 }
 
 LessonProgress LessonProgress::carried_over(const Lesson& before, const Lesson& now) const {
@@ -117,9 +134,8 @@ LessonProgress LessonProgress::carried_over(const Lesson& before, const Lesson& 
   if (have_tasks_in_same_places(before, now)) return *this;
   LessonProgress carried = no_progress(now);
   const int last = static_cast<int>(now.steps.size());
-  const auto moved = [&](int place) { return place == std::ssize(steps) ? last : std::min(place, last - 1); };
-  carried.step = moved(step);
-  carried.furthest = moved(furthest);
+  carried.step = moved_position(step, static_cast<int>(steps.size()), last);
+  carried.furthest = moved_position(furthest, static_cast<int>(steps.size()), last);
   // Both kinds of task are taken in order, so that each is carried over once.
   auto question = now.steps.begin();
   auto goal = now.steps.begin();

@@ -7,6 +7,10 @@
 
 namespace netsplit {
 
+/// The keys under which the name of the most recent lesson, and the progress in a lesson, are stored.
+inline constexpr const char* kLastLesson = "last_lesson";
+inline std::string place_of_lesson(const std::string& scenario) { return "lesson/" + scenario; }
+
 /// The reader's position and answers in a lesson. This is all that is stored between visits.
 struct LessonProgress {
   static constexpr int kNotBegun = -1;
@@ -25,7 +29,10 @@ struct LessonProgress {
   /// The stored form, one line. If the lesson's tasks have changed since it was stored, reading it gives no progress.
   std::string to_text(const Lesson& lesson) const;
   /// With the name of a built-in scenario, progress in any of its editions is carried over.
+  /// REQUIRES: it has no missing_files(), because progress in an edition that is not there would be lost.
   static LessonProgress from_text(std::string_view text, const Lesson& lesson, std::string_view scenario = {});
+  /// Only `step` and `furthest` of that, for a lesson of which nothing is known but its number of steps. It must not be stored.
+  static LessonProgress position_in(std::string_view text, int steps);
   /// This progress in `before`, as progress in `now`. A finished lesson stays finished, and the same questions keep their answers.
   LessonProgress carried_over(const Lesson& before, const Lesson& now) const;
   /// Adds the goals of `other`, and takes its answers, which were given first. REQUIRES: both are of one lesson.

@@ -1,8 +1,11 @@
 #include "web/views/figure/standalone_figure.h"
 
+#include <fmt/format.h>
+
 #include <chrono>
 #include <utility>
 
+#include "core/text/words.h"
 #include "web/views/figure/figure_view.h"
 
 namespace netsplit {
@@ -12,6 +15,20 @@ StandaloneFigure::StandaloneFigure(Platform& platform, std::string_view scenario
   const auto loaded = std::get<Scenario>(load_builtin(scenario));
   player_.emplace(loaded, figure_of(loaded).value(), run_, [this](Scenario run) { run_.open(std::move(run), {}); });
   player_->begin({lesson::first_positions(player_->figure()), {}}, plays);
+}
+
+std::string StandaloneFigure::place() const {
+  return fmt::format("{}{} {}", player_->playing() ? '>' : '=', player_->now().count(), player_->view());
+}
+
+void StandaloneFigure::go_to(std::string_view place) {
+  const std::size_t space = place.find(' ');
+  if (space == std::string_view::npos || space == 0) return;
+  const auto at = parse_integer(place.substr(1, space - 1));
+  auto moves = figure_moves(player_->figure(), place.substr(space + 1));
+  if (!at || !moves || player_->begin(std::move(*moves), true)) return;
+  player_->seek(Time{*at});
+  player_->set_playing(place.front() == '>');
 }
 
 void StandaloneFigure::draw_stage(const Ui& ui, Rect rect) {

@@ -1,5 +1,6 @@
 #pragma once
 #include <optional>
+#include <string>
 #include <string_view>
 
 #include "web/model/figure/figure_player.h"
@@ -14,12 +15,16 @@ inline constexpr std::string_view kHomeFigure = "tour/consensus";
 /// A built-in figure with a run of its own, so that the open run stays as it is. It moves only in frames that draw it.
 class StandaloneFigure {
  public:
-  /// REQUIRES: the scenario has a figure.
+  /// REQUIRES: the scenario has a figure, and the program has its text and its families.
   StandaloneFigure(Platform& platform, std::string_view scenario, bool plays);
 
   void draw(const Ui& ui, Rect rect);
   /// Only the picture, as it is after this share of the loop.
   void draw_still(const Ui& ui, Rect rect, float share);
+  /// The reader's moves, the moment and whether it plays, in one line.
+  std::string place() const;
+  /// Any other text changes nothing.
+  void go_to(std::string_view place);
   bool is_moving() const { return player_->wants_frame(kNever) || run_.busy() || stage_.animating(); }
   FigurePlayer& player() { return *player_; }
   void on_context_lost() { stage_.on_context_lost(); }

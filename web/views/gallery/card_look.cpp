@@ -26,6 +26,12 @@ void draw_bar(const PanelContext& context, ImVec2 at, float width, float share, 
   if (share > 0) out.AddRectFilled(at, {at.x + width * share, at.y + 3}, ink);
 }
 
+void draw_waiting(const PanelContext& context, ImVec2 min, ImVec2 max) {
+  const ImVec2 middle{(min.x + max.x) / 2, (min.y + max.y) / 2};
+  for (const float x : {-22.0f, 0.0f, 22.0f})
+    ImGui::GetWindowDrawList()->AddCircleFilled({middle.x + x, middle.y}, 4, context.colours().hairline);
+}
+
 void go_on_below(ImVec2 at) {
   ImGui::SetCursorScreenPos(at);
   ImGui::Dummy({0, 0});

@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "core/scenario/built_in.h"
 #include "imgui_internal.h"
 #include "web/base/words.h"
 #include "web/model/gallery/find_entry.h"
@@ -30,11 +31,13 @@ void Gallery::open(Kept kept, Keep keep) {
   scroll_to_ = 0.0f;
   query_.clear();
   tile_ = nullptr;
-  point_at_first_ = pointed_ = on_map_ = false;
+  point_at_first_ = pointed_ = on_map_ = keeps_scroll_ = false;
   told_.clear();
   pointed_at_.clear();
   pressed_.clear();
 }
+
+bool Gallery::is_search_incomplete() const { return !query_.empty() && !has_all_scenario_texts(); }
 
 void Gallery::find() {
   const MapTile* path = query_.empty() && tile_ && tile_->is_path() ? tile_ : nullptr;
@@ -45,6 +48,11 @@ void Gallery::find() {
   } else {
     if (tile_) found_ = tile_->sections;
     lead_ = path ? recommend_on(*path->path, entries_) : recommend(entries_, last_lesson_, followed_);
+  }
+  if (is_search_incomplete()) {
+    if (found_.empty()) found_.emplace_back();
+    found_.front().title = tr("Still searching the text of the lessons \xe2\x80\xa6");
+    return;  // The list would announce how many were found.
   }
   list_ = gallery_json(entries_, {query_, tour_, lead_, offers_, tiles_, path, found_});
 }
@@ -94,6 +102,7 @@ void Gallery::follow_list(std::string_view what) {
 void Gallery::point_from_list(std::string_view id) {
   const auto entry = find_entry(entries_, id);
   told_by_list_ = true;
+  keeps_scroll_ = false;
   pointed_at_ = entry ? std::string_view(entries_[*entry].name) : id;
   if (!query_.empty() || (tile_ && tile_->is_path())) return;
   tile_ = nullptr;
@@ -134,11 +143,10 @@ void Gallery::read_typing() {
 }
 
 void Gallery::draw(const PanelContext& context, bool reduced_motion, bool& open) {
-  // A moving figure need not wait for the hundreds of scenarios. Any input has them read at once.
-  constexpr double kReadingBudget = 0.03;
-  const bool has_input = ImGui::IsAnyMouseDown() || !ImGui::GetIO().InputQueueCharacters.empty();
-  if (stale_ && (reduced_motion || has_input || read_built_in(kReadingBudget))) read();
-  if (offers_.empty()) offers_ = gallery_offers({});
+  if (stale_) read();
+  // While frames are drawn anyway, the first search is prepared.
+  constexpr double kReadingBudget = 0.002;
+  if (figure_moves_ && has_all_scenario_texts()) read_words(kReadingBudget);
   figure_moves_ = false;
   leave_space_to_typing();
   if (!begin_screen(context.ui, "gallery", 1160)) return;
@@ -148,6 +156,7 @@ void Gallery::draw(const PanelContext& context, bool reduced_motion, bool& open)
   wishes_.clear();
   pointed_ = false;
   here_.clear();
+  focused_.clear();
   draw_head(context);
   ImGui::PushStyleVar(ImGuiStyleVar_WindowPadding, ImVec2(0, 0));
   // The scroll bar gets its own space beside the cards.
@@ -155,8 +164,12 @@ void Gallery::draw(const PanelContext& context, bool reduced_motion, bool& open)
   ImGui::BeginChild("cards", {width, -20}, ImGuiChildFlags_None, ImGuiWindowFlags_NavFlattened);
   ImGui::PopStyleVar();
   room_ = width - ImGui::GetStyle().ScrollbarSize - 4;
-  if (!tile_ && !scroll_to_) map_scroll_ = ImGui::GetScrollY();
-  if (const auto y = std::exchange(scroll_to_, std::nullopt)) ImGui::SetScrollY(*y);
+  scroll_ = scroll_to_.value_or(ImGui::GetScrollY());
+  if (!tile_ && !scroll_to_) map_scroll_ = scroll_;
+  if (std::exchange(scroll_to_, std::nullopt)) {
+    ImGui::SetScrollY(scroll_);
+    if (scroll_ > 0) context.ask(request::Work{});  // It takes effect in the next frame.
+  }
   scroll_by_finger(context.ui);
   draw_content(context, reduced_motion);
   draw_pictures(context, reduced_motion);
@@ -204,15 +217,17 @@ void Gallery::here(const GalleryEntry* entry, std::string_view words, std::strin
   const bool listed = !id.empty() && id == pointed_at_;
   const bool first = point_at_first_ && (entry || id == "tour" || id == "all");
   if (first || listed) point_keyboard_here();
-  if (listed) ImGui::SetScrollHereY();
+  if (listed && !keeps_scroll_) ImGui::SetScrollHereY();
   if (first) point_at_first_ = false;
   if (!ImGui::IsItemFocused() || ImGui::GetCurrentContext()->NavDisableHighlight) return;
   pointed_ = true;
+  focused_ = id;
   here_ = words;
   if (entry) here_ += told_of(*entry);
   if (!listed) return;
   if (std::exchange(told_by_list_, false)) told_ = here_;
   pointed_at_.clear();
+  keeps_scroll_ = false;
 }
 
 std::optional<std::string> Gallery::news() {

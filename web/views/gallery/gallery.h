@@ -16,23 +16,19 @@ namespace netsplit {
 
 /// The home screen: a live figure, five doors and the course. Behind it are the search, and the map with all examples and paths. Lies
 /// over everything as a sheet. Its pictures are real runs, made a few milliseconds a frame while they are looked at.
+/// A player fetches the scenarios of those in sight, and asks for the workbench to search, or to run a family that it lacks.
 class Gallery {
  public:
   /// Reads what is stored under a key on this machine; empty when nothing is.
   using Kept = std::function<std::string(const std::string& name)>;
   using Keep = std::function<void(const std::string& name, const std::string& text)>;
-  /// The key under which the name of the most recent lesson is stored.
-  static constexpr const char* kLastLesson = "last_lesson";
-  static std::string place_of_lesson(const std::string& scenario) { return "lesson/" + scenario; }
 
   explicit Gallery(Platform& platform) : platform_(platform) {}
 
   /// Prepares the gallery for showing, so that the reader's progress is read again.
   void open(Kept kept, Keep keep);
-  /// Reads the scenarios, unless they were read since `open`; `draw` does it by itself.
-  void refresh() {
-    if (stale_) read();
-  }
+  /// Makes `entries` complete for a search, which `draw` does only when there is a query. A player asks for the workbench instead.
+  void refresh();
   /// What was read so far.
   std::span<const GalleryEntry> entries() const { return entries_; }
   /// Clears `open` when it is closed. Without motion no picture plays.
@@ -42,6 +38,10 @@ class Gallery {
   /// Handles an action in that list. The focus has moved: "point.raft/leader_crash", "point.tour", "point.path.on_call". A button
   /// was pressed: "press.sample.traces", "press.path.on_call". Or the tour is taken: "press.tour".
   void follow_list(std::string_view what);
+  /// The query, tile, path, scroll position and focus, and the figure's moves and moment. Only for go_to() of the same release.
+  std::string place() const;
+  /// REQUIRES: `open` was called, which would otherwise undo this.
+  void go_to(std::string_view place);
   /// A picture is still to be made, or plays: the next frames are needed.
   bool working() const { return making_ || playing_ || figure_moves_ || stale_; }
   /// The newly focused item, in words. Each is returned once.
@@ -57,6 +57,7 @@ class Gallery {
   struct Picture {
     std::unique_ptr<Miniature> run;
     std::string fault;
+    bool needs_workbench = false;  ///< This player cannot load its scenario.
     bool ready() const { return run && run->ready(); }
   };
   /// A picture that was asked for in this frame.
@@ -67,6 +68,8 @@ class Gallery {
     bool hovered = false;
   };
 
+  /// A player has no lessons' texts, so what it finds is not all.
+  bool is_search_incomplete() const;
   void find();
   void find_typed(std::string typed);
   /// Shows the cards of this tile, or the first screen for null.
@@ -81,10 +84,11 @@ class Gallery {
   static bool pressed(bool released);
   // gallery_entries.cpp
   void read();
-  bool read_built_in(double seconds);
-  void add(std::string_view text, std::string_view name, std::string_view title = {});
+  /// Reads on in the lessons' texts for about so long. REQUIRES: has_all_scenario_texts().
+  void read_words(double seconds);
+  void add_own(const std::string& name, std::string_view title);
   void read_own();
-  PartProgress progress_in(const std::string& scenario);
+  PartProgress progress_in(const std::string& scenario) const;
   // gallery_head.cpp
   /// Returns true if the reader leaves for the open run.
   static bool draw_masthead(const PanelContext& context);
@@ -117,20 +121,23 @@ class Gallery {
   void wish(const GalleryEntry& entry, ImVec2 min, ImVec2 max);
   void draw_pictures(const PanelContext& context, bool reduced_motion);
   void make_pictures(FaultGuard& faults);
+  void begin_picture(Picture& picture, const std::string& scenario) const;
+  /// Whether the text of a scenario is there. If it is not, it is asked for.
+  bool has_fetched(const std::string& scenario);
   static void give_up(Picture& picture, std::string_view reason, FaultGuard& faults);
 
   Platform& platform_;
   std::unique_ptr<StandaloneFigure> figure_;
+  std::string figure_place_;  ///< Where the figure begins when it is first drawn.
   bool figure_moves_ = false;
   bool on_map_ = false;
   std::vector<GallerySection> groups_;
-  std::size_t read_ = 0;  ///< how far `read_built_in` has come
   Kept kept_;
   Keep keep_;
   bool keeps_own_ = false;  ///< the platform stores the reader's own scenarios
   bool stale_ = false;      ///< `entries_` is to be read, or read again
   std::vector<GalleryEntry> entries_;
-  std::map<std::string, std::shared_ptr<const Scenario>> scenarios_;
+  std::map<std::string, std::shared_ptr<const Scenario>> own_;  ///< Those of the reader's scenarios that can be loaded.
   std::map<std::string, Picture> pictures_;
   std::string last_lesson_;
   std::string query_;
@@ -151,11 +158,14 @@ class Gallery {
   bool making_ = false;
   bool playing_ = false;
   std::optional<float> scroll_to_;
+  float scroll_ = 0;
+  bool keeps_scroll_ = false;    ///< Moving the focus to `pointed_at_` must not scroll.
   float map_scroll_ = 0;         ///< of the first screen, when it was left
   bool point_at_first_ = false;  ///< the focus is to move to the first item
   bool told_by_list_ = false;    ///< a screen reader has announced `pointed_at_` already
   bool pointed_ = false;         ///< an item has the focus
   std::string here_;             ///< that item, in words
+  std::string focused_;          ///< its id, if it has one
   std::string told_;             ///< the words announced last
 };
 

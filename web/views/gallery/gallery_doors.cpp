@@ -5,6 +5,7 @@
 #include "web/base/words.h"
 #include "web/model/gallery/gallery_list.h"
 #include "web/model/gallery/samples.h"
+#include "web/model/lesson/lesson_progress.h"
 #include "web/views/gallery/card_look.h"
 #include "web/views/gallery/gallery.h"
 
@@ -111,7 +112,7 @@ void Gallery::draw_files(const PanelContext& context, Rect rect) {
   draw_offer(context, "file", {max.x - kInset - button_width(context.ui, choose), min.y + 23 - height / 2}, choose);
   const float width = std::floor((max.x - min.x - 2 * kInset - (kColumns - 1) * kButtonGap) / kColumns);
   int place = 0;
-  for (const SampleFile& sample : sample_kinds()) {
+  for (const SampleKind& sample : sample_kinds()) {
     const std::string id = "sample." + std::string(sample.kind);
     ButtonLook look = look_of(id);
     look.width = width;

@@ -12,7 +12,6 @@ namespace netsplit {
 void Gallery::draw_home(const PanelContext& context, bool reduced_motion) {
   draw_home_figure(context, reduced_motion);
   draw_doors(context);
-  if (stale_) return;
   if (lead_) draw_lead(context, *lead_);
   draw_own(context);
   draw_course(context);
@@ -23,12 +22,18 @@ void Gallery::draw_home_figure(const PanelContext& context, bool reduced_motion)
   const ImVec2 min = ImGui::GetCursorScreenPos();
   const ImVec2 max{min.x + room_, min.y + kHeight};
   if (ImGui::IsRectVisible(min, max)) {
-    if (!figure_) figure_ = std::make_unique<StandaloneFigure>(platform_, kHomeFigure, !reduced_motion);
+    if (!figure_ && has_fetched(std::string(kHomeFigure))) {
+      figure_ = std::make_unique<StandaloneFigure>(platform_, kHomeFigure, !reduced_motion);
+      figure_->go_to(figure_place_);
+    }
     ImDrawList& out = *ImGui::GetWindowDrawList();
     out.AddRectFilled(min, max, context.colours().background);
-    figure_->draw(context.ui, {min, max});
+    if (figure_)
+      figure_->draw(context.ui, {min, max});
+    else
+      card_look::draw_waiting(context, min, max);
     out.AddRect(min, max, context.colours().hairline);
-    figure_moves_ = figure_->is_moving();
+    figure_moves_ = figure_ && figure_->is_moving();
   }
   card_look::go_on_below({min.x, max.y + card_look::kGap});
 }
@@ -51,7 +56,7 @@ void Gallery::draw_course(const PanelContext& context) {
     on_map_ = true;
     chosen_ = nullptr;
   }
-  here(nullptr, tr("All examples and paths"));
+  here(nullptr, tr("All examples and paths"), "map");
   ButtonLook homework = look_of("homework");
   homework.kind = ButtonKind::quiet;
   draw_offer(context, "homework", {ImGui::GetItemRectMax().x + 4, min.y}, homework);
@@ -60,7 +65,7 @@ void Gallery::draw_course(const PanelContext& context) {
     const ButtonLook look{.label = tr("My scenarios …"), .kind = ButtonKind::quiet};
     if (!context.phone) ImGui::SameLine(0, 4);
     if (pressed(button(context.ui, "gallery.mine", look))) context.ask(request::Browse{std::string(kOwnScenarios)});
-    here(nullptr, look.label);
+    here(nullptr, look.label, "mine");
   }
   for (const GallerySection& group : groups_) {
     const auto done = std::count_if(group.entries.begin(), group.entries.end(),

@@ -84,7 +84,7 @@ void Gallery::draw_tile_head(const PanelContext& context) {
   const ButtonLook look{.icon = ICON_CHEVRON_LEFT, .label = on_map_ ? tr("Map") : tr("Home"), .height = 40};
   const float left = button_width(context.ui, look) + 12;
   if (pressed(button(context.ui, "gallery.back", look))) chosen_ = nullptr;
-  here(nullptr, tr("Back to the map"));
+  here(nullptr, tr("Back to the map"), "back");
   std::string words = progress_words(*tile_);
   if (tile_->path && tile_->cards > 0) words += trf(", {} minutes", tile_->minutes);
   if (tile_->is_path() && !context.phone) words.append(". ").append(tr(tile_->path->summary));
@@ -102,7 +102,7 @@ void Gallery::draw_manage(const PanelContext& context, ImVec2 right) {
                         .kind = ButtonKind::quiet};
   ImGui::SetCursorScreenPos({right.x - button_width(context.ui, look), right.y});
   if (pressed(button(context.ui, "gallery.manage", look))) context.ask(request::Browse{std::string(kOwnScenarios)});
-  here(nullptr, words);
+  here(nullptr, words, "manage");
 }
 
 }  // namespace netsplit

@@ -2,8 +2,12 @@
 #include <algorithm>
 #include <chrono>
 
+#include "core/scenario/built_in.h"
+#include "web/base/built_in.h"
+#include "web/base/own_scenarios.h"
 #include "web/base/words.h"
 #include "web/views/common/fault_boundary.h"
+#include "web/views/gallery/card_look.h"
 #include "web/views/gallery/gallery.h"
 
 namespace netsplit {
@@ -12,12 +16,6 @@ namespace {
 constexpr double kLeastBudget = 0.004;  ///< Seconds per frame for making pictures.
 constexpr std::uint64_t kSlice = 200;
 constexpr std::size_t kMostPictures = 32;  ///< each holds a run of some megabytes
-
-/// REQUIRES: an outline is that of a built-in scenario, all of which load.
-std::shared_ptr<const Scenario> with_roles(const std::shared_ptr<const Scenario>& scenario) {
-  if (!scenario->spec.roles.empty()) return scenario;
-  return std::make_shared<const Scenario>(std::get<Scenario>(load_scenario(scenario->text, scenario->name)));
-}
 
 /// The name of a scenario's picture in FaultGuard.
 std::string part_of(const std::string& scenario) { return "picture/" + scenario; }
@@ -41,9 +39,7 @@ void Gallery::draw_pictures(const PanelContext& context, bool reduced_motion) {
       continue;
     }
     if (found == pictures_.end() || !found->second.ready()) {
-      const ImVec2 middle{(w.min.x + w.max.x) / 2, (w.min.y + w.max.y) / 2};
-      for (const float x : {-22.0f, 0.0f, 22.0f})
-        out.AddCircleFilled({middle.x + x, middle.y}, 4, context.colours().hairline);
+      card_look::draw_waiting(context, w.min, w.max);
       continue;
     }
     Miniature& picture = *found->second.run;
@@ -71,6 +67,27 @@ void Gallery::give_up(Picture& picture, std::string_view reason, FaultGuard& fau
   faults.attempt({}, [&] { picture.run.reset(); });
 }
 
+bool Gallery::has_fetched(const std::string& scenario) {
+  if (scenario.starts_with(kOwnScenarios)) return own_.contains(scenario);
+  if (!find_embedded(scenario)->text.empty()) return true;
+  platform_.fetch(scenario_file(scenario));
+  return false;
+}
+
+void Gallery::begin_picture(Picture& picture, const std::string& scenario) const {
+  if (const auto own = own_.find(scenario); own != own_.end()) {
+    picture.run = std::make_unique<Miniature>(own->second);
+    return;
+  }
+  auto loaded = load_builtin(scenario);
+  if (auto* whole = std::get_if<Scenario>(&loaded))
+    picture.run = std::make_unique<Miniature>(std::make_shared<const Scenario>(std::move(*whole)));
+  else if (has_all_scenario_texts())
+    picture.fault = trf("This picture failed: {}.", std::get<InputError>(loaded).line());
+  else
+    picture.needs_workbench = true;
+}
+
 /// Makes pictures in display order, within this frame's budget.
 void Gallery::make_pictures(FaultGuard& faults) {
   // When frames are slow anyway, a larger budget is not noticed and finishes sooner.
@@ -85,15 +102,18 @@ void Gallery::make_pictures(FaultGuard& faults) {
     });
   for (const Wish& w : wishes_) {
     const std::string& name = w.entry->name;
-    if (const auto known = pictures_.find(name);
-        known != pictures_.end() && (known->second.ready() || !known->second.fault.empty()))
-      continue;
+    if (const auto known = pictures_.find(name); known != pictures_.end()) {
+      // A tall window may show such a picture to a reader who has done nothing yet.
+      if (known->second.needs_workbench && (scroll_ > 0 || tile_ || w.hovered)) platform_.need_workbench();
+      if (known->second.needs_workbench || known->second.ready() || !known->second.fault.empty()) continue;
+    }
+    if (!has_fetched(name)) continue;
     making_ = true;
     if (spent() >= budget) return;
     Picture& picture = pictures_[name];
     const auto reason = faults.attempt(part_of(name), [&] {
-      if (!picture.run) picture.run = std::make_unique<Miniature>(with_roles(scenarios_[name]));
-      while (!picture.run->advance(kSlice) && spent() < budget) {}
+      if (!picture.run) begin_picture(picture, name);
+      while (picture.run && !picture.run->advance(kSlice) && spent() < budget) {}
     });
     if (reason) give_up(picture, *reason, faults);
   }

@@ -38,6 +38,30 @@ TEST_CASE("a lesson that was finished in any edition is finished today", "[lesso
   CHECK(lessons >= 70);
 }
 
+TEST_CASE("the position in a lesson is known without its text, in every edition", "[lesson]") {
+  std::size_t lessons = 0;
+  for (const ArchivedScenario& archived : archived_scenarios()) {
+    const auto old = load_outline(archived.text, archived.name);
+    const auto today = load_outline(text_in_edition(archived.name, kEdition), archived.name);
+    if (!std::holds_alternative<Scenario>(old) || !std::holds_alternative<Scenario>(today)) continue;
+    const auto before = std::get<Scenario>(old).lesson;
+    if (!before) continue;
+    INFO(archived.name << ", edition " << archived.last_edition);
+    const Lesson& now = *std::get<Scenario>(today).lesson;
+    for (LessonProgress kept = all_done(*before); kept.step >= LessonProgress::kNotBegun; kept.furthest = kept.step--) {
+      const std::string text = kept.to_text(*before);
+      const LessonProgress whole = LessonProgress::from_text(text, now, archived.name);
+      const LessonProgress position = LessonProgress::position_in(text, static_cast<int>(now.steps.size()));
+      CHECK(position.step == whole.step);
+      CHECK(position.furthest == whole.furthest);
+    }
+    ++lessons;
+  }
+  CHECK(lessons >= 5);
+  for (const char* text : {"", "2 ab 1 1", "3 ab 1 1 0;0; 0;0;", "2 ab 1 3 0;0; 0;0;", "2 ab 1 0 0;0; 0;0;"})
+    CHECK(LessonProgress::position_in(text, 2) == LessonProgress{});
+}
+
 TEST_CASE("answers and goals follow their steps when an edition adds steps, and a changed question is open again",
           "[lesson]") {
   Rng rng(7);
@@ -70,7 +94,7 @@ TEST_CASE("an answer that another tab has stored is not overwritten", "[lesson]"
   Desk desk;
   desk.app->open_lesson(name, 2);
   desk.rest();
-  const std::string place = Gallery::place_of_lesson(name);
+  const std::string place = place_of_lesson(name);
   desk.page.keep(place, all_done(lesson).to_text(lesson));
   desk.app->learn("choose.0", {});
   desk.rest();

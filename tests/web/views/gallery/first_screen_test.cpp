@@ -95,7 +95,7 @@ TEST_CASE("the figure and the five doors are in sight without scrolling, and the
     INFO(id);
     CHECK(desk.in_sight(std::string("gallery.") + id));
   }
-  for (const SampleFile& sample : sample_kinds()) CHECK(desk.in_sight("gallery.sample." + std::string(sample.kind)));
+  for (const SampleKind& sample : sample_kinds()) CHECK(desk.in_sight("gallery.sample." + std::string(sample.kind)));
   const std::string list = desk.app->probe("gallery");
   CHECK_THAT(list, ContainsSubstring("Start here: Take the tour"));
   CHECK(list.find("Start here") == list.rfind("Start here"));
