@@ -16,15 +16,14 @@ set(quick_folders
   "protocols/((parts|${any_quick_family})/|[^/]+$)"
   "web/")
 
-set(all_libraries ${quick_libraries} netsplit_tools netsplit_promql netsplit_traces netsplit_k8s netsplit_mesh netsplit_aws
-  netsplit_script netsplit_scenarios)
-set(whole_core ${all_libraries} FAMILIES ${NETSPLIT_FAMILIES} TOOLS)
+set(whole_core netsplit_tools netsplit_scenarios FAMILIES ${NETSPLIT_FAMILIES} TOOLS)
 
 # ---- which tests are quick ------------------------------------------------------------------------------------------
-# netsplit_mark_linked(LIBRARY...): the quick programs have the sources of these.
+# netsplit_mark_linked(LIBRARY...): the quick programs have the sources of these, and of all that they use.
 function(netsplit_mark_linked)
-  foreach(library IN LISTS ARGN)
-    get_target_property(sources ${library} NETSPLIT_SOURCES)
+  netsplit_with_uses(libraries ${ARGN})
+  foreach(library IN LISTS libraries)
+    get_property(sources TARGET ${library} PROPERTY NETSPLIT_SOURCES)
     foreach(source IN LISTS sources)
       cmake_path(GET source PARENT_PATH folder)
       set_property(GLOBAL PROPERTY "linked ${source}" ON)
@@ -104,7 +103,7 @@ function(netsplit_test_objects target uses)
   target_compile_definitions(${target} PRIVATE "NETSPLIT_SOURCE_DIR=\".\"")
   target_compile_options(${target} PRIVATE -O0 -UNDEBUG)
   target_include_directories(${target} SYSTEM PRIVATE "${valijson_dir}/include")
-  target_link_libraries(${target} PRIVATE netsplit_flags ${uses} netsplit_scenarios_header dep_catch2)
+  target_link_libraries(${target} PRIVATE netsplit_flags ${uses} dep_catch2)
   netsplit_unity(${target})
 endfunction()
 
