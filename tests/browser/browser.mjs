@@ -80,6 +80,10 @@ export const pretendGraphicsCard = () => {
     return name === "WEBGL_debug_renderer_info" ? null : getExtension.call(this, name);
   };
 };
+// The page then fetches the workbench only when it needs it, which most tests of a player never do.
+export const saveData = () => Object.defineProperty(Navigator.prototype, "connection", { value: { saveData: true } });
+// For tests of the workbench: it spares them a player's start.
+export const beginInWorkbench = () => { window.netsplitBeginsInWorkbench = true; };
 export async function watching(page, look) {
   const tell = (now) => Promise.all(page.frames().map((frame) => frame.evaluate((on) => window.watchPage?.(on), now)));
   await tell(true);
@@ -133,7 +137,8 @@ async function room(t, base, flags, options) {
 // function run in the page before it), folder (another page than build/web), workers (true: service workers may work), start
 // (true: as somebody comes who asked for nothing; otherwise a page without query and hash runs the quiet cluster), path
 // (another page of the folder, "course.html"), address (false: goes nowhere yet), card (false: the page sees that there is no
-// graphics card), lesson (true: a scenario opens its lesson, as it does for readers; otherwise the workbench).
+// graphics card), lesson (true: a scenario opens its lesson, as it does for readers; otherwise the workbench), workbench (true:
+// no address starts in a player).
 // Result: { page, context, errors, base, violations }; errors collects what the console calls an error.
 export async function open(t, options = {}) {
   const base = await address(options.folder);
@@ -152,13 +157,20 @@ export async function open(t, options = {}) {
   const errors = [];
   page.on("console", (message) => { if (message.type() === "error") errors.push(message.text()); });
   page.on("pageerror", (error) => errors.push(String(error)));
-  page.on("requestfailed", (request) => errors.push(`${request.url()}: ${request.failure()?.errorText}`));
+  page.on("requestfailed", (request) => {
+    const why = request.failure()?.errorText;
+    // A test may leave a page while that fetches scenarios, or the workbench, in the background.
+    if (why !== "net::ERR_ABORTED" || !/\/(scenarios\/|netsplit\.wasm)/.test(request.url())) errors.push(`${request.url()}: ${why}`);
+  });
   if (options.reader) t.after(() => context.close());
   if (!options.reader && options.card !== false) for (const script of [pretendGraphicsCard, paintForNobody]) await page.addInitScript(script);
+  if (!options.reader) await page.addInitScript(saveData);
+  if (options.workbench) await page.addInitScript(beginInWorkbench);
   if (options.init) await page.addInitScript(options.init);
   if (options.address === false) return { page, context, errors, base, violations };
   const query = options.query ?? (options.start || options.hash || options.path ? "" : "scenario=raft/steady_state");
   const skipsLesson = !options.lesson && /\bscenario=/.test(query) && !/\b(embed|step)=/.test(query);
+  if (skipsLesson) await page.addInitScript(beginInWorkbench); // After a reload, too.
   await page.goto(base + (options.path ?? "") + (query ? "?" + query : "") + (skipsLesson ? "&step=0" : "") + (options.hash ? "#" + options.hash : ""));
   if (options.ready === false) return { page, context, errors, base, violations };
   await ready(page, errors);
@@ -168,8 +180,8 @@ export async function open(t, options = {}) {
 
 // Waits until the program has drawn its first frame, or says why it never will.
 export async function ready(page, errors = []) {
-  await page.waitForFunction(() => document.querySelector("[data-ready], #fallback:not([hidden])") !== null,
-    null, { timeout: 60000 });
+  await page.waitForFunction(() => document.querySelector("#fallback:not([hidden])") !== null ||
+    (document.querySelector("[data-ready]") !== null && !netsplitPage.isWaiting()), null, { timeout: 60000 });
   const reason = await page.evaluate(() => document.getElementById("fallback").hidden ? null : document.getElementById("fallback-reason").textContent);
   if (reason) throw new Error([`the page gave up: ${reason}`, ...errors].join("\n"));
 }
@@ -225,7 +237,7 @@ export async function look(page, clip) {
   }
 }
 
-// All code that the page can load, by file name. The program holds the built-in scenarios.
+// All code that the page can load, by file name. The workbench holds the built-in scenarios.
 export const allCode = () => readdirSync(pageFolder).filter((name) => /\.(wasm|m?js|css|html)$/.test(name));
 
 // Brotli at its best quality, as a static host keeps a file. That takes most of a minute for the program, so results are kept in

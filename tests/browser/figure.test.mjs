@@ -19,7 +19,7 @@ test("each section of the article has a figure with stills, and a link to its le
 
 test("a figure shows its caption and a still before the program arrives", async (t) => {
   const { page, base } = await open(t, { address: false, width: 640, height: 420, dark: false });
-  await page.route("**/netsplit.wasm*", () => {});
+  await page.route("**/player.wasm*", () => {});
   await page.goto(`${base}?embed=1&view=figure&scenario=course/retry_storm`);
   await page.getByText("The database is slow for only 3 s").waitFor();
   await page.waitForFunction(() => performance.getEntriesByName("netsplit-still").length);
@@ -28,7 +28,7 @@ test("a figure shows its caption and a still before the program arrives", async 
   await screenshot(page, "figure_still");
 });
 
-test("the article downloads the program once, unloads figures out of sight, and brings them back as they were", async (t) => {
+test("the article downloads only the small player, and that once, unloads figures out of sight, and brings them back as they were", async (t) => {
   const { page, base } = await open(t, { address: false, reduced: true, height: 500 });
   const downloads = [];
   page.on("request", (request) => request.url().includes(".wasm") && downloads.push(request.url()));
@@ -46,7 +46,7 @@ test("the article downloads the program once, unloads figures out of sight, and 
   await first.locator("html:not([data-ready])").waitFor({ state: "attached" });
   await visit(0);
   await first.getByRole("switch", { checked: true }).waitFor({ state: "attached" });
-  assert.equal(downloads.length, 1);
+  assert.deepEqual(downloads.map((url) => /\w+\.wasm/.exec(url)[0]), ["player.wasm"]);
 });
 
 test("an outage opens as a game, and its address replays the attempt", async (t) => {

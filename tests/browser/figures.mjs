@@ -1,11 +1,14 @@
 // How large, how early and how quick the page is, each figure beside its target: tests/run figures, or
-//   node tests/browser/figures.mjs [size] [network] [first] [seek] [frame] [course] [text] [services] [cluster] [dashboard] [turn] [cures] [design] [code] [raft] [article] [spacetime] [idle] [memory]
+//   node tests/browser/figures.mjs [size] [home] [lesson] [light] [heavy] [coverage] [engine] [first] [seek] [frame] [course] [text] [services] [cluster] [dashboard] [turn] [cures] [load] [design] [code] [raft] [article] [spacetime] [idle] [memory]
 // after `cmake --build --preset web-browser`. A person reads this on a machine with nothing else to do; nothing here is a
 // test. Rendering is by software, which costs what a real graphics card would not.
-import { readFileSync, writeFileSync } from "node:fs";
+import { execFileSync } from "node:child_process";
+import { existsSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
+import { scenarioNames } from "../../web/toolchain/program.mjs";
 import { allCode, close, open, pageFolder, paintForNobody, pretendGraphicsCard, root, weigh } from "./browser.mjs";
 import { click, drop, idles, pause, probe, scrubTo, settle, state, textFile, until, widget } from "./hands.mjs";
+import { opensFigure, startPlayer } from "./players.mjs";
 import { firstVisits, readArticle } from "./slow_network.mjs";
 
 const wanted = process.argv.slice(2);
@@ -156,29 +159,59 @@ async function frames(page, count) {
 // Painting is then no part of the page's own time, as with a graphics card.
 const withCard = { init: pretendGraphicsCard };
 
+// `megabytes` and `seconds` are the targets.
+async function firstVisit(name, query, megabytes, seconds) {
+  const visits = await firstVisits(query, 3);
+  report(`${name} at 10 Mbit/s, in ${visits[0].program}.wasm: first frame, median of 3`, median(visits.map((one) => one.frame)), "ms", seconds * 1000);
+  report("  download, brotli", median(visits.map((one) => one.bytes)) / 1e6, "MB", megabytes);
+  report("  text and still picture", median(visits.map((one) => Math.max(one.painted, one.still))), "ms", 1000);
+  report("  plain page painted", median(visits.map((one) => one.painted)), "ms");
+  report("  takes input", median(visits.map((one) => one.usable)), "ms");
+}
+
 const figures = {
   size() {
     report("all code that the page can load, brotli", weigh(allCode()) / 1000, "KB");
-    report("  of this the program, with all scenarios and lessons", weigh(["netsplit.wasm"]) / 1000, "KB");
+    report("  of this the small player", weigh(["player.wasm"]) / 1000, "KB");
+    report("  the player of the whole course", weigh(["course.wasm"]) / 1000, "KB");
+    report("  the workbench, with all scenarios and lessons", weigh(["netsplit.wasm"]) / 1000, "KB");
   },
 
-  async network() {
-    for (const [name, query] of [["the start page", ""], ["a lesson", "?scenario=course/retry_storm"],
-      ["a figure", "?embed=1&view=figure&scenario=course/retry_storm"]]) {
-      const visits = await firstVisits(query, 3);
-      report(`${name} at 10 Mbit/s: first frame, median of 3`, median(visits.map((one) => one.frame)), "ms", 4500);
-      report("  text and still picture", median(visits.map((one) => Math.max(one.painted, one.still))), "ms", 1000);
-      report("  plain page painted", median(visits.map((one) => one.painted)), "ms");
-      report("  takes input", median(visits.map((one) => one.usable)), "ms");
+  home: () => firstVisit("home", "", 1.8, 2.5),
+  lesson: () => firstVisit("a lesson", "?scenario=course/retry_storm", 1.8, 2.5),
+  light: () => firstVisit("a light figure", "?embed=1&view=figure&scenario=course/retry_storm", 1.8, 2.5),
+  heavy: () => firstVisit("a heavy figure", "?embed=1&view=figure&scenario=tour/kubernetes", undefined, 3.5),
+
+  async coverage() {
+    const folder = join(root, "scenarios");
+    const names = scenarioNames(folder).filter((name) => JSON.parse(readFileSync(join(folder, `${name}.json`), "utf8")).figure);
+    for (const [program, target] of [["player", 25], ["course", 0]]) {
+      const player = await startPlayer(program);
+      const left = names.filter((name) => !(player.canOpen(name) & opensFigure));
+      report(`of ${names.length} figures, ${program}.wasm opens ${names.length - left.length}; it lacks`, 100 * left.length / names.length, "%", target);
+    }
+  },
+
+  engine() {
+    const programs = { native: join(root, "build/native/netsplit-bench"), web: join(root, "build/wasm/netsplit-bench.cjs") };
+    const missing = Object.keys(programs).filter((preset) => !existsSync(programs[preset]));
+    for (const preset of missing) console.log(`the engine's speed needs: cmake --preset ${preset} && cmake --build --preset ${preset} --target netsplit-bench`);
+    if (missing.length) return;
+    const speeds = (program, ...words) => JSON.parse(execFileSync(program, [...words, "--json", "engine"], { encoding: "utf8" }))
+      .filter(({ name }) => name.startsWith("whole engine at"));
+    const native = speeds(programs.native);
+    for (const [i, { name, value, unit }] of speeds(process.execPath, programs.web).entries()) {
+      report(`${name}, WebAssembly in Node.js`, value, unit);
+      report("  as a share of the native speed; the aim is 0.6", value / native[i].value, "");
     }
   },
 
   async article() {
     const { downloads, waits, blank, most } = await readArticle();
-    report("the article: downloads of the program", downloads, "", 1);
+    report("the article: downloads of a program", downloads.length, "", 2);
     report("  a further figure is live after, at most", Math.max(...waits.slice(1, -3)), "ms", 500);
     report("  after a jump, median of 3", median(waits.slice(-3)), "ms", 500);
-    report("  most memory above a blank tab, all processes", most - blank, "MB", 500);
+    report("  most memory above a blank tab, all processes", most - blank, "MB", 350);
     report("  the browser with a blank tab", blank, "MB");
   },
 
@@ -493,7 +526,9 @@ const figures = {
     });
   },
 
-  async design() {
+  load: () => figures.design([20000]),
+
+  async design(rates = [10000, 100000]) {
     const system = (rate) => ({ version: 2, until: "60s", view: { layout: "parts", speed: 1 }, defaults: { cpu: { cores: 16 } },
       network: { default: { latency: "500us" } }, nodes: [
         { name: "users", role: "service.client", config: { servers: "balancer", rate, keys: 10000 } },
@@ -509,7 +544,7 @@ const figures = {
       await act();
       return page.evaluate(() => window.spent);
     };
-    for (const rate of [10000, 100000]) {
+    for (const rate of rates) {
       await withPage({ scale: 1, init: `(${pretendGraphicsCard})(); (${paintForNobody})();` }, async (page) => {
         await run(page, "design", system(rate));
         await pause(page);
@@ -519,7 +554,7 @@ const figures = {
         const from = (await probe(page, "moment")).time_ns;
         const frames = await framesDuring(page, () => page.waitForTimeout(10000));
         const simulated = ((await probe(page, "moment")).time_ns - from) / 1e9;
-        report(`a drawing at ${rate} requests/s: real time for a simulated second`, 10 / simulated, "s", rate === 10000 ? 1.02 : undefined);
+        report(`a drawing at ${rate} requests/s: real time for a simulated second`, 10 / simulated, "s", rate <= 20000 ? 1.02 : undefined);
         report("  99 % of its frames", share(frames, 0.99), "ms", 100);
         const [left, top, right] = await widget(page, "design.load");
         await page.mouse.move(left + 10, top + 16);

@@ -74,8 +74,10 @@ test("a path shows its chapters, and the end of a lesson names the next one on i
   await screenshot(page, "gallery_path");
   await click(page, "gallery.begin");
   await lessonSays(page, "Step 1 of");
-  await page.evaluate(() => netsplitPage.call("netsplit_named", "course/retry_storm"));
-  await page.evaluate(() => netsplitPage.call("netsplit_learn", "go.99", ""));
+  await page.evaluate((name) => netsplitPage.withScenario(name, () => {
+    netsplitPage.call("netsplit_named", name);
+    netsplitPage.call("netsplit_learn", "go.99", "");
+  }), "course/retry_storm");
   await lessonSays(page, "Next lesson: ");
   await page.getByRole("button", { name: /^Next lesson: / }).press("Enter");
   await until(page, (s) => s.scenario === "course/jitter", "the next lesson");

@@ -3,7 +3,11 @@
 import assert from "node:assert/strict";
 import { setTimeout as pass } from "node:timers/promises";
 
-export const probe = (page, what) => page.evaluate((name) => netsplitPage.probe(name), what);
+// It waits while a scenario or the workbench is on its way.
+export const probe = (page, what) => page.evaluate(async (name) => {
+  for (const end = performance.now() + 60000; netsplitPage.isWaiting() && performance.now() < end;) await new Promise((done) => setTimeout(done, 10));
+  return netsplitPage.probe(name);
+}, what);
 export const state = (page) => probe(page, "state");
 
 // Lets the page see what was done to it. A button that stays down is a gesture of its own after a while, so that nothing
@@ -14,9 +18,11 @@ export const seen = (page) => page.evaluate(() => new Promise((done) => {
 
 // Waits until the page has seen what was done to it and has nothing left to draw (or plays, and always has).
 export const settle = (page) => page.evaluate(() => new Promise((done) => {
-  const end = performance.now() + 10000;
+  const latest = performance.now() + 60000;
+  let end = performance.now() + 10000;
   let turns = 0;
   const look = () => {
+    if (netsplitPage.isWaiting()) [turns, end] = [0, Math.min(latest, performance.now() + 10000)];
     const now = netsplitPage.probe("state");
     if ((++turns > 2 && (now.resting || now.playing)) || performance.now() > end) done();
     else requestAnimationFrame(look);

@@ -17,7 +17,7 @@ after(close);
 
 /** Whether this is the long pass, as in tests/thorough.h. */
 export const thorough = Boolean(process.env.NETSPLIT_THOROUGH);
-/** The options of a slow test whose subject another test of the quick pass covers in part. */
+/** The options of a slow test whose subject another test covers in part outside the long pass. */
 export const longPassOnly = { skip: !thorough && "only with NETSPLIT_THOROUGH=1" };
 
 /** All of them in the long pass, and otherwise `few` that are evenly spaced, with the last one. */

@@ -7,9 +7,9 @@ import { join } from "node:path";
 import { drop, state, textFile, until } from "./hands.mjs";
 import { address, allCode, open, pageFolder, ready, screenshot } from "./harness.mjs";
 
-const program = readFileSync(join(pageFolder, "netsplit.wasm"));
+const program = readFileSync(join(pageFolder, "player.wasm"));
 
-// The page from a server that sends two fifths of the program, without its length, and the rest at `finish()`.
+// The page from a server that sends two fifths of the player, without its length, and the rest at `finish()`.
 async function openSlowly(t, query, options) {
   const base = await address();
   const asked = [];
@@ -20,7 +20,7 @@ async function openSlowly(t, query, options) {
     asked.push(name);
     const answer = await fetch(base + name);
     const bytes = Buffer.from(await answer.arrayBuffer());
-    const first = name === "netsplit.wasm" ? Math.ceil(bytes.length * 0.4) : bytes.length;
+    const first = name === "player.wasm" ? Math.ceil(bytes.length * 0.4) : bytes.length;
     response.writeHead(answer.status, { "Content-Type": answer.headers.get("Content-Type") }).write(bytes.subarray(0, first));
     if (first < bytes.length) await finished;
     response.end(bytes.subarray(first));
@@ -33,13 +33,13 @@ async function openSlowly(t, query, options) {
   return { page, errors, asked, finish };
 }
 
-test("the plain page weighs less than 60 KB, and there is one program", () => {
+test("the plain page weighs less than 60 KB, and there are three programs", () => {
   const html = readFileSync(join(pageFolder, "index.html"), "utf8");
   const linked = [...html.matchAll(/ (?:src|href)="([\w.-]+\.\w+)/g)].map(([, name]) => name);
   assert.ok(linked.includes("page.css") && linked.includes("loading.js"), linked.join(" "));
   const plain = ["index.html", ...linked].reduce((sum, name) => sum + statSync(join(pageFolder, name)).size, 0);
   assert.ok(plain < 60_000, `the plain page and all that it links have ${plain} bytes`);
-  assert.deepEqual(allCode().filter((name) => name.endsWith(".wasm")), ["netsplit.wasm"]);
+  assert.deepEqual(allCode().filter((name) => name.endsWith(".wasm")), ["course.wasm", "netsplit.wasm", "player.wasm"]);
 });
 
 test("the plain page says what Netsplit is and how far it has loaded, and a lesson chosen there opens without a second download", async (t) => {
@@ -62,7 +62,7 @@ test("the plain page says what Netsplit is and how far it has loaded, and a less
   assert.equal((await state(page)).scenario, "raft/leader_crash");
   assert.match(page.url(), /\?scenario=raft\/leader_crash&theme=dark$/);
   assert.equal(await page.isHidden("#loading"), true);
-  assert.deepEqual(asked.filter((name) => name.endsWith(".wasm")), ["netsplit.wasm"]);
+  assert.deepEqual(asked.filter((name) => name.endsWith(".wasm")), ["player.wasm"]);
   assert.deepEqual(errors, []);
 });
 
@@ -81,11 +81,11 @@ test("an embed has a small placeholder, and a file that is dropped on it meanwhi
 test("a program that is missing or cut off is reported, and one with the wrong media type runs", async (t) => {
   const { page, base } = await open(t, { address: false });
   const visit = async (answer) => {
-    await page.route("**/netsplit.wasm*", (route) => route.fulfill(answer), { times: 1 });
+    await page.route("**/player.wasm*", (route) => route.fulfill(answer), { times: 1 });
     await page.goto(base + "?scenario=raft/steady_state");
     await ready(page);
   };
-  await assert.rejects(visit({ status: 503 }), /could not start: netsplit.wasm: status 503/);
+  await assert.rejects(visit({ status: 503 }), /could not start: player.wasm: status 503/);
   await assert.rejects(visit({ contentType: "application/wasm", body: program.subarray(0, 1000) }), /could not start: WebAssembly/);
   await visit({ contentType: "application/octet-stream", body: program });
   assert.equal((await state(page)).scenario, "raft/steady_state");

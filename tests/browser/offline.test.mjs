@@ -156,6 +156,13 @@ test("the zip for a class holds the licences, and a page that runs when it is op
   await until(page, (s) => s.notice.includes("Link copied"), "the link");
   assert.match(page.url(), /^file:.*index\.html\S*#v1\./);
   assert.ok(await page.evaluate(() => netsplitPage.call("netsplit_named", "raft/leader_crash")), "a lesson opens without a server");
+
+  const server = await serve(join(folder, "netsplit"));
+  t.after(() => server.close());
+  await page.goto(`http://localhost:${server.port}/?scenario=raft/leader_crash`);
+  await ready(page);
+  assert.equal(await page.evaluate(() => netsplitPage.program), "netsplit", "the zip has no players");
+  await kept(page);
 });
 
 test("an embed registers nothing that stays", async (t) => {

@@ -3,7 +3,7 @@ import { test } from "node:test";
 import assert from "node:assert/strict";
 import { readFile } from "node:fs/promises";
 import { paste } from "./hands.mjs";
-import { address, browser, ready, watchPolicy } from "./harness.mjs";
+import { address, beginInWorkbench, browser, ready, watchPolicy } from "./harness.mjs";
 
 // Stands for netsplit.js: remembers every call of the page, decoded from its memory, and what was not freed.
 const standIn = `
@@ -26,6 +26,7 @@ async function shell(t, { hash = "", script = standIn, permissions = ["clipboard
   const context = await (await browser()).newContext({ permissions, acceptDownloads: true, serviceWorkers: "block" });
   t.after(() => context.close());
   await watchPolicy(t, context);
+  await context.addInitScript(beginInWorkbench);
   const page = await context.newPage();
   await page.route("**/netsplit.js*", (route) => route.fulfill({ contentType: "text/javascript", body: script }));
   await page.route("**/netsplit.wasm*", (route) => route.fulfill({ contentType: "application/wasm", body: emptyModule }));

@@ -2,21 +2,24 @@
 import { readFileSync } from "node:fs";
 import { createServer } from "node:http";
 import { join } from "node:path";
-import { address, browser, compressed, pageFolder, ready } from "./browser.mjs";
+import { address, browser, compressed, pageFolder, ready, saveData, weigh } from "./browser.mjs";
 
 const line = { offline: false, latency: 40, downloadThroughput: 10e6 / 8, uploadThroughput: 10e6 / 8 };
 
+// `sent` has the name and the compressed length of each answer.
 async function serveCompressed() {
   const plain = await address();
+  const sent = [];
   const server = createServer(async (request, response) => {
     const name = new URL(request.url, plain).pathname.slice(1) || "index.html";
     const { status, headers } = await fetch(plain + name, { method: "HEAD" });
     if (status !== 200) return response.writeHead(status).end();
     const bytes = compressed(readFileSync(join(pageFolder, name)));
+    sent.push({ name, bytes: bytes.length });
     response.writeHead(200, { "Content-Type": headers.get("Content-Type"), "Content-Encoding": "br", "Content-Length": bytes.length }).end(bytes);
   });
   await new Promise((done) => server.listen(0, "127.0.0.1", done));
-  return server;
+  return Object.assign(server, { sent });
 }
 
 async function throttle(page) {
@@ -25,21 +28,26 @@ async function throttle(page) {
   await devtools.send("Network.emulateNetworkConditions", line);
 }
 
-// Milliseconds from the navigation until something is painted, the program has drawn a frame, and it takes input.
-async function visit(url) {
+// Milliseconds from the navigation until something is painted, the program has drawn a frame, and it takes input; and the bytes that
+// were asked for by then. The workbench, which the page fetches afterwards, is left out.
+async function visit(server, query) {
   const context = await (await browser([], true)).newContext({ viewport: { width: 1280, height: 800 }, serviceWorkers: "block" });
+  await context.addInitScript(saveData);
+  server.sent.length = 0;
   try {
     const page = await context.newPage();
     await page.addInitScript(() => new MutationObserver(() => performance.mark("usable"))
       .observe(document, { subtree: true, attributeFilter: ["data-ready"] }));
     await throttle(page);
-    await page.goto(url, { timeout: 600000 });
+    await page.goto(`http://localhost:${server.address().port}/${query}`, { timeout: 600000 });
     await page.waitForFunction(() => performance.getEntriesByName("usable").length, null, { timeout: 600000, polling: 200 });
     await ready(page);
-    return await page.evaluate(() => {
+    const bytes = server.sent.reduce((sum, answer) => sum + answer.bytes, 0);
+    const times = await page.evaluate(() => {
       const at = (name) => performance.getEntriesByName(name)[0].startTime;
       return { painted: at("first-contentful-paint"), still: at("netsplit-still"), frame: at("netsplit-first-frame"), usable: at("usable") };
     });
+    return { ...times, bytes, program: await page.evaluate(() => netsplitPage.program) };
   } finally {
     await context.close();
   }
@@ -50,7 +58,7 @@ export async function firstVisits(query, count) {
   const server = await serveCompressed();
   try {
     const visits = [];
-    while (visits.length <= count) visits.push(await visit(`http://localhost:${server.address().port}/${query}`));
+    while (visits.length <= count) visits.push(await visit(server, query));
     return visits.slice(1);
   } finally {
     server.close();
@@ -68,13 +76,14 @@ async function memoryOf(running) {
 // Brings each figure of the article to the middle of the window, and stays there for a second once it is live.
 // The last three waits are after jumps to figures that have been unloaded.
 export async function readArticle() {
+  weigh(["player.wasm", "course.wasm"]); // The server would compress them while a figure waits.
   const server = await serveCompressed();
   const running = await browser([], true);
   const context = await running.newContext({ viewport: { width: 1280, height: 800 }, serviceWorkers: "block" });
   try {
     const page = await context.newPage();
-    const result = { downloads: 0, waits: [], blank: await memoryOf(running), most: 0 };
-    page.on("request", (request) => { if (request.url().includes(".wasm")) result.downloads++; });
+    const result = { downloads: [], waits: [], blank: await memoryOf(running), most: 0 };
+    page.on("request", (request) => { if (request.url().includes(".wasm")) result.downloads.push(request.url()); });
     await throttle(page);
     await page.goto(`http://localhost:${server.address().port}/course.html`, { timeout: 600000 });
     const figures = await page.locator("iframe").all();

@@ -41,7 +41,7 @@ const storedScenarios = (page) => page.evaluate(() => new Promise((done) => {
 const storedTexts = (page) => page.evaluate(() => ({ ...localStorage }));
 
 async function drawSystem(t, options = {}) {
-  const opened = await open(t, { start: true, reduced: true, init: instrument, ...options });
+  const opened = await open(t, { start: true, workbench: true, reduced: true, init: instrument, ...options });
   for (const id of ["gallery.new", "new.empty", "draw.add.client", "draw.add.service"]) await click(opened.page, id);
   return opened;
 }

@@ -29,10 +29,10 @@ async function takeTour({ page, frame, use, label, offset }) {
   assert.equal(tour.length, 12);
   const taken = [FIRST, ...sample(tour.slice(1, thorough ? undefined : tour.length - offset), 2)];
   for (const name of taken) {
-    if (!thorough && name !== FIRST) await frame.evaluate((place) => {
+    if (!thorough && name !== FIRST) await frame.evaluate((place) => netsplitPage.withScenario(place, () => {
       netsplitPage.call("netsplit_named", place);
       netsplitPage.call("netsplit_learn", "go.0", "");
-    }, name);
+    }), name);
     assert.equal((await state(frame)).scenario, name);
     const { steps } = lessonOf(name);
     for (const [index, step] of steps.entries()) {

@@ -7,24 +7,32 @@ import { cpSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { serve } from "../../web/toolchain/serve.mjs";
+import { halfBuiltSite } from "./half_built.mjs";
 import { browser, pageFolder, ready, root, screenshot } from "./harness.mjs";
 
-// The build stops after one of two steps, until the file `end` gives its status.
+// Each of the two builds stops after one of two steps, until the file `end-TARGET` gives its status.
 const mocks = {
-  cmake: `case "$1" in --version) echo 3.25 ;; --build) mkdir -p build/play/page; ln -s "$PAGE/manual" build/play/page ;; esac`,
-  ninja: `[ "$3" != -t ] || { printf 'c++ -o %s.o -c %s.c\\n' a a b b; exit; }
+  "bin/cmake": `case "$1" in --version) echo 3.25 ;; esac`,
+  "bin/ninja": `[ "$3" != -t ] || { printf 'c++ -o %s.o -c %s.c\\n' a a b b; exit; }
     echo '[1/2] Building a.o'
-    while [ -d bin ] && [ ! -s end ]; do sleep 0.1; done
-    ln -s "$PAGE" build/play/site; exit "$(cat end)"`,
+    while [ -d bin ] && [ ! -s "end-$4" ]; do sleep 0.1; done
+    mkdir -p build/play
+    if [ "$4" = page ]; then ln -s "$PAGE" build/play/site; else ln -s "$FIRST" build/play/first; fi
+    exit "$(cat "end-$4")"`,
 };
+const manualMock = `import os, sys
+os.makedirs(os.path.dirname(sys.argv[1]), exist_ok=True)
+os.symlink(os.environ["PAGE"] + "/manual", sys.argv[1])
+`;
 
-/** Starts web/play. `says` waits for words on its standard error, and `end` ends the build with a status. */
+/** Starts web/play. `says` waits for words on its standard error, and `end` ends a target's build with a status. */
 function play(t, port) {
   const folder = mkdtempSync(join(tmpdir(), "netsplit-"));
   for (const path of ["CMakePresets.json", "web/play", "web/toolchain", "web/page/icon.svg"]) cpSync(join(root, path), join(folder, path), { recursive: true });
   mkdirSync(join(folder, "bin"));
-  for (const [name, text] of Object.entries(mocks)) writeFileSync(join(folder, "bin", name), `#!/bin/sh\n${text}\n`, { mode: 0o755 });
-  const env = { ...process.env, PAGE: pageFolder, PATH: `${folder}/bin:${process.env.PATH}` };
+  for (const [name, text] of Object.entries(mocks)) writeFileSync(join(folder, name), `#!/bin/sh\n${text}\n`, { mode: 0o755 });
+  writeFileSync(join(folder, "web/toolchain/manual.py"), manualMock);
+  const env = { ...process.env, PAGE: pageFolder, FIRST: halfBuiltSite(), PATH: `${folder}/bin:${process.env.PATH}` };
   const child = spawn(join(folder, "web/play"), ["--port", String(port)], { env, stdio: ["ignore", "ignore", "pipe"] });
   t.after(() => {
     child.kill();
@@ -36,7 +44,7 @@ function play(t, port) {
   const says = async (words) => {
     while (!said.includes(words)) await Promise.race([once(child.stderr, "data"), closed.then(() => assert.ok(said.includes(words), said))]);
   };
-  return { child, closed, says, end: (status) => writeFileSync(join(folder, "end"), String(status)) };
+  return { child, closed, says, end: (target, status) => writeFileSync(join(folder, `end-${target}`), String(status)) };
 }
 
 /** A page that shows a build under way. */
@@ -52,16 +60,22 @@ async function waiting(t, query = "") {
   return { ...build, page };
 }
 
-test("web/play shows its progress and the guides, and then the playground at the same address", async (t) => {
-  const { page, child, closed, end } = await waiting(t, "?scenario=raft/leader_crash");
+test("web/play shows its progress and the guides, then a lesson at the same address, and then the workbench", async (t) => {
+  const { page, child, closed, says, end } = await waiting(t, "?scenario=raft/leader_crash");
   const [guide] = await Promise.all([page.waitForEvent("popup"), page.getByRole("link", { name: "The drill in CI" }).click()]);
   await guide.getByRole("heading", { name: "The drill in CI" }).waitFor();
   await guide.close();
   await screenshot(page, "waiting");
-  end(0);
+  end("first-page", 0);
+  await says("the first lessons are ready after ");
   await page.locator("#canvas").waitFor({ state: "attached" });
   await ready(page);
   assert.equal(await page.evaluate(() => netsplitPage.probe("state").scenario), "raft/leader_crash");
+  await page.evaluate(() => netsplitPage.needWorkbench());
+  await page.locator("#switching").getByText("still being built").waitFor();
+  end("page", 0);
+  await says("everything is ready after ");
+  await page.waitForFunction(() => netsplitPage.program === "netsplit", null, { timeout: 60000 });
   child.kill();
   await closed;
   await assert.rejects(fetch(page.url()), "the server ends with web/play");
@@ -69,7 +83,7 @@ test("web/play shows its progress and the guides, and then the playground at the
 
 test("a failed build ends web/play, and the waiting page says so", async (t) => {
   const { page, closed, says, end } = await waiting(t);
-  end(1);
+  end("first-page", 1);
   await says("the page did not build");
   assert.equal((await closed)[0], 1);
   await page.getByText("The build has stopped").waitFor();

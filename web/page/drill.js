@@ -172,7 +172,7 @@
   }
 
   async function restart() {
-    const program = await window.netsplitProgram;
+    const program = await window.netsplitLoader.compile("netsplit");
     if (!files.length) return;
     stop();
     shown = null;

@@ -91,7 +91,8 @@
     /** @type {(...names: (keyof HostState)[]) => boolean} */
     const changed = (...names) => !before || names.some((name) => JSON.stringify(before[name]) !== JSON.stringify(state[name]));
     const now = performance.now();
-    const another = changed("changes");
+    // Each program counts its own changes.
+    const another = netsplitPage.isSwitching ? changed("scenario", "commands") : changed("changes");
     if (another) tell("changed", { scenario: state.scenario, title: state.title, commands: state.commands });
     if (changed("time_ms", "playing") && (!state.playing || another || now - toldTimeAt >= 1000 / timesASecond)) {
       toldTimeAt = now;
@@ -107,6 +108,21 @@
     if (changed("height")) tell("size", { height: state.height });
     last = state;
     settle(read());
+  }
+
+  /** @type {{ message: Record<string, any>, origin: string }[]} */
+  const queue = []; // Requests are done in order. The first one may be waiting for its scenario, or for the workbench.
+
+  function obeyFirst() {
+    const { message, origin } = queue[0];
+    const work = () => {
+      obey(message, origin);
+      queue.shift();
+      if (queue.length) obeyFirst();
+    };
+    if (message.do !== "load" || fault(message)) work();
+    else if (message.scenario === undefined) netsplitPage.withWorkbench(work);
+    else netsplitPage.withScenario(message.scenario, work);
   }
 
   /** @type {(message: Record<string, any>, origin: string) => void} */
@@ -125,7 +141,7 @@
     const message = event.data;
     if (event.source !== host || typeof message !== "object" || message === null || message.netsplit !== version) return;
     window.netsplitUnload = undefined; // The page around relies on this run.
-    if ("do" in message) obey(message, event.origin);
+    if ("do" in message && queue.push({ message, origin: event.origin }) === 1) obeyFirst();
   }
   addEventListener("message", receive);
 
@@ -136,7 +152,7 @@
       .observe(document.documentElement);
     window.netsplitUnload = () => {
       if (inSight) return;
-      window.netsplitModule = undefined;
+      window.netsplitModules = undefined;
       document.getElementById("canvas").getContext("webgl2")?.getExtension("WEBGL_lose_context")?.loseContext();
       location.reload();
     };

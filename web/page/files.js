@@ -10,7 +10,7 @@
 
   let pastes = 0;
   /** @type {(name: string, text: string) => DrillFile} */
-  const forDrill = (name, text) => ({ name, text, group: netsplitPage.isRunning() ? netsplitPage.text("netsplit_drill_group", text) : "" });
+  const forDrill = (name, text) => ({ name, text, group: netsplitPage.text("netsplit_drill_group", text) });
   // Patches must fit the file on disk, and `file.text()` would drop a byte-order mark.
   const exactText = async (/** @type {File} */ file) => new TextDecoder("utf-8", { ignoreBOM: true }).decode(await file.arrayBuffer());
   const readForDrill = (/** @type {File[]} */ files) =>
@@ -106,16 +106,21 @@
   // What was dropped or pasted: files, or text such as a link dragged from another page.
   function take(/** @type {DataTransfer | null} */ transfer) {
     if (!transfer) return;
-    if (transfer.files.length) {
-      give([...transfer.files]);
-      return;
-    }
     const text = transfer.getData("text/plain");
-    if (!text || (netsplitPage.isRunning() && netsplitPage.follow?.(text))) return;
+    if (transfer.files.length) takeFiles([...transfer.files]);
+    else if (text) netsplitPage.withWorkbench(() => takeText(text));
+  }
+
+  function takeFiles(/** @type {File[]} */ files) {
+    if (files.length) netsplitPage.withWorkbench(() => give(files));
+  }
+
+  function takeText(/** @type {string} */ text) {
+    if (netsplitPage.follow?.(text)) return;
     netsplitPage.arriving(() => call("netsplit_paste", text) === 1 && drill([forDrill(`pasted-${++pastes}`, text)]));
   }
 
-  chooser.addEventListener("change", () => give([...chooser.files ?? []]));
+  chooser.addEventListener("change", () => takeFiles([...chooser.files ?? []]));
   addEventListener("dragover", (event) => event.preventDefault());
   addEventListener("drop", (event) => {
     event.preventDefault();

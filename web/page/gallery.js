@@ -27,11 +27,13 @@
    */
   const linkTo = (/** @type {Link} */ { name, title, words }) => make("li", {}, make("a", { href: netsplitPage.addressOf(name), textContent: title }), ` ${words}`);
 
-  /** @type {(name: string, step?: number) => void} */
-  function open(name, step) {
-    if (!call("netsplit_named", name) || step === undefined) return;
-    call("netsplit_learn", `go.${step}`, "");
-    document.getElementById("lesson").focus();
+  /** `action` is pressed in the lesson once that is open. @type {(name: string, action: string) => void} */
+  function open(name, action) {
+    netsplitPage.withScenario(name, () => {
+      if (!call("netsplit_named", name)) return;
+      if (action) call("netsplit_learn", action, "");
+      document.getElementById("lesson").focus();
+    });
   }
 
   function buttonFor(/** @type {Button} */ { id, title, words, chosen }) {
@@ -51,7 +53,7 @@
     link.onclick = (event) => {
       event.preventDefault();
       call("netsplit_ask", `press.${place}`);
-      open(lead.name, lead.step);
+      open(lead.name, lead.step === undefined ? "" : `go.${lead.step}`);
     };
   }
 
@@ -99,8 +101,6 @@
     const link = target.closest("a");
     if (!link || event.ctrlKey || event.metaKey || event.shiftKey) return;
     event.preventDefault();
-    open(placeOf(link));
-    if (placeOf(link).startsWith("on_call/")) call("netsplit_learn", "resume", "");
-    document.getElementById("lesson").focus();
+    open(placeOf(link), placeOf(link).startsWith("on_call/") ? "resume" : "");
   });
 })();

@@ -24,8 +24,9 @@
 
   function openEditor(/** @type {"edit" | "editLesson" | "editCode"} */ which) {
     if (window.parent !== window || location.protocol === "file:") return false;
-    import(`./editor.js?v=${version}`).then((editors) => editors[which](netsplitPage, document.getElementById("editor"), { version }))
-      .catch((error) => call("netsplit_refused", tr("The editor"), trf("could not be loaded ({}); check the connection", error.message)));
+    netsplitPage.withWorkbench(() => import(`./editor.js?v=${version}`)
+      .then((editors) => editors[which](netsplitPage, document.getElementById("editor"), { version }))
+      .catch((error) => call("netsplit_refused", tr("The editor"), trf("could not be loaded ({}); check the connection", error.message))));
     return true;
   }
 
@@ -123,7 +124,7 @@
       netsplitPage.shares = shares;
       try {
         await (netsplitPage.sweeps || load("sweep.js"));
-        const program = await window.netsplitProgram;
+        const program = await window.netsplitLoader.compile("netsplit");
         if (netsplitPage.shares === shares) netsplitPage.sweeps?.begin(shares, program);
       } catch (error) {
         call("netsplit_sweep_failed", /** @type {Error} */ (error).message);
@@ -135,7 +136,7 @@
       if (!job) return;
       try {
         await (netsplitPage.sweeps || load("sweep.js"));
-        const program = await window.netsplitProgram;
+        const program = await window.netsplitLoader.compile("netsplit");
         if (netsplitPage.designJob === job) netsplitPage.sweeps?.beginDesign(job, program);
       } catch {
         call("netsplit_design_reported", "{}");

@@ -1,5 +1,5 @@
-// Runs before anything is painted: chooses the plain page or an embed's placeholder, and fetches the program, which the browser
-// compiles while it arrives. page.js takes it from `netsplitProgram`.
+// Runs before anything is painted: chooses the plain page or an embed's placeholder, and the smallest program that can open the address.
+// It fetches that program, which the browser compiles while it arrives, and the scenario. page.js takes them from `netsplitLoader`.
 "use strict";
 
 (() => {
@@ -9,33 +9,101 @@
   root.classList.toggle("embed", query.get("embed") === "1");
   root.dataset.theme = query.get("theme") ?? "";
 
-  // A host that compresses the file gives the compressed length, so the build writes the real one into index.html.
-  async function showProgress(/** @type {Response} */ response) {
+  // ---- which program ----
+
+  // The programs of this site with their lengths. A host that compresses a file gives only its compressed length.
+  const lengths = new URLSearchParams(bytes);
+  const isBuilding = !lengths.has("netsplit");
+  /** What the players told the build. The empty name is the home screen. @type {ScenarioGroup[]} */
+  const groups = [/*@SCENARIOS@*/];
+  const groupOf = (/** @type {string} */ name) => groups.find(({ names }) => names.includes(name));
+  const opens = { figure: 1, lesson: 2, stage: 4, address: 8 }; // The bits of netsplit_can_open.
+
+  // What these fields of an address ask of a player; 0 if only the workbench shows it.
+  function bitOf(/** @type {URLSearchParams} */ fields) {
+    const view = (fields.get("view") ?? "").split("/")[0];
+    const step = fields.get("step");
+    if (fields.get("controls") === "full" || (step && !(Number(step) > 0))) return 0;
+    if (view === "figure") return opens.figure;
+    if (!["", "stage", "lesson"].includes(view)) return 0;
+    if (step) return opens.lesson;
+    if (fields.get("embed") === "1") return view === "lesson" ? opens.lesson : opens.stage;
+    return view ? 0 : opens.address;
+  }
+
+  /** @type {Loader["canOpen"]} */
+  const canOpen = (program, fields) => program === "netsplit" || Boolean((groupOf(fields.get("scenario") ?? "")?.[program] ?? 0) & bitOf(fields));
+
+  const isLink = () => /^#(v|hw)1\./.test(location.hash);
+
+  /** @returns {ProgramName} */
+  function firstProgram() {
+    if (location.protocol === "file:" || window.netsplitBeginsInWorkbench || !lengths.has("player")) return "netsplit";
+    // Only a program can read a link. If the player lacks a family, it asks for the workbench.
+    const isFigureOrLesson = query.get("embed") === "1" && [opens.figure, opens.lesson].includes(bitOf(query));
+    if (isLink()) return isFigureOrLesson && location.hash.startsWith("#v1.") ? "player" : "netsplit";
+    return /** @type {const} */ (["player", "course"]).find((program) => lengths.has(program) && canOpen(program, query)) ?? "netsplit";
+  }
+
+  // ---- scenarios ----
+
+  /** @type {Map<string, Promise<string>>} */
+  const files = new Map();
+
+  /** @type {Loader["file"]} */
+  function file(path) {
+    const text = files.get(path) ?? fetch(`${path}?v=${version}`).then((response) => {
+      if (!response.ok) throw new Error(`${path}: status ${response.status}`);
+      return response.text();
+    });
+    files.set(path, text);
+    text.catch(() => files.delete(path));
+    return text;
+  }
+
+  /** @type {Loader["filesOf"]} */
+  const filesOf = (name) => groupOf(name)?.files.map((path) => path.replace("*", name.replace(/_cured$/, ""))) ?? [];
+  const filesOfAddress = () => (isLink() ? [] : filesOf(new URLSearchParams(location.search).get("scenario") ?? ""));
+
+  // ---- programs ----
+
+  /** @type {Loader["script"]} */
+  const script = (address, inOrder = false) => new Promise((done, failed) => {
+    const element = Object.assign(document.createElement("script"), { src: address, async: !inOrder, onload: done });
+    element.onerror = () => {
+      element.remove();
+      failed(new Error(`${address} could not be loaded`));
+    };
+    document.head.append(element);
+  });
+
+  /** @type {(program: ProgramName, response: Response) => Promise<void>} */
+  async function showProgress(program, response) {
     const reader = /** @type {ReadableStream<Uint8Array>} */ (response.body).getReader();
+    const length = Number(lengths.get(program) ?? response.headers.get("Content-Length"));
     for (let piece, arrived = 0; !(piece = await reader.read()).done;) {
       arrived += piece.value.length;
-      const share = Math.min(1, arrived / Number(bytes));
+      const share = Math.min(1, arrived / length);
       document.getElementById("loading-progress")?.setAttribute("value", share.toFixed(3));
       document.getElementById("loading-share")?.replaceChildren(`${Math.floor(share * 100)} %`);
+      if (program === "netsplit") document.getElementById("switching-progress")?.setAttribute("value", share.toFixed(3));
     }
   }
 
-  async function compileFromServer() {
-    const response = await fetch(`netsplit.wasm?v=${version}`);
-    if (!response.ok) throw new Error(`netsplit.wasm: status ${response.status}`);
-    showProgress(response.clone()).catch(() => {}); // The compiler meets the same error and reports it.
+  /** @type {(program: ProgramName, priority: RequestPriority) => Promise<WebAssembly.Module>} */
+  async function compileFromServer(program, priority) {
+    const response = await fetch(`${program}.wasm?v=${version}`, { priority });
+    if (!response.ok) throw new Error(`${program}.wasm: status ${response.status}`);
+    showProgress(program, response.clone()).catch(() => {}); // The compiler meets the same error and reports it.
     // Streaming needs the media type, which some servers do not know.
     if (response.headers.get("Content-Type") === "application/wasm") return WebAssembly.compileStreaming(response);
     return WebAssembly.compile(await response.arrayBuffer());
   }
 
-  // A page that was opened as a file may load only scripts, so the zip holds the program as one, in base64.
+  // A page that was opened as a file may load only scripts, so the zip holds the workbench as one, in base64.
   async function compileFromScript() {
-    const script = Object.assign(document.createElement("script"), { src: "netsplit-wasm.js" });
-    await new Promise((done, failed) => {
-      script.onload = done;
-      script.onerror = () => failed(new Error("netsplit-wasm.js is missing; serve this folder, or use the zip of web/play --zip"));
-      document.head.append(script);
+    await script("netsplit-wasm.js").catch(() => {
+      throw new Error("netsplit-wasm.js is missing; serve this folder, or use the zip of web/play --zip");
     });
     return WebAssembly.compile(Uint8Array.from(atob(window.netsplitWasm), (letter) => letter.charCodeAt(0)));
   }
@@ -44,30 +112,77 @@
   function siblings() {
     return Array.from({ length: window.parent.length }, (_, i) => window.parent[i]).filter((frame) => {
       try {
-        return frame !== window && frame.netsplitModule && frame.document.querySelector("script[data-version]").dataset.version === version;
+        return frame !== window && frame.netsplitModules && frame.document.querySelector("script[data-version]").dataset.version === version;
       } catch {
         return false;
       }
     });
   }
 
-  // However many embeds a page has, it downloads and compiles the program once, and runs only the figures near the reader.
-  async function takeOrCompile() {
-    const [first] = siblings();
-    if (!first) return location.protocol === "file:" ? compileFromScript() : compileFromServer();
-    const gone = new Promise((done) => first.addEventListener("pagehide", () => done(null)));
+  // However many embeds a page has, it downloads and compiles each program once, and runs only the figures near the reader.
+  /** @type {(program: ProgramName, priority: RequestPriority) => Promise<WebAssembly.Module>} */
+  async function takeOrCompile(program, priority) {
+    if (location.protocol === "file:") return compileFromScript();
+    const owner = siblings().find((frame) => frame.netsplitModules?.has(program));
+    if (!owner) return compileFromServer(program, priority);
+    const gone = new Promise((done) => owner.addEventListener("pagehide", () => done(null)));
     try {
       // The copy shares the code, but does not keep the other frame in memory.
-      const module = structuredClone(await Promise.race([first.netsplitModule, gone]));
+      const module = structuredClone(await Promise.race([owner.netsplitModules?.get(program)?.compiled, gone]));
       if (module) return module;
     } catch { /* This frame tries for itself. */ }
-    return compileFromServer();
+    return compileFromServer(program, priority);
   }
-  addEventListener("netsplit-ready", () => siblings().forEach((frame) => frame.netsplitUnload?.()));
+
+  /** @type {Map<ProgramName, SharedModule>} */
+  const modules = new Map();
+  window.netsplitModules = modules;
+
+  /** @type {Loader["compile"]} */
+  function compile(program, priority = "auto") {
+    const known = modules.get(program);
+    if (known) return known.compiled;
+    /** @type {SharedModule} */
+    const shared = { compiled: takeOrCompile(program, priority) };
+    modules.set(program, shared);
+    shared.compiled.then((module) => { shared.module = module; }, () => modules.delete(program));
+    return shared.compiled;
+  }
+
+  /** @type {Map<ProgramName, Promise<unknown>>} */
+  const glue = new Map();
+
+  /** @type {Loader["load"]} */
+  async function load(program) {
+    const compiled = compile(program);
+    const loaded = glue.get(program) ?? script(`${program}.js?v=${version}`);
+    glue.set(program, loaded);
+    loaded.catch(() => glue.delete(program));
+    const module = await compiled;
+    await loaded;
+    return module;
+  }
+
+  // A figure that is unloaded may be the last one that has its program, so this frame keeps that.
+  addEventListener("netsplit-ready", () => {
+    for (const frame of siblings()) {
+      for (const [program, { module }] of frame.netsplitModules ?? []) {
+        if (!module || modules.has(program)) continue;
+        try {
+          const copy = structuredClone(module);
+          modules.set(program, { module: copy, compiled: Promise.resolve(copy) });
+        } catch { /* The next figure that needs it compiles it again. */ }
+      }
+      frame.netsplitUnload?.();
+    }
+  });
+
+  // ---- start ----
 
   // An embed starts when it comes into view, or when the page around it asks for something. embed.js answers those requests.
   window.netsplitEarly = [];
-  window.netsplitWanted = new Promise((start) => {
+  /** @type {Promise<void>} */
+  const wanted = new Promise((start) => {
     if (window.parent === window || !root.classList.contains("embed")) {
       start();
       return;
@@ -86,7 +201,13 @@
     observer.observe(root);
   });
 
-  if (typeof WebAssembly === "undefined") return; // page.js says so.
-  window.netsplitProgram = window.netsplitWanted.then(() => (window.netsplitModule = takeOrCompile()));
-  window.netsplitProgram.catch(() => {}); // page.js reports it.
+  const first = firstProgram();
+  const firstModule = wanted.then(() => {
+    if (typeof WebAssembly === "undefined") throw new Error("no WebAssembly");
+    const module = load(first);
+    if (first !== "netsplit") filesOfAddress().forEach(file);
+    return module;
+  });
+  firstModule.catch(() => {}); // page.js reports it.
+  window.netsplitLoader = { wanted, first, firstModule, isBuilding, canOpen, filesOf, filesOfAddress, file, script, compile, load };
 })();

@@ -1,4 +1,4 @@
-// A worker with its own instance of the page's program. Its first message has `script`, the address of netsplit.js, and `program`: the
+// A worker with its own instance of the workbench. Its first message has `script`, the address of netsplit.js, and `program`: the
 // module that the page has compiled, or the address of netsplit.wasm.
 //
 // For a sweep it is told { header, from }, and answers with { lines, done } about ten times a second, or with { failed }; once done, it

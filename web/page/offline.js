@@ -1,5 +1,5 @@
-// Makes the page work without a network, and says when a newer one is ready. page.js loads it once the first frame is
-// there; an embed does without, because it must not depend on what a browser stores.
+// Fetches the workbench ahead, makes the page work without a network, and says when a newer one is ready. page.js loads it once the
+// first frame is there; an embed does without, because it must not depend on what a browser stores.
 "use strict";
 
 (() => {
@@ -39,8 +39,22 @@
     window.netsplitTypeStripper ??= await stripper?.text();
   }
 
+  // Resolves once the browser has the workbench. With Save-Data, and while web/play builds, that is only when the reader needs it.
+  function fetchWorkbench() {
+    return new Promise((done) => {
+      const loader = window.netsplitLoader;
+      addEventListener("netsplit-workbench", done);
+      if (netsplitPage.program === "netsplit") done(null);
+      else if (!loader.isBuilding && !navigator.connection?.saveData) loader.compile("netsplit", "low").then(done, () => {});
+    });
+  }
+
   async function start() {
-    const workers = navigator.serviceWorker;
+    const workbench = fetchWorkbench();
+    const workers = window.isSecureContext && navigator.serviceWorker;
+    if (!workers) return;
+    // A new service worker takes the programs from the browser's cache, where they must be by then.
+    if (!workers.controller) await workbench;
     if (workers.controller) takeKeptFiles().catch(() => {});
     workers.addEventListener("controllerchange", () => { if (agreed) location.reload(); });
     const registration = await workers.register("sw.js", { updateViaCache: "none" });

@@ -1,7 +1,7 @@
 // The page around the program: starts it, shows a plain page where it cannot run, and lends it what only a page has.
 //
-// The program (C++) calls the functions of the global `netsplitPage`. The page calls these exports of the program, each
-// only if it exists:
+// The program (C++) calls the functions of the global `netsplitPage`. The page calls these exports of the program. A
+// player has only some of them, and a call of another one waits for the workbench:
 //   netsplit_file(name, bytes, length)   a file was chosen or dropped
 //   netsplit_one_of(count, name, bytes, length)  the same for each of several
 //   netsplit_refused(what, why)          something was chosen or dropped that could not be read
@@ -29,6 +29,8 @@
 //   netsplit_theme(dark)                 the preferred colour scheme changed
 //   netsplit_motion(reduced)             the preference for less motion changed
 //   netsplit_anew(reason, back)          the program had to begin anew; `back`: with the run that was open
+//   netsplit_fetched(path, text)         players only: a file of the site has arrived
+//   netsplit_hand_over()                 players only: stops the program, and returns its state, which the workbench reads in main()
 // Texts are UTF-8 ending in zero; all are freed when the call returns. loading.js fetches the program. The other scripts add to
 // `netsplitPage`; web/toolchain/types/page.d.ts lists them.
 "use strict";
@@ -41,7 +43,9 @@
   const dark = matchMedia("(prefers-color-scheme: dark)");
   const reduced = matchMedia("(prefers-reduced-motion: reduce)");
   const encoder = new TextEncoder();
+  const loader = window.netsplitLoader;
   let program = /** @type {Program} */ (/** @type {unknown} */ (null)); // The running module, once it runs.
+  let hasStarted = false; // Its main() has been called.
   let drawn = false;
   let failed = false;
   let lastHash = location.hash.slice(1);
@@ -80,17 +84,28 @@
     return address;
   }
 
-  /** @type {[string, ...Value[]][]} */
-  const asked = []; // Calls that came before the first frame.
+  /** @type {(() => void)[]} */
+  const asked = []; // What came before the first frame.
+  const isWorkbench = () => netsplitPage.program === "netsplit";
 
   /** @type {NetsplitPage["call"]} */
   function call(name, ...values) {
     if (failed) return undefined;
     if (!drawn) {
-      asked.push([name, ...values]);
+      asked.push(() => arrive(name, ...values));
       return undefined;
     }
-    const exported = program[/** @type {`_netsplit_${string}`} */ ("_" + name)];
+    if (exportOf(name) || isWorkbench()) return callNow(name, ...values);
+    const later = netsplitPage.arrives ? arrive : call;
+    netsplitPage.afterSwitch(() => later(name, ...values));
+    return undefined;
+  }
+
+  const exportOf = (/** @type {string} */ name) => program[/** @type {`_netsplit_${string}`} */ ("_" + name)];
+
+  /** @type {NetsplitPage["call"]} */
+  function callNow(name, ...values) {
+    const exported = exportOf(name);
     if (!exported) return undefined;
     /** @type {number[]} */
     const held = [];
@@ -102,7 +117,7 @@
     });
     try {
       const result = exported(...plain);
-      netsplitPage.wake();
+      if (hasStarted) netsplitPage.wake();
       held.forEach((address) => program._free(address));
       return result;
     } catch (error) {
@@ -112,6 +127,46 @@
   }
 
   const arrive = (/** @type {[string, ...Value[]]} */ ...values) => netsplitPage.arriving(() => call(...values));
+
+  // ---- from a player to the workbench ----
+
+  // A program tells these only when they change, and begins with none. So what the workbench does not tell at once is the player's.
+  function clearingUntold(/** @type {() => void} */ draw) {
+    const { setFields, setGallery, setLesson } = netsplitPage;
+    const told = { fields: /** @type {PictureField[]} */ ([]), gallery: "", lesson: /** @type {LessonElement[]} */ ([]) };
+    netsplitPage.setFields = (fields) => { told.fields = fields; };
+    netsplitPage.setGallery = (gallery) => { told.gallery = gallery; };
+    netsplitPage.setLesson = (lesson) => { told.lesson = lesson; };
+    try {
+      draw();
+    } finally {
+      Object.assign(netsplitPage, { setFields, setGallery, setLesson });
+    }
+    setFields(told.fields);
+    setGallery(told.gallery);
+    setLesson(told.lesson);
+  }
+
+  // All in one task, so that the browser never shows the canvas between the two programs.
+  function handOver(/** @type {Program} */ workbench) {
+    if (hasStarted && !failed) netsplitPage.handedOver = program.UTF8ToString(callNow("netsplit_hand_over"));
+    if (failed) return;
+    program = workbench;
+    netsplitPage.program = "netsplit";
+    netsplitPage.isSwitching = true;
+    try {
+      clearingUntold(() => {
+        runMain();
+        netsplitPage.frame();
+      });
+    } catch (error) {
+      console.error(error);
+      beginAnew(reasonOf(error));
+    }
+    netsplitPage.isSwitching = false;
+    netsplitPage.handedOver = "";
+    dispatchEvent(new Event("netsplit-workbench"));
+  }
 
   // ---- faults ----
 
@@ -172,7 +227,7 @@
 
   // ---- what the program may ask for ----
 
-  /** @type {Omit<NetsplitPage, keyof Lent | keyof Shown | "store">} */
+  /** @type {Omit<NetsplitPage, keyof Lent | keyof Shown | keyof Switching | "store">} */
   const ofPage = {
     words: "", // The table as text; empty in English.
     tr,
@@ -191,7 +246,10 @@
     // gallery.js replaces it, except in an embed.
     setGallery() {},
     // Names, files and the bin of one's own scenarios. False where none are kept.
-    manageOwn: () => netsplitPage.mine?.manage() ?? false,
+    manageOwn() {
+      if (netsplitPage.mine) netsplitPage.withWorkbench(netsplitPage.mine.manage);
+      return Boolean(netsplitPage.mine);
+    },
     // What the program remembers until the next visit. The scenario that is open, one's own and their faults have places of their
     // own (web/base/own_scenarios.h). The program merges all else itself, so it must read what is stored now.
     keep(name, text) {
@@ -209,18 +267,20 @@
     },
     // The first frame is on the canvas.
     ready() {
-      if (failed) return;
+      if (failed || drawn) return;
+      // What the address names is not on the canvas yet. The player is shown only if the workbench fails to come.
+      if (!isWorkbench() && netsplitPage.awaitsWorkbench()) return addEventListener("netsplit-delayed", netsplitPage.ready, { once: true });
       byId("loading").hidden = true;
       performance.mark("netsplit-first-frame");
       drawn = true;
       document.documentElement.dataset.ready = "true";
-      const last = isEmbed ? window.parent !== window && "embed.js" : window.isSecureContext && navigator.serviceWorker && "offline.js";
+      const last = isEmbed ? window.parent !== window && "embed.js" : "offline.js";
       // After the program's own listeners, which are there by now.
       for (const kind of ["mouseup", "touchend"]) addEventListener(kind, () => call("netsplit_flush"));
       addEventListener("keydown", (event) => /^(Enter| )$/.test(event.key) && call("netsplit_flush"));
       if (last) load(`${last}?v=${version}`).catch((error) => console.error(error));
       netsplitPage.restore?.();
-      for (const values of asked.splice(0)) arrive(...values);
+      for (const work of asked.splice(0)) work();
       comeBack();
       dispatchEvent(new Event("netsplit-ready"));
     },
@@ -229,6 +289,20 @@
     },
     wantsFrame: () => !failed && program._netsplit_wants_frame?.() === 1,
     isRunning: () => drawn && !failed,
+    program: loader.first,
+    handedOver: "",
+    isSwitching: false,
+    handOver,
+    instantiate,
+    withWorkbench(work) {
+      if (failed) return;
+      if (!drawn) asked.push(() => netsplitPage.withWorkbench(work));
+      else if (isWorkbench()) work();
+      else netsplitPage.afterSwitch(work);
+    },
+    supply(path, text) {
+      if (!failed && !isWorkbench()) callNow("netsplit_fetched", path, text);
+    },
     run: "", // A link to the run that is open, without its #.
     edited: null, // What the editor has, or will open with.
     editor: null, // The one that is open.
@@ -300,46 +374,52 @@
 
   // ---- start ----
 
-  /** Scripts that are loaded `inOrder` run in the order in which they were asked for. */
   function load(/** @type {string} */ address, inOrder = false) {
-    return new Promise((done, failure) => {
-      const script = document.createElement("script");
-      script.src = address;
-      script.async = !inOrder;
-      script.onload = done;
-      script.onerror = () => failure(new Error(trf("{} could not be loaded", address)));
-      document.head.append(script);
+    return loader.script(address, inOrder).catch(() => {
+      throw new Error(trf("{} could not be loaded", address));
     });
   }
 
   const isEmbed = new URLSearchParams(location.search).get("embed") === "1";
 
   async function loadScripts() {
-    const names = ["netsplit.js", "lend.js", "frames.js", "keys.js", "pointer.js", "text.js", "fields.js", "lesson.js", "mirror.js",
+    const names = ["lend.js", "frames.js", "keys.js", "pointer.js", "text.js", "fields.js", "lesson.js", "mirror.js",
       ...isEmbed ? [] : ["gallery.js"]];
-    const inOrder = ["store.js", ...isEmbed ? [] : ["notices.js", "places.js", "mine.js", "open-own.js"]];
+    const inOrder = ["switch.js", "store.js", ...isEmbed ? [] : ["notices.js", "places.js", "mine.js", "open-own.js"]];
     await Promise.all([...names.map(netsplitPage.load), ...inOrder.map((name) => load(`${name}?v=${version}`, true))]);
     await netsplitPage.mine?.ready;
   }
 
-  /** @type {(module: WebAssembly.Module) => Promise<Program>} */
-  const instantiate = (module) => new Promise((done, failure) => {
-    createNetsplit({
-      canvas,
-      noInitialRun: true, // Left to itself, the runtime would keep quiet about what main throws.
-      instantiateWasm(/** @type {WebAssembly.Imports} */ imports, /** @type {(instance: WebAssembly.Instance) => void} */ receive) {
-        WebAssembly.instantiate(module, imports).then(receive).catch(failure);
-        return {};
-      },
-      print: (/** @type {string} */ text) => console.log(text),
-      printErr: (/** @type {string} */ text) => console.error(text),
-    }).then(done, failure);
-  });
+  /** @type {NetsplitPage["instantiate"]} */
+  function instantiate(name, module) {
+    return new Promise((done, failure) => {
+      (name === "netsplit" ? window.createNetsplit : window.createNetsplitPlayer)({
+        canvas,
+        noInitialRun: true, // Left to itself, the runtime would keep quiet about what main throws.
+        instantiateWasm(/** @type {WebAssembly.Imports} */ imports, /** @type {(instance: WebAssembly.Instance) => void} */ receive) {
+          WebAssembly.instantiate(module, imports).then(receive).catch(failure);
+          return {};
+        },
+        print: (/** @type {string} */ text) => console.log(text),
+        printErr: (/** @type {string} */ text) => console.error(text),
+      }).then(done, failure);
+    });
+  }
+
+  function runMain() {
+    hasStarted = true;
+    try {
+      const status = program.callMain([]);
+      if (status) fallback(trf("Netsplit could not start: it ended with status {}.", status));
+    } catch (error) {
+      if (error !== "unwind") throw error; // With that, the loop has taken over from main.
+    }
+  }
 
   // Following a link of the plain page would start the download again. So only the address changes, which main() reads.
   function chooseLesson(/** @type {MouseEvent} */ event) {
     const link = /** @type {HTMLElement} */ (event.target).closest("a");
-    if (!link || program || location.protocol === "file:" || event.ctrlKey || event.metaKey || event.shiftKey) return;
+    if (!link || hasStarted || location.protocol === "file:" || event.ctrlKey || event.metaKey || event.shiftKey) return;
     event.preventDefault();
     const query = new URLSearchParams(location.search);
     query.delete("scenario");
@@ -349,17 +429,28 @@
     byId("loading-text").textContent = trf("Loading “{}” …", link.textContent);
   }
 
+  // While web/play builds, an address that needs the workbench waits for it.
+  async function firstModule(/** @type {Promise<void>} */ scripts) {
+    try {
+      return await loader.firstModule;
+    } catch (error) {
+      if (!loader.isBuilding || !isWorkbench()) throw error;
+      await scripts;
+      return netsplitPage.retryWorkbench(() => loader.load("netsplit"));
+    }
+  }
+
   async function start() {
-    await Promise.all([loadWords(), window.netsplitWanted]);
+    await Promise.all([loadWords(), loader.wanted]);
+    const scripts = loadScripts();
+    scripts.catch(() => {}); // Reported below, unless the program cannot run anyway.
     const lacking = whatIsMissing();
     if (lacking) return fallback(lacking);
     try {
-      const [module] = await Promise.all([window.netsplitProgram, loadScripts()]);
-      program = await instantiate(module);
-      const status = program.callMain([]);
-      if (status) fallback(trf("Netsplit could not start: it ended with status {}.", status));
+      [program] = await Promise.all([firstModule(scripts).then((module) => instantiate(loader.first, module)), scripts]);
+      if (!isWorkbench()) await Promise.all(loader.filesOfAddress().map(netsplitPage.fetchFile));
+      if (!hasStarted) runMain(); // A file that is missing may have brought the workbench already.
     } catch (error) {
-      if (error === "unwind") return; // The loop has taken over from main.
       console.error(error);
       fallback(trf("Netsplit could not start: {}", /** @type {Error} */ (error).message || error));
     }

@@ -22,7 +22,9 @@
     return location.pathname + (fields.length ? "?" + fields.join("&") : "");
   }
   function leave(drawing = false) {
-    left.set(entry, { run: netsplitPage.run, moment: (netsplitPage.scene?.time_ns ?? 0) / 1e6, drawing, version: netsplitPage.openOwn.version() });
+    // Only the workbench opens a link. A lesson keeps its own step, so in a player the link matters only if it has commands.
+    const run = netsplitPage.program === "netsplit" || (netsplitPage.isRunning() && netsplitPage.probe("state").commands > 0) ? netsplitPage.run : "";
+    left.set(entry, { run, moment: (netsplitPage.scene?.time_ns ?? 0) / 1e6, drawing, version: netsplitPage.openOwn.version() });
   }
   function stepTo(/** @type {string} */ address) {
     entry = ++last;
@@ -35,7 +37,11 @@
   netsplitPage.isOpen = (place) => place === named();
   // The program opens a scenario: a built-in one by its name, or one's own, "mine/shop", with its text.
   let place = named();
+  let opened = ""; // The built-in scenario that the program named last. On the start page the address has none.
   netsplitPage.step = (name, text) => {
+    if (name === "place" && netsplitPage.isSwitching && text === opened) return; // The workbench goes on where the player was.
+    if (!netsplitPage.isSwitching) netsplitPage.cancelOpening();
+    if (name === "place") opened = text;
     const isStep = netsplitPage.isRunning() && !led; // What the page opens with has its address already.
     const id = name.slice("mine/".length);
     if (name === "place") {
@@ -94,16 +100,15 @@
     }
     const [visit] = /** @type {PerformanceNavigationTiming[]} */ (performance.getEntriesByType("navigation"));
     if (note.address !== location.href || visit?.type !== "reload") return;
-    if (note.run && !netsplitPage.openOwn.isNewerThan(note.version) && call("netsplit_hash", note.run)) call("netsplit_seek", note.moment);
-    if (note.drawing) netsplitPage.ask("draw.begin");
+    if (!note.run && !note.drawing) return;
+    netsplitPage.withWorkbench(() => {
+      if (note.run && !netsplitPage.openOwn.isNewerThan(note.version) && call("netsplit_hash", note.run)) call("netsplit_seek", note.moment);
+      if (note.drawing) netsplitPage.ask("draw.begin");
+    });
   };
 
-  addEventListener("popstate", ({ state }) => {
-    leave(netsplitPage.isRunning() && netsplitPage.probe("state").drawing);
-    entry = state?.entry ?? ++last;
-    if (!state) history.replaceState({ entry }, "");
-    if (/^#(v|hw)1\./.test(location.hash)) return netsplitPage.readHash();
-    netsplitPage.readHash();
+  // Opens what the address names, as it was left.
+  function comeBack() {
     led = true;
     const before = left.get(entry);
     if (!named()) {
@@ -114,5 +119,17 @@
       if (before.drawing) netsplitPage.ask("draw.begin");
     }
     led = false;
+  }
+
+  addEventListener("popstate", ({ state }) => {
+    leave(netsplitPage.isRunning() && netsplitPage.probe("state").drawing);
+    entry = state?.entry ?? ++last;
+    if (!state) history.replaceState({ entry }, "");
+    netsplitPage.cancelOpening();
+    if (/^#(v|hw)1\./.test(location.hash)) return netsplitPage.readHash();
+    netsplitPage.readHash();
+    const wanted = entry;
+    if (named() && left.get(entry)?.run) netsplitPage.withWorkbench(() => entry === wanted && comeBack());
+    else netsplitPage.withScenario(named(), comeBack);
   });
 })();

@@ -10,15 +10,23 @@ const scope = new URL(worker.registration.scope);
 const mine = `netsplit ${scope.pathname} `; // Another copy of the page may be in another folder of this origin.
 const current = mine + version;
 
-/** @type {(cache: Cache, path: string, hash: string) => Promise<void>} */
-async function keepOne(cache, path, hash) {
-  const response = await fetch(`${path === "index.html" ? "./" : path}?v=${version}`);
+/** @type {(path: string, hash: string, cache: RequestCache) => Promise<Response>} */
+async function fetchChecked(path, hash, cache) {
+  const response = await fetch(`${path === "index.html" ? "./" : path}?v=${version}`, { cache });
   if (!response.ok) throw new Error(`${path}: status ${response.status}`);
   const bytes = await response.arrayBuffer();
   const digest = new Uint8Array(await crypto.subtle.digest("SHA-256", bytes));
   const found = Array.from(digest, (byte) => byte.toString(16).padStart(2, "0")).join("");
   if (found !== hash) throw new Error(`${path} is not of version ${version}`);
-  await cache.put(path, new Response(bytes, { headers: { "Content-Type": response.headers.get("Content-Type") ?? "" } }));
+  return new Response(bytes, { headers: { "Content-Type": response.headers.get("Content-Type") ?? "" } });
+}
+
+/**
+ * What the page has downloaded is not downloaded again, whatever the host says about caching: the hash shows whether it is right.
+ * @type {(cache: Cache, path: string, hash: string) => Promise<void>}
+ */
+async function keepOne(cache, path, hash) {
+  await cache.put(path, await fetchChecked(path, hash, "force-cache").catch(() => fetchChecked(path, hash, "reload")));
 }
 
 async function keepAll() {

@@ -1,8 +1,9 @@
 #!/usr/bin/env python3
 """Lays out the page as a static folder: page.py PAGE_FOLDER CHECKOUT PROGRAM_FOLDER ESBUILD
 
-The folder then holds the shell of web/page, netsplit.js and netsplit.wasm, the editor, the scenarios with an index and their
+The folder then holds the shell of web/page, the programs, the editor, the scenarios with their archive, an index and their
 schema, a plain page for each lesson, the stills, the article, the manual, the licences, and nothing else.
+The small player is in PROGRAM_FOLDER/player. With that folder as PROGRAM_FOLDER, the page waits for the workbench to be built.
 What every visit loads is minified.
 NETSPLIT_SITE_URL, if set, is where the folder will be served: link previews need the whole address of their picture.
 Addresses in index.html end in ?v=<hash of the content>, so that a cache never mixes two versions.
@@ -15,7 +16,7 @@ import sys
 from pathlib import Path
 
 from article import article_page
-from lesson_pages import lesson_pages
+from lesson_pages import SECOND_PART, lesson_pages
 
 
 def read(path: str) -> bytes:
@@ -23,7 +24,8 @@ def read(path: str) -> bytes:
         return source.read()
 
 
-MINIFIED = ("loading.js", "netsplit.js", "page.js", "lend.js", "places.js", "mine.js", "fields.js", "gallery.js", "lesson.js",
+PROGRAMS = ("player", "course", "netsplit")
+MINIFIED = ("loading.js", "switch.js", "page.js", "lend.js", "places.js", "mine.js", "fields.js", "gallery.js", "lesson.js",
             "store.js", "notices.js", "open-own.js", "mirror.js", "offline.js", "page.css", "drill.js", "drill-report.js",
             "drill.css", "sessions.js", "sessions.css", "export.js",
             "shelf.js", "shelf.css", "sweep.js", "files.js", "frames.js", "keys.js", "pointer.js", "text.js", "still.js")
@@ -44,10 +46,27 @@ def aws_actions(checkout: str) -> bytes:
     return json.dumps({name: f"{types}\t{actions}" for name, types, actions in services}, separators=(",", ":")).encode()
 
 
+def scenario_groups(programs: dict[str, Path]) -> bytes:
+    """The table of loading.js, from what can_open.mjs wrote. Scenarios of which the players say the same share a row."""
+    answers = {player: json.loads((folder / f"{player}.opens.json").read_bytes())
+               for player, folder in programs.items() if player != "netsplit"}
+    groups: dict[tuple[int, int, tuple[str, ...]], list[str]] = {}
+    for name, answer in answers.get("player", {}).items():
+        in_course = answers["course"][name]["bits"] if "course" in answers else 0
+        paths = tuple(path.replace(name.removesuffix(SECOND_PART), "*") if name else path for path in answer["files"])
+        if answer["bits"] or in_course:
+            groups.setdefault((answer["bits"], in_course, paths), []).append(name)
+    return json.dumps([{"player": player, "course": course, "files": paths, "names": names}
+                       for (player, course, paths), names in groups.items()])[1:-1].encode()
+
+
 def main(page: str, checkout: str, program: str, esbuild: str) -> None:
     shell = os.path.join(checkout, "web", "page")
-    files = {name: read(os.path.join(program, name)) for name in ("netsplit.js", "netsplit.wasm")}
-    for name in ("editor.js", "schema.json", "strip-types.js"):  # The empty page of the figures has none.
+    programs = {name: folder for name in PROGRAMS for folder in (Path(program), Path(program, "player"))
+                if (folder / f"{name}.wasm").exists()}
+    files = {name + ending: (folder / (name + ending)).read_bytes()
+             for name, folder in programs.items() for ending in (".js", ".wasm")}
+    for name in ("editor.js", "schema.json", "strip-types.js"):  # They come with the workbench.
         if os.path.exists(os.path.join(program, name)):
             files[name] = read(os.path.join(program, name))
     for built in Path(program).glob("manual/**/*.*"):  # manual.py puts it there.
@@ -62,7 +81,9 @@ def main(page: str, checkout: str, program: str, esbuild: str) -> None:
     with_still = [name.removeprefix("stills/").removesuffix(".json") for name in stills if name.endswith(".json")]
     files["still.js"] = files["still.js"].replace(b"/*@STILLS@*/", json.dumps(with_still)[1:-1].encode())
 
-    for name in MINIFIED:
+    files["loading.js"] = files["loading.js"].replace(b"/*@SCENARIOS@*/", scenario_groups(programs))
+
+    for name in (*MINIFIED, *(f"{name}.js" for name in programs)):
         files[name] = minified(esbuild, name, files[name])
 
     words = os.path.join(checkout, "web", "words")
@@ -89,9 +110,13 @@ def main(page: str, checkout: str, program: str, esbuild: str) -> None:
                 title = None
             index.append({"name": path[:-len(".json")], "title": title if isinstance(title, str) else path})
     files["scenarios/index.json"] = json.dumps(index, indent=1, ensure_ascii=False).encode() + b"\n"
+    archive = Path(checkout, "core", "scenario", "archive")
+    for edition in sorted(archive.glob("**/*.json")):
+        files[f"scenarios/archive/{edition.relative_to(archive).as_posix()}"] = edition.read_bytes()
     files["aws-actions.json"] = aws_actions(checkout)
     files["licenses.txt"] = b"\n\n".join(read(os.path.join(checkout, name)) for name in ("LICENSE", "THIRD_PARTY_NOTICES.txt"))
-    files["index.html"] = files["index.html"].replace(b"@BYTES@", b"%d" % len(files["netsplit.wasm"]))
+    lengths = "&amp;".join(f"{name}={len(files[name + '.wasm'])}" for name in programs)
+    files["index.html"] = files["index.html"].replace(b"@BYTES@", lengths.encode())
 
     version = hashlib.sha256(b"".join(hashlib.sha256(files[n]).digest() for n in sorted(files))).hexdigest()[:12]
     for name in ("index.html", "sw.js"):
@@ -100,6 +125,8 @@ def main(page: str, checkout: str, program: str, esbuild: str) -> None:
     kept = {name: hashlib.sha256(data).hexdigest() for name, data in sorted(files.items())
             if name not in ("sw.js", "screenshot.png")}
     files["sw.js"] = files["sw.js"].replace(b"/*@FILES@*/", json.dumps(kept)[1:-1].encode())
+    if "netsplit" not in programs:  # No browser may keep a site that is half built.
+        del files["sw.js"]
     # These are for those who come from elsewhere, so no browser keeps them.
     files.update(lesson_pages(readable, site))
     files.update(stills)

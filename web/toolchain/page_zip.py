@@ -1,12 +1,14 @@
 #!/usr/bin/env python3
 """Packs the page for people without internet: page_zip.py PAGE_FOLDER OUT.zip
 
-The same page gives the same bytes. In the zip is one folder, netsplit/, with a note on how to open it, and with the program
-as a script too, because a page that was opened as a file may load nothing else.
+The same page gives the same bytes. In the zip is one folder, netsplit/, with a note on how to open it, and with the workbench
+as a script too, because a page that was opened as a file may load nothing else. The players are left out.
 """
 import base64
+import hashlib
 import json
 import os
+import re
 import sys
 import zipfile
 
@@ -23,6 +25,16 @@ Then open http://localhost:8080/ in a browser; others in the room open http://YO
 """
 
 
+def remove_players(files: dict[str, bytes]) -> None:
+    """The copy may be served, too, so index.html and the service worker's list must not name them."""
+    for name in ("player.js", "player.wasm", "course.js", "course.wasm"):
+        del files[name]
+        files["sw.js"] = re.sub(rb'"%s": "\w+", ' % re.escape(name.encode()), b"", files["sw.js"])
+    before = hashlib.sha256(files["index.html"]).hexdigest()
+    files["index.html"] = re.sub(rb"(player|course)=\d+&amp;", b"", files["index.html"])
+    files["sw.js"] = files["sw.js"].replace(before.encode(), hashlib.sha256(files["index.html"]).hexdigest().encode())
+
+
 def main(page: str, out: str) -> None:
     files = {"READ ME.txt": NOTE.replace("\n", "\r\n").encode()}
     for folder, _, names in os.walk(page):
@@ -30,6 +42,8 @@ def main(page: str, out: str) -> None:
             path = os.path.join(folder, name)
             with open(path, "rb") as source:
                 files[os.path.relpath(path, page).replace(os.sep, "/")] = source.read()
+    if "player.wasm" in files:
+        remove_players(files)
     files["netsplit-wasm.js"] = b'window.netsplitWasm = "%s";\nwindow.netsplitAwsActions = %s;\n' % (
         base64.b64encode(files["netsplit.wasm"]), files["aws-actions.json"])
     files["netsplit-wasm.js"] += f"window.netsplitTypeStripper = {json.dumps(files['strip-types.js'].decode())};\n".encode()

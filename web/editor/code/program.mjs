@@ -72,7 +72,7 @@ export class Tester {
   /** Never settles once it is cancelled. @type {(task: object) => Promise<any>} */
   async #work(task) {
     const round = this.#round;
-    const program = await window.netsplitProgram;
+    const program = await window.netsplitLoader.compile("netsplit");
     return new Promise((resolve, reject) => {
       if (round !== this.#round) return;
       const worker = this.#idle.pop() ?? new Worker(`netsplit-worker.js?v=${this.version}`);

@@ -24,7 +24,7 @@ export class Reporter {
 
   /** @type {(fields: boolean, done: (report: any) => void, failed: (why: string) => void) => Promise<void>} */
   async ask(fields, done, failed) {
-    const program = await window.netsplitProgram;
+    const program = await window.netsplitLoader.compile("netsplit");
     if (this.#busy) this.stop();
     this.#busy = true;
     const worker = this.#worker ??= new Worker(`netsplit-worker.js?v=${this.version}`);

@@ -7,22 +7,28 @@ if(EMSCRIPTEN_VERSION VERSION_GREATER_EQUAL 4.0.7)
   string(APPEND runtime_methods ,HEAPU8)
 endif()
 
-# netsplit_page_program(TARGET FOLDER SOURCES...): netsplit.js and netsplit.wasm in FOLDER.
-# A folder of its own, because the command line program for node is called netsplit too.
-function(netsplit_page_program target folder)
-  add_executable(${target} ${ARGN})
-  set_target_properties(${target} PROPERTIES OUTPUT_NAME netsplit SUFFIX ".js" RUNTIME_OUTPUT_DIRECTORY "${folder}")
+# netsplit_page_program(TARGET FOLDER NAME): NAME.js and NAME.wasm in FOLDER. The workbench is called netsplit, and all others
+# are players. A folder of its own, because the command line program for node is called netsplit too.
+function(netsplit_page_program target folder name)
+  add_executable(${target})
+  set_target_properties(${target} PROPERTIES OUTPUT_NAME ${name} SUFFIX ".js" RUNTIME_OUTPUT_DIRECTORY "${folder}")
+  if(name STREQUAL "netsplit")
+    target_link_options(${target} PRIVATE -sEXPORT_NAME=createNetsplit -sINITIAL_MEMORY=67108864 -sTOTAL_STACK=8388608)
+  else()
+    # An article runs several players at once, and none has an interpreter or a search that needs a deep stack.
+    target_link_options(${target} PRIVATE -sEXPORT_NAME=createNetsplitPlayer -sINITIAL_MEMORY=16777216 -sTOTAL_STACK=2097152)
+  endif()
   target_link_options(${target} PRIVATE
-    -sMODULARIZE=1 -sEXPORT_NAME=createNetsplit -sENVIRONMENT=web,worker
+    -sMODULARIZE=1 -sENVIRONMENT=web,worker
     -sMIN_WEBGL_VERSION=2 -sMAX_WEBGL_VERSION=2
     # The page uses no extension of WebGL, and enabling all of them delays its start.
     -sGL_SUPPORT_AUTOMATIC_ENABLE_EXTENSIONS=0
     # In small steps: a fifth more each time, as it is by itself, is up to a fifth too much.
-    -sALLOW_MEMORY_GROWTH=1 -sMEMORY_GROWTH_GEOMETRIC_STEP=0.05 -sINITIAL_MEMORY=67108864 -sMAXIMUM_MEMORY=2147483648
+    -sALLOW_MEMORY_GROWTH=1 -sMEMORY_GROWTH_GEOMETRIC_STEP=0.05 -sMAXIMUM_MEMORY=2147483648
     -sDYNAMIC_EXECUTION=0
     -sEXPORTED_FUNCTIONS=_main,_malloc,_free
     -sEXPORTED_RUNTIME_METHODS=${runtime_methods}
-    -sTOTAL_STACK=8388608 -O1)
+    -O1)
   if(CMAKE_BUILD_TYPE STREQUAL "Dev")
     # The names of functions that are not inlined would be two thirds of the file.
     target_link_options(${target} PRIVATE -Wl,--strip-all)
@@ -40,31 +46,64 @@ function(netsplit_page_program target folder)
   target_link_options(${target} PRIVATE "-sBINARYEN_EXTRA_PASSES=${passes}")
 endfunction()
 
-# One program for the page and for its workers.
-netsplit_sources(program_sources IN web/platform/browser/*.cpp web/platform/worker/*.cpp)
-set(page_program "${PROJECT_BINARY_DIR}/page")
-netsplit_page_program(netsplit-page "${page_program}" ${program_sources})
-target_link_libraries(netsplit-page PRIVATE netsplit_ui dep_imgui_backend)
-netsplit_unity(netsplit-page)
-netsplit_hot_first(netsplit-page netsplit_core netsplit_ui)
-target_compile_options(netsplit-page PRIVATE ${NETSPLIT_OPTIONS_cold})
 find_program(NETSPLIT_NODE node REQUIRED)
-if(NOT CMAKE_BUILD_TYPE STREQUAL "Dev")
-  add_custom_command(TARGET netsplit-page POST_BUILD
-    COMMAND "${NETSPLIT_NODE}" "${PROJECT_SOURCE_DIR}/web/toolchain/sort_functions.mjs" "${page_program}/netsplit.wasm" VERBATIM)
-endif()
+set(page_program "${PROJECT_BINARY_DIR}/page")
+set(toolchain_dir "${PROJECT_SOURCE_DIR}/web/toolchain")
+# For a script that calls a program. Only the few functions that it calls are compiled, and only once.
+set(node_briefly "${NETSPLIT_NODE}" --liftoff-only --wasm-lazy-compilation)
+file(GLOB_RECURSE scenario_files CONFIGURE_DEPENDS "${PROJECT_SOURCE_DIR}/scenarios/*" "${PROJECT_SOURCE_DIR}/core/scenario/archive/*")
 
-# The format of scenarios is published too. Only the few functions that write it are compiled, and only once.
+# netsplit_platform(TARGET LIBRARY FOLDER...): the sources of these folders of web/platform, compiled once for all programs.
+function(netsplit_platform target library)
+  list(TRANSFORM ARGN REPLACE "(.+)" "web/platform/\\1/*.cpp" OUTPUT_VARIABLE patterns)
+  netsplit_sources(sources IN ${patterns})
+  add_library(${target} OBJECT ${sources})
+  target_link_libraries(${target} PRIVATE netsplit_flags ${library} dep_imgui_backend)
+  target_compile_options(${target} PRIVATE ${NETSPLIT_OPTIONS_cold})
+  netsplit_unity(${target})
+endfunction()
+netsplit_platform(netsplit_platform_browser netsplit_player browser)
+netsplit_platform(netsplit_platform_player netsplit_player player)
+netsplit_platform(netsplit_platform_workbench netsplit_workbench workbench worker)
+
+# netsplit_site_program(TARGET FOLDER NAME PLATFORM ...): the rest is for netsplit_link.
+function(netsplit_site_program target folder name platform)
+  netsplit_page_program(${target} "${folder}" ${name})
+  netsplit_link(${target} ${ARGN})
+  target_sources(${target} PRIVATE $<TARGET_OBJECTS:netsplit_platform_browser> $<TARGET_OBJECTS:${platform}>)
+  if(NOT CMAKE_BUILD_TYPE STREQUAL "Dev")
+    add_custom_command(TARGET ${target} POST_BUILD
+      COMMAND "${NETSPLIT_NODE}" "${toolchain_dir}/sort_functions.mjs" "${folder}/${name}.wasm" VERBATIM)
+  endif()
+endfunction()
+
+# netsplit_player_program(NAME FOLDER FAMILY...): the target netsplit-NAME, and what it can open in FOLDER/NAME.opens.json.
+function(netsplit_player_program name folder)
+  netsplit_site_program(netsplit-${name} "${folder}" ${name} netsplit_platform_player
+    LIBRARIES netsplit_player dep_imgui_backend netsplit_scenario_index FAMILIES ${ARGN})
+  add_custom_command(OUTPUT "${folder}/${name}.opens.json"
+    COMMAND ${node_briefly} "${toolchain_dir}/can_open.mjs" "${folder}" ${name} "${PROJECT_SOURCE_DIR}"
+    DEPENDS netsplit-${name} "${toolchain_dir}/can_open.mjs" "${toolchain_dir}/program.mjs" ${scenario_files} VERBATIM)
+  # Two sites need this file, and only one target may have its rule.
+  add_custom_target(${name}-opens DEPENDS "${folder}/${name}.opens.json")
+endfunction()
+
+# The small player has a folder of its own, from which web/play makes a first site.
+netsplit_player_program(player "${page_program}/player" ${NETSPLIT_PLAYER_FAMILIES})
+netsplit_player_program(course "${page_program}" ${NETSPLIT_COURSE_FAMILIES})
+# The workbench, which the page's workers run too.
+netsplit_site_program(netsplit-page "${page_program}" netsplit netsplit_platform_workbench
+  LIBRARIES netsplit_workbench dep_imgui_backend netsplit_scenarios FAMILIES ${NETSPLIT_FAMILIES} TOOLS)
+
+# The format of scenarios is published too.
 add_custom_command(OUTPUT "${page_program}/schema.json"
-  COMMAND "${NETSPLIT_NODE}" --liftoff-only --wasm-lazy-compilation "${PROJECT_SOURCE_DIR}/web/toolchain/schema.mjs"
-    "${page_program}" "${page_program}/schema.json"
-  DEPENDS netsplit-page "${PROJECT_SOURCE_DIR}/web/toolchain/schema.mjs" VERBATIM)
+  COMMAND ${node_briefly} "${toolchain_dir}/schema.mjs" "${page_program}" "${page_program}/schema.json"
+  DEPENDS netsplit-page "${toolchain_dir}/schema.mjs" "${toolchain_dir}/program.mjs" VERBATIM)
 
 # What the page shows of a figure while the program loads.
 add_custom_command(OUTPUT "${page_program}/stills.done"
-  COMMAND "${NETSPLIT_NODE}" --liftoff-only --wasm-lazy-compilation "${PROJECT_SOURCE_DIR}/web/toolchain/stills.mjs"
-    "${page_program}" "${PROJECT_SOURCE_DIR}/scenarios"
-  DEPENDS netsplit-page "${PROJECT_SOURCE_DIR}/web/toolchain/stills.mjs" VERBATIM)
+  COMMAND ${node_briefly} "${toolchain_dir}/stills.mjs" "${page_program}" "${PROJECT_SOURCE_DIR}/scenarios"
+  DEPENDS netsplit-page "${toolchain_dir}/stills.mjs" "${toolchain_dir}/program.mjs" VERBATIM)
 
 # The scenario editor: one script of its own, loaded when it is opened.
 netsplit_sources(editor_files IN web/editor/*)
@@ -85,21 +124,28 @@ add_custom_command(OUTPUT "${page_program}/manual/index.html"
   COMMAND "${Python3_EXECUTABLE}" "${PROJECT_SOURCE_DIR}/web/toolchain/manual.py" "${page_program}/manual"
     "${PROJECT_SOURCE_DIR}" "${npm_dir}/.bin/esbuild"
   DEPENDS ${manual_files} "${PROJECT_SOURCE_DIR}/web/toolchain/manual.py" VERBATIM)
-# web/play serves it while the program compiles, so it must not depend on the program.
-add_custom_target(manual DEPENDS "${page_program}/manual/index.html")
 
-# Copies the shell and the scenarios beside the program and stamps a version into the addresses.
+# netsplit_site(FOLDER PROGRAM_FOLDER DEPENDENCY...): copies the shell and the scenarios beside the programs, and stamps a version
+# into the addresses.
 netsplit_sources(page_files IN web/page/*)
-file(GLOB_RECURSE scenario_files CONFIGURE_DEPENDS "${PROJECT_SOURCE_DIR}/scenarios/*")
-set(licences "${PROJECT_SOURCE_DIR}/LICENSE" "${PROJECT_SOURCE_DIR}/THIRD_PARTY_NOTICES.txt")
-add_custom_command(OUTPUT "${NETSPLIT_PAGE_DIR}/index.html" "${NETSPLIT_PAGE_DIR}/netsplit.wasm"
-  COMMAND "${Python3_EXECUTABLE}" "${PROJECT_SOURCE_DIR}/web/toolchain/page.py" "${NETSPLIT_PAGE_DIR}"
-    "${PROJECT_SOURCE_DIR}" "${page_program}" "${npm_dir}/.bin/esbuild"
-  DEPENDS netsplit-page "${page_program}/schema.json" "${page_program}/editor.js" "${page_program}/manual/index.html" ${licences}
-    "${PROJECT_SOURCE_DIR}/web/toolchain/page.py" "${PROJECT_SOURCE_DIR}/web/toolchain/lesson_pages.py"
-    "${PROJECT_SOURCE_DIR}/web/toolchain/lesson_picture.py" "${PROJECT_SOURCE_DIR}/web/toolchain/article.py"
-    "${page_program}/stills.done" "${page_program}/strip-types.js" ${page_files} ${scenario_files} VERBATIM)
+function(netsplit_site folder programs)
+  add_custom_command(OUTPUT "${folder}/index.html"
+    COMMAND "${Python3_EXECUTABLE}" "${toolchain_dir}/page.py" "${folder}" "${PROJECT_SOURCE_DIR}" "${programs}"
+      "${npm_dir}/.bin/esbuild"
+    DEPENDS ${ARGN} ${page_files} ${scenario_files} "${PROJECT_SOURCE_DIR}/LICENSE" "${PROJECT_SOURCE_DIR}/THIRD_PARTY_NOTICES.txt"
+      "${toolchain_dir}/page.py" "${toolchain_dir}/lesson_pages.py" "${toolchain_dir}/lesson_picture.py"
+      "${toolchain_dir}/article.py" VERBATIM)
+endfunction()
+
+set(small_player player-opens "${page_program}/player/player.opens.json")
+netsplit_site("${NETSPLIT_PAGE_DIR}" "${page_program}" ${small_player} course-opens "${page_program}/course.opens.json" netsplit-page
+  "${page_program}/schema.json" "${page_program}/editor.js" "${page_program}/manual/index.html" "${page_program}/stills.done"
+  "${page_program}/strip-types.js")
 add_custom_target(page ALL DEPENDS "${NETSPLIT_PAGE_DIR}/index.html")
+
+# What web/play serves while the rest compiles.
+netsplit_site("${PROJECT_BINARY_DIR}/first" "${page_program}/player" ${small_player})
+add_custom_target(first-page DEPENDS "${PROJECT_BINARY_DIR}/first/index.html")
 
 # The package for npm: the page, the command line program for node, and what others import.
 set(npm_package "${PROJECT_SOURCE_DIR}/build/npm")
@@ -114,11 +160,9 @@ add_custom_target(npm-package DEPENDS "${npm_package}/package.json"
 
 # The yardstick of the browser tests: the same shell around an empty Dear ImGui page, in build/empty-page/.
 set(empty_page_dir "${PROJECT_SOURCE_DIR}/build/empty-page")
-netsplit_page_program(netsplit-empty-page "${PROJECT_BINARY_DIR}/empty" "${PROJECT_SOURCE_DIR}/tests/browser/empty/main.cpp")
+netsplit_page_program(netsplit-empty-page "${PROJECT_BINARY_DIR}/empty" netsplit)
+target_sources(netsplit-empty-page PRIVATE "${PROJECT_SOURCE_DIR}/tests/browser/empty/main.cpp")
 target_link_libraries(netsplit-empty-page PRIVATE netsplit_flags dep_imgui_backend)
 set_target_properties(netsplit-empty-page PROPERTIES EXCLUDE_FROM_ALL ON)
-add_custom_command(OUTPUT "${empty_page_dir}/index.html"
-  COMMAND "${Python3_EXECUTABLE}" "${PROJECT_SOURCE_DIR}/web/toolchain/page.py" "${empty_page_dir}"
-    "${PROJECT_SOURCE_DIR}" "$<TARGET_FILE_DIR:netsplit-empty-page>" "${npm_dir}/.bin/esbuild"
-  DEPENDS netsplit-empty-page "${PROJECT_SOURCE_DIR}/web/toolchain/page.py" ${page_files} VERBATIM)
+netsplit_site("${empty_page_dir}" "${PROJECT_BINARY_DIR}/empty" netsplit-empty-page)
 add_custom_target(empty-page DEPENDS "${empty_page_dir}/index.html")

@@ -365,7 +365,55 @@ interface Lent {
   runDesignJob(job: string): Promise<void>;
 }
 
-interface NetsplitPage extends Lent, Shown {
+/** The stem of a program's files. "netsplit" is the workbench. */
+type ProgramName = "player" | "course" | "netsplit";
+
+/** Scenarios of which the players say the same: the bits of netsplit_can_open, and the files, with * for the first part's name. */
+interface ScenarioGroup { player: number; course: number; files: string[]; names: string[] }
+
+/** `module` is there once it is compiled. */
+interface SharedModule { compiled: Promise<WebAssembly.Module>; module?: WebAssembly.Module }
+
+/** loading.js. Whatever has failed is tried again at the next call. */
+interface Loader {
+  /** Resolves when the program is to start. */
+  wanted: Promise<void>;
+  first: ProgramName;
+  firstModule: Promise<WebAssembly.Module>;
+  /** web/play has built only the player so far. */
+  isBuilding: boolean;
+  /** Whether the program shows what an address with these fields names. */
+  canOpen(program: ProgramName, fields: URLSearchParams): boolean;
+  /** The paths of what a player needs for a scenario, or with an empty name for the home screen. */
+  filesOf(name: string): string[];
+  filesOfAddress(): string[];
+  file(path: string): Promise<string>;
+  /** Scripts that are loaded `inOrder` run in the order in which they were asked for. */
+  script(address: string, inOrder?: boolean): Promise<unknown>;
+  compile(program: ProgramName, priority?: RequestPriority): Promise<WebAssembly.Module>;
+  /** Compiles it, and loads its script. */
+  load(program: ProgramName): Promise<WebAssembly.Module>;
+}
+
+/** What switch.js adds. */
+interface Switching {
+  needWorkbench(): void;
+  /** Says that the workbench is not there, and repeats `attempt` until that succeeds. */
+  retryWorkbench<Result>(attempt: () => Promise<Result>): Promise<Result>;
+  /** In a player: asks for the workbench, and does the work once that runs. */
+  afterSwitch(work: () => void): void;
+  /** Supplies the player with a file. If that fails, it gives false and asks for the workbench. */
+  fetchFile(path: string): Promise<boolean>;
+  /** Does the work once the program can open this scenario, which may be at once. It is dropped if another one is opened first. */
+  withScenario(name: string, work: () => void): void;
+  cancelOpening(): void;
+  /** The workbench is on its way, and has not failed to load. */
+  awaitsWorkbench(): boolean;
+  /** That, or a scenario is on its way. */
+  isWaiting(): boolean;
+}
+
+interface NetsplitPage extends Lent, Shown, Switching {
   words: string;
   tr(english: string): string;
   trf(english: string, ...values: unknown[]): string;
@@ -380,6 +428,17 @@ interface NetsplitPage extends Lent, Shown {
   ready(): void;
   /** The program has drawn its first frame, and has not failed. */
   isRunning(): boolean;
+  /** The one that runs, or is about to. */
+  program: ProgramName;
+  /** The player's state, while the workbench starts. */
+  handedOver: string;
+  /** The workbench is starting in a player's place, or drawing its first frame. */
+  isSwitching: boolean;
+  instantiate(name: ProgramName, module: WebAssembly.Module): Promise<Program>;
+  handOver(workbench: Program): void;
+  /** Does the work once the workbench runs, which may be at once. */
+  withWorkbench(work: () => void): void;
+  supply(path: string, text: string): void;
   frame(): void;
   wantsFrame(): boolean;
   run: string;
@@ -478,6 +537,10 @@ interface ElementsOfPage {
   mirror: HTMLElement;
   skip: HTMLElement;
   status: HTMLElement;
+  switching: HTMLElement;
+  "switching-close": HTMLButtonElement;
+  "switching-progress": HTMLProgressElement;
+  "switching-text": HTMLElement;
   text: HTMLElement;
   update: HTMLElement;
   "update-later": HTMLButtonElement;
@@ -496,16 +559,22 @@ declare module "*.css" {
   export default text;
 }
 
+interface Navigator {
+  connection?: { saveData: boolean };
+}
+
 interface Window {
   netsplitPage: NetsplitPage;
-  /** The compiled program, from loading.js. */
-  netsplitProgram: Promise<WebAssembly.Module>;
-  /** Kept when the program is to start; and the requests to an embed until embed.js takes them. */
-  netsplitWanted: Promise<void>;
-  /** The compiled program, which other embeds in the same page may take. */
-  netsplitModule?: Promise<WebAssembly.Module>;
+  netsplitLoader: Loader;
+  createNetsplit: typeof createNetsplit;
+  createNetsplitPlayer: typeof createNetsplit;
+  /** The compiled programs, which other embeds in the same page may take. */
+  netsplitModules?: Map<ProgramName, SharedModule>;
+  /** Tests set it before the page's scripts run, to spare a second start. */
+  netsplitBeginsInWorkbench?: boolean;
   /** Of a running figure: frees its memory, if it is out of sight. */
   netsplitUnload?: () => void;
+  /** The requests to an embed, until embed.js takes them. */
   netsplitEarly: MessageEvent[] | null;
   /** The program in base64, where the page was opened as a file. */
   netsplitWasm: string;

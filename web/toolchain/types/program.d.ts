@@ -1,4 +1,4 @@
-// What netsplit.js, which Emscripten writes, offers to the page and to workers.
+// What netsplit.js and the players' scripts, which Emscripten writes, offer to the page and to workers.
 
 /** An address in the program's memory. */
 type Address = number;
